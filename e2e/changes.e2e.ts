@@ -32,6 +32,7 @@ test("an exam's other changes are shown to the student and to the instructor", a
   await student.type(`${ANSWER}; ${STRAY}; pcs node standby --wait; pcs node unstandby`, 'busan1');
   await page.getByRole('button', { name: '끝내고 채점하기' }).click();
   await page.getByRole('button', { name: '지금 채점' }).click();
+  await page.locator('summary', { hasText: '그 밖의 변경과 주의할 점' }).click(SLOW);
   await expectChanges('student');
 
   const { file } = await handIn(page, NAME);

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { extname } from 'node:path';
@@ -17,6 +17,8 @@ interface TestServer {
   readonly url: string;
   /** Everything that was sent, headers included. */
   bytes(): number;
+  /** The paths that were asked for, in order. */
+  readonly requests: readonly string[];
   stop(): void;
 }
 
@@ -25,12 +27,14 @@ const test = base.extend<{ serve: (listener: RequestListener) => Promise<TestSer
   serve: async ({}, use) => {
     const server = createServer();
     const sockets: Socket[] = [];
+    const requests: string[] = [];
+    server.on('request', ({ url = '' }) => requests.push(url));
     const stop = () => void server.close().closeAllConnections();
     await use(async (listener) => {
       server.on('request', listener).on('connection', (socket) => sockets.push(socket));
       await once(server.listen(0, '127.0.0.1'), 'listening');
       const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-      return { url, bytes: () => sockets.reduce((sum, socket) => sum + socket.bytesWritten, 0), stop };
+      return { url, bytes: () => sockets.reduce((sum, socket) => sum + socket.bytesWritten, 0), requests, stop };
     });
     stop();
   },
@@ -48,7 +52,10 @@ function gzipOnly(): RequestListener {
 const offlineState = (page: Page, state: string) =>
   expect(page.locator('[data-offline]')).toHaveAttribute('data-offline', state, { timeout: 90_000 });
 
-function expectAtMost(what: string, bytes: number, limit: number): void {
+function expectAtMost(what: string, server: TestServer, limit: number): void {
+  const bytes = server.bytes();
+  writeFileSync(test.info().outputPath('requests.txt'), server.requests.join('\n'));
+
   console.log(`${what}: ${Math.round(bytes / 1000)} kB of ${limit / 1000} kB`);
   expect(bytes).toBeLessThanOrEqual(limit);
 }
@@ -71,7 +78,7 @@ test.describe('without the offline copy', () => {
     await page.getByRole('button', { name: '내 클러스터 테스트' }).click();
     await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
     await expect(page.locator('.downtime-card')).toContainText(/거의 같거나|더 오래 중단/, { timeout: 90_000 });
-    expectAtMost('first lab', server.bytes(), FIRST_LAB_BYTES_MAX);
+    expectAtMost('first lab', server, FIRST_LAB_BYTES_MAX);
   });
 });
 
@@ -93,7 +100,7 @@ test('the offline copy begins with the open lab, resumes, and stays within its l
   await page.evaluate(() => dispatchEvent(new Event('online')));
   await offlineState(page, 'ready');
   await expect(page.locator('[data-offline]')).toHaveText('오프라인 사용 가능');
-  expectAtMost('offline copy', server.bytes(), OFFLINE_BYTES_MAX);
+  expectAtMost('offline copy', server, OFFLINE_BYTES_MAX);
 });
 
 test('the zip runs in a folder of any web server, and reloads after the server has stopped', async ({
