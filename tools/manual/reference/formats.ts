@@ -22,7 +22,7 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
     "The [judge](judge.md) follows fewer timers and tries no scheduled jobs, and a student's own mounts and iSCSI logins are no clients. " +
     "Promises aren't repeated at later times. `served` passes for an error page, and for a server whose protocol no client speaks. " +
     '`servedAt` runs a `curl` that the student has replaced. ' +
-    'What is not judged passes, unless the cluster is still reacting. Since 1.2.0, the student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost.",
+    'What is not judged passes, unless the cluster is still reacting.',
   promises:
     'A lab has no [promises](promises.md). Unless it is `unaided`, it must have the [hints](hints.md) that its goals need.',
   packagedPrograms: 'Checks and trials run a program that the student has overwritten or shadowed.',
