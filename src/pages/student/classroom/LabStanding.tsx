@@ -9,7 +9,7 @@ import { showError } from '../../shared/state/actions';
 import { prepareWorld } from '../../shared/state/entry';
 import { useSession } from '../../shared/state/session';
 import { isChecking, isScoreKnown, standingVerdicts } from '../lab/goal-state';
-import { updateOf } from '../syllabus/activity-status';
+import { updateOf } from '../syllabus/lab-update';
 import { useSyllabus } from '../syllabus/state';
 import { gradeMessages } from './grade-messages';
 import { bestSoFar, resultIdOf, useGrade } from './grades';

@@ -4,7 +4,6 @@ import { latestView } from '../../shared/state/session';
 import { useName } from '../classroom/name';
 import { recordStep } from '../course/progress';
 import { navigate } from '../pages';
-import { openItem } from '../path/open-item';
 import { useSyllabus } from '../syllabus/state';
 import type { Target } from './step';
 
@@ -23,6 +22,7 @@ export async function takeStep(target: Target, isAfterResult: boolean): Promise<
   const followsChallenge = isAfterResult && entryOf(marks, labId ?? '')?.attempt === 'challenge';
   if (target.kind === 'lab' && !target.isStarted && followsChallenge) chooseMode(target.lab.id, 'challenge');
 
+  const { openItem } = await import('../path/open-item');
   await openItem(target);
   if ('choices' in target) recordStep(target.key);
 }

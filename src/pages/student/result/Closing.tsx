@@ -10,13 +10,9 @@ import { isUnfinishedByRegrade, useGrade } from '../classroom/grades';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
 import { useAttempts } from '../drills/attempts';
-import { openNewDrill } from '../drills/open-drill';
-import { suggestionOf } from '../drills/suggestion';
 import { isImported } from '../lab/import-state';
 import { switchMode, useIsChallenge } from '../lab/Mode';
-import { openNewTask } from '../tasks/open-task';
 import { isSingleTask } from '../tasks/single-task';
-import { reopenTask } from '../tasks/task-hint';
 import { resultMessages } from './messages';
 import type { Outcome } from './outcome';
 
@@ -28,7 +24,17 @@ interface Props {
   readonly outcome: Outcome;
 }
 
-const openSuggestedDrill = () => void openNewDrill(suggestionOf(useAttempts.getState().attempts));
+// A lab's result needs none of the code that opens tasks and drills.
+const reopenTask = async () => (await import('../tasks/task-hint')).reopenTask();
+const openAnotherTask = async () => (await import('../tasks/open-task')).openNewTask({});
+
+async function openSuggestedDrill(): Promise<void> {
+  const [{ openNewDrill }, { suggestionOf }] = await Promise.all([
+    import('../drills/open-drill'),
+    import('../drills/suggestion'),
+  ]);
+  await openNewDrill(suggestionOf(useAttempts.getState().attempts));
+}
 
 /** The end of a result: what is left to do, and what else can be done with this work. */
 export function Closing({ lab, outcome }: Props) {
@@ -67,12 +73,12 @@ export function Closing({ lab, outcome }: Props) {
           </button>
         )}
         {lab.isDrill && hasEnded && !lab.sitting && (
-          <button type="button" className="quiet-button" onClick={openSuggestedDrill}>
+          <button type="button" className="quiet-button" onClick={() => void openSuggestedDrill().catch(showError)}>
             {t.anotherDrill}
           </button>
         )}
         {isSingleTask(lab) && isComplete && (
-          <button type="button" className="quiet-button" onClick={() => void openNewTask({})}>
+          <button type="button" className="quiet-button" onClick={() => void openAnotherTask().catch(showError)}>
             {t.anotherTask}
           </button>
         )}

@@ -2,10 +2,10 @@ import { lazy, Suspense } from 'react';
 import type { LabView } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
 import { Sentence } from '../../shared/cause/CauseCard';
-import Causes from './cause/Causes';
 import { resultMessages } from './messages';
 import type { Requirement } from './requirements';
 
+const Causes = lazy(() => import('./cause/Causes'));
 const Solution = lazy(() => import('./Solution'));
 
 interface Props {
@@ -35,14 +35,16 @@ export function RequirementList({ lab, requirements, startsAtOnce, countsAsHint 
         </h3>
         {blocksPass && lab.isOver && <p className="goal-reason">{t.blocksPass}</p>}
         {subject && lab.offersCauses ? (
-          <Causes
-            lab={lab}
-            subject={subject}
-            startsAtOnce={startsAtOnce && subject === first}
-            countsAsHint={countsAsHint}
-          >
-            {reason}
-          </Causes>
+          <Suspense fallback={reason}>
+            <Causes
+              lab={lab}
+              subject={subject}
+              startsAtOnce={startsAtOnce && subject === first}
+              countsAsHint={countsAsHint}
+            >
+              {reason}
+            </Causes>
+          </Suspense>
         ) : (
           reason
         )}

@@ -1,7 +1,7 @@
 import type { Member } from '../../../../classroom/live/protocol';
 import { type Session, useSession } from '../../../shared/state/session';
 import { useOpening } from '../../portfolio/opening';
-import { updateOf } from '../../syllabus/activity-status';
+import { updateOf } from '../../syllabus/lab-update';
 import { storedSyllabus } from '../../syllabus/state';
 import { useSitting } from '../sittings/state';
 import { useLive } from './membership';

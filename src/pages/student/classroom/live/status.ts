@@ -11,7 +11,7 @@ import { useRoute } from '../../course/route';
 import { isOpen as isPanelOpen } from '../../dock/panels';
 import { isChecking, isOpen, progressOf, verdictOn } from '../../lab/goal-state';
 import { PAGES, usePage } from '../../pages';
-import { updateOf } from '../../syllabus/activity-status';
+import { updateOf } from '../../syllabus/lab-update';
 import { useSyllabus } from '../../syllabus/state';
 import { isUnfinishedByRegrade, resultIdOf } from '../grades';
 import { errorExcerpt } from './error-excerpt';

@@ -6,11 +6,11 @@ import { useMessages, useTranslate } from '../../../messages';
 import { type Session, useSession } from '../../../shared/state/session';
 import { cancelExam } from '../../lab/exam';
 import { labMessages } from '../../lab/messages';
-import Causes from '../cause/Causes';
 import { Fold } from '../Fold';
 import { resultMessages } from '../messages';
 import { FailedTrials, PassedTrials } from './TrialList';
 
+const Causes = lazy(() => import('../cause/Causes'));
 const DowntimeCard = lazy(() => import('../../finale/DowntimeCard'));
 const PlayingNote = lazy(() => import('../../finale/PlayingNote'));
 const FaultsBesideExam = lazy(async () => ({ default: (await import('../../faults/ActiveFaults')).FaultsBesideExam }));
@@ -46,7 +46,9 @@ export function TestReport({ lab, test, ...help }: Props) {
     <>
       <Suspense>{passed ? <DowntimeCard trials={faults} /> : isBroken && <FaultsBesideExam />}</Suspense>
       {explained[0] && <p className="goal-reason">{failedTest(translate(explained[0].title))}</p>}
-      {failed.length > 0 && lab.offersCauses && <Causes lab={lab} subject={TEST_HINTS} {...help} />}
+      <Suspense>
+        {failed.length > 0 && lab.offersCauses && <Causes lab={lab} subject={TEST_HINTS} {...help} />}
+      </Suspense>
       {explained.length > 0 && (
         <Fold title={t.explainedTests(explained.length)}>
           <FailedTrials trials={explained} />
