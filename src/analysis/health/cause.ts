@@ -1,7 +1,7 @@
 /** Why a cluster is not healthy. It asks the diagnosis that also answers hints, Why and failed trials. */
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import { type Cause, type CauseKind, diagnose, type Symptom } from '../diagnosis/index';
+import type { Cause, CauseKind, Symptom } from '../diagnosis/index';
 import type { Observation } from '../judge/observe';
 import { symptomText } from '../stress/messages';
 import type { Issue } from './state';
@@ -61,6 +61,8 @@ export async function causeOf(
   ];
   // Everything else waits for an unclean node's fencing.
   for (const symptom of symptoms.slice(0, open.some(({ kind }) => kind === 'unclean') ? 1 : QUESTIONS_MAX)) {
+    // A healthy cluster needn't download it.
+    const { diagnose } = await import('../diagnosis/index');
     const [first, next] = (await diagnose(world, symptom)).filter(({ kind }) => !EVIDENT.includes(kind));
     if (first) return textOf(first, next);
   }

@@ -1,9 +1,11 @@
 /** Works out the effects of a typed line. `TypedLines` loads it with the first line that is shown. */
 import { causesOf } from '../../kernel/history';
 import { entryOf } from '../../kernel/records';
-import { type Effect, effectsBetween, principal } from '../../lab/effects';
+import type { Effect } from '../../lab/effects/fact';
 import { notesOn } from '../../lab/effects/notes';
 import { failureNotes, membershipNotes, type Run } from '../../lab/effects/notes/reactions';
+import { principal } from '../../lab/effects/principal';
+import { effectsBetween } from '../../lab/effects/read-facts';
 import { meantFor } from '../../lab/effects/wrong-machine';
 import type { CommandView } from '../../views/command-view';
 import type { World } from '../../world/world';

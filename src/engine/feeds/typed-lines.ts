@@ -1,4 +1,5 @@
 import { weakMemoize } from '../../kernel/memoize';
+import { MissingParsersError } from '../../lab/effects/parsers/installed';
 import type { Process } from '../../shell/process';
 import type { ProcessTable } from '../../shell/table';
 import { deviceOf, type TerminalDevice } from '../../shell/tty';
@@ -123,7 +124,11 @@ export class TypedLines {
   }
 
   #completeAll(labText: () => string): void {
-    for (const [at, line] of this.#ended.entries()) if (!line.view) this.#complete(line, at, labText);
+    for (const [at, line] of this.#ended.entries()) {
+      if (!line.view) this.#complete(line, at, labText);
+      // It waits for a download, and lines are described in order.
+      if (!line.view) return;
+    }
   }
 
   #complete(line: EndedLine, at: number, labText: () => string): void {
@@ -135,6 +140,11 @@ export class TypedLines {
     try {
       line.view = this.#effects.commandViewOf(line, this.#ended.slice(0, at), labText());
     } catch (error) {
+      if (error instanceof MissingParsersError) {
+        void this.#load({ withParsers: true });
+        return;
+      }
+
       // The rest of the view must go on, and the error must not come again with every update.
       line.view = {
         id: line.id,
@@ -151,12 +161,13 @@ export class TypedLines {
     line.meanwhile = [];
   }
 
-  async #load(): Promise<void> {
+  async #load({ withParsers = false } = {}): Promise<void> {
     if (this.#isLoading) return;
 
     this.#isLoading = true;
     try {
       this.#effects = await import('./command-effects');
+      if (withParsers) await import('../../lab/effects/facts');
     } finally {
       this.#isLoading = false;
     }

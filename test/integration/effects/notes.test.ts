@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { commandViewOf, type TypedLine, withReactions } from '../../../src/engine/feeds/command-effects';
 import { LineSandbox } from '../../../src/explain/work/line-sandbox';
 import { startWorld } from '../../../src/lab/worlds/worlds';
+import '../../../src/lab/effects/facts';
 
 /** Types lines such as `node2# true`, by default on node1. Gives the notes on each, as they stand at the end. */
 async function notesOnEach(world: string, ...script: string[]) {

@@ -4,7 +4,7 @@ import { entryOf } from '../../../kernel/records';
 import type { World } from '../../../world/world';
 import { clusterNameOf } from '../cibs';
 import type { Effect } from '../fact';
-import { factOf } from '../facts';
+import { factOf } from '../read-facts';
 import { type Clause, placeOf } from '../wording/describe';
 import { hasEdit } from '../wording/edit';
 import { missingOn } from './messages';

@@ -7,10 +7,10 @@ import { readFileIfThere } from '../../../machine/files';
 import { serviceEnvironment } from '../../../machine/systemd/commandline';
 import { SYSCONFIG } from '../../../machine/systemd/sysconfig';
 import { definitionOf, readUnit } from '../../../machine/unitload';
-import { CONFIG_PATH, readConfig } from '../../../servers/keepalived/config/read';
 import type { CorosyncSettings } from '../../../world/corosync';
 import type { TrackedScript, VrrpConfig } from '../../../world/keepalived';
 import type { Machine } from '../../../world/machine';
+import { parsers } from '../parsers/installed';
 import { flattened, InvalidConfig, type Program, type Settings } from './program';
 
 const { works, harmless, unsimulated } = COROSYNC_SETTINGS;
@@ -93,23 +93,27 @@ function* vrrpSettings(instances: readonly VrrpConfig[], scripts: readonly Track
     yield* flattened({ script: argv, interval: intervalMs / 1000 }, name);
 }
 
+const KEEPALIVED_CONF = '/etc/keepalived/keepalived.conf';
+
 const keepalived: Program = {
   name: 'keepalived',
-  paths: [CONFIG_PATH],
-  query: `cat ${CONFIG_PATH}`,
+  paths: [KEEPALIVED_CONF],
+  query: `cat ${KEEPALIVED_CONF}`,
   check: 'keepalived --config-test',
   error: InvalidConfig,
   written(machine) {
-    const { instances, scripts, problems } = readConfig(machine, CONFIG_PATH);
+    const { instances, scripts, problems } = parsers().keepalived.readConfig(machine, KEEPALIVED_CONF);
     const fatal = problems.find(({ severity }) => severity === 'fatal' || severity === 'incomplete');
     if (fatal) throw new InvalidConfig(fatal.text);
 
     return vrrpSettings(instances, scripts);
   },
   ignored: (machine) =>
-    readConfig(machine, CONFIG_PATH).problems.flatMap(({ line, text }) =>
-      line && /^Unknown keyword/.test(text) ? [[line.words.join(' '), text] as const] : [],
-    ),
+    parsers()
+      .keepalived.readConfig(machine, KEEPALIVED_CONF)
+      .problems.flatMap(({ line, text }) =>
+        line && /^Unknown keyword/.test(text) ? [[line.words.join(' '), text] as const] : [],
+      ),
   memory: (machine) => machine.keepalived,
   loaded: ({ keepalived: daemon }) =>
     vrrpSettings(daemon?.instances.map(({ config }) => config) ?? [], daemon?.scripts ?? []),

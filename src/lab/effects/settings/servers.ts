@@ -2,11 +2,9 @@ import { entryOf } from '../../../kernel/records';
 import { peekInode } from '../../../machine/files';
 import { OPENER } from '../../../machine/walk';
 import { readServerConfig, SERVER_CONFIG } from '../../../programs/network/ssh/server-config';
-import { serverSettings } from '../../../servers/mysql/config';
-import { MAIN_CF, writtenSettings } from '../../../servers/postfix/settings';
-import { readRules, readSettings } from '../../../servers/postgresql/config';
-import { type Server, ServerStartError } from '../../../servers/sql/server';
+import type { Server } from '../../../servers/sql/server';
 import type { Machine } from '../../../world/machine';
+import { parsers } from '../parsers/installed';
 import { loadedBy, mainProcess, memoryOf } from './daemons';
 import { InvalidConfig, type Program } from './program';
 
@@ -47,8 +45,10 @@ const mysqld: Program = {
   paths: ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql'],
   query: "grep -r '^[^#]' /etc/my.cnf /etc/my.cnf.d",
   isComplete: true,
-  error: ServerStartError,
-  written: (machine) => Object.entries(serverSettings(machine, [])),
+  get error() {
+    return parsers().mysqld.error;
+  },
+  written: (machine) => Object.entries(parsers().mysqld.serverSettings(machine, [])),
   // The resource agent overrides the files on the command line, so its server's settings say nothing about them.
   memory: (machine) => !mainProcess(machine, 'mysql')?.command.includes('--datadir') && memoryOf(machine, 'mysql'),
   loaded: (machine) =>
@@ -59,8 +59,11 @@ const postgres: Program = {
   name: 'postgres',
   paths: [...PG_SETTINGS, PG_HBA],
   query: "grep '^[^#]' /var/lib/pgsql/data/*.conf",
-  error: ServerStartError,
+  get error() {
+    return parsers().postgres.error;
+  },
   *written(machine) {
+    const { readRules, readSettings } = parsers().postgres;
     const files = PG_SETTINGS.filter((path) => peekInode(machine, path));
     yield* new Map(files.flatMap((path) => Object.entries(readSettings(machine, path))));
 
@@ -71,10 +74,10 @@ const postgres: Program = {
 
 const postfix: Program = {
   name: 'postfix',
-  paths: [MAIN_CF],
+  paths: ['/etc/postfix/main.cf'],
   query: 'postconf -n',
   isComplete: true,
-  written: writtenSettings,
+  written: (machine) => parsers().postfix.writtenSettings(machine),
 };
 
 export const SERVER_PROGRAMS = [sshd, mysqld, postgres, postfix];

@@ -1,11 +1,11 @@
 import { CommandError } from '../../../programs/kit/errors';
-import { CONFIG as MULTIPATH_CONF, Config as MultipathConfig } from '../../../programs/storage/dm-multipath/config';
-import { CONFIG_FILE, readConfig } from '../../../programs/storage/drbd/config';
-import { isKnownSetting, settingProblems } from '../../../programs/storage/lvm/settings';
 import { configured, NODE_FIELDS } from '../../../servers/iscsid/settings';
 import { Config, ConfigError, defaultSettings, LOCAL_CONF, LVM_CONF } from '../../../storage/lvm/config';
 import { overlay } from '../../../storage/lvm/text';
+import { parsers } from '../parsers/installed';
 import { flattened, type Program } from './program';
+
+const DRBD_CONF = '/etc/drbd.conf';
 
 const lvm: Program = {
   name: 'lvm',
@@ -18,31 +18,36 @@ const lvm: Program = {
     for (const [path, value] of flattened(overlay(defaultSettings(machine), new Config(machine).given))) {
       const [section = '', name = ''] = path.split('/');
       // To LVM, an empty list is not the same as no list.
-      if (isKnownSetting(section, name)) yield [path, value || (name.endsWith('list') ? '[]' : '')];
+      if (parsers().lvm.isKnownSetting(section, name)) yield [path, value || (name.endsWith('list') ? '[]' : '')];
     }
   },
   ignored: (machine) =>
-    settingProblems(new Config(machine).given).map((problem) => [/"(.*?)"/.exec(problem)?.[1] ?? '', problem]),
+    parsers()
+      .lvm.settingProblems(new Config(machine).given)
+      .map((problem) => [/"(.*?)"/.exec(problem)?.[1] ?? '', problem]),
 };
 
 const multipath: Program = {
   name: 'multipath',
-  paths: [MULTIPATH_CONF, '/etc/multipath/conf.d'],
+  paths: ['/etc/multipath.conf', '/etc/multipath/conf.d'],
   query: 'multipath -t',
   written: (machine) =>
-    new MultipathConfig(machine).sections.flatMap(({ path, lines }) =>
-      lines.map(([name, value]) => [`${path}/${name}`, value] as const),
-    ),
-  ignored: (machine) => new MultipathConfig(machine).problems.map((problem) => [problem.replace(/.*: /, ''), problem]),
+    parsers()
+      .multipath.read(machine)
+      .sections.flatMap(({ path, lines }) => lines.map(([name, value]) => [`${path}/${name}`, value] as const)),
+  ignored: (machine) =>
+    parsers()
+      .multipath.read(machine)
+      .problems.map((problem) => [problem.replace(/.*: /, ''), problem]),
 };
 
 const drbd: Program = {
   name: 'drbd',
-  paths: [CONFIG_FILE, '/etc/drbd.d'],
+  paths: [DRBD_CONF, '/etc/drbd.d'],
   query: 'drbdadm dump',
   error: CommandError,
   *written(machine) {
-    const { common, resources } = readConfig(machine, CONFIG_FILE);
+    const { common, resources } = parsers().drbd.readConfig(machine, DRBD_CONF);
     yield* flattened(common, 'common');
 
     for (const { name, hosts, sections } of resources) {

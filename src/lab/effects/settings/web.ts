@@ -1,11 +1,12 @@
 import { profileOf } from '../../../machine/distribution/profile';
-import { type Endpoint, StartError } from '../../../servers/frontend/server';
-import { type HaproxyConfig, readConfig as readHaproxy } from '../../../servers/haproxy/config';
+import type { Endpoint } from '../../../servers/frontend/server';
+import type { HaproxyConfig } from '../../../servers/haproxy/config';
 import type { Requirement } from '../../../servers/httpd/access';
 import { type HttpdConfig, readConfig as readHttpd } from '../../../servers/httpd/config';
 import { HttpdConfigError } from '../../../servers/httpd/syntax';
-import { type NginxConfig, readConfig as readNginx } from '../../../servers/nginx/config';
+import type { NginxConfig } from '../../../servers/nginx/config';
 import type { Directive } from '../../../servers/nginx/syntax';
+import { parsers } from '../parsers/installed';
 import { loadedBy, memoryOf } from './daemons';
 import { flattened, InvalidConfig, type Program, type Settings } from './program';
 
@@ -73,8 +74,10 @@ const haproxy: Program = {
   paths: [HAPROXY_CFG],
   query: `cat ${HAPROXY_CFG}`,
   check: `haproxy -c -f ${HAPROXY_CFG}`,
-  error: StartError,
-  written: (machine, world) => haproxySettings(readHaproxy(world, machine, HAPROXY_CFG)),
+  get error() {
+    return parsers().haproxy.error;
+  },
+  written: (machine, world) => haproxySettings(parsers().haproxy.readConfig(world, machine, HAPROXY_CFG)),
   memory: (machine) => memoryOf(machine, 'haproxy'),
   loaded: (machine) => haproxySettings(loadedBy(machine, 'haproxy')),
 };
@@ -90,8 +93,10 @@ const nginx: Program = {
   paths: [NGINX_CONF, '/etc/nginx/conf.d', '/etc/nginx/default.d'],
   query: "grep -rv '^ *#' /etc/nginx/nginx.conf /etc/nginx/conf.d",
   check: 'nginx -t',
-  error: StartError,
-  written: (machine, world) => nginxSettings(readNginx(world, machine, NGINX_CONF).http),
+  get error() {
+    return parsers().nginx.error;
+  },
+  written: (machine, world) => nginxSettings(parsers().nginx.readConfig(world, machine, NGINX_CONF).http),
   memory: (machine) => memoryOf(machine, 'nginx'),
   loaded: (machine) => nginxSettings(loadedBy<NginxConfig>(machine, 'nginx').http),
 };

@@ -5,13 +5,13 @@ import { entryOf } from '../../../kernel/records';
 import { peekInode, readFileIfThere } from '../../../machine/files';
 import { ADMINISTRATOR_PATH } from '../../../machine/unitload';
 import { type NodeRecord, nodeRecords } from '../../../programs/storage/iscsi/database';
-import { restoreConfig } from '../../../programs/storage/target/restore';
 import { configuredName, NAME_FILE, setting } from '../../../servers/iscsid/settings';
 import { LioError, lioOf, saveFile } from '../../../servers/lio/state';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { type Entries, sizeText } from '../../grading/state/entries';
 import { targetEntries } from '../../grading/state/storage';
+import { parsers } from '../parsers/installed';
 import { paired } from '../readings';
 import { startsAtBoot } from './services';
 import type { Source } from './source';
@@ -31,6 +31,7 @@ function restoredEntries(machine: Machine, world: World): Entries {
   const text = readFileIfThere(machine, saveFile(machine));
   if (text === undefined) return [];
 
+  const { restoreConfig } = parsers().target;
   let entries: Entries = [];
   produce(world, (draft) => {
     const copy = entryOf(draft.machines, machine.name) as Machine;

@@ -3,7 +3,7 @@ import { isRuleProblem, parseRichRule } from '../../../network/richrule';
 import type { Machine } from '../../../world/machine';
 import type { FirewallPolicy, FirewallZone } from '../../../world/network';
 import type { World } from '../../../world/world';
-import { machineReadings } from '../../effects/machine';
+import { machineReadings } from '../../effects/facts';
 
 function* rulesOf(filter: FirewallZone | FirewallPolicy): Iterable<string> {
   for (const protocol of filter.protocols ?? []) yield `trust protocol ${protocol}`;

@@ -7,7 +7,7 @@ import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { clusterEffects } from '../../effects/cluster';
 import { type Effect, resourceIn, topicOf } from '../../effects/fact';
-import { machineEffects } from '../../effects/machine';
+import { machineEffects } from '../../effects/facts';
 import type { Behaviour } from '../../format/model';
 import { startOf } from '../../worlds/start-of';
 import type { Failure } from '../failure';

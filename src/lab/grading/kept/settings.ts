@@ -4,7 +4,7 @@ import { entryOf } from '../../../kernel/records';
 import type { World } from '../../../world/world';
 import { clusterEffects } from '../../effects/cluster';
 import { type Effect, nameIn, resourceIn, topicOf } from '../../effects/fact';
-import { machineReadings } from '../../effects/machine';
+import { machineReadings } from '../../effects/facts';
 import { byKey, differences } from '../../effects/readings';
 import { metaOf, optionOf, parameterOf } from '../../expressions/settings';
 import { RELATION } from '../state/resource';
