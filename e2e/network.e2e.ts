@@ -142,7 +142,7 @@ test('damaged world files are refused with their cause, and change nothing', asy
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
     return page.getByRole('menuitem', { name });
   };
-  const text = gunzipSync(await downloaded(await menuItem(/world as a file/))).toString();
+  const text = gunzipSync(await downloaded(await menuItem(/Download a backup/))).toString();
   await student.focusTerminal('node1');
   await student.type('mark=unchanged', 'node1');
   const changed = (fields: object) => JSON.stringify({ ...JSON.parse(text), ...fields });
@@ -152,7 +152,7 @@ test('damaged world files are refused with their cause, and change nothing', asy
     [changed({ now: 1e15 }), 'impossible time'],
     [changed({ lab: { id: 'nowhere', reached: {} } }), 'lab that is not available'],
   ] as const) {
-    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), (await menuItem(/from a file/)).click()]);
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), (await menuItem(/Open a backup/)).click()]);
     await chooser.setFiles({ name: 'world.json', mimeType: 'application/json', buffer: Buffer.from(content) });
     await expect(page.getByRole('dialog')).toContainText(cause);
     await page.keyboard.press('Escape');

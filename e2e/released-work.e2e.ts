@@ -9,6 +9,7 @@ import { Student } from './student';
 
 /** A release's list names that release's buttons. These are gone, and their links remain. */
 const REMOVED_BUTTONS = new Map([['^Your skills$', '#skills']]);
+const REWORDED_TEXTS = new Map([['The exercises of the 2025 edition', 'The labs of the 2025 edition']]);
 /** A lab's goals appear a moment before its terminals are replaced. */
 const SETTLE_MS = 1000;
 
@@ -110,7 +111,9 @@ for (const { name, folder, link, storage, steps } of storedWork('page'))
           .getByRole('button', { name: new RegExp(click) })
           .first()
           .click();
-      await expectTexts(page, shows);
+
+      const texts = shows?.map((text) => REWORDED_TEXTS.get(text) ?? text);
+      await expectTexts(page, texts);
     }
   });
 

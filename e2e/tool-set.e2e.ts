@@ -14,9 +14,9 @@ test('the tool set is chosen, remembered and shown, and switching loses no work'
   };
 
   await page.goto('./#catalogue');
-  await page.getByLabel('Versions').selectOption('current');
+  await page.getByLabel('pcs and Pacemaker versions').selectOption('current');
   await page.reload();
-  await expect(page.getByLabel('Versions')).toHaveValue('current');
+  await expect(page.getByLabel('pcs and Pacemaker versions')).toHaveValue('current');
   await student.chooseLab('first-cluster');
   // The terminals are cleared when the lab opens.
   await expect(page.getByText('There is no cluster yet.').first()).toBeVisible();
@@ -28,7 +28,7 @@ test('the tool set is chosen, remembered and shown, and switching loses no work'
   await expect(page).toHaveURL(/#lab=first-cluster$/);
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Start over' }).click();
-  await page.getByRole('dialog').getByLabel('Versions').selectOption('course');
+  await page.getByRole('dialog').getByLabel('pcs and Pacemaker versions').selectOption('course');
   await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
   await expect(inUse).toHaveText(COURSE);
   await page.getByRole('button', { name: /^Undo/ }).click();
