@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
+import { RECORD } from '../src/classroom/grades/keys';
 import { classClient } from '../src/classroom/live/client';
 import { checkResults, downloaded, rowOf } from './class';
 import { startClassServer } from './class-server';
@@ -90,7 +91,7 @@ test('refused storage is reported, and the rows are saved once it works', async 
 });
 
 /** Replaces the stored grades with what 0.12 stored on a busy computer, and sets a limit that no replay can meet. */
-function storeTimeRefusals(): Promise<unknown> {
+function storeTimeRefusals(gradeRecordPrefix: string): Promise<unknown> {
   return new Promise((resolve) => {
     const opening = indexedDB.open('quorate-class');
     opening.onsuccess = () => {
@@ -102,7 +103,9 @@ function storeTimeRefusals(): Promise<unknown> {
         if (record?.lab) record.seconds = 0.001;
         if (record?.submission)
           Object.assign(record.submission, { verified: undefined, refused: { reason: 'time', about: '60 s' } });
-        reading.result?.update(record);
+        // That release kept no grade records, which would count in place of the refusal.
+        if (record?.key?.startsWith(gradeRecordPrefix)) reading.result?.delete();
+        else reading.result?.update(record);
         reading.result?.continue();
       };
     };
@@ -117,7 +120,7 @@ test('results that ran out of time are pending, without points, until a retry gr
   await expect(page.locator('td[data-standing="passed"]')).toHaveCount(2, { timeout: 90_000 });
   await page.getByRole('link', { name: 'By lab' }).click();
   await expect(page.locator('.class-saved')).toHaveAttribute('data-saving', 'saved');
-  await page.evaluate(storeTimeRefusals);
+  await page.evaluate(storeTimeRefusals, RECORD);
   await page.reload();
   await page.getByRole('link', { name: 'Gradebook' }).click();
 
