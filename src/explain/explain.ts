@@ -9,6 +9,7 @@ import type { Answer } from './answer';
 import { explanationOf, followedBy } from './card/explanation-of';
 import { withRepairs } from './card/repairs';
 import { breakingLine } from './chain/breaking-line';
+import { isContinuation } from './chain/continuation';
 import { historyOf } from './chain/history';
 import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
 import { causeWithoutCure } from './chain/obstacles';
@@ -16,12 +17,15 @@ import { confirmationIn } from './confirmation';
 import type { Explanation } from './explanation';
 import { answerTo, chainOf } from './find-answer';
 import { modelFor } from './model/model';
+import type { Repair } from './repair/repair';
 import { failureIn, holdsEntirely, type Standing, type Subject, standingOf } from './subject';
 import { cameToRest, type Replay } from './work/replay';
 
 /** About as many experiments as a hard case takes. */
 const EXPERIMENTS_EXPECTED = 60;
 const CARDS_MAX = 3;
+/** Enough for two more nodes and a restart. */
+const CONTINUATIONS_MAX = 3;
 
 /** A goal, or the trials that have failed. The first of these is explained, and the others are tried with its cause. */
 export type Question = { readonly goal: string } | { readonly trials: readonly string[] };
@@ -117,27 +121,31 @@ async function withRepair(
   found: Explanation,
   room: number,
 ): Promise<Explanation> {
-  const repair = await answer.repair();
-  const rest = repair?.world && (await inquiryInto(inquiry.work, question, repair.world, inquiry.beforeExperiment));
-  const repaired = { ...found, repair: repair?.commands ?? null, isRepaired: rest === null };
-  const explanation = { ...repaired, cards: withRepairs(repaired, answer.cause.blames) };
-
+  const { work, beforeExperiment } = inquiry;
+  const { blames } = answer.cause;
   const isDue = ({ cause }: Answer) => cause.kind !== 'next' || isMeantAsFinished(inquiry);
-  const next = rest && room > 0 && isDue(answer) && (await chainOf(rest));
-  if (!next || !isDue(next)) return explanation;
+  const after = async (repair: Repair | null) => {
+    const rest = repair?.world && (await inquiryInto(work, question, repair.world, beforeExperiment));
+    const next = rest && room > 0 && isDue(answer) ? await chainOf(rest) : null;
+    return { rest, next: next && isDue(next) ? next : null };
+  };
+
+  const repair = await answer.repair();
+  const commands = [...(repair?.commands ?? [])];
+  let { rest, next } = await after(repair);
+  for (let round = 0; next && isContinuation(next.links, blames); round++) {
+    const more = round < CONTINUATIONS_MAX ? await next.repair() : null;
+    commands.push(...(more?.commands ?? []));
+    ({ rest, next } = await after(more));
+  }
+
+  const repaired = { ...found, repair: repair && commands, isRepaired: rest === null };
+  const explanation = { ...repaired, cards: withRepairs(repaired, blames) };
+  if (!rest || !next) return explanation;
 
   const second = await explanationOf(rest, next.cause, next.cured);
   const later = await withRepair(rest, question, next, second, room - second.cards.length);
-  if (!later.repair) return explanation;
-
-  // What the repair itself has left to apply is no cause.
-  const onlyApplies = next.links.every(
-    ({ origin, wanted }) => (!origin || origin.kind === 'early') && wanted.was.boot === wanted.now,
-  );
-  if (!onlyApplies || next.links.length === 0 || later.cards.length > 1) return followedBy(explanation, later);
-
-  const applied = { ...found, repair: [...(repaired.repair ?? []), ...later.repair], isRepaired: later.isRepaired };
-  return { ...applied, cards: withRepairs(applied, answer.cause.blames) };
+  return later.repair ? followedBy(explanation, later) : explanation;
 }
 
 /** Finds the causes of a failure in the student's work, and their repair. Null if nothing fails. */

@@ -59,6 +59,8 @@ const CASES: readonly Case[] = [
     says: /sed .*extra.conf/,
     never: /install/,
   },
+  { name: 'capacity-1.wrong.own-unit-misspelled', line: 4, mark: 'memroy=4096', says: /Try `memory=4096`/ },
+  { name: 'priority-fencing.wrong.other-resource', line: 2, mark: 'web', says: /Try `db`/ },
   { name: 'drill-http-port-closed-1.wrong.runtime-rule', line: 2, says: /only the running system/ },
   { name: 'drill-wrong-fstype-1.wrong.only-cleanup', says: /fstype .* is ext4.*before you began/ },
 ];
@@ -96,5 +98,12 @@ test("a drill's planted fault goes before the standby that brought it to light",
     expect.stringMatching(/masked/),
     expect.stringMatching(/standby/),
   ]);
+  expect(isRepaired).toBe(true);
+});
+
+test('each missing setting gets one card, however many nodes lack it', RELEASE_ONLY, async () => {
+  const { cards, isRepaired } = await explained('web-port-1.wrong.only-one-firewall');
+
+  expect(cards.map(({ rule }) => rule?.en.match(/firewall|Listen/)?.[0])).toEqual(['firewall', 'Listen']);
   expect(isRepaired).toBe(true);
 });

@@ -56,7 +56,7 @@ const CASES: readonly Case[] = [
     name: 'grow-volume.early-rescan-and-more',
     goal: 'takeover',
     overtakes: true,
-    says: /iscsiadm.* didn't take effect/,
+    says: /iscsiadm.*\nCause: .* didn't take effect/,
     never: /run again/,
   },
   {

@@ -12,6 +12,8 @@ const BEFORE_OUTPUT = /^(.{20,}?): (?![^“]*”)(.+)/s;
 const LONG_COMMAND = /“(\S+) [^”]{25,}”/;
 /** It tells what the test did, and not what went wrong. */
 const SETUP = /^(In a test, [^,]* (was|were) \w+ed\.$|The test first |Tried: )/;
+/** Its reason is in the next sentence. */
+const BARE_FAILURE = /^\S+ can't start on \S+\. /;
 
 export function sentencesOf(text: Translated): [Translated, ...Translated[]] {
   const [en = '', ...moreEn] = text.en.split(SENTENCE_END);
@@ -55,7 +57,7 @@ export function headingOf(seen: Translated, obstacle?: Translated): Pick<Card, '
 
   const others = sentences.filter((each) => each !== main);
   const setup = others.find(({ en }) => SETUP.test(en));
-  const detail = obstacle && sentencesOf(obstacle)[0];
+  const detail = obstacle && joined(...sentencesOf(obstacle).slice(0, BARE_FAILURE.test(obstacle.en) ? 2 : 1));
   const outcome = detail && !covers(title, detail) ? detail : (output ?? others.findLast((each) => each !== setup));
 
   const below = [setup, outcome].filter((each) => each !== undefined);

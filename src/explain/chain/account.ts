@@ -2,6 +2,7 @@
 
 import { distinctBy } from '../../analysis/review/rule';
 import { groupBy } from '../../kernel/group';
+import { topicOf } from '../../lab/effects/fact';
 import { addedStep, failedLine } from '../added-step';
 import type { Account, Blame } from '../card/blame';
 import { commandOf, placeOf } from '../cause';
@@ -19,6 +20,7 @@ import type { Link } from './links';
 import { skippedSteps, untriedStep } from './model-steps';
 
 const MISTAKES_MAX = 2;
+const SETTING = /^(setting|firewall|sysctl|selinux|parameter|meta|property) /;
 
 function kindOf({ origin, step }: Link, on: string, isPassedOver: boolean): Pick<Account, 'kind' | 'label'> {
   if (!origin && !isPassedOver) return { kind: 'next', label: LABELS.next(stepName(step)) };
@@ -52,6 +54,18 @@ function untried(told: readonly Link[], cure: Cure, { model, work }: Inquiry): B
   return step && addedStep(step, placeOf([step]), work);
 }
 
+/** A step that was only left unfinished is no reason why another program has the wrong settings. */
+function unrelatedSetting(
+  [{ origin, wanted }]: readonly [Link, ...Link[]],
+  links: readonly Link[],
+): [Link] | undefined {
+  const isUnfinished = origin && /^(elsewhere|pending|temporary|discarded)$/.test(origin.kind);
+  if (!isUnfinished || !SETTING.test(wanted.key)) return undefined;
+
+  const link = links.find(({ wanted: { key } }) => SETTING.test(key) && topicOf(key) !== topicOf(wanted.key));
+  return link && [link];
+}
+
 /** Null if the cure changes no fact that is known. Mistakes go before what is only missing. */
 export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Account | null {
   const mistakes = links.filter(({ origin }) => origin?.isMistake);
@@ -79,7 +93,8 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
   const remaining = remainingSteps(model.attempts, model.nearest);
   const isPassedOver =
     isLateFormatting(first[0].step, inquiry.world) || skipped.some((step) => !remaining.includes(step));
-  const more = second ? blameOf(inquiry, cure, second) : untried(first, cure, inquiry);
+  const further = second ?? unrelatedSetting(first, links);
+  const more = further ? blameOf(inquiry, cure, further) : untried(first, cure, inquiry);
   const steps = skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line);
   const on = placeOf(first.map(({ step }) => step));
   return {

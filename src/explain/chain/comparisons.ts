@@ -42,7 +42,7 @@ import { lateFormatting } from './late-formatting';
 import { movingSteps } from './misplaced-files';
 import { obstaclesIn } from './obstacles';
 import { retrySteps, withCompletions } from './open-failures';
-import { holderSteps, lineCorrections, syncSteps } from './own-work';
+import { holderSteps, lineCorrections, spellingSteps, syncSteps } from './own-work';
 import { straysOf } from './provenance';
 
 /** So many of the author's hints are followed in a row. */
@@ -234,6 +234,7 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
   const unapplied = [...lostSteps(inquiry), ...pendingSteps(inquiry)];
   const retries = retrySteps(inquiry);
   yield await withCompletions(inquiry, unapplied);
+  yield spellingSteps(inquiry);
   yield syncSteps(inquiry);
   yield holderSteps(inquiry);
 

@@ -14,7 +14,7 @@ import { comparisons, hintSteps } from './comparisons';
 import { isInEffect, mainEffectsOf } from './history';
 import { incidentEnder } from './incident';
 import type { Inquiry } from './inquiry';
-import { withOwnValues, withValuesOfTypos } from './own-values';
+import { withOwnValues } from './own-values';
 
 /** Work is counted, not timed, so that every computer finds the same. */
 const EXPERIMENTS_MAX = { cheap: 60, costly: 20 } as const;
@@ -62,7 +62,7 @@ class Narrowing {
   /** A value that differs from the model's is no cause if the cure achieves as much with it. */
   async #withOwnValue(cure: Cure): Promise<Cure | null> {
     const { model, work } = this.inquiry;
-    for (const lines of [...withValuesOfTypos(cure.typed, model), ...withOwnValues(cure.typed, model)]) {
+    for (const lines of withOwnValues(cure.typed, model)) {
       const other = await this.#narrowed([lines]);
       if (!other || other.gains.length < cure.gains.length) continue;
 

@@ -1,6 +1,6 @@
 /** A cure may change a value of the student's only to suit another of its own steps, as `fstype` must suit `mkfs`. */
 
-import { assignmentsIn, differingValues, hasValue, isTypo, programOf, renamed, verbOf } from '../edits/tokens';
+import { differingValues, hasValue, isTypo, programOf, renamed } from '../edits/tokens';
 import type { Model } from '../model/model';
 import type { Typed } from '../repair/typing';
 import type { Line } from '../work/line';
@@ -13,23 +13,6 @@ function replacementsBy({ line, before, ended }: Typed): Map<string, string> {
     return pair && !isTypo(...pair) ? [pair] : [];
   });
   return new Map(pairs);
-}
-
-/** Where the student has misspelled an option's name, their value may still be right, in a unit of their own. */
-export function withValuesOfTypos(cure: readonly Typed[], { attempts }: Model): Line[][] {
-  const lines = cure.map(({ line }) => {
-    const own = attempts
-      .filter((each) => verbOf(each.line.command) === verbOf(line.command))
-      .flatMap((each) => assignmentsIn(each.line.command));
-
-    const command = assignmentsIn(line.command).reduce((result, { name, text }) => {
-      const typo = own.findLast((each) => isTypo(each.name, name));
-      return typo ? result.replace(text, () => `${name}=${typo.value}`) : result;
-    }, line.command);
-    return { ...line, command };
-  });
-
-  return lines.some(({ command }, at) => command !== cure[at]?.line.command) ? [lines] : [];
 }
 
 /** Forms of a cure that each leave one such value as it is, and use it in the other steps. */

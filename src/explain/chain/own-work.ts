@@ -3,7 +3,7 @@ import { isUnder } from '../../storage/mounts';
 import { distance } from '../../text/nearest';
 import type { World } from '../../world/world';
 import { standalone } from '../edits/edit';
-import { isTypo, namesIn, pathsIn, verbOf } from '../edits/tokens';
+import { assignmentsIn, isTypo, namesIn, pathsIn, verbOf } from '../edits/tokens';
 import { sedFor } from '../repair/file-updates';
 import { editedPaths } from '../repair/towards';
 import { lineOn, type Step } from '../repair/typing';
@@ -42,6 +42,20 @@ export function lineCorrections({ model, work, world }: Inquiry, solved: World):
       return [[lineOn(machine, sedFor(path, { first: number, old: [text], fresh: [fresh] }))]];
     });
     return steps.slice(0, CORRECTIONS_MAX);
+  });
+}
+
+/** Corrects a name that the student's other lines spell otherwise. Its value stays, since the unit is their choice. */
+export function spellingSteps({ model }: Inquiry): Step[] {
+  const amounts = model.attempts.flatMap(({ line, hasEffect }) => {
+    const target = hasEffect && /^pcs (resource|node) (utilization|attribute) \S+/.exec(line.command)?.[0];
+    return target ? assignmentsIn(line.command).map(({ name, value }) => ({ line, target, name, value })) : [];
+  });
+  const usesOf = (name: string) => amounts.filter((each) => each.name === name).length;
+
+  return amounts.flatMap(({ line, target, name, value }): Step[] => {
+    const right = amounts.find((each) => isTypo(each.name, name) && usesOf(each.name) > usesOf(name))?.name;
+    return right ? [[lineOn(line.machine, `${target} ${name}= ${right}=${value}`)]] : [];
   });
 }
 

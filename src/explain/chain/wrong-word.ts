@@ -41,6 +41,10 @@ function inValue({ wanted: { key, now, was }, step }: Link, { command }: Line): 
     if (from && !another && from !== to) return { from, to };
   }
 
+  const given = assignmentsIn(command).find(({ name }) => key.endsWith(` ${name}`));
+  const respelled = given && assignmentsIn(step.command).find(({ name }) => isTypo(name, given.name));
+  if (respelled) return { from: given.text, to: respelled.text };
+
   const value = was.now;
   if (typeof value !== 'string' || now === value) return undefined;
 
@@ -65,6 +69,10 @@ function inCommand({ model }: Inquiry, { typed }: Cure, { step }: Link, line: Li
       .sort((one, other) => likeness.of(line, other) - likeness.of(line, one));
     if (!nearest || nearest.command === line.command) return undefined;
 
+    // A name that another step of the cure introduces would mean nothing in the student's cluster.
+    const introduced = typed.flatMap((each) => assignmentsIn(each.line.command)).filter(({ name }) => name === 'name');
+    if (introduced.some(({ value }) => hasValue(nearest.command, value))) return undefined;
+
     // Several words are quoted to the end, since half an expression reads as a mistake.
     const { from, to } = correctionBetween(line.command, nearest.command);
     const rest = from && to.includes(' ') ? line.command.slice(line.command.lastIndexOf(from) + from.length) : '';
@@ -88,6 +96,17 @@ function inCommand({ model }: Inquiry, { typed }: Cure, { step }: Link, line: Li
   return another || isOpposite ? undefined : typo;
 }
 
+/** A setting that the cure removes may belong to another resource, which is then the wrong word. */
+function inTarget({ typed }: Cure, line: Line, { from, to }: Correction): Correction | undefined {
+  const targetOf = ({ command }: Line) => /^pcs \S+ (?:meta|update|utilization) (\S+) /.exec(command)?.[1];
+  const own = targetOf(line);
+  if (to !== '' || own === undefined) return undefined;
+
+  const step = typed.find((each) => assignmentsIn(each.line.command).some(({ name }) => from.startsWith(`${name}=`)));
+  const right = step && targetOf(step.line);
+  return right && right !== own && assignmentsIn(line.command).length === 1 ? { from: own, to: right } : undefined;
+}
+
 export function correctionOf(inquiry: Inquiry, cure: Cure, link: Link, origin: Origin): Correction | undefined {
   const { kind, played } = origin;
   const isSet = kind === 'set' || kind === 'overwritten';
@@ -99,5 +118,7 @@ export function correctionOf(inquiry: Inquiry, cure: Cure, link: Link, origin: O
   if (path !== undefined) return inFile(cure, link, played, path) ?? inSetting;
   if (kind === 'omitted' || kind === 'idle') return undefined;
 
-  return inSetting ?? inCommand(inquiry, cure, link, played.line);
+  return inSetting
+    ? (inTarget(cure, played.line, inSetting) ?? inSetting)
+    : inCommand(inquiry, cure, link, played.line);
 }
