@@ -72,8 +72,8 @@ hosts-ssh:
 
   - key: (setting|sysctl|file) **
     when: unread
-    ko: "프로그램은 폴더와 이름(예: `.conf` 확장자)으로 파일을 찾으며, 그 밖의 파일은 읽지 않습니다."
-    en: A program finds its files by folder and name, such as the ending `.conf`, and never reads others.
+    ko: "프로그램은 폴더, 이름, 확장자로 파일을 찾으며, 그 밖의 파일은 읽지 않습니다."
+    en: A program finds its files by folder, name and extension, and never reads others.
 
   - key: syntax *
     ko: 설정에 오류가 하나만 있어도 {name} 프로그램은 설정 전체를 거부할 수 있습니다.

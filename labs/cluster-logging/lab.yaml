@@ -19,7 +19,7 @@ goals:
             test -f $log && : > $log && sleep 1 && since=$(date '+%F %T') && pkill -x corosync && sleep 0.5 &&
               grep -F '[SERV' $log && journalctl -t corosync --since "$since" | grep -F '[SERV'
         otherwise:
-          ko: 복사본에서 $node의 Corosync를 중지해 보았지만 파일이나 저널에 기록되지 않았습니다.
+          ko: 복사본에서 $node의 Corosync를 중지해 보았지만 파일과 저널 중 적어도 한쪽에 기록되지 않았습니다.
           en: Corosync on $node was stopped in a copy, and the file or the journal has no word of it.
       - each: *nodes
         probe:
@@ -50,7 +50,7 @@ goals:
             attrd_updater -n $mark -U 1 && sleep 1 &&
               grep $mark /var/log/pacemaker/$node.log && journalctl -t pacemaker-attrd | grep $mark
         otherwise:
-          ko: 복사본에서 $node의 노드 속성을 바꿔 보았지만 /var/log/pacemaker/$node.log나 저널에 기록되지 않았습니다.
+          ko: 복사본에서 $node의 노드 속성을 바꿔 보았지만 /var/log/pacemaker/$node.log 파일과 저널 중 적어도 한쪽에 기록되지 않았습니다.
           en: An attribute of $node was changed in a copy, and /var/log/pacemaker/$node.log or the journal has no word of it.
 
   - id: cause

@@ -61,8 +61,9 @@ const CASES: readonly Case[] = [
   },
   { name: 'capacity-1.wrong.own-unit-misspelled', line: 4, mark: 'memroy=4096', says: /Try `memory=4096`/ },
   { name: 'priority-fencing.wrong.other-resource', line: 2, mark: 'web', says: /Try `db`/ },
+  { name: 'keep-apart-706459.wrong.second-try-reversed', line: 3, says: /Try `reindex with ledger-db/ },
   { name: 'drill-http-port-closed-1.wrong.runtime-rule', line: 2, says: /only the running system/ },
-  { name: 'drill-wrong-fstype-1.wrong.only-cleanup', says: /fstype .* is ext4.*before you began/ },
+  { name: 'drill-wrong-fstype-1.wrong.only-cleanup', says: /fstype .* is "ext4".*before you began/ },
 ];
 
 for (const { name, goal, line, mark, says, never } of CASES)

@@ -202,7 +202,7 @@ const CASES: readonly Case[] = [
   {
     name: 'nfs-2025.other-network',
     goal: 'export',
-    says: /Try `clientspec="192.168.90.0\/24"/s,
+    says: /Try `clientspec=192.168.90.0\/24`/s,
   },
   {
     name: 'second-link.no-autoconnect',
@@ -210,7 +210,9 @@ const CASES: readonly Case[] = [
     says: /meets the goal.*node2# nmcli con mod hb/s,
     never: /\n {2}node2# nmcli con add/,
   },
-  { name: 'second-link.swapped', goal: 'links', says: /link add.*Cause: [^\n]*192.168.110/s },
+  { name: 'second-link.swapped', goal: 'links', says: /link add.*Try `node1=192.168.110.110 node2=192.168.110.120`/s },
+  { name: 'second-link.mistyped-address', goal: 'addresses', says: /line 2: .*Try `192.168.110.120\/24`/s },
+  { name: 'lvm-2025.device-and-type', goal: 'mounted', says: /line 7: .*lv_sbc doesn't exist/s },
   {
     name: 'drbd-by-hand.other-port-opened',
     goal: 'mirror',
@@ -270,7 +272,7 @@ const CASES: readonly Case[] = [
   {
     name: 'node-add-remove.password-of-root',
     goal: 'node4-member',
-    says: /line \d+: [^\n]*passwd.*Cause: [^\n]*hacluster/s,
+    says: /line \d+: [^\n]*passwd.*Try `hacluster`/s,
     never: /another value|\$6\$/,
   },
   {

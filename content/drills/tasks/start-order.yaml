@@ -47,8 +47,8 @@ requirements:
       - part: placement
         holds: follows('{{worker}}', '{{queue}}')
         otherwise:
-          ko: "{{worker}} 리소스가 {{queue}} 리소스와 다른 노드에 배치될 수 있습니다."
-          en: "{{worker}} can be placed away from {{queue}}."
+          ko: "{{worker}} 리소스가 {{queue}} 리소스의 배치를 따르게 하는 설정이 없습니다."
+          en: Nothing makes {{worker}} follow {{queue}}.
     solutions:
       - a# pcs resource group add messaging {{queue}} {{worker}}
       - |

@@ -39,6 +39,9 @@ export function adviceFor({ from, to, written }: Correction, command: string): T
   if (!QUOTABLE.test(to || from)) return NOTES.change;
   if (to === '') return NOTES.tryWithout(from);
 
+  const account = /\bpasswd (?:--stdin )?(\S+)$/.exec(command)?.[1];
+  if (from === account) return NOTES.tryValue(to);
+
   // A setting has its own name, but a bare word is known only by its line.
   if (isSecret(/^'?[\w.-]+[= ]/.test(to) ? to : `${written ?? command} ${to}`))
     return from ? NOTES.otherValue : NOTES.change;

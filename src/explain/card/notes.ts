@@ -24,6 +24,7 @@ export const NOTES = {
   failed: (error: string) => ({ ko: `이 명령은 실패했습니다: “${error}”`, en: `It failed: “${error}”` }),
   worksNow: { ko: '지금 다시 실행하면 성공합니다.', en: 'It would work now.' },
   notEnough: { ko: '이 줄만으로는 부족합니다.', en: "This line isn't enough." },
+  onlyDefault: { ko: '이 줄은 모든 리소스의 기본값을 정합니다.', en: 'This line sets the default for all resources.' },
   harmful: { ko: '이 단계가 없으면 검사를 통과합니다.', en: 'The check passes without this step.' },
   heldUntil: { ko: '이 단계 전까지는 검사를 통과했습니다.', en: 'The check passed until this step.' },
   disagree: { ko: '이 값들은 서로 같아야 합니다.', en: 'These values must be the same.' },
@@ -79,6 +80,7 @@ export const NOTES = {
     en: `It wrote to the local disk of ${on}, not to the volume${holder && ` mounted on ${holder}`}.`,
   }),
 
+  writtenTo: (path: string) => ({ ko: `\`${path}\` 경로에 썼습니다.`, en: `It wrote \`${path}\`.` }),
   unread: (path: string) => ({
     ko: `이 파일은 \`${path}\` 경로에 있어야 합니다.`,
     en: `The file belongs at \`${path}\`.`,

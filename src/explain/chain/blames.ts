@@ -2,6 +2,7 @@
 import { distinctBy } from '../../analysis/review/rule';
 import { factOf, statementOf } from '../../lab/effects';
 import { resourceIn } from '../../lab/effects/fact';
+import { isWarning } from '../../lab/effects/principal';
 import { joined, type Translated } from '../../text/translated';
 import { addedStep, stepNote } from '../added-step';
 import type { Blame, Quote } from '../card/blame';
@@ -24,7 +25,7 @@ import type { Link } from './links';
 import { modelStepsFor, skippedSteps } from './model-steps';
 import type { Origin } from './origin';
 import { factText, isStatable, lacksOnlyName, lookFor } from './statements';
-import { correctionOf } from './wrong-word';
+import { correctionOf, overridesDefault } from './wrong-word';
 
 type Links = readonly [Link, ...Link[]];
 
@@ -84,8 +85,12 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, c
     case 'set':
     case 'instead':
     case 'omitted':
-    case 'default':
-      return [machineNote(model, [played], model.nearest.missing) ?? advice ?? valueNote(link) ?? step];
+    case 'default': {
+      if (overridesDefault(link, line)) return [NOTES.onlyDefault, step];
+
+      const ignored = factText(origin.strays?.filter(isWarning) ?? []);
+      return [machineNote(model, [played], model.nearest.missing) ?? advice ?? ignored ?? valueNote(link) ?? step];
+    }
     case 'overwritten':
       return [advice ?? NOTES.overwritten];
     case 'idle': {
@@ -105,7 +110,10 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, c
     case 'misplaced':
       return [NOTES.misplaced(nameOf(line), line.machine, typedOn || link.step.machine)];
     case 'unread':
-      return [NOTES.unread(pathsIn(link.step.command).at(-1) ?? thing)];
+      return [
+        line.command.includes(thing) ? undefined : NOTES.writtenTo(thing),
+        NOTES.unread(pathsIn(link.step.command).at(-1) ?? thing),
+      ];
     case 'unused':
       return [NOTES.unused(thing), step];
     case 'demanded':

@@ -7,7 +7,7 @@ import { failedLine } from '../added-step';
 import type { Account, Blame } from '../card/blame';
 import { commandOf, placeOf } from '../cause';
 import { isSamePlace } from '../edits/likeness';
-import { hasValue, valuesIn } from '../edits/tokens';
+import { assignmentsIn, hasValue, valuesIn } from '../edits/tokens';
 import { nameOf } from '../line-names';
 import { LABELS } from '../messages';
 import { directDiagnosisOf } from '../observation';
@@ -60,6 +60,11 @@ function sourceOf({ model, work }: Inquiry, { text, resource }: Diagnosis) {
 
   for (const { line } of model.attempts.filter(({ hasEffect }) => hasEffect).reverse()) {
     const type = model.vouchesFor(line) ? undefined : /^mkfs(?:\.| -t )(\w+)/.exec(line.command)?.[1];
+    const setting = assignmentsIn(line.command).find(
+      (each) => text.en.includes(`${each.text} `) && !given.includes(each.value),
+    );
+    if (setting) return { line, word: setting.text };
+
     const value = [...valuesIn(line.command).filter(isOwn), type].find((each) => each && hasValue(text.en, each));
     if (value) return { line, word: value };
   }

@@ -13,6 +13,7 @@ import { type Change, effectsOf, haveSameValues, historyOf, idOf, isInEffect, ma
 import { chosenPort, hiddenLevel, onlyInReplay, unsynced, unusedThing } from './indirect-origins';
 import type { Inquiry } from './inquiry';
 import type { Origin } from './origin';
+import { onOtherResource } from './other-resource';
 
 /** Whether the model has these values too, if only on its way. */
 function isInModel({ model }: Inquiry, fact: Fact): boolean {
@@ -88,6 +89,9 @@ function lastChange(inquiry: Inquiry, wanted: Effect): Origin | undefined {
     return { kind: 'replaced', played, other: previous.played, isMistake: true };
   if (previous && haveSameValues(previous.effect, wanted) && isOwn)
     return { kind: 'overwritten', played, other: previous.played, isMistake: true };
+
+  // Taking back a constraint that was wrong anyway is no mistake.
+  if (previous && effect.now === false && topicOf(wanted.key) === 'constraint') return undefined;
 
   // Saving a value, or loading it, only copies what an earlier line has set.
   const isCopy = ({ effect: { now, boot, was: old } }: Change) =>
@@ -340,6 +344,10 @@ export function originOf(inquiry: Inquiry, wanted: Effect, step: Line): Origin |
     if (attempts.indexOf(attempted.played) >= attempts.indexOf(omitted.played)) return attempted;
   }
   return omitted?.isMistake || !attempted?.isMistake
-    ? (omitted ?? attempted ?? chosenPort(inquiry, wanted) ?? unusedThing(inquiry, step))
+    ? (omitted ??
+        attempted ??
+        onOtherResource(inquiry, wanted) ??
+        chosenPort(inquiry, wanted) ??
+        unusedThing(inquiry, step))
     : attempted;
 }

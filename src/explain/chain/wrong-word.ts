@@ -14,7 +14,7 @@ import type { Link } from './links';
 import type { Origin } from './origin';
 
 /** Their words mean something only together, and in their order. */
-const IS_PHRASE = /^pcs (constraint|stonith level) /;
+const IS_PHRASE = /^pcs (constraint|stonith level|cluster link) /;
 
 function inFile({ typed }: Cure, { step }: Link, played: PlayedLine, path: string): Correction | undefined {
   const { machine } = step;
@@ -60,9 +60,14 @@ function inValue({ wanted: { key, now, was }, step }: Link, { command }: Line): 
   return assignmentsIn(from).some(({ name }) => key.includes(name)) ? { from, to: '' } : undefined;
 }
 
-function inCommand({ model }: Inquiry, { typed }: Cure, { step }: Link, line: Line): Correction | undefined {
+function inCommand({ model }: Inquiry, { typed }: Cure, { step, wanted }: Link, line: Line): Correction | undefined {
   const { likeness } = model.nearest;
+  const [, from, to] = /^vgrename (\S+) (\S+)$/.exec(step.command) ?? [];
+  if (from && to && hasValue(line.command, from)) return { from, to };
+
   if (IS_PHRASE.test(line.command)) {
+    if (/ (delete|remove) /.test(line.command)) return undefined;
+
     const [nearest] = typed
       .map((each) => each.line)
       .filter((each) => nameOf(each) === nameOf(line))
@@ -81,7 +86,9 @@ function inCommand({ model }: Inquiry, { typed }: Cure, { step }: Link, line: Li
 
   // The cure may remove what the line has made, and type it again.
   for (const { line: again } of typed.filter((each) => nameOf(each.line) === nameOf(line))) {
-    const [difference, second] = differencesOf(line.command, again.command);
+    const all = differencesOf(line.command, again.command);
+    const inFact = all.filter(({ from }) => wanted.key.endsWith(` ${from}`));
+    const [difference, second] = inFact.length > 0 ? inFact : all;
     const isSlip = difference && (difference.kind === 'typo' || difference.from.includes('='));
     if (isSlip && !second && again.machine === line.machine) return difference;
   }
@@ -107,14 +114,26 @@ function inTarget({ typed }: Cure, line: Line, { from, to }: Correction): Correc
   return right && right !== own && assignmentsIn(line.command).length === 1 ? { from: own, to: right } : undefined;
 }
 
+/** The cure gives one resource a value that would be wrong as the default of all. */
+export const overridesDefault = ({ step }: Link, { command }: Line): boolean =>
+  command.includes(' defaults ') && /^pcs resource (meta|update) /.test(step.command);
+
 export function correctionOf(inquiry: Inquiry, cure: Cure, link: Link, origin: Origin): Correction | undefined {
   const { kind, played } = origin;
+  if (overridesDefault(link, played.line)) return undefined;
+
   const isSet = kind === 'set' || kind === 'overwritten';
   if (kind === 'failed') return origin.isMistake ? inCommand(inquiry, cure, link, played.line) : undefined;
   if (!isSet && kind !== 'instead' && kind !== 'idle' && kind !== 'omitted') return undefined;
 
+  const [given] = assignmentsIn(played.line.command);
+  const isLacked = given && link.wanted.key === `parameter ${given.name}` && link.wanted.was.now === false;
+  const target = isLacked && inTarget(cure, played.line, { from: given.text, to: '' });
+  if (target) return target;
+
   const path = fileOf(played);
-  const inSetting = isSet ? inValue(link, played.line) : undefined;
+  const inSetting =
+    isSet && !played.line.command.startsWith('pcs cluster link ') ? inValue(link, played.line) : undefined;
   if (path !== undefined) return inFile(cure, link, played, path) ?? inSetting;
   if (kind === 'omitted' || kind === 'idle') return undefined;
 

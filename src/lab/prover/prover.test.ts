@@ -68,8 +68,10 @@ it('a check that reads a missing field is reported with its reason, and with the
 goals: [{id: g, text: G, checks: [{holds: "machines.node1.drbd.options.r0.fencing != ''", otherwise: No policy.}]}]`;
   const { findings } = await proof({ 'lab.yaml': lab }, ['solution']);
 
-  expect(findings[0]?.detail).toContain("doesn't meet goal g: No policy.");
-  expect(findings[0]?.problems?.at(-1)?.message.en).toContain('field not found: r0');
+  expect(findings[0]?.problems?.map(({ message }) => message.en)).toEqual([
+    expect.stringContaining('field not found: r0'),
+    expect.stringContaining("doesn't meet goal g: No policy."),
+  ]);
 });
 
 it('a guard that is not met at the start is reported with its reason', async () => {

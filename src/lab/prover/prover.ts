@@ -464,7 +464,7 @@ async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promi
     const errors = failures(lab, end, isHere);
     const place = lab.source.place(path);
     // A missing field may be the author's misspelling, or something that the script has not set up.
-    if (errors.length > 0) return [{ ...place, ...PROOFS.unmet(file, id, reason, expression ?? 'after') }, ...errors];
+    if (errors.length > 0) return [...errors, { ...place, ...PROOFS.unmet(file, id, reason, expression ?? 'after') }];
 
     const result = probe && (await placed(place, () => runProbe(probe, end)));
     // The present value of an invariant says nothing about its breach.

@@ -43,7 +43,10 @@ function kindOf(effect: Effect, world: World): Kind {
 /** The machines on which an effect is the start of a service or resource. */
 function startedOn({ subject, key, now, was }: Effect): string[] {
   if (!now || now === was.now) return [];
-  if (key === 'runs on') return String(now).split(', ');
+  if (key === 'runs on')
+    return String(now)
+      .split(', ')
+      .filter((machine) => !String(was.now).split(', ').includes(machine));
   return /^service .* running$/.test(key) ? [subject] : [];
 }
 
