@@ -65,7 +65,7 @@ function effectsOf(line: TypedLine): Effect[] {
 export function commandViewOf(line: TypedLine, earlier: readonly TypedLine[], labText: string): CommandView {
   const effects = effectsOf(line);
   const main = principal(effects);
-  const clauses = line.change ? notesOn(effects, line.change.after) : [];
+  const clauses = line.change ? notesOn(effects, line.change.after, line.text) : [];
   line.started = effects
     .filter(({ key, now, was }) => key === 'service corosync running' && now && !was.now)
     .map(({ subject }) => subject);

@@ -12,6 +12,8 @@ export interface Correction {
   readonly to: string;
   /** The line of a file that has `from`. */
   readonly written?: string;
+  /** The words are resources, and the line's setting has to move from one to the other. */
+  readonly isOwner?: boolean;
 }
 
 /** Whether a fact's key or a command may go with a password, which only the repair shows. */
@@ -35,7 +37,8 @@ export function correctionBetween(wrong: string, right: string): Correction {
   return correction.from || correction.to ? correction : { from: wrong.trim(), to: right.trim() };
 }
 
-export function adviceFor({ from, to, written }: Correction, command: string): Translated {
+export function adviceFor({ from, to, written, isOwner }: Correction, command: string): Translated {
+  if (isOwner) return NOTES.moveSetting(from, to);
   if (!QUOTABLE.test(to || from)) return NOTES.change;
   if (to === '') return NOTES.tryWithout(from);
 

@@ -9,6 +9,10 @@ export const NOTES = {
   tryValue: (word: string) => ({ ko: `\`${word}\` 값을 써 보십시오.`, en: `Try \`${word}\`.` }),
   tryAdding: (word: string) => ({ ko: `\`${word}\` 부분을 더해 보십시오.`, en: `Try adding \`${word}\`.` }),
   tryWithout: (word: string) => ({ ko: `\`${word}\` 부분을 빼 보십시오.`, en: `Try it without \`${word}\`.` }),
+  moveSetting: (from: string, to: string) => ({
+    ko: `이 설정을 \`${from}\` 리소스에서 지우고 \`${to}\` 리소스에 지정하십시오.`,
+    en: `Remove this setting from \`${from}\`, and give it to \`${to}\`.`,
+  }),
   forSecond: ({ en, ko }: Translated) => ({ ko: `둘째 줄: ${ko}`, en: `Second line: ${en}` }),
   otherValue: { ko: '다른 값이 필요합니다.', en: 'It needs another value.' },
   change: { ko: '이 줄을 고쳐야 합니다.', en: 'This line has to change.' },

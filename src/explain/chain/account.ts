@@ -54,6 +54,10 @@ function untried(told: readonly Link[], cure: Cure, { model, work }: Inquiry): B
   return step && addedStep(step, placeOf([step]), work);
 }
 
+/** The cure takes a setting from one resource, and gives it to another. */
+const isMoved = (from: Link['wanted'], to: Link['wanted']) =>
+  from.key === to.key && from.now === false && to.was.now === false;
+
 /** A step that was only left unfinished is no reason why another program has the wrong settings. */
 function unrelatedSetting(
   [{ origin, wanted }]: readonly [Link, ...Link[]],
@@ -84,7 +88,7 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
     earliest &&
     (!earliest.origin || /^(pending|elsewhere|unnoticed)$/.test(earliest.origin.kind)) &&
     mistakes.length > 0 &&
-    mistakes.every(({ step }) => step !== earliest.step);
+    mistakes.every(({ step, wanted }) => step !== earliest.step && !isMoved(wanted, earliest.wanted));
   const [first, second = isUndone ? ([earliest] as const) : undefined] = told;
   if (!first) return null;
 

@@ -13,7 +13,7 @@ import { type Change, effectsOf, haveSameValues, historyOf, idOf, isInEffect, ma
 import { chosenPort, hiddenLevel, onlyInReplay, unsynced, unusedThing } from './indirect-origins';
 import type { Inquiry } from './inquiry';
 import type { Origin } from './origin';
-import { onOtherResource } from './other-resource';
+import { restatement } from './restatement';
 
 /** Whether the model has these values too, if only on its way. */
 function isInModel({ model }: Inquiry, fact: Fact): boolean {
@@ -346,7 +346,7 @@ export function originOf(inquiry: Inquiry, wanted: Effect, step: Line): Origin |
   return omitted?.isMistake || !attempted?.isMistake
     ? (omitted ??
         attempted ??
-        onOtherResource(inquiry, wanted) ??
+        restatement(inquiry, wanted) ??
         chosenPort(inquiry, wanted) ??
         unusedThing(inquiry, step))
     : attempted;

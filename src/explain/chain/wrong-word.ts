@@ -111,7 +111,9 @@ function inTarget({ typed }: Cure, line: Line, { from, to }: Correction): Correc
 
   const step = typed.find((each) => assignmentsIn(each.line.command).some(({ name }) => from.startsWith(`${name}=`)));
   const right = step && targetOf(step.line);
-  return right && right !== own && assignmentsIn(line.command).length === 1 ? { from: own, to: right } : undefined;
+  return right && right !== own && assignmentsIn(line.command).length === 1
+    ? { from: own, to: right, isOwner: true }
+    : undefined;
 }
 
 /** The cure gives one resource a value that would be wrong as the default of all. */
@@ -125,11 +127,6 @@ export function correctionOf(inquiry: Inquiry, cure: Cure, link: Link, origin: O
   const isSet = kind === 'set' || kind === 'overwritten';
   if (kind === 'failed') return origin.isMistake ? inCommand(inquiry, cure, link, played.line) : undefined;
   if (!isSet && kind !== 'instead' && kind !== 'idle' && kind !== 'omitted') return undefined;
-
-  const [given] = assignmentsIn(played.line.command);
-  const isLacked = given && link.wanted.key === `parameter ${given.name}` && link.wanted.was.now === false;
-  const target = isLacked && inTarget(cure, played.line, { from: given.text, to: '' });
-  if (target) return target;
 
   const path = fileOf(played);
   const inSetting =

@@ -4,6 +4,7 @@ import { entryOf } from '../../../kernel/records';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { type Effect, topicOf } from '../fact';
+import { pathIn } from '../files';
 import { isWarning, principal } from '../principal';
 import { type Clause, clausesOf, placeOf } from '../wording/describe';
 import { isCommentEdit } from '../wording/edit';
@@ -54,15 +55,15 @@ const summary = ([first, ...rest]: readonly Effect[], text: Translated): Clause[
   first ? [{ place: placeOf([first, ...rest]), text, isWarning: false }] : [];
 
 /** `world` is the one at the line's end. The most telling note comes first, and backticks mark values. */
-export function notesOn(effects: readonly Effect[], world: World): Clause[] {
+export function notesOn(effects: readonly Effect[], world: World, line = ''): Clause[] {
   const byKind = groupBy(principal(effects), (effect) => kindOf(effect, world));
   const ofKinds = (...kinds: Kind[]) => kinds.flatMap((kind) => byKind.get(kind) ?? []);
   const saved = clausesOf(ofKinds('saved'), asCode);
 
-  // A service that starts writes files of its own, and would do so on any node.
+  // A service that starts writes files of its own, and would do so on any node. One that the line names is the line's.
   const starting = effects.flatMap(startedOn);
   const own = ofKinds('unsettled', 'stated').filter(
-    ({ subject, key }) => topicOf(key) !== 'file' || !starting.includes(subject),
+    ({ subject, key }) => topicOf(key) !== 'file' || !starting.includes(subject) || line.includes(pathIn(key)),
   );
 
   return [
