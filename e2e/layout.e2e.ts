@@ -100,6 +100,8 @@ test('the first lab opens with few controls, and those for time come with the fi
     'node1',
   );
   await expect(page.locator('.scrubber, .timeline-panel, [data-subject]:visible')).toHaveCount(0);
+  for (const name of ['Faults', 'Topology in the whole window'])
+    await expect(page.getByRole('button', { name, exact: true })).toBeVisible();
 
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 30', 'host');

@@ -3,12 +3,14 @@ import { useMessages } from '../../messages';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { BoltIcon } from '../../shared/ui/icons';
+import { useIsFirstLook } from '../use-first-look';
 
 /** Counts the active faults and calls `open` to show the fault panel, as does a fault that asks for a prediction. */
 export function FaultMenu({ open }: { open: () => void }) {
   const t = useMessages();
   const faults = useSession((session) => session.view.repairs.length);
   const isLocked = useSession(({ view: { locked } }) => locked.includes('faults') && locked.includes('stress'));
+  const isFirstLook = useIsFirstLook();
   useEffect(
     () =>
       usePredictions.subscribe((now, before) => {
@@ -16,6 +18,8 @@ export function FaultMenu({ open }: { open: () => void }) {
       }),
     [open],
   );
+  if (isFirstLook) return null;
+
   return (
     <button
       type="button"

@@ -4,6 +4,7 @@ import { useSettings } from '../../shared/state/settings';
 import { Icon } from '../../shared/ui/icons';
 import { Scrubber } from '../timeline/Scrubber';
 import { TopologyPanel } from '../topology/TopologyPanel';
+import { useIsFirstLook } from '../use-first-look';
 import { isStageFull, toggleFullStage } from './full-stage';
 import { useIsTimeShown } from './time-shown';
 
@@ -22,6 +23,9 @@ function FullStageToggle() {
   const label = useMessages().keys.fullStage;
   // Every change of the dock is saved in the settings.
   const isFull = useSettings(isStageFull);
+  const isFirstLook = useIsFirstLook();
+  if (isFirstLook && !isFull) return null;
+
   return (
     <button
       type="button"
