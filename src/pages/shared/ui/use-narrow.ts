@@ -1,11 +1,9 @@
-import { useSyncExternalStore } from 'react';
+import { create } from 'zustand';
 
 const narrow = matchMedia('(max-width: 899px)');
 
-function subscribe(changed: () => void): () => void {
-  narrow.addEventListener('change', changed);
-  return () => narrow.removeEventListener('change', changed);
-}
-
 /** Whether the window is too narrow for panels side by side. */
-export const useNarrow = (): boolean => useSyncExternalStore(subscribe, () => narrow.matches);
+export const useNarrow = create<boolean>()(() => narrow.matches);
+
+// A render must not read `matches`: between a resize and its event, that can make Chromium drop the event.
+narrow.addEventListener('change', ({ matches }) => useNarrow.setState(matches));
