@@ -40,7 +40,7 @@ async function download(button: Locator, name: string): Promise<string> {
   return path;
 }
 
-async function expectToContinue(page: Page, { goals, shows, goon = [], after }: Progress): Promise<void> {
+async function expectToContinue(page: Page, { goals, shows, goon = [], after = {} }: Progress): Promise<void> {
   await expectVerdicts(page, goals);
   await expectTexts(page, shows);
   await page.waitForTimeout(SETTLE_MS);
@@ -50,7 +50,12 @@ async function expectToContinue(page: Page, { goals, shows, goon = [], after }: 
     await student.focusTerminal(node);
     expect(await student.type(cmd, node, PATIENCE_MS), cmd).toMatch(new RegExp(matches, 'm'));
   }
-  await expectVerdicts(page, after);
+
+  // A finished task shows its result in place of the goals.
+  const passesAtFinish = goon.at(-1)?.cmd === 'lab finish' && Object.values(after).every((each) => each === 'met');
+  const verdict = page.locator('[data-final="true"]').getByRole('heading', { name: 'Passed', exact: true });
+
+  await (passesAtFinish ? expect(verdict).toBeVisible({ timeout: PATIENCE_MS }) : expectVerdicts(page, after));
 }
 
 async function expectGrades(page: Page, hash: string, papers: readonly Paper[]): Promise<void> {
