@@ -24,7 +24,7 @@ test('a student breaks a cluster by stepping, repairs it and hands the result in
       timeout: 2000,
     });
   }).toPass({ intervals: [0] });
-  await power('Pull the plug');
+  await power('Cut the power');
   await pause.click();
   await student.focusTerminal('node2');
   expect(await student.type('sleep 40; pcs resource', 'node2')).toContain('LOCKED');

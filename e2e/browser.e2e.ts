@@ -49,7 +49,7 @@ test('the final exercise, typed from its Korean text: the post is read before an
   await page.keyboard.press('Alt+p');
   await expect(page.getByRole('button', { name: '일시 정지' })).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: `${active} 전원`, exact: true }).click();
-  await page.getByRole('menuitem', { name: '전원 뽑기' }).click();
+  await page.getByRole('menuitem', { name: '전원 끊기' }).click();
   const reload = panel.getByRole('button', { name: '새로 고침' });
   await reload.click();
   await expect(status).toContainText('일시 정지 상태');

@@ -44,7 +44,7 @@ test('a fault is run again with a changed setting', async ({ page }) => {
   await student.chooseSettings('en', 'light');
   await page.goto('./#cluster=trio');
   await page.getByRole('button', { name: 'Power of node1' }).click();
-  await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
+  await page.getByRole('menuitem', { name: 'Cut the power' }).click();
   await student.focusTerminal('node2');
   await student.type('sleep 30; pcs stonith update kvm pcmk_delay_base=7s', 'node2');
   await page.getByRole('button', { name: 'Repeat the fault' }).click();

@@ -61,11 +61,11 @@ test('a click on a tab is enough to type there', async ({ page }) => {
   await expect(page.getByRole('tab', { name: /\bnode2\b/ }).locator('.unseen-mark')).toHaveCount(0);
 });
 
-test('pulling a plug darkens the machine, and undo brings it back', async ({ page }) => {
+test('a power cut darkens the machine, and undo brings it back', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { address: './#cluster=trio' });
   await page.getByRole('button', { name: 'Power of node3' }).click();
-  await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
+  await page.getByRole('menuitem', { name: 'Cut the power' }).click();
   await expect(page.locator('.card[data-machine="node3"]')).toHaveAttribute('data-state', 'off');
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect(page.locator('.card[data-machine="node3"]')).toHaveAttribute('data-state', 'member');

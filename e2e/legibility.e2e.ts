@@ -64,7 +64,7 @@ for (const [lab, { slip, repair }] of Object.entries(LABS))
     }
 
     await page.getByRole('button', { name: 'Power of node1' }).click();
-    await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
+    await page.getByRole('menuitem', { name: 'Cut the power' }).click();
     await expect(page.locator('[data-shot=node1]')).toBeVisible({ timeout: 60_000 });
     await page.keyboard.press('Alt+p');
     await expectLegible(student, 'fault');
@@ -99,7 +99,7 @@ for (const count of [2, 7, 16])
     expect(await student.type('pcs resource create vip IPaddr2 ip=172.20.1.200 --wait', 'srv1')).toContain('running');
     const holder = await page.locator('.chip[data-resource=vip][data-state=started]').getAttribute('data-machine');
     await page.getByRole('button', { name: `Power of ${holder}`, exact: true }).click();
-    await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
+    await page.getByRole('menuitem', { name: 'Cut the power' }).click();
     await expect(page.locator('.topology-head')).toContainText('vip failed over', { timeout: 120_000 });
     await page.keyboard.press('Alt+p');
 

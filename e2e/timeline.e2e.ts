@@ -16,7 +16,7 @@ test('back to before a fault, another way from there, and the same world in a fr
   await page.waitForTimeout(500);
   await student.showTime();
   await page.getByRole('button', { name: 'Power of node3' }).click();
-  await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
+  await page.getByRole('menuitem', { name: 'Cut the power' }).click();
   await student.focusTerminal('node1');
   await student.type('sleep 300; echo two > /root/note', 'node1');
   await expect(off(page, 'node3')).toHaveCount(1);

@@ -56,8 +56,8 @@ hints:
       ko: 복제만 끊어지면 Pacemaker가 그 사실을 압니까?
       en: If only replication fails, does Pacemaker know?
     diagnosis: &window
-      ko: node1의 eth2 케이블을 뽑습니다. node1이 혼자 쓰도록 시계를 진행시킨 뒤 node1의 전원을 뽑습니다.
-      en: Pull node1's eth2 cable. Let the clock run so that node1 writes alone, and then pull its plug.
+      ko: node1의 eth2 케이블을 뽑습니다. node1이 혼자 쓰도록 시계를 진행시킨 뒤 node1의 전원을 끊습니다.
+      en: Pull node1's eth2 cable. Let the clock run so that node1 writes alone, and then cut its power.
     do: &run
       - fault: {kind: cable, machine: node1, nic: eth2, plugged: false}
       - wait: 20

@@ -55,8 +55,8 @@ hints:
       ko: pcs property config를 확인합니다. 이 클러스터는 어떤 경우에 페일오버하지 않고 노드를 기다립니까?
       en: Read pcs property config. When does this cluster wait for a node instead of failing over?
     diagnosis: &window
-      ko: node1을 재부팅합니다. 클러스터를 정상적으로 떠난 뒤, 다시 합류하기 전에 전원을 뽑습니다.
-      en: Reboot node1. Pull its plug after it has left the cluster cleanly, and before it joins again.
+      ko: node1을 재부팅합니다. 클러스터를 정상적으로 떠난 뒤, 다시 합류하기 전에 전원을 끊습니다.
+      en: Reboot node1. Cut its power after it has left the cluster cleanly, and before it joins again.
     do: &run
       - fault: {kind: power, machine: node1, action: reboot}
       - wait: 8

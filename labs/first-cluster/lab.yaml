@@ -54,7 +54,7 @@ goals:
 
   - id: survived
     text:
-      ko: 가상 IP를 가진 노드의 전원을 뽑으면 다른 노드가 주소를 넘겨받습니다.
+      ko: 가상 IP를 가진 노드의 전원을 끊으면 다른 노드가 주소를 넘겨받습니다.
       en: The node with the virtual IP loses power, and another node takes over the address.
     latched: true
     settling: >-
@@ -64,14 +64,14 @@ goals:
       && cib(n, "//node_state[starts-with(@uname, '" + lost + "')]//lrm_resource[starts-with(@type, 'IPaddr')]/lrm_rsc_op[@operation='start' and @rc-code='0']")))
     checks:
       - holds: "['node1', 'node2', 'node3'].exists(n, !machines[n].running)"
-        otherwise: {ko: 세 노드가 모두 켜져 있습니다. 가상 IP를 가진 노드의 전원만 뽑으십시오., en: All three nodes are on. Pull only the plug of the node that has the virtual IP.}
+        otherwise: {ko: 세 노드가 모두 켜져 있습니다. 가상 IP를 가진 노드의 전원만 끊으십시오., en: All three nodes are on. Cut only the power of the node that has the virtual IP.}
       - holds: size(['node1', 'node2', 'node3'].filter(n, machines[n].running)) == 2
         otherwise: {ko: 세 노드 중 두 대는 켜져 있어야 쿼럼이 유지됩니다., en: Two of the three nodes must stay up to keep quorum.}
       # The survivors' CIB keeps the history of a lost node until it returns, so it tells what that node was running.
       - holds: >-
           ['node1', 'node2', 'node3'].exists(lost, !machines[lost].running && ['node1', 'node2', 'node3'].exists(n, machines[n].cluster.quorate
           && cib(n, "//node_state[starts-with(@uname, '" + lost + "')]//lrm_resource[starts-with(@type, 'IPaddr')]/lrm_rsc_op[@operation='start' and @rc-code='0']")))
-        otherwise: {ko: 가상 IP를 가진 채 꺼진 노드가 없습니다. 정상 종료하는 노드는 주소를 먼저 넘겨줍니다. 꺼진 노드를 켠 뒤 주소를 가진 노드의 전원을 뽑으십시오., en: 'No node lost power while it had the virtual IP. A node that is shut down hands the address over first. Power the node on, then pull the plug of the one that has the address.'}
+        otherwise: {ko: 가상 IP를 가진 채 꺼진 노드가 없습니다. 정상 종료하는 노드는 주소를 먼저 넘겨줍니다. 꺼진 노드를 켠 뒤 주소를 가진 노드의 전원을 끊으십시오., en: 'No node lost power while it had the virtual IP. A node that is shut down hands the address over first. Power the node on, then cut the power of the one that has the address.'}
       - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && machines[n].cluster.quorate && '192.168.90.200' in machines[n].addresses.eth1)"
         otherwise: {ko: 주소가 아직 다른 노드로 옮겨지지 않았습니다., en: The address has not moved to another node yet.}
 
@@ -143,8 +143,8 @@ hints:
   - goal: survived
     each: *nodes
     when: runs('ocf ip=192.168.90.200') == '$node' && size(machines.$node.cluster.online) >= 3
-    nudge: {ko: 가상 IP를 가진 노드의 전원을 뽑습니다., en: Pull the plug of the node that has the virtual IP.}
-    diagnosis: {ko: '구성도에서 $node의 전원 버튼을 누르고 "전원 뽑기"를 선택합니다. host에서 virsh destroy를 실행해도 됩니다.', en: 'In the topology, press the power button of $node and choose “Pull the plug”. Running virsh destroy on host does the same.'}
+    nudge: {ko: 가상 IP를 가진 노드의 전원을 끊습니다., en: Cut the power of the node that has the virtual IP.}
+    diagnosis: {ko: '구성도에서 $node의 전원 버튼을 누르고 "전원 끊기"를 선택합니다. host에서 virsh destroy를 실행해도 됩니다.', en: 'In the topology, press the power button of $node and choose “Cut the power”. Running virsh destroy on host does the same.'}
     command: {machine: host, type: virsh destroy $node}
   - {goal: back, each: *nodes, when: *off, nudge: *off-look, diagnosis: *off-why, command: *power-on}
   - goal: back

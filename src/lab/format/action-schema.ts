@@ -16,8 +16,8 @@ export const action = z.union([
   }),
   z.strictObject({
     powerOff: field(machineReference, {
-      en: "Pulls a machine's plug: node1.",
-      ko: '머신의 전원을 뽑습니다. 예: node1',
+      en: "Cuts a machine's power: node1.",
+      ko: '머신의 전원을 끊습니다. 예: node1',
     }),
   }),
   z.strictObject({

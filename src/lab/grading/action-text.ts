@@ -5,7 +5,7 @@ import { faultOf } from './actions';
 
 const POWER: Readonly<Record<PowerAction, (machine: string) => Translated>> = {
   on: (machine) => ({ ko: `${machine}의 전원을 켰습니다.`, en: `${machine} was powered on.` }),
-  off: (machine) => ({ ko: `${machine}의 전원을 뽑았습니다.`, en: `${machine} lost its power.` }),
+  off: (machine) => ({ ko: `${machine}의 전원을 끊었습니다.`, en: `${machine} lost its power.` }),
   reset: (machine) => ({ ko: `${machine}의 리셋 버튼을 눌렀습니다.`, en: `${machine} was reset.` }),
   crash: (machine) => ({ ko: `${machine}의 커널이 크래시했습니다.`, en: `The kernel of ${machine} crashed.` }),
   shutdown: (machine) => ({ ko: `${machine} 머신을 종료했습니다.`, en: `${machine} was shut down.` }),

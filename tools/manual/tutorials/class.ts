@@ -13,7 +13,7 @@ const WORDS = {
   en: {
     suffix: '',
     power: 'Power of node1',
-    off: 'Pull the plug',
+    off: 'Cut the power',
     on: 'Power on',
     next: /^Next$/,
     unsure: 'I don’t know',
@@ -23,7 +23,7 @@ const WORDS = {
   ko: {
     suffix: '.ko',
     power: 'node1 전원',
-    off: '전원 뽑기',
+    off: '전원 끊기',
     on: '전원 켜기',
     next: /^다음$/,
     unsure: '모르겠습니다',

@@ -6,7 +6,7 @@ const en = {
   refused: 'This cluster can’t be rehearsed',
   title: (name: string) => `Rehearsal of ${name}`,
   intro:
-    'This is a simulated copy of your cluster, and nothing you do here reaches the real one. Pull a plug in the topology, or try a pcs command before you type it in production.',
+    'This is a simulated copy of your cluster, and nothing you do here reaches the real one. Cut a node’s power in the topology, or try a pcs command before you type it in production.',
   stress: 'Run the stress test',
   export: 'Export the copy',
   storage: 'The copy holds no passwords, and is saved in this browser only. A lab can start from its backup.',
@@ -31,7 +31,7 @@ const ko: typeof en = {
   refused: '이 클러스터는 리허설할 수 없습니다',
   title: (name) => `${name} 리허설`,
   intro:
-    '실제 클러스터를 시뮬레이션한 사본이며, 여기서 하는 작업은 실제 클러스터에 영향을 주지 않습니다. 구성도에서 전원을 뽑아 보거나, 운영 환경에 입력할 pcs 명령을 미리 실행해 보십시오.',
+    '실제 클러스터를 시뮬레이션한 사본이며, 여기서 하는 작업은 실제 클러스터에 영향을 주지 않습니다. 구성도에서 전원을 끊어 보거나, 운영 환경에 입력할 pcs 명령을 미리 실행해 보십시오.',
   stress: '스트레스 테스트 실행',
   export: '사본 내보내기',
   storage: '사본에는 비밀번호가 없으며 이 브라우저에만 저장됩니다. 내보낸 사본은 실습의 시작 상태로 쓸 수 있습니다.',

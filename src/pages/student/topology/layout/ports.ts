@@ -27,10 +27,11 @@ export interface Panel {
   readonly cords: readonly Cord[];
 }
 
+/** Only a physical server's cord can be pulled. A virtual machine is switched off, and fencing may start it again. */
 export const cordsOf = ({ hardware, power }: MachineView): readonly Omit<Cord, 'y'>[] =>
   hardware?.cords.length
     ? hardware.cords
-    : [{ pdu: null, isOutletOn: true, isPulled: hardware ? !hardware.isPlugged : power === 'off' }];
+    : [{ pdu: null, isOutletOn: hardware !== undefined || power !== 'off', isPulled: hardware?.isPlugged === false }];
 
 /** Bonds and bridges have no cables of their own. */
 export const cabledNics = ({ nics }: MachineView) =>
