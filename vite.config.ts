@@ -16,10 +16,23 @@ import { startWorlds, worldFiles } from './tools/build/worlds.ts';
 
 const PAGES = ['index.html', 'class.html', 'lms.html', ...(process.env.WITHOUT_STUDIO ? [] : ['studio.html'])];
 
+const NEXT_STEP = ['src/pages/student/next/StepCard.tsx'];
+const RESULT = [
+  'src/pages/student/result/Result.tsx',
+  'src/pages/student/finale/play-finale.ts',
+  'src/pages/student/finale/PlaybackBanner.tsx',
+  'src/pages/student/finale/PlayingNote.tsx',
+  'src/pages/student/finale/DowntimeCard.tsx',
+];
+
 const PAGE_GROUPS: readonly Group[] = [
   ['launch', ['src/pages/student/launch.ts']],
   ['page', ['src/pages/student/boot.ts']],
   ['panels', ['src/pages/student/dock/later-panels.ts']],
+  // Without groups, the end of a lab arrives in fifty small files.
+  ['progress', NEXT_STEP, RESULT],
+  ['next-step', NEXT_STEP],
+  ['result', RESULT],
 ];
 
 /** Apart from the page's own code, so that the three are compiled side by side and run in shorter tasks. */

@@ -70,6 +70,7 @@ const GROUPS: readonly Group[] = [
   ['virsh', VIRSH],
   ['trials', ['src/engine/feeds/health-trials.ts', 'src/lab/grading/behaviours.ts']],
   ['weaknesses', ['src/lab/grading/weaknesses/index.ts']],
+  ['later-syntax', ['src/programs/cluster/pcs/profile/later-syntax-error.ts']],
   ['drill-ticket', ['src/engine/drills/linked-ticket.ts']],
 ];
 
