@@ -74,6 +74,11 @@ describe.each(chapters)('$entry.id', ({ entry, text, explainers, questions, outp
     expect(questions).not.toEqual([]);
   });
 
+  test('the questions within its text ask for a command', () => {
+    const asked = text.flatMap((block) => ('question' in block ? block.question : []));
+    expect(idsOf(questions.filter((each) => 'task' in each))).toEqual(expect.arrayContaining(asked));
+  });
+
   test('every note finds a line of its own in the recorded output', () => {
     const expectPlaced = (output = '', notes: readonly Note[]) =>
       expect(annotate(output, notes).flatMap(({ note }) => note?.at ?? [])).toEqual(notes.map(({ at }) => at));

@@ -85,6 +85,8 @@ const block = z.union([
   z.strictObject({ show: z.string(), notes: z.array(note).check(z.minLength(1)) }),
   /** One command as it is written, with its recorded output under each tool set. */
   z.strictObject({ compare: z.string() }),
+  /** The id of a command question that is asked here instead of at the chapter's end. */
+  z.strictObject({ question: z.string() }),
   /** A side note on where the chapter differs from the lecture slides. */
   z.strictObject({ slides: translated }),
 ]);

@@ -58,6 +58,7 @@ text:
       node3# pcs booth create ip 192.168.90.222
       node1# pcs resource create app ocf:pacemaker:Dummy --disabled; pcs constraint ticket add webticket app loss-policy=stop; pcs resource enable app
       node3# pcs resource create app ocf:pacemaker:Dummy --disabled; pcs constraint ticket add webticket app loss-policy=stop; pcs resource enable app
+  - question: booth-constraint
   - ko: |
       처음 한 번은 직접 티켓을 부여해야 서비스가 시작됩니다.
     en: |

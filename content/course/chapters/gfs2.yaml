@@ -106,6 +106,7 @@ text:
       The DLM keeps the locks of each volume group and each file system apart, in a **lockspace**. The other nodes add the disk to LVM's list of devices, and join the group's lockspace.
   - type: |
       node2-4# lvmdevices --adddev /dev/sdd; vgchange --lock-start vg_gfs2
+  - question: gfs2-hang
   - ko: |
       ### 파일 시스템 만들기
 
@@ -272,18 +273,15 @@ questions:
       node1-3# mount /dev/sdb /mnt
       host# virsh destroy node1
       wait# 12
-    show: node2# dlm_tool ls
-    ask:
-      ko: node1이 죽은 뒤 다른 노드에서 파일 시스템 접근이 모두 멈추었습니다. 무엇을 고쳐야 합니까?
-      en: node1 has crashed, and all access to the file system hangs on the other nodes. What must you fix?
-    choices:
-      - ko: 펜싱
-        en: Fencing.
-      - ko: 저널의 수
-        en: The number of journals.
-      - ko: 쿼럼
-        en: Quorum.
-    evidence:
-      at: wait fencing
-      ko: DLM이 node1의 펜싱을 기다리고 있으며 그때까지 잠금을 내주지 않습니다.
-      en: The DLM is waiting for node1 to be fenced, and grants no locks until then.
+    task:
+      ko: 다른 클러스터에서 node1의 전원이 나간 뒤 모든 노드의 GFS2 쓰기가 멈췄고, `dlm_tool ls`에는 `wait fencing`이 나옵니다. 펜스 장치 `kvm`은 암호가 틀려 로그인하지 못합니다(올바른 암호는 `centos`). node1이 꺼진 것은 직접 확인했습니다. 쓰기가 재개되게 하십시오.
+      en: In another cluster, node1 has lost power. Writes to GFS2 hang on every node, and `dlm_tool ls` says `wait fencing`. The fence device `kvm` has a wrong password (it should be `centos`). You have checked that node1 is off. Get the writes going again.
+    machine: node2
+    solution: pcs stonith update kvm password=centos
+    wrong: pcs resource cleanup dlm
+    check: |
+      wait# 30
+      node2# timeout -s KILL 30 sh -c 'echo two >> /mnt/log'
+    because:
+      ko: DLM은 node1의 펜싱이 확인될 때까지 잠금을 내주지 않습니다. 확인된 뒤에는 node2가 다시 쓸 수 있었습니다.
+      en: The DLM grants no locks until node1 is known to be fenced. Once it was, node2 could write again.

@@ -121,6 +121,7 @@ text:
       - at: Cannot access
         ko: node2는 볼륨 그룹을 찾았지만 활성화할 수는 없습니다. 시스템 ID가 막은 것입니다.
         en: node2 finds the group, but may not activate it. That is the system ID at work.
+  - question: lvm-unprepared
   - ko: |
       ### 클러스터에 넘기기
 
@@ -279,19 +280,15 @@ questions:
     after: volume
     prepare: |
       node2# lvmdevices -y --deldev /dev/sdb
+    task:
+      ko: 다른 클러스터에서 node1이 공유 디스크 `/dev/sdb`의 볼륨 그룹 `data`를 쓰고 있습니다. node2에서는 디스크는 보이지만 `vgs --foreign`에 이 그룹이 나오지 않습니다. node2가 넘겨받을 수 있게 준비하십시오.
+      en: In another cluster, node1 uses the volume group `data` on the shared disk `/dev/sdb`. node2 sees the disk, but `vgs --foreign` doesn't list the group there. Prepare node2 to take it over.
+    machine: node2
+    solution: lvmdevices --adddev /dev/sdb
+    wrong: partprobe /dev/sdb
+    check: |
       node1# pcs node standby node1; sleep 30
-    show: node1# pcs status | grep -E 'lvm' | sed 's/ at .*//'
-    ask:
-      ko: 그룹이 node2를 건너뛰고 node3에서 시작되었습니다. node2에서 무엇을 확인해야 합니까?
-      en: The group skipped node2 and started on node3. What should you check on node2?
-    choices:
-      - ko: 디스크가 LVM의 장치 목록에 있는지
-        en: That the disk is in LVM's list of devices
-      - ko: 마운트 지점이 있는지
-        en: That the mount point exists
-      - ko: 볼륨 그룹의 시스템 ID가 node2인지
-        en: That the volume group's system ID is node2
-    evidence:
-      at: not visible
-      ko: 에이전트가 볼륨 그룹 자체를 찾지 못합니다. 시스템 ID는 에이전트가 바꾸며, 마운트는 그다음 단계입니다.
-      en: The agent cannot find the volume group at all. It changes the system ID itself, and mounting comes later.
+      node2# findmnt /srv
+    because:
+      ko: 이제 node2의 LVM이 이 디스크를 사용할 수 있습니다. 시험 삼아 node1을 대기 상태로 바꾸자 node2가 볼륨을 마운트했습니다.
+      en: LVM on node2 may now use the disk. When node1 was put in standby as a test, node2 mounted the volume.

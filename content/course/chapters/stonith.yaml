@@ -57,17 +57,18 @@ text:
       ### 펜스 레이스
 
       2노드 클러스터의 링크가 끊기면 두 노드 모두 쿼럼을 가진 채 서로를 펜싱하려 합니다. 이를 **펜스 레이스**(fence race)라고 하며 둘 다 꺼질 수도 있습니다. 노드마다 장치를 하나씩 만들고, 살아남아야 할 노드를 대상으로 하는 장치에 `pcmk_delay_base=5s`를 설정합니다.
-
-      ### SBD를 이용한 자체 펜싱
-
-      전원 장치가 없으면 노드가 스스로를 펜싱하게 할 수 있습니다. **워치독**(watchdog)은 소프트웨어가 계속 갱신하지 않으면 머신을 리셋하는 타이머입니다. SBD 데몬은 노드가 쿼럼을 잃거나 멈추면 갱신을 중단합니다. 다른 노드는 `stonith-watchdog-timeout`이 지나면 그 노드가 리셋되었다고 간주합니다. 이 값은 보통 SBD 자체 타임아웃(5초)의 두 배로 잡습니다. 쿼럼에 의존하는 방식이므로 2노드에서는 타이브레이커나 쿼럼 장치, 또는 SBD용 공유 디스크가 더 필요합니다. SBD를 켜려면 클러스터를 재시작해야 합니다.
     en: |
       If fencing keeps failing, `pcs stonith confirm NODE` tells the cluster that a node is off. The cluster believes you without checking, so use it only after you have cut the power yourself.
 
       ### The fence race
 
       When the link of a two-node cluster fails, both nodes have quorum and try to fence each other. In this **fence race**, both may lose power. Create one device per node, and set `pcmk_delay_base=5s` on the device that targets the node that should survive.
+  - question: stonith-delay
+  - ko: |
+      ### SBD를 이용한 자체 펜싱
 
+      전원 장치가 없으면 노드가 스스로를 펜싱하게 할 수 있습니다. **워치독**(watchdog)은 소프트웨어가 계속 갱신하지 않으면 머신을 리셋하는 타이머입니다. SBD 데몬은 노드가 쿼럼을 잃거나 멈추면 갱신을 중단합니다. 다른 노드는 `stonith-watchdog-timeout`이 지나면 그 노드가 리셋되었다고 간주합니다. 이 값은 보통 SBD 자체 타임아웃(5초)의 두 배로 잡습니다. 쿼럼에 의존하는 방식이므로 2노드에서는 타이브레이커나 쿼럼 장치, 또는 SBD용 공유 디스크가 더 필요합니다. SBD를 켜려면 클러스터를 재시작해야 합니다.
+    en: |
       ### Self-fencing with SBD
 
       Without a power device, a node can fence itself. A **watchdog** is a timer that resets the machine unless software keeps restarting it. The SBD daemon stops doing so when its node loses quorum or hangs. After `stonith-watchdog-timeout`, typically twice SBD's own timeout of five seconds, the other nodes assume that the node has reset. This relies on quorum, so two nodes also need a tie-breaker, a quorum device or a shared SBD disk. Enabling SBD requires a cluster restart.

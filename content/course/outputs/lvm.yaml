@@ -33,6 +33,3 @@ questions:
   lvm-foreign: |2-
       VG   System ID
       data node1.example.com
-  lvm-unprepared: |2-
-        * lvm	(ocf:heartbeat:LVM-activate):	 Started node3
-      * lvm start on node2 returned 'error' (Volume group[data] doesn't exist, or not visible on this node!)

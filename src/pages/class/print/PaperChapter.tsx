@@ -31,7 +31,7 @@ export function PaperChapter({ title, chapter, outputs, withKey }: Props) {
   const contentOf = (block: Block) => {
     if ('type' in block) return commandsIn(block.type);
     if ('diagram' in block) return <DiagramFigure diagram={block} />;
-    if ('slides' in block) return null;
+    if ('slides' in block || 'question' in block) return null;
     if ('en' in block) return prose(block);
     return 'show' in block ? (
       <>

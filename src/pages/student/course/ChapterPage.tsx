@@ -1,4 +1,3 @@
-import { useRef } from 'react';
 import { labsOf, questionsOf } from '../../../course/contents';
 import type { Entry } from '../../../course/schema';
 import { entryOf } from '../../../kernel/records';
@@ -15,14 +14,16 @@ import { useChapter } from './route';
 
 export function ChapterPage({ entry }: { entry: Entry }) {
   const t = useMessages(courseMessages);
-  const { explainers } = useChapter(entry).chapter;
+  const { text, explainers } = useChapter(entry).chapter;
   const edition = useProgress((progress) => progress.edition);
   const labs = labsOf(entry, edition);
-  const questions = useRef<HTMLDivElement>(null);
+  const inText = text.flatMap((block) => ('question' in block ? block.question : []));
+  const atEnd = questionsOf(entry).filter((id) => !inText.includes(id));
 
   const showQuestions = () => {
     const { cards } = useProgress.getState();
-    const unanswered = questions.current?.children[questionsOf(entry).findIndex((id) => !entryOf(cards, id))];
+    const first = [...inText, ...atEnd].find((id) => !entryOf(cards, id));
+    const unanswered = document.querySelector(`[data-question-id="${first}"]`);
     unanswered?.scrollIntoView();
     unanswered?.querySelector<HTMLElement>('input, select, button')?.focus({ preventScroll: true });
   };
@@ -33,21 +34,16 @@ export function ChapterPage({ entry }: { entry: Entry }) {
         {t.minutes(entry.minutes)} · {t.difficulty[entry.difficulty]}
       </p>
       <ChapterText entry={entry} />
-      {explainers.length > 0 && (
-        <>
-          <h3>{t.explainer}</h3>
-          <p className="course-note">{t.apart}</p>
-        </>
-      )}
+      <h3>{t.questions}</h3>
+      {explainers.length > 0 && <p className="course-note">{t.apart}</p>}
       {explainers.map((explainer) => (
         <ExplainerCard key={explainer.id} explainer={explainer} />
       ))}
-      <h3>{t.questions}</h3>
-      <div ref={questions}>
-        {questionsOf(entry).map((id) => (
-          <QuestionCard key={id} entry={entry} id={id} />
-        ))}
-      </div>
+      {atEnd.map((id) => (
+        <div key={id} data-question-id={id}>
+          <QuestionCard entry={entry} id={id} />
+        </div>
+      ))}
       <NextStep chapter={{ id: entry.id, showQuestions }} />
       {labs.length > 0 && <h3>{t.labs}</h3>}
       {labs.map((id) => (

@@ -13,6 +13,7 @@ import { Comparison } from './Comparison';
 import { DiagramFigure } from './DiagramFigure';
 import { Definition } from './Glossary';
 import { courseMessages } from './messages';
+import { QuestionCard } from './QuestionCard';
 import { useChapter } from './route';
 import { SetupButton } from './SetupButton';
 
@@ -47,6 +48,16 @@ export function ChapterText({ entry, isReference = false }: Props) {
   const contentOf = (block: Block) => {
     if ('type' in block) return <Commands script={block.type} />;
     if ('diagram' in block) return <DiagramFigure diagram={block} />;
+    if ('question' in block) {
+      if (isReference) return null;
+
+      return (
+        <div data-question-id={block.question}>
+          <h3>{t.beforeReadingOn}</h3>
+          <QuestionCard entry={entry} id={block.question} />
+        </div>
+      );
+    }
     if ('show' in block) {
       return (
         <>

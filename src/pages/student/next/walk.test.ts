@@ -113,19 +113,19 @@ function wordsIn(content: unknown): number {
   return Object.values(content).reduce((sum: number, part) => sum + wordsIn(part), 0);
 }
 
-/** A chapter's stated minutes, spread over its words and cut wherever it has the reader type in the terminal. */
+/** A chapter's stated minutes, spread over its words and cut where its text asks for a command and checks it. */
 async function passagesOf({ id, minutes }: Entry): Promise<number[]> {
   const { text, ...ending } = await loadChapter(id);
   const passages: object[][] = [[]];
   for (const block of [...text, ending]) {
-    if ('type' in block) passages.push([]);
+    if ('question' in block) passages.push([]);
     else passages.at(-1)!.push(block);
   }
 
   return passages.map((passage) => (minutes * wordsIn(passage)) / wordsIn(passages));
 }
 
-/** The steps in which reading exceeds the limit. A chapter's own commands interrupt it only if it can't fit otherwise. */
+/** The steps in which reading exceeds the limit. Commands that a reader may merely copy don't interrupt it. */
 async function longReadings(turns: Turn[]): Promise<string[]> {
   const found: string[] = [];
   let sinceTyping = 0;
@@ -136,8 +136,7 @@ async function longReadings(turns: Turn[]): Promise<string[]> {
       continue;
     }
 
-    const isLong = target.kind === 'chapter' && target.minutes > READING_MINUTES_MAX;
-    const [first = 0, ...rest] = isLong ? await passagesOf(target.entry) : [target.minutes];
+    const [first = 0, ...rest] = target.kind === 'chapter' ? await passagesOf(target.entry) : [target.minutes];
     const stretches = [sinceTyping + first, ...rest];
     if (Math.max(...stretches) > READING_MINUTES_MAX) found.push(target.key);
     sinceTyping = stretches.at(-1)!;
