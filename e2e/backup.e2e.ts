@@ -14,7 +14,7 @@ async function openFile(page: Page, file: Buffer | string): Promise<void> {
 test('half a challenge is finished in another profile and earns full points', async ({ page, browser }) => {
   const atSchool = new Student(page);
   await atSchool.open('en', { address: './#lab=first-cluster&mode=challenge&class' });
-  await expect(page.locator('.lab-panel')).toContainText('Your task');
+  await expect(page.locator('.lab-panel')).toContainText('What to do');
   await atSchool.focusTerminal('node1');
   await atSchool.type('pcs cluster setup hello node{1,2,3}.example.com --enable --start --wait=90', 'node1');
   await atSchool.type('pcs property set stonith-enabled=false', 'node1');

@@ -9,7 +9,7 @@ test('a link opens challenge mode, which is completed without seeing a command',
   const student = new Student(page);
   await student.open('en', { address: './#lab=tie-breaker&mode=challenge' });
   const panel = page.locator('.lab-panel');
-  await expect(panel).toContainText('Your task');
+  await expect(panel).toContainText('What to do');
   await expect(panel.locator('.command, .attempt-note')).toHaveCount(0);
 
   await test.step('the text has most of the height, and the current goal is in sight with its reason', async () => {

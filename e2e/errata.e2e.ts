@@ -51,7 +51,7 @@ test('a line that succeeds gets the erratum of its kind', async ({ page }) => {
 test('challenge mode shows no erratum', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { address: './#lab=tie-breaker&mode=challenge' });
-  await expect(page.locator('.lab-panel')).toContainText('Your task');
+  await expect(page.locator('.lab-panel')).toContainText('What to do');
   await student.focusTerminal('node1');
   await student.type(MISTAKE, 'node1');
   await page.waitForTimeout(2000);

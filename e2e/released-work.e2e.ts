@@ -68,7 +68,8 @@ async function expectGrades(page: Page, hash: string, papers: readonly Paper[]):
     const row = page.locator(`tr[data-source="${basename(file)}"]`);
     await expect(row).toHaveAttribute('data-standing', standing);
     await expect(row).toContainText(name);
-    if (note) await expect(row).toContainText(note);
+    // Release 1.1 called a drill's solution its debrief.
+    if (note) await expect(row).toContainText(note.replace('debrief', 'solution'));
     const shown = await row.innerText();
     if (points) expect(keepsGrade(shown, points), `${shown} had ${points}`).toBe(true);
   }

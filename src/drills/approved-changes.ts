@@ -32,8 +32,8 @@ const JOBS = ['schema-upgrade', 'reindex', 'year-end', 'bulk-import'];
 
 const firewallKept = (nodes: readonly string[]): ApprovedChange => ({
   text: {
-    ko: '노드의 firewalld는 켜 두고, 필요한 포트만 엽니다.',
-    en: 'firewalld stays on in the nodes, with only the needed ports open.',
+    ko: '노드의 방화벽(firewalld)은 켜 두고, 필요한 포트만 엽니다.',
+    en: 'The firewall (firewalld) stays on in the nodes, with only the needed ports open.',
   },
   script: '',
   holds: nodes.map((node) => `![${UNUSED_PORTS}].exists(port, allows('${node}', '{{public}}.5', port))`).join(' && '),
@@ -88,8 +88,8 @@ export function approvedChangesOf(
     },
     {
       text: {
-        ko: `${job} 리소스는 다음 릴리스를 위해 준비한 것입니다. 서비스와의 코로케이션을 유지하고, 비활성화한 채로 둡니다.`,
-        en: `The resource ${job} is prepared for the next release. It stays colocated with the service, and disabled.`,
+        ko: `${job} 리소스는 다음 릴리스를 위해 준비한 것입니다. 서비스와 같은 노드에 두는 설정(코로케이션)을 유지하고, 비활성화한 채로 둡니다.`,
+        en: `The resource ${job} is prepared for the next release. It stays disabled, and tied to the service's node (colocation).`,
       },
       script: `a# pcs resource create ${job} ocf:pacemaker:Dummy --disabled; pcs constraint colocation add ${job} with {{group}}`,
       holds: configured(

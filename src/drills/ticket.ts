@@ -116,7 +116,7 @@ ${test}
 
 ## 유지할 것
 
-다음은 승인된 설정이며 원인이 아닙니다. 수리한 뒤에도 남아 있어야 합니다.
+다음은 승인된 설정이며 원인이 아닙니다. 동작 원리는 몰라도 되며, 그대로 남겨 두기만 하면 됩니다.
 
 ${kept('ko')}
 
@@ -149,7 +149,7 @@ ${test}
 
 ## What to keep
 
-These settings are approved, and none of them is a cause. They must still be there after your repair.
+These settings are approved, and none of them is a cause. You needn't know how they work: just leave them in place.
 
 ${kept('en')}
 

@@ -29,7 +29,7 @@ const written = { ...lab, 'challenge.en.md': 'Call it {{name}}.', 'challenge.ko.
 
 test('a lab without a challenge text gets its introduction and visible goals', () => {
   const { en } = readLab(null, lab).challenge!;
-  expect(en).toContain('# Rename\n\nThe machine `node1` has moved.\n\n## Your task\n\n1. node1 is called web1.\n\n>');
+  expect(en).toContain('# Rename\n\nThe machine `node1` has moved.\n\n## What to do\n\n1. node1 is called web1.\n\n>');
   expect(en).not.toMatch(/hostnamectl|secret/);
 });
 

@@ -13,11 +13,11 @@ const COMMAND_FENCE = /^```(?:(?:sh|bash|shell|console) +\S+(?:, \S+)*|host|qdev
 
 const FALLBACK = {
   ko: {
-    heading: '과제',
+    heading: '할 일',
     note: '이 실습에는 도전용 본문이 따로 없습니다. 필요한 값이 여기에 없으면 힌트를 보거나 도전을 끄십시오.',
   },
   en: {
-    heading: 'Your task',
+    heading: 'What to do',
     note: 'This lab has no text written for a challenge. If a value that you need is missing, see the hints or turn the challenge off.',
   },
 };

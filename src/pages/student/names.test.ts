@@ -7,6 +7,9 @@ const RETIRED = {
   drill: /troubleshoot\b|hidden fault|drill set|문제 해결|숨은 결함/i,
   exam: /(practical|mock) exam|\bpapers?\b|실기 시험|모의 ?시험|문제지/i,
   sandbox: /practice cluster|live demo|workspace|\bworlds?\b|연습용 클러스터|라이브 데모|작업 화면|실습 환경/i,
+  backup: /open saved work|저장한 작업 열기/i,
+  'stress test': /more faults|다른 장애도 시험/i,
+  skill: /any topic|모든 주제/i,
   result: /\breviews?\b|debrief|해설/i,
 };
 

@@ -27,7 +27,7 @@ const en = {
   replay: 'Replay this test',
   replayWin: 'Replay how it broke',
   noWin: 'Your faults don’t break the current version of this lab, so there is no replay. The goal stays met.',
-  stress: 'Try more faults',
+  stress: 'Open the stress test',
 };
 
 const ko: typeof en = {
@@ -57,7 +57,7 @@ const ko: typeof en = {
   replay: '이 테스트 재생',
   replayWin: '무너진 과정 재생',
   noWin: '주입한 장애로는 이 실습의 현재 버전이 무너지지 않아 재생할 수 없습니다. 달성한 목표는 유지됩니다.',
-  stress: '다른 장애도 시험하기',
+  stress: '스트레스 테스트 열기',
 };
 
 export const finaleMessages: Catalog<typeof en> = { en, ko };

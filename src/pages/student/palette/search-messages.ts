@@ -2,7 +2,7 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   destinations: {
-    work: 'Save all my work, or open saved work',
+    work: 'Save all my work, or open a backup',
     stress: 'Stress test',
     checkpoints: 'Classroom checkpoints',
     classDrills: 'Drills for a class',
@@ -23,7 +23,7 @@ const en = {
 
 const ko: typeof en = {
   destinations: {
-    work: '내 작업 모두 저장, 저장한 작업 열기',
+    work: '내 작업 모두 저장, 백업 파일 열기',
     stress: '스트레스 테스트',
     checkpoints: '수업 체크포인트',
     classDrills: '수업용 드릴',

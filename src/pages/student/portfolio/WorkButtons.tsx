@@ -5,7 +5,7 @@ import { showWorkspace } from '../pages';
 import { portfolioMessages } from './messages';
 import { SaveAllButton } from './SaveAllButton';
 
-/** The backup of a single lab is saved work too. */
+/** The backup of a single lab opens at its machines. */
 function open(file: File): void {
   if (!/\.zip$/i.test(file.name)) showWorkspace();
   void openWorldFile(file);

@@ -2,7 +2,7 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   save: 'Save all my work',
-  open: 'Open saved work…',
+  open: 'Open a backup…',
   saving: 'Collecting your work…',
   saved: (results: number) =>
     `Saved, with ${results} ${results === 1 ? 'result' : 'results'}. Hand this file in, or drop it on this page on another computer.`,
@@ -47,7 +47,7 @@ const en = {
 
 const ko: typeof en = {
   save: '내 작업 모두 저장',
-  open: '저장한 작업 열기…',
+  open: '백업 파일 열기…',
   saving: '작업을 모으는 중…',
   saved: (results) =>
     `결과 ${results}개와 함께 저장했습니다. 이 파일을 제출하거나 다른 컴퓨터에서 이 페이지에 끌어다 놓으십시오.`,

@@ -1,5 +1,6 @@
 import { useState } from 'react';
-import { DIFFICULTIES, TOPIC_IDS, TOPICS } from '../../../drills/topics';
+import { SKILLS } from '../../../course/skills';
+import { DIFFICULTIES } from '../../../drills/topics';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useClassroom } from '../classroom/classroom';
@@ -10,6 +11,8 @@ import { type Choice, newSetCode, openNewDrill } from '../drills/open-drill';
 import { suggestionOf } from '../drills/suggestion';
 import { showWorkspace } from '../pages';
 import { practiceMessages } from './messages';
+
+const DRILLED_SKILLS = SKILLS.filter(({ topic }) => topic !== undefined);
 
 export function DrillChooser() {
   const t = useMessages(practiceMessages).drill;
@@ -26,16 +29,16 @@ export function DrillChooser() {
   return (
     <>
       <fieldset className="drill-options">
-        <legend>{t.topic}</legend>
-        {[undefined, ...TOPIC_IDS].map((topic) => (
-          <label key={topic ?? ''}>
+        <legend>{t.skill}</legend>
+        {[undefined, ...DRILLED_SKILLS].map((skill) => (
+          <label key={skill?.id ?? ''}>
             <input
               type="radio"
               name="topic"
-              checked={choice.topic === topic}
-              onChange={() => setChoice({ ...choice, topic })}
+              checked={choice.topic === skill?.topic}
+              onChange={() => setChoice({ ...choice, topic: skill?.topic })}
             />
-            {topic ? translate(TOPICS[topic]) : t.anyTopic}
+            {skill ? translate(skill.title) : t.anySkill}
           </label>
         ))}
       </fieldset>

@@ -14,8 +14,8 @@ const en = {
   },
   drill: {
     about: 'Repair a broken cluster. Find the cause with the usual commands and logs.',
-    topic: 'Topic',
-    anyTopic: 'Any topic',
+    skill: 'Skill',
+    anySkill: 'Any skill',
     difficulty: 'Difficulty',
     levels: {
       beginner: 'One cause, and a symptom that leads to it.',
@@ -24,7 +24,7 @@ const en = {
     },
     start: 'Start a drill',
     resume: 'Continue your drill',
-    forClass: 'Make one link that gives each student a different drill of this topic and difficulty.',
+    forClass: 'Make one link that gives each student a different drill of this skill and difficulty.',
   },
   exam: {
     about: 'Build and repair against the clock, without hints, in 30 minutes to 3 hours.',
@@ -58,8 +58,8 @@ const ko: typeof en = {
   },
   drill: {
     about: '고장 난 클러스터를 고칩니다. 평소에 쓰는 명령과 로그로 원인을 찾습니다.',
-    topic: '주제',
-    anyTopic: '모든 주제',
+    skill: '역량',
+    anySkill: '모든 역량',
     difficulty: '난이도',
     levels: {
       beginner: '원인은 하나이고, 증상을 따라가면 찾을 수 있습니다.',
@@ -68,7 +68,7 @@ const ko: typeof en = {
     },
     start: '드릴 시작',
     resume: '진행 중인 드릴 계속하기',
-    forClass: '링크 하나로 학생마다 이 주제와 난이도의 서로 다른 드릴을 나누어 줍니다.',
+    forClass: '링크 하나로 학생마다 이 역량과 난이도의 서로 다른 드릴을 나누어 줍니다.',
   },
   exam: {
     about: '제한 시간 안에 힌트 없이 구축하고 고칩니다. 30분에서 3시간이 걸립니다.',
