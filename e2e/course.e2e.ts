@@ -141,3 +141,14 @@ test('a typed command is judged by its effect, a diagnosis by real output, and t
   await expect(course.getByRole('term')).toHaveText(['quorum']);
   await expectAccessible(page);
 });
+
+test('a long chapter asks for a command within its text, and only there', async ({ page }) => {
+  await new Student(page).open('en', { address: './#course=lvm' });
+  const question = page.locator('.course-text [data-command-question]');
+
+  await question.getByRole('textbox').fill('lvmdevices --adddev /dev/sdb');
+  await question.getByRole('textbox').press('Enter');
+
+  await expect(question).toContainText('Correct.', { timeout: 60_000 });
+  await expect(page.locator('[data-command-question]')).toHaveCount(1);
+});

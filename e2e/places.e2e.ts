@@ -59,3 +59,19 @@ test('the search finds a page by its former name', async ({ page }) => {
 
   await expect(page).toHaveURL(/#exam$/);
 });
+
+test('the search answers a question from the manual, and finds a slide by its number', async ({ page }) => {
+  const choose = async (query: string, name: RegExp) => {
+    await page.locator('.palette-button').click();
+    await page.getByRole('dialog').getByRole('combobox').fill(query);
+    await page.getByRole('option', { name }).click();
+  };
+
+  await page.goto('./#sandbox');
+  await choose('how do I submit my homework', /^Handing in/);
+  await expect(page.getByRole('dialog').getByRole('heading', { level: 1 })).toHaveText('Handing in your work');
+  await page.keyboard.press('Escape');
+
+  await choose('slide 254', /^Errata/);
+  await expect(page.getByText('Errata listed for page 254: 2')).toBeVisible();
+});

@@ -553,7 +553,7 @@ parts:
         explainers: [ticket, arbitrator]
         questions: [booth-constraint]
         labs: [booth, booth-2025]
-  - title: {ko: 실습 환경, en: The lab environment}
+  - title: {ko: 내 VM에 구축하기, en: Building on your own VMs}
     ticket: [fence-address, fence-wrong-plug]
     chapters:
       - id: hypervisor

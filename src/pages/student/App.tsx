@@ -14,6 +14,7 @@ const SitePage = lazy(() => import('./site/SitePage'));
 const OtherTab = lazy(() => import('./other-tab/OtherTab'));
 const Reader = lazy(() => import('./other-tab/Reader'));
 const Palette = lazy(() => import('./palette/Palette'));
+const Manual = lazy(() => import('../shared/manual/Manual'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
 export function App() {
@@ -23,6 +24,7 @@ export function App() {
   const reading = useReading();
   const panel = tab !== 'active' && reading !== 'page' && reading;
   const [dialog, setDialog] = useState<'palette' | 'keys' | null>(null);
+  const [manualPage, setManualPage] = useState<string>();
   const [handlers] = useState<ShortcutHandlers>({
     openPalette: () => setDialog('palette'),
     openKeys: () => setDialog('keys'),
@@ -46,7 +48,8 @@ export function App() {
         </Suspense>
       )}
       <Suspense>
-        {dialog === 'palette' && <Palette close={close} openKeys={handlers.openKeys} />}
+        {dialog === 'palette' && <Palette close={close} openKeys={handlers.openKeys} openManual={setManualPage} />}
+        {manualPage && <Manual page={manualPage} close={() => setManualPage(undefined)} />}
         {dialog === 'keys' && <ShortcutList close={close} />}
       </Suspense>
       <Suspense>{tab !== 'active' && <OtherTab isReading={reading !== null} />}</Suspense>

@@ -31,12 +31,19 @@ function followLink(event: MouseEvent): void {
   visit(place);
 }
 
-export default function Manual({ tutorial, close }: { tutorial: Reader | undefined; close: () => void }) {
+interface Props {
+  readonly tutorial?: Reader;
+  /** The path of the English page to open, if it isn't a tutorial. */
+  readonly page?: string;
+  readonly close: () => void;
+}
+
+export default function Manual({ tutorial, page = tutorial && tutorialFor(tutorial), close }: Props) {
   const t = useMessages(manualMessages);
   const language = useSettings((settings) => settings.language);
   useLayoutEffect(() => {
-    if (tutorial) useTrail.setState({ places: [inLanguage(tutorialFor(tutorial), language)] });
-  }, [tutorial, language]);
+    if (page) useTrail.setState({ places: [inLanguage(page, language)] });
+  }, [page, language]);
 
   const places = useTrail((trail) => trail.places);
   const [path = FIRST_PAGE] = places.at(-1)?.split('#') ?? [];

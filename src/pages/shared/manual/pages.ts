@@ -1,6 +1,7 @@
 /** The pages of the manual that can be read in the page. The offline copy includes them, so the list is short. */
 
 import type { Language } from '../../../text/translated';
+import { STUDENT_FILES } from './student-guides';
 
 const FILES = import.meta.glob<string>(
   [
@@ -9,7 +10,6 @@ const FILES = import.meta.glob<string>(
     '../../../../docs/reference/{grading,checks,conditions,facts,promises,weaknesses,hints,causes,judge,review-rules}.md',
     '../../../../docs/reference/simulated/README.md',
     '../../../../docs/engineers/stress.md',
-    '../../../../docs/students/{README,tutorial,course,labs,tasks,drills,exams,faults,saving,tool-sets}{,.ko}.md',
   ],
   { query: '?raw', import: 'default', eager: true },
 );
@@ -24,7 +24,7 @@ const byRepositoryPath = (files: Record<string, string>): ReadonlyMap<string, st
   new Map(Object.entries(files).map(([path, value]) => [path.replace(/^(\.\.\/)+/, ''), value]));
 
 /** Markdown by its path in the repository. */
-export const PAGES = byRepositoryPath(FILES);
+export const PAGES = byRepositoryPath({ ...FILES, ...STUDENT_FILES });
 
 export const PICTURE_URLS = byRepositoryPath(PICTURE_FILES);
 

@@ -97,9 +97,9 @@ export default function CataloguePage() {
           )}
         </div>
         <div>
-          <SkillList />
           <WorkButtons />
           <p className="catalogue-note">{t.work}</p>
+          <SkillList />
         </div>
       </div>
       <p className="catalogue-note">

@@ -52,7 +52,7 @@ export default function CoursePanel() {
             {isChapter && <ChapterPage entry={route} />}
             {route === 'contents' && <Contents />}
             {route === 'glossary' && <Glossary wanted={term} />}
-            {route === 'errata' && <ErrataPage />}
+            {route === 'errata' && <ErrataPage page={term} />}
           </Suspense>
         </PanelBoundary>
       </div>

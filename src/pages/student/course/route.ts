@@ -9,7 +9,7 @@ export const PAGES = ['contents', 'glossary', 'errata'] as const;
 
 type Route = Entry | (typeof PAGES)[number];
 
-/** The page or chapter that the course panel shows. `term` is the glossary entry that a link asked for. */
+/** The page or chapter that the course panel shows. `term` is the glossary entry or slide that a link asked for. */
 export const useRoute = create<{ route: Route; term?: string }>()(() => ({ route: 'contents' }));
 
 let lastScroll: { route: Route; top: number } | null = null;

@@ -9,9 +9,9 @@ import { errataMessages } from './messages';
 const isPage = (page: number) => Number.isInteger(page) && page >= 1 && page <= LAST_PAGE_2025;
 
 /** All errata, or those on one page of the 2025 edition. */
-export function ErrataByPage({ errata }: { errata: readonly Erratum[] }) {
+export function ErrataByPage({ errata, wanted = '' }: { errata: readonly Erratum[]; wanted?: string }) {
   const t = useMessages(errataMessages);
-  const [text, setText] = useState('');
+  const [text, setText] = useState(wanted);
   const page = text.trim() === '' ? undefined : Number(text);
   const count = Object.keys(PAGES_2025).filter((id) => isOnPage(id, page)).length;
 

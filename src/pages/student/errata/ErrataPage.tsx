@@ -39,7 +39,7 @@ function stored(): State {
 }
 
 /** All errata in the slides' order, to read, print or extend. */
-export default function ErrataPage() {
+export default function ErrataPage({ page }: { page?: string }) {
   const t = useMessages(errataMessages);
   const language = useSettings((settings) => settings.language);
   const [{ errata, problems, isNotKept }, setState] = useState(stored);
@@ -95,7 +95,7 @@ export default function ErrataPage() {
           </>
         )}
       </div>
-      <ErrataByPage errata={errata} />
+      <ErrataByPage key={page} wanted={page} errata={errata} />
       {createPortal(
         <div className="errata errata-sheet">
           <h1>{t.printTitle}</h1>

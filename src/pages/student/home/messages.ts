@@ -7,7 +7,7 @@ const en = {
   ways: 'Get started',
   first: { title: 'First cluster', text: 'Build three nodes and watch your first failover.' },
   places: {
-    catalogue: 'Learn in chapters and labs, and see your progress.',
+    catalogue: 'Read and do labs. See and hand in your progress.',
     practice: 'Build or repair on your own, or take a timed exam.',
     sandbox: 'Experiment freely, or open a real cluster’s logs.',
   },
@@ -23,7 +23,7 @@ const ko: typeof en = {
   ways: '시작하기',
   first: { title: '첫 클러스터', text: '3노드 클러스터를 만들고 페일오버를 확인합니다.' },
   places: {
-    catalogue: '차례대로 읽고 실습하며, 진도를 확인합니다.',
+    catalogue: '읽고 실습하며, 진도를 확인하고 제출합니다.',
     practice: '혼자 구축하고, 고장을 고치고, 시험을 봅니다.',
     sandbox: '자유롭게 실험하거나 실제 클러스터의 로그를 엽니다.',
   },

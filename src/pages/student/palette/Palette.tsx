@@ -4,14 +4,20 @@ import type { SearchItem } from './search';
 import { useResults } from './use-results';
 import './command-palette.css';
 
+interface Props {
+  readonly close: () => void;
+  readonly openKeys: () => void;
+  readonly openManual: (page: string) => void;
+}
+
 /** The search dialog: finds topics, labs, shell commands and the page's actions. */
-export default function Palette({ close, openKeys }: { close: () => void; openKeys: () => void }) {
+export default function Palette({ close, openKeys, openManual }: Props) {
   const t = useMessages();
   const dialog = useRef<HTMLDialogElement>(null);
   const [query, setQuery] = useState('');
   const [activeIndex, setActiveIndex] = useState(0);
   const translate = useTranslate();
-  const { results: found, isComplete } = useResults(query, openKeys);
+  const { results: found, isComplete } = useResults(query, openKeys, openManual);
 
   useEffect(() => dialog.current?.showModal(), []);
   useEffect(() => {

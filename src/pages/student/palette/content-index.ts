@@ -1,3 +1,4 @@
+import { loadChapter } from '../../../course/chapters';
 import { ENTRIES, TOPICS } from '../../../course/contents';
 import { GLOSSARY } from '../../../course/glossary';
 import type { LabSummary } from '../../../engine/ports';
@@ -14,6 +15,12 @@ import { KEYWORDS, searchMessages } from './search-messages';
 const groupOf = (name: keyof typeof searchMessages.en.groups) =>
   inBoth((language) => searchMessages[language].groups[name]);
 
+function paragraphsOf(content: unknown): string[] {
+  if (typeof content === 'string') return content.split('\n');
+
+  return typeof content === 'object' && content !== null ? Object.values(content).flatMap(paragraphsOf) : [];
+}
+
 /** The course, its glossary, the labs and the sandbox's clusters. `open` follows a URL fragment. */
 export function contentItems(labs: readonly LabSummary[], open: (fragment: string) => void): SearchItem[] {
   const link = (fragment: string) => () => open(fragment);
@@ -21,6 +28,7 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
     title,
     group: groupOf('chapter'),
     keywords: [...keywords, ...Object.values(entryOf(TOPICS, topic) ?? {})],
+    text: async () => paragraphsOf(await loadChapter(id)),
     run: link(`#course=${id}`),
   }));
   const terms = GLOSSARY.map(({ id, name, also, avoid, definition }) => ({

@@ -13,11 +13,13 @@ const en = {
   groups: {
     term: 'Glossary',
     chapter: 'Chapter',
-    chapterText: 'In the text of this chapter',
+    slides: 'Slides, 2025 edition',
     lab: 'Lab',
     sandbox: 'Sandbox',
     command: 'Type in the terminal',
   },
+  errataOn: (page: number) => `Errata for PDF page ${page}`,
+  labOn: (page: number) => `The lab on PDF page ${page}`,
   checkpoint: (title: string) => `Checkpoint: ${title}`,
 };
 
@@ -34,11 +36,13 @@ const ko: typeof en = {
   groups: {
     term: '용어집',
     chapter: '장',
-    chapterText: '이 장의 본문',
+    slides: '2025년판 슬라이드',
     lab: '실습',
     sandbox: '샌드박스',
     command: '터미널에 입력',
   },
+  errataOn: (page) => `PDF ${page}쪽의 정오표`,
+  labOn: (page) => `PDF ${page}쪽의 실습`,
   checkpoint: (title) => `체크포인트: ${title}`,
 };
 

@@ -8,6 +8,8 @@ export interface SearchItem {
   readonly keywords?: readonly string[];
   /** A second line, such as a term's definition. */
   readonly detail?: Translated;
+  /** Its paragraphs, which are searched only if no title or keyword matches. */
+  readonly text?: () => readonly string[] | Promise<readonly string[]>;
   /** Its keyboard shortcut. */
   readonly keys?: string;
   readonly run: () => void;

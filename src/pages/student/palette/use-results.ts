@@ -6,12 +6,19 @@ import { isOpen } from '../dock/panels';
 import { navigate, showWorkspace, usePage } from '../pages';
 import { actionItems } from './commands';
 import { type SearchItem, search } from './search';
+import { searchText } from './text-search';
 
 const RESULTS_MAX = 50;
 /** Hundreds of shell commands share a word such as "resource", and must not bury the rest. */
 const SHELL_COMMANDS_MAX = 6;
 /** A half-typed word shouldn't download every chapter. */
 const PAUSE_MS = 600;
+
+interface Index {
+  readonly items: readonly SearchItem[];
+  readonly commands: readonly SearchItem[];
+  readonly slidesFor: (query: string) => SearchItem[];
+}
 
 function typeCommand(command: string): void {
   const { activeMachine, view } = useSession.getState();
@@ -22,25 +29,25 @@ function typeCommand(command: string): void {
   );
 }
 
-/** While a lab is being worked on, the course is only looked up. */
+/** While a lab is being worked on, chapters and terms are only looked up. */
 function follow(link: string): void {
   const isInLab = usePage.getState().page === null && useSession.getState().view.lab !== null && !isOpen('course');
-  if (isInLab && link.startsWith('#course=')) act.lookUp(link);
+  if (isInLab && /^#course=(?!errata)/.test(link)) act.lookUp(link);
   else navigate(link);
 }
 
-/** Undefined until the chapters have been searched for this query. */
-function useChapterResults(query: string, isWanted: boolean): SearchItem[] | undefined {
+/** Undefined until the texts have been searched for this query. */
+function useTextResults(query: string, index: Index | null): SearchItem[] | undefined {
   const [last, setLast] = useState<{ query: string; items: SearchItem[] }>();
 
   useEffect(() => {
-    if (!isWanted) return;
+    if (!index) return;
 
     let isCurrent = true;
     const timer = setTimeout(async () => {
       let items: SearchItem[] = [];
       try {
-        items = await (await import('./chapter-search')).searchChapters(query, follow);
+        items = await searchText(index.items, query);
       } catch (error) {
         showError(error);
       }
@@ -51,34 +58,42 @@ function useChapterResults(query: string, isWanted: boolean): SearchItem[] | und
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [query, isWanted]);
+  }, [query, index]);
 
   return last?.query === query ? last.items : undefined;
 }
 
 /** The results for a query. The index of the course is a large download, so actions are found before it arrives. */
-export function useResults(query: string, openKeys: () => void): { results: SearchItem[]; isComplete: boolean } {
+export function useResults(
+  query: string,
+  openKeys: () => void,
+  openManual: (page: string) => void,
+): { results: SearchItem[]; isComplete: boolean } {
   const labs = useSession(({ view }) => view.labs);
   const [actions] = useState(() =>
     actionItems(usePage.getState().page === null ? useSession.getState().view : null, openKeys),
   );
-  const [index, setIndex] = useState<{ content: SearchItem[]; commands: SearchItem[] } | null>(null);
+  const [index, setIndex] = useState<Index | null>(null);
   useEffect(() => {
-    import('./content-index').then(
-      ({ contentItems, commandItems }) =>
-        setIndex({ content: contentItems(labs, follow), commands: commandItems(typeCommand) }),
+    Promise.all([import('./content-index'), import('./guide-items'), import('./slide-items')]).then(
+      ([{ contentItems, commandItems }, { guideItems }, { slideItems }]) =>
+        setIndex({
+          items: [...actions, ...contentItems(labs, follow), ...guideItems(openManual)],
+          commands: commandItems(typeCommand),
+          slidesFor: (text) => slideItems(text, labs, follow),
+        }),
       showError,
     );
-  }, [labs]);
+  }, [actions, labs, openManual]);
   const results = useMemo(() => {
     if (index === null || query.trim() === '') return search(actions, query);
     const commands = search(index.commands, query).slice(0, SHELL_COMMANDS_MAX);
-    return search([...actions, ...index.content, ...commands], query);
+    return [...index.slidesFor(query), ...search([...index.items, ...commands], query)];
   }, [actions, index, query]);
 
   const hasNoMatch = index !== null && results.length === 0;
-  const chapters = useChapterResults(query, hasNoMatch);
-  if (hasNoMatch) return { results: chapters ?? [], isComplete: chapters !== undefined };
+  const inTexts = useTextResults(query, hasNoMatch ? index : null);
+  if (hasNoMatch) return { results: inTexts ?? [], isComplete: inTexts !== undefined };
 
   return { results: results.slice(0, RESULTS_MAX), isComplete: index !== null };
 }
