@@ -210,7 +210,7 @@ export const en = {
   },
   palette: {
     open: 'Search',
-    placeholder: 'Search topics, labs, commands and actions…',
+    placeholder: 'Search a topic, command, error message or slide number…',
     none: 'No results.',
     destinations: 'Go to',
     goTo: (machine: string) => `Go to ${machine}'s terminal`,

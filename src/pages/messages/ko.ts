@@ -215,7 +215,7 @@ export const ko: Messages = {
   },
   palette: {
     open: '검색',
-    placeholder: '주제, 실습, 명령, 기능 검색…',
+    placeholder: '주제, 명령, 오류 메시지, 슬라이드 번호 검색…',
     none: '검색 결과가 없습니다.',
     destinations: '이동',
     goTo: (machine) => `${machine} 터미널로 이동`,
