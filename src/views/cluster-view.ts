@@ -99,6 +99,8 @@ export interface ResourceView {
   readonly address: string | null;
   readonly isFenceDevice: boolean;
   readonly promotable: boolean;
+  /** How many instances of a promotable clone may be promoted at once. */
+  readonly promotedMax?: number;
   /** Members of a group, or of the group that a clone is made of. */
   readonly parts: readonly string[];
   /** The primitive that a clone is made of. */

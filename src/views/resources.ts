@@ -93,6 +93,7 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
     address: single ? (cluster.parameters(single, null).get('ip') ?? null) : null,
     isFenceDevice: first?.isFenceDevice ?? false,
     promotable: resource.kind === 'clone' && resource.promotable,
+    ...(resource.kind === 'clone' && resource.promotable && { promotedMax: resource.promotedMax }),
     parts: partsOf(resource),
     ...(resource.kind === 'clone' && first && { primitive: first.baseId }),
     instances: count(primitives.filter((each) => !each.orphan || isActive(each))),

@@ -1,9 +1,16 @@
+/** What stands between a fence agent and a node's power. */
+export interface FenceController {
+  readonly kind: 'hypervisor';
+  readonly name: string;
+}
+
 /** A fence device that can act on a node. */
 export interface FencePath {
   /** The device's resource id, or `watchdog`. */
   readonly device: string;
   /** False if the cluster will only find out by asking the device. */
   readonly isCertain: boolean;
+  readonly via?: FenceController;
 }
 
 /** A Pacemaker Remote node or guest node. */

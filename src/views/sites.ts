@@ -7,6 +7,7 @@ import { isRemote, primitivesOf } from '../pacemaker/scheduler/model/tree';
 import type { FenceDevice } from '../world/fencing';
 import type { World } from '../world/world';
 import { constraintsOf } from './constraints';
+import { controllerOf } from './fence-controller';
 import type { FencePath, RemoteView, SiteView } from './site-view';
 
 /** Whether a device can fence a node; undefined if only the device can tell and no fencer has asked it yet. */
@@ -20,7 +21,7 @@ function canFence(world: World, id: string, device: FenceDevice, node: string): 
   return listed?.names.includes(plugOf(device, node));
 }
 
-function pathsTo(world: World, cluster: Cluster, node: Node): FencePath[] {
+function pathsTo(world: World, cluster: Cluster, node: Node, asker: string): FencePath[] {
   const container = node.connection?.container;
   if (container) return [{ device: container.id, isCertain: true }];
   const paths = cluster.resources.flatMap(primitivesOf).flatMap((resource): FencePath[] => {
@@ -29,7 +30,10 @@ function pathsTo(world: World, cluster: Cluster, node: Node): FencePath[] {
     const parameters = Object.fromEntries(cluster.parameters(resource, null));
     const device = { agent: '', parameters, unfencing: false, verified: false, configured: true, byHand: false };
     const answer = canFence(world, resource.baseId, device, node.name);
-    return answer === false ? [] : [{ device: resource.baseId, isCertain: answer === true }];
+    if (answer === false) return [];
+
+    const via = controllerOf(world, asker, resource.agent.type, parameters);
+    return [{ device: resource.baseId, isCertain: answer === true, ...(via && { via }) }];
   });
   if (cluster.options.haveWatchdog && paths.length === 0) return [{ device: 'watchdog', isCertain: true }];
   // A cloned device has one primitive for each node.
@@ -53,10 +57,11 @@ export function siteViewOf(
     const machine = machineOf(node.name);
     return machine === undefined ? [] : [{ node, machine }];
   });
+  const asker = nodes.find(({ machine }) => entryOf(world.machines, machine)?.pacemaker)?.machine;
   return {
     site,
     fencing: cluster.options.stonithEnabled
-      ? Object.fromEntries(nodes.map(({ node, machine }) => [machine, pathsTo(world, cluster, node)]))
+      ? Object.fromEntries(nodes.map(({ node, machine }) => [machine, pathsTo(world, cluster, node, asker ?? machine)]))
       : 'off',
     ignoresQuorum: cluster.options.noQuorumPolicy === 'ignore',
     tickets: [...cluster.tickets.values()].map(({ id, granted, standby }) => ({

@@ -27,3 +27,7 @@ export function isActiveTwice(view: PublicView, { id, parts, places }: ResourceV
       kind === 'active-twice' && names.includes(what) && places.some(({ machine }) => machines.includes(machine)),
   );
 }
+
+/** Whether a clone is promoted on several nodes, and on more than it may be. */
+export const isPromotedTwice = ({ places, promotedMax = Infinity }: ResourceView): boolean =>
+  places.filter(({ state }) => state === 'promoted').length > Math.max(1, promotedMax);

@@ -73,6 +73,12 @@ export default function Legend() {
             ] as const,
         ),
         ...keysOf(t.plug).map((state) => [<span className={`plug plug-${state}`} />, t.plug[state]] as const),
+        [
+          <span className="network-cut">
+            <Glyph name="cross" />
+          </span>,
+          t.networkCut,
+        ],
         [<Glyph name="power" />, t.power],
       ])}
       {section(t.services, [
@@ -81,6 +87,7 @@ export default function Legend() {
         [<Glyph name="disk" />, t.disk],
         [<Glyph name="ticket" />, t.ticket],
         [<span className="card-tag tone-planned" />, t.planned],
+        [<span className="chip-more">+2</span>, t.more],
       ])}
       <p>{t.keys}</p>
     </Explanation>

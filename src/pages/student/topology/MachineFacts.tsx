@@ -29,7 +29,10 @@ export function MachineFacts({ view, machine, actions }: FactsProps) {
   const remote = site?.remotes.find((each) => each.machine === name);
   const fencing = site?.fencing ?? null;
   const paths = fencing === null || fencing === 'off' ? null : (entryOf(fencing, name) ?? []);
-  const devices = paths?.map(({ device }) => device).join(', ') ?? '';
+  const devices =
+    paths
+      ?.map(({ device, via }) => (via ? `${device} (${room.controller[via.kind]} ${via.name})` : device))
+      .join(', ') ?? '';
   const fenced = fence && fenceText(fence, t);
   const facts = [
     fenced && `${fenced.who}. ${fenced.why}`,

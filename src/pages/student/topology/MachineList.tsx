@@ -2,7 +2,7 @@ import type { PublicView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { groupByPartition, siteName } from '../../shared/state/cluster';
-import { isActiveTwice, isInSplitBrain } from '../../shared/state/health';
+import { isActiveTwice, isInSplitBrain, isPromotedTwice } from '../../shared/state/health';
 import { useSettings } from '../../shared/state/settings';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
@@ -11,6 +11,7 @@ import type { TopologyActions } from './actions';
 import { standingFailovers } from './aftermath';
 import { plainId } from './chips';
 import { clientText } from './client-text';
+import { cutsOn } from './cuts';
 import { issueTexts } from './headline-text';
 import { healthMessages } from './health-messages';
 import { MachineFacts } from './MachineFacts';
@@ -18,6 +19,7 @@ import { narrate } from './mechanism/narrate';
 import { topologyMessages } from './messages';
 import { powerItems } from './power';
 import { ResourceButton } from './ResourceButton';
+import { roomMessages } from './room/messages';
 import { serviceMessages } from './services/messages';
 import { roleGroupsOf } from './services/role-groups';
 import { replicationOf, volumeNames } from './services/service-text';
@@ -60,6 +62,7 @@ function ClusterList({ view }: { view: PublicView }) {
   const { status } = useMessages();
   const { topology, client } = useMessages(topologyMessages);
   const health = useMessages(healthMessages);
+  const room = useMessages(roomMessages);
   const services = useMessages(serviceMessages);
   const language = useSettings((settings) => settings.language);
   const lines = [
@@ -81,6 +84,9 @@ function ClusterList({ view }: { view: PublicView }) {
         ({ name, isGranted }) =>
           `${siteName(site)}: ${isGranted ? topology.holdsTicket(name) : `${topology.noTicket} (${name})`}`,
       ),
+    ),
+    ...Object.keys(view.networks).flatMap((network) =>
+      cutsOn(view, network).map(([side, others]) => room.drops(network, side.join(', '), others.join(', '))),
     ),
     ...volumeNames(view).map((volume) => `DRBD ${volume}: ${replicationOf(view, volume, services).text}`),
     ...roleGroupsOf(view, services).flatMap(({ name, text, members }) => [
@@ -121,6 +127,7 @@ function ResourceList({ view }: { view: PublicView }) {
               [machine, t.state[state], !managed && t.unmanaged].filter(Boolean).join(' '),
             ),
             isActiveTwice(view, resource) && t.twice,
+            isPromotedTwice(resource) && t.promotedTwice,
             failover && t.movedFrom(failover.from),
           ];
           return (

@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { isActiveTwice } from '../../shared/state/health';
+import { isActiveTwice, isPromotedTwice } from '../../shared/state/health';
 import { Control } from './Control';
 import { type Chip, isPinned, plainId } from './chips';
 import { classes, useDrawing } from './drawing';
@@ -34,12 +34,13 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
   const { view, actions, selectedResource } = useDrawing();
   const { resource, state, machine, managed, members } = chip;
   const { id, address, lacksTicket } = resource;
-  const isTwice = machine !== null && isActiveTwice(view, resource);
+  const isRival = state === 'promoted' && isPromotedTwice(resource);
+  const isTwice = isRival || (machine !== null && isActiveTwice(view, resource));
   const isPlain = state === 'started' || state === 'stopped' || isMember;
   const note = [
-    !isPlain && t.state[state],
+    !isPlain && !isRival && t.state[state],
     chip.isUnnoticed && !isMember && believedRunning,
-    isTwice && !isMember && t.twice,
+    isTwice && !isMember && (isRival ? t.promotedTwice : t.twice),
     !managed && !isMember && t.unmanaged,
     machine === null && state === 'stopped' && lacksTicket && t.noTicket,
   ].filter(Boolean);
@@ -62,7 +63,7 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
           ? DETAIL.trouble
           : detailOf(chip, isMember, selectedResource)
       }
-      data-counted={!(isMember || isHelper(chip)) || undefined}
+      data-counted={chip.label}
       data-slide={isMember ? undefined : chip.key}
       data-place={machine ?? ''}
     >

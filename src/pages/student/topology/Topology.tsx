@@ -83,10 +83,10 @@ export function Topology(props: TopologyProps) {
             className="drawing"
             ref={root}
             data-lit={subject}
-            style={{ zoom: layout.scale, width: layout.width, height: layout.height + Math.max(0, spare) }}
+            style={{ zoom: layout.scale, width: layout.width, height: layout.height }}
           >
             <DrawingContext value={drawing}>
-              <Room spareHeight={Math.max(0, spare)} />
+              <Room />
               {props.children}
             </DrawingContext>
           </div>

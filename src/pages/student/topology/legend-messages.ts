@@ -23,10 +23,14 @@ const en = {
     down: 'Interface that is down',
     unplugged: 'Unplugged cable. Click to plug it in.',
   },
+  networkCut:
+    'The switch drops packets between the machines that it names. Their cables are dashed, and still carry other traffic.',
+  more: 'How many things don’t fit. Point at the number for their names.',
   services: 'Services',
   power: 'Power button and cord. Click either to cut the power. A red outlet is switched off.',
   client: 'A client that keeps trying a virtual IP. The cable to the node that answers glows green.',
-  fence: 'Fence device, or a fencing. The fencing’s arrow ends at the machine that it hits.',
+  fence:
+    'Fence device, or a fencing. The fencing’s arrow ends at the machine that it hits, or at the hypervisor until that acts.',
   disk: 'Shared disk. It is filled while a machine uses it, and red when its data is in danger.',
   ticket: 'Ticket. Only the site that holds it may run the service.',
   planned: 'What the lab has yet to build',
@@ -56,10 +60,14 @@ const ko: typeof en = {
     down: '다운된 인터페이스',
     unplugged: '뽑힌 케이블. 클릭하면 다시 꽂습니다.',
   },
+  networkCut:
+    '스위치에 표시된 머신 사이에는 패킷이 전달되지 않습니다. 점선으로 표시한 케이블로도 다른 통신은 가능합니다.',
+  more: '공간이 부족해 표시하지 않은 항목의 수. 숫자를 가리키면 이름이 나옵니다.',
   services: '서비스',
   power: '전원 버튼과 전원 코드. 클릭하면 전원을 끊을 수 있습니다. 빨간 콘센트는 꺼진 상태입니다.',
   client: '가상 IP에 계속 접속하는 클라이언트. 응답하는 노드의 케이블이 녹색으로 빛납니다.',
-  fence: '펜스 장치 또는 펜싱. 펜싱 화살표는 실제로 펜싱된 머신을 가리킵니다.',
+  fence:
+    '펜스 장치 또는 펜싱. 펜싱 화살표는 실제로 펜싱된 머신을 가리키며, 하이퍼바이저가 실행하기 전에는 하이퍼바이저에서 끝납니다.',
   disk: '공유 디스크. 사용 중이면 색이 채워지고, 데이터가 위험하면 빨갛게 바뀝니다.',
   ticket: '티켓. 티켓을 가진 사이트만 서비스를 실행할 수 있습니다.',
   planned: '실습에서 앞으로 만들 구성 요소',

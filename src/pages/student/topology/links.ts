@@ -1,7 +1,7 @@
 import type { PublicView } from '../../../engine/view';
 import type { Fault } from '../../../faults/fault';
 import type { BlockedService } from '../../../network/blocks';
-import type { MachineView } from '../../../views/cluster-view';
+import type { FaultView, MachineView } from '../../../views/cluster-view';
 import { clusterNetwork } from '../../shared/state/cluster';
 
 /** The connection between two machines, over the networks that their cluster uses. */
@@ -22,10 +22,13 @@ export const isNetworkHidden = ({ locked }: PublicView): boolean =>
 
 type Ends = Partial<Record<'network' | 'from' | 'to', string | null>>;
 
-function affects(fault: Ends, network: string, a: string, b: string): boolean {
+export function affects(fault: Ends, network: string, a: string, b: string): boolean {
   const leads = (from: string, to: string) => (fault.from ?? from) === from && (fault.to ?? to) === to;
   return (fault.network ?? network) === network && (leads(a, b) || leads(b, a));
 }
+
+export const isDropping = ({ verdict, flaps, lossPercent, now }: FaultView): boolean =>
+  flaps ? now !== 'pass' : verdict === 'drop' && lossPercent === undefined;
 
 const isOn = ({ power, nics }: MachineView, network: string): boolean =>
   power === 'running' && nics.some((nic) => nic.network === network && nic.up && nic.addresses.length > 0);
@@ -49,10 +52,7 @@ function stateOn(view: PublicView, network: string, a: MachineView, b: MachineVi
       servicesBetween(a, b).some((service) => block.services.includes(service)) &&
       affects(block, network, a.name, b.name),
   );
-  const drops = faults.some(({ verdict, flaps, lossPercent, now }) =>
-    flaps ? now !== 'pass' : verdict === 'drop' && lossPercent === undefined,
-  );
-  if (isFiltered || drops) return 'cut';
+  if (isFiltered || faults.some(isDropping)) return 'cut';
   if (faults.length > 0) return 'poor';
   return [a, b].every((machine) => isOn(machine, network) && !isUnplugged(machine, network)) ? 'up' : 'idle';
 }

@@ -24,6 +24,7 @@ export function useDrawnView(): PublicView {
         recentFencings(view).length,
         view.services,
         view.mechanism,
+        view.refusals.length,
         view.roles,
         disks,
         faults,

@@ -24,6 +24,8 @@ export interface Equipment {
 export interface Section {
   readonly kind: 'cluster' | 'planned' | 'standalone' | 'support';
   readonly equipment: readonly Equipment[];
+  /** It stands in a place of its own, as each of several clusters does, and their arbitrator. */
+  readonly isApart?: boolean;
 }
 
 type Server = Equipment & { readonly machine: MachineView };
@@ -85,19 +87,24 @@ export function sectionsOf(view: PublicView, plan: Plan = NOTHING_PLANNED): Sect
   const spares = rest.filter((server) => !standalone.includes(server));
   const unbuilt = Array.from({ length: plan.machines }, (_, at): Equipment => ({ key: `planned ${at}`, kind: 'node' }));
 
+  const support = supportOf(view, servers, plan);
+  const arbitrators = support.filter(({ machine }) => machine?.roles?.includes('arbitrator'));
+  const isApart = sites.length + arbitrators.length > 1;
+
   const sections: Section[] = [
     ...sites.map(
       (site): Section => ({ kind: 'cluster', equipment: inOrder(servers.filter((each) => each.site === site)) }),
     ),
+    { kind: 'support', equipment: arbitrators },
     { kind: 'planned', equipment: inOrder(planned) },
     { kind: 'standalone', equipment: [...standalone, ...unbuilt] },
     {
       kind: 'support',
       equipment: [
         ...spares.map((spare): Equipment => ({ ...spare, kind: 'spare' })),
-        ...supportOf(view, servers, plan),
+        ...support.filter((each) => !arbitrators.includes(each)),
       ],
     },
   ];
-  return sections.filter(({ equipment }) => equipment.length > 0);
+  return sections.filter(({ equipment }) => equipment.length > 0).map((section) => ({ ...section, isApart }));
 }

@@ -1,10 +1,13 @@
 /**
  * Places the machine room in a box, in CSS px. A rack has, from left to right: a gutter for corosync's links and for
  * fencings, the equipment, a trunk of cables for each network, and the power strips. The switches are at the top of the
- * first rack.
+ * first rack, and what the fence devices ask is the base below all racks.
  */
 import type { PublicView } from '../../../../engine/view';
 import type { Plan } from '../../outline/tally';
+import { controllersOf } from '../fence-controllers';
+import { isNetworkHidden } from '../links';
+import { type Cabinet, cabinetsOf } from './cabinets';
 import { type Equipment, type Section, sectionsOf } from './equipment';
 import { type Box, bottomOf, clamp, rightOf, type Size } from './geometry';
 import { networksOf } from './networks';
@@ -17,6 +20,7 @@ export interface Rack {
   readonly gutter: number;
   readonly isSpaced: boolean;
   readonly sections: readonly Section[];
+  readonly cabinets: readonly Cabinet[];
   /** The x of each network's trunk. */
   readonly trunks: ReadonlyMap<string, number>;
   readonly strips: readonly { readonly pdu: string | null; readonly box: Box }[];
@@ -26,6 +30,13 @@ export interface Rack {
 export interface Unit extends Equipment, Panel {
   readonly box: Box;
   readonly rack: Rack;
+}
+
+/** What the drawing leaves out, and the line that says so. */
+export interface Omitted {
+  readonly networks: readonly string[];
+  readonly clients: number;
+  readonly box: Box;
 }
 
 export interface Layout extends Size {
@@ -38,6 +49,9 @@ export interface Layout extends Size {
   readonly units: readonly Unit[];
   readonly switches: readonly { readonly network: string; readonly box: Box }[];
   readonly clients: readonly Box[];
+  /** For the fence controllers, if there are any. */
+  readonly base?: Box;
+  readonly omitted?: Omitted;
   /** For what belongs to no machine. */
   readonly floor: Box;
 }
@@ -60,6 +74,10 @@ const SWITCH = { height: 19, pitch: 22 } as const;
 const STRIP = { width: 17, pitch: 20 } as const;
 const TRUNK_PITCH = 7;
 const FLOOR_LINE = 25;
+const BASE_HEIGHT = 22;
+/** The thickness of a cabinet's frame. */
+const FRAME = 3;
+const OMITTED_LINE = 16;
 const PADDING = 6;
 /** A longer section is divided if a rack is free. */
 const RACK_UNITS_MAX = 5;
@@ -96,7 +114,12 @@ function gutterOf(sections: readonly Section[]): number {
 }
 
 /** Divides the width of a rack's `area`. The first switch gets the outermost trunk, so that no trunks cross. */
-function rackIn(area: Box, sections: readonly Section[], networks: readonly string[], isSpaced: boolean): Rack {
+function rackIn(
+  area: Box,
+  sections: readonly Section[],
+  networks: readonly string[],
+  isSpaced: boolean,
+): Omit<Rack, 'cabinets'> {
   const cords = equipmentIn(sections).flatMap(({ machine }) => (machine ? cordsOf(machine) : []));
   const pdus = [...new Set(cords.map(({ pdu }) => pdu))];
   const stripsLeft = rightOf(area) - pdus.length * STRIP.pitch;
@@ -129,6 +152,33 @@ function shapeOf(sections: readonly Section[], size: Size, clients: number) {
   return { groups, side, scale, rackWidth, width: side + count * rackWidth };
 }
 
+/** `side` is the width beside the racks. Without any, the clients stand above them. */
+function clientBoxes(count: number, side: number, width: number): Box[] {
+  return Array.from({ length: count }, (_, at) =>
+    side > 0
+      ? {
+          left: PADDING,
+          top: PADDING + at * CLIENT.besideHeight,
+          width: side - PADDING,
+          height: CLIENT.besideHeight - PADDING,
+        }
+      : {
+          left: 18,
+          top: 2 + at * CLIENT.height,
+          width: Math.min(width, RACK_WIDTH.max) - 21,
+          height: CLIENT.height - 2,
+        },
+  );
+}
+
+function omissionsOf(view: PublicView, contents: Contents, drawn: readonly string[]): Omit<Omitted, 'box'> | undefined {
+  const { needed, others } = networksOf(view);
+  const networks = [...needed, ...others].filter((name) => !drawn.includes(name));
+  const clients = contents.clients > 0 ? view.clients.length - contents.clients : 0;
+
+  return networks.length > 0 || clients > 0 ? { networks, clients } : undefined;
+}
+
 function place(view: PublicView, size: Size, contents: Contents, networks: readonly string[]): Layout {
   const sections = sectionsOf(view, contents.plan);
   const { groups, side, scale, rackWidth, width } = shapeOf(sections, size, contents.clients);
@@ -137,21 +187,24 @@ function place(view: PublicView, size: Size, contents: Contents, networks: reado
     view.sites.some(({ tickets }) => tickets.length > 0);
 
   const switched = Object.keys(view.networks).filter((name) => networks.includes(name));
+  const omitted = omissionsOf(view, contents, networks);
   const top = PADDING + (side > 0 ? 0 : contents.clients * CLIENT.height + Math.min(1, contents.clients) * PADDING);
   const unitsTop = top + switched.length * SWITCH.pitch;
   const floorHeight = contents.floorLines * FLOOR_LINE;
-  const available = Math.floor(size.height / scale) - unitsTop - 2 * PADDING - floorHeight;
+  const baseHeight = contents.networks !== 'none' && controllersOf(view).length > 0 ? BASE_HEIGHT : 0;
+  const omittedHeight = omitted ? OMITTED_LINE : 0;
+  const available = Math.floor(size.height / scale) - unitsTop - 2 * PADDING - baseHeight - omittedHeight - floorHeight;
   const stacks = groups.map((group) => ({
     group,
-    ...stackOf(group, { width: rackWidth, height: available }, hasTitles),
+    ...stackOf(group, { width: rackWidth, height: available }, hasTitles, networks),
   }));
   const needed = Math.max(0, ...stacks.map(({ height }) => height));
   const bottom = unitsTop + Math.max(needed, available) + PADDING;
 
-  const units = stacks.flatMap(({ group, slots, isSpaced }, at) => {
+  const units = stacks.flatMap(({ group, ...stack }, at) => {
     const area = { left: side + at * rackWidth, top, width: rackWidth, height: bottom - top };
-    const rack = rackIn(area, group, switched, isSpaced);
-    return slots.map(({ equipment, ...slot }): Unit => {
+    const rack = { ...rackIn(area, group, switched, stack.isSpaced), cabinets: cabinetsOf(area, unitsTop, stack) };
+    return stack.slots.map(({ equipment, ...slot }): Unit => {
       const box = { ...rack.box, top: unitsTop + slot.top, height: slot.height };
       return { ...equipment, ...panelOf(equipment, box, networks), box, rack };
     });
@@ -164,44 +217,49 @@ function place(view: PublicView, size: Size, contents: Contents, networks: reado
     })),
   );
 
-  const clients = Array.from({ length: contents.clients }, (_, at) =>
-    side > 0
-      ? {
-          left: PADDING,
-          top: top + at * CLIENT.besideHeight,
-          width: side - PADDING,
-          height: CLIENT.besideHeight - PADDING,
-        }
-      : {
-          left: 18,
-          top: 2 + at * CLIENT.height,
-          width: Math.min(width, RACK_WIDTH.max) - 21,
-          height: CLIENT.height - 2,
-        },
-  );
-  const floor = { left: side + PADDING, top: bottom + PADDING, width: width - side - 2 * PADDING, height: floorHeight };
+  const floor = {
+    left: side + PADDING,
+    top: bottom + baseHeight + PADDING,
+    width: width - side - 2 * PADDING,
+    height: floorHeight,
+  };
+  const baseLeft = (racks[0]?.box.left ?? 0) - FRAME;
   return {
     width,
-    height: bottomOf(floor),
+    height: bottomOf(floor) + omittedHeight,
     scale,
     fits: needed <= available,
     hasTitles,
     racks,
     units,
     switches,
-    clients,
+    clients: clientBoxes(contents.clients, side, width),
+    base:
+      baseHeight > 0 ? { left: baseLeft, top: bottom, width: width - baseLeft - FRAME, height: baseHeight } : undefined,
+    omitted: omitted && { ...omitted, box: { ...floor, top: bottomOf(floor), height: omittedHeight } },
     floor,
   };
 }
 
+const isRoomy = ({ units }: Layout) =>
+  units.every(({ kind, box }) => kind !== 'node' || box.height >= NODE_HEIGHT_WANTED);
+
+/** A network is drawn with all of its cables or with none. Where room is short, the least important go first. */
 export function layOut(view: PublicView, size: Size, contents: Contents): Layout {
+  if (contents.networks === 'none' || isNetworkHidden(view)) return place(view, size, contents, []);
+
   const { needed, others } = networksOf(view);
   if (contents.networks === 'all') {
     const full = place(view, size, contents, [...needed, ...others]);
-    if (full.fits && full.units.every(({ kind, box }) => kind !== 'node' || box.height >= NODE_HEIGHT_WANTED))
-      return full;
+    // Saying that one switch is left out takes nearly as much room as the switch.
+    if (full.fits && (others.length <= 1 || isRoomy(full))) return full;
   }
-  return place(view, size, contents, contents.networks === 'none' ? [] : needed);
+
+  for (let count = needed.length; count > 0; count--) {
+    const layout = place(view, size, contents, needed.slice(0, count));
+    if (layout.fits) return layout;
+  }
+  return place(view, size, contents, needed);
 }
 
 export const unitOf = ({ units }: Layout, name: string | null | undefined): Unit | undefined =>

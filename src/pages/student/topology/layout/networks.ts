@@ -1,6 +1,5 @@
 import type { PublicView } from '../../../../engine/view';
 import { clusterNetwork } from '../../../shared/state/cluster';
-import { isNetworkHidden } from '../links';
 import { cabledNics } from './ports';
 
 const numberOf = (address: string) => address.split('.').reduce((total, part) => total * 256 + Number(part), 0);
@@ -21,7 +20,7 @@ export function networkOfAddress(view: PublicView, address: string): string | nu
 
 /** The networks that have cables: those that the cluster, its clients, its disks or its fencing depend on, and the rest. */
 export function networksOf(view: PublicView): { needed: string[]; others: string[] } {
-  const guests = Object.values(isNetworkHidden(view) ? {} : view.machines).filter(({ kind }) => kind === 'guest');
+  const guests = Object.values(view.machines).filter(({ kind }) => kind === 'guest');
   const management = guests.flatMap(({ hardware }) => hardware?.bmc?.network ?? []);
   const cabled = new Set([...guests.flatMap(cabledNics).map(({ network }) => network), ...management]);
 

@@ -3,7 +3,7 @@ import type { MachineView, NicView } from '../../../../views/cluster-view';
 import type { Equipment } from './equipment';
 import { type Box, bottomOf } from './geometry';
 
-const PITCH = { min: 7, spare: 13, max: 22 } as const;
+const PITCH = { min: 7, fair: 10, max: 22 } as const;
 
 export interface Port {
   readonly nic: NicView;
@@ -37,21 +37,22 @@ export const cordsOf = ({ hardware, power }: MachineView): readonly Omit<Cord, '
 export const cabledNics = ({ nics }: MachineView) =>
   nics.flatMap((nic) => (nic.network !== null && !nic.kind ? { nic, network: nic.network } : []));
 
-const powerRows = (machine: MachineView) => cordsOf(machine).length + Number(!!machine.hardware?.bmc);
+const nicsOn = (machine: MachineView, networks: readonly string[]) =>
+  cabledNics(machine).filter(({ network }) => networks.includes(network));
 
-export const leastPanelHeight = (machine?: MachineView): number => (machine ? (powerRows(machine) + 2) * PITCH.min : 0);
+const rowsOf = (machine: MachineView, networks: readonly string[]) =>
+  nicsOn(machine, networks).length + cordsOf(machine).length + Number(!!machine.hardware?.bmc);
 
-/** `networks` are those that have a switch, the most important first. Ports that don't fit are left out, sooner on a spare. */
-export function panelOf({ kind, machine }: Equipment, box: Box, networks: readonly string[]): Panel {
+export const panelHeight = ({ machine }: Equipment, networks: readonly string[], level: keyof typeof PITCH): number =>
+  machine ? rowsOf(machine, networks) * PITCH[level] : 0;
+
+/** `networks` are those that have a switch. Every cable to one of them gets its port. */
+export function panelOf({ machine }: Equipment, box: Box, networks: readonly string[]): Panel {
   if (!machine) return { pitch: 0, ports: [], cords: [] };
 
   const { height } = box;
-  const nics = cabledNics(machine).filter(({ network }) => networks.includes(network));
-  const rowsMax = Math.floor(height / (kind === 'spare' ? PITCH.spare : PITCH.min));
-  const kept = nics
-    .toSorted((a, b) => networks.indexOf(a.network) - networks.indexOf(b.network))
-    .slice(0, Math.max(1, rowsMax - powerRows(machine)));
-  const rows = kept.length + powerRows(machine);
+  const nics = nicsOn(machine, networks);
+  const rows = rowsOf(machine, networks);
   const pitch = Math.min(PITCH.max, Math.floor(height / rows));
   const inset = Math.min(4, (height - rows * pitch) / 2) + pitch / 2;
   const fromTop = (row: number) => Math.round(box.top + inset + row * pitch);
@@ -61,8 +62,8 @@ export function panelOf({ kind, machine }: Equipment, box: Box, networks: readon
   const bmc = machine.hardware?.bmc;
   return {
     pitch,
-    ports: nics.filter((each) => kept.includes(each)).map((each, at) => ({ ...each, y: fromTop(at) })),
-    bmc: bmc && { network: bmc.network, y: fromTop(kept.length) },
+    ports: nics.map((each, at) => ({ ...each, y: fromTop(at) })),
+    bmc: bmc && { network: bmc.network, y: fromTop(nics.length) },
     cords: cords.map((cord, at) => ({ ...cord, y: fromBottom(cords.length - 1 - at) })),
   };
 }

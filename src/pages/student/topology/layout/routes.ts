@@ -81,3 +81,39 @@ export function shotRoute(from: Unit, to: Unit, lane: number): Point[] {
     [to.box.left, endY],
   ];
 }
+
+/** A fence agent's request runs down the gutter to the base. */
+export function requestRoute({ box, rack }: Unit, base: Box, lane: number): Point[] {
+  const x = box.left - rack.gutter + 5 + 5 * (lane % 2);
+  const start: Point[] = [
+    [box.left, middleOf(box)],
+    [x, middleOf(box)],
+  ];
+  return x < base.left ? [...start, [x, middleOf(base)], [base.left, middleOf(base)]] : [...start, [x, base.top]];
+}
+
+/** From the base, up the edge of a power strip and along a machine's cord. */
+export function powerRoute(base: Box, { box, rack, cords: [cord] }: Unit): Point[] {
+  const strip = rack.strips.find(({ pdu }) => pdu === cord?.pdu)?.box;
+  if (!cord || !strip) return [];
+
+  const x = strip.left - 1;
+  return [
+    [x, base.top],
+    [x, cord.y],
+    [rightOf(box), cord.y],
+  ];
+}
+
+/** A hypervisor is on every network, so the first rack's trunks end in the base. */
+export function baseRoute(layout: Layout, network: string | undefined): Point[] {
+  const from = switchOf(layout, network);
+  const trunk = layout.racks[0]?.trunks.get(network ?? '');
+  if (!from || !layout.base || trunk === undefined) return [];
+
+  return [
+    [rightOf(from), middleOf(from)],
+    [trunk, middleOf(from)],
+    [trunk, layout.base.top],
+  ];
+}

@@ -1,7 +1,7 @@
 /** Shares the height of one rack among its equipment. */
 import type { Equipment, Section } from './equipment';
 import { clamp, type Size, sum } from './geometry';
-import { leastPanelHeight } from './ports';
+import { panelHeight } from './ports';
 
 /** The line of a partition's votes, or of a site's name. */
 export const HEADING_HEIGHT = 22;
@@ -20,32 +20,45 @@ const WIDE = { from: 500, share: 0.58 } as const;
 const GAP = 4;
 const CROWDED_ABOVE = 10;
 const SECTION_GAP = 10;
+/** Between the cabinets of two sites. */
+export const SITE_GAP = 15;
 
 export interface Stack {
   /** Between any two nodes there is room for a partition's votes. */
   readonly isSpaced: boolean;
   readonly slots: readonly { readonly equipment: Equipment; readonly top: number; readonly height: number }[];
+  /** Where each section begins that stands apart. */
+  readonly siteTops: readonly number[];
   readonly height: number;
 }
 
+/** From the equipment above, or from the switches, to a site's cabinet. */
+const siteMargin = (index: number) => (index === 0 ? 2 * GAP : GAP + SITE_GAP);
+
 /** The space above each piece of equipment. */
 function gapsOf(sections: readonly Section[], hasTitles: boolean, isSpaced: boolean): number[] {
-  return sections.flatMap(({ kind, equipment }, index) => {
+  return sections.flatMap(({ kind, equipment, isApart }, index) => {
     const isOutlined = kind === 'cluster' || kind === 'planned';
     const headings = Number(isOutlined) + Number(hasTitles && kind === 'cluster');
     const spaced = kind === 'support' ? 2 * GAP : PARTITION_GAP;
     const tight = equipment.length > CROWDED_ABOVE ? GAP / 2 : GAP;
-    const first = (index === 0 ? GAP : SECTION_GAP) + headings * HEADING_HEIGHT;
+    const above = isApart ? siteMargin(index) + GAP / 2 : index === 0 ? GAP : SECTION_GAP;
+    const first = above + headings * HEADING_HEIGHT;
     return equipment.map((_, at) => (at === 0 ? first : isSpaced ? spaced : tight));
   });
 }
 
 /** The stack is higher than `height` only if it doesn't fit at its least. */
-export function stackOf(sections: readonly Section[], { width, height }: Size, hasTitles: boolean): Stack {
+export function stackOf(
+  sections: readonly Section[],
+  { width, height }: Size,
+  hasTitles: boolean,
+  networks: readonly string[],
+): Stack {
   const all = sections.flatMap(({ equipment }) => equipment);
   type Level = keyof typeof HEIGHTS.node;
-  const heightAt = (level: Level, { kind, machine }: Equipment) =>
-    Math.max(HEIGHTS[kind][level], leastPanelHeight(machine));
+  const heightAt = (level: Level, equipment: Equipment) =>
+    Math.max(HEIGHTS[equipment.kind][level], panelHeight(equipment, networks, level));
   const totalAt = (level: Level) => sum(all.map((each) => heightAt(level, each)));
 
   const wanted = width >= WIDE.from ? Math.max(totalAt('min'), WIDE.share * totalAt('fair')) : totalAt('fair');
@@ -63,5 +76,9 @@ export function stackOf(sections: readonly Section[], { width, height }: Size, h
     bottom = top + least + Math.floor(share * (heightAt(high, equipment) - least));
     return { equipment, top, height: bottom - top };
   });
-  return { isSpaced, slots, height: bottom };
+  const siteTops = sections.flatMap(({ equipment: [first], isApart }, index) => {
+    const above = slots[slots.findIndex(({ equipment }) => equipment === first) - 1];
+    return isApart ? (above ? above.top + above.height : 0) + siteMargin(index) : [];
+  });
+  return { isSpaced, slots, siteTops, height: bottom };
 }

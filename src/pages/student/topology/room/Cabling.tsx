@@ -3,9 +3,10 @@ import { type Drawing, useDrawing } from '../drawing';
 import { middleOf, type Point, rightOf, roundedPath } from '../layout/geometry';
 import { type Layout, unitOf } from '../layout/layout';
 import { networkOfAddress } from '../layout/networks';
-import { cableRoute, clientRoute, portOn, switchOf } from '../layout/routes';
+import { baseRoute, cableRoute, clientRoute, portOn, switchOf } from '../layout/routes';
 import { Wire, Wires } from '../mechanism/Wire';
 import { shownClients } from './Clients';
+import { CutPaths } from './CutPaths';
 import { cableStyle, PULLED } from './cable-look';
 import { writersOf } from './Disks';
 
@@ -66,8 +67,11 @@ export function Cabling() {
           key={network}
           className="cable"
           style={cableStyle(drawing, network)}
-          d={cablesOf(layout, network).map(roundedPath).join('')}
+          d={[...cablesOf(layout, network), baseRoute(layout, network)].map(roundedPath).join('')}
         />
+      ))}
+      {layout.switches.map(({ network }) => (
+        <CutPaths key={network} network={network} />
       ))}
       {shownClients(view.clients).map(({ address, servedBy }, at) => {
         const box = layout.clients[at];

@@ -60,7 +60,7 @@ function Disk({ disk }: { disk: DiskView }) {
       aria-label={label}
       title={label}
       data-detail={trouble ? DETAIL.timer : isInUse || disk.keys.length > 0 ? DETAIL.resource : DETAIL.role}
-      data-counted
+      data-counted={disk.name}
       onClick={select && (() => select(disk.id))}
     >
       <Cylinder />

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { useDrawing } from '../drawing';
 import type { Size } from '../layout/geometry';
-import { DETAIL, fitDetail } from './detail';
+import { fitDetail } from './detail';
 
 interface FittedProps {
   /** Of the thing that it fills. */
@@ -60,12 +60,11 @@ export function Fitted({ size, unrendered = 0, children }: FittedProps) {
       <div className="fitted-flow" ref={flow}>
         {children}
       </div>
-      <div className="fitted-rest" />
     </div>
   );
 }
 
-/** Where `Fitted` says how many things it has left out. */
+/** Where `Fitted` says how many things it has left out. It is never left out itself. */
 export function HiddenCount() {
-  return <span className="chip-more" data-detail={DETAIL.count} />;
+  return <span className="chip-more" />;
 }

@@ -117,7 +117,11 @@ function PartitionVotes({ island: { partition, isContinued }, isBrief }: { islan
   const full = `${word} · ${t.votes(belief.votes, belief.expectedVotes)}`;
   const text = isBrief ? `${word} ${belief.votes}/${belief.expectedVotes}` : full;
   return (
-    <p className={`hull-label ${look}`} data-detail={belief.quorate ? DETAIL.state : DETAIL.resource} data-counted>
+    <p
+      className={`hull-label ${look}`}
+      data-detail={belief.quorate ? DETAIL.state : DETAIL.resource}
+      data-counted={`${names}: ${full}`}
+    >
       {isBrief && !isContinued && <small data-detail={DETAIL.role}>{names}:</small>}
       {!isContinued && !isBrief && <Votes belief={belief} />}
       <Control className="hull-votes" title={`${names}: ${full}`} onClick={actions.explainQuorum}>

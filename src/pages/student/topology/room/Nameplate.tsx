@@ -44,7 +44,7 @@ function usePurpose({ unit, machine }: ServerProps): string {
   if (unit.kind === 'node') return machine.serving?.find((role) => role === 'keepalived') ?? '';
   if (unit.kind !== 'spare') return serverText(view, machine, services);
   // A drill has one machine besides its cluster and storage, from which its ticket tests the service.
-  return isDrill && layout.units.filter(({ kind }) => kind === 'spare').length === 1 ? t.clientMachine : t.unused;
+  return isDrill && layout.units.filter(({ kind }) => kind === 'spare').length === 1 ? t.clientMachine : state.running;
 }
 
 /** A machine's name, state and purpose. */

@@ -14,21 +14,25 @@ const BUTTON_WIDTH = 24;
 const BUTTON_HEIGHT_MIN = 16;
 const LABEL = { fontSize: 12, margin: 18 } as const;
 
-/** The PDUs beside each rack. Virtual machines get their power from the hypervisor, which is drawn as one. */
-export function PowerStrips({ spareHeight }: { spareHeight: number }) {
+/** The PDUs beside each cabinet. Virtual machines get their power from the hypervisor, which is drawn as one. */
+export function PowerStrips() {
   const t = useMessages(roomMessages);
   const { view, layout } = useDrawing();
   const host = Object.values(view.machines).find(({ kind }) => kind === 'hypervisor')?.name ?? '';
 
-  return layout.racks.flatMap((rack) => {
-    const units = layout.units.filter((unit) => unit.rack === rack);
-    const length = Math.min(...units.flatMap(({ cords }) => cords.map(({ y }) => y))) - rack.box.top - LABEL.margin;
+  const cabinets = layout.racks.flatMap((rack) => rack.cabinets.map((cabinet) => ({ rack, cabinet })));
+  return cabinets.flatMap(({ rack, cabinet }) => {
+    const units = layout.units.filter((unit) => unit.rack === rack && unit.box.top >= cabinet.top);
+    const length = Math.min(...units.flatMap(({ cords }) => cords.map(({ y }) => y))) - cabinet.top - LABEL.margin;
     const isVirtual =
-      host !== '' && !isNetworkHidden(view) && units.some(({ machine }) => machine && !machine.hardware);
+      host !== '' &&
+      !rack.sections[0]?.isApart &&
+      !isNetworkHidden(view) &&
+      units.some(({ machine }) => machine && !machine.hardware);
     return rack.strips.map(({ pdu, box }) => {
       const names = pdu !== null ? [`PDU ${pdu}`, 'PDU'] : isVirtual ? [t.powerFrom(host), t.power] : [t.power];
       return (
-        <p key={box.left} className="power-strip" style={{ ...box, height: box.height + spareHeight }} title={names[0]}>
+        <p key={`${box.left} ${cabinet.top}`} className="power-strip" style={{ ...box, ...cabinet }} title={names[0]}>
           {names.find((name) => textWidth(name, LABEL.fontSize) <= length)}
         </p>
       );

@@ -3,9 +3,11 @@ import { Shots } from '../mechanism/Shots';
 import { Cabling } from './Cabling';
 import { Chassis } from './Chassis';
 import { Clients } from './Clients';
+import { Controllers } from './Controllers';
 import { Floor } from './Floor';
 import { Islands } from './Islands';
 import { Links } from './Links';
+import { Omissions } from './Omissions';
 import { PowerStrips } from './Power';
 import { ReplicationArrows } from './Replication';
 import { Switches } from './Switches';
@@ -13,26 +15,29 @@ import './racks.css';
 import './servers.css';
 import './cables.css';
 
-/** The whole scene. The racks reach down through `spareHeight`, which the layout has left unused. */
-export function Room({ spareHeight }: { spareHeight: number }) {
+export function Room() {
   const { layout, subject } = useDrawing();
   return (
     <>
-      {layout.racks.map(({ box }) => (
-        <div key={box.left} className="rack" style={{ ...box, height: box.height + spareHeight }} />
-      ))}
+      {layout.racks.flatMap(({ box, cabinets }) =>
+        cabinets.map((cabinet) => (
+          <div key={`${box.left} ${cabinet.top}`} className="rack" style={{ ...box, ...cabinet }} />
+        )),
+      )}
       <Clients />
       <Islands />
       <Cabling />
       <Switches />
-      <PowerStrips spareHeight={spareHeight} />
+      <PowerStrips />
+      {layout.base && <Controllers box={layout.base} />}
       {subject === 'cluster' && <Links />}
       {layout.units.map((unit) => (
         <Chassis key={unit.key} unit={unit} />
       ))}
       <ReplicationArrows />
       <Shots />
-      {layout.floor.height > 0 && <Floor box={{ ...layout.floor, top: layout.floor.top + spareHeight }} />}
+      {layout.floor.height > 0 && <Floor box={layout.floor} />}
+      {layout.omitted && <Omissions {...layout.omitted} />}
     </>
   );
 }

@@ -11,11 +11,10 @@ export const DETAIL = {
   step: 7,
   resource: 8,
   resourceState: 9,
-  count: 10,
-  fault: 11,
-  trouble: 12,
-  timer: 13,
-  state: 14,
+  fault: 10,
+  trouble: 11,
+  timer: 12,
+  state: 13,
 } as const;
 
 const rankOf = (element: HTMLElement) => Number(element.dataset.detail);
@@ -34,15 +33,19 @@ function detailsIn(flow: HTMLElement): HTMLElement[][] {
 
 /**
  * Tightens the spacing of `flow`, and then hides details, until it is no higher than its parent. Its `.chip-more`
- * gets the number of hidden `data-counted` elements, plus those that weren't rendered at all.
+ * gets the number of hidden `data-counted` elements, plus those that weren't rendered at all, and their names as a tooltip.
  */
 export function fitDetail(flow: HTMLElement, unrendered: number): void {
-  const counter = flow.querySelector('.chip-more');
+  const counter = flow.querySelector<HTMLElement>('.chip-more');
   const overflows = () => flow.offsetHeight > (flow.parentElement?.clientHeight ?? 0);
   const setHidden = (elements: Iterable<HTMLElement>, isHidden: boolean) => {
     for (const element of elements) element.hidden = isHidden;
-    const total = unrendered + flow.querySelectorAll('[data-counted][hidden]').length;
-    if (counter) counter.textContent = total === 0 ? '' : `+${total}`;
+    if (!counter) return;
+
+    const counted = [...flow.querySelectorAll<HTMLElement>('[data-counted][hidden], [hidden] [data-counted]')];
+    const total = unrendered + counted.length;
+    counter.textContent = total === 0 ? '' : `+${total}`;
+    counter.title = counted.map(({ dataset }) => dataset.counted).join(', ');
   };
 
   setHidden(flow.querySelectorAll<HTMLElement>('[hidden]'), false);

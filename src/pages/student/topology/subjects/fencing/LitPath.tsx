@@ -1,7 +1,7 @@
 import { useDrawing } from '../../drawing';
 import { middleOf, type Point, rightOf, roundedPath } from '../../layout/geometry';
 import { type Layout, unitOf } from '../../layout/layout';
-import { cableRoute, portOn, switchOf } from '../../layout/routes';
+import { baseRoute, cableRoute, portOn, powerRoute, switchOf } from '../../layout/routes';
 import { Wire, Wires } from '../../mechanism/Wire';
 import { hopOf, type TargetedPath, toneOf } from './path-groups';
 
@@ -13,6 +13,9 @@ function routeFromSwitch(layout: Layout, path: TargetedPath, network: string | u
     const owner = victim ?? layout.units.find(({ machine }) => machine?.hardware?.bmc?.address === bmc.code);
     return cableRoute(layout, owner, owner?.bmc);
   }
+
+  if (layout.base && hopOf(path, 'hypervisor'))
+    return [...baseRoute(layout, network), ...(victim ? powerRoute(layout.base, victim) : [])];
 
   const pdu = hopOf(path, 'hypervisor') ? null : hopOf(path, 'pdu')?.code;
   const strip = (victim ?? unitOf(layout, path.target))?.rack.strips.find((each) => each.pdu === pdu)?.box;
