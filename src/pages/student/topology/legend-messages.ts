@@ -23,8 +23,7 @@ const en = {
     down: 'Interface that is down',
     unplugged: 'Unplugged cable. Click to plug it in.',
   },
-  networkCut:
-    'The switch drops packets between the machines that it names. Their cables are dashed, and still carry other traffic.',
+  networkCut: 'The switch drops packets between the machines that it names. Dashed cables still carry other traffic.',
   more: 'How many things don’t fit. Point at the number for their names.',
   services: 'Services',
   power: 'Power button and cord. Click either to cut the power. A red outlet is switched off.',

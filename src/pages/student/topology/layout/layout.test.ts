@@ -81,6 +81,7 @@ test('a cut link is drawn as cut, and neither links nor cables are drawn while f
 
   const locked: PublicView = { ...view, locked: ['faults'] };
   expect(linkArcsOf(locked, roomOf(locked))).toEqual([]);
+  expect(roomOf(locked).omitted?.networks).toEqual(['internal']);
   expect(roomOf(locked).units.flatMap(({ ports }) => ports)).toEqual([]);
 });
 

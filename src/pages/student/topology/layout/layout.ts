@@ -36,6 +36,7 @@ export interface Unit extends Equipment, Panel {
 export interface Omitted {
   readonly networks: readonly string[];
   readonly clients: number;
+  readonly controllers: readonly string[];
   readonly box: Box;
 }
 
@@ -171,15 +172,21 @@ function clientBoxes(count: number, side: number, width: number): Box[] {
   );
 }
 
-function omissionsOf(view: PublicView, contents: Contents, drawn: readonly string[]): Omit<Omitted, 'box'> | undefined {
+function omissionsOf(
+  view: PublicView,
+  contents: Contents,
+  drawn: readonly string[],
+  hasBase: boolean,
+): Omit<Omitted, 'box'> | undefined {
   const { needed, others } = networksOf(view);
   const networks = [...needed, ...others].filter((name) => !drawn.includes(name));
   const clients = contents.clients > 0 ? view.clients.length - contents.clients : 0;
+  const controllers = hasBase ? [] : controllersOf(view).map(({ name }) => name);
 
-  return networks.length > 0 || clients > 0 ? { networks, clients } : undefined;
+  return networks.length + clients + controllers.length > 0 ? { networks, clients, controllers } : undefined;
 }
 
-function place(view: PublicView, size: Size, contents: Contents, networks: readonly string[]): Layout {
+function place(view: PublicView, size: Size, contents: Contents, networks: readonly string[], hasBase = true): Layout {
   const sections = sectionsOf(view, contents.plan);
   const { groups, side, scale, rackWidth, width } = shapeOf(sections, size, contents.clients);
   const hasTitles =
@@ -187,11 +194,13 @@ function place(view: PublicView, size: Size, contents: Contents, networks: reado
     view.sites.some(({ tickets }) => tickets.length > 0);
 
   const switched = Object.keys(view.networks).filter((name) => networks.includes(name));
-  const omitted = omissionsOf(view, contents, networks);
+  const omitted = omissionsOf(view, contents, networks, hasBase);
   const top = PADDING + (side > 0 ? 0 : contents.clients * CLIENT.height + Math.min(1, contents.clients) * PADDING);
   const unitsTop = top + switched.length * SWITCH.pitch;
   const floorHeight = contents.floorLines * FLOOR_LINE;
-  const baseHeight = contents.networks !== 'none' && controllersOf(view).length > 0 ? BASE_HEIGHT : 0;
+  // The base belongs to no one site.
+  const baseGap = sections[0]?.isApart ? PADDING + FRAME : 0;
+  const baseHeight = hasBase && controllersOf(view).length > 0 ? baseGap + BASE_HEIGHT : 0;
   const omittedHeight = omitted ? OMITTED_LINE : 0;
   const available = Math.floor(size.height / scale) - unitsTop - 2 * PADDING - baseHeight - omittedHeight - floorHeight;
   const stacks = groups.map((group) => ({
@@ -235,7 +244,9 @@ function place(view: PublicView, size: Size, contents: Contents, networks: reado
     switches,
     clients: clientBoxes(contents.clients, side, width),
     base:
-      baseHeight > 0 ? { left: baseLeft, top: bottom, width: width - baseLeft - FRAME, height: baseHeight } : undefined,
+      baseHeight > 0
+        ? { left: baseLeft, top: bottom + baseGap, width: width - baseLeft - FRAME, height: BASE_HEIGHT }
+        : undefined,
     omitted: omitted && { ...omitted, box: { ...floor, top: bottomOf(floor), height: omittedHeight } },
     floor,
   };
@@ -246,7 +257,8 @@ const isRoomy = ({ units }: Layout) =>
 
 /** A network is drawn with all of its cables or with none. Where room is short, the least important go first. */
 export function layOut(view: PublicView, size: Size, contents: Contents): Layout {
-  if (contents.networks === 'none' || isNetworkHidden(view)) return place(view, size, contents, []);
+  if (contents.networks === 'none') return place(view, size, contents, [], false);
+  if (isNetworkHidden(view)) return place(view, size, contents, []);
 
   const { needed, others } = networksOf(view);
   if (contents.networks === 'all') {
@@ -256,8 +268,10 @@ export function layOut(view: PublicView, size: Size, contents: Contents): Layout
   }
 
   for (let count = needed.length; count > 0; count--) {
-    const layout = place(view, size, contents, needed.slice(0, count));
-    if (layout.fits) return layout;
+    for (const hasBase of [true, false]) {
+      const layout = place(view, size, contents, needed.slice(0, count), hasBase);
+      if (layout.fits) return layout;
+    }
   }
   return place(view, size, contents, needed);
 }

@@ -23,7 +23,11 @@ export function CutPaths({ network }: { network: string }) {
       block.network === network &&
       block.services.some((service) => (service === 'corosync' ? isRing : service === 'qnetd' || service === 'iscsi')),
   );
-  const ends = new Set([...cutsOn(view, network).flat(2), ...blocks.flatMap(({ from, to }) => [from, to])]);
+  // The larger side's cables stay whole, so that it is plain who is cut off.
+  const cutOff = cutsOn(view, network).flatMap(([side, others]) =>
+    side.length < others.length ? side : [...side, ...others],
+  );
+  const ends = new Set([...cutOff, ...blocks.flatMap(({ from, to }) => [from, to])]);
   const path = [...ends].map((machine) => roundedPath(cableTo(machine))).join('');
   if (path === '') return null;
 

@@ -100,7 +100,7 @@ export function DiskUse({ machine }: { machine: string }) {
     const { access, tone } = alike[0] as (typeof uses)[number];
     const isOrdinary = tone === 'storage' && subject !== 'storage';
     return (
-      <Tag key={key} tone={tone} detail={isOrdinary ? 'role' : 'fault'} glyph="disk">
+      <Tag key={key} tone={tone} detail={isOrdinary ? 'aside' : 'fault'} glyph="disk">
         <span data-detail={isOrdinary ? undefined : DETAIL.role}>{alike.map(({ name }) => name).join(', ')}: </span>
         {t.access[access]}
       </Tag>

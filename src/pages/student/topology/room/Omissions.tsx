@@ -5,12 +5,12 @@ import { DETAIL } from './detail';
 import { Fitted, HiddenCount } from './Fitted';
 import { roomMessages } from './messages';
 
-/** A picture of cables is believed, so it names the networks and the clients that it leaves out. */
-export function Omissions({ box, networks, clients }: Omitted) {
+/** A picture of cables is believed, so it names what it leaves out. */
+export function Omissions({ box, networks, clients, controllers }: Omitted) {
   const t = useMessages(roomMessages);
   const { layout } = useDrawing();
   const cables = layout.switches.length === 0 && networks.length > 0 ? [t.cables] : networks.map(t.network);
-  const things = clients > 0 ? [...cables, t.clients(clients)] : cables;
+  const things = [...cables, ...controllers, ...(clients > 0 ? [t.clients(clients)] : [])];
 
   return (
     <div className="omissions" style={box}>

@@ -11,7 +11,7 @@ const en = {
   controller: { hypervisor: 'hypervisor' },
   askedToFence: (machine: string) => `asked to fence ${machine}`,
   refuses: (machine: string) => `refuses ${machine}`,
-  cutPower: (machine: string) => `has cut ${machine}’s power`,
+  cutPower: (machine: string) => `switched ${machine} off`,
   drops: (network: string, side: string, others: string) =>
     `The network ${network} drops packets between ${side} and ${others}.`,
   notDrawn: 'Not drawn:',
