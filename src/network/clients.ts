@@ -15,7 +15,15 @@ export interface ServiceClient {
   /** One request that leaves no trace, for any instant. Without it, the judge only connects. */
   readonly probe?: Probe;
   /** Starts to use a server, in a copy of the world that is about to suffer a fault. */
-  open?(copy: WorldCopy, target: Target): (ClientSession | Untried)[];
+  open?(copy: WorldCopy, target: Target, table?: ClientTable): (ClientSession | Untried)[];
+}
+
+/** Where a database's client keeps its keys. */
+export interface ClientTable {
+  /** Also the name of the client's account, and its password. */
+  readonly database: string;
+  readonly name: string;
+  readonly keyType: string;
 }
 
 export interface Target {
@@ -81,6 +89,8 @@ export interface ClientSession {
   write(key: string, server: string): WriteResult;
   /** The keys that are there. Null if they can't be read now. */
   read(server: string): readonly string[] | null;
+  /** Deletes keys, and frees their space. A later read tells whether it worked. */
+  remove?(keys: readonly string[], server: string): void;
   /** The error that a program would get at this instant from what the session holds open. */
   error?(): string | undefined;
   /** What this session can't try. */

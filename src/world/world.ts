@@ -5,6 +5,7 @@ import type { HistoryEntry } from './history';
 import type { LabProgress } from './lab';
 import type { Machine } from './machine';
 import type { Network } from './network';
+import type { Customers } from './orders';
 import type { OwnSite } from './own-site';
 import type { SteadyMonitor } from './pacemaker';
 import type { Rack } from './rack';
@@ -60,6 +61,8 @@ export interface World {
   rehearsal?: Rehearsal;
   /** Present on the user's own machines, which can be built again from it. */
   ownSite?: OwnSite;
+  /** Present once customers have been started. */
+  orders?: Customers;
   /** Progress in the open lab, if there is one. */
   lab?: LabProgress<World>;
 }

@@ -85,6 +85,7 @@ const WORLD: Exceptions<World> = {
   queue: never,
   cause: never,
   steadyMonitors: never,
+  orders: never,
   machines: never,
 };
 

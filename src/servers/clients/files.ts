@@ -1,6 +1,15 @@
 /** A program that creates files in a mounted directory, syncs each, and later lists them. */
 import { entryOf } from '../../kernel/records';
-import { errorText, FileError, peekInode, volumeAt, writeFile } from '../../machine/files';
+import {
+  type ChangeOptions,
+  errorText,
+  FileError,
+  makeDirectory,
+  peekInode,
+  removeFile,
+  volumeAt,
+  writeFile,
+} from '../../machine/files';
 import type { ClientSession, WorldCopy, WriteResult } from '../../network/clients';
 import { writeBack } from '../../storage/cache';
 import { ioFailure, placeOf } from '../../storage/io';
@@ -10,7 +19,15 @@ import type { Volume } from '../../world/filesystem';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 
-const PREFIX = '.stress-';
+/** How a client names and fills its files. */
+interface FileLayout {
+  /** A directory of its own, below the mount point. */
+  readonly folder?: string;
+  readonly prefix: string;
+  contentOf(key: string): string;
+}
+
+const TEST_FILES: FileLayout = { prefix: '.stress-', contentOf: () => '' };
 
 /** The disk or share that is mounted on a directory. */
 export function mountAt(machine: Machine, directory: string): { device: string; volume: Volume } | undefined {
@@ -26,7 +43,7 @@ export function isDiskLost(world: World, machine: Machine, directory: string): b
   return !!(mount.volume.failure || mount.volume.waiting || ioFailure(placeOf(world, machine, mount.device), 'read'));
 }
 
-export function fileSession(copy: WorldCopy, directory: string): ClientSession {
+export function fileSession(copy: WorldCopy, directory: string, layout = TEST_FILES): ClientSession {
   const machineOf = (name: string, world = copy.world) => entryOf(world.machines, name) as Machine;
   /** Undefined while a program would block. */
   const usable = (name: string) => {
@@ -34,33 +51,47 @@ export function fileSession(copy: WorldCopy, directory: string): ClientSession {
     const mount = machine.power === 'running' ? mountAt(machine, directory) : undefined;
     return isDiskLost(copy.world, machine, directory) || isHeldBack(mount?.volume.nfs, 'open') ? undefined : mount;
   };
+  const folder = layout.folder ? `${directory}/${layout.folder}` : directory;
+  const pathOf = (key: string) => `${folder}/${layout.prefix}${key}`;
+
+  function changeAndSync(name: string, change: (machine: Machine, options: ChangeOptions) => void): WriteResult {
+    const mount = usable(name);
+    if (!mount) return { outcome: 'unknown' };
+    // An NFS server may map root to nobody, so the directory's owner writes.
+    const { uid, gid } = mount.volume.nfs ? mount.volume.root : { uid: 0, gid: 0 };
+    try {
+      copy.transact((world) => {
+        const machine = machineOf(name, world);
+        change(machine, { time: world.epoch + world.now, as: { uid, gid, groups: [] } });
+        writeBack({ world, machine, device: mount.device });
+      });
+    } catch (error) {
+      if (error instanceof FileError) return { outcome: 'refused', error: error.text };
+      throw error;
+    }
+    const { failure, dirty } = volumeAt(machineOf(name), directory) ?? {};
+    return failure ? { outcome: 'refused', error: errorText[failure] } : { outcome: dirty ? 'unknown' : 'confirmed' };
+  }
+
   return {
     directory,
-    write(key, name): WriteResult {
-      const mount = usable(name);
-      if (!mount) return { outcome: 'unknown' };
-      // An NFS server may map root to nobody, so the directory's owner writes.
-      const { uid, gid } = mount.volume.nfs ? mount.volume.root : { uid: 0, gid: 0 };
-      try {
-        copy.transact((world) => {
-          const machine = machineOf(name, world);
-          const options = { time: world.epoch + world.now, as: { uid, gid, groups: [] } };
-          writeFile(machine, `${directory}/${PREFIX}${key}`, '', options);
-          writeBack({ world, machine, device: mount.device });
-        });
-      } catch (error) {
-        if (error instanceof FileError) return { outcome: 'refused', error: error.text };
-        throw error;
-      }
-      const { failure, dirty } = volumeAt(machineOf(name), directory) ?? {};
-      return failure ? { outcome: 'refused', error: errorText[failure] } : { outcome: dirty ? 'unknown' : 'confirmed' };
+    write: (key, name) =>
+      changeAndSync(name, (machine, options) => {
+        if (layout.folder) makeDirectory(machine, folder, { ...options, parents: true });
+        writeFile(machine, pathOf(key), layout.contentOf(key), options);
+      }),
+    remove(keys, name) {
+      changeAndSync(name, (machine, options) => {
+        for (const path of keys.map(pathOf)) if (peekInode(machine, path)) removeFile(machine, path, options);
+      });
     },
     read(name) {
       const volume = usable(name)?.volume;
       const isReadable = volume && (!volume.failure || volume.failure === 'EROFS');
-      const top = isReadable ? peekInode(machineOf(name), directory) : undefined;
+      const top = isReadable ? peekInode(machineOf(name), folder) : undefined;
       if (top?.kind !== 'directory') return null;
-      return Object.keys(top.entries).flatMap((file) => (file.startsWith(PREFIX) ? file.slice(PREFIX.length) : []));
+      const { prefix } = layout;
+      return Object.keys(top.entries).flatMap((file) => (file.startsWith(prefix) ? file.slice(prefix.length) : []));
     },
   };
 }

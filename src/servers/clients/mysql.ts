@@ -5,7 +5,7 @@ import { withDefaults } from '../mysql/config';
 import { Connection } from '../mysql/connection';
 import { MysqlError } from '../mysql/error';
 import { ServerStartError } from '../sql/server';
-import { openSql, type SqlDriver, TEST } from './sql';
+import { openSql, type SqlDriver } from './sql';
 
 const ER_BAD_DB_ERROR = 1049;
 const ER_NO_SUCH_TABLE = 1146;
@@ -25,13 +25,16 @@ const driver: SqlDriver = {
     const [user, password] = [optionOf(machine, 'user') ?? 'root', optionOf(machine, 'password') ?? ''];
     return new Connection(world, machine.name, { host: 'localhost', socket, user, password, database, osUser: 'root' });
   },
-  asApplication: (world, from, host, port) =>
-    new Connection(world, from, { host, port, user: TEST, password: TEST, database: TEST }),
-  grants: [`CREATE USER ${TEST}@'%' IDENTIFIED BY '${TEST}'`, `GRANT SELECT, INSERT ON ${TEST}.* TO ${TEST}@'%'`],
+  asApplication: (world, from, host, port, account) =>
+    new Connection(world, from, { host, port, user: account, password: account, database: account }),
+  grants: (account) => [
+    `CREATE USER ${account}@'%' IDENTIFIED BY '${account}'`,
+    `GRANT SELECT, INSERT ON ${account}.* TO ${account}@'%'`,
+  ],
   isMissing: (error) => error instanceof MysqlError && [ER_BAD_DB_ERROR, ER_NO_SUCH_TABLE].includes(error.code),
 };
 
 export const mysqlClient: ServiceClient = {
   speaksTo: ({ process }) => process === 'mysqld' || process === 'mariadbd',
-  open: (copy, target) => [openSql(driver, copy, target)],
+  open: (copy, target, table) => [openSql(driver, copy, target, table)],
 };

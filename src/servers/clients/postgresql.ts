@@ -7,7 +7,7 @@ import { storeOf } from '../postgresql/instance';
 import { hashOf, SCRAM } from '../postgresql/passwords';
 import { SqlError } from '../sql/errors';
 import type { Store } from '../sql/store';
-import { openSql, type SqlDriver, TEST } from './sql';
+import { openSql, type SqlDriver } from './sql';
 
 /**
  * The weakest `synchronous_commit` that ALTER DATABASE or ALTER ROLE gives to anyone who may write to a table.
@@ -30,18 +30,22 @@ const driver: SqlDriver = {
   dialect: 'postgres',
   asAdministrator: (world, { name }, { sockets: [socket = '/'], port }, database = 'postgres') =>
     new Connection(world, name, { host: parentPath(socket), port, user: 'postgres', osUser: 'postgres', database }),
-  asApplication: (world, from, host, port) =>
-    new Connection(world, from, { host, port, user: TEST, password: TEST, database: TEST, osUser: TEST }),
+  asApplication: (world, from, host, port, account) =>
+    new Connection(world, from, { host, port, user: account, password: account, database: account, osUser: account }),
   // Every kind of password rule accepts a SCRAM secret.
-  grants: [`CREATE USER ${TEST} PASSWORD '${hashOf(TEST, TEST, SCRAM)}'`, `GRANT SELECT, INSERT ON writes TO ${TEST}`],
-  commitSettings(world, machine, server) {
+  grants: (account, table) => [
+    `CREATE USER ${account} PASSWORD '${hashOf(account, account, SCRAM)}'`,
+    `GRANT SELECT, INSERT ON ${table} TO ${account}`,
+  ],
+  cleanup: ['SELECT pg_switch_wal()', 'CHECKPOINT'],
+  commitSettings(world, machine, server, database) {
     const level = recover(SqlError, undefined, () => weakestCommitLevel(storeOf(world, machine, server)));
-    return level ? [`ALTER DATABASE ${TEST} SET synchronous_commit = '${level}'`] : [];
+    return level ? [`ALTER DATABASE ${database} SET synchronous_commit = '${level}'`] : [];
   },
   isMissing: ({ message }) => /(database|relation) "\w+" does not exist/.test(message),
 };
 
 export const postgresqlClient: ServiceClient = {
   speaksTo: ({ process }) => process === 'postgres' || process === 'postmaster',
-  open: (copy, target) => [openSql(driver, copy, target)],
+  open: (copy, target, table) => [openSql(driver, copy, target, table)],
 };

@@ -1,10 +1,12 @@
-import type { HistoryEntry } from '../../world/history';
+import type { OrderAttempt, OrderLoss } from '../../world/orders';
 import type { Millis } from '../../world/time';
 
 /** The orders of one service: what the clients were told, and what each copy of the data holds now. */
 export interface OrdersView {
   /** `lab`: the orders are a lab's own, and no customers write. */
   readonly customers: 'running' | 'stopped' | 'lab';
+  /** The customers have paused, because too many orders are not known to be on every copy. */
+  readonly isBacklogFull?: boolean;
   /** The directory, or `database.table`. */
   readonly place: string;
   /** A command that lists the orders on a node that runs the service. */
@@ -29,7 +31,7 @@ export interface CopyView {
   readonly unreadable?: 'off' | 'syncing' | 'damaged' | 'missing';
   /** The ids of the orders on the disk, oldest first. */
   readonly written: readonly string[];
-  /** Those of them that no other readable copy has, which discarding this one would lose. */
+  /** Those of them that every other copy is known to lack, which discarding this one would lose. */
   readonly onlyHere: readonly string[];
   /** The machines that have it mounted. `cached`: orders that one has in memory, but the disk lacks. */
   readonly users: readonly { readonly machine: string; readonly cached: readonly string[] }[];
@@ -59,28 +61,8 @@ export interface OrderView {
   readonly loss?: LossView;
 }
 
-/** How an order left its last copy. Without a `cause`, that is unknown. */
-export interface LossView {
-  readonly time: Millis;
-  /** `discarded`: the copy was replaced by its peer's. `overwritten`: by a second writer on the same disk. */
-  readonly how: 'discarded' | 'overwritten' | 'removed';
-  /** The machine whose copy or cache last had it. */
-  readonly machine: string;
-  /** A history entry: `command.typed` with its `line`, or a fault. */
-  readonly cause?: HistoryEntry;
-}
-
-export interface AttemptView {
-  /** Counts up, so a new value is a new attempt. */
-  readonly id: number;
-  readonly time: Millis;
-  /** Null if no node offered the service. */
-  readonly server: string | null;
-  readonly outcome: 'confirmed' | 'waiting' | 'refused';
-  /** The order's id. A refused attempt gets no number. */
-  readonly order?: string;
-  readonly error?: string;
-}
+export type LossView = OrderLoss;
+export type AttemptView = OrderAttempt;
 
 export interface CostsView {
   /** The total time during which no node confirmed orders. Null for a lab's orders. */

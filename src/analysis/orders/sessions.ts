@@ -1,0 +1,117 @@
+/** Chooses the service that takes orders, and opens the judge's clients on the nodes that offer it. */
+import { entryOf } from '../../kernel/records';
+import { parentPath, peekInode } from '../../machine/files';
+import { type ClientSession, type ClientTable, clientFor, type Untried, type WorldCopy } from '../../network/clients';
+import { fileSession, mountAt } from '../../servers/clients/files';
+import { serversOn } from '../../servers/sql/server';
+import type { Machine } from '../../world/machine';
+import type { Customers, DataCopy } from '../../world/orders';
+import { socketsOf } from '../judge/listeners';
+import type { Observation, ServiceState } from '../judge/observe';
+import { storageAt } from '../judge/request';
+import { directoriesOf } from '../judge/services';
+import { ORDERS, orderTablesIn, orderText } from './contents';
+import { copiesOf } from './copies';
+
+export type Shop = Pick<Customers, 'service' | 'place'>;
+
+export interface OrderSession {
+  readonly server: string;
+  readonly client: ClientSession;
+  /** Changes when the mount or the server process does. */
+  readonly connection: string;
+  /** Whether a write that had to wait has been completed. */
+  isComplete(id: string): boolean;
+}
+
+const TABLE: ClientTable = { database: 'customers', name: ORDERS, keyType: 'integer' };
+const FILES = { folder: ORDERS, prefix: '', contentOf: orderText };
+const DIALECTS = ['postgres', 'mysql'] as const;
+
+function shopsOf({ world }: Observation, { service, holders }: ServiceState): Shop[] {
+  const holder = entryOf(world.machines, holders[0] ?? '');
+  if (!holder) return [];
+
+  // Nothing says that the instances of a plain clone are meant to have the same rows.
+  const sockets = service.kind === 'clone' ? [] : socketsOf(holder, service);
+  const tables = DIALECTS.flatMap((kind) =>
+    serversOn(holder, kind)
+      .filter(({ pid }) => sockets.some((socket) => socket.pid === pid))
+      .map(({ datadir }) => ({ kind, directory: datadir, database: TABLE.database })),
+  );
+  const directories = directoriesOf(service)
+    .filter((directory) => mountAt(holder, directory))
+    .map((directory) => ({ kind: 'files' as const, directory: `${directory}/${ORDERS}` }));
+
+  return [...tables, ...directories].map((place) => ({ service: service.id, place }));
+}
+
+/** A database comes first, since a file system beside it is usually its data directory. */
+export function findShop(observation: Observation): Shop | undefined {
+  const shops = observation.services.flatMap((state) => shopsOf(observation, state));
+  return shops.find(({ place }) => place.kind !== 'files') ?? shops[0];
+}
+
+const addressOf = ({ addresses }: Observation, id: string) =>
+  addresses.find(({ owner, answers }) => owner === id || answers.some(({ service }) => service === id));
+
+/** The judge's one client reaches only one side of a split, so its verdict doesn't speak for the other. */
+function serversOf(observation: Observation, { service }: Shop): Machine[] {
+  const state = observation.services.find((each) => each.service.id === service);
+  if (!state) return [];
+
+  const address = addressOf(observation, service);
+  const holders = state.holders.filter((name) => !address || address.holders.includes(name));
+  if (!state.isUp && holders.length < 2 && (address?.holders.length ?? 0) < 2) return [];
+
+  const answering = state.isUp ? (address?.answers.flatMap(({ machine }) => machine ?? []) ?? []) : [];
+  return [...new Set([...holders, ...answering])].flatMap((name) => entryOf(observation.world.machines, name) ?? []);
+}
+
+function openFiles(copy: WorldCopy, { place }: Shop, { name }: Machine): OrderSession[] {
+  const directory = parentPath(place.directory);
+  const volume = () => mountAt(entryOf(copy.world.machines, name) as Machine, directory)?.volume;
+  if (!volume()) return [];
+
+  const client = fileSession(copy, directory, FILES);
+  const isComplete = (id: string) => !volume()?.dirty && !volume()?.failure && !!client.read(name)?.includes(id);
+  return [{ server: name, client, connection: String(volume()?.id), isComplete }];
+}
+
+function openTable(copy: WorldCopy, shop: Shop, server: Machine, observation: Observation): (OrderSession | Untried)[] {
+  const instance = DIALECTS.flatMap((kind) => serversOn(server, kind)).find(
+    ({ datadir }) => datadir === shop.place.directory,
+  );
+  const socket = server.network.sockets.find(({ pid, protocol }) => pid === instance?.pid && protocol === 'tcp');
+  if (!socket) return [];
+
+  // An address that two nodes have leads to only one of them, so each side's customers then use its local socket.
+  const entrance = addressOf(observation, shop.service);
+  const address = entrance?.holders.length === 1 ? entrance.address : undefined;
+  const clients = entrance?.answers.map(({ client }) => client) ?? [];
+  const target = { server, socket, address, clients, ...storageAt('', []) };
+
+  return (clientFor(socket)?.open?.(copy, target, TABLE) ?? []).map((client) => {
+    if (!('write' in client)) return client;
+
+    const isComplete = (id: string) => !!client.read(server.name)?.includes(id);
+    return { server: server.name, client, connection: `${server.boot}:${socket.pid}`, isComplete };
+  });
+}
+
+/** Sessions are opened anew for each round, so that all the customers' state is in the world. */
+export function openSessions(copy: WorldCopy, observation: Observation, shop: Shop): (OrderSession | Untried)[] {
+  const open = shop.place.kind === 'files' ? openFiles : openTable;
+  return serversOf(observation, shop).flatMap((server) => open(copy, shop, server, observation));
+}
+
+/** The copies below the nodes that take orders, and those of PostgreSQL's standbys. */
+export function copiesInUse({ world }: WorldCopy, { place }: Shop, sessions: readonly OrderSession[]): DataCopy[] {
+  const hasTable = (machine: Machine) =>
+    place.kind === 'postgres' &&
+    orderTablesIn(peekInode(machine, place.directory)).some(({ database }) => database === place.database);
+
+  return Object.values(world.machines)
+    .filter((machine) => sessions.some(({ server }) => server === machine.name) || hasTable(machine))
+    .flatMap((machine) => copiesOf(world, machine, place.directory));
+}

@@ -1,0 +1,102 @@
+import { isBacklogFull } from '../../analysis/orders/archive';
+import { ORDERS } from '../../analysis/orders/contents';
+import { cacheWith, type Holding, holdingsOf } from '../../analysis/orders/holdings';
+import { weakMemoize } from '../../kernel/memoize';
+import type { Customers, Order, OrderLedger, OrderPlace } from '../../world/orders';
+import type { World } from '../../world/world';
+import type { CopyView, CostsView, OrderState, OrdersView, OrderView } from './order-view';
+
+function stateOf({ id, outcome, isArchived, loss, pendingLoss }: Order, holdings: readonly Holding[]): OrderState {
+  if (outcome !== 'confirmed') return outcome;
+  if (isArchived) return 'safe';
+
+  const readable = holdings.filter(({ unreadable }) => !unreadable);
+  const holders = readable.filter(({ written }) => written?.has(id));
+  if (holders.length > 0) return holders.length === readable.length && !pendingLoss ? 'safe' : 'at-risk';
+  if (!loss && readable.length < holdings.length) return 'unknown';
+  return cacheWith(readable, id) ? 'at-risk' : 'lost';
+}
+
+function orderView(order: Order, holdings: readonly Holding[]): OrderView {
+  const { id, number, item, server, time, loss } = order;
+  const state = stateOf(order, holdings);
+  return { id, number, item, state, server, time, loss: state === 'lost' ? loss : undefined };
+}
+
+function copyView(holding: Holding, holdings: readonly Holding[], orders: readonly Order[]): CopyView {
+  const { copy, unreadable, caches } = holding;
+  const shown = unreadable ? [] : orders;
+  const written = shown.filter(({ id }) => holding.written?.has(id));
+  const unwritten = shown.map(({ id }) => id).filter((id) => !holding.written?.has(id));
+
+  const others = holdings.filter((other) => other !== holding);
+  const isOnlyHere = ({ id, isArchived }: Order) =>
+    !isArchived && others.every((other) => !other.unreadable && !other.written?.has(id));
+
+  return {
+    id: copy.id,
+    kind: copy.kind,
+    machine: copy.machine,
+    disk: copy.kind === 'shared' ? copy.id : undefined,
+    unreadable,
+    written: written.map(({ id }) => id),
+    onlyHere: written.filter(isOnlyHere).map(({ id }) => id),
+    users: caches.map(({ machine, contents }) => ({ machine, cached: unwritten.filter((id) => contents.has(id)) })),
+  };
+}
+
+function costsOf(ledger: OrderLedger, customers: Customers | undefined, orders: readonly OrderView[]): CostsView {
+  const count = (state: OrderState) => orders.filter((order) => order.state === state).length;
+  const lostEarlier = customers?.lostEarlier ?? 0;
+
+  // One with neither a server nor an item was restored after it had been archived.
+  const confirmed = ledger.orders.filter(
+    ({ outcome, server, item }) => outcome === 'confirmed' && (ledger.archived === 0 || (server ?? item) !== undefined),
+  );
+
+  return {
+    waitedMs: customers?.waitedMs ?? null,
+    isWaiting: customers?.isWaiting ?? false,
+    confirmed: confirmed.length + ledger.archived + lostEarlier,
+    archived: ledger.archived,
+    refused: customers?.refused ?? 0,
+    atRisk: count('at-risk'),
+    lost: count('lost') + lostEarlier,
+    unknown: count('unknown'),
+  };
+}
+
+function commandFor(place: OrderPlace): string {
+  if (place.kind === 'files') return `ls ${place.directory}`;
+
+  const select = `'SELECT * FROM ${ORDERS}'`;
+  if (place.kind === 'mysql') return `mysql ${place.database} -e ${select}`;
+  return `su - postgres -c "psql ${place.database} -c ${select}"`;
+}
+
+function viewOf(ledger: OrderLedger | Customers, holdings: readonly Holding[]): OrdersView {
+  const { place } = ledger;
+  const customers = 'isRunning' in ledger ? ledger : undefined;
+  const activity = customers?.isRunning ? 'running' : 'stopped';
+  const orders = ledger.orders.map((order) => orderView(order, holdings));
+
+  return {
+    customers: customers ? activity : 'lab',
+    isBacklogFull: customers?.isRunning && isBacklogFull(customers),
+    place: place.kind === 'files' ? place.directory : `${place.database}.${ORDERS}`,
+    command: commandFor(place),
+    copies: holdings.map((holding) => copyView(holding, holdings, ledger.orders)),
+    orders,
+    attempts: customers?.attempts ?? [],
+    costs: costsOf(ledger, customers, orders),
+  };
+}
+
+const viewsOf = weakMemoize((holdings: readonly Holding[]) =>
+  weakMemoize((ledger: OrderLedger) => viewOf(ledger, holdings)),
+);
+
+/** The orders of a world's customers, or those of a lab's ledger. It is the same object while nothing has changed. */
+export function ordersOf(world: World, ledger: OrderLedger | undefined = world.orders): OrdersView | null {
+  return ledger ? viewsOf(holdingsOf(world, ledger))(ledger) : null;
+}
