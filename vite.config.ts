@@ -4,6 +4,7 @@ import { chunkGroups, type Group } from './tools/build/chunks.ts';
 import { compileHints } from './tools/build/compile-hints.ts';
 import { contentFiles } from './tools/build/content-files.mjs';
 import { retriedDownloads } from './tools/build/downloads.ts';
+import { embedScript } from './tools/build/embed-script.ts';
 import { labs } from './tools/build/labs.ts';
 import { lmsFiles } from './tools/build/lms-files.ts';
 import { notices } from './tools/build/notices/notices.ts';
@@ -14,7 +15,10 @@ import { progress } from './tools/build/progress.ts';
 import { CHECKS, sharedWorkers } from './tools/build/workers.ts';
 import { startWorlds, worldFiles } from './tools/build/worlds.ts';
 
-const PAGES = ['index.html', 'class.html', 'lms.html', ...(process.env.WITHOUT_STUDIO ? [] : ['studio.html'])];
+const STUDIO = process.env.WITHOUT_STUDIO ? [] : ['studio.html'];
+
+/** The last two use nearly the same parts of the student's page, whose first download grows with each further split. */
+const PAGES = [['index.html'], ['class.html'], ['lms.html'], ['embed.html', ...STUDIO]];
 
 const NEXT_STEP = ['src/pages/student/next/StepCard.tsx'];
 const RESULT = [
@@ -59,6 +63,7 @@ export default defineConfig({
     offline(workers.bundle),
     lmsFiles(workers.bundle),
     progress(workers.bundle),
+    embedScript(),
     preview(),
     // The development server passes the workers' modules through the pages' plugins.
     { ...startWorlds(), apply: 'serve' },
@@ -72,7 +77,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 4000,
     assetsInlineLimit: 2048,
     rolldownOptions: {
-      input: PAGES,
+      input: PAGES.flat(),
       checks: CHECKS,
       output: { codeSplitting: { groups: [...LIBRARY_GROUPS, chunkGroups(PAGE_GROUPS, PAGES)] } },
     },

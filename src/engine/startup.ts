@@ -45,6 +45,8 @@ export async function installFirstWorld(
     engine.install(world, saved?.moment ? { from: saved.moment } : { world });
     if (known !== null) await switchLab(engine, known, student);
   } else {
+    // An embedded cluster may begin with a basic world such as `ready`, and a reset must return to it.
+    if (first.world && !first.world.startsWith('after-')) engine.startWorlds.defaultWorld = first.world;
     const { world, start } = await engine.startWorlds.of(known, first.world, seedOf(student));
     engine.install(world, { start });
   }

@@ -12,9 +12,9 @@ export type Group = readonly [name: string, roots: readonly string[], sharedWith
  * Puts the static imports of each group's roots into one chunk, unless an earlier group has them. By default the bundler
  * splits off everything that lazy code shares, and the many small files compress badly and queue for six connections.
  *
- * `entries`: a group is split by which of these entries use a module, so that no page loads or runs another page's code.
+ * `entries`: a group is split by which of these sets of entries use a module, so that no page loads or runs another page's code.
  */
-export function chunkGroups(groups: readonly Group[], entries: readonly string[] = []): Rolldown.CodeSplittingGroup {
+export function chunkGroups(groups: readonly Group[], entries: readonly string[][] = []): Rolldown.CodeSplittingGroup {
   let names: Map<string, string> | undefined;
   return {
     name: (id, context) => {
@@ -25,8 +25,8 @@ export function chunkGroups(groups: readonly Group[], entries: readonly string[]
   };
 }
 
-function assignNames(groups: readonly Group[], entries: readonly string[], context: Rolldown.ChunkingContext) {
-  const users = entries.map((entry) => importedBy([entry], context, true));
+function assignNames(groups: readonly Group[], entries: readonly string[][], context: Rolldown.ChunkingContext) {
+  const users = entries.map((set) => importedBy(set, context, true));
   const names = new Map<string, string>();
   for (const [name, roots, sharedWith] of groups) {
     const shared = sharedWith && importedBy(sharedWith, context, false);

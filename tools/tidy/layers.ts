@@ -32,7 +32,7 @@ export const LAYERS = [
 ];
 
 /** The folders of src/pages, lowest first. The catalogs and the shared parts use each other. */
-const PAGE_LAYERS = [['messages', 'shared'], ['student'], ['class'], ['studio']];
+const PAGE_LAYERS = [['messages', 'shared'], ['student'], ['class'], ['studio'], ['embed']];
 
 /** The first layer that may use real time, real randomness and browser APIs. */
 const FIRST_REAL_TIME_LAYER = 'engine';

@@ -23,6 +23,8 @@ export interface StartOptions {
 export class StartWorlds {
   /** The tool set that the user has chosen for new starts. */
   tools: ToolSetName = 'course';
+  /** The start world outside labs, unless a chapter's end is asked for. */
+  defaultWorld: string;
   /** A lab's start world that is being built before anybody has asked for it. */
   ahead?: { readonly lab: string; readonly seed: number; readonly world: Promise<World> };
   readonly #options: StartOptions;
@@ -32,6 +34,7 @@ export class StartWorlds {
   constructor(options: StartOptions, load: (lab: string) => Promise<LabPort>) {
     this.#options = options;
     this.#load = load;
+    this.defaultWorld = options.world;
   }
 
   /**
@@ -43,7 +46,7 @@ export class StartWorlds {
     seed?: number,
     chosen = this.tools,
   ): Promise<{ readonly world: World; readonly start: Start }> {
-    const world = lab === null && name.startsWith('after-') ? name : this.#options.world;
+    const world = lab === null && name.startsWith('after-') ? name : this.defaultWorld;
     const summary = this.#options.labs.labs.find(({ id }) => id === lab);
     const tools = summary?.tools ?? chosen;
     const key = `${tools} ${lab ?? `/${world}`}`;

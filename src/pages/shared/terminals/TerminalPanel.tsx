@@ -28,14 +28,17 @@ interface Props {
   readonly machine: string;
   readonly visible: boolean;
   /** Called when a command fails. */
-  readonly onOutcome: (outcome: Failure | Success) => void;
+  readonly onOutcome?: (outcome: Failure | Success) => void;
   /** What to show over the terminal. `hasOffer`: a corrected command is being offered. */
-  readonly notices: (hasOffer: boolean) => ReactNode;
+  readonly notices?: (hasOffer: boolean) => ReactNode;
+  /** How to leave the terminal by keyboard, on a page without a lab. */
+  readonly wayOut?: string;
 }
 
-export function TerminalPanel({ machine, visible, onOutcome, notices }: Props) {
+export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: Props) {
   const areFaultsLocked = useLocked('faults');
   const t = useMessages();
+  const description = wayOut ?? t.terminal.wayOut;
   const panel = useRef<HTMLDivElement>(null);
   // What happens to a copy on the stage doesn't happen to this terminal's machine.
   const power = useSession(({ view }) => (view.playback ? undefined : entryOf(view.machines, machine)?.power));
@@ -49,12 +52,16 @@ export function TerminalPanel({ machine, visible, onOutcome, notices }: Props) {
     if (!element) return;
     const terminal = terminalOf(machine);
     terminal.confirmPaste = setPasting;
-    terminal.offer = (offered) => (offered && 'status' in offered ? onOutcome(offered) : setOffer(offered));
+    terminal.offer = (offered) => (offered && 'status' in offered ? onOutcome?.(offered) : setOffer(offered));
     terminal.attach(element);
     const observer = new ResizeObserver(() => terminal.fit());
     observer.observe(element);
     return () => observer.disconnect();
   }, [machine, onOutcome]);
+
+  useEffect(() => {
+    terminalOf(machine).xterm.textarea?.setAttribute('aria-description', description);
+  }, [machine, description]);
 
   useEffect(() => {
     terminalOf(machine).setVisible(visible);
@@ -85,7 +92,7 @@ export function TerminalPanel({ machine, visible, onOutcome, notices }: Props) {
       <div className="terminal-slot" ref={panel} />
       {/* A screen reader has it as the terminal's description. */}
       <div className="terminal-way-out" aria-hidden="true">
-        {t.terminal.wayOut}
+        {description}
       </div>
       {power !== undefined && power !== 'running' && (
         <div className="terminal-notice" role="status">
@@ -108,7 +115,7 @@ export function TerminalPanel({ machine, visible, onOutcome, notices }: Props) {
         </div>
       )}
       <Suspense>
-        {notices(offer !== null)}
+        {notices?.(offer !== null)}
         {visible && touchScreen.matches && <TouchKeys terminal={terminalOf(machine)} />}
         {menu && <TerminalMenu machine={machine} at={menu} close={() => setMenu(null)} />}
         {pasting !== null && <PasteDialog text={pasting} onClose={finishPaste} />}

@@ -93,7 +93,6 @@ export class MachineTerminal {
     if (!this.#opened) {
       this.xterm.open(this.element);
       this.xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(this.#machine));
-      this.xterm.textarea?.setAttribute('aria-description', getMessages().terminal.wayOut);
       this.#opened = true;
       installCursorBlink(this.element);
       this.#fitWhenRendered();

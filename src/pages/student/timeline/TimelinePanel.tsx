@@ -25,6 +25,7 @@ const BranchComparison = lazy(async () => ({ default: (await import('./BranchCom
 const EventList = lazy(async () => ({ default: (await import('./EventList')).EventList }));
 const Lanes = lazy(async () => ({ default: (await import('./Lanes')).Lanes }));
 const Retry = lazy(() => import('./Retry'));
+const Snippets = lazy(() => import('../embedding/Snippets'));
 const Legend = lazy(() => import('./Legend'));
 
 /** A lower panel shows either the lanes or the list. */
@@ -226,6 +227,7 @@ function TimeControls() {
         >
           {t.share}
         </button>
+        <Suspense>{shared?.run && <Snippets run={shared.run} />}</Suspense>
         <output className="timeline-status">{shared && t[shared.message](shared.detail)}</output>
       </>
     );

@@ -12,6 +12,8 @@ export const RUN_MAX = 60_000;
 interface ShareStatus {
   readonly message: 'sharedPrint' | 'tooLong' | 'opened' | 'differs' | 'notOpened' | 'playing';
   readonly detail: string;
+  /** The run whose link was copied. */
+  readonly run?: string;
 }
 
 const useStore = activityStore<{ shared: ShareStatus | null }>(() => ({ shared: null }));
@@ -27,8 +29,8 @@ useSession.subscribe(({ entering, notice }, before) => {
 /** The result of the last attempt to share or open a run. */
 export const useShareStatus = (): ShareStatus | null => useStore((state) => state.shared);
 
-const setStatus = (message: ShareStatus['message'], detail = ''): void =>
-  useStore.setState({ shared: { message, detail } });
+const setStatus = (message: ShareStatus['message'], detail = '', run?: string): void =>
+  useStore.setState({ shared: { message, detail, run } });
 
 /** Copies a link that replays the run up to now. */
 export async function shareRun(): Promise<void> {
@@ -38,7 +40,7 @@ export async function shareRun(): Promise<void> {
     return;
   }
   await copyText(`${location.href.replace(/#.*/, '')}#run=${run}`);
-  setStatus('sharedPrint', print);
+  setStatus('sharedPrint', print, run);
 }
 
 /** Replays a run from a shared link. */

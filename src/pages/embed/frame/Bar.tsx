@@ -1,0 +1,62 @@
+import { entryOf } from '../../../kernel/records';
+import { useMessages } from '../../messages';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { StateMark } from '../../shared/ui/StateMark';
+import { machineNames } from '../../student/dock/machine-order';
+import { frameMessages } from './messages';
+import { openInQuorate } from './open-in-quorate';
+import { canUndo, startOver } from './start';
+
+export function Bar({ hasTerminal }: { hasTerminal: boolean }) {
+  const { undo } = useMessages();
+  const t = useMessages(frameMessages);
+  const isChanged = useSession(({ view }) => canUndo(view));
+
+  return (
+    <div className="embed-bar">
+      {hasTerminal && <MachineTabs />}
+      <div className="embed-actions">
+        {isChanged && (
+          <>
+            <button type="button" className="bar-button" onClick={act.undo}>
+              {undo.action}
+            </button>
+            <button type="button" className="bar-button" title={undo.resetQuestion} onClick={startOver}>
+              {undo.reset}
+            </button>
+          </>
+        )}
+        <button type="button" className="bar-button" title={t.openHint} onClick={openInQuorate}>
+          {t.open}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+function MachineTabs() {
+  const t = useMessages();
+  const active = useSession(({ activeMachine }) => activeMachine);
+  const machines = useSession(({ view }) => view.machines);
+
+  return (
+    <nav className="embed-tabs" aria-label={t.landmarks.terminals}>
+      {machineNames({ machines }).map((name) => {
+        const state = entryOf(machines, name)?.state;
+        return (
+          <button
+            type="button"
+            key={name}
+            className="bar-button"
+            aria-pressed={name === active}
+            onClick={() => act.showTerminal(name)}
+          >
+            {state && <StateMark state={state} label={t.state[state]} />}
+            {name}
+          </button>
+        );
+      })}
+    </nav>
+  );
+}

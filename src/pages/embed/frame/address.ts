@@ -1,0 +1,2 @@
+/** The frame's options; see options.ts. They are in the fragment, because a run is longer than servers let a query be. */
+export const options = new URLSearchParams(location.hash.slice(1));

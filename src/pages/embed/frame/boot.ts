@@ -1,0 +1,39 @@
+import '../../shared/downloads/page-setup';
+import { languageOf, problemOf, STARTED } from '../options';
+import { Poster } from '../poster';
+import { options } from './address';
+
+const language = languageOf(options.get('lang'));
+const isDark = options.has('theme')
+  ? options.get('theme') === 'dark'
+  : matchMedia('(prefers-color-scheme: dark)').matches;
+const theme = isDark ? 'dark' : 'light';
+const problem = problemOf(options, language);
+const root = document.getElementById('root') as HTMLElement;
+const poster = new Poster(start);
+
+async function start(): Promise<void> {
+  poster.show({ language, theme, problem, isStarting: true });
+  collectKeys();
+
+  // The engine starts while the page's larger code is still downloading.
+  const [{ showCluster }] = await Promise.all([import('./main'), import('./launch')]);
+  await showCluster(root);
+}
+
+/** Whoever types at once loses nothing: see kept-keys.ts. */
+function collectKeys(): void {
+  const pressed: KeyboardEvent[] = [];
+  const collect = (event: KeyboardEvent) => pressed.push(event);
+
+  addEventListener('keydown', collect, true);
+  window.quorateKeys = { pressed, stop: () => removeEventListener('keydown', collect, true) };
+}
+
+document.documentElement.lang = language;
+document.documentElement.dataset.theme = theme;
+addEventListener('hashchange', () => location.reload());
+
+root.append(poster.element);
+poster.show({ language, theme, problem, isStarting: false });
+if (options.has(STARTED) && !problem) void start();

@@ -1,0 +1,29 @@
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  open: 'Open in Quorate',
+  openHint: 'Continue in a new tab, where your work is saved',
+  noTab: 'This page or your browser blocked the new tab.',
+  tooLarge: 'These machines hold too much data to open in a new tab.',
+  wayOut: 'Ctrl+F6 leaves the terminal.',
+  waiting: (machine: string) => `The next command waits for the prompt of ${machine}.`,
+  notRun: (machine: string, line: string) => `${machine} isn’t running, so the commands stopped before: ${line}`,
+  noMachine: (name: string, names: string) => `There is no machine “${name}”. Use one of: ${names}`,
+  wrongRun: (reason: string) => `The shared run could not be opened. Check that it was copied whole. (${reason})`,
+  internalError: (message: string) => `Internal error: ${message}`,
+};
+
+const ko: typeof en = {
+  open: 'Quorate에서 열기',
+  openHint: '새 탭에서 이어서 합니다. 새 탭에서는 작업이 저장됩니다',
+  noTab: '이 페이지나 브라우저가 새 탭을 차단했습니다.',
+  tooLarge: '머신에 데이터가 너무 많아 새 탭에서 열 수 없습니다.',
+  wayOut: 'Ctrl+F6을 누르면 터미널에서 나갑니다.',
+  waiting: (machine) => `${machine}에 프롬프트가 나오면 다음 명령을 실행합니다.`,
+  notRun: (machine, line) => `${machine} 머신이 실행 중이 아니어서 다음 명령부터 실행하지 않았습니다: ${line}`,
+  noMachine: (name, names) => `“${name}” 머신은 없습니다. 사용할 수 있는 머신: ${names}`,
+  wrongRun: (reason) => `공유된 실행 기록을 열지 못했습니다. 끝까지 복사했는지 확인하세요. (${reason})`,
+  internalError: (message) => `내부 오류: ${message}`,
+};
+
+export const frameMessages: Catalog<typeof en> = { en, ko };

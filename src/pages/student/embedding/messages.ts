@@ -1,0 +1,31 @@
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  embed: 'Embed…',
+  title: 'Put this cluster into your page',
+  intro: 'Readers start from the moment of the link. It contains everything that you typed, including passwords.',
+  local:
+    'This address works only on this computer. For other readers, replace it with that of a published Quorate site.',
+  element: 'For notes and slides',
+  iframe: 'Where scripts are not allowed, as in an LMS',
+  question: 'Open this cluster here?',
+  replaces: 'It replaces the machines in your Sandbox or, if it comes from a lab, in that lab. Undo brings yours back.',
+  keep: 'Keep my work',
+  open: 'Open the cluster',
+};
+
+const ko: typeof en = {
+  embed: '페이지에 넣기…',
+  title: '이 클러스터를 내 페이지에 넣기',
+  intro: '읽는 사람은 링크를 만든 시점에서 시작합니다. 비밀번호를 포함해 입력한 내용이 모두 들어 있습니다.',
+  local: '이 주소는 이 컴퓨터에서만 열립니다. 다른 사람에게 보여 주려면 공개된 Quorate 사이트의 주소로 바꾸세요.',
+  element: '강의 노트와 슬라이드용',
+  iframe: 'LMS처럼 스크립트를 쓸 수 없는 곳',
+  question: '이 클러스터를 여기에서 열까요?',
+  replaces:
+    '샌드박스의 머신이 이 클러스터로 바뀝니다. 실습에서 만든 클러스터라면 그 실습의 머신이 바뀝니다. 연 뒤에도 되돌릴 수 있습니다.',
+  keep: '내 작업 유지',
+  open: '클러스터 열기',
+};
+
+export const embeddingMessages: Catalog<typeof en> = { en, ko };
