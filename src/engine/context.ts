@@ -16,7 +16,7 @@ import type { SittingAccess } from './sittings/access';
 import type { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
 import type { Timeline } from './timeline/timeline';
-import type { BranchName } from './view';
+import type { BranchName, OrderViews, PublicView } from './view';
 import type { StartWorlds } from './worlds/start-worlds';
 
 /** The parts of `Engine` that its operations use (start-up, time travel, lab switching). Avoids an import cycle. */
@@ -42,6 +42,7 @@ export interface EngineContext {
   readonly stage: StageFeed;
   readonly typedLines: TypedLines;
   readonly refusals: Refusals;
+  readonly orders: { viewOf(view: PublicView): OrderViews };
   readonly options: {
     readonly factory: SimulationFactory;
     readonly wallClock: WallClock;

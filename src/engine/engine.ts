@@ -31,6 +31,8 @@ import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
 import { LatchWatcher } from './labs/latch-watcher';
 import type { LabPreview } from './labs/preview';
+import { startDefaultCustomers } from './orders/customers';
+import { OrdersFeed } from './orders/orders-feed';
 import { HandOver } from './persistence/hand-over';
 import { Persistence } from './persistence/persistence';
 import { SavePoint } from './persistence/save-point';
@@ -105,6 +107,7 @@ export class Engine implements EngineContext {
     () => this.wake(),
     (error) => this.reportFailure(error),
   );
+  readonly orders: OrdersFeed = new OrdersFeed(this);
   readonly examClock = new ExamClock(this);
   readonly sittingAccess = new SittingAccess(() => this.lab);
   readonly highScores = new HighScores();
@@ -289,6 +292,7 @@ export class Engine implements EngineContext {
     this.refusals.watch(this.#simulation.runtime);
     this.timeline.begin(this.#simulation, origin, branch);
     this.timeline.log.write({ kind: 'language', language: this.#language });
+    startDefaultCustomers(this.#simulation.runtime, this.timeline.log);
     if (left) keepSpentTries(this, left);
     this.#savePoint.mark();
     const id = labs.labs.find((lab) => lab.id === world.lab?.id)?.id ?? null;

@@ -103,6 +103,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     speed: ({ speed }) => done(() => engine.setSpeed(speed))(),
     step: done(() => engine.step()),
     fault: (request) => engine.fault(request),
+    customers: async ({ running }) => (await import('./orders/request')).answerCustomers(engine, running),
     visit: async (visit) => (await import('./terminals/page-loads')).answerVisit(engine, visit),
     undo: () => engine.undo(),
     look: ({ branch, time }) => done(() => engine.look(branch, time))(),
@@ -186,7 +187,9 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       })(),
     'stress.world': async () => {
       requireUnlocked(engine.world, 'stress');
-      return engine.act(() => engine.simulation.closed());
+      // The test has clients of its own, so the customers' ledger would be wrong in its copies.
+      const { orders: _orders, ...world } = await engine.act(() => engine.simulation.closed());
+      return world;
     },
     async 'stress.watch'({ world, scenario }) {
       requireUnlocked(engine.world, 'stress');

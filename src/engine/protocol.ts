@@ -55,6 +55,8 @@ export interface Requests {
   step: { params: null; answer: null };
   /** Answers null on success, or else the reason (such as an unknown machine), in which case nothing has changed. */
   fault: { params: FaultRequest; answer: string | null };
+  /** Starts or stops the customers, outside labs. Answers null, or why they can't start. */
+  customers: { params: { running: boolean }; answer: Translated | null };
   /** Loads a page in a machine's browser; null stops loading. Answers null if the load was stopped. */
   visit: { params: Visit | null; answer: Outcome | null };
   /** Answers with what was undone, or null if nothing was. */

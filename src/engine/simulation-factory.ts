@@ -5,6 +5,7 @@ import { parseWorld } from '../simulation/saved-world';
 import { Simulation, withoutSessions } from '../simulation/simulation';
 import type { World } from '../world/world';
 import { refundWaits } from './clock/free-waits';
+import { resumeCustomers } from './orders/customers';
 import type { SimulationFactory, SimulationPort, TerminalEvents, TerminalPort } from './ports';
 
 class EngineSimulation extends Simulation implements SimulationPort {
@@ -44,12 +45,15 @@ export const simulationFactory = (fetchWorld: (name: string) => Promise<World | 
     // A world with per-student variables can't be prebuilt.
     return world && world.lab?.seed === undefined ? { ...world, random: seedRandom(seed) } : null;
   },
-  run: (world, lab) =>
-    new EngineSimulation(
+  run(world, lab) {
+    const simulation = new EngineSimulation(
       world,
       { lab: async (process) => (await labCommand()).labProgram(lab)(process) },
       { lab: { load: async () => (await labCommand()).labCompleter(lab) } },
-    ),
+    );
+    resumeCustomers(simulation.runtime);
+    return simulation;
+  },
   without: withoutSessions,
   withEarlierDefaults: async (world) => (await import('../simulation/earlier-defaults')).withEarlierDefaults(world),
   async tryOut(world) {

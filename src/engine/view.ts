@@ -18,6 +18,7 @@ import type {
 import type { CommandView } from '../views/command-view';
 import type { DiskView } from '../views/disk-view';
 import { type MechanismView, NO_MECHANISM } from '../views/mechanism-view';
+import type { OrdersView } from '../views/orders/order-view';
 import type { RefusalView } from '../views/refusal-view';
 import { NO_ROLES, type RolesView } from '../views/role-view';
 import type { SiteView } from '../views/site-view';
@@ -135,6 +136,9 @@ export interface PublicView {
   readonly services: readonly ServiceView[];
   readonly roles: RolesView;
   readonly disks: readonly DiskView[];
+  /** Null if there are none, or the student is to count them. */
+  readonly orders: OrdersView | null;
+  readonly canStartCustomers: boolean;
   /** Active network faults. */
   readonly faults: readonly FaultView[];
   /** Traffic that the machines' packet filters stop. */
@@ -175,6 +179,8 @@ export interface PublicView {
   /** Progress in each lab. */
   readonly marks: Marks;
 }
+
+export type OrderViews = Pick<PublicView, 'orders' | 'canStartCustomers'>;
 
 /** The parts that changed. Machines, networks and resources are listed individually; null removes one. */
 export interface ViewDiff extends Partial<Omit<PublicView, 'machines' | 'networks' | 'resources'>> {
@@ -254,6 +260,8 @@ export const EMPTY_VIEW: PublicView = {
   services: [],
   roles: NO_ROLES,
   disks: [],
+  orders: null,
+  canStartCustomers: false,
   faults: [],
   blocks: [],
   lastCommand: null,

@@ -1,5 +1,5 @@
 /** What trials in a copy have shown, and how long that holds. */
-import { entryOf } from '../../kernel/records';
+import { entryOf, mapValues } from '../../kernel/records';
 import { haveOtherDaemons } from '../../pacemaker/executor/steady';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
@@ -26,16 +26,39 @@ const INCIDENTAL = new RegExp(
   ].join('|')})$`,
 );
 
-/** Whether what was tried in one world still holds in another. Worlds share what is unchanged, which makes this quick. */
-export const appliesTo = (tried: World, world: World): boolean => isSame(tried, world, '');
+/** What an order changes. With customers, no trial would otherwise hold for more than a few seconds. */
+const OF_ORDERS = new RegExp(
+  `^/(${[
+    'orders|.*/orders(/\\d+|\\.rel|\\.ibd)|.*/(content|disk)/generation',
+    'machines/[^/]+/drbd/[^/]+/counters',
+    '.*/(pg_control/content|pg_wal/\\w+)',
+    'machines/[^/]+/processes/\\d+/(command|daemon/replication/(replayedTime|senders/[^/]+/(flushed|replayed)))',
+  ].join('|')})$`,
+);
 
-function isSame(a: unknown, b: unknown, path: string): boolean {
-  if (a === b || INCIDENTAL.test(path)) return true;
-  if (/^\/machines\/[^/]+\/processes$/.test(path))
-    return !haveOtherDaemons(a as Machine['processes'], b as Machine['processes']);
+type Processes = Machine['processes'];
+
+/** Whether what was tried in one world still holds in another. Worlds share what is unchanged, which makes this quick. */
+export const appliesTo = (tried: World, world: World): boolean =>
+  isSame(tried, world, '', world.orders !== undefined && !world.lab);
+
+function isSame(a: unknown, b: unknown, path: string, hasCustomers: boolean): boolean {
+  if (a === b || INCIDENTAL.test(path) || (hasCustomers && OF_ORDERS.test(path))) return true;
+  if (/^\/machines\/[^/]+\/processes$/.test(path)) {
+    const [before, after] = [a as Processes, b as Processes];
+    return !haveOtherDaemons(before, hasCustomers ? withoutOrders(before, after, path) : after);
+  }
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
   return Object.keys({ ...a, ...b }).every((key) => {
     const [then, now] = [a, b].map((each) => entryOf(each as Record<string, unknown>, key));
-    return then === now || isSame(then, now, key === 'entries' ? path : `${path}/${key}`);
+    return then === now || isSame(then, now, key === 'entries' ? path : `${path}/${key}`, hasCustomers);
+  });
+}
+
+/** The later processes, with the earlier record of each that has only handled orders since. */
+function withoutOrders(before: Processes, after: Processes, path: string): Processes {
+  return mapValues(after, (process) => {
+    const earlier = before[process.pid];
+    return earlier && isSame(earlier, process, `${path}/${process.pid}`, true) ? earlier : process;
   });
 }

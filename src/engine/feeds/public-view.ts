@@ -6,6 +6,7 @@ import { locksCauses } from '../../views/stage/stage-view';
 import type { EngineContext } from '../context';
 import { isOutdated } from '../exam/tested-work';
 import { offersCauses } from '../explain/offers-causes';
+import { NO_ORDERS } from '../orders/orders-feed';
 import { isUntouched } from '../replay/input-log';
 import type { PublicView } from '../view';
 import { accountViews } from './account-feed';
@@ -80,6 +81,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     mechanism: projector.mechanism(world),
     roles: hidesLosses ? withoutLosses(projector.roles(world)) : projector.roles(world),
     disks: hidesLosses ? withoutLostFiles(projector.disks(world)) : projector.disks(world),
+    ...NO_ORDERS,
     faults: projector.faults(world),
     blocks: projector.blocks(world),
     lastCommand:
@@ -117,6 +119,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     marks: progress.marks,
   };
 
-  const shown = concealed(engine.world, view, withholdsCauses(engine));
+  const orders = hidesLosses ? NO_ORDERS : engine.orders.viewOf(view);
+  const shown = concealed(engine.world, { ...view, ...orders }, withholdsCauses(engine));
   return withholdsVerdict(engine) ? withoutVerdict(shown) : shown;
 }

@@ -59,7 +59,8 @@ export class RebootPreview {
     this.#isRunning = true;
     try {
       await pause();
-      const world = await rebootedCopy(before, this.machine, pause);
+      // No customers follow the copy, so their ledger says nothing about it.
+      const { orders: _orders, ...world } = await rebootedCopy(before, this.machine, pause);
       this.#latest = { before, after: { world, scene: sceneViewOf(world), losses: lossesOf(before, world) } };
     } catch (error) {
       if (error instanceof Closed) return;

@@ -4,6 +4,7 @@ import { accountsOf } from '../../views/account/accounts';
 import { clientsOf } from '../../views/client-probe';
 import { disksOf } from '../../views/disks';
 import { mechanismOf } from '../../views/mechanism';
+import { ordersOf } from '../../views/orders/orders';
 import { resourcesOf } from '../../views/resources';
 import { serverRolesOf } from '../../views/roles';
 import type { World } from '../../world/world';
@@ -28,6 +29,7 @@ export function sceneViewOf(world: World, earlier: readonly World[] = [], trials
     mechanism: mechanismOf(world, machines),
     roles: serverRolesOf(world),
     disks: disksOf(world),
+    orders: ordersOf(world),
     faults: world.faults,
     blocks: projector.blocks(world),
   };

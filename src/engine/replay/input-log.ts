@@ -35,6 +35,8 @@ export type InputAction =
   /** A file from the user's computer, for the directory of that terminal's shell. */
   | ({ readonly kind: 'upload'; readonly terminal: number } & Upload)
   | { readonly kind: 'fault'; readonly request: FaultRequest }
+  /** Only outside labs. */
+  | { readonly kind: 'customers'; readonly running: boolean }
   /** Latched goals that the engine saw met. This is a claim, not input: a replay checks it. */
   | { readonly kind: 'reached'; readonly lab: string; readonly goals: readonly string[] }
   | { readonly kind: 'answer'; readonly goal: string; readonly text: string }

@@ -8,6 +8,7 @@ import { isTerminalLocked, LockedError, requireUnlocked } from '../../simulation
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
+import { setCustomers } from '../orders/customers';
 import type { LabPort, SimulationPort } from '../ports';
 import { injectFault } from '../timeline/fault-label';
 import {
@@ -160,6 +161,10 @@ export class Player {
       case 'fault':
         requireUnlocked(this.#world, 'faults');
         runtime.transact((world) => injectFault(world, action.request));
+        break;
+      case 'customers':
+        if (this.#world.lab) throw new ReplayError('a lab has no customers');
+        void setCustomers(runtime, action.running);
         break;
       case 'answer': {
         const goal = this.#options.lab?.goals.find(({ id }) => id === action.goal);

@@ -1,4 +1,5 @@
 import type { Account } from '../../views/account/account-view';
+import type { CostsView } from '../../views/orders/order-view';
 import type { Millis } from '../../world/time';
 
 /** One run of a fault, which was watched until `end`. */
@@ -7,6 +8,8 @@ export interface RunView {
   readonly end: Millis;
   /** A client wrote throughout, so a lost write would have been noticed. */
   readonly hasWritten: boolean;
+  /** What this run alone has cost the customers, if the cluster has any. */
+  readonly costs?: CostsView;
 }
 
 export type RetryView =

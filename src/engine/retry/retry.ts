@@ -51,7 +51,8 @@ async function compare(engine: Engine, episode: Episode, pause: Pause): Promise<
   do await sandbox.runtime.run(start.now + minutes * MINUTE_MS);
   while (!isIdle(sandbox.world) && ++minutes <= MINUTES_MAX);
 
-  const run = (world: World) => runEpisode(withoutSessions(world), steps, pause);
+  const hasCustomers = engine.world.orders !== undefined;
+  const run = (world: World) => runEpisode(withoutSessions(world), steps, { pause, hasCustomers });
   const [before, after] = [await run(start), await run(sandbox.world)];
   if (!before || !after) return { kind: 'impossible' };
   if (!isReproduced(episode, accountsIn(engine), before.view.account)) return { kind: 'unreproduced', fault: label };

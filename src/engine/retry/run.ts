@@ -6,8 +6,10 @@ import type { Pause } from '../../kernel/runtime';
 import { keepMoment } from '../../lab/grading/moments';
 import { withHarm } from '../../views/account/account-view';
 import { accountOfRun } from '../../views/account/accounts';
+import type { CostsView } from '../../views/orders/order-view';
 import type { World } from '../../world/world';
 import type { Moments } from '../playback/playback';
+import { measureCosts } from './costs';
 import type { Episode } from './episode';
 import type { RunView } from './retry-view';
 
@@ -29,8 +31,21 @@ function viewOf(fork: Fork, moments: Moments): RunView {
   return { account, end: fork.world.now, hasWritten: fork.expected.some(({ id }) => fork.workload?.hasWritten(id)) };
 }
 
+/** The copy's own client writes too, but a second count of lost writes would seem to contradict that of the orders. */
+function withCosts(view: RunView, costs: CostsView | undefined, subject: string | undefined): RunView {
+  if (!costs?.lost || subject === undefined) return { ...view, costs };
+
+  const { from } = view.account;
+  const account = withHarm(view.account, { kind: 'lost-writes', subject, count: costs.lost, from, to: null });
+  return { ...view, account, costs };
+}
+
 /** Plays the steps in a copy until the cluster is at rest. Undefined if the first of them can't be taken. */
-export async function runEpisode(start: World, steps: Episode['steps'], pause?: Pause): Promise<Run | undefined> {
+export async function runEpisode(
+  start: World,
+  steps: Episode['steps'],
+  { pause, hasCustomers }: { pause: Pause; hasCustomers: boolean },
+): Promise<Run | undefined> {
   const moments: [World, ...World[]] = [start];
   const baseline = { ...(await baselineOf(start)), world: start, observation: observe(start) };
   const fork = new Fork(baseline, (world, isNews) => {
@@ -39,6 +54,7 @@ export async function runEpisode(start: World, steps: Episode['steps'], pause?: 
   });
   fork.sandbox.runtime.pause = pause;
   fork.write();
+  const costs = hasCustomers ? measureCosts(fork.sandbox.runtime) : undefined;
 
   const since = fork.world.now;
   for (const [at, { after, action }] of steps.entries()) {
@@ -49,5 +65,5 @@ export async function runEpisode(start: World, steps: Episode['steps'], pause?: 
   }
   await fork.settle();
   moments.push(fork.world);
-  return { view: viewOf(fork, moments), moments };
+  return { view: withCosts(viewOf(fork, moments), costs?.(), fork.world.orders?.service), moments };
 }

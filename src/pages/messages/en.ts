@@ -142,6 +142,8 @@ export const en = {
       fork: 'continue from the past',
       import: 'open a file',
       backup: 'open a backup',
+      'start customers': 'start the customers',
+      'stop customers': 'stop the customers',
       'shared run': 'open a shared run',
     },
     prepared: 'The machines are ready. A new session has started.',

@@ -142,6 +142,8 @@ export const ko: Messages = {
       fork: '과거에서 이어 하기',
       import: '파일 열기',
       backup: '백업 열기',
+      'start customers': '주문 시작',
+      'stop customers': '주문 중지',
       'shared run': '공유된 실행 열기',
     },
     prepared: '머신 준비를 마치고 새 세션을 시작했습니다.',

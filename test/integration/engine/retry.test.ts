@@ -1,51 +1,11 @@
 import { expect, test } from 'vitest';
-import { courseStage } from '../../../src/cli/grade/course-stage';
-import { realWallClock } from '../../../src/engine/clock/wall-clock';
-import { Engine } from '../../../src/engine/engine';
-import { memoryStore } from '../../../src/engine/persistence/stores';
-import { retryFault, watchRun } from '../../../src/engine/retry/retry';
+import { watchRun } from '../../../src/engine/retry/retry';
 import type { RunView } from '../../../src/engine/retry/retry-view';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { compareAccounts, downtimeAt } from '../../../src/views/account/account-view';
+import { practise } from './learner';
 
 const waitOf = ({ account, end }: RunView) => downtimeAt(account, end)?.ms ?? Number.NaN;
-
-/** A learner in a practice cluster, on a paused clock that only commands advance. */
-async function practise(cluster: string, work: (learner: Awaited<ReturnType<typeof open>>) => Promise<void>) {
-  const learner = await open(cluster);
-  try {
-    await work(learner);
-  } finally {
-    await learner.engine.close();
-  }
-}
-
-async function open(cluster: string) {
-  const { factory, labs } = courseStage();
-  const world = `after-practice-${cluster}`;
-  const engine = new Engine({
-    factory,
-    labs,
-    world,
-    store: memoryStore(),
-    wallClock: realWallClock(),
-    seed: () => 1,
-    emit() {},
-  });
-  await engine.start(null, true, { world });
-  const isWaiting = () => engine.simulation.runtime.tasks.idle && engine.terminals.portOf(1)?.state === 'prompt';
-  const waiting = () => expect.poll(() => engine.act(isWaiting), { timeout: 120_000, interval: 5 }).toBe(true);
-  return {
-    engine,
-    async type(machine: string, line: string) {
-      await engine.openTerminal(1, machine, 200, 50);
-      await waiting();
-      engine.notice({ kind: 'terminal.input', terminal: 1, data: `${line}\r` });
-      await waiting();
-    },
-    retry: () => retryFault(engine),
-  };
-}
 
 test('a fencing delay makes the client wait that much longer, and the learner’s cluster stays as it is', () =>
   practise('trio', async ({ engine, type, retry }) => {
@@ -88,6 +48,9 @@ test('a split without fencing is shown to run the service twice', RELEASE_ONLY, 
     if (result.kind !== 'compared') return expect.fail(JSON.stringify(result));
     expect(result.before).toMatchObject({ hasWritten: true, account: { harms: [], fencings: [{ target: 'node1' }] } });
     expect(result.after.account).toMatchObject({ fencings: [], outcome: 'harmed' });
+    expect(result.before.costs?.lost).toBe(0);
+    expect(result.before.costs?.waitedMs).toBeGreaterThan(0);
+    expect(result.after.costs?.lost).toBeGreaterThan(0);
   }),
 );
 

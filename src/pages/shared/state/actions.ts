@@ -9,6 +9,7 @@ import { prepareWorld, undoStep } from './entry';
 import { requestPrediction } from './predictions';
 import { editorTexts } from './saving';
 import { sessionActions, useSession } from './session';
+import { useSettings } from './settings';
 import { chosenTools } from './tool-choice';
 
 /** Shows an error in the error dialog. */
@@ -60,6 +61,10 @@ const loadWorld = (request: () => Promise<unknown>): Promise<unknown> => prepare
 export const act = {
   fault,
   inject,
+  async customers(running: boolean) {
+    const problem = await engine().ask('customers', { running }).catch(showError);
+    if (problem) sessionActions.showNotice(problem[useSettings.getState().language]);
+  },
   power: (machine: string, action: PowerAction) => fault({ kind: 'power', machine, action }),
   speed: (speed: Speed) => void engine().ask('speed', { speed }).catch(showError),
   /** Pauses the clock, or resumes it at its previous speed. */
