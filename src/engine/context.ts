@@ -9,6 +9,7 @@ import type { StageFeed } from './feeds/stage-feed';
 import type { TypedLines } from './feeds/typed-lines';
 import type { LabSession } from './labs/lab-session';
 import type { Persistence } from './persistence/persistence';
+import type { WorldStore } from './persistence/world-store';
 import type { ExplainerPort, SimulationFactory, SimulationPort } from './ports';
 import type { EngineNotice } from './protocol';
 import type { Origin } from './replay/input-log';
@@ -45,6 +46,7 @@ export interface EngineContext {
   readonly orders: { viewOf(view: PublicView): OrderViews };
   readonly options: {
     readonly factory: SimulationFactory;
+    readonly store: WorldStore;
     readonly wallClock: WallClock;
     readonly emit: (notice: EngineNotice) => void;
     readonly searchesInPage?: boolean;

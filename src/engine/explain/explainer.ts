@@ -12,6 +12,7 @@ import type { ExplainerPort, Hint } from '../ports';
 import { type Branch, branchesOf, type Moment } from '../replay/input-log';
 import { stageOf } from '../replay/stage';
 import { sameExceptTime } from '../timeline/checkpoints';
+import { CauseRecord, finishedWorkId } from './cause-record';
 import { gradedWork } from './graded-work';
 import { offersCauses } from './offers-causes';
 import type { ExplainOrder, OrderedQuestion } from './order';
@@ -31,12 +32,21 @@ interface Ladder {
   /** The result of the test that it explains. */
   readonly exam: unknown;
   readonly withholdsRepair: boolean;
+  /** The id under which its causes are recorded, if it is about a goal of finished work. */
+  readonly work?: string;
   progress?: Hint['progress'];
   explanation?: Explanation | null;
   isFinal?: boolean;
   isSolved?: boolean;
   /** The search ended with an internal error. Asking again starts another. */
   hasFailed?: boolean;
+}
+
+interface Search {
+  readonly id: number;
+  readonly ladder: Ladder;
+  readonly lab: Lab;
+  readonly isForTerminal: boolean;
 }
 
 /** A class may sit its exam again, so the result tells causes but no commands. A drill's repair is shown anyway. */
@@ -60,13 +70,16 @@ function asTypedNow(hint: Hint, world: World): Hint {
 /** Gives hints from a search of the student's own lines. Where that finds no slip, the author's hints are used. */
 export class Explainer implements ExplainerPort {
   readonly #ladders = new Map<string, Ladder>();
-  #search: { readonly id: number; readonly ladder: Ladder; readonly isForTerminal: boolean } | undefined;
-  /** The causes of a result are looked for one after the other. */
-  readonly #queued = new Set<Ladder>();
+  readonly #record: CauseRecord;
+  #search: Search | undefined;
+  /** In a result, the cause that was asked for last goes first. These searches start again after it. */
+  readonly #queued = new Map<Ladder, Search>();
   #searches = 0;
   #waiting: (() => void)[] = [];
 
-  constructor(private readonly engine: EngineContext) {}
+  constructor(private readonly engine: EngineContext) {
+    this.#record = new CauseRecord(engine);
+  }
 
   withHints(authored: readonly Hint[]): readonly Hint[] {
     this.#forgetOutdated();
@@ -86,6 +99,8 @@ export class Explainer implements ExplainerPort {
 
     const { subject: goal, question } = asked;
     this.#forgetOutdated();
+    if (world.lab?.handedIn) await this.#restore(lab);
+
     const known = this.#ladders.get(goal);
     // The author's hint has taken over, and goes on to its command.
     if (!known && step > 1 && labSession.view?.hints.some((hint) => hint.goal === goal))
@@ -121,7 +136,15 @@ export class Explainer implements ExplainerPort {
     if ('error' in report) this.engine.reportFailure(new Error(report.error));
     if ('done' in report) ladder.progress = report;
     else Object.assign(ladder, 'error' in report ? { hasFailed: true, isFinal: true } : report);
-    if (ladder.isFinal) this.#search = undefined;
+
+    const { work, first, explanation, isFinal = false } = ladder;
+    if (work && explanation && 'explanation' in report) this.#record.keep({ work, first, explanation, isFinal });
+
+    if (isFinal) {
+      this.#search = undefined;
+      const [next] = this.#queued.values();
+      if (next) this.#start(next.ladder, next.lab, next.isForTerminal);
+    }
     this.#changed();
   }
 
@@ -130,7 +153,7 @@ export class Explainer implements ExplainerPort {
     if (!search || (onlyForTerminal && !search.isForTerminal)) return;
     this.#search = undefined;
     // The cause may be known already, and only its repair be open.
-    for (const ladder of [search.ladder, ...this.#queued]) ladder.shown = isCauseKnown(ladder) ? 2 : 1;
+    for (const ladder of [search.ladder, ...this.#queued.keys()]) ladder.shown = isCauseKnown(ladder) ? 2 : 1;
     this.#queued.clear();
     this.engine.options.emit({ kind: 'explain.order', id: search.id, order: null });
     this.#changed();
@@ -143,25 +166,45 @@ export class Explainer implements ExplainerPort {
     return graded && graded.lab === world.lab && sameExceptTime(graded, world) ? graded : world;
   }
 
+  /** All of a new ladder but its first rung. */
+  #ladderFor(lab: Lab, question: OrderedQuestion): Omit<Ladder, 'first'> {
+    const { engine } = this;
+    const { timeline, persistence } = engine;
+    const isGoal = question !== 'first' && 'goal' in question;
+
+    return {
+      question,
+      branch: timeline.log.branch,
+      change: persistence.checkpoints.newest,
+      exam: persistence.exam,
+      shown: 1,
+      withholdsRepair: withholdsRepair(lab, engine.lab),
+      work: isGoal ? finishedWorkId(lab, engine.world, this.#moment) : undefined,
+    };
+  }
+
+  /** Shows the causes that an earlier visit has found in this finished work. */
+  async #restore(lab: Lab): Promise<void> {
+    const id = finishedWorkId(lab, this.engine.world, this.#moment);
+
+    for (const found of id ? await this.#record.of(id) : []) {
+      const { goal } = found.first;
+      if (this.#ladders.has(goal) || !(found.isFinal || isCauseKnown(found))) continue;
+
+      const ladder = this.#ladderFor(lab, { goal: found.explanation.subject.id });
+      // The student may have undone the grading while the record was read.
+      if (ladder.work === id) this.#ladders.set(goal, { ...ladder, ...found, shown: 2 });
+    }
+  }
+
   async #begin(lab: Lab, goal: string, question: OrderedQuestion): Promise<Ladder> {
-    const { timeline, persistence } = this.engine;
-    const { branch } = timeline.log;
-    const change = persistence.checkpoints.newest;
-    const { exam } = persistence;
     const replaced = this.#ladders.get(goal);
-    const first = await firstRung(lab, this.#gradedWorld, goal);
+    const ladder = { ...this.#ladderFor(lab, question), first: await firstRung(lab, this.#gradedWorld, goal) };
+
     // A second click while the first rung was made must not replace a ladder that is being climbed by now.
     const begun = this.#ladders.get(goal);
-    if (begun && begun !== replaced && begun.branch === branch && !this.#isStale(begun)) return begun;
-    const ladder = {
-      question,
-      branch,
-      change,
-      exam,
-      shown: 1,
-      first,
-      withholdsRepair: withholdsRepair(lab, this.engine.lab),
-    };
+    if (begun && begun !== replaced && begun.branch === ladder.branch && !this.#isStale(begun)) return begun;
+
     this.#ladders.set(goal, ladder);
     return ladder;
   }
@@ -170,15 +213,23 @@ export class Explainer implements ExplainerPort {
   async #searchFor(ladder: Ladder, lab: Lab, step: number, isForTerminal: boolean): Promise<void> {
     const isKnown = () => ladder.isFinal || (step === 1 && isCauseKnown(ladder));
     if (isKnown()) return;
-    if (isResultSubject(ladder.first.goal) && this.#search && this.#search.ladder !== ladder) {
-      this.#queued.add(ladder);
-      this.engine.wake();
-      while (this.#search && this.#queued.has(ladder)) await this.#nextChange();
-      if (!this.#queued.delete(ladder)) return;
-    }
 
-    if (this.#search?.ladder !== ladder) this.#start(ladder, lab, isForTerminal);
-    while (!isKnown() && this.#search?.ladder === ladder) await this.#nextChange();
+    if (this.#search?.ladder !== ladder) {
+      if (isResultSubject(ladder.first.goal)) this.#postpone();
+      this.#start(ladder, lab, isForTerminal);
+    }
+    while (!isKnown() && (this.#search?.ladder === ladder || this.#queued.has(ladder))) await this.#nextChange();
+  }
+
+  #postpone(): void {
+    const search = this.#search;
+    // A ladder that has been replaced needs no answer any more.
+    if (!search || this.#ladders.get(search.ladder.first.goal) !== search.ladder) return;
+
+    this.#search = undefined;
+    search.ladder.progress = undefined;
+    this.#queued.set(search.ladder, search);
+    this.engine.options.emit({ kind: 'explain.order', id: search.id, order: null });
   }
 
   #nextChange(): Promise<void> {
@@ -206,9 +257,10 @@ export class Explainer implements ExplainerPort {
   #start(ladder: Ladder, lab: Lab, isForTerminal: boolean): void {
     const { engine } = this;
     const { options } = engine;
+    this.#queued.delete(ladder);
     this.cancel();
     const id = ++this.#searches;
-    this.#search = { id, ladder, isForTerminal };
+    this.#search = { id, ladder, lab, isForTerminal };
     ladder.progress = undefined;
     const search = { question: ladder.question, present: withoutSessions(gradedWork(engine.world)) };
     const order = { ...this.#orderFor(lab, this.#moment), search };

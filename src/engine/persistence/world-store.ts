@@ -1,6 +1,7 @@
 import type { LabFiles } from '../../lab/format/files';
 import type { World } from '../../world/world';
 import type { TaskResult } from '../drills/task-result';
+import type { FoundCause } from '../explain/found-cause';
 import type { ExamResult, LabSummary } from '../ports';
 import type { Moment } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
@@ -50,6 +51,8 @@ export interface StoredData {
   results: readonly KeptResult[];
   /** Those that the page has yet to add to the learner's skills. */
   taskResults: readonly TaskResult[];
+  /** Newest last. */
+  causes: readonly FoundCause[];
   /** The list of imported labs. Each lab's files are under `files/ID`. */
   shelf: readonly LabSummary[];
   [files: `files/${string}`]: LabFiles;

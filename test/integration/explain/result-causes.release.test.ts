@@ -6,12 +6,13 @@ import { publicViewOf } from '../../../src/engine/feeds/public-view';
 import { showHint } from '../../../src/engine/labs/attempt';
 import { finish } from '../../../src/engine/labs/finish';
 import { seedOf } from '../../../src/engine/labs/lab-switching';
+import { memoryStore } from '../../../src/engine/persistence/stores';
 import { causesOfGoal, WORK_HINTS } from '../../../src/lab/grading/hint';
 import { openSession } from './session';
 
 const PATIENT = { timeout: 240_000 };
 
-test('an exam is searched only once it is over, one goal after the other', PATIENT, async () => {
+test('an exam is searched only once it is over, and the goal that was asked for last goes first', PATIENT, async () => {
   const orders: ExplainOrder[] = [];
   const { engine } = await openSession('mock-exam', (order) => orders.push(order));
   onTestFinished(() => engine.close());
@@ -24,18 +25,54 @@ test('an exam is searched only once it is over, one goal after the other', PATIE
   await finish(engine);
   const failing = showHint(engine, first, 1);
   await expect.poll(() => orders, PATIENT).toHaveLength(1);
-  const queued = showHint(engine, second, 1);
+  const opened = showHint(engine, second, 1);
   const pending = () => publicViewOf(engine).lab?.hints.filter(({ progress }) => progress);
   await expect.poll(pending, PATIENT).toHaveLength(2);
-  expect(orders).toHaveLength(1);
-
-  engine.explainer?.receive(1, { error: 'the worker crashed' });
-  expect(await failing).toMatchObject({ hasFailed: true });
-  await expect.poll(() => orders, PATIENT).toHaveLength(2);
 
   engine.explainer?.receive(2, { explanation: null, isFinal: true });
-  expect((await queued)?.text.en).toContain('No cause was found');
+  expect((await opened)?.text.en).toContain('No cause was found');
+
+  const [one, two] = engine.labSession.lab?.goals.map(({ id }) => ({ goal: id })) ?? [];
+  expect(orders.map(({ search }) => search?.question)).toEqual([one, two, one]);
+
+  engine.explainer?.receive(3, { error: 'the worker crashed' });
+  expect(await failing).toMatchObject({ hasFailed: true });
   expect(pending()).toEqual([]);
+});
+
+test('the cards of finished work come back after a reload, without a search', PATIENT, async () => {
+  const store = memoryStore();
+  const { engine, type } = await openSession('mock-exam', () => {}, store);
+  const goals = engine.labSession.lab?.goals.slice(0, 2) ?? [];
+  await type('node1', 'touch before\r');
+  await finish(engine);
+
+  for (const [at, { id, text: title }] of goals.entries()) {
+    const asked = showHint(engine, causesOfGoal(id), 1);
+    await expect.poll(() => publicViewOf(engine).lab?.hints.at(-1)?.progress, PATIENT).toBeDefined();
+    engine.explainer?.receive(at + 1, {
+      explanation: {
+        subject: { kind: 'goal', id, title },
+        seen: title,
+        cause: null,
+        cards: [{ kind: 'unknown', title, lines: [] }],
+        trials: [],
+        replays: 1,
+      },
+      isFinal: true,
+    });
+    await asked;
+  }
+  await type('node1', 'touch after\r');
+  await engine.persistence.flush(engine.lab);
+  await engine.close();
+
+  const { engine: reloaded } = await openSession('mock-exam', () => expect.unreachable('it searches again'), store);
+  onTestFinished(() => reloaded.close());
+  await showHint(reloaded, causesOfGoal(goals[0]?.id ?? ''), 1);
+
+  const cards = publicViewOf(reloaded).lab?.hints.flatMap((hint) => hint.cards ?? []);
+  expect(cards?.map(({ title }) => title)).toEqual([goals[0]?.text, goals[1]?.text]);
 });
 
 test('a class’s exam names the line that was graded, but gives no repair', PATIENT, async () => {

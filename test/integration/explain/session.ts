@@ -10,9 +10,12 @@ import { simulations } from '../../../src/engine/simulations';
 import type { LabFiles } from '../../../src/lab/format/files';
 
 /** A student in a lab of the course or an imported one, with one terminal. Close its engine afterwards. `onOrder` stands for the page's worker. */
-export async function openSession(lab: string | LabFiles, onOrder?: (order: ExplainOrder) => void) {
+export async function openSession(
+  lab: string | LabFiles,
+  onOrder?: (order: ExplainOrder) => void,
+  store = memoryStore(),
+) {
   const stage = courseStage();
-  const store = memoryStore();
   let screen = '';
   const engine: Engine = new Engine({
     factory: typeof lab === 'string' ? stage.factory : simulations,
@@ -29,7 +32,7 @@ export async function openSession(lab: string | LabFiles, onOrder?: (order: Expl
       engine.notice({ kind: 'terminal.ack', terminal: 1, characters: notice.data.length });
     },
   });
-  if (typeof lab === 'string') await engine.start(lab, true);
+  if (typeof lab === 'string') await engine.start(lab, (await store.read('current')) === null);
   else {
     await engine.start(null, false);
     expect((await new ImportedLabs(engine, store).add({ files: lab })).problems).toEqual([]);
