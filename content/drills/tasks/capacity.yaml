@@ -33,16 +33,16 @@ checks:
       wait# 30
     holds: size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}}
     otherwise:
-      ko: "{{node}} 노드만 남았을 때 실행된 {{app}} 리소스의 수가 맞지 않았습니다."
-      en: With only {{node}} left, the wrong number of {{app}} resources ran.
+      ko: "{{node}} 노드만 남았을 때 실행된 {{app}} 리소스의 수가 8 GiB에 들어가는 수와 달랐습니다."
+      en: "With only {{node}} left, it didn't run exactly as many {{app}} resources as fit in 8 GiB."
   - each: nodes
     after: a# pcs node standby {{node}}; sleep 20
     holds: >-
       size(['1', '2', '3'].filter(n, runs('{{app}}' + n) != '')) == 8 / {{need}} + 1 &&
       machines.{{a}}.cluster.online.all(host, size(['1', '2', '3'].filter(n, runs('{{app}}' + n) == host)) <= 8 / {{need}})
     otherwise:
-      ko: "{{node}} 노드가 스탠바이일 때 {{app}} 리소스의 수가 맞지 않는 노드가 있었습니다."
-      en: With {{node}} in standby, a node ran the wrong number of {{app}} resources.
+      ko: "{{node}} 노드가 스탠바이일 때 실행된 {{app}} 리소스의 수가 노드마다 8 GiB에 들어가는 수와 달랐습니다."
+      en: "With {{node}} in standby, the others didn't run exactly as many {{app}} resources as fit in 8 GiB each."
   - after: |
       a# pcs node standby {{b}} {{c}}
       a# pcs resource disable {{app}}1; sleep 20

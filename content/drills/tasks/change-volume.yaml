@@ -40,8 +40,8 @@ requirements:
     checks:
       - holds: *grown
         otherwise:
-          ko: 파일 시스템이 {{size}} MiB보다 작거나 마운트되어 있지 않습니다.
-          en: The file system is smaller than {{size}} MiB, or isn't mounted.
+          ko: "{{directory}}에 {{size}} MiB 이상인 파일 시스템이 마운트되어 있지 않습니다."
+          en: "No file system of at least {{size}} MiB is mounted on {{directory}}."
     solutions:
       - a# lvextend -r -L {{size}}M {{device}}
       - |
@@ -57,8 +57,8 @@ requirements:
     checks:
       - holds: *moved
         otherwise:
-          ko: 볼륨 그룹에 기존 디스크가 남아 있거나 볼륨이 마운트되어 있지 않습니다.
-          en: The volume group still has the old disk, or its volume isn't mounted.
+          ko: "{{directory}}에 새 디스크만 쓰는 볼륨 그룹의 볼륨이 마운트되어 있지 않습니다."
+          en: "{{directory}} isn't mounted from a volume group that has only the new disk."
     solutions:
       - |
         a# pvmove {{disk}}

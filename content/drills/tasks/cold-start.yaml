@@ -24,8 +24,8 @@ request:
 checks:
   - reviewed: [corosync-differs]
     otherwise:
-      ko: 변경이 모든 노드에 전달되지 않았습니다. 직접 고친 corosync.conf는 pcs cluster sync로 복사합니다.
-      en: The change didn't reach every node. After an edit of corosync.conf, pcs cluster sync copies it.
+      ko: "corosync.conf가 노드마다 다릅니다. 직접 고친 파일은 pcs cluster sync로 복사합니다."
+      en: "corosync.conf differs between the nodes. After an edit, pcs cluster sync copies it."
 
 requirements:
   - id: wait

@@ -33,8 +33,8 @@ requirements:
           wait# 120
         holds: runs('{{app}}') != '' && (!machines.{{c}}.running || now - machines.{{c}}.bootedAt < 125.0)
         otherwise:
-          ko: "{{app}} 리소스가 죽은 뒤 노드가 펜싱되지 않았거나 리소스가 다시 시작되지 않았습니다."
-          en: After {{app}} crashed, its node wasn't fenced, or it wasn't started again.
+          ko: "{{app}} 리소스가 죽은 뒤 2분 안에 {{c}} 노드를 펜싱해서 복구하지 않았습니다."
+          en: "Two minutes after {{app}} crashed, the cluster hadn't recovered it by fencing {{c}}."
       - holds: >-
           operations('{{app}}').filter(o, o.name == 'monitor' && seconds(o.interval) > 0).all(o, o['on-fail'] == 'fence') &&
           operations('{{app}}').filter(o, o.name == 'monitor' && seconds(o.interval) > 0).exists(o, seconds(o.interval) < 120)
@@ -63,8 +63,8 @@ requirements:
         after: *crash
         probe: {machine: '{{node}}', run: 'test ! -e /run/Dummy-{{app}}.state && pcs status | grep -A9 "Failed Resource" | grep {{app}}'}
         otherwise:
-          ko: "{{app}} 리소스가 죽은 뒤 다시 시작되었거나 장애가 보고되지 않았습니다."
-          en: After {{app}} crashed, it was started again, or no failure was reported.
+          ko: "{{app}} 리소스가 죽은 뒤 장애가 보고된 채로 멈춰 있지 않았습니다."
+          en: "After {{app}} crashed, it didn't stay down with its failure reported."
       - holds: operations('{{app}}').filter(o, o.name == 'monitor' && seconds(o.interval) > 0).all(o, o['on-fail'] in ['block', 'stop'])
         otherwise:
           ko: "어느 모니터가 장애를 발견하느냐에 따라 대응이 달라집니다."

@@ -64,8 +64,8 @@ requirements:
           run: exportfs -s | grep -vE '^{{directory}}/? +({{public}}.5(/32)?|{{client}}[a-z.]*)\(' | grep -vE '^{{directory}}/? +{{readers}}\((.*,)?ro[,)]'
           status: 1
         otherwise: &unasked
-          ko: 요청에 없는 클라이언트 지정이나 권한으로 내보내는 익스포트가 있습니다.
-          en: An export has other clients or rights than were asked for.
+          ko: "exportfs -s에 요청에 없는 접근 권한이 나옵니다. 쓰기는 {{directory}}에 {{client}} 머신만 할 수 있어야 합니다."
+          en: "exportfs -s lists access that the task doesn't allow. Only {{client}} may write, and only to {{directory}}."
       - &present-exports
         beforeRestart: true
         probe: *exports
@@ -95,13 +95,13 @@ requirements:
         after: *move
         probe: *access
         otherwise:
-          ko: 서비스가 {{node}}에 있을 때 {{spare}} 머신이 공유에 쓸 수 있었거나, 읽지 못했습니다.
-          en: With the service on {{node}}, {{spare}} could write to the share, or couldn't read it.
+          ko: "서비스가 {{node}}에 있을 때 {{spare}} 머신에 공유가 읽기 전용으로 제공되지 않았습니다."
+          en: "With the service on {{node}}, {{spare}} didn't get the share read-only."
       - after: *neighbour
         probe: *access
         otherwise:
-          ko: "{{public}}.4 주소를 쓰는 머신이 공유에 쓸 수 있었거나, 읽지 못했습니다."
-          en: A machine at {{public}}.4 could write to the share, or couldn't read it.
+          ko: "{{public}}.4 주소를 쓰는 머신에 공유가 읽기 전용으로 제공되지 않았습니다."
+          en: "A machine at {{public}}.4 didn't get the share read-only."
       - *each-export
       - *present-exports
       - *trusted

@@ -41,8 +41,8 @@ requirements:
           en: A monitor of {{server}} has a timeout of less than 20 s.
       - holds: operations('{{server}}').all(o, o.name != 'monitor' || (o['on-fail'] == 'restart' && !('start-delay' in o)))
         otherwise:
-          ko: "모니터가 늦게 시작되거나, 실패했을 때의 대응이 바뀌었습니다."
-          en: "A monitor now begins late, or responds to a failure in another way."
+          ko: "{{server}} 리소스의 모니터에 start-delay가 있거나 on-fail 값이 restart가 아닙니다."
+          en: "A monitor of {{server}} has a start-delay, or an on-fail other than restart."
     solutions:
       - a# pcs resource update {{server}} op monitor interval={{limit}}s timeout=30s
       - |

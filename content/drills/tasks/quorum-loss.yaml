@@ -28,8 +28,8 @@ checks:
       wait# 90
     holds: "!machines.{{a}}.cluster.quorate && !machines.{{b}}.running && machines.{{a}}.running && now - machines.{{a}}.bootedAt > 100.0"
     otherwise:
-      ko: 혼자 남은 {{a}} 노드가 쿼럼이 있는 것처럼 동작했거나 재부팅되었습니다.
-      en: Left alone, {{a}} acted as if it had quorum, or rebooted.
+      ko: "혼자 남은 {{a}} 노드가 쿼럼 없이 켜진 채로 기다리지 않았습니다."
+      en: "Left alone, {{a}} didn't stay up and wait without quorum."
   - holds: "!same(option('no-quorum-policy'), 'ignore')"
     otherwise:
       ko: "혼자 남은 노드가 다른 노드를 펜싱하려고 합니다. 펜싱이 실패해서 그러지 못했을 뿐입니다."

@@ -47,8 +47,8 @@ checks:
     probe: {machine: '{{node}}', run: 'multipath -ll {{alias}} | grep -c policy=', shows: '^{{groups}}$'}
     inEffect: true
     otherwise:
-      ko: "{{node}}에서 {{alias}} 장치의 경로 그룹 수가 맞지 않습니다."
-      en: On {{node}}, the paths of {{alias}} form the wrong number of groups.
+      ko: "{{node}}에서 {{alias}} 장치의 경로 그룹이 {{policy}} 방식이 아닙니다."
+      en: "On {{node}}, the paths of {{alias}} aren't grouped for {{policy}}."
   - each: nodes
     probe: {machine: '{{node}}', run: 'iscsiadm -m session | grep -F {{heartbeat}}.100 && iscsiadm -m session | grep -F {{public}}.100'}
     otherwise:

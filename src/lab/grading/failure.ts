@@ -28,10 +28,10 @@ export const noNode = (name: string): Failure => ({
 });
 
 export function noResource(selector: string): Failure {
-  const first = selectorName(selector);
-  const others = /^\S+\|/.test(selector)
-    ? { ko: ' 또는 이를 대신할 리소스', en: ', or an alternative to it' }
-    : { ko: '', en: '' };
+  const hasAlternatives = /^\S+\|/.test(selector);
+  // Where several agents would do, the first one's class and provider mean nothing to the student.
+  const first = hasAlternatives ? selectorName(selector).replace(/^\S+:/, '') : selectorName(selector);
+  const others = hasAlternatives ? { ko: ' 또는 이를 대신할 리소스', en: ' or equivalent' } : { ko: '', en: '' };
 
   // The group or agent may well exist, and so may another resource with these parameters.
   const [, name, parameters] = /^(\S+) (.+)/.exec(first) ?? [];
@@ -39,16 +39,19 @@ export function noResource(selector: string): Failure {
     return {
       reason: {
         ko: `${name} 리소스${others.ko} 중에 ${parameters} 설정을 가진 것이 없습니다.`,
-        en: `No ${name} resource${others.en && `${others.en},`} has ${parameters}.`,
+        en: `No ${name} resource${others.en} has ${parameters}.`,
       },
     };
 
-  return {
-    reason: {
-      ko: `해당하는 리소스가 없습니다: ${first}${others.ko}`,
-      en: `There is no such resource: ${first}${others.en}`,
-    },
-  };
+  if (hasAlternatives)
+    return {
+      reason: {
+        ko: `클러스터에 ${first} 리소스${others.ko}가 없습니다.`,
+        en: `The cluster has no ${first} resource${others.en}.`,
+      },
+    };
+
+  return { reason: { ko: `해당하는 리소스가 없습니다: ${first}`, en: `There is no such resource: ${first}` } };
 }
 
 /** The outcome of a trial that compares a cluster with an earlier one, or with a promise. */

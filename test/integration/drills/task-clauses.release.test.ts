@@ -36,7 +36,11 @@ test.each([
   ['home-node/failback', '…a# pcs constraint location {{app}} prefers {{c}}=990', /fail back/],
   ['new-node/vote-only', '…a# pcs constraint location fence-{{a}} avoids {{spare}}', /device is banned/],
   ['nfs-clients/nobody-else', '…a# pcs resource update {{export}} options=rw,sync', /as root/],
-  ['nfs-clients/nobody-else', '…a# sleep 30; exportfs -o rw,fsid=0 {{public}}.77:{{directory}}', /other clients/],
+  [
+    'nfs-clients/nobody-else',
+    '…a# sleep 30; exportfs -o rw,fsid=0 {{public}}.77:{{directory}}',
+    /exportfs -s lists access/,
+  ],
   [
     'node-rule/preferably',
     "…a# pcs constraint location {{app}} rule score=-INFINITY {{attribute}} ne {{wanted}} and '#uname' eq {{c}}",

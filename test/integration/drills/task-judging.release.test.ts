@@ -91,7 +91,7 @@ test.each([
   [
     'nfs-clients/nobody-else',
     '…a# pcs resource create more exportfs clientspec={{public}}.107 directory={{directory}} fsid=0 --group {{group}}',
-    /other clients/,
+    /exportfs -s lists access/,
   ],
   [
     'export-lun/all-write',
