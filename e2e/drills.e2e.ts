@@ -62,7 +62,12 @@ test('Practice leads to a ticket, and giving up to the debrief', { tag: '@everyd
   await page.getByRole('button', { name: 'Start a drill' }).click();
   await page.getByRole('button', { name: 'Give up…' }).click({ timeout: 60_000 });
   await page.getByRole('dialog').getByRole('button', { name: 'Give up and see the result' }).click();
-  await expect(page.locator('.debrief [data-cause]')).toContainText(/nfs|export/i, { timeout: 60_000 });
+  const cause = page.locator('.debrief [data-cause]');
+  await expect(cause).toBeVisible({ timeout: 60_000 });
+  await expect(cause).toHaveAttribute(
+    'data-cause',
+    /^(export-clientspec|export-read-only|nfs-port-closed|nfs-utils-missing)$/,
+  );
   await expect(page.getByRole('group', { name: 'Next step' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Try another drill' })).toBeVisible();
 });

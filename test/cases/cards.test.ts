@@ -32,9 +32,9 @@ const CASES: readonly Case[] = [
     name: 'nfs-clients-1.wrong.host-with-mask',
     line: 3,
     mark: 'clientspec=10.81.20.5/24',
-    says: /could still mount.*(whole|every (machine|host|address)|subnet|mask)/s,
+    says: /could still mount.*Cause: [^\n]*(whole|every (machine|host|address)|subnet|mask)/s,
   },
-  { name: 'node-rule-22.wrong.prefers-only', line: 5, says: /prefer|positive/, never: /boolean-op|rsc=/ },
+  { name: 'node-rule-22.wrong.prefers-only', line: 5, says: /Cause: .*(prefer|positive)/, never: /boolean-op|rsc=/ },
   {
     name: 'fence-fallback-23.wrong.both-in-one-level',
     line: 10,

@@ -5,7 +5,7 @@ import { useSession } from '../../shared/state/session';
 import { askDrill } from '../drills/ask';
 import { addTaskAttempts } from './attempts';
 
-/** The task's fixed hint, once it was asked for. Each request looks at the work anew, if there is any. */
+/** The task's written hint, after the first request. If the student has done any work, each request searches it again. */
 export const useTaskHint = activityStore<{ text?: Translated; requests: number; hasWork?: boolean }>(() => ({
   requests: 0,
 }));
