@@ -1,9 +1,7 @@
 import type { Check, Lab, Trial } from '../lab/format/model';
 import { asHandedIn } from '../lab/grading/after-actions';
-import { afterCommands } from '../lab/grading/conditional-commands';
 import type { Failure } from '../lab/grading/failure';
 import { grade, worldToGrade } from '../lab/grading/goals';
-import { MistakeError } from '../text/mistake';
 import type { World } from '../world/world';
 import type { Answer } from './answer';
 import { explanationOf, followedBy } from './card/explanation-of';
@@ -17,6 +15,7 @@ import { confirmationIn } from './confirmation';
 import type { Explanation } from './explanation';
 import { answerTo, chainOf } from './find-answer';
 import { modelFor } from './model/model';
+import { withoutOtherFaults } from './other-faults';
 import type { Repair } from './repair/repair';
 import { failureIn, holdsEntirely, type Standing, type Subject, standingOf } from './subject';
 import { cameToRest, type Replay } from './work/replay';
@@ -73,21 +72,12 @@ export async function prepare(work: Replay): Promise<void> {
   if (replay) historyOf(replay);
 }
 
-/** An exam's task is graded as if its planted fault had been repaired, so that fault is never its cause. */
-async function withoutOtherFaults(lab: Lab, question: Question, world: World): Promise<World> {
-  const others = lab.repairs.filter(({ goal }) => 'goal' in question && goal !== question.goal);
-  const commands = others.flatMap((repair) => repair.commands ?? []);
-  if (commands.length === 0) return world;
+async function asGraded(lab: Lab, question: Question, world: World): Promise<World> {
+  if (!('goal' in question)) return world;
 
-  try {
-    const handedIn = await asHandedIn(world);
-    const repaired = await afterCommands(commands, handedIn);
-    return repaired === handedIn ? world : await cameToRest(lab, repaired);
-  } catch (error) {
-    // The repair needs a machine that is off, and grading goes without it too.
-    if (!(error instanceof MistakeError)) throw error;
-    return world;
-  }
+  const handedIn = await asHandedIn(world);
+  const repaired = await withoutOtherFaults(lab, question.goal, handedIn);
+  return repaired === handedIn ? world : cameToRest(lab, repaired);
 }
 
 /** Null if all that is asked about holds. */
@@ -96,6 +86,7 @@ async function inquiryInto(
   question: Question,
   graded: World,
   beforeExperiment: Inquiry['beforeExperiment'],
+  earlierRepairs: Inquiry['earlierRepairs'] = [],
 ): Promise<Inquiry | null> {
   const failed = 'trials' in question ? question.trials : [];
 
@@ -108,7 +99,7 @@ async function inquiryInto(
     const model = await modelFor(work, 'goal' in subject ? subject.goal : undefined);
     const confirm = confirmationIn(work, graded, subject, failed, await model.replay?.end());
     const world = await asHandedIn(graded);
-    return { work, model, subject, world, graded, standing, check, failure, confirm, beforeExperiment };
+    return { work, model, subject, world, graded, standing, check, failure, confirm, beforeExperiment, earlierRepairs };
   }
   return null;
 }
@@ -123,15 +114,17 @@ async function withRepair(
 ): Promise<Explanation> {
   const { work, beforeExperiment } = inquiry;
   const { blames } = answer.cause;
+  const repair = await answer.repair();
+  const commands = [...(repair?.commands ?? [])];
+
   const isDue = ({ cause }: Answer) => cause.kind !== 'next' || isMeantAsFinished(inquiry);
-  const after = async (repair: Repair | null) => {
-    const rest = repair?.world && (await inquiryInto(work, question, repair.world, beforeExperiment));
+  const after = async (latest: Repair | null) => {
+    const typed = [...inquiry.earlierRepairs, ...commands];
+    const rest = latest?.world && (await inquiryInto(work, question, latest.world, beforeExperiment, typed));
     const next = rest && room > 0 && isDue(answer) ? await chainOf(rest) : null;
     return { rest, next: next && isDue(next) ? next : null };
   };
 
-  const repair = await answer.repair();
-  const commands = [...(repair?.commands ?? [])];
   let { rest, next } = await after(repair);
   for (let round = 0; next && isContinuation(next.links, blames); round++) {
     const more = round < CONTINUATIONS_MAX ? await next.repair() : null;
@@ -162,7 +155,7 @@ export async function explain(
 
   const { lab } = work;
   const world = await (options.present ? cameToRest(lab, worldToGrade(options.present)) : work.end());
-  const inquiry = await inquiryInto(work, question, await withoutOtherFaults(lab, question, world), beforeExperiment);
+  const inquiry = await inquiryInto(work, question, await asGraded(lab, question, world), beforeExperiment);
   if (!inquiry) return null;
 
   const { subject, standing } = inquiry;

@@ -5,6 +5,7 @@ import { commandOf } from './cause';
 import { causeFrom, causeOfSteps } from './chain/account';
 import { confirmedLinks } from './chain/confirmed-links';
 import { type Cure, cureFor } from './chain/cure';
+import { cureByDiagnosis } from './chain/diagnosed-cure';
 import { isInEffect } from './chain/history';
 import type { Inquiry } from './chain/inquiry';
 import { isMeantAsFinished } from './chain/inquiry';
@@ -35,10 +36,12 @@ interface Chain extends Answer {
 
 export async function chainOf(inquiry: Inquiry): Promise<Chain | null> {
   const cure = await cureFor(inquiry, (each) => respectsWork(inquiry, each));
-  if (!cure) return null;
+  return cure && chainFrom(inquiry, cure);
+}
 
+async function chainFrom(inquiry: Inquiry, cure: Cure): Promise<Chain> {
   const links = await confirmedLinks(inquiry, cure);
-  const cause = causeFrom(inquiry, cure, links) ?? causeOfSteps(inquiry, cure);
+  const cause = (await causeFrom(inquiry, cure, links)) ?? causeOfSteps(inquiry, cure);
   return {
     cause: await withCorrectedFailure(inquiry, cure.typed, cause),
     check: inquiry.check,
@@ -48,6 +51,11 @@ export async function chainOf(inquiry: Inquiry): Promise<Chain | null> {
     links,
     blamed: links.flatMap(({ origin }) => (origin?.isMistake ? origin.played.line : [])),
   };
+}
+
+async function diagnosedChain(inquiry: Inquiry): Promise<Chain | null> {
+  const cure = await cureByDiagnosis(inquiry);
+  return cure && chainFrom(inquiry, cure);
 }
 
 /** The first repair that meets the whole goal or trial, or else the first that there is. */
@@ -125,7 +133,7 @@ function suspectsBehind(inquiry: Inquiry, { links, cure }: Chain): IsSuspect {
 
 async function firstAnswer(inquiry: Inquiry): Promise<Answer | null> {
   const chain = await chainOf(inquiry);
-  if (!chain) return slipAnswer(inquiry);
+  if (!chain) return (await slipAnswer(inquiry)) ?? diagnosedChain(inquiry);
 
   // The replay has gone otherwise than the session, so changing it would prove nothing.
   const { links, blamed, cause } = chain;

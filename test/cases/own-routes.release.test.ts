@@ -211,8 +211,18 @@ const CASES: readonly Case[] = [
     never: /\n {2}node2# nmcli con add/,
   },
   { name: 'second-link.swapped', goal: 'links', says: /link add.*Try `node1=192.168.110.110 node2=192.168.110.120`/s },
-  { name: 'second-link.mistyped-address', goal: 'addresses', says: /line 2: .*Try `192.168.110.120\/24`/s },
-  { name: 'lvm-2025.device-and-type', goal: 'mounted', says: /line 7: .*lv_sbc doesn't exist/s },
+  {
+    name: 'second-link.mistyped-address',
+    goal: 'addresses',
+    says: /line 2: .*Try `192.168.110.120\/24`/s,
+    never: /Same line/,
+  },
+  {
+    name: 'lvm-2025.device-and-type',
+    goal: 'mounted',
+    says: /line 7: .*Try `device=\S+lv_sdc`.*Try `fstype=ext4`.*Chapter: .*meets the goal/s,
+    never: /mkfs/,
+  },
   {
     name: 'drbd-by-hand.other-port-opened',
     goal: 'mirror',

@@ -7,6 +7,7 @@ import { asTyped } from '../work/line';
 import { saveOf } from '../work/saves';
 import type { Quote } from './blame';
 import type { CardLine } from './card';
+import { positionOf } from './correction';
 
 export function shown({ line, word }: Quote): ShownLine {
   const { machine, command, source, via } = line;
@@ -19,12 +20,10 @@ export function shown({ line, word }: Quote): ShownLine {
   return { machine, text, number: source.number, entered, ...(word && text.includes(word) && { word }) };
 }
 
-/** A word may also occur inside a longer one, or earlier as a name or a search pattern. */
 function marked(text: string, word?: string): Pick<CardLine, 'text' | 'mark'> {
   if (!word || !text.includes(word)) return { text };
 
-  const whole = new RegExp(`(?<![\\w-])${word.replace(/\W/g, '\\$&')}(?![\\w-])`, 'g');
-  const start = [...text.matchAll(whole)].at(-1)?.index ?? text.indexOf(word);
+  const start = positionOf(word, text);
   return { text, mark: { start, end: start + word.length } };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { adviceFor, correctionBetween } from './correction';
+import { adviceFor, correctionBetween, withCorrection } from './correction';
 
 test.each([
   ['<Location /server-stats>', '<Location /server-status>', '/server-stats', 'Try `/server-status`.'],
@@ -11,6 +11,15 @@ test.each([
   const correction = correctionBetween(wrong, right);
 
   expect([correction.from, adviceFor(correction, wrong).en]).toEqual([word, advice]);
+});
+
+test.each([
+  ['create web-ip --group web', { from: 'web', to: 'db' }, 'create web-ip --group db'],
+  ['drbdadm primary r', { from: '', to: '--force' }, 'drbdadm primary r --force'],
+  ['id 52\npriority 52', { from: '52', to: '51', written: '  id 52' }, 'id 51\npriority 52'],
+  ['cp a b', { from: '52', to: '51', written: 'id 52' }, 'cp a b'],
+])('%j with %j becomes %j', (command, correction, corrected) => {
+  expect(withCorrection(command, correction)).toBe(corrected);
 });
 
 test.each([

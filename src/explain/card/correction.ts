@@ -37,6 +37,24 @@ export function correctionBetween(wrong: string, right: string): Correction {
   return correction.from || correction.to ? correction : { from: wrong.trim(), to: right.trim() };
 }
 
+/** A word may also occur inside a longer one, or earlier as a name or a search pattern. */
+export function positionOf(word: string, text: string): number {
+  const whole = new RegExp(`(?<![\\w-])${word.replace(/\W/g, '\\$&')}(?![\\w-])`, 'g');
+  return [...text.matchAll(whole)].at(-1)?.index ?? text.indexOf(word);
+}
+
+/** The command as a reader of the card would change it: at the mark, or else at its end. */
+export function withCorrection(command: string, { from, to, written }: Correction): string {
+  if (from === '' && !written) return command.includes('\n') ? command : `${command} ${to}`;
+
+  const fileLine = written?.trim();
+  if (fileLine && command.includes(fileLine))
+    return withCorrection(command, { from: fileLine, to: withCorrection(fileLine, { from, to }) });
+
+  const start = from ? positionOf(from, command) : -1;
+  return start < 0 ? command : command.slice(0, start) + to + command.slice(start + from.length);
+}
+
 export function adviceFor({ from, to, written, isOwner }: Correction, command: string): Translated {
   if (isOwner) return NOTES.moveSetting(from, to);
   if (!QUOTABLE.test(to || from)) return NOTES.change;

@@ -14,8 +14,13 @@ export const NOTES = {
     en: `Remove this setting from \`${from}\`, and give it to \`${to}\`.`,
   }),
   forSecond: ({ en, ko }: Translated) => ({ ko: `둘째 줄: ${ko}`, en: `Second line: ${en}` }),
+  forSame: ({ en, ko }: Translated) => ({ ko: `같은 줄: ${ko}`, en: `Same line: ${en}` }),
   otherValue: { ko: '다른 값이 필요합니다.', en: 'It needs another value.' },
   change: { ko: '이 줄을 고쳐야 합니다.', en: 'This line has to change.' },
+  repairSets: (setting: string) => ({
+    ko: `고치는 방법에는 \`${setting}\` 설정이 들어 있습니다.`,
+    en: `The repair includes \`${setting}\`.`,
+  }),
   afterRepair: ({ en, ko }: Translated) => ({ ko: `고치고 나면 ${ko}.`, en: `After the repair, ${en}.` }),
   /** `name` is a command's verb, or the file that it edits. */
   step: (name: string, on: string) => ({
@@ -65,8 +70,8 @@ export const NOTES = {
   wrongOrder: { ko: '둘째 줄을 먼저 실행해야 합니다.', en: 'The second line must come first.' },
   noWait: { ko: '앞의 작업이 끝나기 전에 진행했습니다.', en: "The work before it hadn't ended yet." },
   ineffective: {
-    ko: '효과가 없었습니다. 앞의 명령이 끝나기 전에 실행했을 수 있습니다.',
-    en: "It didn't take effect, perhaps because an earlier command was still running.",
+    ko: '효과가 없었습니다. 같은 명령들을 하나씩 차례로 실행하면 효과가 있습니다.',
+    en: "It didn't take effect, but it does when your commands run one at a time.",
   },
   fault: { ko: '장애를 일으키거나 복구하는 단계가 남아 있습니다.', en: 'A fault has yet to be caused or cleared.' },
 

@@ -12,6 +12,7 @@ import { programOf, renamed } from '../edits/tokens';
 import { nameOf, stepName } from '../line-names';
 import { LABELS } from '../messages';
 import { isCommand, type Line } from '../work/line';
+import { confirmedAdvice } from './advice';
 import { blameOf } from './blames';
 import type { Cure } from './cure';
 import type { Inquiry } from './inquiry';
@@ -71,7 +72,7 @@ function unrelatedSetting(
 }
 
 /** Null if the cure changes no fact that is known. Mistakes go before what is only missing. */
-export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Account | null {
+export async function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Promise<Account | null> {
   const mistakes = links.filter(({ origin }) => origin?.isMistake);
   const groups = [...groupBy(mistakes.length > 0 ? mistakes : links, mistakeOf).values()];
   const independent = groups.filter(
@@ -97,17 +98,28 @@ export function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Link[]):
   const remaining = remainingSteps(model.attempts, model.nearest);
   const isPassedOver =
     isLateFormatting(first[0].step, inquiry.world) || skipped.some((step) => !remaining.includes(step));
+
   const further = second ?? unrelatedSetting(first, links);
-  const more = further ? blameOf(inquiry, cure, further) : untried(first, cure, inquiry);
+  const firstSteps = first.map(({ step }) => step);
+  const more = further
+    ? blameOf(
+        inquiry,
+        cure,
+        further,
+        await confirmedAdvice(inquiry, cure, further, { links: first, steps: firstSteps }),
+      )
+    : untried(first, cure, inquiry);
+  const advice = await confirmedAdvice(inquiry, cure, first, { links: further, steps: more?.steps });
+
   const steps = skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line);
-  const on = placeOf(first.map(({ step }) => step));
+  const on = placeOf(firstSteps);
   return {
     ...kindOf(
       first[0],
       placeOf(first.map(({ origin, step }) => (origin?.isMistake ? origin.played.line : step))),
       isPassedOver,
     ),
-    blames: [blameOf(inquiry, cure, first), ...(more ? [more] : [])],
+    blames: [blameOf(inquiry, cure, first, advice), ...(more ? [more] : [])],
     machines: on === '' ? [] : on.split(', '),
     corrected: steps.map(commandOf),
   };

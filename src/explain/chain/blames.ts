@@ -6,7 +6,7 @@ import { isWarning } from '../../lab/effects/principal';
 import { joined, type Translated } from '../../text/translated';
 import { addedStep, stepNote } from '../added-step';
 import type { Blame, Quote } from '../card/blame';
-import { adviceFor, type Correction, isSecret } from '../card/correction';
+import { adviceFor, isSecret } from '../card/correction';
 import { NOTES } from '../card/notes';
 import { placeOf } from '../cause';
 import { isSamePlace } from '../edits/likeness';
@@ -17,6 +17,7 @@ import { errorOf } from '../quotation';
 import { reversed } from '../repair/fact-updates';
 import type { Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
+import type { Advice } from './advice';
 import type { Cure } from './cure';
 import { writtenSetting } from './file-origins';
 import { haveSameValues } from './history';
@@ -40,7 +41,7 @@ function valueNote({ wanted, step }: Link): Translated | undefined {
   if (isSecret(key)) return was.now ? NOTES.otherValue : undefined;
 
   const setting = wordsOf(step.command).find(({ text }) => text.startsWith(`${key.split(/[ ./]/).at(-1)}=`));
-  if (setting && !setting.text.endsWith('=')) return NOTES.tryValue(setting.text);
+  if (setting && !setting.text.endsWith('=')) return NOTES.repairSets(setting.text);
   return was.now ? NOTES.afterRepair(statementOf(key, now, resourceIn(subject))) : undefined;
 }
 
@@ -67,14 +68,22 @@ function missedNote(model: Model, links: Links, played: PlayedLine): Translated 
   return machineNote(model, model.attempts.slice(at + 1), skippedSteps(model, links));
 }
 
-function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, correction?: Correction) {
+function adviceNote([first, second]: readonly Advice[]): Translated | undefined {
+  const note = first && adviceFor(first, first.line.command);
+  if (!note || !second) return note;
+
+  // Advice that is for one line must not seem to be for the next too.
+  const label = second.line.command === first.line.command ? NOTES.forSame : NOTES.forSecond;
+  return joined(note, label(adviceFor(second, second.line.command)));
+}
+
+function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, advice?: Translated) {
   const [link] = links;
   const { kind, played, other, thing = '' } = origin;
   const { line } = played;
   const wantedOn = [...new Set(links.map(({ wanted }) => wanted.subject))].join(', ');
   const typedOn = placeOf(links.map(({ step }) => step));
   const step = nameOf(link.step) === nameOf(line) ? undefined : stepNote(link.step, typedOn);
-  const advice = correction && adviceFor(correction, line.command);
 
   switch (kind) {
     case 'failed': {
@@ -146,7 +155,7 @@ function withoutLine(inquiry: Inquiry, links: Links): Pick<Blame, 'kind' | 'quot
   return { ...added, note };
 }
 
-export function blameOf(inquiry: Inquiry, cure: Cure, links: Links): Blame {
+export function blameOf(inquiry: Inquiry, cure: Cure, links: Links, advice: readonly Advice[]): Blame {
   const [link] = links;
   const { origin } = link;
   const wanted = links.map((each) => each.wanted);
@@ -160,23 +169,15 @@ export function blameOf(inquiry: Inquiry, cure: Cure, links: Links): Blame {
   };
   if (!origin) return { ...common, ...withoutLine(inquiry, links) };
 
-  const correction = correctionOf(inquiry, cure, link, origin);
   const quoted = distinctBy(links, (each) => each.origin?.played.line.command ?? '');
-  const notes = notesOf(inquiry, cure, links, origin, correction).filter((each) => each !== undefined);
-
-  // Advice that is for one line must not seem to be for the next too.
-  const corrections = quoted.slice(0, 2).flatMap((each) => {
-    const own = each.origin && correctionOf(inquiry, cure, each, each.origin);
-    return own && each.origin && own.to !== correction?.to ? adviceFor(own, each.origin.played.line.command) : [];
-  });
-  notes.push(...corrections.map(NOTES.forSecond));
+  const notes = notesOf(inquiry, cure, links, origin, adviceNote(advice)).filter((each) => each !== undefined);
 
   return {
     ...common,
     kind: origin.isMistake ? 'line' : 'missing',
     origin: origin.kind,
     quotes: quoted.flatMap((each) => quotesOf(inquiry, cure, each)),
-    isEvident: correction !== undefined || EVIDENT.test(origin.kind),
+    isEvident: advice.length > 0 || EVIDENT.test(origin.kind),
     note: notes.length > 0 ? joined(...notes) : undefined,
   };
 }

@@ -50,7 +50,7 @@ const HINTS_MAX = 4;
 const FIXES_MAX = 2;
 const PARAMETERS_MAX = 4;
 
-const linesOf = ({ machine, text }: Command, { machines }: World): Line[] =>
+export const linesOf = ({ machine, text }: Command, { machines }: World): Line[] =>
   splitLine(lineOn(machine, text), Object.keys(machines)).map(standalone);
 
 /** False also if it would take an experiment to tell. */

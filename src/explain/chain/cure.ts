@@ -59,6 +59,11 @@ class Narrowing {
     return null;
   }
 
+  async among(steps: readonly Step[]): Promise<Cure | null> {
+    const found = await this.#narrowed(steps);
+    return found && this.#confirmed(found);
+  }
+
   /** A value that differs from the model's is no cause if the cure achieves as much with it. */
   async #withOwnValue(cure: Cure): Promise<Cure | null> {
     const { model, work } = this.inquiry;
@@ -153,6 +158,10 @@ class Narrowing {
     return { typed, world, gains };
   }
 }
+
+/** The steps that the check needs. Null if all of them aren't enough, or if they do harm. */
+export const cureAmong = (inquiry: Inquiry, steps: readonly Step[]): Promise<Cure | null> =>
+  new Narrowing(inquiry).among(steps);
 
 /** Null if no comparison leads to one that `isFair` accepts. */
 export async function cureFor(inquiry: Inquiry, isFair: (cure: Cure) => boolean): Promise<Cure | null> {

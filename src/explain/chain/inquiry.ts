@@ -1,3 +1,4 @@
+import type { Command } from '../../analysis/diagnosis/cause';
 import type { Check, Trial } from '../../lab/format/model';
 import type { Failure } from '../../lab/grading/failure';
 import type { World } from '../../world/world';
@@ -15,6 +16,8 @@ export interface Inquiry {
   readonly world: World;
   /** The same as the checks see it, which in some labs is after a restart. */
   readonly graded: World;
+  /** The repairs of the causes found so far. Both worlds have them, but the work doesn't. */
+  readonly earlierRepairs: readonly Command[];
   readonly standing: Standing;
   /** The first check that fails. */
   readonly check: Check | Trial;

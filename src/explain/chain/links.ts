@@ -9,7 +9,7 @@ import { reversed } from '../repair/fact-updates';
 import { repartitions } from '../repair/volume-updates';
 import type { Line } from '../work/line';
 import type { Cure } from './cure';
-import { effectsOfLine, idOf, mainEffectsOf, telling } from './history';
+import { effectsOfLine, historyOf, idOf, mainEffectsOf, telling } from './history';
 import { cluesOf, type Inquiry } from './inquiry';
 import type { Origin } from './origin';
 import { originOf } from './provenance';
@@ -68,6 +68,16 @@ function withFirstOrigin(link: Link, links: readonly Link[]): Link {
   return source?.origin ? { ...link, origin: source.origin } : link;
 }
 
+/** A value that the model has too is normally no mistake. It is one if the cure needs both it and another of its line changed. */
+function withBlamedLine({ work }: Inquiry, link: Link, links: readonly Link[]): Link {
+  const { origin, wanted } = link;
+  if (origin || !wanted.key.startsWith('parameter ') || !wanted.was.now) return link;
+
+  const played = historyOf(work).changesOf(wanted).at(-1)?.played;
+  const blamed = links.find((each) => each.origin?.kind === 'set' && each.origin.played === played);
+  return blamed ? { ...link, origin: blamed.origin } : link;
+}
+
 /** In the order of the cure's commands, so a prerequisite comes first. */
 export function linksOf(inquiry: Inquiry, cure: Cure): Link[] {
   const differences = new Map(effectsBetween(inquiry.world, cure.world).map((effect) => [idOf(effect), effect]));
@@ -89,7 +99,7 @@ export function linksOf(inquiry: Inquiry, cure: Cure): Link[] {
   // The tool that a line needs on another node is beside the point.
   const isTool = ({ wanted, origin }: Link) => origin?.kind === 'hidden' && wanted.key.startsWith('package ');
   const main = links.filter((link) => !link.wanted.isDetail && !isTool(link));
-  return (main.length > 0 ? main : links).map((link) => withFirstOrigin(link, links));
+  return (main.length > 0 ? main : links).map((link) => withBlamedLine(inquiry, withFirstOrigin(link, links), links));
 }
 
 /**

@@ -1,0 +1,111 @@
+/** A cure is typed after the work, so it doesn't prove that changing a word of the work would do. A replay does. */
+import { distinctBy } from '../../analysis/review/rule';
+import { MistakeError } from '../../text/mistake';
+import { type Correction, withCorrection } from '../card/correction';
+import { withoutOtherFaults } from '../other-faults';
+import { waitSteps } from '../repair/towards';
+import { lineOn, stepsOf, typeLines } from '../repair/typing';
+import { failureIn, losesCheck, standingOf } from '../subject';
+import type { Line } from '../work/line';
+import { cameToRest } from '../work/replay';
+import type { Cure } from './cure';
+import type { Inquiry } from './inquiry';
+import type { Link } from './links';
+import { correctionOf } from './wrong-word';
+
+const ADVICE_MAX = 2;
+
+/** A change to one of the student's lines. */
+export interface Advice extends Correction {
+  readonly line: Line;
+}
+
+/** The cause on a failure's other card, and the commands that cure it. */
+interface OtherCause {
+  readonly links?: readonly Link[];
+  readonly steps?: readonly Line[];
+}
+
+const changeOf = ({ from, to }: Correction) => `${from}\n${to}`;
+
+async function passesWith(inquiry: Inquiry, advice: readonly Advice[], otherSteps: readonly Line[]): Promise<boolean> {
+  const { work, subject, check, standing, earlierRepairs } = inquiry;
+  const { lab, lines } = work;
+  const edited = lines.map((line) => {
+    const own = advice.filter((each) => each.line === line);
+    const command = distinctBy(own, changeOf).reduce(withCorrection, line.command);
+    return command === line.command ? line : { ...line, command };
+  });
+  if (advice.some(({ line }) => edited.includes(line))) return false;
+
+  await inquiry.beforeExperiment();
+  // An edit that makes its line fail may help too, but not for the reason given.
+  const replay = await work.with(
+    edited,
+    ({ line, status, hasEffect }) => status !== 0 && !hasEffect && !lines.includes(line),
+  );
+  if (!replay) return false;
+
+  const end = replay.before(edited.length);
+  const start = 'goal' in subject ? await withoutOtherFaults(lab, subject.goal.id, end) : end;
+  const repairs = earlierRepairs.map(({ machine, text }) => lineOn(machine, text));
+  const repaired = (await typeLines(lab, start, [...repairs, ...otherSteps])).at(-1)?.world ?? start;
+  const rested = await cameToRest(lab, repaired);
+
+  const waited = (await typeLines(lab, repaired, waitSteps(rested).flat())).at(-1)?.world;
+  const world = waited ? await cameToRest(lab, waited) : rested;
+
+  return !(await failureIn(check, world)) && !losesCheck(standing, await standingOf(subject, world, false));
+}
+
+/** What a card would advise. A slip that several lines share is corrected in all of them. */
+function proposedAdvice(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Advice[] {
+  const advice = links.flatMap((link) => {
+    const { origin } = link;
+    const correction = origin && correctionOf(inquiry, cure, link, origin);
+    return origin && correction ? { ...correction, line: origin.played.line } : [];
+  });
+  if (advice[0]?.line !== links[0]?.origin?.played.line) return [];
+
+  const shown = [...new Set(advice.map(changeOf))].slice(0, ADVICE_MAX);
+  return advice.filter((each) => shown.includes(changeOf(each)));
+}
+
+/** The changes for one card, if the check passes with exactly these and with the `other` card's cause removed. Otherwise none. */
+export async function confirmedAdvice(
+  inquiry: Inquiry,
+  cure: Cure,
+  links: readonly Link[],
+  other: OtherCause,
+): Promise<Advice[]> {
+  const advice = proposedAdvice(inquiry, cure, links);
+  const [first, second] = distinctBy(advice, changeOf);
+  if (!first) return [];
+
+  const otherAdvice = proposedAdvice(inquiry, cure, other.links ?? []);
+  const rest = cure.typed.map(({ line }) => line).filter((line) => !links.some(({ step }) => step === line));
+  // After a correction, the student would type again what had failed.
+  const isRetry = ({ machine, command }: Line) =>
+    inquiry.work.played.some(
+      ({ line, status }) => status !== 0 && line.machine === machine && line.command === command,
+    );
+  const otherSteps = stepsOf(rest).filter(
+    (step) => step.some((line) => other.steps?.includes(line)) || step.every(isRetry),
+  );
+
+  const isEnough = async (edits: readonly Advice[]) =>
+    (otherAdvice.length > 0 && (await passesWith(inquiry, [...edits, ...otherAdvice], rest.filter(isRetry)))) ||
+    passesWith(inquiry, edits, otherSteps.flat());
+
+  try {
+    // A cure that types a line anew may also change a word that was fine.
+    const firstAlone = advice.filter((each) => changeOf(each) === changeOf(first));
+    if (second?.line === first.line && (await isEnough(firstAlone))) return [first];
+
+    return (await isEnough(advice)) ? distinctBy(advice, changeOf) : [];
+  } catch (error) {
+    // The changed lines run without end, or a fault has become impossible.
+    if (!(error instanceof MistakeError)) throw error;
+    return [];
+  }
+}

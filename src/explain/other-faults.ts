@@ -1,0 +1,18 @@
+import type { Lab } from '../lab/format/model';
+import { afterCommands } from '../lab/grading/conditional-commands';
+import { MistakeError } from '../text/mistake';
+import type { World } from '../world/world';
+
+/** An exam's task is graded as if its planted fault had been repaired, so that fault is never its cause. */
+export async function withoutOtherFaults(lab: Lab, goal: string, world: World): Promise<World> {
+  const commands = lab.repairs.filter((repair) => repair.goal !== goal).flatMap((repair) => repair.commands ?? []);
+  if (commands.length === 0) return world;
+
+  try {
+    return await afterCommands(commands, world);
+  } catch (error) {
+    // The repair needs a machine that is off, and grading goes without it too.
+    if (!(error instanceof MistakeError)) throw error;
+    return world;
+  }
+}
