@@ -68,8 +68,7 @@ async function expectGrades(page: Page, hash: string, papers: readonly Paper[]):
     const row = page.locator(`tr[data-source="${basename(file)}"]`);
     await expect(row).toHaveAttribute('data-standing', standing);
     await expect(row).toContainText(name);
-    // Release 1.1 called a drill's solution its debrief.
-    if (note) await expect(row).toContainText(note.replace('debrief', 'solution'));
+    if (note) await expect(row).toContainText(note);
     const shown = await row.innerText();
     if (points) expect(keepsGrade(shown, points), `${shown} had ${points}`).toBe(true);
   }
