@@ -8,6 +8,7 @@ import { type Drawing, DrawingContext } from './drawing';
 import { Headline } from './Headline';
 import { type Contents, layOut } from './layout/layout';
 import { Narration } from './mechanism/Narration';
+import { LazyOrders } from './orders/LazyOrders';
 import { shownClients } from './room/Clients';
 import { floorLines } from './room/Floor';
 import { Room } from './room/Room';
@@ -46,6 +47,7 @@ export function Topology(props: TopologyProps) {
   const { view, actions = NO_ACTIONS, subject = 'cluster', plan = NOTHING_PLANNED, fencePaths } = props;
   const { headline = true, networks = true, selectedMachine = null, selectedResource = null, isTrimmed } = props;
   const { landmarks } = useMessages();
+  const [frame, room] = useSize<HTMLDivElement>();
   const [box, size] = useSize<HTMLDivElement>();
   const root = useRef<HTMLDivElement>(null);
   useSlide(root);
@@ -68,7 +70,7 @@ export function Topology(props: TopologyProps) {
   const isDrawn = width > 0 && (layout.fits || !props.isOptional);
   const spare = Math.floor(size.height / layout.scale) - layout.height;
   return (
-    <div className="topology" style={{ height: props.height }}>
+    <div className="topology" ref={frame} style={{ height: props.height }}>
       {headline && <Headline view={view} />}
       {/* biome-ignore lint/a11y/useSemanticElements: a drawing, not a form */}
       <div
@@ -92,6 +94,7 @@ export function Topology(props: TopologyProps) {
           </div>
         )}
       </div>
+      {subject === 'cluster' && !isTrimmed && <LazyOrders view={view} actions={actions} room={room} />}
       {props.narration && (
         <Narration view={view} said={props.said} isUnderHeadline={headline || props.said !== undefined} />
       )}

@@ -17,6 +17,7 @@ import { Headline } from './Headline';
 import { liveActions } from './live-actions';
 import { LiveClock } from './mechanism/LiveClock';
 import { topologyMessages } from './messages';
+import { LazyOrders } from './orders/LazyOrders';
 import { StageBar } from './subjects/StageBar';
 import { useStage } from './subjects/use-stage';
 import { Topology } from './Topology';
@@ -124,6 +125,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
       ) : asList ? (
         <Suspense>
           <MachineList view={view} actions={actions} />
+          <LazyOrders view={view} actions={actions} />
         </Suspense>
       ) : (
         <LiveClock>

@@ -11,4 +11,5 @@ export interface TopologyActions {
   powerMenu?(machine: string, at: { x: number; y: number }): void;
   toggleLink?(link: Link, oneWay: boolean): void;
   toggleCable?(machine: string, nic: NicView): void;
+  setCustomers?(running: boolean): void;
 }

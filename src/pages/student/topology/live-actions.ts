@@ -11,6 +11,7 @@ export function liveActions(onCut: (cut: Cut | null) => void) {
     selectDisk: (disk) => sessionActions.select({ kind: 'disk', disk }),
     explainQuorum: () => sessionActions.select({ kind: 'quorum' }),
     openTerminal: act.showTerminal,
+    setCustomers: act.customers,
     async toggleLink({ network, from, to, repairs }, oneWay) {
       const link = { kind: 'link', ...(network !== undefined && { network }), from, to, oneWay } as const;
       for (const repair of repairs) await act.fault(repair);

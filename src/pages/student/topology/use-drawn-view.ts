@@ -26,6 +26,8 @@ export function useDrawnView(): PublicView {
         view.mechanism,
         view.refusals.length,
         view.roles,
+        view.orders,
+        view.canStartCustomers,
         disks,
         faults,
         blocks,

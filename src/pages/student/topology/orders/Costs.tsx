@@ -1,0 +1,43 @@
+import type { CostsView } from '../../../../views/orders/order-view';
+import { useMessages } from '../../../messages';
+import { useSettings } from '../../../shared/state/settings';
+import { durationText } from '../../../shared/time-text';
+import styles from './costs.module.css';
+import { orderMessages } from './messages';
+
+/** What faults have cost: time on the left, and data on the right. A refused order costs only time. */
+export function Costs({ costs }: { costs: CostsView }) {
+  const t = useMessages(orderMessages).costs;
+  const language = useSettings((settings) => settings.language);
+  const { waitedMs, isWaiting, confirmed, refused, atRisk, lost, unknown } = costs;
+  const toneWithoutLoss = atRisk > 0 ? 'warn' : undefined;
+  return (
+    <dl className={styles.costs}>
+      {waitedMs !== null && (
+        <div data-tone={isWaiting ? 'warn' : undefined}>
+          <dt>{isWaiting ? t.waiting : t.waited}</dt>
+          <dd>
+            <b>{durationText(waitedMs, language)}</b> {refused > 0 && <span>{t.refused(refused)}</span>}
+          </dd>
+        </div>
+      )}
+      <div data-tone={lost > 0 ? 'bad' : toneWithoutLoss}>
+        <dt>{t.confirmed(confirmed)}</dt>
+        <dd>
+          <Count count={atRisk} name={t.atRisk} tone="warn" /> <Count count={lost} name={t.lost} tone="bad" />{' '}
+          {unknown > 0 && <Count count={unknown} name={t.unknown} />}
+        </dd>
+      </div>
+    </dl>
+  );
+}
+
+function Count({ count, name, tone }: { count: number; name: string; tone?: 'warn' | 'bad' }) {
+  const { unit } = useMessages(orderMessages).costs;
+  return (
+    <span data-tone={count > 0 ? tone : undefined}>
+      <b>{count}</b>
+      {unit} {name}
+    </span>
+  );
+}

@@ -1,0 +1,111 @@
+/** Sorts the orders into rows by where they are. The drawing and the list both show these rows. */
+import { groupBy } from '../../../../kernel/group';
+import type { CopyView, OrdersView, OrderView } from '../../../../views/orders/order-view';
+import type { OrderMessages } from './messages';
+
+/** Orders of a row that are in the same places. `common`: on every readable disk. `apart`: missing from one. */
+export interface Batch {
+  readonly key: string;
+  readonly kind: 'common' | 'apart' | 'cached' | 'lost' | 'unknown';
+  readonly caption: string;
+  /** For `apart`: the index of the first copy that has them. */
+  readonly branch?: number;
+  readonly orders: readonly OrderView[];
+}
+
+export interface Row {
+  readonly key: string;
+  readonly kind: 'disk' | 'memory' | 'lost' | 'unknown';
+  readonly name: string;
+  readonly subtitle?: string;
+  readonly batches: readonly Batch[];
+  /** Says why the disk's contents are unknown. */
+  readonly unreadable?: string;
+  /** How it compares with the disk above, if both can be read. */
+  readonly comparison?: 'same' | 'different';
+}
+
+/** More ways of losing orders than this don't fit side by side. Each order's card still tells its own. */
+const LOSSES_MAX = 2;
+
+function pick({ orders }: OrdersView, ids: readonly string[]): OrderView[] {
+  const wanted = new Set(ids);
+  return orders.filter(({ id }) => wanted.has(id));
+}
+
+function commonCaption(copy: CopyView, count: number, disks: number, t: OrderMessages): string {
+  if (disks > 1) return t.batch.common(count, disks);
+  if (copy.kind !== 'shared' || copy.users.length === 0) return t.batch.written(count);
+  return `${t.batch.written(count)} · ${t.batch.mounted(copy.users.map(({ machine }) => machine).join(', '))}`;
+}
+
+function writtenBatches(view: OrdersView, copy: CopyView, t: OrderMessages): Batch[] {
+  const peers = view.copies
+    .filter((each) => each !== copy && !each.unreadable)
+    .map(({ machine, written }) => ({ machine, ids: new Set(written) }));
+  const lacking = ({ id }: OrderView) => peers.flatMap(({ machine, ids }) => (ids.has(id) ? [] : machine));
+  const groups = [...groupBy(pick(view, copy.written), (order) => lacking(order).join(', '))];
+  groups.sort(([, [a]], [, [b]]) => lacking(a).length - lacking(b).length);
+
+  return groups.map(([key, orders]) => {
+    const count = orders.length;
+    if (key === '') return { key, kind: 'common', orders, caption: commonCaption(copy, count, peers.length + 1, t) };
+
+    // A disk that can't be read may have them too.
+    const isOnlyHere = lacking(orders[0]).length === view.copies.length - 1;
+    const where = isOnlyHere ? t.batch.only(count) : t.batch.partial(count, key);
+    const isAtStake = isOnlyHere && orders.some(({ state }) => state === 'at-risk');
+    const branch = view.copies.findIndex(({ written }) => written.includes(orders[0].id));
+    return { key, kind: 'apart', branch, orders, caption: isAtStake ? `${where} · ${t.batch.ifDiscarded}` : where };
+  });
+}
+
+function compare(copy: CopyView, above: CopyView | undefined): Row['comparison'] {
+  if (!above || above.unreadable || copy.unreadable) return undefined;
+
+  const ids = new Set(above.written);
+  return copy.written.length === ids.size && copy.written.every((id) => ids.has(id)) ? 'same' : 'different';
+}
+
+/** A disk's own machine has its cache in the disk's row. The caches of a shared disk's users get a row above it. */
+function copyRows(view: OrdersView, copy: CopyView, above: CopyView | undefined, t: OrderMessages): Row[] {
+  const isShared = copy.kind === 'shared';
+  const caches = copy.users.map(
+    ({ machine, cached }): Batch => ({
+      key: `cached ${machine}`,
+      kind: 'cached',
+      caption: isShared ? t.batch.cachedOn(cached.length, machine) : t.batch.cached(cached.length),
+      orders: pick(view, cached),
+    }),
+  );
+  const filled = caches.filter(({ orders }) => orders.length > 0);
+  const hasMemoryRow = caches.length > 1 || (copy.unreadable !== undefined && filled.length > 0);
+
+  const disk: Row = {
+    key: copy.id,
+    kind: 'disk',
+    name: isShared ? t.row.shared : copy.machine,
+    subtitle: t.row.disk,
+    batches: [...writtenBatches(view, copy, t), ...(hasMemoryRow ? [] : filled)],
+    unreadable: copy.unreadable && t.unreadable[copy.unreadable],
+    comparison: compare(copy, above),
+  };
+  if (!hasMemoryRow) return [disk];
+  return [{ key: `memory ${copy.id}`, kind: 'memory', name: t.row.memory, batches: caches }, disk];
+}
+
+function missingRows(view: OrdersView, kind: 'lost' | 'unknown', t: OrderMessages): Row[] {
+  const missing = view.orders.filter(({ state }) => state === kind);
+  if (missing.length === 0) return [];
+
+  const byLoss = groupBy(missing, ({ loss }) => (loss ? t.loss[loss.how](loss.machine) : t.batch[kind]));
+  const groups = kind === 'lost' && byLoss.size <= LOSSES_MAX ? [...byLoss] : [[t.batch[kind], missing] as const];
+  const batches = groups.map(([caption, orders]) => ({ key: caption, kind, caption, orders }));
+  return [{ key: kind, kind, name: t.row[kind], subtitle: t.row.count(view.costs[kind]), batches }];
+}
+
+export const rowsOf = (view: OrdersView, t: OrderMessages): Row[] => [
+  ...view.copies.flatMap((copy, at) => copyRows(view, copy, view.copies[at - 1], t)),
+  ...missingRows(view, 'unknown', t),
+  ...missingRows(view, 'lost', t),
+];
