@@ -2,6 +2,8 @@
 import { distinctBy } from '../../analysis/review/rule';
 import { MistakeError } from '../../text/mistake';
 import { type Correction, withCorrection } from '../card/correction';
+import { standalone } from '../edits/edit';
+import { nameOf } from '../line-names';
 import { withoutOtherFaults } from '../other-faults';
 import { waitSteps } from '../repair/towards';
 import { lineOn, stepsOf, typeLines } from '../repair/typing';
@@ -28,6 +30,10 @@ interface OtherCause {
 
 const changeOf = ({ from, to }: Correction) => `${from}\n${to}`;
 
+/** Advice to move a setting also says to remove it, which matters if the resource had one from the start. */
+const removalFor = ({ line, isOwner }: Advice): Line[] =>
+  isOwner ? [lineOn(line.machine, line.command.replace(/=\S+/, '='))] : [];
+
 async function passesWith(inquiry: Inquiry, advice: readonly Advice[], otherSteps: readonly Line[]): Promise<boolean> {
   const { work, subject, check, standing, earlierRepairs } = inquiry;
   const { lab, lines } = work;
@@ -49,13 +55,22 @@ async function passesWith(inquiry: Inquiry, advice: readonly Advice[], otherStep
   const end = replay.before(edited.length);
   const start = 'goal' in subject ? await withoutOtherFaults(lab, subject.goal.id, end) : end;
   const repairs = earlierRepairs.map(({ machine, text }) => lineOn(machine, text));
-  const repaired = (await typeLines(lab, start, [...repairs, ...otherSteps])).at(-1)?.world ?? start;
+  const steps = [...repairs, ...advice.flatMap(removalFor), ...otherSteps];
+  const repaired = (await typeLines(lab, start, steps)).at(-1)?.world ?? start;
   const rested = await cameToRest(lab, repaired);
 
   const waited = (await typeLines(lab, repaired, waitSteps(rested).flat())).at(-1)?.world;
   const world = waited ? await cameToRest(lab, waited) : rested;
 
   return !(await failureIn(check, world)) && !losesCheck(standing, await standingOf(subject, world, false));
+}
+
+/** The student's own failed attempts at these steps, which they would type again after a correction. */
+function retriesFor({ work }: Inquiry, steps: readonly Line[]): Line[] {
+  return steps.flatMap((step) => {
+    const last = work.played.findLast(({ line }) => line.machine === step.machine && nameOf(line) === nameOf(step));
+    return last && last.status !== 0 ? standalone(last.line) : [];
+  });
 }
 
 /** What a card would advise. A slip that several lines share is corrected in all of them. */
@@ -84,18 +99,13 @@ export async function confirmedAdvice(
 
   const otherAdvice = proposedAdvice(inquiry, cure, other.links ?? []);
   const rest = cure.typed.map(({ line }) => line).filter((line) => !links.some(({ step }) => step === line));
-  // After a correction, the student would type again what had failed.
-  const isRetry = ({ machine, command }: Line) =>
-    inquiry.work.played.some(
-      ({ line, status }) => status !== 0 && line.machine === machine && line.command === command,
-    );
-  const otherSteps = stepsOf(rest).filter(
-    (step) => step.some((line) => other.steps?.includes(line)) || step.every(isRetry),
+  const otherSteps = stepsOf(rest).flatMap((step) =>
+    step.some((line) => other.steps?.includes(line)) ? step : retriesFor(inquiry, step),
   );
 
   const isEnough = async (edits: readonly Advice[]) =>
-    (otherAdvice.length > 0 && (await passesWith(inquiry, [...edits, ...otherAdvice], rest.filter(isRetry)))) ||
-    passesWith(inquiry, edits, otherSteps.flat());
+    (otherAdvice.length > 0 && (await passesWith(inquiry, [...edits, ...otherAdvice], retriesFor(inquiry, rest)))) ||
+    passesWith(inquiry, edits, otherSteps);
 
   try {
     // A cure that types a line anew may also change a word that was fine.
