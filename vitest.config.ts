@@ -2,6 +2,7 @@ import { defineConfig } from 'vitest/config';
 import { constantImports } from './tools/build/constant-imports.ts';
 import { contentFiles } from './tools/build/content-files.mjs';
 import { labs } from './tools/build/labs.ts';
+import { LIBRARY_ENTRY } from './tools/build/library.ts';
 import { moduleCache } from './tools/build/module-cache.ts';
 import { startWorlds } from './tools/build/worlds.ts';
 import { unitTestFiles } from './tools/check/test-files.ts';
@@ -15,7 +16,7 @@ const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
 /** Slow tests, which `npm run test:ci` leaves to the gate and the sweep. */
 const RELEASE = '**/*.release.test.ts';
 
-const ALL = '{src,test,tools}/**/*.test.{ts,tsx}';
+const ALL = '{src,test,tools,docs}/**/*.test.{ts,tsx}';
 
 /** The test runs set QUORATE_TESTS, to take the unit tests and the others in checks of their own. */
 function everydayFiles(half = process.env.QUORATE_TESTS) {
@@ -25,6 +26,8 @@ function everydayFiles(half = process.env.QUORATE_TESTS) {
 
 export default defineConfig({
   plugins: [labs(), contentFiles(), startWorlds(), worldCache(), moduleCache(), constantImports()],
+  // The manual's example imports the library as its readers do.
+  resolve: { alias: { quorate: LIBRARY_ENTRY } },
   test: {
     // Only there to end a test that hangs: speed is measured by `npm run bench`.
     testTimeout: 180_000,

@@ -13,7 +13,7 @@ import { lastRelease } from './last-release';
 /** These take many minutes each, and run only when they are named. */
 const WAITS = ['verdict', 'prompts', 'start'];
 /** So do `grading`, and `stacks`, which has no limit. */
-const DEFAULTS = ['page', ...BENCH_NAMES.filter((name) => name !== 'stacks')];
+const DEFAULTS = ['page', 'library', ...BENCH_NAMES.filter((name) => name !== 'stacks')];
 /** `scrub` gives one of its slowest looks, which a single pause of the garbage collector decides. */
 const SCRUB_RUNS = 9;
 
@@ -40,6 +40,11 @@ const build = () => (isBuilt ??= run('node_modules/vite/bin/vite.js', 'build'));
 
 const comparePage = () => build() && run('tools/run.mjs', 'bench/page.ts', '--previous', baseline);
 
+const measureLibrary = () =>
+  build() &&
+  run('node_modules/vite/bin/vite.js', 'build', '--config', 'tools/build/command.config.ts') &&
+  run('tools/run.mjs', 'bench/library.ts');
+
 const only = values.only === undefined ? [] : ['--only', values.only];
 
 function compareWait(name: string): boolean {
@@ -54,6 +59,7 @@ function engineFigures(name: string): Figure[] {
 
 async function compare(name: string): Promise<boolean> {
   if (name === 'page') return comparePage();
+  if (name === 'library') return measureLibrary();
   if (name === 'grading') return run('tools/run.mjs', 'bench/grading.ts', '--baseline', baseline, ...only);
   if (name === 'scrub') return printFigures(medians(Array.from({ length: SCRUB_RUNS }, () => engineFigures(name))));
   return WAITS.includes(name) ? compareWait(name) : printFigures(await confirmed(() => engineFigures(name)));

@@ -21,8 +21,7 @@ export async function runStep(world: World, step: Step): Promise<Outcome> {
   const refused = (status: number, stderr: string) => ({ world, status, stdout: '', stderr });
   if (!isDirective(step) && entryOf(world.machines, step.machine)?.power !== 'running')
     return refused(UNREACHABLE, `${step.machine} is not running`);
-  const copy = new Sandbox(world);
-  copy.processes.isHeadless = true;
+  const copy = new Sandbox(world).headless();
   const inputStatuses: number[] = [];
   copy.processes.onSubcommand = () => (status) => void inputStatuses.push(status);
   try {

@@ -1,5 +1,4 @@
 import { writeFileSync } from 'node:fs';
-import { noteText } from '../analysis/rehearsal-notes';
 import { causesOf } from '../kernel/history';
 import { matchesKind } from '../kernel/history-kinds';
 import { Simulation } from '../simulation/simulation';
@@ -7,7 +6,9 @@ import type { HistoryEntry } from '../world/history';
 import type { World } from '../world/world';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
-import { play, readTranscript, seconds, WORLD_OPTIONS, worldFor } from './transcript';
+import { readTranscript } from './transcript';
+import { seconds, TranscriptPlayer } from './transcript-player';
+import { WORLD_OPTIONS, worldFor } from './world-options';
 
 /** `quorate run`: plays a transcript and prints one JSON line per step. */
 export async function runCommand(args: readonly string[]): Promise<number> {
@@ -30,15 +31,15 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   const world = await worldFor(values);
   const entries = readTranscript(file, Object.keys(world.machines));
   const simulation = new Simulation(world);
-  simulation.processes.isHeadless = true;
-  for (const note of world.rehearsal?.notes ?? []) process.stderr.write(`quorate: ${noteText(note).en}\n`);
+  const player = new TranscriptPlayer(simulation);
+  for (const note of player.cluster.notes) process.stderr.write(`quorate: ${note}\n`);
   const start = simulation.world.now;
   const print = (line: object) => process.stdout.write(`${JSON.stringify(line)}\n`);
   const stepEffects = values.effects && (await import('./step-effects')).stepEffects;
   let failed = false;
   for (const entry of entries) {
     const before = simulation.world;
-    const result = await play(simulation, entry, start);
+    const result = await player.play(entry);
     print(stepEffects ? { ...result, effects: stepEffects(before, simulation.world) } : result);
     if (entry.kind === 'fault' && 'error' in result) {
       process.stderr.write(`quorate: line ${entry.line}: ${result.error}\n`);

@@ -1,9 +1,10 @@
 /** The text that `quorate stress --search` adds. */
+
+import { stressMessages } from '../library/stress-messages';
+import { commandLines, storyLines } from '../library/stress-report';
 import type { SearchFinding, SearchResult } from '../search/finding';
 import { searchMessages } from '../search/report-messages';
 import type { Language } from '../text/translated';
-import { stressMessages } from './stress-messages';
-import { commandLines, storyLines } from './stress-report';
 
 function findingLines(finding: SearchFinding, language: Language, isFull: boolean, noCause: string): string[] {
   const { text, when, cause, suspect, advice, dependsOn, others, story, transcript } = finding;

@@ -3,10 +3,11 @@ import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { isInconclusive } from '../analysis/stress/conclusion';
 import type { ScenarioResult } from '../analysis/stress/run';
-import type { Scenario } from '../analysis/stress/scenarios';
 import { summarize } from '../analysis/stress/summary';
-import { runOnWorkers, type StressWorker, WORKERS_MAX } from '../engine/stress/pool';
+import { type StressWorker, WORKERS_MAX } from '../engine/stress/pool';
 import { answerStress } from '../engine/stress/worker';
+import { runScenarios } from '../library/stress';
+import { reportText } from '../library/stress-report';
 import { DEFAULT_BUDGET } from '../search/search';
 import { Simulation } from '../simulation/simulation';
 import { isLanguage } from '../text/translated';
@@ -16,8 +17,9 @@ import { CliError } from './cli-error';
 import { searchWithProgress } from './search';
 import { searchReport } from './search-report';
 import { scenarioJson } from './stress-json';
-import { reportText } from './stress-report';
-import { play, readTranscript, WORLD_OPTIONS, worldFor } from './transcript';
+import { readTranscript } from './transcript';
+import { TranscriptPlayer } from './transcript-player';
+import { WORLD_OPTIONS, worldFor } from './world-options';
 
 const WORKER = 'stress worker';
 const NOT_JUDGED = 3;
@@ -51,17 +53,8 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
     throw new CliError(`--budget takes a whole number of schedules, at least 1, not "${values.budget}"`);
   const world = await clusterAfter(positionals[0], await worldFor(values, language));
 
-  let scenarios: readonly Scenario[] = [];
-  const finished = new Map<string, ScenarioResult>();
-  const results: ScenarioResult[] = [];
-  /** Collects in the order of the scenarios, so that the output is the same for any number of jobs. */
-  const collect = () => {
-    const result = finished.get(scenarios[results.length]?.id ?? '');
-    if (!result) return;
-    results.push(result);
-    if (json) process.stdout.write(`${JSON.stringify(scenarioJson(result, world))}\n`);
-    collect();
-  };
+  const printJson = (result: ScenarioResult) =>
+    process.stdout.write(`${JSON.stringify(scenarioJson(result, world))}\n`);
   // A search's jobs are short, so the other threads would mostly wait for this one to hand them out.
   const own = values.search && jobs > 1 ? [] : [inThisThread];
   // A thread runs this same command, whether that is the sources' bundle or the installed one.
@@ -71,24 +64,10 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
   );
   const workers = [...own, ...threads.map(inThread)];
   try {
-    await runOnWorkers(
-      workers,
-      world,
-      { pairs },
-      {
-        planned(planned) {
-          if (planned.length === 0)
-            throw new CliError(
-              'no cluster is running; name a world with one (--world after-nfs), or a FILE that starts one',
-            );
-          scenarios = planned;
-        },
-        finished(result) {
-          finished.set(result.id, result);
-          collect();
-        },
-      },
-    );
+    const results = await runScenarios(workers, world, { pairs, onResult: json ? printJson : undefined });
+    if (results.length === 0)
+      throw new CliError('no cluster is running; name a world with one (--world after-nfs), or a FILE that starts one');
+
     const summary = summarize(results);
     const report = (searched = 0) =>
       json || process.stdout.write(reportText(results, summary, language, values.full, searched));
@@ -118,11 +97,11 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
 async function clusterAfter(file: string | undefined, start: World): Promise<World> {
   const entries = file === undefined ? [] : readTranscript(file, Object.keys(start.machines));
   const simulation = new Simulation(start);
-  simulation.processes.isHeadless = true;
+  const player = new TranscriptPlayer(simulation);
   for (const entry of entries) {
     if (entry.kind === 'step' && !Object.hasOwn(simulation.world.machines, entry.node))
       throw new CliError(`there is no machine ${entry.node}`);
-    const step = await play(simulation, entry, 0);
+    const step = await player.play(entry);
     if (entry.kind === 'fault' && 'error' in step) throw new CliError(`line ${entry.line}: ${step.error}`);
     if (entry.kind === 'step' && 'rc' in step && step.rc !== 0)
       process.stderr.write(`quorate: exit status ${step.rc}: ${entry.node}# ${entry.cmd}\n`);

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { packWorld } from '../engine/persistence/world-file';
-import { readTranscript, worldFor } from './transcript';
+import { readTranscript } from './transcript';
+import { worldFor } from './world-options';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-transcript-'));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -27,7 +27,7 @@ export async function prepareQuestion(question: Question, after: string): Promis
 /** Runs an answer and judges it by its effect alone, so that every correct spelling passes. */
 export async function attempt(simulation: Simulation, question: CommandQuestion, command: string): Promise<Attempt> {
   // No note can appear beside an answer's output.
-  simulation.processes.isHeadless = true;
+  simulation.headless();
   const output = outputOf(await simulation.command(question.machine, command, { limit: ANSWER_LIMIT_MS }));
   await perform(simulation, { wait: SETTLE_SECONDS });
   for (const step of stepsOf(question.check)) {

@@ -65,7 +65,7 @@ function apply(world: World, fault: Fault): string | null {
   }
 }
 
-function machinesOf(fault: Fault): string[] {
+export function machinesOf(fault: Fault): string[] {
   if (fault.kind === 'link') return fault.to === undefined ? [fault.from] : [fault.from, fault.to];
   if (fault.kind === 'split') return fault.island;
   return 'machine' in fault && fault.machine !== undefined ? [fault.machine] : [];

@@ -81,7 +81,7 @@ export class ProcessTable implements Processes {
   /** What Tab knows of commands' arguments. */
   readonly completers: Completers;
   readonly notices: Notices;
-  /** Set by the command line's scripts: see `Process.isHeadless`. */
+  /** Set by `Simulation.headless`: see `Process.isHeadless`. */
   isHeadless = false;
   continuesLines = true;
   /** False in a replay of work from before 1.2.0, whose keys expect neither recovery files nor a working `vi -r`. */

@@ -54,6 +54,12 @@ export class Simulation {
     return new Simulation(withoutSessions(world));
   }
 
+  /** Sets it up for a caller without a page, so that programs print what a page would show beside their output. */
+  headless(): this {
+    this.processes.isHeadless = true;
+    return this;
+  }
+
   get world(): World {
     return this.runtime.world;
   }

@@ -1,3 +1,3 @@
 import type { Rolldown } from 'vite';
 
-export function commandChunks(entry: string): Rolldown.OutputOptions;
+export function commandChunks(entry: string, library?: string): Rolldown.OutputOptions;

@@ -4,6 +4,7 @@ import { defineConfig, type Plugin } from 'vite';
 import { commandChunks } from './command-chunks.mjs';
 import { contentFiles } from './content-files.mjs';
 import { ROOT, sourcePath } from './graph.ts';
+import { LIBRARY_ENTRY, library } from './library.ts';
 import { notices } from './notices/notices.ts';
 
 const ENTRY = join(ROOT, 'src/cli/main.ts');
@@ -53,22 +54,23 @@ const fileSqlite: Plugin = {
   },
 };
 
-/** The `quorate` command with all its dependencies, in dist-command/, for the npm package. */
+/** The `quorate` command and the library with all their dependencies, in dist-command/, for the npm package. */
 export default defineConfig({
   root: ROOT,
   publicDir: false,
   logLevel: 'warn',
-  plugins: [sourceUrls, sharedSqlite, fileSqlite, contentFiles(), notices()],
+  plugins: [sourceUrls, sharedSqlite, fileSqlite, library, contentFiles(), notices()],
   ssr: { noExternal: true },
   build: {
-    ssr: ENTRY,
+    ssr: true,
     ssrEmitAssets: true,
     outDir: FOLDER,
     target: 'node20',
     minify: true,
     rolldownOptions: {
+      input: { main: ENTRY, library: LIBRARY_ENTRY },
       checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
-      output: { ...commandChunks(ENTRY), entryFileNames: 'main.mjs', comments: false },
+      output: { ...commandChunks(ENTRY, LIBRARY_ENTRY), entryFileNames: '[name].mjs', comments: false },
     },
   },
 });

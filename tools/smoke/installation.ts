@@ -1,4 +1,4 @@
-// Installs the package in an empty folder, from a tarball and from a git URL, and uses its command there.
+// Installs the package in an empty folder, from a tarball and from a git URL, and uses its command and its library there.
 // `--reuse-build`: both take the site from dist/ instead of building it again.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,6 +11,7 @@ import { startClassServer } from '../../e2e/class-server';
 import { classClient } from '../../src/classroom/live/client';
 import { ROOT } from '../build/graph';
 import { npm } from '../check/commands';
+import { lintPackage, tryLibrary } from './library';
 import { addressIn, run, snapshotRepository, verify, verifyPage } from './steps';
 import { trySubcommands } from './subcommands';
 
@@ -40,6 +41,7 @@ async function tryOut(name: string, source: string): Promise<void> {
   verify('it explains itself', quorate('serve', '--help').includes('--host'));
   verify('it proves a lab', quorate('lab', 'check', 'tie-breaker').includes('tie-breaker: proved'));
   trySubcommands(installed, cwd);
+  await tryLibrary(cwd);
   for (const part of ['dist', 'dist-command']) {
     const notices = readFileSync(join(installed, part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
     verify(`${part} has its license notices`, /^unbash \d/m.test(notices));
@@ -74,7 +76,9 @@ async function tellsGrades(instructorLink: string): Promise<boolean> {
 }
 
 try {
-  await tryOut('tarball', tarball());
+  const packed = tarball();
+  lintPackage(packed);
+  await tryOut('tarball', packed);
   await tryOut('git', `git+${pathToFileURL(snapshotRepository(folder))}`);
 } finally {
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 });

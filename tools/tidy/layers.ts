@@ -25,6 +25,7 @@ export const LAYERS = [
   'incidents',
   'views',
   'engine',
+  'library',
   'classroom',
   'pages',
   'conformance',

@@ -14,7 +14,8 @@ import { Sandbox, STEP_LIMIT_MS } from '../../simulation/scripts/sandbox';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Danger } from '../../world/danger';
 import type { World } from '../../world/world';
-import { type Entry, play } from '../transcript';
+import type { Entry } from '../transcript';
+import { TranscriptPlayer } from '../transcript-player';
 import { isExpected } from './expected';
 import type { Procedure } from './procedure';
 
@@ -63,6 +64,7 @@ export class Player {
   /** The edits that couldn't be made, wholly or in part. */
   readonly skippedEdits: Omission[] = [];
   readonly #roles = new RoleFollower();
+  readonly #transcript: TranscriptPlayer;
   readonly #writer: ScriptWriter;
   readonly #showsEffects: boolean;
   /** The history up to here has no danger. */
@@ -70,7 +72,7 @@ export class Player {
 
   constructor({ world, password }: Procedure, showsEffects: boolean) {
     this.simulation = new Sandbox(world, { turns: Number.POSITIVE_INFINITY });
-    this.simulation.processes.isHeadless = true;
+    this.#transcript = new TranscriptPlayer(this.simulation);
     this.#writer = new ScriptWriter(password);
     this.#showsEffects = showsEffects;
     this.#checked = world.sequence;
@@ -172,7 +174,7 @@ export class Player {
     if (entry.kind === 'wait') print(`wait# ${entry.seconds}`);
     if (entry.kind === 'fault') print(`fault# ${JSON.stringify(entry.fault)}`);
 
-    const result = await play(this.simulation, entry, 0);
+    const result = await this.#transcript.play(entry);
     if ('error' in result) throw new CheckFailure(entry.line, String(result.error));
     if ('lost' in result && Array.isArray(result.lost) && result.lost.length > 0)
       throw new CheckFailure(entry.line, `confirmed writes were lost: ${JSON.stringify(result.lost)}`);

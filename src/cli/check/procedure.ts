@@ -11,7 +11,8 @@ import { withToolSet } from '../../simulation/tool-set';
 import type { World } from '../../world/world';
 import { CliError } from '../cli-error';
 import { chosenTools } from '../tools-option';
-import { type Entry, parseTranscript, worldFor } from '../transcript';
+import { type Entry, parseTranscript } from '../transcript';
+import { worldFor } from '../world-options';
 
 export type WorldOptions = Parameters<typeof worldFor>[0];
 

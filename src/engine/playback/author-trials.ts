@@ -26,8 +26,7 @@ async function solve(engine: Engine, id: string, lab: Lab, seed: number | undefi
   const [solution] = lab.solutions;
   if (!solution || lab.isStudentEdition) return null;
   // A solution is written for the course's tools, unless the lab prescribes others.
-  const sandbox = new Sandbox((await engine.startWorlds.of(id, '', seed, 'course')).world);
-  sandbox.processes.isHeadless = true;
+  const sandbox = new Sandbox((await engine.startWorlds.of(id, '', seed, 'course')).world).headless();
   sandbox.runtime.pause = inSlices(engine.options.wallClock);
   for (const step of solution.steps) {
     await sandbox.step(step);

@@ -5,25 +5,28 @@ import { runScenario } from '../../analysis/stress/run';
 import { scenariosOf } from '../../analysis/stress/scenarios';
 import { offerPackages } from '../../programs/families';
 import { searchWorker } from '../../search/worker';
-import type { StressAnswer, StressRequest } from './pool';
+import type { StressAnswer, StressRequest, StressWorker } from './pool';
 
-let baseline: Baseline | undefined;
-const searcher = searchWorker();
+/** The worker's side of the pool, in a browser or in Node. It tests one world at a time. */
+export function stressWorker(): StressWorker {
+  let baseline: Baseline | undefined;
+  const searcher = searchWorker();
 
-/** The worker's side of the pool, in a browser or in Node. */
-export function answerStress(request: StressRequest): Promise<StressAnswer> {
-  return answer(request).catch((error: Error) => ({ error: error.message }));
-}
-
-async function answer(request: StressRequest): Promise<StressAnswer> {
-  if ('search' in request) return { searched: await searcher(request.search) };
-  if ('world' in request) {
-    await offerPackages();
-    baseline = await baselineOf(request.world);
-    return { scenarios: scenariosOf(baseline, request.options) };
+  async function answer(request: StressRequest): Promise<StressAnswer> {
+    if ('search' in request) return { searched: await searcher(request.search) };
+    if ('world' in request) {
+      await offerPackages();
+      baseline = await baselineOf(request.world);
+      return { scenarios: scenariosOf(baseline, request.options) };
+    }
+    if (!baseline) throw new Error('a scenario came before its world');
+    if ('failed' in request) return { causes: await attribute(baseline, request.failed) };
+    if ('recheck' in request) return { rechecked: await recheck(baseline, request.recheck) };
+    return { result: await runScenario(baseline, request.scenario) };
   }
-  if (!baseline) throw new Error('a scenario came before its world');
-  if ('failed' in request) return { causes: await attribute(baseline, request.failed) };
-  if ('recheck' in request) return { rechecked: await recheck(baseline, request.recheck) };
-  return { result: await runScenario(baseline, request.scenario) };
+
+  return (request) => answer(request).catch((error: Error) => ({ error: error.message }));
 }
+
+/** The worker of a thread that runs only one test at a time. */
+export const answerStress = stressWorker();

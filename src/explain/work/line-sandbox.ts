@@ -28,7 +28,7 @@ export class LineSandbox extends Sandbox {
 
   constructor(world: World) {
     super(world, { turns: TURNS });
-    this.processes.isHeadless = true;
+    this.headless();
   }
 
   async run(line: Line): Promise<LineResult> {

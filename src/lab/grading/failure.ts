@@ -15,6 +15,8 @@ export interface Failure {
   readonly isLasting?: boolean;
   /** Something else kept the check from being tried, so the author's `otherwise` would be untrue. */
   readonly isUntried?: boolean;
+  /** Nothing was seen to break a promise, but it can't be called kept either. */
+  readonly isUnjudged?: boolean;
   /** The stress scenario in which it was seen, and what happened in that copy. */
   readonly scenario?: { readonly title: Translated; readonly moments: readonly World[] };
   /** The rule of the review that found it. */
@@ -57,6 +59,8 @@ export function noResource(selector: string): Failure {
 /** The outcome of a trial that compares a cluster with an earlier one, or with a promise. */
 export interface Comparison {
   readonly isWorse: boolean;
+  /** It only counts as worse because it could not be judged. */
+  readonly isUnjudged?: boolean;
   readonly detail: Translated;
   /** The stress scenario that shows it. */
   readonly scenario?: Translated;

@@ -18,8 +18,7 @@ export async function play(
   file = 'solution.sh',
   failed?: Failed,
 ): Promise<World[]> {
-  const copy = new Sandbox(start);
-  copy.processes.isHeadless = true;
+  const copy = new Sandbox(start).headless();
   const states = [start];
   for (const step of steps) {
     const result = await placed({ file, line: step.line }, () => copy.step(step));

@@ -26,8 +26,12 @@ export function setWorldStore(given: WorldStore): void {
 export async function storedWorld(recipe: Recipe, build: () => Promise<World>): Promise<World> {
   if (!store) return build();
   const world = await store(recipe, build);
-  // Building the world would have loaded this code.
+  await loadCodeOf(world);
+  return world;
+}
+
+/** Loads the code that building the world would have loaded. */
+export async function loadCodeOf(world: World): Promise<void> {
   await offerPackages();
   for (let loading = familyLoader.missing(world); loading; loading = familyLoader.missing(world)) await loading;
-  return world;
 }

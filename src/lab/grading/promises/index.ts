@@ -39,7 +39,7 @@ function untestable(promise: LabPromise, baseline: Baseline): Failure | null {
   const isReadOnly = promise.ruleset.clientWrites && workload.isReadOnlyAt(promise.keepsWrites);
   if (!isReadOnly && servicesNamed(baseline, promise.keepsWrites).some(({ id }) => workload.hasWritten(id)))
     return null;
-  return { reason: joined(MESSAGES.noWrites(promise.keepsWrites), ...workload.untried) };
+  return { reason: joined(MESSAGES.noWrites(promise.keepsWrites), ...workload.untried), isUnjudged: true };
 }
 
 /** Why a client could only look whether a service runs, and could not use it. */
@@ -55,7 +55,7 @@ async function broken(
   failure: Failure,
   explains: boolean,
 ): Promise<Comparison> {
-  const { reason, symptom } = failure;
+  const { reason, symptom, isUnjudged } = failure;
   const end = moments.at(-1) as World;
   const [cause] = explains && symptom ? await (await import('../../../analysis/diagnosis')).diagnose(end, symptom) : [];
   // A setting that the restart has erased is the likeliest cause of what a fault does right after it.
@@ -68,7 +68,7 @@ async function broken(
     ...(cause ? [cause.text] : []),
     ...(lost ? [MESSAGES.lostInRestart, lost.reason] : []),
   );
-  return { isWorse: true, detail, scenario, moments };
+  return { isWorse: true, isUnjudged, detail, scenario, moments };
 }
 
 /** Stops at the first trial that fails. With `explains`, that trial's copy is diagnosed. */
@@ -105,10 +105,15 @@ export async function judgePromise(
       ...untriedTimes(baseline),
     ];
     if (promise.ruleset.onlyKeptPasses && open.length > 0)
-      return { isWorse: true, detail: joined(...open), moments: [baseline.world] };
+      return { isWorse: true, isUnjudged: true, detail: joined(...open), moments: [baseline.world] };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
-    return { isWorse: true, detail: joined(MESSAGES.unfinished, error.mistake.message), moments: [world] };
+    return {
+      isWorse: true,
+      isUnjudged: true,
+      detail: joined(MESSAGES.unfinished, error.mistake.message),
+      moments: [world],
+    };
   }
 
   return {

@@ -69,7 +69,7 @@ export async function playFault(
   write();
   if (kind === 'power-off') fork.dead.push(...fault.machines);
   const refusal = await cause(fault, copy);
-  if (refusal) return { reason: refusal };
+  if (refusal) return { reason: refusal, isUnjudged: true };
 
   const deadline = fork.world.now + promise.within * 1000;
   let judgedAt = fork.world.now;
@@ -124,5 +124,5 @@ export async function playFault(
   if (end.verdict === 'failed') return failure;
 
   const pending = fork.assess({ watch: end.watch }).pending ?? monitors.pending;
-  return pending ? told({ reason: pendingText(pending) }) : null;
+  return pending ? told({ reason: pendingText(pending), isUnjudged: true }) : null;
 }

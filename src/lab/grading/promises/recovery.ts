@@ -89,7 +89,7 @@ export async function awaitRecovery(copy: Copy, { mayReset = false } = {}): Prom
 
   const [absent] = absentNodes(fork);
   if (absent) return notRejoined(absent.name);
-  return watch.delay && isWhole(fork) ? { reason: pendingText(watch.delay) } : null;
+  return watch.delay && isWhole(fork) ? { reason: pendingText(watch.delay), isUnjudged: true } : null;
 }
 
 /** Fencing with the action `off` leaves a PDU's outlets off, and without them no power button works. */

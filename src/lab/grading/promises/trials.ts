@@ -132,7 +132,8 @@ export class Derivation {
   async *#asItStands(kind: SingleKind): Trials {
     const present = this.#present;
     const faults = this.#faults(kind, present);
-    if (faults.length === 0) return yield this.#refusal(present, { reason: MESSAGES.nothingToHit(FAULT_NAMES[kind]) });
+    if (faults.length === 0)
+      return yield this.#refusal(present, { reason: MESSAGES.nothingToHit(FAULT_NAMES[kind]), isUnjudged: true });
 
     for (const fault of faults) {
       const recovers = fault === faults[0] || this.#holds(present, fault.machines);
@@ -237,7 +238,7 @@ export class Derivation {
             this.#pause,
             isPresent ? undefined : REPEATED_MOMENTS,
           )
-        : { reason: MESSAGES.nothingToHit(title) };
+        : { reason: MESSAGES.nothingToHit(title), isUnjudged: true };
       yield {
         steps: [...start.steps, title],
         failure,

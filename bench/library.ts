@@ -1,0 +1,68 @@
+/* `npm run bench -- library`: measures the library and the command as they are installed, from a built dist-command/. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Figure, printFigures } from '../src/cli/bench/figure';
+import { confirmed, medians } from './confirmed';
+
+const RUNS = 5;
+const HEAP_GROWTH_PERCENT_MAX = 5;
+
+// Beside its sources, the command would run from them, with cached start worlds.
+const folder = mkdtempSync(join(tmpdir(), 'quorate-library-'));
+
+/** What a new Node process prints first, and when. */
+async function firstOutput(args: readonly string[], input = '') {
+  const start = performance.now();
+  const child = spawn(process.execPath, args, { cwd: folder, stdio: ['pipe', 'pipe', 'inherit'] });
+  child.stdin.end(input);
+
+  const output = once(child.stdout, 'data').then(([bytes]) => ({ text: String(bytes), ms: performance.now() - start }));
+  const [status] = await once(child, 'close');
+  if (status !== 0) throw new Error(`${args.join(' ')} exited with ${status}`);
+
+  return output;
+}
+
+async function firstAnswers(): Promise<Figure[]> {
+  const runs: Figure[][] = [];
+  for (let run = 0; run < RUNS; run++) {
+    const library = await firstOutput(['bench/library/first-answer.mjs']);
+    const command = await firstOutput(
+      ['bin/quorate.mjs', 'run', '--world', 'after-practice-trio', '-'],
+      'node1# pcs status\n',
+    );
+
+    runs.push([
+      { name: 'first answer of the library', unit: 'ms', value: library.ms },
+      { name: 'first answer of quorate run', unit: 'ms', value: command.ms },
+      { name: 'first answer', unit: '× that of quorate run', value: library.ms / command.ms, limit: 1 },
+    ]);
+  }
+
+  return medians(runs);
+}
+
+async function forks(): Promise<Figure[]> {
+  const { text } = await firstOutput(['--expose-gc', 'bench/library/forks.mjs']);
+  const { createMs, slowestForkMs, heapBefore, heapAfter } = JSON.parse(text);
+  const growth = 100 * (heapAfter / heapBefore - 1);
+
+  return [
+    { name: 'first create', unit: 'ms', value: createMs },
+    { name: 'slowest fork', unit: '% of the first create', value: (100 * slowestForkMs) / createMs, limit: 10 },
+    { name: 'heap', unit: 'MB', value: heapBefore / 1e6 },
+    { name: 'its growth over 1,000 dropped forks', unit: '%', value: growth, limit: HEAP_GROWTH_PERCENT_MAX },
+  ];
+}
+
+try {
+  for (const part of ['package.json', 'bin', 'dist-command', 'bench/library'])
+    cpSync(part, join(folder, part), { recursive: true });
+
+  if (!printFigures([...(await confirmed(firstAnswers)), ...(await forks())])) process.exitCode = 1;
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}

@@ -1,0 +1,43 @@
+import type { Pause } from '../kernel/runtime';
+
+/** How long the simulation may keep the caller's timers and page waiting. */
+const SLICE_MS = 25;
+
+/** Uses a message, since a test's fake timers never fire. An open port would keep Node from ending. */
+function yieldToEventLoop(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+
+  return new Promise((resolve) => {
+    port1.onmessage = () => {
+      port1.close();
+      resolve();
+    };
+    port2.postMessage(null);
+  });
+}
+
+/** Lets the event loop run now and then, without which no signal could fire. Rejects once `signal` has. */
+export function pauseFor(signal: AbortSignal | undefined): Pause {
+  let sliceStart = performance.now();
+
+  const pause = async () => {
+    await yieldToEventLoop();
+    signal?.throwIfAborted();
+    sliceStart = performance.now();
+  };
+
+  return () => (signal?.aborted || performance.now() - sliceStart >= SLICE_MS ? pause() : null);
+}
+
+/** Stops waiting for `promise` when `signal` fires. */
+export function unlessAborted<Result>(promise: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
+  if (!signal) return promise;
+
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal.reason);
+    if (signal.aborted) abort();
+
+    signal.addEventListener('abort', abort);
+    void promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+  });
+}

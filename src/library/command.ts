@@ -1,0 +1,34 @@
+import type { Simulation } from '../simulation/simulation';
+import type { RunOptions, RunResult } from './api';
+import { machineNamed, notRunning } from './machines';
+
+export const DEFAULT_TIMEOUT_SECONDS = 3600;
+
+/** What ssh exits with if it can't reach a machine. */
+const UNREACHABLE = 255;
+
+/** Throws ClusterError. */
+export async function runCommand(
+  simulation: Simulation,
+  name: string,
+  command: string,
+  { user, stdin, timeoutSeconds = DEFAULT_TIMEOUT_SECONDS }: RunOptions,
+): Promise<RunResult> {
+  const machine = machineNamed(simulation.world, name);
+  if (machine.power !== 'running')
+    return { stdout: '', stderr: `quorate: ${notRunning(machine)}\n`, exitCode: UNREACHABLE, seconds: 0 };
+
+  const start = simulation.world.now;
+  const { stdout, stderr, status } = await simulation.command(name, command, {
+    user,
+    stdin,
+    limit: timeoutSeconds * 1000,
+  });
+
+  return {
+    stdout,
+    stderr: stderr + simulation.processes.notices.take(simulation.world),
+    exitCode: status,
+    seconds: Math.round(simulation.world.now - start) / 1000,
+  };
+}

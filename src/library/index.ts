@@ -1,0 +1,3 @@
+/** What `import … from 'quorate'` gives. api.ts declares it. */
+export { Cluster } from './cluster';
+export { ClusterError } from './cluster-error';
