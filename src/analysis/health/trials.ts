@@ -30,7 +30,7 @@ const INCIDENTAL = new RegExp(
 const OF_ORDERS = new RegExp(
   `^/(${[
     'orders|.*/orders(/\\d+|\\.rel|\\.ibd)|.*/(content|disk)/generation',
-    'machines/[^/]+/drbd/[^/]+/counters',
+    'machines/[^/]+/drbd/[^/]+/(counters|.*outOfSync)',
     '.*/(pg_control/content|pg_wal/\\w+)',
     'machines/[^/]+/processes/\\d+/(command|daemon/replication/(replayedTime|senders/[^/]+/(flushed|replayed)))',
   ].join('|')})$`,

@@ -9,6 +9,7 @@ import { useSettings } from '../../shared/state/settings';
 import { preciseDuration } from '../../shared/time-text';
 import { askPlayback } from '../finale/ask';
 import { Glyph } from '../topology/Glyph';
+import { Costs } from '../topology/orders/Costs';
 import { accountMessages } from './account-messages';
 import { harmText, OUTCOME_TONES, outageText } from './account-text';
 import styles from './retry.module.css';
@@ -95,6 +96,7 @@ function Comparison({ changes, ...runs }: Extract<RetryView, { kind: 'compared' 
           </button>
           <Track run={runs[name]} scale={scale} />
           <Facts run={runs[name]} />
+          {runs[name].costs && <Costs costs={runs[name].costs} />}
         </div>
       ))}
     </>
@@ -124,7 +126,7 @@ function Track({ run: { account }, scale }: { run: RunView; scale: (time: Millis
   );
 }
 
-function Facts({ run: { account, end, hasWritten } }: { run: RunView }) {
+function Facts({ run: { account, end, hasWritten, costs } }: { run: RunView }) {
   const t = useMessages(retryMessages);
   const words = useMessages(accountMessages);
   const language = useSettings((settings) => settings.language);
@@ -137,7 +139,7 @@ function Facts({ run: { account, end, hasWritten } }: { run: RunView }) {
     fencings.length === 0 && t.nobodyFenced,
     // Beside harm, a short outage would read as a merit.
     downtime && (harms.length === 0 || downtime.isDown) && outageText(downtime, down, language),
-    hasWritten && isSafe && t.noWriteLost,
+    !costs && hasWritten && isSafe && t.noWriteLost,
   ];
   return (
     <p>
