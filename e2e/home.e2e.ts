@@ -27,16 +27,24 @@ const VISITS = [
     locale: 'en-US',
     colorScheme: 'light',
     splitBrain: 'Split brain',
+    failover: 'Failover',
     use: (target: Locator) => target.click(),
   },
-  { by: 'keyboard', locale: 'ko-KR', colorScheme: 'dark', splitBrain: '스플릿 브레인', use: tabToAndPress },
+  {
+    by: 'keyboard',
+    locale: 'ko-KR',
+    colorScheme: 'dark',
+    splitBrain: '스플릿 브레인',
+    failover: '페일오버',
+    use: tabToAndPress,
+  },
 ] as const;
 
-for (const { by, locale, colorScheme, splitBrain, use } of VISITS) {
+for (const { by, locale, colorScheme, splitBrain, failover, use } of VISITS) {
   test.describe(`by ${by}`, () => {
     test.use({ locale, colorScheme });
 
-    test('a newcomer sees a failover in one action, a split brain in two more, and the course in one', async ({
+    test('a newcomer sees a split brain in one action, a failover in two more, and the course in one', async ({
       page,
     }) => {
       await page.goto('./');
@@ -45,13 +53,14 @@ for (const { by, locale, colorScheme, splitBrain, use } of VISITS) {
       await expect(page.locator('a[href="#instructors"]')).toBeInViewport({ ratio: 1 });
 
       await use(page.locator('.demo-break'));
-      await expect(step(page, 'failover')).toContainText('node2');
-      await expect(step(page, 'failover')).toBeInViewport();
-
-      await use(page.getByRole('button', { name: splitBrain }));
-      await use(page.locator('.demo-break'));
       await expect(step(page, 'split-brain')).toContainText(splitBrain);
       await expect(step(page, 'failover')).toHaveCount(0);
+      expect(await accessibilityProblems(page)).toEqual([]);
+
+      await use(page.getByRole('button', { name: failover }));
+      await use(page.locator('.demo-break'));
+      await expect(step(page, 'failover')).toContainText('node2');
+      await expect(step(page, 'failover')).toBeInViewport();
       expect(await accessibilityProblems(page)).toEqual([]);
 
       await use(way(page, '#catalogue'));
@@ -83,6 +92,7 @@ test('the demo leaves saved work alone, and a visit continues where the last one
 
   // The demo runs the same start world, and cuts the power of the same node.
   await page.getByRole('link', { name: 'Quorate' }).click();
+  await page.getByRole('button', { name: 'Failover' }).click();
   await page.locator('.demo-break').click();
   await expect(step(page, 'token')).toBeVisible();
   await visitAgain();

@@ -6,7 +6,7 @@ import { ROOT } from './graph.ts';
 import { cards, worldNameOf } from './labs.ts';
 
 /** The clusters of the home page's demo, which a first visit must not wait for. */
-export const DEMO_WORLDS = ['after-practice-trio', 'after-practice-unfenced', 'after-practice-pair'];
+export const DEMO_WORLDS = ['after-shop-unfenced', 'after-shop', 'after-practice-trio'];
 
 /**
  * What the builder is asked for at once: `common`, a named world, or `lab/ID` for all of a lab's files. Its prebuilt files

@@ -1,16 +1,16 @@
 /*
- * `node tools/run.mjs tools/stage/animation.ts [failover|fence-race]…`: films the built page in both languages, and writes
+ * `node tools/run.mjs tools/stage/animation.ts [lost-orders|fence-race]…`: films the built page in both languages, and writes
  * the animated PNGs docs/NAME.png and docs/NAME.ko.png.
  */
 import { writeFileSync } from 'node:fs';
 import { type Browser, chromium } from '@playwright/test';
 import { preview } from 'vite';
 import { findChromium, findHeadlessShell } from '../browsers.mjs';
-import { failover } from './films/failover';
 import { fenceRace } from './films/fence-race';
 import { encode, type Film, type Frame } from './films/film';
+import { lostOrders } from './films/lost-orders';
 
-const FILMS = { failover, 'fence-race': fenceRace };
+const FILMS = { 'lost-orders': lostOrders, 'fence-race': fenceRace };
 const SUFFIXES = { en: '', ko: '.ko' };
 const STEP_MS_MAX = 60_000;
 
@@ -21,7 +21,6 @@ async function shoot(browser: Browser, baseURL: string | undefined, film: Film, 
   const settings = JSON.stringify({ state: { preset }, version: 1 });
   await page.addInitScript((text) => localStorage.setItem('quorate.settings', text), settings);
   await page.goto(`./#${open}`);
-  await page.locator('.topology-head.tone-good').waitFor();
 
   const frames = await film.shoot(page);
   await page.close();

@@ -12,6 +12,7 @@ const ROUNDING_MS = 1000;
 export const fenceRace: Film = { open: 'cluster=pair', preset: 'stage', viewport: { width: 1366, height: 768 }, shoot };
 
 async function shoot(page: Page): Promise<Frame[]> {
+  await page.locator('.topology-head.tone-good').waitFor();
   // Otherwise the time controls would appear during the film, and resize its frame.
   await new Student(page).showTime();
   const panel = page.locator('.topology-panel');

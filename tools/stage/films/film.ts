@@ -11,7 +11,7 @@ export interface Frame {
 export interface Film {
   /** What follows `#` in the page's address. */
   readonly open: string;
-  readonly preset: Preset;
+  readonly preset?: Preset;
   readonly viewport: { readonly width: number; readonly height: number };
   readonly shoot: (page: Page) => Promise<Frame[]>;
 }

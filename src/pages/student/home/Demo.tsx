@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import type { CostsView } from '../../../views/orders/order-view';
 import { useMessages } from '../../messages';
 import { BoltIcon, UndoIcon } from '../../shared/ui/icons';
 import type { TopologyActions } from '../topology/actions';
@@ -7,6 +8,7 @@ import { Topology } from '../topology/Topology';
 import { DemoEngine, LOADING } from './demo-engine';
 import { demoMessages } from './demo-messages';
 import { SCENARIOS, type ScenarioId } from './demo-scenarios';
+import { Losses } from './Losses';
 import { NarrationList } from './NarrationList';
 import { narrate } from './narration';
 import { StartingPoint } from './StartingPoint';
@@ -14,7 +16,9 @@ import './home-demo.css';
 
 /** The demo's state follows the clock about once a second. */
 const REPORT_MS = 1400;
-const FIRST: ScenarioId = 'failover';
+const FIRST: ScenarioId = 'split-brain';
+/** A repeated cut waits for this many orders, so that the intact cluster is seen first. */
+const ORDERS_BEFORE_CUT = 2;
 
 /** A running cluster that one click breaks, and the story of what follows. */
 export function Demo() {
@@ -22,6 +26,8 @@ export function Demo() {
   const engine = useRef<DemoEngine>(null);
   const [{ view, events, isReady, error }, setState] = useState(LOADING);
   const [scenario, setScenario] = useState<ScenarioId>(FIRST);
+  const [earlierLoss, setEarlierLoss] = useState<CostsView>();
+  const [isCutDue, setCutDue] = useState(false);
   const card = useRef<HTMLElement>(null);
   const steps = useMemo(() => narrate(events), [events]);
 
@@ -40,14 +46,30 @@ export function Demo() {
     return () => demo.stop();
   }, []);
 
-  const load = (id: ScenarioId) => {
+  const costs = isReady ? view.orders?.costs : undefined;
+  const loss = scenario === 'split-brain' && costs?.lost ? costs : undefined;
+  const fencedCosts = steps.some(({ kind }) => kind === 'fenced') ? costs : undefined;
+  const unfencedCosts = scenario === 'fencing' ? earlierLoss : loss;
+
+  const cutsNow = isCutDue && (costs?.confirmed ?? 0) >= ORDERS_BEFORE_CUT;
+  useEffect(() => {
+    if (!cutsNow) return;
+    setCutDue(false);
+    engine.current?.inject(SCENARIOS.fencing.fault);
+  }, [cutsNow]);
+
+  const load = (id: ScenarioId, { repeatsCut = false } = {}) => {
+    if (loss) setEarlierLoss(loss);
+    setCutDue(repeatsCut);
     setScenario(id);
     engine.current?.load(SCENARIOS[id].stage);
   };
-  const isBroken = steps.length > 0;
+  const resets = steps.length > 0 && !loss;
+  const isWaiting = !isReady || isCutDue;
   const press = () => {
-    if (isBroken) load(scenario);
-    else if (isReady) engine.current?.inject(SCENARIOS[scenario].fault);
+    if (loss) load('fencing', { repeatsCut: true });
+    else if (resets) load(scenario);
+    else if (!isWaiting) engine.current?.inject(SCENARIOS[scenario].fault);
     // On a phone the narration begins below the edge of the screen.
     card.current?.scrollIntoView({ block: 'nearest' });
   };
@@ -64,18 +86,20 @@ export function Demo() {
         </fieldset>
       </header>
       <div className="demo-prompt">
+        {(loss || fencedCosts) && <Losses unfenced={unfencedCosts} fenced={fencedCosts} />}
         <p>
-          {t.scenarios[scenario].text} <a href={`#course=${SCENARIOS[scenario].chapter}`}>{t.learn}</a>
+          {!loss && !fencedCosts && t.scenarios[scenario].text}{' '}
+          <a href={`#course=${SCENARIOS[scenario].chapter}`}>{t.learn}</a>
         </p>
-        {/* One button for both actions, so that it keeps the keyboard focus. */}
+        {/* One button for all actions, so that it keeps the keyboard focus. */}
         <button
           type="button"
-          className={`button ${isBroken ? '' : 'demo-break'}`}
-          aria-disabled={!isReady}
+          className={`button ${resets ? '' : 'demo-break'}`}
+          aria-disabled={isWaiting}
           onClick={press}
         >
-          {isBroken ? <UndoIcon /> : <BoltIcon />}
-          {isBroken ? t.reset : t.scenarios[scenario].action}
+          {resets ? <UndoIcon /> : <BoltIcon />}
+          {resets ? t.reset : loss ? t.again : t.scenarios[scenario].action}
         </button>
       </div>
       <div className="demo-stage">

@@ -15,6 +15,10 @@ const en = {
   loading: 'Starting the cluster…',
   failed: 'The demo could not run. Reload the page to try again.',
   reset: 'Reset',
+  again: 'Same cut, with fencing',
+  runs: { unfenced: 'Without fencing', fenced: 'With fencing' },
+  lost: (lost: number, confirmed: number) => `${lost} of ${confirmed} confirmed orders lost`,
+  unreadable: (count: number) => `${count} unreadable`,
   learn: 'Read the chapter',
   log: 'What happens',
   facts: {
@@ -33,7 +37,7 @@ const en = {
     failover: {
       name: 'Failover',
       text: 'Three nodes keep a web service available. It starts out on node1.',
-      action: 'Pull node1’s plug',
+      action: 'Cut node1’s power',
     },
     quorum: {
       name: 'Quorum',
@@ -42,7 +46,7 @@ const en = {
     },
     'split-brain': {
       name: 'Split brain',
-      text: 'Two nodes with fencing disabled. What if they can’t hear each other?',
+      text: 'Customers place orders. Two nodes share one disk, without fencing. What if they can’t hear each other?',
       action: 'Cut the link',
     },
     fencing: {
@@ -75,7 +79,7 @@ const en = {
     failover: ({ node }) => ['Failover', `The web service is running again, on ${node}.`],
     'split-brain': ({ nodes }) => [
       'Split brain',
-      `${nodes.join(' and ')} both run the service. Shared data would be corrupted.`,
+      `${nodes.join(' and ')} both run the service, and write to the same disk.`,
     ],
   } as StepTexts,
 };
@@ -86,6 +90,10 @@ const ko: typeof en = {
   loading: '클러스터를 시작하는 중…',
   failed: '데모를 실행하지 못했습니다. 페이지를 새로 고치십시오.',
   reset: '초기화',
+  again: '펜싱을 켜고 다시 끊기',
+  runs: { unfenced: '펜싱이 없을 때', fenced: '펜싱이 있을 때' },
+  lost: (lost, confirmed) => `확정된 주문 ${confirmed}건 중 ${lost}건 유실`,
+  unreadable: (count) => `${count}건 읽기 불가`,
   learn: '관련 장 읽기',
   log: '진행 과정',
   facts: {
@@ -102,7 +110,7 @@ const ko: typeof en = {
     failover: {
       name: '페일오버',
       text: '노드 3대가 웹 서비스를 지킵니다. 서비스는 node1에서 시작합니다.',
-      action: 'node1 전원 뽑기',
+      action: 'node1 전원 끊기',
     },
     quorum: {
       name: '쿼럼',
@@ -111,7 +119,7 @@ const ko: typeof en = {
     },
     'split-brain': {
       name: '스플릿 브레인',
-      text: '펜싱을 끈 2노드 클러스터입니다. 통신이 끊기면 어떻게 될까요?',
+      text: '고객의 주문이 들어옵니다. 두 노드가 펜싱 없이 디스크 하나를 공유합니다. 통신이 끊기면 어떻게 될까요?',
       action: '링크 끊기',
     },
     fencing: {
@@ -137,10 +145,7 @@ const ko: typeof en = {
     'two-quorums': () => ['양쪽 모두 쿼럼', '2노드 모드에서는 양쪽 모두 쿼럼을 유지한 채 상대가 멈췄다고 판단합니다.'],
     fenced: ({ node, by }) => ['펜싱', `중복 실행을 막기 위해 ${by}에서 ${node}의 전원을 껐다 켰습니다.`],
     failover: ({ node }) => ['페일오버', `웹 서비스가 ${node}에서 다시 실행됩니다.`],
-    'split-brain': ({ nodes }) => [
-      '스플릿 브레인',
-      `${list(nodes)} 양쪽에서 서비스가 실행됩니다. 공유 데이터가 있다면 손상됩니다.`,
-    ],
+    'split-brain': ({ nodes }) => ['스플릿 브레인', `${list(nodes)} 양쪽에서 서비스가 실행되어 같은 디스크에 씁니다.`],
   },
 };
 
