@@ -28,9 +28,10 @@ const SEED = 1;
 const SETTLE: Step = { wait: 5 };
 
 /** Runs an explainer in its own world, with `knob` as the value of its setting. */
-export async function runExplainer({ after, prepare, play, gauge }: Explainer, knob: string): Promise<Run> {
+export async function runExplainer({ after, prepare, play, gauge, customers }: Explainer, knob: string): Promise<Run> {
   const simulation = Simulation.ofFork(await startWorld(`after-${after}`, SEED));
   await mustPerform(simulation, [...stepsOf(prepare, knob), SETTLE]);
+  if (customers) await takeFirstOrders(simulation);
   const start = simulation.world;
   const moments: [Moment, ...Moment[]] = [{ world: start }];
   simulation.runtime.onLeave = (world) => moments.push({ world });
@@ -42,6 +43,15 @@ export async function runExplainer({ after, prepare, play, gauge }: Explainer, k
     last = results.at(-1) ?? last;
   }
   return { moments, reading: readGauge(gauge, start, simulation.world, last) };
+}
+
+async function takeFirstOrders(simulation: Simulation): Promise<void> {
+  const { attachCustomers, startCustomers } = await import('../analysis/orders/customers');
+  const problem = startCustomers(simulation.runtime);
+  if (problem) throw new Error(problem.en);
+
+  attachCustomers(simulation.runtime);
+  await mustPerform(simulation, [SETTLE]);
 }
 
 /** The history entries added between two worlds. */

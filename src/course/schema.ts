@@ -43,6 +43,8 @@ const explainer = z.strictObject({
   /** Scripts: `prepare` runs unseen, then `play` is shown. */
   prepare: z._default(z.string(), ''),
   play: z.string(),
+  /** Customers place orders from the end of `prepare` on. */
+  customers: z.optional(z.boolean()),
   question: translated,
   gauge,
   /** The last setting is hidden until it has been asked as the chapter's question. */

@@ -105,15 +105,16 @@ explainers:
   - id: fence-peer
     title: {ko: 낡은 사본은 승격될까, en: Is the stale copy promoted?}
     after: mirror-service
+    customers: true
     story:
-      ko: 두 핸들러가 설정되어 있습니다. 복제가 끊긴 뒤 Primary인 node1이 주문을 받고 스탠바이로 바뀝니다.
-      en: Both handlers are configured. The replication fails, and node1, the Primary, takes an order and goes into standby.
+      ko: 두 핸들러가 설정되어 있습니다. 복제가 끊긴 뒤 Primary인 node1이 주문을 더 받고 스탠바이로 바뀝니다.
+      en: Both handlers are configured. The replication fails, and node1, the Primary, takes more orders and goes into standby.
     knob: {ko: DRBD의 펜싱 정책, en: DRBD's fencing policy}
     prepare: |
       node1-2# sed -i '/^resource/a\  net { fencing {{knob}}; } handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
     play: |
       node1# iptables -I INPUT -p tcp --dport 7788 -j DROP; iptables -I OUTPUT -p tcp --dport 7788 -j DROP
-      node1# echo paid > /var/www/html/orders/1002; sync; sleep 5; pcs node standby
+      node1# sleep 25; pcs node standby
       wait# 20
     question:
       ko: 어느 노드가 승격되어 있습니까?
@@ -124,12 +125,12 @@ explainers:
         gives: node2
         because:
           ko: 기본 정책은 핸들러를 호출하지 않습니다. node2가 그 주문 없이 승격되었습니다.
-          en: The default policy calls no handler. node2 was promoted without the order.
+          en: The default policy calls no handler. node2 was promoted without those orders.
       - value: resource-only
         gives: ""
         because:
-          ko: 핸들러가 node2의 승격을 금지했습니다. 서비스는 중단되지만 주문은 안전합니다.
-          en: The handler barred node2 from promotion. The service is down, and the order is safe.
+          ko: 핸들러가 node2의 승격을 금지했습니다. 서비스는 중단되지만 주문은 모두 node1에 남아 있습니다.
+          en: The handler barred node2 from promotion. The service is down, and node1 keeps every order.
       - value: resource-and-stonith
         gives: ""
         because:

@@ -104,6 +104,7 @@ explainers:
   - id: two-primaries
     title: {ko: 동기 복제면 충분할까, en: Is synchronous replication enough?}
     after: replicated-db
+    customers: true
     story:
       ko: node1이 node2로 동기 복제하는 중에 두 노드 사이가 끊어집니다.
       en: node1 replicates synchronously to node2, and the nodes lose each other.
@@ -121,8 +122,8 @@ explainers:
       - value: stonith-enabled=false
         gives: node1 node2
         because:
-          ko: 양쪽 모두 상대가 죽었다고 보고 혼자 계속합니다.
-          en: Each side takes the other for dead, and continues alone.
+          ko: 양쪽 모두 상대가 죽었다고 보고 혼자 주문을 받습니다. 어느 쪽을 버려도 그쪽의 주문이 사라집니다.
+          en: Each side takes the other for dead, and takes orders alone. Whichever you discard, its orders go with it.
       - value: stonith-enabled=true
         gives: node1
         because:

@@ -80,12 +80,15 @@ summary:
 explainers:
   - id: split-brain
     title: {ko: 스플릿 브레인, en: Split brain}
-    after: pair
+    after: shop-unfenced
+    customers: true
     story:
-      ko: 2노드 클러스터의 node1에서 web이 실행 중입니다. kill-node1은 node1을, kill-node2는 node2를 펜싱하는 장치입니다. 두 노드 사이의 링크가 끊깁니다.
-      en: web runs on node1 of a two-node cluster. The device kill-node1 fences node1, and kill-node2 fences node2. The link between the nodes fails.
+      ko: 2노드 클러스터의 node1에서 web이 실행되며 주문을 공유 디스크에 기록합니다. kill-node1은 node1을, kill-node2는 node2를 펜싱하는 장치입니다. 두 노드 사이의 링크가 끊깁니다.
+      en: web runs on node1 of a two-node cluster, and writes orders to a shared disk. The device kill-node1 fences node1, and kill-node2 fences node2. The link between the nodes fails.
     knob: {ko: 미리 실행하는 명령, en: Command run beforehand}
     prepare: |
+      node1# for n in node1 node2; do pcs stonith create kill-$n fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_list=$n; done
+      node1# pcs property set stonith-enabled=true; pcs cluster disable --all
       node1# {{knob}}
     play: |
       split# node1
@@ -93,13 +96,13 @@ explainers:
     question:
       ko: 마지막에 web 리소스는 어느 노드에서 실행됩니까?
       en: Where does web run at the end?
-    gauge: {kind: runs, resource: web, nodes: 2}
+    gauge: {kind: runs, resource: website, nodes: 2}
     settings:
       - value: pcs property set stonith-enabled=false
         gives: node1 node2
         because:
-          ko: 펜싱이 없으면 두 노드가 서로 상대가 죽었다고 가정합니다. 스플릿 브레인이며, 공유 파일 시스템이었다면 손상되었을 것입니다.
-          en: "Without fencing, each node assumes that the other is dead. This is split brain: a shared file system would now be corrupted."
+          ko: 펜싱이 없으면 두 노드가 서로 상대가 죽었다고 가정합니다. 스플릿 브레인이며, 두 노드가 서로의 주문을 덮어씁니다.
+          en: "Without fencing, each node assumes that the other is dead. This is split brain: they overwrite each other's orders."
       - value: pcs stonith update kill-node1 pcmk_delay_base=10s
         gives: node1
         because:

@@ -42,11 +42,13 @@ const OUTCOMES: Record<ClusterId, readonly Outcome[]> = {
     { on: ['node1'], prints: /\/var\/www\/html/ },
     { on: ['node2'], prints: /^Written on node1$/m },
     { on: ['node1'], seconds: 150 },
+    { on: ['node1', 'node2'], seconds: 15 },
   ],
   drbd: [
     { on: ['node1'], prints: /role:Primary\s+disk:UpToDate.*role:Secondary\s+peer-disk:UpToDate/s },
     { on: ['node2'], prints: /^Written on node1$/m },
     { on: ['node2'], fenced: ['node1'] },
+    { on: ['node1', 'node2'] },
   ],
   sites: [
     { on: ['node2'], prints: /webticket, leader: 192\.168\.90\.221/ },

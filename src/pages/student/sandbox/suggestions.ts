@@ -135,6 +135,16 @@ export const SUGGESTIONS: Record<ClusterId, readonly Suggestion[]> = {
       machine: 'host',
       command: 'virsh destroy node4',
     },
+    {
+      title: { en: 'Let two nodes write', ko: '두 노드가 함께 쓰게 하기' },
+      text: {
+        en: 'Disable fencing, ignore quorum and block corosync on node1. Two nodes now mount the disk, and overwrite each other’s orders. Never do this in production.',
+        ko: '펜싱을 끄고 쿼럼을 무시하게 한 뒤 node1의 corosync 통신을 차단하십시오. 두 노드가 디스크를 함께 마운트하고 서로의 주문을 덮어씁니다. 운영 환경에서는 절대 해서는 안 됩니다.',
+      },
+      machine: 'node1',
+      command:
+        'pcs property set stonith-enabled=false no-quorum-policy=ignore; for chain in INPUT OUTPUT; do iptables -A $chain -p udp --dport 5405 -j DROP; done',
+    },
   ],
   drbd: [
     {
@@ -156,6 +166,16 @@ export const SUGGESTIONS: Record<ClusterId, readonly Suggestion[]> = {
       command: 'echo "Written on node1" > /var/www/html/index.html; pcs node standby node1 --wait; curl 192.168.90.200',
     },
     powerOff,
+    {
+      title: { en: 'Let the copies grow apart', ko: '두 사본 갈라놓기' },
+      text: {
+        en: 'Disable fencing and block node2. Both nodes now confirm orders that the other lacks. To end it, run `iptables -F`, and wait until one node is Secondary. Run `drbdadm connect --discard-my-data r0` there and `drbdadm connect r0` on the other, and see which orders are lost.',
+        ko: '펜싱을 끄고 node2와의 통신을 차단하십시오. 두 노드가 상대에게 없는 주문을 각자 확정합니다. 끝내려면 `iptables -F`를 실행하고 한 노드가 Secondary가 될 때까지 기다리십시오. 그 노드에서 `drbdadm connect --discard-my-data r0`을, 다른 노드에서 `drbdadm connect r0`을 실행한 뒤 어느 주문이 사라지는지 확인하십시오.',
+      },
+      machine: 'node1',
+      command:
+        'pcs property set stonith-enabled=false; iptables -A INPUT -s node2 -j DROP; iptables -A OUTPUT -d node2 -j DROP',
+    },
   ],
   sites: [
     {
