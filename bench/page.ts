@@ -6,6 +6,7 @@ import { parseArgs } from 'node:util';
 import { type Figure, printFigures } from '../src/cli/bench/figure';
 import { confirmed } from './confirmed';
 import { lastRelease } from './last-release';
+import { customerLoad } from './page/customers';
 import { enterToPaint } from './page/enter-to-paint';
 import { failoverFrames, hiddenChanges } from './page/failover-frames';
 import { loadTime, ticketTime } from './page/load-time';
@@ -19,6 +20,7 @@ const FIRST_LAB_KILOBYTES_MAX = 1750;
 const STEADY_RATIO_MAX = 1.1;
 /** For a time of about one frame. */
 const ENTER_RATIO_MAX = 1.2;
+const CUSTOMERS_RATIO_MAX = 1.2;
 /** For the worst of a few. */
 const UNSTEADY_RATIO_MAX = 1.35;
 /** The longest of a few waits varies severalfold while it is too short to notice. So none counts as shorter than this. */
@@ -109,6 +111,18 @@ async function drawing(): Promise<Figure[]> {
   ];
 }
 
+async function customers(): Promise<Figure[]> {
+  const running = await customerLoad(browser, url, true);
+  const stopped = await customerLoad(browser, url, false);
+  const figures = (name: string, part: keyof typeof running): Figure[] => [
+    { name: `${name}, with customers`, unit: 'ms', value: running[part] },
+    { name: `${name}, without`, unit: 'ms', value: stopped[part] },
+    { name, unit: '× without customers', value: running[part] / stopped[part], limit: CUSTOMERS_RATIO_MAX },
+  ];
+
+  return [...figures('pcs status on DRBD', 'enterMs'), ...figures('mean frame after a cut on DRBD', 'frameMs')];
+}
+
 async function responding(): Promise<Figure[]> {
   const [own, earlier] = await onBoth((at) => duringEndlessCommands(browser, at));
   return [
@@ -120,7 +134,7 @@ async function responding(): Promise<Figure[]> {
 
 try {
   // Typing comes first, so that the browser has finished starting before any load is timed.
-  const parts = new Map(Object.entries({ typing, changing, loading, drawing, responding }));
+  const parts = new Map(Object.entries({ typing, changing, loading, drawing, customers, responding }));
   for (const name of options.only?.split(',') ?? parts.keys()) {
     const measure = parts.get(name);
     if (!measure) throw new Error(`--only takes ${[...parts.keys()].join(', ')}, not "${name}"`);

@@ -41,6 +41,17 @@ export async function hiddenChanges(browser: Browser, url: string): Promise<numb
   return changes;
 }
 
+/** The mean interval between frames, over the time that a failover takes. */
+export function meanFrameMs(page: Page): Promise<number> {
+  return page.evaluate(async (ms) => {
+    const began = await new Promise(requestAnimationFrame);
+    for (let frames = 1; ; frames++) {
+      const elapsed = (await new Promise(requestAnimationFrame)) - began;
+      if (elapsed >= ms) return elapsed / frames;
+    }
+  }, FAILOVER_MS);
+}
+
 /** The mean interval between the frames of a failover in ms, and the number of changes to the paused topology. */
 export async function failoverFrames(browser: Browser, url: string) {
   const page = await beginFailover(browser, url);
@@ -48,13 +59,7 @@ export async function failoverFrames(browser: Browser, url: string) {
   await pause.click();
   const pausedChanges = await changesOf(page);
   await pause.click();
-  const frameMs = await page.evaluate(async (ms) => {
-    const began = await new Promise(requestAnimationFrame);
-    for (let frames = 1; ; frames++) {
-      const elapsed = (await new Promise(requestAnimationFrame)) - began;
-      if (elapsed >= ms) return elapsed / frames;
-    }
-  }, FAILOVER_MS);
+  const frameMs = await meanFrameMs(page);
   await page.locator('.client', { hasText: /node[23] answers/ }).waitFor();
   await page.close();
   return { frameMs, pausedChanges };
