@@ -1,5 +1,8 @@
 /** Keeps the orders from filling a disk or the saved world, however long the customers run. */
-import type { Customers, Order } from '../../world/orders';
+import { entryOf } from '../../kernel/records';
+import { copiesOn } from '../../servers/postgresql/copies';
+import { partnersOf, sideAt } from '../../storage/drbd/side';
+import type { Customers, DataCopy, Order } from '../../world/orders';
 import type { World } from '../../world/world';
 import { holdingsOf, isOnEveryCopy } from './holdings';
 import type { OrderSession } from './sessions';
@@ -17,10 +20,23 @@ const isOwn = ({ item }: Order) => item === undefined;
 export const isBacklogFull = ({ orders }: Customers): boolean =>
   orders.filter((order) => isOwn(order) && !order.loss).length >= BACKLOG_MAX;
 
+/** Whether a change would reach every copy. One that is detached may agree with the others, and still not follow. */
+function isReplicating(world: World, { copies }: Customers, server: string): boolean {
+  const isFollowing = ({ kind, machine: name, resource = '' }: DataCopy) => {
+    const machine = entryOf(world.machines, name);
+    if (kind === 'shared' || name === server) return true;
+    if (kind === 'local') return !!machine && copiesOn(machine).some(({ upstream }) => upstream);
+
+    const side = sideAt(world, { machine: name, resource });
+    return !!side && partnersOf(side).length > 0;
+  };
+  return copies.length === 1 || copies.every(isFollowing);
+}
+
 /** Deletes old orders through the service, but only while all copies agree, so that it never hides a difference. */
 export function archiveOrders(customers: Customers, world: World, { client, server }: OrderSession): Customers {
   const present = customers.orders.filter((order) => isOwn(order) && !order.loss);
-  if (present.length < KEPT + BATCH) return customers;
+  if (present.length < KEPT + BATCH || !isReplicating(world, customers, server)) return customers;
 
   const holdings = holdingsOf(world, customers);
   if (!present.every(({ id }) => isOnEveryCopy(holdings, id))) return customers;

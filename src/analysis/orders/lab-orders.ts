@@ -1,7 +1,10 @@
 /** Follows the orders that a lab's script or its student has written. It never changes the world. */
+
+import { entryOf } from '../../kernel/records';
 import { baseName, peekInode, readFileIfThere } from '../../machine/files';
 import { copiesOn } from '../../servers/postgresql/copies';
 import type { Filesystem } from '../../world/filesystem';
+import type { Machine } from '../../world/machine';
 import type { DataCopy, Order, OrderLedger, OrderPlace } from '../../world/orders';
 import type { World } from '../../world/world';
 import { observe } from '../judge/observe';
@@ -74,15 +77,24 @@ function receiptsIn(world: World): string[] {
   return lines.filter((line) => line !== '');
 }
 
+const isPrimary = (machine: Machine | undefined) =>
+  !!machine && copiesOn(machine).some(({ role, isRunning }) => isRunning && role === 'primary');
+
 /** A crashed primary keeps rows that it never confirmed. Where there are receipts, they tell those apart. */
 function withReceipts(ledger: OrderLedger, before: OrderLedger, world: World): OrderLedger {
   const receipts = new Set(ledger.place.kind === 'files' ? [] : receiptsIn(world));
   if (receipts.size === 0) return ledger;
 
   const holdings = holdingsOf(world, ledger);
-  const confirmed = new Set(before.orders.flatMap(({ id, outcome }) => (outcome === 'confirmed' ? id : [])));
+  const primaries = holdings.filter(({ copy }) => isPrimary(entryOf(world.machines, copy.machine)));
+  const outcomes = new Map(before.orders.map(({ id, outcome }) => [id, outcome]));
+
+  // A row that appears on a running primary was committed by hand.
+  const wasConfirmed = (id: string) =>
+    outcomes.has(id) ? outcomes.get(id) === 'confirmed' : primaries.some(({ written }) => written?.has(id));
+
   const orders = ledger.orders.map((order): Order => {
-    const isConfirmed = receipts.has(order.id) || confirmed.has(order.id) || isOnEveryCopy(holdings, order.id);
+    const isConfirmed = receipts.has(order.id) || wasConfirmed(order.id) || isOnEveryCopy(holdings, order.id);
     const outcome = isConfirmed ? 'confirmed' : 'unconfirmed';
     return outcome === order.outcome ? order : { ...order, outcome };
   });

@@ -6,7 +6,7 @@ import { fileSession, mountAt } from '../../servers/clients/files';
 import { serversOn } from '../../servers/sql/server';
 import type { Machine } from '../../world/machine';
 import type { Customers, DataCopy } from '../../world/orders';
-import { socketsOf } from '../judge/listeners';
+import { defaultPort, socketsOf } from '../judge/listeners';
 import type { Observation, ServiceState } from '../judge/observe';
 import { storageAt } from '../judge/request';
 import { directoriesOf } from '../judge/services';
@@ -59,6 +59,9 @@ const addressOf = ({ addresses }: Observation, id: string) =>
 function serversOf(observation: Observation, { service }: Shop): Machine[] {
   const state = observation.services.find((each) => each.service.id === service);
   if (!state) return [];
+
+  // The judge excuses a server or an address that was disabled on purpose, but customers still need it.
+  if (state.service.disabled.some(({ type, address }) => address || defaultPort(type))) return [];
 
   const address = addressOf(observation, service);
   const holders = state.holders.filter((name) => !address || address.holders.includes(name));

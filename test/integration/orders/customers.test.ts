@@ -1,0 +1,97 @@
+import { describe, expect, test } from 'vitest';
+import { attachCustomers, startCustomers, stopCustomers } from '../../../src/analysis/orders/customers';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { parseWorld } from '../../../src/simulation/saved-world';
+import { Simulation } from '../../../src/simulation/simulation';
+import { CUT, clusterOf, HEAL, idsIn, openShop, type, UNFENCE, viewOf } from './shop';
+
+const DIRECTORY = '/var/www/html/orders';
+const SPLIT = `wait# 10\n${UNFENCE}\n${CUT}\nwait# 40`;
+const DISCARD = 'drbdadm connect --discard-my-data r0';
+
+const orderOf = (shop: Simulation, id = '') => viewOf(shop).orders.find((order) => order.id === id);
+
+describe('losses', () => {
+  test('a discarded side loses its orders to that command, and they return when they are copied back', async () => {
+    const shop = await openShop(await clusterOf('drbd'), SPLIT);
+    stopCustomers(shop.runtime);
+    const onlyOnNode2 = viewOf(shop).copies[1]?.onlyHere ?? [];
+    expect(onlyOnNode2.length).toBeGreaterThan(3);
+
+    await type(
+      shop,
+      `node2# cp -r ${DIRECTORY} /root; pcs cluster stop --force; drbdadm up r0
+node1-2# drbdadm disconnect r0
+${HEAL}
+node2# ${DISCARD}
+node1# drbdadm connect r0; sleep 10`,
+    );
+    expect(idsIn(viewOf(shop), 'lost')).toEqual(onlyOnNode2);
+    expect(orderOf(shop, onlyOnNode2[0])).toMatchObject({
+      server: 'node2',
+      loss: { how: 'discarded', machine: 'node2', cause: { facts: { line: DISCARD } } },
+    });
+    expect(parseWorld(shop.save()).orders).toEqual(shop.world.orders);
+
+    await type(shop, `node1# sshpass -p centos scp -o StrictHostKeyChecking=no 'node2:/root/orders/*' ${DIRECTORY}`);
+    expect(viewOf(shop).copies[0]?.users).toEqual([{ machine: 'node1', cached: onlyOnNode2 }]);
+    expect(viewOf(shop).costs).toMatchObject({ lost: 0, atRisk: onlyOnNode2.length });
+
+    await type(shop, 'node1# sync');
+    expect(viewOf(shop).costs).toMatchObject({ lost: 0, atRisk: 0 });
+  });
+
+  test('a deletion is blamed on rm, though a later order syncs it', async () => {
+    const line = `rm ${DIRECTORY}/1002`;
+    const shop = await openShop(await clusterOf('drbd'), `wait# 10\nnode1# ${line}\nnode1# sleep 5`);
+    expect(orderOf(shop, '1002')).toMatchObject({ state: 'lost', loss: { cause: { facts: { line } } } });
+  });
+
+  test('a second writer overwrites an order because of the cut', async () => {
+    const shop = await openShop(await clusterOf('lun'), SPLIT);
+    const [lost] = idsIn(viewOf(shop), 'lost');
+    expect(orderOf(shop, lost)?.loss).toMatchObject({ how: 'overwritten', cause: { kind: 'fault.injected' } });
+  });
+
+  test('an outage costs time and refusals, but no order', async () => {
+    const outage = 'node1# pcs resource disable website; sleep 30; pcs resource enable website; sleep 15';
+    const { costs } = viewOf(await openShop(await clusterOf('drbd'), outage));
+
+    expect(costs).toMatchObject({ lost: 0, atRisk: 0, isWaiting: false });
+    expect(costs.refused).toBeGreaterThan(8);
+    expect(Math.abs((costs.waitedMs ?? 0) - 30_000)).toBeLessThanOrEqual(6000);
+  });
+});
+
+describe('customers', () => {
+  test('a reloaded world goes on as the original does, even while an order waits', async () => {
+    const shop = await openShop(await clusterOf('drbd'), `wait# 10\n${CUT}\nwait# 2.5`);
+    expect(idsIn(viewOf(shop), 'waiting')).toHaveLength(1);
+
+    const reloaded = new Simulation(parseWorld(shop.save()));
+    attachCustomers(reloaded.runtime);
+    for (const each of [shop, reloaded]) await type(each, 'wait# 60');
+    expect(viewOf(reloaded)).toEqual(viewOf(shop));
+  });
+
+  test('a fork gets no orders, and its view stays the same object', async () => {
+    const shop = await openShop(await clusterOf('drbd'));
+    const before = viewOf(shop);
+
+    const fork = Simulation.ofFork(shop.world);
+    await type(fork, 'wait# 60');
+    expect(viewOf(fork)).toBe(before);
+  });
+
+  test('they never overwrite or archive a file of the user', async () => {
+    const shop = await openShop(await startWorld('after-mirror-service', 1), 'wait# 200');
+    expect(viewOf(shop).costs.archived).toBeGreaterThan(0);
+    expect((await shop.command('node1', `cat ${DIRECTORY}/1001`)).stdout).toBe('2 chairs for Han\n');
+  });
+
+  test('they say why they cannot start, and change nothing', async () => {
+    const { runtime, world } = Simulation.ofFork(await startWorld('ready', 1));
+    expect(startCustomers(runtime)?.en).toMatch(/need a running service/);
+    expect(runtime.world).toBe(world);
+  });
+});

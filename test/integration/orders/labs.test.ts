@@ -1,0 +1,69 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { followLabOrders } from '../../../src/analysis/orders/lab-orders';
+import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
+import { Simulation } from '../../../src/simulation/simulation';
+import type { OrdersView } from '../../../src/views/orders/order-view';
+import { ordersOf } from '../../../src/views/orders/orders';
+import { courseLab } from '../changes/attempt';
+import { idsIn, openShop, type, viewOf } from './shop';
+
+const solutionOf = (id: string) => readFileSync(`labs/${id}/solution.sh`, 'utf8');
+
+async function follow(id: string) {
+  const simulation = Simulation.ofFork((await courseLab(id)).start);
+  await type(simulation, 'wait# 1');
+
+  let ledger = followLabOrders(simulation.world);
+  simulation.runtime.kernel.subscribe((world) => {
+    ledger = followLabOrders(world, ledger, world.cause);
+  });
+  return { simulation, view: () => ordersOf(simulation.world, ledger) as OrdersView };
+}
+
+test.each([
+  { id: 'drbd-split-brain', state: 'at-risk', orders: ['1002', '1003'], total: 4 },
+  { id: 'torn-disk', state: 'lost', orders: ['1002'], total: 3 },
+  {
+    id: 'pg-two-primaries',
+    state: 'at-risk',
+    orders: ['camera', 'piano', 'radio', 'sofa', 'tent', 'toothbrush'],
+    total: 9,
+  },
+] as const)('$id begins with orders $state, and its solution saves them', async ({ id, state, orders, total }) => {
+  const { simulation, view } = await follow(id);
+  expect(idsIn(view(), state).sort()).toEqual(orders);
+
+  await type(simulation, `${solutionOf(id)}\nwait# 40`);
+  expect(view().orders.map((order) => order.state)).toEqual(Array(total).fill('safe'));
+});
+
+test('the receipts of pg-lost-orders are unknown while the old primary is off, and lost when it is rebuilt', async () => {
+  const { simulation, view } = await follow('pg-lost-orders');
+  await type(simulation, 'host# virsh destroy node1');
+  expect(view().costs).toMatchObject({ confirmed: 12, unknown: 7, lost: 0 });
+
+  await type(simulation, 'host# virsh start node1; sleep 60');
+  expect(view().costs).toMatchObject({ atRisk: 7, lost: 0 });
+
+  await type(simulation, 'node1# rebuild-standby');
+  expect(view().orders.flatMap(({ loss }) => loss?.cause?.facts.line ?? [])).toEqual(Array(7).fill('rebuild-standby'));
+});
+
+for (const id of ['mariadb-drbd', 'pgsql-drbd', 'gfs2', 'nfs-2025'])
+  test(`customers keep their orders across a power cut in the solution of ${id}`, RELEASE_ONLY, async () => {
+    const solved = Simulation.ofFork((await courseLab(id)).start);
+    await type(solved, `${solutionOf(id)}\nwait# 60`);
+
+    const shop = await openShop(solved.world, 'wait# 200');
+    const server = () => viewOf(shop).attempts.at(-1)?.server as string;
+    await type(shop, `fault# {kind: power, machine: ${server()}, action: off}\nwait# 120`);
+
+    const { costs, command, copies } = viewOf(shop);
+    expect(costs).toMatchObject({ lost: 0, unknown: 0, isWaiting: false });
+    expect(costs.archived).toBeGreaterThan(0);
+
+    const { stdout } = await Simulation.ofFork(shop.world).command(server(), command);
+    const used = copies.find(({ users }) => users.length > 0);
+    expect(stdout.match(/\d{4}/g)).toEqual(used?.written);
+  });
