@@ -17,7 +17,9 @@ async function expectLegible(page: Page): Promise<void> {
   await page.screenshot({ path: test.info().outputPath('room.png') });
 
   await expect.poll(() => illegibleTexts(page)).toEqual([]);
-  expect(await page.locator('.topology-box').evaluate((box) => box.scrollHeight - box.clientHeight)).toBeLessThan(2);
+  await expect
+    .poll(() => page.locator('.topology-box').evaluate((box) => box.scrollHeight - box.clientHeight))
+    .toBeLessThan(2);
 }
 
 test('a fencing with a wrong password ends at the hypervisor', async ({ page }) => {
@@ -51,7 +53,7 @@ test('sites stand apart, and a crowded machine counts every resource that it hid
   await expect(page.locator('.rack')).toHaveCount(3);
   await expect(page.locator('.power-strip')).toHaveCount(3);
 
-  await type('for n in {1..6}; do pcs resource create filler$n ocf:pacemaker:Dummy; done; curl 192.168.122.1:81');
+  await type('for n in {1..16}; do pcs resource create filler$n ocf:pacemaker:Dummy; done; curl 192.168.122.1:81');
   await expect(page.locator('.refusal')).toBeVisible();
   await expectLegible(page);
 
