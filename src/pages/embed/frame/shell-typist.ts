@@ -38,8 +38,7 @@ export class ShellTypist {
   enter(line: string): void {
     this.isBusy = true;
     this.#terminal.xterm.scrollToBottom();
-    // Pasted, so that a tab in the line completes nothing.
-    this.#terminal.press(`${CLEAR_LINE}\x1b[200~${line}\x1b[201~`);
-    this.#terminal.press('\r');
+    // Pasted, so that a tab in the line completes nothing. In one piece, so that the Enter makes an undo step.
+    this.#terminal.press(`${CLEAR_LINE}\x1b[200~${line}\x1b[201~\r`);
   }
 }

@@ -11,7 +11,7 @@ const elementSnippet = (run: string) =>
   `<script src="${siteFile('embed.js')}" defer></script>\n<quorate-cluster run="${run}"></quorate-cluster>`;
 
 const iframeSnippet = (run: string) =>
-  `<iframe title="Quorate" width="100%" height="600" src="${siteFile('embed.html')}#run=${run}"></iframe>`;
+  `<iframe title="Quorate" width="100%" height="720" src="${siteFile('embed.html')}#run=${run}"></iframe>`;
 
 /** Offers the HTML that puts a shared run into another page. */
 export default function Snippets({ run }: { run: string }) {
