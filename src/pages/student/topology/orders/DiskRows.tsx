@@ -33,7 +33,12 @@ export function DiskRows({ rows, ...shared }: SharedProps & { rows: readonly Row
   return (
     <ul className={styles.rows} ref={list}>
       {rows.map((row) => (
-        <li key={row.key} className={styles.row} data-row={row.unreadable ? 'unreadable' : row.kind}>
+        <li
+          key={row.key}
+          className={styles.row}
+          data-row={row.unreadable ? 'unreadable' : row.kind}
+          data-damaged={row.isDamaged}
+        >
           <RowName row={row} />
           <div className={styles.contents}>
             {row.batches.length === 0 && <p>{row.unreadable ?? t.empty}</p>}

@@ -13,7 +13,7 @@ const en = {
   unconfirmedNote: 'Grey orders are not confirmed, so they never count as lost.',
   more: (count: number) => `${count} more`,
   costs: {
-    waited: 'Clients waited',
+    waited: 'Clients waited in all',
     waiting: 'Clients waited, and still wait',
     refused: (count: number) => `${count} refused`,
     unit: '',
@@ -42,6 +42,7 @@ const en = {
   batch: {
     written: (count: number) => `On this disk: ${count}`,
     mounted: (machines: string) => `mounted on ${machines}`,
+    mountedBy: (machine: string) => `${machine} has it mounted`,
     common: (count: number, disks: number) => `On ${disks === 2 ? 'both' : `${disks} disks`}: ${count}`,
     only: (count: number) => `Only here: ${count}`,
     ifDiscarded: 'lost if discarded',
@@ -94,7 +95,7 @@ const ko: typeof en = {
   unconfirmedNote: '회색 주문은 확정되지 않았으므로 유실로 세지 않습니다.',
   more: (count) => `이전 ${count}건`,
   costs: {
-    waited: '클라이언트 대기 시간',
+    waited: '클라이언트 총 대기 시간',
     waiting: '클라이언트 대기 시간 (대기 중)',
     refused: (count) => `${count}건 거부`,
     unit: '건',
@@ -123,6 +124,7 @@ const ko: typeof en = {
   batch: {
     written: (count) => `이 디스크에 ${count}건`,
     mounted: (machines) => `${machines}에 마운트됨`,
+    mountedBy: (machine) => `${machine}에서 마운트 중`,
     common: (count, disks) => (disks === 2 ? `양쪽 모두 ${count}건` : `${disks}곳 모두 ${count}건`),
     only: (count) => `여기에만 ${count}건`,
     ifDiscarded: '버리면 유실',

@@ -48,3 +48,9 @@ test('two writers have their caches above the shared disk, and what they overwro
     'Lost | Overwritten by node1 [15–16]',
   ]);
 });
+
+test('the caches over a damaged disk are not called empty', () => {
+  const users = ['node1', 'node2'].map((machine) => ({ machine, cached: [] }));
+  const [memory] = lines(ordersView([], [copyOn('san', [], { kind: 'shared', unreadable: 'damaged', users })]));
+  expect(memory).toBe('Memory | node1 has it mounted [] | node2 has it mounted []');
+});

@@ -21,6 +21,7 @@ export interface Row {
   readonly batches: readonly Batch[];
   /** Says why the disk's contents are unknown. */
   readonly unreadable?: string;
+  readonly isDamaged?: boolean;
   /** How it compares with the disk above, if both can be read. */
   readonly comparison?: 'same' | 'different';
 }
@@ -67,19 +68,25 @@ function compare(copy: CopyView, above: CopyView | undefined): Row['comparison']
   return copy.written.length === ids.size && copy.written.every((id) => ids.has(id)) ? 'same' : 'different';
 }
 
-/** A disk's own machine has its cache in the disk's row. The caches of a shared disk's users get a row above it. */
+function cacheCaption(copy: CopyView, machine: string, count: number, t: OrderMessages): string {
+  // What an unreadable disk lacks is unknown, not nothing.
+  if (copy.unreadable) return t.batch.mountedBy(machine);
+  return copy.kind === 'shared' ? t.batch.cachedOn(count, machine) : t.batch.cached(count);
+}
+
+/** A single user's cache is in the disk's row. Those of several users get a row above it. */
 function copyRows(view: OrdersView, copy: CopyView, above: CopyView | undefined, t: OrderMessages): Row[] {
   const isShared = copy.kind === 'shared';
   const caches = copy.users.map(
     ({ machine, cached }): Batch => ({
       key: `cached ${machine}`,
       kind: 'cached',
-      caption: isShared ? t.batch.cachedOn(cached.length, machine) : t.batch.cached(cached.length),
+      caption: cacheCaption(copy, machine, cached.length, t),
       orders: pick(view, cached),
     }),
   );
   const filled = caches.filter(({ orders }) => orders.length > 0);
-  const hasMemoryRow = caches.length > 1 || (copy.unreadable !== undefined && filled.length > 0);
+  const hasMemoryRow = caches.length > 1;
 
   const disk: Row = {
     key: copy.id,
@@ -88,6 +95,7 @@ function copyRows(view: OrdersView, copy: CopyView, above: CopyView | undefined,
     subtitle: t.row.disk,
     batches: [...writtenBatches(view, copy, t), ...(hasMemoryRow ? [] : filled)],
     unreadable: copy.unreadable && t.unreadable[copy.unreadable],
+    isDamaged: copy.unreadable === 'damaged',
     comparison: compare(copy, above),
   };
   if (!hasMemoryRow) return [disk];

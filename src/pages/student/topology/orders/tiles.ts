@@ -24,15 +24,19 @@ const textWidth = (text: string, letter: number) =>
 const tileWidth = (order: OrderView) =>
   Math.min(TILE.max, Math.max(TILE.min, textWidth(labelOf(order), LETTER.tile) + TILE.padding));
 
-const leastWidth = ({ caption }: Batch) => textWidth(caption, LETTER.caption) + BATCH_PADDING;
+/** Room for the caption, and for one pile of all its orders. */
+function leastWidth({ caption, orders }: Batch): number {
+  const range = `${orders[0]?.number ?? ''}–${orders.at(-1)?.number ?? ''}`;
+  return Math.max(textWidth(caption, LETTER.caption), textWidth(range, LETTER.tile) + PILE_PADDING) + BATCH_PADDING;
+}
 
 const fullWidth = (batch: Batch) =>
   Math.max(leastWidth(batch), sum(batch.orders.slice(-TILES_MAX).map(tileWidth)) + BATCH_PADDING);
 
 /** A range would claim numbers that a pile with gaps doesn't have. */
-function pileLabel(orders: readonly OrderView[], t: OrderMessages): string {
+function pileLabel(orders: readonly OrderView[], counted: (count: number) => string): string {
   const ranges = rangesOf(orders);
-  return ranges.length === 1 ? ranges.join() : t.more(orders.length);
+  return ranges.length === 1 ? ranges.join() : counted(orders.length);
 }
 
 function linesOf(widths: readonly number[], lineWidth: number): number {
@@ -56,7 +60,7 @@ export function tilesOf(orders: readonly OrderView[], width: number, t: OrderMes
     while (widths.length > 0 && !fits([pileWidth, ...widths])) widths.shift();
 
     const piled = orders.length - widths.length;
-    const pile = pileLabel(orders.slice(0, piled), t);
+    const pile = pileLabel(orders.slice(0, piled), widths.length > 0 ? t.more : t.row.count);
     pileWidth = textWidth(pile, LETTER.tile) + PILE_PADDING;
     if (widths.length === 0 || fits([pileWidth, ...widths])) return { pile, latest: orders.slice(piled) };
   }

@@ -22,12 +22,16 @@ function deliver(shelf: HTMLElement, { order, server }: AttemptView): void {
       const { left, top, width, height } = element.getBoundingClientRect();
       const x = left + (width - home.width) / 2 - home.left;
       const y = top + (height - home.height) / 2 - home.top;
-      return { transform: `translate(${x / zoom}px, ${y / zoom}px)`, easing: 'ease-in-out' };
+      return { transform: `translate(${x / zoom}px, ${y / zoom}px) scale(1.25)`, easing: 'ease-in-out' };
     };
-    tile.animate(
+
+    // On its way it must not catch a click that is meant for a machine.
+    tile.style.pointerEvents = 'none';
+    const flight = tile.animate(
       [over(client), { ...over(node), offset: 0.4 }, { ...over(node), offset: 0.55 }, { transform: 'none' }],
       DELIVERY_MS,
     );
+    flight.onfinish = () => tile.style.removeProperty('pointer-events');
   }
 }
 
