@@ -2,13 +2,12 @@ import type { PublicView } from '../../../engine/view';
 import { Topology } from '../topology/Topology';
 
 const HEIGHT = 430;
-const HEIGHT_WITH_ORDERS = 600;
 
 /** A read-only topology. It is hidden from screen readers because the player's log has the same information. */
 export function PlayerTopology({ view }: { view: PublicView }) {
   return (
     <div className="course-screen" inert>
-      <Topology view={view} height={view.orders ? HEIGHT_WITH_ORDERS : HEIGHT} networks={false} narration />
+      <Topology view={view} height={HEIGHT} networks={false} narration />
     </div>
   );
 }

@@ -9,9 +9,9 @@ import { useSettings } from '../../shared/state/settings';
 import { preciseDuration } from '../../shared/time-text';
 import { askPlayback } from '../finale/ask';
 import { Glyph } from '../topology/Glyph';
-import { Costs } from '../topology/orders/Costs';
 import { accountMessages } from './account-messages';
 import { harmText, OUTCOME_TONES, outageText } from './account-text';
+import { RunCosts } from './RunCosts';
 import styles from './retry.module.css';
 import { retryMessages } from './retry-messages';
 
@@ -95,8 +95,8 @@ function Comparison({ changes, ...runs }: Extract<RetryView, { kind: 'compared' 
             ▶ {t.runs[name]}
           </button>
           <Track run={runs[name]} scale={scale} />
+          {runs[name].costs && <RunCosts costs={runs[name].costs} />}
           <Facts run={runs[name]} />
-          {runs[name].costs && <Costs costs={runs[name].costs} />}
         </div>
       ))}
     </>
@@ -142,7 +142,7 @@ function Facts({ run: { account, end, hasWritten, costs } }: { run: RunView }) {
     !costs && hasWritten && isSafe && t.noWriteLost,
   ];
   return (
-    <p>
+    <p className={styles.facts}>
       <strong>
         <Glyph name={isSafe ? 'check' : 'warning'} />{' '}
         {harms[0]?.kind === 'lost-writes' ? words.dataLost : words.outcome[outcome]}

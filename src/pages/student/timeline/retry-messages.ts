@@ -19,6 +19,13 @@ const en = {
   fault: 'fault',
   nobodyFenced: 'nobody fenced',
   noWriteLost: 'no write lost',
+  costs: {
+    waited: (time: string) => `Waited ${time}`,
+    waiting: 'Still waiting',
+    lost: (count: number) => `${count} ${count === 1 ? 'order' : 'orders'} lost`,
+    atRisk: (count: number) => `${count} at risk`,
+    unknown: (count: number) => `${count} unknown`,
+  },
   verdict: { better: 'Better with', worse: 'Worse with', same: 'No better or worse with' },
 };
 
@@ -40,6 +47,13 @@ const ko: typeof en = {
   fault: '장애',
   nobodyFenced: '펜싱 없음',
   noWriteLost: '쓰기 손실 없음',
+  costs: {
+    waited: (time) => `${time} 대기`,
+    waiting: '계속 대기 중',
+    lost: (count) => `주문 ${count}건 유실`,
+    atRisk: (count) => `${count}건 위험`,
+    unknown: (count) => `${count}건 확인 불가`,
+  },
   verdict: { better: '나아졌습니다:', worse: '나빠졌습니다:', same: '나아지지도 나빠지지도 않았습니다:' },
 };
 
