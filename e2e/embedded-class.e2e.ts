@@ -18,7 +18,7 @@ test('a cluster embedded from a class server stays out of the class that its rea
 
     const { origin, hostname, hash } = new URL(server.students);
     const html = `<script src="${origin}/embed.js"></script><pre>hostname -s</pre>
-      <quorate-cluster world="bare" view="terminal" blocks="pre"></quorate-cluster>`;
+      <quorate-cluster world="ready" view="terminal" blocks="pre"></quorate-cluster>`;
     await publish(html, {}, hostname);
     expect(calls.splice(0)).not.toEqual([]);
 
