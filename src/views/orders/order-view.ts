@@ -58,10 +58,9 @@ export interface OrderView {
   /** The node that took it, and when. Unknown for a lab's orders. */
   readonly server?: string;
   readonly time?: Millis;
-  readonly loss?: LossView;
+  readonly loss?: OrderLoss;
 }
 
-export type LossView = OrderLoss;
 export type AttemptView = OrderAttempt;
 
 export interface CostsView {
