@@ -1,6 +1,8 @@
 import { expect, expectTypeOf, test } from 'vitest';
 import type { Fault } from '../faults/fault';
 import type { PromiseFile } from '../lab/format/promise-schema';
+import type { Language } from '../text/translated';
+import type { ToolSetName } from '../world/tool-set';
 import * as library from '.';
 import type * as Api from './api';
 import source from './api.ts?raw';
@@ -20,6 +22,8 @@ test('the library has exactly the classes and methods that it declares', () => {
 
   // The compiler checks these.
   expectTypeOf(library.Cluster.create).toExtend<typeof Api.Cluster.create>();
+  expectTypeOf<Api.CreateOptions['language']>().toEqualTypeOf<Language | undefined>();
+  expectTypeOf<Api.CreateOptions['tools']>().toEqualTypeOf<ToolSetName | undefined>();
   expectTypeOf<Fault>().toExtend<Api.Fault>();
   expectTypeOf<Exclude<Api.Fault, Api.SplitFault>>().toExtend<Fault>();
   expectTypeOf<Api.PromisedFault[]>().toEqualTypeOf<NonNullable<PromiseFile['under']>>();

@@ -23,6 +23,8 @@ const MAY_TEST_LANGUAGE = [
   'src/pages/shared/state/settings.ts',
   'src/pages/studio/panels/Files.tsx',
 ];
+/** The package ships this file alone as its type declarations, so it can import nothing. */
+const PUBLIC_TYPES = 'src/library/api.ts';
 const HANGUL = /\p{Script=Hangul}/u;
 
 const namesLanguage = (node: ESTree.Node | null): boolean =>
@@ -39,7 +41,7 @@ const isPair = (members: readonly ESTree.Node[]): boolean =>
 export const translations: Rule = (source) => {
   const { path, isTest } = source;
   const layer = layerOf(path);
-  if (!layer || isTest || EXEMPT_LAYERS.includes(layer)) return [];
+  if (!layer || isTest || path === PUBLIC_TYPES || EXEMPT_LAYERS.includes(layer)) return [];
   const found: Finding[] = [];
   const refuse = (node: ESTree.Span, isRefused: boolean, problem: string) => {
     if (isRefused) found.push(source.finding(node, problem));

@@ -1,5 +1,5 @@
 import { embedMessages } from './messages';
-import styles from './poster.css?inline';
+import styles from './poster-shadow.css?inline';
 import type { Appearance } from './protocol';
 import { styledShadow } from './shadow';
 

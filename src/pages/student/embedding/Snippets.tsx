@@ -3,7 +3,7 @@ import { useMessages } from '../../messages';
 import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
 import { embeddingMessages } from './messages';
-import './snippets.css';
+import './embedding.css';
 
 const siteFile = (name: string) => new URL(name, location.href).href;
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { inBoth } from '../../../text/translated';
 import { manualMessages } from '../../shared/manual/messages';
 import { STUDENT_FILES } from '../../shared/manual/student-guides';
@@ -12,7 +13,7 @@ export function guideItems(open: (page: string) => void): SearchItem[] {
   const originals = Object.entries(STUDENT_FILES).filter(([path]) => !path.endsWith('.ko.md'));
 
   return originals.map(([path, en]) => {
-    const texts = { en, ko: STUDENT_FILES[path.replace(/md$/, 'ko.md')] ?? en };
+    const texts = { en, ko: entryOf(STUDENT_FILES, path.replace(/md$/, 'ko.md')) ?? en };
     const both = `${texts.en}\n${texts.ko}`;
 
     return {
