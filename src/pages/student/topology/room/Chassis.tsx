@@ -8,6 +8,7 @@ import type { Unit } from '../layout/layout';
 import { Countdown, waitOn } from '../mechanism/Countdown';
 import { strayShotAt } from '../mechanism/shot-phase';
 import { Disks, DiskUse } from './Disks';
+import { DETAIL } from './detail';
 import { FaultTags } from './FaultTags';
 import { FenceTags } from './FenceTags';
 import { Fitted, HiddenCount } from './Fitted';
@@ -45,7 +46,7 @@ function Enclosure({ unit }: { unit: Unit }) {
       style={unit.box}
     >
       <Fitted size={unit.box}>
-        <p className="card-head">
+        <p className="card-head" data-detail={isPlanned ? undefined : DETAIL.fault}>
           {isPlanned ? t.toBuild(t.equipment[unit.kind]) : <b className="card-name">{disks}</b>}
         </p>
         <Disks unit={unit} />
