@@ -86,9 +86,10 @@ export function isCauseKnown({ explanation }: SearchState): boolean {
   return kind !== undefined && kind !== 'next' && kind !== 'refused';
 }
 
-function withoutAdvice({ cards = [], ...hint }: Rung): Rung {
+/** The cause has no text of its own after `withoutRepair`. */
+function withTextOfCards({ cards = [], ...hint }: Rung): Rung {
   const texts = cards.flatMap(({ title, fact, rule }) => [title, fact, rule]).filter((text) => text !== undefined);
-  return { ...hint, text: joined(...texts), cards: cards.map((card) => ({ ...card, note: card.fact })) };
+  return { ...hint, text: joined(...texts), cards };
 }
 
 /** The rungs that are known, and then one that shows the progress of the search. */
@@ -114,7 +115,7 @@ export function rungsOf(first: Hint, state: SearchState): Rung[] {
     trials: explanation.trials,
     cards,
   };
-  if (withholdsRepair) return [first, withoutAdvice(second)].map((each) => ({ ...each, steps: 2 }));
+  if (withholdsRepair) return [first, withTextOfCards(second)].map((each) => ({ ...each, steps: 2 }));
 
   const remedy = remedyOf(explanation);
   const [type = null, ...thenType] = remedy.commands;

@@ -1,7 +1,6 @@
 /** Finished work no longer changes, and its search may take a minute, so what was found outlasts a reload. */
 import { RELEASE } from '../../kernel/release';
 import type { Lab } from '../../lab/format/model';
-import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import { fingerprint } from '../replay/fingerprint';
 import { branchesOf, type Entry, type Moment } from '../replay/input-log';
@@ -15,15 +14,15 @@ function entriesUpTo({ branch: { origin, entries }, entries: count }: Moment): E
 }
 
 /** Identifies finished work, whatever was typed afterwards. Undefined while the work goes on. */
-export function finishedWorkId({ files }: Lab, { lab }: World, moment: Moment): string | undefined {
-  if (!lab?.handedIn) return undefined;
+export function finishedWorkId({ files }: Lab, { lab: key, world }: EngineContext, moment: Moment): string | undefined {
+  if (!world.lab?.handedIn) return undefined;
 
-  const { now } = lab.handedIn;
+  const { now } = world.lab.handedIn;
   const entries = entriesUpTo(moment).filter(({ time }) => time <= now);
   const finish = entries.findIndex(({ deed }) => deed.kind === 'finish');
   const input = (finish < 0 ? entries : entries.slice(0, finish)).map(({ time, deed }) => [time, deed]);
 
-  return fingerprint(JSON.stringify([RELEASE, files, branchesOf(moment)[0].origin, now, input]));
+  return fingerprint(JSON.stringify([RELEASE, key, files, branchesOf(moment)[0].origin, now, input]));
 }
 
 /** Without storage, causes are only searched again, so its errors are not reported. */

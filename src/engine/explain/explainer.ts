@@ -2,6 +2,7 @@ import { readTaskKey } from '../../drills/tasks/key';
 import type { Explanation } from '../../explain/explanation';
 import { firstRung, isCauseKnown, rungsOf } from '../../explain/ladder';
 import { forOpenShells } from '../../explain/repair/open-shells';
+import { withoutRepair } from '../../explain/without-repair';
 import type { Lab } from '../../lab/format/model';
 import { sittingOf } from '../../lab/format/sitting-key';
 import { isResultSubject, TEST_HINTS, WORK_HINTS } from '../../lab/grading/hint';
@@ -137,6 +138,9 @@ export class Explainer implements ExplainerPort {
     if ('done' in report) ladder.progress = report;
     else Object.assign(ladder, 'error' in report ? { hasFailed: true, isFinal: true } : report);
 
+    // The student can read the browser's storage, so a withheld repair must not get there.
+    if (ladder.withholdsRepair && ladder.explanation) ladder.explanation = withoutRepair(ladder.explanation);
+
     const { work, first, explanation, isFinal = false } = ladder;
     if (work && explanation && 'explanation' in report) this.#record.keep({ work, first, explanation, isFinal });
 
@@ -179,13 +183,13 @@ export class Explainer implements ExplainerPort {
       exam: persistence.exam,
       shown: 1,
       withholdsRepair: withholdsRepair(lab, engine.lab),
-      work: isGoal ? finishedWorkId(lab, engine.world, this.#moment) : undefined,
+      work: isGoal ? finishedWorkId(lab, engine, this.#moment) : undefined,
     };
   }
 
   /** Shows the causes that an earlier visit has found in this finished work. */
   async #restore(lab: Lab): Promise<void> {
-    const id = finishedWorkId(lab, this.engine.world, this.#moment);
+    const id = finishedWorkId(lab, this.engine, this.#moment);
 
     for (const found of id ? await this.#record.of(id) : []) {
       const { goal } = found.first;

@@ -75,7 +75,7 @@ test('the cards of finished work come back after a reload, without a search', PA
   expect(cards?.map(({ title }) => title)).toEqual([goals[0]?.text, goals[1]?.text]);
 });
 
-test('a class’s exam names the line that was graded, but gives no repair', PATIENT, async () => {
+test('a class’s exam names the line that was graded, but neither gives nor stores a repair', PATIENT, async () => {
   const { engine, type } = await openSession(
     await labOfStudent(await linkedLab('exam-set-1-5-30-2'), seedOf('김민준')),
   );
@@ -92,4 +92,8 @@ test('a class’s exam names the line that was graded, but gives no repair', PAT
   expect(hint?.cards?.[0]?.repair).toBeUndefined();
   expect(hint?.cards?.[0]?.note?.en).toMatch(/\b80 ?s/);
   expect(JSON.stringify(hint)).not.toMatch(/Try |the repair|interval=(?!80s)/i);
+
+  const stored = () => engine.options.store.read('causes');
+  await expect.poll(stored).toMatchObject([{ isFinal: true, explanation: { cards: hint?.cards } }]);
+  expect(JSON.stringify(await stored())).not.toMatch(/Try |repair|interval=(?!80s)/i);
 });
