@@ -168,7 +168,7 @@ parts:
         explainers: [reasons]
         questions: [stonith-delay]
         newQuestions: [stonith-uncovered, stonith-winner]
-        labs: [broken-fence, fence-race, self-fencing]
+        labs: [fence-race, broken-fence, self-fencing]
   - title: {ko: 리소스 배치, en: Placing resources}
     ticket: [anti-colocation, fail-count]
     formerTicket: [forgotten-ban]

@@ -1,7 +1,7 @@
 id: break-mirror
 format: 12
 title:
-  ko: "사라진 주문"
+  ko: "미러에서 사라진 주문"
   en: "The missing order"
 duration: 20
 difficulty: advanced

@@ -1,13 +1,13 @@
 after: web
 text:
   - ko: |
-      응답하지 않는 노드가 여전히 공유 데이터에 쓰고 있을 수 있습니다. 그래서 Pacemaker는 그 노드를 펜싱한 다음에야 리소스를 다른 곳에서 시작합니다. 리소스 정지에 실패했을 때도 확실히 멈출 다른 방법이 없으므로 펜싱합니다. 펜싱이 성공하기 전에는 아무것도 복구되지 않으므로 펜싱이 고장 나면 페일오버도 되지 않습니다.
+      응답하지 않는 노드가 여전히 공유 데이터에 쓰고 있을 수 있습니다. 그래서 Pacemaker는 그 노드를 펜싱한 다음에야 리소스를 다른 곳에서 시작합니다. 리소스 정지에 실패했을 때도 확실히 멈출 다른 방법이 없으므로 펜싱합니다. 펜싱이 성공하기 전에는 아무것도 복구되지 않으므로 펜싱이 고장 나면 페일오버도 되지 않습니다. 명령과 설정에서는 펜싱을 STONITH(shoot the other node in the head)라고 부릅니다.
 
       ### 펜스 장치
 
       **펜스 장치**(fence device)는 노드의 협조 없이 그 노드를 끌 수 있는 장치입니다. 서버의 관리 컨트롤러(`fence_ipmilan`), 원격 제어 전원 장치, 하이퍼바이저(`fence_virsh`) 등이 있습니다. Pacemaker는 펜스 에이전트로 장치를 제어하며, 에이전트는 모든 노드에 설치되어 있어야 합니다. 에이전트 목록은 `pcs stonith list`로, 파라미터는 `pcs stonith describe`로 봅니다.
     en: |
-      A node that has stopped answering may still be writing to shared data. Pacemaker therefore fences it before it starts the node's resources elsewhere. The same happens when a resource fails to stop, because nothing else can guarantee that it is no longer running. Until fencing succeeds, nothing is recovered, so broken fencing means no failover.
+      A node that has stopped answering may still be writing to shared data. Pacemaker therefore fences it before it starts the node's resources elsewhere. The same happens when a resource fails to stop, because nothing else can guarantee that it is no longer running. Until fencing succeeds, nothing is recovered, so broken fencing means no failover. Commands and settings call fencing STONITH ("shoot the other node in the head").
 
       ### Fence devices
 
@@ -25,8 +25,12 @@ text:
       - {from: d, to: b, text: {ko: 2. 전원 차단, en: 2. power off}}
   - ko: |
       장치에는 주소와 인증 정보, 그리고 펜싱할 수 있는 노드를 알려 주어야 합니다. 장치가 아는 이름이 노드 이름과 같으면 `pcmk_host_list`를 씁니다. 다르면 `pcmk_host_map`으로 `"node1.example.com:node1;node2.example.com:node2"`처럼 노드 이름과 장치 쪽 이름을 짝지어 줍니다.
+
+      이 클러스터에는 `kvm` 장치가 이미 있습니다. 삭제한 뒤 직접 다시 만들어 봅니다.
     en: |
       A device needs its address and credentials, and must know which nodes it can fence. Use `pcmk_host_list` if the device knows them by their node names. Otherwise use `pcmk_host_map`, which maps each node name to the device's name for it, as in `"node1.example.com:node1;node2.example.com:node2"`.
+
+      This cluster already has a device, `kvm`. Delete it, so that you can create it yourself.
   - type: |
       node1# pcs stonith delete kvm; pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_list=node1,node2,node3 --wait
   - ko: |

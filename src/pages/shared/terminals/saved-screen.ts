@@ -93,6 +93,11 @@ export class SavedScreen {
 
   #save(lab: string | null | undefined, note = ''): void {
     const screen = this.#serializer?.serialize({ scrollback: SAVED_LINES, excludeAltBuffer: true, excludeModes: true });
-    if (lab !== undefined && screen !== undefined) screens.save(lab, this.#machine, screen + note);
+    if (lab === undefined || screen === undefined) return;
+
+    // A lone prompt is nothing to resume. The user may never have seen this terminal.
+    const { baseY, cursorY } = this.#xterm.buffer.normal;
+    const isUnused = baseY + cursorY === 0;
+    screens.save(lab, this.#machine, isUnused ? note : screen + note);
   }
 }

@@ -1,3 +1,4 @@
+import { ENTRIES } from '../../../course/contents';
 import { TRACK } from '../../../course/track';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
@@ -8,6 +9,9 @@ import { PAGES } from '../pages';
 import { catalogueMessages } from './messages';
 import { LabRow } from './rows';
 import './catalogue.css';
+
+/** The chapter that defines split brain and fencing. */
+const INTRODUCTION = 'spof';
 
 /** The labs about split brain and fencing in their order, with the user's progress and the next one to do. */
 export default function TrackPage() {
@@ -32,6 +36,9 @@ export default function TrackPage() {
         <ToolChoice />
       </div>
       <p className="site-lead">
+        {t.track.definition} <a href={`#course=${INTRODUCTION}`}>{t.track.introduction}</a>
+      </p>
+      <p className="site-lead">
         {t.track.lead} {done === 0 && <a href="#lab=first-cluster">{t.track.basics}</a>}
       </p>
       {all.length > 0 && (
@@ -47,6 +54,7 @@ export default function TrackPage() {
           <header>
             <h2>{translate(stage.title)}</h2>
             <p>{translate(stage.text)}</p>
+            <ChapterLinks labs={stage.labs.map(({ id }) => id)} />
           </header>
           <ul>
             {stage.labs.map((lab) => (
@@ -62,5 +70,24 @@ export default function TrackPage() {
         </section>
       ))}
     </div>
+  );
+}
+
+function ChapterLinks({ labs }: { labs: readonly string[] }) {
+  const t = useMessages(catalogueMessages);
+  const translate = useTranslate();
+  const chapters = ENTRIES.filter((entry) => entry.labs.some((id) => labs.includes(id)));
+  if (chapters.length === 0) return null;
+
+  return (
+    <p>
+      {t.track.chapters}{' '}
+      {chapters.map(({ id, title }, index) => (
+        <span key={id}>
+          {index > 0 && ' · '}
+          <a href={`#course=${id}`}>{translate(title)}</a>
+        </span>
+      ))}
+    </p>
   );
 }

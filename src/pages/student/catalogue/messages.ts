@@ -36,6 +36,10 @@ const en = {
   skipped: 'Skipped',
   optional: 'Optional',
   track: {
+    definition:
+      'In a split brain, nodes that have lost contact run the same service at once, and can damage its data. Fencing prevents this by cutting one side off from power or storage.',
+    introduction: 'Read the chapter that explains both.',
+    chapters: 'Explained in:',
     lead: 'These labs lead from your first split brain to the recovery of diverged data. Each ends with a test that breaks a copy of your cluster.',
     basics: 'If you have never used pcs, build your first cluster before you begin.',
     whole: (done: number, of: number) => `${done} of ${of} labs completed`,
@@ -73,6 +77,10 @@ const ko: typeof en = {
   skipped: '건너뜀',
   optional: '선택',
   track: {
+    definition:
+      '스플릿 브레인은 연결이 끊긴 노드들이 같은 서비스를 동시에 실행하는 상태이며, 데이터가 손상될 수 있습니다. 펜싱은 한쪽의 전원이나 스토리지 접근을 끊어 이를 막습니다.',
+    introduction: '이를 설명하는 장을 읽어 보십시오.',
+    chapters: '관련 장:',
     lead: '첫 스플릿 브레인부터 갈라진 데이터의 복구까지 차례로 실습합니다. 실습의 끝에서는 클러스터의 복사본에 장애를 일으켜 테스트합니다.',
     basics: 'pcs가 처음이라면 첫 클러스터부터 만들어 보십시오.',
     whole: (done, of) => `실습 ${of}개 중 ${done}개 완료`,

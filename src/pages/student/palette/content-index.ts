@@ -81,6 +81,19 @@ const COMMANDS = [
   ),
 ].sort((a, b) => a.length - b.length);
 
-/** Every simulated command and subcommand, shortest first. `type` puts one on the command line. */
-export const commandItems = (type: (command: string) => void): SearchItem[] =>
-  COMMANDS.map((name) => ({ title: asTranslated(name), group: groupOf('command'), run: () => type(`${name} `) }));
+/** Every simulated command and subcommand, shortest first, and then pcs's help. `type` puts one on the command line. */
+export function commandItems(type: (command: string) => void): SearchItem[] {
+  const itemOf = (line: string) => ({
+    title: asTranslated(line),
+    group: groupOf('command'),
+    run: () => type(`${line} `),
+  });
+
+  const help = COMMANDS.filter((name) => name.startsWith('pcs ')).map((name) => ({
+    ...itemOf(`${name} --help`),
+    keywords: [name],
+    detail: inBoth((language) => searchMessages[language].syntax),
+  }));
+
+  return [...COMMANDS.map(itemOf), ...help];
+}

@@ -25,6 +25,8 @@ test.each([
   ['failover', '#course=glossary/failover'],
   ['pcs status', '#course=status'],
   ['pcs status', 'pcs status '],
+  ['pcs resource create', 'pcs resource create --help '],
+  ['pcs constraint', 'pcs constraint --help '],
   ['drbd', '#cluster=drbd'],
   ['경쟁', '#lab=fence-race'],
   ['정오표', '#course=errata'],

@@ -54,6 +54,9 @@ export default function PracticePage() {
         <>
           <NextStep />
           <p className="site-lead practice-aside">
+            {t.questions} <a href="#session">{translate(PAGES.session.title)}</a>
+          </p>
+          <p className="site-lead practice-aside">
             {t.ungraded} <a href="#sandbox">{t.toSandbox}</a>
           </p>
         </>

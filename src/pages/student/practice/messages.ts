@@ -2,6 +2,7 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   lead: 'Work on your own, on a new cluster each time. The result shows what you missed.',
+  questions: 'Want to check what you remember from the chapters?',
   ungraded: 'Looking for a cluster to experiment with?',
   toSandbox: 'Open the sandbox',
   minutes: (count: number) => `${count} min`,
@@ -46,6 +47,7 @@ const en = {
 
 const ko: typeof en = {
   lead: '매번 새로운 클러스터에서 혼자 힘으로 풀고, 놓친 것은 결과에서 확인합니다.',
+  questions: '각 장에서 배운 내용을 복습하시겠습니까?',
   ungraded: '자유롭게 실험할 클러스터가 필요하십니까?',
   toSandbox: '샌드박스 열기',
   minutes: (count) => `${count}분`,
