@@ -137,8 +137,8 @@ function Facts({ run: { account, end, hasWritten, costs } }: { run: RunView }) {
     harmText(account, language),
     ...fencings.map(({ target, state }) => words.fencing[state](target)),
     fencings.length === 0 && t.nobodyFenced,
-    // Beside harm, a short outage would read as a merit.
-    downtime && (harms.length === 0 || downtime.isDown) && outageText(downtime, down, language),
+    // Beside harm, a short outage would read as a merit. Customers also wait for a disk, so their wait replaces it.
+    downtime && ((harms.length === 0 && !costs) || downtime.isDown) && outageText(downtime, down, language),
     !costs && hasWritten && isSafe && t.noWriteLost,
   ];
   return (
