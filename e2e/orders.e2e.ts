@@ -1,15 +1,17 @@
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
 import { illegibleTexts } from './legibility';
 import { Student } from './student';
 
-test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', locale: 'en-US' });
+
+const ordersOn = (page: Page) => page.getByRole('region', { name: 'Orders' });
 
 test('split disks grow apart, and a discarded order tells what lost it', async ({ page }) => {
   test.slow();
   const student = new Student(page);
   await student.open('en', { address: '/#cluster=drbd' });
-  const shelf = page.getByRole('region', { name: 'Orders' });
+  const shelf = ordersOn(page);
   await expect(shelf.getByRole('button', { name: /^On both/ })).toHaveCount(2, { timeout: 30_000 });
 
   await student.focusTerminal('node1');
@@ -48,4 +50,55 @@ test('split disks grow apart, and a discarded order tells what lost it', async (
   await expect(lost.locator('..')).toContainText(doomed);
   await lost.press('Enter');
   await expect(card.getByRole('combobox')).toBeFocused();
+});
+
+test('a visitor sees one cut lose orders without fencing, and none with it', async ({ page }) => {
+  await page.goto('./');
+  await expect(ordersOn(page)).toContainText('1001');
+
+  await page.getByRole('button', { name: 'Cut the link', exact: true }).click();
+  await page.getByRole('button', { name: 'Same cut, with fencing' }).click();
+
+  await expect(page.locator('[data-run="fenced"] dd')).toHaveText(/^0 of [1-9]\d* confirmed orders lost$/);
+  await expect(page.locator('[data-run="unfenced"] dd')).toHaveText(/^[1-9]\d* of \d+ confirmed orders lost/);
+});
+
+test('the costs of a split mirror are compared under new settings, and survive a reload', async ({ page }) => {
+  const student = new Student(page);
+  const orders = ordersOn(page);
+  const type = async (line: string) => {
+    await student.focusTerminal('node1');
+    return student.type(line, 'node1');
+  };
+
+  await student.open('en', { address: './#cluster=drbd' });
+  await expect(orders).toContainText('1002');
+  expect(await type('ls /var/www/html/orders')).toContain('1002');
+  await expect(page.getByText('The cluster is healthy').first()).toBeVisible();
+
+  await type('pcs property set stonith-enabled=false');
+  await type('iptables -A INPUT -s node2 -j DROP; iptables -A OUTPUT -d node2 -j DROP');
+  await type('sleep 45');
+  await expect(orders).toContainText(/[1-9]\d* at risk/);
+  await expect(orders).not.toContainText(/[1-9]\d* lost/);
+
+  await type('iptables -F; sleep 40');
+  await type('pcs property set stonith-enabled=true');
+  await student.showTime();
+  await page.getByRole('button', { name: 'Repeat the fault' }).click();
+  await expect(page.locator('[data-run="before"]')).toContainText(/[1-9]\d* at risk/, { timeout: 90_000 });
+  await expect(page.locator('[data-run="after"]')).toContainText('· 0 orders lost');
+
+  await orders.getByRole('button', { name: 'Stop customers' }).click();
+  await type('true');
+  await page.reload();
+  await expect(orders).toContainText(/[1-9]\d* at risk/);
+  await expect(orders.getByRole('button', { name: 'Start customers' })).toBeVisible();
+});
+
+test('the lab on the torn disk shows its own orders, and has no customers', async ({ page }) => {
+  await new Student(page).open('en', { lab: 'torn-disk' });
+
+  await expect(ordersOn(page)).toContainText('1002');
+  await expect(page.getByRole('button', { name: /customers/ })).toHaveCount(0);
 });
