@@ -96,9 +96,10 @@ test('the costs of a split mirror are compared under new settings, and survive a
   await expect(orders.getByRole('button', { name: 'Start customers' })).toBeVisible();
 });
 
-test('the lab on the torn disk shows its own orders, and has no customers', async ({ page }) => {
-  await new Student(page).open('en', { lab: 'torn-disk' });
+for (const lab of ['torn-disk', 'drbd-split-brain'])
+  test(`the lab ${lab} shows its own orders, and has no customers`, async ({ page }) => {
+    await new Student(page).open('en', { lab });
 
-  await expect(ordersOn(page)).toContainText('1002');
-  await expect(page.getByRole('button', { name: /customers/ })).toHaveCount(0);
-});
+    await expect(ordersOn(page)).toContainText('1002');
+    await expect(page.getByRole('button', { name: /customers/ })).toHaveCount(0);
+  });
