@@ -2,6 +2,8 @@ import { entryOf } from '../kernel/records';
 import { Cluster, ClusterError } from '../library';
 import { applyChance } from '../search/chance';
 import { type Clients, connect, lostWrites, written } from '../search/clients';
+import { noSuchUser } from '../shell/command';
+import { findAccount } from '../shell/login';
 import type { Simulation } from '../simulation/simulation';
 import type { Millis } from '../world/time';
 import type { Entry } from './transcript';
@@ -45,9 +47,11 @@ export class TranscriptPlayer {
   }
 
   async #run({ node, cmd, stdin, user, limit }: EntryOf<'step'>): Promise<object> {
+    // A transcript goes on after a wrong name, for which the library would throw.
     const machine = entryOf(this.#simulation.world.machines, node);
     if (machine?.power !== 'running')
       return { stdout: '', stderr: machine ? '' : `quorate: there is no machine ${node}\n`, rc: 255, secs: 0 };
+    if (!findAccount(machine, user)) return { stdout: '', stderr: `${noSuchUser(user)}\n`, rc: 1, secs: 0 };
 
     const result = await this.cluster.run(node, cmd, { user, stdin, timeoutSeconds: Math.max(limit, 0) });
     return { stdout: result.stdout, stderr: result.stderr, rc: result.exitCode, secs: result.seconds };

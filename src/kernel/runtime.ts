@@ -23,6 +23,9 @@ export type RunEnd = 'time' | 'stopped' | 'idle';
  * events run before task timers due at the same time.
  */
 export class Runtime {
+  /** For this thread's runtimes that have no `pause` of their own. They may work for anyone, so it must never throw. */
+  static defaultPause: Pause | undefined;
+
   readonly kernel: Kernel;
   readonly tasks: TaskPool;
   readonly #code: CodeLoader | null;
@@ -110,7 +113,7 @@ export class Runtime {
       return stop();
     };
     for (;;) {
-      await (this.#code?.missing(this.world) ?? this.pause?.());
+      await (this.#code?.missing(this.world) ?? (this.pause ?? Runtime.defaultPause)?.());
       await this.tasks.drain(() => !stops() && !this.#lacksCode());
       if (stops()) return 'stopped';
       if (this.#lacksCode()) continue;

@@ -1,4 +1,4 @@
-import type { Pause } from '../kernel/runtime';
+import { type Pause, Runtime } from '../kernel/runtime';
 
 /** How long the simulation may keep the caller's timers and page waiting. */
 const SLICE_MS = 25;
@@ -40,4 +40,24 @@ export function unlessAborted<Result>(promise: Promise<Result>, signal: AbortSig
     signal.addEventListener('abort', abort);
     void promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
   });
+}
+
+let abortableCalls = 0;
+
+/**
+ * Rejects as soon as `signal` fires, however many simulations `work` starts. It doesn't stop them, since clusters share
+ * some of that work, such as the building of a start world.
+ */
+export async function abortable<Result>(work: () => Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
+  if (!signal) return work();
+  signal.throwIfAborted();
+
+  abortableCalls++;
+  Runtime.defaultPause ??= pauseFor(undefined);
+
+  const result = work().finally(() => {
+    abortableCalls--;
+    if (abortableCalls === 0) Runtime.defaultPause = undefined;
+  });
+  return unlessAborted(result, signal);
 }

@@ -56,7 +56,7 @@ export declare class ClusterError extends Error {
 }
 
 /**
- * - `unknown-name`: there is no such world, machine, network, card or service. The message lists those that exist.
+ * - `unknown-name`: there is no such world, machine, user, network, device or service. The message lists those that exist.
  * - `invalid-input`: an argument, a description or a file can't be used.
  * - `not-possible`: the machines' state doesn't allow it, as when a machine is off or a file is missing.
  */

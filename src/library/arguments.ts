@@ -1,4 +1,5 @@
 /** Checks what callers pass, since JavaScript has no compiler to notice a misspelt option. */
+import { LANGUAGES } from '../text/translated';
 import { TOOL_SETS } from '../world/tool-set';
 import type * as Api from './api';
 import { ClusterError, noSuchName } from './cluster-error';
@@ -39,7 +40,7 @@ export const CREATE_OPTIONS: Rules<Api.CreateOptions> = {
   ),
   tools: oneOf(TOOL_SETS),
   seed: rule('a whole number', Number.isInteger),
-  language: oneOf(['en', 'ko']),
+  language: oneOf(LANGUAGES),
   ...ABORT_OPTIONS,
 };
 

@@ -94,10 +94,14 @@ describe('commands and files', () => {
   });
 
   test('fake timers stop nothing', async () => {
-    vi.useFakeTimers();
+    // With a frozen `performance`, the simulation would never pause, and so never need a timer.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval', 'setImmediate'] });
     onTestFinished(() => void vi.useRealTimers());
 
-    expect(await trio.fork().then(pageOf)).toBe('node1.example.com\n');
+    const cluster = await trio.fork();
+    await failOver(cluster);
+
+    expect(await pageOf(cluster)).toBe('node2.example.com\n');
   });
 });
 
@@ -132,6 +136,7 @@ describe('status', () => {
 
 describe('verdicts', () => {
   test.each([
+    ['kept', { fencedBy: 'fence_virsh', under: ['freeze'], on: ['node1'] }],
     ['broken', { served: ADDRESS, under: ['power-off'], within: 1 }],
     ['broken', { succeeds: 'host# false', under: ['standby'] }],
     ['unjudged', { served: ADDRESS, under: ['quorum-device'] }],
@@ -173,6 +178,19 @@ describe('a signal', () => {
     expect(await pageOf(cluster)).toBe('node1.example.com\n');
   });
 
+  test('ends create while the machines are being built, and leaves other clusters as they would be', async () => {
+    const site = 'prepared: cluster\nmachines: [{name: db1}, {name: db2}]';
+    const journalOf = async (cluster: Cluster) => (await cluster.run('db1', 'journalctl')).stdout;
+    // This also loads the code, during which any signal would be noticed.
+    const alone = await Cluster.create({ site });
+
+    const beside = Cluster.create({ site });
+    const aborted = Cluster.create({ site, signal: AbortSignal.timeout(30) });
+
+    await expect(Promise.race([beside, aborted])).rejects.toMatchObject({ name: 'TimeoutError' });
+    expect(await beside.then(journalOf)).toBe(await journalOf(alone));
+  });
+
   test('that has fired lets nothing begin', async () => {
     const signal = AbortSignal.abort('stop');
 
@@ -189,6 +207,8 @@ test.each<[string, RegExp, () => Promise<unknown>]>([
   ['unknown-name', /"e".*eth1/, () => trio.inject({ kind: 'cable', machine: 'node1', nic: 'e', plugged: false })],
   ['unknown-name', /"www".*web, 192/, () => trio.judge({ served: 'www', under: ['kill'] })],
   ['unknown-name', /"pc".*host/, () => trio.judge({ succeeds: 'pc# true', under: ['kill'] })],
+  ['unknown-name', /"bob".*root.*hacluster/, () => trio.run('node1', 'true', { user: 'bob' })],
+  ['unknown-name', /"vip".*fence_/, () => trio.judge({ fencedBy: 'vip', under: ['freeze'] })],
   ['invalid-input', /power-off/, () => trio.judge({ served: 'web', under: ['off' as never] })],
   ['invalid-input', /under/, () => trio.judge({ served: 'web' })],
   ['invalid-input', /power, cable/, () => trio.inject({ kind: 'fire' as never })],

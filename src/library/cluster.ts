@@ -2,7 +2,7 @@ import { noteText } from '../analysis/rehearsal-notes';
 import { Simulation } from '../simulation/simulation';
 import type { Language } from '../text/translated';
 import type { World } from '../world/world';
-import { pauseFor, unlessAborted } from './abort';
+import { abortable, pauseFor, unlessAborted } from './abort';
 import type * as Api from './api';
 import {
   ABORT_OPTIONS,
@@ -45,15 +45,10 @@ export class Cluster implements Api.Cluster {
 
   static async create(options: Api.CreateOptions = {}): Promise<Cluster> {
     checkOptions(options, CREATE_OPTIONS);
-    const { signal, language } = options;
-    signal?.throwIfAborted();
+    const source = sourceOf(options);
 
-    // Clusters share the building of a start world, so one caller's signal must not stop it.
-    const pause = pauseFor(signal);
-    const world = await unlessAborted(worldFrom(sourceOf(options), options), signal);
-    if (signal) await pause();
-
-    return new Cluster(new Simulation(world), language);
+    const world = await abortable(() => worldFrom(source, options), options.signal);
+    return new Cluster(new Simulation(world), options.language);
   }
 
   async fork(): Promise<Cluster> {
@@ -113,14 +108,16 @@ export class Cluster implements Api.Cluster {
     checkOptions(options, ABORT_OPTIONS);
 
     const world = await this.#snapshot(options.signal);
-    return (await import('./judge')).judge(world, promise, this.#language, pauseFor(options.signal));
+    const { judge } = await import('./judge');
+    return abortable(() => judge(world, promise, this.#language, pauseFor(options.signal)), options.signal);
   }
 
   async stress(options: Api.StressOptions = {}): Promise<Api.StressReport> {
     checkOptions(options, STRESS_OPTIONS);
 
     const world = await this.#snapshot(options.signal);
-    return (await import('./stress')).stress(world, options, this.#language);
+    const { stress } = await import('./stress');
+    return abortable(() => stress(world, options, this.#language), options.signal);
   }
 
   async save(): Promise<Uint8Array> {

@@ -1,5 +1,8 @@
+import { listUsers } from '../machine/accounts';
+import { findAccount } from '../shell/login';
 import type { Simulation } from '../simulation/simulation';
 import type { RunOptions, RunResult } from './api';
+import { ClusterError, noSuchName } from './cluster-error';
 import { machineNamed, notRunning } from './machines';
 
 export const DEFAULT_TIMEOUT_SECONDS = 3600;
@@ -12,11 +15,16 @@ export async function runCommand(
   simulation: Simulation,
   name: string,
   command: string,
-  { user, stdin, timeoutSeconds = DEFAULT_TIMEOUT_SECONDS }: RunOptions,
+  { user = 'root', stdin, timeoutSeconds = DEFAULT_TIMEOUT_SECONDS }: RunOptions,
 ): Promise<RunResult> {
   const machine = machineNamed(simulation.world, name);
   if (machine.power !== 'running')
     return { stdout: '', stderr: `quorate: ${notRunning(machine)}\n`, exitCode: UNREACHABLE, seconds: 0 };
+
+  if (!findAccount(machine, user)) {
+    const users = listUsers(machine).map((each) => each.name);
+    throw new ClusterError('unknown-name', `${name}: ${noSuchName('user', user, users)}`);
+  }
 
   const start = simulation.world.now;
   const { stdout, stderr, status } = await simulation.command(name, command, {

@@ -55,15 +55,7 @@ export async function stress(
   { pairs, signal }: StressOptions,
   language: Language,
 ): Promise<StressReport> {
-  const pause = pauseFor(signal);
-  const answer = stressWorker();
-  const worker: StressWorker = async (request) => {
-    const answered = await answer(request);
-    await pause();
-    return answered;
-  };
-
-  const results = await runScenarios([worker], world, { pairs });
+  const results = await runScenarios([stressWorker(pauseFor(signal))], world, { pairs });
   if (results.length === 0) throw new ClusterError('not-possible', 'no cluster is running on these machines');
 
   const summary = summarize(results);

@@ -42,7 +42,7 @@ class ShownText extends Collector {
 }
 
 /** What `su` answers to a name that no account has. */
-const noSuchUser = (user: string): string =>
+export const noSuchUser = (user: string): string =>
   `su: user ${user} does not exist or the user entry does not contain all the required fields`;
 
 /** Runs a program without terminal, as the user's login environment has it, to its end. */

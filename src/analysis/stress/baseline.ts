@@ -1,5 +1,6 @@
 import { isReplicationSettling } from '../../agents/ocf/pgsql/settling';
 import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
+import type { Pause } from '../../kernel/runtime';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { worldFacts } from '../facts/world-facts';
@@ -18,6 +19,8 @@ export interface Baseline {
   readonly ruleset: Ruleset;
   /** A cron job, timer or script may act during a recovery, although the cluster waits for nothing. */
   readonly hasJobs?: boolean;
+  /** Awaited between the events of its scenarios, which it can cancel by throwing. */
+  readonly pause?: Pause;
 }
 
 /** A cluster has settled once nothing has happened for this long. */

@@ -60,6 +60,7 @@ export class Fork {
     this.story = new Story(baseline.observation);
     this.expected = baseline.topology.services.filter((service) => this.observer.isWell(service));
     this.#onMoment = onMoment;
+    this.sandbox.runtime.pause = baseline.pause;
     this.sandbox.runtime.onLeave = () => this.look();
   }
 

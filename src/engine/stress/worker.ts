@@ -3,12 +3,13 @@ import { recheck } from '../../analysis/causes/recheck';
 import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
 import { runScenario } from '../../analysis/stress/run';
 import { scenariosOf } from '../../analysis/stress/scenarios';
+import type { Pause } from '../../kernel/runtime';
 import { offerPackages } from '../../programs/families';
 import { searchWorker } from '../../search/worker';
 import type { StressAnswer, StressRequest, StressWorker } from './pool';
 
 /** The worker's side of the pool, in a browser or in Node. It tests one world at a time. */
-export function stressWorker(): StressWorker {
+export function stressWorker(pause?: Pause): StressWorker {
   let baseline: Baseline | undefined;
   const searcher = searchWorker();
 
@@ -16,7 +17,7 @@ export function stressWorker(): StressWorker {
     if ('search' in request) return { searched: await searcher(request.search) };
     if ('world' in request) {
       await offerPackages();
-      baseline = await baselineOf(request.world);
+      baseline = { ...(await baselineOf(request.world)), pause };
       return { scenarios: scenariosOf(baseline, request.options) };
     }
     if (!baseline) throw new Error('a scenario came before its world');
