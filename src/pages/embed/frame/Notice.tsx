@@ -1,7 +1,8 @@
+import type { ReactNode } from 'react';
 import { useMessages } from '../../messages';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { frameMessages } from './messages';
-import { cancelBlocks, useAwaitedMachine } from './run-block';
+import { cancelBlocks, useWait } from './run-block';
 
 /** One line below the panels, for the most urgent thing that there is to say. */
 export function Notice() {
@@ -9,7 +10,7 @@ export function Notice() {
   const t = useMessages(frameMessages);
   const trouble = useSession((session) => session.trouble);
   const notice = useSession((session) => session.notice);
-  const awaited = useAwaitedMachine();
+  const wait = useWait();
 
   if (trouble)
     return (
@@ -20,13 +21,31 @@ export function Notice() {
       />
     );
   if (notice) return <Line text={notice} label={app.close} onClick={() => sessionActions.showNotice(null)} />;
-  return awaited && <Line text={t.waiting(awaited)} label={app.cancel} onClick={cancelBlocks} />;
+  if (!wait) return null;
+
+  return (
+    <Line text={t.waiting(wait.machine)} label={app.cancel} onClick={cancelBlocks}>
+      {wait.skip && (
+        <button type="button" className="bar-button" onClick={wait.skip}>
+          {t.runNow}
+        </button>
+      )}
+    </Line>
+  );
 }
 
-function Line({ text, label, onClick }: { text: string; label: string; onClick: () => void }) {
+interface LineProps {
+  readonly text: string;
+  readonly label: string;
+  readonly onClick: () => void;
+  readonly children?: ReactNode;
+}
+
+function Line({ text, label, onClick, children }: LineProps) {
   return (
     <div className="embed-notice">
       <span role="status">{text}</span>
+      {children}
       <button type="button" className="bar-button" onClick={onClick}>
         {label}
       </button>

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
 import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
 import { embeddingMessages } from './messages';
@@ -17,6 +18,10 @@ const iframeSnippet = (run: string) =>
 export default function Snippets({ run }: { run: string }) {
   const t = useMessages(embeddingMessages);
   const [isOpen, setIsOpen] = useState(false);
+  const isImported = useSession(({ view }) => view.lab?.id.includes('@'));
+
+  // An imported lab is in this browser's storage, which an embedded cluster can't read.
+  if (isImported) return null;
 
   // The page in one file has no site beside it, and an LMS package, which runs in a frame, lacks these files.
   if (!document.querySelector('script[type="module"][src]') || window.frameElement) return null;
