@@ -50,6 +50,8 @@ test('an embedded cluster neither sees nor changes saved work, and replaces it o
 
     await tab.focusTerminal('node1');
     expect(await tab.type('echo *-work', 'node1')).toMatch(file);
+    if (answer === 'Open the cluster')
+      expect(await tab.page.evaluate(() => window.quorate?.screen('node1'))).not.toContain('own-work');
     await tab.page.close();
   }
 });

@@ -11,13 +11,18 @@ export function machineNamed(name: string): string | undefined {
   return names.includes(name) ? name : names.find((each) => name.startsWith(`${each}.`));
 }
 
-/** The machine that the options name, or else the first that isn't the hypervisor. */
+/** Chosen once, so that blocks don't move to another machine when this one leaves the cluster. */
+let first: string | undefined;
+
+/** The machine that the options name, or else the first cluster node, or else the first that isn't the hypervisor. */
 export function firstMachine(): string {
   const { machines } = latestView();
   const names = machineNames({ machines });
+  const node = names.find((name) => entryOf(machines, name)?.cluster);
   const guest = names.find((name) => entryOf(machines, name)?.kind !== 'hypervisor');
 
-  return machineNamed(options.get('machine') ?? '') ?? guest ?? names[0] ?? '';
+  first ??= machineNamed(options.get('machine') ?? '') ?? node ?? guest ?? names[0];
+  return first ?? '';
 }
 
 export const noMachineText = (name: string): string =>

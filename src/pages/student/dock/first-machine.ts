@@ -12,7 +12,8 @@ import { terminalTabId } from './tabs';
 /** The lab's own choice, unless that machine is down, as it may be in a drill. */
 export function firstMachineOf({ lab, machines }: PublicView): string | undefined {
   const guests = machineNames({ machines }).filter((name) => entryOf(machines, name)?.kind === 'guest');
-  const names = [...(lab?.machines ?? []), FIRST_TERMINAL.machine, ...guests, ...Object.keys(machines)];
+  const nodes = guests.filter((name) => entryOf(machines, name)?.cluster);
+  const names = [...(lab?.machines ?? []), FIRST_TERMINAL.machine, ...nodes, ...guests, ...Object.keys(machines)];
   const known = names.flatMap((name) => entryOf(machines, name) ?? []);
   const [first] = known;
   if (first?.power === 'running') return first.name;

@@ -4,6 +4,7 @@ import { prepareWorld } from '../../shared/state/entry';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
+import { forgetScreens } from '../../shared/terminals/pool';
 import { differenceMessages } from './difference-messages';
 
 /** Browsers and chat applications truncate longer URLs. */
@@ -46,7 +47,11 @@ export async function shareRun(): Promise<void> {
 /** Replays a run from a shared link. */
 export async function openSharedRun(run: string): Promise<void> {
   setStatus('playing');
-  const { error, print, difference } = await prepareWorld(() => engine().ask('replay', { run }));
+  const { error, print, difference } = await prepareWorld(async () => {
+    const answer = await engine().ask('replay', { run });
+    if (answer.error === null) forgetScreens();
+    return answer;
+  });
   const notice = difference ? differenceMessages[useSettings.getState().language].notice(difference) : null;
   sessionActions.showNotice(notice);
   // Drop the link from the URL, so that a reload resumes the work instead of replaying.
