@@ -54,7 +54,7 @@ export type CopyDisk =
 export interface Order {
   readonly id: string;
   readonly number: number | null;
-  /** Absent from the customers' own orders. */
+  /** Absent from the customers' own orders, until a user edits one. */
   readonly item?: string;
   readonly outcome: 'confirmed' | 'waiting' | 'unconfirmed';
   readonly server?: string;

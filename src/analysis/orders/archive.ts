@@ -14,7 +14,8 @@ const BATCH = 20;
 const BACKLOG_MAX = 600;
 const LOST_LISTED_MAX = 600;
 
-const isOwn = ({ item }: Order) => item === undefined;
+/** What a user has written has no server, and what a user has edited has an item. */
+const isOwn = ({ server, item }: Order) => server !== undefined && item === undefined;
 
 /** Nothing is archived while the copies differ, so the customers have to pause at some point. */
 export const isBacklogFull = ({ orders }: Customers): boolean =>

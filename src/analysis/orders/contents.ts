@@ -85,6 +85,20 @@ export function orderTablesIn(directory: Inode | undefined): { database: string;
     .filter(({ path }) => inodeAt(directory, path));
 }
 
+function tablePathIn(directory: Inode | undefined, place: OrderPlace): string | undefined {
+  if (place.kind === 'files') return undefined;
+  if (place.kind === 'mysql') return `${place.database}/${ORDERS}.ibd`;
+  return orderTablesIn(directory).find(({ database }) => database === place.database)?.path;
+}
+
+/** Whether a user has made or altered the table. The customers' own has nothing but a plain `id`. */
+export function hasForeignTable(place: OrderPlace, directory: Inode | undefined): boolean {
+  const path = tablePathIn(directory, place);
+  const file = path === undefined ? undefined : inodeAt(directory, path);
+  const table = file?.kind === 'file' ? tableOf(file) : undefined;
+  return table?.columns.some(({ name, isCounted }) => name !== 'id' || isCounted) ?? false;
+}
+
 /** Undefined if the table's file is corrupt. Like SELECT, it leaves out the commits that are `waiting`. */
 export function contentsOf(
   place: OrderPlace,
@@ -94,10 +108,7 @@ export function contentsOf(
   if (directory?.kind !== 'directory') return EMPTY;
   if (place.kind === 'files') return filesIn(directory);
 
-  const path =
-    place.kind === 'mysql'
-      ? `${place.database}/${ORDERS}.ibd`
-      : orderTablesIn(directory).find(({ database }) => database === place.database)?.path;
+  const path = tablePathIn(directory, place);
   const file = path === undefined ? undefined : inodeAt(directory, path);
   if (file?.kind !== 'file') return EMPTY;
 

@@ -30,11 +30,6 @@ const NO_SERVICE: Translated = {
   en: 'Customers need a running service with a file system or a database.',
 };
 
-const NO_DATABASE: Translated = {
-  ko: '관리자 계정으로 주문용 데이터베이스(customers)를 만들 수 없습니다.',
-  en: 'The database for the orders (customers) could not be created with the administrator’s account.',
-};
-
 export const canTakeOrders = (observation: Observation): boolean => findShop(observation) !== undefined;
 
 function store(copy: WorldCopy, customers: Customers): void {
@@ -71,7 +66,7 @@ export function startCustomers(copy: WorldCopy): Translated | undefined {
 
   const sessions = shop ? openSessions(copy, observation, shop) : [];
   if (!shop || sessions.length === 0) return NO_SERVICE;
-  if (!sessions.some((session) => 'client' in session)) return NO_DATABASE;
+  if (sessions.every((session) => 'untried' in session)) return sessions[0]?.untried;
 
   store(copy, playRound(copy, newCustomers(shop, now)));
   return undefined;

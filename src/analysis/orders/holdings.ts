@@ -98,7 +98,7 @@ export function holdingsOf(world: World, { place, copies }: OrderLedger): readon
 }
 
 export const isOnEveryCopy = (holdings: readonly Holding[], id: string): boolean =>
-  holdings.every(({ written, unreadable }) => !unreadable && written?.has(id));
+  holdings.length > 0 && holdings.every(({ written, unreadable }) => !unreadable && written?.has(id));
 
 export const cacheWith = (holdings: readonly Holding[], id: string): Cache | undefined =>
   holdings.flatMap(({ caches }) => caches).find(({ contents }) => contents.has(id));

@@ -25,17 +25,18 @@ function unlistedOrders(orders: readonly Order[], holdings: readonly Holding[]):
   return found;
 }
 
-/** A shell creates a file before it fills it, and a receipt has no number until its row is seen. */
+/** A shell creates a file before it fills it, a user can edit a customer's, and a receipt's number is in its row. */
 function completed(order: Order, holdings: readonly Holding[]): Order {
-  if (order.item !== '' && order.number !== null) return order;
+  if (order.item && order.number !== null) return order;
 
-  const found = holdings
+  const versions = holdings
     .flatMap(({ written, unreadable, caches }) => [
       ...caches.map(({ contents }) => contents),
       unreadable ? undefined : written,
     ])
-    .map((contents) => contents?.get(order.id))
-    .find((each) => each !== undefined);
+    .flatMap((contents) => contents?.get(order.id) ?? []);
+
+  const found = versions.find(({ item }) => item !== undefined) ?? versions[0];
   return found && (found.item !== order.item || found.number !== order.number) ? { ...order, ...found } : order;
 }
 

@@ -26,23 +26,27 @@ export function checkAnswer(order: Order, sessions: readonly OrderSession[]): Or
 
   const session = sessions.find(({ server, connection }) => server === order.server && connection === order.connection);
   const isOpen = session && !order.loss;
-  if (isOpen && !session.isComplete(order.id)) return order;
+  if (isOpen && !session.finishWrite(order.id)) return order;
   return { ...order, outcome: isOpen ? 'confirmed' : 'unconfirmed', connection: undefined };
 }
 
-function freeNumber(copy: WorldCopy, customers: Customers): number {
+function freeNumber(copy: WorldCopy, customers: Customers, { client, server }: OrderSession): number {
   const holdings = holdingsOf(copy.world, customers);
-  const isTaken = (id: string) => isAnywhere(holdings, id) || customers.orders.some((order) => order.id === id);
+  // A link or a directory is no order, but its name is taken.
+  const names = customers.place.kind === 'files' ? client.read(server) : null;
+  const isTaken = (id: string) =>
+    names?.includes(id) || isAnywhere(holdings, id) || customers.orders.some((order) => order.id === id);
 
   let number = customers.nextNumber;
   while (isTaken(String(number))) number++;
   return number;
 }
 
-function placeOrder(copy: WorldCopy, customers: Customers, { server, client, connection }: OrderSession): Customers {
+function placeOrder(copy: WorldCopy, customers: Customers, session: OrderSession): Customers {
+  const { server, client, connection } = session;
   if (customers.orders.some((order) => order.outcome === 'waiting' && order.server === server)) return customers;
 
-  const number = freeNumber(copy, customers);
+  const number = freeNumber(copy, customers, session);
   const id = String(number);
   const time = copy.world.now;
   const result = client.write(id, server);

@@ -1,16 +1,19 @@
 /** Chooses the service that takes orders, and opens the judge's clients on the nodes that offer it. */
 import { entryOf } from '../../kernel/records';
-import { parentPath, peekInode } from '../../machine/files';
+import { parentPath, peekInode, volumeAt } from '../../machine/files';
 import { type ClientSession, type ClientTable, clientFor, type Untried, type WorldCopy } from '../../network/clients';
 import { fileSession, mountAt } from '../../servers/clients/files';
 import { serversOn } from '../../servers/sql/server';
+import { writeBack } from '../../storage/cache';
+import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { Customers, DataCopy } from '../../world/orders';
+import type { World } from '../../world/world';
 import { defaultPort, socketsOf } from '../judge/listeners';
 import type { Observation, ServiceState } from '../judge/observe';
 import { storageAt } from '../judge/request';
 import { directoriesOf } from '../judge/services';
-import { ORDERS, orderTablesIn, orderText } from './contents';
+import { hasForeignTable, ORDERS, orderTablesIn, orderText } from './contents';
 import { copiesOf } from './copies';
 
 export type Shop = Pick<Customers, 'service' | 'place'>;
@@ -20,13 +23,23 @@ export interface OrderSession {
   readonly client: ClientSession;
   /** Changes when the mount or the server process does. */
   readonly connection: string;
-  /** Whether a write that had to wait has been completed. */
-  isComplete(id: string): boolean;
+  /** Carries on with a write that had to wait, and tells whether it is done. */
+  finishWrite(id: string): boolean;
 }
 
 const TABLE: ClientTable = { database: 'customers', name: ORDERS, keyType: 'integer' };
 const FILES = { folder: ORDERS, prefix: '', contentOf: orderText };
 const DIALECTS = ['postgres', 'mysql'] as const;
+
+const NO_DATABASE: Translated = {
+  ko: '관리자 계정으로 주문용 데이터베이스(customers)를 만들 수 없습니다.',
+  en: 'The database for the orders (customers) could not be created with the administrator’s account.',
+};
+
+const FOREIGN_TABLE: Translated = {
+  ko: 'customers 데이터베이스에 직접 만들거나 수정한 orders 테이블이 있습니다. 이 테이블에는 주문을 기록하지 않습니다.',
+  en: 'The database customers has an orders table of your own. Customers don’t write to it.',
+};
 
 function shopsOf({ world }: Observation, { service, holders }: ServiceState): Shop[] {
   const holder = entryOf(world.machines, holders[0] ?? '');
@@ -73,12 +86,21 @@ function serversOf(observation: Observation, { service }: Shop): Machine[] {
 
 function openFiles(copy: WorldCopy, { place }: Shop, { name }: Machine): OrderSession[] {
   const directory = parentPath(place.directory);
-  const volume = () => mountAt(entryOf(copy.world.machines, name) as Machine, directory)?.volume;
-  if (!volume()) return [];
+  const machineIn = (world: World) => entryOf(world.machines, name) as Machine;
+  const mount = mountAt(machineIn(copy.world), directory);
+  if (!mount) return [];
 
   const client = fileSession(copy, directory, FILES);
-  const isComplete = (id: string) => !volume()?.dirty && !volume()?.failure && !!client.read(name)?.includes(id);
-  return [{ server: name, client, connection: String(volume()?.id), isComplete }];
+  const finishWrite = (id: string) => {
+    if (!client.read(name)?.includes(id)) return false;
+
+    // A blocked fsync returns when the disk answers, long before the kernel's own writeback is due.
+    copy.transact((world) => writeBack({ world, machine: machineIn(world), device: mount.device }));
+
+    const { dirty, failure } = volumeAt(machineIn(copy.world), directory) ?? {};
+    return !dirty && !failure;
+  };
+  return [{ server: name, client, connection: String(mount.volume.id), finishWrite }];
 }
 
 function openTable(copy: WorldCopy, shop: Shop, server: Machine, observation: Observation): (OrderSession | Untried)[] {
@@ -87,6 +109,7 @@ function openTable(copy: WorldCopy, shop: Shop, server: Machine, observation: Ob
   );
   const socket = server.network.sockets.find(({ pid, protocol }) => pid === instance?.pid && protocol === 'tcp');
   if (!socket) return [];
+  if (hasForeignTable(shop.place, peekInode(server, shop.place.directory))) return [{ untried: FOREIGN_TABLE }];
 
   // An address that two nodes have leads to only one of them, so each side's customers then use its local socket.
   const entrance = addressOf(observation, shop.service);
@@ -95,10 +118,10 @@ function openTable(copy: WorldCopy, shop: Shop, server: Machine, observation: Ob
   const target = { server, socket, address, clients, ...storageAt('', []) };
 
   return (clientFor(socket)?.open?.(copy, target, TABLE) ?? []).map((client) => {
-    if (!('write' in client)) return client;
+    if (!('write' in client)) return { untried: NO_DATABASE };
 
-    const isComplete = (id: string) => !!client.read(server.name)?.includes(id);
-    return { server: server.name, client, connection: `${server.boot}:${socket.pid}`, isComplete };
+    const finishWrite = (id: string) => !!client.read(server.name)?.includes(id);
+    return { server: server.name, client, connection: `${server.boot}:${socket.pid}`, finishWrite };
   });
 }
 

@@ -29,7 +29,8 @@ export function sceneViewOf(world: World, earlier: readonly World[] = [], trials
     mechanism: mechanismOf(world, machines),
     roles: serverRolesOf(world),
     disks: disksOf(world),
-    orders: ordersOf(world),
+    // A lab that was made from a world with customers has their ledger, but nothing keeps it up to date.
+    orders: world.lab ? null : ordersOf(world),
     faults: world.faults,
     blocks: projector.blocks(world),
   };

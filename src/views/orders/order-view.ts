@@ -25,14 +25,10 @@ export interface CopyView {
   readonly kind: 'mirror' | 'shared' | 'local';
   /** The machine that has or serves the disk. */
   readonly machine: string;
-  /** The id of a shared disk's `DiskView`. */
-  readonly disk?: string;
   /** Why no command could read it now. Its contents are then unknown, and its lists are empty. */
   readonly unreadable?: 'off' | 'syncing' | 'damaged' | 'missing';
   /** The ids of the orders on the disk, oldest first. */
   readonly written: readonly string[];
-  /** Those of them that every other copy is known to lack, which discarding this one would lose. */
-  readonly onlyHere: readonly string[];
   /** The machines that have it mounted. `cached`: orders that one has in memory, but the disk lacks. */
   readonly users: readonly { readonly machine: string; readonly cached: readonly string[] }[];
 }

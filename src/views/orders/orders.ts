@@ -9,6 +9,7 @@ import type { CopyView, CostsView, OrderState, OrdersView, OrderView } from './o
 function stateOf({ id, outcome, isArchived, loss, pendingLoss }: Order, holdings: readonly Holding[]): OrderState {
   if (outcome !== 'confirmed') return outcome;
   if (isArchived) return 'safe';
+  if (holdings.length === 0) return 'unknown';
 
   const readable = holdings.filter(({ unreadable }) => !unreadable);
   const holders = readable.filter(({ written }) => written?.has(id));
@@ -23,24 +24,18 @@ function orderView(order: Order, holdings: readonly Holding[]): OrderView {
   return { id, number, item, state, server, time, loss: state === 'lost' ? loss : undefined };
 }
 
-function copyView(holding: Holding, holdings: readonly Holding[], orders: readonly Order[]): CopyView {
+function copyView(holding: Holding, orders: readonly Order[]): CopyView {
   const { copy, unreadable, caches } = holding;
   const shown = unreadable ? [] : orders;
   const written = shown.filter(({ id }) => holding.written?.has(id));
   const unwritten = shown.map(({ id }) => id).filter((id) => !holding.written?.has(id));
 
-  const others = holdings.filter((other) => other !== holding);
-  const isOnlyHere = ({ id, isArchived }: Order) =>
-    !isArchived && others.every((other) => !other.unreadable && !other.written?.has(id));
-
   return {
     id: copy.id,
     kind: copy.kind,
     machine: copy.machine,
-    disk: copy.kind === 'shared' ? copy.id : undefined,
     unreadable,
     written: written.map(({ id }) => id),
-    onlyHere: written.filter(isOnlyHere).map(({ id }) => id),
     users: caches.map(({ machine, contents }) => ({ machine, cached: unwritten.filter((id) => contents.has(id)) })),
   };
 }
@@ -85,7 +80,7 @@ function viewOf(ledger: OrderLedger | Customers, holdings: readonly Holding[]): 
     isBacklogFull: customers?.isRunning && isBacklogFull(customers),
     place: place.kind === 'files' ? place.directory : `${place.database}.${ORDERS}`,
     command: commandFor(place),
-    copies: holdings.map((holding) => copyView(holding, holdings, ledger.orders)),
+    copies: holdings.map((holding) => copyView(holding, ledger.orders)),
     orders,
     attempts: customers?.attempts ?? [],
     costs: costsOf(ledger, customers, orders),

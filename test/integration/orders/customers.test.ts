@@ -9,13 +9,16 @@ const DIRECTORY = '/var/www/html/orders';
 const SPLIT = `wait# 10\n${UNFENCE}\n${CUT}\nwait# 40`;
 const DISCARD = 'drbdadm connect --discard-my-data r0';
 
+const psql = (sql: string) => `su - postgres -c "psql customers -Atc '${sql}'"`;
+
 const orderOf = (shop: Simulation, id = '') => viewOf(shop).orders.find((order) => order.id === id);
 
 describe('losses', () => {
   test('a discarded side loses its orders to that command, and they return when they are copied back', async () => {
     const shop = await openShop(await clusterOf('drbd'), SPLIT);
     stopCustomers(shop.runtime);
-    const onlyOnNode2 = viewOf(shop).copies[1]?.onlyHere ?? [];
+    const [first, second] = viewOf(shop).copies;
+    const onlyOnNode2 = second?.written.filter((id) => !first?.written.includes(id)) ?? [];
     expect(onlyOnNode2.length).toBeGreaterThan(3);
 
     await type(
@@ -74,6 +77,22 @@ describe('customers', () => {
     expect(viewOf(reloaded)).toEqual(viewOf(shop));
   });
 
+  test('an order waits no longer than sync does when replication is cut', async () => {
+    const shop = await openShop(await clusterOf('drbd'), 'wait# 1');
+    await type(
+      shop,
+      'node1-2# iptables -I INPUT -p tcp --dport 7788 -j DROP; iptables -I OUTPUT -p tcp --dport 7788 -j DROP\nwait# 2.5',
+    );
+    const [waiting] = idsIn(viewOf(shop), 'waiting');
+
+    const fork = Simulation.ofFork(shop.world);
+    await fork.command('node1', 'sync');
+    const nextRound = fork.world.now + 3000;
+
+    await shop.runtime.run(nextRound);
+    expect(orderOf(shop, waiting)?.state).toBe('at-risk');
+  });
+
   test('a fork gets no orders, and its view stays the same object', async () => {
     const shop = await openShop(await clusterOf('drbd'));
     const before = viewOf(shop);
@@ -84,9 +103,32 @@ describe('customers', () => {
   });
 
   test('they never overwrite or archive a file of the user', async () => {
-    const shop = await openShop(await startWorld('after-mirror-service', 1), 'wait# 200');
+    const script = `node1# cd ${DIRECTORY}; echo edited > 1002; echo order 7 > 7; echo linked > ../mine; ln -s ../mine 1005; mkdir 1006
+wait# 200`;
+    const shop = await openShop(await startWorld('after-mirror-service', 1), script);
     expect(viewOf(shop).costs.archived).toBeGreaterThan(0);
-    expect((await shop.command('node1', `cat ${DIRECTORY}/1001`)).stdout).toBe('2 chairs for Han\n');
+
+    const { stdout } = await shop.command('node1', `cd ${DIRECTORY}; cat 1001 1002 7 1005`);
+    expect(stdout).toBe('2 chairs for Han\nedited\norder 7\nlinked\n');
+  });
+
+  test('they never archive a row of the user', async () => {
+    const script = `node1# ${psql('INSERT INTO orders VALUES (7)')}\nwait# 200`;
+    const shop = await openShop(await clusterOf('postgres'), script);
+
+    expect(viewOf(shop).costs.archived).toBeGreaterThan(0);
+    expect((await shop.command('node1', psql('SELECT id FROM orders WHERE id < 1002'))).stdout).toBe('7\n');
+  });
+
+  test('they leave alone a table of the user that has the name of theirs', async () => {
+    const shop = Simulation.ofFork(await clusterOf('postgres'));
+    await type(
+      shop,
+      `node1# su - postgres -c 'createdb customers'; ${psql('CREATE TABLE orders (id int, item text)')}`,
+    );
+
+    expect(startCustomers(shop.runtime)?.en).toMatch(/table of your own/);
+    expect((await shop.command('node1', psql('SELECT count(*) FROM orders'))).stdout).toBe('0\n');
   });
 
   test('they say why they cannot start, and change nothing', async () => {

@@ -47,7 +47,6 @@ export default memo(function Orders({ orders, canStartCustomers, setCustomers, e
   const fair = FAIR_ROOM[side];
   const zoom = room ? clamp(Math.min(room.width / fair.width, room.height / fair.height), 1, ZOOM_MAX) : 1;
   const height = room && side === 'beside' ? room.height / zoom - HEIGHT.rest : 0;
-  const archived = orders?.costs.archived;
   return (
     <section
       className={styles.shelf}
@@ -57,10 +56,7 @@ export default memo(function Orders({ orders, canStartCustomers, setCustomers, e
       aria-label={t.title}
     >
       <div className={styles.head}>
-        <p>
-          {orders ? <b title={orders.place}>{t.place(orders.place)}</b> : t.invitation}
-          {!!archived && <span>{t.archived(archived)}</span>}
-        </p>
+        <p>{orders ? <b title={orders.place}>{t.place(orders.place)}</b> : t.invitation}</p>
         {toggle}
       </div>
       {orders && <Contents view={orders} epoch={epoch} asList={!room} height={height} />}
@@ -94,6 +90,7 @@ function Contents({ view, epoch, asList, height }: ContentsProps) {
         <DiskRows rows={rows} lines={lines} selected={selected} select={select} />
       )}
       {hasReusedNumbers([...shown]) && <p>{t.reusedNumbers}</p>}
+      {view.costs.archived > 0 && <p>{t.archived(view.costs.archived)}</p>}
       {view.isBacklogFull && <p>{t.backlogFull}</p>}
       <p className={styles.unconfirmedNote}>{t.unconfirmedNote}</p>
       <Costs costs={view.costs} />

@@ -14,7 +14,6 @@ export const copyOn = (machine: string, orders: readonly OrderView[], part: Part
   kind: 'mirror',
   machine,
   written: idsOf(orders),
-  onlyHere: [],
   users: [],
   ...part,
 });
