@@ -3,3 +3,6 @@ export const APPENDIX_HEADINGS = {
   system: { ko: '시스템', en: 'The system' },
   grading: { ko: '채점', en: 'Grading' },
 };
+
+export const withoutAppendix = (english: string): string =>
+  english.split(`\n## ${APPENDIX_HEADINGS.system.en}\n`)[0] ?? '';

@@ -1,4 +1,5 @@
 import { ANSWER_KEY, TASK_KEY } from '../../drills/lab-files';
+import { withoutAppendix } from '../../drills/tasks/appendix-headings';
 import { Catalogue, type LabSource, type LoadedLab } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
@@ -71,7 +72,7 @@ function displayOf(lab: Lab): LabDisplay {
     hasChallenge: lab.challenge !== null,
     downloads: lab.handouts.flatMap(({ from, machine }) => (machine === undefined ? from : [])),
     ...(ANSWER_KEY in lab.files && { isDrill: true }),
-    ...(TASK_KEY in lab.files && { hasTasks: true }),
+    ...(TASK_KEY in lab.files && { hasTasks: true, requests: withoutAppendix(lab.files['en.md'] ?? '') }),
     findsCauses: lab.findsCauses,
     without: { hints: !lab.hasHints && !lab.findsCauses, exam: lab.exam.length === 0 },
   };

@@ -74,6 +74,8 @@ export interface LabDisplay {
   readonly isDrill?: boolean;
   /** It is a drawn task or exam. */
   readonly hasTasks?: boolean;
+  /** What its tasks ask for, in English. The topology keeps the resources that this names in sight. */
+  readonly requests?: string;
   /** The cause of a failed test can be looked for. */
   readonly findsCauses?: boolean;
   readonly without?: { readonly hints: boolean; readonly exam: boolean };

@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
+import { withoutAppendix } from '../../../src/drills/tasks/appendix-headings';
 import { codeOfTask } from '../../../src/drills/tasks/code';
 import { labOfTaskCode } from '../../../src/drills/tasks/link';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
+import type { LabView } from '../../../src/engine/view';
 import type { Fault } from '../../../src/faults/fault';
 import { injectFault } from '../../../src/faults/inject';
 import { readLab } from '../../../src/lab/format/read-lab';
 import { labWorld } from '../../../src/lab/worlds/lab-world';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { isPromotedTwice } from '../../../src/pages/shared/state/health';
+import { chipsOn } from '../../../src/pages/student/topology/chips';
 import { cutsOn } from '../../../src/pages/student/topology/cuts';
 import { controllerOfShot } from '../../../src/pages/student/topology/fence-controllers';
 import { unitOf } from '../../../src/pages/student/topology/layout/layout';
@@ -30,6 +33,16 @@ test.each(['nfs-clients', 'second-link'])('the task %s has all its cables drawn'
 
   expect(roomOf(view).switches.length).toBeGreaterThan(2);
   expect(undrawnCables(view, roomOf(view))).toEqual([]);
+});
+
+test('the resources that a task names are told from the others', async () => {
+  const lab = readLab(null, labOfTaskCode(codeOfTask('failure-response', 1)));
+  const scene = (await watch(labWorld(lab, 1, async () => lab))).view();
+  const view = { ...scene, lab: { requests: withoutAppendix(lab.files['en.md'] ?? '') } as LabView };
+
+  const chips = Object.keys(view.machines).flatMap((machine) => chipsOn(view, machine, null).chips);
+  const named = chips.flatMap((chip) => [chip, ...chip.members]).filter(({ isNamed }) => isNamed);
+  expect(named.map(({ label }) => label).join()).toMatch(/^(tape-writer|settlement|journal-writer)$/);
 });
 
 test('a machine keeps its cables when others form a cluster', async () => {

@@ -14,10 +14,12 @@ import { DETAIL } from './room/detail';
 const isHelper = ({ resource, members }: Chip) =>
   resource.isFenceDevice || members.some((member) => member.resource.agent?.endsWith(':booth-site'));
 
-function detailOf(chip: Chip, isMember: boolean, selected: string | null): number {
+function detailOf(chip: Chip, isMember: boolean, isFirst: boolean, selected: string | null): number {
   if (isPinned(chip, selected)) return DETAIL.trouble;
+  if (chip.isNamed) return DETAIL.namedResource;
   if (isMember) return DETAIL.groupMember;
-  return isHelper(chip) ? DETAIL.helper : DETAIL.resource;
+  if (isHelper(chip)) return DETAIL.helper;
+  return isFirst ? DETAIL.trouble : DETAIL.resource;
 }
 
 interface ChipProps {
@@ -58,11 +60,7 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
         !managed && 'is-unmanaged',
         id === selectedResource && 'is-selected',
       )}
-      data-detail={
-        (isTwice && !isMember) || (isFirst && !isHelper(chip))
-          ? DETAIL.trouble
-          : detailOf(chip, isMember, selectedResource)
-      }
+      data-detail={isTwice && !isMember ? DETAIL.trouble : detailOf(chip, isMember, isFirst, selectedResource)}
       data-counted={chip.label}
       data-slide={isMember ? undefined : chip.key}
       data-place={machine ?? ''}

@@ -14,6 +14,8 @@ export interface Chip {
   readonly state: ChipState;
   /** It has failed, and the cluster believes that it is running. */
   readonly isUnnoticed: boolean;
+  /** The open task names it, or a part of it. */
+  readonly isNamed: boolean;
   readonly managed: boolean;
   readonly label: string;
   readonly members: readonly Chip[];
@@ -36,8 +38,11 @@ function chipOf(view: PublicView, resource: ResourceView, machine: string | null
     view.mechanism.unnoticed.some(
       (each) => each.kind === 'failure' && each.machine === machine && ids.includes(each.resource),
     );
+  const words: readonly string[] = view.lab?.requests?.match(/[\w-]+/g) ?? [];
+
   return {
     isUnnoticed,
+    isNamed: words.some((word) => ids.includes(word)),
     key: place && (isInstance || place !== resource.places[0]) ? `${resource.id} ${machine}` : resource.id,
     resource,
     machine,
@@ -73,6 +78,6 @@ export function chipsOn(
     .filter(({ resource, state }) => !resource.isFenceDevice || state !== 'lost')
     .sort((a, b) => Number(a.resource.isFenceDevice) - Number(b.resource.isFenceDevice));
 
-  const chips = all.filter((chip, at) => at < CHIPS_MAX || isPinned(chip, selected));
+  const chips = all.filter((chip, at) => at < CHIPS_MAX || chip.isNamed || isPinned(chip, selected));
   return { chips, omitted: all.length - chips.length };
 }

@@ -115,7 +115,16 @@ function PartitionVotes({ island: { partition, isContinued }, isBrief }: { islan
   const names = members.map(({ name }) => name).join(', ');
   const word = look === 'is-split' ? t.splitBrain : belief.quorate ? t.quorate : t.inquorate;
   const full = `${word} · ${t.votes(belief.votes, belief.expectedVotes)}`;
-  const text = isBrief ? `${word} ${belief.votes}/${belief.expectedVotes}` : full;
+  // Both sides of a split brain say the same, so their names matter more than their votes.
+  const brief = (
+    <>
+      {word}
+      <span
+        data-detail={look === 'is-split' ? DETAIL.reason : undefined}
+      >{` ${belief.votes}/${belief.expectedVotes}`}</span>
+    </>
+  );
+  const text = isBrief ? brief : full;
   return (
     <p
       className={`hull-label ${look}`}

@@ -46,7 +46,7 @@ export function Resources({
   return (
     <>
       {chips.map((chip, at) => (
-        <ResourceChip key={chip.key} chip={chip} isFirst={at === 0} />
+        <ResourceChip key={chip.key} chip={chip} isFirst={at === 0 && !chips.some(({ isNamed }) => isNamed)} />
       ))}
       {unlisted.length > 0 && (
         <Tag tone="danger" detail="timer">

@@ -12,9 +12,10 @@ export const DETAIL = {
   resource: 8,
   resourceState: 9,
   fault: 10,
-  trouble: 11,
-  timer: 12,
-  state: 13,
+  namedResource: 11,
+  trouble: 12,
+  timer: 13,
+  state: 14,
 } as const;
 
 const rankOf = (element: HTMLElement) => Number(element.dataset.detail);
