@@ -30,8 +30,8 @@ interface Ladder {
   readonly branch: Branch;
   /** The newest undo step when it was made. A newer one means that the student has changed something. */
   readonly change: unknown;
-  /** The result of the test that it explains. */
-  readonly exam: unknown;
+  /** The latest test's result, as of the work that it explains. */
+  exam: unknown;
   readonly withholdsRepair: boolean;
   /** The id under which its causes are recorded, if it is about a goal of finished work. */
   readonly work?: string;
@@ -298,9 +298,11 @@ export class Explainer implements ExplainerPort {
     const isMet = (id: string) =>
       labSession.view?.verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
     for (const [goal, ladder] of this.#ladders) {
-      // A cause stays while its repair is typed. A mere pointer to what to look at goes with the next change.
+      if (goal !== TEST_HINTS && !this.#isStale(ladder)) ladder.exam = persistence.exam;
+
+      // A cause stays while its repair is typed, until that is tested. A mere pointer goes with the next change.
       const isSpent = this.#isStale(ladder) && (ladder.shown === 1 || isMet(goal));
-      const isOver = goal === TEST_HINTS ? ladder.exam !== persistence.exam : isSpent;
+      const isOver = ladder.exam !== persistence.exam || (goal !== TEST_HINTS && isSpent);
       const isWithheld = isResultSubject(goal) && !offersCauses(this.engine);
       const isSuperseded = goal === WORK_HINTS && this.engine.world.lab?.handedIn;
       if (!isOver && !isWithheld && !isSuperseded && ladder.branch === timeline.log.branch) continue;

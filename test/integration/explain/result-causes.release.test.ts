@@ -97,3 +97,24 @@ test('a class’s exam names the line that was graded, but neither gives nor sto
   await expect.poll(stored).toMatchObject([{ isFinal: true, explanation: { cards: hint?.cards } }]);
   expect(JSON.stringify(await stored())).not.toMatch(/Try |repair|interval=(?!80s)/i);
 });
+
+test('a cause stays while its repair is typed, and goes once the changed work is tested', PATIENT, async () => {
+  const { engine, type } = await openSession('first-cluster', () => {});
+  onTestFinished(() => engine.close());
+  const hints = () => publicViewOf(engine).lab?.hints ?? [];
+  const failTest = () => engine.recordExam({ passed: false, faults: [] });
+
+  const asked = showHint(engine, causesOfGoal(engine.labSession.lab?.goals[0]?.id ?? ''), 1);
+  await expect.poll(() => hints().at(-1)?.progress, PATIENT).toBeDefined();
+  engine.explainer?.receive(1, { explanation: null, isFinal: true });
+  await asked;
+
+  failTest();
+  expect(hints()).toHaveLength(2);
+
+  await type('node1', 'touch changed\r');
+  expect(hints().at(-1)).toMatchObject({ step: 1, isStale: true });
+
+  failTest();
+  expect(hints()).toEqual([]);
+});
