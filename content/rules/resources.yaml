@@ -71,6 +71,11 @@ property:
     ko: "`{name}` 옵션은 파라미터이므로 `meta` 앞에 씁니다. 메타 속성으로는 효과가 없습니다."
     en: "`{name}` is a parameter, so it goes before `meta`. As a meta attribute it has no effect."
 
+  - key: (meta|parameter|op|default|property) **
+    when: wrong-scope
+    ko: Pacemaker는 옵션을 어느 자리에 쓰든 저장하지만, `{option}` 옵션은 정해진 자리에서만 읽습니다.
+    en: Pacemaker stores an option wherever you put it, but reads `{option}` only where it belongs.
+
   - key: (meta|op) **
     when: default-overridden
     ko: 기본값은 값이 없는 곳에만 적용되는데, `{resource}` 리소스에는 자체 값이 있습니다.

@@ -1,7 +1,6 @@
 /** Puts a finding into words. */
 
 import type { Command } from '../analysis/diagnosis/cause';
-import { shortened } from '../lab/grading/quoted-command';
 import type { Translated } from '../text/translated';
 import { joined } from '../text/translated';
 import { addedStep } from './added-step';
@@ -213,9 +212,7 @@ function reuseOf({ line, word, replaced, disagreesWith }: Edit): Quote[] {
 /** The first command from a position on that has changed something. Undo knows no others. */
 function undoPoint({ played }: Replay, from: number): Command | undefined {
   const first = played.slice(from).find(({ line, hasEffect }) => hasEffect && isCommand(line))?.line.source;
-  return from >= 0 && first
-    ? { machine: first.machine, text: shortened(first.text.split('\n', 1)[0] as string) }
-    : undefined;
+  return from >= 0 && first ? { machine: first.machine, text: first.text.split('\n', 1)[0] as string } : undefined;
 }
 
 /** The first remaining step that does something. */

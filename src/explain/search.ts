@@ -4,6 +4,7 @@ import type { Confirm } from './confirmation';
 import type { Candidates } from './edits/candidates';
 import { applyEdit, type Edit, newLinesOf } from './edits/edit';
 import { doubtfulParts, isAddition, withoutBlamed, withoutLines } from './edits/smaller';
+import { editsOfLaterAttempt } from './edits/superseded';
 import { isTypo } from './edits/tokens';
 import {
   failsSlowly,
@@ -84,6 +85,10 @@ export class Search {
   async #single(edit: Edit): Promise<Finding | null> {
     const finding = await this.#try(edit);
     if (!finding) return null;
+
+    const later = editsOfLaterAttempt(edit, this.work, finding.replay);
+    if (later.length > 0) return this.#firstProved(later);
+
     const other = await this.#eitherSide(edit, finding);
     return other ?? (await this.#proved(finding)) ?? (await this.#rewrite(edit));
   }

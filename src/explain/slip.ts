@@ -98,7 +98,10 @@ async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Account 
   );
   const [first] = facts;
   const stated = { fact: factText(facts), wanted: facts.map(reversed), look: first && lookFor(world, first) };
-  return { ...cause, blames: [{ ...blame, ...stated, ...error }] };
+
+  // Such work is explained once it is handed in, when Undo no longer takes back a command.
+  const isFinal = work.lab.gradeAfterRestart || world.lab?.handedIn;
+  return { ...cause, undoBefore: isFinal ? undefined : cause.undoBefore, blames: [{ ...blame, ...stated, ...error }] };
 }
 
 /** Lines don't hold all of a session, such as two terminals at work at once. If that mattered, a cause could be false. */

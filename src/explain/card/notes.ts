@@ -24,8 +24,13 @@ export const NOTES = {
   afterRepair: ({ en, ko }: Translated) => ({ ko: `고치고 나면 ${ko}.`, en: `After the repair, ${en}.` }),
   /** `name` is a command's verb, or the file that it edits. */
   step: (name: string, on: string) => ({
-    ko: `${on && `${on}에서 `}\`${name}\` ${name.startsWith('/') ? '파일을 편집해' : '명령으로'} 고칠 수 있습니다.`,
+    ko: `고치는 방법에는 ${on && `${on}의 `}\`${name}\` ${name.startsWith('/') ? '파일 편집' : '명령'}이 들어 있습니다.`,
     en: `The repair ${name.startsWith('/') ? 'edits' : 'uses'} \`${name}\`${on && ` on ${on}`}.`,
+  }),
+  untraced: { ko: '어느 줄 때문인지는 알 수 없습니다.', en: "It isn't known which line caused this." },
+  wrongScope: (given: Translated, right: Translated) => ({
+    ko: `${given.ko} 자리에 지정했습니다. 고치는 방법에서는 ${right.ko} 자리에 지정합니다.`,
+    en: `You set it as ${given.en}. The repair sets it as ${right.en}.`,
   }),
   stepsRemain: { ko: '그 뒤의 단계도 남아 있습니다.', en: 'Later steps remain too.' },
   given: { ko: '작업을 시작하기 전부터 그랬습니다.', en: 'It was like this before you began.' },

@@ -4,13 +4,10 @@ import { MistakeError } from '../../text/mistake';
 import { type Correction, withCorrection } from '../card/correction';
 import { standalone } from '../edits/edit';
 import { nameOf } from '../line-names';
-import { withoutOtherFaults } from '../other-faults';
-import { waitSteps } from '../repair/towards';
-import { lineOn, stepsOf, typeLines } from '../repair/typing';
-import { failureIn, losesCheck, standingOf } from '../subject';
+import { lineOn, stepsOf } from '../repair/typing';
 import type { Line } from '../work/line';
-import { cameToRest } from '../work/replay';
 import type { Cure } from './cure';
+import { passesAsEdited } from './edited-work';
 import type { Inquiry } from './inquiry';
 import type { Link } from './links';
 import { correctionOf } from './wrong-word';
@@ -35,34 +32,14 @@ const removalFor = ({ line, isOwner }: Advice): Line[] =>
   isOwner ? [lineOn(line.machine, line.command.replace(/=\S+/, '='))] : [];
 
 async function passesWith(inquiry: Inquiry, advice: readonly Advice[], otherSteps: readonly Line[]): Promise<boolean> {
-  const { work, subject, check, standing, earlierRepairs } = inquiry;
-  const { lab, lines } = work;
-  const edited = lines.map((line) => {
+  const edited = inquiry.work.lines.map((line) => {
     const own = advice.filter((each) => each.line === line);
     const command = distinctBy(own, changeOf).reduce(withCorrection, line.command);
     return command === line.command ? line : { ...line, command };
   });
   if (advice.some(({ line }) => edited.includes(line))) return false;
 
-  await inquiry.beforeExperiment();
-  // An edit that makes its line fail may help too, but not for the reason given.
-  const replay = await work.with(
-    edited,
-    ({ line, status, hasEffect }) => status !== 0 && !hasEffect && !lines.includes(line),
-  );
-  if (!replay) return false;
-
-  const end = replay.before(edited.length);
-  const start = 'goal' in subject ? await withoutOtherFaults(lab, subject.goal.id, end) : end;
-  const repairs = earlierRepairs.map(({ machine, text }) => lineOn(machine, text));
-  const steps = [...repairs, ...advice.flatMap(removalFor), ...otherSteps];
-  const repaired = (await typeLines(lab, start, steps)).at(-1)?.world ?? start;
-  const rested = await cameToRest(lab, repaired);
-
-  const waited = (await typeLines(lab, repaired, waitSteps(rested).flat())).at(-1)?.world;
-  const world = waited ? await cameToRest(lab, waited) : rested;
-
-  return !(await failureIn(check, world)) && !losesCheck(standing, await standingOf(subject, world, false));
+  return passesAsEdited(inquiry, edited, [...advice.flatMap(removalFor), ...otherSteps]);
 }
 
 /** The student's own failed attempts at these steps, which they would type again after a correction. */

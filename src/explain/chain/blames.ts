@@ -15,10 +15,11 @@ import { nameOf } from '../line-names';
 import type { Model } from '../model/model';
 import { errorOf } from '../quotation';
 import { reversed } from '../repair/fact-updates';
-import type { Line } from '../work/line';
+import { asTyped, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import type { Advice } from './advice';
 import type { Cure } from './cure';
+import { isImplicated } from './evidence';
 import { writtenSetting } from './file-origins';
 import { haveSameValues } from './history';
 import { hasPlantedFault, type Inquiry } from './inquiry';
@@ -26,12 +27,14 @@ import type { Link } from './links';
 import { modelStepsFor, skippedSteps } from './model-steps';
 import type { Origin } from './origin';
 import { factText, isStatable, lacksOnlyName, lookFor } from './statements';
+import { scopeNote } from './wrong-scope';
 import { correctionOf, overridesDefault } from './wrong-word';
 
 type Links = readonly [Link, ...Link[]];
 
 /** With these, the line and its note say what the fact is. */
-const EVIDENT = /^(temporary|pending|discarded|hidden|unread|failed|replaced|misplaced|elsewhere|unnoticed|unused)$/;
+const EVIDENT =
+  /^(temporary|pending|discarded|hidden|unread|failed|replaced|misplaced|elsewhere|unnoticed|unused|scope)$/;
 
 /** The value that the cure gives a fact. That something is absent needs no contrast. */
 function valueNote({ wanted, step }: Link): Translated | undefined {
@@ -100,6 +103,8 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
       const ignored = factText(origin.strays?.filter(isWarning) ?? []);
       return [machineNote(model, [played], model.nearest.missing) ?? advice ?? ignored ?? valueNote(link) ?? step];
     }
+    case 'scope':
+      return [scopeNote(origin, link.wanted)];
     case 'overwritten':
       return [advice ?? NOTES.overwritten];
     case 'idle': {
@@ -120,7 +125,7 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
       return [NOTES.misplaced(nameOf(line), line.machine, typedOn || link.step.machine)];
     case 'unread':
       return [
-        line.command.includes(thing) ? undefined : NOTES.writtenTo(thing),
+        asTyped(line).includes(thing) ? undefined : NOTES.writtenTo(thing),
         NOTES.unread(pathsIn(link.step.command).at(-1) ?? thing),
       ];
     case 'unused':
@@ -132,21 +137,25 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
   }
 }
 
-function quotesOf(inquiry: Inquiry, cure: Cure, link: Link): Quote[] {
+function quotesOf(inquiry: Inquiry, cure: Cure, link: Link, advice: readonly Advice[]): Quote[] {
   const { origin, wanted } = link;
   if (!origin) return [];
 
   const { kind, played, other, thing } = origin;
   const correction = correctionOf(inquiry, cure, link, origin);
-  const word = correction?.from || (kind === 'hidden' ? undefined : thing);
+  const suspect = correction?.from ?? '';
+  const isProven = advice.some(({ from }) => from === suspect) || isImplicated(suspect, link, origin);
+  const word = (isProven && suspect) || (kind === 'hidden' ? undefined : thing);
   const written = correction || kind === 'unread' ? correction?.written : writtenSetting(played, wanted)?.text;
   return [{ line: played.line, word, written }, ...(other && kind !== 'overwritten' ? [{ line: other.line }] : [])];
 }
 
 function withoutLine(inquiry: Inquiry, links: Links): Pick<Blame, 'kind' | 'quotes' | 'note'> {
-  const [{ wanted, step }] = links;
+  const [{ wanted, step, isUntraced }] = links;
   const added = addedStep(step, placeOf(links.map((link) => link.step)), inquiry.work);
   const value = valueNote(links[0]);
+  if (isUntraced)
+    return { kind: 'missing', quotes: [], note: joined(NOTES.untraced, value ?? stepNote(step, placeOf([step]))) };
   if (added.quotes.length > 0) return value && !added.isEvident ? { ...added, note: joined(added.note, value) } : added;
 
   const note = value ?? added.note;
@@ -176,7 +185,7 @@ export function blameOf(inquiry: Inquiry, cure: Cure, links: Links, advice: read
     ...common,
     kind: origin.isMistake ? 'line' : 'missing',
     origin: origin.kind,
-    quotes: quoted.flatMap((each) => quotesOf(inquiry, cure, each)),
+    quotes: quoted.flatMap((each) => quotesOf(inquiry, cure, each, advice)),
     isEvident: advice.length > 0 || EVIDENT.test(origin.kind),
     note: notes.length > 0 ? joined(...notes) : undefined,
   };

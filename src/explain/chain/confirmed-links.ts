@@ -7,6 +7,7 @@ import { losesCheck, standingOf } from '../subject';
 import type { Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import type { Cure } from './cure';
+import { withoutGuesses } from './evidence';
 import type { Inquiry } from './inquiry';
 import { type Link, linksOf } from './links';
 
@@ -48,5 +49,5 @@ export async function confirmedLinks(inquiry: Inquiry, cure: Cure): Promise<Link
 
   const confirmed: Link[] = [];
   for (const link of links) confirmed.push(await withFailureTried(inquiry, cure, link));
-  return confirmed;
+  return withoutGuesses(inquiry, cure, confirmed);
 }

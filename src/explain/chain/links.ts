@@ -21,6 +21,8 @@ export interface Link {
   readonly step: Line;
   /** Absent if no line has to do with it. */
   readonly origin?: Origin;
+  /** A line looked like the origin, but no experiment bore that out. */
+  readonly isUntraced?: boolean;
 }
 
 /** A word in which the student's line differs from the cure says more than one that the check names. */

@@ -109,6 +109,8 @@ export async function withCorrectedFailure(inquiry: Inquiry, cure: readonly Type
         (each.step?.command === step.command && isSamePlace(each.played.line, step)),
     )?.played;
     if (!own || own.isSkipped || own.line.source.number === told.line.source.number) continue;
+    // The student has tried this step again since, and that attempt is the one to correct.
+    if (cause.blames[0]?.steps?.includes(step) && own.line.source.number < told.line.source.number) continue;
     if (told.line.command === own.line.command) continue;
     if (cure.some(({ line }) => line.command === own.line.command)) continue;
     if (!(await isRefusedIn(own, before))) continue;

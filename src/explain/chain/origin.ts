@@ -24,6 +24,7 @@ export interface Origin {
     | 'idle'
     | 'instead'
     | 'misplaced'
+    | 'scope'
     | 'elsewhere';
   readonly played: PlayedLine;
   /** A second line that has a part in it. */

@@ -14,6 +14,7 @@ import { chosenPort, hiddenLevel, onlyInReplay, unsynced, unusedThing } from './
 import type { Inquiry } from './inquiry';
 import type { Origin } from './origin';
 import { restatement } from './restatement';
+import { wrongScope } from './wrong-scope';
 
 /** Whether the model has these values too, if only on its way. */
 function isInModel({ model }: Inquiry, fact: Fact): boolean {
@@ -325,6 +326,7 @@ function unnoticed({ model }: Inquiry, wanted: Effect, step: Line): Origin | und
 export function originOf(inquiry: Inquiry, wanted: Effect, step: Line): Origin | undefined {
   const direct =
     takenBack(inquiry, step) ??
+    wrongScope(inquiry, wanted) ??
     completed(inquiry, step) ??
     onlyInReplay(inquiry, wanted) ??
     hiddenFile(inquiry, wanted) ??

@@ -11,6 +11,7 @@ import { NOTES } from '../card/notes';
 import { hasValue } from '../edits/tokens';
 import { isDemanded } from '../model/roles';
 import { hunksBetween } from '../repair/file-updates';
+import { fileIn } from '../work/files';
 import type { Inquiry } from './inquiry';
 
 /** A file's text says nothing by itself, so it is told by how it differs. */
@@ -51,9 +52,20 @@ export function factText(differences: readonly Effect[]): Translated | undefined
   };
 }
 
+function isMentioned(inquiry: Inquiry, path: string): boolean {
+  const { lab, lines, start } = inquiry.work;
+  const texts = [lab.text.en, inquiry.failure.reason.en, ...lines.map(({ command }) => command)];
+  const wasThere = lab.machines.some((machine) => fileIn(start, machine, path) !== undefined);
+
+  return wasThere || isDemanded(lab, path) || texts.some((text) => hasValue(text, path.replace(/.*\//, '')));
+}
+
 /** Whether the student only lacks a thing by a name that neither they nor a goal have chosen. */
 export function lacksOnlyName(inquiry: Inquiry, { subject, key, now }: Effect): boolean {
   const { lab, lines } = inquiry.work;
+  const path = /^(?:file|alert) (\/\S+)/.exec(key)?.[1];
+  if (path && now === false) return !isMentioned(inquiry, path);
+
   const name =
     key === 'agent' ? resourceIn(subject) : /^(?:members |role |tag |profile |backstore \w+\/)(\S+)$/.exec(key)?.[1];
   if (now !== false || name === undefined) return false;

@@ -54,6 +54,7 @@ export const OPTION_MECHANISMS: Mechanisms = {
   misspelled,
   'given-as-parameter': givenAs('parameter', 'meta'),
   'given-as-meta': givenAs('meta', 'parameter'),
+  'wrong-scope': (_, { origin }) => origin === 'scope',
   'default-overridden': defaultOverridden,
   'default-removed': ({ wants }) => wants === '',
   counted,
