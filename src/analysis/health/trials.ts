@@ -30,11 +30,14 @@ const INCIDENTAL = new RegExp(
 const OF_ORDERS = new RegExp(
   `^/(${[
     'orders|.*/orders(/\\d+|\\.rel|\\.ibd)|.*/(content|disk)/generation',
-    'machines/[^/]+/drbd/[^/]+/(counters|.*outOfSync)',
+    'machines/[^/]+/drbd/[^/]+/counters|.*/(content|meta)/outOfSync',
     '.*/(pg_control/content|pg_wal/\\w+)',
     'machines/[^/]+/processes/\\d+/(command|daemon/replication/(replayedTime|senders/[^/]+/(flushed|replayed)))',
   ].join('|')})$`,
 );
+
+/** MariaDB counts its clients in the text that also holds its settings. */
+const withoutCounters = (memory: unknown) => String(memory).replace(/"(connections|questions)":\d+/g, '');
 
 type Processes = Machine['processes'];
 
@@ -44,6 +47,7 @@ export const appliesTo = (tried: World, world: World): boolean =>
 
 function isSame(a: unknown, b: unknown, path: string, hasCustomers: boolean): boolean {
   if (a === b || INCIDENTAL.test(path) || (hasCustomers && OF_ORDERS.test(path))) return true;
+  if (hasCustomers && /\/processes\/\d+\/daemon\/memory$/.test(path)) return withoutCounters(a) === withoutCounters(b);
   if (/^\/machines\/[^/]+\/processes$/.test(path)) {
     const [before, after] = [a as Processes, b as Processes];
     return !haveOtherDaemons(before, hasCustomers ? withoutOrders(before, after, path) : after);

@@ -11,6 +11,7 @@ import { memoryStore } from '../../../src/engine/persistence/stores';
 import { openRun, shareRun } from '../../../src/engine/replay/shared-run';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
+import { openShop } from '../orders/shop';
 import { open } from './learner';
 
 const PATIENT = { timeout: 30_000 };
@@ -138,6 +139,18 @@ test.each(['practice-drbd', 'practice-san', 'replicated-db'])(
     expect(appliesTo(tried, runtime.world)).toBe(false);
   },
 );
+
+test.each([
+  ['MariaDB', 'after-blog'],
+  ['DRBD', 'after-practice-drbd'],
+])('orders on %s void no trial while a node is in standby', async (_, world) => {
+  const shop = await openShop(await startWorld(world, 1), 'node2# pcs node standby\nwait# 70');
+  const tried = shop.world;
+
+  await shop.runtime.run(tried.now + 7_000);
+  expect(shop.world.orders?.nextNumber).not.toBe(tried.orders?.nextNumber);
+  expect(appliesTo(tried, shop.world)).toBe(true);
+});
 
 test('a lab that asks for a count shows its orders once that is answered', async () => {
   const { engine } = await paused('drbd', { lab: 'pg-two-primaries' });
