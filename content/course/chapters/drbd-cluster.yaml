@@ -114,7 +114,7 @@ explainers:
       node1-2# sed -i '/^resource/a\  net { fencing {{knob}}; } handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
     play: |
       node1# iptables -I INPUT -p tcp --dport 7788 -j DROP; iptables -I OUTPUT -p tcp --dport 7788 -j DROP
-      node1# sleep 45; pcs node standby
+      node1# sleep 25; pcs node standby
       wait# 20
     question:
       ko: 어느 노드가 승격되어 있습니까?

@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3-scale';
 import { useEffect, useState } from 'react';
 import type { RetryView, RunView } from '../../../engine/retry/retry-view';
-import { compareAccounts, downtimeAt, type Stretch } from '../../../views/account/account-view';
+import { compareAccounts, type Stretch } from '../../../views/account/account-view';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
@@ -9,11 +9,9 @@ import { useSettings } from '../../shared/state/settings';
 import { preciseDuration } from '../../shared/time-text';
 import { askPlayback } from '../finale/ask';
 import { Glyph } from '../topology/Glyph';
-import { accountMessages } from './account-messages';
-import { harmText, OUTCOME_TONES, outageText } from './account-text';
-import { RunCosts } from './RunCosts';
 import styles from './retry.module.css';
 import { retryMessages } from './retry-messages';
+import { costsText, factsText, runHeadline, runTone } from './run-text';
 
 const CHANGES_MAX = 4;
 const SPAN_MIN_MS = 10_000;
@@ -85,7 +83,7 @@ function Comparison({ changes, ...runs }: Extract<RetryView, { kind: 'compared' 
           ))}
       </div>
       {(['before', 'after'] as const).map((name) => (
-        <div key={name} className={styles.run} data-run={name} data-tone={OUTCOME_TONES[runs[name].account.outcome]}>
+        <div key={name} className={styles.run} data-run={name} data-tone={runTone(runs[name])}>
           <button
             type="button"
             className="button"
@@ -95,7 +93,6 @@ function Comparison({ changes, ...runs }: Extract<RetryView, { kind: 'compared' 
             ▶ {t.runs[name]}
           </button>
           <Track run={runs[name]} scale={scale} />
-          {runs[name].costs && <RunCosts costs={runs[name].costs} />}
           <Facts run={runs[name]} />
         </div>
       ))}
@@ -126,29 +123,18 @@ function Track({ run: { account }, scale }: { run: RunView; scale: (time: Millis
   );
 }
 
-function Facts({ run: { account, end, hasWritten, costs } }: { run: RunView }) {
-  const t = useMessages(retryMessages);
-  const words = useMessages(accountMessages);
+function Facts({ run }: { run: RunView }) {
   const language = useSettings((settings) => settings.language);
-  const { outcome, harms, fencings, down } = account;
-  const downtime = downtimeAt(account, end);
-  const isSafe = OUTCOME_TONES[outcome] === 'good';
-  const facts = [
-    harmText(account, language),
-    ...fencings.map(({ target, state }) => words.fencing[state](target)),
-    fencings.length === 0 && t.nobodyFenced,
-    // Beside harm, a short outage would read as a merit. Customers also wait for a disk, so their wait replaces it.
-    downtime && ((harms.length === 0 && !costs) || downtime.isDown) && outageText(downtime, down, language),
-    !costs && hasWritten && isSafe && t.noWriteLost,
-  ];
   return (
-    <p className={styles.facts}>
-      <strong>
-        <Glyph name={isSafe ? 'check' : 'warning'} />{' '}
-        {harms[0]?.kind === 'lost-writes' ? words.dataLost : words.outcome[outcome]}
-      </strong>
-      {' · '}
-      {facts.filter(Boolean).join(' · ')}
-    </p>
+    <>
+      {run.costs && <p className={styles.costs}>{costsText(run.costs, run.account, language)}</p>}
+      <p className={styles.facts}>
+        <strong>
+          <Glyph name={runTone(run) === 'good' ? 'check' : 'warning'} /> {runHeadline(run, language)}
+        </strong>
+        {' · '}
+        {factsText(run, language)}
+      </p>
+    </>
   );
 }
