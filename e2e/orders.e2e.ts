@@ -103,3 +103,11 @@ for (const lab of ['torn-disk', 'drbd-split-brain'])
     await expect(ordersOn(page)).toContainText('1002');
     await expect(page.getByRole('button', { name: /customers/ })).toHaveCount(0);
   });
+
+test('a lab’s orders stay in sight under a long storage table', async ({ page }) => {
+  await new Student(page).open('en', { lab: 'torn-disk' });
+  await page.locator('button[data-subject=storage]').click();
+
+  await expect(page.getByRole('table', { name: 'Storage' })).toBeInViewport();
+  await expect(ordersOn(page)).toBeInViewport({ ratio: 0.95 });
+});

@@ -69,6 +69,8 @@ export function Topology(props: TopologyProps) {
   const { layout } = drawing;
   const isDrawn = width > 0 && (layout.fits || !props.isOptional);
   const spare = Math.floor(size.height / layout.scale) - layout.height;
+  // A lab can open on Storage, and its student may never leave it.
+  const hasOrders = subject === 'cluster' || (subject === 'storage' && view.orders?.customers === 'lab');
   return (
     <div className="topology" ref={frame} style={{ height: props.height }}>
       {headline && <Headline view={view} />}
@@ -94,7 +96,7 @@ export function Topology(props: TopologyProps) {
           </div>
         )}
       </div>
-      {subject === 'cluster' && !isTrimmed && <LazyOrders view={view} actions={actions} room={room} />}
+      {hasOrders && !isTrimmed && <LazyOrders view={view} actions={actions} room={room} />}
       {props.narration && (
         <Narration view={view} said={props.said} isUnderHeadline={headline || props.said !== undefined} />
       )}
