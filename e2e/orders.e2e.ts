@@ -19,6 +19,7 @@ test('split disks grow apart, and a discarded order tells what lost it', async (
   await student.type('iptables -A INPUT -s node2 -j DROP; iptables -A OUTPUT -d node2 -j DROP; sleep 50', 'node1');
   await shelf.getByRole('button', { name: 'Stop customers' }).click();
   await expect(shelf.getByRole('button', { name: 'Start customers' })).toBeVisible();
+  await expect(shelf).toContainText('Orders waited, until stopped');
   const branches = shelf.getByRole('button', { name: /^Only here/ });
   await expect(branches).toHaveCount(2);
   expect(await illegibleTexts(page)).toEqual([]);

@@ -6,16 +6,17 @@ import styles from './costs.module.css';
 import { orderMessages } from './messages';
 
 /** What faults have cost: time on the left, and data on the right. A refused order costs only time. */
-export function Costs({ costs }: { costs: CostsView }) {
+export function Costs({ costs, isStopped }: { costs: CostsView; isStopped: boolean }) {
   const t = useMessages(orderMessages).costs;
   const language = useSettings((settings) => settings.language);
   const { waitedMs, isWaiting, confirmed, refused, atRisk, lost, unknown } = costs;
+  const waited = isStopped ? t.stopped : t.waited;
   const toneWithoutLoss = atRisk > 0 ? 'warn' : undefined;
   return (
     <dl className={styles.costs}>
       {waitedMs !== null && (
         <div data-tone={isWaiting ? 'warn' : undefined}>
-          <dt>{isWaiting ? t.waiting : t.waited}</dt>
+          <dt>{isWaiting ? t.waiting : waited}</dt>
           <dd>
             <b>{durationText(waitedMs, language)}</b> {refused > 0 && <span>{t.refused(refused)}</span>}
           </dd>

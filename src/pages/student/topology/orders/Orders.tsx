@@ -93,7 +93,7 @@ function Contents({ view, epoch, asList, height }: ContentsProps) {
       {view.costs.archived > 0 && <p>{t.archived(view.costs.archived)}</p>}
       {view.isBacklogFull && <p>{t.backlogFull}</p>}
       <p className={styles.unconfirmedNote}>{t.unconfirmedNote}</p>
-      <Costs costs={view.costs} />
+      <Costs costs={view.costs} isStopped={view.customers === 'stopped'} />
       <Suspense>{order && <OrderCard view={view} rows={rows} order={order} epoch={epoch} select={select} />}</Suspense>
     </>
   );

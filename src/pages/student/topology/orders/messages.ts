@@ -13,8 +13,9 @@ const en = {
   unconfirmedNote: 'Grey orders are not confirmed, so they never count as lost.',
   more: (count: number) => `${count} more`,
   costs: {
-    waited: 'Clients waited in all',
-    waiting: 'Clients waited, and still wait',
+    waited: 'Orders waited in all',
+    waiting: 'Orders waited, and still wait',
+    stopped: 'Orders waited, until stopped',
     refused: (count: number) => `${count} refused`,
     unit: '',
     confirmed: (count: number) => `Of ${count} confirmed ${count === 1 ? 'order' : 'orders'}`,
@@ -95,8 +96,9 @@ const ko: typeof en = {
   unconfirmedNote: '회색 주문은 확정되지 않았으므로 유실로 세지 않습니다.',
   more: (count) => `이전 ${count}건`,
   costs: {
-    waited: '클라이언트 총 대기 시간',
-    waiting: '클라이언트 대기 시간 (대기 중)',
+    waited: '주문 총 대기 시간',
+    waiting: '주문 대기 시간 (대기 중)',
+    stopped: '주문 대기 시간 (중지 전까지)',
     refused: (count) => `${count}건 거부`,
     unit: '건',
     confirmed: (count) => `확정된 주문 ${count}건 중`,
