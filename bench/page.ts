@@ -113,11 +113,11 @@ async function drawing(): Promise<Figure[]> {
 
 async function customers(): Promise<Figure[]> {
   const running = await customerLoad(browser, url, true);
-  const stopped = await customerLoad(browser, url, false);
+  const without = await customerLoad(browser, url, false);
   const figures = (name: string, part: keyof typeof running): Figure[] => [
     { name: `${name}, with customers`, unit: 'ms', value: running[part] },
-    { name: `${name}, without`, unit: 'ms', value: stopped[part] },
-    { name, unit: '× without customers', value: running[part] / stopped[part], limit: CUSTOMERS_RATIO_MAX },
+    { name: `${name}, without`, unit: 'ms', value: without[part] },
+    { name, unit: '× without customers', value: running[part] / without[part], limit: CUSTOMERS_RATIO_MAX },
   ];
 
   return [...figures('pcs status on DRBD', 'enterMs'), ...figures('mean frame after a cut on DRBD', 'frameMs')];

@@ -3,24 +3,29 @@ import { timeCommands } from './enter-to-paint';
 import { meanFrameMs } from './failover-frames';
 import { median } from './median';
 
+/** Its cluster begins without customers. The Sandbox's has them, and still draws their orders once they are stopped. */
+const CHAPTER = 'drbd-cluster';
 const COMMANDS = 50;
 /** Orders arrive and are drawn meanwhile, and the browser finishes compiling. */
 const WARM_UP_MS = 8_000;
 
 async function openCluster(browser: Browser, url: string, hasCustomers: boolean): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale: 'en' });
-  await page.goto(`${url}#cluster=drbd`);
+  // The download for offline use would slow both runs, and so hide their difference.
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale: 'en', serviceWorkers: 'block' });
+  await page.goto(`${url}#course=${CHAPTER}`);
+  await page.getByRole('button', { name: /^Set up/ }).click();
 
-  const stop = page.getByRole('button', { name: 'Stop customers' });
-  await stop.waitFor();
-  if (!hasCustomers) await stop.click();
-
-  await page.getByText('The cluster is healthy').first().waitFor();
+  const start = page.getByRole('button', { name: 'Start customers' });
+  await start.waitFor();
+  if (hasCustomers) await start.click();
   await page.waitForTimeout(WARM_UP_MS);
+
+  const disk = page.getByRole('region', { name: 'Orders' }).locator('[data-row="disk"]').first();
+  await disk.waitFor({ state: hasCustomers ? 'visible' : 'detached' });
   return page;
 }
 
-/** In the DRBD cluster: the median time from Enter until `pcs status` is painted, and the mean frame after a cut, in ms. */
+/** In a DRBD cluster: the median time from Enter until `pcs status` is painted, and the mean frame after a cut, in ms. */
 export async function customerLoad(browser: Browser, url: string, hasCustomers: boolean) {
   const page = await openCluster(browser, url, hasCustomers);
   const enterMs = median(await timeCommands(page, 'node1', 'pcs status', COMMANDS));
