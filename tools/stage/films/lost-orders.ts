@@ -10,12 +10,15 @@ const SCENE_MS_MAX = 60_000;
 /** The home page's demo: one cut loses confirmed orders without fencing, and none with it. */
 export const lostOrders: Film = { open: 'home', viewport: { width: 1366, height: 768 }, shoot };
 
+/** An element's own screenshot is rounded differently, and all frames must have one size. */
+const clipOf = async (demo: Locator) => (await demo.boundingBox()) ?? undefined;
+
 async function shoot(page: Page): Promise<Frame[]> {
   const demo = page.locator('.demo');
   const cut = () => demo.locator('.demo-break').click();
   const untilResult = (run: string) => record(demo, () => demo.locator(`[data-run="${run}"]`).isVisible());
   const during = (ms: number) => record(demo, (elapsed) => elapsed >= ms);
-  const still = async () => ({ png: await demo.screenshot(), ms: READING_MS });
+  const still = async () => ({ png: await page.screenshot({ clip: await clipOf(demo) }), ms: READING_MS });
 
   await demo.locator('section[data-side]').waitFor();
   const opening = await during(OPENING_MS);
@@ -32,7 +35,7 @@ async function shoot(page: Page): Promise<Frame[]> {
 /** Each frame is shown for as long as it took, so the film plays at the speed at which visitors see it. */
 async function record(demo: Locator, isOver: (elapsed: number) => boolean | Promise<boolean>): Promise<Frame[]> {
   const page = demo.page();
-  const clip = (await demo.boundingBox()) ?? undefined;
+  const clip = await clipOf(demo);
   const start = Date.now();
   const frames: Frame[] = [];
 
