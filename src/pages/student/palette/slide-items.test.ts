@@ -10,6 +10,9 @@ test.each([
   ['slide 999', []],
   ['status page on node2', []],
   ['port 80', []],
+  ['2노드에서 한쪽이 죽으면', []],
+  ['status page on port 80', []],
+  ['2노드 120번 슬라이드', ['#lab=drbd-by-hand']],
 ])('"%s" leads to %j', (query, expected) => {
   const found: string[] = [];
   for (const item of slideItems(query, labs, (target) => found.push(target))) item.run();
