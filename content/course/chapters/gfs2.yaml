@@ -281,6 +281,7 @@ questions:
     wrong: pcs resource cleanup dlm
     check: |
       wait# 150
+      node2# grep -q ' /mnt gfs2 ' /proc/mounts
       node2# timeout -s KILL 30 sh -c 'echo two >> /mnt/log'
     because:
       ko: DLM은 node1의 펜싱이 확인될 때까지 잠금을 내주지 않습니다. 확인된 뒤에는 node2가 다시 쓸 수 있었습니다.

@@ -290,5 +290,5 @@ questions:
       node1# pcs node standby node1; sleep 30
       node2# findmnt /srv
     because:
-      ko: 이제 node2의 LVM이 이 디스크를 사용할 수 있습니다. 시험 삼아 node1을 대기 상태로 바꾸자 node2가 볼륨을 마운트했습니다.
+      ko: 이제 node2의 LVM이 이 디스크를 사용할 수 있습니다. 시험 삼아 node1을 스탠바이로 바꾸자 node2가 볼륨을 마운트했습니다.
       en: LVM on node2 may now use the disk. When node1 was put in standby as a test, node2 mounted the volume.
