@@ -78,6 +78,7 @@ function RowName({ row: { kind, name, subtitle, comparison } }: { row: Row }) {
 function BatchButton({ batch, width, lines, selected, select }: SharedProps & { batch: Batch; width: number }) {
   const t = useMessages(orderMessages);
   const { pile, latest } = tilesOf(batch.orders, width, t, batch.kind === 'common' ? 1 : lines);
+  const piled = batch.orders.length - latest.length;
 
   function selectClicked({ target }: MouseEvent) {
     const order = (target as HTMLElement).dataset.order ?? batch.orders[0]?.id;
@@ -97,7 +98,7 @@ function BatchButton({ batch, width, lines, selected, select }: SharedProps & { 
     >
       <span>{batch.caption}</span>
       <span className={styles.tiles}>
-        {pile && <span className={styles.pile}>{pile}</span>}
+        {pile && <span className={piled > 1 ? styles.pile : styles.tile}>{pile}</span>}
         {latest.map((order) => (
           <span
             key={order.id}
