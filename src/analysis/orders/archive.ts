@@ -36,7 +36,8 @@ function isReplicating(world: World, { copies }: Customers, server: string): boo
 
 /** Deletes old orders through the service, but only while all copies agree, so that it never hides a difference. */
 export function archiveOrders(customers: Customers, world: World, { client, server }: OrderSession): Customers {
-  const present = customers.orders.filter((order) => isOwn(order) && !order.loss);
+  // The name of an order that is about to be lost may already belong to a user's file.
+  const present = customers.orders.filter((order) => isOwn(order) && !order.loss && !order.pendingLoss);
   if (present.length < KEPT + BATCH || !isReplicating(world, customers, server)) return customers;
 
   const holdings = holdingsOf(world, customers);

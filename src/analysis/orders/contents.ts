@@ -32,15 +32,22 @@ export function inodeAt(top: Inode | undefined, path: string): Inode | undefined
 export const itemIn = ({ content }: RegularFile): string =>
   content.slice(0, ITEM_LENGTH_MAX).replace(/^order \d+: |\n.*/gs, '');
 
+/** Both sides of a split can use one name for different orders, so a file's first line is part of its identity. */
+export function fileOrderId(number: string, file: RegularFile): string {
+  return file.content.startsWith(orderText(number)) ? number : `${number} ${itemIn(file)}`;
+}
+
 const filesIn = weakMemoize(
   ({ entries }: Directory): Contents =>
     new Map(
       Object.entries(entries).flatMap(([name, inode]) => {
-        const id = /^(\d{1,9})(\.txt)?$/.exec(name)?.[1];
-        if (!id || inode.kind !== 'file') return [];
+        const number = /^(\d{1,9})(\.txt)?$/.exec(name)?.[1];
+        // A shell creates a file before it fills it.
+        if (!number || inode.kind !== 'file' || inode.content === '') return [];
 
-        const isCustomers = name === id && inode.content === orderText(id);
-        return [[id, { number: Number(id), item: isCustomers ? undefined : itemIn(inode) }] as const];
+        const isCustomers = name === number && inode.content === orderText(number);
+        const item = isCustomers ? undefined : itemIn(inode);
+        return [[fileOrderId(number, inode), { number: Number(number), item }] as const];
       }),
     ),
 );

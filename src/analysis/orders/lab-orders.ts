@@ -9,7 +9,7 @@ import type { DataCopy, Order, OrderLedger, OrderPlace } from '../../world/order
 import type { World } from '../../world/world';
 import { observe } from '../judge/observe';
 import { directoriesOf } from '../judge/services';
-import { contentsOf, inodeAt, itemIn, ORDERS, orderTablesIn } from './contents';
+import { contentsOf, fileOrderId, inodeAt, itemIn, ORDERS, orderTablesIn } from './contents';
 import { copiesBelow, copiesOf, mergeCopies } from './copies';
 import { type Holding, holdingsOf, isOnEveryCopy } from './holdings';
 import { lastOverwrite } from './losses';
@@ -59,8 +59,11 @@ function overwrittenOrders(world: World, holdings: readonly Holding[]): Order[] 
     .flatMap(({ damage }) => damage?.orphans ?? [])
     .filter((inode) => inode.kind === 'file')
     .flatMap((file) => {
-      const id = /^order (\d+)/.exec(file.content)?.[1];
-      return id ? { id, number: Number(id), item: itemIn(file), outcome: 'confirmed', loss: lastOverwrite(world) } : [];
+      const number = /^order (\d+)/.exec(file.content)?.[1];
+      if (!number) return [];
+
+      const id = fileOrderId(number, file);
+      return { id, number: Number(number), item: itemIn(file), outcome: 'confirmed', loss: lastOverwrite(world) };
     });
 }
 

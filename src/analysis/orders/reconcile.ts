@@ -25,7 +25,7 @@ function unlistedOrders(orders: readonly Order[], holdings: readonly Holding[]):
   return found;
 }
 
-/** A shell creates a file before it fills it, a user can edit a customer's, and a receipt's number is in its row. */
+/** A user can add to a customer's file, and a receipt's number is in its row. */
 function completed(order: Order, holdings: readonly Holding[]): Order {
   if (order.item && order.number !== null) return order;
 

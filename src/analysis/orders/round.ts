@@ -35,7 +35,7 @@ function freeNumber(copy: WorldCopy, customers: Customers, { client, server }: O
   // A link or a directory is no order, but its name is taken.
   const names = customers.place.kind === 'files' ? client.read(server) : null;
   const isTaken = (id: string) =>
-    names?.includes(id) || isAnywhere(holdings, id) || customers.orders.some((order) => order.id === id);
+    names?.includes(id) || isAnywhere(holdings, id) || customers.orders.some((order) => String(order.number) === id);
 
   let number = customers.nextNumber;
   while (isTaken(String(number))) number++;

@@ -46,7 +46,7 @@ export type OrderState = 'waiting' | 'unconfirmed' | 'safe' | 'at-risk' | 'lost'
 export interface OrderView {
   /** Two primaries can give one number to different orders, so lists refer to this instead. */
   readonly id: string;
-  /** Null for a receipt without one. */
+  /** Null for a receipt without one, and for a row whose number differs between the copies. */
   readonly number: number | null;
   /** What a lab's order is for. Users can write it. */
   readonly item?: string;

@@ -18,8 +18,17 @@ function stateOf({ id, outcome, isArchived, loss, pendingLoss }: Order, holdings
   return cacheWith(readable, id) ? 'at-risk' : 'lost';
 }
 
+/** A row that is inserted again gets a new number. While the copies disagree, no one number is true. */
+function numberOf({ id, number }: Order, holdings: readonly Holding[]): number | null {
+  const [first = number, ...others] = holdings
+    .filter(({ unreadable }) => !unreadable)
+    .flatMap(({ written }) => written?.get(id)?.number ?? []);
+  return others.every((other) => other === first) ? first : null;
+}
+
 function orderView(order: Order, holdings: readonly Holding[]): OrderView {
-  const { id, number, item, server, time, loss } = order;
+  const { id, item, server, time, loss } = order;
+  const number = numberOf(order, holdings);
   const state = stateOf(order, holdings);
   return { id, number, item, state, server, time, loss: state === 'lost' ? loss : undefined };
 }

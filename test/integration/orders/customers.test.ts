@@ -50,6 +50,13 @@ node1# drbdadm connect r0; sleep 10`,
     expect(orderOf(shop, '1002')).toMatchObject({ state: 'lost', loss: { cause: { facts: { line } } } });
   });
 
+  test('another file with its name does not bring an order back', async () => {
+    const script = `wait# 10\nnode1# cd ${DIRECTORY}; rm 1002 1003; sync; touch 1002; echo other > 1003; sync`;
+    const shop = await openShop(await clusterOf('drbd'), script);
+
+    expect(idsIn(viewOf(shop), 'lost')).toEqual(['1002', '1003']);
+  });
+
   test('a second writer overwrites an order because of the cut', async () => {
     const shop = await openShop(await clusterOf('lun'), SPLIT);
     const [lost] = idsIn(viewOf(shop), 'lost');

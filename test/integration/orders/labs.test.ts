@@ -2,11 +2,15 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { followLabOrders } from '../../../src/analysis/orders/lab-orders';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
+import { factsOf } from '../../../src/pages/student/topology/orders/order-facts';
 import { Simulation } from '../../../src/simulation/simulation';
 import type { OrdersView } from '../../../src/views/orders/order-view';
 import { ordersOf } from '../../../src/views/orders/orders';
 import { courseLab } from '../changes/attempt';
 import { idsIn, openShop, type, viewOf } from './shop';
+
+const SOFA = '1002 1 sofa for Kim, paid, ref 58213';
+const STOOLS = '1003 6 stools for Lee, paid, ref 90477';
 
 const solutionOf = (id: string) => readFileSync(`labs/${id}/solution.sh`, 'utf8');
 
@@ -22,8 +26,8 @@ async function follow(id: string) {
 }
 
 test.each([
-  { id: 'drbd-split-brain', state: 'at-risk', orders: ['1002', '1003'], total: 4 },
-  { id: 'torn-disk', state: 'lost', orders: ['1002'], total: 3 },
+  { id: 'drbd-split-brain', state: 'at-risk', orders: [SOFA, STOOLS], total: 4 },
+  { id: 'torn-disk', state: 'lost', orders: ['1002 12 chairs'], total: 3 },
   {
     id: 'pg-two-primaries',
     state: 'at-risk',
@@ -36,6 +40,34 @@ test.each([
 
   await type(simulation, `${solutionOf(id)}\nwait# 40`);
   expect(view().orders.map((order) => order.state)).toEqual(Array(total).fill('safe'));
+});
+
+test('different orders with one file name are each only on their own copy', async () => {
+  const { simulation, view } = await follow('drbd-split-brain');
+  await type(simulation, 'node1# pcs node standby --wait\nnode2# echo 9 rugs > /var/www/html/orders/1002; sync');
+
+  expect(view().copies.map(({ written }) => written.slice(1))).toEqual([[SOFA, STOOLS], ['1002 9 rugs']]);
+});
+
+test('a row has no number while the copies give it different ones', async () => {
+  const { simulation, view } = await follow('pg-two-primaries');
+  const piano = () => view().orders.find(({ item }) => item === 'piano');
+  expect(piano()?.number).toBe(5001);
+
+  const [database] = view().place.split('.');
+  await type(
+    simulation,
+    `node2# echo "INSERT INTO orders VALUES (6001, 'piano')" | su - postgres -c 'psql ${database}'`,
+  );
+  expect(piano()).toMatchObject({ state: 'safe', number: null });
+});
+
+test('an overwritten order tells why, and where to look for it', async () => {
+  const { view } = await follow('torn-disk');
+  const lost = view().orders.find(({ state }) => state === 'lost') ?? expect.unreachable();
+  const facts = factsOf(view(), lost, 0, 'en').map(({ name, text }) => `${name}: ${text}`);
+
+  expect(facts.join('\n')).toMatch(/Cause: two machines.*\nRecovery: .*lost\+found/);
 });
 
 test('the receipts of pg-lost-orders are unknown while the old primary is off, and lost when it is rebuilt', async () => {

@@ -43,14 +43,17 @@ export function factsOf(view: OrdersView, order: OrderView, epoch: number, langu
   if (order.state === 'lost') {
     const { loss } = order;
     const cause = loss?.cause;
+    const isOverwritten = loss?.how === 'overwritten';
     if (loss) facts.push({ name: t.row.lost, text: timed(t.loss[loss.how](loss.machine), loss.time) });
 
     if (cause?.kind === 'command.typed') {
       facts.push({ name: t.card.cause, text: `${cause.machine}# ${cause.facts.line}`, isCommand: true });
     } else {
       const fault = cause && timed([cause.machine ?? [], entryText(cause, language)].flat().join(': '), cause.time);
-      facts.push({ name: t.card.cause, text: fault ?? t.state.unknown });
+      facts.push({ name: t.card.cause, text: fault ?? (isOverwritten ? t.card.twoWriters : t.state.unknown) });
     }
+
+    if (isOverwritten) facts.push({ name: t.card.recovery, text: t.card.lostAndFound });
   }
 
   return facts.filter(({ text }) => text !== '');
