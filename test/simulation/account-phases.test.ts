@@ -167,7 +167,7 @@ test('a majority keeps its quorum while a fenced node rejoins', async () => {
 test('clients are said to have had no outage only once the fencing is done', async () => {
   const states = new Set<string | undefined>();
   for await (const view of viewsAfter('pair', { kind: 'split', island: ['node1'] }, 20))
-    if (captionOf(view, 'en').some(({ text }) => text.includes('no outage')))
+    if (captionOf(view, 'en').some(({ text }) => text.includes('stayed up')))
       states.add(view.account?.fencings[0]?.state);
 
   expect([...states]).toEqual(['done']);

@@ -62,6 +62,6 @@ test('fencing the Secondary of a split mirror costs the customers no extra wait,
 
     expect([runHeadline(after, 'en'), runTone(after)]).toEqual(['No loss seen', 'warn']);
     expect(costsText(after.costs, after.account, 'en')).toMatch(/0 orders lost, \d+ not replicated$/);
-    expect(factsText(after, 'en')).toContain('a copy is behind');
+    expect(factsText(after, 'en')).toMatch(/a copy is behind · \d+ confirmed in \d+/);
     expect(runHeadline({ ...after, costs: { ...after.costs, atRisk: 0 } }, 'en')).toBe('Safe');
   }));

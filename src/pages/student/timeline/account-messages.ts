@@ -35,7 +35,7 @@ const en = {
   noOutage: 'no outage',
   back: (time: string) => `back after ${time}`,
   stillDown: (services: string, time: string) => `${services || 'a service'} still down after ${time}`,
-  unaffected: 'Clients had no outage.',
+  unaffected: 'The service stayed up.',
   waited: (time: string, outages: number) =>
     outages > 1 ? `Clients had ${outages} outages, of up to ${time}.` : `Clients waited ${time}.`,
   unfencedStart: 'The old node was not fenced before the takeover, so nothing stops either side.',

@@ -49,6 +49,8 @@ export function factsText({ account, end, hasWritten, costs }: RunView, language
     downtime && ((harms.length === 0 && !costs) || downtime.isDown) && outageText(downtime, down, language),
     !costs && hasWritten && OUTCOME_TONES[outcome] === 'good' && t.noWriteLost,
     costs && isCopyBehind(costs, account) && t.copyBehind,
+    // Each run lasts until its cluster is at rest, so their counts cover different times.
+    costs && t.costs.confirmed(costs.confirmed, preciseDuration(end - account.from, language, 0)),
   ];
   return facts.filter(Boolean).join(' · ');
 }
