@@ -47,26 +47,33 @@ function Disk({ disk }: { disk: DiskView }) {
   const writers = writersOf(disk);
   const unfenced = writers.find((name) => entryOf(view.machines, name)?.fence?.hasMissed);
   const risk = rivals > 0 ? room.writers(rivals) : unfenced && room.unfencedWriter(unfenced);
-  const trouble = [risk, disk.damage && t.damaged].filter(Boolean).join(', ');
+  const hasTrouble = Boolean(risk || disk.damage);
   const isInUse = writers.length > 0;
   const isOffline = disk.server === '';
   const use = isOffline ? room.offline : writers.length === 1 && room.oneWriter(writers.join());
   // Beside a disk that is in use, the idle ones are the subject of Storage.
-  const isIdle = !trouble && disk.keys.length === 0 && disk.users.every(({ access }) => access === 'attached');
+  const isIdle = !hasTrouble && disk.keys.length === 0 && disk.users.every(({ access }) => access === 'attached');
   const select = isIdle && view.disks.some((each) => writersOf(each).length > 0) ? undefined : actions.selectDisk;
   return (
     <Control
-      className={classes('disk', isInUse && 'is-in-use', isOffline && 'is-offline', trouble && 'is-at-risk')}
+      className={classes('disk', isInUse && 'is-in-use', isOffline && 'is-offline', hasTrouble && 'is-at-risk')}
       aria-label={label}
       title={label}
-      data-detail={trouble ? DETAIL.timer : isInUse || disk.keys.length > 0 ? DETAIL.resource : DETAIL.role}
+      data-detail={hasTrouble ? DETAIL.timer : isInUse || disk.keys.length > 0 ? DETAIL.resource : DETAIL.role}
       data-counted={disk.name}
       onClick={select && (() => select(disk.id))}
     >
       <Cylinder />
       <span>
-        <b>{disk.name}</b> {trouble && <strong>· {trouble}</strong>}
-        {!trouble && use && <small data-detail={DETAIL.step}>{use}</small>}
+        <b>{disk.name}</b>{' '}
+        {hasTrouble && (
+          // Its words give way one by one, before the disk itself does.
+          <strong data-detail={DETAIL.timer}>
+            · {risk && disk.damage && <span data-detail={DETAIL.timer}>{risk}, </span>}
+            {disk.damage ? t.damaged : risk}
+          </strong>
+        )}
+        {!hasTrouble && use && <small data-detail={DETAIL.step}>{use}</small>}
         {!!lost && <small data-detail={DETAIL.resourceState}>{room.overwritten(lost)}</small>}
         {disk.keys.map((key) => (
           <small
