@@ -1,8 +1,9 @@
 /** Chooses the service that takes orders, and opens the judge's clients on the nodes that offer it. */
 import { entryOf } from '../../kernel/records';
 import { parentPath, peekInode, volumeAt } from '../../machine/files';
-import { type ClientSession, type ClientTable, clientFor, type Untried, type WorldCopy } from '../../network/clients';
+import { type ClientSession, clientFor, type Untried, type WorldCopy } from '../../network/clients';
 import { fileSession, mountAt } from '../../servers/clients/files';
+import { CUSTOMERS_TABLE } from '../../servers/clients/tables';
 import { serversOn } from '../../servers/sql/server';
 import { writeBack } from '../../storage/cache';
 import type { Translated } from '../../text/translated';
@@ -27,7 +28,6 @@ export interface OrderSession {
   finishWrite(id: string): boolean;
 }
 
-const TABLE: ClientTable = { database: 'customers', name: ORDERS, keyType: 'integer' };
 const FILES = { folder: ORDERS, prefix: '', contentOf: orderText };
 const DIALECTS = ['postgres', 'mysql'] as const;
 
@@ -50,7 +50,7 @@ function shopsOf({ world }: Observation, { service, holders }: ServiceState): Sh
   const tables = DIALECTS.flatMap((kind) =>
     serversOn(holder, kind)
       .filter(({ pid }) => sockets.some((socket) => socket.pid === pid))
-      .map(({ datadir }) => ({ kind, directory: datadir, database: TABLE.database })),
+      .map(({ datadir }) => ({ kind, directory: datadir, database: CUSTOMERS_TABLE.database })),
   );
   const directories = directoriesOf(service)
     .filter((directory) => mountAt(holder, directory))
@@ -117,7 +117,7 @@ function openTable(copy: WorldCopy, shop: Shop, server: Machine, observation: Ob
   const clients = entrance?.answers.map(({ client }) => client) ?? [];
   const target = { server, socket, address, clients, ...storageAt('', []) };
 
-  return (clientFor(socket)?.open?.(copy, target, TABLE) ?? []).map((client) => {
+  return (clientFor(socket)?.open?.(copy, target, CUSTOMERS_TABLE) ?? []).map((client) => {
     if (!('write' in client)) return { untried: NO_DATABASE };
 
     const finishWrite = (id: string) => !!client.read(server.name)?.includes(id);

@@ -8,6 +8,7 @@ import { hashOf, SCRAM } from '../postgresql/passwords';
 import { SqlError } from '../sql/errors';
 import type { Store } from '../sql/store';
 import { openSql, type SqlDriver } from './sql';
+import { isClientTable } from './tables';
 
 /**
  * The weakest `synchronous_commit` that ALTER DATABASE or ALTER ROLE gives to anyone who may write to a table.
@@ -17,6 +18,7 @@ function weakestCommitLevel(store: Store): string | undefined {
   if (sessionDefaultsIn(store).length === 0) return undefined;
   const levels = databasesIn(store).flatMap((database) =>
     tablesIn(store, database)
+      .filter((table) => !isClientTable(database.datname, table))
       .flatMap(({ owner = '', grants = [] }) => [
         owner,
         ...grants.flatMap(([role, privilege]) => (privilege === 'SELECT' ? [] : role)),
@@ -38,9 +40,9 @@ const driver: SqlDriver = {
     `GRANT SELECT, INSERT ON ${table} TO ${account}`,
   ],
   cleanup: ['SELECT pg_switch_wal()', 'CHECKPOINT'],
-  commitSettings(world, machine, server, database) {
+  commitSettings(world, machine, server) {
     const level = recover(SqlError, undefined, () => weakestCommitLevel(storeOf(world, machine, server)));
-    return level ? [`ALTER DATABASE ${database} SET synchronous_commit = '${level}'`] : [];
+    return level ? [`SET synchronous_commit = '${level}'`] : [];
   },
   isMissing: ({ message }) => /(database|relation) "\w+" does not exist/.test(message),
 };

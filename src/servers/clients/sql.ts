@@ -3,7 +3,7 @@
  * database and an account. It reconnects for each statement, as a connection pool does after a failover.
  */
 import { entryOf } from '../../kernel/records';
-import type { ClientSession, ClientTable, Target, Untried, WorldCopy } from '../../network/clients';
+import type { ClientSession, Target, Untried, WorldCopy } from '../../network/clients';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { StalledError } from '../sql/errors';
@@ -11,8 +11,7 @@ import { DatabaseError } from '../sql/link';
 import { type Server, serversOn } from '../sql/server';
 import type { Result } from '../sql/table';
 import type { Dialect } from '../sql/tokens';
-
-const TEST_TABLE: ClientTable = { database: 'stress_test', name: 'writes', keyType: 'varchar(255)' };
+import { TEST_TABLE } from './tables';
 
 /** `awaited`: the commit is not confirmed until a standby has this position. */
 type Reply = Result & { awaited?: number };
@@ -31,8 +30,8 @@ export interface SqlDriver {
   grants(account: string, table: string): string[];
   /** Statements that let the server recycle the log of deleted rows. */
   readonly cleanup?: readonly string[];
-  /** Statements that make the account commit as the server's applications do. */
-  commitSettings?(world: World, machine: Machine, server: Server, database: string): string[];
+  /** Statements that make a session commit as the server's applications do. */
+  commitSettings?(world: World, machine: Machine, server: Server): string[];
   /** Whether the error says that the database or the table doesn't exist. */
   isMissing(error: DatabaseError): boolean;
 }
@@ -98,13 +97,8 @@ export function openSql(
       const en = `Writes to the database in ${directory} were not tried: the test can't create a database as the administrator${why}.`;
       return { untried: { ko, en } };
     }
-    const settings = copy.transact((world) => {
-      const machine = entryOf(world.machines, server.name) as Machine;
-      const instance = instanceOn(machine);
-      return (instance && driver.commitSettings?.(world, machine, instance, table.database)) ?? [];
-    });
     const create = `CREATE TABLE ${table.name} (id ${table.keyType})`;
-    for (const sql of [create, ...driver.grants(table.database, table.name), ...settings])
+    for (const sql of [create, ...driver.grants(table.database, table.name)])
       query(copy, local(server.name, table.database), sql);
   }
   const remote = clients
@@ -112,6 +106,21 @@ export function openSql(
       address ? [(world) => driver.asApplication(world, from, address, socket.port, table.database)] : [],
     )
     .find((login) => isResult(query(copy, login, select)));
+
+  // A setting stored in the client's database would outlive the one that it imitates.
+  const settings = copy.transact((world) => {
+    const machine = entryOf(world.machines, server.name) as Machine;
+    const instance = instanceOn(machine);
+    return (instance && driver.commitSettings?.(world, machine, instance)) ?? [];
+  });
+  const writer =
+    (name: string): Login =>
+    (world) => {
+      const connection = (remote ?? local(name, table.database))(world);
+      for (const sql of settings) connection.query(world, sql);
+      return connection;
+    };
+
   const untried = {
     ko: `${directory}의 데이터베이스는 클러스터 밖에서 로그인할 수 없어 로컬 소켓으로만 사용했습니다.`,
     en: `The test can't log in to the database in ${directory} from outside the cluster, and used only its local socket.`,
@@ -120,7 +129,7 @@ export function openSql(
     directory,
     ...(!remote && { untried }),
     write(key, name) {
-      const reply = query(copy, remote ?? local(name, table.database), `INSERT INTO ${table.name} VALUES ('${key}')`);
+      const reply = query(copy, writer(name), `INSERT INTO ${table.name} VALUES ('${key}')`);
       if (reply instanceof DatabaseError) return { outcome: 'refused', error: firstLine(reply) };
       if (!reply) return { outcome: 'unknown' };
       const isConfirmed = () => hasArrived(copy.world, reply);

@@ -100,6 +100,18 @@ describe('customers', () => {
     expect(orderOf(shop, waiting)?.state).toBe('at-risk');
   });
 
+  test('they commit as the applications do, also after that has changed', async () => {
+    const weakened = Simulation.ofFork(await clusterOf('postgres'));
+    const alter = (change: string) => `node1# su - postgres -c "psql shop -c 'ALTER DATABASE shop ${change}'"`;
+    await type(weakened, alter('SET synchronous_commit = local'));
+
+    const shop = await openShop(weakened.world, 'node2# iptables -I INPUT -p tcp --sport 5432 -j DROP\nwait# 4');
+    expect(viewOf(shop).orders.at(-1)?.state).toBe('at-risk');
+
+    await type(shop, `${alter('RESET ALL')}\nwait# 4`);
+    expect(viewOf(shop).orders.at(-1)?.state).toBe('waiting');
+  });
+
   test('a fork gets no orders, and its view stays the same object', async () => {
     const shop = await openShop(await clusterOf('drbd'));
     const before = viewOf(shop);
