@@ -20,6 +20,14 @@ export const inBoth = (text: (language: Language) => string): Translated => ({ k
 export const asTranslated = (text: string | Translated): Translated =>
   typeof text === 'string' ? { ko: text, en: text } : text;
 
+/** A Korean sentence that ends in a list of names is written without the full stop that its English has. */
+const withFullStop = ({ ko, en }: Translated): Translated => ({
+  ko: en.endsWith('.') ? ko.replace(/\w$/, '$&.') : ko,
+  en,
+});
+
 /** Sentences in a row. */
-export const joined = (...sentences: readonly Translated[]): Translated =>
-  inBoth((language) => sentences.map((sentence) => sentence[language]).join(' '));
+export function joined(...sentences: readonly Translated[]): Translated {
+  const closed = sentences.map((sentence, at) => (at < sentences.length - 1 ? withFullStop(sentence) : sentence));
+  return inBoth((language) => closed.map((sentence) => sentence[language]).join(' '));
+}

@@ -93,12 +93,12 @@ export const ASSUMPTIONS = {
     ko: 'CIB에 온라인인 노드가 없어, 모든 노드가 방금 시작한 상태에서 출발합니다.',
   }),
   corosync: () => ({
-    en: 'There is no corosync.conf. The copy has one link, one vote for each node, default timers and no quorum device.',
-    ko: 'corosync.conf가 없습니다. 링크 하나, 노드마다 한 표, 기본 타이머를 사용하고 쿼럼 장치는 없다고 가정합니다.',
+    en: 'There is no corosync.conf. The copy has one link, one vote for each node, default timers and no quorum device. Node addresses that the files don’t give are made up.',
+    ko: 'corosync.conf가 없습니다. 링크 하나, 노드마다 한 표, 기본 타이머를 사용하고 쿼럼 장치는 없다고 가정합니다. 파일에 없는 노드 주소는 임의로 정합니다.',
   }),
   'two-node': () => ({
-    en: 'There is no corosync.conf. The copy has one link, two_node, default timers and no quorum device.',
-    ko: 'corosync.conf가 없습니다. 링크 하나, two_node, 기본 타이머를 사용하고 쿼럼 장치는 없다고 가정합니다.',
+    en: 'There is no corosync.conf. The copy has one link, two_node, default timers and no quorum device. Node addresses that the files don’t give are made up.',
+    ko: 'corosync.conf가 없습니다. 링크 하나, two_node, 기본 타이머를 사용하고 쿼럼 장치는 없다고 가정합니다. 파일에 없는 노드 주소는 임의로 정합니다.',
   }),
   votes: (votes: string) => ({
     en: `The CIB records no quorum although most nodes are there, so the copy has expected_votes: ${votes}.`,
