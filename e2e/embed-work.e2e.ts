@@ -29,7 +29,9 @@ test('an embedded cluster neither sees nor changes saved work, and replaces it o
     await expect(cluster.frame.locator('html').evaluate((_html, key) => Boolean(window[key]), name)).rejects.toThrow(
       `has no ${name}`,
     );
-  expect(await page.evaluate('heard')).toEqual([{ kind: 'ready' }]);
+  await expect
+    .poll(() => page.evaluate('heard'))
+    .toEqual([{ kind: 'ready' }, ...['waiting', 'running', 'done'].map((state) => ({ kind: 'block', id: 1, state }))]);
 
   // A page saves its screens as it closes.
   await page.reload();
@@ -37,13 +39,17 @@ test('an embedded cluster neither sees nor changes saved work, and replaces it o
 
   await cluster.run(0);
   await cluster.expectScreen('node1', /^embedded-work$/m);
+
+  // The learner's own language wins over the page's.
+  await page.evaluate(() => document.documentElement.setAttribute('lang', 'ko'));
   for (const [answer, file] of [
-    ['Keep my work', /^own-work$/m],
+    ['Don’t open', /^own-work$/m],
     ['Open the cluster', /^embedded-work$/m],
   ] as const) {
     const opened = context.waitForEvent('page');
-    await cluster.press('Open in Quorate');
+    await cluster.press('Quorate에서 열기');
     const tab = new Student(await opened);
+    await expect(tab.page.getByRole('dialog')).toContainText('changes none of your labs');
     await tab.page.getByRole('button', { name: answer }).click();
     await expect(tab.page).not.toHaveURL(/run=/);
     expect(await tab.page.evaluate('opener')).toBeNull();

@@ -113,6 +113,40 @@ test('blocks run in order on the machines of a site, and say why they stop', asy
   await cluster.expectScreen('db2', /Connection lost.*^\s+db2$/ms);
 });
 
+test('a block shows its state, runs once however often it is clicked, and stops alone', async ({
+  page,
+  publish,
+  script,
+}) => {
+  await publish(`${script}<pre>echo once >> log</pre><pre>echo withdrawn >> log</pre>
+    <pre>read answer\necho skipped >> log</pre><pre>host# read answer\nhost# date</pre><pre>echo log: $(cat log)</pre>
+    <quorate-cluster world="ready" view="terminal" blocks="pre" style="height: 250px"></quorate-cluster>`);
+  const cluster = new Embedded(page.locator('body'));
+
+  await cluster.button(0, 'Run').click({ clickCount: 3 });
+  await cluster.run(2);
+  await cluster.run(1);
+  await cluster.button(1, 'Stop').dblclick();
+  await cluster.run(3);
+  await cluster.run(4);
+
+  await cluster.button(0, 'Done').click({ force: true });
+  await expect(cluster.button(1, 'Stopped')).toBeVisible();
+  await expect(cluster.button(2, 'Running…')).toBeVisible();
+  await expect(cluster.button(3, 'Waiting…')).toBeVisible();
+
+  await cluster.button(2, 'Stop').click();
+  await expect(cluster.button(2, 'Stopped')).toBeVisible();
+  await cluster.expectScreen('host', /read answer/);
+  await cluster.frame.locator('.xterm-helper-textarea').press('Control+c');
+  await expect(cluster.button(3, 'Stopped')).toBeVisible();
+  await cluster.expectScreen('node1', /^log: once$/m);
+
+  await cluster.button(0, 'Run again').click();
+  await cluster.button(4, 'Run again').click();
+  await cluster.expectScreen('node1', /^log: once once$/m);
+});
+
 test('the topology alone runs blocks, and follows the page’s language and theme', async ({ page, publish, script }) => {
   await publish(`${script}<pre>pcs node standby node2</pre>
     <quorate-cluster world="after-practice-pair" view="topology" blocks="pre" style="width: 700px"></quorate-cluster>`);
@@ -137,7 +171,7 @@ test('wrong attributes are explained', async ({ page, publish, script }) => {
     publish(`${script}<quorate-cluster ${attributes}></quorate-cluster><p id="typo">machine: []</p>`);
 
   for (const [attributes, message] of [
-    ['wrold="ready"', 'Give exactly one of world, site, run.'],
+    ['wrold="ready"', 'Give exactly one of world, site, saved, run.'],
     ['world="ready" run="abc"', 'Give exactly one of'],
     ['world="ready" view="<b>"', 'view="<b>" is not valid. Use one of: both, terminal, topology'],
     ['world="ready" blocks="pre["', 'blocks="pre[" is not a CSS selector.'],
@@ -155,6 +189,7 @@ test('wrong attributes are explained', async ({ page, publish, script }) => {
     ['world="trio"', /no start world "trio".*after-practice-trio/],
     ['world="ready" machine="node9"', /no machine “node9”.*node1/],
     ['site="#typo"', /site\.yaml:1: .*machines/],
+    ['saved="reveal.css"', /reveal\.css could not be opened as a saved cluster/],
     ['run="H4sIAAAA"', /Check that it was copied whole/],
   ] as const) {
     await show(attributes);

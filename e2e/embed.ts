@@ -5,7 +5,7 @@ import { test as base, expect, type Locator } from '@playwright/test';
 import { StaticFiles } from '../src/cli/static-files';
 
 /** Serves an instructor's page with the files beside it, and opens it. */
-type Publish = (html: string, files?: Record<string, string>, host?: string) => Promise<void>;
+type Publish = (html: string, files?: Record<string, string | Uint8Array>, host?: string) => Promise<void>;
 
 /** The page has an origin of its own and, unless another host is named, is also a different site from Quorate's 127.0.0.1. */
 export const test = base.extend<{ publish: Publish; script: string }>({
@@ -13,11 +13,11 @@ export const test = base.extend<{ publish: Publish; script: string }>({
 
   publish: async ({ page }, use) => {
     const reveal = new StaticFiles('node_modules/reveal.js/dist');
-    let published = new Map<string, string>();
+    let published = new Map<string, string | Uint8Array>();
     const server = createServer((request, response) => {
       const text = published.get(request.url ?? '');
       if (text === undefined) void reveal.respond(request, response);
-      else response.writeHead(200, { 'content-type': 'text/html' }).end(text);
+      else response.writeHead(200, { 'content-type': 'text/html', 'access-control-allow-origin': '*' }).end(text);
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
 
@@ -41,8 +41,13 @@ export class Embedded {
     return this.part.getByRole('button', { name: 'Start the cluster' }).click();
   }
 
+  /** A button below a code block. */
+  button(block: number, name: string): Locator {
+    return this.part.locator('quorate-run').nth(block).getByRole('button', { name, exact: true });
+  }
+
   run(block: number): Promise<void> {
-    return this.part.getByRole('button', { name: 'Run', exact: true }).nth(block).click();
+    return this.button(block, 'Run').click();
   }
 
   press(name: string): Promise<void> {

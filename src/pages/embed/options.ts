@@ -2,7 +2,7 @@ import type { Language } from '../../text/translated';
 import { TOOL_SETS } from '../../world/tool-set';
 import { embedMessages } from './messages';
 
-const SOURCES = ['world', 'site', 'run'];
+const SOURCES = ['world', 'site', 'saved', 'run'];
 
 const CHOICES = new Map<string, readonly string[]>([
   ['view', ['both', 'terminal', 'topology']],

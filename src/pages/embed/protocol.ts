@@ -11,11 +11,20 @@ export interface CommandLine {
   readonly text: string;
 }
 
+/** `done`: every line has ended, whatever its exit status. */
+export type BlockState = 'waiting' | 'running' | 'done' | 'stopped';
+
+/** Each run of a block has an `id` of its own. */
+export type BlockRequest =
+  | { readonly kind: 'run'; readonly id: number; readonly lines: readonly CommandLine[] }
+  | { readonly kind: 'stop'; readonly id: number };
+
 export type ToFrame =
   | ({ readonly kind: 'appearance' } & Appearance)
-  | { readonly kind: 'run'; readonly lines: readonly CommandLine[] };
+  | { readonly kind: 'saved'; readonly bytes: ArrayBuffer }
+  | BlockRequest;
 
-/** The frame sends signals and no data, so the surrounding page learns nothing from it. `leave` gives the keyboard back. */
-export interface FromFrame {
-  readonly kind: 'ready' | 'leave';
-}
+/** `need-saved` asks for the file of the option `saved`, `leave` gives the keyboard back, and `reset` tells of Start over. */
+export type FromFrame =
+  | { readonly kind: 'need-saved' | 'ready' | 'leave' | 'reset' }
+  | { readonly kind: 'block'; readonly id: number; readonly state: BlockState };

@@ -1,13 +1,13 @@
 import { embedMessages } from '../messages';
 import { OPTIONS, problemOf, STARTED } from '../options';
 import { Poster } from '../poster';
-import type { CommandLine } from '../protocol';
+import type { BlockRequest } from '../protocol';
 import { styledShadow } from '../shadow';
 import styles from './element.css?inline';
 import { FrameLink } from './frame-link';
 import { PageAppearance } from './page-appearance';
 import { RunButtons } from './run-buttons';
-import { siteText } from './site-text';
+import { readSource } from './source';
 
 /** A change of any other attribute describes another cluster. */
 const KEEP_THE_CLUSTER = ['lang', 'theme', 'blocks'];
@@ -18,12 +18,12 @@ export class ClusterElement extends HTMLElement {
 
   readonly #appearance = new PageAppearance(this);
   readonly #poster = new Poster(() => this.#start());
-  readonly #buttons = new RunButtons((lines) => this.#run(lines));
+  readonly #buttons = new RunButtons((request) => this.#request(request));
   readonly #warning = Object.assign(document.createElement('p'), { className: 'warning', role: 'alert' });
   /** Takes the focus from the terminal. It follows the iframe, so that Tab goes on through the page. */
   readonly #exit = Object.assign(document.createElement('div'), { className: 'exit', tabIndex: -1 });
   #frame: FrameLink | null = null;
-  #siteProblem: string | null = null;
+  #sourceProblem: string | null = null;
   #connection: AbortController | null = null;
 
   constructor() {
@@ -69,7 +69,7 @@ export class ClusterElement extends HTMLElement {
 
   #render(): void {
     const appearance = this.#appearance.read();
-    const problem = problemOf(this.#options(), appearance.language) ?? this.#siteProblem;
+    const problem = problemOf(this.#options(), appearance.language) ?? this.#sourceProblem;
 
     this.#poster.show({ ...appearance, problem, isStarting: this.#frame !== null });
     this.#frame?.iframe.setAttribute('title', embedMessages[appearance.language].title);
@@ -90,7 +90,7 @@ export class ClusterElement extends HTMLElement {
     if (this.#frame || problemOf(this.#options(), this.#appearance.language)) return this.#frame;
 
     this.#frame = new FrameLink();
-    this.#siteProblem = null;
+    this.#sourceProblem = null;
     this.#render();
     void this.#load(this.#frame);
 
@@ -100,22 +100,21 @@ export class ClusterElement extends HTMLElement {
   async #load(frame: FrameLink): Promise<void> {
     const { language, theme } = this.#appearance.read();
     const options = this.#options();
-    const reference = options.get('site');
-    const site = reference ? await siteText(reference, language) : null;
+    const source = await readSource(options, language);
     if (frame !== this.#frame) return;
 
-    if (site && 'problem' in site) {
+    if ('problem' in source) {
       this.#stop();
-      this.#siteProblem = site.problem;
+      this.#sourceProblem = source.problem;
       this.#render();
       return;
     }
 
-    if (site) options.set('site', site.text);
+    if (source.site !== undefined) options.set('site', source.site);
     options.set('lang', language);
     options.set('theme', theme);
     options.set(STARTED, '');
-    frame.load(options);
+    frame.load(options, source.bytes);
 
     const hasFocus = this.#poster.element.matches(':focus-within');
     this.#poster.element.replaceWith(frame.iframe);
@@ -125,16 +124,25 @@ export class ClusterElement extends HTMLElement {
 
   #stop(): void {
     this.#frame?.iframe.replaceWith(this.#poster.element);
+    this.#buttons.reset();
     this.#frame = null;
-    this.#siteProblem = null;
+    this.#sourceProblem = null;
   }
 
-  #run(lines: readonly CommandLine[]): void {
-    this.#start()?.send({ kind: 'run', lines });
-    this.scrollIntoView({ block: 'nearest' });
+  #request(request: BlockRequest): void {
+    const frame = this.#start();
+
+    if (!frame || (request.kind === 'stop' && frame.withdraw(request.id))) this.#buttons.report(request.id, 'stopped');
+    else frame.send(request);
+
+    if (request.kind === 'run') this.scrollIntoView({ block: 'nearest' });
   }
 
   #receive(event: MessageEvent): void {
-    if (this.#frame?.receive(event) === 'leave') this.#exit.focus({ preventScroll: true });
+    const message = this.#frame?.receive(event);
+
+    if (message?.kind === 'leave') this.#exit.focus({ preventScroll: true });
+    if (message?.kind === 'reset') this.#buttons.reset();
+    if (message?.kind === 'block') this.#buttons.report(message.id, message.state);
   }
 }

@@ -9,20 +9,30 @@ export class FrameLink {
   readonly iframe = document.createElement('iframe');
   /** Null once the frame is ready. */
   #waiting: ToFrame[] | null = [];
+  #saved: ArrayBuffer | undefined;
 
-  load(options: URLSearchParams): void {
+  load(options: URLSearchParams, saved?: ArrayBuffer): void {
+    this.#saved = saved;
     this.iframe.allow = 'clipboard-write';
     this.iframe.src = `${PAGE}#${options}`;
   }
 
   send(message: ToFrame): void {
     if (this.#waiting) this.#waiting.push(message);
-    else this.iframe.contentWindow?.postMessage(message, PAGE.origin);
+    else this.#post(message);
   }
 
-  /** Handles any message to the window. Returns its kind if it is from this frame. */
-  receive({ source, origin, data }: MessageEvent<FromFrame>): FromFrame['kind'] | null {
+  /** Takes back a block that has not been sent yet. False if it is too late. */
+  withdraw(id: number): boolean {
+    this.#waiting &&= this.#waiting.filter((message) => message.kind !== 'run' || message.id !== id);
+    return this.#waiting !== null;
+  }
+
+  /** Handles any message to the window. Returns it if it is from this frame. */
+  receive({ source, origin, data }: MessageEvent<FromFrame>): FromFrame | null {
     if (source !== this.iframe.contentWindow || origin !== PAGE.origin) return null;
+
+    if (data.kind === 'need-saved' && this.#saved) this.#post({ kind: 'saved', bytes: this.#saved });
 
     if (data.kind === 'ready') {
       const waiting = this.#waiting ?? [];
@@ -30,6 +40,10 @@ export class FrameLink {
       for (const message of waiting) this.send(message);
     }
 
-    return data.kind;
+    return data;
+  }
+
+  #post(message: ToFrame): void {
+    this.iframe.contentWindow?.postMessage(message, PAGE.origin);
   }
 }

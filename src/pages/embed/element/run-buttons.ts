@@ -1,26 +1,20 @@
 import type { Language } from '../../../text/translated';
 import { embedMessages } from '../messages';
 import { attributeText } from '../options';
-import type { CommandLine } from '../protocol';
-import { styledShadow } from '../shadow';
+import type { BlockRequest, BlockState, CommandLine } from '../protocol';
 import { commandLines } from './command-lines';
-import styles from './run-button.css?inline';
+import { RunButton } from './run-button';
 
 /** The classes that highlighters give to a transcript. */
 const CONSOLE = '.console, .language-console, .highlight-console, .language-shell-session';
 
-interface RunButton {
-  readonly host: HTMLElement;
-  readonly button: HTMLButtonElement;
-}
-
 /** One cluster's buttons below the page's code blocks. The blocks themselves are not changed. */
 export class RunButtons {
   readonly #buttons = new Map<HTMLElement, RunButton>();
-  readonly #run: (lines: CommandLine[]) => void;
+  readonly #send: (request: BlockRequest) => void;
 
-  constructor(run: (lines: CommandLine[]) => void) {
-    this.#run = run;
+  constructor(send: (request: BlockRequest) => void) {
+    this.#send = send;
   }
 
   /**
@@ -34,12 +28,20 @@ export class RunButtons {
     if (!blocks) return t.wrongSelector(given);
 
     for (const block of blocks) if (!this.#buttons.has(block)) this.#add(block);
-    for (const [block, { button }] of this.#buttons) {
+    for (const [block, button] of this.#buttons) {
       if (!block.isConnected) this.#remove(block);
-      else if (button.textContent !== t.run) button.textContent = t.run;
+      else button.setLanguage(language);
     }
 
     return this.#buttons.size > 0 ? null : t.noBlocks(given);
+  }
+
+  report(id: number, state: BlockState): void {
+    for (const button of this.#buttons.values()) button.report(id, state);
+  }
+
+  reset(): void {
+    for (const button of this.#buttons.values()) button.reset();
   }
 
   clear(): void {
@@ -52,19 +54,9 @@ export class RunButtons {
   }
 
   #add(block: HTMLElement): void {
-    const button = document.createElement('button');
-    button.part.add('button');
-    button.addEventListener('click', ({ detail }) => {
-      // After a mouse click, a presenter's next Space must turn the slide, and not run the block again.
-      if (detail > 0) button.blur();
-      this.#run(linesOf(block));
-    });
-
-    const host = document.createElement('quorate-run');
-    styledShadow(host, styles).append(button);
-    block.after(host);
-
-    this.#buttons.set(block, { host, button });
+    const button = new RunButton(() => linesOf(block), this.#send);
+    block.after(button.host);
+    this.#buttons.set(block, button);
   }
 }
 

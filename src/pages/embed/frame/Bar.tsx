@@ -20,9 +20,9 @@ export function Bar({ hasTerminal }: { hasTerminal: boolean }) {
         {isChanged && (
           <>
             <button type="button" className="bar-button" onClick={act.undo}>
-              {undo.action}
+              {t.undo}
             </button>
-            <button type="button" className="bar-button" title={undo.resetQuestion} onClick={startOver}>
+            <button type="button" className="bar-button" title={t.resetHint} onClick={startOver}>
               {undo.reset}
             </button>
           </>

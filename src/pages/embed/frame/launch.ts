@@ -2,5 +2,5 @@ import { launchEngine } from '../../shared/state/engine';
 import { startWorker } from '../../shared/state/worker';
 import { options } from './address';
 
-// The demo's worker has no access to the store. A site or a run replaces the world that it begins with.
+// The demo's worker has no access to the store. Any other source replaces the world that it begins with.
 launchEngine({ world: options.get('world') || 'bare' }, startWorker('demo'));

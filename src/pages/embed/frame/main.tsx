@@ -12,9 +12,9 @@ import { applySettings, type Theme, useSettings } from '../../shared/state/setti
 import { keepStrayKeys } from '../../shared/terminals/kept-keys';
 import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFonts } from '../../shared/terminals/pool';
 import { showTimeWhenUseful } from '../../student/dock/first-fault';
-import { options } from './address';
+import { isInElement, options } from './address';
 import { EmbeddedCluster } from './EmbeddedCluster';
-import { connectParent } from './parent';
+import { acceptRequests } from './requests';
 import { installShortcuts } from './shortcuts';
 import { openStart } from './start';
 
@@ -40,7 +40,7 @@ export async function showCluster(root: HTMLElement): Promise<void> {
 
   showTimeWhenUseful();
   installShortcuts();
-  connectParent();
+  if (isInElement) acceptRequests();
   // The reader may have gone back to the surrounding page meanwhile.
   afterPaint(() => document.hasFocus() && focusVisibleTerminal());
 }

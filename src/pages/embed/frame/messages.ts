@@ -8,6 +8,11 @@ const en = {
   wayOut: 'Ctrl+F6 leaves the terminal.',
   waiting: (machine: string) => `The next command waits for the prompt of ${machine}.`,
   runNow: 'Run now',
+  undo: 'Undo',
+  resetHint: 'Return all machines to the start. You can undo this',
+  wrongSaved: (url: string, reason: string) => `${url} could not be opened as a saved cluster. (${reason})`,
+  publicFile:
+    'A plain iframe needs a file that anyone can download, on Quorate’s site or on one that allows it by CORS.',
   notRun: (machine: string, line: string) => `${machine} isn’t running, so the commands stopped before: ${line}`,
   noMachine: (name: string, names: string) => `There is no machine “${name}”. Use one of: ${names}`,
   wrongRun: (reason: string) => `The shared run could not be opened. Check that it was copied whole. (${reason})`,
@@ -22,6 +27,11 @@ const ko: typeof en = {
   wayOut: 'Ctrl+F6을 누르면 터미널에서 나갑니다.',
   waiting: (machine) => `${machine}에 프롬프트가 나오면 다음 명령을 실행합니다.`,
   runNow: '지금 실행',
+  // Beside buttons that read 실행, the usual 실행 취소 would mean “cancel Run”.
+  undo: '되돌리기',
+  resetHint: '모든 머신이 처음 상태로 돌아갑니다. 되돌릴 수 있습니다',
+  wrongSaved: (url, reason) => `${url} 파일을 저장된 클러스터로 열지 못했습니다. (${reason})`,
+  publicFile: 'iframe만 쓸 때는 Quorate 사이트나 CORS를 허용하는 사이트에 파일을 공개해야 합니다.',
   notRun: (machine, line) => `${machine} 머신이 실행 중이 아니어서 다음 명령부터 실행하지 않았습니다: ${line}`,
   noMachine: (name, names) => `“${name}” 머신은 없습니다. 사용할 수 있는 머신: ${names}`,
   wrongRun: (reason) => `공유된 실행 기록을 열지 못했습니다. 끝까지 복사했는지 확인하세요. (${reason})`,

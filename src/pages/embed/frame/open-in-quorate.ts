@@ -1,7 +1,8 @@
 import { getMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
-import { sessionActions } from '../../shared/state/session';
+import { latestView, sessionActions } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
 import { frameMessages } from './messages';
 
 /** Firefox opens no longer URL. */
@@ -19,7 +20,12 @@ export async function openInQuorate(): Promise<void> {
   const shared = await engine().ask('share', null).catch(showError);
   if (!shared) return tab.close();
 
-  const { href } = new URL(`index.html#run=${shared.run}&ask`, location.href);
+  const fragment = new URLSearchParams({
+    run: shared.run,
+    ask: latestView().labId ?? '',
+    lang: useSettings.getState().language,
+  });
+  const { href } = new URL(`index.html#${fragment}`, location.href);
   if (href.length <= URL_LENGTH_MAX) return tab.location.replace(href);
 
   tab.close();

@@ -1,24 +1,12 @@
-import { useSettings } from '../../shared/state/settings';
-import { languageOf } from '../options';
-import type { CommandLine, FromFrame, ToFrame } from '../protocol';
-import { runBlock } from './run-block';
+import type { FromFrame, ToFrame } from '../protocol';
 
-export function tellParent(kind: FromFrame['kind']): void {
-  parent.postMessage({ kind } satisfies FromFrame, '*');
+export function tellParent(message: FromFrame): void {
+  parent.postMessage(message, '*');
 }
 
-/** Obeys the surrounding page. That can be any site, so all that it can do is choose the appearance and type. */
-export function connectParent(): void {
+/** The parent can be any site, so a listener must check the fields that it uses. */
+export function listenToParent(listener: (message: ToFrame) => void): void {
   addEventListener('message', ({ source, data }: MessageEvent<ToFrame | null>) => {
-    if (source !== parent) return;
-
-    if (data?.kind === 'appearance')
-      useSettings.setState({ language: languageOf(data.language), theme: data.theme === 'dark' ? 'dark' : 'light' });
-    if (data?.kind === 'run' && Array.isArray(data.lines) && data.lines.every(isCommandLine)) runBlock(data.lines);
+    if (source === parent && data) listener(data);
   });
-
-  tellParent('ready');
 }
-
-const isCommandLine = (line: CommandLine | null) =>
-  typeof line?.text === 'string' && typeof (line.machine ?? '') === 'string';

@@ -7,6 +7,7 @@ import { terminalOf } from '../../shared/terminals/pool';
 import type { CommandLine } from '../protocol';
 import { firstMachine, machineNamed, noMachineText } from './machines';
 import { frameMessages } from './messages';
+import { tellParent } from './parent';
 import { ShellTypist } from './shell-typist';
 
 const POLL_MS = 25;
@@ -22,37 +23,70 @@ interface Wait {
 /** The prompt that the next line has been waiting for. */
 export const useWait = create<Wait | null>()(() => null);
 
+interface Block {
+  readonly id: number;
+  readonly cancellation: AbortController;
+  linesLeft: number;
+}
+
 const typists = new Map<string, ShellTypist>();
+/** The blocks that are waiting or running. */
+const blocks = new Map<number, Block>();
+/** By machine, the block that typed there last. */
+const owners = new Map<string, Block>();
 let queue = Promise.resolve();
-let cancellation = new AbortController();
-/** Whether a block has begun and still has lines to type. */
-let isInBlock = false;
 /** Where the last line of any block was typed. */
 let lastMachine: string | null = null;
 
+const nextPoll = () => new Promise((resolve) => setTimeout(resolve, POLL_MS));
+
 /** Drops the lines that have not been typed yet. */
 export function cancelBlocks(): void {
-  cancellation.abort();
-  cancellation = new AbortController();
+  for (const block of blocks.values()) if (block.linesLeft > 0) block.cancellation.abort();
 }
 
 // They were meant for the machines as they were before an undo or a reset.
-useSession.subscribe(({ entering }, before) => entering && !before.entering && cancelBlocks());
+useSession.subscribe(({ entering }, before) => {
+  if (entering && !before.entering) for (const block of blocks.values()) block.cancellation.abort();
+});
 
-/** Types a block's lines, each when the one before has ended, even if that was in an earlier block. */
-export function runBlock(lines: readonly CommandLine[]): void {
-  const { signal } = cancellation;
+/** Types a block's lines, each when the one before has ended, even if that was in an earlier block. Reports its state. */
+export async function runBlock(id: number, lines: readonly CommandLine[]): Promise<void> {
+  const block = { id, cancellation: new AbortController(), linesLeft: lines.length };
+  const { signal } = block.cancellation;
+  blocks.set(id, block);
   sessionActions.showNotice(null);
+  tellParent({ kind: 'block', id, state: 'waiting' });
 
   queue = queue
-    .then(() => typeLines(lines, signal))
+    .then(() => typeLines(block, lines))
     .catch(showError)
-    .finally(() => {
-      isInBlock = false;
-    });
+    .finally(() => block.linesLeft > 0 && block.cancellation.abort());
+
+  while ((block.linesLeft > 0 && !signal.aborted) || typistsOf(block).some(({ isBusy }) => isBusy)) await nextPoll();
+
+  blocks.delete(id);
+  tellParent({ kind: 'block', id, state: signal.aborted ? 'stopped' : 'done' });
 }
 
-async function typeLines(lines: readonly CommandLine[], signal: AbortSignal): Promise<void> {
+/** Drops the rest of a block, and presses Ctrl+C for it. Other blocks go on. */
+export function stopBlock(id: number): void {
+  const block = blocks.get(id);
+  if (!block) return;
+
+  block.cancellation.abort();
+  for (const typist of typistsOf(block)) {
+    // Between two lines, the shell may hold half of a here-document.
+    if (typist.isBusy || (block.linesLeft > 0 && typist.isAtPrompt)) typist.interrupt();
+  }
+}
+
+const typistsOf = (block: Block): ShellTypist[] =>
+  [...owners].filter(([, owner]) => owner === block).map(([machine]) => typistOf(machine));
+
+async function typeLines(block: Block, lines: readonly CommandLine[]): Promise<void> {
+  const { signal } = block.cancellation;
+
   for (const [index, { machine: name = firstMachine(), text }] of lines.entries()) {
     if (lastMachine !== null && lastMachine !== machineNamed(name)) await waitForLastLine(lastMachine, signal);
     if (signal.aborted) return;
@@ -67,9 +101,12 @@ async function typeLines(lines: readonly CommandLine[], signal: AbortSignal): Pr
     if (isDown(machine)) return sessionActions.showNotice(getMessages(frameMessages).notRun(machine, text));
 
     typist.enter(text);
-    isInBlock = index < lines.length - 1;
+    block.linesLeft--;
+    owners.set(machine, block);
     lastMachine = machine;
-    if (isInBlock) await waitOn({ machine }, signal, () => !typist.isBusy);
+
+    if (index === 0) tellParent({ kind: 'block', id: block.id, state: 'running' });
+    if (block.linesLeft > 0) await waitOn({ machine }, signal, () => !typist.isBusy);
   }
 }
 
@@ -84,8 +121,9 @@ function waitForLastLine(machine: string, signal: AbortSignal): Promise<void> {
 }
 
 function typistOf(machine: string): ShellTypist {
-  // Ctrl+C stops a block as it would a script. Before a block has begun, it makes way for it.
-  const typist = typists.get(machine) ?? new ShellTypist(terminalOf(machine), () => isInBlock && cancelBlocks());
+  // Ctrl+C stops a block as it would a script. That makes way for the blocks behind it.
+  const typist =
+    typists.get(machine) ?? new ShellTypist(terminalOf(machine), () => owners.get(machine)?.cancellation.abort());
   typists.set(machine, typist);
   return typist;
 }
@@ -103,7 +141,7 @@ async function waitOn(wait: Wait, signal: AbortSignal, isOver: (isOverdue: boole
     if (!useSession.getState().entering && isOver(isOverdue)) break;
 
     if (isOverdue) useWait.setState(wait, true);
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await nextPoll();
   }
 
   useWait.setState(null);

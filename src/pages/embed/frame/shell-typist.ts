@@ -35,6 +35,10 @@ export class ShellTypist {
     return this.#terminal.xterm.buffer.active.type === 'alternate';
   }
 
+  interrupt(): void {
+    this.#terminal.press(INTERRUPT);
+  }
+
   enter(line: string): void {
     this.isBusy = true;
     this.#terminal.xterm.scrollToBottom();

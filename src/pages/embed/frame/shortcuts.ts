@@ -22,5 +22,5 @@ function actionOf({ ctrlKey, altKey, code }: KeyboardEvent): (() => void) | null
 /** The element takes the focus back into its page. In a plain iframe it stays on the bar. */
 function leaveTerminal(): void {
   document.querySelector<HTMLElement>('.embed-bar button')?.focus();
-  tellParent('leave');
+  tellParent({ kind: 'leave' });
 }

@@ -11,8 +11,10 @@ import { differenceMessages } from '../../student/timeline/difference-messages';
 import { options } from './address';
 import { firstMachine, machineNamed, noMachineText } from './machines';
 import { frameMessages } from './messages';
+import { openSaved } from './open-saved';
+import { tellParent } from './parent';
 
-/** Why the site, run or machine of the options can't be opened. */
+/** Why the source or machine of the options can't be opened. */
 export const useStartProblem = create<string | null>()(() => null);
 
 /** People paste the whole of a copied link, too. */
@@ -21,7 +23,10 @@ const run = options
   ?.replace(/^.*#run=/s, '')
   .trim();
 
-/** Opening a site or a run is a step too, whose undo would reveal the world that the engine began with. */
+const site = options.get('site');
+const saved = options.get('saved');
+
+/** Opening a site, a file or a run is a step too, whose undo would reveal the world that the engine began with. */
 let openingSteps: number | undefined;
 
 export const canUndo = ({ undo, past }: PublicView): boolean =>
@@ -29,10 +34,9 @@ export const canUndo = ({ undo, past }: PublicView): boolean =>
 
 /** Opens what the options name. A start world is already open, since the engine began with it. */
 export async function openStart(): Promise<void> {
-  const site = options.get('site');
-  const problem = site ? await openSite(site) : run ? await openRun(run) : null;
+  const problem = await openSource();
   // Only then is the view that of the new machines.
-  if (site || run) await engine().ask('settle', null);
+  if (site || saved || run) await engine().ask('settle', null);
   openingSteps ??= latestView().undo?.count ?? 0;
 
   const machine = options.get('machine');
@@ -42,8 +46,16 @@ export async function openStart(): Promise<void> {
 
 /** Returns to what the reader first saw, which for a run is its end. It can be undone. */
 export function startOver(): void {
-  if (run) prepareWorld(openStart).catch(showError);
+  tellParent({ kind: 'reset' });
+
+  if (run || saved) prepareWorld(openStart).catch(showError);
   else void act.reset();
+}
+
+async function openSource(): Promise<string | null> {
+  if (site) return openSite(site);
+  if (saved) return openSaved(saved);
+  return run ? openRun(run) : null;
 }
 
 async function openSite(description: string): Promise<string | null> {

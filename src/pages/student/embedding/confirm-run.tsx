@@ -1,23 +1,29 @@
 import { createRoot } from 'react-dom/client';
 import { getMessages } from '../../messages';
 import { engineStarted } from '../../shared/state/engine';
-import { useSession } from '../../shared/state/session';
+import { latestView, useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
 import { embeddingMessages } from './messages';
 
-/** Whether the run of an embedded cluster may replace saved work. A first visit has none, and isn't asked. */
-export async function confirmRun(): Promise<boolean> {
+/** Whether the run of an embedded cluster may replace the work in its lab, or else in the Sandbox. A first visit has none, and isn't asked. */
+export async function confirmRun(labId: string | null): Promise<boolean> {
+  // On a first visit the language is the link's. Storing it keeps it after a reload.
+  const { language, set } = useSettings.getState();
+  set({ language });
+
   const { outcome } = await engineStarted();
   if (outcome === 'fresh' && useSession.getState().actions === 0) return true;
 
-  const isConfirmed = await ask();
+  const title = latestView().labs.find(({ id }) => id === labId)?.title[language];
+  const isConfirmed = await ask(title ?? labId);
   // Otherwise a reload would ask again.
   if (!isConfirmed) history.replaceState(null, '', location.pathname + location.search);
   return isConfirmed;
 }
 
 /** The dialog has a root of its own, so that the first screen needs no code for it. */
-async function ask(): Promise<boolean> {
+async function ask(lab: string | null): Promise<boolean> {
   const t = getMessages(embeddingMessages);
   const container = document.body.appendChild(document.createElement('div'));
   const root = createRoot(container);
@@ -25,10 +31,10 @@ async function ask(): Promise<boolean> {
   const isConfirmed = await new Promise<boolean>((answer) =>
     root.render(
       <Dialog title={t.question} close={() => answer(false)}>
-        <p>{t.replaces}</p>
+        <p>{lab ? t.replacesLab(lab) : t.replacesSandbox}</p>
         <div className="dialog-buttons">
           <button type="button" className="button" data-autofocus onClick={() => answer(false)}>
-            {t.keep}
+            {t.decline}
           </button>
           <button type="button" className="button primary" onClick={() => answer(true)}>
             {t.open}

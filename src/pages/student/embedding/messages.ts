@@ -6,11 +6,16 @@ const en = {
   intro: 'Readers start from the moment of the link. It contains everything that you typed, including passwords.',
   local:
     'This address works only on this computer. For other readers, replace it with that of a published Quorate site.',
+  fileIntro:
+    'This cluster needs a file, which holds everything on its machines, including passwords. Put it beside your page or, for the iframe, beside Quorate’s embed.html.',
+  download: (name: string) => `Download ${name}`,
   element: 'For notes and slides',
   iframe: 'Where scripts are not allowed, as in an LMS',
   question: 'Open this cluster here?',
-  replaces: 'It replaces the machines in your Sandbox or, if it comes from a lab, in that lab. Undo brings yours back.',
-  keep: 'Keep my work',
+  replacesSandbox:
+    'It opens in your Sandbox, and changes none of your labs. If you had machines there, Undo brings them back.',
+  replacesLab: (title: string) => `It replaces your machines in the lab “${title}”. Undo brings yours back.`,
+  decline: 'Don’t open',
   open: 'Open the cluster',
 };
 
@@ -19,12 +24,16 @@ const ko: typeof en = {
   title: '이 클러스터를 내 페이지에 넣기',
   intro: '읽는 사람은 링크를 만든 시점에서 시작합니다. 비밀번호를 포함해 입력한 내용이 모두 들어 있습니다.',
   local: '이 주소는 이 컴퓨터에서만 열립니다. 다른 사람에게 보여 주려면 공개된 Quorate 사이트의 주소로 바꾸세요.',
+  fileIntro:
+    '이 클러스터는 파일로 넣어야 합니다. 파일에는 비밀번호를 포함해 머신의 모든 내용이 들어 있습니다. 내 페이지와 같은 폴더에 두세요. iframe을 쓸 때는 Quorate의 embed.html과 같은 폴더에 둡니다.',
+  download: (name) => `${name} 내려받기`,
   element: '강의 노트와 슬라이드용',
   iframe: 'LMS처럼 스크립트를 쓸 수 없는 곳',
   question: '이 클러스터를 여기에서 열까요?',
-  replaces:
-    '샌드박스의 머신이 이 클러스터로 바뀝니다. 실습에서 만든 클러스터라면 그 실습의 머신이 바뀝니다. 연 뒤에도 되돌릴 수 있습니다.',
-  keep: '내 작업 유지',
+  replacesSandbox:
+    '샌드박스에서 열리며, 실습에서 하던 작업은 바뀌지 않습니다. 샌드박스에 있던 머신은 실행 취소로 되찾을 수 있습니다.',
+  replacesLab: (title) => `“${title}” 실습의 머신이 이 클러스터로 바뀝니다. 실행 취소로 되돌릴 수 있습니다.`,
+  decline: '열지 않기',
   open: '클러스터 열기',
 };
 

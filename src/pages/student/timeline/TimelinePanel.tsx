@@ -227,7 +227,7 @@ function TimeControls() {
         >
           {t.share}
         </button>
-        <Suspense>{shared?.run && <Snippets run={shared.run} />}</Suspense>
+        <Suspense>{shared && (shared.run || shared.message === 'tooLong') && <Snippets run={shared.run} />}</Suspense>
         <output className="timeline-status">{shared && t[shared.message](shared.detail)}</output>
       </>
     );
