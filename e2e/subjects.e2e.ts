@@ -104,7 +104,10 @@ test('a guest is drawn where it runs, and so is a second copy', async ({ page },
 
 test('each subject offers only the controls of what it lights up', async ({ page }, info) => {
   await new Student(page).open('en', { address: './#cluster=san' });
-  const controls = page.locator('.topology-panel :is(a[href], button, input, select, summary, [tabindex="0"]):visible');
+  // Each order is a button, and more arrive while the test counts.
+  const controls = page.locator(
+    '.topology-panel :is(a[href], button, input, select, summary, [tabindex="0"]):not([aria-label="Orders"] *):visible',
+  );
 
   for (const [subject, most] of Object.entries({ cluster: 35, fencing: 9, storage: 13, hypervisor: 10 })) {
     await page.locator(`button[data-subject=${subject}]`).click();
