@@ -1,16 +1,16 @@
 import type { LabView } from '../../../engine/view';
-import { hasScoreCard, shownVerdicts } from '../../../lab/grading/display';
+import { hasScoreCard } from '../../../lab/grading/display';
 import { scoreOf, topicScores } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { Fold } from './Fold';
 import { resultMessages } from './messages';
-import type { Outcome } from './outcome';
+import { countedVerdicts, type Outcome } from './outcome';
 
 /** The head of a result: whether the work has passed, and its points. */
 export function Verdict({ lab, outcome: { verdict, test, isRefused } }: { lab: LabView; outcome: Outcome }) {
   const t = useMessages(resultMessages);
   const translate = useTranslate();
-  const verdicts = shownVerdicts(lab);
+  const verdicts = countedVerdicts(lab, isRefused);
   const { points, of } = scoreOf(lab.goals, verdicts, lab.trials, lab.exam);
   const topics = topicScores(lab, verdicts);
   const hasPassedTest = test?.state === 'done' && test.result.passed;

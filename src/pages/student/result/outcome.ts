@@ -1,4 +1,6 @@
 import type { LabView } from '../../../engine/view';
+import { shownVerdicts } from '../../../lab/grading/display';
+import type { Verdict } from '../../../lab/grading/goals';
 import { scoreOf } from '../../../lab/grading/score';
 import type { Session } from '../../shared/state/session';
 import type { Attempt } from '../drills/attempts';
@@ -55,4 +57,11 @@ export function outcomeOf(lab: LabView, started: Session['exam'], drill?: Attemp
   const hadHelp = drill?.isHinted || drill?.outcome === 'gave-up';
 
   return { ...outcome, verdict: verdict === 'passed' && hadHelp ? 'hinted' : verdict };
+}
+
+/** What a result's points count. A goal that kept the test from running earns none, even while it still has its tick. */
+export function countedVerdicts(lab: LabView, isRefused: boolean): Verdict[] {
+  if (!isRefused) return shownVerdicts(lab);
+
+  return shownVerdicts({ verdicts: standingVerdicts(lab), ticks: lab.ticks?.filter(({ kind }) => kind !== 'kept') });
 }
