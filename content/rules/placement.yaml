@@ -63,6 +63,12 @@ constraint:
     en: A finite colocation score is only a preference. Only `INFINITY` or `-INFINITY` always holds.
 
   - key: constraint colocation * *
+    when: finite-for-group
+    wants: score=-?INFINITY
+    ko: 그룹에 주든 그 멤버에 주든 유한한 코로케이션 점수는 선호일 뿐입니다. 무한대 점수만 항상 지켜집니다.
+    en: A finite colocation score is only a preference, with a group or its member. An infinite one always holds.
+
+  - key: constraint colocation * *
     has: score=-INFINITY
     ko: "`-INFINITY` 코로케이션은 노드가 하나만 남아도 지켜지므로 의존하는 리소스가 중지됩니다. 유한한 점수는 양보합니다."
     en: A colocation of `-INFINITY` holds even on the last node, so the dependent resource stops. A finite score yields.

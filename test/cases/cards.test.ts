@@ -47,7 +47,7 @@ const CASES: readonly Case[] = [
     name: 'recovery-policy-21.wrong.off-by-one',
     line: 2,
     mark: 'migration-threshold=3',
-    says: /threshold=4.*(counts|(third|3rd) failure|(two|2) restarts)/,
+    says: /During the test: importer runs on .*threshold=4[^\n]*(counts|(third|3rd) failure|(two|2) restarts)/s,
   },
   { name: 'failure-detection-1.wrong.not-synced', line: 1, says: /Cause: .*pcs cluster sync/, never: /3500/ },
   { name: 'web-port-1.wrong.not-restarted', line: 1, says: /not applied.*# pcs resource restart/s },
@@ -92,7 +92,7 @@ const CASES: readonly Case[] = [
     says: /as a meta attribute.*as a parameter/,
     never: /Try |It failed/,
   },
-  { name: 'drill-http-port-closed-1.wrong.runtime-rule', line: 2, says: /only the running system/ },
+  { name: 'drill-http-port-closed-1.wrong.runtime-rule', line: 2, says: /enough after a reboot/ },
   { name: 'drill-wrong-fstype-1.wrong.only-cleanup', says: /fstype .* is "ext4".*before you began/ },
 ];
 

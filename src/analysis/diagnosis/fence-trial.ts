@@ -5,15 +5,15 @@ import type { World } from '../../world/world';
 import type { Cluster, ClusterNode } from '../facts/clusters';
 import { modelOf } from '../facts/model';
 import { on } from './cause';
-import { experiment, pauseOf } from './experiment';
+import { experiment, pauseOf, TIMED_OUT } from './experiment';
 
 /** What happens when another node asks the fencer to reboot a node. */
 export type FenceOutcome =
   /** `seconds`: from the request until the node lost its power or, with fabric fencing, the fencer's confirmation. */
   | { readonly is: 'fenced'; readonly seconds: number }
   | { readonly is: 'wrong-machine'; readonly machine: string }
-  /** `isFalseSuccess`: the fencer confirmed it, but the node never went down. */
-  | { readonly is: 'failed'; readonly isFalseSuccess?: boolean }
+  /** `isFalseSuccess`: the fencer confirmed it, but the node never went down. `isLate`: it was still under way at the time limit. */
+  | { readonly is: 'failed'; readonly isFalseSuccess?: boolean; readonly isLate?: boolean }
   | { readonly is: 'disabled' };
 
 export const isFencingEnabled = ({ cib }: Cluster): boolean => modelOf(cib).options.stonithEnabled;
@@ -48,20 +48,23 @@ async function fence(
   };
   const request = `stonith_admin --reboot '${target.name}'`;
   // A request shares the result of a pending one, which may have tried the device before it was repaired.
-  const merges = peer.machine.pacemaker?.fencing.some(
-    (each) => each.target === target.name && each.state === 'pending',
-  );
+  const merges = isPending(peer.machine, target);
   const reboot = on(peer.machine, merges ? `${request} || ${request}` : request);
   const result = await experiment({ ...world, discardsLogs: true }, reboot, { onLeave: watch, pause });
   if (!result) return { is: 'failed' };
   watch(result.world);
   if (seen.bystander) return { is: 'wrong-machine', machine: seen.bystander.name };
+  if (result.status === TIMED_OUT && isPending(result.world.machines[peer.machine.name], target))
+    return { is: 'failed', isLate: true };
   if (result.status !== 0) return { is: 'failed' };
 
   const wasHit = seen.hitAt !== undefined;
   if (!isGenuine(result.world, peer, target, wasHit)) return { is: 'failed', isFalseSuccess: !wasHit };
   return { is: 'fenced', seconds: ((seen.hitAt ?? result.world.now) - world.now) / 1000 };
 }
+
+const isPending = (peer: Machine | undefined, target: ClusterNode) =>
+  peer?.pacemaker?.fencing.some((each) => each.target === target.name && each.state === 'pending');
 
 function isHit({ name, boot, power }: Machine, moment: World): boolean {
   const now = entryOf(moment.machines, name);

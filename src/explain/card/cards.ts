@@ -11,7 +11,7 @@ import { ruleFor } from '../rules';
 import type { Blame } from './blame';
 import type { Card } from './card';
 import { cardLineOf } from './card-line';
-import { covers, headingOf, sentencesOf, withDistinctTitles } from './heading';
+import { asSeenInTest, covers, headingOf, sentencesOf, withDistinctTitles } from './heading';
 
 const LINES_MAX = 2;
 
@@ -20,6 +20,8 @@ export interface Observation {
   readonly seen: Translated;
   /** Where a request is refused, or why a resource fails. */
   readonly obstacle?: Translated;
+  /** It was seen after the check's own actions, such as a crash. */
+  readonly isAfterActions?: boolean;
   readonly look?: Command;
 }
 
@@ -44,7 +46,8 @@ function ruleOf({ work, world, failure }: Inquiry, cured: World, blame: Blame, i
 
 export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[], observation: Observation): Card[] {
   const observed = observedAmong(blames, observation);
-  const heading = headingOf(observation.seen, observation.obstacle);
+  const plain = headingOf(observation.seen, observation.obstacle);
+  const heading = observation.isAfterActions ? asSeenInTest(plain) : plain;
 
   const cards = blames.map((blame) => {
     const { kind, quotes, fact, note, isEvident } = blame;

@@ -46,6 +46,7 @@ export async function explanationOf(inquiry: Inquiry, account: Account | null, c
   const cards = cardsOf(inquiry, cured ?? world, blames, {
     seen: seen.en ? withoutMethod(seen) : title,
     obstacle: obstacle ?? (await placementSeen(check, graded)),
+    isAfterActions: !obstacle && 'behaviour' in check && Boolean(check.after?.check.behaviour),
     look,
   });
 

@@ -30,3 +30,10 @@ test('no title is repeated', () => {
   const card: Card = { kind: 'missing', title: asTranslated('web is down.'), lines: [] };
   expect(new Set(withDistinctTitles([card, card, card]).map(({ title }) => title.en)).size).toBe(3);
 });
+
+test('a long condition is not cut like a command', () => {
+  const unmet = asTranslated(
+    '“database stays on node1 and web on the other node. Nothing reverses that” did not hold.',
+  );
+  expect(headingOf(unmet)).toEqual({ title: unmet });
+});

@@ -4,12 +4,16 @@ import { namesIn } from '../edits/tokens';
 import type { Card } from './card';
 import { NOTES } from './notes';
 
+type Heading = Pick<Card, 'title' | 'seen'>;
+
 const TITLE_LENGTH_MAX = 80;
 
 /** A full stop or colon inside a quoted error ends nothing. */
 const SENTENCE_END = /(?<=\.)\s+(?![^“]*”)/;
 const BEFORE_OUTPUT = /^(.{20,}?): (?![^“]*”)(.+)/s;
 const LONG_COMMAND = /“(\S+) [^”]{25,}”/;
+/** Its quotation is an author's sentence, which says nothing if it is cut like a command. */
+const UNMET_CONDITION = /” (did not hold|must always hold)/;
 /** It tells what the test did, and not what went wrong. */
 const SETUP = /^(In a test, [^,]* (was|were) \w+ed\.$|The test first |Tried: )/;
 /** Its reason is in the next sentence. */
@@ -36,7 +40,7 @@ export function covers(text: Translated, other: Translated): boolean {
 }
 
 function splitOutput(sentence: Translated): { title: Translated; output?: Translated } {
-  if (sentence.en.length <= TITLE_LENGTH_MAX) return { title: sentence };
+  if (sentence.en.length <= TITLE_LENGTH_MAX || UNMET_CONDITION.test(sentence.en)) return { title: sentence };
 
   const short = inBoth((language) =>
     sentence[language].replace(/^[^“]*“[^”]*”(?= )/, (start) => start.replace(LONG_COMMAND, '“$1 …”')),
@@ -50,7 +54,7 @@ function splitOutput(sentence: Translated): { title: Translated; output?: Transl
 }
 
 /** `obstacle` is where a request is refused, or why a resource fails. It says more than the rest of `seen`. */
-export function headingOf(seen: Translated, obstacle?: Translated): Pick<Card, 'title' | 'seen'> {
+export function headingOf(seen: Translated, obstacle?: Translated): Heading {
   const sentences = sentencesOf(seen);
   const main = sentences.find(({ en }) => !SETUP.test(en)) ?? sentences[0];
   const { title, output } = splitOutput(main);
@@ -62,6 +66,14 @@ export function headingOf(seen: Translated, obstacle?: Translated): Pick<Card, '
 
   const below = [setup, outcome].filter((each) => each !== undefined);
   return below.length > 0 ? { title, seen: joined(...below) } : { title };
+}
+
+/** For a state that only the test's copy was in: the cluster beside the card may show another. */
+export function asSeenInTest(heading: Heading): Heading {
+  const { title, seen } = heading;
+  if (/\b(a|the) test\b/i.test(`${title.en} ${seen?.en ?? ''}`)) return heading;
+
+  return seen ? { title, seen: NOTES.inTest(seen) } : { title: NOTES.inTest(title) };
 }
 
 /** Several causes may fail one check. */

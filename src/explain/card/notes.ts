@@ -6,6 +6,7 @@ export const NOTES = {
     ko: `같은 실패의 ${number}번째 원인입니다.`,
     en: `Cause ${number} of the same failure.`,
   }),
+  inTest: ({ en, ko }: Translated) => ({ ko: `테스트 중의 상태: ${ko}`, en: `During the test: ${en}` }),
   tryValue: (word: string) => ({ ko: `\`${word}\` 값을 써 보십시오.`, en: `Try \`${word}\`.` }),
   tryAdding: (word: string) => ({ ko: `\`${word}\` 부분을 더해 보십시오.`, en: `Try adding \`${word}\`.` }),
   tryWithout: (word: string) => ({ ko: `\`${word}\` 부분을 빼 보십시오.`, en: `Try it without \`${word}\`.` }),
@@ -56,7 +57,10 @@ export const NOTES = {
     en: `No later command uses \`${name}\`.`,
   }),
 
-  temporary: { ko: '실행 중인 상태만 바꾸었습니다.', en: 'It changed only the running system.' },
+  temporary: {
+    ko: '적용은 되었지만, 재부팅 뒤에는 이 줄만으로 부족합니다.',
+    en: "It took effect, but isn't enough after a reboot.",
+  },
   pending: { ko: '저장만 하고 적용하지 않았습니다.', en: 'It was saved, but not applied.' },
   discarded: {
     ko: '영구 설정이 아니어서 둘째 줄을 실행할 때 사라졌습니다.',

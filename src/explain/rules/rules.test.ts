@@ -52,6 +52,11 @@ test.each([
   ['A starts first', 'pcs constraint order b then a', 'pcs constraint order a then b'],
   ['An optional order', 'pcs constraint order a then b kind=Optional', 'pcs constraint order a then b'],
   ['B is placed first', 'pcs constraint colocation add a with b', 'pcs constraint colocation add b with a'],
+  [
+    'A finite colocation score',
+    'pcs resource group add g b; pcs constraint colocation add a with g -100',
+    'pcs resource group add g b; pcs constraint colocation add a with b -INFINITY',
+  ],
   ['which is 100 here', `${LOCATION} prefers ${HERE}=50`, `${LOCATION} prefers ${HERE}=500`],
   ['no node `nod1`', `${LOCATION} prefers nod1 --force`, `${LOCATION} prefers ${HERE}`],
   ['is only a preference', `${LOCATION} rule score=INFINITY plan eq gold`, `${BAN} plan ne gold`],

@@ -49,6 +49,11 @@ const openHttp = 'firewall-cmd --add-service=http';
 
 test.each([
   ['{fenceable: all}', 'true', ''],
+  [
+    '{fenceable: node1}',
+    'pcs stonith update kvm pcmk_delay_base=5m',
+    "Fencing node1 doesn't finish within the time limit.",
+  ],
   ['{fenceable: all}', 'pcs stonith update kvm pcmk_host_map=node1.example.com:node1', "node2 can't be fenced."],
   [
     '{fenceable: node2}',

@@ -133,6 +133,11 @@ export function unfenced(name: string, outcome: FenceOutcome): Translated {
       ko: `${name} 노드가 아직 실행 중인데도 펜싱되었다고 보고됩니다.`,
       en: `${name} is reported as fenced while it is still running.`,
     };
+  if (outcome.is === 'failed' && outcome.isLate)
+    return {
+      ko: `${name} 노드의 펜싱이 제한 시간 안에 끝나지 않습니다.`,
+      en: `Fencing ${name} doesn't finish within the time limit.`,
+    };
   return outcome.is === 'wrong-machine'
     ? {
         ko: `${name} 노드를 펜싱하면 ${outcome.machine} 머신이 꺼집니다.`,

@@ -17,6 +17,11 @@ test.each([
   ['firewall-cmd --add-port=81/tcp', 'firewall-cmd --reload', 'node1: 81/tcp is closed.'],
   ['firewall-cmd --add-port=81/tcp --add-port=70-90/tcp', 'firewall-cmd --remove-port=81/tcp', undefined],
   ['', 'pcs property set stonith-enabled=false', expect.stringMatching(/^(?!.*on-fail).*stonith-enabled/)],
+  [
+    'pcs resource create a ocf:pacemaker:Dummy; pcs constraint location a prefers $(crm_node -n)=25',
+    'pcs resource ban a $(crm_node -n)',
+    expect.stringContaining('a has several location constraints for node1 ('),
+  ],
   ['', 'systemctl stop firewalld', 'node1: firewalld is not running, but is set to start at boot.'],
   [
     'targetcli /backstores/fileio create a /srv/a 2M; targetcli /backstores/fileio delete a',

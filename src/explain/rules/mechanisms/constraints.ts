@@ -59,6 +59,20 @@ const reversed: Mechanism = ({ key, has, wants }, { world, cured }) => {
   return !(has && wants) && factOf(wants ? world : cured, 'cluster', opposite).now !== false;
 };
 
+/** The student has the wanted colocation with a finite score, but names a group where the cure names its member, or the reverse. */
+const finiteForGroup: Mechanism = ({ key, has, wants }, { world }) => {
+  const groupOf = (word: string) => resourcesOf(world).find(({ id }) => id === word)?.parents[0] ?? word;
+  const byGroups = (constraint: string) => constraint.split(' ').map(groupOf).join(' ');
+  const finite = wants.includes('-INFINITY') ? /^score=-\d+$/ : /^score=\d+$/;
+
+  return (
+    !has &&
+    factsOf(world, 'cluster', 'constraint').some(
+      (own) => finite.test(String(own.now)) && byGroups(own.key) === byGroups(key),
+    )
+  );
+};
+
 const unknownNode: Mechanism = ({ resource }, { world }) => {
   const names = cibsOf(world)
     .flatMap((cib) => descendant(cib, 'configuration', 'nodes')?.children ?? [])
@@ -108,6 +122,7 @@ const againstStickiness: Mechanism = ({ resource }, { world, cured }) => {
 export const CONSTRAINT_MECHANISMS: Mechanisms = {
   reordered,
   reversed,
+  'finite-for-group': finiteForGroup,
   'unknown-node': unknownNode,
   'other-ping-attribute': (_, { world }) => {
     const wrong = unknownAttribute(world);

@@ -56,8 +56,16 @@ export const CLUSTER_PHRASES: readonly Phrase[] = [
     '$1 prefers $2 ($v)',
     '$1 리소스가 $2 노드를 선호합니다($v)',
   ]),
+  when('constraint location * *', /; /, [
+    '$1 has several location constraints for $2 ($v)',
+    '$1 리소스에 $2 위치 제약 조건이 여러 개 있습니다($v)',
+  ]),
   thing('constraint location * *', ['location constraint for $1 on $2', '$1 리소스에 $2 위치 제약 조건']),
   when('constraint order * *', /^true$/, ['$2 starts after $1', '$2 리소스가 $1 다음에 시작됩니다']),
+  when('constraint order * *', /; /, [
+    'there are several order constraints "$1 then $2" ($v)',
+    '"$1 then $2" 순서 제약 조건이 여러 개 있습니다($v)',
+  ]),
   thing('constraint order * *', ['order constraint "$1 then $2"', '"$1 then $2" 순서 제약 조건']),
   when('constraint colocation * *', /^score=\+?INFINITY$/, [
     '$1 may run only where $2 runs',
@@ -66,6 +74,10 @@ export const CLUSTER_PHRASES: readonly Phrase[] = [
   when('constraint colocation * *', /^score=-INFINITY$/, [
     '$1 may not run where $2 runs',
     '$1 리소스는 $2 리소스가 있는 노드에서 실행될 수 없습니다',
+  ]),
+  when('constraint colocation * *', /; /, [
+    'there are several colocations of $1 with $2 ($v)',
+    '"$1 with $2" 코로케이션 제약 조건이 여러 개 있습니다($v)',
   ]),
   thing('constraint colocation * *', ['colocation of $1 with $2', '"$1 with $2" 코로케이션 제약 조건']),
   state('constraint ticket * *', ['$1', '$1 리소스'], ['bound to the ticket $2 ($v)', '$2 티켓($v)에 묶여']),
