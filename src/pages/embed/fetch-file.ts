@@ -20,6 +20,11 @@ export async function fetchFile(
     return response.ok ? { bytes: await response.arrayBuffer() } : unreadable(`HTTP ${response.status}`);
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
-    return unreadable(error.message);
+
+    // Browsers don't tell a script whether CORS was the cause.
+    const hint = isCrossOrigin(url) ? `; ${embedMessages[language].otherOrigin}` : '';
+    return unreadable(error.message + hint);
   }
 }
+
+const isCrossOrigin = (url: string): boolean => /^https?:\/\//i.test(url) && !url.startsWith(`${location.origin}/`);

@@ -16,6 +16,8 @@ const en = {
   noBlocks: (given: string) => `${given} matches no code block in this page.`,
   noElement: (given: string) => `${given} names no element with text in this page.`,
   unreadable: (given: string, reason: string) => `${given} could not be read (${reason}).`,
+  otherOrigin: 'a file on another site must be allowed by CORS',
+  looksSaved: (given: string, fixed: string) => `${given} looks like a saved cluster. Use ${fixed}.`,
 };
 
 const ko: typeof en = {
@@ -34,6 +36,8 @@ const ko: typeof en = {
   noBlocks: (given) => `${given}: 이 페이지에 해당하는 코드 블록이 없습니다.`,
   noElement: (given) => `${given}: 이 페이지에 해당 요소가 없거나 내용이 비어 있습니다.`,
   unreadable: (given, reason) => `${given}: 파일을 읽지 못했습니다(${reason}).`,
+  otherOrigin: '다른 사이트의 파일은 CORS로 허용해야 합니다',
+  looksSaved: (given, fixed) => `${given}: 저장된 클러스터로 보입니다. 다음과 같이 지정하세요: ${fixed}`,
 };
 
 /** What is said before a cluster has started, by the element and by the frame alone. */

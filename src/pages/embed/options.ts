@@ -4,6 +4,8 @@ import { embedMessages } from './messages';
 
 const SOURCES = ['world', 'site', 'saved', 'run'];
 
+const SAVED_FILE = /^\S+\.json\.gz$/;
+
 const CHOICES = new Map<string, readonly string[]>([
   ['view', ['both', 'terminal', 'topology']],
   ['tools', TOOL_SETS],
@@ -26,6 +28,9 @@ export function problemOf(options: URLSearchParams, language: Language): string 
 
   for (const [name, value] of options) {
     if (name !== STARTED && !OPTIONS.includes(name)) return t.unknownOption(name, OPTIONS.join(', '));
+
+    if (name !== 'saved' && SOURCES.includes(name) && SAVED_FILE.test(value))
+      return t.looksSaved(attributeText(name, value), attributeText('saved', value));
 
     const choices = CHOICES.get(name);
     if (choices && !choices.includes(value)) return t.wrongValue(attributeText(name, value), choices.join(', '));

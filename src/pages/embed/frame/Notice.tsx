@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
 import { useMessages } from '../../messages';
+import { act } from '../../shared/state/actions';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { frameMessages } from './messages';
-import { cancelBlocks, useWait } from './run-block';
+import { cancelBlocks, useHasBlocks, useWait } from './run-block';
 
 /** One line below the panels, for the most urgent thing that there is to say. */
 export function Notice() {
@@ -11,6 +12,8 @@ export function Notice() {
   const trouble = useSession((session) => session.trouble);
   const notice = useSession((session) => session.notice);
   const wait = useWait();
+  const hasBlocks = useHasBlocks();
+  const isPaused = useSession(({ view }) => view.clock.speed === 0);
 
   if (trouble)
     return (
@@ -21,6 +24,7 @@ export function Notice() {
       />
     );
   if (notice) return <Line text={notice} label={app.close} onClick={() => sessionActions.showNotice(null)} />;
+  if (hasBlocks && isPaused) return <Line text={t.paused} label={t.resume} onClick={act.togglePause} />;
   if (!wait) return null;
 
   return (

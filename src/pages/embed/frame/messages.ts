@@ -8,6 +8,10 @@ const en = {
   wayOut: 'Ctrl+F6 leaves the terminal.',
   waiting: (machine: string) => `The next command waits for the prompt of ${machine}.`,
   runNow: 'Run now',
+  paused: 'Time is paused, so commands may not finish.',
+  resume: 'Resume',
+  unfinished: (machine: string) =>
+    `An incomplete command on ${machine} was cancelled. Look for an unclosed quote or here-document.`,
   undo: 'Undo',
   resetHint: 'Return all machines to the start. You can undo this',
   wrongSaved: (url: string, reason: string) => `${url} could not be opened as a saved cluster. (${reason})`,
@@ -27,6 +31,10 @@ const ko: typeof en = {
   wayOut: 'Ctrl+F6을 누르면 터미널에서 나갑니다.',
   waiting: (machine) => `${machine}에 프롬프트가 나오면 다음 명령을 실행합니다.`,
   runNow: '지금 실행',
+  paused: '시간이 일시 정지되어 명령이 끝나지 않을 수 있습니다.',
+  resume: '계속',
+  unfinished: (machine) =>
+    `${machine}에서 입력이 끝나지 않은 명령을 취소했습니다. 닫지 않은 따옴표나 here-document가 있는지 확인하세요.`,
   // Beside buttons that read 실행, the usual 실행 취소 would mean “cancel Run”.
   undo: '되돌리기',
   resetHint: '모든 머신이 처음 상태로 돌아갑니다. 되돌릴 수 있습니다',

@@ -1,19 +1,23 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { cancelBlocks, runBlock, stopBlock, useWait } from './run-block';
+import { sessionActions } from '../../shared/state/session';
+import { cancelBlocks, runBlock, stopBlock, useHasBlocks, useWait } from './run-block';
 
 /** The line that each machine is running. */
 const running = vi.hoisted(() => new Map<string, string>());
 const states = vi.hoisted(() => new Map<number, string>());
+const session = vi.hoisted(() => ({ entering: false }));
+/** The machines that show the continuation prompt. */
+const midCommand = vi.hoisted(() => new Set<string>());
 
 vi.mock('./parent', () => ({ tellParent: ({ id, state }: { id: number; state: string }) => states.set(id, state) }));
-vi.mock('../../messages', () => ({}));
+vi.mock('../../messages', () => ({ getMessages: ({ en }: { en: unknown }) => en }));
 vi.mock('../../shared/state/actions', () => ({ showError: expect.unreachable }));
 vi.mock('../../shared/terminals/pool', () => ({ terminalOf: (machine: string) => machine }));
 vi.mock('./machines', () => ({ machineNamed: (name: string) => name }));
 vi.mock('../../shared/state/session', () => ({
   latestView: () => ({ machines: { host: { power: 'running' }, node1: { power: 'running' } } }),
   sessionActions: { showNotice: vi.fn(), activateMachine: vi.fn() },
-  useSession: { subscribe: vi.fn(), getState: () => ({}) },
+  useSession: { subscribe: vi.fn(), getState: () => session },
 }));
 vi.mock('./shell-typist', () => ({
   ShellTypist: class {
@@ -27,7 +31,12 @@ vi.mock('./shell-typist', () => ({
       return !this.isBusy;
     }
 
+    get isMidCommand() {
+      return midCommand.has(this.machine);
+    }
+
     interrupt() {
+      midCommand.delete(this.machine);
       running.delete(this.machine);
     }
 
@@ -39,9 +48,13 @@ vi.mock('./shell-typist', () => ({
 
 beforeEach(() => void vi.useFakeTimers());
 
-afterEach(() => {
-  vi.useRealTimers();
+afterEach(async () => {
   running.clear();
+  await vi.advanceTimersByTimeAsync(100);
+
+  vi.useRealTimers();
+  vi.clearAllMocks();
+  states.clear();
 });
 
 test.each([
@@ -65,4 +78,51 @@ test.each([
   expect(running.get('host')).toBe(typed);
   expect([...states.values()]).toEqual(reported);
   expect(useWait.getState()).toBeNull();
+});
+
+test.each([
+  ['alone', undefined],
+  ['before another', 'date'],
+])('a block with an open quote is stopped, %s', async (_name, next) => {
+  void runBlock(1, [{ machine: 'node1', text: 'echo "oops' }]);
+  if (next) void runBlock(2, [{ machine: 'node1', text: next }]);
+  await vi.advanceTimersByTimeAsync(100);
+
+  running.clear();
+  midCommand.add('node1');
+  await vi.advanceTimersByTimeAsync(100);
+
+  expect(states.get(1)).toBe('stopped');
+  expect(midCommand.size).toBe(0);
+  expect(running.get('node1')).toBe(next);
+  expect(useHasBlocks.getState()).toBe(next !== undefined);
+  expect(sessionActions.showNotice).toHaveBeenLastCalledWith(expect.stringContaining('unclosed quote'));
+});
+
+test('a block cancels an open quote from before it, but continues its own', async () => {
+  midCommand.add('node1');
+  void runBlock(
+    1,
+    ['echo "a', 'b"'].map((text) => ({ machine: 'node1', text })),
+  );
+  await vi.advanceTimersByTimeAsync(100);
+  expect(midCommand.size).toBe(0);
+
+  running.clear();
+  midCommand.add('node1');
+  await vi.advanceTimersByTimeAsync(100);
+
+  expect(midCommand.size).toBe(1);
+  expect(running.get('node1')).toBe('b"');
+});
+
+test('a block shows its terminal only after Start over has ended', async () => {
+  session.entering = true;
+  void runBlock(1, [{ machine: 'node1', text: 'date' }]);
+  await vi.advanceTimersByTimeAsync(100);
+  expect(sessionActions.activateMachine).not.toHaveBeenCalled();
+
+  session.entering = false;
+  await vi.advanceTimersByTimeAsync(100);
+  expect(sessionActions.activateMachine).toHaveBeenCalledWith('node1');
 });

@@ -23,6 +23,9 @@ interface Wait {
 /** The prompt that the next line has been waiting for. */
 export const useWait = create<Wait | null>()(() => null);
 
+/** Whether any block is waiting or running. */
+export const useHasBlocks = create<boolean>()(() => false);
+
 interface Block {
   readonly id: number;
   readonly cancellation: AbortController;
@@ -55,6 +58,7 @@ export async function runBlock(id: number, lines: readonly CommandLine[]): Promi
   const block = { id, cancellation: new AbortController(), linesLeft: lines.length };
   const { signal } = block.cancellation;
   blocks.set(id, block);
+  useHasBlocks.setState(true);
   sessionActions.showNotice(null);
   tellParent({ kind: 'block', id, state: 'waiting' });
 
@@ -65,7 +69,10 @@ export async function runBlock(id: number, lines: readonly CommandLine[]): Promi
 
   while ((block.linesLeft > 0 && !signal.aborted) || typistsOf(block).some(({ isBusy }) => isBusy)) await nextPoll();
 
+  if (!signal.aborted) for (const machine of machinesOf(block)) cancelUnfinishedCommand(machine);
+
   blocks.delete(id);
+  useHasBlocks.setState(blocks.size > 0);
   tellParent({ kind: 'block', id, state: signal.aborted ? 'stopped' : 'done' });
 }
 
@@ -81,11 +88,27 @@ export function stopBlock(id: number): void {
   }
 }
 
-const typistsOf = (block: Block): ShellTypist[] =>
-  [...owners].filter(([, owner]) => owner === block).map(([machine]) => typistOf(machine));
+const machinesOf = (block: Block): string[] =>
+  [...owners].filter(([, owner]) => owner === block).map(([machine]) => machine);
+
+const typistsOf = (block: Block): ShellTypist[] => machinesOf(block).map(typistOf);
+
+/** An open quote would swallow every later block. Returns whether there was such a command. */
+function cancelUnfinishedCommand(machine: string): boolean {
+  const typist = typistOf(machine);
+  if (!typist.isMidCommand) return false;
+
+  owners.get(machine)?.cancellation.abort();
+  typist.interrupt();
+  sessionActions.showNotice(getMessages(frameMessages).unfinished(machine));
+  return true;
+}
 
 async function typeLines(block: Block, lines: readonly CommandLine[]): Promise<void> {
   const { signal } = block.cancellation;
+
+  // Start over ends by showing the first machine, which would hide this block's terminal.
+  while (useSession.getState().entering && !signal.aborted) await nextPoll();
 
   for (const [index, { machine: name = firstMachine(), text }] of lines.entries()) {
     if (lastMachine !== null && lastMachine !== machineNamed(name)) await waitForLastLine(lastMachine, signal);
@@ -96,7 +119,10 @@ async function typeLines(block: Block, lines: readonly CommandLine[]): Promise<v
 
     const typist = typistOf(machine);
     sessionActions.activateMachine(machine);
-    await waitOn({ machine }, signal, (isOverdue) => (isDown(machine) ? isOverdue : typist.isAtPrompt));
+    await waitForPrompt(machine, signal);
+    if (signal.aborted) return;
+
+    if (owners.get(machine) !== block && cancelUnfinishedCommand(machine)) await waitForPrompt(machine, signal);
     if (signal.aborted) return;
     if (isDown(machine)) return sessionActions.showNotice(getMessages(frameMessages).notRun(machine, text));
 
@@ -109,6 +135,9 @@ async function typeLines(block: Block, lines: readonly CommandLine[]): Promise<v
     if (block.linesLeft > 0) await waitOn({ machine }, signal, () => !typist.isBusy);
   }
 }
+
+const waitForPrompt = (machine: string, signal: AbortSignal): Promise<void> =>
+  waitOn({ machine }, signal, (isOverdue) => (isDown(machine) ? isOverdue : typistOf(machine).isAtPrompt));
 
 /** A line such as `ping` never ends, and may be meant to run beside the next. Only the reader can tell. */
 function waitForLastLine(machine: string, signal: AbortSignal): Promise<void> {

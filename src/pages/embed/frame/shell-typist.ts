@@ -6,6 +6,7 @@ const BRACKETED_PASTE = 2004;
 /** Ctrl+E and Ctrl+U. Ctrl+Y brings back what the reader had begun to type. */
 const CLEAR_LINE = '\x05\x15';
 const INTERRUPT = '\x03';
+const CONTINUATION_PROMPT = '> ';
 
 /** Types lines into a terminal without taking the focus, and knows when each has ended. */
 export class ShellTypist {
@@ -30,12 +31,22 @@ export class ShellTypist {
     return !this.isBusy && this.#terminal.xterm.modes.bracketedPasteMode && !this.#isFullScreen;
   }
 
+  /** Whether the shell asks for the rest of a command, as after an open quote. */
+  get isMidCommand(): boolean {
+    const buffer = this.#terminal.xterm.buffer.active;
+    const line = buffer.getLine(buffer.baseY + buffer.cursorY);
+
+    return this.isAtPrompt && line?.translateToString(false, 0, buffer.cursorX) === CONTINUATION_PROMPT;
+  }
+
   /** An editor turns on bracketed paste too. */
   get #isFullScreen(): boolean {
     return this.#terminal.xterm.buffer.active.type === 'alternate';
   }
 
   interrupt(): void {
+    // The prompt on the screen no longer counts.
+    this.isBusy = true;
     this.#terminal.press(INTERRUPT);
   }
 
