@@ -2,7 +2,7 @@ import type { Language } from '../../../text/translated';
 import { embedMessages } from '../messages';
 import type { BlockRequest, BlockState, CommandLine } from '../protocol';
 import { styledShadow } from '../shadow';
-import styles from './run-button.css?inline';
+import styles from './run-button-shadow.css?inline';
 
 let lastId = 0;
 
