@@ -211,7 +211,10 @@ function Notice({ view }: { view: PublicView }) {
         </button>
       </p>
     );
-  if (first || !view.isOutsideLabs || !partitions.some(({ belief }) => belief.dc !== null)) return null;
+
+  // The view has no resources until the code that reads them has arrived.
+  const isLoading = view.health.state === 'checking' && view.sites.length === 0;
+  if (first || isLoading || !view.isOutsideLabs || !partitions.some(({ belief }) => belief.dc !== null)) return null;
   return (
     <p className="topology-notice">
       {t.none} <code>pcs resource create r1 ocf:pacemaker:Dummy</code>

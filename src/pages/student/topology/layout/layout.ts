@@ -180,7 +180,7 @@ function omissionsOf(
 ): Omit<Omitted, 'box'> | undefined {
   const { needed, others } = networksOf(view);
   const networks = [...needed, ...others].filter((name) => !drawn.includes(name));
-  const clients = contents.clients > 0 ? view.clients.length - contents.clients : 0;
+  const clients = contents.clients > 0 ? Math.max(0, view.clients.length - contents.clients) : 0;
   const controllers = hasBase ? [] : controllersOf(view).map(({ name }) => name);
 
   return networks.length + clients + controllers.length > 0 ? { networks, clients, controllers } : undefined;
