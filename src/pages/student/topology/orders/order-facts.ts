@@ -30,13 +30,14 @@ function whereabouts({ copies }: OrdersView, { id }: OrderView, language: Langua
 /** Who confirmed an order, where it is, and what lost it. */
 export function factsOf(view: OrdersView, order: OrderView, epoch: number, language: Language): Fact[] {
   const t = orderMessages[language];
-  const timed = (text: string, time?: number) =>
-    time === undefined ? text : `${text}, ${clockText(epoch, time).time}`;
+  const timed = (text: string, time: number) => `${text}, ${clockText(epoch, time).time}`;
   const facts: Fact[] = [
     {
       name: isConfirmed(order) ? t.card.confirmedBy : t.card.sentTo,
-      text: timed(order.server ?? t.state.unknown, order.time),
+      text: order.server ?? t.state.unknown,
     },
+    // The confirmation can come much later, and the ledger doesn't keep its time.
+    { name: t.card.sentAt, text: order.time === undefined ? '' : clockText(epoch, order.time).time },
     ...whereabouts(view, order, language),
   ];
 

@@ -54,3 +54,9 @@ test('the caches over a damaged disk are not called empty', () => {
   const [memory] = lines(ordersView([], [copyOn('san', [], { kind: 'shared', unreadable: 'damaged', users })]));
   expect(memory).toBe('Memory | node1 has it mounted [] | node2 has it mounted []');
 });
+
+test('an order whose deletion has not reached the disks is counted as at risk in their rows', () => {
+  const orders = [...past, ...numbered(10, 10, { state: 'at-risk' })];
+  const [first] = lines(ordersView(orders, [copyOn('node1', orders), copyOn('node2', orders)]));
+  expect(first).toBe('node1 | On both: 10 · 1 at risk [1–10]');
+});

@@ -50,12 +50,18 @@ function writtenBatches(view: OrdersView, copy: CopyView, t: OrderMessages): Bat
 
   return groups.map(([key, orders]) => {
     const count = orders.length;
-    if (key === '') return { key, kind: 'common', orders, caption: commonCaption(copy, count, peers.length + 1, t) };
+    const atRisk = orders.filter(({ state }) => state === 'at-risk').length;
+
+    if (key === '') {
+      // A deleted order stays on every disk until the deletion is written back.
+      const caption = commonCaption(copy, count, peers.length + 1, t);
+      return { key, kind: 'common', orders, caption: atRisk > 0 ? `${caption} · ${t.batch.atRisk(atRisk)}` : caption };
+    }
 
     // A disk that can't be read may have them too.
     const isOnlyHere = lacking(orders[0]).length === view.copies.length - 1;
     const where = isOnlyHere ? t.batch.only(count) : t.batch.partial(count, key);
-    const isAtStake = isOnlyHere && orders.some(({ state }) => state === 'at-risk');
+    const isAtStake = isOnlyHere && atRisk > 0;
     const branch = view.copies.findIndex(({ written }) => written.includes(orders[0].id));
     return { key, kind: 'apart', branch, orders, caption: isAtStake ? `${where} · ${t.batch.ifDiscarded}` : where };
   });

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { factsOf } from './order-facts';
+import { copyOn, numbered, ordersView } from './testing';
+
+test('the time an order was sent is not given as that of its confirmation', () => {
+  const orders = numbered(1, 1, { time: 202_000 });
+  const view = ordersView(orders, [copyOn('node1', orders)]);
+
+  expect(orders.flatMap((order) => factsOf(view, order, 0, 'en')).slice(0, 2)).toEqual([
+    { name: 'Confirmed by', text: 'node1' },
+    { name: 'Sent at', text: '00:03:22' },
+  ]);
+});
