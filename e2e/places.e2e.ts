@@ -42,7 +42,7 @@ test('all kinds of practice are in sight, and the longest exam opens with the sa
 
   await page.getByRole('radio', { name: '180 min' }).check();
   await page.getByRole('button', { name: 'Start the exam' }).click();
-  await expect(page.locator('.lab-title')).toContainText('Exam: from scratch');
+  await expect(page.locator('.lab-title')).toContainText('Mock exam');
   await expect(places(page).getByRole('link')).toHaveText(['Course', 'Practice', 'Sandbox']);
 
   await page.setViewportSize({ width: 390, height: 844 });

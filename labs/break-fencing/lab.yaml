@@ -1,8 +1,8 @@
 id: break-fencing
 format: 12
 title:
-  ko: "성급한 클러스터"
-  en: "The impatient cluster"
+  ko: "무너뜨리기: 성급한 클러스터"
+  en: "Break it: the impatient cluster"
 duration: 20
 difficulty: advanced
 world: after-practice-qdevice

@@ -1,8 +1,8 @@
 id: break-mirror
 format: 12
 title:
-  ko: "미러에서 사라진 주문"
-  en: "The missing order"
+  ko: "무너뜨리기: 사라진 주문"
+  en: "Break it: the missing order"
 duration: 20
 difficulty: advanced
 world: after-mirror-service

@@ -1,8 +1,8 @@
 id: break-reboot
 format: 12
 title:
-  ko: "잠깐의 재부팅"
-  en: "Just a quick reboot"
+  ko: "무너뜨리기: 잠깐의 재부팅"
+  en: "Break it: just a quick reboot"
 duration: 20
 difficulty: intermediate
 world: after-practice-qdevice

@@ -1,8 +1,8 @@
 id: break-restart
 format: 12
 title:
-  ko: "재시작은 없다"
-  en: "No second chance"
+  ko: "무너뜨리기: 재시작은 없다"
+  en: "Break it: no second chance"
 duration: 20
 difficulty: intermediate
 world: after-practice-qdevice

@@ -1,8 +1,8 @@
 id: break-sbd
 format: 12
 title:
-  ko: "읽지 못한 메시지"
-  en: "The unread message"
+  ko: "무너뜨리기: 읽지 못한 메시지"
+  en: "Break it: the unread message"
 duration: 20
 difficulty: advanced
 world: after-shared

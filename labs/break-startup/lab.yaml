@@ -1,8 +1,8 @@
 id: break-startup
 format: 12
 title:
-  ko: "기억을 잃은 노드"
-  en: "The node that forgot"
+  ko: "무너뜨리기: 기억을 잃은 노드"
+  en: "Break it: the node that forgot"
 duration: 20
 difficulty: advanced
 world: after-practice-qdevice

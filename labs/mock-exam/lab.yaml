@@ -3,7 +3,7 @@
 id: mock-exam
 format: 12
 grading: 13
-title: {ko: "시험: 처음부터 구축", en: "Exam: from scratch"}
+title: {ko: 모의시험, en: Mock exam}
 duration: 180
 difficulty: advanced
 world: ready

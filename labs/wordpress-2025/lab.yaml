@@ -3,7 +3,7 @@ id: wordpress-2025
 format: 12
 title:
   ko: "종합 실습: 웹과 데이터베이스 분리"
-  en: "Final lab: separate web and database services"
+  en: "Final exercise: separate web and database services"
 duration: 60
 subject: cluster
 difficulty: advanced

@@ -4,7 +4,7 @@ format: 12
 exercise: ex14
 title:
   ko: '종합문제: WordPress와 MariaDB'
-  en: 'Final lab: WordPress and MariaDB'
+  en: 'Final exercise: WordPress and MariaDB'
 duration: 60
 subject: cluster
 difficulty: advanced
