@@ -125,7 +125,7 @@ function openTable(copy: WorldCopy, shop: Shop, server: Machine, observation: Ob
   });
 }
 
-/** Sessions are opened anew for each round, so that all the customers' state is in the world. */
+/** Sessions are reopened for each round, so that all the customers' state is in the world. */
 export function openSessions(copy: WorldCopy, observation: Observation, shop: Shop): (OrderSession | Untried)[] {
   const open = shop.place.kind === 'files' ? openFiles : openTable;
   return serversOf(observation, shop).flatMap((server) => open(copy, shop, server, observation));

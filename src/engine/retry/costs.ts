@@ -5,7 +5,7 @@ import { ordersOf } from '../../views/orders/orders';
 
 /** Lets customers order in a copy. The returned function gives what it has cost them since, if they could start. */
 export function measureCosts(runtime: Runtime): () => CostsView | undefined {
-  // Starting anew gives both runs their orders at the same times after the fault.
+  // Restarting gives both runs their orders at the same times after the fault.
   stopCustomers(runtime);
   const before = ordersOf(runtime.world)?.costs;
   startCustomers(runtime);

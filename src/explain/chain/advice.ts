@@ -85,7 +85,7 @@ export async function confirmedAdvice(
     passesWith(inquiry, edits, otherSteps);
 
   try {
-    // A cure that types a line anew may also change a word that was fine.
+    // A cure that retypes a line may also change a word that was fine.
     const firstAlone = advice.filter((each) => changeOf(each) === changeOf(first));
     if (second?.line === first.line && (await isEnough(firstAlone))) return [first];
 
