@@ -84,7 +84,7 @@ export const goal = z.strictObject({
     ko: '데이터 보존처럼 처음부터 이루어져 있고 끝까지 지켜야 하는 목표입니다. 기본 배점은 0입니다.',
   }),
   latent: optional(z.boolean(), {
-    en: 'A fault that only the exam shows may remain when it is met, so its hints with when are still given then.',
+    en: 'A fault that only the test shows may remain when it is met, so its hints with when are still given then.',
     ko: '이룬 뒤에도 시험에서만 드러나는 결함이 남을 수 있습니다. when이 있는 힌트는 그때에도 제공됩니다.',
   }),
   tries: optional(z.int().check(z.minimum(1), z.maximum(100)), {

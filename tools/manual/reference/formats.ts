@@ -34,7 +34,7 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
   experiments:
     "The trial `weaknesses` doesn't look for `firewall-open`, `crash-not-recovered`, `lost-at-boot`, `stays-off` or `false-fencing`.",
   effects:
-    'The exam has no trial [`weaknesses`](weaknesses.md), so `tolerated` can list nothing. No check runs in the background. ' +
+    'The test has no trial [`weaknesses`](weaknesses.md), so `tolerated` can list nothing. No check runs in the background. ' +
     '`noWorse.strict` is false by default, and `survives` has no SQL or NFS clients.',
   scriptDirectives: 'Scripts have no `wait#` or `fault#`.',
   labelsByDefault: '`enforcesLabels` is false by default.',
@@ -46,12 +46,12 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
   everyCommand: 'A line of a solution may chain a command that no goal needs.',
   workingSolutions: 'A solution may leave a service that doesn’t work, or a step marked `# FIXME`.',
   bothToolSets: 'A solution may fail with the current [tool set](../students/tool-sets.md).',
-  examFollowsGoals: 'The exam may fail when the required goals are first met.',
+  examFollowsGoals: 'The test may fail when the required goals are first met.',
   commandsEnd: "A solution's command may run for more than ten minutes.",
   provenMutants: 'Mutants of the kinds `spelling`, `harm` and `typo` may be graded wrongly.',
   reviewed: 'Facts and commands may be misspelt, and a goal may stay `settling`.',
   provenHints: "The hints may not lead to every goal. A hint's command is offered without being tried in a copy.",
-  allSolutionsExamined: 'Solutions other than `solution.sh` may fail the exam.',
+  allSolutionsExamined: 'Solutions other than `solution.sh` may fail the test.',
 };
 
 const decidesGrades = (feature: Feature) => featuresOf({ format: 1, grading: LAB_FORMAT })[feature];
