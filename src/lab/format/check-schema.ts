@@ -205,12 +205,12 @@ export const behaviour = z.strictObject({
     ko: '서비스 데이터가 시작 상태 그대로이고, 이중으로 실행되는 것이 없으며, 구성 검토와 방화벽에 새로운 약점이 없습니다. 장애는 주입하지 않습니다.',
   }),
   survives: optional(z.union([z.literal('all'), list(z.enum(STRESS_KINDS), 1)]), {
-    en: 'The stress test has no finding for these kinds of faults, or for all. It is slow, so it belongs in the test.',
-    ko: '지정한 종류의 장애(또는 all)에서 스트레스 테스트가 문제를 찾지 못합니다. 오래 걸리므로 시험에 씁니다.',
+    en: 'The stress test has no finding for these kinds of faults, or for all. It is slow, so it belongs in a trial.',
+    ko: '지정한 종류의 장애(또는 all)에서 스트레스 테스트가 문제를 찾지 못합니다. 오래 걸리므로 실습의 테스트에 씁니다.',
   }),
   withstands: optional(list(z.enum(SEARCH_KINDS), 2).check(z.maxLength(2)), {
-    en: 'In the test: the search finds no harm when a fault of the first kind is followed by one of the second. Only the second can be fence-outage.',
-    ko: '시험에 씁니다. 첫째 종류의 장애에 둘째 종류의 장애가 이어져도 탐색이 피해를 찾지 못합니다. fence-outage 장애는 둘째에만 쓸 수 있습니다.',
+    en: 'In a trial: the search finds no harm when a fault of the first kind is followed by one of the second. Only the second can be fence-outage.',
+    ko: '실습의 테스트에 씁니다. 첫째 종류의 장애에 둘째 종류의 장애가 이어져도 탐색이 피해를 찾지 못합니다. fence-outage 장애는 둘째에만 쓸 수 있습니다.',
   }),
   brokenBy: optional(z.union([list(z.enum(SEARCH_KINDS), 1), puzzle]), {
     en: "In a goal: at most two such faults of the student's harm the lab's unchanged start.",

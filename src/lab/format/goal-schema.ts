@@ -85,7 +85,7 @@ export const goal = z.strictObject({
   }),
   latent: optional(z.boolean(), {
     en: 'A fault that only the test shows may remain when it is met, so its hints with when are still given then.',
-    ko: '이룬 뒤에도 시험에서만 드러나는 결함이 남을 수 있습니다. when이 있는 힌트는 그때에도 제공됩니다.',
+    ko: '이룬 뒤에도 테스트에서만 드러나는 결함이 남을 수 있습니다. when이 있는 힌트는 그때에도 제공됩니다.',
   }),
   tries: optional(z.int().check(z.minimum(1), z.maximum(100)), {
     en: 'How many answers the question takes; default any number. Undo and reset give none back.',
