@@ -18,6 +18,7 @@ const settingsSchema = z.partial(
     site: fields,
     world: z.string(),
     nodes: texts,
+    invented: texts,
     before: z.string(),
     password: z.string(),
     tasks: z.boolean(),

@@ -89,6 +89,8 @@ export interface Settings {
   readonly world?: string;
   /** The machines among which `any`, `active` and `standby` choose. */
   readonly nodes?: readonly string[];
+  /** The machines' names that the import made up, until the author accepts them. */
+  readonly invented?: readonly string[];
   /** The text of before.sh. */
   readonly before?: string;
   /** What is answered when asked for the password of hacluster. */

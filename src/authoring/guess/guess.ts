@@ -102,10 +102,11 @@ export async function guessExercise(document: Document, options: GuessOptions = 
       .replace(/\s*$/, '\n');
 
   const { steps } = readExplicit(text);
-  const { topology: site, nodes, before, password } = staging;
+  const { topology: site, nodes, before, password, invented = [] } = staging;
+  const asked = invented.length > 0 && !options.isGuide && { invented: [...(given.invented ?? []), ...invented] };
   const settings: Settings = isUpToDate(given, steps)
     ? { version: 1, ...given }
-    : withGuesses(given, { site, nodes, before, password }, steps);
+    : withGuesses({ ...given, ...asked }, { site, nodes, before, password }, steps);
 
   // The explicit Markdown is saved under another name.
   const name = options.formerName ?? file;

@@ -44,6 +44,8 @@ export interface Staging {
   readonly renamed?: readonly (readonly [from: string, to: string])[];
   readonly passages: readonly Passage[];
   readonly nodes: readonly string[];
+  /** The machines whose names are in neither the text nor its front matter. */
+  readonly invented?: readonly string[];
   /** The text of before.sh. */
   readonly before: string;
   readonly assumptions: readonly Translated[];
@@ -120,6 +122,11 @@ function knownHosts({ source, matter }: Document): Host[] {
   return [...found, ...unnamed.map((name) => ({ ...newHost(name), isAssumed: true }))];
 }
 
+function inventedNames({ matter }: Document, { guests }: Roster): string[] {
+  const words = new Set((matter.head + matter.body).match(/[\w-]+/g));
+  return guests.filter(({ name, isAssumed }) => isAssumed && !words.has(name)).map(({ name }) => name);
+}
+
 interface SiteOptions {
   /** The author's description, instead of the inferred one. */
   readonly topology?: TopologyFile;
@@ -170,6 +177,7 @@ export async function onOwnSite(
     cast,
     passages: fenced?.passages ?? passages,
     nodes: cast.nodes,
+    invented: inventedNames(document, roster),
     topology,
     before: setupScript(prerequisites, language),
     assumptions,

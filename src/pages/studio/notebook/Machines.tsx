@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import type { Settings } from '../../../authoring/explicit/model';
 import { fieldsOf as yamlFields, yamlText } from '../../../authoring/lab-yaml';
 import { LabError, type Problem } from '../../../lab/format/problem';
@@ -14,6 +14,7 @@ import tables from '../../student/sandbox/machines/machines.module.css';
 import { Problems } from '../../student/sandbox/machines/Problems';
 import { machineChanges } from './machine-changes';
 import { exerciseMessages } from './messages';
+import { NamesQuestion } from './NamesQuestion';
 import styles from './NotebookView.module.css';
 
 /** The machines, and what is set up on them before the first step. */
@@ -23,14 +24,21 @@ export function Machines() {
   const settings = useNotebook(({ exercise }) => exercise?.settings);
   const machines = useNotebook((state) => state.machines);
   const assumptions = useNotebook((state) => state.assumptions);
+  const table = useRef<HTMLDetailsElement>(null);
   if (!settings) return null;
 
   const { site = { machines: settings.nodes?.map((name) => ({ name })) }, before = '', world } = settings;
   const description = yamlText(site);
 
+  const openTable = () => {
+    table.current?.setAttribute('open', '');
+    table.current?.querySelector('input')?.focus();
+  };
+
   return (
     <div className={styles.start}>
-      <details>
+      <NamesQuestion onRename={openTable} onKept={() => table.current?.querySelector('summary')?.focus()} />
+      <details ref={table}>
         <summary>
           <strong>{t.machines}</strong> {machines.join(', ')}
         </summary>

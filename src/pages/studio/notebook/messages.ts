@@ -17,6 +17,10 @@ const en = {
   asMarkdown: 'Exercise with your corrections',
 
   machines: 'Machines, addresses and disks',
+  namesQuestion: 'Are the machines named correctly?',
+  invented: (names: string) => `The import made up names that aren’t in your text: ${names}. Students will see them.`,
+  rename: 'Rename in the table',
+  keepNames: 'Keep the names',
   startsIn: (world: string) => `The lab starts in the course’s world ${world}. Applying this table replaces it.`,
   setup: 'Setup before the first step',
   setupScript: (machine: string) => `Its commands, each after a prompt, as in \`${machine}# mkdir /data\``,
@@ -99,6 +103,10 @@ const ko: typeof en = {
   asMarkdown: '수정 내용을 담은 실습 문서',
 
   machines: '머신, 주소, 디스크',
+  namesQuestion: '머신 이름이 맞습니까?',
+  invented: (names) => `문서에 없는 이름을 임의로 붙였습니다: ${names}. 학생에게도 이 이름이 보입니다.`,
+  rename: '표에서 이름 바꾸기',
+  keepNames: '이름 그대로 사용',
   startsIn: (world) => `실습은 과정의 ${world} 환경에서 시작합니다. 이 표를 적용하면 표의 머신으로 바뀝니다.`,
   setup: '첫 단계 전의 사전 준비',
   setupScript: (machine) => `사전 준비 명령. 각 명령 앞에 프롬프트를 씁니다. 예: \`${machine}# mkdir /data\``,

@@ -6,6 +6,7 @@ import { useDraft } from '../drafts/draft';
 import { showErrorNotice, showNotice } from '../notices';
 import { showNotebook, useDraftSession } from './draft-session';
 import { exerciseMessages } from './messages';
+import { unconfirmedNames } from './unconfirmed-names';
 
 interface Obstacle {
   readonly kind: keyof typeof exerciseMessages.en.obstacles;
@@ -14,7 +15,7 @@ interface Obstacle {
 
 /** Why the lab can't be proved or handed out yet. */
 export function obstacleOf(state: NotebookState): Obstacle | null {
-  if (state.exercise?.questions.length) return { kind: 'questions' };
+  if (state.exercise?.questions.length || unconfirmedNames(state).length > 0) return { kind: 'questions' };
 
   const [failed] = failedSteps(state);
   if (failed) return { kind: 'failure', step: failed.index };
