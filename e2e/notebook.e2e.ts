@@ -32,15 +32,16 @@ test('an exercise is corrected in place, keeps its corrections, and is proved', 
   await expect(instructor.step(1)).toContainText('No such file or directory');
   await expectAccessible(page);
 
-  await test.step('a question blocks every way of handing out', async () => {
+  await test.step('an unconfirmed plan blocks every way of handing out', async () => {
     for (const format of ['Link', 'Zip file', 'Folder']) {
       await instructor.saveAs(format);
-      await expect(page.getByRole('contentinfo')).toContainText('Answer the questions');
-      await expect(page.getByRole('group', { name: /run or only shown/ })).toBeFocused();
+      await expect(page.getByRole('contentinfo')).toContainText('Confirm the plan');
+      await expect(page.getByText('Is this what your text asks')).toBeFocused();
       await instructor.button('Close').click();
     }
     await instructor.step(2).getByRole('button', { name: 'Run', exact: true }).click();
     await instructor.step(2).getByRole('button', { name: 'web2' }).click();
+    await instructor.button('Confirm the plan').click();
   });
 
   await test.step('a command typed at the failure becomes a step', async () => {
@@ -94,6 +95,58 @@ test('an exercise is corrected in place, keeps its corrections, and is proved', 
     await expect(instructor.step(2)).toContainText('The board says that we are closed.');
     await expect(instructor.button('Discard my edits')).toBeHidden();
   });
+});
+
+const MISREAD = [
+  '# A notice',
+  'Log in to press3 as root.',
+  '```sh\nmkdir /srv/board\necho closed > /srv/board/notice\necho "Floor 1" > /srv/board/place\n```',
+  'Put this into /srv/board/notice:',
+  '```\nopen\n```',
+  'We have moved up one floor, so correct that:',
+  '```sh\nvi /srv/board/place\n```',
+  'The editors need a group.',
+  'A common mistake looks like this:',
+  '```sh\nchmod 777 /srv/board\nchmod 666 /srv/board/notice\n```',
+  'Look at the result:',
+  '```sh\ncat /srv/board/*; getent group editors; stat -c %a /srv/board/notice\n```',
+].join('\n\n');
+
+test('misreadings are corrected in the plan, without rewording', async ({ page }) => {
+  const instructor = new Instructor(page);
+  const plan = page.getByRole('group', { name: 'Plan', exact: true });
+  const buttonAt = (hasText: string, name: string) =>
+    plan.getByRole('listitem').filter({ hasText }).getByRole('button', { name, exact: true });
+
+  await page.goto('./studio.html');
+  await instructor.button(/^Paste an exercise/).click();
+  await page.getByLabel('The exercise').fill(MISREAD);
+  await instructor.button('Import').click();
+  await expect(plan).toContainText('First choose how step 4 writes its file.', { timeout: 120_000 });
+  await expect(instructor.button('Confirm the plan')).toBeDisabled();
+  await expect(plan.getByLabel('How the file is written').getByRole('button', { pressed: true })).toHaveCount(0);
+  await expectAccessible(page);
+
+  await buttonAt('Put this', 'Replace').click();
+  await buttonAt('A common mistake', 'Show only').click();
+
+  await buttonAt('We have moved', 'Make the edit…').click();
+  const file = plan.getByRole('textbox', { name: 'A file’s text' });
+  await expect(file).toHaveValue('Floor 1\n');
+  await file.fill('Floor 2\n');
+  await instructor.button('Apply').click();
+
+  await buttonAt('need a group', 'Add a step').click();
+  await plan.getByRole('textbox', { name: 'Commands' }).fill('groupadd editors');
+  await instructor.button('Apply').click();
+  await expect(instructor.step(10)).toContainText(/lines\)open\s+Floor 2\s+editors:\S+\s+644/);
+
+  await instructor.button('Confirm the plan').click();
+  await instructor.saveAs('Link');
+  await expect(page.getByRole('group', { name: 'Are the machines named correctly?' })).toBeFocused();
+  await instructor.button('Keep the names').click();
+  await instructor.waitForNotebook();
+  expect(await instructor.link()).toContain('#labzip=');
 });
 
 test('a pasted guide is corrected, and its machines start at a step', async ({ page }) => {

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { EXERCISE_FILE } from '../authoring/explicit/model';
-import { openQuestions } from '../authoring/explicit/open-questions';
+import { openQuestions, planNotes } from '../authoring/explicit/open-questions';
 import { readExplicit } from '../authoring/explicit/read';
 import { importExercise } from '../authoring/import/import-exercise';
 import { uniqueId } from '../authoring/lab-yaml';
@@ -98,7 +98,10 @@ export async function importLab(args: readonly string[]): Promise<number> {
     for (const note of notes) print(`  note ${problemText(note, language)}`);
 
     const explicit = join(folder, EXERCISE_FILE);
-    const questions = openQuestions(readExplicit(files[EXERCISE_FILE] ?? ''), explicit);
+    const exercise = readExplicit(files[EXERCISE_FILE] ?? '');
+    for (const note of planNotes(exercise, explicit)) print(`  note ${problemText(note, language)}`);
+
+    const questions = openQuestions(exercise, explicit);
     for (const question of questions) print(`  warn ${problemText(question, language)}`);
     if (questions.length > 0) print(t.answerQuestions(`quorate lab import ${explicit} --output ${folder}`));
 

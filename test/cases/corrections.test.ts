@@ -3,8 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { corrected } from '../../src/authoring/explicit/correct';
-import { type Correction, DOUBTS } from '../../src/authoring/explicit/model';
+import type { Correction } from '../../src/authoring/explicit/model';
 import { exerciseWarnings } from '../../src/authoring/explicit/open-questions';
+import { planOf } from '../../src/authoring/explicit/plan';
 import { readExplicit } from '../../src/authoring/explicit/read';
 import { Importer } from '../../src/authoring/import/importer';
 import { tryAttempt } from '../../src/authoring/proposals/try-attempt';
@@ -19,7 +20,6 @@ const course = labCatalogue();
 const find = (id: string) => course.lab(id);
 const read = (name: string) => readFileSync(`test/cases/corrections/${name}`, 'utf8');
 
-const CONFIRMATIONS = DOUBTS.map((doubt): Correction => ({ kind: 'confirm', doubt }));
 const SLOW = { ...RELEASE_ONLY, timeout: 900_000 };
 
 async function opened(text: string) {
@@ -41,23 +41,27 @@ async function verdicts(importer: Importer, attempts: readonly string[]) {
 }
 
 test.each(['placement.md', 'placement-blocks.md'])('%s plays what "must never" introduces', SLOW, async (name) => {
-  const { importer, answer, questions } = await opened(read(name));
-  expect(questions.map(({ doubt }) => doubt)).toEqual(['run']);
+  const { importer, answer, settings } = await opened(read(name));
+  expect(settings.unconfirmed).toBe(true);
 
-  await answer(...CONFIRMATIONS);
+  await answer({ kind: 'confirmPlan' });
   const attempts = ['placement.as-written.sh', 'placement.right.sh', 'placement.wrong.sh'];
   expect(await verdicts(importer, attempts)).toEqual([true, true, false]);
 });
 
 test('vrrp.md asks how its file is written, and about the step that only a sentence gives', SLOW, async () => {
-  const { importer, answer, questions, steps } = await opened(read('vrrp.md'));
-  expect(questions).toMatchObject([{ doubt: 'run', steps: [4] }, { doubt: 'machine' }, { doubt: 'write', steps: [3] }]);
+  const { importer, answer, questions, steps, cells } = await opened(read('vrrp.md'));
+  expect(questions).toMatchObject([{ doubt: 'machine' }, { doubt: 'write', steps: [3] }]);
 
+  const sentence = planOf(cells).find((item) => item.text.includes('BACKUP'));
+  expect(sentence?.steps).toEqual([]);
+
+  const reading = { machines: ['edge2'], file: steps[3]?.reading.file, write: 'replace', isHidden: true } as const;
   const text = steps[3]?.text.replace('MASTER', 'BACKUP').replace('150', '100') ?? '';
   await answer(
     { kind: 'reading', steps: [3], reading: { write: 'replace' } },
-    { kind: 'add', after: 4, text, reading: { file: steps[3]?.reading.file, write: 'replace', isHidden: true } },
-    { kind: 'confirm', doubt: 'machine' },
+    { kind: 'insert', line: sentence?.lastLine ?? 0, text, reading },
+    { kind: 'confirmPlan' },
   );
   expect(await verdicts(importer, ['vrrp.right.sh', 'vrrp.wrong.sh'])).toEqual([true, false]);
 });

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { corrected } from '../../src/authoring/explicit/correct';
 import { frontMatterOf } from '../../src/authoring/explicit/front-matter';
 import { marksIn } from '../../src/authoring/explicit/marks';
+import { planOf } from '../../src/authoring/explicit/plan';
 import { readExplicit } from '../../src/authoring/explicit/read';
 import { guessExercise } from '../../src/authoring/guess/guess';
 import { readGuide } from '../../src/authoring/guess/guide';
@@ -136,26 +137,32 @@ test.each(['sh Terminal', 'bash setup.sh', 'sh Add the group'])('the fence "%s" 
 });
 
 test.each([
-  ['a command that takes work apart', '## Once you are marked\n\na1# userdel kim', { action: 'run' }],
   ['a prompt outside the fences', 'Then:\n\na1# date\n\n```output\n```', { action: 'show' }],
-  ['a numbered item without a command', '2. Give her a password.', { action: 'show' }],
   ['a block after a path', '/etc/motd를 아래 내용으로 바꾼다.\n```\nHello\n```', { file: '/etc/motd' }],
 ])('%s is asked about', async (_, text, reading) => {
   const { said } = meaningOf(await explicit(`a1# useradd kim\n\n${text}`));
   expect(said[1]?.reading).toMatchObject({ ...reading, doubts: ['run'] });
 });
 
-test.each([
-  ['chmod 2770 /srv/a', 'a1# chmod -R 777 /srv/a', ['run']],
-  ['sysctl -w vm.swappiness=10', 'a1# sysctl -w vm.swappiness=100', ['run']],
-  ['chmod 2770 /srv/a', 'a1# chmod 777 /srv/b', []],
-  ['chmod 2770 /srv/a', 'a2# chmod 777 /srv/a', []],
-  ['chmod 2770 /srv/a', 'a1# chmod 2770 /srv/a', []],
-  ['firewall-cmd --add-port=80/tcp', 'a1# firewall-cmd --add-port=81/tcp', []],
-])('only another value for the same thing is asked about: %s, %s', async (first, second, doubts) => {
-  const fenced = (line: string) => `\n\n\`\`\`\n${line}\n\`\`\`\n\n`;
-  const text = `${fenced(`a1# ${first}`)}A common mistake looks like this:${fenced(second)}`;
+test('a guess awaits confirmation, which lasts until something else is guessed', async () => {
+  const isUnconfirmed = async (text: string) => meaningOf(await explicit(text)).settings.unconfirmed === true;
+  const property = fc.asyncProperty(generated, async (text) => {
+    const markdown = await explicit(text);
+    const confirmed = corrected(markdown, { kind: 'confirmPlan' });
 
-  const { said } = meaningOf(await explicit(text));
-  expect(said.map(({ reading }) => reading.doubts)).toEqual([[], doubts]);
+    expect(await isUnconfirmed(markdown)).toBe(true);
+    expect(await isUnconfirmed(confirmed)).toBe(false);
+    expect(await isUnconfirmed(`${confirmed}\nA common mistake:\n\n\`\`\`\na1# chmod 777 /srv\n\`\`\``)).toBe(true);
+  });
+
+  await fc.assert(property, { ...RUNS, numRuns: 15 });
+  expect(await isUnconfirmed('```sh a1\nuseradd kim\n```')).toBe(false);
+});
+
+test('the plan has every step once, in order', async () => {
+  const property = fc.asyncProperty(texts, async (text) => {
+    const { cells, steps } = readExplicit(await explicit(text));
+    expect(planOf(cells).flatMap((item) => item.steps)).toEqual(steps.filter(({ form }) => form !== 'sentence'));
+  });
+  await fc.assert(property, RUNS);
 });

@@ -48,8 +48,25 @@ test.each<[string, string, Correction, string]>([
     { kind: 'add', after: 0, text: 'date', reading: { isHidden: true } },
     `Do the same.<!-- sh b show -->\n${block('sh b hidden', 'date')}`,
   ],
+  [
+    'a paragraph gets its step',
+    '1. Add her.\n2. Rest.',
+    { kind: 'insert', line: 1, text: 'useradd kim', reading: { machines: ['a'], isHidden: true } },
+    `1. Add her.\n${block('sh a hidden', 'useradd kim')}2. Rest.`,
+  ],
+  [
+    'a file that is only shown forgets the guess of how it is written',
+    block('text a file=/etc/motd add ask=write', 'Hello'),
+    { kind: 'reading', steps: [0], reading: { action: 'show' } },
+    block('text a file=/etc/motd show', 'Hello'),
+  ],
 ])('%s', (_, before, correction, after) => {
   expect(corrected(before, correction)).toBe(after);
+});
+
+test("confirming the plan doesn't choose how a file is written", () => {
+  const markdown = corrected(block('text a file=/etc/motd add ask=run,machine,write', 'Hi'), { kind: 'confirmPlan' });
+  expect(readExplicit(markdown).questions).toMatchObject([{ doubt: 'write' }]);
 });
 
 test('any answer fits into the mark of a command in a sentence', () => {

@@ -27,8 +27,10 @@ function withReading(step: ExerciseStep, given: Partial<Reading>, all: readonly 
   const action = given.action ?? (given.file && wasShown ? 'run' : step.reading.action);
   const machines = given.machines?.length ? given.machines : machinesNear(step.index, all);
   const orRoot = step.reading.orRoot && (given.user ?? step.reading.user) === step.reading.user;
+  // A guess that outlived its question would pass for the author's choice.
+  const write = action === 'show' && step.reading.doubts.includes('write') ? undefined : step.reading.write;
   const reading = without(
-    { ...step.reading, ...(given.machines && { node: undefined }), ...given, action, machines, orRoot },
+    { ...step.reading, write, ...(given.machines && { node: undefined }), ...given, action, machines, orRoot },
     given.action || given.file ? 'run' : undefined,
     given.machines || action === 'show' ? 'machine' : undefined,
     given.write || 'file' in given || action === 'show' ? 'write' : undefined,
@@ -140,6 +142,21 @@ function withAdded(markdown: string, { after, isBefore, text, reading }: Of<'add
   return lines.toSpliced(next ? next.line - 1 : lines.length, 0, ...printSteps([added])).join('\n');
 }
 
+function withInserted(markdown: string, { line, text, reading }: Of<'insert'>): string {
+  const block = printSteps([newStep(text, { action: 'run', machines: [], doubts: [], ...reading })]);
+  return normalized(markdown)
+    .split('\n')
+    .toSpliced(line, 0, ...block)
+    .join('\n');
+}
+
+function withConfirmedPlan(markdown: string): string {
+  const answered = rewritten(markdown, (step) =>
+    step.reading.doubts.length > 0 ? [{ ...step, reading: without(step.reading, 'run', 'machine') }] : undefined,
+  );
+  return withSettings(answered, { unconfirmed: undefined });
+}
+
 /** Throws LabError if settings are to be changed, and the present ones can't be read. */
 export function corrected(markdown: string, correction: Correction): string {
   const changeOne = (index: number, change: Change) =>
@@ -154,6 +171,8 @@ export function corrected(markdown: string, correction: Correction): string {
           step.reading.doubts.includes(correction.doubt) && (correction.steps?.includes(step.index) ?? true);
         return isMeant ? [{ ...step, reading: without(step.reading, correction.doubt) }] : undefined;
       });
+    case 'confirmPlan':
+      return withConfirmedPlan(markdown);
     case 'text':
       return changeOne(correction.step, (step) => [{ ...step, text: correction.text.trimEnd() }]);
     case 'input':
@@ -166,6 +185,8 @@ export function corrected(markdown: string, correction: Correction): string {
       return changeOne(correction.step, (step) => splitAtOutput(step, correction.at));
     case 'add':
       return withAdded(markdown, correction);
+    case 'insert':
+      return withInserted(markdown, correction);
     case 'remove':
       return changeOne(correction.step, () => []);
     case 'value':

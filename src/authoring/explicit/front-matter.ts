@@ -19,6 +19,7 @@ const settingsSchema = z.partial(
     world: z.string(),
     nodes: texts,
     invented: texts,
+    unconfirmed: z.boolean(),
     before: z.string(),
     password: z.string(),
     tasks: z.boolean(),

@@ -63,6 +63,25 @@ export const EXPLICIT = {
       ],
       en: [`${path} exists already; how is it written?`, `write "${words}", or the same with one of: ${modes}`],
     }),
+  unconfirmed: (lines: string) =>
+    say({
+      ko: [`다음 줄을 풀이로 보고 실행합니다: ${lines}`, '정리 작업, 다른 방법, 잘못된 예에는 "show"를 적습니다.'],
+      en: [
+        `these lines are taken for the solution: ${lines}`,
+        'add "show" to a cleanup, an alternative or a bad example',
+      ],
+    }),
+  stepless: (lines: string) =>
+    say({
+      ko: [
+        `다음 줄의 문단에서는 아무것도 실행하지 않습니다: ${lines}`,
+        '작업을 지시하는 문단 뒤에는 "hidden" 블록을 추가합니다.',
+      ],
+      en: [
+        `nothing is run for the paragraphs at these lines: ${lines}`,
+        'if one asks for work, add a "hidden" block after it',
+      ],
+    }),
   stale: () =>
     say({
       ko: ['실습을 만든 뒤에 이 파일이 바뀌었습니다.', 'quorate lab import 폴더/exercise.md --output 폴더'],

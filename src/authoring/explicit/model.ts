@@ -91,6 +91,8 @@ export interface Settings {
   readonly nodes?: readonly string[];
   /** The machines' names that the import made up, until the author accepts them. */
   readonly invented?: readonly string[];
+  /** Some step was guessed since the author last confirmed the plan. */
+  readonly unconfirmed?: boolean;
   /** The text of before.sh. */
   readonly before?: string;
   /** What is answered when asked for the password of hacluster. */
@@ -133,6 +135,8 @@ export type Correction =
   | { readonly kind: 'reading'; readonly steps: readonly number[]; readonly reading: Partial<Reading> }
   /** "That is right", for some steps or for all with this doubt. */
   | { readonly kind: 'confirm'; readonly doubt: Doubt; readonly steps?: readonly number[] }
+  /** Accepts every reading, except how an existing file is written, which must be chosen. */
+  | { readonly kind: 'confirmPlan' }
   | { readonly kind: 'text'; readonly step: number; readonly text: string }
   | { readonly kind: 'input'; readonly step: number; readonly input: readonly string[] }
   /** The command is really the output or the input of the one before it. */
@@ -147,6 +151,8 @@ export type Correction =
       readonly text: string;
       readonly reading: Partial<Reading>;
     }
+  /** Adds them after a line of prose. */
+  | { readonly kind: 'insert'; readonly line: number; readonly text: string; readonly reading: Partial<Reading> }
   | { readonly kind: 'remove'; readonly step: number }
   /** Fills a placeholder in every step, and plays those that were waiting for an answer. */
   | { readonly kind: 'value'; readonly placeholder: string; readonly value: string }

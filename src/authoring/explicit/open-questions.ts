@@ -4,7 +4,7 @@ import { groupBy } from '../../kernel/group';
 import type { LabFiles } from '../../lab/format/files';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import type { Mistake } from '../../text/mistake';
-import { checksum } from './checksum';
+import { checksum, playedSteps } from './checksum';
 import { withoutMarks } from './marks';
 import { EXPLICIT } from './messages';
 import {
@@ -15,6 +15,7 @@ import {
   type Reading,
   WRITE_MODES,
 } from './model';
+import { planOf } from './plan';
 import { readExplicit } from './read';
 import { wordsOf } from './words';
 
@@ -25,7 +26,7 @@ export function stampOf({ title, duration, cells, steps, settings }: ExplicitExe
   const prose = cells.flatMap(({ kind, lines }) => (kind === 'prose' ? withoutMarks(lines.join('\n')) : []));
   const words = prose.join(' ').match(/\S+/g);
   const stated = steps.map(({ reading, text, input }) => [wordsOf('', { ...reading, doubts: [] }, input), text]);
-  return `${STAMP} (${checksum([title, duration, words, stated, settings])})`;
+  return `${STAMP} (${checksum([title, duration, words, stated, { ...settings, unconfirmed: undefined, invented: undefined }])})`;
 }
 
 export const stampIn = (yaml = ''): string | undefined => yaml.split(/\r?\n/).find((line) => line.startsWith(STAMP));
@@ -54,6 +55,19 @@ export function openQuestions({ steps }: ExplicitExercise, file = EXERCISE_FILE)
     const text = step.reading.file ?? alike.map((each) => each.text.trim().split('\n', 1)[0]).join(' · ');
     return step.reading.doubts.map((doubt) => problemIn(file, questionAbout(step, doubt, text), step.wordsLine));
   });
+}
+
+/** What the studio would have the author confirm. These are no warnings, since most guesses are right. */
+export function planNotes({ cells, steps, settings }: ExplicitExercise, file: string): Problem[] {
+  if (!settings.unconfirmed) return [];
+
+  const noteOn = (places: readonly { line: number }[], say: (lines: string) => Mistake) => {
+    const lines = [...new Set(places.map(({ line }) => line))];
+    return lines.length > 0 ? [problemIn(file, say(lines.join(', ')), lines[0])] : [];
+  };
+  const stepless = planOf(cells).filter((item) => !item.isHeading && item.steps.length === 0);
+
+  return [...noteOn(playedSteps(steps), EXPLICIT.unconfirmed), ...noteOn(stepless, EXPLICIT.stepless)];
 }
 
 /** None for a lab that wasn't imported. */

@@ -17,8 +17,7 @@ const ANNOTATIONS = /^\s*\d+:?\s+(?=[\w.-]+ ?=)|(?<=^[\s\d:]*[\w.-]+ ?= ?(?:"[^"
 /** "a=1 -> 2" and "a=1 -> a=2" */
 const OLD_VALUE = /^(\s*([\w.-]+) ?= ?)\S+ +(?:-+>|=+>|→) +(?:\2 ?= ?)?(?=[!-~]+\s*$)/;
 const CHANGED_TO = /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
-export const ONLY_OFFERED =
-  /\b(if|can|could|may|not|never|optional\w*|default|already)\b|수 있|경우|려면|마세요|않|이미/i;
+const ONLY_OFFERED = /\b(if|can|could|may|not|never|optional\w*|default|already)\b|수 있|경우|려면|마세요|않|이미/i;
 
 export const proseOf = (stretch?: Stretch): string =>
   stretch?.[0].kind === 'prose' ? stretch[0].lines.join('\n') : '';

@@ -7,9 +7,9 @@ import { siteOf } from '../build/start';
 import { titleOf, titleOfFile } from '../build/title';
 import { fencedAt } from '../explicit/fences';
 import { frontMatterOf, withSettings, withTitle } from '../explicit/front-matter';
-import { EXERCISE_FILE, FAILOVER, type Settings } from '../explicit/model';
+import { EXERCISE_FILE, type ExerciseStep, FAILOVER, type Settings } from '../explicit/model';
 import { readExplicit } from '../explicit/read';
-import { readWords } from '../explicit/words';
+import { readWords, wordsOf } from '../explicit/words';
 import { IMPORT } from '../messages';
 import { captures } from '../patterns';
 import { inCourseWorld } from './course-worlds';
@@ -79,6 +79,9 @@ async function staged(document: Document, settings: Settings, isGuide = false): 
     : onOwnSite(document, { topology, isGraded: !isGuide });
 }
 
+const statementOf = (steps: readonly ExerciseStep[]) =>
+  JSON.stringify(steps.map(({ reading, text }) => [wordsOf('', reading), text]));
+
 /** Throws LabError if there is no command, or if what is stated can't be read. */
 export async function guessExercise(document: Document, options: GuessOptions = {}): Promise<Guessed> {
   const { file, matter, source, isCommand } = document;
@@ -104,9 +107,12 @@ export async function guessExercise(document: Document, options: GuessOptions = 
   const { steps } = readExplicit(text);
   const { topology: site, nodes, before, password, invented = [] } = staging;
   const asked = invented.length > 0 && !options.isGuide && { invented: [...(given.invented ?? []), ...invented] };
-  const settings: Settings = isUpToDate(given, steps)
+  const start: Settings = isUpToDate(given, steps)
     ? { version: 1, ...given }
     : withGuesses({ ...given, ...asked }, { site, nodes, before, password }, steps);
+
+  const hasGuesses = !options.isGuide && statementOf(steps) !== statementOf(readExplicit(source.text).steps);
+  const settings = hasGuesses ? { ...start, unconfirmed: true } : start;
 
   // The explicit Markdown is saved under another name.
   const name = options.formerName ?? file;

@@ -2,7 +2,6 @@
 import { commandInSpan, markOf, SPAN, withBlockAfter } from '../explicit/marks';
 import type { StepContent } from '../explicit/model';
 import { newStep, printSteps } from '../explicit/print';
-import { directionIn } from './directions';
 import type { Entry } from './entries';
 import type { Passage } from './exercise';
 import type { StepGuesser } from './steps';
@@ -22,30 +21,6 @@ interface Insertion {
   readonly to: number;
   readonly marked?: StepContent;
   readonly blocks: readonly StepContent[];
-}
-
-const NUMBERED = /^\s*\d+[.)] .*[^?\s]\s*$/;
-
-/** Once the steps have begun: the numbered items and the lines that send the reader to a machine, if no step is in their paragraph or follows it. */
-function unansweredDirections(passage: Passage, taken: readonly number[], guesser: StepGuesser): number[] {
-  const { lines, line: first } = passage.part;
-  const begun = guesser.passages.find(({ commands }) => commands.length > 0)?.commands[0]?.line ?? first;
-  const isLast = guesser.passages.at(-1) === passage;
-
-  return lines.flatMap((words, at) => {
-    const direction = first + at > begun && !/^\s*[#|]/.test(words) && directionIn(words, guesser.cast);
-    const isItem = first + at > begun && NUMBERED.test(words);
-    if (!isItem && (!direction || direction.isVague)) return [];
-
-    const opens = (line: string) => /^\s*($|[-*] |\d+[.)] )/.test(line);
-    const from = Math.max(0, lines.slice(0, at + 1).findLastIndex(opens));
-    const length = lines.slice(at + 1).findIndex(opens);
-    const end = length < 0 ? lines.length : at + 1 + length;
-
-    const leadsToBlock = !isLast && lines.slice(end).every((line) => !line.trim());
-    const hasStep = taken.some((line) => line >= first + from && line < first + end);
-    return leadsToBlock || hasStep ? [] : first + at;
-  });
 }
 
 /** `lines` are the part's, with the marks that they have already. */
@@ -71,7 +46,7 @@ export function markedProse(
   const ofCommands = commands.flatMap((command): Insertion[] => {
     if (command.stated || !(command.span || isFirstReading)) return [];
 
-    const [marked, ...blocks] = guesser.played(command, part, '');
+    const [marked, ...blocks] = guesser.played(command, part);
     return [command.span ? { ...command.span, marked, blocks } : { ...endOf(command.line), blocks }];
   });
   const ofAsides = asides.flatMap((entry): Insertion[] =>
@@ -83,7 +58,7 @@ export function markedProse(
   });
 
   const taken = [...commands, ...asides.filter(({ span }) => span), ...strays].map(({ line }) => line);
-  const sentences = isFirstReading ? new Set([...omitted, ...unansweredDirections(passage, taken, guesser)]) : [];
+  const sentences = isFirstReading ? new Set(omitted) : [];
   const ofSentences = [...sentences]
     .filter((line) => !taken.includes(line) && !lines[line - part.line]?.includes('<!-- sh'))
     .map(

@@ -1,4 +1,4 @@
-/** Turns what the guessers have found into steps, and marks each guess that could make a lab wrong. */
+/** Turns what the guessers have found into steps, and marks the guesses that the text's structure leaves open. */
 
 import type { Role } from '../build/command';
 import { editedFile, type Part } from '../build/command';
@@ -9,10 +9,8 @@ import { newStep } from '../explicit/print';
 import { readWords } from '../explicit/words';
 import { type Cast, machineOf } from './cast';
 import { directionIn } from './directions';
-import { ONLY_OFFERED } from './edits';
 import type { Entry } from './entries';
 import type { Command, Passage } from './exercise';
-import { overridesIn } from './overrides';
 import { ALL_NODES } from './prompt';
 import { isSameOnAnyNode } from './settle';
 
@@ -20,10 +18,6 @@ import { isSameOnAnyNode } from './settle';
 const SHOWN_ERROR = /^\s*(error|.*: error)\b|\b(failed|refused|denied|timed out|no such)\b/im;
 /** Without prompts, only its looks have told such a line from a command. */
 const MAY_BE_TYPED = /^(?!success$)[a-z./][\w./+-]*( |$)/;
-
-/** Such a command may be a warning, or a cleanup after grading, in whatever words the text says so. */
-const TAKES_APART =
-  /^(sudo )?(rm|umount|wipefs|\w+(del|remove)|(\S+ ){1,3}(delete|remove|destroy|erase|disable|stop))( |$)/;
 
 const PATH = /(?<![\w/:.])(?:\/[\w.@-]*\w){2,}(?![\w/])/g;
 
@@ -56,7 +50,6 @@ const contentOf = (entry: Entry, reading: Reading): StepContent => ({
 export class StepGuesser {
   readonly #commands: readonly Command[];
   readonly #uneven: ReadonlySet<unknown>;
-  readonly #overrides: ReadonlySet<Command>;
   readonly #changesUser: boolean;
   #role?: Role;
 
@@ -68,7 +61,6 @@ export class StepGuesser {
   ) {
     this.#commands = passages.flatMap(({ commands }) => commands);
     this.#uneven = new Set([...unevenPreparations(this.#commands, cast.nodes).values()].flat());
-    this.#overrides = overridesIn(this.#commands);
     this.#changesUser = this.#commands.some(({ command }) => accountOpenedBy(command));
   }
 
@@ -85,9 +77,9 @@ export class StepGuesser {
   }
 
   /** A command, and the file that it writes, unless a later block has just that text. */
-  played(command: Command, part: Part, lead: string): StepContent[] {
+  played(command: Command, part: Part): StepContent[] {
     const { file, output } = command;
-    const reading = this.#readingOf(command, part, lead);
+    const reading = this.#readingOf(command, part);
     if (!file) return [contentOf(command, reading)];
 
     const isEditor = editedFile(command.command) !== undefined;
@@ -112,7 +104,7 @@ export class StepGuesser {
     const writers = this.#commands.filter((command) => command.file?.shown === part.lines);
     if (writers.length > 0) {
       const writing = (command: Command, isHidden: boolean) =>
-        this.#writing(command, { ...this.#readingOf(command, part, lead), isHidden }, shown.language);
+        this.#writing(command, { ...this.#readingOf(command, part), isHidden }, shown.language);
 
       const exact = writers.find((command) => this.#blockWithTextOf(command));
       return exact ? [writing(exact, false)] : [certain, ...commands.map((command) => writing(command, true))];
@@ -132,7 +124,7 @@ export class StepGuesser {
     const again = (command: Command) =>
       contentOf(command, { action: 'show', machines: command.machines, isHidden: true, doubts: ['run'] });
     const found = [
-      ...commands.map((command) => ({ line: command.line, steps: this.played(command, part, lead) })),
+      ...commands.map((command) => ({ line: command.line, steps: this.played(command, part) })),
       ...repeated.map((command) => ({ line: command.line, steps: [again(command)] })),
       ...asides.map((entry) => ({ line: entry.line, steps: [this.aside(entry, lead)] })),
     ];
@@ -160,7 +152,7 @@ export class StepGuesser {
     return hosts.flatMap((host) => (host === ALL_NODES ? this.cast.nodes : machineOf(host, this.cast)));
   }
 
-  #readingOf(command: Command, part: Part, lead: string): Reading {
+  #readingOf(command: Command, part: Part): Reading {
     const { hosts, machines, role, candidates, user, output, line, file } = command;
     const { machines: named, file: path, ...stated } = readWords(part.info).stated;
     const given = hosts.length === 0 && named?.every((name) => this.#isMachine(name)) ? named : undefined;
@@ -177,15 +169,11 @@ export class StepGuesser {
       this.strays.some(
         (at) => at >= line - command.comments.length && at < Math.min(next, part.line + part.lines.length),
       );
-    const mayBeAside =
-      ONLY_OFFERED.test([lead, ...command.comments].join('\n')) ||
-      TAKES_APART.test(command.command) ||
-      this.#overrides.has(command);
 
     const hasChoice = new Set([...this.cast.nodes, ...this.cast.machines.values()]).size > 1;
     const isPrompted = this.#prompted(hosts).join() === machines.join() && !this.#uneven.has(command);
     const isDoubted = {
-      run: !stated.action && (part.kind === 'prose' || mayFail || mayBeAside || (hidesCommand && !file)),
+      run: !stated.action && (part.kind === 'prose' || mayFail || (hidesCommand && !file)),
       machine: hasChoice && !given && !isPrompted && !isSameOnAnyNode(command.command),
       write: false,
     };

@@ -4,8 +4,10 @@ import { EXERCISE_FILE } from '../../authoring/explicit/model';
 import { Importer, type ImporterOptions } from '../../authoring/import/importer';
 import { progressText } from '../../authoring/messages';
 import { tryAttempt } from '../../authoring/proposals/try-attempt';
+import { entryOf } from '../../kernel/records';
 import { Catalogue } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
+import { normalizePath, readFileIfThere } from '../../machine/files';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { checked } from '../worlds/own-site';
@@ -60,6 +62,14 @@ export class NotebookService {
       await importer.play({ file: EXERCISE_FILE, text });
       const { lab: _lab, ...world } = importer.worldBefore(step);
       return world;
+    });
+  }
+
+  /** A file just before a step of the text that was played last. */
+  fileBefore(subject: Subject, step: number, name: string, path: string) {
+    return this.#inTurn(subject, async (importer) => {
+      const machine = entryOf(importer.worldBefore(step).machines, name);
+      return machine && readFileIfThere(machine, normalizePath(path, '/root'));
     });
   }
 

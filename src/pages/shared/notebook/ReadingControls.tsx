@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import { ACTIONS, type ExerciseStep, type Reading, WRITE_MODES } from '../../../authoring/explicit/model';
+import { type ExerciseStep, type Reading, WRITE_MODES } from '../../../authoring/explicit/model';
 import { useMessages } from '../../messages';
 import { Choice } from './Choice';
 import { useNotebook, useNotebookHost } from './context';
 import { MachineChoice } from './MachineChoice';
 import { notebookMessages } from './messages';
 import { stepsAround } from './passages';
-import { isPlayable, readAs } from './readings';
+import { actionsFor, isPlayable, readAs } from './readings';
 import { focusStep } from './StepLink';
 
 /** How a step was read. Each part changes with one click. */
@@ -22,14 +22,13 @@ export function ReadingControls({ step }: { step: ExerciseStep }) {
     setLastChange(reading);
   };
 
-  const usual = file || !isPlayable(step) ? ['run', 'show'] : ['run', 'show', 'fails'];
   const found = node && outputs.length > 0 ? outputs.map(({ machine }) => machine) : machines;
 
   return (
     <>
       <Choice
         label={t.reading}
-        values={ACTIONS.filter((each) => each === action || usual.includes(each))}
+        values={actionsFor(step)}
         names={file ? { ...t.actions, run: t.writeFile } : t.actions}
         chosen={action}
         choose={(chosen) => change({ action: chosen })}

@@ -1,10 +1,10 @@
-import { useRef } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { useNotebook, useNotebookHost } from './context';
 import { notebookMessages } from './messages';
 import { Notes } from './Notes';
 import styles from './notebook.module.css';
-import { QuestionCard } from './QuestionCard';
+import { focusPlan } from './Plan';
+import { needsConfirmation } from './plan-rows';
 import { StepLink } from './StepLink';
 import { failedSteps } from './session';
 
@@ -15,7 +15,6 @@ export function Status() {
   const { session } = useNotebookHost();
   const state = useNotebook((all) => all);
   const { stage, progress, exercise, problems, earlierTexts } = state;
-  const heading = useRef<HTMLHeadingElement>(null);
 
   const failed = failedSteps(state);
   const isBusy = stage === 'playing' || stage === 'building';
@@ -24,9 +23,7 @@ export function Status() {
   return (
     <section aria-label={t.steps}>
       <header>
-        <h2 ref={heading} tabIndex={-1}>
-          {t.steps}
-        </h2>
+        <h2>{t.steps}</h2>
         {earlierTexts.length > 0 && (
           <button type="button" className="quiet-button" onClick={() => session.undo()}>
             {t.undo}
@@ -54,9 +51,11 @@ export function Status() {
           <StepLink step={failed[0]} />
         </div>
       )}
-      {exercise?.questions.map((question) => (
-        <QuestionCard key={question.doubt} question={question} onAnswered={() => heading.current?.focus()} />
-      ))}
+      {needsConfirmation(exercise) && (
+        <button type="button" className="button" onClick={focusPlan}>
+          {t.plan.review}
+        </button>
+      )}
     </section>
   );
 }

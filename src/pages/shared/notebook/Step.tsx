@@ -8,6 +8,7 @@ import styles from './notebook.module.css';
 import { Output, WrittenOutput } from './Output';
 import { Placeholders } from './Placeholders';
 import { ReadingControls } from './ReadingControls';
+import { lacksEdit } from './readings';
 import { type FormKind, StepForm } from './StepForm';
 import { focusStep, stepId } from './StepLink';
 import { StepMenu } from './StepMenu';
@@ -22,6 +23,7 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
   const [openForm, setOpenForm] = useState<FormKind | null>(null);
 
   const state = (isCurrent && result?.state) || 'waiting';
+  const repair = lacksEdit(step, result) ? 'change' : 'edit';
   const closeForm = () => {
     setOpenForm(null);
     focusStep(index);
@@ -59,8 +61,8 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
             <button type="button" className="button" onClick={() => openTerminal(index)}>
               {t.openTerminal}
             </button>
-            <button type="button" className="button" onClick={() => setOpenForm('edit')}>
-              {t.forms.edit}
+            <button type="button" className="button" onClick={() => setOpenForm(repair)}>
+              {t.forms[repair]}
             </button>
             <button type="button" className="button" onClick={() => setOpenForm('before')}>
               {t.forms.before}

@@ -23,7 +23,7 @@ export function StepQuestions({ step, openForm }: { step: ExerciseStep; openForm
 
     if (doubt === 'write')
       return {
-        text: t.ask.write(t.writes[step.reading.write ?? 'replace']),
+        text: t.ask.write,
         answers: WRITE_MODES.map((write) => [t.writes[write], readAs(step, { write })]),
       };
 

@@ -88,6 +88,12 @@ export class NotebookSession {
     return this.#playerCalls.worldBefore(this.subject, this.state.text, step);
   }
 
+  /** Undefined if there is no such file. */
+  async fileBefore(step: number, machine: string, path: string): Promise<string | undefined> {
+    const answer = await this.#playerCalls.fileBefore(this.subject, step, machine, path).catch(this.#options.onError);
+    return answer && 'value' in answer ? answer.value : undefined;
+  }
+
   tryAttempt(files: LabFiles, script: string) {
     return this.#playerCalls.tryAttempt(this.subject, files, script);
   }
@@ -106,7 +112,8 @@ export class NotebookSession {
 
       // Confirming a guess changes no step, so the goals that are under way still apply.
       const isPlayed = ['building', 'done'].includes(this.state.stage);
-      if (isPlayed && corrections.every(({ kind }) => kind === 'confirm')) this.store.setState({ text, exercise });
+      if (isPlayed && corrections.every(({ kind }) => kind === 'confirm' || kind === 'confirmPlan'))
+        this.store.setState({ text, exercise });
       else this.#start(text, exercise);
     } catch (error) {
       this.#options.onError(error);

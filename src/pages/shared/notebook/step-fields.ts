@@ -1,4 +1,6 @@
+import { editedFile } from '../../../authoring/build/command';
 import type { Correction, ExerciseStep, Reading, WriteMode } from '../../../authoring/explicit/model';
+import { commandForChanges } from './line-changes';
 import { isPlayable, readAs } from './readings';
 
 /** What the form for a step holds. */
@@ -9,9 +11,10 @@ export interface StepFields {
   readonly user: string;
   readonly input: string;
   readonly file: string;
-  readonly write: WriteMode;
-  /** Nobody has confirmed `write`, so a step that is added with it is asked about too. */
-  readonly isWriteGuessed?: boolean;
+  /** Without it, the author is asked once the file turns out to exist. */
+  readonly write?: WriteMode;
+  /** The machine's file that `text` started from. */
+  readonly opened?: { readonly file: string; readonly text: string };
 }
 
 export const emptyFields = (machines: readonly string[]): StepFields => ({
@@ -21,7 +24,6 @@ export const emptyFields = (machines: readonly string[]): StepFields => ({
   user: '',
   input: '',
   file: '',
-  write: 'replace',
 });
 
 export const fieldsOfStep = (step: ExerciseStep, machines: readonly string[]): StepFields => ({
@@ -31,8 +33,14 @@ export const fieldsOfStep = (step: ExerciseStep, machines: readonly string[]): S
   user: step.reading.user ?? '',
   input: step.input.join('\n'),
   file: step.reading.file ?? '',
-  write: step.reading.write ?? 'replace',
-  isWriteGuessed: step.reading.doubts.includes('write'),
+  write: step.reading.doubts.includes('write') ? undefined : step.reading.write,
+});
+
+export const fieldsOfEditor = ({ text, reading }: ExerciseStep, machines: readonly string[]): StepFields => ({
+  ...emptyFields(machines),
+  content: 'file',
+  user: reading.user && text.startsWith('sudo ') ? 'root' : (reading.user ?? ''),
+  file: editedFile(text) ?? '',
 });
 
 /** Lines that were taken for commands and their output, as one file's text. */
@@ -48,21 +56,30 @@ const readingOf = ({ content, machines, user, file, write }: StepFields): Partia
   ...(content === 'file' && { file: file.trim(), write }),
 });
 
+function newContent(fields: StepFields, isHidden: boolean): { text: string; reading: Partial<Reading> } {
+  const { opened, file, write, text } = fields;
+  const command = opened?.file === file && write === 'replace' && commandForChanges(file.trim(), opened.text, text);
+  const reading = readingOf(command ? { ...fields, content: 'commands' } : fields);
+
+  return { text: command || text.trimEnd(), reading: { ...reading, action: 'run', isHidden } };
+}
+
 export function addition(
   step: ExerciseStep,
   fields: StepFields,
   place: 'before' | 'after',
   isHidden = false,
 ): Correction {
-  const isAsked = fields.content === 'file' && fields.isWriteGuessed;
+  return { kind: 'add', after: step.index, isBefore: place === 'before', ...newContent(fields, isHidden) };
+}
 
-  return {
-    kind: 'add',
-    after: step.index,
-    ...(place === 'before' && { isBefore: true }),
-    text: fields.text.trimEnd(),
-    reading: { ...readingOf(fields), action: 'run', isHidden, doubts: isAsked ? ['write'] : [] },
-  };
+export function insertion(line: number, fields: StepFields, isHidden: boolean): Correction {
+  return { kind: 'insert', line, ...newContent(fields, isHidden) };
+}
+
+/** The editor's command stays in the text, and the new step does its work. */
+export function changeInEditor(step: ExerciseStep, fields: StepFields, isHidden: boolean): Correction[] {
+  return [addition(step, fields, 'after', isHidden), readAs(step, { action: 'show' })];
 }
 
 export function replacement(steps: readonly ExerciseStep[], fields: StepFields): Correction[] {

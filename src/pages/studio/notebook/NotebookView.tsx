@@ -3,6 +3,7 @@ import { useMessages } from '../../messages';
 import { Cells } from '../../shared/notebook/Cells';
 import { NotebookContext, useNotebook } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
+import { Plan } from '../../shared/notebook/Plan';
 import { Status } from '../../shared/notebook/Status';
 import type { NotebookSession } from '../../shared/notebook/session';
 import { useDraft } from '../drafts/draft';
@@ -49,6 +50,7 @@ function Columns() {
                   {t.editText}
                 </button>
               </div>
+              <Plan />
               <Cells pictures={files} Grading={StepGoals} />
             </>
           )}

@@ -75,7 +75,8 @@ const en = {
   handOut: 'Handing out',
   asTasks: 'Hide the commands from students, as tasks',
   obstacles: {
-    questions: 'Answer the questions before you prove the lab or hand it out.',
+    names: 'Rename the machines, or keep their made-up names.',
+    plan: 'Confirm the plan before you prove the lab or hand it out.',
     failure: 'A step fails. Correct it, or choose Show only or Must fail.',
     busy: 'The lab is still being built.',
     stopped: 'The lab hasn’t been built. Correct any error, and run the steps again.',
@@ -161,7 +162,8 @@ const ko: typeof en = {
   handOut: '배포',
   asTasks: '명령을 학생에게 숨기고 과제로 내기',
   obstacles: {
-    questions: '질문에 모두 답해야 실습을 검증하고 배포할 수 있습니다.',
+    names: '임의로 붙인 머신 이름을 바꾸거나 그대로 사용할지 선택하십시오.',
+    plan: '실행 계획을 확정해야 실습을 검증하고 배포할 수 있습니다.',
     failure: '실패하는 단계가 있습니다. 고치거나 “표시만” 또는 “실패해야 함”을 선택하십시오.',
     busy: '아직 실습을 만드는 중입니다.',
     stopped: '실습이 만들어지지 않았습니다. 오류가 있으면 고친 뒤 다시 실행하십시오.',

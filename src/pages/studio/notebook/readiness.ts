@@ -1,5 +1,7 @@
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import { getMessages } from '../../messages';
+import { focusPlan } from '../../shared/notebook/Plan';
+import { needsConfirmation } from '../../shared/notebook/plan-rows';
 import { focusStep } from '../../shared/notebook/StepLink';
 import { failedSteps, type NotebookSession, type NotebookState } from '../../shared/notebook/session';
 import { useDraft } from '../drafts/draft';
@@ -15,7 +17,8 @@ interface Obstacle {
 
 /** Why the lab can't be proved or handed out yet. */
 export function obstacleOf(state: NotebookState): Obstacle | null {
-  if (state.exercise?.questions.length || unconfirmedNames(state).length > 0) return { kind: 'questions' };
+  if (unconfirmedNames(state).length > 0) return { kind: 'names' };
+  if (needsConfirmation(state.exercise)) return { kind: 'plan' };
 
   const [failed] = failedSteps(state);
   if (failed) return { kind: 'failure', step: failed.index };
@@ -28,6 +31,7 @@ function explain(session: NotebookSession, { kind, step }: Obstacle): void {
   show(getMessages(exerciseMessages).obstacles[kind]);
   requestAnimationFrame(() => {
     if (step !== undefined) focusStep(step);
+    else if (kind === 'plan') focusPlan();
     else document.querySelector<HTMLElement>('[data-question]')?.focus();
   });
 

@@ -6,6 +6,7 @@ import { Cells } from '../../../shared/notebook/Cells';
 import { connectNotebook } from '../../../shared/notebook/connect';
 import { NotebookContext } from '../../../shared/notebook/context';
 import notebook from '../../../shared/notebook/notebook.module.css';
+import { Plan } from '../../../shared/notebook/Plan';
 import { machineToInspect } from '../../../shared/notebook/readings';
 import { Status } from '../../../shared/notebook/Status';
 import { NotebookSession } from '../../../shared/notebook/session';
@@ -62,6 +63,7 @@ export default function GuideNotebook({ close }: { close: () => void }) {
     <NotebookContext value={host}>
       <div className={`${notebook.notebook} ${styles.notebook}`}>
         <div>
+          <Plan />
           <Cells />
         </div>
         <div className={`${notebook.summary} ${styles.status}`}>

@@ -1,0 +1,59 @@
+import { useRef } from 'react';
+import { planOf } from '../../../authoring/explicit/plan';
+import { useMessages } from '../../messages';
+import { useNotebook, useNotebookHost } from './context';
+import { notebookMessages } from './messages';
+import shared from './notebook.module.css';
+import styles from './Plan.module.css';
+import { PlanParagraph } from './PlanParagraph';
+import { needsConfirmation } from './plan-rows';
+
+const PLAN_ID = 'notebook-plan';
+
+export function focusPlan(): void {
+  const plan = document.getElementById(PLAN_ID);
+  plan?.setAttribute('open', '');
+  plan?.querySelector('summary')?.focus();
+}
+
+/** Sets what the text says beside what is done for it. Any guess may be wrong, so none is left out. */
+export function Plan() {
+  const t = useMessages(notebookMessages);
+  const { session } = useNotebookHost();
+  const exercise = useNotebook((state) => state.exercise);
+  const played = useNotebook((state) => state.played);
+  const isPlaying = useNotebook(({ stage }) => stage === 'playing');
+  const summary = useRef<HTMLElement>(null);
+  if (!exercise) return null;
+
+  const isPending = needsConfirmation(exercise);
+  const undecided = exercise.steps.find(({ reading }) => reading.doubts.includes('write'));
+  const isReady = !isPlaying && played === exercise.steps.length && !undecided;
+
+  const confirm = () => {
+    session.correct({ kind: 'confirmPlan' });
+    summary.current?.focus();
+  };
+
+  return (
+    <details id={PLAN_ID} className={styles.plan} open={isPending} data-pending={isPending} aria-label={t.plan.title}>
+      <summary ref={summary}>
+        <strong>{t.plan.title}</strong> {isPending ? t.plan.question : t.plan.settled}
+      </summary>
+      <p className={styles.advice}>{t.plan.advice}</p>
+      <ol>
+        {[...planOf(exercise.cells).entries()].map(([at, item]) => (
+          <PlanParagraph key={at} item={item} />
+        ))}
+      </ol>
+      {isPending && (
+        <div className={`${shared.buttons} ${styles.end}`}>
+          <button type="button" className="button primary" disabled={!isReady} onClick={confirm}>
+            {t.plan.confirm}
+          </button>
+          {undecided ? t.plan.undecided(undecided.index + 1) : isPlaying && t.stages.playing}
+        </div>
+      )}
+    </details>
+  );
+}

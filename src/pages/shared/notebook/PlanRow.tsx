@@ -1,0 +1,116 @@
+import { useRef, useState } from 'react';
+import { type ExerciseStep, type Reading, WRITE_MODES } from '../../../authoring/explicit/model';
+import { useMessages } from '../../messages';
+import { Choice } from './Choice';
+import { useNotebook, useNotebookHost } from './context';
+import { MachineChoice } from './MachineChoice';
+import { notebookMessages } from './messages';
+import { WrittenOutput } from './Output';
+import styles from './Plan.module.css';
+import type { Row } from './plan-rows';
+import { actionsFor, isPlayable, lacksEdit } from './readings';
+import { type FormKind, StepForm } from './StepForm';
+import { StepLink } from './StepLink';
+
+const PREVIEW_LINES = 3;
+
+/** Some steps with one reading, each part of which changes with one click. */
+export function PlanRow({ steps }: { steps: Row }) {
+  const t = useMessages(notebookMessages);
+  const { session } = useNotebookHost();
+  const results = useNotebook((state) => state.results);
+  const hasChoice = useNotebook((state) => state.machines.length > 1);
+  const [isSplit, setSplit] = useState(false);
+  const [form, setForm] = useState<{ kind: FormKind; step: ExerciseStep }>();
+  const row = useRef<HTMLDivElement>(null);
+
+  const [first, ...others] = steps;
+  const own = isSplit ? [first] : steps;
+  const { action, machines, node, file, write, doubts } = first.reading;
+  const isRun = action !== 'show';
+  const isUndecided = doubts.includes('write');
+  const onlyLooks = own.every(({ index, reading }) => results[index]?.state === 'looked' && !reading.doubts.length);
+  const editor = own.find((step) => lacksEdit(step, results[step.index]));
+
+  const change = (reading: Partial<Reading>) =>
+    session.correct({ kind: 'reading', steps: own.map(({ index }) => index), reading });
+  const split = () => {
+    setSplit(true);
+    row.current?.focus();
+  };
+  const closeForm = () => {
+    setForm(undefined);
+    row.current?.focus();
+  };
+
+  return (
+    <>
+      <div ref={row} tabIndex={-1} className={styles.row} data-left-out={!isRun && doubts.length > 0}>
+        <div>
+          {own.map((step) => (
+            <PlanStep key={step.index} step={step} />
+          ))}
+        </div>
+        <div className={styles.reading}>
+          <Choice
+            label={t.reading}
+            values={actionsFor(first)}
+            names={file ? { ...t.actions, run: t.writeFile } : t.actions}
+            chosen={action}
+            choose={(chosen) => change({ action: chosen })}
+          />
+          {isRun && hasChoice && <MachineChoice chosen={machines} choose={(chosen) => change({ machines: chosen })} />}
+          {isRun && hasChoice && node && <p>{t.nodes[node]}</p>}
+          {onlyLooks && <p>{t.plan.onlyLooks}</p>}
+          {own.length > 1 && (
+            <button type="button" className="quiet-button" onClick={split}>
+              {t.plan.split}
+            </button>
+          )}
+          {!isPlayable(first) && (
+            <button type="button" className="quiet-button" onClick={() => setForm({ kind: 'edit', step: first })}>
+              {t.contents.file}…
+            </button>
+          )}
+          {editor && (
+            <button type="button" className="button" onClick={() => setForm({ kind: 'change', step: editor })}>
+              {t.forms.change}
+            </button>
+          )}
+        </div>
+        {isRun && file && (write || isUndecided) && (
+          <div className={styles.writing} data-undecided={isUndecided}>
+            {isUndecided && <p>{t.ask.write}</p>}
+            <Choice
+              label={t.writing}
+              values={WRITE_MODES}
+              names={t.writes}
+              chosen={isUndecided ? undefined : write}
+              choose={(chosen) => change({ write: chosen })}
+            />
+          </div>
+        )}
+        {form && <StepForm {...form} close={closeForm} />}
+      </div>
+      {isSplit && others.map((step) => <PlanRow key={step.index} steps={[step]} />)}
+    </>
+  );
+}
+
+function PlanStep({ step }: { step: ExerciseStep }) {
+  const t = useMessages(notebookMessages);
+  const hasFailed = useNotebook(({ results }) => results[step.index]?.state === 'failed');
+  const { file, user, orRoot, doubts } = step.reading;
+  const lines = [...step.text.split('\n').slice(file ? 0 : 1), ...step.input];
+  const preview = lines.length > PREVIEW_LINES + 1 ? [...lines.slice(0, PREVIEW_LINES), '…'] : lines;
+
+  return (
+    <div className={styles.command} data-failed={hasFailed}>
+      <StepLink step={step} />
+      {preview.length > 0 && <pre>{preview.join('\n')}</pre>}
+      {user && <p>{`${t.user}: ${orRoot ? t.orRoot(user) : user}`}</p>}
+      {hasFailed && <p>{t.states.failed}</p>}
+      {doubts.includes('run') && <WrittenOutput step={step} />}
+    </div>
+  );
+}
