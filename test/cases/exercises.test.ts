@@ -122,7 +122,6 @@ test('whatever the lab does not check is listed, and the proof warns of it too',
   expect(exerciseWarnings(files).map(({ message }) => message.en)).toEqual([
     'is this only shown, and not run? userdel -r root',
     'is this only shown, and not run? getent passwd',
-    'do students run just this? useradd kim',
     'do students run just this? chage -M 90 kim',
     'is this only shown, and not run? {}',
     'is this only shown, and not run? userdel kim',

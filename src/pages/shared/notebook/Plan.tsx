@@ -38,7 +38,7 @@ export function Plan() {
   return (
     <details id={PLAN_ID} className={styles.plan} open={isPending} data-pending={isPending} aria-label={t.plan.title}>
       <summary ref={summary}>
-        <strong>{t.plan.title}</strong> {isPending ? t.plan.question : t.plan.settled}
+        <strong>{t.plan.title}</strong> · {isPending ? t.plan.question : t.plan.settled}
       </summary>
       <p className={styles.advice}>{t.plan.advice}</p>
       <ol>

@@ -19,7 +19,6 @@ export function PlanRow({ steps }: { steps: Row }) {
   const t = useMessages(notebookMessages);
   const { session } = useNotebookHost();
   const results = useNotebook((state) => state.results);
-  const hasChoice = useNotebook((state) => state.machines.length > 1);
   const [isSplit, setSplit] = useState(false);
   const [form, setForm] = useState<{ kind: FormKind; step: ExerciseStep }>();
   const row = useRef<HTMLDivElement>(null);
@@ -28,7 +27,10 @@ export function PlanRow({ steps }: { steps: Row }) {
   const own = isSplit ? [first] : steps;
   const { action, machines, node, file, write, doubts } = first.reading;
   const isRun = action !== 'show';
+  const isLeftOut = !isRun && doubts.length > 0;
   const isUndecided = doubts.includes('write');
+  const outputs = results[first.index]?.outputs ?? [];
+  const found = node && outputs.length > 0 ? outputs.map(({ machine }) => machine) : machines;
   const onlyLooks = own.every(({ index, reading }) => results[index]?.state === 'looked' && !reading.doubts.length);
   const editor = own.find((step) => lacksEdit(step, results[step.index]));
 
@@ -45,7 +47,7 @@ export function PlanRow({ steps }: { steps: Row }) {
 
   return (
     <>
-      <div ref={row} tabIndex={-1} className={styles.row} data-left-out={!isRun && doubts.length > 0}>
+      <div ref={row} tabIndex={-1} className={styles.row} data-left-out={isLeftOut}>
         <div>
           {own.map((step) => (
             <PlanStep key={step.index} step={step} />
@@ -59,8 +61,8 @@ export function PlanRow({ steps }: { steps: Row }) {
             chosen={action}
             choose={(chosen) => change({ action: chosen })}
           />
-          {isRun && hasChoice && <MachineChoice chosen={machines} choose={(chosen) => change({ machines: chosen })} />}
-          {isRun && hasChoice && node && <p>{t.nodes[node]}</p>}
+          {isRun && <MachineChoice chosen={found} choose={(chosen) => change({ machines: chosen })} />}
+          {isRun && node && <p>{t.nodes[node]}</p>}
           {onlyLooks && <p>{t.plan.onlyLooks}</p>}
           {own.length > 1 && (
             <button type="button" className="quiet-button" onClick={split}>
@@ -78,15 +80,15 @@ export function PlanRow({ steps }: { steps: Row }) {
             </button>
           )}
         </div>
-        {isRun && file && (write || isUndecided) && (
+        {file && (isRun ? write || isUndecided : isLeftOut) && (
           <div className={styles.writing} data-undecided={isUndecided}>
             {isUndecided && <p>{t.ask.write}</p>}
             <Choice
               label={t.writing}
               values={WRITE_MODES}
               names={t.writes}
-              chosen={isUndecided ? undefined : write}
-              choose={(chosen) => change({ write: chosen })}
+              chosen={isUndecided || isLeftOut ? undefined : write}
+              choose={(chosen) => change({ write: chosen, ...(isLeftOut && { action: 'run' }) })}
             />
           </div>
         )}
@@ -99,17 +101,18 @@ export function PlanRow({ steps }: { steps: Row }) {
 
 function PlanStep({ step }: { step: ExerciseStep }) {
   const t = useMessages(notebookMessages);
-  const hasFailed = useNotebook(({ results }) => results[step.index]?.state === 'failed');
+  const error = useNotebook(({ results }) => results[step.index]?.error);
   const { file, user, orRoot, doubts } = step.reading;
   const lines = [...step.text.split('\n').slice(file ? 0 : 1), ...step.input];
   const preview = lines.length > PREVIEW_LINES + 1 ? [...lines.slice(0, PREVIEW_LINES), '…'] : lines;
 
   return (
-    <div className={styles.command} data-failed={hasFailed}>
+    <div className={styles.command} data-failed={error !== undefined}>
+      {step.comments.length > 0 && <p>{step.comments.join(' ')}</p>}
       <StepLink step={step} />
       {preview.length > 0 && <pre>{preview.join('\n')}</pre>}
       {user && <p>{`${t.user}: ${orRoot ? t.orRoot(user) : user}`}</p>}
-      {hasFailed && <p>{t.states.failed}</p>}
+      {error && <p>{`${t.states.failed}: ${error}`}</p>}
       {doubts.includes('run') && <WrittenOutput step={step} />}
     </div>
   );

@@ -12,13 +12,15 @@ const isInBlock = (step: ExerciseStep) => step.form === 'block' && isCommandStep
 
 const readingText = ({ reading }: ExerciseStep) => wordsOf('', { ...continued(reading), doubts: [] });
 
-/** A block's commands share a row while they are read alike, so that one click corrects them all. */
+/** A block's commands share a row while they are read alike, so that one click corrects them all. A comment starts a new one. */
 export function rowsOf(steps: readonly ExerciseStep[]): Row[] {
   const rows: Row[] = [];
 
   for (const step of steps) {
     const row = rows.at(-1);
-    if (row && isInBlock(row[0]) && isInBlock(step) && readingText(row[0]) === readingText(step)) row.push(step);
+    const isAlike = row && isInBlock(row[0]) && isInBlock(step) && readingText(row[0]) === readingText(step);
+
+    if (isAlike && step.comments.length === 0) row.push(step);
     else rows.push([step]);
   }
   return rows;
