@@ -52,7 +52,7 @@ const FIRST_RULESET = {
   awaitsJobs: 6,
   /** A limit on fencing time holds for the shortest and the longest random delay. */
   everyDelay: 6,
-  /** `state` accepts any rule that admits VRRP, and finds a setting in a section of any name. */
+  /** `state` accepts any rule that admits VRRP and other spellings of a path or netmask, and finds a setting in a section of any name. */
   stateByEffect: 6,
 } as const;
 

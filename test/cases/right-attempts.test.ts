@@ -1,4 +1,6 @@
-import { expect, test } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { blankLab } from '../../src/authoring/blank';
 import { withItems } from '../../src/authoring/lab-yaml';
 import { setupOnlyLab } from '../../src/authoring/partial-lab';
@@ -83,4 +85,51 @@ test('another name frees the name, and another amount makes a range', {
   const verdicts = [];
   for (const failures of [1, 3, 5]) verdicts.push((await tried(job('work', failures))).passes);
   expect(verdicts).toEqual([false, true, false]);
+});
+
+test('a resource that prefers the wrong node is told so in words', { ...RELEASE_ONLY, timeout: 600_000 }, async () => {
+  const job = (node: string) =>
+    `node1# pcs resource create job ocf:pacemaker:Dummy\nnode1# pcs constraint location job prefers ${node}`;
+  const { tried } = await built({ ...blankLab('after-practice-pair', ['node1']), 'solution.sh': job('node2') });
+
+  expect((await tried(job('node2=500'))).misses).toEqual([]);
+  expect(JSON.stringify(await tried(job('node1')))).toContain("didn't run on node2 after that node went on standby");
+});
+
+type Replacement = readonly [old: string, replacement: string];
+
+interface Exercise {
+  readonly text: string;
+  readonly solution: string;
+  readonly right: readonly Replacement[];
+  readonly wrong: readonly Replacement[];
+}
+
+const onNode1 = (commands: string) => commands.replace(/^(?=.)/gm, 'node1# ');
+
+const draftOf = (text: string, solution: string, fence = 'sh node1') => ({
+  ...blankLab(),
+  'en.md': [text, '', `\`\`\`${fence}`, solution, '```'].join('\n'),
+  'solution.sh': onNode1(solution),
+});
+
+describe('proposed goals judge other attempts by their outcome', () => {
+  const exercises: Record<string, Exercise> = parse(readFileSync('test/cases/ordinary-attempts.yaml', 'utf8'));
+
+  for (const [name, { text, solution, right, wrong }] of Object.entries(exercises))
+    test(name, async () => {
+      const { tried } = await built(draftOf(text, solution));
+
+      for (const change of [...right, ...wrong]) {
+        const attempt = solution.replaceAll(change[0], change[1]);
+        expect(attempt).not.toBe(solution);
+        expect.soft((await tried(onNode1(attempt))).passes, change.join(' → ')).toBe(right.includes(change));
+      }
+    });
+
+  test('a number that only a hidden command has is free', async () => {
+    const { tried } = await built(draftOf('Add the group staff.', 'groupadd -g 3000 staff', 'sh node1 task'));
+
+    expect((await tried('node1# groupadd staff')).passes).toBe(true);
+  });
 });

@@ -18,6 +18,7 @@ import { propose } from '../proposals/propose';
 import { stepsOf, stepText } from '../script-text';
 import type { Built } from './built-start';
 import { keptProposals, withChangedGoals } from './changed-goals';
+import type { Command } from './command';
 import { failedLines } from './failures';
 import { labText, languageOf } from './lab-text';
 import { gradingNotes, unevenNotes, visibleAnswerNotes } from './notes';
@@ -81,10 +82,11 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
   const numbered = solution.map(({ index, ...step }) => ({ ...step, line: index + 1 }));
   const lineOf = (number: number) => steps[number - 1]?.line ?? 1;
 
+  const isTask = (command: Command) => settings.tasks === true && !idle.includes(command);
   const ungraded = ungradedLab(exercise, commands, id, title);
   const draft: LabFiles = {
     'lab.yaml': ungraded,
-    [`${language}.md`]: labText(passages, { title }),
+    [`${language}.md`]: labText(passages, { title, isTask }),
     ...(start.draft['before.sh'] && { 'before.sh': start.draft['before.sh'] }),
     ...Object.fromEntries((settings.accepted ?? []).map((script, at) => [`right/${at + 1}.sh`, script])),
   };
@@ -119,7 +121,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
     goals: new Map(ids.flatMap(([{ line }, goal]) => (line ? [[goal, lineOf(line)] as const] : []))),
     ofUsers,
     moved,
-    isTask: (command) => settings.tasks === true && !idle.includes(command),
+    isTask,
   });
   const files = {
     ...draft,

@@ -5,6 +5,7 @@ import type { Entry } from '../../lab/grading/state';
 import { SERVICE_PORTS } from '../../lab/prover/mutants/equivalents';
 import { pcsForm } from '../../simulation/scripts/pcs-form';
 import type { World } from '../../world/world';
+import { captures, isMentioned } from '../patterns';
 import type { Context } from './effect';
 import { primitivesOf } from './selectors';
 
@@ -31,6 +32,10 @@ const UNASKED =
 /** Such a file moves between the nodes. */
 const isOnSharedDisk = (path: string, world: World) =>
   primitivesOf(world).some(({ directory }) => directory !== undefined && path.startsWith(`${directory}/`));
+
+/** There a value touches the delimiters, and may have its slashes escaped. */
+const isInSedScript = (word: string, typed: string) =>
+  captures(typed, /\bsed .*/g).some((command) => isMentioned(command.replaceAll('\\/', '/'), word));
 
 export function isAuthors({ key, value }: Entry, { world, typed }: Context): boolean {
   if (UNASKED.test(key)) return false;
@@ -74,7 +79,7 @@ export function isAuthors({ key, value }: Entry, { world, typed }: Context): boo
         value !== false &&
         String(value)
           .split(/[\s,]+/)
-          .some(isTyped)
+          .some((word) => isTyped(word) || isInSedScript(word, typed))
       );
     }
     case 'mount':

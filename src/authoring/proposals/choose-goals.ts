@@ -15,6 +15,7 @@ import { type Attempt, attemptOf, gradedWorlds, someOf } from './attempt';
 import { balancerEffects } from './balancer-effects';
 import { clusterEffects } from './cluster-effects';
 import { dataEffects } from './data-effects';
+import { databaseEffects } from './database-effects';
 import type { Context, Effect, GoalKind, Rank } from './effect';
 import { exclusionEffects } from './exclusion-effects';
 import { failoverEffects, triesFailover } from './failover-effects';
@@ -24,14 +25,24 @@ import { machineEffects } from './machine-effects';
 import { keyOf, missesGoal, Observer } from './observer';
 import type { RightAttempts } from './right-attempts';
 import { serviceEffects } from './service-effects';
+import { siteEffects } from './site-effects';
 import { spareDiskEffects } from './spare-disks';
 import type { StateChooser } from './state-chooser';
 import { type Omitted, ONLY_ONCE, stateGoals } from './state-goals';
 import { stepEffects } from './step-effects';
 import { storageEffects } from './storage-effects';
+import { sudoEffects } from './sudo-effects';
 import { vrrpEffects } from './vrrp-effects';
 
-const SOURCES = [clusterEffects, serviceEffects, dataEffects, storageEffects, machineEffects, accessEffects];
+const SOURCES = [
+  clusterEffects,
+  serviceEffects,
+  dataEffects,
+  databaseEffects,
+  storageEffects,
+  machineEffects,
+  accessEffects,
+];
 /** Their checks need the newest lab format. */
 const NEWER_SOURCES = [vrrpEffects, balancerEffects, firewallEffects];
 
@@ -167,9 +178,10 @@ export class GoalChooser {
   async #choosePurposes(): Promise<void> {
     const { start } = this.context;
     const { end } = this.solved;
-    const purposes = this.#effectsIn(end).filter(({ rank }) => rank === 'purpose');
-    const fresh = new Set(without(purposes, this.#effectsIn(start)));
     const solved = { ...this.context, world: end };
+    const answers = [...(await siteEffects(solved)), ...(await sudoEffects(solved))];
+    const purposes = [...this.#effectsIn(end), ...answers].filter(({ rank }) => rank === 'purpose');
+    const fresh = new Set(without(purposes, this.#effectsIn(start)));
     const exclusions = [...exclusionEffects(solved), ...(await spareDiskEffects(solved))];
     const all = [...purposes, ...exclusions.map((effect) => ({ ...effect, mustLast: true }))];
     for (const [name, alike] of groupBy(all, (effect) => effect.name)) {

@@ -8,16 +8,20 @@ const DATABASE = /\b(?:create database (?:if not exists )?\W?|createdb |mysqladm
 const WRITTEN = /(?:> ?|\b(?:tee(?: -a)?|touch) )(\/[\w./-]+)/g;
 const MOUNT_POINT = /\bmount .*\/dev\/\S+ +(\/\S*\w)/g;
 
-function* databases({ primitive: { type, parameters }, selector }: Named, { typed }: Context): Effects {
-  const isMysql = /^(mysql|mariadb)/.test(type);
-  if (!isMysql && !/^(pgsql|postgresql)/.test(type)) return;
+export const databasesIn = (typed: string): string[] => unique(captures(typed, DATABASE));
 
-  for (const name of unique(captures(typed, DATABASE))) {
-    // Where root needs a password, the database's directory shows it.
-    const looks = isMysql
-      ? [`mysql -e 'USE ${name}'`, `test -d ${quoteIfNeeded(`${parameters.datadir ?? '/var/lib/mysql'}/${name}`)}`]
-      : [`su - postgres -c "psql -d ${name} -c 'SELECT 1'"`];
-    for (const look of looks)
+/** The commands that may show a database. `server` is the name of an agent or a package. */
+export function databaseLooks(server: string, name: string, datadir = '/var/lib/mysql'): string[] {
+  if (/^(pgsql|postgresql)/.test(server)) return [`su - postgres -c "psql -d ${name} -c 'SELECT 1'"`];
+  if (!/^(mysql|mariadb)/.test(server)) return [];
+
+  // Where root needs a password, the database's directory shows it.
+  return [`mysql -e 'USE ${name}'`, `test -d ${quoteIfNeeded(`${datadir}/${name}`)}`];
+}
+
+function* databases({ primitive: { type, parameters }, selector }: Named, { typed }: Context): Effects {
+  for (const name of databasesIn(typed)) {
+    for (const look of databaseLooks(type, name, parameters.datadir))
       yield shownBy('purpose', `database ${name}`, `runs(${selector})`, look, () => ({
         ko: `어느 노드가 서비스하든 ${name} 데이터베이스가 있습니다.`,
         en: `The database ${name} is there, whichever node serves it.`,

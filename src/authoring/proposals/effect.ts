@@ -14,7 +14,7 @@ export type GoalKind = 'plain' | 'guard' | 'latched';
 
 /** A shell command that succeeds on a machine, a condition, or a check of behaviour. */
 export type Observation =
-  | { readonly on: string; readonly run: string }
+  | { readonly on: string; readonly run: string; readonly otherwise?: Translated }
   | { readonly holds: string; readonly otherwise?: Translated }
   | { readonly check: CheckFile };
 
@@ -48,6 +48,8 @@ export interface Context {
   readonly prescribed: ReadonlySet<string>;
   /** The task, without its code blocks. */
   readonly prose: string;
+  /** The commands that students are shown. */
+  readonly shown: string;
   /** Whether the task gives the value of a setting. */
   readonly asksFor: (name: string, value: string) => boolean;
   /** The lab's format lacks the newest checks. */
@@ -71,6 +73,12 @@ export function shownBy(rank: Rank, name: string, on: string, run: string, text:
   const opposite = absent && { text: absent, seen: { on, run: `! ${run}` } };
   return { name, subject: on, rank, text, seen: { on, run }, opposite };
 }
+
+/** Gives a reason in words, where the command and its output would tell a student nothing. */
+export const explained = (effect: Effect, otherwise: Translated): Effect => ({
+  ...effect,
+  seen: { ...effect.seen, otherwise },
+});
 
 /** An effect that a condition tells. */
 export function heldBy(

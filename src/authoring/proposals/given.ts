@@ -15,6 +15,12 @@ const KEEPS_OUT = /^(parameter (clientspec|allowed_initiators)$|export )/;
 /** Who holds an address and who answers there shows these, and any text about them has words such as "master". */
 const SHOWN_BY_OUTCOME =
   /^setting (keepalived|haproxy) \S+\/(state|interface|virtual_ipaddress|track|script|bind|mode|default_backend)\b/;
+/** A request to the web server or to sudo shows these, wherever and however they are written. */
+const SHOWN_BY_REQUEST =
+  /^file \/etc\/(sudoers|nginx\/\S+( link| line (listen|return|index|location|server|})(?!\w).*)?$)/;
+/** A command that students are shown gives these as plainly as a sentence does. */
+const PLAIN_VALUE = /^(volume \S+ size|user \S+ (uid|shell|home)|group \S+ gid)$/;
+const AT_BOOT = /^((firewall|mount|sysctl|selinux boolean) \S+ permanent|service \S+ enabled)$/;
 const COUNTS = [
   'one|first|single|once|한|첫',
   'two|second|twice|두',
@@ -48,8 +54,10 @@ export function isGiven({ subject, key, value }: Change, context: Context): bool
     );
   if (key === 'agent' && (selectorIn(subject)?.split(' ')[0] === value || serverOf(String(value), prose))) return false;
   if (KEEPS_OUT.test(key) || (/^(session|mount|target) .* permanent$/.test(key) && LASTING.test(prose))) return true;
-  // Without a cluster, no promise restarts the machines to see that a port stays open.
-  if (/^firewall \S+ permanent$/.test(key) && !context.isOlderFormat && clustersOf(world).length === 0) return true;
+  // Without a cluster, no promise restarts the machines to see that a change lasts.
+  if (AT_BOOT.test(key) && !context.isOlderFormat && clustersOf(world).length === 0) return true;
+  if (PLAIN_VALUE.test(key) && mentions(context.shown, String(value))) return true;
+  if (SHOWN_BY_REQUEST.test(key)) return false;
   // Students who name the initiators themselves may choose other names.
   if (/^target \S+ acl \S+$/.test(key) && !context.typed.includes('InitiatorName')) return true;
   if (resource?.class === 'stonith' && /^parameter (ip|username|password)$/.test(key)) return false;

@@ -34,7 +34,11 @@ export function goalOf(effects: readonly [Effect, ...Effect[]]): ProposedGoal {
   const subjects = [...new Set(effects.map(({ subject }) => subject))].join(', ');
   const observations = effects.map(({ seen }) => seen);
 
-  const commands = observations.filter((seen) => 'run' in seen);
+  const runs = observations.filter((seen) => 'run' in seen);
+  const probes = runs.flatMap(({ on, run, otherwise }) =>
+    otherwise ? { probe: { machine: on, run }, otherwise } : [],
+  );
+  const commands = runs.filter(({ otherwise }) => !otherwise);
   const lines = [...new Set(commands.map(({ run }) => run))].flatMap((run) =>
     promptsFor(commands.flatMap((each) => (each.run === run ? each.on : []))).map((prompt) => `${prompt}# ${run}`),
   );
@@ -43,6 +47,7 @@ export function goalOf(effects: readonly [Effect, ...Effect[]]): ProposedGoal {
   const otherwise = observations.find((seen) => 'holds' in seen)?.otherwise ?? otherwiseOf(holds);
   const checks = [
     ...(conditions.length > 0 ? [{ holds, otherwise }] : []),
+    ...probes,
     ...observations.flatMap((seen) => ('check' in seen ? seen.check : [])),
   ];
 
@@ -51,7 +56,7 @@ export function goalOf(effects: readonly [Effect, ...Effect[]]): ProposedGoal {
     ...(lines.length > 0 && { succeeds: lines.length === 1 ? lines[0] : lines }),
     ...(checks.length > 0 && { checks }),
     // A cluster needs a moment to act, which `succeeds` allows by itself.
-    ...(lines.length === 0 && checks.some(dependsOnCluster) && { settling: '!idle' }),
+    ...(lines.length === 0 && (probes.length > 0 || checks.some(dependsOnCluster)) && { settling: '!idle' }),
   };
 }
 

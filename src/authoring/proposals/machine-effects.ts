@@ -4,7 +4,7 @@ import { entryOf } from '../../kernel/records';
 import { localPorts } from '../../machine/selinux/ports';
 import { isIpv4 } from '../../network/addresses';
 import { type Context, celMember, celText, clientOf, type Effects, heldBy, shownBy } from './effect';
-import { pageEffect } from './page-effect';
+import { pageEffect, webPorts } from './page-effect';
 
 export function* machineEffects(context: Context): Effects {
   const { world } = context;
@@ -36,19 +36,28 @@ export function* machineEffects(context: Context): Effects {
   }
 }
 
-function* network(on: string, { addresses, cluster, listening }: MachineFacts, context: Context): Effects {
+/** A cluster moves its addresses and servers. */
+const ownAddresses = ({ addresses, cluster }: MachineFacts) => (cluster.running ? [] : Object.values(addresses).flat());
+
+/** The address at which clients reach a machine. In the course's worlds, the first card only has a lease. */
+export function servedAddress(facts: MachineFacts, typed: string): string | undefined {
+  const own = ownAddresses(facts);
+  return (
+    own.find((each) => typed.includes(`//${each}`)) ?? own.findLast((each) => isIpv4(each) && !each.startsWith('127.'))
+  );
+}
+
+function* network(on: string, facts: MachineFacts, context: Context): Effects {
   const { world, typed } = context;
-  // A cluster moves its addresses and servers.
-  const own = cluster.running ? [] : Object.values(addresses).flat();
-  for (const address of own.filter((each) => typed.includes(each)))
+  const { listening } = facts;
+  for (const address of ownAddresses(facts).filter((each) => typed.includes(each)))
     yield shownBy('purpose', `address ${address}`, clientOf(context), `ping -c1 -W2 ${address}`, () => ({
       ko: `${address} 주소가 응답합니다.`,
       en: `${address} answers.`,
     }));
-  // In the course's worlds, the first card only has a lease.
-  const served =
-    own.find((each) => typed.includes(`//${each}`)) ?? own.findLast((each) => isIpv4(each) && !each.startsWith('127.'));
-  if (served && listening.some((socket) => socket.endsWith(':80'))) yield* pageEffect(served, context);
+  const served = servedAddress(facts, typed);
+  if (served && webPorts(typed).some((port) => listening.some((socket) => socket.endsWith(`:${port}`))))
+    yield* pageEffect(served, context);
   if (/ssh-copy-id|authorized_keys/.test(typed))
     for (const other of Object.keys(world.machines).filter((name) => typed.includes(name)))
       yield {

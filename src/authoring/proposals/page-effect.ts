@@ -7,22 +7,31 @@ const APACHE_PAGE = '/var/www/html/index.html';
 const NGINX_PAGE = '/usr/share/nginx/html/index.html';
 const WORDS_MAX = 60;
 
-/** The words of the start page, if the solution wrote them and every node that has the page agrees. */
-function wordsOfPage({ world, typed }: Context): string | undefined {
-  const path = typed.includes(NGINX_PAGE) ? NGINX_PAGE : APACHE_PAGE;
-  const pages = Object.values(world.machines).flatMap((machine) => readFileIfThere(machine, path) ?? []);
-  const [words = ''] = pages[0]?.replace(/<[^>]*>/g, '\n').match(/\S.*\S/) ?? [];
+/** The first words of a page, if the solution wrote them. */
+export function typedWords(page: string, { world, typed }: Context): string | undefined {
+  const [words = ''] = page.replace(/<[^>]*>/g, '\n').match(/\S.*\S/) ?? [];
   // A page may end in the name of the node that serves it.
   const shared = words
     .replace(new RegExp(`[\\s\\p{P}]*\\b(${Object.keys(world.machines).join('|')})\\b.*`, 'iu'), '')
     .slice(0, WORDS_MAX);
-  return shared !== '' && typed.includes(shared) && pages.every((page) => page.includes(shared)) ? shared : undefined;
+  return shared !== '' && typed.includes(shared) ? shared : undefined;
 }
+
+/** The words of the start page, if the solution wrote them and every node that has the page agrees. */
+function wordsOfPage(context: Context): string | undefined {
+  const { world, typed } = context;
+  const path = typed.includes(NGINX_PAGE) ? NGINX_PAGE : APACHE_PAGE;
+  const pages = Object.values(world.machines).flatMap((machine) => readFileIfThere(machine, path) ?? []);
+  const words = typedWords(pages[0] ?? '', context);
+  return words && pages.every((page) => page.includes(words)) ? words : undefined;
+}
+
+export const webPorts = (typed: string): string[] =>
+  unique(['80', ...captures(typed, /\blisten\s+(?:[\d.*]+:)?(\d+)/gi)]);
 
 /** A client fetches the page at an address, also on the ports that the solution gives its server. */
 export function* pageEffect(address: string, context: Context): Effects {
-  for (const port of unique(['80', ...captures(context.typed, /\blisten +(\d+)/gi)]))
-    yield* pageAt(port === '80' ? address : `${address}:${port}`, context);
+  for (const port of webPorts(context.typed)) yield* pageAt(port === '80' ? address : `${address}:${port}`, context);
 }
 
 function* pageAt(address: string, context: Context): Effects {

@@ -1,5 +1,6 @@
 import { featuresOf } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
+import { commandBlocks } from '../../lab/format/tasks';
 import { asksFor } from '../../lab/prover/mutants/task';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
@@ -70,6 +71,9 @@ export async function propose(
     start,
     typed: steps.map(({ command }) => command).join('\n'),
     prose,
+    shown: commandBlocks(`${text.ko}\n${text.en}`)
+      .flatMap(({ lines, isTask }) => (isTask ? [] : lines))
+      .join('\n'),
     prescribed: await prescribedWords(prose, solved.end, right),
     isOlderFormat: !featuresOf(fieldsOf(source)).boundaryChecks,
     asksFor: (name: string, value: string) => asksFor({ text, challenge: null, goals: [] }, name, value),

@@ -8,7 +8,7 @@ import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { World } from '../../world/world';
 import { isMentioned, sentencesIn } from '../patterns';
-import { type Context, celCall, celText, type Effect, type Effects, heldBy, shownBy } from './effect';
+import { type Context, celCall, celText, type Effect, type Effects, explained, heldBy, shownBy } from './effect';
 import { pageEffect } from './page-effect';
 import { type Named, nameOf, primitivesOf } from './selectors';
 
@@ -89,6 +89,20 @@ function runsHere({ primitive, selector }: Named): string {
   return `pcs status resources | grep -E "(${selector.split(' ')[0]}).*Started $(crm_node -n)"`;
 }
 
+function failback(resource: Named, home: string): Effect {
+  const { label } = resource;
+  const run = `${LEAVE_AND_RETURN} && ${runsHere(resource)}`;
+  const effect = shownBy('purpose', `${serviceOf(resource)} place`, home, run, () => ({
+    ko: `${label} 리소스가 ${home}에서 실행되고, 떠났다가도 스스로 돌아옵니다.`,
+    en: `${label} runs on ${home}, and returns there by itself.`,
+  }));
+  const otherwise = {
+    ko: `복사본에서 ${home} 노드를 standby로 바꾸었다가 복귀시켰을 때 ${label} 리소스가 그 노드에서 실행되지 않았습니다.`,
+    en: `In a copy, ${label} didn't run on ${home} after that node went on standby and came back.`,
+  };
+  return { ...explained(effect, otherwise), subject: label };
+}
+
 /** Stickiness must outweigh the preference for a node, whatever the two scores are. */
 function noFailback(resource: Named, world: World): Effect {
   const { selector, label } = resource;
@@ -102,7 +116,11 @@ function noFailback(resource: Named, world: World): Effect {
     ko: `다음 리소스는 원래 노드가 복귀해도 되돌아가지 않습니다: ${all}`,
     en: `When a node returns, the cluster doesn't move ${all} back to it.`,
   }));
-  return { ...effect, subject: label, mustLast: true };
+  const otherwise = {
+    ko: `복사본에서 노드를 standby로 바꾸었다가 복귀시켰을 때 ${label} 리소스가 다른 노드에 머물지 않았습니다.`,
+    en: `In a copy, ${label} didn't stay on another node when its own went on standby and came back.`,
+  };
+  return { ...explained(effect, otherwise), subject: label, mustLast: true };
 }
 
 /** Long enough for a ping resource's usual intervals and dampening. */
@@ -165,15 +183,7 @@ function* placement(resource: Named, { world, start, typed, prescribed, prose }:
   yield* connectivity(resource, world);
 
   const isPreferred = preferenceOf(world, holder, service) > preferenceOf(start, holder, service);
-  const leaveAndReturn = `${LEAVE_AND_RETURN} && ${runsHere(resource)}`;
-  if (isPreferred)
-    yield {
-      ...shownBy('purpose', `${service} place`, holder, leaveAndReturn, () => ({
-        ko: `${label} 리소스가 ${holder}에서 실행되고, 떠났다가도 스스로 돌아옵니다.`,
-        en: `${label} runs on ${holder}, and returns there by itself.`,
-      })),
-      subject: label,
-    };
+  if (isPreferred) yield failback(resource, holder);
   yield {
     name: `${service} place`,
     subject: label,
@@ -201,12 +211,13 @@ function* recovery({ primitive: { id }, selector }: Named, { world, start }: Con
   if (selector.split(' ')[0] !== id || threshold === metaOf(start, id, 'migration-threshold')) return;
   if (!(Number(threshold) > 1)) return;
   const crash = `crm_resource -r ${id} --force-stop && sleep 40 && crm_resource -r ${id} --force-check`;
-  yield {
-    ...shownBy('purpose', 'restarts', `runs(${id})`, crash, (all) => ({
-      ko: `다음 리소스는 한 번 중단되면 같은 노드에서 다시 시작됩니다: ${all}`,
-      en: `After one crash, the same node restarts ${all}.`,
-    })),
-    subject: id,
-    mustLast: true,
+  const effect = shownBy('purpose', 'restarts', `runs(${id})`, crash, (all) => ({
+    ko: `다음 리소스는 한 번 중단되면 같은 노드에서 다시 시작됩니다: ${all}`,
+    en: `After one crash, the same node restarts ${all}.`,
+  }));
+  const otherwise = {
+    ko: `복사본에서 ${id} 리소스를 한 번 중단했을 때 같은 노드에서 다시 시작되지 않았습니다.`,
+    en: `In a copy, the same node didn't restart ${id} after one crash.`,
   };
+  yield { ...explained(effect, otherwise), subject: id, mustLast: true };
 }

@@ -9,6 +9,7 @@ import { escaped } from '../patterns';
 import { isAuthors } from './authorship';
 import type { Context } from './effect';
 import { isAccidental } from './group-order';
+import { isRestated } from './parsed-files';
 import { nameOf, primitivesOf } from './selectors';
 
 export interface Change extends Entry {
@@ -162,6 +163,10 @@ export function changesFrom(from: World, context: Context): Change[] {
     DETAIL.test(change.key) && valueIn(from, change.subject, change.key) === false && !isTyped(change, context);
   return changes.filter(
     (change) =>
-      !isGone(change) && !isIncidental(change) && isTelling(change, changes) && !isRepeated(change, context, changes),
+      !isGone(change) &&
+      !isRestated(change, changes) &&
+      !isIncidental(change) &&
+      isTelling(change, changes) &&
+      !isRepeated(change, context, changes),
   );
 }

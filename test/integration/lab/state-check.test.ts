@@ -133,13 +133,29 @@ test('a fence device is found by the hosts that it fences', async () => {
   expect(found('fence_virsh pcmk_host_list~a.example.com')).toEqual(['f0']);
   expect(found('fence_virsh pcmk_host_list~b')).toBeUndefined();
 
-  const context = { start: pair, world, typed: '', prose: '', prescribed: new Set<string>(), asksFor: () => false };
+  const context = {
+    start: pair,
+    world,
+    typed: '',
+    prose: '',
+    shown: '',
+    prescribed: new Set<string>(),
+    asksFor: () => false,
+  };
   const mapped = findResources(world, 'f3')?.primitives ?? [];
   expect(mapped.map((device) => nameOf(device, context).selector)).toEqual(['fence_virsh fences~b']);
 });
 
 const changesBy = (world: World, command: string) =>
-  changesFrom(pair, { start: pair, world, typed: command, prose: '', prescribed: new Set(), asksFor: () => false });
+  changesFrom(pair, {
+    start: pair,
+    world,
+    typed: command,
+    prose: '',
+    shown: '',
+    prescribed: new Set(),
+    asksFor: () => false,
+  });
 
 test('the hosts that name a fence device are not proposed again as its parameters', async () => {
   const command = ['pcmk_host_list=a', 'pcmk_host_map=b:vm']

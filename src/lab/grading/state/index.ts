@@ -27,6 +27,7 @@ import { isFactKey } from './fact-keys';
 import { clusterLook, machineLook } from './look';
 import { MACHINE_TOPICS } from './machine';
 import { RELATION, resourceEntries } from './resource';
+import { plainSpelling } from './spelling';
 import { admitsVrrp } from './vrrp';
 
 export type { Entry };
@@ -139,6 +140,7 @@ export function isHeld(world: World, { subject, key, value }: Entry, ruleset = R
     return Math.abs(mibOf(actual) / mibOf(wanted) - 1) <= SIZE_TOLERANCE;
   if (stateByMeaning && HOST.test(key) && isSameHost(world, actual, wanted)) return true;
   if (stateByMeaning && key === 'parameter device' && isSameDisk(world, actual, wanted)) return true;
+  if (stateByEffect && plainSpelling(key, actual) === plainSpelling(key, wanted)) return true;
   const isPacemakers = !entryOf(world.machines, subject) || /^(node|setting corosync) /.test(key);
   return isPacemakers ? isSame(world, actual, wanted) : actual === wanted;
 }
