@@ -4,7 +4,7 @@ import { entryOf } from '../kernel/records';
 import type { CorosyncState, QuorumSettings } from '../world/corosync';
 import type { World } from '../world/world';
 import { decideQuorum, type QuorumDecision, votesNeeded } from './decision';
-import { clusterOf } from './identity';
+import { clusterOn } from './identity';
 import { liveDaemons, nodeLabel } from './nodes';
 import { nodeIdRange, quorumInputsOf } from './quorum';
 import { configuredVotes, optionLookup, quorumOptions, quorumRefusal } from './quorum-options';
@@ -58,7 +58,7 @@ export function explainPartitions(world: World): PartitionExplanation[] {
   for (const { name, corosync } of liveDaemons(world)) {
     if (corosync.quorum.members.length === 0) continue;
     const { members, quorate } = corosync.quorum;
-    const key = `${clusterOf(corosync)} ${members.join(' ')} ${quorate}`;
+    const key = `${clusterOn(name, corosync)} ${members.join(' ')} ${quorate}`;
     const group = groups.get(key);
     if (group) group.machines.push(name);
     else groups.set(key, { machines: [name], ...explainQuorum(corosync) });

@@ -6,7 +6,8 @@ export function clusterOf({ settings }: Pick<CorosyncState, 'settings'>): string
 }
 
 /** Debian's package comes with a configuration for a cluster of one, on the loopback address. */
-export const isOnLoopback = ({ nodes }: CorosyncState['settings']): boolean => nodes[0]?.addresses[0] === '127.0.0.1';
+export const isOnLoopback = ({ nodes }: CorosyncState['settings']): boolean =>
+  nodes.length === 1 && nodes[0]?.addresses[0] === '127.0.0.1';
 
 /** Like `clusterOf`, but tells apart the clusters that machines run on their own loopback addresses. */
 export const clusterOn = (machine: string, corosync: CorosyncState): string =>

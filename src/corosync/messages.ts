@@ -63,10 +63,7 @@ export function broadcast(
   // Snapshot only the corosync state: a snapshot of the whole machine would copy its log.
   const sender: Daemon = { name: from.name, power: from.power, corosync: plain(from.corosync) };
   const machines = daemonsBeforeEvent(world)
-    .filter(
-      (to) =>
-        to.name !== sender.name && inSameCluster(sender.corosync, to.corosync) && canDeliver(sender, to) && isNews(to),
-    )
+    .filter((to) => to.name !== sender.name && inSameCluster(sender, to) && canDeliver(sender, to) && isNews(to))
     .map((to) => to.name);
   if (machines.length === 0) return;
   schedule(world, WIRE_MS, 'corosync.broadcast', { machines, from: sender.corosync.nodeId, message });

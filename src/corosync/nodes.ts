@@ -3,6 +3,7 @@ import { isAddress } from '../network/addresses';
 import type { CorosyncNode, CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { isOnLoopback } from './identity';
 
 /** Returns the label that tools show for a node: its name, or else its first address. */
 export function nodeLabel(node: CorosyncNode): string {
@@ -45,17 +46,18 @@ export function liveDaemons(world: World): Daemon[] {
  * Compares the cluster name and key or, since those may be in the middle of a change, looks for a node in both
  * nodelists.
  */
-export function inSameCluster(one: CorosyncState, other: CorosyncState): boolean {
-  const [own, theirs] = [peek(one, 'settings'), peek(other, 'settings')];
-  if (own.clusterName === theirs.clusterName && one.key === other.key) return true;
+export function inSameCluster(one: Daemon, other: Daemon): boolean {
+  const [own, theirs] = [peek(one.corosync, 'settings'), peek(other.corosync, 'settings')];
+  if (isOnLoopback(own) || isOnLoopback(theirs)) return one.name === other.name;
+  if (own.clusterName === theirs.clusterName && one.corosync.key === other.corosync.key) return true;
   return own.nodes.some((node) =>
     theirs.nodes.some((each) => each.nodeId === node.nodeId && nodeLabel(each) === nodeLabel(node)),
   );
 }
 
 /** The live daemons of one daemon's cluster, in all its partitions. */
-export const clusterDaemons = (world: World, { corosync }: Daemon): Daemon[] =>
-  liveDaemons(world).filter((each) => inSameCluster(corosync, each.corosync));
+export const clusterDaemons = (world: World, daemon: Daemon): Daemon[] =>
+  liveDaemons(world).filter((each) => inSameCluster(daemon, each));
 
 /**
  * Returns the live daemons as they were before the current event, which avoids copying. Use it only to read state that

@@ -33,7 +33,7 @@ export function watchTokens(world: World): void {
   for (const machine of daemons) {
     const { totem } = machine.corosync;
     if (totem.state !== 'operational') continue;
-    const cluster = daemons.findIndex(({ corosync }) => inSameCluster(corosync, machine.corosync));
+    const cluster = daemons.findIndex((each) => inSameCluster(each, machine));
     const ring = `${cluster} ${totem.ring.representative}.${totem.ring.sequence}`;
     rings.set(ring, [...(rings.get(ring) ?? []), machine]);
   }

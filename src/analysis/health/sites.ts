@@ -1,4 +1,4 @@
-import { clusterOf } from '../../corosync/identity';
+import { clusterOn } from '../../corosync/identity';
 import { releaseOf } from '../../pacemaker/release/profile';
 import type { Cluster as Model } from '../../pacemaker/scheduler/model/cluster';
 import { readCluster } from '../../pacemaker/scheduler/state';
@@ -10,7 +10,7 @@ import { type Cluster, clustersOf } from '../facts/clusters';
 /** A running cluster, as its leading partition sees it. */
 export type Site = Cluster & { readonly model: Model };
 
-export const siteNameOf = ({ corosync }: Machine): string | null => corosync && clusterOf(corosync);
+export const siteNameOf = ({ name, corosync }: Machine): string | null => corosync && clusterOn(name, corosync);
 
 const models = new WeakMap<Element, Model>();
 

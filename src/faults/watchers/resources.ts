@@ -1,6 +1,6 @@
 import { findAgent } from '../../agents/agents';
 import { VIRTUAL_DOMAIN } from '../../agents/facts/virtual-domain';
-import { clusterOf } from '../../corosync/identity';
+import { clusterOn } from '../../corosync/identity';
 import { Kernel } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
 import { entryOf, setEntry } from '../../kernel/records';
@@ -26,7 +26,7 @@ function followMoves(draft: World, before: World): void {
     const machine = entryOf(world.machines, name ?? '');
     const resource = String(facts.resource);
     if (!MOVES.includes(kind) || !machine?.corosync) continue;
-    const key = `${clusterOf(machine.corosync)}\n${resource}`;
+    const key = `${clusterOn(machine.name, machine.corosync)}\n${resource}`;
     const places = entryOf(world.watch?.active, key);
     if (!places && (kind === 'resource.stopped' || !exclusiveIds(machine).has(resource))) continue;
     const { active } = watchOf(draft);

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { diagnose } from '../../../src/analysis/diagnosis';
+import { sitesOf } from '../../../src/analysis/health/sites';
+import { violationsOf } from '../../../src/analysis/health/violations';
 import { reviewCluster } from '../../../src/analysis/review';
 import { EVIDENCE } from '../../../src/analysis/review/evidence';
+import { explainPartitions } from '../../../src/corosync/explanation';
 import { localMembership } from '../../../src/corosync/membership';
 import { declaredWorld } from '../../../src/lab/worlds/declared-world';
 import { nativeCommand } from '../../../src/machine/packages/native-command';
@@ -84,6 +87,19 @@ describe('Debian machines', () => {
     await simulation.command('node1', 'apt-get install -y corosync; sleep 5');
     expect(shown('node2').cluster).toMatchObject({ members: ['node2'], site: shown('node2').site });
     expect(shown('node1').site).not.toBe(shown('node2').site);
+  });
+
+  test('the packaged clusters of two machines share neither members nor resources', async () => {
+    const machines = [{ name: 'node1' }, { name: 'node2' }];
+    const simulation = Simulation.ofFork(await declaredWorld('bare', { distribution: 'debian', machines }, 1));
+    const setUp = `apt-get install -y pacemaker crmsh; sleep 40; crm configure property stonith-enabled=false
+      crm configure primitive app ocf:pacemaker:Dummy; sleep 10; crm_mon -1`;
+    for (const { name } of machines) expect((await simulation.command(name, setUp)).stdout).toMatch(/app.*Started/);
+
+    expect((await simulation.command('node1', 'corosync-cpgtool')).stdout).toMatch(/crmd.*\n.*127\.0\.0\.1\)\n\w/);
+    expect(explainPartitions(simulation.world)).toMatchObject([{ machines: ['node1'] }, { machines: ['node2'] }]);
+    expect(sitesOf(simulation.world)).toHaveLength(2);
+    expect(violationsOf(simulation.world)).toEqual([]);
   });
 
   test('crm reaches the nodes of a prepared cluster', async () => {
