@@ -17,6 +17,10 @@ export function controllersOf(view: PublicView): FenceController[] {
   return [...new Map(controllers.map((each) => [each.name, each])).values()];
 }
 
+/** The name of a site's only PDU, if a fence device uses it. */
+export const controllingPdu = (view: PublicView): string | undefined =>
+  controllersOf(view).find(({ kind }) => kind === 'pdu')?.name;
+
 /** Until a fencing has chosen its device, this is known only if all the devices agree. */
 export function controllerOfShot(view: PublicView, { target, device }: ShotView): FenceController | undefined {
   const paths = pathsTo(view, target).filter((path) => device?.split(', ').includes(path.device) ?? true);

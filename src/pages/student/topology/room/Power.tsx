@@ -3,6 +3,7 @@ import type { MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { Control } from '../Control';
 import { classes, useDrawing } from '../drawing';
+import { controllingPdu } from '../fence-controllers';
 import { Glyph } from '../Glyph';
 import { rightOf } from '../layout/geometry';
 import type { Unit } from '../layout/layout';
@@ -19,6 +20,8 @@ export function PowerStrips() {
   const t = useMessages(roomMessages);
   const { view, layout } = useDrawing();
   const host = Object.values(view.machines).find(({ kind }) => kind === 'hypervisor')?.name ?? '';
+  // A PDU that is drawn as the base would otherwise appear to be two.
+  const basePdu = layout.base && controllingPdu(view);
 
   const cabinets = layout.racks.flatMap((rack) => rack.cabinets.map((cabinet) => ({ rack, cabinet })));
   return cabinets.flatMap(({ rack, cabinet }) => {
@@ -30,7 +33,9 @@ export function PowerStrips() {
       !isNetworkHidden(view) &&
       units.some(({ machine }) => machine && !machine.hardware);
     return rack.strips.map(({ pdu, box }) => {
-      const names = pdu !== null ? [`PDU ${pdu}`, 'PDU'] : isVirtual ? [t.powerFrom(host), t.power] : [t.power];
+      const source = pdu === null ? isVirtual && host : basePdu;
+      const ownNames = pdu === null ? [t.power] : [`PDU ${pdu}`, 'PDU'];
+      const names = source ? [t.powerFrom(source), t.power] : ownNames;
       return (
         <p key={`${box.left} ${cabinet.top}`} className="power-strip" style={{ ...box, ...cabinet }} title={names[0]}>
           {names.find((name) => textWidth(name, LABEL.fontSize) <= length)}

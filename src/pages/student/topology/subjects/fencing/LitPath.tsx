@@ -1,4 +1,5 @@
 import { useDrawing } from '../../drawing';
+import { controllingPdu } from '../../fence-controllers';
 import { middleOf, type Point, rightOf, roundedPath } from '../../layout/geometry';
 import { type Layout, unitOf } from '../../layout/layout';
 import { baseRoute, cableRoute, portOn, powerRoute, switchOf } from '../../layout/routes';
@@ -6,7 +7,7 @@ import { Wire, Wires } from '../../mechanism/Wire';
 import { hopOf, type TargetedPath, toneOf } from './path-groups';
 
 /** From the switch to the BMC that has the path's address, or through a PDU or the hypervisor to a cord. */
-function routeFromSwitch(layout: Layout, path: TargetedPath, network: string | undefined): Point[] {
+function routeFromSwitch(layout: Layout, path: TargetedPath, network: string | undefined, basePdu?: string): Point[] {
   const victim = unitOf(layout, hopOf(path, 'machine')?.code);
   const bmc = hopOf(path, 'bmc');
   if (bmc) {
@@ -15,11 +16,11 @@ function routeFromSwitch(layout: Layout, path: TargetedPath, network: string | u
   }
 
   const manager = hopOf(path, 'hypervisor') ?? hopOf(path, 'vcenter');
-  if (layout.base && manager)
-    return [...baseRoute(layout, network), ...(victim ? powerRoute(layout.base, victim) : [])];
-
   const pdu = manager ? null : hopOf(path, 'pdu')?.code;
   const strip = (victim ?? unitOf(layout, path.target))?.rack.strips.find((each) => each.pdu === pdu)?.box;
+  if (layout.base && (manager || (strip && basePdu)))
+    return [...baseRoute(layout, network), ...(victim ? powerRoute(layout.base, victim) : [])];
+
   const from = switchOf(layout, network);
   if (!strip || !from) return [];
 
@@ -46,7 +47,9 @@ export function LitPath({ path }: { path: TargetedPath }) {
   const shot = view.mechanism.shots.find(({ by, target }) => target === path.target && askers.includes(by));
   const asker = unitOf(layout, shot?.by ?? askers[0]);
   const up = cableRoute(layout, asker, portOn(asker, network)).toReversed();
-  const down = disk ? cableRoute(layout, array, portOn(array, network)) : routeFromSwitch(layout, path, network);
+  const down = disk
+    ? cableRoute(layout, array, portOn(array, network))
+    : routeFromSwitch(layout, path, network, controllingPdu(view));
   const points = stop === 'network' ? up : [...up, ...down];
   if (points.length === 0) return null;
 
