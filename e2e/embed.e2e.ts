@@ -197,3 +197,17 @@ test('wrong attributes are explained', async ({ page, publish, script }) => {
     await expect(cluster.frame.getByRole('alert')).toContainText(message);
   }
 });
+
+test('keys that are pressed before the frame has loaded reach the terminal', async ({ page, publish, script }) => {
+  await publish(`${script}<quorate-cluster world="bare" view="terminal"></quorate-cluster>`);
+  await page.route('**/embed.html', async (route) => {
+    await page.keyboard.type('echo $((6 * 7))\n');
+    await route.continue();
+  });
+  const cluster = new Embedded(page.locator('body'));
+
+  await cluster.start();
+
+  await expect(cluster.frame.locator('.xterm-helper-textarea')).toBeFocused({ timeout: 60_000 });
+  await cluster.expectScreen('node1', /^42$/m);
+});

@@ -22,9 +22,13 @@ export type BlockRequest =
 export type ToFrame =
   | ({ readonly kind: 'appearance' } & Appearance)
   | { readonly kind: 'saved'; readonly bytes: ArrayBuffer }
+  | { readonly kind: 'keys'; readonly keys: readonly string[] }
   | BlockRequest;
 
-/** `need-saved` asks for the file of the option `saved`, `leave` gives the keyboard back, and `reset` tells of Start over. */
+/**
+ * `listening` asks for the keys that were pressed since Start, and `need-saved` for the file of the option `saved`. `leave` gives
+ * the keyboard back, and `reset` tells of Start over.
+ */
 export type FromFrame =
-  | { readonly kind: 'need-saved' | 'ready' | 'leave' | 'reset' }
+  | { readonly kind: 'listening' | 'need-saved' | 'ready' | 'leave' | 'reset' }
   | { readonly kind: 'block'; readonly id: number; readonly state: BlockState };

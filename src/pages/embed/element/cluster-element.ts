@@ -29,6 +29,7 @@ export class ClusterElement extends HTMLElement {
   constructor() {
     super();
     styledShadow(this, styles).append(this.#appearance.probe, this.#poster.element, this.#exit, this.#warning);
+    this.addEventListener('keydown', (event) => this.#hasTerminal && this.#frame?.keepKey(event));
   }
 
   connectedCallback(): void {
@@ -60,6 +61,10 @@ export class ClusterElement extends HTMLElement {
     if (name === 'blocks') this.#buttons.clear();
     if (!KEEP_THE_CLUSTER.includes(name)) this.#stop();
     this.#render();
+  }
+
+  get #hasTerminal(): boolean {
+    return this.getAttribute('view') !== 'topology';
   }
 
   #options(): URLSearchParams {
@@ -118,8 +123,8 @@ export class ClusterElement extends HTMLElement {
 
     const hasFocus = this.#poster.element.matches(':focus-within');
     this.#poster.element.replaceWith(frame.iframe);
-    // At once, or what is typed while the machines start would be a deck's shortcuts.
-    if (hasFocus && options.get('view') !== 'topology') frame.iframe.focus();
+    // An iframe that is still loading drops keys, so the focus waits beside it.
+    if (hasFocus && this.#hasTerminal) this.#exit.focus({ preventScroll: true });
   }
 
   #stop(): void {
@@ -141,6 +146,7 @@ export class ClusterElement extends HTMLElement {
   #receive(event: MessageEvent): void {
     const message = this.#frame?.receive(event);
 
+    if (message?.kind === 'listening' && this.shadowRoot?.activeElement === this.#exit) this.#frame?.iframe.focus();
     if (message?.kind === 'leave') this.#exit.focus({ preventScroll: true });
     if (message?.kind === 'reset') this.#buttons.reset();
     if (message?.kind === 'block') this.#buttons.report(message.id, message.state);

@@ -10,6 +10,8 @@ export class FrameLink {
   /** Null once the frame is ready. */
   #waiting: ToFrame[] | null = [];
   #saved: ArrayBuffer | undefined;
+  /** Null once the frame listens to the keyboard itself. */
+  #keys: string[] | null = [];
 
   load(options: URLSearchParams, saved?: ArrayBuffer): void {
     this.#saved = saved;
@@ -22,6 +24,16 @@ export class FrameLink {
     else this.#post(message);
   }
 
+  /** Keeps what is typed before the frame's script has arrived, which would be lost or taken for a deck's shortcuts. */
+  keepKey(event: KeyboardEvent): void {
+    const { key, ctrlKey, altKey, metaKey } = event;
+    if (!this.#keys || ctrlKey || altKey || metaKey || !/^(.|Enter|Backspace)$/.test(key)) return;
+
+    event.preventDefault();
+    event.stopPropagation();
+    this.#keys.push(key);
+  }
+
   /** Takes back a block that has not been sent yet. False if it is too late. */
   withdraw(id: number): boolean {
     this.#waiting &&= this.#waiting.filter((message) => message.kind !== 'run' || message.id !== id);
@@ -31,6 +43,11 @@ export class FrameLink {
   /** Handles any message to the window. Returns it if it is from this frame. */
   receive({ source, origin, data }: MessageEvent<FromFrame>): FromFrame | null {
     if (source !== this.iframe.contentWindow || origin !== PAGE.origin) return null;
+
+    if (data.kind === 'listening' && this.#keys) {
+      this.#post({ kind: 'keys', keys: this.#keys });
+      this.#keys = null;
+    }
 
     if (data.kind === 'need-saved' && this.#saved) this.#post({ kind: 'saved', bytes: this.#saved });
 

@@ -2,6 +2,7 @@ import '../../shared/downloads/page-setup';
 import { languageOf, problemOf, STARTED } from '../options';
 import { Poster } from '../poster';
 import { options } from './address';
+import { listenToParent, tellParent } from './parent';
 
 const language = languageOf(options.get('lang'));
 const isDark = options.has('theme')
@@ -28,6 +29,13 @@ function collectKeys(): void {
 
   addEventListener('keydown', collect, true);
   window.quorateKeys = { pressed, stop: () => removeEventListener('keydown', collect, true) };
+
+  listenToParent((message) => {
+    if (message.kind !== 'keys' || !Array.isArray(message.keys)) return;
+
+    for (const key of message.keys) dispatchEvent(new KeyboardEvent('keydown', { key }));
+  });
+  tellParent({ kind: 'listening' });
 }
 
 document.documentElement.lang = language;
