@@ -5,6 +5,7 @@ import { changeLearner } from '../labs/learners';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
+import { earlierScore } from './earlier-score';
 import { handIn } from './hand-in';
 import { type Lecture, readLecture, recordLecture } from './lecture';
 import { orRefused } from './refusal';
@@ -24,6 +25,7 @@ function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
     lab: async () => engine.lab,
     learner: (name: string, previous?: string) => changeLearner(engine, name, previous),
     handIn: (name: string, rehearsed: boolean, sender: string) => handIn(engine, stage, name, rehearsed, sender),
+    earlierScore: (file: string) => earlierScore(stage, file),
     resume: (code: string, isChosen?: boolean) => orRefused(() => resume(engine, stage, code, isChosen)),
     record: () => orRefused(async () => ({ code: await recordLecture(engine, stage) })),
     follow: (code: string) =>

@@ -7,6 +7,7 @@ import { localGrader } from '../../../src/cli/grade/graders';
 import { syllabusFiles } from '../../../src/course/syllabus/files';
 import { readSyllabus } from '../../../src/course/syllabus/read';
 import { checkResult } from '../../../src/engine/class/check';
+import { earlierScore } from '../../../src/engine/class/earlier-score';
 import { handIn } from '../../../src/engine/class/hand-in';
 import { resume } from '../../../src/engine/class/resume';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
@@ -156,4 +157,21 @@ test('work from a repeated start stays on that start in the corrected lab', asyn
   const { file, refused } = await student.handIn();
   expect([student.files(), refused]).toEqual([['one'], null]);
   expect((await checkResult(JSON.parse(file), lab, student.stage, { regrade: true })).score.points).toBe(1);
+});
+
+test('a hand-in tells the better score by the goals before a stricter correction', async () => {
+  const student = await visit(labFiles('monday'));
+  const scores = async () => {
+    const { score, file } = await student.handIn();
+    return [score.points, await earlierScore(student.stage, file)];
+  };
+
+  await student.type('touch two');
+  expect(await scores()).toEqual([1, null]);
+
+  await student.open(labFiles('monday', 'stricter'));
+  expect(await scores()).toEqual([1, null]);
+
+  await student.type('touch one three');
+  expect(await scores()).toEqual([2, { points: 3, of: 3, passed: true }]);
 });

@@ -11,6 +11,7 @@ import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
 import { SaveAllButton } from '../portfolio/SaveAllButton';
 import { askClass } from './ask';
+import { EarlierScore } from './EarlierScore';
 import { gradeMessages } from './grade-messages';
 import { Delivery } from './live/Delivery';
 import { useLive } from './live/membership';
@@ -95,7 +96,7 @@ function Form() {
   );
 }
 
-function Standing({ made: { score, refused, actions } }: { made: Made }) {
+function Standing({ made: { file, score, refused, actions } }: { made: Made }) {
   const words = useMessages(classroomMessages).handIn;
   const language = useSettings((settings) => settings.language);
   const grading = useMessages(gradeMessages);
@@ -120,6 +121,7 @@ function Standing({ made: { score, refused, actions } }: { made: Made }) {
       <span className={score.passed ? 'is-good' : 'is-warn'}>{words.score(score.points, score.of)}</span>{' '}
       {hasPassMark ? words.mark(score.passed) : score.passed ? words.passed : words.open}{' '}
       {!isFullMarks(score) && `${grading.handedIn} `}
+      {!isFullMarks(score) && !refused && <EarlierScore file={file} />}
       {refused ? words.slow : words.replays} {isStale && <span className="is-warn">{words.stale}</span>}
     </p>
   );
