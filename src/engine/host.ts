@@ -1,6 +1,7 @@
 import { isTaskCode } from '../drills/address';
 import { requireUnlocked } from '../simulation/locks';
 import type { Engine, EngineOptions } from './engine';
+import { pendingWorkIn } from './exam/pending-work';
 import { commandsOf } from './feeds/public-view';
 import { visibleHistories } from './feeds/visible-history';
 import { answer } from './labs/answer';
@@ -179,7 +180,11 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.cancelRunbook': done(async () => (await import('./labs/runbook')).cancelRunbook(engine)),
     'lab.changes': async () => (await import('./labs/changes')).answerChanges(engine),
     'lab.cancelChanges': done(async () => (await import('./labs/changes')).cancelChanges(engine)),
-    'lab.exam': () => engine.exam(),
+    'lab.pendingWork': async () => pendingWorkIn(engine.simulation.processes),
+    'lab.exam': async () => {
+      const untested = pendingWorkIn(engine.simulation.processes);
+      return { ...(await engine.exam()), untested };
+    },
     'lab.cancelExam': done(() => engine.labSession.cancelExam()),
     'lab.watch': ({ trial }) =>
       done(async () => {

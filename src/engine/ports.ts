@@ -21,6 +21,7 @@ import type { Account } from '../views/account/account-view';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
+import type { PendingWork } from './exam/pending-work';
 import type { ExplainReport } from './explain/report';
 
 /**
@@ -144,6 +145,8 @@ export interface ExamResult {
   readonly downtimes?: readonly TrialDowntime[];
   /** Which work was tested: see `workStamp`. Results stored by release 1.0 lack it. */
   readonly work?: string;
+  /** What the test's copy lacked. It isn't stored, because a reload ends that work too. */
+  readonly untested?: readonly PendingWork[];
 }
 
 /** A loaded lab. */

@@ -22,6 +22,7 @@ import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import type { TaskResult } from './drills/task-result';
+import type { PendingWork } from './exam/pending-work';
 import type { ExplainReport } from './explain/report';
 import type { ExamResult, Hint } from './ports';
 import type { RehearsalView } from './rehearsal';
@@ -130,6 +131,7 @@ export interface Requests {
   'lab.text': { params: { language: Language; lab?: string; mode?: LabMode }; answer: string };
   /** Ends the work in a lab that is graded at its end. */
   'lab.finish': { params: null; answer: null };
+  'lab.pendingWork': { params: null; answer: readonly PendingWork[] };
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };
   /** Ends the search for a cause. `lab.hint` then answers with the last step that is known. */
   'lab.cancelHint': { params: null; answer: null };
@@ -375,6 +377,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'tab.takeOver',
   'lab.hint',
   'lab.cancelHint',
+  'lab.pendingWork',
   'lab.runbook',
   'lab.cancelRunbook',
   'lab.changes',

@@ -135,6 +135,10 @@ export class RunningProcess {
   onHangUp: ((world: World, isRewind: boolean) => void) | null = null;
   /** Set by an editor: the files that it would leave if its terminal were closed now. */
   recoveryFiles: (() => readonly RecoveryFile[]) | null = null;
+  /** Set by a program that collects changes until they are committed. */
+  hasUncommittedChanges: (() => boolean) | null = null;
+  /** The shell's job that it belongs to, which `disown` and a logout don't change. */
+  job: { readonly command: string } | null = null;
   /** Called at the very end. */
   readonly atEnd: (() => void)[] = [];
   #group: ProcessGroup;

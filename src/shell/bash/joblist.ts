@@ -41,6 +41,7 @@ export class JobList {
   add(processes: readonly RunningProcess[], group: ProcessGroup, command: string, directory: string): Job {
     const number = Math.max(0, ...this.#jobs.map((job) => job.number)) + 1;
     const job: Job = { number, processes, group, command, directory, told: 'running', keep: false };
+    for (const process of processes) process.job = job;
     this.#jobs.push(job);
     this.use(job);
     return job;

@@ -1,4 +1,5 @@
 import { beforeAll, beforeEach, expect, test } from 'vitest';
+import { pendingWorkIn } from '../../../src/engine/exam/pending-work';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../../src/shell/terminal';
 import { Simulation } from '../../../src/simulation/simulation';
@@ -83,4 +84,15 @@ test('help explains a command, and a missing one is told from a typo', async () 
   expect(await type('crm help resource move\r')).toContain('move <rsc> [<node>] [<lifetime>] [force]');
   expect(await type('crm history\r')).toContain("'history' is not simulated");
   expect(await type('crm constructor\r')).toContain('ERROR: constructor: No such command');
+});
+
+test('changes are pending work until they are committed', async () => {
+  await type('crm configure\r', 'show\r');
+  expect(pendingWorkIn(simulation.processes)).toEqual([]);
+
+  await type('primitive extra Dummy\r', 'ra\r');
+  expect(pendingWorkIn(simulation.processes)).toEqual([{ kind: 'uncommitted', machine: 'node1' }]);
+
+  await type('up\r', 'commit\r');
+  expect(pendingWorkIn(simulation.processes)).toEqual([]);
 });

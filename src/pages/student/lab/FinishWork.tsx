@@ -1,10 +1,12 @@
 import { useState } from 'react';
+import type { PendingWork } from '../../../engine/exam/pending-work';
 import type { LabView } from '../../../engine/view';
 import { WITHHELD } from '../../../lab/grading/display';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { Dialog } from '../../shared/ui/Dialog';
+import { PendingWorkNote } from './PendingWorkNote';
 import { scoreMessages } from './score-messages';
 
 /** Ends the work in a lab that is graded after a restart. */
@@ -12,6 +14,12 @@ export default function FinishWork({ lab }: { lab: LabView }) {
   const t = useMessages(scoreMessages);
   const translate = useTranslate();
   const [isAsking, setAsking] = useState(false);
+  const [pending, setPending] = useState<readonly PendingWork[]>([]);
+  const ask = () => {
+    setPending([]);
+    setAsking(true);
+    engine().ask('lab.pendingWork', null).then(setPending, showError);
+  };
   const finish = () => {
     setAsking(false);
     engine().ask('lab.finish', null).catch(showError);
@@ -24,7 +32,7 @@ export default function FinishWork({ lab }: { lab: LabView }) {
     );
   return (
     <>
-      <button type="button" className="button" onClick={() => setAsking(true)}>
+      <button type="button" className="button" onClick={ask}>
         {t.finish}
       </button>
       {isAsking && (
@@ -37,6 +45,7 @@ export default function FinishWork({ lab }: { lab: LabView }) {
               {(lab.endsAt !== undefined || lab.sitting === 'sealed') && t.final}
             </p>
           )}
+          <PendingWorkNote work={pending} heading="ungraded" />
           <div className="dialog-buttons">
             <button type="button" className="button" data-autofocus onClick={() => setAsking(false)}>
               {t.goOn}

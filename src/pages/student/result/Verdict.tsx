@@ -2,6 +2,7 @@ import type { LabView } from '../../../engine/view';
 import { hasScoreCard } from '../../../lab/grading/display';
 import { scoreOf, topicScores } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
+import { PendingWorkNote } from '../lab/PendingWorkNote';
 import { Fold } from './Fold';
 import { resultMessages } from './messages';
 import { countedVerdicts, type Outcome } from './outcome';
@@ -30,6 +31,7 @@ export function Verdict({ lab, outcome: { verdict, test, isRefused } }: { lab: L
         {(verdict || hasScoreCard(lab)) && of > 0 && <span>{t.points(points, of)}</span>}
         <p className="goal-reason">{notes.filter(Boolean).join(' ')}</p>
       </div>
+      {test?.state === 'done' && <PendingWorkNote work={test.result.untested} heading="untested" />}
       {topics.length > 0 && (
         <Fold title={t.topics}>
           {topics.map((topic) => (

@@ -29,8 +29,11 @@ export async function runScript(shell: Shell, input: Input): Promise<boolean> {
 export async function runInteractively(shell: Shell): Promise<void> {
   const { session } = shell;
   const { process } = session;
+  const { running } = boundProcess(process);
   const lines: string[] = [];
   let pending = '';
+
+  running.hasUncommittedChanges = () => [...session.visited].some((level) => level.hasChanges?.(session));
 
   while (!shell.hasQuit) {
     const prompt = `crm(${session.shadow ?? 'live'}/${process.machine.hostname})${shell.path.at(-1) ?? ''}# `;
@@ -58,5 +61,5 @@ export async function runInteractively(shell: Shell): Promise<void> {
   }
 
   // A script would commit what the user may yet decline.
-  if (!shell.level.hasChanges?.(session)) boundProcess(process).running.table.onDialogue?.(process, lines);
+  if (!shell.level.hasChanges?.(session)) running.table.onDialogue?.(process, lines);
 }
