@@ -3,7 +3,14 @@ import type { Page } from '@playwright/test';
 
 /** The serious and critical violations that axe finds outside the terminals. */
 export async function accessibilityProblems(page: Page): Promise<string[]> {
-  const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
+  const { violations } = await new AxeBuilder({ page })
+    // Every rule still runs, but the elements that pass aren't described.
+    .options({ resultTypes: ['violations'] })
+    // The default mode loads axe into a second page, which only frames need.
+    .setLegacyMode(page.frames().length === 1)
+    .exclude('.xterm')
+    .analyze();
+
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
     .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')} — ${node.failureSummary ?? ''}`));
