@@ -154,3 +154,68 @@ a database:
     - [DATABASE shop, DATABASE shoe]
     - [ON shop, ON shoe]
     - [secret, other]
+    - [GRANT ALL, GRANT SELECT]
+    - [ON shop.*, ON *.*]
+
+a redirect:
+  text: Send the visitors of /old to the new site.
+  solution: |
+    dnf -y install nginx
+    printf 'server {\nlisten 8008;\nlocation /old {\nreturn 301 http://new.example.com/menu;\n}\n}\n' > /etc/nginx/conf.d/old.conf
+    systemctl enable --now nginx
+  right:
+    - [location /old, location ^~ /old]
+  wrong:
+    - [new.example, news.example]
+    - ['301', '302']
+
+a closed path:
+  text: Refuse every request for /admin.
+  solution: |
+    dnf -y install nginx
+    printf 'server {\nlisten 8008;\nlocation /admin {\ndeny all;\n}\n}\n' > /etc/nginx/conf.d/admin.conf
+    systemctl enable --now nginx
+  right:
+    - [deny all, return 403]
+  wrong:
+    - [deny all, allow all]
+    - [location /admin, location /other]
+
+sudo for two commands:
+  text: Let kim run two commands as root. Add `Defaults:kim timestamp_timeout=0`.
+  solution: |
+    useradd kim
+    printf 'Defaults:kim timestamp_timeout=0\nkim ALL=(root) /usr/bin/id, /usr/bin/df\n' > /etc/sudoers.d/kim
+  right:
+    - ['/usr/bin/id, /usr/bin/df', '/usr/bin/df,/usr/bin/id']
+    - ['(root) ', '']
+    - [(root), (ALL)]
+  wrong:
+    - [(root), (nobody)]
+    - [/usr/bin/df, '/usr/bin/df, ALL']
+    - [timeout=0, timeout=60]
+
+mount options:
+  text: Add `/dev/loop0 /scans xfs noexec 0 0` to /etc/fstab.
+  solution: |
+    truncate -s 2G /srv/disk; losetup /dev/loop0 /srv/disk; mkfs.xfs /dev/loop0; mkdir /scans
+    echo '/dev/loop0 /scans xfs noexec 0 0' >> /etc/fstab
+    mount -a
+  right:
+    - [noexec, 'defaults,noexec']
+  wrong:
+    - [noexec, defaults]
+
+two programs:
+  text: Set `MaxAuthTries 3` and `Banner /etc/issue` for sshd, and `Timeout 45` and `KeepAlive Off` for Apache.
+  solution: |
+    dnf -y install httpd
+    printf 'MaxAuthTries 3\nBanner /etc/issue\n' >> /etc/ssh/sshd_config
+    printf 'Timeout 45\nKeepAlive Off\n' >> /etc/httpd/conf/httpd.conf
+  right:
+    - [Tries 3, Tries   3]
+  wrong:
+    - [Tries 3, Tries 4]
+    - [/etc/issue, none]
+    - ['45', '50']
+    - ['Off', 'On']

@@ -22,6 +22,7 @@ import { failoverEffects, triesFailover } from './failover-effects';
 import { firewallEffects } from './firewall-effects';
 import { type ChosenGoal, goalOf } from './goal-of';
 import { machineEffects } from './machine-effects';
+import { mountEffects } from './mount-effects';
 import { keyOf, missesGoal, Observer } from './observer';
 import type { RightAttempts } from './right-attempts';
 import { serviceEffects } from './service-effects';
@@ -40,6 +41,7 @@ const SOURCES = [
   dataEffects,
   databaseEffects,
   storageEffects,
+  mountEffects,
   machineEffects,
   accessEffects,
 ];

@@ -17,7 +17,7 @@ const SHOWN_BY_OUTCOME =
   /^setting (keepalived|haproxy) \S+\/(state|interface|virtual_ipaddress|track|script|bind|mode|default_backend)\b/;
 /** A request to the web server or to sudo shows these, wherever and however they are written. */
 const SHOWN_BY_REQUEST =
-  /^file \/etc\/(sudoers|nginx\/\S+( link| line (listen|return|index|location|server|})(?!\w).*)?$)/;
+  /^file \/etc\/(sudoers(?!\S* line Defaults)|nginx\/\S+( link| line (listen|return|index|location|server|})(?!\w).*)?$)/;
 /** A command that students are shown gives these as plainly as a sentence does. */
 const PLAIN_VALUE = /^(volume \S+ size|user \S+ (uid|shell|home)|group \S+ gid)$/;
 const AT_BOOT = /^((firewall|mount|sysctl|selinux boolean) \S+ permanent|service \S+ enabled)$/;

@@ -27,7 +27,7 @@ function wordsOfPage(context: Context): string | undefined {
 }
 
 export const webPorts = (typed: string): string[] =>
-  unique(['80', ...captures(typed, /\blisten\s+(?:[\d.*]+:)?(\d+)/gi)]);
+  unique(['80', ...captures(typed, /(?:\b|\\[nt])listen\s+(?:[\d.*]+:)?(\d+)/gi)]);
 
 /** A client fetches the page at an address, also on the ports that the solution gives its server. */
 export function* pageEffect(address: string, context: Context): Effects {

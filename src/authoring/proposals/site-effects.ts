@@ -14,6 +14,7 @@ const REQUESTS_MAX = 6;
 
 interface Request {
   readonly url: string;
+  readonly path: string;
   readonly curl: string;
 }
 
@@ -24,12 +25,16 @@ function* requestsTo(address: string, port: string, typed: string): Iterable<Req
   for (const path of unique(['/', ...captures(typed, PATH)]))
     for (const name of names.length > 0 ? names : [address]) {
       const header = name === address ? '' : ` -H 'Host: ${name}'`;
-      yield { url: `http://${name}${suffix}${path}`, curl: `curl -sm 3${header} http://${address}${suffix}${path}` };
+      yield {
+        url: `http://${name}${suffix}${path}`,
+        path,
+        curl: `curl -sm 3${header} http://${address}${suffix}${path}`,
+      };
     }
 }
 
 /** The server asks itself, since an exercise may leave its firewall closed. */
-async function answerTo({ url, curl }: Request, machine: string, context: Context): Promise<Effect[]> {
+async function answerTo({ url, path, curl }: Request, machine: string, context: Context): Promise<Effect[]> {
   const outputOf = async (run: string) => (await runProbe({ machine, run }, context.world))?.stdout ?? '';
   const name = `site ${url.slice('http://'.length)}`;
   const otherwise = {
@@ -47,10 +52,19 @@ async function answerTo({ url, curl }: Request, machine: string, context: Contex
       en: `On ${all}, the page ${url} says “${words}”.`,
     }));
 
+  const askTarget = `${curl} -o /dev/null -w '%{http_code} %{redirect_url}'`;
+  const reply = await outputOf(askTarget);
+  const [status = '', target] = reply.split(' ');
+  if (target)
+    return answer(`${askTarget} | grep -Fx ${quoteIfNeeded(reply)}`, (all) => ({
+      ko: `${all}에서 ${url} 요청은 ${target} 주소로 리디렉션됩니다(상태 코드 ${status}).`,
+      en: `On ${all}, ${url} redirects to ${target} with the status ${status}.`,
+    }));
+
   const askStatus = `${curl} -o /dev/null -w '%{http_code}'`;
-  const status = await outputOf(askStatus);
+  const isDenied = status === '403' && path !== '/' && /deny |all denied/.test(context.typed);
   // Any other status may only mean that there is no page yet.
-  if (/^(30\d|401)$/.test(status) || context.typed.includes(`return ${status}`))
+  if (status === '401' || isDenied || context.typed.includes(`return ${status}`))
     return answer(`${askStatus} | grep ${status}`, (all) => ({
       ko: `${all}에서 ${url} 요청의 상태 코드는 ${status}입니다.`,
       en: `On ${all}, ${url} answers with the status ${status}.`,
