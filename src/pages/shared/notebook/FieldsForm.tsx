@@ -39,12 +39,15 @@ export function FieldsForm({ label, initial, position, hasInput, opensFile, appl
   });
 
   const openFile = useCallback(
-    async ({ file, machines: [machine = ''] }: StepFields) => {
+    async ({ file, text: typed, machines: [machine = ''] }: StepFields) => {
       const text = await session.fileBefore(position, machine, file.trim());
       if (text === undefined) return setMissing(file);
 
       setMissing(undefined);
-      setFields((now) => (now.content === 'file' ? { ...now, text, write: 'replace', opened: { file, text } } : now));
+      // The file waits for the steps that are playing, and the author may have begun to type.
+      setFields((now) =>
+        now.content === 'file' && now.text === typed ? { ...now, text, write: 'replace', opened: { file, text } } : now,
+      );
     },
     [session, position],
   );

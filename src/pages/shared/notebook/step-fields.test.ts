@@ -18,19 +18,21 @@ test.each<[Doubt[], string | undefined]>([
 });
 
 test.each([
-  ['Listen 80\nUser a', 'Listen 8008\nUser a', "sed -i -e 's/^Listen 80$/Listen 8008/' /etc/a"],
-  ['root /a.*', 'root /b&c', String.raw`sed -i -e 's/^root \/a\.\*$/root \/b\&c/' /etc/a`],
-  ['on\non', 'on\noff', 'on\noff'],
-  ['one\ntwo', 'two\nthree', 'two\nthree'],
-  ['one', 'one\ntwo', 'one\ntwo'],
-])('an edit of %j to %j is stored beside its unchanged sentence', (before, text, stored) => {
+  ['Listen 80\nUser a', 'Listen 8008\nUser a', "sed -i -e 's/^Listen 80$/Listen 8008/' /etc/a", undefined],
+  ['root /a.*', 'root /b&c', String.raw`sed -i -e 's/^root \/a\.\*$/root \/b\&c/' /etc/a`, undefined],
+  ['on\non', 'on\noff', 'on\noff', 'replace'],
+  ['one\ntwo', 'two\nthree', 'two\nthree', 'replace'],
+  ['one', 'one\ntwo', 'two', 'append'],
+])('an edit of %j to %j is stored beside its unchanged sentence', (before, text, stored, write) => {
   const markdown = 'Open `vi /etc/a`<!-- sh web1 --> and change it.';
   const edited = { text, write: 'replace', opened: { file: '/etc/a', text: `${before}\n` } } as const;
   const corrections = readExplicit(markdown).steps.flatMap((step) =>
     changeInEditor(step, { ...fieldsOfEditor(step, ['web1']), ...edited }, true),
   );
 
-  expect(readExplicit(corrections.reduce(corrected, markdown)).steps).toMatchObject([
+  const { steps } = readExplicit(corrections.reduce(corrected, markdown));
+  expect(steps[1]?.reading.write).toBe(write);
+  expect(steps).toMatchObject([
     { text: 'vi /etc/a', reading: { action: 'show' } },
     { text: stored, reading: { action: 'run', isHidden: true } },
   ]);

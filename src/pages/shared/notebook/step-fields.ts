@@ -58,7 +58,13 @@ const readingOf = ({ content, machines, user, file, write }: StepFields): Partia
 
 function newContent(fields: StepFields, isHidden: boolean): { text: string; reading: Partial<Reading> } {
   const { opened, file, write, text } = fields;
-  const command = opened?.file === file && write === 'replace' && commandForChanges(file.trim(), opened.text, text);
+  const before = opened?.file === file && write === 'replace' ? opened.text : undefined;
+
+  // The other machines keep their own lines.
+  if (before?.endsWith('\n') && text.trimEnd().startsWith(before))
+    return newContent({ ...fields, text: text.slice(before.length), write: 'append' }, isHidden);
+
+  const command = before && commandForChanges(file.trim(), before, text);
   const reading = readingOf(command ? { ...fields, content: 'commands' } : fields);
 
   return { text: command || text.trimEnd(), reading: { ...reading, action: 'run', isHidden } };

@@ -11,6 +11,7 @@ import { newLabId } from '../drafts/new-lab';
 import { showErrorNotice } from '../notices';
 import { stopRecording } from '../sandbox-client';
 import { showDrawer } from './drawer-state';
+import { withReopenedPlan } from './edited-text';
 import { changeGoals } from './grading';
 import { mergeBuild } from './hand-edits';
 
@@ -58,6 +59,13 @@ function startSession(text: string): NotebookSession {
   return session;
 }
 
+export function openEditedText(session: NotebookSession): void {
+  const text = withReopenedPlan(session.state.text, storedText() ?? '');
+
+  updateFiles({ [EXERCISE_FILE]: text });
+  session.open(text);
+}
+
 /** Shows the notebook, and brings in what was edited in the files. */
 export function showNotebook(): void {
   const { session } = useDraftSession.getState();
@@ -67,7 +75,7 @@ export function showNotebook(): void {
   showDrawer(null);
   void stopRecording();
   useDraft.setState({ view: 'notebook' });
-  if (storedText() !== session.state.text) session.open(storedText() ?? '');
+  if (storedText() !== session.state.text) openEditedText(session);
   else if (session.state.stage === 'done') changeGoals(session, mergeBuild(generated, files, generated).goals);
 }
 
