@@ -185,3 +185,42 @@ test("a notebook has the chosen tools, and its dropped file's name as a title", 
   expect(readExplicit(markdown).title).toBe('Week 3');
   expect(importer.worldBefore(1).tools).toBe('current');
 });
+
+async function undoneBy(commands: readonly string[]) {
+  const { results } = await opened(commands.map((command) => `    [root@oak ~]# ${command}\n`).join(''));
+  return results.flatMap(({ undoes }, index) => (undoes === undefined ? [] : [[index, undoes]]));
+}
+
+test('the plan marks what undoes a step, but not what builds on one', async () => {
+  const undone = await undoneBy([
+    'useradd kim',
+    'sysctl -w vm.swappiness=10',
+    'dnf -y install httpd',
+    "sed -i 's/^Listen 80/Listen 8008/' /etc/httpd/conf/httpd.conf",
+    'systemctl enable --now httpd',
+    'firewall-cmd --permanent --add-port=8008/tcp',
+    'firewall-cmd --reload',
+    'sysctl -w vm.swappiness=100',
+    'userdel kim',
+  ]);
+
+  expect(undone).toEqual([
+    [7, 1],
+    [8, 0],
+  ]);
+});
+
+test('the plan marks what undoes a step in a cluster', SLOW, async () => {
+  const undone = await undoneBy([
+    'pcs resource defaults update resource-stickiness=150',
+    'pcs resource create job ocf:pacemaker:Dummy',
+    'pcs constraint location job prefers oak',
+    'pcs resource defaults update resource-stickiness=0',
+    'pcs resource delete job',
+  ]);
+
+  expect(undone).toEqual([
+    [3, 0],
+    [4, 1],
+  ]);
+});

@@ -6,6 +6,7 @@ import type { World } from '../../world/world';
 import { type BuiltLab, buildLab } from '../build/build-lab';
 import { type Built, builtStart } from '../build/built-start';
 import { Player, type PlayOptions } from '../build/player';
+import { reversalsIn } from '../build/reversals';
 import type { StepResult } from '../build/run';
 import { startFiles } from '../build/start';
 import { frontMatterOf } from '../explicit/front-matter';
@@ -145,7 +146,9 @@ export class Importer {
     });
     signal?.throwIfAborted();
 
-    const results = steps.map(({ result }) => result);
+    const unconfirmed = exercise.settings.unconfirmed ? exercise.steps : [];
+    const reversals = reversalsIn(unconfirmed, (index) => stage.player.worldBefore(index));
+    const results = steps.map(({ result }, index): StepResult => ({ ...result, undoes: reversals.get(index) }));
     const markdown = rewritten(guessed.markdown, (step) => {
       const { reading } = results[step.index] ?? step;
       return wordsOf('', reading) === wordsOf('', step.reading) ? undefined : [{ ...step, reading }];

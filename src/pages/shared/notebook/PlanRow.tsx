@@ -102,6 +102,9 @@ export function PlanRow({ steps }: { steps: Row }) {
 function PlanStep({ step }: { step: ExerciseStep }) {
   const t = useMessages(notebookMessages);
   const error = useNotebook(({ results }) => results[step.index]?.error);
+  const undone = useNotebook(({ results, exercise }) =>
+    exercise?.settings.unconfirmed ? results[step.index]?.undoes : undefined,
+  );
   const { file, user, orRoot, doubts } = step.reading;
   const lines = [...step.text.split('\n').slice(file ? 0 : 1), ...step.input];
   const preview = lines.length > PREVIEW_LINES + 1 ? [...lines.slice(0, PREVIEW_LINES), '…'] : lines;
@@ -112,6 +115,7 @@ function PlanStep({ step }: { step: ExerciseStep }) {
       <StepLink step={step} />
       {preview.length > 0 && <pre>{preview.join('\n')}</pre>}
       {user && <p>{`${t.user}: ${orRoot ? t.orRoot(user) : user}`}</p>}
+      {undone !== undefined && <p className={styles.undoes}>{t.plan.undoes(undone + 1)}</p>}
       {error && <p>{`${t.states.failed}: ${error}`}</p>}
       {doubts.includes('run') && <WrittenOutput step={step} />}
     </div>
