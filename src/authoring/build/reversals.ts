@@ -26,7 +26,7 @@ function changesBy(step: ExerciseStep, before: World, after: World): Change[] {
 const reverses = (later: Change, { from, to, step }: Change) =>
   later.to === from || (typeof to === 'string' && isMentioned(step.text, to));
 
-/** From a step's index to that of the earlier step whose change it undoes or replaces. */
+/** From a step's index to that of the earliest step whose change it undoes or replaces. */
 export function reversalsIn(
   steps: readonly ExerciseStep[],
   worldBefore: (index: number) => World,
@@ -37,8 +37,8 @@ export function reversalsIn(
   for (const step of steps)
     for (const change of changesBy(step, worldBefore(step.index), worldBefore(step.index + 1))) {
       const earlier = latest.get(change.id);
-      if (earlier && !reversals.has(step.index) && reverses(change, earlier))
-        reversals.set(step.index, earlier.step.index);
+      if (earlier && reverses(change, earlier))
+        reversals.set(step.index, Math.min(earlier.step.index, reversals.get(step.index) ?? step.index));
 
       latest.set(change.id, change);
     }

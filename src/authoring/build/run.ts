@@ -17,6 +17,8 @@ export interface StepResult {
   readonly error?: string;
   /** The lines of a file's text for which `settings` found no place. */
   readonly unwritten?: readonly string[];
+  /** What it adds to the solution, as lines of a script. Known once all steps are played. */
+  readonly script?: readonly string[];
   /** The index of an earlier step whose change it undoes or replaces. Only a plan that awaits confirmation has it. */
   readonly undoes?: number;
   /** The step's reading, with what playing it has decided. */

@@ -19,6 +19,7 @@ import { type Guessed, type GuessOptions, guessExercise } from '../guess/guess';
 import { type Exercise, readDocument } from '../guess/reading';
 import { prepare, settle } from '../guess/settle';
 import { IMPORT, type ImportProgress } from '../messages';
+import { stepText } from '../script-text';
 
 export interface ImporterOptions extends GuessOptions {
   readonly id: string;
@@ -148,7 +149,13 @@ export class Importer {
 
     const unconfirmed = exercise.settings.unconfirmed ? exercise.steps : [];
     const reversals = reversalsIn(unconfirmed, (index) => stage.player.worldBefore(index));
-    const results = steps.map(({ result }, index): StepResult => ({ ...result, undoes: reversals.get(index) }));
+    const results = steps.map(
+      ({ result, script }, index): StepResult => ({
+        ...result,
+        script: script.map(stepText),
+        undoes: reversals.get(index),
+      }),
+    );
     const markdown = rewritten(guessed.markdown, (step) => {
       const { reading } = results[step.index] ?? step;
       return wordsOf('', reading) === wordsOf('', step.reading) ? undefined : [{ ...step, reading }];

@@ -7,6 +7,7 @@ import { useNotebookHost } from './context';
 import { notebookMessages } from './messages';
 import { isPlayable, readAs } from './readings';
 import type { FormKind } from './StepForm';
+import { asSetup } from './setup-steps';
 
 /** The corrections that are needed too seldom for a button beside every step. */
 export function StepMenu({ step, openForm }: { step: ExerciseStep; openForm: (kind: FormKind) => void }) {
@@ -28,12 +29,19 @@ export function StepMenu({ step, openForm }: { step: ExerciseStep; openForm: (ki
       run: () => session.correct({ kind, step: index }),
     })),
   ];
+  const setupItem = (): MenuItem => {
+    const { exercise, results, played } = session.state;
+    const corrections = exercise && index < played ? asSetup(exercise.settings, results.slice(0, index + 1)) : [];
+
+    return { label: t.makeSetup, run: () => session.correct(...corrections), disabled: corrections.length === 0 };
+  };
   const items = (): MenuItem[] => [
     { label: t.forms.edit, run: () => openForm('edit'), disabled: form === 'sentence' },
     { label: t.forms.before, run: () => openForm('before') },
     { label: t.forms.after, run: () => openForm('after') },
     { label: t.openTerminal, run: () => openTerminal(index) },
     ...(isPlayable(step) && !(session.subject.isGuide && isShown) ? [taskItem] : []),
+    ...(session.subject.isGuide ? [] : [setupItem()]),
     { label: t.remove, danger: true, run: () => session.correct({ kind: 'remove', step: index }) },
     ...underHeading(t.reading, isPlayable(step) ? readings() : []),
   ];
