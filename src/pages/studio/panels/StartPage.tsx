@@ -1,13 +1,13 @@
 import { labs, read } from 'virtual:labs';
 import { useEffect, useState } from 'react';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
-import { textAt } from '../../../authoring/lab-yaml';
 import { TEMPLATES } from '../../../lab/format/templates';
 import { useMessages, useTranslate } from '../../messages';
 import { chosenFiles } from '../../shared/files/dropped-files';
 import { useSettings } from '../../shared/state/settings';
 import { openDraft } from '../drafts/draft';
 import { type Draft, draftStore } from '../drafts/draft-store';
+import { draftTitle } from '../drafts/draft-title';
 import { newLab, newLabId } from '../drafts/new-lab';
 import { fromLink, fromStudentsPage, importDraft, pickFiles } from '../drafts/sources';
 import { studioMessages } from '../messages';
@@ -73,8 +73,7 @@ function Drafts() {
       <h2>{t.drafts}</h2>
       {!drafts?.length && <p className="soft">{drafts ? t.noDrafts : t.notKept}</p>}
       {drafts?.map((draft) => {
-        const name =
-          textAt(draft.files['lab.yaml'], 'title', language) || textAt(draft.files['lab.yaml'], 'title') || t.newLab;
+        const name = draftTitle(draft.files, language) || t.newLab;
         const remove = () =>
           confirm(t.removeFor(name)) &&
           draftStore.remove(draft.key).then(draftStore.list).then(setDrafts, showErrorNotice);
