@@ -6,7 +6,7 @@ import { notebookMessages } from './messages';
 import shared from './notebook.module.css';
 import styles from './Plan.module.css';
 import { PlanParagraph } from './PlanParagraph';
-import { needsConfirmation } from './plan-rows';
+import { isGap, needsConfirmation } from './plan-rows';
 
 const PLAN_ID = 'notebook-plan';
 
@@ -43,7 +43,7 @@ export function Plan() {
       <p className={styles.advice}>{t.plan.advice}</p>
       <ol>
         {[...planOf(exercise.cells).entries()].map(([at, item]) => (
-          <PlanParagraph key={at} item={item} />
+          <PlanParagraph key={at} item={item} isGap={isGap(item, exercise)} />
         ))}
       </ol>
       {isPending && (

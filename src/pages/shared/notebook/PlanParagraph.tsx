@@ -12,7 +12,7 @@ import { machinesAt } from './readings';
 import { addition, emptyFields, insertion, type StepFields } from './step-fields';
 
 /** A paragraph beside its steps. Even one that has steps may ask for more in words. */
-export function PlanParagraph({ item }: { item: PlanItem }) {
+export function PlanParagraph({ item, isGap }: { item: PlanItem; isGap: boolean }) {
   const t = useMessages(notebookMessages);
   const [isAdding, setAdding] = useState(false);
   const addButton = useRef<HTMLButtonElement>(null);
@@ -32,7 +32,11 @@ export function PlanParagraph({ item }: { item: PlanItem }) {
         {rowsOf(steps).map((row) => (
           <PlanRow key={`${row[0].index} ${row[0].text}`} steps={row} />
         ))}
-        {steps.length === 0 && !isHeading && <p className={styles.nothing}>{t.plan.nothing}</p>}
+        {steps.length === 0 && !isHeading && (
+          <p className={styles.nothing} data-doubted={isGap}>
+            {t.plan.nothing}
+          </p>
+        )}
       </div>
       <button type="button" ref={addButton} className="quiet-button" onClick={() => setAdding(true)}>
         {t.plan.add}

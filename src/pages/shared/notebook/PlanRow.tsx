@@ -28,6 +28,7 @@ export function PlanRow({ steps }: { steps: Row }) {
   const { action, machines, node, file, write, doubts } = first.reading;
   const isRun = action !== 'show';
   const isLeftOut = !isRun && doubts.length > 0;
+  const isRunGuessed = isRun && own.some(({ reading }) => reading.doubts.includes('run'));
   const isUndecided = doubts.includes('write');
   const outputs = results[first.index]?.outputs ?? [];
   const found = node && outputs.length > 0 ? outputs.map(({ machine }) => machine) : machines;
@@ -47,7 +48,7 @@ export function PlanRow({ steps }: { steps: Row }) {
 
   return (
     <>
-      <div ref={row} tabIndex={-1} className={styles.row} data-left-out={isLeftOut}>
+      <div ref={row} tabIndex={-1} className={styles.row} data-doubted={isLeftOut || isRunGuessed}>
         <div>
           {own.map((step) => (
             <PlanStep key={step.index} step={step} />
@@ -63,6 +64,7 @@ export function PlanRow({ steps }: { steps: Row }) {
           />
           {isRun && <MachineChoice chosen={found} choose={(chosen) => change({ machines: chosen })} />}
           {isRun && node && <p>{t.nodes[node]}</p>}
+          {isRunGuessed && <p>{t.guessedRun}</p>}
           {onlyLooks && <p>{t.plan.onlyLooks}</p>}
           {own.length > 1 && (
             <button type="button" className="quiet-button" onClick={split}>

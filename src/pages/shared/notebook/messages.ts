@@ -49,7 +49,7 @@ const en = {
     question: 'Is this what your text asks the reader to do?',
     settled: 'What is run for each paragraph',
     advice:
-      'Compare your words with the steps beside them. Set a cleanup, an alternative or a bad example to Show only. Add a step where only words say what to do.',
+      'Compare your words with the steps beside them, in the unmarked rows too. Set a cleanup, an alternative or a bad example to Show only. Add a step where only words say what to do.',
     nothing: 'Nothing is run for this.',
     onlyLooks: 'Changes nothing',
     undoes: (number: number) => `This undoes or replaces a change of step ${number}. Must every student do it?`,
@@ -154,7 +154,7 @@ const ko: typeof en = {
     question: '문서에서 지시한 작업과 일치합니까?',
     settled: '문단별로 실행하는 내용',
     advice:
-      '각 문장을 옆의 단계와 비교하십시오. 정리 작업, 다른 방법, 잘못된 예는 “표시만”으로 바꾸고, 글로만 설명한 작업에는 단계를 추가합니다.',
+      '강조되지 않은 행을 포함해 각 문장을 옆의 단계와 비교하십시오. 정리 작업, 다른 방법, 잘못된 예는 “표시만”으로 바꾸고, 글로만 설명한 작업에는 단계를 추가합니다.',
     nothing: '아무것도 실행하지 않습니다.',
     onlyLooks: '바뀌는 것 없음',
     undoes: (number) => `${number}단계의 변경을 되돌리거나 덮어씁니다. 모든 학생이 해야 하는 작업입니까?`,
