@@ -1,6 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import { fault } from './errors';
 import { openTable, type Scope } from './scope';
+import { cachedSelect } from './select-cache';
 import type { Rows } from './sqlite';
 import { type Column, done, findColumn, type Result, type Table } from './table';
 import { Cursor, commaParts, flattened, isName, type Token } from './tokens';
@@ -228,9 +229,9 @@ export function runQuery(scope: Scope, cursor: Cursor): Result | undefined {
   const { tokens } = cursor;
   const writing = tokens.find(({ key }, at) => /^(INTO|UPDATE|DELETE)$/.test(key) && tokens[at - 1]?.key !== 'FOR');
   if (writing) fault('unsupported', `${tokens[0]?.key} ... ${writing.key}`);
-  return Workspace.use(scope, cursor, (workspace) => ({
+  return cachedSelect(scope, cursor, (workspace, translation) => ({
     ...done('SELECT'),
-    ...resultOf(workspace, workspace.run(new Translator(scope, cursor.sql).all(tokens))),
+    ...resultOf(workspace, workspace.run(translation)),
   }));
 }
 

@@ -1,3 +1,4 @@
+import { memoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import { fault } from './errors';
 
@@ -80,6 +81,11 @@ export interface TableName {
   readonly at?: number | undefined;
 }
 
+const splitPhrases = memoize(
+  (phrases: string) => phrases.split('|').map((phrase) => ({ phrase, keys: phrase.split(' ') })),
+  1000,
+);
+
 /** Reads a statement from left to right. What doesn't fit is a fault of syntax there. */
 export class Cursor {
   index = 0;
@@ -123,9 +129,8 @@ export class Cursor {
 
   /** The first of these phrases that comes next: `IF NOT EXISTS|OR REPLACE`. */
   sees(phrases: string): string | undefined {
-    return phrases
-      .split('|')
-      .find((phrase) => phrase.split(' ').every((key, at) => this.tokens[this.index + at]?.key === key));
+    const isNext = (key: string, at: number) => this.tokens[this.index + at]?.key === key;
+    return splitPhrases(phrases).find(({ keys }) => keys.every(isNext))?.phrase;
   }
 
   take(phrases: string): string | undefined {

@@ -3,7 +3,7 @@ import { functionsOf } from './functions';
 import { type Opened, openTable, type Scope } from './scope';
 import { type Rows, Scratch, SqliteError, type Value } from './sqlite';
 import { type Column, isUnique, type Key, type Table } from './table';
-import { type Cursor, flattened, syntaxFault } from './tokens';
+import { type Cursor, flattened, syntaxFault, type TableName } from './tokens';
 import { identifier, originOf, Translator } from './translation';
 import { converted, isNumeric, shown } from './types';
 
@@ -19,6 +19,12 @@ const COMPLAINTS = [
   [/^foreign key mismatch.* referencing "(.*)"/s, 'bad-reference'],
 ] as const;
 
+/** A table, and the name by which a statement asked for it. */
+export interface TableRead {
+  readonly name: TableName;
+  readonly table: Table;
+}
+
 /**
  * Where one statement is worked out: the tables that it names are read from their files into an empty SQLite, and those that it
  * changes are written back. Nothing stays behind, so a fork of the world has all there is.
@@ -32,6 +38,7 @@ export class Workspace {
   /** Rows that an INSERT has tried, and the first number that it has counted out. */
   tried = 0;
   insertId = 0;
+  firstRead: TableRead | undefined;
   readonly #scratch: Scratch;
   readonly #schemas = new Set(['main']);
   #target: Table | undefined;
@@ -66,7 +73,9 @@ export class Workspace {
         if (name === undefined) this.#explain(error, sql);
         if (this.tables.has(this.#nameOf(schema, name))) fault('no-table', name);
         const at = flattened(this.statement.tokens).find(({ text }) => text === (schema ?? name))?.at;
-        this.load(openTable(this.scope, { schema, name, at }, 'SELECT'), schema);
+        const opened = openTable(this.scope, { schema, name, at }, 'SELECT');
+        this.firstRead ??= { name: { schema, name, at }, table: opened.table };
+        this.load(opened, schema);
       }
     }
   }

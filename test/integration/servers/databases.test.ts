@@ -73,6 +73,18 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
     return { simulation, run, sql, sitDown };
   }
 
+  test('a repeated SELECT sees each change of its table, and calls its functions again', async () => {
+    const { sql } = await lab();
+    const select = 'SELECT n FROM t ORDER BY n';
+    const draw = `SELECT ${server.random} FROM t`;
+
+    expect(await sql(draw)).not.toBe(await sql(draw));
+    expect(await sql(`${select}; ${select}`)).toBe('100\n100\n');
+    expect(await sql(`BEGIN; UPDATE t SET n = 7; ${select}; ROLLBACK; ${select}`)).toBe('7\n100\n');
+    expect(await sql(`DROP TABLE t; ${select}`)).toMatch(/exist/);
+    expect(await sql(`CREATE TABLE t (m int); INSERT INTO t VALUES (100); ${select}`)).toMatch(/column/);
+  });
+
   test('under Pacemaker a pulled plug loses the open transaction, and no commit', async () => {
     const { run, sql, sitDown } = await lab();
     await run(
