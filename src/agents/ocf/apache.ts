@@ -8,8 +8,9 @@ import type { HttpResponse } from '../../network/http';
 import { fetchAtOnce } from '../../network/http-client';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import type { HttpdConfig } from '../../servers/httpd/config';
+import { cachedConfig } from '../../servers/httpd/config-cache';
 import { underRoot } from '../../servers/httpd/log';
-import { loadConfig, runningMain, startHttpd, stopHttpd } from '../../servers/httpd/server';
+import { runningMain, startHttpd, stopHttpd } from '../../servers/httpd/server';
 import { HttpdConfigError } from '../../servers/httpd/syntax';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import { agentLog, agentPrints } from './agent-log';
@@ -55,7 +56,7 @@ function definesOf({ parameters: { options = '' } }: AgentCall): string[] {
 
 /** One call needs it several times. */
 const configuration = weakMemoize((call: AgentCall): HttpdConfig | null => {
-  return recover(HttpdConfigError, null, () => loadConfig(call.machine, placeOf(call).config, definesOf(call)));
+  return recover(HttpdConfigError, null, () => cachedConfig(call.machine, placeOf(call).config, definesOf(call)));
 });
 
 /** Only Debian's default configuration is tested before a start. A syntax error in any other ends in a timeout. */

@@ -1,5 +1,6 @@
 import { profileOf } from '../../machine/distribution/profile';
 import { readConfig } from '../../servers/httpd/config';
+import { ConfigInputs } from '../../servers/httpd/config-inputs';
 import { HttpdConfigError } from '../../servers/httpd/syntax';
 import type { Machine } from '../../world/machine';
 
@@ -9,7 +10,7 @@ export function httpdFacts(machine: Machine, path: string): { documentRoots: str
   // The pages may be on a volume that another node has mounted.
   const options = { root, pidFile, defines: ['STATUS'], skipsDocumentRootCheck: true };
   try {
-    const { host, virtual, sections } = readConfig(machine, path || config, options);
+    const { host, virtual, sections } = readConfig(new ConfigInputs(machine), path || config, options);
     return {
       documentRoots: [host, ...virtual].map(({ documentRoot }) => documentRoot),
       hasStatusPage: sections.some(({ handler }) => handler === 'server-status'),

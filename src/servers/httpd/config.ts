@@ -1,8 +1,7 @@
 import { setEntry } from '../../kernel/records';
-import { findGroup, findUser } from '../../machine/accounts';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
-import type { Machine } from '../../world/machine';
 import { ACCESS_DIRECTIVE, type HostRules, type Requirement, readHostRules, readRequirement } from './access';
+import type { ConfigInputs } from './config-inputs';
 import { type Redirect, readRedirect } from './redirects';
 import { type ConfigLine, HttpdConfigError, readConfigFile, sectionText } from './syntax';
 import { unsimulatedLines } from './unsimulated';
@@ -89,7 +88,7 @@ export interface ConfigOptions {
 }
 
 /** Reads a server's configuration with all that it includes. Throws HttpdConfigError. */
-export function readConfig(machine: Machine, path: string, options: ConfigOptions): HttpdConfig {
+export function readConfig(inputs: ConfigInputs, path: string, options: ConfigOptions): HttpdConfig {
   const draft: Draft = {
     root: options.root,
     listen: [],
@@ -110,9 +109,9 @@ export function readConfig(machine: Machine, path: string, options: ConfigOption
     sections: [],
     defines: [...options.defines],
   };
-  const lines = readConfigFile(machine, path, { ...options, root: () => draft.root, defines: draft.defines });
+  const lines = readConfigFile(inputs, path, { ...options, root: () => draft.root, defines: draft.defines });
   for (const line of lines) {
-    checkAccount(machine, line);
+    checkAccount(inputs, line);
     apply(draft, line, draft.host);
   }
   if (draft.host.directoryIndex.length === 0) draft.host.directoryIndex.push('index.html');
@@ -127,14 +126,14 @@ export function readConfig(machine: Machine, path: string, options: ConfigOption
   return { ...draft, virtual: draft.virtual.map(inherit), ...(unsimulated.length > 0 && { unsimulated }) };
 }
 
-function checkAccount(machine: Machine, line: ConfigLine): void {
+function checkAccount(inputs: ConfigInputs, line: ConfigLine): void {
   const [account = ''] = line.words;
   if (account.startsWith('#')) return;
-  if (line.name === 'user' && !findUser(machine, account))
+  if (line.name === 'user' && inputs.uid(account) === undefined)
     throw new HttpdConfigError(null, `bad user name ${account}`, 'AH00543');
-  if (line.name === 'group' && !findGroup(machine, account))
+  if (line.name === 'group' && inputs.gid(account) === undefined)
     throw new HttpdConfigError(null, `bad group name ${account}`, 'AH00544');
-  if (line.name === 'user' && findUser(machine, account)?.uid === 0)
+  if (line.name === 'user' && inputs.uid(account) === 0)
     throw new HttpdConfigError(line, 'Error: Apache has not been designed to serve pages while running as root.');
 }
 

@@ -13,6 +13,7 @@ import type { Machine } from '../../world/machine';
 import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
 import { type HttpdConfig, readConfig } from './config';
+import { ConfigInputs } from './config-inputs';
 import { checkGrammar } from './grammar';
 import { appendLog, errorLog, logFiles, logProblem, underRoot } from './log';
 import { HttpdConfigError, readConfigFile } from './syntax';
@@ -43,7 +44,7 @@ export type HttpdStart =
 /** Reads the configuration as the server would now. Throws HttpdConfigError. */
 export function loadConfig(machine: Machine, path: string, defines: readonly string[]): HttpdConfig {
   const flavour = profileOf(machine).httpd;
-  return readConfig(machine, path, { root: flavour.root, pidFile: flavour.pidFile, defines });
+  return readConfig(new ConfigInputs(machine), path, { root: flavour.root, pidFile: flavour.pidFile, defines });
 }
 
 /** As `loadConfig`, with the further checks that only the server itself makes. */
@@ -54,7 +55,9 @@ export function loadCheckedConfig(
   defines: readonly string[],
 ): HttpdConfig {
   if (!isWaived(world, LOOSE_DIRECTIVES))
-    checkGrammar(readConfigFile(machine, path, { root: () => profileOf(machine).httpd.root, defines }));
+    checkGrammar(
+      readConfigFile(new ConfigInputs(machine), path, { root: () => profileOf(machine).httpd.root, defines }),
+    );
   return loadConfig(machine, path, defines);
 }
 

@@ -1,8 +1,6 @@
 import { memoize } from '../../kernel/memoize';
-import { profileOf } from '../../machine/distribution/profile';
-import { parentPath, peekInode, readFileIfThere } from '../../machine/files';
-import { globFiles } from '../../shell/fnmatch';
-import type { Machine } from '../../world/machine';
+import { parentPath } from '../../machine/files';
+import type { ConfigInputs } from './config-inputs';
 import { MODULES } from './module-names';
 import { isDirective, spellingOf } from './setting-support';
 import { valueProblem } from './values';
@@ -47,7 +45,7 @@ interface Context {
 }
 
 interface Reader extends Context {
-  readonly machine: Machine;
+  readonly inputs: ConfigInputs;
   readonly loaded: Set<string>;
   /** The values of `Define`, which `${NAME}` stands for. */
   readonly variables: Map<string, string>;
@@ -56,25 +54,25 @@ interface Reader extends Context {
 }
 
 /** Reads a file and what it includes into lines; conditions that don't hold are left out. Throws HttpdConfigError. */
-export function readConfigFile(machine: Machine, path: string, context: Context): ConfigLine[] {
+export function readConfigFile(inputs: ConfigInputs, path: string, context: Context): ConfigLine[] {
   const reader: Reader = {
     ...context,
-    machine,
+    inputs,
     loaded: new Set(['core', 'so', 'http']),
-    variables: environmentOf(machine),
+    variables: environmentOf(inputs),
     depth: 0,
   };
-  if (peekInode(machine, path)?.kind !== 'file') {
-    const reason = peekInode(machine, path) ? 'Is a directory' : 'No such file or directory';
+  if (inputs.kind(path) !== 'file') {
+    const reason = inputs.kind(path) ? 'Is a directory' : 'No such file or directory';
     throw new HttpdConfigError(null, `Could not open configuration file ${path}: ${reason}`);
   }
   return readText(reader, path);
 }
 
 /** The variables that apachectl and the agent export before they run the server. */
-function environmentOf(machine: Machine): Map<string, string> {
-  const { environmentFile } = profileOf(machine).httpd;
-  const text = (environmentFile && readFileIfThere(machine, environmentFile)) ?? '';
+function environmentOf(inputs: ConfigInputs): Map<string, string> {
+  const { environmentFile } = inputs.flavour;
+  const text = (environmentFile && inputs.text(environmentFile)) ?? '';
   return new Map(
     [...text.matchAll(/^export (\w+)=["']?([^\s"']*)/gm)].map(([, name = '', value = '']) => [name, value]),
   );
@@ -102,7 +100,7 @@ const statementsOf = memoize((content: string) => {
 function readText(reader: Reader, file: string): ConfigLine[] {
   const stack: { line: ConfigLine & { body: ConfigLine[] }; kept: boolean }[] = [];
   const top: ConfigLine[] = [];
-  for (let { number, text, close } of statementsOf(readFileIfThere(reader.machine, file) ?? '')) {
+  for (let { number, text, close } of statementsOf(reader.inputs.text(file) ?? '')) {
     const place = { file, line: number };
     if (close) {
       const open = stack.pop();
@@ -159,7 +157,7 @@ function emit(
   else {
     if (line.name === 'serverroot') {
       const root = line.words[0] ?? '';
-      if (peekInode(reader.machine, root)?.kind !== 'directory')
+      if (reader.inputs.kind(root) !== 'directory')
         throw new HttpdConfigError(line, 'ServerRoot must be a valid directory');
       reader.root = () => root;
     }
@@ -172,13 +170,11 @@ function emit(
 
 function checkValue(reader: Reader, line: ConfigLine): void {
   const problem = valueProblem(spellingOf(line.name), line.words[0] ?? '', (written) => {
-    const { root, pidFile } = profileOf(reader.machine).httpd;
+    const { root, pidFile } = reader.inputs.flavour;
     const path = absolute(reader, written).replace(/(.)\/$/, '$1');
     // A real machine makes the runtime directory when it boots, and ours when the server starts.
     const runtime = parentPath(pidFile);
-    return [runtime, `/var${runtime}`, `${root}/run`].includes(path)
-      ? 'directory'
-      : peekInode(reader.machine, path)?.kind;
+    return [runtime, `/var${runtime}`, `${root}/run`].includes(path) ? 'directory' : reader.inputs.kind(path);
   });
   if (problem) throw new HttpdConfigError(line, problem);
 }
@@ -198,7 +194,7 @@ function loadModule(reader: Reader, line: ConfigLine): void {
 
 function checkDocumentRoot(reader: Reader, line: ConfigLine): void {
   const path = line.words[0] ?? '';
-  if (peekInode(reader.machine, absolute(reader, path))?.kind !== 'directory')
+  if (reader.inputs.kind(absolute(reader, path)) !== 'directory')
     throw new HttpdConfigError(line, `DocumentRoot '${path}' is not a directory, or is not readable`);
 }
 
@@ -218,9 +214,9 @@ function holds(reader: Reader, line: ConfigLine): boolean {
   return line.name !== '<ifversion' || hasVersion(reader, line.words) !== negated;
 }
 
-function hasVersion({ machine }: Reader, words: readonly string[]): boolean {
+function hasVersion({ inputs }: Reader, words: readonly string[]): boolean {
   const operator = words.length > 1 ? (words[0] ?? '') : '=';
-  const own = /[\d.]+/.exec(profileOf(machine).httpd.product)?.[0] ?? '';
+  const own = /[\d.]+/.exec(inputs.flavour.product)?.[0] ?? '';
   const rank = (version: string) => version.split('.').reduce((sum, part, at) => sum + Number(part) / 1000 ** at, 0);
   return operator.includes('<=>'.charAt(1 + Math.sign(rank(own) - rank(words.at(-1) ?? ''))));
 }
@@ -228,7 +224,7 @@ function hasVersion({ machine }: Reader, words: readonly string[]): boolean {
 function include(reader: Reader, line: ConfigLine): ConfigLine[] {
   const pattern = absolute(reader, line.words[0] ?? '');
   if (++reader.depth > 20) throw new HttpdConfigError(line, 'Exceeded maximum include depth');
-  const files = matching(reader.machine, pattern);
+  const files = matching(reader.inputs, pattern);
   if (files.length === 0 && line.name === 'include') {
     if (/[*?[]/.test(pattern))
       throw new HttpdConfigError(
@@ -243,9 +239,9 @@ function include(reader: Reader, line: ConfigLine): ConfigLine[] {
 }
 
 /** Files of a pattern whose last part may have wildcards, in the order of their names. */
-function matching(machine: Machine, pattern: string): string[] {
-  const files = /[*?[]/.test(pattern.slice(pattern.lastIndexOf('/'))) ? globFiles(machine, pattern) : [pattern];
-  return files.filter((path) => peekInode(machine, path)?.kind === 'file');
+function matching(inputs: ConfigInputs, pattern: string): string[] {
+  const files = /[*?[]/.test(pattern.slice(pattern.lastIndexOf('/'))) ? inputs.glob(pattern) : [pattern];
+  return files.filter((path) => inputs.kind(path) === 'file');
 }
 
 /** Words of a line: quotes keep blanks. */

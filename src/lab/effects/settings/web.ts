@@ -3,6 +3,7 @@ import type { Endpoint } from '../../../servers/frontend/server';
 import type { HaproxyConfig } from '../../../servers/haproxy/config';
 import type { Requirement } from '../../../servers/httpd/access';
 import { type HttpdConfig, readConfig as readHttpd } from '../../../servers/httpd/config';
+import { ConfigInputs } from '../../../servers/httpd/config-inputs';
 import { HttpdConfigError } from '../../../servers/httpd/syntax';
 import type { NginxConfig } from '../../../servers/nginx/config';
 import type { Directive } from '../../../servers/nginx/syntax';
@@ -50,7 +51,9 @@ const httpd: Program = {
     const { config, root, pidFile } = profileOf(machine).httpd;
     try {
       // A cluster mounts the document root only on the active node.
-      return httpdSettings(readHttpd(machine, config, { root, pidFile, defines: [], skipsDocumentRootCheck: true }));
+      return httpdSettings(
+        readHttpd(new ConfigInputs(machine), config, { root, pidFile, defines: [], skipsDocumentRootCheck: true }),
+      );
     } catch (error) {
       if (!(error instanceof HttpdConfigError)) throw error;
       throw new InvalidConfig(error.at ? `${error.at.file}:${error.at.line}: ${error.message}` : error.message);

@@ -2,6 +2,7 @@ import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import type { HttpdBuild } from '../../../machine/distribution/types';
 import type { HttpdConfig } from '../../../servers/httpd/config';
+import { ConfigInputs } from '../../../servers/httpd/config-inputs';
 import { underRoot } from '../../../servers/httpd/log';
 import {
   loadCheckedConfig,
@@ -97,7 +98,10 @@ export const httpd: Program = async (process) => {
 };
 
 function moduleList({ machine }: Process, { config, defines }: CommandLine): string {
-  const lines = readConfigFile(machine, config, { root: () => profileOf(machine).httpd.root, defines });
+  const lines = readConfigFile(new ConfigInputs(machine), config, {
+    root: () => profileOf(machine).httpd.root,
+    defines,
+  });
   const builtIn = ['core', 'so', 'http'].map((name) => ` ${name}_module (static)\n`);
   const shared = lines.filter(({ name }) => name === 'loadmodule').map(({ words }) => ` ${words[0]} (shared)\n`);
   return ['Loaded Modules:\n', ...builtIn, ...new Set(shared)].join('');

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { Kernel } from '../../../kernel/kernel';
 import { removeFile, writeFile } from '../../../machine/files';
 import { bootedKernel, TEST_EPOCH } from '../../../machine/testing';
+import { cachedConfig } from '../../../servers/httpd/config-cache';
 import { respond } from '../../../servers/httpd/respond';
 import { configOf, loadConfig, orphanWorkers, startHttpd, stopHttpd, workerGone } from '../../../servers/httpd/server';
 import { HttpdConfigError } from '../../../servers/httpd/syntax';
@@ -64,6 +65,23 @@ describe('configuration', () => {
     expect(problem()).toBe(
       "AH00526: Syntax error on line 3 of /etc/httpd/conf.d/x.conf:\nInvalid command 'BLA', perhaps misspelled or defined by a module not included in the server configuration\n",
     );
+  });
+
+  it('is read again for a monitor only when something that it depends on has changed', () => {
+    const read = () => change((machine) => cachedConfig(machine, MAIN, []));
+    const first = read();
+
+    put('/var/www/html/index.html', 'hello');
+    expect(read()).toBe(first);
+
+    put('/etc/httpd/conf.d/x.conf', 'PidFile /run/added.pid\n');
+    expect(read().pidFile).toBe('/run/added.pid');
+
+    put('/etc/httpd/conf.d/x.conf', 'PidFile /run/edited.pid\n');
+    expect(read().pidFile).toBe('/run/edited.pid');
+
+    put('/etc/passwd', '');
+    expect(read).toThrow('bad user name apache');
   });
 
   it('needs directories that are there', () => {
