@@ -1,6 +1,7 @@
 import { Kernel } from '../kernel/kernel';
 import { type Patches, patchesBetween } from '../kernel/patches';
 import { type CodeLoader, Runtime } from '../kernel/runtime';
+import { recordsOf } from '../machine/process-records';
 import { UnitRunner } from '../programs/system/systemd/runner';
 import { type CommandResult, runCommand } from '../shell/command';
 import type { CompletionTable } from '../shell/completion';
@@ -108,7 +109,7 @@ export class Simulation {
 export function withoutSessions(world: World): World {
   const machines = Object.fromEntries(
     Object.entries(world.machines).map(([name, machine]) => {
-      if (!Object.values(machine.processes).some(({ session }) => session)) return [name, machine];
+      if (!recordsOf(machine.processes).some(({ session }) => session)) return [name, machine];
 
       const kept = Object.entries(machine.processes).filter(([, process]) => !process.session);
       const logins = machine.logins.map((login) => (login.until === null ? { ...login, until: world.now } : login));

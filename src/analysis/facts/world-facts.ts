@@ -1,7 +1,7 @@
 import { guestState, guestsOn } from '../../agents/facts/virtual-domain';
 import { ConfigSyntaxError, lastValue, newSection, parseCorosyncConf, sectionsOf } from '../../corosync/config';
 import { recover } from '../../kernel/expected-errors';
-import { weakMemoize } from '../../kernel/memoize';
+import { memoize, weakMemoize } from '../../kernel/memoize';
 import { entryOf, mapValues } from '../../kernel/records';
 import { peekInode, readFileIfThere } from '../../machine/files';
 import { isTrue } from '../../pacemaker/scheduler/values/interval';
@@ -158,8 +158,9 @@ interface FileFacts {
   readonly enablement: Readonly<Record<string, Omit<UnitFacts, 'active'>>>;
   /** What firewalld's permanent configuration allows. */
   readonly openings: ReturnType<typeof openingsOf>;
-  readonly cluster: Pick<ClusterFacts, 'configured' | 'name' | 'nodes'>;
 }
+
+type ConfiguredCluster = Pick<ClusterFacts, 'configured' | 'name' | 'nodes'>;
 
 /** By /etc, because the root changes with every line that is logged. `sources` is whatever else the facts depend on. */
 const fileCache = new WeakMap<object, { sources: readonly unknown[]; facts: FileFacts }>();
@@ -173,7 +174,6 @@ function fileFacts(machine: Machine): FileFacts {
   const facts = {
     enablement: Object.fromEntries(UNITS.map((unit) => [unit, enablementFacts(machine, `${unit}.service`)])),
     openings: openingsOf(packages.firewalld ? loadState(machine) : null),
-    cluster: configuredCluster(machine),
   };
   fileCache.set(etc, { sources, facts });
   return facts;
@@ -193,8 +193,6 @@ const facts = new WeakMap<Machine, MachineFacts>();
 function machineFacts(machine: Machine, now: number): MachineFacts {
   let known = facts.get(machine);
   if (!known) {
-    const { enablement, openings, cluster } = fileFacts(machine);
-    const [permanent, permanentPorts] = openings;
     const { nics, sockets, routes, firewall } = machine.network;
     const byNic = <T>(read: (nic: (typeof nics)[number]) => T) =>
       Object.fromEntries(nics.map((nic) => [nic.name, read(nic)]));
@@ -217,9 +215,15 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       addresses: byNic(({ addresses }) => addresses.map(({ address }) => address)),
       cidrs: byNic(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),
       packages: packageNames(machine.packages),
-      units: commonUnits(enablement)(machine.units),
-      firewall: { running: firewall !== null, runtime, runtimePorts, permanent, permanentPorts },
-      cluster: clusterFacts(machine, cluster, now),
+      // Any write in /etc outdates these two, and a command waits while a lab's invariants are checked.
+      get units() {
+        return commonUnits(fileFacts(machine).enablement)(machine.units);
+      },
+      get firewall() {
+        const [permanent, permanentPorts] = fileFacts(machine).openings;
+        return { running: firewall !== null, runtime, runtimePorts, permanent, permanentPorts };
+      },
+      cluster: clusterFacts(machine, configuredCluster(machine), now),
       site: siteFacts(machine),
       alerts: alertFacts(machine),
       target: targetFacts(machine),
@@ -237,7 +241,7 @@ function openingsOf(firewall: Machine['network']['firewall']): [services: string
   return [zone?.services ?? [], zone?.ports ?? []];
 }
 
-function clusterFacts(machine: Machine, conf: FileFacts['cluster'], now: number): ClusterFacts {
+function clusterFacts(machine: Machine, conf: ConfiguredCluster, now: number): ClusterFacts {
   const { corosync } = machine;
   const nameOf = (id: number) => corosync?.settings.nodes.find((node) => node.nodeId === id)?.name ?? String(id);
   const members = corosync ? corosync.quorum.members.map(nameOf).sort() : [];
@@ -268,9 +272,12 @@ function quorumOptions({ settings: { quorum } }: CorosyncState): string[] {
   return Object.entries(options).flatMap(([name, isOn]) => (isOn ? name : []));
 }
 
-function configuredCluster(machine: Machine): Pick<ClusterFacts, 'configured' | 'name' | 'nodes'> {
+function configuredCluster(machine: Machine): ConfiguredCluster {
   const text = readFileIfThere(machine, '/etc/corosync/corosync.conf');
-  if (text === undefined) return { configured: false, name: '', nodes: [] };
+  return text === undefined ? { configured: false, name: '', nodes: [] } : clusterIn(text);
+}
+
+const clusterIn = memoize((text: string): ConfiguredCluster => {
   // A file that corosync can't read names no cluster and no nodes.
   const config = recover(ConfigSyntaxError, newSection(''), () => parseCorosyncConf(text));
   const totem = sectionsOf(config, 'totem')[0];
@@ -279,7 +286,7 @@ function configuredCluster(machine: Machine): Pick<ClusterFacts, 'configured' | 
     (node) => lastValue(node, 'name') ?? lastValue(node, 'ring0_addr') ?? '',
   );
   return { configured: true, name: lastValue(totem, 'cluster_name') ?? '', nodes: nodes.sort() };
-}
+});
 
 function linkAddresses({ settings, links, nodeId: own }: CorosyncState): Record<string, string> {
   const local = Object.values(links).find((each) => each['0'])?.['0']?.localAddress;

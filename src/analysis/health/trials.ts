@@ -1,4 +1,5 @@
 /** What trials in a copy have shown, and how long that holds. */
+import { weakMemoize } from '../../kernel/memoize';
 import { entryOf, mapValues } from '../../kernel/records';
 import { haveOtherDaemons } from '../../pacemaker/executor/steady';
 import type { Translated } from '../../text/translated';
@@ -53,10 +54,24 @@ function isSame(a: unknown, b: unknown, path: string, hasCustomers: boolean): bo
     return !haveOtherDaemons(before, hasCustomers ? withoutOrders(before, after, path) : after);
   }
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
-  return Object.keys({ ...a, ...b }).every((key) => {
-    const [then, now] = [a, b].map((each) => entryOf(each as Record<string, unknown>, key));
+  if (!/^\/machines\/[^/]+\/[^/]+$/.test(path)) return haveSameFields(a, b, path, hasCustomers);
+
+  const known = comparisonsOf(b)(a);
+  const key = `${hasCustomers}${path}`;
+  if (!known.has(key)) known.set(key, haveSameFields(a, b, path, hasCustomers));
+  return known.get(key) === true;
+}
+
+/** Every update of the page asks several times, and most parts of a machine are still those of the update before. */
+const comparisonsOf = weakMemoize((_later: object) => weakMemoize((_earlier: object) => new Map<string, boolean>()));
+
+function haveSameFields(a: object, b: object, path: string, hasCustomers: boolean): boolean {
+  const isFieldSame = (key: string) => {
+    const then = entryOf(a as Record<string, unknown>, key);
+    const now = entryOf(b as Record<string, unknown>, key);
     return then === now || isSame(then, now, key === 'entries' ? path : `${path}/${key}`, hasCustomers);
-  });
+  };
+  return Object.keys(a).every(isFieldSame) && Object.keys(b).every((key) => Object.hasOwn(a, key) || isFieldSame(key));
 }
 
 /** The later processes, with the earlier record of each that has only handled orders since. */

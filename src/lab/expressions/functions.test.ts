@@ -31,6 +31,9 @@ beforeAll(async () => {
 });
 
 test.each([
+  "machines.node1.units.pcsd.active && has(machines.node1.firewall) && !('none' in machines.node1)",
+  'machines.node1 != machines.node2 && machines.node1.all(key, machines.node1[key] != null)',
+  "machines.node1.running && !machines.node1.units['nfs-server'].active",
   "same('2min', '120s') && same('PT2M', '120') && !same('2min', '2s')",
   "same('yes', 'TRUE') && same('0', 'off') && !same('yes', 'off') && !same('', 'false')",
   "same('+INFINITY', '1000000') && !same('INFINITY', '-INFINITY') && score('+50') == 50",

@@ -11,6 +11,7 @@ import { EXPRESSIONS, unknown } from '../format/mistakes';
 import { mixedArithmetic } from './arithmetic';
 import { celInput } from './cel-input';
 import { FUNCTIONS, functions } from './functions';
+import { machinesInput } from './machines-input';
 import { meter, metered, meterFunction } from './meter';
 import { ANY, type Expression, fieldPathOf, freeNames, isDeeperThan, literalOf, nodesOf } from './syntax-tree';
 
@@ -25,7 +26,9 @@ export type Predicate = (view: WorldFacts, world: World) => boolean;
 
 /** Only the named facts, because an exam evaluates its `always` after every event and the others may not be needed. */
 function bindings(view: WorldFacts, names: readonly string[]): Record<string, CelInput> {
-  return Object.fromEntries(names.map((name) => [name, celInput(view[name as keyof WorldFacts])]));
+  const inputOf = (name: keyof WorldFacts) =>
+    name === 'machines' ? machinesInput(view.machines) : celInput(view[name]);
+  return Object.fromEntries(names.map((name) => [name, inputOf(name as keyof WorldFacts)]));
 }
 
 type CelMap = Map<string, CelInput>;

@@ -29,7 +29,7 @@ export class EngineLink {
   #nextId = 1;
   /** Number of messages sent that may have changed state that needs saving. */
   actions = 0;
-  onAction: () => void = () => {};
+  onAction: (isKey: boolean) => void = () => {};
 
   constructor(port: Port) {
     this.#port = port;
@@ -53,7 +53,7 @@ export class EngineLink {
     this.#port.postMessage(message);
     if (!isUserAction(message)) return;
     this.actions++;
-    this.onAction();
+    this.onAction('notice' in message);
   }
 
   /** Subscribes to notices. Delivery starts when `begin` is called. */

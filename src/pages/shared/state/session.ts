@@ -54,6 +54,8 @@ export interface Session {
   readonly notice: string | null;
   /** Number of changes sent to the engine. The view reports how many of them have been saved. */
   readonly actions: number;
+  /** Those that the status line reports on: all but the keys of the last moment. */
+  readonly shownActions: number;
   /** Set from opening a lab's file until the world is next replaced. */
   readonly restored: RestoredWork | null;
   /** The machine whose terminal was used last. */
@@ -77,6 +79,7 @@ export const useSession = create<Session>()(() => ({
   entering: true,
   preparing: true,
   actions: 0,
+  shownActions: 0,
   restored: null,
   activeMachine: 'node1',
 }));
@@ -99,14 +102,29 @@ export const sessionActions = {
   beginPreparing: () => useSession.setState({ exam: null, preparing: true, setupProgress: undefined }),
 };
 
-/** Whether every change has been saved. */
-export const isSaved = ({ actions, view }: Session): boolean =>
-  view.saving.state === 'saved' && view.saving.actions >= actions;
+/** Whether every change on screen has been saved. */
+export const isSaved = ({ shownActions, view }: Session): boolean =>
+  view.saving.state === 'saved' && view.saving.actions >= shownActions;
+
+/**
+ * A command's output appears only once it is saved, usually well within this time. Saying "Saving" at Enter would flicker,
+ * and the output would have to wait for that frame.
+ */
+const KEY_SAVING_MS = 150;
+
+function countAction(isKey: boolean): void {
+  const { actions } = engine();
+  const show = () => useSession.setState(({ shownActions }) => ({ shownActions: Math.max(shownActions, actions) }));
+
+  useSession.setState({ actions });
+  if (isKey) setTimeout(show, KEY_SAVING_MS);
+  else show();
+}
 
 /** Keeps the session store in sync with the engine for the lifetime of the page. */
 export function connectSession(): void {
   engine().listen(receive);
-  engine().onAction = () => useSession.setState({ actions: engine().actions });
+  engine().onAction = countAction;
   engineStarted().then(
     (start) => {
       const trouble: Trouble | null =
