@@ -9,7 +9,10 @@ export interface AnnotatedLine {
 /** Attaches each note to the first line that its pattern matches. */
 export function annotate(output: string, notes: readonly Note[]): AnnotatedLine[] {
   const lines = output.split('\n');
-  const lineOf = ({ at }: Note) => lines.findIndex((line) => new LenientRegExp(at).test(line));
+  const lineOf = ({ at }: Note) => {
+    const pattern = new LenientRegExp(at);
+    return lines.findIndex((line) => pattern.test(line));
+  };
   const noteByLine = new Map(notes.map((note) => [lineOf(note), note]));
   return lines.map((text, index) => ({ text, note: noteByLine.get(index) }));
 }

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { isCommand, stepsOf } from '../../../simulation/scripts/steps';
+import { expandRanges, parseScript } from '../../../simulation/scripts/script';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useRespelled } from '../../shared/state/respelled';
@@ -15,7 +15,10 @@ interface Props {
 
 /** A chapter's commands. Each has one button per target machine, which types the command without running it. */
 export function Commands({ script, isLiteral = false }: Props) {
-  const steps = stepsOf(script).filter(isCommand);
+  const steps = parseScript(script).map((step) => ({
+    machines: expandRanges([step]).map(({ machine }) => machine),
+    command: step.command,
+  }));
   return steps.map(({ machines, command }) => (
     <Command key={`${machines} ${command}`} machines={machines} written={command} isLiteral={isLiteral} />
   ));

@@ -1,17 +1,18 @@
-import { type SyntheticEvent, useState } from 'react';
+import { lazy, Suspense, type SyntheticEvent, startTransition, useState } from 'react';
 import { isCorrectAnswer } from '../../../course/answers';
 import type { Explainer, Setting } from '../../../course/schema';
 import type { ExplainerFrames } from '../../../engine/labs/explainer-frames';
-import { stepsOf } from '../../../simulation/scripts/steps';
 import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { AnswerField, readingText } from './AnswerField';
-import { stepText } from './key-frames';
 import { courseMessages } from './messages';
 import { Player } from './Player';
 import { RunButton } from './RunButton';
 import { runScenario } from './scenario-worker';
+
+/** It needs the YAML parser, for which a chapter shouldn't wait. */
+const StepList = lazy(() => import('./StepList'));
 
 const YEAR_SECONDS = 365 * 86_400;
 
@@ -34,6 +35,7 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
   const [failure, setFailure] = useState<string | null>(null);
   const [verdict, setVerdict] = useState<{ right: boolean | null; reading: string } | null>(null);
   const [isWatching, setWatching] = useState(false);
+  const [hasSteps, setHasSteps] = useState(false);
   const { gauge, prepare, play, question } = explainer;
 
   const run = (event: SyntheticEvent) => {
@@ -66,9 +68,9 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
 
   return (
     <>
-      <details>
+      <details onToggle={() => startTransition(() => setHasSteps(true))}>
         <summary>{t.script}</summary>
-        <pre>{stepsOf(`${prepare}\n${play}`, setting.value).map((step) => `${stepText(step, t)}\n`)}</pre>
+        <Suspense>{hasSteps && <StepList script={`${prepare}\n${play}`} knob={setting.value} />}</Suspense>
       </details>
       <form onSubmit={run}>
         <fieldset disabled={isRunning || recording !== null}>
