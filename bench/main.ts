@@ -10,10 +10,17 @@ import { type Figure, printFigures, slowdownOf } from '../src/cli/bench/figure';
 import { confirmed, medians } from './confirmed';
 import { lastRelease } from './last-release';
 
-/** These take many minutes each, and run only when they are named. */
+/** These take many minutes each, and run in full only when they are named. */
 const WAITS = ['verdict', 'prompts', 'start'];
-/** So do `grading`, `hangs`, and `stacks`, which has no limit. */
-const DEFAULTS = ['page', 'library', 'correction', ...BENCH_NAMES.filter((name) => name !== 'stacks')];
+/** `start`, `grading`, `hangs`, and `stacks`, which has no limit, have no short form. */
+const DEFAULTS = [
+  'page',
+  'prompts',
+  'verdict',
+  'library',
+  'correction',
+  ...BENCH_NAMES.filter((name) => name !== 'stacks'),
+];
 /** `scrub` gives one of its slowest looks, which a single pause of the garbage collector decides. */
 const SCRUB_RUNS = 9;
 
@@ -48,7 +55,10 @@ const measureLibrary = () =>
 const only = values.only === undefined ? [] : ['--only', values.only];
 
 function compareWait(name: string): boolean {
-  return (name === 'start' || build()) && run('tools/run.mjs', 'bench/waits.ts', name, '--baseline', baseline, ...only);
+  const scope = names === DEFAULTS ? ['--short'] : only;
+  return (
+    (name === 'start' || build()) && run('tools/run.mjs', 'bench/waits.ts', name, '--baseline', baseline, ...scope)
+  );
 }
 
 function engineFigures(name: string): Figure[] {

@@ -1,5 +1,5 @@
 /*
- * `node tools/run.mjs bench/waits.ts verdict|prompts|start --baseline CHECKOUT [--only ID,…]`: measures a wait that
+ * `node tools/run.mjs bench/waits.ts verdict|prompts|start --baseline CHECKOUT [--only ID,… | --short]`: measures a wait that
  * people meet, beside a built checkout of the last release. `npm run bench -- NAME` builds both and calls this.
  */
 import { parseArgs } from 'node:util';
@@ -16,15 +16,20 @@ const WAITS = new Map([
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { baseline: { type: 'string' }, only: { type: 'string' } },
+  options: { baseline: { type: 'string' }, only: { type: 'string' }, short: { type: 'boolean', default: false } },
 });
-const { baseline, only } = values;
+const { baseline, only, short: isShort } = values;
 const compare = WAITS.get(positionals[0] ?? '');
 if (!compare || baseline === undefined) throw new Error(`Give one of ${[...WAITS.keys()].join(', ')}, and --baseline.`);
 
 const browser = await launchBrowser();
 try {
-  const figures = await compare({ browser, baseline, isChosen: (id) => only?.split(',').includes(id) ?? true });
+  const figures = await compare({
+    browser,
+    baseline,
+    isShort,
+    isChosen: (id) => only?.split(',').includes(id) ?? true,
+  });
   for (const [name, { value, limit }] of Object.entries(figures)) {
     // A figure of which nothing was measured doesn't pass.
     const isWithin = Number.isFinite(value) && value <= limit;

@@ -12,6 +12,7 @@ import { AS_QUICK, type Comparison, inNewProfile, type Limited, untilPrompt } fr
 const CHAPTERS_FOLDER = 'content/course/chapters';
 /** How many of the slowest visits are repeated at most. */
 const CONFIRMED_MAX = 4;
+const SHORT_LAB_STRIDE = 8;
 
 /** Only a chapter with commands has machines to set up. */
 function chaptersWithMachines(): string[] {
@@ -22,13 +23,26 @@ function chaptersWithMachines(): string[] {
   return readdirSync(CHAPTERS_FOLDER).flatMap((file) => (hasCommands(file) ? file.replace('.yaml', '') : []));
 }
 
+const allVisits = () => ({
+  labs: readdirSync('labs'),
+  clusters: [...CLUSTER_IDS, ...Object.keys(CHAPTERS)],
+  chapters: chaptersWithMachines(),
+});
+
+/** An even sample of the labs for their median, and of the others those with large worlds or many services. */
+const shortVisits = () => ({
+  labs: readdirSync('labs').filter((_, at) => at % SHORT_LAB_STRIDE === 0),
+  clusters: ['sites', 'nfs'],
+  chapters: ['apache', 'drbd-cluster', 'final', 'guests', 'replication'],
+});
+
 /** Polled from within, since Playwright's locators look only twice a second once they have waited a while. */
 async function untilChapterIsReady(page: Page): Promise<void> {
   const isReady = () => document.querySelector('.course-machines')?.textContent.includes('are ready');
   await page.waitForFunction(isReady, null, { polling: 20 });
 }
 
-export async function comparePrompts({ browser, baseline, isChosen }: Comparison): Promise<Limited> {
+export async function comparePrompts({ browser, baseline, isShort, isChosen }: Comparison): Promise<Limited> {
   const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
   const visit = (address: string) =>
     inNewProfile(browser, async (page) => {
@@ -50,10 +64,11 @@ export async function comparePrompts({ browser, baseline, isChosen }: Comparison
   // The browser starts up during its first visits.
   for (const each of [url, earlierUrl]) await visit(`${each}#lab=first-cluster`);
 
-  const labs = await measureAll('lab', readdirSync('labs'), (id) => existsSync(join(baseline, 'labs', id)));
+  const visits = isShort ? shortVisits() : allVisits();
+  const labs = await measureAll('lab', visits.labs, (id) => existsSync(join(baseline, 'labs', id)));
   // The last release simulates a checkpoint for up to a minute, and no limit depends on that.
-  const clusters = await measureAll('cluster', [...CLUSTER_IDS, ...Object.keys(CHAPTERS)], (id) => !(id in CHAPTERS));
-  const chapters = await measureAll('course', chaptersWithMachines(), () => false);
+  const clusters = await measureAll('cluster', visits.clusters, (id) => !(id in CHAPTERS));
+  const chapters = await measureAll('course', visits.chapters, () => false);
 
   const medianLab = median(labs.map(({ ms }) => ms));
   /** The slowest of many single visits is mostly the unluckiest, so the slowest one is replaced by its median of three. */

@@ -14,6 +14,8 @@ const READING_MS = 30_000;
 const PAUSE_MS = 3_000;
 /** Few enough to be typed while it runs. */
 const COMMANDS = 20;
+/** A light test, one with shared storage, and the longest. */
+const SHORT_LABS = ['pcs-lab', 'nfs-vdo', 'wordpress'];
 
 interface Solved {
   readonly url: string;
@@ -83,9 +85,9 @@ async function typingMeanwhile(page: Page): Promise<number> {
   return Number(median(await timeCommands(page, machine ?? '', 'pcs status', COMMANDS)).toFixed(1));
 }
 
-export async function compareVerdicts({ browser, baseline, isChosen }: Comparison): Promise<Limited> {
+export async function compareVerdicts({ browser, baseline, isShort, isChosen }: Comparison): Promise<Limited> {
   const isExercise = (lab: string) => /^exercise: ex/m.test(readFileSync(`labs/${lab}/lab.yaml`, 'utf8'));
-  const labs = readdirSync('labs').filter((id) => isChosen(id) && isExercise(id));
+  const labs = (isShort ? SHORT_LABS : readdirSync('labs')).filter((id) => isChosen(id) && isExercise(id));
   const [worlds, earlierWorlds] = await Promise.all([solve('.', labs), solve(baseline, labs)]);
   const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
   const rows: Record<'atOnce' | 'atOnceBefore' | 'afterReading' | 'enter' | 'enterBefore', number>[] = [];
