@@ -99,6 +99,10 @@ const HIDDEN_ISSUES: readonly Issue['kind'][] = [
   'initiator-shared',
 ];
 
+/** Nothing is left to find then. An issue that remains, such as a job pinned to one node, is better named. */
+const isSolvedDrill = ({ lab }: PublicView): boolean =>
+  lab?.isDrill === true && lab.exam?.passed === true && !lab.isExamOutdated && lab.sitting !== 'sealed';
+
 /** Says that something is wrong, but not what. A DRBD split brain is a cause to find, like any other. */
 function concealHealth({ health, services }: PublicView, causes: boolean): Health {
   const issues = health.issues.filter(({ kind }) => !(causes ? HIDDEN_ISSUES : NETWORK_ISSUES).includes(kind));
@@ -141,7 +145,7 @@ export function concealed(
     ...(network && {
       faults: [],
       blocks: [],
-      health: concealHealth(view, causes),
+      health: isSolvedDrill(view) ? view.health : concealHealth(view, causes),
       mechanism: concealMechanism(view.mechanism),
       account: (view.account && concealAccount(view.account)[0]) ?? null,
       accounts: {

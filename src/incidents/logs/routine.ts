@@ -15,6 +15,7 @@ const HEALTHY = [
   /Resetting MTU|pmtud: (?:Global|PMTUD link change|MTU manually)|Configur(?:ing|ed) link|Initializing trans|totemknet init|crypto_\w+\.so/,
   /Additional +logging|Starting Pacemaker|successfully (?:started|connected)|Connecting to|OCF resource agent search|Stopping pacemaker-/,
   /Setting [^:]+: \(unset\) ->|Recorded (?:new|local)|Purged \d|Removing all \S+ attributes|attribute writer|Added '\S+' to|state is now member/,
+  /^\S+ \S+ \(call \d+(?:, PID \d+)?\) exited with status 0 \(execution time /,
   /executing - rsc:|finished - rsc:.* exit-code:0 |does not have watchdog fencing|Requesting that \S+ perform|Performing key=|is now up|Changed active dir|Current ping state|Forwarding cib_|^\+{1,2} |^(?:Started|New|Removed) [Ss]ession/,
 ];
 

@@ -224,6 +224,11 @@ export const FIELDS = {
       ko: ['이 항목에는 다음 필드 가운데 정확히 하나가 있어야 합니다.', `하나만 씁니다: ${fields.join(', ')}`],
       en: ['this entry needs exactly one of these fields', `give either ${fields.join(' or ')}`],
     }),
+  misplacedCheck: (field: string) =>
+    say({
+      ko: [`${field} 필드는 checks 목록 안에 있어야 합니다.`, `checks: [{${field}: …}] 형식으로 씁니다.`],
+      en: [`${field} belongs in the list checks`, `write checks: [{${field}: …}]`],
+    }),
   comma: (rest: string) =>
     say({
       ko: [`{ } 안의 글이 쉼표에서 끊깁니다: ${rest}`, '쉼표가 든 글은 따옴표로 감쌉니다.'],
@@ -353,16 +358,10 @@ export const FIELDS = {
       ko: [`이 장애로는 ${field} 조건을 시험하지 않습니다.`, 'under에 power-off나 split 같은 장애를 추가합니다.'],
       en: [`these faults never test ${field}`, 'add a fault such as power-off or split to under'],
     }),
-  nothingToTolerate: () =>
+  nothingToTolerate: (reason: string) =>
     say({
-      ko: [
-        '이 실습은 약점을 검사하지 않으므로 tolerated는 효과가 없습니다.',
-        'tolerated를 지우거나, passMark, gradeAfterRestart, noWorse 없이 format: 8을 씁니다.',
-      ],
-      en: [
-        "this lab doesn't look for weaknesses, so tolerated has no effect",
-        'remove it, or write format: 8 without passMark, gradeAfterRestart and noWorse',
-      ],
+      ko: [`${reason} 설정에서는 약점을 따로 검사하지 않으므로 tolerated는 효과가 없습니다.`, 'tolerated를 지웁니다.'],
+      en: [`a lab with ${reason} has no trial for weaknesses, so tolerated has no effect`, 'remove tolerated'],
     }),
   latchedGuard: () =>
     say({

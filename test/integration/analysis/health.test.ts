@@ -8,6 +8,7 @@ import { concealed, withoutVerdict } from '../../../src/engine/feeds/concealment
 import { runFullTrials } from '../../../src/engine/feeds/full-trials';
 import { HealthTrials } from '../../../src/engine/feeds/health-trials';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
+import type { LabView } from '../../../src/engine/view';
 import type { Fault } from '../../../src/faults/fault';
 import { injectFault } from '../../../src/faults/inject';
 import { everydayIf } from '../../../src/kernel/test-runs';
@@ -134,6 +135,21 @@ test('a drill says that something is wrong, but not that DRBD has a split brain'
   const shown = concealed({ ...world, lab: { id: 'drill', reached: {}, locked: ['causes'] } }, view);
   expect(headlineOf(shown, 'en')).toMatchObject({ tone: 'warn', title: 'Serving, but something is wrong' });
   expect(JSON.stringify(shown)).not.toMatch(/"diverged"|"hasDiverged":true|split-brain/);
+});
+
+test('a solved drill names the issue that remains', async () => {
+  const world = await after(await practice('pair'), `${DUMMY}; pcs constraint location d avoids node2`);
+  const view = await viewOf(world);
+  const drill: World = { ...world, lab: { id: 'drill', reached: {}, locked: ['causes'] } };
+
+  const titleAfterTest = (passed: boolean, isExamOutdated = false) => {
+    const lab = { isDrill: true, exam: { passed }, isExamOutdated } as LabView;
+    return headlineOf(concealed(drill, { ...view, lab }), 'en').title;
+  };
+
+  expect(titleAfterTest(true)).toMatch(/^Serving, but .*node2/);
+  expect(titleAfterTest(false)).toBe('Serving, but something is wrong');
+  expect(titleAfterTest(true, true)).toBe('Serving, but something is wrong');
 });
 
 test('the engine tries a world once, in the background, and drops a trial that is overtaken', async () => {

@@ -367,8 +367,14 @@ export class Compiler {
   /** Where points alone decide, a trial without points would say nothing. `noWorse` looks for weaknesses itself. */
   #weaknessTrial({ tolerated = [], exam = [], passMark, gradeAfterRestart }: LabFile): Trial[] {
     if (tolerated === 'all') return [];
-    if (!this.#features.effects || passMark !== undefined || gradeAfterRestart || exam.some(({ noWorse }) => noWorse)) {
-      if (tolerated.length > 0) this.#note(['tolerated'], FIELDS.nothingToTolerate());
+
+    const ruledOutBy =
+      (gradeAfterRestart && 'gradeAfterRestart') ||
+      (passMark !== undefined && 'passMark') ||
+      (exam.some(({ noWorse }) => noWorse) && 'noWorse') ||
+      (!this.#features.effects && 'format < 8');
+    if (ruledOutBy) {
+      if (tolerated.length > 0) this.#note(['tolerated'], FIELDS.nothingToTolerate(ruledOutBy));
       return [];
     }
     const taken = exam.findIndex(({ id }) => id === WEAKNESS_TRIAL.id);

@@ -100,7 +100,10 @@ function problemsOf(issue: Issue, path: Path, source: Source, root: Schema): Pro
     const asText = issue.errors.flat().find((inner) => inner.code === 'invalid_type' && inner.expected === 'string');
     if (asText) return [source.problem(path, mistakeOf(asText, value, [], meaning))];
   }
+  const checkFields = wanted([...path, 'checks', 0], source, root).fields;
   const strange = strangers(path, source, root).map(({ key, meant }) => {
+    if (checkFields.includes(key)) return { ...FIELDS.misplacedCheck(key), ...source.place([...path, key]) };
+
     const isCutOff = meant === undefined && source.valueAt([...path, key]) === null;
     const mistake = isCutOff ? FIELDS.comma(key) : unknown('field', key, fields, meant);
     return { ...source.problem(path, mistake), ...source.place([...path, key]) };
