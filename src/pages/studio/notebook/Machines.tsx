@@ -6,6 +6,7 @@ import { readSite } from '../../../lab/format/site/read-site';
 import { useMessages, useTranslate } from '../../messages';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
+import { needsConfirmation } from '../../shared/notebook/plan-rows';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { DiskTable } from '../../student/sandbox/machines/DiskTable';
 import { type Change, changed, fieldsOf } from '../../student/sandbox/machines/description';
@@ -24,6 +25,7 @@ export function Machines() {
   const settings = useNotebook(({ exercise }) => exercise?.settings);
   const machines = useNotebook((state) => state.machines);
   const assumptions = useNotebook((state) => state.assumptions);
+  const isUnconfirmed = useNotebook(({ exercise }) => (exercise ? needsConfirmation(exercise) : false));
   const table = useRef<HTMLDetailsElement>(null);
   if (!settings) return null;
 
@@ -45,7 +47,8 @@ export function Machines() {
         {world && <p>{t.startsIn(world)}</p>}
         <SiteForm key={description} stated={description} />
       </details>
-      <details>
+      {/* A guessed setup is part of what the author confirms. */}
+      <details open={isUnconfirmed && assumptions.length > 0}>
         <summary>
           <strong>{t.setup}</strong> {assumptions.length > 0 && `(${assumptions.length})`}
         </summary>
