@@ -158,7 +158,7 @@ a database:
     - [ON shop.*, ON *.*]
 
 a redirect:
-  text: Send the visitors of /old to the new site.
+  text: Send the visitors of /old to http://new.example.com/menu for good.
   solution: |
     dnf -y install nginx
     printf 'server {\nlisten 8008;\nlocation /old {\nreturn 301 http://new.example.com/menu;\n}\n}\n' > /etc/nginx/conf.d/old.conf

@@ -18,6 +18,8 @@ const SHOWN_BY_OUTCOME =
 /** A request to the web server or to sudo shows these, wherever and however they are written. */
 const SHOWN_BY_REQUEST =
   /^file \/etc\/(sudoers(?!\S* line Defaults)|nginx\/\S+( link| line (listen|return|index|location|server|})(?!\w).*)?$)/;
+/** The key spells out its location, which can be written in several ways. */
+const LOCATION_ANSWER = /^setting nginx .*location (= )?\/\S* > return\b/;
 /** A command that students are shown gives these as plainly as a sentence does. */
 const PLAIN_VALUE = /^(volume \S+ size|user \S+ (uid|shell|home)|group \S+ gid)$/;
 const AT_BOOT = /^((firewall|mount|sysctl|selinux boolean) \S+ permanent|service \S+ enabled)$/;
@@ -57,7 +59,7 @@ export function isGiven({ subject, key, value }: Change, context: Context): bool
   // Without a cluster, no promise restarts the machines to see that a change lasts.
   if (AT_BOOT.test(key) && !context.isOlderFormat && clustersOf(world).length === 0) return true;
   if (PLAIN_VALUE.test(key) && mentions(context.shown, String(value))) return true;
-  if (SHOWN_BY_REQUEST.test(key)) return false;
+  if (SHOWN_BY_REQUEST.test(key) || LOCATION_ANSWER.test(key)) return false;
   // Students who name the initiators themselves may choose other names.
   if (/^target \S+ acl \S+$/.test(key) && !context.typed.includes('InitiatorName')) return true;
   if (resource?.class === 'stonith' && /^parameter (ip|username|password)$/.test(key)) return false;
