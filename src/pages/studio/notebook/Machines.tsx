@@ -37,6 +37,16 @@ export function Machines() {
     table.current?.querySelector('input')?.focus();
   };
 
+  const guesses = assumptions.length > 0 && (
+    <ul>
+      {assumptions.map((text) => (
+        <li key={text.en}>
+          <InlineCode text={translate(text)} />
+        </li>
+      ))}
+    </ul>
+  );
+
   return (
     <div className={styles.start}>
       <NamesQuestion onRename={openTable} onKept={() => table.current?.querySelector('summary')?.focus()} />
@@ -47,20 +57,15 @@ export function Machines() {
         {world && <p>{t.startsIn(world)}</p>}
         <SiteForm key={description} stated={description} />
       </details>
-      {/* A guessed setup is part of what the author confirms. */}
-      <details open={isUnconfirmed && assumptions.length > 0}>
+      <details>
         <summary>
           <strong>{t.setup}</strong> {assumptions.length > 0 && `(${assumptions.length})`}
         </summary>
-        <ul>
-          {assumptions.map((text) => (
-            <li key={text.en}>
-              <InlineCode text={translate(text)} />
-            </li>
-          ))}
-        </ul>
+        {!isUnconfirmed && guesses}
         <SetupForm key={before} stated={before} />
       </details>
+      {/* A guessed setup is part of what the author confirms, so it isn't folded away until then. */}
+      {isUnconfirmed && guesses}
     </div>
   );
 }
