@@ -217,6 +217,8 @@ test('the plan marks what undoes a step in a cluster', SLOW, async () => {
     'pcs constraint location job prefers oak',
     'pcs resource defaults update resource-stickiness=0',
     'pcs resource delete job',
+    'pcs resource create first ocf:pacemaker:Dummy --group pair',
+    'pcs resource create second ocf:pacemaker:Dummy --group pair',
   ]);
 
   expect(undone).toEqual([

@@ -22,9 +22,15 @@ function changesBy(step: ExerciseStep, before: World, after: World): Change[] {
     .filter(({ from, to }) => from !== to);
 }
 
+/** A list that only grows, such as a group's members, keeps what the earlier step gave. */
+function keepsAll({ from, to }: Change): boolean {
+  const itemsOf = (value?: Value) => String(value).split(/[\s,]+/);
+  return itemsOf(from).every((item) => itemsOf(to).includes(item));
+}
+
 /** Replacing a value that the earlier step didn't give, such as a package's default, reverses nothing. */
 const reverses = (later: Change, { from, to, step }: Change) =>
-  later.to === from || (typeof to === 'string' && isMentioned(step.text, to));
+  later.to === from || (typeof to === 'string' && isMentioned(step.text, to) && !keepsAll(later));
 
 /** From a step's index to that of the earliest step whose change it undoes or replaces. */
 export function reversalsIn(
