@@ -152,3 +152,12 @@ test('a long chapter asks for a command within its text, and only there', async 
   await expect(question).toContainText('Correct.', { timeout: 60_000 });
   await expect(page.locator('[data-command-question]')).toHaveCount(1);
 });
+
+test("an explainer's steps load when they are unfolded", async ({ page }) => {
+  await page.goto('./#course=first-cluster');
+  const steps = page.locator('.course details', { hasText: 'Show the steps' }).first();
+
+  await steps.locator('summary').click();
+
+  await expect(steps.locator('pre')).toContainText('node1');
+});
