@@ -57,7 +57,7 @@ const en = {
     split: 'One by one',
     undecided: (number: number) => `First choose how step ${number} writes its file.`,
     confirm: 'Confirm the plan',
-    review: 'Review the plan',
+    review: 'Check the plan',
   },
   ask: {
     run: 'Should the reader do this?',
