@@ -226,3 +226,17 @@ test('the plan marks what undoes a step in a cluster', SLOW, async () => {
     [4, 1],
   ]);
 });
+
+test('a goal about the membership names every member', SLOW, async () => {
+  const text = [
+    'The cluster is running on web1 (10.3.3.1), web2 (10.3.3.2) and web3 (10.3.3.3), with fencing disabled.',
+    '    [root@web3 ~]# pcs cluster stop',
+    '    [root@web1 ~]# corosync-quorumtool -s > /root/quorum.txt',
+    '    [root@web3 ~]# pcs cluster start',
+  ].join('\n\n');
+  const { importer } = await opened(text);
+
+  const { files } = await importer.build();
+
+  expect(files['lab.yaml']).toContain('The cluster is down to web1, web2.');
+});

@@ -64,8 +64,10 @@ export function* clusterEffects(context: Context): Effects {
   const subject = `machines${celMember(witness)}.cluster`;
 
   const isWhole = members.length === cluster.nodes.length;
+  // The goal may ask only one of them, but speaks of them all.
+  const all = members.join(', ');
   for (const member of members)
-    yield shownBy('purpose', 'cluster', member, `test $(crm_node -p | wc -w) = ${members.length}`, (all) => ({
+    yield shownBy('purpose', 'cluster', member, `test $(crm_node -p | wc -w) = ${members.length}`, () => ({
       ko: isWhole ? `다음 노드가 하나의 클러스터를 이룹니다: ${all}` : `클러스터에 다음 노드만 남아 있습니다: ${all}`,
       en: isWhole ? `These nodes form one cluster: ${all}.` : `The cluster is down to ${all}.`,
     }));
