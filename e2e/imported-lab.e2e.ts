@@ -121,9 +121,9 @@ test('big and endless labs are refused or stopped, and the work stays', async ({
   await refused(/backtracking limit/);
 
   // No known command hangs the engine, so the test does. Only the page's watchdog can end that.
-  await openLabLink(page, { ...small, 'before.sh': 'node1# while true; do sleep 0.002; done' });
-  await expect(page.locator('.lab-overlay')).toContainText('Setting up');
   for (const worker of page.workers()) await worker.evaluate('setTimeout(() => { for (;;); })');
+  await openLabLink(page, small);
+  await expect(page.locator('.lab-overlay')).toContainText('Setting up');
   await page.getByRole('button', { name: 'Stop the lab' }).click();
   await refused(/was stopped/);
   await student.focusTerminal('node1');

@@ -3,8 +3,8 @@ import { sessionActions, useSession } from '../../shared/state/session';
 import { clearUrlFragment, isImported, useImportState } from './import-state';
 
 /**
- * The last resort against an imported lab that hangs the engine. The engine limits a lab's commands step by step, but a
- * single step can run forever (grep with a backtracking pattern), and then only the page can stop it. The watchdog
+ * The last resort against an imported lab that hangs the engine. The engine limits a lab's commands step by step, but
+ * if a bug makes a single step run forever, only the page can stop it. The watchdog
  * counts ticks rather than elapsed time, so that a laptop's sleep doesn't trigger it.
  */
 
