@@ -47,7 +47,7 @@ test.each<[string, string, RegExp, number?]>([
   [TOP, `${TOP}\nfaults: [{unplug: node1 eth9}]`, /eth9/],
   [TOP, `${TOP}\nsymptoms: [{at: end, machine: node1, run: hostname, shows: '('}]`, /regular expression/],
   [TOP, `${TOP}\nsymptoms: [{at: start, machine: node1, run: hostname, shows: web1}]`, /isn't in what is printed/],
-  [TOP, `${TOP}\ngradeAfterRestart: true\ntolerated: [standby]`, /with gradeAfterRestart .* → remove tolerated/],
+  ['tolerated: all', 'gradeAfterRestart: true\ntolerated: [standby]', /with gradeAfterRestart .* → remove tolerated/],
   ['id: name', 'id: name\n    state: {node1: {hostname: web1}}', /state belongs in the list checks/],
   ['    checks:', '    cheks:', /no field cheks → write checks/],
   ['id: name', 'id: name\n    level: requierd', /write required/],
