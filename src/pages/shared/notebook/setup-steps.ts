@@ -10,7 +10,7 @@ export function asSetup({ before = '' }: Settings, results: readonly (StepResult
   const script = results.flatMap((result) => result?.script ?? []).join('\n');
   return [
     { kind: 'reading', steps, reading: { action: 'show' } },
-    // Machines that were guessed anew from the remaining steps could lack what these need.
+    // Machines that were guessed again from the remaining steps could lack what these need.
     { kind: 'settings', settings: { before: `${before.trim()}\n\n${script}\n`.trimStart(), guessed: undefined } },
   ];
 }
