@@ -1,13 +1,20 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { JSONReport, JSONReportSpec, JSONReportSuite } from '@playwright/test/reporter';
 import type { Execution, Tally } from './check';
-import { byExitStatus } from './runner';
+
+const NO_TESTS: Tally = { passed: 0, failed: 1, notes: ['no test was reported'] };
+
+const isEmpty = ({ passed, failed, flaky = [], skipped = [] }: Tally) =>
+  passed + failed + flaky.length + skipped.length === 0;
 
 /** Judges a test runner by the report that it has written to a file. */
 function byReport<Report>(file: string, tallyOf: (report: Report) => Tally) {
   return (execution: Execution): Tally => {
-    if (!existsSync(file)) return byExitStatus(execution);
+    if (!existsSync(file)) return NO_TESTS;
+
     const tally = tallyOf(JSON.parse(readFileSync(file, 'utf8')));
+    if (isEmpty(tally)) return NO_TESTS;
+
     // A test runner can fail without a failed test, for example on an unhandled rejection.
     return { ...tally, failed: Math.max(tally.failed, execution.succeeded ? 0 : 1) };
   };

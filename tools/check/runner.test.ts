@@ -38,6 +38,16 @@ test('a failed command counts as a failure, whatever its report says', async () 
   expect(text.split('\n').slice(-3)).toEqual(['FAILED: crashed', 'FAILED: missing', '6 passed, 2 failed']);
 });
 
+test('a test runner that has found no test, or has written no report, fails', async () => {
+  const text = await summaryOf(
+    passing('empty', { judge: byVitestReport(report('empty', { passed: 0, failed: 0, skipped: [] })) }),
+    passing('silent', { judge: byVitestReport(join(folder, 'unwritten')) }),
+    passing('skipping', { judge: byVitestReport(report('skipping', { passed: 0, failed: 0, skipped: ['one'] })) }),
+  );
+
+  expect(text.split('\n').slice(-3)).toEqual(['FAILED: empty', 'FAILED: silent', '0 passed, 2 failed']);
+});
+
 test('a browser test that passes on its retry is named as flaky and not counted as passed', async () => {
   const spec = (title: string, line: number, status: string, ...durations: number[]) => ({
     title,
