@@ -20,6 +20,7 @@ const PROJECT = {
   'dist/assets/one-12345678.js': '',
   'dist/assets/two-1234-678.js': '',
   'dist/assets/Manual-12345678.js': '',
+  'dist/assets/student-guides-12345678.js': '',
 };
 
 let root: string;
@@ -102,15 +103,16 @@ test('editing a lab or the manual repeats only the checks that may have read it'
 });
 
 test.each([
-  ['docs/README.md', 'changed', ['manual']],
+  ['docs/README.md', 'changed', ['manual', 'search']],
   ['labs/two/en.md', 'new', ['two']],
   ['labs/one/solution.sh', 'new', ['one', 'two']],
-  ['labs/one/lab.yaml', lab('one', 'title: Another title'), ['one', 'two', 'manual']],
+  ['labs/one/lab.yaml', lab('one', 'title: Another title'), ['one', 'two', 'manual', 'search']],
 ])('a browser test depends on %s if it downloaded something made from it', async (path, text, repeated) => {
   const checks = [
     reading('one', 'dist/assets/one-12345678.js'),
     reading('two', 'dist/assets/two-1234-678.js'),
     reading('manual', 'dist/assets/Manual-12345678.js'),
+    reading('search', 'dist/assets/student-guides-12345678.js'),
   ];
   await run(checks);
 

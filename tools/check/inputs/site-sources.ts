@@ -5,7 +5,8 @@ import { listFolder } from '../../folders';
 /** Stands for the labs' titles and other summaries, which every page has. */
 export const LAB_LIST = 'virtual:labs';
 
-const MANUAL = 'Manual';
+/** The search loads the students' guides without the rest of the manual. */
+const MANUAL_CHUNKS = ['Manual', 'student-guides'];
 const EVERYTHING = ['labs/', 'docs/'];
 
 /** `world-preview-lvm-1a2b3c4d.json` and `lvm-Dmd7LUVh.js` both give `lvm`. */
@@ -37,13 +38,13 @@ export function siteSources(root: string, reads: readonly string[]): string[] {
   const labs = listFolder(join(root, 'labs'));
 
   // If the build names its chunks differently one day, too much is repeated rather than too little.
-  if (![MANUAL, ...labs].every((name) => chunks.has(name))) return EVERYTHING;
+  if (![...MANUAL_CHUNKS, ...labs].every((name) => chunks.has(name))) return EVERYTHING;
   if (built.some((path) => !path.startsWith('dist/') || path.endsWith('/'))) return EVERYTHING;
 
   const subjects = new Set(built.map(subjectOf));
   return [
     LAB_LIST,
-    ...(subjects.has(MANUAL) ? ['docs/'] : []),
+    ...(MANUAL_CHUNKS.some((name) => subjects.has(name)) ? ['docs/'] : []),
     ...labs.filter((id) => subjects.has(id)).flatMap((id) => foldersOf(root, id)),
   ];
 }
