@@ -45,7 +45,7 @@ export function chosenPort({ model, world }: Inquiry, { subject, key }: Effect):
   return undefined;
 }
 
-/** The cure puts a thing to use that a line has made, and that does nothing by itself. */
+/** Finds the line that created a backstore or an ACL role which only the cure uses, such as a backstore that never became a LUN. */
 export function unusedThing({ model, world }: Inquiry, step: Line): Origin | undefined {
   for (const [at, played] of model.attempts.entries()) {
     const later = model.attempts.slice(at + 1);
