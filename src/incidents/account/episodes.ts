@@ -3,6 +3,7 @@
 import { between, byTime, NEVER } from '../evidence/source';
 import { beginningOf, isAttempted, type StoryEvent } from '../story/events';
 import type { Outage } from './outage';
+import type { SplitBrain } from './split-brains';
 import type { Statement } from './statement';
 
 export interface Episode {
@@ -64,6 +65,7 @@ function extentOf(event: StoryEvent): [from: number, to: number] | null {
 export function episodesOf(
   all: readonly StoryEvent[],
   outages: readonly Outage[],
+  splitBrains: readonly SplitBrain[],
   isService: (resource: string) => boolean,
 ): Episode[] {
   // A failed stop gets the node fenced, whatever the resource.
@@ -80,7 +82,23 @@ export function episodesOf(
     ),
     ...grouped(ofDevices, []),
   ];
-  return episodes.sort((a, b) => b.impact - a.impact || a.time - b.time);
+  return splitBrains.reduce(joinedBy, episodes).sort((a, b) => b.impact - a.impact || a.time - b.time);
+}
+
+export const eventsOf = ({ cause, events }: Episode): readonly StoryEvent[] => (cause ? [cause, ...events] : events);
+
+/** Joins the recovery from a split brain to the loss that began it. Whatever happened between them stays apart. */
+function joinedBy(episodes: Episode[], { loss, finding }: SplitBrain): Episode[] {
+  const split = episodes.find((episode) => eventsOf(episode).includes(loss));
+  const recovery = episodes.find((episode) => eventsOf(episode).includes(finding));
+  if (!split || !recovery || split === recovery) return episodes;
+  // Another trouble was under way when the sides met, and keeps its own cause.
+  if (recovery.cause && isOrigin(recovery.cause)) return episodes;
+
+  const outages = [...split.outages, ...recovery.outages];
+  const events = [...new Set([...split.events, ...eventsOf(recovery)])].sort(byTime);
+  const joined = { ...split, outages, events, impact: impactOf(outages, events) };
+  return [...episodes.filter((episode) => episode !== split && episode !== recovery), joined];
 }
 
 function grouped(events: readonly StoryEvent[], outages: readonly Outage[]): Episode[] {

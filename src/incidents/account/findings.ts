@@ -19,6 +19,8 @@ import { EXCERPT_LINES_MAX, lineAccount } from './line-account';
 import { beginsWithNodeAway, lossBefore } from './member-lists';
 import type { Outage } from './outage';
 import { availabilityOf, serviceTest } from './outages';
+import { missingFencing } from './split-brain-text';
+import { splitBrainsOf } from './split-brains';
 import { fallback, type Statement, statement } from './statement';
 import type { Findings } from './summary';
 import { brokenConnections, brokenDevices, missingQuorum, openFailures } from './unresolved';
@@ -129,21 +131,23 @@ export function findingsOf(
   const agentOf = (resource: string) =>
     last?.cluster.instancesOf(resource).find((each) => each.kind === 'primitive')?.agent.type;
   const lasting = [...ofKind(events, 'failure'), ...(pasted?.undated ?? [])].filter((each) => !hasStartedSince(each));
+  const splitBrains = splitBrainsOf(events, gathered.runs, facts);
   return {
     events,
+    splitBrains,
     isWatched,
     lastTime: end,
     status: pasted && { ...pasted, isAlone: gathered.events.length === 0 },
     showsOutages,
     isExcerpt,
     runs: gathered.runs,
-    ...lineAccount(reading, { events, runs: gathered.runs }, mask, mask),
+    ...lineAccount(reading, { events, runs: gathered.runs, splitBrains }, mask, mask),
     isFromLogs,
     durationsOf: (episode) => durationsOf(episode, gathered.runs, facts),
     lossBefore: (fencing) => lossBefore(fencing, facts),
     undated: status?.pasted?.undated ?? [],
     outages,
-    episodes: episodesOf(events, outages, isService).map((episode) => withDoubt(episode, facts)),
+    episodes: episodesOf(events, outages, splitBrains, isService).map((episode) => withDoubt(episode, facts)),
     isService,
     calm:
       !showsOutages ||
@@ -159,6 +163,7 @@ export function findingsOf(
       ...final.wrong,
       ...(isFromLogs ? [...missingQuorum(facts), ...openFailures(events, gathered.runs, facts)] : []),
       ...usualCauses(lasting, agentOf),
+      ...missingFencing(splitBrains, events),
       ...brokenDevices(events),
       ...brokenConnections(events),
     ],

@@ -20,6 +20,7 @@ import { otherLines } from './other-lines';
 import { endAndLead, QUOTED_MAX, quotedLines } from './quoted-lines';
 import { reformingsIn } from './reforming';
 import { schedulerStatus } from './scheduler-status';
+import type { SplitBrain } from './split-brains';
 import { type Statement, statement } from './statement';
 import { untimedAccount } from './untimed';
 
@@ -47,12 +48,16 @@ const SELECTIONS = {
   full: { unusual: ['unusual'], ordinary: [] },
 } as const satisfies Record<string, Record<string, readonly LineClass[]>>;
 
-type Happenings = { readonly events: readonly StoryEvent[]; readonly runs: readonly Run[] };
+type Happenings = {
+  readonly events: readonly StoryEvent[];
+  readonly runs: readonly Run[];
+  readonly splitBrains: readonly SplitBrain[];
+};
 
 /** `quote` masks what agents printed, and `quoteLine` whole lines. */
 export function lineAccount(reading: Reading, happenings: Happenings, quote: Quote, quoteLine: Quote): LineAccount {
   const { facts } = reading;
-  const { events, runs } = happenings;
+  const { events, runs, splitBrains } = happenings;
   const { given, timeless, excerpt, isShort } = linesToTell(reading, events);
   const hasTrouble = events.some(isTrouble);
 
@@ -88,6 +93,7 @@ export function lineAccount(reading: Reading, happenings: Happenings, quote: Quo
   const shownStatus = hasTrouble && status.length > STATUS_MAX ? [] : abridged(status, STATUS_MAX);
   // If the timed lines were classified, `gravest` has the unrecognised ones, so their own section only counts them.
   const quoteExamples = given.length > timeless.length ? null : quoteLine;
+  const understood = new Set([...explained, ...splitBrains.flatMap(({ sources }) => sources)]);
 
   return {
     isGravestFirst: opening !== null || topGravity(grave) >= topGravity(troubles),
@@ -102,7 +108,7 @@ export function lineAccount(reading: Reading, happenings: Happenings, quote: Quo
       ...shownStatus,
       ...quotedLines(linesOf(SELECTIONS[fullness].ordinary), quoteLine),
     ],
-    unrecognised: unrecognisedLines(facts, events, quoteExamples, explained),
+    unrecognised: unrecognisedLines(facts, events, quoteExamples, understood),
     next: needsClusterLog ? [statement(({ language }) => lineMessages[language].fetchCluster)] : next,
   };
 }

@@ -151,6 +151,18 @@ const en = {
   noQuorumDevice: (nodes: string) =>
     `${nodes} could not reach the quorum device, and it isn’t known whether that has ended; "pcs quorum device status" shows it.`,
   nothingWrong: 'Quorate recognised no remaining problem in these files. That doesn’t show that there is none.',
+  nothingBeyondReview: 'See the configuration review below. Quorate recognised no other problem, but there may be one.',
+  unknownBeyondReview:
+    'See the configuration review below. These files are not enough to tell whether another problem remains.',
+  splitBrain: {
+    started: (name: string, node: string, time: string, lost: string) =>
+      `${name} started on ${node} at ${time}, while ${lost} was out of contact.`,
+    proven: (duration: string, time: string) =>
+      `This was a split brain: it ran on both nodes ${duration} before the cluster noticed at ${time}.`,
+    possible: 'This may have been a split brain, but these files don’t show whether it kept running on both nodes.',
+    unfenced: (node: string) =>
+      `The cluster took over from ${node}, and these files show no successful fencing then or since. Check stonith-enabled and the fence devices.`,
+  },
   evidence: 'Evidence',
   notes: 'Notes',
   title: (cluster: string) => `Incident report${cluster && `: ${cluster}`}`,
@@ -302,6 +314,18 @@ const ko: typeof en = {
   noQuorumDevice: (nodes) =>
     `${nodes} 노드가 쿼럼 장치에 연결하지 못했고, 다시 연결되었는지는 알 수 없습니다. "pcs quorum device status" 명령으로 확인하십시오.`,
   nothingWrong: 'Quorate가 이 파일에서 찾아낸 남은 문제는 없습니다. 문제가 없다는 뜻은 아닙니다.',
+  nothingBeyondReview:
+    '아래의 구성 검토를 확인하십시오. 그 밖에 Quorate가 찾아낸 문제는 없지만, 문제가 더 있을 수 있습니다.',
+  unknownBeyondReview: '아래의 구성 검토를 확인하십시오. 다른 문제가 남아 있는지는 이 파일만으로 알 수 없습니다.',
+  splitBrain: {
+    started: (name, node, time, lost) =>
+      `${lost} 노드와 연락이 끊긴 상태에서 ${time}에 ${name} 리소스가 ${node}에서 시작되었습니다.`,
+    proven: (duration, time) =>
+      `클러스터가 ${time}에 발견하기까지 ${duration} 동안 두 노드에서 동시에 실행된 스플릿 브레인입니다.`,
+    possible: '스플릿 브레인이었을 수 있지만, 두 노드에서 계속 실행되었는지는 이 파일로 알 수 없습니다.',
+    unfenced: (node) =>
+      `클러스터가 ${node} 노드의 리소스를 넘겨받았지만, 그때나 그 뒤에 펜싱이 성공한 기록은 이 파일에 없습니다. stonith-enabled 속성과 펜스 장치를 확인하십시오.`,
+  },
   evidence: '근거',
   notes: '참고',
   title: (cluster) => `장애 보고서${cluster && `: ${cluster}`}`,

@@ -45,7 +45,14 @@ export function statement(words: (words: Words) => string, sources: readonly Sou
 
 /** An excerpt's summary moves these behind what it does show. `unknownEnd` comes after that anyway. */
 const UNKNOWNS = ['unknownOutage', 'unknownCause', 'unknownResponse'] as const;
-export type Fallback = (typeof UNKNOWNS)[number] | 'unknownEnd' | 'noOutage' | 'noResponse' | 'nothingWrong';
+export type Fallback =
+  | (typeof UNKNOWNS)[number]
+  | 'unknownEnd'
+  | 'noOutage'
+  | 'noResponse'
+  | 'nothingWrong'
+  | 'nothingBeyondReview'
+  | 'unknownBeyondReview';
 
 /** What a section says when it has nothing else to tell. */
 export const fallback = (key: Fallback): Statement => ({

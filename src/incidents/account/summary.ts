@@ -4,11 +4,13 @@ import { groupBy } from '../../kernel/group';
 import { inBoth, type Translated } from '../../text/translated';
 import { beginningOf, type FencingEvent, ofKind, type StoryEvent } from '../story/events';
 import { adviser, causeIn } from './causes';
-import type { Episode } from './episodes';
+import { type Episode, eventsOf } from './episodes';
 import type { FinalState } from './final-state';
 import type { LineAccount } from './line-account';
 import { accountMessages } from './messages';
 import { outageStatements } from './outage-text';
+import { splitBrainStatement } from './split-brain-text';
+import type { SplitBrain } from './split-brains';
 import { CITATIONS_MAX, type Fallback, fallback, type Statement, statement } from './statement';
 
 export interface Section {
@@ -23,6 +25,7 @@ export interface Findings extends FinalState, LineAccount {
   /** The gravest first. */
   readonly episodes: readonly Episode[];
   readonly events: readonly StoryEvent[];
+  readonly splitBrains: readonly SplitBrain[];
   /** What stands for the outages where there is no episode. */
   readonly calm: Statement;
   /** The pasted status that gives the final state. If it `isAlone`, all events are its own, and nothing links them. */
@@ -139,6 +142,13 @@ function isOpenEnded(findings: Findings): boolean {
   return hasDoubt && !findings.isWatched(events.at(-1)?.time ?? 0);
 }
 
+/** What "Still wrong" says if it lists nothing. A finding of the review is a remaining problem too. */
+function closingRemark(findings: Findings): Fallback {
+  const isUnknown = findings.status?.isPartial ?? isOpenEnded(findings);
+  if (findings.review.length > 0) return isUnknown ? 'unknownBeyondReview' : 'nothingBeyondReview';
+  return isUnknown ? 'unknownEnd' : 'nothingWrong';
+}
+
 export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[] {
   const { isService, episodes, events, calm, end, wrong, review, status } = findings;
   const section = (
@@ -165,6 +175,10 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     });
   const orElse = (statements: readonly Statement[], key: Fallback) =>
     statements.length > 0 ? statements : [fallback(key)];
+  const splitBrainsIn = (episode: Episode) =>
+    findings.splitBrains
+      .filter(({ loss, start }) => isService(start.resource) && eventsOf(episode).includes(loss))
+      .map((split) => splitBrainStatement(split, clock));
   const full = episodes.slice(0, EPISODES_MAX);
   const inFull = (episode: Episode, at: number) => {
     const { time, outages, cause, events: own } = episode;
@@ -206,6 +220,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
             'unknownCause',
           ),
           ...cut(told(chain.sort(inChainOrder))),
+          ...cut(splitBrainsIn(episode)),
         ],
         heading,
       ),
@@ -218,10 +233,12 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       ...section('durations', findings.durationsOf(episode), heading),
     ];
   };
-  const inBrief = ({ time, outages, cause, events: own }: Episode): Statement => {
+  const inBrief = (episode: Episode): Statement => {
+    const { time, outages, cause, events: own } = episode;
     const fenced = own.filter((event) => event.kind === 'fencing' && event.outcome === 'done');
     const parts = [
       ...told([...(cause ? [cause] : []), ...fenced.slice(0, 1)]),
+      ...splitBrainsIn(episode).slice(0, 1),
       ...outageStatements(outages, clock).slice(0, 1),
     ];
     const all = parts.length > 0 ? parts : told(own.slice(0, 1));
@@ -275,9 +292,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     ),
     ...section(
       'wrong',
-      findings.isFromLogs || end.length + wrong.length > 0
-        ? orElse(advised(wrong), (status?.isPartial ?? isOpenEnded(findings)) ? 'unknownEnd' : 'nothingWrong')
-        : [],
+      findings.isFromLogs || end.length + wrong.length > 0 ? orElse(advised(wrong), closingRemark(findings)) : [],
     ),
     ...section('unrecognised', findings.unrecognised),
     ...section('next', findings.next),

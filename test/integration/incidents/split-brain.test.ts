@@ -1,0 +1,100 @@
+/** A resource that is active twice is traced to a loss of contact only as far as the files show it. */
+
+import { expect, test } from 'vitest';
+import { given } from '../reports';
+import { log, storyOf, summaryOf } from './written-logs';
+
+const ran = (time: number, task: string, node: string, resource = 'web', result = 'ok') =>
+  `${time} pacemaker-controld Result of ${task} operation for ${resource} on ${node}: ${result}`;
+
+const foundTwice = (time: number, resource: string) =>
+  `${time} pacemaker-schedulerd ocf resource ${resource} might be active on 2 nodes (attempting recovery)`;
+
+function side(node: string, peer: string, backAt: number, own: string[]) {
+  const rows = [
+    '0 pacemaker-controld State transition S_TRANSITION_ENGINE -> S_IDLE',
+    '97 corosync [TOTEM ] A processor failed, forming new configuration: token timed out (3000ms)',
+    `100 pacemaker-controld Node ${peer} state is now lost`,
+    `${backAt} pacemaker-controld Node ${peer} state is now member`,
+    ...own,
+  ];
+  return log(node, rows.sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10)).join('\n'));
+}
+
+/** The logs of a split in which b takes web over from a. */
+function split({ onA = [] as string[], onB = [] as string[], startAt = 102, backAt = 400 } = {}) {
+  return [
+    side('a', 'b', backAt, [ran(1, 'start', 'a'), ran(401, 'stop', 'a'), ran(403, 'start', 'a'), ...onA]),
+    side('b', 'a', backAt, [ran(startAt, 'start', 'b'), foundTwice(401, 'web'), ran(401, 'stop', 'b'), ...onB]),
+  ] as const;
+}
+
+async function firstCauses(files: ReturnType<typeof split>) {
+  const { summary } = await storyOf(...files);
+  return summary.filter(({ topic }) => topic === 'cause').map(({ statements }) => statements[0]?.text.en);
+}
+
+test('a healed split brain is one incident that begins with the loss of contact', async () => {
+  const files = split({ onB: [ran(102, 'start', 'b', 'fence-a'), foundTwice(401, 'fence-a')] });
+  expect(await firstCauses(files)).toEqual([expect.stringContaining('lost contact')]);
+
+  const summary = await summaryOf(...files);
+  expect(summary).toContain('web started on b at 10:01:42, while a was out of contact. This was a split brain');
+  expect(summary).toContain('on both nodes for at least 4 min 58 s before the cluster noticed at 10:06:41');
+  expect(summary).toContain('Check stonith-enabled');
+});
+
+test('the log of one side does not prove that it ran on both', async () => {
+  const summary = await summaryOf(split()[1]);
+  expect(summary).toContain('may have been a split brain');
+  expect(summary).not.toContain('ran on both');
+});
+
+test('an unrelated failure during the split stays an incident of its own', async () => {
+  const onB = [
+    ran(250, 'monitor', 'b', 'db', 'not running'),
+    ran(251, 'stop', 'b', 'db'),
+    ran(252, 'start', 'b', 'db'),
+  ];
+  expect(await firstCauses(split({ onB }))).toEqual([
+    expect.stringContaining('lost contact'),
+    expect.stringContaining('db'),
+  ]);
+});
+
+test.each([
+  ['the lost node stopped the resource', { onA: [ran(101, 'stop', 'a')] }],
+  ['the lost node booted', { onA: ['300 kernel Linux version 5.14.0'] }],
+  [
+    'the lost node was fenced',
+    { onB: ["101 pacemaker-fenced Operation 'reboot' targeting a by b for pacemaker-controld.7@b: OK (complete)"] },
+  ],
+  ['the node had long been back', { backAt: 150 }],
+  ['the start came before the loss', { startAt: 50 }],
+  ['the start came after the return', { backAt: 350, startAt: 360 }],
+])('the finding is not traced to the loss if %s', async (_, changes) => {
+  const files = split(changes);
+  expect(await firstCauses(files)).toHaveLength(2);
+  expect(await summaryOf(...files)).not.toContain('split brain');
+});
+
+test('"Still wrong" refers to the findings of the review', async () => {
+  const cib = `<cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1" dc-uuid="1">
+    <configuration>
+      <crm_config>
+        <cluster_property_set id="options"><nvpair id="off" name="stonith-enabled" value="false"/></cluster_property_set>
+      </crm_config>
+      <nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes>
+      <resources/>
+      <constraints/>
+    </configuration>
+    <status>
+      <node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member"/>
+      <node_state id="2" uname="b" in_ccm="true" crmd="online" join="member" expected="member"/>
+    </status>
+  </cib>`;
+
+  const summary = await summaryOf(given('cib.xml', cib));
+  expect(summary).toMatch(/See the configuration review below.*\nstonith-enabled is false/);
+  expect(summary).not.toContain('no remaining problem');
+});
