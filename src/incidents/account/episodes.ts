@@ -92,8 +92,11 @@ function joinedBy(episodes: Episode[], { loss, finding }: SplitBrain): Episode[]
   const split = episodes.find((episode) => eventsOf(episode).includes(loss));
   const recovery = episodes.find((episode) => eventsOf(episode).includes(finding));
   if (!split || !recovery || split === recovery) return episodes;
-  // Another trouble was under way when the sides met, and keeps its own cause.
-  if (recovery.cause && isOrigin(recovery.cause)) return episodes;
+
+  // Another trouble at the time of the recovery keeps its own cause. But a node that was stalled sees the same split only then.
+  const { cause } = recovery;
+  const isLateView = cause?.kind === 'node' && cause.seenBy === loss.node && cause.time <= finding.time;
+  if (cause && isOrigin(cause) && !isLateView) return episodes;
 
   const outages = [...split.outages, ...recovery.outages];
   const events = [...new Set([...split.events, ...eventsOf(recovery)])].sort(byTime);
