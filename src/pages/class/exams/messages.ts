@@ -61,7 +61,7 @@ const en = {
     hide: 'Hide full results',
     about: 'Students whose sitting has ended can then see what was wrong, including the cause that they had to repair.',
     aboutHiding: 'Students can then no longer open their full results.',
-    stillOpen: 'The exam is not over for everybody.',
+    stillOpen: 'The exam is still open, or a sitting is in progress.',
   },
   allow: {
     title: 'Allow a new sitting',
@@ -140,7 +140,7 @@ const ko: typeof en = {
     hide: '상세 결과 숨기기',
     about: '응시를 마친 학생이 틀린 부분과 고장의 원인을 볼 수 있게 됩니다.',
     aboutHiding: '학생이 더 이상 상세 결과를 열 수 없게 됩니다.',
-    stillOpen: '아직 시험이 모두 끝나지 않았습니다.',
+    stillOpen: '시험이 아직 마감되지 않았거나 응시 중인 학생이 있습니다.',
   },
   allow: {
     title: '새 응시 허용',
