@@ -36,6 +36,8 @@ const PAGE_GROUPS: readonly Group[] = [
   // Without groups, the end of a lab arrives in fifty small files.
   ['progress', NEXT_STEP, RESULT],
   ['next-step', NEXT_STEP],
+  // Or a chapter would wait for the whole result, and for the topology that it imports.
+  ['shared', ['src/pages/student/course/CoursePanel.tsx'], RESULT],
   ['result', RESULT],
 ];
 

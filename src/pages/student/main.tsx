@@ -58,7 +58,7 @@ beforeReload(
 async function start(): Promise<void> {
   await messagesLoaded;
   // A linked chapter downloads while the engine starts.
-  if (new URLSearchParams(location.hash.slice(1)).has('course')) preloadCoursePanel();
+  if (new URLSearchParams(location.hash.slice(1)).has('course')) void preloadCoursePanel();
   // First, so that the terminal of the activity that has ended doesn't take the kept keys.
   startOnFirstMachine();
   syncTerminals();

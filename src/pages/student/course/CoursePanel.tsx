@@ -11,6 +11,8 @@ import { cancelScenarios } from './scenario-worker';
 import './course.css';
 import './chapter-text.css';
 
+export { chaptersSettled } from './route';
+
 const ErrataPage = lazy(() => import('../errata/ErrataPage'));
 
 export default function CoursePanel() {

@@ -12,7 +12,7 @@ import { PlayerTopology } from './PlayerTopology';
 const FRAME_MS = { min: 400, max: 1300 };
 
 /** Plays a recorded scenario in the topology, with a log of the events so far. */
-export function Player({ recording, onEnd }: { recording: ExplainerFrames; onEnd: () => void }) {
+export default function Player({ recording, onEnd }: { recording: ExplainerFrames; onEnd: () => void }) {
   const t = useMessages(courseMessages);
   const frames = useMemo(() => keyFrames(recording), [recording]);
   const last = frames.length - 1;

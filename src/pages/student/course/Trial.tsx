@@ -7,11 +7,11 @@ import { Dialog } from '../../shared/ui/Dialog';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { AnswerField, readingText } from './AnswerField';
 import { courseMessages } from './messages';
-import { Player } from './Player';
 import { RunButton } from './RunButton';
 import { runScenario } from './scenario-worker';
 
-/** It needs the YAML parser, for which a chapter shouldn't wait. */
+// These need the topology and the YAML parser, for which a chapter shouldn't wait.
+const Player = lazy(() => import('./Player'));
 const StepList = lazy(() => import('./StepList'));
 
 const YEAR_SECONDS = 365 * 86_400;
@@ -89,20 +89,22 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
       </form>
       {/* A modal dialog covers the student's own topology, whose machines have the same names. */}
       {recording && isWatching && (
-        <Dialog
-          className="course-replay"
-          title={translate(explainer.title)}
-          close={() => {
-            end(recording);
-            setWatching(false);
-          }}
-        >
-          <p className="course-note">
-            {translate(explainer.knob)}: <code>{setting.value || t.nothing}</code> · {t.separate}
-          </p>
-          <Player recording={recording} onEnd={() => end(recording)} />
-          {result}
-        </Dialog>
+        <Suspense>
+          <Dialog
+            className="course-replay"
+            title={translate(explainer.title)}
+            close={() => {
+              end(recording);
+              setWatching(false);
+            }}
+          >
+            <p className="course-note">
+              {translate(explainer.knob)}: <code>{setting.value || t.nothing}</code> · {t.separate}
+            </p>
+            <Player recording={recording} onEnd={() => end(recording)} />
+            {result}
+          </Dialog>
+        </Suspense>
       )}
       {!isWatching && result}
     </>

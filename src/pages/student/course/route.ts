@@ -52,6 +52,9 @@ function chapterOf({ id }: Entry): Promise<LoadedChapter> {
   return loaded;
 }
 
+/** Resolves when the chapters that were asked for so far have arrived or failed. */
+export const chaptersSettled = (): Promise<unknown> => Promise.allSettled(chapters.values());
+
 function show(route: Route, term?: string): void {
   if (typeof route === 'object') {
     recordChapter(route.id);

@@ -1,22 +1,28 @@
-import { type ComponentType, lazy, useState } from 'react';
+import { type ComponentType, lazy } from 'react';
+import { create } from 'zustand';
 
 const load = () => import('../course/CoursePanel');
 const Lazy = lazy(load);
 
-let preloaded: ComponentType | undefined;
+/** Null while a preload is under way. */
+const usePanel = create<{ Panel: ComponentType | null }>()(() => ({ Panel: Lazy }));
 
-/** A failure is ignored: the panel asks again, and reports it. */
-export function preloadCoursePanel(): void {
-  load().then(
-    (module) => {
-      preloaded = module.default;
-    },
-    () => {},
-  );
+/**
+ * Loads the panel and its linked chapter, so that neither suspends. React keeps a fallback for at least 300 ms, and starts its
+ * retry over with each new view of the machines.
+ */
+export async function preloadCoursePanel(): Promise<void> {
+  usePanel.setState({ Panel: null });
+
+  const loading = load().then(async ({ default: Panel, chaptersSettled }) => {
+    await chaptersSettled();
+    return Panel;
+  });
+  // The lazy panel asks again, and reports the failure.
+  usePanel.setState({ Panel: await loading.catch(() => Lazy) });
 }
 
-/** `lazy` suspends even for code that has arrived, and React then keeps its fallback for 300 ms. */
 export function LazyCoursePanel() {
-  const [Panel] = useState(() => preloaded ?? Lazy);
-  return <Panel />;
+  const { Panel } = usePanel();
+  return Panel && <Panel />;
 }
