@@ -10,7 +10,7 @@ export interface Comparison {
   readonly browser: Browser;
   /** The built checkout of the last release. */
   readonly baseline: string;
-  /** Whether to measure only a sample, which includes the heaviest cases. The limits are the same. */
+  /** Whether to measure only a sample. The limits are the same. */
   readonly isShort: boolean;
   /** Whether `--only` leaves a lab, cluster or chapter in. */
   readonly isChosen: (id: string) => boolean;
