@@ -17,7 +17,7 @@ function unknownWords(command: string): string[] {
   if (first === '') return [];
   const paths = rest.filter((word) => /^(src|test|tools|bench|e2e)\//.test(word));
   if (program === 'npm' && first === 'run') return rest.slice(0, 1).filter((name) => !scripts.includes(name));
-  if (program === 'npm') return ['ci', 'pack', 'audit', ...scripts].includes(first) ? [] : [first];
+  if (program === 'npm') return ['ci', 'install', 'pack', 'audit', ...scripts].includes(first) ? [] : [first];
   // The check `state` has keys such as `node standby`, which name no file.
   if (program === 'node' && /[./]/.test(first)) return [first, ...paths].filter((path) => !existsSync(path));
   if (program === 'npx') return paths.filter((path) => !existsSync(path) && !existsSync(`${path}.test.ts`));
