@@ -74,7 +74,7 @@ function reunionOf(
   return [...back.sources, ...unread.filter(({ text }) => text.startsWith('Another DC detected'))];
 }
 
-/** What runs on a node after a fencing or a boot was started anew, and not left over from before the loss. */
+/** What runs on a node after a fencing or a boot was started again, and not left over from before the loss. */
 function wasReset({ loss, finding }: Suspicion, events: readonly StoryEvent[]): boolean {
   return between(events, (loss.silentAt ?? loss.time) - SLACK_MS, finding.time - SLACK_MS).some((event) =>
     event.kind === 'fencing'
