@@ -2,6 +2,7 @@
 node1# lab answer predict fenced
 node2# nmcli con mod bond0 +bond.options miimon=200
 node2# reboot
+# Precaution: the node has no link until its bond is up, which could get it fenced.
 node1# pcs cluster stop
 # Precaution: the old profile must not compete for eth1 at boot.
 node1# nmcli con mod eth1 connection.autoconnect no

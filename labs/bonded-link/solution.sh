@@ -4,6 +4,7 @@ node2# pcs cluster stop
 node2# nmcli con mod bond0 bond.options mode=active-backup,miimon=100
 node2# nmcli con up bond0
 node2# pcs cluster start --wait
+# Precaution: the node has no link until its bond is up, which could get it fenced.
 node1# pcs cluster stop
 node1# nmcli con delete eth1
 node1# nmcli con add type bond ifname bond0 con-name bond0 bond.options mode=active-backup,miimon=100 ipv4.method manual ipv4.addresses 192.168.90.110/24
