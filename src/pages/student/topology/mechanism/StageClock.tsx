@@ -1,6 +1,7 @@
 import { createContext, type ReactNode, use, useEffect, useState } from 'react';
 import type { Millis } from '../../../../world/time';
 import { useDrawing } from '../drawing';
+import { useWatched } from './use-watched';
 
 /** The engine reports its clock at least this often. If it doesn't, it has stopped, and so does the drawing. */
 const REPORT_MS_MAX = 320;
@@ -36,7 +37,7 @@ export function StageClock({
   children,
 }: StageClockProps) {
   const [ahead, setAhead] = useState(now);
-  const [isWatched, setWatched] = useState(false);
+  const [isWatched, pointerHandlers] = useWatched();
   const isResting = isIdle && !isWatched;
   const isSmooth = rate > 0 && !isResting && !reducedMotion.matches;
   useEffect(() => {
@@ -52,7 +53,7 @@ export function StageClock({
   }, [now, rate, until, isSmooth]);
   const still = isResting && rate > 0 ? now - (now % SECOND) : now;
   return (
-    <div className="stage-clock" onPointerEnter={() => setWatched(true)} onPointerLeave={() => setWatched(false)}>
+    <div className="stage-clock" {...pointerHandlers}>
       <NowContext value={isSmooth && ahead > now && ahead <= until ? ahead : still}>{children}</NowContext>
     </div>
   );
