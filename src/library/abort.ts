@@ -8,10 +8,15 @@ function yieldToEventLoop(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
 
   return new Promise((resolve) => {
-    port1.onmessage = () => {
+    const finish = () => {
       port1.close();
       resolve();
     };
+
+    // To make an event for `onmessage`, Node would load its whole HTTP client.
+    if ('once' in port1 && typeof port1.once === 'function') port1.once('message', finish);
+    else port1.onmessage = finish;
+
     port2.postMessage(null);
   });
 }
