@@ -6,8 +6,11 @@ import { activityMessages } from '../../shared/activity-messages';
 import { catalogueMessages } from '../catalogue/messages';
 import { gradeMessages } from '../classroom/grade-messages';
 import { bestSoFar } from '../classroom/grades';
+import { useLive } from '../classroom/live/membership';
 import { ExamBadge } from '../classroom/sittings/ExamBadge';
+import { examOf } from '../classroom/sittings/exams';
 import { useStep } from '../next/use-step';
+import { kindOfLab } from '../path/lab-kind';
 import { useRecord } from '../skills/use-record';
 import { statusOf } from './activity-status';
 import { syllabusMessages } from './messages';
@@ -29,6 +32,15 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
     // An exam that is still running has no points yet.
     return best && shareOf(best) > 0 && grading.bestShare(Math.round(100 * shareOf(best)));
   };
+
+  const member = useLive((live) => live.member);
+  const kindName = (activity: Activity) => {
+    if (activity.kind === 'chapter') return names.kinds.chapter;
+    if (examOf(member, activity.id) || kindOfLab(activity.id) === 'exam') return catalogue.kinds.exam;
+
+    return activity.kind === 'lab' && activity.mode === 'challenge' ? t.challenge : names.kinds[activity.kind];
+  };
+
   const target = useStep(record)?.target;
   const next = target?.kind === 'activity' ? target.activity : undefined;
   const row = (activity: Activity, index: number) => {
@@ -43,7 +55,7 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
           aria-current={activity === next && 'step'}
           onClick={() => open(activity)}
         >
-          <small>{kind === 'lab' && activity.mode === 'challenge' ? t.challenge : names.kinds[kind]}</small>
+          <small>{kindName(activity)}</small>
           <span>{translate(title)}</span>
           {kind !== 'chapter' && <ExamBadge lab={id} />}
           {done && <small className="site-badge is-good">{catalogue.done}</small>}
