@@ -161,6 +161,20 @@ hints:
     nudge: {ko: 주소와 서버를 한 노드에 묶어 두는 설정이 있습니까?, en: What keeps the address and the server on one node?}
     diagnosis: {ko: 그룹의 멤버는 한 노드에서 차례로 시작합니다., en: The members of a group start in order on one node.}
     command: {machine: node1, type: 'crm configure group site resource(IPaddr2) resource(apache2|apache)'}
+  - goal: site
+    when: cib('node1', "//group[@id='site'][not(primitive[@type='IPaddr2'])]")
+    nudge: *show
+    diagnosis: {ko: site 그룹에 가상 IP가 없습니다., en: The group site lacks the virtual IP.}
+    command: {machine: node1, type: 'crm configure modgroup site add resource(IPaddr2) before resource(apache2|apache)'}
+  - goal: site
+    when: cib('node1', "//group[@id='site'][not(primitive[@type='apache2' or @type='apache'])]")
+    nudge: *show
+    diagnosis: {ko: site 그룹에 Apache가 없습니다., en: The group site lacks Apache.}
+    command: {machine: node1, type: 'crm configure modgroup site add resource(apache2|apache)'}
+  - goal: site
+    nudge: {ko: crm status의 상태가 실제와 같습니까?, en: Does crm status show what really runs?}
+    diagnosis: {ko: 클러스터는 직접 중지한 서비스를 다음 모니터에서야 알아챕니다. 지금 다시 확인하게 합니다., en: 'The cluster notices a service that was stopped by hand only at its next monitor. Have it look again now.'}
+    command: {machine: node1, type: crm resource refresh}
 
 promises:
   - id: failover
