@@ -8,6 +8,7 @@ import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { World } from '../../../world/world';
 import { preferenceOf } from '../../expressions/constraints';
 import type { Lab } from '../../format/model';
+import { type ClusterShell, clusterShellOn } from './cluster-shell';
 import { appended, type Edit, editsBy, type Mutant, mutantsOf, type Rule } from './mutant';
 
 const OPPOSITES: Readonly<Record<string, string>> = {
@@ -50,17 +51,21 @@ const shortenedLoops = (line: string): Edit[] =>
     }),
   );
 
-function harmsToDevice({ id, parameters }: Primitive): string[] {
+function harmsToDevice(shell: ClusterShell, { id, parameters }: Primitive): string[] {
   return ['pcmk_host_map', 'pcmk_host_list'].flatMap((name) => {
     const separator = name === 'pcmk_host_map' ? /[; ]+/ : /[,; ]+/;
     const [, ...others] = entryOf(parameters, name)?.split(separator) ?? [];
-    return others.length > 0
-      ? `pcs stonith update ${id} '${name}=${others.join(name === 'pcmk_host_map' ? ';' : ' ')}'`
-      : [];
+    return others.length > 0 ? shell.updateDevice(id, name, others.join(name === 'pcmk_host_map' ? ';' : ' ')) : [];
   });
 }
 
-function harmsToResource(lab: Lab, solved: World, { nodes }: Cluster, { id, parents }: Primitive): string[] {
+function harmsToResource(
+  shell: ClusterShell,
+  lab: Lab,
+  solved: World,
+  { nodes }: Cluster,
+  { id, parents }: Primitive,
+): string[] {
   const machines = selectedResources(solved, id)[0]?.machines ?? [];
   if (machines.length === 0) return [];
   const isBanned = (machine: string) => preferenceOf(solved, machine, id) <= -INFINITY;
@@ -69,24 +74,26 @@ function harmsToResource(lab: Lab, solved: World, { nodes }: Cluster, { id, pare
   // Only a trial can tell that a resource has nowhere to go.
   const isExamined =
     spare.some(({ machine }) => !isBanned(machine.name)) && lab.exam.some(({ weight }) => weight !== null);
-  return [
-    `pcs resource disable ${id}`,
-    ...(isExamined ? [`pcs constraint location ${parents[0] ?? id} avoids ${others.join(' ')}`] : []),
-  ];
+  return [shell.disable(id), ...(isExamined ? [shell.avoid(parents[0] ?? id, others)] : [])];
 }
 
 /** Commands that spoil what the solution worked on. What it never touches is not the lab's subject. */
 function harmsTo(lab: Lab, solved: World, cluster: Cluster, typed: string): string[] {
+  const shell = clusterShellOn(cluster.machine);
+  if (!shell) return [];
+
   const words = new Set(typed.split(/[\s;'"]+/));
   const primitives = primitivesIn(cluster.cib);
   const touched = primitives.filter(({ id }) => words.has(id));
   const devices = touched.filter((primitive) => primitive.class === 'stonith');
   const resources = touched.filter((primitive) => primitive.class !== 'stonith');
   return [
-    ...(/\bpcs stonith (create|update|sbd|level)/.test(typed) ? ['pcs property set stonith-enabled=false'] : []),
-    ...(/\bpcs quorum (update|device add)/.test(typed) ? ['pcs property set no-quorum-policy=ignore'] : []),
-    ...devices.flatMap(harmsToDevice),
-    ...resources.flatMap((primitive) => harmsToResource(lab, solved, cluster, primitive)),
+    ...(/\bpcs stonith (create|update|sbd|level)|\bprimitive \S+ stonith:/.test(typed)
+      ? [shell.setProperty('stonith-enabled=false')]
+      : []),
+    ...(/\bpcs quorum (update|device add)/.test(typed) ? [shell.setProperty('no-quorum-policy=ignore')] : []),
+    ...devices.flatMap((device) => harmsToDevice(shell, device)),
+    ...resources.flatMap((primitive) => harmsToResource(shell, lab, solved, cluster, primitive)),
   ];
 }
 

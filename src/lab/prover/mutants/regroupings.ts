@@ -7,6 +7,7 @@ import type { World } from '../../../world/world';
 import type { Element } from '../../../world/xml';
 import { descendant } from '../../../xml/walk';
 import type { Lab } from '../../format/model';
+import { hasPackage } from './cluster-shell';
 import { appended, type Mutant } from './mutant';
 import { goalsMention, wordsOfTask } from './task';
 
@@ -76,7 +77,9 @@ export function regroupings(
   solved: World,
   existing: ReadonlySet<string>,
 ): Mutant[] {
-  return clustersOf(solved).flatMap(({ cib, machine }) =>
+  const clusters = clustersOf(solved).filter(({ machine }) => hasPackage(machine, 'pcs'));
+
+  return clusters.flatMap(({ cib, machine }) =>
     [
       ...(goalsMention(lab, /(colocation|order) constraint|(코로케이션|순서) 제약/i)
         ? []

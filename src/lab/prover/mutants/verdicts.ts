@@ -24,7 +24,7 @@ const CLAIMS: Readonly<Record<MutantKind, Translated>> = {
   typo: { ko: '오타가 있어도 힌트를 따르면 모든 목표를 이룹니다', en: 'hints lead from a typo to every goal' },
   variant: { ko: '효과가 같은 풀이도 통과합니다', en: 'an equivalent solution passes' },
   option: { ko: '빠진 옵션을 그 효과에 따라 채점합니다', en: 'a dropped option is graded by its effect' },
-  weakening: { ko: '새로 생긴 약점을 알아챕니다', en: 'a new weakness is noticed' },
+  weakening: { ko: '새로 생긴 약점을 놓치지 않습니다', en: 'no new weakness goes unnoticed' },
 };
 
 type Outcome = Pick<Finding, 'problems'> & Partial<Pick<Finding, 'detail' | 'goals' | 'attempt'>>;

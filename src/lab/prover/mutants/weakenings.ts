@@ -5,6 +5,7 @@ import { machineRunning, spareMachine } from '../../../analysis/facts/selected-r
 import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { World } from '../../../world/world';
 import { optionOf } from '../../expressions/settings';
+import { clusterShellOn, hasPackage } from './cluster-shell';
 import { appended, type Mutant } from './mutant';
 
 const UNSAFE_PROPERTIES = {
@@ -21,22 +22,26 @@ function commandsFor(solved: World, { cib, machine, nodes }: Cluster): { machine
   const unit = primitives.find((each) => each.class === 'systemd' || each.type === 'apache');
   // On a node that runs nothing, the service shows no sign of the change.
   const spare = (resource && spareMachine(solved, resource.id)) ?? machine.name;
-  const node = nodes.find((each) => each.machine.name === spare)?.name;
+  const node = nodes.find((each) => each.machine.name === spare);
+  const target = node?.machine ?? machine;
+  const shell = clusterShellOn(target);
+  if (!shell) return { machine: spare, commands: [] };
+
+  const webServer = hasPackage(target, 'apache2') ? 'apache2' : 'httpd';
   const commands = [
     ...Object.entries(UNSAFE_PROPERTIES).flatMap(([name, value]) =>
-      isSame(solved, optionOf(solved, name), value) ? [] : `pcs property set ${name}=${value}`,
+      isSame(solved, optionOf(solved, name), value) ? [] : shell.setProperty(`${name}=${value}`),
     ),
-    'pcs node standby',
-    'pcs cluster disable',
-    'firewall-cmd --permanent --remove-service=high-availability',
-    ...(device ? [`pcs stonith disable ${device.id}`] : []),
-    ...(unit ? [`systemctl enable ${unit.class === 'systemd' ? unit.type : 'httpd'}`] : []),
+    shell.standby,
+    shell.disableCluster,
+    ...(hasPackage(target, 'firewalld') ? ['firewall-cmd --permanent --remove-service=high-availability'] : []),
+    ...(device ? [shell.disableDevice(device.id)] : []),
+    ...(unit ? [`systemctl enable ${unit.class === 'systemd' ? unit.type : webServer}`] : []),
     ...(resource
       ? [
-          `pcs resource unmanage ${resource.id}`,
-          `pcs resource op remove ${resource.id} monitor`,
-          `pcs resource update ${resource.id} op stop timeout=100s on-fail=ignore`,
-          `pcs resource ban ${resource.parents[0] ?? resource.id} ${node}`,
+          shell.unmanage(resource.id),
+          ...shell.spoilOperations(resource.id),
+          shell.ban(resource.parents[0] ?? resource.id, node?.name ?? spare),
         ]
       : []),
   ];
