@@ -75,12 +75,16 @@ goals:
 
   - id: data
     guard: true
-    text: {ko: 미러에 있던 데이터를 보존합니다., en: The data on the mirror is kept.}
+    text: {ko: 미러의 데이터와 기존 클러스터를 보존합니다., en: The data on the mirror and the existing cluster are kept.}
     checks:
       - holds: >-
           resources('Filesystem directory=/var/www/html').all(r, r.machines.all(m,
           !('drbd0' in machines[m].mounted) || file(m, '/var/www/html/orders/1001').contains('2 chairs for Han')))
         otherwise: {ko: 주문 1001이 없어졌습니다. 실행 취소하거나 실습을 초기화하십시오., en: 'Order 1001 is gone. Undo, or reset the lab.'}
+      - holds: size(resources('drbd')) == 0 || size(resources('stonith')) + size(resources('website')) > 0
+        otherwise:
+          ko: 펜스 장치와 website가 없어졌습니다. 빈 파일에서 시작한 CIB를 적용하면 이렇게 됩니다. 실행 취소하거나 실습을 초기화하십시오.
+          en: The fence device and website are gone, as after pushing a CIB that began as an empty file. Undo, or reset the lab.
 
   - id: fencing
     guard: true
@@ -167,16 +171,22 @@ hints:
     command: {machine: node1, type: pcs resource group add web resource(Filesystem) --before vip}
   - goal: site
     when: >-
-      !cib('node1', "//rsc_colocation[@with-rsc-role='Promoted' and @score='INFINITY']")
-    nudge: {ko: 클론은 두 노드 모두에서 실행됩니다. 어느 쪽에서 마운트할 수 있습니까?, en: The clone runs on both nodes. Which of them can mount the device?}
-    diagnosis: {ko: 그룹을 클론의 Promoted 역할과 코로케이션으로 묶습니다., en: Colocate the group with the Promoted role of the clone.}
-    command: {machine: node1, type: "pcs constraint colocation add web with Promoted fact(resource('drbd').parents[0]) --force"}
+      !cib('node1', "//group[@id='web']/primitive[@type='Filesystem']") && !cib('node1', "//rsc_colocation[@rsc='web']")
+    nudge: {ko: 순서 제약 조건은 위치를 정하지 않습니다., en: An order doesn't give a location.}
+    diagnosis: {ko: 그룹은 파일 시스템이 마운트된 노드에서 실행되어야 합니다., en: The group must run where the file system is mounted.}
+    command: {machine: node1, type: pcs constraint colocation add web with resource(Filesystem)}
   - goal: site
     when: >-
-      !cib('node1', "//rsc_order[@first-action='promote' and @then-action='start']")
+      !cib('node1', "//rsc_colocation[@with-rsc-role='Promoted' and @score='INFINITY']")
+    nudge: {ko: 클론은 두 노드 모두에서 실행됩니다. 어느 쪽에서 마운트할 수 있습니까?, en: The clone runs on both nodes. Which of them can mount the device?}
+    diagnosis: {ko: 파일 시스템이나 그 그룹을 클론의 Promoted 역할과 코로케이션으로 묶습니다., en: Colocate the file system or its group with the Promoted role of the clone.}
+    command: {machine: node1, type: "pcs constraint colocation add fact((resource('Filesystem').parents + [resource('Filesystem').id])[0]) with Promoted fact(resource('drbd').parents[0]) --force"}
+  - goal: site
+    when: >-
+      !cib('node1', "//rsc_order[@first-action='promote' and @then-action='start' and (@then=//primitive[@type='Filesystem']/@id or @then=//group[primitive/@type='Filesystem']/@id)]")
     nudge: {ko: 코로케이션은 순서를 정하지 않습니다., en: A colocation doesn't give an order.}
-    diagnosis: {ko: 그룹은 클론이 시작된 뒤가 아니라 승격된 뒤에 시작해야 합니다., en: 'The group must start after the clone is promoted, not merely started.'}
-    command: {machine: node1, type: "pcs constraint order promote fact(resource('drbd').parents[0]) then start web"}
+    diagnosis: {ko: 파일 시스템은 클론이 시작된 뒤가 아니라 승격된 뒤에 시작해야 합니다., en: 'The file system must start after the clone is promoted, not merely started.'}
+    command: {machine: node1, type: "pcs constraint order promote fact(resource('drbd').parents[0]) then start fact((resource('Filesystem').parents + [resource('Filesystem').id])[0])"}
   - goal: site
     when: >-
       cib('node1', "//lrm_rsc_op[@operation='promote' and contains(@id, '_last_failure_')]")
