@@ -40,6 +40,7 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const isPlaying = useSession(({ view }) => view.playback?.trial === trial.id);
+  const hasSeveralServices = useSession(({ view }) => view.clients.length > 1);
   const title = translate((row ?? trial).title).replace(/\.$/, '');
   if (!row)
     return (
@@ -55,6 +56,8 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined
     row.title.en !== trial.title.en && translate(trial.title),
     (harm || downtime.isDown) && t.allowed,
     tried > 1 && t.worstOf(tried),
+    // The test's title may name a service that was never down.
+    hasSeveralServices && downtime.ms > 0 && t.anyService,
     author && lagsOf([row]).length > 0 && t.author(preciseDuration(author.ms, language)),
   ];
   return (
