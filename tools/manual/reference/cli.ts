@@ -3,6 +3,6 @@ import { page } from '../markdown';
 
 export const cliPage = (): string =>
   page('The command line', [
-    'In a checkout, type `npm run -s quorate --` for `quorate`. Some commands print [JSON](json.md).',
+    'For `quorate`, type `npm run -s quorate --` in a checkout, or `npx quorate` with the installed package. Some commands print [JSON](json.md).',
     ...helpScreens().flatMap(([name, screen]) => [`## ${name}`, `\`\`\`text\n${screen}\`\`\``]),
   ]);

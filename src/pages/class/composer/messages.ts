@@ -48,7 +48,8 @@ const en = {
   preview: 'Open as a student',
   studentZip: 'Zip for students',
   fullZip: 'Zip with solutions',
-  handOut: 'The link and the students’ zip leave out your solutions. After a change, hand them out again.',
+  handOut:
+    'The link and the students’ zip leave out your solutions. Without a live class, hand them out again after a change.',
   long: (length: number) => `The link has ${length} characters, and a messenger may cut it. Send the zip instead.`,
 };
 
@@ -100,7 +101,7 @@ const ko: typeof en = {
   preview: '학생 화면으로 열기',
   studentZip: '학생용 zip',
   fullZip: '풀이 포함 zip',
-  handOut: '링크와 학생용 zip에는 풀이가 들어가지 않습니다. 과정을 고친 뒤에는 다시 배포하십시오.',
+  handOut: '링크와 학생용 zip에는 풀이가 들어가지 않습니다. 실시간 수업이 아니라면 과정을 고친 뒤에 다시 배포하십시오.',
   long: (length) => `링크가 ${length}자여서 메신저에서 잘릴 수 있습니다. 대신 zip을 보내십시오.`,
 };
 
