@@ -174,6 +174,18 @@ hints:
     command: {machine: $node, type: firewall-cmd --permanent --add-port=7788/tcp && firewall-cmd --reload}
   - {goal: recover, when: *standby, nudge: *standby-look, diagnosis: *standby-why, command: *unstandby}
   - goal: recover
+    each: *nodes
+    when: >-
+      reached('split') && resources('fs').all(r, size(r.machines) == 0)
+      && 'fencing' in machines.$node.drbd.options.r0 && machines.$node.drbd.options.r0.fencing.startsWith('resource-')
+    nudge: {ko: $node에서 drbdadm status로 디스크의 상태를 확인합니다., en: Check the disk's state in drbdadm status on $node.}
+    diagnosis:
+      ko: 펜싱 정책이 있으면 상대와 연결되지 않은 채 시작한 사본은 최신으로 보지 않습니다. 복구가 끝날 때까지 $node에서 정책을 뺍니다.
+      en: With a fencing policy, a copy that starts without its peer doesn't count as up to date. Take the policy out on $node until you have recovered.
+    command:
+      machine: $node
+      type: sed -i -E 's/fencing +resource-[a-z-]+ *;//' /etc/drbd.d/*; pcs node standby --wait; pcs node unstandby --wait
+  - goal: recover
     when: reached('split') && 'r0' in machines[runs('fs')].drbd.ahead && file(runs('fs'), '/var/www/html/orders/1002') == ''
     nudge: {ko: '지금 사이트를 제공하는 사본에는 어느 주문이 있습니까?', en: Which orders are on the copy that serves the site now?}
     diagnosis:
