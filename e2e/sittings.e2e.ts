@@ -240,6 +240,10 @@ test('a timed drill set gives no hint, and its cause only in the review', async 
   exam = await startExamClass(browser, 'drill-set-3-1-fencing-beginner', { drills: 'fencing' });
   await exam.change({ kind: 'settings', settings: { sittings: 1, minutes: 20 } });
   const { page } = await exam.computer();
+  await page.getByRole('link', { name: 'Back to the course' }).click();
+  await expect(page.locator('[data-activity]')).toHaveText(/^Exam.*20 min$/);
+
+  await page.locator('[data-activity]').click();
   await button(page, 'Begin the exam').click();
   await expect(button(page, 'Finish and grade')).toBeVisible(PATIENT);
   await expect(page.getByRole('button', { name: /Hint|Give up/ })).toHaveCount(0);

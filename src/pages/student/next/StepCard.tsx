@@ -5,6 +5,8 @@ import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { seemsNew } from '../arrival';
 import { catalogueMessages } from '../catalogue/messages';
+import { useLive } from '../classroom/live/membership';
+import { examIn } from '../classroom/sittings/exams';
 import { recordSkip, recordStep } from '../course/progress';
 import { prefetchLab } from '../offline/prefetch-world';
 import { keyOf } from '../path/items';
@@ -25,7 +27,12 @@ export interface NextStepProps {
 }
 
 function kindOf(target: Target) {
-  if (target.kind === 'activity') return target.activity.kind === 'drills' ? 'drill' : target.activity.kind;
+  if (target.kind === 'activity') {
+    const { kind, id } = target.activity;
+    if (kind === 'drills') return 'drill';
+
+    return kind === 'lab' ? kindOfLab(id) : kind;
+  }
   if (target.kind === 'questions') return undefined;
 
   return target.kind === 'lab' ? kindOfLab(target.lab.id) : target.kind;
@@ -44,6 +51,7 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
   const translate = useTranslate();
   const record = useRecord();
   const step = useStep(record);
+  const member = useLive((live) => live.member);
   const graded = useSession(({ view }) => (isAfterResult ? view.labId : null));
   const awaitsMarks = useSession(({ view, trouble }) => view === EMPTY_VIEW && trouble === null && !seemsNew);
   const [lastSkip, setLastSkip] = useState<{ undo: () => void }>();
@@ -83,7 +91,8 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
     );
 
   const { target, reason, subject, alsoSkips = [] } = step;
-  const kind = kindOf(target);
+  const exam = target.kind === 'activity' ? examIn(member, target.activity) : undefined;
+  const kind = exam ? 'exam' : kindOf(target);
   const title = translate(target.title);
   const isThisChapter = chapter !== undefined && target.key === keyOf('chapter', chapter.id);
   const verb = target.isStarted || reason === 'unanswered' ? t.resume : t.start;
@@ -95,7 +104,7 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
       title={title}
       undo={undoButton}
       reason={t.reasons[reason](subject ? translate(subject) : '')}
-      facts={[kind && kinds[kind], duration(target.minutes)].filter(Boolean).join(' · ')}
+      facts={[kind && kinds[kind], duration(exam?.minutes ?? target.minutes)].filter(Boolean).join(' · ')}
     >
       {!(graded && isWorkIn(target, graded)) && (
         <button

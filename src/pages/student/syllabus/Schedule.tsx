@@ -8,7 +8,7 @@ import { gradeMessages } from '../classroom/grade-messages';
 import { bestSoFar } from '../classroom/grades';
 import { useLive } from '../classroom/live/membership';
 import { ExamBadge } from '../classroom/sittings/ExamBadge';
-import { examOf } from '../classroom/sittings/exams';
+import { examIn } from '../classroom/sittings/exams';
 import { useStep } from '../next/use-step';
 import { kindOfLab } from '../path/lab-kind';
 import { useRecord } from '../skills/use-record';
@@ -35,8 +35,7 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
 
   const member = useLive((live) => live.member);
   const kindName = (activity: Activity) => {
-    if (activity.kind === 'chapter') return names.kinds.chapter;
-    if (examOf(member, activity.id) || kindOfLab(activity.id) === 'exam') return catalogue.kinds.exam;
+    if (examIn(member, activity) || kindOfLab(activity.id) === 'exam') return catalogue.kinds.exam;
 
     return activity.kind === 'lab' && activity.mode === 'challenge' ? t.challenge : names.kinds[activity.kind];
   };
@@ -66,7 +65,7 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
             </small>
           )}
           {activity === next && <small className="site-badge is-accent">{t.next}</small>}
-          <small>{catalogue.duration(duration ?? 0)}</small>
+          <small>{catalogue.duration(examIn(member, activity)?.minutes ?? duration ?? 0)}</small>
         </button>
       </li>
     );

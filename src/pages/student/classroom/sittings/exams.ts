@@ -1,5 +1,6 @@
 import type { Member } from '../../../../classroom/live/protocol';
 import type { StudentExam, StudentExams } from '../../../../classroom/sittings/protocol';
+import type { Activity } from '../../../../course/syllabus/model';
 import { changeMembership, type Membership, useLive } from '../live/membership';
 
 /** The class's exams, as the server last listed them for this student. */
@@ -16,6 +17,10 @@ export function noteExams(member: Member, { exams }: StudentExams, askedAt: numb
 
 export const examOf = (member: Membership | null, lab: string): StudentExam | undefined =>
   member?.exams?.find((exam) => exam.lab === lab);
+
+/** A chapter may have the same id as a lab. */
+export const examIn = (member: Membership | null, { kind, id }: Activity): StudentExam | undefined =>
+  kind === 'chapter' ? undefined : examOf(member, id);
 
 /** An attempt from before the server kept sittings goes on in the browser. */
 export const isLocalAttempt = ({ isBegunEarlier, sittings }: StudentExam): boolean =>
