@@ -55,6 +55,16 @@ goals:
       - each: *nodes
         takesOver: {resource: VirtualDomain, on: $node}
 
+  - id: intact
+    guard: true
+    text: {ko: 게스트가 손상되지 않습니다., en: The guest stays undamaged.}
+    checks:
+      - each: *nodes
+        holds: "!('shop' in machines.$node.guests) || machines.$node.guests['shop'] != 'failed'"
+        otherwise:
+          ko: $node의 게스트가 고장 났습니다. 두 노드에서 동시에 실행된 적이 있다면 디스크가 손상된 것입니다. 실행 취소하거나 실습을 초기화하십시오.
+          en: The guest on $node has failed. If it ever ran on both nodes at once, its disk is damaged. Undo, or reset the lab.
+
 hints:
   - goal: path
     each: *nodes
@@ -104,6 +114,7 @@ hints:
       machine: $node
       type: grep -rls virsh /etc/crontab /etc/cron.d /var/spool/cron /etc/rc.d /etc/systemd/system | xargs sed -Ei '/virsh .*(create|start) /s/^/#/'
   - goal: managed
+    when: "['node1', 'node2'].all(n, !('shop' in machines[n].guests) || machines[n].guests['shop'] != 'failed')"
     nudge: {ko: virsh dominfo shop에서 Autostart를 확인합니다., en: Check Autostart in virsh dominfo shop.}
     diagnosis: {ko: libvirt는 게스트가 다른 노드에서 실행 중인지 모릅니다., en: "libvirt doesn't know whether the guest runs on another node."}
     command: {machine: node1, type: virsh undefine shop}
