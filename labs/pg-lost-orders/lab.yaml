@@ -79,6 +79,11 @@ hints:
     nudge: {ko: crm_mon -1A에서 $node의 상태를 확인합니다., en: Look at $node in crm_mon -1A.}
     diagnosis: {ko: 예전 주 서버는 지금의 주 서버에서 데이터를 새로 받아야 합니다., en: An old primary needs a fresh copy from the current one.}
     command: {machine: $node, type: rebuild-standby}
+  - goal: pair
+    when: resources('pgsql').exists(r, size(r.machines) > 0 && size(r.promoted) == 0)
+    nudge: {ko: pcs status에 Promoted인 노드가 있습니까?, en: Does pcs status show a promoted node?}
+    diagnosis: {ko: 재시작한 데이터베이스는 모니터가 몇 번 실행된 뒤에 승격됩니다. 그때까지 기다립니다., en: A restarted database is promoted only after a few monitors. Wait for that.}
+    command: {machine: node2, type: sleep 40}
   - goal: zero
     when: parameter('pgsql', 'rep_mode') != 'sync'
     nudge: {ko: pcs resource config에서 rep_mode를 확인합니다., en: Check rep_mode in pcs resource config.}
