@@ -63,6 +63,15 @@ goals:
           ko: 대기 서버가 노드 이름으로 접속하지 않아서 에이전트가 승격하지 않습니다. postgresql.auto.conf의 primary_conninfo를 확인합니다.
           en: The standby does not connect under its node's name, so the agent won't promote it. Check primary_conninfo in postgresql.auto.conf.
 
+  - id: device
+    guard: true
+    text: {ko: 클러스터의 펜스 장치를 보존합니다., en: The cluster keeps its fence device.}
+    checks:
+      - holds: size(resources('pgsql')) == 0 || size(resources('stonith')) > 0
+        otherwise:
+          ko: 펜스 장치가 없어졌습니다. 빈 파일에서 시작한 CIB를 적용하면 이렇게 됩니다. 실행 취소하거나 실습을 초기화하십시오.
+          en: The fence device is gone, as after pushing a CIB that began as an empty file. Undo, or reset the lab.
+
 hints:
   - goal: copy
     when: size(resources('pgsql')) > 0 && runs('pgsql') == '' && file('node2', '/var/lib/pgsql/data/PG_VERSION') == ''
@@ -92,7 +101,18 @@ hints:
       machine: node1
       type: >-
         pcs cluster cib db.xml; pcs -f db.xml resource create db ocf:heartbeat:pgsql rep_mode=sync node_list='node1 node2' master_ip=192.168.90.200 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true; pcs -f db.xml resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24; pcs -f db.xml constraint colocation add vip with Promoted db-clone; pcs -f db.xml constraint order promote db-clone then start vip; pcs cluster cib-push db.xml --config; sleep 40
+  - goal: managed
+    when: size(resources('IPaddr2')) == 0
+    nudge: {ko: 어느 리소스가 192.168.90.200을 관리합니까?, en: Which resource manages 192.168.90.200?}
+    diagnosis: {ko: 클라이언트와 대기 서버 모두 가상 IP로 주 서버에 접속합니다., en: Both the clients and the standby reach the primary at the virtual IP.}
+    command:
+      machine: node2
+      type: >-
+        pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --disabled;
+        pcs constraint colocation add vip with Promoted fact(resource('pgsql').parents[0]);
+        pcs constraint order promote fact(resource('pgsql').parents[0]) then start vip; pcs resource enable vip; sleep 20
   - goal: failover
+    when: resources('pgsql').exists(r, size(r.machines) == 2) && size(resources('IPaddr2')) > 0
     nudge: {ko: crm_mon -1A에서 node2가 HS:sync인지 확인합니다., en: 'Check in crm_mon -1A that node2 is HS:sync.'}
     diagnosis: {ko: 대기 서버가 따라잡았으면 주 서버를 펜싱합니다., en: 'Once the standby has caught up, fence the primary.'}
     command: {machine: node2, type: pcs stonith fence node1; sleep 60}
