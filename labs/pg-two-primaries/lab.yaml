@@ -54,6 +54,13 @@ hints:
     diagnosis: {ko: 5001번부터 5003번까지는 양쪽에서 서로 다른 주문입니다., en: The numbers 5001 to 5003 are different orders on the two sides.}
     command: {machine: node1, type: lab answer diverged 3}
   - goal: rescue
+    when: resources('pgsql').exists(r, 'node1' in r.promoted) && !machines.node1.listening.exists(s, s.endsWith(':5432'))
+    nudge: {ko: pcs status에서 어느 노드가 Promoted입니까?, en: Which node does pcs status show as promoted?}
+    diagnosis:
+      ko: node1에서 직접 시작한 서버를 클러스터가 주 서버로 삼았습니다. node1을 중지하고, node2의 사본이 최신이라고 알려 줍니다.
+      en: The cluster has taken the server that you started by hand on node1 for the primary. Stop node1, and declare node2's copy the latest.
+    command: {machine: node2, type: pcs cluster stop node1 --force; pcs node attribute node2 db-data-status=LATEST; pcs resource cleanup; sleep 40}
+  - goal: rescue
     nudge: {ko: 번호는 이미 쓰였습니다. 품목만 옮깁니다., en: The numbers are taken. Carry over only the items.}
     diagnosis:
       ko: node1만 받은 주문은 piano, tent, camera입니다. 이 명령은 빠진 주문을 새 번호로 넣고 중복을 지웁니다.
