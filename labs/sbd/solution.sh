@@ -1,5 +1,6 @@
 node1# pcs stonith sbd device setup device=/dev/vdc --force
 node1# pcs stonith sbd enable device=/dev/vdc SBD_DELAY_START=yes
+# Precaution: pcs asks for a restart, so that Pacemaker starts with sbd already running.
 node1# pcs cluster stop --all
 node1# pcs cluster start --all --wait=120
 node1# pcs stonith create disk fence_sbd devices=/dev/vdc pcmk_delay_base='node1:5s;node2:0s'
