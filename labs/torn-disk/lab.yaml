@@ -127,6 +127,12 @@ hints:
     diagnosis: {ko: 클러스터는 수동으로 한 마운트를 알지 못합니다., en: The cluster does not know about a manual mount.}
     command: {machine: $node, type: cd; umount /dev/sdb}
   - goal: service
+    each: *nodes
+    when: file('$node', '/mnt/1001.txt') != ''
+    nudge: {ko: $node에서 findmnt /dev/sdb를 확인합니다., en: Check findmnt /dev/sdb on $node.}
+    diagnosis: {ko: 클러스터는 리소스를 옮길 때 자신의 마운트만 해제합니다., en: 'When the cluster moves the resource, it releases only its own mount.'}
+    command: {machine: $node, type: cd; umount /mnt}
+  - goal: service
     when: cib('node1', "//nvpair[starts-with(@name, 'fail-count-orders') and @value='INFINITY']")
     nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
     diagnosis:
