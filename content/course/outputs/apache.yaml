@@ -11,7 +11,7 @@ text:
     system_u:object_r:unlabeled_t:s0 index.html
     ----
     time->Mon May  8 00:10:49 2023
-    type=AVC msg=audit(1683504649.386:181): avc:  denied  { getattr } for  pid=734 comm="httpd" path="/var/www/html/index.html" ino=10582705 scontext=system_u:system_r:httpd_t:s0 tcontext=system_u:object_r:unlabeled_t:s0 tclass=file permissive=0
+    type=AVC msg=audit(1683504649.386:181): avc:  denied  { getattr } for  pid=735 comm="httpd" path="/var/www/html/index.html" ino=10582705 scontext=system_u:system_r:httpd_t:s0 tcontext=system_u:object_r:unlabeled_t:s0 tclass=file permissive=0
 questions:
   apache-unreachable: |2-
       * Resource Group: shop:
