@@ -1,4 +1,5 @@
-import { FileError, lookup, makeDirectory, stat, writeFile } from '../../../machine/files';
+import { changeMode, changeOwner, FileError, lookup, makeDirectory, stat, writeFile } from '../../../machine/files';
+import type { Process } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
 import { optionList, unsimulated } from '../../kit/options';
 import { program, programName } from '../../kit/program';
@@ -8,6 +9,29 @@ import { absolute, attempt, changing, complain, quoted, shellQuoted } from './co
 import { pour } from './cp';
 import { refuseTrailingSlash } from './destinations';
 import { applyMode } from './modes';
+
+const SET_ID_BITS = 0o6000;
+
+/** An existing directory gets the mode and owner too, but new parents don't. An id of -1 is left as it is. */
+async function installDirectory(process: Process, name: string, mode: number, uid: number, gid: number) {
+  const path = absolute(process, name);
+  const settings = { ...changing(process), umask: 0o022 };
+  const create = () => process.transact((_, machine) => makeDirectory(machine, path, { ...settings, parents: true }));
+  if (!(await attempt(process, `cannot create directory ${quoted(name)}`, create))) return false;
+
+  const hasOwner = uid >= 0 || gid >= 0;
+  const failure = `cannot change ${hasOwner ? 'owner and ' : ''}permissions of ${quoted(name)}`;
+
+  return attempt(process, failure, () =>
+    process.transact((_, machine) => {
+      const before = stat(machine, path).mode;
+      const wanted = mode | (before & SET_ID_BITS);
+
+      if (hasOwner) changeOwner(machine, path, uid, gid, settings);
+      if (wanted !== before) changeMode(machine, path, wanted, settings);
+    }),
+  );
+}
 
 /** install: copies with a mode and owner, or makes directories (-d). */
 export const install = program(
@@ -49,19 +73,20 @@ export const install = program(
     }
     let status = 0;
     for (const source of sources) {
+      if (to === undefined) {
+        const owner = options.has('owner') ? uid : -1;
+        const group = options.has('group') ? gid : -1;
+        if (!(await installDirectory(process, source, mode, owner, group))) status = 1;
+        continue;
+      }
+
       const failure = (error: FileError) =>
-        to === undefined
-          ? `cannot create directory ${quoted(source)}`
-          : error.path === absolute(process, source)
-            ? `cannot stat ${shellQuoted(source)}`
-            : `cannot create regular file ${shellQuoted(to)}`;
+        error.path === absolute(process, source)
+          ? `cannot stat ${shellQuoted(source)}`
+          : `cannot create regular file ${shellQuoted(to)}`;
       const done = await attempt(process, failure, async () => {
         const settings = { ...changing(process), mode, uid, gid };
         const from = absolute(process, source);
-        if (to === undefined) {
-          process.transact((_, machine) => void makeDirectory(machine, from, { ...settings, parents: true }));
-          return;
-        }
         const inode = stat(process.machine, from, { as: process.credentials });
         if (inode.kind === 'directory') throw new FileError('EISDIR', source);
         if (!options.has('parents')) refuseTrailingSlash(process, to);
@@ -79,7 +104,7 @@ export const install = program(
         if (!regular) await pour(process, from, target);
       });
       if (!done) status = 1;
-      else if (options.has('verbose') && to !== undefined) {
+      else if (options.has('verbose')) {
         await process.stdout.write(`${shellQuoted(source)} -> ${shellQuoted(to)}\n`);
       }
     }
