@@ -327,7 +327,7 @@ hints:
     when: "!['node1', 'node2', 'node3'].all(n, file(n, '/etc/httpd/conf/httpd.conf').matches('(?m)^DocumentRoot .?/wp/html'))"
     nudge: {ko: 각 노드에서 grep DocumentRoot /etc/httpd/conf/httpd.conf를 실행합니다., en: Run grep DocumentRoot /etc/httpd/conf/httpd.conf on each node.}
     diagnosis: {ko: 웹 페이지는 공유 볼륨에 있어야 합니다., en: The pages belong on the shared volume.}
-    command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'sed -i s#/var/www#/wp# /etc/httpd/conf/httpd.conf'; done"}
+    command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'sed -i s#/var/www#/wp# /etc/httpd/conf/httpd.conf'; done fact(runs('wp_web') != '' ? '&& pcs resource restart wp_web' : '')"}
   - goal: servers
     when: "!['node1', 'node2', 'node3'].all(n, file(n, '/etc/my.cnf.d/mariadb-server.cnf').matches('(?m)^datadir *= */wp/mysql'))"
     nudge: {ko: 각 노드에서 grep -r datadir /etc/my.cnf.d를 실행합니다., en: Run grep -r datadir /etc/my.cnf.d on each node.}
@@ -408,7 +408,7 @@ hints:
     when: "'wp-vg' in lvm('node1').vgs && !('wp-lv' in lvm('node1').vgs['wp-vg'].lvs && lvm('node1').vgs['wp-vg'].lvs['wp-lv'].filesystem != '')"
     nudge: *vgs
     diagnosis: {ko: 논리 볼륨 wp-lv와 그 위의 파일 시스템이 필요합니다., en: The logical volume wp-lv needs to exist and hold a file system.}
-    command: {machine: node1, type: lvcreate -l 100%FREE -n wp-lv wp-vg; vgchange -ay wp-vg; mkfs.xfs /dev/wp-vg/wp-lv; vgchange -an wp-vg}
+    command: {machine: node1, type: lvcreate -l 100%FREE -n wp-lv wp-vg; vgchange -ay wp-vg; mkfs.xfs /dev/wp-vg/wp-lv; vgchange -an wp-vg; pcs resource refresh}
   - goal: volume
     when: size(resources('LVM-activate')) == 0
     nudge: *status
@@ -421,7 +421,7 @@ hints:
     command: {machine: node1, type: pcs resource create wp_fs ocf:heartbeat:Filesystem device=/dev/wp-vg/wp-lv directory=/wp fstype=xfs --group wp_group}
 
   - goal: group
-    when: file(runs('Filesystem'), '/wp/html/wp-load.php') == ''
+    when: runs('Filesystem') != '' && file(runs('Filesystem'), '/wp/html/wp-load.php') == ''
     nudge: {ko: /wp를 마운트한 노드에서 ls -l /wp를 실행합니다., en: Run ls -l /wp on the node that has mounted it.}
     diagnosis: {ko: WordPress는 볼륨을 마운트한 노드에서 풀어야 합니다., en: Unpack WordPress on the node that has mounted the volume.}
     command:

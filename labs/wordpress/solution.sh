@@ -52,6 +52,7 @@ node1# umount /wp
 node1# vgchange -an wp-vg
 
 # The resources
+# Precaution: this system's default of 1 is outweighed by almost any location score.
 node1# pcs resource defaults update resource-stickiness=100
 node1# pcs resource create wp_lvm ocf:heartbeat:LVM-activate vgname=wp-vg vg_access_mode=system_id --group wp_group
 node1# pcs resource create wp_fs ocf:heartbeat:Filesystem device=/dev/wp-vg/wp-lv directory=/wp fstype=xfs --group wp_group
