@@ -65,5 +65,5 @@ requirements:
         a# vgreduce {{vg}} {{disk}}
       - |
         a# pvmove -n {{lv}} {{disk}} /dev/vdb
-        a# vgreduce -a {{vg}}
+        a# vgreduce {{vg}} {{disk}}
     mistake: a# pvmove {{disk}}

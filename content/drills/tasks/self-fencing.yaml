@@ -70,7 +70,7 @@ requirements:
           ko: "{{node}}에서 SBD가 디스크 없이 실행되고 있지 않습니다."
           en: SBD isn't running without a disk on {{node}}.
     prepare: |
-      a# pcs cluster stop --all
+      a# pcs cluster stop --all # Precaution: Pacemaker should start with SBD already running.
       a# pcs stonith sbd enable SBD_DELAY_START=30
       a# pcs cluster start --all --wait=180
     solutions:
@@ -109,7 +109,7 @@ requirements:
           en: "No fence device writes a message for {{node}}."
     prepare: |
       a# pcs stonith sbd device setup device={{sbdDisk}} --force
-      a# pcs cluster stop --all
+      a# pcs cluster stop --all # Precaution: Pacemaker should start with SBD already running.
       a# pcs stonith sbd enable device={{sbdDisk}} SBD_DELAY_START=yes
       a# pcs cluster start --all --wait=180
     solutions:
