@@ -15,12 +15,12 @@ limits:
     ko: 실제 서비스는 펜싱 없이 운영하면 안 됩니다.
   - labs: [acl]
     findings: *unfenced
-    en: This practice cluster has no fencing
-    ko: 이 연습용 클러스터에는 펜싱이 없고
+    en: This lab's cluster has no fencing
+    ko: 이 실습의 클러스터에는 펜싱이 없고
   - labs: [alert-smtp]
     findings: *unfenced
-    en: This practice cluster has no fencing
-    ko: 이 연습용 클러스터에는 펜싱이 없고
+    en: This lab's cluster has no fencing
+    ko: 이 실습의 클러스터에는 펜싱이 없고
   - labs: [third-vote]
     findings: *unfenced
     en: Fencing is disabled here
@@ -128,9 +128,9 @@ limits:
     en: No node starts the cluster at boot
     ko: 어느 노드도 부팅할 때 클러스터를 시작하지 않으므로
   - labs: [mock-exam]
-    findings: [search:no-node-left]
-    en: if node1 hangs and resumes during it, every node can be fenced
-    ko: 멈췄던 node1이 지연 중에 재개되면 모든 노드가 펜싱될 수 있습니다
+    findings: [search:no-node-left, search:stays-down]
+    en: if node1 hangs and resumes during it, every node can be fenced, or the web site stay down
+    ko: 멈췄던 node1이 지연 중에 재개되면 모든 노드가 펜싱되거나 웹 사이트가 복구되지 않을 수 있습니다
 
   - labs: [lvm, torn-disk, grow-volume, replace-array, apache, wordpress]
     findings: [single-point:storage-server, single-point:storage-path]
@@ -167,6 +167,10 @@ limits:
     en: *one-cable
     ko: *one-cable-ko
   - labs: [replace-array]
+    findings: [single-point:uplink]
+    en: *one-cable
+    ko: *one-cable-ko
+  - labs: [debian-crm]
     findings: [single-point:uplink]
     en: *one-cable
     ko: *one-cable-ko
