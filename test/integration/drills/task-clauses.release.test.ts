@@ -4,11 +4,7 @@ import { toldAfter } from './task-attempt';
 
 test.each([
   ['access-rights/read-only', '…a# pcs acl permission add viewer deny xpath //op', /all of the configuration/],
-  [
-    'access-rights/read-only',
-    '…a# pcs acl permission add viewer write xpath //fencing-topology',
-    /more than is allowed/,
-  ],
+  ['access-rights/read-only', '…a# pcs acl permission add viewer write xpath //fencing-topology', /may only read/],
   ['event-alerts/with-date', '…a# pcs alert create path=/bin/true', /more alerts/],
   [
     'event-alerts/with-date',
@@ -30,7 +26,7 @@ test.each([
   ['nfs-clients/nobody-else', 'a# pcs resource update {{export}} clientspec={{public}}.5/24', /could still mount/],
   ['node-rule/only', '…a# pcs node attribute {{a}} {{attribute}}=', /has changed/],
   ['recovery-policy/move-and-return', '…a# pcs resource defaults update failure-timeout=120', /other resources/],
-  ['failure-response/fence', '…a# pcs resource op add {{app}} monitor interval=97s --force', /another moment/],
+  ['failure-response/fence', '…a# pcs resource op add {{app}} monitor interval=97s --force', /Nothing ensures/],
   ['fence-fallback/as-fallback', '…a# pcs stonith update second-path pcmk_reboot_action=off', /used to reboot/],
   ['fence-race/fixed-node', '…a# pcs stonith update fence-{{a}} pcmk_delay_base=1s', /is delayed/],
   ['home-node/failback', '…a# pcs constraint location {{app}} prefers {{c}}=990', /fail back/],
@@ -49,7 +45,7 @@ test.each([
   [
     'operation-timing/notice-sooner',
     'a# pcs resource update {{server}} op monitor interval=5s timeout=30s on-fail=standby',
-    /another way/,
+    /on-fail other than restart/,
   ],
   [
     'planned-work/hands-off',

@@ -108,7 +108,7 @@ test.each([
     '…a# pcs constraint colocation add {{app}}1 with {{app}}{{vital}} -INFINITY',
     /too many or too few/,
   ],
-  ['access-rights/read-only', '…a# pcs acl permission add viewer write xpath //acls', /more than is allowed/],
+  ['access-rights/read-only', '…a# pcs acl permission add viewer write xpath //acls', /may only read/],
   [
     'several-copies/all-but-one',
     'a# pcs resource clone {{app}}; pcs resource ban {{app}}-clone {{c}} lifetime=P1D',

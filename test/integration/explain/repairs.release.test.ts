@@ -29,8 +29,8 @@ test.for([
   [
     'waits for a goal that is reached in passing',
     'ha-guest',
-    'standby node1;',
-    'standby nodee1;',
+    'node standby node1',
+    'node standby nodee1',
     /node1; sleep \d+; pcs node unstandby/,
   ],
   [

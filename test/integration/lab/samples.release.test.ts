@@ -63,7 +63,9 @@ test(
   async () => {
     const world = await typed(await typed(start, 'touch /etc/licence'), 'touch /etc/licence', 'node2');
 
-    expect(await otherSampleOf([{ succeeds: 'runs(fs)# test -e /etc/licence' }], world)).toContain('moved to node3');
+    expect(await otherSampleOf([{ succeeds: 'runs(fs)# test -e /etc/licence' }], world)).toContain(
+      'moved web to node3',
+    );
     expect(await otherSampleOf([{ succeeds: 'runs(fs)# hostname | grep node1' }], world)).toBeUndefined();
   },
   SLOW,
@@ -128,7 +130,7 @@ test(
     };
     const resultIn = (format: number) => runTrial(tinyLab(undefined, { format, exam: [trial] }).exam[0]!, world);
 
-    expect((await resultIn(12)).detail.en).toContain('first moved to node2');
+    expect((await resultIn(12)).detail.en).toContain('first moved web to node2');
     expect((await resultIn(11)).verdict).toBe('passed');
   },
   SLOW,
