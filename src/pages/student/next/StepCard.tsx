@@ -27,12 +27,7 @@ export interface NextStepProps {
 }
 
 function kindOf(target: Target) {
-  if (target.kind === 'activity') {
-    const { kind, id } = target.activity;
-    if (kind === 'drills') return 'drill';
-
-    return kind === 'lab' ? kindOfLab(id) : kind;
-  }
+  if (target.kind === 'activity') return target.activity.kind === 'drills' ? 'drill' : target.activity.kind;
   if (target.kind === 'questions') return undefined;
 
   return target.kind === 'lab' ? kindOfLab(target.lab.id) : target.kind;

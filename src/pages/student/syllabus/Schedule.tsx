@@ -10,7 +10,6 @@ import { useLive } from '../classroom/live/membership';
 import { ExamBadge } from '../classroom/sittings/ExamBadge';
 import { examIn } from '../classroom/sittings/exams';
 import { useStep } from '../next/use-step';
-import { kindOfLab } from '../path/lab-kind';
 import { useRecord } from '../skills/use-record';
 import { statusOf } from './activity-status';
 import { syllabusMessages } from './messages';
@@ -35,7 +34,7 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
 
   const member = useLive((live) => live.member);
   const kindName = (activity: Activity) => {
-    if (examIn(member, activity) || kindOfLab(activity.id) === 'exam') return catalogue.kinds.exam;
+    if (examIn(member, activity)) return catalogue.kinds.exam;
 
     return activity.kind === 'lab' && activity.mode === 'challenge' ? t.challenge : names.kinds[activity.kind];
   };
