@@ -172,6 +172,7 @@ hints:
     diagnosis: {ko: site 그룹에 Apache가 없습니다., en: The group site lacks Apache.}
     command: {machine: node1, type: 'crm configure modgroup site add resource(apache2|apache)'}
   - goal: site
+    when: resources('apache2').exists(r, r.machines.exists(m, !machines[m].units.apache2.active))
     nudge: {ko: crm status의 상태가 실제와 같습니까?, en: Does crm status show what really runs?}
     diagnosis: {ko: 클러스터는 직접 중지한 서비스를 다음 모니터에서야 알아챕니다. 지금 다시 확인하게 합니다., en: 'The cluster notices a service that was stopped by hand only at its next monitor. Have it look again now.'}
     command: {machine: node1, type: crm resource refresh}

@@ -69,8 +69,8 @@ goals:
     checks:
       - holds: size(resources('pgsql')) == 0 || size(resources('stonith')) > 0
         otherwise:
-          ko: 펜스 장치가 없어졌습니다. 빈 파일에서 시작한 CIB를 적용하면 이렇게 됩니다. 실행 취소하거나 실습을 초기화하십시오.
-          en: The fence device is gone, as after pushing a CIB that began as an empty file. Undo, or reset the lab.
+          ko: 펜스 장치가 없어졌습니다. 빈 파일에서 시작한 CIB를 적용하면 이렇게 됩니다. 장치를 다시 만들거나 실행 취소하십시오.
+          en: The fence device is gone, as after pushing a CIB that began as an empty file. Create it again, or undo.
 
 hints:
   - goal: copy
@@ -112,10 +112,15 @@ hints:
         pcs constraint colocation add vip with Promoted fact(resource('pgsql').parents[0]);
         pcs constraint order promote fact(resource('pgsql').parents[0]) then start vip; pcs resource enable vip; sleep 20
   - goal: failover
-    when: resources('pgsql').exists(r, size(r.machines) == 2) && size(resources('IPaddr2')) > 0
+    when: >-
+      cib('node2', "//nodes/node[@uname='node2']//nvpair[starts-with(@value, 'STREAMING')]")
     nudge: {ko: crm_mon -1A에서 node2가 HS:sync인지 확인합니다., en: 'Check in crm_mon -1A that node2 is HS:sync.'}
     diagnosis: {ko: 대기 서버가 따라잡았으면 주 서버를 펜싱합니다., en: 'Once the standby has caught up, fence the primary.'}
     command: {machine: node2, type: pcs stonith fence node1; sleep 60}
+  - goal: failover
+    nudge: {ko: crm_mon -1A에서 node2의 데이터 상태를 확인합니다., en: Check node2's data status in crm_mon -1A.}
+    diagnosis: {ko: STREAMING이 되기 전에는 펜싱하지 않습니다. 기다려도 그대로라면 master_ip와 가상 IP를 확인합니다., en: "Don't fence before it is STREAMING. If waiting doesn't help, check master_ip and the virtual IP."}
+    command: {machine: node2, type: sleep 40}
   - goal: back
     each: *nodes
     when: resources('pgsql').exists(r, size(r.promoted) == 1) && runs('pgsql') != '$node'

@@ -54,7 +54,9 @@ hints:
     diagnosis: {ko: 5001번부터 5003번까지는 양쪽에서 서로 다른 주문입니다., en: The numbers 5001 to 5003 are different orders on the two sides.}
     command: {machine: node1, type: lab answer diverged 3}
   - goal: rescue
-    when: resources('pgsql').exists(r, 'node1' in r.promoted) && !machines.node1.listening.exists(s, s.endsWith(':5432'))
+    when: >-
+      resources('pgsql').exists(r, 'node1' in r.promoted) && file('node1', '/var/lib/pgsql/data/postmaster.pid') != ''
+      && !machines.node1.listening.exists(s, s.endsWith(':5432'))
     nudge: {ko: pcs status에서 어느 노드가 Promoted입니까?, en: Which node does pcs status show as promoted?}
     diagnosis:
       ko: node1에서 직접 시작한 서버를 클러스터가 주 서버로 삼았습니다. node1을 중지하고, node2의 사본이 최신이라고 알려 줍니다.
