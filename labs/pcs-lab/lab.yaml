@@ -196,11 +196,13 @@ hints:
     when: machines.$node.initiator.name in machines.node2.target.acls && size(machines.$node.initiator.sessions) == 0
     nudge: &session {ko: $node에서 iscsiadm -m session -P 1을 실행합니다., en: Run iscsiadm -m session -P 1 on $node.}
     diagnosis:
-      ko: 세션이 없습니다. iscsid가 현재 이름을 읽게 한 뒤 타깃을 검색하고 로그인합니다.
-      en: There is no session. Have iscsid read the current name, then discover the target and log in.
+      ko: 동작하는 세션이 없습니다. iscsid가 현재 이름을 읽게 한 뒤 타깃을 검색하고 로그인합니다. 끊어진 세션은 다시 연결될 때까지 로그아웃이 오류 32로 실패합니다.
+      en: There is no working session. Have iscsid read the current name, then discover the target and log in. A broken session's logout fails with error 32 until it reconnects.
     command: &login
       machine: $node
-      type: iscsiadm -m node --logout; systemctl restart iscsid; iscsiadm -m discovery -t sendtargets -p 192.168.90.120 --login
+      type: >-
+        for i in {1..30}; do iscsiadm -m node --logout; [ $? = 32 ] || break; sleep 0.3; done;
+        systemctl restart iscsid; iscsiadm -m discovery -t sendtargets -p 192.168.90.120 --login
   - goal: disks
     each: *nodes
     when: machines.$node.initiator.name in machines.node2.target.acls && !(machines.$node.initiator.name in machines.$node.initiator.sessions)
