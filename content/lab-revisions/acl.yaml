@@ -3,6 +3,7 @@
 - revision: bdfe69e9e8ee650f
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: acl
     format: 12

@@ -3,6 +3,7 @@
 - revision: fd0505c91099ff7a
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: alert-smtp
     format: 12

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a4517277bb689629
+- revision: a619deebfefa548b
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: alerts-2025
     format: 12
@@ -43,6 +43,10 @@
             otherwise:
               ko: /var/lib/pacemaker/alert_smtp.sh를 실행하고 수신자가 root@localhost인 알림이 없습니다.
               en: No alert runs /var/lib/pacemaker/alert_smtp.sh with the recipient root@localhost.
+          - holds: cib('node1', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']" + "[not(select/*) or select[select_nodes and select_fencing and select_resources]]")
+            otherwise:
+              ko: 알림이 노드, 펜싱, 리소스 이벤트 중 일부를 제외합니다.
+              en: The alert leaves out node, fencing or resource events.
       - id: file
         text:
           ko: 세 노드 모두 /var/log/pcmk_alert_file.log에 알림을 기록할 수 있습니다.
@@ -76,10 +80,14 @@
             otherwise:
               ko: /var/lib/pacemaker/alert_file.sh를 실행하고 수신자가 /var/log/pcmk_alert_file.log인 알림이 없습니다.
               en: No alert runs /var/lib/pacemaker/alert_file.sh with the recipient /var/log/pcmk_alert_file.log.
+          - holds: cib('node1', "//alert[@path='/var/lib/pacemaker/alert_file.sh']" + "[not(select/*) or select[select_nodes and select_fencing and select_resources]]")
+            otherwise:
+              ko: 알림이 노드, 펜싱, 리소스 이벤트 중 일부를 제외합니다.
+              en: The alert leaves out node, fencing or resource events.
       - id: review
         text:
-          ko: 설정 검토에서 약점이 발견되지 않습니다.
-          en: The configuration review finds no weakness.
+          ko: 설정에서 약점이 발견되지 않습니다.
+          en: No weakness is found in the configuration.
         settling: "!idle"
         level: extended
         guard: true
@@ -99,3 +107,11 @@
     before.sh: |
       # The slides take a local mail system for granted.
       node1-3# dnf -y install postfix s-nail; systemctl enable --now postfix
+- revision: a4517277bb689629
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/mail/checks/2..3: []
+    lab/goals/file/checks/3..4: []
+    lab/goals/review/text/ko: 설정 검토에서 약점이 발견되지 않습니다.
+    lab/goals/review/text/en: The configuration review finds no weakness.

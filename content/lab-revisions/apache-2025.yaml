@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9dbd2123ab83693f
+- revision: 1eef4e79d86c1ee0
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: apache-2025
-    format: 12
+    format: 13
     title:
       ko: 두 노드에서 실행하는 Apache
       en: Apache on two of the nodes
@@ -46,6 +46,7 @@
         checks:
           - each:
               - node1
+              - node2
               - node3
             holds: lvm('$node').vgs.vg_ha_lvm.pvs.exists(pv, pv.startsWith('/dev/sdd'))
             otherwise:
@@ -69,6 +70,10 @@
           - reviewed:
               - storage-not-ordered
               - storage-not-colocated
+          - holds: resources('Filesystem').exists(r, 'httpd_group' in r.parents)
+            otherwise:
+              ko: 마운트 리소스가 httpd_group에 없습니다.
+              en: The mount is not in httpd_group.
       - id: page
         text:
           ko: 192.168.90.254의 페이지에 Hello Apache가 나옵니다.
@@ -81,6 +86,27 @@
               address: http://192.168.90.254/
               from: node4
               shows: Hello Apache
+          - holds: resources('heartbeat:apache|systemd:httpd|service:httpd|httpd.service').exists(r, 'httpd_group' in r.parents)
+            otherwise:
+              ko: 웹 서버가 httpd_group에 없습니다.
+              en: The web server is not in httpd_group.
+          - holds: httpd(runs('httpd_group'), parameter('heartbeat:apache', 'configfile')).documentRoots.exists(root, resources('Filesystem').exists(r, 'httpd_group' in r.parents && inside(root, r.parameters.directory)))
+            otherwise:
+              ko: Apache의 문서 루트가 볼륨에 있지 않습니다.
+              en: Apache's document root is not on the volume.
+      - id: nodes
+        text:
+          ko: 사이트는 node1과 node3에서만 실행될 수 있습니다.
+          en: The site can run on node1 and node3, and nowhere else.
+        settling: "!idle"
+        checks:
+          - running: httpd_group ip=192.168.90.254
+          - takesOver:
+              resource: httpd_group
+              on:
+                - node1
+                - node3
+              only: true
       - id: existing
         text:
           ko: 기존 볼륨이 데이터와 함께 /home/lvm_directory에 마운트되어 있습니다.
@@ -105,8 +131,8 @@
               - no-fence-device
       - id: review
         text:
-          ko: 설정 검토에서 약점이 발견되지 않습니다.
-          en: The configuration review finds no weakness.
+          ko: 설정에서 약점이 발견되지 않습니다.
+          en: No weakness is found in the configuration.
         settling: "!idle"
         level: extended
         guard: true
@@ -123,3 +149,14 @@
         under:
           - power-off
   files: {}
+- revision: 9dbd2123ab83693f
+  releases:
+    - 1.1.0
+  changes:
+    lab/format: 12
+    lab/goals/volume/checks/0/each/1..2: []
+    lab/goals/mounted/checks/3..4: []
+    lab/goals/page/checks/3..5: []
+    lab/goals/3..4: []
+    lab/goals/review/text/ko: 설정 검토에서 약점이 발견되지 않습니다.
+    lab/goals/review/text/en: The configuration review finds no weakness.

@@ -3,6 +3,7 @@
 - revision: 9d0cff165ea54e03
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: apache
     format: 12

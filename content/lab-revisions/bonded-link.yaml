@@ -3,6 +3,7 @@
 - revision: 824180b851ecc235
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: bonded-link
     format: 12

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a0cec0e465ba929b
+- revision: 16a84171cbf6525a
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: booth-2025
     format: 12
@@ -74,6 +74,17 @@
             otherwise:
               ko: $node의 클러스터에 온라인이 아닌 노드가 있습니다.
               en: A node of $node's cluster is not online.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+              - node5
+              - node6
+            holds: machines.$node.units.pacemaker.enabled
+            otherwise:
+              ko: $node에서 부팅할 때 클러스터가 시작되지 않습니다.
+              en: $node doesn't start the cluster at boot.
       - id: booth
         text:
           ko: 세 클러스터 모두 같은 설정으로 Booth를 실행합니다.
@@ -100,6 +111,13 @@
             otherwise:
               ko: $node의 Booth 설정이나 키가 node1과 다릅니다.
               en: Booth's configuration or key on $node differs from node1's.
+          - each:
+              - node5
+              - node6
+            holds: machines.$node.site.boothFiles == machines.node1.site.boothFiles || machines.$node.site.booth == '' && !cib('$node', "//primitive[@type='booth-site']")
+            otherwise:
+              ko: $node의 Booth 설정이나 키가 node1과 다릅니다.
+              en: $node's Booth configuration or key differs from node1's.
       - id: service
         text:
           ko: 티켓을 가진 사이트만 192.168.10.250에서 웹 페이지를 제공합니다.
@@ -145,6 +163,32 @@
               - no-monitor
               - unmanaged
               - unit-enabled
+          - each:
+              - node1
+              - node3
+            holds: "['IPaddr2|IPaddr ip=192.168.10.250', 'heartbeat:apache|systemd:httpd|service:httpd|httpd.service'].all(part, lossPolicy('$node', part, cibValue('$node', '//rsc_ticket', 'ticket')) in ['stop', 'fence', 'demote'])"
+            otherwise:
+              ko: $node의 사이트가 티켓을 잃어도 가상 IP나 웹 서버가 중지되지 않습니다.
+              en: If $node's site loses the ticket, the cluster doesn't stop both the virtual IP and the web server.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: httpd('$node', cibValue('$node', "//nvpair[@name='configfile']", 'value')) .documentRoots.exists(root, files('$node', root) != '')
+            otherwise:
+              ko: $node의 문서 루트에 페이지가 없습니다.
+              en: $node's document root has no page.
+      - id: once
+        guard: true
+        text:
+          ko: 티켓이 부여된 동안에는 두 사이트가 동시에 가상 IP를 갖지 않습니다.
+          en: While the ticket is granted, the two sites never hold the virtual IP at once.
+        checks:
+          - always: machines.all(m, size(machines[m].site.tickets) == 0) || ![['node1', 'node2'], ['node3', 'node4']].all(site, site.exists(m, machines[m].running && machines[m].addresses.exists(card, '192.168.10.250' in machines[m].addresses[card])))
+            otherwise:
+              ko: 두 사이트가 모두 192.168.10.250 주소를 가졌습니다. 티켓을 부여하기 전에 두 사이트에서 서비스를 티켓에 묶어야 합니다.
+              en: Both sites held 192.168.10.250. Tie the service to the ticket at both sites before you grant it.
     exam:
       - id: first-site
         title:
@@ -231,3 +275,11 @@
       node1-6# dnf -y --enablerepo=highavailability install pcs-0.11.7 resource-agents-4.13.0
       node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; echo StrictHostKeyChecking=no > ~/.ssh/config
       node1# for n in node{1..6}; do sshpass -p centos ssh-copy-id $n; done
+- revision: a0cec0e465ba929b
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/clusters/checks/2..3: []
+    lab/goals/booth/checks/4..5: []
+    lab/goals/service/checks/7..9: []
+    lab/goals/3..4: []

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: eaef96b387dad32b
+- revision: 7fb4895e311abdfe
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: booth
     format: 12
@@ -159,6 +159,13 @@
             otherwise:
               ko: app이 정확히 한 사이트에서 실행되고 있지 않습니다.
               en: app is not running on exactly one site.
+          - each:
+              - node1
+              - node3
+            holds: machines.$node.cluster.resources.app.agent.endsWith(':Dummy')
+            otherwise:
+              ko: $node의 사이트에서 app이 Dummy 리소스가 아닙니다.
+              en: At $node's site, app is not a Dummy resource.
     exam:
       - id: site-lost
         title:
@@ -286,6 +293,11 @@
       node3# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       node4# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       arbitrator# dnf -y --enablerepo=highavailability install booth-arbitrator
+- revision: eaef96b387dad32b
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/ticket/checks/5..6: []
 - revision: a110dabc282ec70b
   releases:
     - 1.0.0

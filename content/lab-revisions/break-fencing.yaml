@@ -3,6 +3,7 @@
 - revision: 4e3c92f764ec5901
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: break-fencing
     format: 12

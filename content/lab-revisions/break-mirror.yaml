@@ -3,6 +3,7 @@
 - revision: 0ff54a6771efed38
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: break-mirror
     format: 12

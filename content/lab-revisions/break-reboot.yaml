@@ -3,6 +3,7 @@
 - revision: 5f8be916a97ec495
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: break-reboot
     format: 12

@@ -3,6 +3,7 @@
 - revision: a156786c3d236dad
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: break-restart
     format: 12

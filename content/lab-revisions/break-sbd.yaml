@@ -3,6 +3,7 @@
 - revision: 8e41198152b0cb97
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: break-sbd
     format: 12

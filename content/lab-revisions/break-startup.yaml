@@ -3,6 +3,7 @@
 - revision: f145babc6c550cd1
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: break-startup
     format: 12

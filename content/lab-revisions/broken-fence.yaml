@@ -3,6 +3,7 @@
 - revision: 437021337a1d2da7
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: broken-fence
     format: 12

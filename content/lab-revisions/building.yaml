@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ee28ee43e1386dd9
+- revision: d24a5b2918c8c04e
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: building
     format: 12
@@ -113,6 +113,15 @@
             otherwise:
               ko: $node의 root 암호가 centos가 아닙니다.
               en: The root password of $node is not centos.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: file('$node', '/etc/os-release').contains('CentOS Stream 9')
+            otherwise:
+              ko: $node의 운영 체제가 CentOS Stream 9가 아닙니다.
+              en: $node doesn't run CentOS Stream 9.
       - id: addresses
         text:
           ko: nodeN의 eth1 주소는 192.168.90.1N0/24이고, eth1을 지나는 기본 경로는 없습니다.
@@ -226,6 +235,11 @@
         under:
           - restart
   files: {}
+- revision: ee28ee43e1386dd9
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/machines/checks/6..7: []
 - revision: 005a9035649b1a98
   releases:
     - 1.0.0

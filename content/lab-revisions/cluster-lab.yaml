@@ -3,6 +3,7 @@
 - revision: 2e81a4c36b8adf53
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: cluster-lab
     format: 12

@@ -3,6 +3,7 @@
 - revision: f75633915d29ce65
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: cluster-logging
     format: 12

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f6b12bd660971756
+- revision: 13880190efa59748
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: dr-2025
     format: 12
@@ -80,9 +80,8 @@
               en: $node doesn't have the role Recovery.
       - id: normal
         text:
-          ko: 평소에는 주 사이트만 192.168.10.250을 갖습니다.
-          en: Normally, only the primary site holds 192.168.10.250.
-        level: extended
+          ko: 평소에는 주 사이트만 192.168.10.250에서 페이지를 제공합니다.
+          en: Normally, only the primary site serves the page at 192.168.10.250.
         latched: true
         checks:
           - holds: cib('node3', "//nvpair[@value='192.168.10.250']")
@@ -93,6 +92,23 @@
             otherwise:
               ko: 주소가 주 사이트의 한 노드에만 있어야 합니다.
               en: The address must be on one node, at the primary site.
+          - each:
+              - node1
+              - node3
+            holds: cib('$node', "//primitive[@type='apache' or starts-with(@type, 'httpd') or starts-with(@type, 'nginx')]")
+            otherwise:
+              ko: $node의 클러스터에 웹 서버 리소스가 없습니다.
+              en: $node's cluster has no resource for a web server.
+          - probe:
+              machine: host
+              run: curl -fsSm 3 192.168.10.250
+            otherwise:
+              ko: host에서 주 사이트의 페이지를 받을 수 없습니다.
+              en: host gets no page from the primary site.
+          - holds: idle
+            otherwise:
+              ko: 클러스터가 아직 변경 사항을 적용하고 있습니다.
+              en: A cluster is still applying a change.
       - id: takeover
         text:
           ko: 주 사이트가 멈추었고 복구 사이트가 웹 페이지를 제공합니다.
@@ -113,6 +129,16 @@
             otherwise:
               ko: host에서 192.168.10.250의 페이지를 받을 수 없습니다.
               en: host gets no page from 192.168.10.250.
+      - id: order
+        guard: true
+        text:
+          ko: 2단계를 마친 뒤에는 주 사이트가 멈추어 있을 때만 복구 사이트가 서비스를 실행합니다.
+          en: After step 2, the recovery site serves only while the primary site is down.
+        checks:
+          - always: "!reached('normal') || [machines.filter(m, machines[m].running && machines[m].addresses.exists(card, '192.168.10.250' in machines[m].addresses[card])) .map(m, machines[m].site.role)].all(holders, !('RECOVERY' in holders) || !('PRIMARY' in holders) && !['node1', 'node2'].exists(m, machines[m].running && machines[m].cluster.running))"
+            otherwise:
+              ko: 주 사이트가 동작하는 동안 복구 사이트가 192.168.10.250 주소를 가졌습니다. 주 사이트가 먼저 멈추어야 합니다.
+              en: The recovery site held 192.168.10.250 while the primary site was up. The primary site must stop first.
     exam:
       - id: node-lost
         title:
@@ -135,3 +161,12 @@
       node1-6# dnf -y --enablerepo=highavailability install pcs-0.11.7 resource-agents-4.13.0
       node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; echo StrictHostKeyChecking=no > ~/.ssh/config
       node1# for n in node{1..6}; do sshpass -p centos ssh-copy-id $n; done
+- revision: f6b12bd660971756
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/normal/text/ko: 평소에는 주 사이트만 192.168.10.250을 갖습니다.
+    lab/goals/normal/text/en: Normally, only the primary site holds 192.168.10.250.
+    lab/goals/normal/checks/2..5: []
+    lab/goals/normal/level: extended
+    lab/goals/4..5: []

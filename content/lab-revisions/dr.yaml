@@ -3,6 +3,7 @@
 - revision: 8f002adfe06d80c7
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: dr
     format: 12

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ec31944a10bf6a6f
+- revision: 139f41a6482bb0f9
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: drbd-by-hand
     format: 12
@@ -65,6 +65,13 @@
             otherwise:
               ko: 미러에 파일이 없습니다.
               en: The mirror holds no file.
+          - probe:
+              machine: node1
+              run: dmesg | cat - /var/log/messages
+              shows: "\\(drbd\\d+\\): [Mm]ount"
+            otherwise:
+              ko: node1의 로그에 미러를 마운트한 기록이 없습니다. 파일은 node1에서 씁니다.
+              en: node1's log shows no mount of the mirror. Write the file on node1.
       - id: removed
         text:
           ko: 확인을 마친 미러를 두 노드에서 내렸습니다.
@@ -112,3 +119,8 @@
               ko: $node에 미러의 설정이 남아 있고 drbd 서비스가 부팅할 때 시작됩니다.
               en: $node still has the mirror's configuration, and starts the service drbd at boot.
   files: {}
+- revision: ec31944a10bf6a6f
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/copy/checks/2..3: []

@@ -3,6 +3,7 @@
 - revision: 83632872ae369e18
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: drbd-split-brain
     format: 12

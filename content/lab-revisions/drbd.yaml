@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: dd2ca0fa49edf82e
+- revision: d46d17cc0e84bc9f
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: drbd
     format: 12
@@ -118,13 +118,17 @@
       - id: data
         guard: true
         text:
-          ko: 미러에 있던 데이터를 보존합니다.
-          en: The data on the mirror is kept.
+          ko: 미러의 데이터와 기존 클러스터를 보존합니다.
+          en: The data on the mirror and the existing cluster are kept.
         checks:
           - holds: resources('Filesystem directory=/var/www/html').all(r, r.machines.all(m, !('drbd0' in machines[m].mounted) || file(m, '/var/www/html/orders/1001').contains('2 chairs for Han')))
             otherwise:
               ko: 주문 1001이 없어졌습니다. 실행 취소하거나 실습을 초기화하십시오.
               en: Order 1001 is gone. Undo, or reset the lab.
+          - holds: size(resources('drbd')) == 0 || size(resources('stonith')) + size(resources('website')) > 0
+            otherwise:
+              ko: 펜스 장치와 website가 없어졌습니다. 빈 파일에서 시작한 CIB를 적용하면 이렇게 됩니다. 실행 취소하거나 실습을 초기화하십시오.
+              en: The fence device and website are gone, as after pushing a CIB that began as an empty file. Undo, or reset the lab.
       - id: fencing
         guard: true
         text:
@@ -161,6 +165,13 @@
           - split
         within: 60
   files: {}
+- revision: dd2ca0fa49edf82e
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/data/text/ko: 미러에 있던 데이터를 보존합니다.
+    lab/goals/data/text/en: The data on the mirror is kept.
+    lab/goals/data/checks/1..2: []
 - revision: 1fdbdde8fdb38966
   releases:
     - 1.0.0

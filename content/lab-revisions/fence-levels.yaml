@@ -1,11 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: cb542b9d1b545228
+- revision: be0d0b3f3b54a547
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: fence-levels
     format: 12
+    grading: 13
     title:
       ko: "펜싱 레벨: BMC도 함께 꺼질 때"
       en: "Fencing levels: when the BMC dies too"
@@ -225,6 +226,11 @@
         under:
           - power-off
   files: {}
+- revision: cb542b9d1b545228
+  releases:
+    - 1.1.0
+  changes:
+    lab/grading: null
 - revision: c82b4496ebf82a28
   releases:
     - 1.0.0

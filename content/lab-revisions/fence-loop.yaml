@@ -3,6 +3,7 @@
 - revision: 153fc6276962a5f1
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: fence-loop
     format: 12

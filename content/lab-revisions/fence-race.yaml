@@ -1,11 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9b54163dc1ec26d4
+- revision: dad52bff6df90c7e
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: fence-race
     format: 12
+    grading: 13
     enforcesLabels: false
     title:
       ko: 두 노드와 펜스 레이스
@@ -37,10 +38,6 @@
           ko: node1의 펜싱만 지연되어 펜스 레이스에서 node1이 이깁니다. 그 펜싱도 30초 안에는 끝납니다.
           en: node1 wins a fence race, because only its own fencing is delayed. That still takes at most 30 seconds.
         checks:
-          - holds: resources('stonith').all(d, !has(d.parameters.pcmk_delay_max) || seconds(d.parameters.pcmk_delay_max) == 0 || has(d.parameters.pcmk_delay_base) || has(d.parameters.delay))
-            otherwise:
-              ko: 무작위 지연만으로는 누가 이길지 정해지지 않습니다.
-              en: A random delay alone leaves the winner to chance.
           - fenceable:
               node: node1
               notBefore: 2
@@ -151,6 +148,16 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 9b54163dc1ec26d4
+  releases:
+    - 1.1.0
+  changes:
+    lab/grading: null
+    lab/goals/head-start/checks/0..0:
+      - holds: resources('stonith').all(d, !has(d.parameters.pcmk_delay_max) || seconds(d.parameters.pcmk_delay_max) == 0 || has(d.parameters.pcmk_delay_base) || has(d.parameters.delay))
+        otherwise:
+          ko: 무작위 지연만으로는 누가 이길지 정해지지 않습니다.
+          en: A random delay alone leaves the winner to chance.
 - revision: ffb53af9d79b4bee
   releases:
     - 1.0.0

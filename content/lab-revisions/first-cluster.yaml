@@ -5,6 +5,7 @@
     - 0.13.0
     - 1.0.0
     - 1.1.0
+    - 1.2.0
   lab:
     id: first-cluster
     format: 9

@@ -3,6 +3,7 @@
 - revision: c411b2820f32260e
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: gfs2-2025
     format: 12

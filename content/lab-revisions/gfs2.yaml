@@ -3,6 +3,7 @@
 - revision: b4bffea85ac1f7ed
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: gfs2
     format: 12

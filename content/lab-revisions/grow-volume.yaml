@@ -3,6 +3,7 @@
 - revision: 6f06b20314a72b44
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: grow-volume
     format: 12

@@ -3,6 +3,7 @@
 - revision: bfee28b48d584be5
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: guest-twice
     format: 12

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 49ab6f04ca93920a
+- revision: 35a523532e0a2dc8
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: ha-guest
     format: 12
@@ -100,6 +100,19 @@
             takesOver:
               resource: VirtualDomain
               on: $node
+      - id: intact
+        guard: true
+        text:
+          ko: 실행 중인 게스트에 고장이 없습니다.
+          en: No running guest has failed.
+        checks:
+          - each:
+              - node1
+              - node2
+            holds: "!('shop' in machines.$node.guests) || machines.$node.guests['shop'] != 'failed'"
+            otherwise:
+              ko: $node의 게스트가 고장 났습니다. 스토리지를 확인하고 재시작합니다. 두 노드에서 동시에 실행된 적이 있다면 디스크가 손상된 것이므로 실행 취소하거나 실습을 초기화하십시오.
+              en: The guest on $node has failed. Check its storage, and restart it. If it ever ran on both nodes at once, its disk is damaged, so undo or reset the lab.
     promises:
       - id: maintenance
         weight: 2
@@ -119,6 +132,11 @@
           - kill
         within: 60
   files: {}
+- revision: 49ab6f04ca93920a
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/4..5: []
 - revision: 437d359fb9f91d67
   releases:
     - 1.0.0

@@ -3,6 +3,7 @@
 - revision: 4fbe3735ea0c15d9
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: ha-target
     format: 12

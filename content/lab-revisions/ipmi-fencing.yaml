@@ -3,6 +3,7 @@
 - revision: 6930fe8f1b6015af
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: ipmi-fencing
     format: 12

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ba1a5d148c6cb952
+- revision: 2521d8abc8df888a
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: iscsi
     format: 12
@@ -73,6 +73,10 @@
               en: The ACL of $node has fewer than three writable LUNs.
           - reviewed:
               - open-target
+          - holds: "!file('node4', '/etc/target/saveconfig.json').contains('\"generate_node_acls\": 1')"
+            otherwise:
+              ko: 저장된 설정에 generate_node_acls가 켜져 있어 ACL이 없는 이니시에이터도 로그인할 수 있습니다.
+              en: The saved configuration has generate_node_acls on, which admits initiators without an ACL.
       - id: disks
         text:
           ko: 네 노드에 같은 디스크 세 개가 보입니다.
@@ -85,8 +89,8 @@
               - node4
             holds: machines.$node.initiator.name in machines.$node.initiator.sessions
             otherwise:
-              ko: $node에 현재 이니시에이터 이름으로 로그인한 세션이 없습니다.
-              en: $node is not logged in under its current initiator name.
+              ko: $node에 현재 이니시에이터 이름으로 정상 동작하는 세션이 없습니다.
+              en: $node has no working session under its current initiator name.
           - each:
               - node1
               - node2
@@ -207,6 +211,13 @@
         under:
           - restart
   files: {}
+- revision: ba1a5d148c6cb952
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/acls/checks/5..6: []
+    lab/goals/disks/checks/0/otherwise/ko: $node에 현재 이니시에이터 이름으로 로그인한 세션이 없습니다.
+    lab/goals/disks/checks/0/otherwise/en: $node is not logged in under its current initiator name.
 - revision: b89f6f95cd9bcf0c
   releases:
     - 1.0.0

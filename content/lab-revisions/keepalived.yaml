@@ -3,6 +3,7 @@
 - revision: d545c541133d3bc5
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: keepalived
     format: 12

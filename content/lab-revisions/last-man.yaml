@@ -3,6 +3,7 @@
 - revision: 3f60ee4b09bcf7c0
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: last-man
     format: 12

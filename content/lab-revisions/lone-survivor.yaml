@@ -10,6 +10,7 @@
     - 0.13.0
     - 1.0.0
     - 1.1.0
+    - 1.2.0
   lab:
     id: lone-survivor
     format: 9

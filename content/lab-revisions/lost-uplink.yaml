@@ -3,6 +3,7 @@
 - revision: 5505297735119f63
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: lost-uplink
     format: 12

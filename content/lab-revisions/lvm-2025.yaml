@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 931a83a87a986689
+- revision: ac46005f88f38ca5
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: lvm-2025
     format: 12
@@ -46,6 +46,10 @@
             otherwise:
               ko: $node에서 ha_lvm_vg_sdc가 보이지 않습니다.
               en: $node doesn't find ha_lvm_vg_sdc.
+          - holds: size(lvm('node3').vgs.ha_lvm_vg_sdc.lvs) == 1
+            otherwise:
+              ko: 다른 논리 볼륨이 공간의 일부를 차지합니다.
+              en: Another logical volume has part of the space.
       - id: mounted
         text:
           ko: 클러스터가 볼륨을 /mnt/ha_sdc_lvm에 마운트합니다.
@@ -105,8 +109,8 @@
               - no-fence-device
       - id: review
         text:
-          ko: 설정 검토에서 약점이 발견되지 않습니다.
-          en: The configuration review finds no weakness.
+          ko: 설정에서 약점이 발견되지 않습니다.
+          en: No weakness is found in the configuration.
         settling: "!idle"
         level: extended
         guard: true
@@ -120,3 +124,10 @@
         under:
           - power-off
   files: {}
+- revision: 931a83a87a986689
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/volume/checks/3..4: []
+    lab/goals/review/text/ko: 설정 검토에서 약점이 발견되지 않습니다.
+    lab/goals/review/text/en: The configuration review finds no weakness.

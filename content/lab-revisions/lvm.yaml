@@ -3,6 +3,7 @@
 - revision: e36b9404e61583e6
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: lvm
     format: 12

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 417394c20f722aa9
+- revision: d854d804652d85aa
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: mariadb-drbd
-    format: 12
+    format: 13
     title:
       ko: "MariaDB: DRBD에서 LVM으로"
       en: "MariaDB: from DRBD to LVM"
@@ -66,6 +66,17 @@
             otherwise:
               ko: 연결과 동기화가 끝난 DRBD 리소스가 없습니다.
               en: No DRBD resource is connected and in sync.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            probe:
+              machine: $node
+              run: "! lsblk -rno NAME /dev/sdb /dev/sdc | grep ^drbd[0-9]"
+            otherwise:
+              ko: $node의 사본이 /dev/sdd가 아닌 공유 디스크에 있습니다.
+              en: $node's copy is on a shared disk, not on /dev/sdd.
       - id: service
         text:
           ko: 클러스터가 가상 IP로 MariaDB를 제공합니다.
@@ -76,10 +87,7 @@
               node1-4:
                 package mariadb-server: true
           - running: systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql
-          - holds: resources('systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql').exists(server, resources('IPaddr2').exists(vip, follows(server.id, vip.id) || follows(vip.id, server.id)))
-            otherwise:
-              ko: 그룹이나 코로케이션으로 MariaDB와 묶인 가상 IP가 없습니다.
-              en: No virtual IP is grouped or colocated with MariaDB.
+          - reachable: systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql
           - works: systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql
       - id: volume
         text:
@@ -108,8 +116,8 @@
               - no-fence-device
       - id: review
         text:
-          ko: 설정 검토에서 약점이 발견되지 않습니다.
-          en: The configuration review finds no weakness.
+          ko: 설정에서 약점이 발견되지 않습니다.
+          en: No weakness is found in the configuration.
         settling: "!idle"
         level: extended
         guard: true
@@ -137,3 +145,16 @@
       node1# pcs cluster setup ha_cluster_lab node{1..4}.example.com quorum auto_tie_breaker=1 --enable --start --wait=120
       node1# pcs resource defaults update resource-stickiness=100
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3;node4.example.com:node4' --wait
+- revision: 417394c20f722aa9
+  releases:
+    - 1.1.0
+  changes:
+    lab/format: 12
+    lab/goals/mirror/checks/1..2: []
+    lab/goals/service/checks/2..3:
+      - holds: resources('systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql').exists(server, resources('IPaddr2').exists(vip, follows(server.id, vip.id) || follows(vip.id, server.id)))
+        otherwise:
+          ko: 그룹이나 코로케이션으로 MariaDB와 묶인 가상 IP가 없습니다.
+          en: No virtual IP is grouped or colocated with MariaDB.
+    lab/goals/review/text/ko: 설정 검토에서 약점이 발견되지 않습니다.
+    lab/goals/review/text/en: The configuration review finds no weakness.

@@ -1,11 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 5e8f899a4397cc11
+- revision: 35b4aae574336adf
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: mock-exam
     format: 12
+    grading: 13
     title:
       ko: 모의시험
       en: Mock exam
@@ -425,6 +426,11 @@
       saveconfig
       exit
       EOF
+- revision: 5e8f899a4397cc11
+  releases:
+    - 1.1.0
+  changes:
+    lab/grading: null
 - revision: ab366589d1262d7d
   releases:
     - 1.0.0

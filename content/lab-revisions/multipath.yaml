@@ -3,6 +3,7 @@
 - revision: b2abfd325f0b3b24
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: multipath
     format: 12

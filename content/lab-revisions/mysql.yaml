@@ -3,6 +3,7 @@
 - revision: ec81b63174c981ba
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: mysql
     format: 12

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 577fe999a1365d33
+- revision: 0fcb39de5d24030c
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: nfs-2025
-    format: 12
+    format: 13
     title:
       ko: 전용 볼륨으로 제공하는 NFS
       en: NFS from a volume of its own
@@ -52,34 +52,46 @@
           - reviewed:
               - storage-not-ordered
               - storage-not-colocated
+          - holds: resources('Filesystem directory=/home/nfs_directory').exists(r, 'nfs_group' in r.parents)
+            otherwise:
+              ko: 마운트 리소스가 nfs_group에 없습니다.
+              en: The mount is not in nfs_group.
       - id: export
         text:
           ko: nfs_group이 가상 IP로 nfs_data를 제공합니다.
           en: nfs_group offers nfs_data at a virtual IP.
         settling: "!idle"
         checks:
-          - holds: resources('exportfs').exists(r, 'nfs_group' in r.parents && inside(r.parameters.directory, '/home/nfs_directory') && (r.id + r.parameters.directory).contains('nfs_data'))
+          - holds: resources('exportfs').exists(r, 'nfs_group' in r.parents && inside(r.parameters.directory, '/home/nfs_directory') && r.parameters.directory.contains('nfs_data'))
             otherwise:
               ko: /home/nfs_directory의 nfs_data를 내보내는 exportfs 리소스가 nfs_group에 없습니다.
               en: nfs_group has no exportfs resource for nfs_data in /home/nfs_directory.
-          - holds: resources('exportfs').exists(r, (r.id + r.parameters.directory).contains('nfs_data') && has(r.parameters.options) && r.parameters.options.matches('(^|,)rw(,|$)'))
+          - holds: resources('nfsserver|nfs-server|nfs-server.service').exists(r, 'nfs_group' in r.parents)
             otherwise:
-              ko: nfs_data를 읽기 전용으로 내보내고 있습니다.
-              en: nfs_data is exported read-only.
+              ko: NFS 서버 리소스가 nfs_group에 없습니다.
+              en: nfs_group has no resource for the NFS server.
           - state:
               node1-3:
                 package nfs-utils: true
+          - holds: resources('IPaddr2|IPaddr').exists(r, 'nfs_group' in r.parents)
+            otherwise:
+              ko: 가상 IP가 nfs_group에 없습니다.
+              en: The virtual IP is not in nfs_group.
+          - running: nfs_group
+          - works: nfs_group
+          - exports:
+              machine: runs(nfs_group)
+              directory: /home/nfs_directory*/nfs_data
+              to: 192.168.90.0/24
+              writable: true
           - each:
               - node1
               - node2
               - node3
-            holds: allows('$node', '192.168.90.140', 2049)
-            otherwise:
-              ko: $node의 방화벽이 지금 또는 재부팅 후에 NFS를 막습니다.
-              en: $node's firewall blocks NFS, now or after a reboot.
-          - running: IPaddr2
-          - running: nfs_group
-          - works: nfs_group
+            admits:
+              machine: $node
+              from: 192.168.90.0/24
+              port: 2049
       - id: address-last
         text:
           ko: 가상 IP가 공유보다 나중에 시작합니다.
@@ -113,8 +125,8 @@
               - no-fence-device
       - id: review
         text:
-          ko: 설정 검토에서 약점이 발견되지 않습니다.
-          en: The configuration review finds no weakness.
+          ko: 설정에서 약점이 발견되지 않습니다.
+          en: No weakness is found in the configuration.
         settling: "!idle"
         level: extended
         guard: true
@@ -127,3 +139,28 @@
         under:
           - power-off
   files: {}
+- revision: 577fe999a1365d33
+  releases:
+    - 1.1.0
+  changes:
+    lab/format: 12
+    lab/goals/mounted/checks/3..4: []
+    lab/goals/export/checks/0/holds: resources('exportfs').exists(r, 'nfs_group' in r.parents && inside(r.parameters.directory, '/home/nfs_directory') && (r.id + r.parameters.directory).contains('nfs_data'))
+    lab/goals/export/checks/1..2:
+      - holds: resources('exportfs').exists(r, (r.id + r.parameters.directory).contains('nfs_data') && has(r.parameters.options) && r.parameters.options.matches('(^|,)rw(,|$)'))
+        otherwise:
+          ko: nfs_data를 읽기 전용으로 내보내고 있습니다.
+          en: nfs_data is exported read-only.
+    lab/goals/export/checks/3..4:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: allows('$node', '192.168.90.140', 2049)
+        otherwise:
+          ko: $node의 방화벽이 지금 또는 재부팅 후에 NFS를 막습니다.
+          en: $node's firewall blocks NFS, now or after a reboot.
+      - running: IPaddr2
+    lab/goals/export/checks/6..8: []
+    lab/goals/review/text/ko: 설정 검토에서 약점이 발견되지 않습니다.
+    lab/goals/review/text/en: The configuration review finds no weakness.

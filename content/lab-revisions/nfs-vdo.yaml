@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: cd516cb75a33cf1f
+- revision: db04b02e6a331bd7
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: nfs-vdo
-    format: 12
+    format: 13
     enforcesLabels: false
     title:
       ko: 동영상 NFS 서비스
@@ -88,23 +88,7 @@
               - node3
             admits:
               machine: $node
-              from: 192.168.90.1
-              port: 2049
-          - each:
-              - node1
-              - node2
-              - node3
-            admits:
-              machine: $node
-              from: 192.168.90.140
-              port: 2049
-          - each:
-              - node1
-              - node2
-              - node3
-            admits:
-              machine: $node
-              from: 192.168.90.254
+              from: 192.168.90.0/24
               port: 2049
           - each:
               - node1
@@ -143,10 +127,10 @@
             otherwise:
               ko: 볼륨을 /nfs-vdo에 마운트하고 /nfs-vdo/export를 내보내야 합니다.
               en: The volume must be mounted on /nfs-vdo, and /nfs-vdo/export must be exported.
-          - holds: resources('exportfs').all(r, ['192.168.90.0/24', '192.168.90.*'].exists(clients, same(r.parameters.clientspec, clients)))
-            otherwise:
-              ko: 내보내는 대상이 192.168.90.0/24가 아닙니다.
-              en: The clients of the export are not 192.168.90.0/24.
+          - exports:
+              machine: runs(nfsserver)
+              directory: /nfs-vdo/export
+              to: 192.168.90.0/24
           - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && inside(r.parameters.nfs_shared_infodir, resource('Filesystem').parameters.directory))
             otherwise:
               ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다.
@@ -274,6 +258,34 @@
       node3# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node3# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
       node4# dnf install -y nfs-utils
+- revision: cd516cb75a33cf1f
+  releases:
+    - 1.1.0
+  changes:
+    lab/format: 12
+    lab/goals/group/checks/1/admits/from: 192.168.90.1
+    lab/goals/group/checks/2..2:
+      - each:
+          - node1
+          - node2
+          - node3
+        admits:
+          machine: $node
+          from: 192.168.90.140
+          port: 2049
+      - each:
+          - node1
+          - node2
+          - node3
+        admits:
+          machine: $node
+          from: 192.168.90.254
+          port: 2049
+    lab/goals/group/checks/14..15:
+      - holds: resources('exportfs').all(r, ['192.168.90.0/24', '192.168.90.*'].exists(clients, same(r.parameters.clientspec, clients)))
+        otherwise:
+          ko: 내보내는 대상이 192.168.90.0/24가 아닙니다.
+          en: The clients of the export are not 192.168.90.0/24.
 - revision: e2bbabd8ce89de6c
   releases:
     - 1.0.0

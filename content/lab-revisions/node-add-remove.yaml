@@ -3,6 +3,7 @@
 - revision: ae62d7b3a3101184
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: node-add-remove
     format: 12

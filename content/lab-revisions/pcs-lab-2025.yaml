@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 04f7c726cb95a2fa
+- revision: 9ffca23f2e9ddfd1
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: pcs-lab-2025
     format: 12
@@ -45,6 +45,13 @@
             otherwise:
               ko: $node에 연결된 iSCSI 디스크가 세 개보다 적습니다.
               en: $node has fewer than three iSCSI disks.
+          - each:
+              - node1
+              - node3
+            holds: "['node1', 'node3', 'node4'].exists_one(m, machines[m].initiator.name == machines.$node.initiator.name)"
+            otherwise:
+              ko: $node의 이니시에이터 이름을 다른 노드도 씁니다.
+              en: Another node has $node's initiator name.
       - id: cluster
         text:
           ko: node1, node3, node4가 클러스터 pcs-lab에서 온라인입니다.
@@ -79,8 +86,8 @@
           - fenceable: all
       - id: review
         text:
-          ko: 클러스터의 설정 검토에서 약점이 발견되지 않습니다.
-          en: The review of the cluster's configuration finds no weakness.
+          ko: 클러스터의 설정에서 약점이 발견되지 않습니다.
+          en: No weakness is found in the cluster's configuration.
         settling: "!idle"
         level: extended
         checks:
@@ -99,3 +106,10 @@
         under:
           - restart
   files: {}
+- revision: 04f7c726cb95a2fa
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/disks/checks/1..2: []
+    lab/goals/review/text/ko: 클러스터의 설정 검토에서 약점이 발견되지 않습니다.
+    lab/goals/review/text/en: The review of the cluster's configuration finds no weakness.

@@ -3,6 +3,7 @@
 - revision: 46692b8c5d6fb160
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: pg-lost-orders
     format: 12

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 540cbb3aaa7691f3
+- revision: 8609fb2a802ec1cc
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: pg-replication
     format: 12
@@ -105,6 +105,16 @@
             otherwise:
               ko: 대기 서버가 노드 이름으로 접속하지 않아서 에이전트가 승격하지 않습니다. postgresql.auto.conf의 primary_conninfo를 확인합니다.
               en: The standby does not connect under its node's name, so the agent won't promote it. Check primary_conninfo in postgresql.auto.conf.
+      - id: device
+        guard: true
+        text:
+          ko: 클러스터의 펜스 장치를 보존합니다.
+          en: The cluster keeps its fence device.
+        checks:
+          - holds: size(resources('pgsql')) == 0 || size(resources('stonith')) > 0
+            otherwise:
+              ko: 펜스 장치가 없어졌습니다. 빈 파일에서 시작한 CIB를 적용하면 이렇게 됩니다. 장치를 다시 만들거나 실행 취소하십시오.
+              en: The fence device is gone, as after pushing a CIB that began as an empty file. Create it again, or undo.
     tolerated:
       - lost-at-boot
       - crash-not-recovered
@@ -157,6 +167,11 @@
       node1# echo 'host all all 192.168.90.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf; systemctl enable --now postgresql
       node1# su - postgres -c "createdb shop; psql shop -c 'CREATE TABLE orders (id serial PRIMARY KEY, item text)'"
       node1# psql -h node1 -U postgres shop -c "INSERT INTO orders (item) VALUES ('kettle'), ('lamp'), ('piano')"
+- revision: 540cbb3aaa7691f3
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/4..5: []
 - revision: 0f9d2255cc23f40c
   releases:
     - 1.0.0

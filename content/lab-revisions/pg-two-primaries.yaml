@@ -3,6 +3,7 @@
 - revision: 5a5bcdb42dc5ff48
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: pg-two-primaries
     format: 12

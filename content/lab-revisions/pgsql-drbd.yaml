@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 811de7d6565a51e4
+- revision: 95c11a1f25e0a184
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: pgsql-drbd
-    format: 12
+    format: 13
     title:
       ko: DRBD 위의 PostgreSQL
       en: PostgreSQL on DRBD
@@ -66,6 +66,17 @@
             otherwise:
               ko: 연결과 동기화가 끝난 DRBD 리소스가 없습니다.
               en: No DRBD resource is connected and in sync.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            probe:
+              machine: $node
+              run: "! lsblk -rno NAME /dev/sdb /dev/sdc | grep ^drbd[0-9]"
+            otherwise:
+              ko: $node의 사본이 /dev/sdd가 아닌 공유 디스크에 있습니다.
+              en: $node's copy is on a shared disk, not on /dev/sdd.
       - id: mounted
         text:
           ko: 클러스터가 미러를 승격한 뒤 /var/lib/pgsql/data에 마운트합니다.
@@ -91,13 +102,17 @@
           en: PostgreSQL accepts connections at 192.168.90.243.
         settling: "!idle"
         checks:
-          - running: heartbeat:pgsql|systemd:postgresql|service:postgresql
+          - running: heartbeat:pgsql|systemd:postgresql|service:postgresql|postgresql.service
           - startsBefore:
               - Filesystem directory=/var/lib/pgsql/data
-              - heartbeat:pgsql|systemd:postgresql|service:postgresql
+              - heartbeat:pgsql|systemd:postgresql|service:postgresql|postgresql.service
           - servedAt:
               address: 192.168.90.243:5432
               from: host
+          - reachable: heartbeat:pgsql|systemd:postgresql|service:postgresql|postgresql.service
+          - startsBefore:
+              - heartbeat:pgsql|systemd:postgresql|service:postgresql|postgresql.service
+              - IPaddr2|IPaddr ip=192.168.90.243
       - id: safe
         text:
           ko: 펜싱과 쿼럼이 계속 데이터를 보호합니다.
@@ -110,8 +125,8 @@
               - no-fence-device
       - id: review
         text:
-          ko: 설정 검토에서 약점이 발견되지 않습니다.
-          en: The configuration review finds no weakness.
+          ko: 설정에서 약점이 발견되지 않습니다.
+          en: No weakness is found in the configuration.
         settling: "!idle"
         level: extended
         guard: true
@@ -136,3 +151,16 @@
       node1# pcs cluster setup ha_cluster_lab node{1..4}.example.com quorum auto_tie_breaker=1 --enable --start --wait=120
       node1# pcs resource defaults update resource-stickiness=100
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3;node4.example.com:node4' --wait
+- revision: 811de7d6565a51e4
+  releases:
+    - 1.1.0
+  changes:
+    lab/format: 12
+    lab/goals/mirror/checks/1..2: []
+    lab/goals/database/checks/0..1:
+      - running: heartbeat:pgsql|systemd:postgresql|service:postgresql
+    lab/goals/database/checks/1/startsBefore/1..2:
+      - heartbeat:pgsql|systemd:postgresql|service:postgresql
+    lab/goals/database/checks/3..5: []
+    lab/goals/review/text/ko: 설정 검토에서 약점이 발견되지 않습니다.
+    lab/goals/review/text/en: The configuration review finds no weakness.

@@ -1,11 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4cdf3af276a31ca0
+- revision: f095e245ed64bb38
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: priority-fencing
     format: 12
+    grading: 13
     title:
       ko: 데이터베이스가 있는 노드가 이기게 하기
       en: The node with the database must win
@@ -172,6 +173,11 @@
       node1# pcs resource create db-ip IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group database
       node1# pcs resource create db ocf:pacemaker:Dummy --group database --wait
       node1# for pair in 'web node1' 'database node2'; do set -- $pair; crm_resource -r $1 --locate -Q | grep -qx $2 || pcs resource move $1 $2; done
+- revision: 4cdf3af276a31ca0
+  releases:
+    - 1.1.0
+  changes:
+    lab/grading: null
 - revision: 5ad0bf25c6c1bbd0
   releases:
     - 1.0.0

@@ -3,6 +3,7 @@
 - revision: 86d0b127efd5307e
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: replace-array
     format: 12

@@ -3,6 +3,7 @@
 - revision: 563fdac457797991
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: rolling-maintenance
     format: 12

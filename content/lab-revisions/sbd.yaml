@@ -1,11 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: b828cc297dcee02a
+- revision: e5c998a8804b8cee
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: sbd
     format: 12
+    grading: 13
     title:
       ko: 공유 디스크 SBD와 디스크 없는 SBD
       en: SBD with and without a disk
@@ -172,6 +173,11 @@
           - uplink
           - power-off
   files: {}
+- revision: b828cc297dcee02a
+  releases:
+    - 1.1.0
+  changes:
+    lab/grading: null
 - revision: c0405430371e44cc
   releases:
     - 1.0.0

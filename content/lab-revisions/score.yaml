@@ -3,6 +3,7 @@
 - revision: 2c4dc9da22685445
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: score
     format: 12

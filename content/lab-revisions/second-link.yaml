@@ -3,6 +3,7 @@
 - revision: f1b482c3aca93d36
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: second-link
     format: 12

@@ -3,6 +3,7 @@
 - revision: d41f3dd673b62ab4
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: self-fencing
     format: 12

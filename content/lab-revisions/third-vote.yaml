@@ -3,6 +3,7 @@
 - revision: bf504cced876cc75
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: third-vote
     format: 12

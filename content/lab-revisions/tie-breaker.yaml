@@ -3,6 +3,7 @@
 - revision: 70594b8305111f02
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: tie-breaker
     format: 12

@@ -3,6 +3,7 @@
 - revision: 52fb3a6f5a5b073b
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: tomcat
     format: 12

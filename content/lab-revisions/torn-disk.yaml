@@ -3,6 +3,7 @@
 - revision: 351ec30db297fca7
   releases:
     - 1.1.0
+    - 1.2.0
   lab:
     id: torn-disk
     format: 12

@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 362e82b0f8637f41
+- revision: 2360f15ce5f44973
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: wordpress-2025
     format: 12
@@ -115,10 +115,14 @@
           - servedAt:
               address: http://192.168.90.210/
               from: host
+          - holds: httpd(runs('Filesystem directory=/var/www/html'), parameter('heartbeat:apache', 'configfile')) .documentRoots.exists(root, inside(root, '/var/www/html'))
+            otherwise:
+              ko: Apache의 문서 루트가 볼륨에 있지 않습니다.
+              en: Apache's document root is not on the volume.
       - id: review
         text:
-          ko: 클러스터의 설정 검토에서 약점이 발견되지 않습니다.
-          en: The review of the cluster's configuration finds no weakness.
+          ko: 클러스터의 설정에서 약점이 발견되지 않습니다.
+          en: No weakness is found in the cluster's configuration.
         settling: "!idle"
         level: extended
         checks:
@@ -138,3 +142,10 @@
         under:
           - power-off
   files: {}
+- revision: 362e82b0f8637f41
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/web/checks/4..5: []
+    lab/goals/review/text/ko: 클러스터의 설정 검토에서 약점이 발견되지 않습니다.
+    lab/goals/review/text/en: The review of the cluster's configuration finds no weakness.

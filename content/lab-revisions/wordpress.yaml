@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 67e80356b1783f9a
+- revision: 1dce6203104f6059
   releases:
-    - 1.1.0
+    - 1.2.0
   lab:
     id: wordpress
     format: 12
@@ -58,6 +58,12 @@
           - running: fence_scsi
           - running: stonith
           - fenceable: all
+          - probe:
+              machine: node1
+              run: fence_scsi --action=status --plug=$(crm_node -n) --devices=/dev/sdb
+            otherwise:
+              ko: /dev/sdb에 node1의 키가 등록되어 있지 않아 펜싱이 이 디스크를 보호하지 못합니다.
+              en: node1's key is not registered on /dev/sdb, so fencing doesn't protect that disk.
       - id: operator
         text:
           ko: operator가 ACL에 따라 클러스터를 관리할 수 있습니다.
@@ -263,6 +269,14 @@
               - mount-at-boot
               - unmanaged
               - maintenance-mode
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "['node1', 'node2', 'node3'].all(other, preference('$node', 'wp_group') - preference(other, 'wp_group') <= sum(resources('wp_group').map(r, score(meta(r.id, 'resource-stickiness')))))"
+            otherwise:
+              ko: $node의 위치 점수가 스티키니스보다 커서 wp_group이 페일백합니다.
+              en: wp_group would fail back to $node, whose location score outweighs the stickiness.
       - id: database
         text:
           ko: WordPress가 데이터베이스에 접속할 수 있습니다.
@@ -371,6 +385,12 @@
     before.sh: |
       # node1 gets into all three nodes without a password.
       node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node{1..3}; do ssh-keyscan $n $n.example.com >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+- revision: 67e80356b1783f9a
+  releases:
+    - 1.1.0
+  changes:
+    lab/goals/cluster/checks/8..9: []
+    lab/goals/group/checks/11..12: []
 - revision: 79bda49bac10ea98
   releases:
     - 1.0.0
