@@ -38,8 +38,7 @@ const CASES: readonly Case[] = [
   {
     name: 'fence-fallback-23.wrong.both-in-one-level',
     line: 10,
-    mark: 'spare',
-    says: /(all|every)[^.]*succeed/i,
+    says: /All devices of a level must succeed \(here fence-daegu3, spare\).*level add 2 daegu3 spare/s,
     never: /fence_virsh/,
   },
   { name: 'fence-fallback-23.wrong.name-hides-pattern', line: 2, says: /pattern/, never: /no 2nd fencing level/ },
