@@ -180,7 +180,7 @@ test('the member list after a join is no sign of trouble', async () => {
 test('an unknown notice opens the summary, and nothing reassures', async () => {
   const summary = await summaryOf(log('n1', '0 corosync [TOTEM ] The widget went sideways'));
   expect(summary).toMatch(/^.*went sideways/);
-  expect(summary).not.toMatch(/found no line|no remaining problem/);
+  expect(summary).not.toMatch(/found no line|no (remaining|other) problem/);
 });
 
 test('a well-known message is explained once, in the copied report too', async () => {
