@@ -113,13 +113,13 @@ hints:
         pcs constraint order promote fact(resource('pgsql').parents[0]) then start vip; pcs resource enable vip; sleep 20
   - goal: failover
     when: >-
-      cib('node2', "//nodes/node[@uname='node2']//nvpair[starts-with(@value, 'STREAMING')]")
+      cib('node2', "//nodes/node[@uname='node2']//nvpair[@value='STREAMING|SYNC']")
     nudge: {ko: crm_mon -1A에서 node2가 HS:sync인지 확인합니다., en: 'Check in crm_mon -1A that node2 is HS:sync.'}
     diagnosis: {ko: 대기 서버가 따라잡았으면 주 서버를 펜싱합니다., en: 'Once the standby has caught up, fence the primary.'}
     command: {machine: node2, type: pcs stonith fence node1; sleep 60}
   - goal: failover
     nudge: {ko: crm_mon -1A에서 node2의 데이터 상태를 확인합니다., en: Check node2's data status in crm_mon -1A.}
-    diagnosis: {ko: STREAMING이 되기 전에는 펜싱하지 않습니다. 기다려도 그대로라면 master_ip와 가상 IP를 확인합니다., en: "Don't fence before it is STREAMING. If waiting doesn't help, check master_ip and the virtual IP."}
+    diagnosis: {ko: STREAMING|SYNC가 되기 전에는 펜싱하지 않습니다. 기다려도 그대로라면 master_ip와 가상 IP를 확인합니다., en: "Don't fence before it is STREAMING|SYNC. If waiting doesn't help, check master_ip and the virtual IP."}
     command: {machine: node2, type: sleep 40}
   - goal: back
     each: *nodes
