@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { brotliDecompressSync } from 'node:zlib';
 import { type Locator, type Page, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { keepsGrade, type Paper, type Progress, storedWork } from '../test/released/stored';
+import { keepsGrade, type Paper, type Progress, storedWork, textOf } from '../test/released/stored';
 import { chooseFile, expect, expectTexts, expectVerdicts, PATIENCE_MS, restoreStorage } from './released';
 import { Student } from './student';
 
@@ -18,11 +17,6 @@ test.describe.configure({ timeout: 3 * PATIENCE_MS });
 test.beforeEach(({ page }) => {
   page.on('dialog', (dialog) => dialog.accept());
 });
-
-function textOf(folder: string, file: string): string {
-  const bytes = readFileSync(join(folder, file));
-  return (file.endsWith('.br') ? brotliDecompressSync(bytes) : bytes).toString().trim();
-}
 
 const hashOf = (folder: string, link = '') => (link === '' || link.startsWith('#') ? link : textOf(folder, link));
 
@@ -108,14 +102,16 @@ for (const { name, folder, link, storage, steps } of storedWork('page'))
   test(`${name}: the page shows the same`, async ({ page }) => {
     if (storage) await restoreStorage(page, textOf(folder, storage));
     await visit(page, hashOf(folder, link));
-    for (const { click, shows } of steps) {
-      const replacement = REMOVED_BUTTONS.get(click ?? '');
-      if (replacement) await page.goto(`./${replacement}`);
+    for (const { link: next, click, check, shows } of steps) {
+      const hash = next ?? REMOVED_BUTTONS.get(click ?? '');
+      if (hash) await page.goto(`./${hash}`);
       else if (click)
         await page
           .getByRole('button', { name: new RegExp(click) })
           .first()
           .click();
+
+      if (check) await page.getByRole('checkbox', { name: check }).check();
 
       const texts = shows?.map((text) => REWORDED_TEXTS.get(text) ?? text);
       await expectTexts(page, texts);
@@ -150,6 +146,6 @@ for (const { name, folder, storage, shows } of storedWork('draft'))
 
     await page.getByRole('button', { name: 'Save as', exact: true }).click();
     const saved = unzipSync(readFileSync(await download(page.getByRole('menuitem', { name: 'Zip' }), 'lab.zip')));
-    for (const file of ['lab.yaml', 'ko.md', 'en.md', 'before.sh'])
+    for (const file of ['lab.yaml', 'ko.md', 'en.md', 'before.sh', 'exercise.md', 'right/1.sh'])
       expect(saved[file] && strFromU8(saved[file]), file).toBe(files[file]);
   });

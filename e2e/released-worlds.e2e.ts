@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { type Page, test } from '@playwright/test';
-import { storedWorlds, type WorldFacts } from '../test/released/stored';
+import { storedWorlds, textOf, type WorldFacts } from '../test/released/stored';
 import { chooseFile, expect, expectTexts, expectVerdicts, PATIENCE_MS, restoreStorage } from './released';
 import { Student } from './student';
 
@@ -78,3 +78,18 @@ for (const { name, stem, ...world } of storedWorlds()) {
     expect(errors).toEqual([]);
   });
 }
+
+test('1.2.0 editors: the journal has the last commands and the unsaved text', async ({ page }) => {
+  const student = new Student(page);
+  await restoreStorage(page, textOf('test/released/1.2.0', 'editors.storage.json.br'));
+  await page.goto('./');
+  await student.waitForPrompt('deb2', PATIENCE_MS);
+
+  expect(await outputOf(student, 'deb2', 'cat memo.save')).toBe('unsaved in nano');
+  expect(await outputOf(student, 'deb1', 'ls; cat log')).toBe('log\nfirst\nsecond');
+
+  await page.keyboard.type('vi -r plan\n');
+  await expect.poll(() => student.screen('deb1')).toContain('Press ENTER');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => student.screen('deb1')).toContain('unsaved in vi');
+});

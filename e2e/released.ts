@@ -22,9 +22,18 @@ export async function expectVerdicts(page: Page, verdicts: Verdicts = {}): Promi
   await expect(page.getByText(/can’t be played/)).toHaveCount(0);
 }
 
+interface Database {
+  readonly name: string;
+  readonly version?: number;
+  /** A Uint8Array in a value is written as `{ $bytes: BASE64 }`. */
+  readonly stores: Record<string, Record<string, unknown>>;
+}
+
 interface BrowserStorage {
   readonly local?: Record<string, string>;
-  readonly idb?: { name: string; version?: number; stores: Record<string, Record<string, unknown>> };
+  readonly databases?: readonly Database[];
+  /** Short for `databases` with one entry. */
+  readonly idb?: Database;
   /** The studio's drafts. */
   readonly drafts?: readonly object[];
 }
@@ -33,7 +42,10 @@ interface BrowserStorage {
 export async function restoreStorage(page: Page, json: string): Promise<void> {
   await page.goto('favicon.svg');
   await page.evaluate(async (text) => {
-    const { local = {}, idb, drafts }: BrowserStorage = JSON.parse(text);
+    const withBytes = (_key: string, value: { $bytes?: string } | null) =>
+      value?.$bytes ? Uint8Array.from(atob(value.$bytes), (byte) => byte.charCodeAt(0)) : value;
+    const { local = {}, idb, databases = idb ? [idb] : [], drafts }: BrowserStorage = JSON.parse(text, withBytes);
+
     const create = (name: string, version: number, fill: (database: IDBDatabase) => void) =>
       new Promise((resolve, reject) => {
         const request = indexedDB.open(name, version);
@@ -43,9 +55,9 @@ export async function restoreStorage(page: Page, json: string): Promise<void> {
       });
 
     for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
-    if (idb)
-      await create(idb.name, idb.version ?? 1, (database) => {
-        for (const [name, entries] of Object.entries(idb.stores)) {
+    for (const stored of databases)
+      await create(stored.name, stored.version ?? 1, (database) => {
+        for (const [name, entries] of Object.entries(stored.stores)) {
           const store = database.createObjectStore(name);
           for (const [key, value] of Object.entries(entries)) store.put(value, key);
         }

@@ -1,6 +1,7 @@
 // The lists of what each release stored, and of what it must still show. README.md describes the files.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
 import { listFolder } from '../../tools/folders';
 
 /** The verdicts of goals, by id. Null stands for any verdict. */
@@ -38,7 +39,11 @@ interface Kinds {
   results: { lab: string; zip?: string; papers: Paper[] };
   lab: Progress & { link?: string; zip?: string; student?: string };
   run: Progress & { link: string; lab?: string };
-  page: { link: string; storage?: string; steps: { click?: string; shows?: string[] }[] };
+  page: {
+    link: string;
+    storage?: string;
+    steps: { link?: string; click?: string; check?: string; shows?: string[] }[];
+  };
   work: Progress & {
     lab: string;
     storage: string;
@@ -60,6 +65,11 @@ const ROOT = 'test/released';
 const RELEASES = listFolder(ROOT).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
 
 const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
+
+export function textOf(folder: string, file: string): string {
+  const bytes = readFileSync(join(folder, file));
+  return (file.endsWith('.br') ? brotliDecompressSync(bytes) : bytes).toString().trim();
+}
 
 /** The entries of a list in every release that has it. Their files are in `folder`. */
 function entriesOf<Entry>(list: string): (Entry & { name: string; folder: string })[] {

@@ -1,0 +1,95 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { test } from '@playwright/test';
+import Papa from 'papaparse';
+import { classClient } from '../src/classroom/live/client';
+import { randomId } from '../src/classroom/live/joining';
+import { versionsOf } from '../src/classroom/sittings/sitting';
+import { textOf } from '../test/released/stored';
+import { downloaded } from './class';
+import { COMMAND, startClassServer } from './class-server';
+import { button, saved, show } from './live-class';
+import { TestLms } from './lms';
+import { expect, expectTexts, PATIENCE_MS, restoreStorage } from './released';
+import { startScormPlayer } from './scorm-player';
+
+const FOLDER = 'test/released/1.2.0';
+const LMS_DEADLINE = Date.parse('2027-01-02T05:51:19.838Z');
+
+test.use({ locale: 'en-US', contextOptions: { reducedMotion: 'reduce' } });
+test.describe.configure({ timeout: 3 * PATIENCE_MS });
+
+const rowsOf = (csv: string) => Papa.parse<Record<string, string>>(csv.trim(), { header: true }).data;
+
+test('1.2.0 gradebook: the browser keeps its grades, and the one that was changed', async ({ page }) => {
+  await restoreStorage(page, textOf(FOLDER, 'gradebook.storage.json.br'));
+  await page.goto('class.html');
+  await show(page, 'Gradebook');
+  await expectTexts(page, ['5 / 8', '7 / 8', 'Explained in person']);
+
+  const csv = await downloaded(button(page, 'Export CSV'));
+  expect(rowsOf(String(csv))).toMatchObject(rowsOf(textOf(FOLDER, 'gradebook.csv')));
+});
+
+test('1.2.0 unsent work: a lab’s result and an exam’s last command reach the class', async ({ browser }) => {
+  const server = await startClassServer(saved('class.db', gunzipSync(readFileSync(`${FOLDER}/class.db.gz`))));
+  const instructor = classClient(server.instructor, server.instructor.replace(/.*=/, ''));
+  const page = await browser.newPage({ baseURL: server.students });
+
+  try {
+    await restoreStorage(page, textOf(FOLDER, 'unsent.storage.json.br'));
+    await page.goto('./');
+    await expectTexts(page, [
+      'Student B',
+      'Grade: 2 / 3',
+      'counts only if your instructor accepts it',
+      'All lab work sent',
+    ]);
+
+    const { exams } = await instructor.examsOverview();
+    const sitting = exams.flatMap(({ sittings }) => sittings).find(({ name }) => name === 'Student B');
+    const late = sitting && versionsOf(sitting).find(({ isLate }) => isLate);
+    if (!late) throw new Error('the unsent input did not arrive');
+
+    const { lab, student, number } = sitting;
+    await instructor.changeExam({ id: randomId(), lab, action: { kind: 'count', student, number, ...late } });
+    await expectTexts(page, ['Grade: 3 / 3']);
+
+    await page.goto(server.instructor);
+    await show(page, 'Gradebook');
+    await expect(page.locator('[data-student="Student B"] [data-lab="two-files"]')).toContainText('2 / 2');
+  } finally {
+    await page.close();
+    await server.kill();
+  }
+});
+
+test('1.2.0 exam in an LMS: a new package grades the second sitting, which was still running', async ({ page }) => {
+  const zip = test.info().outputPath('scorm.zip');
+  execFileSync(process.execPath, [COMMAND, 'package', 'scorm', `${FOLDER}/lms-exam.zip`, '-o', zip]);
+  const lms = new TestLms(readFileSync(zip));
+  await lms.listen();
+
+  try {
+    const core = { student_id: 's1', student_name: 'Student A', credit: 'credit' };
+    const cmi = { core, suspend_data: JSON.parse(textOf(FOLDER, 'lms.json'))['cmi.suspend_data'] };
+    await page.goto(`${lms.address}/course.html`);
+    await page.evaluate(startScormPlayer, { cmi, href: 'lms.html' });
+
+    const player = page.frameLocator('iframe');
+    await player.getByRole('button', { name: 'Full screen' }).click();
+    await expect(player.locator('output')).toContainText('LMS');
+
+    // After its stored deadline, the sitting must end by itself.
+    if (Date.now() < LMS_DEADLINE)
+      for (const name of ['Finish and grade', 'Grade now'])
+        await player.frameLocator('iframe').getByRole('button', { name }).click();
+
+    await expect
+      .poll(() => lms.committed)
+      .toMatchObject({ 'cmi.core.lesson_status': 'passed', 'cmi.core.score.raw': '66.67' });
+  } finally {
+    lms.close();
+  }
+});
