@@ -34,7 +34,15 @@ export const MODULES = {
       'saved-work.ts',
       'write-lock.ts',
     ),
-    tests: beside('engine/persistence', 'autosave', 'delta', 'persistence', 'save-point', 'write-lock'),
+    tests: beside(
+      'engine/persistence',
+      'autosave',
+      'delta',
+      'journal-writer',
+      'persistence',
+      'save-point',
+      'write-lock',
+    ),
   },
   iscsi: {
     sources: beside('servers/lio', 'login.ts', 'reservations.ts'),

@@ -1,6 +1,9 @@
 // Stands in for `vitest` in the bundle: collects tests as plain functions. Assertions are Vitest's own.
 export { expect, vi } from 'vitest';
 
+// `vi.useFakeTimers` reads its defaults from Vitest's worker, and there is none here.
+globalThis.__vitest_worker__ ??= { config: {} };
+
 const tests = [];
 const setUps = [];
 let hooks = { before: [], after: [] };
