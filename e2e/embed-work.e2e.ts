@@ -31,7 +31,11 @@ test('an embedded cluster neither sees nor changes saved work, and replaces it o
     );
   await expect
     .poll(() => page.evaluate('heard'))
-    .toEqual([{ kind: 'ready' }, ...['waiting', 'running', 'done'].map((state) => ({ kind: 'block', id: 1, state }))]);
+    .toEqual([
+      { kind: 'listening' },
+      { kind: 'ready' },
+      ...['waiting', 'running', 'done'].map((state) => ({ kind: 'block', id: 1, state })),
+    ]);
 
   // A page saves its screens as it closes.
   await page.reload();
