@@ -1,5 +1,6 @@
 import { dirname, join } from 'node:path/posix';
-import { type ESTree, type ParseResult, parseSync, Visitor, type VisitorObject } from 'vite';
+import { type ESTree, type ParseResult, parseSync, type VisitorObject } from 'vite';
+import { type ListedNode, nodesOf } from './nodes';
 
 /** A rule violation. */
 export interface Finding {
@@ -18,9 +19,13 @@ export interface Import {
 
 export type Rule = (source: Source) => Finding[];
 
+/** A function for each type of node, which is called before the node's children are visited. */
+type Handlers = Omit<VisitorObject, `${string}:exit`>;
+
 /** One source file, parsed. */
 export class Source {
   readonly #parsed;
+  #nodes: readonly ListedNode[] | undefined;
   #imports: readonly Import[] | undefined;
 
   /** `path` is relative to the package root. */
@@ -41,8 +46,12 @@ export class Source {
     return this.#parsed.comments;
   }
 
-  visit(visitor: VisitorObject): void {
-    new Visitor(visitor).visit(this.#parsed.program);
+  visit(handlers: Handlers): void {
+    // A dozen rules visit each file, and a list is much quicker to go through than a tree.
+    this.#nodes ??= nodesOf(this.#parsed.program);
+
+    const byType = new Map(Object.entries(handlers as Record<string, (node: ESTree.Node) => void>));
+    for (const { type, node } of this.#nodes) byType.get(type)?.(node);
   }
 
   lineOf(node: ESTree.Span): number {
