@@ -44,6 +44,14 @@ function print(entries: Iterable<readonly [string, Shape]>): string {
   return `{\n${lines.sort().join(',\n')}\n  }`;
 }
 
+/** Goes by the flags, because each question to the checker is a round trip to another process. */
+async function acceptsUndefined(type: Type): Promise<boolean> {
+  const members = type.isUnionType() ? await type.getTypes() : [type];
+  return members.some(
+    ({ flags }) => flags & (TypeFlags.Undefined | TypeFlags.Void | TypeFlags.Any | TypeFlags.Unknown),
+  );
+}
+
 class ShapeConverter {
   readonly definitions = new Map<string, Shape>();
   readonly #names = new Map<number, string>();
@@ -55,6 +63,9 @@ class ShapeConverter {
   ) {}
 
   async shapeOf(type: Type, isTag = false): Promise<Shape> {
+    const known = this.#names.get(type.id);
+    if (known) return known;
+
     const { checker } = this;
     if (type.isUnionType()) return this.#union(await type.getTypes(), isTag);
     if (type.flags & (TypeFlags.Any | TypeFlags.Unknown | TypeFlags.Never)) return 'any';
@@ -86,8 +97,6 @@ class ShapeConverter {
 
   /** Named types become definitions, which also ends recursion. */
   async #object(type: Type): Promise<Shape> {
-    const known = this.#names.get(type.id);
-    if (known) return known;
     let name = await this.checker.typeToString(type);
     if (!/^\w+$/.test(name)) return this.#fields(type);
     while (this.definitions.has(name)) name += '_';
@@ -105,13 +114,13 @@ class ShapeConverter {
     const fields = (await this.checker.getPropertiesOfType(type)).toSorted(
       (a, b) => Number(TAGS.has(b.name)) - Number(TAGS.has(a.name)) || (a.name < b.name ? -1 : 1),
     );
-    for (const field of fields) {
-      const fieldType = (await this.checker.getTypeOfSymbol(field)) as Type;
+    const fieldTypes = await this.checker.getTypeOfSymbol(fields);
+
+    for (const [at, field] of fields.entries()) {
+      const fieldType = fieldTypes[at] as Type;
       if (fieldType.flags & (TypeFlags.Undefined | TypeFlags.Never)) continue;
       // JSON drops a field that is undefined.
-      const mayBeAbsent =
-        field.flags & SymbolFlags.Optional ||
-        (await this.checker.isTypeAssignableTo(await this.checker.getUndefinedType(), fieldType));
+      const mayBeAbsent = field.flags & SymbolFlags.Optional || (await acceptsUndefined(fieldType));
       const isHistory = field.name === 'history' && field.declarations.some(({ path }) => path.endsWith('/world.ts'));
       (mayBeAbsent ? optional : required)[field.name] = isHistory
         ? { list: await this.shapeOf(this.storedEntry) }
