@@ -2,6 +2,7 @@ import { SKILLS } from '../../../course/skills';
 import type { Activity } from '../../../course/syllabus/model';
 import type { ActivityEntry } from '../../../course/syllabus/schema';
 import { useMessages, useTranslate } from '../../messages';
+import { kindOfActivity } from '../../shared/activity-kind';
 import { activityMessages } from '../../shared/activity-messages';
 import { catalogueMessages } from '../../student/catalogue/messages';
 import { type Edit, moveActivity } from './draft';
@@ -49,7 +50,7 @@ export function ActivityRow({ activity, entry, day, index, edit }: Props) {
   const skills = SKILLS.map((skill) => [skill.id, translate(skill.title)] as const);
   return (
     <li>
-      <small className="composer-kind">{kinds[activity.kind]}</small>
+      <small className="composer-kind">{kinds[kindOfActivity(activity)]}</small>
       <span>
         {title} {isOwn && <small>({t.own})</small>}
       </span>

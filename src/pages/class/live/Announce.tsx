@@ -4,6 +4,7 @@ import { randomId } from '../../../classroom/live/joining';
 import type { Announcement } from '../../../classroom/live/protocol';
 import { activitiesOf, type Syllabus } from '../../../course/syllabus/model';
 import { useMessages, useTranslate } from '../../messages';
+import { kindOfActivity } from '../../shared/activity-kind';
 import { activityMessages } from '../../shared/activity-messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { storedEntry, storeEntries } from '../gradebook/entry-store';
@@ -71,7 +72,7 @@ function AnnounceDialog({ course, first, close }: { course: Syllabus; first: num
           <optgroup key={day} label={names.day(day + 1)}>
             {ofDay.map((each) => (
               <option key={activities.indexOf(each)} value={activities.indexOf(each)}>
-                {names.kinds[each.kind]}: {translate(each.title)}
+                {names.kinds[kindOfActivity(each)]}: {translate(each.title)}
               </option>
             ))}
           </optgroup>

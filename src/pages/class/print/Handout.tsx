@@ -2,6 +2,7 @@ import { loadChapter, loadOutputs } from '../../../course/chapters';
 import type { Activity, Syllabus } from '../../../course/syllabus/model';
 import { toolSetOf, versionsText } from '../../../kernel/tool-set';
 import { useMessages, useTranslate } from '../../messages';
+import { kindOfActivity } from '../../shared/activity-kind';
 import { activityMessages } from '../../shared/activity-messages';
 import { catalogueMessages } from '../../student/catalogue/messages';
 import { Checker } from '../checkers';
@@ -60,9 +61,9 @@ function Plan({ course, day, withKey }: { course: Syllabus; day: number; withKey
       </h1>
       <table>
         <tbody>
-          {[...activities.entries()].map(([at, { kind, title, duration: minutes }]) => (
+          {[...activities.entries()].map(([at, { kind, id, title, duration: minutes }]) => (
             <tr key={at}>
-              <td>{names.kinds[kind]}</td>
+              <td>{names.kinds[kindOfActivity({ kind, id })]}</td>
               <td>
                 {translate(title)} {kind === 'drills' && <small>{words.ownDrill}</small>}
               </td>

@@ -3,8 +3,8 @@ import type { Mark } from '../../../engine/persistence/marks';
 import type { LabSummary } from '../../../engine/ports';
 import { versionsOf } from '../../../kernel/tool-set';
 import type { Language } from '../../../text/translated';
+import { kindOfLab } from '../../shared/activity-kind';
 import type { Item } from '../path/items';
-import { kindOfLab } from '../path/lab-kind';
 import { catalogueMessages } from './messages';
 
 interface Common {

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { EMPTY_VIEW } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
+import { kindOfActivity, kindOfLab } from '../../shared/activity-kind';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { seemsNew } from '../arrival';
@@ -10,7 +11,6 @@ import { examIn } from '../classroom/sittings/exams';
 import { recordSkip, recordStep } from '../course/progress';
 import { prefetchLab } from '../offline/prefetch-world';
 import { keyOf } from '../path/items';
-import { kindOfLab } from '../path/lab-kind';
 import { useRecord } from '../skills/use-record';
 import { isLabOf } from '../syllabus/activity-status';
 import { nextMessages } from './messages';
@@ -27,7 +27,7 @@ export interface NextStepProps {
 }
 
 function kindOf(target: Target) {
-  if (target.kind === 'activity') return target.activity.kind === 'drills' ? 'drill' : target.activity.kind;
+  if (target.kind === 'activity') return kindOfActivity(target.activity);
   if (target.kind === 'questions') return undefined;
 
   return target.kind === 'lab' ? kindOfLab(target.lab.id) : target.kind;

@@ -2,6 +2,7 @@ import type { Activity, Syllabus } from '../../../course/syllabus/model';
 import { entryOf } from '../../../kernel/records';
 import { shareOf } from '../../../lab/grading/grade';
 import { useMessages, useTranslate } from '../../messages';
+import { kindOfActivity } from '../../shared/activity-kind';
 import { activityMessages } from '../../shared/activity-messages';
 import { catalogueMessages } from '../catalogue/messages';
 import { gradeMessages } from '../classroom/grade-messages';
@@ -36,7 +37,9 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
   const kindName = (activity: Activity) => {
     if (examIn(member, activity)) return catalogue.kinds.exam;
 
-    return activity.kind === 'lab' && activity.mode === 'challenge' ? t.challenge : names.kinds[activity.kind];
+    return activity.kind === 'lab' && activity.mode === 'challenge'
+      ? t.challenge
+      : names.kinds[kindOfActivity(activity)];
   };
 
   const target = useStep(record)?.target;

@@ -1,0 +1,19 @@
+import type { Activity } from '../../course/syllabus/model';
+
+/** Whole codes, because an instructor's own lab may be called `exam-prep` or `task-1`. */
+const IDS = [
+  ['task', /^task-.+-\d+$/],
+  ['drill', /^drill-\d+-([a-z\d]{6})+$|^drill-set\b/],
+  ['exam', /^exam(-set)?(-\d+){3}-\w+$|^mock-exam$/],
+] as const;
+
+type LabKind = 'lab' | (typeof IDS)[number][0];
+
+/** What a learner calls a lab. A drawn task, drill or exam runs as one, whose id is its code. */
+export const kindOfLab = (id: string): LabKind => IDS.find(([, pattern]) => pattern.test(id))?.[0] ?? 'lab';
+
+export function kindOfActivity({ kind, id }: Pick<Activity, 'kind' | 'id'>): LabKind | 'chapter' {
+  if (kind === 'lab') return kindOfLab(id);
+
+  return kind === 'drills' ? 'drill' : kind;
+}
