@@ -1,0 +1,51 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { randomId } from '../../src/classroom/live/joining';
+import { localGrader } from '../../src/cli/grade/graders';
+import { servedClass } from '../integration/grades/served-class';
+
+const EXAM = 'two-notes';
+const STUDENT_56 = 'class-EUFVK39AS89C';
+const STUDENT_A = 'class-HPYLU3D42Z53';
+const STUDENT_B = 'class-S3P8DP7GK2F7';
+/** What Student A's browser sent when it joined. The file has only a digest of it. */
+const TICKET = '9f775d3c497bcc21571c7424a0581071';
+
+const openClass = () => servedClass(localGrader(), gunzipSync(readFileSync('test/released/1.2.0/upgraded.db.gz')));
+
+test('a class that 1.2.0 upgraded knows who began earlier, and whose results are held or accepted', async () => {
+  const { client, store } = await openClass();
+  const { exams } = await client(store.secret).examsOverview();
+
+  expect(exams).toMatchObject([
+    {
+      lab: EXAM,
+      begunEarlier: [STUDENT_56],
+      held: [{ student: STUDENT_B, count: 1 }],
+      changes: [{ action: { kind: 'settings' } }, { action: { kind: 'accept-results', student: STUDENT_A } }],
+    },
+  ]);
+});
+
+test('a result that 1.2.0 held counts once the instructor accepts it', async () => {
+  const { client, store, exports } = await openClass();
+  const points = async () =>
+    Object.fromEntries((await exports()).csv.map((row) => [row.Name, row['Two notes: Points']]));
+  expect(await points()).toEqual({ 'Student 56': '1', 'Student A': '4', 'Student B': '' });
+
+  await client(store.secret).changeExam({
+    id: randomId(),
+    lab: EXAM,
+    action: { kind: 'accept-results', student: STUDENT_B },
+  });
+  expect(await points()).toEqual({ 'Student 56': '1', 'Student A': '4', 'Student B': '3' });
+});
+
+test('a browser that 1.2.0 admitted needs no approval, and another one does', async () => {
+  const { client, store } = await openClass();
+  const { join } = client(store.invitation);
+
+  expect(await join('Student A', { ticket: TICKET })).toMatchObject({ id: STUDENT_A });
+  await expect(join('Student A', { ticket: randomId() })).rejects.toMatchObject({ problem: 'waiting' });
+});
