@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { test } from '@playwright/test';
+import { type Page, test } from '@playwright/test';
 import Papa from 'papaparse';
 import { classClient } from '../src/classroom/live/client';
 import { randomId } from '../src/classroom/live/joining';
@@ -22,14 +22,22 @@ test.describe.configure({ timeout: 3 * PATIENCE_MS });
 
 const rowsOf = (csv: string) => Papa.parse<Record<string, string>>(csv.trim(), { header: true }).data;
 
-test('1.2.0 gradebook: the browser keeps its grades, and the one that was changed', async ({ page }) => {
-  await restoreStorage(page, textOf(FOLDER, 'gradebook.storage.json.br'));
+async function expectGradebook(page: Page, folder: string, texts: readonly string[]): Promise<void> {
+  await restoreStorage(page, textOf(folder, 'gradebook.storage.json.br'));
   await page.goto('class.html');
   await show(page, 'Gradebook');
-  await expectTexts(page, ['5 / 8', '7 / 8', 'Explained in person']);
+  await expectTexts(page, texts);
 
   const csv = await downloaded(button(page, 'Export CSV'));
-  expect(rowsOf(String(csv))).toMatchObject(rowsOf(textOf(FOLDER, 'gradebook.csv')));
+  expect(rowsOf(String(csv))).toMatchObject(rowsOf(textOf(folder, 'gradebook.csv')));
+}
+
+test('1.1.0 gradebook: the browser keeps its grades, its roster and a comment', async ({ page }) => {
+  await expectGradebook(page, 'test/released/1.1.0', ['3 / 3', '1 / 3', 'Student A']);
+});
+
+test('1.2.0 gradebook: the browser keeps its grades, and the one that was changed', async ({ page }) => {
+  await expectGradebook(page, FOLDER, ['5 / 8', '7 / 8', 'Explained in person']);
 });
 
 test('1.2.0 unsent work: a lab’s result and an exam’s last command reach the class', async ({ browser }) => {
