@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exerciseWarnings } from '../../src/authoring/explicit/open-questions';
+import { exerciseWarnings, planNotes } from '../../src/authoring/explicit/open-questions';
 import { readExplicit } from '../../src/authoring/explicit/read';
 import { readLabFiles } from '../../src/cli/labs';
 
@@ -22,4 +22,18 @@ test('an exercise.md of 1.2.0 keeps its corrections', () => {
 test('the lab that 1.2.0 built from it is not taken for outdated', () => {
   expect(FILES['lab.yaml']).toContain('# Built from exercise.md');
   expect(exerciseWarnings(FILES)).toEqual([]);
+});
+
+test('an import of 1.2.0 that nobody has confirmed keeps its notes and its question', () => {
+  const files = readLabFiles('test/released/1.2.0/unconfirmed');
+  const exercise = readExplicit(files['exercise.md'] ?? '');
+
+  expect(exercise.steps).toMatchObject([
+    { text: 'mkdir /srv/board', reading: { action: 'run', machines: ['web1'] } },
+    { text: 'echo open > /srv/board/notice', reading: { action: 'run', machines: ['web1'] } },
+    { text: 'useradd editor', reading: { action: 'run', machines: ['web2'] } },
+    { text: 'userdel editor', reading: { action: 'show', doubts: ['run'] } },
+  ]);
+  expect(planNotes(exercise, 'exercise.md')).toMatchObject([{ line: 23 }, { line: 30 }]);
+  expect(exerciseWarnings(files)).toMatchObject([{ line: 32 }]);
 });
