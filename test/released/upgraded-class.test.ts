@@ -49,3 +49,19 @@ test('a browser that 1.2.0 admitted needs no approval, and another one does', as
   expect(await join('Student A', { ticket: TICKET })).toMatchObject({ id: STUDENT_A });
   await expect(join('Student A', { ticket: randomId() })).rejects.toMatchObject({ problem: 'waiting' });
 });
+
+test("the gradebook notes a held result until it is accepted, in place of 'Nothing handed in'", async () => {
+  const { client, store, exports } = await openClass();
+  const notes = async () => Object.fromEntries((await exports()).csv.map((row) => [row.Name, row.Notes]));
+  const held = store.heldResults.all()[0]!;
+
+  store.heldResults.hold({ ...held, text: `${held.text}\n` });
+  expect(await notes()).toMatchObject({
+    'Student A': 'Two notes: Not timed by the class server.',
+    'Student B': 'An exam result without a sitting is not counted',
+  });
+
+  const action = { kind: 'accept-results', student: STUDENT_B } as const;
+  await client(store.secret).changeExam({ id: randomId(), lab: EXAM, action });
+  expect(await notes()).toMatchObject({ 'Student B': expect.not.stringContaining('not counted') });
+});

@@ -3,6 +3,7 @@ import { groupBy } from '../../kernel/group';
 import type { Score } from '../../lab/grading/score';
 import { asTranslated, type Language } from '../../text/translated';
 import { classResults } from '../grades/class-results';
+import { sendersOfHeldResults } from '../grades/held';
 import { type Override, overridesIn, overridesOf } from '../grades/overrides';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
@@ -45,7 +46,7 @@ export interface GradebookRow {
   readonly comment: string;
   /** Every change of this student's grades, oldest first. */
   readonly overrides: readonly Override[];
-  readonly flags: readonly ('absent' | 'nothing' | 'unlisted' | 'namesake' | Gap)[];
+  readonly flags: readonly ('absent' | 'nothing' | 'held' | 'unlisted' | 'namesake' | Gap)[];
 }
 
 export interface Gradebook {
@@ -68,6 +69,7 @@ export function gradebookOf(
   );
   const columns = columnsOf([...byLab.keys()], course, labs);
   const overrides = overridesIn(entries);
+  const waiting = sendersOfHeldResults(entries);
   const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
   const names = groupBy(students, ([{ name }]) => nameKey(name));
   const hasRoster = students.some(([{ listed }]) => listed);
@@ -81,7 +83,8 @@ export function gradebookOf(
       gap !== 'unread' && counted.every((cell) => !cell || isSettled(cell) || columns[cells.indexOf(cell)]?.isUnknown);
     const hasNamesake = names.get(nameKey(name))?.length !== 1;
     const flags: GradebookRow['flags'][number][] = gap ? [gap] : [];
-    if (own.length === 0 && gap !== 'unread')
+    if (student.some(({ sender }) => sender && waiting.has(sender))) flags.push('held');
+    else if (own.length === 0 && gap !== 'unread')
       flags.push(listed && student.length === 1 && !hasNamesake ? 'absent' : 'nothing');
     if (hasNamesake) flags.push('namesake');
     else if (hasRoster && !listed) flags.push('unlisted');

@@ -7,6 +7,8 @@ export const SITTING = 'sat/';
 export const INHERITED = 'inherited/';
 /** Followed by a result's digest. The value is the server's time of receipt, in ms since 1970. */
 export const RECEIVED = 'received/';
+/** Followed by the digest of a result that came without a sitting. The value is its sender's id as JSON. */
+export const HELD = 'held/';
 /** The value lists the digests of results that need no sitting. */
 export const ADMITTED = 'admitted/';
 

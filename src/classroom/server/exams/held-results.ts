@@ -1,4 +1,4 @@
-import { RECEIVED } from '../../grades/keys';
+import { HELD, RECEIVED } from '../../grades/keys';
 import { ClassError, LIMITS } from '../../live/protocol';
 import type { HeldResults } from '../../sittings/overview';
 import type { Statement } from '../atomic-database';
@@ -36,7 +36,10 @@ export class HeldResultStore {
     )
       throw new ClassError('quota');
 
-    tables.write(['INSERT INTO held_results VALUES (?, ?, ?, ?, ?, ?)', student, lab, at, digest, size, text]);
+    tables.write(
+      ['INSERT INTO held_results VALUES (?, ?, ?, ?, ?, ?)', student, lab, at, digest, size, text],
+      ['REPLACE INTO entries (key, value) VALUES (?, ?)', HELD + digest.toString('hex'), JSON.stringify(student)],
+    );
   }
 
   all(): HeldResult[] {
