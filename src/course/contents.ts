@@ -45,12 +45,12 @@ export const labsOf = ({ labs }: { readonly labs: readonly string[] }, edition =
 const SLIDE_ENTRIES = SLIDE_PARTS.flatMap(({ chapters }) => chapters);
 
 /** The chapters keep the first edition's order, so an exercise of 2025 also waits for those on earlier pages. */
-function exercises2025After({ id }: Entry): string[] {
-  return EXERCISES[2025].filter((_, at, all) => {
-    const soFar = all.slice(0, at + 1);
-    return SLIDE_ENTRIES.findLast(({ labs }) => labs.some((lab) => soFar.includes(lab)))?.id === id;
-  });
-}
+const CHAPTERS_2025 = EXERCISES[2025].map((_, at, all) => {
+  const soFar = all.slice(0, at + 1);
+  return SLIDE_ENTRIES.findLast(({ labs }) => labs.some((lab) => soFar.includes(lab)))?.id;
+});
+
+const exercises2025After = ({ id }: Entry) => EXERCISES[2025].filter((_, at) => CHAPTERS_2025[at] === id);
 
 export function labsAfter(entry: Entry, { order, edition = FIRST_EDITION }: PathChoice): string[] {
   if (order === 'learning') return labsOf(entry, edition);

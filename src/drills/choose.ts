@@ -1,3 +1,4 @@
+import { weakMemoize } from '../kernel/memoize';
 import type { BaseId } from './bases';
 import type { Cause, TicketSymptom } from './cause';
 import { type Drill, DrillError, difficultyOf, symptomOf } from './drill';
@@ -19,6 +20,12 @@ export interface Wish {
 const LOTS: Partial<Record<TicketSymptom | 'none', number>> = { restart: 5, duplicate: 3, degraded: 2 };
 /** A latent cause that can join more drills than this is on offer for fewer seeds, or it would turn up again and again. */
 const JOINABLE_MAX = 7;
+
+/** How many drills each cause can join. That is the same for every seed. */
+const joinableCounts = weakMemoize((library: readonly Cause[]) => {
+  const drills = library.flatMap((lead) => formsOf(lead, 0));
+  return new Map(library.map((next) => [next, drills.filter((drill) => canJoin(drill, next)).length]));
+});
 
 /**
  * Draws a drill. Candidates are ranked by a hash of the seed and their own name, so the order of the library doesn't
@@ -49,10 +56,9 @@ export function chooseDrill(library: readonly Cause[], wish: Wish): Drill {
     bestLot,
   );
   const companions = ranked(library, ({ id }) => drawn(seed, `companion ${id}`));
-  const all = library.flatMap((lead) => formsOf(lead, seed));
+  const joinable = joinableCounts(library);
   const offered = companions.filter(
-    (next) =>
-      drawn(seed, `offer ${next.id}`) % (all.filter((drill) => canJoin(drill, next)).length || 1) < JOINABLE_MAX,
+    (next) => drawn(seed, `offer ${next.id}`) % (joinable.get(next) || 1) < JOINABLE_MAX,
   );
   const filledFrom = (pool: readonly Cause[]) => (single: Drill) => {
     let drill = single;

@@ -1,5 +1,6 @@
 /** The packages and repositories that an exercise uses without installing them. */
 import { groupBy } from '../../kernel/group';
+import { memoize } from '../../kernel/memoize';
 import { VIRTUALIZATION } from '../../lab/worlds/course-machines';
 import { makeMachine } from '../../machine/image';
 import { catalogue, packagesFor } from '../../machine/packages/catalogue';
@@ -96,9 +97,12 @@ export const installedText = (names: readonly string[]) => (all: string) => ({
 const repositoriesOf = (packages: readonly Package[]) =>
   OPTIONAL_REPOSITORIES.filter((id) => packages.some(({ repository }) => repository === id));
 
+/** Installing a machine takes longer than all the questions that are then asked about it. */
+const newMachine = memoize((name: string) => makeMachine({ name, time: 0 }));
+
 /** The packages must have been offered. */
 export function packagePrerequisites(setting: Setting): Prerequisite[] {
-  const minimal = makeMachine({ name: 'minimal', time: 0 });
+  const minimal = newMachine('minimal');
   const ownerOf = owners();
   const ready = readyMachines(setting);
 

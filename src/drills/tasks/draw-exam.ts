@@ -1,3 +1,4 @@
+import { weakMemoize } from '../../kernel/memoize';
 import type { BaseId } from '../bases';
 import type { Cause } from '../cause';
 import { DrillError } from '../drill';
@@ -42,9 +43,9 @@ const isLive = (kind: Kind) => [kind, ...kind.requirements].some(({ live }) => l
 const isAlwaysLive = (kind: Kind) => kind.requirements.every(({ live = kind.live }) => live !== undefined);
 const isShort = ({ minutes }: Kind) => minutes <= SHORT_MINUTES;
 
-const claimsOf = (kind: Kind) => [kind.id, ...(kind.touches ?? []), ...(kind.disks ?? [])];
+const claimsOf = weakMemoize((kind: Kind) => [kind.id, ...(kind.touches ?? []), ...(kind.disks ?? [])]);
 const fitsWith = (others: readonly Kind[], kind: Kind) =>
-  !others.flatMap(claimsOf).some((claim) => claimsOf(kind).includes(claim));
+  !others.some((other) => claimsOf(other).some((claim) => claimsOf(kind).includes(claim)));
 
 const kindsOn = (library: readonly Kind[], base: BaseId) =>
   library.filter(({ standalone, bases }) => !standalone && bases.includes(base));
