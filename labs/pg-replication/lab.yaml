@@ -118,6 +118,13 @@ hints:
     diagnosis: {ko: 대기 서버가 따라잡았으면 주 서버를 펜싱합니다., en: 'Once the standby has caught up, fence the primary.'}
     command: {machine: node2, type: pcs stonith fence node1; sleep 60}
   - goal: failover
+    when: >-
+      cib('node2', "//nvpair[@name='rep_mode'][@value='async']") &&
+      cib('node2', "//nodes/node[@uname='node2']//nvpair[@value='STREAMING|ASYNC']")
+    nudge: {ko: pgsql 리소스의 rep_mode를 확인합니다., en: Check the pgsql resource's rep_mode.}
+    diagnosis: {ko: 주 서버를 펜싱하면 비동기 대기 서버도 역할을 넘겨받습니다. 다만 rep_mode=sync가 아니면 확정된 주문을 잃을 수 있습니다., en: 'An asynchronous standby takes over too if you fence the primary, but without rep_mode=sync it can lose confirmed orders.'}
+    command: {machine: node2, type: pcs stonith fence node1; sleep 60}
+  - goal: failover
     nudge: {ko: crm_mon -1A에서 node2의 데이터 상태를 확인합니다., en: Check node2's data status in crm_mon -1A.}
     diagnosis: {ko: STREAMING|SYNC가 되기 전에는 펜싱하지 않습니다. 기다려도 그대로라면 master_ip와 가상 IP를 확인합니다., en: "Don't fence before it is STREAMING|SYNC. If waiting doesn't help, check master_ip and the virtual IP."}
     command: {machine: node2, type: sleep 40}
