@@ -15,7 +15,7 @@ import { expect, expectTexts, PATIENCE_MS, restoreStorage } from './released';
 import { startScormPlayer } from './scorm-player';
 
 const FOLDER = 'test/released/1.2.0';
-const LMS_DEADLINE = Date.parse('2027-01-02T05:51:19.838Z');
+const AFTER_LMS_DEADLINE = '2027-01-02T06:00:00Z';
 
 test.use({ locale: 'en-US', contextOptions: { reducedMotion: 'reduce' } });
 test.describe.configure({ timeout: 3 * PATIENCE_MS });
@@ -82,6 +82,7 @@ test('1.2.0 exam in an LMS: a new package grades the second sitting, which was s
   try {
     const core = { student_id: 's1', student_name: 'Student A', credit: 'credit' };
     const cmi = { core, suspend_data: JSON.parse(textOf(FOLDER, 'lms.json'))['cmi.suspend_data'] };
+    await page.clock.setSystemTime(AFTER_LMS_DEADLINE);
     await page.goto(`${lms.address}/course.html`);
     await page.evaluate(startScormPlayer, { cmi, href: 'lms.html' });
 
@@ -90,10 +91,6 @@ test('1.2.0 exam in an LMS: a new package grades the second sitting, which was s
     await expect(player.locator('output')).toContainText('LMS');
 
     // After its stored deadline, the sitting must end by itself.
-    if (Date.now() < LMS_DEADLINE)
-      for (const name of ['Finish and grade', 'Grade now'])
-        await player.frameLocator('iframe').getByRole('button', { name }).click();
-
     await expect
       .poll(() => lms.committed)
       .toMatchObject({ 'cmi.core.lesson_status': 'passed', 'cmi.core.score.raw': '66.67' });
