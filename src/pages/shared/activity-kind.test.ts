@@ -14,7 +14,8 @@ test.each([
   ['first-cluster', 'lab'],
   ['exam-prep', 'lab'],
   ['task-1', 'lab'],
-  ['drill-down', 'lab'],
+  ['drill-set-7-5-any-any', 'drill'],
+  ['drill-set-up', 'lab'],
 ])("a course's lab %s is called a %s", (id, name) => {
   expect(kindOfActivity({ kind: 'lab', id })).toBe(name);
 });

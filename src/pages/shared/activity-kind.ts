@@ -3,7 +3,7 @@ import type { Activity } from '../../course/syllabus/model';
 /** Whole codes, because an instructor's own lab may be called `exam-prep` or `task-1`. */
 const IDS = [
   ['task', /^task-.+-\d+$/],
-  ['drill', /^drill-\d+-([a-z\d]{6})+$|^drill-set\b/],
+  ['drill', /^drill-\d+-([a-z\d]{6})+$|^drill-set-\d+-\d+-/],
   ['exam', /^exam(-set)?(-\d+){3}-\w+$|^mock-exam$/],
 ] as const;
 
