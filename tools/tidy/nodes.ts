@@ -23,7 +23,7 @@ function collect(value: unknown, nodes: ListedNode[]): void {
 
   const node = value as ESTree.Node;
   const { type } = node;
-  // Literals have objects that are no nodes.
+  // Literals have objects that aren't nodes.
   if (type === undefined) return;
 
   nodes.push({ type, node });
