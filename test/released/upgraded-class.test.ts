@@ -53,9 +53,6 @@ test('a browser that 1.2.0 admitted needs no approval, and another one does', as
 test("the gradebook notes a held result until it is accepted, in place of 'Nothing handed in'", async () => {
   const { client, store, exports } = await openClass();
   const notes = async () => Object.fromEntries((await exports()).csv.map((row) => [row.Name, row.Notes]));
-  const held = store.heldResults.all()[0]!;
-
-  store.heldResults.hold({ ...held, text: `${held.text}\n` });
   expect(await notes()).toMatchObject({
     'Student A': 'Two notes: Not timed by the class server.',
     'Student B': 'An exam result without a sitting is not counted',
@@ -64,4 +61,13 @@ test("the gradebook notes a held result until it is accepted, in place of 'Nothi
   const action = { kind: 'accept-results', student: STUDENT_B } as const;
   await client(store.secret).changeExam({ id: randomId(), lab: EXAM, action });
   expect(await notes()).toMatchObject({ 'Student B': expect.not.stringContaining('not counted') });
+});
+
+test('a further result without a sitting is noted beside an accepted one', async () => {
+  const { store, gradebook } = await openClass();
+  const held = store.heldResults.all()[0]!;
+  store.heldResults.hold({ ...held, student: STUDENT_A, text: held.text.replace(STUDENT_B, STUDENT_A) });
+
+  const noted = (await gradebook()).rows.filter(({ flags }) => flags.includes('held'));
+  expect(noted.map(({ student }) => student[0].name)).toEqual(['Student A', 'Student B']);
 });

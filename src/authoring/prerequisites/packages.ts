@@ -98,11 +98,11 @@ const repositoriesOf = (packages: readonly Package[]) =>
   OPTIONAL_REPOSITORIES.filter((id) => packages.some(({ repository }) => repository === id));
 
 /** Installing a machine takes longer than all the questions that are then asked about it. */
-const newMachine = memoize((name: string) => makeMachine({ name, time: 0 }));
+const sharedMachine = memoize((name: string) => makeMachine({ name, time: 0 }));
 
 /** The packages must have been offered. */
 export function packagePrerequisites(setting: Setting): Prerequisite[] {
-  const minimal = newMachine('minimal');
+  const minimal = sharedMachine('minimal');
   const ownerOf = owners();
   const ready = readyMachines(setting);
 

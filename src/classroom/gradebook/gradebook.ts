@@ -69,7 +69,7 @@ export function gradebookOf(
   );
   const columns = columnsOf([...byLab.keys()], course, labs);
   const overrides = overridesIn(entries);
-  const waiting = sendersOfHeldResults(entries);
+  const heldSenders = sendersOfHeldResults(entries);
   const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
   const names = groupBy(students, ([{ name }]) => nameKey(name));
   const hasRoster = students.some(([{ listed }]) => listed);
@@ -83,7 +83,7 @@ export function gradebookOf(
       gap !== 'unread' && counted.every((cell) => !cell || isSettled(cell) || columns[cells.indexOf(cell)]?.isUnknown);
     const hasNamesake = names.get(nameKey(name))?.length !== 1;
     const flags: GradebookRow['flags'][number][] = gap ? [gap] : [];
-    if (student.some(({ sender }) => sender && waiting.has(sender))) flags.push('held');
+    if (student.some(({ sender }) => sender && heldSenders.has(sender))) flags.push('held');
     else if (own.length === 0 && gap !== 'unread')
       flags.push(listed && student.length === 1 && !hasNamesake ? 'absent' : 'nothing');
     if (hasNamesake) flags.push('namesake');
