@@ -27,7 +27,7 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
   return (
     <Dialog title={row.student[0].name} className="student-dialog" close={close}>
       <div className="class-panel roll-detail">
-        {!row.cells.some(Boolean) && !row.flags.includes('held') && <p>{words.nothing}</p>}
+        {row.flags.includes('held') ? <p>{words.heldAdvice}</p> : !row.cells.some(Boolean) && <p>{words.nothing}</p>}
         {columns.map((column, at) => {
           const cell = row.cells[at];
           const target = { person: row.student[0].key, lab: column.id };
