@@ -93,6 +93,10 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
     await page.getByRole('textbox', { name: 'Link', exact: true }).fill(EXAM_LINK);
     await page.keyboard.press('Enter');
     await expect(page.locator('.composer-day li')).toContainText('Exam');
+
+    await button(page, 'Handout').click();
+    await expect(page.locator('.paper')).toHaveText([/Day 1.*Exam.*it differs for each student/s]);
+    await button(page, 'Back to the class').click();
     await show(page, 'Gradebook');
 
     const own = await browser.newPage();

@@ -1,3 +1,4 @@
+import { SET_FILE } from '../../drills/lab-files';
 import type { Lab } from '../../lab/format/model';
 import { withPictures } from '../../lab/format/pictures';
 import { studentSeed } from '../../lab/format/variables';
@@ -15,6 +16,8 @@ export function sheetOf(general: Lab, name: string, mode: LabMode = 'guided') {
     minutes,
     /** The sheet has no name, so its values are only an example. */
     isExample: name === '' && values.size > 0,
+    /** In a set, even the tasks are. */
+    isExampleDraw: name === '' && SET_FILE in files,
     text: inBoth((language) => withPictures(((mode === 'challenge' && challenge) || text)[language], files)),
     goals: goals.map(({ id, text, level, weight, hidden, question }) => ({
       id,

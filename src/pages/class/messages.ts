@@ -71,7 +71,7 @@ const en = {
   names: 'Student names for worksheets, one per line (optional)',
   sheets: 'Student worksheets',
   key: 'Answer key',
-  ownDrill: '(on screen: each student gets a different fault)',
+  ownDraw: '(on screen: it differs for each student)',
   printIt: 'Print',
   back: 'Back to the class',
   date: 'Date',
@@ -79,6 +79,7 @@ const en = {
   worth: (points: number) => `${points} pt`,
   hidden: 'Hidden goal',
   example: 'Names and addresses differ for each student. Use the ones on your screen.',
+  exampleDraw: 'This is only an example: the work differs for each student. Follow your screen.',
   solution: 'Solution',
 };
 
@@ -152,7 +153,7 @@ const ko: typeof en = {
   names: '실습지에 넣을 이름(한 줄에 한 명, 생략 가능)',
   sheets: '학생용 실습지',
   key: '강사용 정답지',
-  ownDrill: '(화면에서 진행하며, 학생마다 장애가 다릅니다)',
+  ownDraw: '(화면에서 진행하며, 학생마다 내용이 다릅니다)',
   printIt: '인쇄',
   back: '수업으로 돌아가기',
   date: '날짜',
@@ -160,6 +161,7 @@ const ko: typeof en = {
   worth: (points) => `${points}점`,
   hidden: '숨겨진 목표',
   example: '이름과 주소는 학생마다 다릅니다. 자기 화면에 나온 값을 쓰십시오.',
+  exampleDraw: '이 내용은 예시이며, 할 일은 학생마다 다릅니다. 자기 화면을 따르십시오.',
   solution: '풀이',
 };
 

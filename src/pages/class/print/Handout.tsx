@@ -1,5 +1,6 @@
 import { loadChapter, loadOutputs } from '../../../course/chapters';
 import type { Activity, Syllabus } from '../../../course/syllabus/model';
+import { SET_FILE } from '../../../drills/lab-files';
 import { toolSetOf, versionsText } from '../../../kernel/tool-set';
 import { useMessages, useTranslate } from '../../messages';
 import { kindOfActivity } from '../../shared/activity-kind';
@@ -13,6 +14,10 @@ import { Sheet } from './Sheet';
 
 const READ_SECONDS = 60;
 
+/** A printed draw would be nobody's, and would give most of an exam's tasks away. */
+const isDrawnPerStudent = (activity: Activity) =>
+  activity.kind === 'drills' || (activity.kind === 'lab' && activity.files?.[SET_FILE] !== undefined);
+
 /** Shows one day of a course for printing: its plan, then each chapter and lab. Rejects with RefusalError. */
 export async function showHandout(course: Syllabus, day: number, withKey: boolean): Promise<void> {
   const checker = new Checker();
@@ -22,7 +27,7 @@ export async function showHandout(course: Syllabus, day: number, withKey: boolea
       const [chapter, outputs] = await Promise.all([loadChapter(id), loadOutputs(id)]);
       return <PaperChapter key={key} {...{ title, chapter, outputs, withKey }} />;
     }
-    if (activity.kind === 'drills') return null;
+    if (activity.kind !== 'lab' || isDrawnPerStudent(activity)) return null;
     const [sheet] = await checker.ask(READ_SECONDS, 'sheets', activity.files ?? id, [''], activity.mode);
     return sheet && <Sheet key={key} sheet={sheet} withKey={withKey} />;
   };
@@ -61,13 +66,13 @@ function Plan({ course, day, withKey }: { course: Syllabus; day: number; withKey
       </h1>
       <table>
         <tbody>
-          {[...activities.entries()].map(([at, { kind, id, title, duration: minutes }]) => (
+          {[...activities.entries()].map(([at, activity]) => (
             <tr key={at}>
-              <td>{names.kinds[kindOfActivity({ kind, id })]}</td>
+              <td>{names.kinds[kindOfActivity(activity)]}</td>
               <td>
-                {translate(title)} {kind === 'drills' && <small>{words.ownDrill}</small>}
+                {translate(activity.title)} {isDrawnPerStudent(activity) && <small>{words.ownDraw}</small>}
               </td>
-              <td>{minutes !== undefined && duration(minutes)}</td>
+              <td>{activity.duration !== undefined && duration(activity.duration)}</td>
             </tr>
           ))}
         </tbody>

@@ -34,6 +34,7 @@ export function Sheet({ sheet, withKey, tools }: Props) {
       {tools && <p>{`${words.columns.tools}: ${versionsText(tools)}`}</p>}
       {sheet.minutes !== null && <p>{words.minutes(sheet.minutes)}</p>}
       {sheet.isExample && <p>{words.example}</p>}
+      {sheet.isExampleDraw && <p>{words.exampleDraw}</p>}
       <PaperText text={sheet.text[language]} withKey={withKey} />
       <h2>{words.goals}</h2>
       <ol className="paper-goals">
