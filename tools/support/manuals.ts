@@ -26,16 +26,19 @@ export function virshNames(): ManualNames | undefined {
   const sections = page('virsh.1')
     ?.split(/^\.SS /m)
     .slice(1);
-  return (
-    sections &&
-    Object.fromEntries(
-      sections.flatMap((section) => {
-        const syntax = /Syntax:[\s\S]*?^\.nf$([\s\S]*?)^\.fi$/m.exec(section)?.[1];
-        const verbs = section.slice(0, section.indexOf('\n')).split(', ');
-        return syntax === undefined ? [] : verbs.map((verb) => [verb, longOptions(syntax)]);
-      }),
-    )
+  if (!sections) return undefined;
+
+  const names: ManualNames = Object.fromEntries(
+    sections.flatMap((section) => {
+      const syntax = /Syntax:[\s\S]*?^\.nf$([\s\S]*?)^\.fi$/m.exec(section)?.[1];
+      const verbs = section.slice(0, section.indexOf('\n')).split(', ');
+      return syntax === undefined ? [] : verbs.map((verb) => [verb, longOptions(syntax)]);
+    }),
   );
+
+  // The manual misnames one of virsh's commands, and lacks another.
+  const { 'find-pool-sources-as': misnamed = '', ...others } = names;
+  return { ...others, 'find-storage-pool-sources-as': misnamed, echo: '' };
 }
 
 /** An option is written `name` or `n|name`, and ends with `=` if it takes a value. */
