@@ -22,7 +22,7 @@ export function sheetOf(general: Lab, name: string, mode: LabMode = 'guided') {
     goals: goals.map(({ id, text, level, weight, hidden, question }) => ({
       id,
       text,
-      level,
+      isOptional: level === 'extended' && general.passMark === undefined,
       weight,
       hidden,
       question,

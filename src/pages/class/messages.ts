@@ -79,7 +79,7 @@ const en = {
   worth: (points: number) => `${points} pt`,
   hidden: 'Hidden goal',
   example: 'Names and addresses differ for each student. Use the ones on your screen.',
-  exampleDraw: 'This is only an example: the work differs for each student. Follow your screen.',
+  exampleDraw: 'Don’t hand this out. Each student gets a draw of their own, which this example may give away.',
   solution: 'Solution',
 };
 
@@ -161,7 +161,7 @@ const ko: typeof en = {
   worth: (points) => `${points}점`,
   hidden: '숨겨진 목표',
   example: '이름과 주소는 학생마다 다릅니다. 자기 화면에 나온 값을 쓰십시오.',
-  exampleDraw: '이 내용은 예시이며, 할 일은 학생마다 다릅니다. 자기 화면을 따르십시오.',
+  exampleDraw: '배포하지 마십시오. 할 일은 학생마다 다르지만, 이 예시로 내용이 미리 드러날 수 있습니다.',
   solution: '풀이',
 };
 

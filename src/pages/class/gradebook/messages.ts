@@ -3,7 +3,8 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   ...gradebookMessages.en,
-  heldAdvice: 'An exam result came without a sitting. To count it, open this student under “Exams” in the live class.',
+  heldAdvice:
+    'An exam result came without a sitting. To count it, open this student’s details under “Exams” in the live class.',
   roster: 'Roster…',
   backup: 'Save backup',
   partialBackup: 'The class server didn’t answer, so the backup has only the results that this browser had received.',
@@ -38,7 +39,8 @@ const en = {
 
 const ko: typeof en = {
   ...gradebookMessages.ko,
-  heldAdvice: '응시 기록 없이 받은 시험 결과가 있습니다. 반영하려면 실시간 수업의 “시험”에서 이 학생을 여십시오.',
+  heldAdvice:
+    '응시 기록 없이 받은 시험 결과가 있습니다. 반영하려면 실시간 수업의 “시험”에서 이 학생의 상세 정보를 여십시오.',
   roster: '명단…',
   backup: '백업 저장',
   partialBackup: '수업 서버가 응답하지 않아 이 브라우저가 받은 결과만 백업했습니다.',

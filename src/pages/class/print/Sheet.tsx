@@ -38,12 +38,12 @@ export function Sheet({ sheet, withKey, tools }: Props) {
       <PaperText text={sheet.text[language]} withKey={withKey} />
       <h2>{words.goals}</h2>
       <ol className="paper-goals">
-        {sheet.goals.map(({ id, text, hidden, level, weight, question, hints }) => (
+        {sheet.goals.map(({ id, text, hidden, isOptional, weight, question, hints }) => (
           <li key={id}>
             <GoalText text={hidden && !withKey ? words.hidden : text[language]} />{' '}
             <small>
               ({words.worth(weight)}
-              {level === 'extended' && `, ${words.extended}`})
+              {isOptional && `, ${words.extended}`})
             </small>
             {question && (
               <p className="paper-answer">{question.choices.map((choice) => `○ ${choice}`).join('\u2003')}</p>
