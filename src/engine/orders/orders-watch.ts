@@ -13,7 +13,7 @@ export class OrdersWatch {
   readonly #engine: EngineContext;
   /** A lab's ledger is kept beside its worlds, so that it can't change a grade or a replay. */
   #ledgers = new WeakMap<World['machines'], OrderLedger | undefined>();
-  #timelineStart: number | undefined;
+  #timelineStart = Infinity;
 
   constructor(engine: EngineContext) {
     this.#engine = engine;
@@ -37,8 +37,9 @@ export class OrdersWatch {
     if (!lab || lab.hasTasks || lab.isDrill || lab.deadline !== undefined || labSession.playback) return null;
 
     // After a reload the undo steps arrive late, and they know of orders that are gone by now.
-    if (timeline.branch.start !== this.#timelineStart) this.#ledgers = new WeakMap();
-    this.#timelineStart = timeline.branch.start;
+    const start = Math.min(timeline.branch.start, world.now);
+    if (start < this.#timelineStart) this.#ledgers = new WeakMap();
+    this.#timelineStart = start;
 
     const ledger = this.#ledgers.has(world.machines) ? this.#ledgers.get(world.machines) : this.#follow(world);
     if (!ledger) return null;
