@@ -31,8 +31,11 @@ async function ordersIn(engine: Engine) {
 
 const confirmedIn = async (engine: Engine) => (await ordersIn(engine)).costs.confirmed;
 
-const wait = (engine: Engine, seconds: number) =>
-  engine.act(() => engine.simulation.runtime.run(engine.world.now + seconds * 1000));
+/** At least that long. It goes through the engine's loop, because a second run beside that one can hang. */
+async function wait(engine: Engine, seconds: number) {
+  const end = engine.world.now + seconds * 1000;
+  while (engine.world.now < end) await engine.loop.step();
+}
 
 test('customers stop, follow undo, the timeline and a reload, and their run replays exactly', async () => {
   const store = memoryStore();
@@ -120,6 +123,21 @@ test('a lab’s order that is deleted is lost by that command, until undo', asyn
 
   await engine.undo();
   expect(await lost()).toEqual([]);
+});
+
+test('a loss keeps its cause if no view was made while the first command ran', async () => {
+  const { engine } = await paused('drbd', { lab: 'drbd-split-brain' });
+  await engine.loop.stop();
+  await ordersIn(engine);
+
+  const line = 'rm -f /var/www/html/orders/1003; sync';
+  await engine.openTerminal(1, 'node1', 200, 50);
+  await engine.simulation.runtime.run(engine.world.now + 1000);
+  engine.notice({ kind: 'terminal.input', terminal: 1, data: `${line}\r` });
+  await engine.simulation.runtime.run(engine.world.now + 2000);
+
+  const { orders } = await ordersIn(engine);
+  expect(orders.find(({ number }) => number === 1003)).toMatchObject({ loss: { cause: { facts: { line } } } });
 });
 
 test.each(['practice-drbd', 'practice-san', 'replicated-db'])(
