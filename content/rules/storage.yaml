@@ -207,8 +207,8 @@ lvm:
     review: disk-not-in-devices-file
 
   - cure: xfs_repair .*
-    ko: 손상된 XFS는 어느 노드도 마운트하지 않은 상태에서 `xfs_repair`를 실행해야 복구됩니다.
-    en: A damaged XFS stays damaged until `xfs_repair` has run, while no node has it mounted.
+    ko: 어느 노드도 마운트하지 않은 상태에서 `xfs_repair`를 실행합니다. 구조는 복구되지만 덮어쓴 데이터는 돌아오지 않습니다.
+    en: Run `xfs_repair` while no node has the XFS mounted. It repairs the structure, but can't restore overwritten data.
 
 storage-changes:
   - key: volume * unused

@@ -60,7 +60,7 @@ text:
       | 부팅하는 노드의 libvirt | `virsh undefine` 또는 `virsh autostart --disable` |
       | `virsh create`를 입력하는 관리자 | 게스트는 `pcs`로만 다룹니다 |
 
-      손상된 디스크는 게스트를 모든 노드에서 중지한 뒤 `qemu-img convert`로 백업을 덮어써서 복원합니다.
+      이 손상은 오류 없이 생기고, 되돌리지 못할 수 있습니다. 실제 게스트는 파일이 사라지거나 내용이 바뀐 채로 평소처럼 부팅되기도 합니다. 손상된 디스크는 게스트를 모든 노드에서 중지한 뒤 `qemu-img convert`로 백업을 덮어써서 복원합니다.
     en: |
       ### One guest, running twice
 
@@ -72,7 +72,7 @@ text:
       | libvirt on a node that boots | `virsh undefine`, or `virsh autostart --disable` |
       | an administrator's `virsh create` | handling the guest only with `pcs` |
 
-      To restore a damaged disk, stop the guest on every node, and write a backup over it with `qemu-img convert`.
+      The damage can be silent and final: a real guest may boot as usual, with files missing or overwritten. To restore its disk, stop the guest on every node, and write a backup over it with `qemu-img convert`.
 mistakes:
   ko: |
     - **한 방향만 시험하기.** 키와 포트는 돌아오는 방향에도 필요합니다.

@@ -148,7 +148,7 @@ text:
 
       시스템 ID는 실수를 막아 줄 뿐이고, 에이전트는 다른 노드가 아직 쓰고 있는 볼륨 그룹도 가져올 수 있습니다. 이를 안전하게 만드는 것은 펜싱뿐입니다.
 
-      노드가 갑자기 죽기만 했다면 복구할 필요가 없습니다. XFS는 구조의 변경을 로그에 먼저 적어 두고 다음 마운트 때 재생합니다. 두 노드가 함께 썼다면 사정이 다릅니다. 같은 블록을 서로 할당하므로 XFS가 마운트되지 않을 수 있습니다.
+      노드가 갑자기 죽기만 했다면 복구할 필요가 없습니다. XFS는 구조의 변경을 로그에 먼저 적어 두고 다음 마운트 때 재생합니다. 두 노드가 함께 썼다면 사정이 다릅니다. 같은 블록을 각자 할당하여 서로의 데이터를 덮어씁니다. **이 손상은 오류 없이 생기고, 되돌리지 못할 수 있습니다.** 실제 XFS는 파일이 사라졌는데도 정상적으로 마운트되기도 하며, 그 파일은 복구 도구로도 되살릴 수 없습니다.
 
       정상인 볼륨으로 검사를 연습해 봅니다. 볼륨은 활성 상태이되 마운트되어 있지 않아야 하므로 마운트 리소스만 비활성화합니다. `-n`을 주면 `xfs_repair`는 아무것도 고치지 않습니다.
     en: |
@@ -156,7 +156,7 @@ text:
 
       A system ID guards against mistakes, but the agent can take a group from a node that is still using it. Only fencing makes that safe.
 
-      A crash alone needs no repair. XFS notes changes to its structure in a log first, and the next mount replays that log. Two writers are another matter: they hand out the same blocks, and XFS may then refuse to mount.
+      A crash alone needs no repair. XFS notes changes to its structure in a log first, and the next mount replays that log. Two writers are another matter: they hand out the same blocks, and overwrite each other's data. **That damage can be silent and final.** Real XFS may mount without an error although files are gone, and no repair brings them back.
 
       Practice the check on your healthy volume. It must be active but not mounted, so disable only the mount. With `-n`, `xfs_repair` changes nothing.
   - type: |
@@ -164,8 +164,8 @@ text:
   - show: node3# xfs_repair -n /dev/vg_ha_lvm/lv_ha_lvm &> report; echo status $?; tail -1 report
     notes:
       - at: status 0
-        ko: 손상이 없습니다. 손상이 있으면 종료 상태가 1이고 report 파일에 내역이 나옵니다.
-        en: No damage was found. Otherwise the status would be 1, and the report would list it.
+        ko: 구조에는 손상이 없습니다. 있었다면 종료 상태가 1입니다. 파일의 내용은 검사하지 않습니다.
+        en: The structure is intact, or the status would be 1. The contents of files are not checked.
   - type: |
       node3# pcs resource enable lvm_ha_mount --wait
   - ko: |
