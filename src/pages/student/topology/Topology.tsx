@@ -24,6 +24,8 @@ const NO_ACTIONS: TopologyActions = {};
 /** Without `actions` the drawing is read-only. */
 export interface TopologyProps extends Partial<Omit<Drawing, 'layout'>> {
   readonly view: PublicView;
+  /** The overview draws what the lesson is about, and is the default. */
+  readonly level?: 'overview' | 'details';
   /** In CSS px; by default that of the parent. What doesn't fit is scrolled. */
   readonly height?: number;
   /** Whether networks that nothing depends on are drawn, if there is room. */
