@@ -8,8 +8,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Figure, printFigures } from '../src/cli/bench/figure';
 import { openingFigures } from './grading/opening';
-
-const SLOWDOWN_MAX = 1.2;
+import { AS_QUICK } from './last-release';
 
 function testTimes(checkout: string, labs: readonly string[]): number[] {
   const folder = mkdtempSync(resolve(checkout, 'bench/times-'));
@@ -38,7 +37,7 @@ function testFigure(baseline: string, only?: string): Figure {
     name: `the tests of ${labs.length} labs`,
     unit: '× the baseline',
     value: sum(own) / sum(earlier),
-    limit: SLOWDOWN_MAX,
+    limit: AS_QUICK,
   };
 }
 

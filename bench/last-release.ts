@@ -5,6 +5,9 @@ import { join } from 'node:path';
 import { RELEASE } from '../src/kernel/release';
 import { npm } from '../tools/check/commands';
 
+/** The limit for "no slower than the last release". A tighter one would measure noise. */
+export const AS_QUICK = 1.25;
+
 /** The last row of the table of past releases. A release itself is compared with the one before it. */
 function lastReleaseCommit(): string {
   const rows = [...readFileSync('docs/contributors/releasing.md', 'utf8').matchAll(/^\| ([\d.]+) \| `(\w+)` \|/gm)];

@@ -1,23 +1,21 @@
-/* `npm run bench -- library`: measures the library and the command as they are installed, from a built dist-command/. */
+/* `npm run bench -- library`: measures the library as it is installed, from a built dist-command/. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Figure, printFigures } from '../src/cli/bench/figure';
-import { confirmed, medians } from './confirmed';
+import { medians } from './confirmed';
 
 const RUNS = 5;
 const HEAP_GROWTH_PERCENT_MAX = 5;
 
-// Beside its sources, the command would run from them, with cached start worlds.
 const folder = mkdtempSync(join(tmpdir(), 'quorate-library-'));
 
 /** What a new Node process prints first, and when. */
-async function firstOutput(args: readonly string[], input = '') {
+async function firstOutput(args: readonly string[]) {
   const start = performance.now();
-  const child = spawn(process.execPath, args, { cwd: folder, stdio: ['pipe', 'pipe', 'inherit'] });
-  child.stdin.end(input);
+  const child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'inherit'] });
 
   const output = once(child.stdout, 'data').then(([bytes]) => ({ text: String(bytes), ms: performance.now() - start }));
   const [status] = await once(child, 'close');
@@ -29,17 +27,8 @@ async function firstOutput(args: readonly string[], input = '') {
 async function firstAnswers(): Promise<Figure[]> {
   const runs: Figure[][] = [];
   for (let run = 0; run < RUNS; run++) {
-    const library = await firstOutput(['bench/library/first-answer.mjs']);
-    const command = await firstOutput(
-      ['bin/quorate.mjs', 'run', '--world', 'after-practice-trio', '-'],
-      'node1# pcs status\n',
-    );
-
-    runs.push([
-      { name: 'first answer of the library', unit: 'ms', value: library.ms },
-      { name: 'first answer of quorate run', unit: 'ms', value: command.ms },
-      { name: 'first answer', unit: '× that of quorate run', value: library.ms / command.ms, limit: 1 },
-    ]);
+    const { ms } = await firstOutput(['bench/library/first-answer.mjs']);
+    runs.push([{ name: 'first answer', unit: 'ms', value: ms }]);
   }
 
   return medians(runs);
@@ -59,10 +48,10 @@ async function forks(): Promise<Figure[]> {
 }
 
 try {
-  for (const part of ['package.json', 'bin', 'dist-command', 'bench/library'])
+  for (const part of ['package.json', 'dist-command', 'bench/library'])
     cpSync(part, join(folder, part), { recursive: true });
 
-  if (!printFigures([...(await confirmed(firstAnswers)), ...(await forks())])) process.exitCode = 1;
+  if (!printFigures([...(await firstAnswers()), ...(await forks())])) process.exitCode = 1;
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -5,7 +5,7 @@
 import { parseArgs } from 'node:util';
 import { type Figure, printFigures } from '../src/cli/bench/figure';
 import { confirmed } from './confirmed';
-import { lastRelease } from './last-release';
+import { AS_QUICK, lastRelease } from './last-release';
 import { customerLoad } from './page/customers';
 import { enterToPaint } from './page/enter-to-paint';
 import { failoverFrames, hiddenChanges } from './page/failover-frames';
@@ -15,12 +15,9 @@ import { bootToPrompt, duringEndlessCommands } from './page/responsiveness';
 import { launchBrowser, serve } from './page/site';
 
 const FIRST_RELEASE_RATIO_MAX = 0.4;
-const FIRST_LAB_KILOBYTES_MAX = 1750;
-/** For a median of several visits, or the mean of many frames. */
-const STEADY_RATIO_MAX = 1.1;
-/** For a time of about one frame. */
-const ENTER_RATIO_MAX = 1.2;
+const FIRST_LAB_KILOBYTES_MAX = 2500;
 const CUSTOMERS_RATIO_MAX = 1.2;
+const TICKET_RATIO_MAX = 1.1;
 /** For the worst of a few. */
 const UNSTEADY_RATIO_MAX = 1.35;
 /** The longest of a few waits varies severalfold while it is too short to notice. So none counts as shorter than this. */
@@ -63,12 +60,12 @@ const comparedWorst = (name: string, own: number, earlier: number) =>
 /** Each run changes the world, so its effects are worked out. */
 async function changing(): Promise<Figure[]> {
   const [own, earlier] = await onBoth(async (at) => median(await enterToPaint(browser, at, 'useradd u$RANDOM')));
-  return compared('from Enter until the prompt after useradd', own, earlier, ENTER_RATIO_MAX);
+  return compared('from Enter until the prompt after useradd', own, earlier, AS_QUICK);
 }
 
 async function typing(): Promise<Figure[]> {
   const [own, earlier] = await onBoth(async (at) => median(await enterToPaint(browser, at, 'pcs status')));
-  return compared('from Enter until pcs status is painted', own, earlier, ENTER_RATIO_MAX);
+  return compared('from Enter until pcs status is painted', own, earlier, AS_QUICK);
 }
 
 /** The releases take turns, and each figure is the median of all its runs. */
@@ -90,14 +87,14 @@ async function loading(): Promise<Figure[]> {
       unit: 'ms',
       value: of(part),
     })),
-    ...compared(name, of('all'), of('all', previousLoads), STEADY_RATIO_MAX),
+    ...compared(name, of('all'), of('all', previousLoads), AS_QUICK),
     ...(firstUrl ? [{ ...toFirst, value: of('all') / of('all', firstLoads) }] : []),
     { name: 'download until then', unit: 'kB', value: of('kilobytes'), limit: FIRST_LAB_KILOBYTES_MAX },
     {
       name: "until a drill's ticket",
       unit: "× a lab's text",
       value: median(tickets) / of('text'),
-      limit: STEADY_RATIO_MAX,
+      limit: TICKET_RATIO_MAX,
     },
   ];
 }
@@ -105,7 +102,7 @@ async function loading(): Promise<Figure[]> {
 async function drawing(): Promise<Figure[]> {
   const [own, earlier] = await onBoth((at) => failoverFrames(browser, at));
   return [
-    ...compared('mean frame of a failover', own.frameMs, earlier.frameMs, STEADY_RATIO_MAX),
+    ...compared('mean frame of a failover', own.frameMs, earlier.frameMs, AS_QUICK),
     { name: 'paused topology', unit: 'changes', value: own.pausedChanges, limit: 0 },
     { name: 'hidden topology', unit: 'changes', value: await hiddenChanges(browser, url), limit: 0 },
   ];

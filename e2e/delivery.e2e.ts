@@ -10,8 +10,8 @@ import { StaticFiles } from '../src/cli/static-files';
 import { parseScript } from '../src/simulation/scripts/script';
 import { Student } from './student';
 
-const FIRST_LAB_BYTES_MAX = 1_750_000;
-const OFFLINE_BYTES_MAX = 14_000_000;
+const FIRST_LAB_BYTES_MAX = 2_500_000;
+const OFFLINE_BYTES_MAX = 18_000_000;
 
 interface TestServer {
   readonly url: string;

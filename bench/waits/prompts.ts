@@ -5,9 +5,10 @@ import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { CHAPTERS } from '../../src/lab/worlds/chapters';
 import { CLUSTER_IDS } from '../../src/pages/student/sandbox/clusters';
+import { AS_QUICK } from '../last-release';
 import { median } from '../page/median';
 import { serve } from '../page/site';
-import { AS_QUICK, type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
 
 const CHAPTERS_FOLDER = 'content/course/chapters';
 /** How many of the slowest visits are repeated at most. */

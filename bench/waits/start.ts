@@ -7,7 +7,8 @@ import { join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Browser } from '@playwright/test';
 import { npm } from '../../tools/check/commands';
-import { AS_QUICK, type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { AS_QUICK } from '../last-release';
+import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
 
 function addressOf(server: ChildProcess): Promise<string> {
   let output = '';

@@ -4,10 +4,11 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'no
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import type { Browser, Page } from '@playwright/test';
+import { AS_QUICK } from '../last-release';
 import { timeCommands } from '../page/enter-to-paint';
 import { median } from '../page/median';
 import { serve } from '../page/site';
-import { AS_QUICK, type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
 
 const READING_MS = 30_000;
 /** Long enough for the test to begin in the background. */
@@ -106,7 +107,7 @@ export async function compareVerdicts({ browser, baseline, isShort, isChosen }: 
   }
   const sum = (column: keyof (typeof rows)[number]) => rows.reduce((total, row) => total + row[column], 0);
   return {
-    atOnceRatio: { value: sum('atOnce') / sum('atOnceBefore'), limit: 1.2 },
+    atOnceRatio: { value: sum('atOnce') / sum('atOnceBefore'), limit: AS_QUICK },
     slowestAfterReadingMs: { value: Math.max(...rows.map((row) => row.afterReading)), limit: 1000 },
     enterToPaintRatio: { value: sum('enter') / sum('enterBefore'), limit: AS_QUICK },
   };

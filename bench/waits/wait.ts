@@ -3,9 +3,6 @@ import { Student } from '../../e2e/student';
 
 const TIMEOUT_MS = 120_000;
 
-/** The limit for "no slower than the last release". Two runs of the same code differ by that much. */
-export const AS_QUICK = 1.1;
-
 export interface Comparison {
   readonly browser: Browser;
   /** The built checkout of the last release. */

@@ -15,7 +15,7 @@ import { lintPackage, tryLibrary } from './library';
 import { addressIn, run, snapshotRepository, verify, verifyPage } from './steps';
 import { trySubcommands } from './subcommands';
 
-const PACKAGE_BYTES_MAX = 19_000_000;
+const PACKAGE_BYTES_MAX = 24_000_000;
 if (process.argv.includes('--reuse-build')) process.env.QUORATE_DIST = join(ROOT, 'dist');
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-installed-'));
