@@ -18,6 +18,8 @@ export default defineConfig({
     baseURL: `http://127.0.0.1:${port}/`,
     viewport: { width: 1440, height: 900 },
     colorScheme: 'light',
+    // Animation keeps a core busy. Tests of motion ask for 'no-preference'.
+    reducedMotion: 'reduce',
     // Otherwise every test would download the offline copy. The tests of that copy allow it.
     serviceWorkers: 'block',
     permissions: ['clipboard-read', 'clipboard-write'],

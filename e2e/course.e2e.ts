@@ -23,6 +23,7 @@ test('a chapter in Korean: the explainer by keyboard beside an untouched world, 
 }, async ({ page }) => {
   const student = new Student(page);
   const course = page.locator('.course');
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await student.open('ko', { address: './#course' });
   await button(course, /^1\. Pacemaker/).press('Enter');
   await expect(course.getByRole('heading', { level: 2 })).toBeFocused();

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { parseScript } from '../src/simulation/scripts/script';
 import { Student } from './student';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'no-preference' });
 
 test('a passed test is played, and ends on the downtime beside that of the author’s solution', async ({ page }) => {
   const student = new Student(page);

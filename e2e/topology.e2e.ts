@@ -2,7 +2,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
-test.use({ viewport: { width: 1920, height: 1080 } });
+test.use({ viewport: { width: 1920, height: 1080 }, reducedMotion: 'no-preference' });
 
 test('in a failover the machines stay, the resource slides, and the fencing and its phases are told', async ({
   page,
