@@ -15,13 +15,18 @@ const ISOLATED = '**/*.isolated.test.ts';
 const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
 /** Slow tests, which `npm run test:ci` leaves to the gate and the sweep. */
 const RELEASE = '**/*.release.test.ts';
+/** These need a DOM. A page's stores are global, so each file gets its own. */
+const COMPONENTS = '**/*.component.test.tsx';
 
 const ALL = '{src,test,tools,docs}/**/*.test.{ts,tsx}';
 
 /** The test runs set QUORATE_TESTS, to take the unit tests and the others in checks of their own. */
 function everydayFiles(half = process.env.QUORATE_TESTS) {
   if (half === 'unit') return { include: unitTestFiles() };
-  return { include: [ALL], exclude: [ISOLATED, RELEASE, ...(half === 'integration' ? unitTestFiles() : [])] };
+  return {
+    include: [ALL],
+    exclude: [ISOLATED, RELEASE, COMPONENTS, ...(half === 'integration' ? unitTestFiles() : [])],
+  };
 }
 
 export default defineConfig({
@@ -52,6 +57,16 @@ export default defineConfig({
         test: { name: 'everyday', ...everydayFiles() },
       },
       { extends: true, test: { name: 'isolated', include: [`{src,test}/${ISOLATED}`], ...isolated } },
+      {
+        extends: true,
+        test: {
+          name: 'components',
+          include: [`src/${COMPONENTS}`],
+          environment: 'happy-dom',
+          isolate: true,
+          setupFiles: ['test/components/setup.ts'],
+        },
+      },
       { extends: true, test: { name: 'release', include: [`{src,test,tools}/${RELEASE}`] } },
     ],
   },

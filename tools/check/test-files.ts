@@ -6,7 +6,7 @@ import { importsOf } from '../world-cache/sources.ts';
 /** Whatever imports this runs whole machines, and first has to load the simulator and build a start world. */
 const SIMULATION = join('src', 'simulation', 'simulation.ts');
 const REPETITIONS = join('src', 'kernel', 'test-runs.ts');
-const TEST = /(?<!\.isolated|\.release)\.test\.tsx?$/;
+const TEST = /(?<!\.isolated|\.component|\.release)\.test\.tsx?$/;
 
 function importersByFile(): Map<string, string[]> {
   const files = ['src', 'tools', 'test'].flatMap((folder) =>
