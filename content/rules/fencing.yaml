@@ -89,7 +89,7 @@ stonith:
     en: "`pcmk_delay_max` makes the delay random, so it doesn't guarantee a head start. `pcmk_delay_base` is fixed."
 
   - key: property stonith-timeout|parameter pcmk_(reboot|off)_timeout
-    ko: 장치가 `{name}`보다 오래 걸리면 펜싱은 실패로 처리되며, 응답 없는 장치는 그만큼 기다릴 수 있습니다.
+    ko: 장치가 `{name}`보다 오래 걸리면 펜싱은 실패로 처리됩니다. 장치가 응답하지 않으면 클러스터가 그 시간만큼 기다릴 수 있습니다.
     en: Fencing counts as failed if the device needs longer than `{name}`, and a silent device may take that long.
 
   - key: property stonith-max-attempts
@@ -178,8 +178,8 @@ sbd:
   - key: agent
     agent: fence_sbd
     has: ""
-    ko: SBD는 디스크를 지켜볼 뿐입니다. 노드를 리셋하는 메시지를 쓰려면 Pacemaker에 `fence_sbd` 장치가 필요합니다.
-    en: SBD only watches its disk. Pacemaker needs a `fence_sbd` device to write the message that resets a node.
+    ko: SBD는 디스크에서 리셋 메시지를 읽으면 자기 노드를 리셋합니다. Pacemaker가 이 메시지를 쓰려면 `fence_sbd` 장치가 필요합니다.
+    en: SBD resets its node when a message on its disk says so. Pacemaker needs a `fence_sbd` device to write that message.
 
   - key: parameter devices|setting sbd SBD_DEVICE
     agent: "|fence_sbd"

@@ -109,8 +109,8 @@ constraint:
 
   - key: constraint location * *
     has: .*score=-INFINITY.*
-    ko: "`ban`이나 점수 없는 `avoids`가 만드는 `-INFINITY`는 지울 때까지 남으며, 그 노드가 마지막 노드여도 적용됩니다."
-    en: "`-INFINITY`, which `ban` and a plain `avoids` set, holds until it is removed, even if that node is the last."
+    ko: "`ban`이나 점수 없는 `avoids`가 만드는 `-INFINITY`는 그 노드가 마지막 노드여도 적용됩니다. 기한을 정하지 않았다면 지울 때까지 남습니다."
+    en: "`-INFINITY`, which `ban` and a plain `avoids` set, holds even for the last node. Without a lifetime, it stays until removed."
 
   - key: constraint location * *
     wants: score=-INFINITY

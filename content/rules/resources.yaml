@@ -12,8 +12,8 @@ resource:
     en: "A resource stays in the configuration until it is deleted: creating another one doesn't replace it."
 
   - key: agent
-    ko: 리소스가 무엇을 관리하는지는 에이전트가 정하므로, 에이전트가 틀린 리소스는 다시 만들어야 합니다.
-    en: The agent decides what a resource manages, so a resource with the wrong agent must be created again.
+    ko: 리소스가 무엇을 관리하는지는 에이전트가 정합니다. 에이전트를 바꾸려면 리소스를 다시 만들거나 CIB에서 유형을 고칩니다.
+    en: The agent decides what a resource manages. To change it, create the resource again, or edit its type in the CIB.
 
   - key: members *
     when: reordered
@@ -105,8 +105,8 @@ intro:
     en: "`migration-threshold` counts failures, not restarts: at {has}, the resource is restarted in place {restarts}, and the next failure moves it."
 
   - key: (meta|default) migration-threshold
-    ko: 리소스는 그 노드의 실패 횟수가 자신의 `migration-threshold`에 이를 때까지 제자리에서 재시작되고, 이르면 옮겨집니다.
-    en: A resource is restarted in place until its own fail count there reaches its `migration-threshold`. Then it moves.
+    ko: 비정상 종료된 리소스는 그 노드의 실패 횟수가 자신의 `migration-threshold`에 이를 때까지 제자리에서 재시작되고, 이르면 옮겨집니다.
+    en: A crashed resource is restarted in place until its own fail count there reaches its `migration-threshold`. Then it moves.
 
   - key: op monitor (interval|enabled)
     has: "|0s?|false"
@@ -143,8 +143,8 @@ intro:
     en: "`on-fail=standby` moves all resources off the node, but doesn't fence it."
 
   - key: (op monitor( *)?|default op) on-fail
-    ko: 모니터의 `on-fail`이 대응을 정합니다. 기본값 `restart`는 리소스를 복구하고, `fence`는 노드를 펜싱하며, `block`과 `stop`은 관리자를 기다립니다.
-    en: "The monitor's `on-fail` decides: `restart`, the default, recovers the resource, `fence` fences its node, and `block` or `stop` waits."
+    ko: 모니터의 `on-fail`이 대응을 정합니다. 기본값 `restart`는 리소스를 복구하고, `stop`은 중지하며, `block`은 그대로 두고, `fence`는 노드를 펜싱합니다.
+    en: "The monitor's `on-fail` decides: `restart` (default) recovers the resource, `stop` stops it, `block` leaves it alone, and `fence` fences its node."
 
   - key: (meta|default|parameter) (on-fail|timeout|interval)
     wants: ""

@@ -3,8 +3,8 @@
 iscsi-server:
   - key: (target|backstore) **|saveconfig
     when: unsaved
-    ko: 재부팅한 타깃에는 마지막으로 `saveconfig`한 내용만, 그것도 `target.service`가 활성화되어 있을 때만 복원됩니다.
-    en: After a reboot, a target has only what `saveconfig` last saved, and only if `target.service` is enabled.
+    ko: 재부팅한 타깃에는 `saveconfig` 등으로 마지막에 저장한 내용만, 그것도 `target.service`가 활성화되어 있을 때만 복원됩니다.
+    en: After a reboot, a target has only what was last saved, as by `saveconfig`, and only if `target.service` is enabled.
 
   - key: saveconfig|service target (running|enabled)
     ko: 저장된 타깃은 부팅할 때 `target.service`가 복원합니다. 이 서비스를 활성화하고 마지막 변경까지 저장해야 합니다.
@@ -35,8 +35,8 @@ iscsi-server:
     en: An initiator gets only the LUNs that are mapped in its ACL, and each mapping can be write-protected.
 
   - key: target * acl *|initiator name
-    ko: 타깃은 ACL에 이름이 정확히 있는 이니시에이터만 받아들입니다. 이름은 노드마다 달라야 합니다.
-    en: A target admits an initiator only if an ACL has exactly its name. Each node needs a name of its own.
+    ko: 기본 설정의 타깃은 ACL에 이름이 정확히 있는 이니시에이터만 받아들입니다. 이름은 노드마다 달라야 합니다.
+    en: By default, a target admits an initiator only if an ACL has exactly its name. Each node needs its own name.
 
   - key: target * portal *
     ko: 타깃은 포털의 주소와 포트에서만 로그인을 받습니다.
@@ -295,8 +295,8 @@ drbd-cluster:
     en: The `fence-peer` handler's constraint stays until an unfence handler removes it after the resync.
 
   - key: setting drbd */after-sb-*
-    ko: "`after-sb` 정책은 스플릿 브레인을 막지 못합니다. 묻지 않고 한쪽의 쓰기를 버릴 수 있을 뿐입니다."
-    en: An `after-sb` policy doesn't prevent a split brain. It can only discard one side's writes without asking.
+    ko: "`after-sb` 정책은 스플릿 브레인을 막지 못하고, 생긴 뒤에 동작합니다. `discard-least-changes` 같은 일부 정책은 묻지 않고 쓰기를 버립니다."
+    en: An `after-sb` policy doesn't prevent a split brain, but acts afterwards. Some, such as `discard-least-changes`, drop writes without asking.
 
   - key: setting drbd */allow-two-primaries
     ko: "`allow-two-primaries`를 켜면 두 노드가 동시에 쓸 수 있어 일반 파일 시스템이 손상됩니다."

@@ -23,15 +23,15 @@ hosts-ssh:
     en: "`enable` and `disable` count from the next boot. They start or stop a service at once only with `--now`."
 
   - key: service * (running|enabled)
-    ko: 서비스는 시작해야 지금 실행되고, 활성화해야 재부팅 뒤에도 실행됩니다. 머신마다 따로 해야 합니다.
-    en: A service runs now only if it was started, and after a reboot only if enabled, on each machine separately.
+    ko: "`start`는 서비스를 지금 실행하고, `enable`은 부팅할 때마다 실행되게 합니다. 머신마다 따로 해야 합니다."
+    en: "`start` runs a service now, and `enable` at every boot, on each machine separately."
 
   - key: service * masked
     review: unit-masked
 
   - key: file /etc/systemd/system/**
-    ko: systemd는 Pacemaker의 설정과 상관없이 `TimeoutStopSec` 같은 유닛 자체의 설정을 적용합니다. 유닛 파일은 노드마다 따로 있습니다.
-    en: systemd applies a unit's own settings, such as `TimeoutStopSec`, whatever Pacemaker's are. Each node has its own unit files.
+    ko: systemd는 Pacemaker의 타임아웃과 상관없이 `TimeoutStopSec` 같은 유닛 자체의 타임아웃을 적용합니다. 유닛 파일은 노드마다 따로 있습니다.
+    en: systemd applies a unit's own timeouts, such as `TimeoutStopSec`, whatever Pacemaker's are. Each node has its own unit files.
 
   - key: (user|group) **
     ko: 계정, 암호, 그룹은 머신마다 따로 있습니다. 클러스터가 다른 머신에 복사해 주지 않습니다.

@@ -78,11 +78,11 @@ text:
       en: Alerts aren't polled. The 30 seconds in the slides are the timeout for one call of the agent.
 mistakes:
   ko: |
-    - **에이전트를 한 노드에만 설치하는 것.** 다른 노드의 이벤트는 사라지고 `pcs status`에는 오류도 나오지 않습니다.
+    - **에이전트를 한 노드에만 설치하는 것.** 다른 노드의 리소스 이벤트는 사라지고 `pcs status`에는 오류도 나오지 않습니다.
     - **스크립트를 root로 시험하는 것.** Pacemaker는 hacluster로 실행하므로 권한이 없을 수 있습니다.
     - **알림에만 의존하는 것.** 모든 노드가 다운되면 알림을 보낼 노드도 없습니다. 서비스는 밖에서도 감시해야 합니다.
   en: |
-    - **Installing the agent on one node.** Events on the other nodes are lost, and `pcs status` shows no error.
+    - **Installing the agent on one node.** Resource events on the other nodes are lost, and `pcs status` shows no error.
     - **Testing the script as root.** Pacemaker runs it as hacluster, who may lack permission.
     - **Relying on alerts alone.** If all nodes are down, none can send one. Monitor the service from outside too.
 summary:

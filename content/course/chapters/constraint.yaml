@@ -85,11 +85,11 @@ text:
       Use a group when resources form one chain on one node, as most services do. It is easier to read, and can't be half configured. Use separate constraints when the shape is different: two services that share one file system but not each other's fate, a dependency on a clone, or an order between resources on different nodes.
 mistakes:
   ko: |
-    - **코로케이션 없이 순서만 거는 것.** 순서대로 시작하기는 하지만 서로 다른 노드에서 시작합니다.
+    - **코로케이션 없이 순서만 거는 것.** 순서대로 시작하기는 하지만 서로 다른 노드에 배치될 수 있습니다.
     - **코로케이션의 방향을 거꾸로 적는 것.** 의존하는 리소스를 명령의 앞쪽에 씁니다.
     - **그룹 안의 리소스 하나에 제약 조건을 거는 것.** 그룹 이름에 거는 것이 좋습니다.
   en: |
-    - **Using order without colocation.** The resources start in sequence, but on different nodes.
+    - **Using order without colocation.** The resources start in sequence, but may land on different nodes.
     - **Reversing a colocation.** The dependent resource comes first in the command.
     - **Constraining one member of a group.** Refer to the group instead.
 summary:

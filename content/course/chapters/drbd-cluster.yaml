@@ -86,11 +86,11 @@ text:
 mistakes:
   ko: |
     - **지금의 Primary를 무조건 남기기.** 페일오버 뒤에는 그쪽이 낡은 사본일 수 있습니다.
-    - **`after-sb` 정책을 예방책으로 여기기.** 이 정책은 스플릿 브레인이 생긴 뒤에 한쪽의 데이터를 자동으로 버립니다.
+    - **`after-sb` 정책을 예방책으로 여기기.** 이 정책은 스플릿 브레인이 생긴 뒤에 동작합니다. `disconnect`와 `discard-zero-changes`는 쓰기를 잃지 않지만, 다른 정책은 한쪽의 쓰기를 묻지 않고 버릴 수 있습니다.
     - **핸들러가 만든 제약 조건을 직접 지우기.** 낡은 사본이 다시 승격될 수 있습니다. 복제를 고치면 저절로 지워집니다.
   en: |
     - **Keeping the current Primary without looking.** After a failover, that may be the stale copy.
-    - **Taking an `after-sb` policy for prevention.** It discards one side's data automatically, after the split brain.
+    - **Taking an `after-sb` policy for prevention.** It acts after the split brain. `disconnect` and `discard-zero-changes` lose no write, but others can drop one side's writes without asking.
     - **Deleting the handler's constraint.** The stale copy can then be promoted. Repair the replication, and it goes by itself.
 summary:
   ko: |

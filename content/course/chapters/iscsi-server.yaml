@@ -115,10 +115,10 @@ text:
       en: In the slides, and on the machines of later chapters, the backstores are named sdb, sdc and sdd. Those are only labels, and don't decide which disk becomes `/dev/sdb` on a node.
 mistakes:
   ko: |
-    - **`saveconfig`나 서비스 자동 시작을 빠뜨리는 것.** 재부팅하면 디스크가 사라집니다.
+    - **`saveconfig`나 서비스 자동 시작을 빠뜨리는 것.** 재부팅하면 타깃이 디스크를 제공하지 않습니다. targetcli는 대화형 셸을 끝낼 때에는 스스로 저장합니다.
     - **이니시에이터 이름을 잘못 적는 것.** 검색은 되지만 로그인에 실패합니다.
   en: |
-    - **Skipping `saveconfig` or not enabling the service.** The disks are gone after the next reboot.
+    - **Skipping `saveconfig` or not enabling the service.** The target offers no disks after the next reboot. targetcli saves by itself when you leave its interactive shell.
     - **Mistyping an initiator's name.** Discovery still works, but the login fails.
 summary:
   ko: |

@@ -97,12 +97,12 @@ mistakes:
 summary:
   ko: |
     - `move`는 제약 조건을 남기지 않고 스티키니스에 의존합니다.
-    - `ban`은 `clear`할 때까지 유지됩니다.
-    - 실패 기록은 `cleanup`할 때까지 배치에 영향을 줍니다.
+    - `ban`은 `lifetime`을 정하지 않으면 `clear`할 때까지 유지됩니다.
+    - 실패 기록은 `cleanup`하거나 `failure-timeout`이 지날 때까지 배치에 영향을 줍니다.
   en: |
     - `move` leaves no constraint, and relies on stickiness.
-    - `ban` lasts until `clear`.
-    - Failures count against a node until `cleanup`.
+    - `ban` lasts until `clear`, unless you give it a `lifetime`.
+    - Failures count against a node until `cleanup`, or until a `failure-timeout` has passed.
 questions:
   - id: move-cleanup
     prepare: |

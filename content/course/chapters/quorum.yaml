@@ -100,12 +100,12 @@ mistakes:
 summary:
   ko: |
     - 쿼럼을 얻으려면 기대 표 수의 절반을 넘어야 합니다.
-    - 쿼럼이 없는 파티션은 리소스를 정지합니다.
-    - 2노드 클러스터는 한 표로 충분한 대신 펜싱에 전적으로 의존합니다.
+    - 쿼럼이 없는 파티션은 기본적으로 리소스를 정지합니다.
+    - `two_node`를 켠 2노드 클러스터는 한 표로 충분한 대신 펜싱에 전적으로 의존합니다.
   en: |
     - Quorum requires more than half of the expected votes.
-    - A partition without quorum stops its resources.
-    - A two-node cluster needs only one vote, and depends entirely on fencing.
+    - By default, a partition without quorum stops its resources.
+    - With `two_node`, a cluster of two needs only one vote, and depends entirely on fencing.
 explainers:
   - id: votes
     title: {ko: 표 세기, en: Counting votes}

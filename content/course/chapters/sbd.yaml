@@ -64,18 +64,18 @@ text:
       A node that boots quickly can be back before that time is up. It is then told that it has been fenced, and leaves the cluster. `SBD_DELAY_START` keeps it away for long enough.
 mistakes:
   ko: |
-    - **이름만 같은 로컬 디스크를 지정하기.** 메시지 쓰기는 성공하지만 아무도 읽지 않으므로, 살아 있는 노드가 펜싱되었다고 보고됩니다.
+    - **이름만 같은 로컬 디스크를 지정하기.** 그 디스크에는 상대 노드의 슬롯이 없어 메시지를 쓸 수 없으므로 펜싱이 실패합니다.
     - **클러스터를 다시 시작하지 않기.** sbd는 시작할 때만 설정을 읽습니다.
   en: |
-    - **Giving each node a local disk of the same name.** The message is written and never read, so a live node is reported as fenced.
+    - **Giving each node a local disk of the same name.** That disk has no slot for the other node, so no message can be written, and fencing fails.
     - **Not restarting the cluster.** sbd reads its settings only when it starts.
 summary:
   ko: |
     - 디스크가 있으면 메시지로, 없으면 쿼럼으로 리셋할 노드를 정합니다.
-    - 기다리는 쪽의 타임아웃은 항상 워치독의 타임아웃보다 길어야 합니다.
+    - 클러스터는 워치독의 타임아웃보다 오래 기다린 뒤에 노드가 펜싱되었다고 판단해야 합니다.
   en: |
     - With a disk, a message decides which node resets. Without one, quorum does.
-    - Whoever waits must always wait longer than the watchdog.
+    - The cluster must wait longer than the watchdog's timeout before it counts a node as fenced.
 explainers:
   - id: sbd-disk
     title: {ko: SBD 디스크를 잃으면, en: Losing the SBD disk}

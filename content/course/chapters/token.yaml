@@ -202,5 +202,5 @@ questions:
         en: 14 seconds
     evidence:
       at: consensus
-      ko: 토큰 타임아웃이 지난 뒤 합의 타임아웃만큼 더 기다리므로 두 값을 더합니다.
+      ko: 토큰 타임아웃이 지난 뒤 consensus 타임아웃만큼 더 기다리므로 두 값을 더합니다.
       en: The consensus timeout begins when the token timeout has expired, so the two add up.

@@ -536,3 +536,87 @@
     node2# lvmdevices --adddev /dev/sdb; lvmdevices --adddev /dev/sdc; vgchange --lock-start v; lvchange -asy v/l; (sleep 20; lvchange -an v/l) &> /dev/null &
     node1# pvmove -n l /dev/sdb; echo "active: $?"; sleep 30; lvchange -an v/l; pvmove -n l /dev/sdb; echo "inactive: $?"
   shows: 'active: 5[^]*inactive: 0'
+- chapter: sbd
+  claim: With a local disk on each node, fencing fails.
+  after: sbd-pair
+  script: |
+    host# for n in 1 2; do qemu-img create -f raw /var/lib/libvirt/images/own$n.img 16M; virsh attach-disk node$n /var/lib/libvirt/images/own$n.img vdd --persistent; done
+    node1-2# dnf -y --enablerepo=highavailability install sbd fence-agents-sbd; sbd -d /dev/vdd create
+    node1# pcs stonith sbd enable device=/dev/vdd; pcs cluster stop --all; pcs cluster start --all --wait=120
+    node1# pcs stonith create disk fence_sbd devices=/dev/vdd --wait
+    node1# sbd -d /dev/vdd list; fence_sbd --devices /dev/vdd --plug node2 --action reboot &> /dev/null; echo status $?
+  shows: '^0\s+node1\s+clear\s+status 1'
+- chapter: resource
+  claim: After a failed monitor, on-fail=stop stops the resource, and block leaves it alone.
+  after: trio
+  script: |
+    node1# for r in stop block; do pcs resource create $r ocf:pacemaker:Dummy op monitor interval=5s on-fail=$r --wait; done
+    node1-3# rm -f /run/Dummy-*.state; sleep 10
+    node1# pcs resource status
+  shows: 'stop\s.*Stopped[^]*block\s.*FAILED.*blocked'
+- chapter: resource
+  claim: A resource's agent can be changed in the CIB.
+  after: trio
+  script: |
+    node1# pcs resource create app ocf:pacemaker:Dummy --wait
+    node1# cibadmin --modify --xml-text '<primitive id="app" provider="heartbeat"/>'; crm_resource --wait
+    node1# pcs resource status
+  shows: 'heartbeat:Dummy.*Started'
+- chapter: resource
+  claim: Pacemaker overrides a unit's Restart.
+  after: trio
+  script: |
+    node1-3# systemctl disable --now chronyd
+    node1# pcs resource create time systemd:chronyd --wait
+    node1# cat /run/systemd/system/chronyd.service.d/*
+  shows: 'Restart=no'
+- chapter: resource
+  claim: A failed start bans the node before migration-threshold is reached.
+  after: trio
+  script: |
+    node1-3# systemctl disable --now chronyd
+    node1# systemctl mask chronyd; pcs resource create app systemd:chronyd meta migration-threshold=5; sleep 30
+    node1# pcs resource status; pcs resource failcount show app
+  shows: 'Started node2[^]*node1: INFINITY'
+- chapter: first-cluster
+  claim: A service that isn't enabled starts at boot if an enabled one needs it.
+  after: trio
+  script: |
+    node1# systemctl enable pacemaker; systemctl disable corosync
+    host# virsh reboot node1; sleep 120
+    node1# systemctl is-enabled corosync; systemctl is-active corosync
+  shows: '^disabled\nactive'
+- chapter: move
+  claim: A ban with a lifetime ends without clear.
+  after: web
+  script: |
+    node1# pcs node standby node2 node3; pcs resource ban web node1 lifetime=PT1M; sleep 20
+    node1# pcs resource status; sleep 120; pcs resource status
+  shows: 'web.*Stopped[^]*web.*Started node1'
+- chapter: alert
+  claim: An agent on one node hears that another node has left, but not of its resources.
+  after: web
+  script: |
+    node2# install -m 0755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert.sh
+    node2# pcs alert create id=log path=/var/lib/pacemaker/alert.sh; pcs alert recipient add log value=/tmp/alerts
+    node2# pcs cluster stop node1; sleep 10
+    node2# grep -c "node1.*lost" /tmp/alerts; grep -c "stop.*web" /tmp/alerts
+  shows: '^1\n0$'
+- chapter: iscsi-server
+  claim: Leaving the interactive shell saves the target.
+  after: target
+  script: |
+    node4# printf '/backstores/fileio create extra /var/lib/extra.img 1G\nexit\n' | targetcli
+    host# virsh reboot node4; sleep 90
+    node4# targetcli ls backstores/fileio | grep -c extra
+  shows: '^1$'
+- chapter: drbd-cluster
+  claim: If both sides wrote, discard-zero-changes drops neither's writes.
+  after: mirror
+  script: |
+    node1-2# sed -i '/^resource/a\  net { after-sb-0pri discard-zero-changes; }' /etc/drbd.d/r0.res; drbdadm adjust r0
+    node1# drbdadm disconnect r0
+    node1-2# mount /dev/drbd0 /mnt; touch /mnt/$(hostname -s); umount /mnt; drbdadm secondary r0
+    node1# drbdadm connect r0; sleep 15
+    node1-2# drbdadm dump r0 | grep -c zero-changes; mount /dev/drbd0 /mnt; ls /mnt | grep node; umount /mnt
+  shows: '^1\s+node1\s+1\s+node2$'
