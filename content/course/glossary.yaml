@@ -31,7 +31,7 @@
   chapter: intro
   avoid: [자원]
   definition:
-    ko: IP 주소, 파일 시스템, 서버 프로세스처럼 클러스터가 시작하고 정지하고 감시하는 대상입니다.
+    ko: IP 주소, 파일 시스템, 서버 프로세스처럼 클러스터가 시작하고 중지하고 감시하는 대상입니다.
     en: Anything that the cluster starts, stops and monitors, such as an IP address, a file system or a server process.
 - id: failover
   name: {ko: 페일오버, en: failover}
@@ -88,14 +88,14 @@
   chapter: resource
   also: [OCF, RA]
   definition:
-    ko: Pacemaker를 대신해 한 종류의 리소스를 시작하고 정지하고 감시하는 스크립트입니다.
+    ko: Pacemaker를 대신해 한 종류의 리소스를 시작하고 중지하고 감시하는 스크립트입니다.
     en: A script that starts, stops and monitors one kind of resource on behalf of Pacemaker.
 - id: group
   name: {ko: 리소스 그룹, en: resource group}
   chapter: resource
   also: [group]
   definition:
-    ko: 같은 노드에서 실행되며 순서대로 시작하고 역순으로 정지하는 리소스의 묶음입니다.
+    ko: 같은 노드에서 실행되며 순서대로 시작하고 역순으로 중지하는 리소스의 묶음입니다.
     en: A list of resources that run on the same node, start in order and stop in reverse order.
 - id: meta-attribute
   name: {ko: 메타 속성, en: meta attribute}
@@ -296,7 +296,7 @@
   also: [unmanaged]
   avoid: [유지 보수, 점검 모드, 유지 관리 모드]
   definition:
-    ko: 리소스는 그대로 실행되지만 클러스터가 감시하거나 시작하거나 정지하지 않는 상태입니다.
+    ko: 리소스는 그대로 실행되지만 클러스터가 감시하거나 시작하거나 중지하지 않는 상태입니다.
     en: A state in which resources keep running, but the cluster does not monitor, start or stop them.
 - id: probe
   name: {ko: 프로브, en: probe}

@@ -73,7 +73,7 @@ text:
 
       Think about what a permission implies. Whoever may write a resource's definition decides what its agent runs as root. Reading the whole CIB includes the passwords of fence devices, unless you add a `deny` for them.
   - ko: |
-      역할에 권한을 더할 때는 `pcs acl permission add`를 씁니다. 리소스 하나만 맡기려면 `write id web`처럼 적습니다. ACL은 CIB만 보호합니다. 클러스터 정지처럼 pcsd를 거치는 작업에는 pcsd의 자체 권한 설정이 적용됩니다. 그 기본값은 haclient의 모든 멤버에게 쓰기를 허용하므로, **읽기 전용 사용자도 `pcs client local-auth`로 인증하면 `pcs cluster stop --all`로 클러스터 전체를 정지할 수 있습니다.**
+      역할에 권한을 더할 때는 `pcs acl permission add`를 씁니다. 리소스 하나만 맡기려면 `write id web`처럼 적습니다. ACL은 CIB만 보호합니다. 클러스터 중지처럼 pcsd를 거치는 작업에는 pcsd의 자체 권한 설정이 적용됩니다. 그 기본값은 haclient의 모든 멤버에게 쓰기를 허용하므로, **읽기 전용 사용자도 `pcs client local-auth`로 인증하면 `pcs cluster stop --all`로 클러스터 전체를 중지할 수 있습니다.**
     en: |
       `pcs acl permission add` extends a role, for example with `write id web` for a single resource. ACLs protect only the CIB. Actions that go through pcsd, such as stopping the cluster, are governed by pcsd's own permissions. By default those give every member of haclient write access, so **after `pcs client local-auth`, the read-only user can stop the whole cluster with `pcs cluster stop --all`.**
 mistakes:

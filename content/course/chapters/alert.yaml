@@ -125,7 +125,7 @@ explainers:
       - value: node1
         gives: yes
         because:
-          ko: node1은 정지를 보고합니다. 이동의 전 과정을 보려면 두 노드의 파일이 모두 필요합니다.
+          ko: node1은 중지를 보고합니다. 이동의 전 과정을 보려면 두 노드의 파일이 모두 필요합니다.
           en: node1 reports the stop. To see the whole move, you need both nodes' files.
 questions:
   - id: alert-recipient
@@ -142,5 +142,5 @@ questions:
     check: |
       node1# pcs resource disable web --wait; sleep 2; grep web /tmp/events
     because:
-      ko: 파일이 알림의 수신자가 되었습니다. 시험 삼아 web을 정지하자 이벤트가 그 파일에 기록되었습니다.
+      ko: 파일이 알림의 수신자가 되었습니다. 시험 삼아 web을 중지하자 이벤트가 그 파일에 기록되었습니다.
       en: The file is the alert's recipient. When web was stopped as a test, the event was written to it.

@@ -7,7 +7,7 @@ text:
 
       **티켓**(ticket)은 특정 리소스를 실행할 권리입니다. 티켓 제약 조건으로 리소스를 티켓에 묶으면 클러스터는 그 티켓을 가진 동안에만 리소스를 실행합니다.
 
-      Booth는 티켓을 가진 사이트가 많아야 하나임을 보장합니다. 사이트마다 Booth 데몬을 하나씩 실행하고 한 표씩 가집니다. 세 번째 표는 제3의 장소에 있는 머신인 **중재자**(arbitrator)가 가지며, 중재자는 서비스를 실행하지 않습니다. 티켓에는 유효 기간이 있어 과반수의 동의로 계속 갱신해야 합니다. 고립된 사이트는 갱신하지 못해 리소스를 정지하고, 다른 사이트는 티켓이 만료된 뒤에야 넘겨받습니다.
+      Booth는 티켓을 가진 사이트가 많아야 하나임을 보장합니다. 사이트마다 Booth 데몬을 하나씩 실행하고 한 표씩 가집니다. 세 번째 표는 제3의 장소에 있는 머신인 **중재자**(arbitrator)가 가지며, 중재자는 서비스를 실행하지 않습니다. 티켓에는 유효 기간이 있어 과반수의 동의로 계속 갱신해야 합니다. 고립된 사이트는 갱신하지 못해 리소스를 중지하고, 다른 사이트는 티켓이 만료된 뒤에야 넘겨받습니다.
     en: |
       With two independent clusters, someone has to decide which site runs the service. To automate that, you must solve split brain again, one level up. A site can't tell whether the other has burned down or only lost its connection, and sites can't fence each other.
 
@@ -71,10 +71,10 @@ text:
         ko: 사이트 A의 주소가 티켓을 가지고 있습니다. 갱신하지 않으면 표시된 시각에 만료됩니다.
         en: Site A's address holds the ticket, until the time shown unless it renews.
       - at: app
-        ko: 티켓이 부여되어 클러스터가 app을 시작했습니다. 사이트 B에서는 정지해 있습니다.
+        ko: 티켓이 부여되어 클러스터가 app을 시작했습니다. 사이트 B에서는 중지해 있습니다.
         en: With the ticket granted, the cluster starts app. At site B it stays stopped.
   - ko: |
-      서비스를 계획적으로 옮기려면 `pcs booth ticket revoke`로 티켓을 회수하고, 서비스가 정지한 뒤 다른 사이트에서 티켓을 부여합니다. 정지에 시간이 오래 걸린다면 만료 뒤의 추가 대기 시간인 `acquire-after`를 티켓에 설정해 두 사이트가 겹치지 않게 합니다.
+      서비스를 계획적으로 옮기려면 `pcs booth ticket revoke`로 티켓을 회수하고, 서비스가 중지한 뒤 다른 사이트에서 티켓을 부여합니다. 중지에 시간이 오래 걸린다면 만료 뒤의 추가 대기 시간인 `acquire-after`를 티켓에 설정해 두 사이트가 겹치지 않게 합니다.
     en: |
       To move the service on purpose, run `pcs booth ticket revoke`, wait until it has stopped, and grant the ticket at the other site. If stopping can take long, set the ticket's `acquire-after`, an extra wait after expiry, so that the sites never overlap.
 mistakes:
@@ -169,5 +169,5 @@ questions:
     check: |
       node1# ! pcs resource status | grep 'web.*Started' && crm_ticket --ticket webticket --grant --force && sleep 5 && pcs resource status | grep 'web.*Started'
     because:
-      ko: 티켓이 없어 web이 정지했고, 시험 삼아 티켓을 부여하자 다시 시작했습니다.
+      ko: 티켓이 없어 web이 중지했고, 시험 삼아 티켓을 부여하자 다시 시작했습니다.
       en: web stopped, because the cluster didn't hold the ticket. It started again when the ticket was granted as a test.

@@ -74,13 +74,13 @@ text:
 
       For the last test, reboot all nodes and touch nothing. The addresses, the firewall rules, the storage sessions and the cluster must come back by themselves. This test finds every setting that you made only at runtime.
   - ko: |
-      정상 종료로는 가혹한 시험을 대신할 수 없습니다. 정상 종료하는 노드는 리소스의 정지가 실패하지 않는 한 펜싱되지 않으므로 펜싱은 시험되지 않습니다.
+      정상 종료로는 가혹한 시험을 대신할 수 없습니다. 정상 종료하는 노드는 리소스의 중지가 실패하지 않는 한 펜싱되지 않으므로 펜싱은 시험되지 않습니다.
 
       시험이 끝날 때마다 노드를 복귀시키고 실패 기록을 정리한 뒤 `pcs status`가 정상인지 확인하고 다음으로 넘어갑니다. 큰 변경이 있을 때마다 시험을 반복합니다.
 
       ### 시험에 실패하면
 
-      `pcs status`를 쿼럼, 노드, 리소스, 실패 기록의 순서로 읽습니다. `UNCLEAN`인 노드가 있으면 펜싱을 고칩니다. 리소스가 실패했으면 에이전트가 남긴 이유를 읽습니다. 실패 없이 정지해 있으면 제약 조건과 점수를 봅니다. 클러스터가 무엇을 왜 결정했는지는 DC의 로그에 있습니다.
+      `pcs status`를 쿼럼, 노드, 리소스, 실패 기록의 순서로 읽습니다. `UNCLEAN`인 노드가 있으면 펜싱을 고칩니다. 리소스가 실패했으면 에이전트가 남긴 이유를 읽습니다. 실패 없이 중지해 있으면 제약 조건과 점수를 봅니다. 클러스터가 무엇을 왜 결정했는지는 DC의 로그에 있습니다.
     en: |
       A clean shutdown is no substitute for the harsh tests. A node that shuts down is fenced only if a resource fails to stop, so fencing remains untested.
 

@@ -59,7 +59,7 @@ text:
 
       ### 어느 사본을 쓸까
 
-      방금 한 실수라면 `pcs config checkpoint view`로 최근 체크포인트를 살펴보고 마지막 정상 버전을 복원합니다. pcs 0.11.5의 `diff`는 리소스와 제약 조건의 변경을 놓치므로 그 결과를 믿으면 안 됩니다(pcs 0.12에서는 수정되었습니다). 계획된 변경에는 파일을 씁니다. 노드를 모두 잃었다면 다시 설치한 뒤 백업을 복원합니다. 어느 경우든 복원도 설정 변경이므로 클러스터는 그 내용에 맞추어 즉시 리소스를 시작하고 정지하고 옮깁니다.
+      방금 한 실수라면 `pcs config checkpoint view`로 최근 체크포인트를 살펴보고 마지막 정상 버전을 복원합니다. pcs 0.11.5의 `diff`는 리소스와 제약 조건의 변경을 놓치므로 그 결과를 믿으면 안 됩니다(pcs 0.12에서는 수정되었습니다). 계획된 변경에는 파일을 씁니다. 노드를 모두 잃었다면 다시 설치한 뒤 백업을 복원합니다. 어느 경우든 복원도 설정 변경이므로 클러스터는 그 내용에 맞추어 즉시 리소스를 시작하고 중지하고 옮깁니다.
     en: |
       `--config` pushes only the configuration, and leaves the cluster's current status alone. If others may change the cluster while you work, keep an untouched copy of the saved file and push with `diff-against=COPY` instead. Only your own changes are applied then.
 
@@ -69,7 +69,7 @@ text:
   - ko: |
       ### 전체 백업
 
-      `pcs config backup`은 corosync.conf와 비밀 키까지 담은 압축 파일을 만듭니다. 클러스터 밖의 안전한 곳에 보관하십시오. 복원은 클러스터를 정지한 상태에서만 할 수 있습니다.
+      `pcs config backup`은 corosync.conf와 비밀 키까지 담은 압축 파일을 만듭니다. 클러스터 밖의 안전한 곳에 보관하십시오. 복원은 클러스터를 중지한 상태에서만 할 수 있습니다.
     en: |
       ### Full backups
 

@@ -7,7 +7,7 @@ text:
 
       - **위치**(location) 제약 조건은 리소스가 어느 노드를 선호하거나(`prefers`) 피할지(`avoids`) 정합니다.
       - **코로케이션**(colocation) 제약 조건은 한 리소스를 다른 리소스와 같은 노드에 둡니다.
-      - **순서**(order) 제약 조건은 한 리소스를 다른 리소스 다음에 시작하고 정지는 역순으로 합니다.
+      - **순서**(order) 제약 조건은 한 리소스를 다른 리소스 다음에 시작하고 중지는 역순으로 합니다.
 
       셋은 서로 독립적입니다. 코로케이션은 순서를 정하지 않고, 순서는 노드를 정하지 않습니다. 주소가 있어야 뜨는 서비스에는 둘 다 필요합니다.
     en: |
@@ -64,7 +64,7 @@ text:
         ko: "`avoids`로 만든 조건입니다. vip는 여기서 실행되지 않으며 따라서 web도 마찬가지입니다."
         en: "From `avoids`: vip never runs here, and therefore neither does web."
       - at: then start web
-        ko: 필수 순서입니다. vip가 정지하거나 재시작하려면 web이 먼저 정지해야 합니다.
+        ko: 필수 순서입니다. vip가 중지하거나 재시작하려면 web이 먼저 중지해야 합니다.
         en: "Mandatory: if vip stops or restarts, web must stop first."
       - at: web with vip
         ko: web은 vip가 있는 노드에서만 실행됩니다.
@@ -137,7 +137,7 @@ explainers:
           ko: 유한한 점수는 선호일 뿐이므로 web은 db 없이도 계속 실행됩니다.
           en: A finite score is only a preference. web keeps running without db.
   - id: order
-    title: {ko: 정지에도 적용되는 순서, en: Order also applies to stopping}
+    title: {ko: 중지에도 적용되는 순서, en: Order also applies to stopping}
     after: web
     story:
       ko: db와 web이 실행 중입니다. 순서 제약 조건을 건 뒤 db를 비활성화합니다.
@@ -150,14 +150,14 @@ explainers:
       node1# pcs resource disable db
       wait# 5
     question:
-      ko: 어떤 리소스가 어떤 순서로 정지합니까?
+      ko: 어떤 리소스가 어떤 순서로 중지합니까?
       en: Which resources stop, and in what order?
     gauge: {kind: order, event: resource.stopped}
     settings:
       - value: db then web
         gives: web → db
         because:
-          ko: 순서 제약 조건은 기본적으로 대칭입니다. 나중에 시작한 것이 먼저 정지합니다.
+          ko: 순서 제약 조건은 기본적으로 대칭입니다. 나중에 시작한 것이 먼저 중지합니다.
           en: "Order constraints are symmetrical by default: what starts last stops first."
       - value: db then web symmetrical=false
         gives: db
@@ -172,7 +172,7 @@ explainers:
       - value: web then db
         gives: db
         because:
-          ko: db에 의존하는 것이 없으므로 db만 정지합니다.
+          ko: db에 의존하는 것이 없으므로 db만 중지합니다.
           en: Nothing depends on db, so only db stops.
 questions:
   - id: constraint-follow
@@ -187,7 +187,7 @@ questions:
     check: |
       node1# pcs resource status | grep 'report.*Started node1' && pcs resource disable web --wait && pcs resource status | grep 'report.*Stopped'
     because:
-      ko: report가 web의 노드로 옮겨 갔고, web이 정지하면 함께 정지합니다.
+      ko: report가 web의 노드로 옮겨 갔고, web이 중지하면 함께 중지합니다.
       en: report moved to web's node, and stops when web stops.
   - id: constraint-apart
     prepare: |

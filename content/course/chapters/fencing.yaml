@@ -210,5 +210,5 @@ questions:
     solution: pcs stonith fence node3.example.com
     wrong: pcs cluster stop node3.example.com
     because:
-      ko: node3의 키가 디스크에서 지워졌습니다. 정상적으로 정지한 노드는 키를 그대로 가지고 있습니다.
+      ko: node3의 키가 디스크에서 지워졌습니다. 정상적으로 중지한 노드는 키를 그대로 가지고 있습니다.
       en: node3's key is gone from the disk. A node that is stopped cleanly keeps its key.

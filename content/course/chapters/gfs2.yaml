@@ -43,7 +43,7 @@ text:
 
       A lock is either **shared**, so that many nodes can read, or **exclusive**, so that one can write. Say that node1 has written to a file, and node2 wants to read it. The DLM asks node1 to give up its exclusive lock. node1 writes its cached changes to the disk and does so. Only then does node2 get its lock and read the disk. Locks travel between the nodes, while the data goes through the disk.
   - diagram:
-      ko: 클론으로 만든 그룹 두 개가 모든 노드에서 실행됩니다. 잠금 계층이 가장 먼저 시작하고 가장 늦게 정지합니다.
+      ko: 클론으로 만든 그룹 두 개가 모든 노드에서 실행됩니다. 잠금 계층이 가장 먼저 시작하고 가장 늦게 중지합니다.
       en: Two cloned groups run on every node. Locking starts first and stops last.
     rows:
       - - {id: a, text: "gfs2_locking-clone\n1. dlm, 2. lvmlockd", tone: accent}
@@ -67,7 +67,7 @@ text:
   - type: |
       node1-4# dnf -y --enablerepo=resilientstorage install gfs2-utils dlm lvm2-lockd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf
   - ko: |
-      쿼럼이 없는 파티션은 잠금을 얻지 못해 마운트 해제조차 할 수 없습니다. `no-quorum-policy=freeze`는 정지를 시도하지 않고 기다리게 합니다.
+      쿼럼이 없는 파티션은 잠금을 얻지 못해 마운트 해제조차 할 수 없습니다. `no-quorum-policy=freeze`는 중지를 시도하지 않고 기다리게 합니다.
     en: |
       A partition without quorum gets no locks, so it can't even unmount. `no-quorum-policy=freeze` makes it wait instead of trying.
   - type: |

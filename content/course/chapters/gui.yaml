@@ -88,7 +88,7 @@ explainers:
     story:
       ko: web이 node1에서 실행 중이고 다음 후보는 node2입니다.
       en: web runs on node1. Its second choice is node2.
-    knob: {ko: node1에서 정지할 데몬, en: Daemon to stop on node1}
+    knob: {ko: node1에서 중지할 데몬, en: Daemon to stop on node1}
     play: |
       node1# systemctl stop {{knob}}
       wait# 15
@@ -110,7 +110,7 @@ explainers:
       - value: corosync
         gives: node2
         because:
-          ko: Pacemaker가 Corosync에 의존하므로 systemd가 Pacemaker를 먼저 정지하고 web이 옮겨 갑니다.
+          ko: Pacemaker가 Corosync에 의존하므로 systemd가 Pacemaker를 먼저 중지하고 web이 옮겨 갑니다.
           en: Pacemaker depends on Corosync, so systemd stops Pacemaker first, and web moves.
 questions:
   - id: gui-offline

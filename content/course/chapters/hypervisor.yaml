@@ -83,9 +83,9 @@ explainers:
     title: {ko: 머신에 필요한 네트워크, en: A machine needs its networks}
     after: vm-image
     story:
-      ko: node1은 default와 internal 네트워크에 연결되어 있습니다. node1이 꺼져 있는 동안 네트워크 하나를 정지합니다.
+      ko: node1은 default와 internal 네트워크에 연결되어 있습니다. node1이 꺼져 있는 동안 네트워크 하나를 중지합니다.
       en: node1 is connected to the networks default and internal. While it is off, one network is stopped.
-    knob: {ko: 정지할 네트워크, en: Network to stop}
+    knob: {ko: 중지할 네트워크, en: Network to stop}
     play: |
       host# virsh destroy node1
       host# virsh net-destroy {{knob}}

@@ -82,7 +82,7 @@ mistakes:
 summary:
   ko: |
     - 클러스터는 장애를 막는 것이 아니라 자동 페일오버로 중단 시간을 줄입니다.
-    - Corosync는 살아 있는 노드를 판정하고, Pacemaker는 리소스를 시작·정지·감시합니다.
+    - Corosync는 살아 있는 노드를 판정하고, Pacemaker는 리소스를 시작·중지·감시합니다.
     - 클라이언트는 서비스와 함께 이동하는 가상 IP로 접속합니다.
   en: |
     - A cluster doesn't prevent failures. It shortens the outage by failing over automatically.

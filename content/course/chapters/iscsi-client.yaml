@@ -104,7 +104,7 @@ text:
   - type: |
       node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1 set attribute authentication=0
   - slides:
-      ko: 로그에 connection error 1020이 반복되면 두 노드가 같은 이니시에이터 이름을 써서 서로의 세션을 끊고 있는지 확인하십시오. iscsid를 정지하면 메시지만 사라질 뿐입니다.
+      ko: 로그에 connection error 1020이 반복되면 두 노드가 같은 이니시에이터 이름을 써서 서로의 세션을 끊고 있는지 확인하십시오. iscsid를 중지하면 메시지만 사라질 뿐입니다.
       en: If the log repeats connection error 1020, check whether two nodes share an initiator name and keep displacing each other. Stopping iscsid only hides the message.
 mistakes:
   ko: |

@@ -28,13 +28,13 @@ text:
   - show: node1# pcs status | grep -E 'standby|Online|web'
     notes:
       - at: standby
-        ko: node1이 비었습니다. 리소스가 아직 정지 중이면 `standby (with active resources)`로 표시됩니다.
+        ko: node1이 비었습니다. 리소스가 아직 중지 중이면 `standby (with active resources)`로 표시됩니다.
         en: node1 is empty. While resources are still stopping, this reads `standby (with active resources)`.
       - at: web
-        ko: web은 정상적으로 정지된 뒤 다음 후보 노드에서 시작되었습니다.
+        ko: web은 정상적으로 중지된 뒤 다음 후보 노드에서 시작되었습니다.
         en: web was stopped cleanly and started on the next best node.
   - ko: |
-      롤링 업데이트는 한 번에 한 노드씩 진행합니다. 스탠바이로 바꾸고, 그 노드의 클러스터를 정지하고, 업데이트와 재부팅을 한 뒤, 클러스터를 시작하고 스탠바이를 해제합니다. 다음 노드로 넘어가기 전에 `pcs status`를 확인합니다.
+      롤링 업데이트는 한 번에 한 노드씩 진행합니다. 스탠바이로 바꾸고, 그 노드의 클러스터를 중지하고, 업데이트와 재부팅을 한 뒤, 클러스터를 시작하고 스탠바이를 해제합니다. 다음 노드로 넘어가기 전에 `pcs status`를 확인합니다.
     en: |
       For a rolling update, do the following on one node at a time. Put it in standby, stop the cluster on it, update and reboot it, start the cluster, and end standby. Check `pcs status` before you go on to the next node.
   - type: |
@@ -43,7 +43,7 @@ text:
   - ko: |
       ### 유지보수 모드: 손대지 않기
 
-      **유지보수 모드**(maintenance mode)에서는 리소스가 그대로 실행되지만 클러스터가 감시하지도, 시작하거나 정지하지도 않습니다. 수동으로 재시작해도 되는 대신 죽어도 복구되지 않습니다. 작업에 필요한 가장 좁은 범위를 고릅니다.
+      **유지보수 모드**(maintenance mode)에서는 리소스가 그대로 실행되지만 클러스터가 감시하지도, 시작하거나 중지하지도 않습니다. 수동으로 재시작해도 되는 대신 죽어도 복구되지 않습니다. 작업에 필요한 가장 좁은 범위를 고릅니다.
 
       | 범위 | 명령 |
       |---|---|
@@ -81,7 +81,7 @@ text:
   - type: |
       node1# pcs property unset maintenance-mode
   - ko: |
-      유지보수 모드가 끝나면 모니터 작업이 재개됩니다. 정지한 채로 둔 서비스는 실패로 기록되고 재시작됩니다. 서비스를 다른 노드에서 시작했다면 먼저 `pcs resource refresh`를 실행해, 클러스터가 그 위치를 파악하고 하나를 더 시작하지 않게 해야 합니다.
+      유지보수 모드가 끝나면 모니터 작업이 재개됩니다. 중지한 채로 둔 서비스는 실패로 기록되고 재시작됩니다. 서비스를 다른 노드에서 시작했다면 먼저 `pcs resource refresh`를 실행해, 클러스터가 그 위치를 파악하고 하나를 더 시작하지 않게 해야 합니다.
     en: |
       When maintenance mode ends, the monitor operations resume. A service that you left stopped is then recorded as failed, and restarted. If you started one on a different node, run `pcs resource refresh` first, so that the cluster finds it there and doesn't start a second copy.
 mistakes:
@@ -166,7 +166,7 @@ questions:
       en: In maintenance mode, nothing is monitored or recovered. `Started` is the last known state.
   - id: maintenance-hands-off
     task:
-      ko: "`web`을 직접 업그레이드하려고 합니다. web은 실행 중인 채로 두고, 직접 정지해도 클러스터가 다시 시작하지 않게 하십시오."
+      ko: "`web`을 직접 업그레이드하려고 합니다. web은 실행 중인 채로 두고, 직접 중지해도 클러스터가 다시 시작하지 않게 하십시오."
       en: You want to upgrade `web` by hand. Leave it running, but keep the cluster from restarting it when you stop it.
     machine: node1
     check: |
@@ -176,5 +176,5 @@ questions:
     solution: pcs resource meta web maintenance=true
     wrong: pcs node standby node1
     because:
-      ko: 시험 삼아 web을 직접 정지했지만 클러스터가 개입하지 않았습니다.
+      ko: 시험 삼아 web을 직접 중지했지만 클러스터가 개입하지 않았습니다.
       en: web was stopped by hand as a test, and the cluster did not interfere.

@@ -78,7 +78,7 @@ text:
 
       페일오버를 시험하거나 서비스 하나의 위치를 바꿀 때는 `move`를 씁니다. 원인을 조사하는 동안 서비스를 특정 노드에서 빼 두려면 `ban`을 씁니다. 노드를 통째로 비우려면 다음 장에서 다룰 스탠바이를, 제자리에서 재시작하려면 `pcs resource restart`를 씁니다.
 
-      이동은 한 노드에서 정지한 뒤 다른 노드에서 시작하는 것이므로 어느 명령을 쓰든 서비스가 잠시 끊깁니다. 그룹의 리소스 하나를 옮기거나 금지하면 그룹 전체와, 코로케이션으로 묶인 리소스까지 영향을 받습니다.
+      이동은 한 노드에서 중지한 뒤 다른 노드에서 시작하는 것이므로 어느 명령을 쓰든 서비스가 잠시 끊깁니다. 그룹의 리소스 하나를 옮기거나 금지하면 그룹 전체와, 코로케이션으로 묶인 리소스까지 영향을 받습니다.
     en: |
       ### Which command do you need?
 
@@ -124,7 +124,7 @@ questions:
       node1# pcs resource ban web node2; pcs resource ban web node3; pcs node standby node1 --wait
     show: "node1# pcs resource status; pcs constraint location config --full | sed -n '/Resource: web/,$p'"
     ask:
-      ko: node1을 스탠바이로 바꾸었습니다. node2와 node3이 온라인인데도 web이 정지했습니다. 어느 명령을 실행해야 그중 한 곳에서 시작됩니까?
+      ko: node1을 스탠바이로 바꾸었습니다. node2와 node3이 온라인인데도 web이 중지했습니다. 어느 명령을 실행해야 그중 한 곳에서 시작됩니까?
       en: You put node1 in standby. node2 and node3 are online, but web has stopped. Which command starts it on one of them?
     choices:
       - ko: "`pcs resource clear web`"

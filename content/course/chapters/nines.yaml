@@ -43,7 +43,7 @@ text:
       en: The outage lasts from the failure until the end of the third phase.
     rows:
       - - {id: a, text: {ko: "1. 감지\n모니터 실패 또는 노드 유실", en: "1. Detect\nmonitor fails or node is lost"}, tone: bad}
-        - {id: b, text: {ko: "2. 정리\n리소스 정지 또는 노드 펜싱", en: "2. Clean up\nstop resource or fence node"}, tone: warn}
+        - {id: b, text: {ko: "2. 정리\n리소스 중지 또는 노드 펜싱", en: "2. Clean up\nstop resource or fence node"}, tone: warn}
         - {id: c, text: {ko: "3. 시작\n디스크, 주소, 애플리케이션", en: "3. Start\ndisk, address, application"}, tone: good}
     links:
       - {from: a, to: b}
@@ -61,7 +61,7 @@ text:
         ko: 서비스가 응답 없이 멈춘 경우에는 이 시간이 더 지나야 실패로 판정합니다.
         en: A service that hangs is declared failed only after this additional time.
   - ko: |
-      예를 들어 모니터 주기가 60초, 정지에 5초, 시작에 25초가 걸린다면 최악의 경우 90초 동안 중단됩니다. 이런 장애가 1년에 열두 번이면 18분이므로 99.99%는 만족하지만 99.999%에는 못 미칩니다. 계획된 작업도 포함됩니다. 수동으로 옮길 때마다 정지와 시작 시간만큼 중단됩니다.
+      예를 들어 모니터 주기가 60초, 중지에 5초, 시작에 25초가 걸린다면 최악의 경우 90초 동안 중단됩니다. 이런 장애가 1년에 열두 번이면 18분이므로 99.99%는 만족하지만 99.999%에는 못 미칩니다. 계획된 작업도 포함됩니다. 수동으로 옮길 때마다 중지와 시작 시간만큼 중단됩니다.
     en: |
       For example, with a 60-second interval, a 5-second stop and a 25-second start, the worst case is 90 seconds. Twelve such failures a year add up to 18 minutes, which fits four nines but not five. Planned work counts too: every manual move costs the stop and the start.
   - ko: |

@@ -31,7 +31,7 @@ text:
         ko: node4가 비어 있는 다음 노드 ID를 받아 합류했습니다.
         en: node4 has joined, with the next free node ID.
   - ko: |
-      ### 정지와 제거의 차이
+      ### 중지와 제거의 차이
 
       노드를 빼는 방법은 세 가지이고 쿼럼에 미치는 영향이 각각 다릅니다. `pcs node standby`는 리소스만 옮기고 투표는 계속하게 합니다. `pcs cluster stop`은 클러스터 소프트웨어를 종료하므로 표는 빠지지만 기대 표 수는 그대로입니다. 설정에서 노드를 지우는 것은 `pcs cluster node remove`뿐입니다.
     en: |
@@ -46,7 +46,7 @@ text:
         - {id: b, text: {ko: "stop\n현재 3표\n기대 4표\n필요 3표", en: "stop\n3 present\n4 expected\n3 needed"}, tone: warn}
         - {id: c, text: {ko: "remove\n현재 3표\n기대 3표\n필요 2표", en: "remove\n3 present\n3 expected\n2 needed"}, tone: good}
   - ko: |
-      노드를 제거하면 그 노드의 클러스터가 정지되고 클러스터 설정도 지워집니다. 명령은 남아 있을 노드에서 실행합니다. `pcs cluster node delete`도 같은 명령입니다.
+      노드를 제거하면 그 노드의 클러스터가 중지되고 클러스터 설정도 지워집니다. 명령은 남아 있을 노드에서 실행합니다. `pcs cluster node delete`도 같은 명령입니다.
     en: |
       Removing a node stops the cluster on it and erases its cluster configuration. Run the command on a node that stays. `pcs cluster node delete` is another name for it.
   - type: |
@@ -83,13 +83,13 @@ mistakes:
 summary:
   ko: |
     - 노드의 추가와 제거는 클러스터에 남는 노드에서 실행합니다.
-    - 정지한 노드는 기대 표 수에 포함되고 제거한 노드는 포함되지 않습니다.
+    - 중지한 노드는 기대 표 수에 포함되고 제거한 노드는 포함되지 않습니다.
   en: |
     - Add and remove nodes from a node that stays in the cluster.
     - A stopped node still counts toward the expected votes. A removed node doesn't.
 explainers:
   - id: leaving
-    title: {ko: "정지, 제거, 스탠바이", en: "Stopped, removed or in standby"}
+    title: {ko: "중지, 제거, 스탠바이", en: "Stopped, removed or in standby"}
     after: quartet
     story:
       ko: 4노드 클러스터에서 node4를 뺀 뒤 node3에 장애가 납니다.

@@ -31,9 +31,9 @@ text:
 
       | no-quorum-policy | 파티션의 동작 |
       |---|---|
-      | `stop` | 모든 리소스를 정지합니다 |
+      | `stop` | 모든 리소스를 중지합니다 |
       | `freeze` | 실행 중인 것은 유지하고 새로 넘겨받지는 않습니다 |
-      | `demote` | 승격 가능 리소스는 강등하고 나머지는 정지합니다 |
+      | `demote` | 승격 가능 리소스는 강등하고 나머지는 중지합니다 |
       | `suicide` | 자기 쪽 노드를 펜싱합니다. Pacemaker 2.1.9부터는 `fence`라고 씁니다 |
       | `ignore` | 쿼럼이 있는 것처럼 계속 동작합니다 |
 
@@ -117,7 +117,7 @@ explainers:
       - value: stop
         gives: node2
         because:
-          ko: 기본값이며 node1이 web을 정지합니다. 다만 펜싱이 없으면 node2가 시작하기 전에 정지한다는 보장은 없습니다.
+          ko: 기본값이며 node1이 web을 중지합니다. 다만 펜싱이 없으면 node2가 시작하기 전에 중지한다는 보장은 없습니다.
           en: "This is the default: node1 stops web. Without fencing, nothing guarantees that it does so before node2 starts it."
       - value: ignore
         gives: node1 node2

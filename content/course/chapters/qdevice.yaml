@@ -18,7 +18,7 @@ text:
     rows:
       - - {id: q, text: {ko: "쿼럼 장치\n1표", en: "Quorum device\n1 vote"}, tone: accent}
       - - {id: a, text: {ko: "node1, node2\n5표 중 3표: 쿼럼", en: "node1, node2\n3 of 5: quorum"}, tone: good}
-        - {id: b, text: {ko: "node3, node4\n5표 중 2표: 정지", en: "node3, node4\n2 of 5: stops"}, tone: bad}
+        - {id: b, text: {ko: "node3, node4\n5표 중 2표: 중지", en: "node3, node4\n2 of 5: stops"}, tone: bad}
     links:
       - {from: q, to: a, text: {ko: 투표, en: vote}}
       - {from: a, to: b, style: cut}
@@ -166,7 +166,7 @@ questions:
       ko: 2노드 클러스터의 쿼럼 장치가 꺼져 있습니다. 이제 node2도 꺼지면 어떻게 됩니까?
       en: The quorum device of this two-node cluster is down. What happens if node2 fails too?
     choices:
-      - ko: node1이 쿼럼을 잃고 리소스를 정지합니다.
+      - ko: node1이 쿼럼을 잃고 리소스를 중지합니다.
         en: node1 loses quorum and stops its resources.
       - ko: "`two_node` 덕분에 node1이 계속 동작합니다."
         en: node1 continues, thanks to `two_node`.

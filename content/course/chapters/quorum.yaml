@@ -7,7 +7,7 @@ text:
 
       노드마다 한 표가 있습니다. 실행 여부와 관계없이 설정에 있는 모든 노드의 표를 합한 것이 **기대 표 수**(expected votes)입니다. 기대 표 수의 절반을 넘는 표를 가진 파티션이 **쿼럼**(quorum)을 얻습니다. 두 파티션이 모두 절반을 넘을 수는 없습니다.
 
-      쿼럼이 있는 파티션은 사라진 노드를 펜싱하고 그 리소스를 넘겨받습니다. 쿼럼이 없는 파티션은 기본적으로 자기 리소스를 정지하고, 사라진 노드를 펜싱하지 않습니다. 다만 자기 파티션의 멤버는 펜싱할 수 있고, 관리자나 DLM이 요청한 펜싱은 쿼럼이 없어도 Pacemaker가 실행합니다.
+      쿼럼이 있는 파티션은 사라진 노드를 펜싱하고 그 리소스를 넘겨받습니다. 쿼럼이 없는 파티션은 기본적으로 자기 리소스를 중지하고, 사라진 노드를 펜싱하지 않습니다. 다만 자기 파티션의 멤버는 펜싱할 수 있고, 관리자나 DLM이 요청한 펜싱은 쿼럼이 없어도 Pacemaker가 실행합니다.
     en: |
       When the network divides a cluster, at most one partition may keep running the services. The partitions can't discuss which one, because they can't reach each other. They need a rule that each can apply alone, and that never lets two of them win.
 
@@ -21,9 +21,9 @@ text:
       en: Four nodes need three votes. A 3:1 split leaves one working partition, but a 2:2 split leaves none.
     rows:
       - - {id: a, text: {ko: "4표 중 3표\n쿼럼 있음: 계속 동작", en: "3 of 4 votes\nquorum: continues"}, tone: good}
-        - {id: b, text: {ko: "4표 중 1표\n쿼럼 없음: 정지", en: "1 of 4 votes\nno quorum: stops"}, tone: bad}
-      - - {id: c, text: {ko: "4표 중 2표\n쿼럼 없음: 정지", en: "2 of 4 votes\nno quorum: stops"}, tone: bad}
-        - {id: d, text: {ko: "4표 중 2표\n쿼럼 없음: 정지", en: "2 of 4 votes\nno quorum: stops"}, tone: bad}
+        - {id: b, text: {ko: "4표 중 1표\n쿼럼 없음: 중지", en: "1 of 4 votes\nno quorum: stops"}, tone: bad}
+      - - {id: c, text: {ko: "4표 중 2표\n쿼럼 없음: 중지", en: "2 of 4 votes\nno quorum: stops"}, tone: bad}
+        - {id: d, text: {ko: "4표 중 2표\n쿼럼 없음: 중지", en: "2 of 4 votes\nno quorum: stops"}, tone: bad}
     links:
       - {from: a, to: b, style: cut}
       - {from: c, to: d, style: cut}
@@ -91,7 +91,7 @@ text:
 mistakes:
   ko: |
     - **절반을 과반수로 착각하는 것.** 4표 중 2표로는 부족합니다.
-    - **점검하려고 노드를 너무 많이 끄는 것.** 꺼진 노드도 기대 표 수에 들어가므로 남은 노드가 쿼럼을 잃고 서비스를 정지합니다.
+    - **점검하려고 노드를 너무 많이 끄는 것.** 꺼진 노드도 기대 표 수에 들어가므로 남은 노드가 쿼럼을 잃고 서비스를 중지합니다.
     - **펜싱 대신 쿼럼에 의존하는 것.** 쿼럼은 멈추라고 정할 뿐, 실제로 멈추었는지는 확인하지 못합니다.
   en: |
     - **Taking half for a majority.** Two of four votes are not enough.
@@ -100,7 +100,7 @@ mistakes:
 summary:
   ko: |
     - 쿼럼을 얻으려면 기대 표 수의 절반을 넘어야 합니다.
-    - 쿼럼이 없는 파티션은 기본적으로 리소스를 정지합니다.
+    - 쿼럼이 없는 파티션은 기본적으로 리소스를 중지합니다.
     - `two_node`를 켠 2노드 클러스터는 한 표로 충분한 대신 펜싱에 전적으로 의존합니다.
   en: |
     - Quorum requires more than half of the expected votes.
@@ -163,7 +163,7 @@ questions:
       node1# pcs cluster stop --all; pcs cluster start; sleep 30
     show: node1# corosync-quorumtool | sed -n '/Expected/,/Flags/p'
     ask:
-      ko: 2노드 클러스터를 모두 정지한 뒤 node1만 시작했습니다. 쿼럼이 없는 이유는 무엇입니까?
+      ko: 2노드 클러스터를 모두 중지한 뒤 node1만 시작했습니다. 쿼럼이 없는 이유는 무엇입니까?
       en: Both nodes of this cluster were stopped, and only node1 was started. Why does it have no quorum?
     choices:
       - ko: 시작한 뒤 node2를 한 번도 만나지 못했습니다.
@@ -181,7 +181,7 @@ questions:
       node1# pcs cluster stop node4
     show: node1# corosync-quorumtool | sed -n '/Expected/,/Flags/p'
     ask:
-      ko: 점검하려고 node4를 정지했습니다. node3도 정지하면 어떻게 됩니까?
+      ko: 점검하려고 node4를 중지했습니다. node3도 중지하면 어떻게 됩니까?
       en: node4 is stopped for maintenance. What happens if you stop node3 as well?
     choices:
       - ko: 남은 두 노드가 쿼럼을 잃습니다.
@@ -192,5 +192,5 @@ questions:
         en: "`two_node` is turned on automatically."
     evidence:
       at: Expected votes
-      ko: 정상적으로 정지한 노드의 표도 기대 표 수에 남습니다. 필요한 표는 여전히 3입니다.
+      ko: 정상적으로 중지한 노드의 표도 기대 표 수에 남습니다. 필요한 표는 여전히 3입니다.
       en: A node that was stopped cleanly is still expected, so three votes are still needed.

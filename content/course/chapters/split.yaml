@@ -53,7 +53,7 @@ text:
   - ko: |
       ### 옵션 변경
 
-      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 정지해 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다. 새 클러스터라면 `pcs cluster setup`의 `quorum` 뒤에 적으면 됩니다.
+      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 중지해 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다. 새 클러스터라면 `pcs cluster setup`의 `quorum` 뒤에 적으면 됩니다.
     en: |
       ### Change the options
 
@@ -164,7 +164,7 @@ questions:
       ko: 이 변경을 적용하려면 어떻게 해야 합니까?
       en: How do you get this change applied?
     choices:
-      - ko: 모든 노드에서 클러스터를 정지한 뒤 다시 실행합니다.
+      - ko: 모든 노드에서 클러스터를 중지한 뒤 다시 실행합니다.
         en: Stop the cluster on all nodes, then repeat the command.
       - ko: 모든 노드를 스탠바이로 바꾼 뒤 다시 실행합니다.
         en: Put all nodes in standby, then repeat the command.
@@ -172,7 +172,7 @@ questions:
         en: Set it with `pcs property set` instead.
     evidence:
       at: running
-      ko: 모든 노드에서 Corosync 자체가 정지해야 합니다. 스탠바이에서는 Corosync가 계속 실행됩니다.
+      ko: 모든 노드에서 Corosync 자체가 중지해야 합니다. 스탠바이에서는 Corosync가 계속 실행됩니다.
       en: Corosync itself must be stopped everywhere. Standby would leave it running.
   - id: split-wrong-half
     prepare: |
@@ -198,7 +198,7 @@ questions:
       node1# pcs cluster stop --all; pcs quorum update wait_for_all=1; pcs cluster start node1 node2 node3; sleep 30
     show: node1# corosync-quorumtool | sed -n '/Expected/,/Flags/p'
     ask:
-      ko: 전체 정지 뒤 네 노드 중 세 노드를 시작했습니다. 쿼럼이 없는 이유는 무엇입니까?
+      ko: 전체 중지 뒤 네 노드 중 세 노드를 시작했습니다. 쿼럼이 없는 이유는 무엇입니까?
       en: After a full shutdown, three of four nodes were started. Why do they have no quorum?
     choices:
       - ko: 모든 노드가 한 번은 모여야 합니다.

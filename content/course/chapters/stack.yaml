@@ -135,7 +135,7 @@ explainers:
       - value: node1 node3
         gives: ""
         because:
-          ko: node2 혼자서는 과반수가 아닙니다. 쿼럼이 없으므로 승격하지 못하고 인스턴스를 정지합니다.
+          ko: node2 혼자서는 과반수가 아닙니다. 쿼럼이 없으므로 승격하지 못하고 인스턴스를 중지합니다.
           en: node2 alone is not a majority. Without quorum it can't promote its instance, and stops it instead.
       - value: node2
         gives: node1
@@ -174,7 +174,7 @@ questions:
         en: One. The other two failed to be promoted.
     evidence:
       at: Unpromoted
-      ko: "`Unpromoted`는 정지 상태가 아니라 실행 중인 인스턴스의 역할입니다."
+      ko: "`Unpromoted`는 중지 상태가 아니라 실행 중인 인스턴스의 역할입니다."
       en: "`Unpromoted` is a role of a running instance. It does not mean stopped."
   - id: stack-dc
     show: node1# pcs status | grep -E 'Current DC|web'
@@ -184,7 +184,7 @@ questions:
     choices:
       - ko: node1에서 계속 실행되고, 새 DC가 선출됩니다.
         en: It keeps running on node1, and a new DC is elected.
-      - ko: 정지했다가 새 DC가 된 노드에서 시작됩니다.
+      - ko: 중지했다가 새 DC가 된 노드에서 시작됩니다.
         en: It stops, and starts on whichever node becomes the DC.
       - ko: DC가 돌아올 때까지 감시되지 않습니다.
         en: It is not monitored until that DC comes back.

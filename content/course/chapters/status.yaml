@@ -58,11 +58,11 @@ text:
       | `Stopped` | 실행할 수 있는 노드가 없습니다. |
       | `Stopped (disabled)` | 관리자가 꺼 두었습니다. `pcs resource enable`로 다시 켭니다. |
       | `FAILED` | 실패했고 아직 복구되지 않았습니다. |
-      | `(unmanaged)` | 클러스터가 시작하거나 정지하지 않습니다. 유지보수 때문이면 Pacemaker 2.1.6부터는 `(maintenance)`로 표시됩니다. |
+      | `(unmanaged)` | 클러스터가 시작하거나 중지하지 않습니다. 유지보수 때문이면 Pacemaker 2.1.6부터는 `(maintenance)`로 표시됩니다. |
 
       ### 장애가 난 뒤
 
-      `debug-stop`은 클러스터에 알리지 않고 리소스를 정지하므로 프로세스가 죽은 상황을 흉내 낼 수 있습니다. 다음 모니터 작업이 감지할 때까지 기다립니다.
+      `debug-stop`은 클러스터에 알리지 않고 리소스를 중지하므로 프로세스가 죽은 상황을 흉내 낼 수 있습니다. 다음 모니터 작업이 감지할 때까지 기다립니다.
     en: |
       ### The states that you will see
 

@@ -1,7 +1,7 @@
 after: web
 text:
   - ko: |
-      응답하지 않는 노드가 여전히 공유 데이터에 쓰고 있을 수 있습니다. 그래서 Pacemaker는 그 노드를 펜싱한 다음에야 리소스를 다른 곳에서 시작합니다. 리소스 정지에 실패했을 때도 확실히 멈출 다른 방법이 없으므로 펜싱합니다. 펜싱이 성공하기 전에는 아무것도 복구되지 않으므로 펜싱이 고장 나면 페일오버도 되지 않습니다. 명령과 설정에서는 펜싱을 STONITH(shoot the other node in the head)라고 부릅니다.
+      응답하지 않는 노드가 여전히 공유 데이터에 쓰고 있을 수 있습니다. 그래서 Pacemaker는 그 노드를 펜싱한 다음에야 리소스를 다른 곳에서 시작합니다. 리소스 중지에 실패했을 때도 확실히 멈출 다른 방법이 없으므로 펜싱합니다. 펜싱이 성공하기 전에는 아무것도 복구되지 않으므로 펜싱이 고장 나면 페일오버도 되지 않습니다. 명령과 설정에서는 펜싱을 STONITH(shoot the other node in the head)라고 부릅니다.
 
       ### 펜스 장치
 
@@ -120,7 +120,7 @@ explainers:
       - value: pcs cluster stop
         gives: ""
         because:
-          ko: node1이 리소스를 정지하고 떠난다고 알렸습니다. 상태가 확실하므로 펜싱할 필요가 없습니다.
+          ko: node1이 리소스를 중지하고 떠난다고 알렸습니다. 상태가 확실하므로 펜싱할 필요가 없습니다.
           en: node1 stopped its resources and announced that it was leaving. Its state is known, so no fencing is needed.
       - value: pkill -9 corosync
         gives: node1

@@ -5,7 +5,7 @@
       printed: node4# pcs config restore
       status: 130
       why:
-        ko: 파일 이름이 없으면 `backup`은 터미널에 아카이브를 출력하고 `restore`는 표준 입력을 기다립니다. 복원하려면 클러스터도 정지해야 하므로 그동안 서비스가 멈춥니다.
+        ko: 파일 이름이 없으면 `backup`은 터미널에 아카이브를 출력하고 `restore`는 표준 입력을 기다립니다. 복원하려면 클러스터도 중지해야 하므로 그동안 서비스가 멈춥니다.
         en: Without a file name, `backup` writes the archive to the terminal and `restore` waits for one on standard input. Restoring also needs a stopped cluster, so the services are down meanwhile.
       fix: here# pcs config backup cluster --force && pcs cluster stop --all && pcs config restore cluster.tar.bz2 && pcs cluster start --all --wait
 
@@ -138,7 +138,7 @@
       printed: node4# pcs qdeivce stop net
       output: '^Usage: pcs \['
       why:
-        ko: "`qdevice`의 오타입니다. 클러스터가 쓰고 있는 쿼럼 장치를 정지하려면 `--force`도 필요합니다."
+        ko: "`qdevice`의 오타입니다. 클러스터가 쓰고 있는 쿼럼 장치를 중지하려면 `--force`도 필요합니다."
         en: "`qdevice` is misspelled. Stopping a quorum device that a cluster is using also needs `--force`."
       fix: here# pcs qdevice stop net --force
     - id: device-removed

@@ -242,7 +242,7 @@
       output: "unrecognized option '--vg_gfs2'|requires lvmlockd"
       if: here# pvs /dev/sde1 && pcs status && ! pcs resource config | grep type=controld
       why:
-        ko: 볼륨 그룹 이름 앞에는 하이픈이 없습니다. 또 공유 볼륨 그룹에는 뒤의 슬라이드에서야 설정하는 dlm과 lvmlockd가 먼저 필요하고, 모든 노드가 새 디스크를 보아야 합니다. 두 데몬은 systemd가 아니라 클러스터가 실행해야 합니다. 그렇지 않으면 나중에 정지에 실패해 노드가 펜싱됩니다.
+        ko: 볼륨 그룹 이름 앞에는 하이픈이 없습니다. 또 공유 볼륨 그룹에는 뒤의 슬라이드에서야 설정하는 dlm과 lvmlockd가 먼저 필요하고, 모든 노드가 새 디스크를 보아야 합니다. 두 데몬은 systemd가 아니라 클러스터가 실행해야 합니다. 그렇지 않으면 나중에 중지에 실패해 노드가 펜싱됩니다.
         en: The volume group's name has no hyphens before it. A shared group also needs dlm and lvmlockd, which the slides set up only later, and every node must see the new disk. The cluster has to run both daemons. If systemd does, a later stop fails and the node is fenced.
       fix: |
         node1-4# dnf --enablerepo=resilientstorage -y install gfs2-utils dlm lvm2-lockd; systemctl disable --now lvmlockd dlm; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf; iscsiadm -m session --rescan; partprobe /dev/sde; lvmdevices --adddev /dev/sde1
@@ -262,7 +262,7 @@
       output: 'vg_gfs2/lv_gfs2: failed to activate'
       if: node4# lvs --noheadings -o lv_active_exclusively vg_gfs2/lv_gfs2 | grep exclusively
       why:
-        ko: "`--activate sy` 없이 만든 볼륨은 node4가 배타적으로 잠그므로 다른 노드가 활성화하지 못합니다. 클론을 한 번 정지했다가 시작하면 공유 모드로 활성화됩니다."
+        ko: "`--activate sy` 없이 만든 볼륨은 node4가 배타적으로 잠그므로 다른 노드가 활성화하지 못합니다. 클론을 한 번 중지했다가 시작하면 공유 모드로 활성화됩니다."
         en: Created without `--activate sy`, the volume is locked exclusively by node4, so no other node can activate it. Stopping the clone once lets it start in shared mode.
       fix: here# pcs resource disable gfs2_vg-clone --wait && pcs resource cleanup && pcs resource enable gfs2_vg-clone --wait
 
@@ -307,7 +307,7 @@
       command: '^pcs quorum update (auto_tie_breaker=1 )+last_man_standing=1 last_man_standing_window=10000\(10sec\) wait_for_all=1$'
       output: 'syntax error near unexpected token'
       why:
-        ko: "`(10sec)`는 명령이 아니라 설명입니다. 또 쿼럼 옵션은 클러스터 전체를 정지해야 바꿀 수 있으므로 그동안 서비스가 멈춥니다."
+        ko: "`(10sec)`는 명령이 아니라 설명입니다. 또 쿼럼 옵션은 클러스터 전체를 중지해야 바꿀 수 있으므로 그동안 서비스가 멈춥니다."
         en: "`(10sec)` is a remark, not part of the command. Quorum options can also be changed only while the whole cluster is stopped, so the services are down meanwhile."
       fix: here# pcs cluster stop --all && pcs quorum update auto_tie_breaker=1 last_man_standing=1 last_man_standing_window=10000 wait_for_all=1 && pcs cluster start --all --wait
 
