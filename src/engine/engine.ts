@@ -1,5 +1,4 @@
 import { entryOf } from '../kernel/records';
-import { sittingOf } from '../lab/format/sitting-key';
 import type { ExamProgress } from '../lab/grading/exam';
 import { recordReached } from '../lab/grading/reached';
 import type { EditorText } from '../simulation/editor-texts';
@@ -38,6 +37,8 @@ import { Persistence } from './persistence/persistence';
 import { SavePoint } from './persistence/save-point';
 import type { WorldStore } from './persistence/world-store';
 import type { WriteLock } from './persistence/write-lock';
+import { type AttemptPolicy, attemptPolicy } from './policy/attempt-policy';
+import { openAttemptOf } from './policy/open-attempt';
 import type { ExamResult, ExplainerPort, LabCatalogue, SimulationFactory, SimulationPort } from './ports';
 import type {
   EngineNotice,
@@ -223,6 +224,10 @@ export class Engine implements EngineContext {
     return this.world.lab?.id ?? null;
   }
 
+  get policy(): AttemptPolicy {
+    return attemptPolicy(openAttemptOf(this));
+  }
+
   /** The page's language. The `lab` command prints in it, so changes are logged for replay. */
   get language(): Language {
     return this.#language;
@@ -405,14 +410,14 @@ export class Engine implements EngineContext {
   setSpeed(speed: Speed): void {
     const clock = this.labSession.playback?.clock;
     if (clock) clock.setSpeed(speed);
-    else this.loop.setSpeed(this.#isTimed ? 1 : speed);
+    else this.loop.setSpeed(this.policy.timekeeper ? 1 : speed);
     this.wake();
   }
 
   async step(): Promise<void> {
     const clock = this.labSession.playback?.clock;
     if (clock) await clock.step();
-    else if (!this.#isTimed) await this.loop.step();
+    else if (!this.policy.timekeeper) await this.loop.step();
     this.wake();
   }
 
@@ -511,10 +516,6 @@ export class Engine implements EngineContext {
     this.wake();
   }
 
-  get #isTimed(): boolean {
-    return this.examClock.isRunning || this.sittingAccess.isSealed;
-  }
-
   #savingChanged(): void {
     const saving = this.persistence.view;
     this.options.emit({ kind: 'saving', saving });
@@ -602,7 +603,8 @@ export class Engine implements EngineContext {
     this.#examiner?.watch();
     this.#taskRecorder.watch();
     this.persistence.watch();
-    if (!this.examClock.withheld && !sittingOf(this.lab))
+    const { showsResult, delivery } = this.policy;
+    if (showsResult && delivery !== 'server')
       this.persistence.mark(this.labSession.view, this.timeline.log.branch, this.world.tools);
     this.#publish();
   }

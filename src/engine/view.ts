@@ -29,6 +29,7 @@ import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { Marks } from './persistence/marks';
 import type { LargeFile } from './persistence/world-size';
+import { type AttemptPolicy, SANDBOX_POLICY } from './policy/attempt-policy';
 import type { ExamFault, ExamResult, Hint, LabSummary } from './ports';
 
 /** Simulated milliseconds per wall-clock millisecond; 0 is paused. */
@@ -52,17 +53,11 @@ export interface LabView extends LabDisplay {
   readonly verdicts: readonly Verdict[];
   readonly ticks?: readonly Tick[];
   readonly hints: readonly Hint[];
-  /** The causes of what has failed may be asked for. */
-  readonly offersCauses?: boolean;
   /** The work is finished or time is up, but the verdicts are not there yet. */
   readonly isGrading?: boolean;
   /** When a running exam ends by the real clock, in ms since 1970. */
   readonly endsAt?: number;
-  /** The exam came from a file or a link. */
-  readonly isPractice?: boolean;
   readonly withheld?: Withheld;
-  /** Present in an exam on a class server. */
-  readonly sitting?: 'sealed' | 'review';
   /** The latest exam result in this world. */
   readonly exam: ExamResult | null;
   /** The student has changed or broken something since that test. */
@@ -153,6 +148,7 @@ export interface PublicView {
   readonly stage: StageView<PublicView> | null;
   /** The aids that the open lab withholds. */
   readonly locked: readonly Lock[];
+  readonly policy: AttemptPolicy;
   readonly health: Health;
   /** What the latest fault has led to, up to the displayed moment. */
   readonly account: Account | null;
@@ -172,8 +168,6 @@ export interface PublicView {
   readonly lab: LabView | null;
   /** The world belongs to no lab. `lab` is also null while a lab is loading. */
   readonly isOutsideLabs: boolean;
-  /** The open lab is a class's exam that the student may not work in now. */
-  readonly isExamLocked?: boolean;
   /** The id of the world's lab, if that lab isn't in the catalogue. */
   readonly unknownLab: string | null;
   /** Progress in each lab. */
@@ -269,6 +263,7 @@ export const EMPTY_VIEW: PublicView = {
   repairs: [],
   stage: null,
   locked: [],
+  policy: SANDBOX_POLICY,
   health: NO_CLUSTER,
   account: null,
   accounts: { present: NO_ACCOUNTS, other: NO_ACCOUNTS },

@@ -37,7 +37,7 @@ async function replayIfUpdated(engine: Engine, run: Run, world: World): Promise<
 
 function answersOf(engine: Engine) {
   const answerKey = async () =>
-    engine.lab === null || engine.sittingAccess.isSealed
+    engine.lab === null || engine.policy.isSealed
       ? null
       : readAnswerKey((await engine.labSession.catalogue.files?.(engine.lab)) ?? {});
   return {

@@ -2,6 +2,7 @@ import type { TaskKey } from '../../drills/tasks/key';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { WorldStore } from '../persistence/world-store';
+import { isExamCopy } from '../policy/attempt-policy';
 import type { TaskResult } from './task-result';
 
 type GradedLab = NonNullable<EngineContext['labSession']['view']>;
@@ -37,10 +38,12 @@ export class TaskRecorder {
   }
 
   watch(): void {
-    const { world, labSession, examClock, sittingAccess } = this.#engine;
+    const { world, labSession } = this.#engine;
     const work = world.lab?.handedIn;
     if (!work || work === this.#recordedWork || work !== labSession.graded?.world.lab?.handedIn) return;
-    if (examClock.isPractice || sittingAccess.isSealed) return;
+
+    const { policy } = this.#engine;
+    if (policy.isSealed || isExamCopy(policy)) return;
 
     const lab = labSession.view;
     if (!lab?.hasTasks || lab.verdicts.length === 0 || lab.verdicts.some(({ verdict }) => verdict === 'unsettled'))

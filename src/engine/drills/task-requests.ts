@@ -3,7 +3,7 @@ import type { Engine } from '../engine';
 
 export function taskAnswersOf(engine: Engine) {
   const taskKey = async () =>
-    engine.lab === null || engine.sittingAccess.isSealed
+    engine.lab === null || engine.policy.isSealed
       ? null
       : readTaskKey((await engine.labSession.catalogue.files?.(engine.lab)) ?? {});
 

@@ -15,7 +15,6 @@ import { stageOf } from '../replay/stage';
 import { sameExceptTime } from '../timeline/checkpoints';
 import { CauseRecord, finishedWorkId } from './cause-record';
 import { gradedWork } from './graded-work';
-import { offersCauses } from './offers-causes';
 import type { ExplainOrder, OrderedQuestion } from './order';
 import { questionFor } from './questions';
 import type { ExplainReport } from './report';
@@ -303,7 +302,7 @@ export class Explainer implements ExplainerPort {
       // A cause stays while its repair is typed, until that is tested. A mere pointer goes with the next change.
       const isSpent = this.#isStale(ladder) && (ladder.shown === 1 || isMet(goal));
       const isOver = ladder.exam !== persistence.exam || (goal !== TEST_HINTS && isSpent);
-      const isWithheld = isResultSubject(goal) && !offersCauses(this.engine);
+      const isWithheld = isResultSubject(goal) && !this.engine.policy.offersCauses;
       const isSuperseded = goal === WORK_HINTS && this.engine.world.lab?.handedIn;
       if (!isOver && !isWithheld && !isSuperseded && ladder.branch === timeline.log.branch) continue;
       this.#queued.delete(ladder);

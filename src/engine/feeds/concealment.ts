@@ -1,4 +1,4 @@
-/** What a lab's locks keep out of the view, so that the page cannot give away the cause of a problem. */
+/** What an attempt's policy and its lab's locks keep out of the view, so that the page cannot give away the cause of a problem. */
 
 import type { Health, Issue } from '../../analysis/health/state';
 import { weakMemoize } from '../../kernel/memoize';
@@ -8,8 +8,8 @@ import type { MachineView, ServiceView } from '../../views/cluster-view';
 import type { DiskView } from '../../views/disk-view';
 import type { MechanismView, WaitKind } from '../../views/mechanism-view';
 import { NO_ROLES, type RolesView } from '../../views/role-view';
-import { locksCauses } from '../../views/stage/stage-view';
 import type { World } from '../../world/world';
+import { attemptPolicy } from '../policy/attempt-policy';
 import type { PublicView } from '../view';
 
 function concealMachine({ fence, hardware, ...machine }: MachineView, cables: boolean, reasons: boolean): MachineView {
@@ -100,8 +100,8 @@ const HIDDEN_ISSUES: readonly Issue['kind'][] = [
 ];
 
 /** Nothing is left to find then. An issue that remains, such as a job pinned to one node, is better named. */
-const isSolvedDrill = ({ lab }: PublicView): boolean =>
-  lab?.isDrill === true && lab.exam?.passed === true && !lab.isExamOutdated && lab.sitting !== 'sealed';
+const isSolvedDrill = ({ lab, policy }: PublicView): boolean =>
+  !policy.isSealed && lab?.isDrill === true && lab.exam?.passed === true && !lab.isExamOutdated;
 
 /** Says that something is wrong, but not what. A DRBD split brain is a cause to find, like any other. */
 function concealHealth({ health, services }: PublicView, causes: boolean): Health {
@@ -116,7 +116,7 @@ function concealHealth({ health, services }: PublicView, causes: boolean): Healt
 
 /** In an exam, even "something is wrong" would tell whether the fault has been repaired. */
 export function withoutVerdict(view: PublicView): PublicView {
-  const issues = view.health.issues.filter(({ kind }) => kind !== 'withheld');
+  const issues = view.health.issues.filter(({ kind }) => kind !== 'withheld' && !HIDDEN_ISSUES.includes(kind));
   return { ...view, health: { ...view.health, state: 'withheld', issues } };
 }
 
@@ -126,17 +126,22 @@ function withoutCauses(view: PublicView): PublicView {
   return { ...view, health, refusals: [] };
 }
 
-/** A view without what a challenge or the locks of `world`'s lab withhold. What `pcs status` shows is always left in. */
+/** A view without what the attempt in `world` withholds. What `pcs status` shows is always left in. */
 export function concealed(
   world: World,
   whole: PublicView,
-  hidesCauses = locksCauses(world.lab?.locked ?? []),
+  policy = attemptPolicy({ progress: world.lab }),
 ): PublicView {
-  const view = hidesCauses ? withoutCauses(whole) : whole;
+  const view = { ...whole, policy };
+  const shown = withoutLocked(world, policy.showsDiagnosis ? view : withoutCauses(view));
+  return policy.showsHealth ? shown : withoutVerdict(shown);
+}
+
+function withoutLocked(world: World, view: PublicView): PublicView {
   const faults = isLocked(world, 'faults');
   const causes = isLocked(world, 'causes');
   if (!faults && !causes && !isLocked(world, 'why')) return view;
-  const network = faults || causes;
+  const network = !view.policy.showsFaults;
   return {
     ...view,
     machines: Object.fromEntries(

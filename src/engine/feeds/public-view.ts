@@ -1,32 +1,15 @@
 import { toolSetOf } from '../../kernel/tool-set';
-import { sittingOf } from '../../lab/format/sitting-key';
 import { installedPcs } from '../../machine/packages/updates';
 import type { CommandView } from '../../views/command-view';
-import { locksCauses } from '../../views/stage/stage-view';
 import type { EngineContext } from '../context';
 import { isOutdated } from '../exam/tested-work';
-import { offersCauses } from '../explain/offers-causes';
 import { NO_ORDERS } from '../orders/orders-feed';
 import { isUntouched } from '../replay/input-log';
 import type { PublicView } from '../view';
 import { accountViews } from './account-feed';
-import { concealed, withoutLosses, withoutLostFiles, withoutVerdict } from './concealment';
+import { concealed, withoutLosses, withoutLostFiles } from './concealment';
 
 const NO_LOCKS: PublicView['locked'] = [];
-
-/** In a drill or a challenge, finding the cause is the student's task. */
-const withholdsCauses = ({ world, lab, labSession }: EngineContext): boolean =>
-  (lab !== null && labSession.mode === 'challenge') || locksCauses(world.lab?.locked ?? NO_LOCKS);
-
-/** A test gives no more help with a command than with a failure. */
-const showsEffects = (engine: EngineContext): boolean =>
-  !withholdsCauses(engine) && (engine.lab === null || engine.labSession.view?.findsCauses === true);
-
-/** An exam with a fault to find, until its result is shown. Before its lab has loaded, any timed lab may be one. */
-function withholdsVerdict({ world: { lab }, labSession, examClock, sittingAccess }: EngineContext): boolean {
-  if (lab?.deadline === undefined || !lab.locked?.includes('causes')) return false;
-  return labSession.lab?.id !== lab.id || examClock.isRunning || !!examClock.withheld || sittingAccess.isSealed;
-}
 
 const labTextOf =
   ({ labSession, world }: EngineContext) =>
@@ -34,7 +17,7 @@ const labTextOf =
     labSession.lab?.text('en', world) ?? '';
 
 export const commandsOf = (engine: EngineContext): CommandView[] =>
-  showsEffects(engine) ? engine.typedLines.views(engine.world, labTextOf(engine)) : [];
+  engine.policy.showsEffects ? engine.typedLines.views(engine.world, labTextOf(engine)) : [];
 
 /** Whether the lab may still ask for a figure that the stage would give away. */
 function awaitsAnswer({ labSession: { lab, view } }: EngineContext): boolean {
@@ -45,21 +28,20 @@ function awaitsAnswer({ labSession: { lab, view } }: EngineContext): boolean {
 
 /** Collects everything that the page displays. */
 export function publicViewOf(engine: EngineContext): PublicView {
-  const { displayedWorld: world, projector, timeline, persistence, labSession } = engine;
+  const { displayedWorld: world, projector, timeline, persistence, labSession, policy } = engine;
   const { checkpoints, progress, exam } = persistence;
   const undo = checkpoints.newest;
   const lab = labSession.view;
   // Also before a new world is first graded, or the page would show the guided text and so end a challenge.
   const hasChallenge = lab?.hasChallenge ?? labSession.lab?.display?.(engine.world).hasChallenge;
-  const { endsAt, isPractice, withheld } = engine.examClock;
-  const { isSealed, isLocked } = engine.sittingAccess;
+  const { endsAt, withheld } = engine.examClock;
   // A world whose time has run out is graded all the same.
-  const ungraded = (withheld || isSealed) &&
+  const ungraded = !policy.showsResult &&
     (lab?.isOver || lab?.isGrading) && { isOver: false, isGrading: false, verdicts: [] };
   const { labs } = labSession.catalogue;
   const earlier =
     labSession.playback && !timeline.shown ? labSession.playback.leadingTo(world) : timeline.leadingTo(world);
-  const hidesLosses = withholdsCauses(engine) || awaitsAnswer(engine);
+  const hidesLosses = !policy.showsDiagnosis || awaitsAnswer(engine);
   const machines = projector.machines(world);
   const resources = projector.resources(world);
   const clients = projector.clients(world, earlier);
@@ -85,13 +67,12 @@ export function publicViewOf(engine: EngineContext): PublicView {
     faults: projector.faults(world),
     blocks: projector.blocks(world),
     lastCommand:
-      world === engine.world && showsEffects(engine) ? engine.typedLines.latest(world, labTextOf(engine)) : null,
+      world === engine.world && policy.showsEffects ? engine.typedLines.latest(world, labTextOf(engine)) : null,
     refusals: world === engine.world ? engine.refusals.viewsOf(world) : [],
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
-    stage: locksCauses(engine.world.lab?.locked ?? NO_LOCKS)
-      ? null
-      : engine.stage.viewOf(world, withholdsCauses(engine), clients.health.issues),
+    policy,
+    stage: policy.showsSettings ? engine.stage.viewOf(world, !policy.showsDiagnosis, clients.health.issues) : null,
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
     hasWork: !isUntouched(timeline.log.branch),
     past: timeline.past,
@@ -104,22 +85,17 @@ export function publicViewOf(engine: EngineContext): PublicView {
       ...lab,
       hints: engine.explainer?.withHints(lab.hints) ?? lab.hints,
       hasChallenge,
-      ...(offersCauses(engine) && { offersCauses: true }),
       exam,
       ...(exam && isOutdated(exam, checkpoints) && { isExamOutdated: true }),
       endsAt,
-      ...(isPractice && { isPractice }),
       withheld,
-      ...(sittingOf(lab.id) && { sitting: isSealed ? 'sealed' : 'review' }),
       ...ungraded,
     },
     isOutsideLabs: engine.lab === null,
-    isExamLocked: isLocked,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,
   };
 
-  const orders = hidesLosses ? NO_ORDERS : engine.orders.viewOf(view);
-  const shown = concealed(engine.world, { ...view, ...orders }, withholdsCauses(engine));
-  return withholdsVerdict(engine) ? withoutVerdict(shown) : shown;
+  const orders = policy.showsOrders && !hidesLosses ? engine.orders.viewOf(view) : NO_ORDERS;
+  return concealed(engine.world, { ...view, ...orders }, policy);
 }

@@ -109,8 +109,9 @@ export function stepView({ cluster }: SchedulerResult, events: readonly ToldEven
     machines: Object.fromEntries(machines.map((machine) => [machine.name, machine])),
     resources: Object.fromEntries(views.map((resource) => [resource.id, resource])),
     hold,
-    // Under this lock the topology draws no links, whose state is unknown here.
     locked: ['faults'],
+    // The state of the links is unknown here.
+    policy: { ...EMPTY_VIEW.policy, showsFaults: false },
     sites: [{ site: SITE, fencing: cluster.options.stonithEnabled ? null : 'off', tickets: [], remotes }],
   };
 }

@@ -2,7 +2,6 @@ import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
 import { isResultSubject } from '../../lab/grading/hint';
 import type { EngineContext } from '../context';
-import { offersCauses } from '../explain/offers-causes';
 import type { Hint } from '../ports';
 import { isUntouched } from '../replay/input-log';
 
@@ -34,7 +33,7 @@ export async function showHint(
   isForTerminal = false,
 ): Promise<Hint | null> {
   const lab = engine.labSession.lab?.variantFor?.(engine.world);
-  if (isResultSubject(goal) && !offersCauses(engine)) return null;
+  if (isResultSubject(goal) && !engine.policy.offersCauses) return null;
 
   const isSearched = lab !== undefined && (lab.findsCauses || isResultSubject(goal));
   if (isSearched) {

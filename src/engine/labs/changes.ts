@@ -17,17 +17,17 @@ export async function answerChanges(engine: EngineContext): Promise<ChangeReport
   const { factory, wallClock } = engine.options;
   const pause = job.begin(engine, wallClock);
 
-  const { id, world, moment } = await engine.act(() => ({
+  await engine.labLoaded();
+  const { id, world, moment, policy } = await engine.act(() => ({
     id: engine.lab,
     world: engine.world,
     moment: engine.timeline.log.moment,
+    policy: engine.policy,
   }));
   const registry = await engine.labSession.catalogue.registry?.();
-  if (!registry || id === null) return null;
+  if (!registry || id === null || !policy.offersChanges) return null;
 
   const lab = (await registry.catalogue.load(id)).variantFor(world);
-  // During an exam, the list would tell which commands agree with the solution.
-  if ((lab.gradeAfterRestart && !world.lab?.handedIn) || engine.examClock.withheld) return null;
 
   try {
     const work = await workOfSession(moment, stageOf(engine, factory), { pause });

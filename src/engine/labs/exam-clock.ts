@@ -25,7 +25,7 @@ export class ExamClock {
   /** When the running exam ends, in ms since 1970. */
   get endsAt(): number | undefined {
     const { lab, persistence } = this.#engine;
-    return lab !== null && this.isRunning && !this.isPractice
+    return lab !== null && this.isRunning && !this.#isPractice
       ? persistence.progress.examEnd(lab, this.#learner)
       : undefined;
   }
@@ -35,7 +35,7 @@ export class ExamClock {
   }
 
   /** An exam from a file or a link has only the simulated clock, and leaves this browser's own attempt alone. */
-  get isPractice(): boolean {
+  get #isPractice(): boolean {
     return this.#isExam && isCopy(this.#engine.timeline.log.branch);
   }
 
@@ -55,14 +55,13 @@ export class ExamClock {
 
   /** Whether going back to `world` would take back the finish of an exam. */
   forbids(world: World): boolean {
-    if (this.isPractice) return false;
     const { lab } = this.#engine.world;
-    // Until the lab has loaded, any lab whose time is up may be an exam.
-    const mayBeExam =
-      this.#isExam ||
-      this.#engine.sittingAccess.isSealed ||
-      (lab?.deadline !== undefined && this.#engine.labSession.lab?.id !== lab.id);
-    return mayBeExam && lab?.handedIn !== undefined && world.lab?.id === lab.id && !world.lab.handedIn;
+    return (
+      this.#engine.policy.isFinishFinal &&
+      lab?.handedIn !== undefined &&
+      world.lab?.id === lab.id &&
+      !world.lab.handedIn
+    );
   }
 
   /** Starts the clock of a new attempt, ends an attempt whose time is up, and makes a finish final. */
@@ -82,7 +81,7 @@ export class ExamClock {
       });
       return;
     }
-    if (this.isPractice) return;
+    if (this.#isPractice) return;
     // A finished exam that this browser hasn't counted was sat at another computer.
     const isNew = isRunning ? this.endsAt === undefined : progress.sittings(lab, this.#learner) === 0;
     if (isNew) progress.countSitting(lab, this.#learner);

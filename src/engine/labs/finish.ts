@@ -6,8 +6,9 @@ import type { EngineContext } from '../context';
 export function finish(engine: EngineContext): Promise<null> {
   return engine.act(() => {
     const display = engine.labSession.lab?.display?.(engine.world);
-    const isOpen = display && (awaitsGrading(display) || (engine.sittingAccess.isSealed && !display.isOver));
-    if (!isOpen || engine.sittingAccess.isLocked || engine.examClock.withheld) return null;
+    const { isSealed, phase } = engine.policy;
+    const isOpen = display && (awaitsGrading(display) || (isSealed && !display.isOver));
+    if (!isOpen || phase === 'locked' || engine.examClock.withheld) return null;
     engine.checkpoint('lab finish');
     engine.timeline.log.write({ kind: 'finish' });
     engine.simulation.runtime.transact(finishWork);

@@ -32,9 +32,8 @@ export class OrdersWatch {
 
   #labOrders(world: World): OrderViews['orders'] {
     const { labSession, timeline } = this.#engine;
-    const lab = labSession.view;
-    // Tasks, drills and exams are done alone, and a trial has a client of its own.
-    if (!lab || lab.hasTasks || lab.isDrill || lab.deadline !== undefined || labSession.playback) return null;
+    // A trial has a client of its own.
+    if (labSession.playback) return null;
 
     // After a reload the undo steps arrive late, and they know of orders that are gone by now.
     const start = Math.min(timeline.branch.start, world.now);

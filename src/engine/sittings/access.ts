@@ -26,9 +26,8 @@ export class SittingAccess {
     return this.reserved.some((id) => lab === id || lab?.startsWith(`${id}@`));
   }
 
-  /** The answers and the final verdicts are secret. */
-  get isSealed(): boolean {
-    return sittingOf(this.#openLab()) !== undefined && this.#state !== 'review';
+  get isReleased(): boolean {
+    return this.#state === 'review';
   }
 
   admit(admission: Admission | undefined): void {

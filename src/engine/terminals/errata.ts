@@ -7,7 +7,6 @@ import { entryOf } from '../../kernel/records';
 import { toolSetOf } from '../../kernel/tool-set';
 import { LabError } from '../../lab/format/problem';
 import type { Outcome } from '../../shell/tty';
-import { isLocked } from '../../simulation/locks';
 import type { EngineContext } from '../context';
 
 /**
@@ -22,8 +21,7 @@ export async function answerErratum(
   const world = await engine.act(() => engine.world);
   const syntaxNote = await findSyntaxNote(outcome, toolSetOf(world), entryOf(world.machines, outcome.machine));
   if (syntaxNote) return syntaxNote;
-  const isChallenge = engine.lab !== null && engine.labSession.mode === 'challenge';
-  if (isChallenge || isLocked(world, 'hints') || isLocked(world, 'diagnosis')) return null;
+  if (!engine.policy.offersErrata) return null;
 
   const note = await findErratum(errataWith(added), outcome, world);
   // A lab may have its student try something unsafe or futile, and explains that itself.

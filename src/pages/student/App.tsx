@@ -18,7 +18,7 @@ const Manual = lazy(() => import('../shared/manual/Manual'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
 export function App() {
-  const isExamLocked = useSession(({ view }) => view.isExamLocked);
+  const isExamLocked = useSession(({ view }) => view.policy.phase === 'locked');
   const page = usePage().page ?? (isExamLocked ? 'sitting' : null);
   const tab = useTab();
   const reading = useReading();

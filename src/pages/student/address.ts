@@ -69,7 +69,7 @@ async function followChangedAddress(address = new URLSearchParams(location.hash.
   // The lab that is already open needs no entry, but its terminal may not be on screen yet.
   if (lab) startKeepingKeys();
   // A chapter opens in the workspace, which a locked exam hides.
-  if (latestView().isExamLocked && (address.has('course') || address.has('support')))
+  if (latestView().policy.phase === 'locked' && (address.has('course') || address.has('support')))
     await prepareWorld(async () => (await import('./classroom/sittings/ask')).askSitting('closeLab'), 'stored');
   const isOtherLab = lab && lab !== latestView().labId;
   if (!isOtherLab && !replacesWorld(address)) return followAddress(address);

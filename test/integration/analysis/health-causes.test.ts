@@ -43,7 +43,9 @@ for (const [lines, title, caption] of SITUATIONS)
 
     const drill = concealed({ ...shown.world, lab: { id: 'drill', reached: {}, locked: ['causes'] } }, shown.view);
     expect(JSON.stringify(drill.health)).not.toMatch(/cause|no-takeover|initiator/);
-    expect(concealed(shown.world, shown.view, true).health.cause).toBeUndefined();
+    expect(
+      concealed(shown.world, shown.view, { ...shown.view.policy, showsDiagnosis: false }).health.cause,
+    ).toBeUndefined();
   });
 
 test('a cleanup is advised only once the stale partition table has been read again', RELEASE_ONLY, async () => {

@@ -112,7 +112,7 @@ test('a sitting gives no copy, and no verdict before its review', async () => {
   await expect.poll(() => record.isFinal, PATIENT).toBe(true);
   expect(read('said')).not.toContain('missing');
   expect(await engine.undo()).toBeNull();
-  expect(publicViewOf(engine).isExamLocked).toBe(true);
+  expect(publicViewOf(engine).policy.phase).toBe('locked');
   expect(await points()).toBe(1);
 
   const copies = [packBackup(labs), shareRun(engine), recordLecture(engine, stage), handIn(engine, stage, 'A', false)];

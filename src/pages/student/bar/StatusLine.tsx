@@ -95,7 +95,7 @@ export function StatusLine() {
       )}
       <span className="status-name wide-only">Quorate {RELEASE}</span>
       <OfflineIndicator />
-      {!view.lab?.sitting && (eviction !== null || saving.state === 'off' || saving.state === 'failed') && (
+      {view.policy.offersCopies && (eviction !== null || saving.state === 'off' || saving.state === 'failed') && (
         <button
           type="button"
           className="status-item status-button status-backup"

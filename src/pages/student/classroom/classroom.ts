@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import { CLASS_SERVER_META } from '../../../classroom/live/page-marker';
 import { browserStorage } from '../../shared/state/browser-storage';
+import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
 import { isImported } from '../lab/import-state';
 
@@ -24,8 +25,8 @@ export function useMayHandIn(): boolean {
   const isHandedOut = useSession(
     ({ view: { lab } }) => isImported(lab?.id) && !lab?.isDrill && !(lab?.hasTasks && DRAWN_FOR_PRACTICE.test(lab.id)),
   );
-  const isSitting = useSession(({ view }) => view.lab?.sitting !== undefined);
-  return (useClassroom() || isHandedOut) && !isSitting;
+  const { offersCopies } = usePolicy();
+  return (useClassroom() || isHandedOut) && offersCopies;
 }
 
 export function enterClassroom(): void {

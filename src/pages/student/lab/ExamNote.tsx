@@ -4,12 +4,12 @@ import { useMessages, useTranslate } from '../../messages';
 import { scoreMessages } from './score-messages';
 
 /** Above the text of an exam that doesn't count, or can't be graded here. */
-export default function ExamNote({ lab: { isPractice, withheld } }: { lab: LabView }) {
+export default function ExamNote({ lab: { withheld } }: { lab: LabView }) {
   const t = useMessages(scoreMessages);
   const translate = useTranslate();
   return (
     <p className="attempt-note" role="status">
-      {isPractice && t.practice} {withheld && translate(WITHHELD[withheld])}
+      {t.practice} {withheld && translate(WITHHELD[withheld])}
     </p>
   );
 }

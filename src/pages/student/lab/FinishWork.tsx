@@ -5,6 +5,7 @@ import { WITHHELD } from '../../../lab/grading/display';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
+import { usePolicy } from '../../shared/state/policy';
 import { Dialog } from '../../shared/ui/Dialog';
 import { PendingWorkNote } from './PendingWorkNote';
 import { scoreMessages } from './score-messages';
@@ -13,6 +14,7 @@ import { scoreMessages } from './score-messages';
 export default function FinishWork({ lab }: { lab: LabView }) {
   const t = useMessages(scoreMessages);
   const translate = useTranslate();
+  const { isFinishFinal } = usePolicy();
   const [isAsking, setAsking] = useState(false);
   const [pending, setPending] = useState<readonly PendingWork[]>([]);
   const ask = () => {
@@ -41,8 +43,7 @@ export default function FinishWork({ lab }: { lab: LabView }) {
             <p>{translate(WITHHELD[lab.withheld])}</p>
           ) : (
             <p>
-              {lab.gradeAfterRestart ? t.sure : t.sureAsItIs}{' '}
-              {(lab.endsAt !== undefined || lab.sitting === 'sealed') && t.final}
+              {lab.gradeAfterRestart ? t.sure : t.sureAsItIs} {isFinishFinal && t.final}
             </p>
           )}
           <PendingWorkNote work={pending} heading="ungraded" />

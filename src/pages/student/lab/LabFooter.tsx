@@ -3,6 +3,7 @@ import type { LabView } from '../../../engine/view';
 import { awaitsGrading, shownVerdicts } from '../../../lab/grading/display';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
+import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
 import { startExam } from './exam';
 import { isChecking, isScoreKnown, progressOf, standingVerdicts } from './goal-state';
@@ -20,6 +21,7 @@ interface Props {
 /** One row: the progress, the way to the rest of the text, and the action that ends the lab. */
 export function LabFooter({ lab, isUnderWay, children }: Props) {
   const t = useMessages(labMessages);
+  const { isSealed } = usePolicy();
   const isGraded = !awaitsGrading(lab);
   return (
     <footer className="lab-footer">
@@ -27,7 +29,7 @@ export function LabFooter({ lab, isUnderWay, children }: Props) {
       {children}
       <Suspense>
         {isGraded && !lab.without?.exam && <TestButton lab={lab} isUnderWay={isUnderWay} />}
-        {(!isGraded || lab.sitting === 'sealed') && <FinishWork lab={lab} />}
+        {(!isGraded || isSealed) && <FinishWork lab={lab} />}
       </Suspense>
     </footer>
   );

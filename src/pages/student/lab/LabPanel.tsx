@@ -1,10 +1,11 @@
 import { lazy, type ReactNode, Suspense, useLayoutEffect, useRef, useState } from 'react';
+import { isExamCopy } from '../../../engine/policy/attempt-policy';
 import type { LabView } from '../../../engine/view';
 import { useMessages } from '../../messages';
+import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
 import { Standing } from '../classroom/Standing';
 import { foldAppendix } from '../tasks/fold-appendix';
-import { isSingleTask } from '../tasks/single-task';
 import { Goals } from './Goals';
 import { isBrokenGuard, mayHaveResult, withoutHeldTicks } from './goal-state';
 import { Handouts } from './Handouts';
@@ -39,15 +40,16 @@ const Result = lazy(() => import('../result/Result'));
 export function LabPanel() {
   const t = useMessages().lab;
   const lab = useSession((session) => session.view.lab);
+  const { kind, timekeeper } = usePolicy();
   return (
     <section className="lab-panel" aria-label={t.title}>
       <header className="lab-header">
         <LabMenu />
         {lab && <TimeLeft lab={lab} />}
-        <Suspense>{lab?.sitting === 'sealed' && <SittingClock />}</Suspense>
+        <Suspense>{timekeeper === 'server' && <SittingClock />}</Suspense>
         {lab && <ModeLabel lab={lab} />}
-        <Suspense>{lab?.isDrill && !lab.sitting && <DrillActions key={lab.id} lab={lab} />}</Suspense>
-        <Suspense>{lab && isSingleTask(lab) && <TaskActions key={lab.id} lab={lab} />}</Suspense>
+        <Suspense>{lab && kind === 'drill' && <DrillActions key={lab.id} lab={lab} />}</Suspense>
+        <Suspense>{lab && kind === 'task' && <TaskActions key={lab.id} lab={lab} />}</Suspense>
       </header>
       {lab ? <Lab key={lab.id} lab={lab} /> : <NoLab />}
     </section>
@@ -90,6 +92,7 @@ function Lab({ lab: graded }: { lab: LabView }) {
   if (!isTesting) lastShown.current = graded.exam;
   const lab = isTesting ? { ...graded, exam: lastShown.current } : graded;
   const t = useMessages(labMessages);
+  const policy = usePolicy();
   const text = useLabText(graded);
   const title = useLabTitle(lab.id);
   // The header has the title. A ticket's heading only says the same in its reporter's words.
@@ -115,15 +118,15 @@ function Lab({ lab: graded }: { lab: LabView }) {
     <>
       <Scroll>
         <div className="lab-content">
-          <Suspense>{(lab.isPractice || lab.withheld) && <ExamNote lab={lab} />}</Suspense>
-          <Suspense>{lab.sitting && <SittingIntro lab={lab} />}</Suspense>
+          <Suspense>{isExamCopy(policy) && <ExamNote lab={lab} />}</Suspense>
+          <Suspense>{policy.delivery === 'server' && <SittingIntro />}</Suspense>
           <Suspense>{lab.isOver && <Result lab={lab} />}</Suspense>
           {sections && <AttemptNote lab={lab} />}
           {played && <Steps lab={lab} plan={played} position={position} onOpen={openStep} />}
           {!played && (sections ? <WholeText lab={lab} sections={sections} /> : <p className="empty">{t.loading}</p>)}
           {lab.downloads && <Handouts paths={lab.downloads} />}
           {!isListWanted && <InterruptionNote lab={lab} skipped={skipped} />}
-          <Suspense>{!lab.isOver && isSingleTask(lab) && <TaskHint lab={lab} />}</Suspense>
+          <Suspense>{!lab.isOver && policy.kind === 'task' && <TaskHint lab={lab} />}</Suspense>
           <Suspense>{!lab.isOver && sections && (hasTested || mayHaveResult(lab)) && <Result lab={lab} />}</Suspense>
         </div>
         {sections && listed.length > 0 && !(lab.hasTasks && lab.isOver) && (

@@ -4,6 +4,7 @@ import { entryOf } from '../../../kernel/records';
 import { scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
+import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
 import { useMayHandIn } from '../classroom/classroom';
 import { isUnfinishedByRegrade, useGrade } from '../classroom/grades';
@@ -12,7 +13,6 @@ import { openExtra } from '../dock/panels';
 import { useAttempts } from '../drills/attempts';
 import { isImported } from '../lab/import-state';
 import { switchMode, useIsChallenge } from '../lab/Mode';
-import { isSingleTask } from '../tasks/single-task';
 import { resultMessages } from './messages';
 import type { Outcome } from './outcome';
 
@@ -40,10 +40,11 @@ async function openSuggestedDrill(): Promise<void> {
 export function Closing({ lab, outcome }: Props) {
   const t = useMessages(resultMessages);
   const translate = useTranslate();
+  const { kind, delivery } = usePolicy();
   const mayHandIn = useMayHandIn();
   const hasWonChallenge = useSession(({ view }) => Boolean(entryOf(view.marks, lab.id)?.challenge));
   const { isReached, isComplete, hasEnded, verdict } = outcome;
-  const isLab = !lab.gradeAfterRestart && !lab.isDrill && !lab.sitting;
+  const isLab = !lab.gradeAfterRestart && (kind === 'lab' || kind === 'challenge');
 
   const tryChallenge = () => {
     switchMode(lab, 'challenge');
@@ -55,7 +56,7 @@ export function Closing({ lab, outcome }: Props) {
       {isReached && !lab.gradeAfterRestart && (isComplete || verdict === undefined) && (
         <Status lab={lab} outcome={outcome} />
       )}
-      {isSingleTask(lab) && !isComplete && (
+      {kind === 'task' && !isComplete && (
         <button type="button" className="button" onClick={() => void reopenTask().catch(showError)}>
           {t.undoGrading}
         </button>
@@ -72,17 +73,17 @@ export function Closing({ lab, outcome }: Props) {
             {t.tryChallenge}
           </button>
         )}
-        {lab.isDrill && hasEnded && !lab.sitting && (
+        {kind === 'drill' && hasEnded && (
           <button type="button" className="quiet-button" onClick={() => void openSuggestedDrill().catch(showError)}>
             {t.anotherDrill}
           </button>
         )}
-        {isSingleTask(lab) && isComplete && (
+        {kind === 'task' && isComplete && (
           <button type="button" className="quiet-button" onClick={() => void openAnotherTask().catch(showError)}>
             {t.anotherTask}
           </button>
         )}
-        {lab.gradeAfterRestart && !isSingleTask(lab) && !lab.sitting && (
+        {lab.gradeAfterRestart && kind !== 'task' && delivery !== 'server' && (
           <button type="button" className="quiet-button" onClick={act.reset}>
             {t.again}
           </button>

@@ -2,6 +2,7 @@ import { lazy, Suspense } from 'react';
 import type { LabView } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
 import { Sentence } from '../../shared/cause/CauseCard';
+import { usePolicy } from '../../shared/state/policy';
 import { resultMessages } from './messages';
 import type { Requirement } from './requirements';
 
@@ -18,6 +19,7 @@ interface Props {
 
 /** Each requirement with what was seen, the cards of its causes, and its solution. */
 export function RequirementList({ lab, requirements, startsAtOnce, countsAsHint }: Props) {
+  const { offersCauses } = usePolicy();
   const t = useMessages(resultMessages);
   const translate = useTranslate();
   const first = requirements.find(({ subject }) => subject)?.subject;
@@ -34,7 +36,7 @@ export function RequirementList({ lab, requirements, startsAtOnce, countsAsHint 
           </span>
         </h3>
         {blocksPass && lab.isOver && <p className="goal-reason">{t.blocksPass}</p>}
-        {subject && lab.offersCauses ? (
+        {subject && offersCauses ? (
           <Suspense fallback={reason}>
             <Causes
               lab={lab}

@@ -4,6 +4,7 @@ import type { LabView } from '../../../engine/view';
 import { hasScoreCard } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
+import { usePolicy } from '../../shared/state/policy';
 import { latestView, type Session, useSession } from '../../shared/state/session';
 import { askDrill } from '../drills/ask';
 import { useAttempts } from '../drills/attempts';
@@ -60,6 +61,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const hasWork = useSession(({ view }) => view.hasWork);
   const drill = useAttempts(({ attempts }) => (lab.isDrill ? attempts.find((each) => each.lab === lab.id) : undefined));
   const isChallenge = useIsChallenge(lab);
+  const { delivery, isSealed } = usePolicy();
   const key = useTaskKey(lab);
   const refusedGoal = useRefusedGoal(started);
   const box = useRef<HTMLElement>(null);
@@ -67,7 +69,8 @@ export default function Result({ lab }: { lab: LabView }) {
   const outcome = outcomeOf(lab, started, drill);
   const { test, isRefused, isReached, hasEnded } = outcome;
   const isRunning = test?.state === 'running';
-  const isDrillOver = lab.isDrill === true && (lab.sitting === 'review' || (drill?.outcome ?? 'open') !== 'open');
+  const isDrillOver =
+    lab.isDrill === true && (delivery === 'server' ? !isSealed : (drill?.outcome ?? 'open') !== 'open');
   // Finished work is graded again after a reload.
   const isShown = lab.isOver
     ? isScoreKnown(lab) && key !== undefined
@@ -91,7 +94,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const isHelpFree = lab.isOver === true || (!isChallenge && !countsAsHint);
   const help = { lab, countsAsHint };
   const open = isRefused || (hasEnded && hasWork) ? openRequirements(lab) : [];
-  const isClosed = hasEnded && !isRunning && lab.sitting !== 'sealed';
+  const isClosed = hasEnded && !isRunning && !isSealed;
 
   return (
     <section

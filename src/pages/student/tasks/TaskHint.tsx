@@ -2,6 +2,7 @@ import type { LabView } from '../../../engine/view';
 import { WORK_HINTS } from '../../../lab/grading/hint';
 import { useMessages } from '../../messages';
 import { Sentence } from '../../shared/cause/CauseCard';
+import { usePolicy } from '../../shared/state/policy';
 import Causes from '../result/cause/Causes';
 import { reveal } from '../result/reveal';
 import { taskMessages } from './messages';
@@ -9,6 +10,7 @@ import { useTaskHint } from './task-hint';
 
 /** Below a task's text: the card of a mistake in the work, or else the task's fixed hint. */
 export default function TaskHint({ lab }: { lab: LabView }) {
+  const { offersCauses } = usePolicy();
   const t = useMessages(taskMessages);
   const { text, requests, hasWork } = useTaskHint();
   if (!text) return null;
@@ -18,7 +20,7 @@ export default function TaskHint({ lab }: { lab: LabView }) {
     <section key={requests} ref={reveal} className="result" aria-label={t.hint}>
       <h2>{t.hint}</h2>
       <div role="status">{!hasMistake && <Sentence text={text} />}</div>
-      {hasWork && lab.offersCauses && <Causes lab={lab} subject={WORK_HINTS} startsAtOnce />}
+      {hasWork && offersCauses && <Causes lab={lab} subject={WORK_HINTS} startsAtOnce />}
       {!hasMistake && <p className="goal-reason">{t.moreHelp}</p>}
     </section>
   );

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useState } from 'react';
 import { useMessages } from '../../messages';
+import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
 import { clockText } from '../../shared/time-text';
 import { Icon, PauseIcon, PlayIcon } from '../../shared/ui/icons';
@@ -14,7 +15,8 @@ export function Scrubber() {
   const { clock } = useMessages();
   const transport = useTransport();
   const { from, position, events, speed, setSpeed, togglePause, step, seek } = transport;
-  const isExam = useSession(({ view }) => view.lab?.endsAt !== undefined || view.lab?.sitting === 'sealed');
+  const { timekeeper } = usePolicy();
+  const isExam = timekeeper === 'browser' || timekeeper === 'server';
   const isLecture = useSession(({ view }) => view.playback?.trial === '');
   // An internal error pauses even an exam's machines.
   if (isExam && speed !== 0) return null;

@@ -17,8 +17,7 @@ export interface Link {
 }
 
 /** The engine leaves network faults out of the view under these locks, so no link may be called intact. */
-export const isNetworkHidden = ({ locked }: PublicView): boolean =>
-  locked.includes('faults') || locked.includes('causes');
+export const isNetworkHidden = ({ policy }: PublicView): boolean => !policy.showsFaults;
 
 type Ends = Partial<Record<'network' | 'from' | 'to', string | null>>;
 

@@ -34,6 +34,7 @@ export function useDrawnView(): PublicView {
         blocks,
         repairs,
         locked,
+        view.policy,
         health,
         hold,
         second,

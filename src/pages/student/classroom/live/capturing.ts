@@ -64,7 +64,7 @@ function noteInput({ target }: Event): void {
 function noteSession(now: Session, before: Session): void {
   const { member } = useLive.getState();
   if (now.activity !== before.activity) captureSoon();
-  if (!member || !now.view.lab || now.view.lab.sitting) return;
+  if (!member || !now.view.lab || !now.view.policy.offersCopies) return;
 
   const isRegraded = standingOf(now) !== standingOf(before);
   const hasChanged =

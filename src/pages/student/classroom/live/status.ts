@@ -1,4 +1,5 @@
 import { type Grades, LIMITS, type RunSummary, type Status, type ToldGrade } from '../../../../classroom/live/protocol';
+import { isExamCopy } from '../../../../engine/policy/attempt-policy';
 import type { LabView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../../lab/grading/display';
@@ -52,7 +53,8 @@ export function currentStatus({ isPaused, handSince, grades }: Membership): Stat
   };
 }
 
-const isGraded = (lab: LabView) => !isChecking(lab) && !awaitsGrading(lab) && !lab.isPractice;
+const isGraded = (lab: LabView) =>
+  !isChecking(lab) && !awaitsGrading(lab) && !isExamCopy(useSession.getState().view.policy);
 
 export function labSummary(lab: LabView): RunSummary {
   const title = useSession.getState().view.labs.find(({ id }) => id === lab.id)?.title ?? asTranslated(lab.id);
@@ -63,7 +65,7 @@ export function labSummary(lab: LabView): RunSummary {
 }
 
 function currentActivity(grades?: Grades): Status {
-  const page = usePage.getState().page ?? (useSession.getState().view.isExamLocked ? 'sitting' : null);
+  const page = usePage.getState().page ?? (useSession.getState().view.policy.phase === 'locked' ? 'sitting' : null);
   const { route } = useRoute.getState();
   const { lab } = useSession.getState().view;
   if (page !== null) return { activity: activityOf(page, PAGES[page].title) };
@@ -76,7 +78,7 @@ function currentActivity(grades?: Grades): Status {
   return {
     ...labSummary(lab),
     ...(isGraded(lab) && goalIn(lab, entryOf(grades, resultIdOf(lab.id)))),
-    ...(lab.isPractice && { goal: practiceNote(lab) }),
+    ...(isExamCopy(useSession.getState().view.policy) && { goal: practiceNote(lab) }),
     ...(failure && {
       error: {
         machine: short(failure.machine),

@@ -1,13 +1,13 @@
-import type { LabView } from '../../../../engine/view';
 import { useMessages } from '../../../messages';
+import { usePolicy } from '../../../shared/state/policy';
 import { sittingMessages } from './messages';
 import { useSitting } from './state';
 import { useTimeText } from './use-time-text';
 
 /** Above the text of a sitting: its terms, or that its result is released. */
-export default function SittingIntro({ lab }: { lab: LabView }) {
+export default function SittingIntro() {
   const t = useMessages(sittingMessages);
-  if (lab.sitting === 'sealed') return <Terms />;
+  if (usePolicy().isSealed) return <Terms />;
 
   return <p className="attempt-note">{t.inReview}</p>;
 }

@@ -3,6 +3,7 @@ import type { LabView } from '../../../../engine/view';
 import { evidenceMessages } from '../../../../lab/grading/evidence-messages';
 import { TEST_HINTS } from '../../../../lab/grading/hint';
 import { useMessages, useTranslate } from '../../../messages';
+import { usePolicy } from '../../../shared/state/policy';
 import { type Session, useSession } from '../../../shared/state/session';
 import { cancelExam } from '../../lab/exam';
 import { labMessages } from '../../lab/messages';
@@ -24,6 +25,7 @@ interface Props {
 
 /** The test's part of a result. The trials that a card explains are folded under it. */
 export function TestReport({ lab, test, ...help }: Props) {
+  const { offersCauses } = usePolicy();
   const t = useMessages(resultMessages);
   const { failedTest } = useMessages(evidenceMessages);
   const translate = useTranslate();
@@ -46,9 +48,7 @@ export function TestReport({ lab, test, ...help }: Props) {
     <>
       <Suspense>{passed ? <DowntimeCard trials={faults} /> : isBroken && <FaultsBesideExam />}</Suspense>
       {explained[0] && <p className="goal-reason">{failedTest(translate(explained[0].title))}</p>}
-      <Suspense>
-        {failed.length > 0 && lab.offersCauses && <Causes lab={lab} subject={TEST_HINTS} {...help} />}
-      </Suspense>
+      <Suspense>{failed.length > 0 && offersCauses && <Causes lab={lab} subject={TEST_HINTS} {...help} />}</Suspense>
       {explained.length > 0 && (
         <Fold title={t.explainedTests(explained.length)}>
           <FailedTrials trials={explained} />

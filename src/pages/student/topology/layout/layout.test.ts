@@ -79,7 +79,7 @@ test('a cut link is drawn as cut, and neither links nor cables are drawn while f
   const view = { ...clusterView(nodeNames(3)), faults: [fault] };
   expect(linkArcsOf(view, roomOf(view)).map(({ state }) => state)).toEqual(['up', 'cut', 'up']);
 
-  const locked: PublicView = { ...view, locked: ['faults'] };
+  const locked: PublicView = { ...view, policy: { ...view.policy, showsFaults: false } };
   expect(linkArcsOf(locked, roomOf(locked))).toEqual([]);
   expect(roomOf(locked).omitted?.networks).toEqual(['internal']);
   expect(roomOf(locked).units.flatMap(({ ports }) => ports)).toEqual([]);

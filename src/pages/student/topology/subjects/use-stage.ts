@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import type { StageSubject } from '../../../../lab/format/schema';
-import { locksCauses, type StageRequest } from '../../../../views/stage/stage-view';
+import type { StageRequest } from '../../../../views/stage/stage-view';
 import { activityStore } from '../../../shared/state/activity';
 import { engine } from '../../../shared/state/engine';
 import { useLabModes } from '../../../shared/state/lab-modes';
@@ -31,7 +31,7 @@ export function chooseStage(choice: Choice): void {
 export function useStage(): Stage {
   const choice = useChoice();
   const language = useSettings((settings) => settings.language);
-  const isOffered = useSession(({ view }) => !locksCauses(view.locked));
+  const isOffered = useSession(({ view }) => view.policy.showsSettings);
   const labSubject = useSession(({ view }) => view.labs.find(({ id }) => id === view.labId)?.subject);
   const labWithModes = useSession(({ view }) => (view.lab?.hasChallenge ? view.lab.id : ''));
   const isChallenge = useLabModes((modes) => entryOf(modes, labWithModes) === 'challenge');
