@@ -11,20 +11,21 @@ export class Student {
   /** Opens the page in a language and waits for the first prompt. */
   async open(
     language: Language = 'ko',
-    options: { theme?: 'light' | 'dark'; lab?: string; machine?: string; address?: string } = {},
+    options: { theme?: 'light' | 'dark'; lab?: string; machine?: string; address?: string; details?: boolean } = {},
   ): Promise<void> {
-    await this.chooseSettings(language, options.theme);
+    await this.chooseSettings(language, options.theme, options.details);
     await this.page.goto(options.address ?? (options.lab ? `./#lab=${options.lab}` : './'));
     await this.waitForPrompt(options.machine ?? 'node1');
   }
 
   /** Sets what the page starts with, unless the profile has settings already. */
-  async chooseSettings(language: Language, theme: 'light' | 'dark' = 'light'): Promise<void> {
+  async chooseSettings(language: Language, theme: 'light' | 'dark' = 'light', hasDetails = false): Promise<void> {
     const settings = {
       language,
       theme,
       fontSize: 14,
       screenReader: false,
+      hasDetails,
       preset: 'student',
       layouts: {},
     };
@@ -76,7 +77,27 @@ export class Student {
   async workHere(): Promise<void> {
     await this.page.getByRole('button', { name: 'Work here' }).click();
     await expect(this.page.getByRole('dialog', { name: 'Quorate is open in another tab' })).toBeHidden();
-    await expect(this.page.locator('.status-line')).toContainText('Saved', { timeout: 60_000 });
+    await this.waitUntilSaved();
+  }
+
+  async waitUntilSaved(): Promise<void> {
+    await expect(this.page.locator('.status-line')).toContainText(/Saved|저장됨/, { timeout: 60_000 });
+  }
+
+  /** Switches the topology to its details, which the browser then remembers. */
+  async showDetails(): Promise<void> {
+    const button = this.page.locator('.details-switch');
+    if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
+  }
+
+  /** The text of the menu's dialog about the versions and the offline copy. */
+  async about(): Promise<string> {
+    const { page } = this;
+    await page.getByRole('button', { name: /^(Menu|메뉴)$/ }).click();
+    await page.getByRole('menuitem', { name: /^(About Quorate|Quorate 정보)/ }).click();
+    const text = await page.getByRole('dialog').innerText();
+    await page.keyboard.press('Escape');
+    return text;
   }
 
   /** Opens a lab from the course page, where most units are folded. */
@@ -85,7 +106,7 @@ export class Student {
     await this.page.locator(`.catalogue-row[href="#lab=${id}"]`).click();
   }
 
-  /** Brings up the time controls and the timeline, which by themselves appear only with the first fault. */
+  /** Brings up the strip of time and opens the timeline. */
   async showTime(): Promise<void> {
     const { page } = this;
     await page.getByRole('button', { name: /^(Menu|메뉴)$/ }).click();

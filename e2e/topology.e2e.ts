@@ -73,7 +73,7 @@ test('the headline is green only after fencing was tried, and says what is wrong
   await expect(count).toHaveClass(/is-good/);
   await student.focusTerminal('node1');
   await student.type('pcs stonith update kvm pcmk_host_map=node2:node3', 'node1');
-  await expect(title).toHaveText(/^Serving, but .*node2.* can't be fenced$/);
+  await expect(title).toHaveText(/^The service is up, but .*node2.* can't be fenced$/);
   await expect(count).toHaveClass(/is-warn/);
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(title).toHaveText('The cluster is healthy');

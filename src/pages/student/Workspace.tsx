@@ -2,21 +2,26 @@ import { lazy, Suspense, useState } from 'react';
 import { useMessages } from '../messages';
 import { useConfirmation } from '../shared/state/confirmation';
 import { useSession } from '../shared/state/session';
+import { useSettings } from '../shared/state/settings';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { useNarrow } from '../shared/ui/use-narrow';
 import { BackupNotices } from './backup/BackupNotices';
-import { StatusLine } from './bar/StatusLine';
+import { Notices } from './bar/Notices';
 import { TopBar } from './bar/TopBar';
 import { Dock } from './dock/Dock';
+import { isInSight } from './dock/presets';
+import { TOPOLOGY } from './dock/tabs';
 import type { ShortcutHandlers } from './palette/shortcuts';
 
 const NarrowLayout = lazy(async () => ({ default: (await import('./dock/NarrowLayout')).NarrowLayout }));
+const DangerBanner = lazy(async () => ({ default: (await import('./bar/DangerBanner')).DangerBanner }));
 const ResetDialog = lazy(async () => ({ default: (await import('./bar/ResetDialog')).ResetDialog }));
 
-/** The terminals and panels of the current world, between the top bar and the status line. */
+/** The terminals and panels of the current world, below the top bar. */
 export function Workspace(handlers: ShortcutHandlers) {
   const t = useMessages();
   const isNarrow = useNarrow();
+  const isPictureHidden = useSettings(() => !isNarrow && !isInSight(TOPOLOGY));
   const isResetPending = useConfirmation(({ pending }) => pending === 'reset');
   const isSwitching = useSession(({ preparing, start }) => preparing && start !== null);
   // Coming from another page, the user has not been looking at the previous world, and must not take it for the new one.
@@ -39,8 +44,11 @@ export function Workspace(handlers: ShortcutHandlers) {
           </div>
         )}
       </main>
-      <BackupNotices />
-      <StatusLine />
+      <footer>
+        <Suspense>{isPictureHidden && <DangerBanner />}</Suspense>
+        <BackupNotices />
+        <Notices />
+      </footer>
       <Suspense>{isResetPending && <ResetDialog />}</Suspense>
     </div>
   );

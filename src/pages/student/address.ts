@@ -11,7 +11,7 @@ import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { enterClassroom, hasJoinedClass, isClassLink, isOnClassServer } from './classroom/classroom';
 import { usePresenting } from './classroom/presenting';
 import { isOpen, openExtra, openFaults, showLab, usePanelToFocus } from './dock/panels';
-import { showTime } from './dock/time-shown';
+import { showTimeline } from './dock/time-shown';
 import { entryState } from './history-entry';
 import { navigate, pageOf, usePage } from './pages';
 import { showEntryReference, useReference } from './reference/state';
@@ -113,7 +113,7 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   if (address.has('ask') && !(await (await import('./embedding/confirm-run')).confirmRun(address.get('ask')))) return;
   await (await import('./timeline/share')).openSharedRun(run);
   // The timeline tells whether the run was replayed exactly.
-  showTime();
+  showTimeline();
 }
 
 async function followEdition(name: string | null): Promise<void> {

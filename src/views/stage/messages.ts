@@ -39,7 +39,7 @@ const en = {
   },
   storage: {
     summary: (backstores: number, sessions: number) =>
-      `${count(backstores, 'backstore')} · ${count(sessions, 'iSCSI session')}`,
+      `The machines have ${count(backstores, 'backstore')} and ${count(sessions, 'iSCSI session')}`,
     hint: 'No storage yet. Create a backstore with `targetcli`, and it appears here.',
     backstore: 'Backstore',
     disk: 'Disk',
@@ -99,7 +99,7 @@ const en = {
   },
   hypervisor: {
     summary: (running: number, guests: number, networks: number) =>
-      `${count(guests, 'guest')}, ${running} running · ${count(networks, 'active network')}`,
+      `The host runs ${running} of ${count(guests, 'guest')} and ${count(networks, 'network')}`,
     noHost: 'These machines have no hypervisor.',
     hint: 'No guests yet. Networks, images and the guests of `virt-install` appear here as you create them.',
     running: 'running',
@@ -179,7 +179,7 @@ const ko: DiagramMessages = {
     silent: '응답 없음',
   },
   storage: {
-    summary: (backstores, sessions) => `백스토어 ${backstores}개 · iSCSI 세션 ${sessions}개`,
+    summary: (backstores, sessions) => `백스토어 ${backstores}개와 iSCSI 세션 ${sessions}개가 있습니다`,
     hint: '아직 스토리지가 없습니다. `targetcli`로 백스토어를 만들면 여기에 나타납니다.',
     backstore: '백스토어',
     disk: '디스크',
@@ -232,7 +232,7 @@ const ko: DiagramMessages = {
     stopped: '잠금 처리 중단',
   },
   hypervisor: {
-    summary: (running, guests, networks) => `게스트 ${guests}대 중 ${running}대 실행 중 · 활성 네트워크 ${networks}개`,
+    summary: (running, guests, networks) => `게스트 ${guests}대 중 ${running}대와 네트워크 ${networks}개가 동작합니다`,
     noHost: '이 머신들에는 하이퍼바이저가 없습니다.',
     hint: '아직 게스트가 없습니다. 네트워크와 이미지를 만들고 `virt-install`을 실행하면 차례로 여기에 나타납니다.',
     running: '실행 중',

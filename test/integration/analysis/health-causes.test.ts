@@ -21,17 +21,17 @@ async function shownAfter(...lines: readonly string[]) {
 
 const IQN = 'iqn.2023-02.com.example';
 const LOGOUT = ['node2# iscsiadm -m node -u', 'node3# iscsiadm -m node -u'];
-const NO_TAKEOVER = "Serving, but node2 and node3 can't take over web";
+const NO_TAKEOVER = "The service is up, but node2 and node3 can't take over web";
 
 // biome-ignore format: a table
 const SITUATIONS = [
   [LOGOUT, NO_TAKEOVER, /node2 has no working iSCSI session/],
   [['node1# true'], 'The cluster is healthy', /^The token circles/],
   [['node2# wipefs -af /dev/sdb'], NO_TAKEOVER, /^lvm can't start on node2/],
-  [['node3# firewall-cmd --remove-service=http'], "Serving, but node3 can't take over web", /In a copy.*node3/],
+  [['node3# firewall-cmd --remove-service=http'], "The service is up, but node3 can't take over web", /In a copy.*node3/],
   [['node1# firewall-cmd --remove-service=http'], 'web is down', /firewall/],
   [[`node4# for n in 1 2 3; do targetcli iscsi/${IQN}:blocks/tpg1/acls delete ${IQN}:node$n.init; done`], 'web has lost its storage', /replacement timeout.*ACL/],
-  [['host# systemctl stop sshd'], 'Serving, but', /Nothing on host listens on port 22/],
+  [['host# systemctl stop sshd'], 'The service is up, but', /Nothing on host listens on port 22/],
   [['node2# sed -i s/node2/node3/ /etc/iscsi/initiatorname.iscsi'], 'node2 and node3 share an iSCSI initiator name', /^The token circles/],
 ] as const;
 

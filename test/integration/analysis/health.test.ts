@@ -39,26 +39,26 @@ const STATES = [
   ['trio', `${DUMMY} --disabled`, HEALTHY],
   ['trio', `${DUMMY} clone clone-max=5`, HEALTHY],
   ['trio', 'node1# pcs resource disable website', 'website is disabled'],
-  ['trio', 'node1# chmod 000 /var/www/html/index.html', 'Serving, but 192.168.90.200 answers with an HTTP error'],
-  ['trio', 'node2# ip address add 192.168.90.200/24 dev eth1', 'Serving, but node1 and node2 each have 192.168.90.200'],
-  ['trio', 'node2# kill -STOP $(pidof pacemaker-execd)', 'Serving, but node2 has a hung cluster daemon'],
-  ['trio', 'node1# pcs constraint location web avoids node2 node3', 'Serving, but web is banned from node2 and node3'],
+  ['trio', 'node1# chmod 000 /var/www/html/index.html', 'The service is up, but 192.168.90.200 answers with an HTTP error'],
+  ['trio', 'node2# ip address add 192.168.90.200/24 dev eth1', 'The service is up, but node1 and node2 each have 192.168.90.200'],
+  ['trio', 'node2# kill -STOP $(pidof pacemaker-execd)', 'The service is up, but node2 has a hung cluster daemon'],
+  ['trio', 'node1# pcs constraint location web avoids node2 node3', 'The service is up, but web is banned from node2 and node3'],
   ['trio', 'node1# pcs resource disable web', 'web is disabled'],
-  ['trio', 'node1# pcs stonith disable kvm', 'Serving, but kvm is disabled'],
-  ['trio', 'node1# pcs resource unmanage web', 'Serving, but web is unmanaged'],
-  ['trio', 'node1# pcs property set maintenance-mode=true', 'Serving, but the cluster is in maintenance mode'],
-  ['trio', 'node2# echo Bad >> /etc/httpd/conf/httpd.conf; pcs resource move web node2', 'Serving, but website is barred from node2'],
-  ['trio', 'node1# crm_resource --fail -r vip -N node1', 'Serving, but vip failed earlier on node1'],
-  ['trio', 'node1# pcs resource ban web node3', 'Serving, but web is banned from node3'],
-  ['trio', 'node1# pcs node standby node3', 'Serving, but node3 is in standby'],
-  ['trio', 'node3# systemctl stop pacemaker', 'Serving, but node3 is offline'],
-  ['trio', `${DUMMY} clone; pcs constraint location d-clone avoids node2`, 'Serving, but d-clone is banned from node2'],
-  ['trio', `${DUMMY} clone; pcs resource ban d-clone node2`, 'Serving, but d-clone is banned from node2'],
-  ['trio', 'node1# pcs stonith update kvm pcmk_host_map="node1:node1;node2:node3;node3:node3"', "Serving, but node2 can't be fenced"],
-  ['trio', 'node1# pcs property set stonith-enabled=false', 'Serving, but fencing is disabled'],
+  ['trio', 'node1# pcs stonith disable kvm', 'The service is up, but kvm is disabled'],
+  ['trio', 'node1# pcs resource unmanage web', 'The service is up, but web is unmanaged'],
+  ['trio', 'node1# pcs property set maintenance-mode=true', 'The service is up, but the cluster is in maintenance mode'],
+  ['trio', 'node2# echo Bad >> /etc/httpd/conf/httpd.conf; pcs resource move web node2', 'The service is up, but website is barred from node2'],
+  ['trio', 'node1# crm_resource --fail -r vip -N node1', 'The service is up, but vip failed earlier on node1'],
+  ['trio', 'node1# pcs resource ban web node3', 'The service is up, but web is banned from node3'],
+  ['trio', 'node1# pcs node standby node3', 'The service is up, but node3 is in standby'],
+  ['trio', 'node3# systemctl stop pacemaker', 'The service is up, but node3 is offline'],
+  ['trio', `${DUMMY} clone; pcs constraint location d-clone avoids node2`, 'The service is up, but d-clone is banned from node2'],
+  ['trio', `${DUMMY} clone; pcs resource ban d-clone node2`, 'The service is up, but d-clone is banned from node2'],
+  ['trio', 'node1# pcs stonith update kvm pcmk_host_map="node1:node1;node2:node3;node3:node3"', "The service is up, but node2 can't be fenced"],
+  ['trio', 'node1# pcs property set stonith-enabled=false', 'The service is up, but fencing is disabled'],
   ['trio', 'node1# pcs cluster stop --all', 'The cluster is stopped'],
-  ['drbd', 'node2# drbdadm disconnect r0', 'Serving, but DRBD r0 is not in sync'],
-  ['qdevice', 'node2# systemctl stop corosync-qdevice', 'Serving, but the quorum device is not connected to node2'],
+  ['drbd', 'node2# drbdadm disconnect r0', 'The service is up, but DRBD r0 is not in sync'],
+  ['qdevice', 'node2# systemctl stop corosync-qdevice', 'The service is up, but the quorum device is not connected to node2'],
   ['sites', 'node1# true', HEALTHY],
   ['san', 'node1# true', HEALTHY],
 ] as const;
@@ -121,7 +121,7 @@ test('an exam has the same headline with and without a fault that pcs status doe
 
   expect(headlineOf(faulty, 'en')).not.toEqual(headlineOf(sound, 'en'));
   expect(withoutVerdict(faulty).health).toEqual(withoutVerdict(sound).health);
-  expect(headlineOf(withoutVerdict(faulty), 'en')).toMatchObject({ tone: 'plain', title: 'No verdict during an exam' });
+  expect(headlineOf(withoutVerdict(faulty), 'en')).toMatchObject({ tone: 'plain', title: 'No verdict is given during an exam' });
 });
 
 test('a drill says that something is wrong, but not that DRBD has a split brain', async () => {
@@ -133,7 +133,7 @@ test('a drill says that something is wrong, but not that DRBD has a split brain'
   const view = await viewOf(world);
   expect(headlineOf(view, 'en').title).toBe('Split brain');
   const shown = concealed({ ...world, lab: { id: 'drill', reached: {}, locked: ['causes'] } }, view);
-  expect(headlineOf(shown, 'en')).toMatchObject({ tone: 'warn', title: 'Serving, but something is wrong' });
+  expect(headlineOf(shown, 'en')).toMatchObject({ tone: 'warn', title: 'The service is up, but something is wrong' });
   expect(JSON.stringify(shown)).not.toMatch(/"diverged"|"hasDiverged":true|split-brain/);
 });
 
@@ -147,9 +147,9 @@ test('a solved drill names the issue that remains', async () => {
     return headlineOf(concealed(drill, { ...view, lab }), 'en').title;
   };
 
-  expect(titleAfterTest(true)).toMatch(/^Serving, but .*node2/);
-  expect(titleAfterTest(false)).toBe('Serving, but something is wrong');
-  expect(titleAfterTest(true, true)).toBe('Serving, but something is wrong');
+  expect(titleAfterTest(true)).toMatch(/^The service is up, but .*node2/);
+  expect(titleAfterTest(false)).toBe('The service is up, but something is wrong');
+  expect(titleAfterTest(true, true)).toBe('The service is up, but something is wrong');
 });
 
 test('the engine tries a world once, in the background, and drops a trial that is overtaken', async () => {

@@ -39,7 +39,7 @@ describe('the topology of a real run', () => {
     expect(headline().title).toBe('node1 is down');
     await wait(9);
     expect(view().machines.node1?.fence).toMatchObject({ state: 'done', reason: 'lost' });
-    expect(headline().title).toBe('Serving, but node1 was fenced');
+    expect(headline().title).toBe('The service is up, but node1 was fenced');
     expect(headline().detail).toMatch(/^web failed over to node[23] /);
     const { lastOutage } = view().clients[0] ?? {};
     const entry = (resource: string) =>
@@ -62,7 +62,7 @@ describe('the topology of a real run', () => {
       'pcs resource create data Filesystem device=/dev/none directory=/srv fstype=xfs --group web; sleep 90',
     );
     expect(view().resources.web?.places).toMatchObject([{ state: 'failed' }]);
-    expect(headline()).toMatchObject({ tone: 'bad', title: 'Serving, but data has failed' });
+    expect(headline()).toMatchObject({ tone: 'bad', title: 'The service is up, but data has failed' });
     await run('node1', 'pcs stonith update kvm pcmk_host_map="node1:node1;node2:node2" pcmk_host_list=; sleep 5');
     expect(view().sites[0]?.fencing).toMatchObject({ node1: [{ device: 'kvm', isCertain: true }], node3: [] });
   });

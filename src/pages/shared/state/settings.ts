@@ -14,6 +14,8 @@ export interface Settings {
   screenReader: boolean;
   /** Keeps the buttons of commands that the student has practised. */
   typingHelp?: boolean;
+  /** Whether the topology shows everything, instead of what the lesson is about. */
+  hasDetails?: boolean;
   preset: Preset;
   /** Whether the user has rearranged the preset `student`. Settings from before 1.0 don't say. */
   isArranged?: boolean;

@@ -9,7 +9,7 @@ interface StripMark {
   readonly label?: string;
 }
 
-interface StripPhase {
+export interface StripPhase {
   readonly from: number;
   readonly to: number;
   readonly tone: 'waiting' | 'fencing' | 'good' | 'bad';

@@ -34,12 +34,6 @@ export const ThemeIcon = () => (
     <path d="M8 2.5a5.5 5.5 0 0 1 0 11z" className="filled" />
   </Icon>
 );
-export const GlobeIcon = () => (
-  <Icon>
-    <circle cx="8" cy="8" r="6" />
-    <path d="M2 8h12M8 2c2.3 2 2.3 10 0 12M8 2c-2.3 2-2.3 10 0 12" />
-  </Icon>
-);
 export const MoreIcon = () => (
   <Icon>
     <circle cx="3" cy="8" r="1.2" className="filled" />

@@ -1,19 +1,17 @@
+import { textWidth } from '../../../text/width';
+
 interface Label {
   readonly text: string | undefined;
   /** In CSS px from the start of the track. */
   readonly centre: number;
 }
 
-/** At 14 px. Measuring each label would force a layout with every frame. */
-const LETTER_WIDTH = { latin: 7, hangul: 13 };
+const FONT_SIZE = 14;
 const GAP = 8;
 /** How far a label may reach beyond either end of the track. */
 const OVERHANG = 12;
 
-function halfWidthOf({ text = '' }: Label): number {
-  const hangul = text.match(/\p{Script=Hangul}/gu)?.length ?? 0;
-  return (hangul * LETTER_WIDTH.hangul + (text.length - hangul) * LETTER_WIDTH.latin) / 2;
-}
+const halfWidthOf = ({ text = '' }: Label) => textWidth(text, FONT_SIZE) / 2;
 
 /** Keeps labels within a track, and leaves out each one that would overlap an earlier one. */
 export function placeLabels(labels: readonly Label[], width: number): Label[] {

@@ -2,7 +2,6 @@ import { useEffect } from 'react';
 import { useMessages } from '../../messages';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
-import { BoltIcon } from '../../shared/ui/icons';
 import { useIsFirstLook } from '../use-first-look';
 
 /** Counts the active faults and calls `open` to show the fault panel, as does a fault that asks for a prediction. */
@@ -29,8 +28,7 @@ export function FaultMenu({ open }: { open: () => void }) {
       title={isLocked ? t.app.locked : faults > 0 ? t.faults.inForce(faults) : t.faults.none}
       onClick={open}
     >
-      <BoltIcon />
-      <span className="wide-only">{t.faults.menu}</span>
+      {t.faults.menu}
       {faults > 0 && <span className="count-badge">{faults}</span>}
     </button>
   );

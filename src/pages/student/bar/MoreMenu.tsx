@@ -1,3 +1,5 @@
+import { lazy, Suspense, useState } from 'react';
+import { RELEASE } from '../../../kernel/release';
 import { getMessages, useMessages, useTranslate } from '../../messages';
 import { licenseMessages } from '../../shared/license-messages';
 import { openLicenses } from '../../shared/licenses';
@@ -10,10 +12,12 @@ import { useNarrow } from '../../shared/ui/use-narrow';
 import { exportWorld, importWorld } from '../backup/world-files';
 import { useClassroom, useMayHandIn } from '../classroom/classroom';
 import { EXTRAS, type ExtraName } from '../dock/extras';
-import { openExtra } from '../dock/panels';
+import { closeTimeline, openExtra, openTimeline } from '../dock/panels';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
-import { useIsTimeShown } from '../dock/time-shown';
+import { useIsTimelineOpen } from '../dock/time-shown';
 import { navigate, PAGES, PLACES } from '../pages';
+
+const AboutDialog = lazy(() => import('./AboutDialog'));
 
 /** What has no room in the top bar. */
 export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPlaces: boolean }) {
@@ -22,9 +26,11 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
   const isNarrow = useNarrow();
   const isInClass = useClassroom();
   const mayHandIn = useMayHandIn();
+  const [isAboutOpen, setAboutOpen] = useState(false);
   const panel = (name: ExtraName) => ({ label: translate(EXTRAS[name].title), run: () => openExtra(name) });
   const items = (): MenuItem[] => {
     const { fontSize, screenReader, preset, hasPanelTabs = false, set } = useSettings.getState();
+    const hasTimeline = !isNarrow && useIsTimelineOpen.getState();
     const isDark = document.documentElement.dataset.theme === 'dark';
     const layouts = [
       ...PRESETS.map((name) => ({ label: t.layout[name], checked: name === preset, run: () => choosePreset(name) })),
@@ -37,7 +43,7 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
       ...(mayHandIn ? [panel('hand-in')] : []),
       ...(isInClass ? [panel('follow')] : []),
       panel('browser'),
-      { label: t.clock.controls, checked: useIsTimeShown.getState(), run: () => useIsTimeShown.setState((on) => !on) },
+      { label: t.clock.controls, checked: hasTimeline, run: hasTimeline ? closeTimeline : openTimeline },
       { label: t.undo.reset, run: confirmReset },
       { label: t.settings.export, run: () => void exportWorld() },
       { label: t.settings.import, run: importWorld },
@@ -61,12 +67,16 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
         { label: t.keys.title, note: '?', run: openKeys },
         panel('support'),
         { label: getMessages(licenseMessages).title, run: openLicenses },
+        { label: t.app.about, note: RELEASE, run: () => setAboutOpen(true) },
       ]),
     ];
   };
   return (
-    <MenuButton label={t.app.more} title={t.app.more} items={items}>
-      <MoreIcon />
-    </MenuButton>
+    <>
+      <MenuButton label={t.app.more} title={t.app.more} items={items}>
+        <MoreIcon />
+      </MenuButton>
+      <Suspense>{isAboutOpen && <AboutDialog close={() => setAboutOpen(false)} />}</Suspense>
+    </>
   );
 }

@@ -13,8 +13,6 @@ export function SearchButton({ open }: { open: () => void }) {
       onClick={open}
     >
       <SearchIcon />
-      <span className="wide-only">{t.open}</span>
-      <kbd className="wide-only">Ctrl K</kbd>
     </button>
   );
 }

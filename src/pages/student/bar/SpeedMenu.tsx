@@ -19,7 +19,7 @@ export function SpeedMenu({ speed: current, choose, step }: Props) {
   ];
   return (
     <MenuButton label={`${t.speed}: ${current}×`} title={t.speed} items={items}>
-      <span className="bar-text clock-speed">{current}× ▾</span>
+      <span className="clock-speed">{current}×</span>
     </MenuButton>
   );
 }

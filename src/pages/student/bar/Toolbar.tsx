@@ -3,7 +3,6 @@ import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { UndoIcon } from '../../shared/ui/icons';
 import { useNarrow } from '../../shared/ui/use-narrow';
 import { usePresenting } from '../classroom/presenting';
 import { openFaults } from '../dock/panels';
@@ -13,6 +12,7 @@ import { MoreMenu } from './MoreMenu';
 import { LanguageMenu } from './menus';
 import { PlaceLinks } from './PlaceLinks';
 import { SearchButton } from './SearchButton';
+import { StatusLine } from './StatusLine';
 
 const showFaults = () => openFaults(useSession.getState().view.locked.includes('faults') ? 'stress' : 'inject');
 
@@ -31,24 +31,15 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
     <>
       {!isCrowded && <PlaceLinks />}
       <Suspense>{presenting && <Presenter />}</Suspense>
+      <StatusLine />
       <div className="bar-group">
         <FaultMenu open={showFaults} />
         {(undo || isWatching) && (
-          <button
-            type="button"
-            className="bar-button"
-            aria-label={t.undo.action}
-            title={`${undoTitle} (Ctrl+Shift+Z)`}
-            onClick={act.undo}
-          >
-            <UndoIcon />
-            <span className="wide-only">{t.undo.action}</span>
+          <button type="button" className="bar-button" title={`${undoTitle} (Ctrl+Shift+Z)`} onClick={act.undo}>
+            {t.undo.action}
           </button>
         )}
-      </div>
-      <span className="bar-space" />
-      <SearchButton open={openPalette} />
-      <div className="bar-group">
+        <SearchButton open={openPalette} />
         <LanguageMenu />
         <MoreMenu openKeys={openKeys} hasPlaces={isCrowded} />
       </div>

@@ -1,7 +1,7 @@
 import { useMessages } from '../../messages';
 import { languageMessages } from '../../shared/language-messages';
 import { type Theme, useSettings } from '../../shared/state/settings';
-import { GlobeIcon, ThemeIcon } from '../../shared/ui/icons';
+import { ThemeIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
 
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
@@ -21,8 +21,7 @@ export function LanguageMenu() {
         }))
       }
     >
-      <GlobeIcon />
-      <span className="bar-text">{languageMessages[language].short}</span>
+      {languageMessages[language].short}
     </MenuButton>
   );
 }

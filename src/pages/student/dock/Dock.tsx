@@ -8,7 +8,6 @@ import { afterPaint } from '../../shared/state/after-paint';
 import { useSession } from '../../shared/state/session';
 import { focusVisibleTerminal, terminalOf } from '../../shared/terminals/pool';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
-import { StateMark } from '../../shared/ui/StateMark';
 import { leaveReference } from '../reference/state';
 import { selectTab } from './extra-tabs';
 import { extraNamed } from './extras';
@@ -16,7 +15,7 @@ import { firstMachineOf } from './first-machine';
 import { MachineTerminal } from './MachineTerminal';
 import { isBrowserInFront, noteArranging, useDock } from './presets';
 import { SidePanel } from './SidePanel';
-import { offerStageSlot } from './stage-slot';
+import { TabMark } from './TabMark';
 import { type PanelKind, TOPOLOGY, terminalTabId } from './tabs';
 
 function machineOf(node: TabNode): string {
@@ -51,11 +50,10 @@ function Panel({ node }: { node: TabNode }) {
 /** The tab label: the machine's state, its name and a marker for unread output. */
 function TerminalTab({ machine }: { machine: string }) {
   const t = useMessages();
-  const state = useSession((session) => entryOf(session.view.machines, machine)?.state);
   const unseen = useSession((session) => session.unseen.has(machine));
   return (
     <span className="terminal-tab" data-machine={machine}>
-      {state && <StateMark state={state} label={t.state[state]} />}
+      <TabMark machine={machine} />
       <span>{machine}</span>
       {unseen && <span className="unseen-mark" role="img" aria-label={t.terminal.unseen} title={t.terminal.unseen} />}
     </span>
@@ -167,9 +165,6 @@ const DockLayout = memo(function DockLayout({ model }: { model: Model }) {
       onAction={beforeAction}
       keyMap={{ closeTab: undefined, renameTab: undefined }}
       i18nTranslator={translator}
-      onRenderTabSet={(node, values) => {
-        if (node.getSelectedNode()?.getId() === TOPOLOGY) values.buttons.push(<div key="stage" ref={offerStageSlot} />);
-      }}
       onRenderTab={(node, values) => {
         if (node.getComponent() === 'terminal') values.content = <TerminalTab machine={machineOf(node)} />;
       }}

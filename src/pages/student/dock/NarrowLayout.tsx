@@ -1,20 +1,23 @@
-import { useEffect, useState } from 'react';
+import { type CSSProperties, useEffect, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { onShowTerminal, onShowTopology } from '../../shared/state/actions';
+import { useSettings } from '../../shared/state/settings';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { useSize } from '../../shared/ui/use-size';
+import { DangerBanner } from '../bar/DangerBanner';
 import { EXTRAS, type ExtraName, extraNamed } from './extras';
 import { GoalStrip } from './GoalStrip';
 import { NarrowTerminals } from './NarrowTerminals';
 import { isOpen, useRequestedPanel } from './panels';
 import { type SideKind, SidePanel } from './SidePanel';
+import { terminalHeight } from './screen';
 import { TIMELINE, TOPOLOGY } from './tabs';
 import { useIsTimeShown } from './time-shown';
 import '../../shared/ui/small-tabs.css';
 import './narrow.css';
 
 const FIXED = ['lab', 'terminal', TOPOLOGY];
-/** In CSS pixels: a tablet held upright, which has room for the stage above the terminal and the panel. */
+/** In CSS pixels: a tablet held upright, which has room for the panel and the stage below a whole terminal. */
 const STAGE_WIDTH_MIN = 600;
 const STAGE_HEIGHT_MIN = 860;
 /** Room for the terminal above a panel, as in the frame of an LMS. */
@@ -29,6 +32,7 @@ export function NarrowLayout() {
   // Panels stay mounted once shown, so that a text keeps its scroll position while a command is typed.
   const [shown, setShown] = useState([asked?.name ?? 'lab']);
   const [show] = useState(() => (name: string) => setShown((all) => [name, ...all.filter((each) => each !== name)]));
+  const fontSize = useSettings((settings) => settings.fontSize);
   const isTimeShown = useIsTimeShown();
   const [page, { width, height }] = useSize<HTMLDivElement>();
   // A text that says "click the line" needs the line in sight.
@@ -36,7 +40,8 @@ export function NarrowLayout() {
   const isSingle = width < SPLIT_WIDTH_MIN || height < SPLIT_HEIGHT_MIN;
   const extras = (Object.keys(EXTRAS) as ExtraName[]).filter((name) => shown.includes(name) && isOpen(name));
   const names = [...extras, ...FIXED, ...(isTimeShown ? [TIMELINE] : [])];
-  const front = shown.find((name) => names.includes(name) && (!hasStage || name !== TOPOLOGY)) ?? 'lab';
+  const choices = hasStage ? names.filter((name) => name !== TOPOLOGY && name !== 'terminal') : names;
+  const front = shown.find((name) => choices.includes(name)) ?? 'lab';
   const isStage = (name: string) => hasStage && name === TOPOLOGY;
 
   useEffect(() => {
@@ -56,7 +61,14 @@ export function NarrowLayout() {
     return name === 'terminal' ? t.landmarks.terminals : t[name as 'lab' | 'timeline'].title;
   };
   return (
-    <div className="small-page" ref={page} data-front={front} data-single={isSingle} data-stage={hasStage}>
+    <div
+      className="small-page"
+      ref={page}
+      data-front={front}
+      data-single={isSingle}
+      data-stage={hasStage}
+      style={{ '--terminal-height': `${terminalHeight({ width, height, fontSize })}px` } as CSSProperties}
+    >
       <NarrowTerminals>{front === 'terminal' && <GoalStrip />}</NarrowTerminals>
       {names
         .filter((name) => name !== 'terminal' && (shown.includes(name) || isStage(name)))
@@ -67,9 +79,10 @@ export function NarrowLayout() {
             </PanelBoundary>
           </div>
         ))}
-      <nav className="small-tabs small-switch" aria-label={t.app.drawer}>
-        {names.map((name) => (
-          <button type="button" key={name} aria-pressed={name === front || isStage(name)} onClick={() => show(name)}>
+      {!hasStage && front !== TOPOLOGY && <DangerBanner />}
+      <nav className="small-tabs small-switch" aria-label={t.app.drawer} hidden={choices.length < 2}>
+        {choices.map((name) => (
+          <button type="button" key={name} aria-pressed={name === front} onClick={() => show(name)}>
             {titleOf(name)}
           </button>
         ))}

@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react';
-import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
-import { StateMark } from '../../shared/ui/StateMark';
 import { MachineTerminal } from './MachineTerminal';
 import { machineNames } from './machine-order';
+import { TabMark } from './TabMark';
 import { COURSE_MACHINES } from './tabs';
 
 /** One terminal, with a button for each machine. */
@@ -18,20 +17,17 @@ export function NarrowTerminals({ children }: { children: ReactNode }) {
   return (
     <div className="small-terminals">
       <nav className="small-tabs" aria-label={t.landmarks.terminals}>
-        {names.map((name) => {
-          const state = entryOf(machines, name)?.state;
-          return (
-            <button
-              type="button"
-              key={name}
-              aria-pressed={name === machine}
-              onClick={() => sessionActions.activateMachine(name)}
-            >
-              {state && <StateMark state={state} label={t.state[state]} />}
-              {name}
-            </button>
-          );
-        })}
+        {names.map((name) => (
+          <button
+            type="button"
+            key={name}
+            aria-pressed={name === machine}
+            onClick={() => sessionActions.activateMachine(name)}
+          >
+            <TabMark machine={name} />
+            {name}
+          </button>
+        ))}
       </nav>
       {children}
       <div className="small-terminal">

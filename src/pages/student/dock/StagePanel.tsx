@@ -2,20 +2,48 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { Icon } from '../../shared/ui/icons';
+import { useNarrow } from '../../shared/ui/use-narrow';
 import { Scrubber } from '../timeline/Scrubber';
+import { useStageLevel } from '../topology/stage-level';
 import { TopologyPanel } from '../topology/TopologyPanel';
-import { useIsFirstLook } from '../use-first-look';
 import { isStageFull, toggleFullStage } from './full-stage';
+import { closeTimeline, openTimeline } from './panels';
+import { isInSight } from './presets';
+import { TIMELINE } from './tabs';
 import { useIsTimeShown } from './time-shown';
 
 export function StagePanel() {
   const isTimeShown = useIsTimeShown();
   const isPlaying = useSession(({ view }) => view.playback !== null);
+  // The narrow layout has a tab for the timeline.
+  const isNarrow = useNarrow();
+  const hasTimeline = useSettings(() => !isNarrow && isInSight(TIMELINE));
+
   return (
     <div className="scrubbed-stage">
       <TopologyPanel buttons={<FullStageToggle />} />
-      {(isTimeShown || isPlaying) && <Scrubber />}
+      {(isTimeShown || isPlaying) && (
+        <Scrubber isTimelineInSight={hasTimeline}>{!isNarrow && <TimelineToggle isOpen={hasTimeline} />}</Scrubber>
+      )}
     </div>
+  );
+}
+
+function TimelineToggle({ isOpen }: { isOpen: boolean }) {
+  const { title } = useMessages().timeline;
+  return (
+    <button
+      type="button"
+      className="bar-button"
+      aria-expanded={isOpen}
+      aria-label={title}
+      title={title}
+      onClick={isOpen ? closeTimeline : openTimeline}
+    >
+      <Icon>
+        <path d={isOpen ? 'M3 6l5 5 5-5' : 'M3 10l5-5 5 5'} />
+      </Icon>
+    </button>
   );
 }
 
@@ -23,8 +51,8 @@ function FullStageToggle() {
   const label = useMessages().keys.fullStage;
   // Every change of the dock is saved in the settings.
   const isFull = useSettings(isStageFull);
-  const isFirstLook = useIsFirstLook();
-  if (isFirstLook && !isFull) return null;
+  const level = useStageLevel();
+  if (level === 'overview' && !isFull) return null;
 
   return (
     <button

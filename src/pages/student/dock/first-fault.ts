@@ -16,7 +16,7 @@ const REASONS: readonly ((session: Session) => unknown)[] = [
   ({ view }) => view.lab?.goals.some(({ puzzle }) => puzzle),
 ];
 
-/** Shows the time controls and the timeline once they are of use. Hidden again, they return with the next reason. */
+/** Shows the strip of time once it is of use. */
 export function showTimeWhenUseful(): void {
   let known: readonly unknown[] = [];
   const check = (session: Session, before?: Session) => {

@@ -6,7 +6,8 @@ import { addExtra, extrasOf, frontOf, pinLab, selectTab, shareRoom } from './ext
 import { type ExtraName, extraNamed } from './extras';
 import { FAULTS_SHARE, type FaultsView, useFaultsView } from './faults-view';
 import { useDock } from './presets';
-import { showTime } from './time-shown';
+import { TIMELINE } from './tabs';
+import { showTime, showTimeline, useIsTimelineOpen } from './time-shown';
 
 /** Opens and closes the optional panels. */
 
@@ -42,6 +43,17 @@ export function openFaults(view: FaultsView): void {
   if (view === 'inject') showTime();
   openExtra('faults');
   if (isNew) shareRoom(dock(), 'faults', FAULTS_SHARE[view]);
+}
+
+export function openTimeline(): void {
+  showTimeline();
+  bringToFront(TIMELINE);
+}
+
+export function closeTimeline(): void {
+  useIsTimelineOpen.setState(false);
+  // A layout that the user has chosen or arranged would keep its tab.
+  if (dock().getNodeById(TIMELINE)) dock().doAction(Actions.deleteTab(TIMELINE));
 }
 
 function closeExtras(isOver: (name: string) => boolean): void {

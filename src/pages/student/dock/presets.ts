@@ -22,7 +22,7 @@ import type { Screen } from './screen';
 import { type Contents, studentLayout } from './student-layout';
 import { COURSE_MACHINES, TIMELINE, terminalTabId } from './tabs';
 import { machinesOf, syncTerminalTabs } from './terminal-tabs';
-import { useIsTimeShown } from './time-shown';
+import { useIsTimelineOpen } from './time-shown';
 
 export const PRESETS: readonly Preset[] = ['student', 'stage', 'reading', 'two-terminals', 'picture-first', 'timeline'];
 
@@ -54,7 +54,7 @@ function contentsOf(model: Model | undefined): Contents {
     extras: model ? extrasOf(model) : [],
     front: [...(model ? frontTabsOf(model) : []), terminalTabId(activeMachine)],
     isPictureWide: isPictureWide(view),
-    hasTimeline: useIsTimeShown.getState(),
+    hasTimeline: useIsTimelineOpen.getState(),
     hasSlides: useHasSlides.getState(),
     faultsShare: FAULTS_SHARE[useFaultsView.getState().view].belowTerminals,
   };
@@ -106,7 +106,7 @@ function presetModel(shown?: Model): Model {
 function complete(model: Model): void {
   const machines = machineNames(useSession.getState().view);
   if (machines.length > 0) syncTerminalTabs(model, machines);
-  if (useIsTimeShown.getState()) addTimeline(model);
+  if (useIsTimelineOpen.getState()) addTimeline(model);
   else if (useSettings.getState().preset === 'student' && isBelowTerminals(model, TIMELINE))
     model.doAction(Actions.deleteTab(TIMELINE));
 }
@@ -126,8 +126,8 @@ function update(change: (shown: Model) => Model = (shown) => shown): void {
     if (!refits) complete(model);
     const { preset, layouts, hasPanelTabs = false, set } = useSettings.getState();
     showTabStrips(model, hasPanelTabs);
-    set({ layouts: { ...layouts, [preset]: model.toJson() } });
     if (model !== shown) useDock.setState(watched(model));
+    set({ layouts: { ...layouts, [preset]: model.toJson() } });
   } finally {
     isUpdating = false;
   }
@@ -149,6 +149,13 @@ function firstLayout(): { model: Model } {
 
 /** Any change may replace the model, so ask for it again after each. */
 export const useDock = create<{ model: Model }>()(firstLayout);
+
+/** Every change of the dock is saved in the settings, so a component can follow this with `useSettings`. */
+export function isInSight(id: string): boolean {
+  const { model } = useDock.getState();
+  const maximized = model.getMaximizedTabset();
+  return maximized ? maximized.getSelectedNode()?.getId() === id : frontTabsOf(model).includes(id);
+}
 
 /** The browser shares the terminals' place, and a link may have asked for it. */
 export const isBrowserInFront = (): boolean => frontTabsOf(useDock.getState().model).includes('browser');
@@ -180,7 +187,7 @@ useSession.subscribe(({ view }, before) => {
 useSettings.subscribe(({ fontSize, hasPanelTabs }, before) => {
   if (fontSize !== before.fontSize || hasPanelTabs !== before.hasPanelTabs) update();
 });
-useIsTimeShown.subscribe(() => update());
+useIsTimelineOpen.subscribe(() => update());
 useHasSlides.subscribe(() => update());
 useFaultsView.subscribe(() => update());
 addEventListener('resize', () => isFitted() && update());

@@ -6,8 +6,8 @@ export interface Screen {
 }
 
 export const SPLITTER = 5;
-/** The top bar and the status line. */
-export const BARS = 68;
+/** The top bar. */
+export const BARS = 48;
 /** About 80 characters of prose. */
 export const READING_WIDTH = 640;
 
@@ -15,4 +15,4 @@ export const READING_WIDTH = 640;
 export const terminalWidth = ({ fontSize }: Screen): number => 40 * fontSize + 26;
 
 /** Of 24 rows, with padding, the tabs and one notice. */
-export const terminalHeight = ({ fontSize }: Screen): number => 24 * 1.3 * fontSize + 76;
+export const terminalHeight = ({ fontSize }: Screen): number => 24 * 1.3 * fontSize + 80;

@@ -8,8 +8,9 @@ import { confirmReset } from '../../shared/state/confirmation';
 import { useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../backup/world-files';
 import { machineNames } from '../dock/machine-order';
+import { openTimeline } from '../dock/panels';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
-import { showTime } from '../dock/time-shown';
+import { toggleDetails } from '../topology/stage-level';
 import { DESTINATIONS } from './destinations';
 import { faultItems } from './faults';
 import type { SearchItem } from './search';
@@ -34,7 +35,7 @@ function workspaceCommands(t: Messages, view: PublicView): Command[] {
     run: () => act.explain(id),
   }));
   const clock = [
-    { label: t.clock.controls, run: showTime },
+    { label: t.clock.controls, run: openTimeline },
     { label: t.clock.pause, keys: 'Alt+P', run: act.togglePause },
     { label: t.clock.step, keys: 'Alt+.', run: act.step },
     ...([1, 10, 60] as const).map((speed) => ({
@@ -52,6 +53,7 @@ function workspaceCommands(t: Messages, view: PublicView): Command[] {
   return [
     ...inGroup(t.landmarks.terminals, machines),
     ...inGroup(t.resource.title, resources),
+    ...inGroup(t.topology.title, [{ label: t.topology.switchDetails, run: toggleDetails }]),
     ...inGroup(t.clock.title, clock),
     ...inGroup(t.faults.menu, view.locked.includes('faults') ? [] : [...powerOn, ...faults]),
     ...inGroup(t.layout.menu, [

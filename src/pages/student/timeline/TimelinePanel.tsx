@@ -208,12 +208,6 @@ function TimeControls() {
   const epoch = useSession((session) => session.view.clock.epoch);
   const isCopyShown = useSession(({ view }) => view.playback !== null);
   const shared = useShareStatus();
-  const isPast = past !== null;
-
-  useEffect(() => {
-    document.documentElement.toggleAttribute('data-past', isPast);
-    return () => document.documentElement.removeAttribute('data-past');
-  }, [isPast]);
 
   if (isCopyShown) return <span className="timeline-status">{t.notCopy}</span>;
   if (!past)

@@ -68,7 +68,7 @@ const ko: typeof en = {
     done: (machine) => `${machine} 펜싱 성공`,
     failed: (machine) => `${machine} 펜싱 실패`,
     missed: (machine) => `${machine} 펜싱 효과 없음`,
-    confirmed: (machine) => `${machine} 정지를 수동으로 확인`,
+    confirmed: (machine) => `${machine} 중지를 수동으로 확인`,
   },
   noOutage: '서비스 중단 없음',
   back: (time) => `${time} 뒤 복구`,
@@ -77,7 +77,7 @@ const ko: typeof en = {
   waited: (time, outages) =>
     outages > 1 ? `서비스가 ${outages}번, 최대 ${time} 동안 중단되었습니다.` : `서비스가 ${time} 동안 중단되었습니다.`,
   unfencedStart: '이전 노드를 펜싱하지 않고 서비스를 넘겨받았으므로 어느 쪽도 멈추지 않습니다.',
-  twoCopies: '양쪽이 서로를 모른 채 동작하므로 한쪽을 정지해야 합니다.',
+  twoCopies: '양쪽이 서로를 모른 채 동작하므로 한쪽을 중지해야 합니다.',
   diverged: '두 복제본은 합칠 수 없습니다. 어느 쪽의 변경 내용을 버릴지 관리자가 정해야 합니다.',
   checkData: '데이터를 확인해야 합니다',
 };

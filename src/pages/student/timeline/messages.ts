@@ -53,6 +53,8 @@ const en = {
   scrubber: {
     back: 'Previous event',
     position: 'Time in the topology',
+    waiting: 'waiting',
+    moved: 'moved',
   },
   inAll: (time: string) => `${time} in all`,
   soFar: (time: string) => `${time} so far`,
@@ -136,6 +138,8 @@ const ko: TimelineMessages = {
   scrubber: {
     back: '이전 이벤트',
     position: '구성도의 시간',
+    waiting: '응답 대기',
+    moved: '이동',
   },
   inAll: (time) => `총 ${time}`,
   soFar: (time) => `${time}째`,

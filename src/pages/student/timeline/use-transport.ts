@@ -3,10 +3,13 @@ import { isNotableEvent } from '../../../engine/timeline/notable';
 import type { Speed } from '../../../engine/view';
 import { act, showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import type { StripPhase } from '../../shared/ui/TimeStrip';
 import { askPlayback } from '../finale/ask';
-import { type DrawnPhase, isCurrent, rangeOf, upTo } from './account-range';
+import { isCurrent, rangeOf } from './account-range';
 import type { Range } from './axis';
 import { seekTo } from './seek';
+import { stripPhases } from './strip-phases';
 import { useBranches } from './use-branches';
 
 /** Without an incident, the scrubber covers this much of the past. */
@@ -14,10 +17,10 @@ const RECENT_MS = 60_000;
 const REPLAY_TICK_MS = 50;
 
 /** Control of time on the stage, whether that shows the present, the past or a recording. */
-export interface Transport extends Range {
+interface Transport extends Range {
   readonly position: number;
   readonly events: readonly number[];
-  readonly phases: readonly DrawnPhase[];
+  readonly phases: readonly StripPhase[];
   readonly speed: Speed;
   setSpeed(speed: Speed): void;
   togglePause(): void;
@@ -41,6 +44,7 @@ export function useTransport(): Transport {
 /** Covers the latest incident. Its right end is the present, however long ago the incident was. */
 function useOwnTransport(speed: Speed): Transport {
   const branches = useBranches();
+  const language = useSettings((settings) => settings.language);
   const past = useSession(({ view }) => view.past);
   const name = past?.branch ?? 'present';
   const branch = name === 'other' ? branches?.other : branches?.present;
@@ -53,8 +57,8 @@ function useOwnTransport(speed: Speed): Transport {
     const times = history.flatMap((entry) =>
       entry.time >= from && entry.time <= to && isNotableEvent(entry) ? entry.time : [],
     );
-    return { from, to, events: [...new Set(times)], phases: account?.phases.map((phase) => upTo(phase, end)) ?? [] };
-  }, [branch, latest]);
+    return { from, to, events: [...new Set(times)], phases: account ? stripPhases(account, end, language) : [] };
+  }, [branch, latest, language]);
   const [replaySpeed, setReplaySpeed] = usePastReplay(track.to, branch?.end ?? 0);
   const show = (time: number | null) => {
     setReplaySpeed(0);

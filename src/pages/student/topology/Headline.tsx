@@ -1,35 +1,41 @@
 import type { ReactNode } from 'react';
 import { NO_CLUSTER } from '../../../analysis/health/state';
 import type { PublicView } from '../../../engine/view';
+import { textWidth } from '../../../text/width';
 import { useSettings } from '../../shared/state/settings';
 import { Glyph } from './Glyph';
 import { headlineOf } from './headline-text';
+import { sentenceOf } from './sentence';
+import type { StageLevel } from './stage-level';
+import './headline.css';
 
 interface HeadlineProps {
   readonly view: PublicView;
+  readonly level?: StageLevel;
   /** Stands in for the title while there is no cluster to report on. */
   readonly summary?: string;
   readonly children?: ReactNode;
 }
 
-/** The cluster's state as a title and its details. Its height is reserved, so that the cards below it stay where they are. */
-export function Headline({ view, summary, children }: HeadlineProps) {
-  const headline = headlineOf(
-    view,
-    useSettings((settings) => settings.language),
-  );
-  const isSummary = summary !== undefined && view.health.state === NO_CLUSTER.state;
-  const { tone, title, detail } = isSummary ? { tone: 'plain', title: summary, detail: '' } : headline;
+/** In ems. A longer sentence is set smaller, to fit the reserved height. */
+const TWO_LINES = 27;
+
+/** What is happening: one sentence, or in detail a verdict with its particulars. */
+export function Headline({ view, level = 'overview', summary, children }: HeadlineProps) {
+  const language = useSettings((settings) => settings.language);
+  const told = level === 'details' ? headlineOf(view, language) : { ...sentenceOf(view, language), detail: '' };
+  const isSummary = summary !== undefined && view.health.state === NO_CLUSTER.state && told.tone !== 'danger';
+  const { tone, title, detail } = isSummary ? { tone: 'plain', title: summary, detail: '' } : told;
+
   return (
-    <div className={`topology-head tone-${tone}`}>
+    <div className={`topology-head tone-${tone}`} data-level={level}>
       <p
         key={tone === 'danger' ? 'alert' : 'status'}
         role={tone === 'danger' ? 'alert' : 'status'}
         // A screen reader waits for the result, instead of announcing each check.
         aria-busy={view.health.state === 'checking'}
-        title={`${title}\n${detail}`}
       >
-        <strong>
+        <strong data-long={textWidth(title, 20) > 20 * TWO_LINES}>
           {tone === 'danger' && <Glyph name="warning" />}
           {title}
         </strong>{' '}

@@ -18,10 +18,12 @@ import { liveActions } from './live-actions';
 import { LiveClock } from './mechanism/LiveClock';
 import { topologyMessages } from './messages';
 import { LazyOrders } from './orders/LazyOrders';
+import { toggleDetails, useStageLevel } from './stage-level';
 import { StageBar } from './subjects/StageBar';
 import { useStage } from './subjects/use-stage';
 import { Topology } from './Topology';
 import { useDrawnView } from './use-drawn-view';
+import './topology-panel.css';
 
 const QuorumPanel = lazy(() => import('../why/QuorumPanel'));
 const DiskPanel = lazy(() => import('../disks/DiskPanel'));
@@ -48,7 +50,12 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
   const stage = useStage();
   const copy = stage.shown?.rebooted?.scene;
   const view = copy ?? live;
-  const hasCommand = useSession((session) => session.view.lastCommand !== null);
+  const level = useStageLevel();
+  const hasDetails = level === 'details';
+  const isPast = useSession((session) => session.view.past !== null);
+  const hasCommand = useSession((session) =>
+    hasDetails ? session.view.lastCommand !== null : warnsOfCommand(session.view),
+  );
   const hasRefusals = useSession((session) => session.view.refusals.length > 0);
   const selection = useSession((session) => session.selection);
   const [panel, { width }] = useSize<HTMLElement>();
@@ -61,10 +68,10 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
   const areFaultsLocked = useLocked('faults');
   const actions = useMemo(
     (): TopologyActions => ({
-      ...liveActions(setCut),
+      ...liveActions((made) => setCut(hasDetails ? made : null)),
       ...(!areFaultsLocked && { powerMenu: (machine, at) => setMenu({ machine, ...at }) }),
     }),
-    [areFaultsLocked],
+    [areFaultsLocked, hasDetails],
   );
   const isTimeShown = useIsTimeShown();
   // Before anything has been built, there is nothing to break or to explain.
@@ -76,21 +83,25 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
   const menuMachine = menu && view.machines[menu.machine];
   const hasLegend = selection?.kind === 'legend';
   const isWide = width >= WIDE_FROM;
-  const hasNotice = !cut && !selection && stage.subject === 'cluster' && !stage.reboot;
+  const hasTools = hasDetails && stage.subject === 'cluster' && !copy;
+  const hasNotice = hasDetails && !cut && !selection && stage.subject === 'cluster' && !stage.reboot;
   const said = refusal ? [refusal] : [];
   const isNoDeviceNoted = hasNotice && view.hold === 'no-fencing' && Object.keys(view.resources).length > 0;
   return (
     <section
-      className={classes('topology-panel', isWide && 'is-wide', copy && 'is-copy')}
+      className={classes('topology-panel', isWide && 'is-wide', copy && 'is-copy', isPast && 'is-past')}
+      data-level={level}
       ref={panel}
       aria-label={core.landmarks.topology}
     >
       <PlaybackBar />
-      {stage.isOffered && <StageBar stage={stage} isWide={isWide} isBare={isBare} />}
-      <Headline view={view} summary={stage.shown?.diagram?.summary}>
-        {stage.subject === 'cluster' && !copy && (
-          <>
-            {!isBare && (
+      <Headline view={view} level={level} summary={stage.shown?.diagram?.summary}>
+        <div className="stage-tools">
+          <button type="button" className="bar-button details-switch" aria-pressed={hasDetails} onClick={toggleDetails}>
+            {core.topology.details}
+          </button>
+          <div>
+            {hasTools && !isBare && (
               <button
                 type="button"
                 className="bar-button"
@@ -100,11 +111,12 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
                 {t.legend}
               </button>
             )}
-            <ListToggle label={t.asList} asList={asList} onChange={setAsList} />
-          </>
-        )}
-        {buttons}
+            {hasTools && <ListToggle label={t.asList} asList={asList} onChange={setAsList} />}
+            {buttons}
+          </div>
+        </div>
       </Headline>
+      {stage.isOffered && <StageBar stage={stage} level={level} isBare={isBare} />}
       {Object.keys(view.machines).length === 0 ? (
         <p className="empty">{t.nothing}</p>
       ) : stage.subject !== 'cluster' ? (
@@ -112,6 +124,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
           <LiveClock>
             <SubjectPicture
               subject={stage.subject}
+              level={level}
               diagram={stage.shown?.diagram}
               view={view}
               actions={copy ? undefined : drawnActions}
@@ -121,8 +134,8 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
           </LiveClock>
         </Suspense>
       ) : copy ? (
-        <Topology view={copy} headline={false} />
-      ) : asList ? (
+        <Topology level={level} view={copy} headline={false} />
+      ) : asList && hasDetails ? (
         <Suspense>
           <MachineList view={view} actions={actions} />
           <LazyOrders view={view} actions={actions} />
@@ -133,7 +146,8 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
             view={view}
             actions={drawnActions}
             headline={false}
-            narration={isWide || !selection}
+            level={level}
+            narration={hasDetails && (isWide || !selection)}
             said={isNoDeviceNoted ? [...said, translate(NO_FENCE_DEVICE)] : said}
             plan={plan}
             isTrimmed={selection !== null && !isWide}
@@ -142,9 +156,9 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
           />
         </LiveClock>
       )}
-      <Suspense>{!stage.reboot && hasRefusals && <Refusals stage={stage} onSay={setRefusal} />}</Suspense>
+      <Suspense>{!stage.reboot && hasRefusals && <Refusals stage={stage} level={level} onSay={setRefusal} />}</Suspense>
       <Suspense>{stage.reboot && <RebootNote stage={stage} />}</Suspense>
-      {cut ? (
+      {cut && hasDetails ? (
         <Suspense>
           <CutNote key={JSON.stringify(cut)} cut={cut} close={closeNote} />
         </Suspense>
@@ -160,6 +174,14 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
       </Suspense>
     </section>
   );
+}
+
+/** Whether the last command went wrong without an error. What a fault has led to is the headline's to tell. */
+function warnsOfCommand({ lastCommand, account, refusals }: PublicView): boolean {
+  if (!lastCommand || lastCommand.line === account?.fault?.facts.line || refusals.length > 0) return false;
+
+  const isOnWrongMachine = lastCommand.hasChanged && lastCommand.meantFor.length > 0;
+  return isOnWrongMachine || lastCommand.effects[0]?.isWarning === true;
 }
 
 function Selected({ actions }: { actions: TopologyActions }) {

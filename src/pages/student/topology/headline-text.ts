@@ -31,7 +31,8 @@ const line = (...parts: readonly (string | undefined)[]) => parts.filter(Boolean
 export function headlineOf(view: PublicView, language: Language): HeadlineText {
   const t = healthMessages[language];
   const { state, violations, up, down, issues } = view.health;
-  const outage = outageText(view, t);
+  const [firstOutage = '', ...otherOutages] = outageTexts(view, t);
+  const outage = line(firstOutage, ...otherOutages);
   const [first = '', ...others] = issueTexts(view, t);
   const kind = issues[0]?.kind;
   const isUrgent = kind !== undefined && URGENT.includes(kind);
@@ -74,7 +75,11 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
       // A service that is still being built has had no outage.
       const tone = services.some(({ downSince }) => downSince !== null) ? 'bad' : 'warn';
       const reason = kind === 'disabled' || kind === 'maintenance-mode' ? first : '';
-      return { tone, title: outage, detail: line(reason, services[0]?.problem?.[language] || counts) };
+      return {
+        tone,
+        title: firstOutage,
+        detail: line(...otherOutages, reason, services[0]?.problem?.[language] || counts),
+      };
     }
     case 'degraded': {
       const isServing = up.length > 0 && !issues.some((issue) => issue.kind === 'unanswered');
@@ -114,15 +119,15 @@ export const isUnfencedByDesign = ({ lab, health }: PublicView): boolean =>
   scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam, lab.passMark).passed;
 
 /** A service without its disk may still answer, so calling it down would contradict `curl`. */
-function outageText({ health: { down }, services }: PublicView, t: HealthMessages): string {
+function outageTexts({ health: { down }, services }: PublicView, t: HealthMessages): string[] {
   const diskless = down.filter((id) => services.some((service) => service.id === id && service.lacksStorage));
   const waiting = down.filter((id) => services.some((service) => service.id === id && service.awaitsLocks));
   const others = down.filter((id) => !diskless.includes(id) && !waiting.includes(id));
-  return line(
+  return [
     others.length > 0 ? t.outage(others) : '',
     diskless.length > 0 ? t.storageLost(diskless) : '',
     waiting.length > 0 ? t.awaitsLocks(waiting) : '',
-  );
+  ].filter(Boolean);
 }
 
 /** keepalived serves an address without Pacemaker, and then only its client can tell how things stand. */

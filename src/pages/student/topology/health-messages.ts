@@ -1,16 +1,13 @@
 import type { Issue, Violation } from '../../../analysis/health/state';
 import { plain } from '../../../text/korean';
 import type { Catalog } from '../../../text/translated';
+import { and, are, list, type Names } from './name-lists';
 
-type Names = readonly string[];
 type Clauses = Record<
   Issue['kind'] | 'fenced' | 'refencing' | 'dropped-out',
   (nodes: Names, subjects: Names) => string
 >;
 
-const and = (names: Names) =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-const are = (names: Names, one = 'is', many = 'are') => `${and(names)} ${names.length > 1 ? many : one}`;
 const onNodes = (nodes: Names) => (nodes.length > 0 ? ` on ${and(nodes)}` : '');
 
 const en = {
@@ -28,16 +25,16 @@ const en = {
     'ticket-twice': (tickets: Names) => `Two sites hold the ticket ${and(tickets)}.`,
     diverged: (volumes: Names, on: Names) => `DRBD ${and(volumes)} has diverged on ${and(on)}.`,
   } as Record<Violation['kind'], (what: Names, machines: Names) => string>,
-  noCluster: 'No cluster yet',
-  noVerdict: 'No verdict during an exam',
+  noCluster: 'There is no cluster yet',
+  noVerdict: 'No verdict is given during an exam',
   healthy: 'The cluster is healthy',
   checking: 'Checking the cluster…',
-  unknown: 'Everything is running; failover is unproven',
+  unknown: 'Everything is running, but failover is unproven',
   stalled: (machine: string) => `Commits wait on ${machine}`,
   serving: 'The cluster is serving',
   noFencingHere: 'Fencing is disabled, which a real cluster can’t afford.',
   fencingUnproven: 'fencing is unproven while its device restarts',
-  servingBut: (issue: string) => `Serving, but ${issue}`,
+  servingBut: (issue: string) => `The service is up, but ${issue}`,
   /** An issue as a title. Names keep their case. */
   alone: (issue: string) =>
     issue.replace(/^(the|an?|fencing|something) /, (word) => word.charAt(0).toUpperCase() + word.slice(1)),
@@ -94,82 +91,81 @@ const en = {
 
 export type HealthMessages = typeof en;
 
-const list = (names: Names) => names.join(', ');
 const at = (nodes: Names) => (nodes.length > 0 ? `${list(nodes)}에서 ` : '');
 
 const ko: HealthMessages = {
   twoQuorums: '양쪽 모두 쿼럼이 있습니다',
   fencingDecides: '어느 쪽이 남을지는 펜싱으로 가려야 합니다.',
-  serves: (node, address) => `${node}에서 ${address} 서비스 중`,
+  serves: (node, address) => `${node}에서 ${address} 주소로 서비스합니다`,
   running: '모두 실행 중입니다',
   splitBrain: '스플릿 브레인',
   danger: '데이터 손상 위험',
   violation: {
     'two-partitions': () => '두 파티션이 각자 클러스터로 동작합니다.',
-    'active-twice': (ids, on) => `${on.join(', ')}에서 ${ids.join(', ')} 동시 실행 중`,
-    'mounted-twice': (disks, on) => `${on.join(', ')}에서 ${disks.join(', ')}에 동시에 쓰는 중`,
+    'active-twice': (ids, on) => `${on.join(', ')}에서 ${ids.join(', ')} 리소스가 동시에 실행 중입니다.`,
+    'mounted-twice': (disks, on) => `${on.join(', ')}에서 ${disks.join(', ')}에 동시에 쓰고 있습니다.`,
     'ticket-twice': (tickets) => `두 사이트가 모두 ${tickets.join(', ')} 티켓을 가지고 있습니다.`,
     diverged: (volumes, on) => `${on.join(', ')}의 DRBD ${volumes.join(', ')} 데이터가 서로 다릅니다.`,
   },
   noCluster: '아직 클러스터가 없습니다',
   noVerdict: '시험 중에는 판정하지 않습니다',
-  healthy: '클러스터 정상',
-  checking: '클러스터 확인 중…',
-  unknown: '모두 실행 중, 페일오버는 미확인',
-  stalled: (machine) => `${machine}에서 커밋 대기`,
+  healthy: '클러스터가 정상입니다',
+  checking: '클러스터를 확인하고 있습니다…',
+  unknown: '모두 실행 중이지만 페일오버는 확인되지 않았습니다',
+  stalled: (machine) => `${machine}에서 커밋이 대기하고 있습니다`,
   serving: '클러스터가 서비스 중입니다',
   noFencingHere: '펜싱은 꺼져 있습니다. 실제 클러스터에서는 반드시 켜야 합니다.',
-  fencingUnproven: '펜스 장치 재시작 중, 펜싱 가능 여부 미확인',
+  fencingUnproven: '펜스 장치가 재시작 중이어서 펜싱할 수 있는지 알 수 없습니다',
   servingBut: (issue) => `서비스 중이지만 ${issue}`,
   alone: (issue) => issue,
   issue: {
-    'cluster-stopped': () => '클러스터가 정지되어 있습니다',
-    fencing: (nodes) => `${list(nodes)} 펜싱 중`,
-    unclean: (nodes) => `${list(nodes)} UNCLEAN: 펜싱되지 않았습니다`,
+    'cluster-stopped': () => '클러스터가 중지되어 있습니다',
+    fencing: (nodes) => plain`${list(nodes)} 노드를 펜싱하고 있습니다`,
+    unclean: (nodes) => plain`${list(nodes)} 노드가 펜싱되지 않아 UNCLEAN 상태입니다`,
     'no-quorum': () => '쿼럼이 없습니다',
-    silent: (nodes) => `${list(nodes)} 다운`,
-    failed: (_, ids) => `${list(ids)} 리소스 실패`,
-    'dropped-out': (nodes) => `${list(nodes)} 클러스터에서 이탈`,
-    refencing: (nodes) => `${list(nodes)} 펜싱 실패, 다시 시도 중`,
+    silent: (nodes) => plain`${list(nodes)} 노드가 다운되었습니다`,
+    failed: (_, ids) => `${list(ids)} 리소스가 실패했습니다`,
+    'dropped-out': (nodes) => plain`${list(nodes)} 노드가 클러스터에서 이탈했습니다`,
+    refencing: (nodes) => `${list(nodes)} 펜싱에 실패해 다시 시도하고 있습니다`,
     partitioned: () => '클러스터가 파티션으로 나뉘었습니다',
-    offline: (nodes) => `${list(nodes)} 오프라인`,
-    fenced: (nodes) => `${list(nodes)} 펜싱됨`,
+    offline: (nodes) => plain`${list(nodes)} 노드가 오프라인입니다`,
+    fenced: (nodes) => plain`${list(nodes)} 노드가 펜싱되었습니다`,
     'maintenance-mode': () => '클러스터가 유지보수 모드입니다',
-    maintenance: (nodes) => `${list(nodes)} 유지보수 모드`,
-    standby: (nodes) => `${list(nodes)} 스탠바이 상태`,
-    barred: (nodes, ids) => `${at(nodes)}${list(ids)} 실행 불가`,
-    unmanaged: (_, ids) => `${list(ids)} 관리되지 않음`,
-    disabled: (_, ids) => `${list(ids)} 비활성화됨`,
-    stopped: (nodes, ids) => `${at(nodes)}${list(ids)} 정지됨`,
-    unpromoted: (_, ids) => `${list(ids)} 승격되지 않음`,
-    failure: (nodes, ids) => `${at(nodes)}${list(ids)} 실패 기록 있음`,
-    banned: (nodes, ids) => `${at(nodes)}${list(ids)} 실행 금지됨`,
-    unanswered: (_, addresses) => `${list(addresses)} 응답 없음`,
-    'not-replicating': (_, volumes) => `DRBD ${list(volumes)} 동기화되지 않음`,
-    'no-qdevice': (nodes) => `${at(nodes)}쿼럼 장치 연결 끊김`,
-    'link-down': (_, links) => `Corosync 링크 ${list(links)} 끊김`,
-    'path-down': (nodes) => `${at(nodes)}iSCSI 세션 끊김`,
-    hung: (nodes) => `${at(nodes)}클러스터 데몬 멈춤`,
-    unhealthy: (nodes) => `${list(nodes)} 상태(health) 나쁨`,
-    'address-conflict': (nodes, addresses) => `${list(nodes)}에서 ${list(addresses)} 주소 충돌`,
-    'error-page': (_, addresses) => `${list(addresses)}에서 HTTP 오류 응답`,
-    'initiator-shared': (nodes) => `${list(nodes)} iSCSI 이니시에이터 이름 중복`,
-    'no-takeover': (nodes, ids) => plain`${list(nodes)} 노드로 ${list(ids)} 페일오버 불가`,
+    maintenance: (nodes) => plain`${list(nodes)} 노드가 유지보수 모드입니다`,
+    standby: (nodes) => plain`${list(nodes)} 노드가 스탠바이 상태입니다`,
+    barred: (nodes, ids) => `${at(nodes)}${list(ids)} 리소스를 실행할 수 없습니다`,
+    unmanaged: (_, ids) => `${list(ids)} 리소스가 관리되지 않고 있습니다`,
+    disabled: (_, ids) => `${list(ids)} 리소스가 비활성화되어 있습니다`,
+    stopped: (nodes, ids) => `${at(nodes)}${list(ids)} 리소스가 중지되어 있습니다`,
+    unpromoted: (_, ids) => `${list(ids)} 리소스가 승격되지 않았습니다`,
+    failure: (nodes, ids) => `${at(nodes)}${list(ids)} 리소스가 실패한 적이 있습니다`,
+    banned: (nodes, ids) => `${at(nodes)}${list(ids)} 실행이 금지되어 있습니다`,
+    unanswered: (_, addresses) => `${list(addresses)} 주소가 응답하지 않습니다`,
+    'not-replicating': (_, volumes) => `DRBD ${list(volumes)} 볼륨이 동기화되지 않았습니다`,
+    'no-qdevice': (nodes) => `${at(nodes)}쿼럼 장치 연결이 끊겼습니다`,
+    'link-down': (_, links) => `Corosync ${list(links)}번 링크가 끊겼습니다`,
+    'path-down': (nodes) => `${at(nodes)}iSCSI 세션이 끊겼습니다`,
+    hung: (nodes) => `${at(nodes)}클러스터 데몬이 멈췄습니다`,
+    unhealthy: (nodes) => `${list(nodes)}의 상태(health)가 나쁩니다`,
+    'address-conflict': (nodes, addresses) => `${list(nodes)}에서 ${list(addresses)} 주소가 충돌합니다`,
+    'error-page': (_, addresses) => `${list(addresses)} 주소가 HTTP 오류로 응답합니다`,
+    'initiator-shared': (nodes) => `${list(nodes)}의 iSCSI 이니시에이터 이름이 중복됩니다`,
+    'no-takeover': (nodes, ids) => plain`${list(nodes)} 노드가 ${list(ids)} 리소스를 넘겨받을 수 없습니다`,
     'fencing-off': () => '펜싱이 꺼져 있습니다',
-    unfenceable: (nodes) => `${list(nodes)} 펜싱 불가`,
-    'fence-path': (nodes) => `${list(nodes)} 펜싱 경로 일부 고장`,
-    'fencing-failure': (nodes) => `${list(nodes)} 펜싱 실패 기록 있음`,
+    unfenceable: (nodes) => plain`${list(nodes)} 노드를 펜싱할 수 없습니다`,
+    'fence-path': (nodes) => `${list(nodes)}의 펜싱 경로 일부가 고장 났습니다`,
+    'fencing-failure': (nodes) => `${list(nodes)} 펜싱에 실패한 기록이 있습니다`,
     withheld: () => '문제가 있습니다',
   },
   notes: {
     withheld: '무엇이 문제인지 직접 찾아보십시오.',
   },
-  failedOver: (resource, node) => `${resource} 페일오버 → ${node}`,
-  holder: (site, ticket) => `${site} 사이트가 ${ticket} 티켓 보유`,
-  outage: (services) => `${list(services)} 서비스 중단`,
-  storageLost: (services) => `${list(services)} 디스크 장애`,
-  awaitsLocks: (services) => `${list(services)} DLM 잠금 대기`,
-  dataLost: '데이터 유실',
+  failedOver: (resource, node) => plain`${resource} 리소스가 ${node} 노드로 페일오버되었습니다`,
+  holder: (site, ticket) => `${site} 사이트가 ${ticket} 티켓을 가지고 있습니다`,
+  outage: (services) => `${list(services)} 서비스가 중단되었습니다`,
+  storageLost: (services) => `${list(services)} 서비스가 디스크를 쓸 수 없습니다`,
+  awaitsLocks: (services) => `${list(services)} 서비스가 DLM 잠금을 기다립니다`,
+  dataLost: '데이터가 유실되었습니다',
   online: (count, of) => `노드 ${count}/${of} 온라인`,
 };
 

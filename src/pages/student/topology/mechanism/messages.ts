@@ -90,11 +90,13 @@ const en = {
   noMoreAttempts: (limit: number) => `The cluster gave up: the failures have reached stonith-max-attempts=${limit}.`,
   believedRunning: 'believed running',
   unnoticed: (id: string, node: string, isMonitored: boolean) =>
-    `${id} has failed on ${node}, but the cluster believes it is running${isMonitored ? ' until the next monitor' : ': no monitor is checking it'}.`,
+    isMonitored
+      ? `${id} has failed on ${node}, which the next monitor will notice.`
+      : `${id} has failed on ${node}, and no monitor is checking it.`,
   race: (one: string, other: string, delayed?: string) =>
     `Fence race: ${one} and ${other} try to fence each other. ${delayed ? `${delayed} must wait out a delay first.` : 'The faster one survives.'}`,
   raceWon: (winner: string, loser: string) => `${winner} won the fence race: it cut ${loser}’s power first.`,
-  next: (step: string, node: string) => `Up next: ${step} on ${node}.`,
+  next: (step: string, node: string) => `Next, the cluster will ${step} on ${node}.`,
   blocked: (id: string, node: string) => `${id} is blocked on ${node}, and waits for an administrator.`,
   noQuorum: (nodes: string, votes: number, needed: number, waits: boolean) =>
     `The partition of ${nodes} has ${votes} of the ${needed} votes needed${waits ? ', and waits for quorum' : ''}.`,
@@ -151,13 +153,13 @@ const ko: MechanismMessages = {
     kdump: () => '크래시 덤프',
     restart: (unit) => `${unit} 재시작 대기`,
     start: (id) => `${id} 시작 중`,
-    stop: (id) => `${id} 정지 중`,
+    stop: (id) => `${id} 중지 중`,
     promote: (id) => `${id} 승격 중`,
     demote: (id) => `${id} 강등 중`,
   },
   step: {
     start: (id) => `${id} 시작`,
-    stop: (id) => `${id} 정지`,
+    stop: (id) => `${id} 중지`,
     promote: (id) => `${id} 승격`,
     demote: (id) => `${id} 강등`,
   },
@@ -191,7 +193,7 @@ const ko: MechanismMessages = {
     dampen: (_, name) => `${name} 속성이 바뀌었습니다. 클러스터는 반영 지연(dampen)이 끝나야 대응합니다.`,
     action: (nodes, action) => `${nodes}에서 ${action} 작업의 결과를 기다립니다.`,
     start: (nodes, id) => `${nodes}에서 ${id} 리소스가 시작되기를 기다립니다.`,
-    stop: (nodes, id) => `${nodes}에서 ${id} 리소스가 정지되기를 기다립니다.`,
+    stop: (nodes, id) => `${nodes}에서 ${id} 리소스가 중지되기를 기다립니다.`,
     promote: (nodes, id) => `${nodes}에서 ${id} 리소스가 승격되기를 기다립니다.`,
     demote: (nodes, id) => `${nodes}에서 ${id} 리소스가 강등되기를 기다립니다.`,
   },
@@ -206,11 +208,13 @@ const ko: MechanismMessages = {
   noMoreAttempts: (limit) => `실패 횟수가 한도(stonith-max-attempts=${limit})에 이르러 재시도를 멈췄습니다.`,
   believedRunning: '실행 중으로 인식',
   unnoticed: (id, node, isMonitored) =>
-    `${node}의 ${id} 리소스에 장애가 났지만, ${isMonitored ? '다음 모니터까지' : '모니터가 돌지 않아'} 클러스터는 실행 중이라고 믿습니다.`,
+    isMonitored
+      ? `${node}의 ${id} 리소스에 난 장애는 다음 모니터 때 발견됩니다.`
+      : `${node}의 ${id} 리소스에 장애가 났지만 감시하는 모니터가 없습니다.`,
   race: (one, other, delayed) =>
     plain`펜스 레이스: ${one}, ${other} 노드가 서로를 펜싱하려 합니다. ${delayed ? `${delayed} 노드는 지연 시간을 기다려야 합니다.` : '빠른 쪽이 살아남습니다.'}`,
   raceWon: (winner, loser) => plain`${winner} 노드가 ${loser}의 전원을 먼저 끊어 펜스 레이스에서 이겼습니다.`,
-  next: (step, node) => `다음 작업: ${node}에서 ${step}`,
+  next: (step, node) => `이어서 ${node}에서 ${step} 작업을 합니다.`,
   blocked: (id, node) => `${id} 리소스가 ${node}에서 차단되어 관리자의 조치를 기다립니다.`,
   noQuorum: (nodes, votes, needed, waits) =>
     `${nodes} 파티션은 필요한 ${needed}표 중 ${votes}표뿐${waits ? '이어서 쿼럼을 기다립니다' : '입니다'}.`,

@@ -21,7 +21,7 @@ export interface Line {
 type ToldWait = Extract<WaitKind, keyof MechanismMessages['wait']>;
 
 /** Machines that wait for the same thing share a sentence. */
-function waitTexts({ mechanism }: PublicView, t: MechanismMessages, kinds: readonly ToldWait[]): string[] {
+export function waitTexts({ mechanism }: PublicView, t: MechanismMessages, kinds: readonly ToldWait[]): string[] {
   return kinds.flatMap((kind) => {
     const waits = mechanism.waits.filter((wait) => wait.kind === kind);
     return [...new Set(waits.map(({ subject }) => subject))].map((subject) => {
@@ -31,7 +31,7 @@ function waitTexts({ mechanism }: PublicView, t: MechanismMessages, kinds: reado
   });
 }
 
-function unnoticedTexts({ mechanism: { unnoticed, waits } }: PublicView, t: MechanismMessages): string[] {
+export function unnoticedTexts({ mechanism: { unnoticed, waits } }: PublicView, t: MechanismMessages): string[] {
   return unnoticed.flatMap(({ kind, machine, resource }) => {
     const isMonitored = waits.some((wait) => wait.machine === machine && wait.subject?.split(' ')[0] === resource);
     return kind === 'failure' ? t.unnoticed(resource, machine, isMonitored) : [];

@@ -1,8 +1,7 @@
-import { createPortal } from 'react-dom';
 import { useShallow } from 'zustand/react/shallow';
 import { useMessages } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
-import { useStageSlot } from '../../dock/stage-slot';
+import type { StageLevel } from '../stage-level';
 import { subjectMessages } from './messages';
 import { subjectsOf } from './offered';
 import { chooseStage, type Stage } from './use-stage';
@@ -10,22 +9,24 @@ import './stage-bar.css';
 
 interface Props {
   readonly stage: Stage;
-  readonly isWide: boolean;
+  readonly level: StageLevel;
   /** Nothing has been built on the machines. */
   readonly isBare: boolean;
 }
 
 /** Chooses the subject, and whether it is shown now or after a reboot. */
-export function StageBar({ stage, isWide, isBare }: Props) {
+export function StageBar({ stage, level, isBare }: Props) {
   const t = useMessages(subjectMessages);
-  const { slot } = useStageSlot();
   const host = useSession(({ view }) => Object.values(view.machines).find(({ kind }) => kind === 'hypervisor')?.name);
   const machine = (stage.subject === 'hypervisor' && host) || null;
-  const subjects = useSession(useShallow(({ view, history }) => subjectsOf(view, history, stage.subject)));
+  const subjects = useSession(useShallow(({ view, history }) => subjectsOf(view, history, stage.subject, level)));
   const hasWork = useSession(({ view }) => view.hasWork);
   // Untouched machines have nothing to lose in a reboot.
-  if (subjects.length === 1 && (!stage.canReboot || (isBare && !hasWork && !stage.reboot))) return null;
-  const bar = (
+  const isUntouched = subjects.length === 1 && isBare && !hasWork;
+  const hasReboot = stage.reboot !== undefined || (stage.canReboot && level === 'details' && !isUntouched);
+  if (subjects.length === 1 && !hasReboot) return null;
+
+  return (
     <div className="stage-bar">
       <fieldset aria-label={t.subject} hidden={subjects.length === 1}>
         {subjects.map((subject) => (
@@ -40,7 +41,7 @@ export function StageBar({ stage, isWide, isBare }: Props) {
           </button>
         ))}
       </fieldset>
-      {stage.canReboot && (
+      {hasReboot && (
         <button
           type="button"
           role="switch"
@@ -54,5 +55,4 @@ export function StageBar({ stage, isWide, isBare }: Props) {
       )}
     </div>
   );
-  return slot && isWide ? createPortal(bar, slot) : bar;
 }

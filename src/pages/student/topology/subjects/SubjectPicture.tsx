@@ -11,8 +11,11 @@ import type { Plan } from '../../outline/tally';
 import type { TopologyActions } from '../actions';
 import { classes } from '../drawing';
 import { Narration } from '../mechanism/Narration';
+import type { StageLevel } from '../stage-level';
 import { Topology } from '../Topology';
+import { DiagramOutline } from './DiagramOutline';
 import { FailedResources } from './FailedResources';
+import { majorRows } from './fold';
 import { Marks } from './Marks';
 import { subjectMessages } from './messages';
 import { Row } from './Row';
@@ -30,6 +33,7 @@ const WIDTH_MIN = { title: 176, column: 100 } as const;
 
 interface PictureProps {
   readonly subject: StageSubject;
+  readonly level: StageLevel;
   readonly view: PublicView;
   /** The sentences that the panel shows elsewhere. */
   readonly said?: readonly string[];
@@ -47,6 +51,7 @@ export default function SubjectPicture({
   ...props
 }: PictureProps & { diagram: Diagram | undefined; plan?: Plan }) {
   const [frame, { height }] = useSize<HTMLDivElement>();
+  const hasDetails = props.level === 'details';
   const { toggleCable, powerMenu } = props.actions ?? {};
   // A subject offers only what it lights up.
   const roomActions = useMemo(
@@ -63,12 +68,16 @@ export default function SubjectPicture({
             ) : (
               <>
                 <Topology {...props} actions={roomActions} plan={plan} headline={false} isOptional />
-                <DiagramTable {...props} diagram={diagram} height={height} />
+                {hasDetails ? (
+                  <DiagramTable {...props} diagram={diagram} height={height} />
+                ) : (
+                  <DiagramOutline subject={props.subject} diagram={diagram} actions={props.actions} />
+                )}
               </>
             )}
           </div>
-          <FailedResources view={props.view} actions={props.actions} />
-          {props.actions && (
+          {hasDetails && <FailedResources view={props.view} actions={props.actions} />}
+          {hasDetails && props.actions && (
             <Narration view={props.view} said={[...problemsOf(diagram), ...(props.said ?? [])]} isUnderHeadline />
           )}
         </>
@@ -90,7 +99,7 @@ function DiagramTable({
   const [box, size] = useSize<HTMLDivElement>();
   const tabIndex = useScrollStop(box);
   const [isUnfolded, setUnfolded] = useState(false);
-  const major = useMemo(() => diagram.rows.filter((row) => !row.isMinor || hasTrouble(row)), [diagram]);
+  const major = useMemo(() => majorRows(diagram.rows), [diagram]);
   const isStacked = size.width < Math.max(STACKED_BELOW, WIDTH_MIN.title + columns.length * WIDTH_MIN.column);
   const rowHeight = isStacked ? 2 * ROW_HEIGHT : ROW_HEIGHT;
   const foldable = (diagram.rows.length + 1) * rowHeight > height ? diagram.rows.length - major.length : 0;

@@ -1,6 +1,7 @@
 import type { PublicView } from '../../../../engine/view';
 import type { StageSubject } from '../../../../lab/format/schema';
 import type { HistoryEntry } from '../../../../world/history';
+import type { StageLevel } from '../stage-level';
 
 const SUBJECTS = ['cluster', 'fencing', 'storage', 'hypervisor'] as const;
 
@@ -12,9 +13,17 @@ const TOOLS = {
   hypervisor: /\b(virsh|virt-\w+|qemu-img|nmcli|nmtui)\b/,
 };
 
-/** The subjects in which there is something to see: those of the lab, and those that the student has worked on. */
-export function subjectsOf(view: PublicView, history: readonly HistoryEntry[], shown: StageSubject): StageSubject[] {
+/** The subjects in which there is something to see: those of the lab, and in detail those that the student has worked on. */
+export function subjectsOf(
+  view: PublicView,
+  history: readonly HistoryEntry[],
+  shown: StageSubject,
+  level: StageLevel,
+): StageSubject[] {
   const labSubject = view.labs.find(({ id }) => id === view.labId)?.subject;
+  const basic = SUBJECTS.filter((subject) => ['cluster', shown, labSubject].includes(subject));
+  if (level === 'overview') return basic;
+
   const hasStorage =
     view.disks.length > 0 ||
     Object.values(view.machines).some(({ roles }) => roles?.some((role) => role === 'target' || role === 'initiator'));
@@ -25,8 +34,7 @@ export function subjectsOf(view: PublicView, history: readonly HistoryEntry[], s
   return SUBJECTS.filter(
     (subject) =>
       subject === 'cluster' ||
-      subject === shown ||
-      subject === labSubject ||
+      basic.includes(subject) ||
       isPresent[subject] ||
       history.some((entry) => entry.kind === 'command.typed' && TOOLS[subject].test(entry.facts.line)),
   );

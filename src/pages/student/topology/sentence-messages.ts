@@ -1,0 +1,88 @@
+import type { Violation } from '../../../analysis/health/state';
+import { plain } from '../../../text/korean';
+import type { Catalog } from '../../../text/translated';
+import type { Harm } from '../../../views/account/account-view';
+import type { ShotView } from '../../../views/mechanism-view';
+import { and, are, list, type Names } from './name-lists';
+
+type Dangers = Record<Violation['kind'], (what: Names, machines: Names) => string>;
+type Harms = Record<Harm['kind'], (subject: string) => string>;
+
+const en = {
+  danger: {
+    'two-partitions': () => 'The cluster has split, and each side acts alone',
+    'active-twice': (ids, on) => `${and(on)} run ${ids.length > 2 ? 'the same services' : and(ids)} at the same time`,
+    'mounted-twice': (_, on) => `${and(on)} write to the same data, unaware of each other`,
+    'ticket-twice': (tickets) => `Two sites hold the ticket ${and(tickets)}`,
+    diverged: (_, on) => `The copies on ${and(on)} have diverged`,
+  } satisfies Dangers as Dangers,
+  harm: {
+    'lost-writes': (service) => `${service} has lost confirmed writes`,
+    stranded: (machine) => `Commits on ${machine} never reached the new primary`,
+    diverged: (volume) => `The copies of ${volume} have diverged`,
+    'mounted-twice': () => 'Two nodes wrote to one disk, so check the data',
+    'active-twice': (id) => `${id} ran on two nodes at once, so check the data`,
+    'ticket-twice': (ticket) => `Two sites held ${ticket} at once, so check the data`,
+  } satisfies Harms as Harms,
+  shot: {
+    astray: ({ by, target, hit }: ShotView) => `${by} meant to fence ${target}, but hit ${hit}`,
+    missed: ({ target }: ShotView) => `${target} was reported as fenced, but kept running`,
+    firing: ({ by, target }: ShotView) => `${by} is fencing ${target}`,
+    delayed: ({ by, target }: ShotView) => `${by} will fence ${target} after a delay`,
+    watchdog: ({ by, target }: ShotView) => `${by} is waiting for ${target}’s watchdog`,
+  },
+  race: (nodes: Names) => `${and(nodes)} are trying to fence each other`,
+  unnoticed: (nodes: Names) => `${are(nodes)} down, and the cluster hasn’t noticed yet`,
+  lostContact: 'The nodes have lost contact, and are waiting for an answer',
+  regrouping: 'The nodes are finding out who is there',
+  watchdog: (node: string) => `The watchdog is about to reset ${node}`,
+  formed: (nodes: number) =>
+    nodes === 1 ? 'The cluster is running on one node' : `${nodes} nodes have formed a cluster`,
+  needsFenceDevice: 'Without a fence device, nothing more can start',
+  allStopped: 'stop-all-resources keeps every resource stopped',
+  tookOver: (nodes: Names, time: string) => `${and(nodes)} took over after ${time}`,
+  fencedAndTookOver: (fenced: Names, nodes: Names, time: string) =>
+    `${are(fenced, 'was', 'were')} fenced, and ${and(nodes)} took over after ${time}`,
+  cameBack: (time: string) => `The service came back after ${time}`,
+};
+
+export type SentenceMessages = typeof en;
+
+const ko: SentenceMessages = {
+  danger: {
+    'two-partitions': () => '클러스터가 갈라져 양쪽이 따로 동작합니다',
+    'active-twice': (ids, on) => `${list(on)}에서 ${ids.length > 2 ? '같은' : list(ids)} 서비스가 동시에 실행 중입니다`,
+    'mounted-twice': (_, on) => plain`${list(on)} 노드가 서로 모른 채 같은 데이터에 쓰고 있습니다`,
+    'ticket-twice': (tickets) => `두 사이트가 모두 ${list(tickets)} 티켓을 가지고 있습니다`,
+    diverged: (_, on) => `${list(on)}의 복제본이 서로 달라졌습니다`,
+  },
+  harm: {
+    'lost-writes': (service) => `${service} 서비스가 확정된 쓰기를 잃었습니다`,
+    stranded: (machine) => `${machine}의 커밋이 새 프라이머리에 전달되지 않았습니다`,
+    diverged: (volume) => `${volume} 복제본이 서로 달라졌습니다`,
+    'mounted-twice': () => '두 노드가 한 디스크에 썼으므로 데이터를 확인해야 합니다',
+    'active-twice': (id) => `${id} 리소스가 중복 실행되었으므로 데이터를 확인해야 합니다`,
+    'ticket-twice': (ticket) => `두 사이트가 ${ticket} 티켓을 함께 가졌으므로 데이터를 확인해야 합니다`,
+  },
+  shot: {
+    astray: ({ by, target, hit }) => plain`${by} 노드가 ${target} 대신 ${hit} 머신을 펜싱했습니다`,
+    missed: ({ target }) => plain`펜싱되었다던 ${target} 노드가 계속 동작했습니다`,
+    firing: ({ by, target }) => plain`${by} 노드가 ${target} 노드를 펜싱하고 있습니다`,
+    delayed: ({ by, target }) => plain`지연 시간이 지나면 ${by} 노드가 ${target} 노드를 펜싱합니다`,
+    watchdog: ({ by, target }) => plain`${by} 노드가 ${target}의 워치독을 기다립니다`,
+  },
+  race: (nodes) => plain`${list(nodes)} 노드가 서로를 펜싱하려 합니다`,
+  unnoticed: (nodes) => plain`${list(nodes)} 노드가 멈췄지만 클러스터는 아직 모릅니다`,
+  lostContact: '노드들이 연락이 끊겨 응답을 기다립니다',
+  regrouping: '어느 노드가 살아 있는지 서로 확인하고 있습니다',
+  watchdog: (node) => plain`워치독이 곧 ${node} 노드를 리셋합니다`,
+  formed: (nodes) => `노드 ${nodes}대가 클러스터를 이루었습니다`,
+  needsFenceDevice: '펜스 장치가 없어 리소스를 새로 시작할 수 없습니다',
+  allStopped: 'stop-all-resources 설정으로 모든 리소스가 중지되어 있습니다',
+  tookOver: (nodes, time) => plain`${list(nodes)} 노드가 ${time} 만에 서비스를 넘겨받았습니다`,
+  fencedAndTookOver: (fenced, nodes, time) =>
+    plain`${list(fenced)} 노드가 펜싱되고 ${list(nodes)} 노드가 ${time} 만에 넘겨받았습니다`,
+  cameBack: (time) => `서비스가 ${time} 만에 복구되었습니다`,
+};
+
+export const sentenceMessages: Catalog<SentenceMessages> = { en, ko };

@@ -1,0 +1,154 @@
+/** Chooses the one sentence that the overview says about the cluster. */
+import type { Issue } from '../../../analysis/health/state';
+import type { PublicView } from '../../../engine/view';
+import { entryOf } from '../../../kernel/records';
+import type { Language } from '../../../text/translated';
+import { type Account, downtimeAt, leavesHarm } from '../../../views/account/account-view';
+import type { WaitKind } from '../../../views/mechanism-view';
+import { preciseDuration } from '../../shared/time-text';
+import { FIRST_LAB } from '../first-lab';
+import { accountMessages } from '../timeline/account-messages';
+import { recentAccount } from '../timeline/account-text';
+import { plainId } from './chips';
+import { type HeadlineText, headlineOf } from './headline-text';
+import { healthMessages } from './health-messages';
+import { mechanismMessages } from './mechanism/messages';
+import { unnoticedTexts, waitTexts } from './mechanism/narrate';
+import { phaseOf } from './mechanism/shot-phase';
+import { type SentenceMessages, sentenceMessages } from './sentence-messages';
+
+type Sentence = Pick<HeadlineText, 'tone' | 'title'>;
+
+/** What any cluster has while one of its nodes is away. */
+const SIGNS_OF_ABSENCE: readonly Issue['kind'][] = ['offline', 'partitioned', 'not-replicating', 'link-down'];
+
+/** Danger to data comes first, then what the cluster is waiting for, then how a fault ended, and last its health. */
+export function sentenceOf(view: PublicView, language: Language): Sentence {
+  const t = sentenceMessages[language];
+  const { tone, title } = headlineOf(view, language);
+  if (view.health.state === 'withheld') return { tone, title };
+  if (tone === 'danger') return { tone, title: dangerText(view, t) ?? title };
+
+  const harm = harmText(view, t) ?? misfireText(view, t);
+  if (harm) return { tone: 'bad', title: harm };
+
+  const wait = membershipText(view, t) ?? fencingText(view, t) ?? recoveryText(view, language) ?? holdText(view, t);
+  if (wait) return { tone: 'warn', title: withoutStop(wait) };
+  if (tone === 'bad') return { tone, title };
+
+  const news = outcomeText(view, language) ?? progressText(view, language);
+  return news ? { tone: tone === 'good' ? tone : 'plain', title: withoutStop(news) } : { tone, title };
+}
+
+/** The sentence is set as a heading. */
+const withoutStop = (text: string) => text.replace(/\.$/, '');
+
+function dangerText({ health: { violations }, clients }: PublicView, t: SentenceMessages): string | undefined {
+  const [worst] = violations;
+  if (worst) {
+    const subjects = violations.flatMap(({ kind, what }) => (kind === worst.kind ? what : []));
+    return t.danger[worst.kind](subjects, worst.machines);
+  }
+
+  const shared = clients.find(({ holders }) => holders.length > 1);
+  return shared && t.danger['active-twice']([shared.address], shared.holders);
+}
+
+function harmText(view: PublicView, t: SentenceMessages): string | undefined {
+  const account = recentAccount(view);
+  const [worst] = account?.outages && leavesHarm(account) ? account.harms : [];
+  return worst && t.harm[worst.kind](worst.subject);
+}
+
+function misfireText(view: PublicView, t: SentenceMessages): string | undefined {
+  return view.mechanism.shots.flatMap((shot) => {
+    const phase = phaseOf(view, shot);
+    return phase === 'astray' || phase === 'missed' ? t.shot[phase](shot) : [];
+  })[0];
+}
+
+const waitFor = ({ mechanism }: PublicView, kind: WaitKind) => mechanism.waits.find((wait) => wait.kind === kind);
+
+function membershipText(view: PublicView, t: SentenceMessages): string | undefined {
+  if (!waitFor(view, 'token')) return waitFor(view, 'consensus') && t.regrouping;
+
+  const down = view.health.issues
+    .flatMap(({ kind, node }) => (kind === 'silent' && node) || [])
+    .filter((node) => entryOf(view.machines, node)?.power !== 'running');
+  return down.length > 0 ? t.unnoticed(down) : t.lostContact;
+}
+
+function fencingText(view: PublicView, t: SentenceMessages): string | undefined {
+  // That it has failed says more than each new attempt.
+  if (view.account?.phases.some(({ name, to }) => name === 'unfenced' && to === null)) return undefined;
+
+  const shots = view.mechanism.shots.filter((each) => each.state === 'pending' && phaseOf(view, each) !== 'abandoned');
+  const [shot] = shots;
+  const starved = waitFor(view, 'watchdog');
+  if (!shot) return starved && t.watchdog(starved.machine);
+
+  const hasRival = shots.slice(1).some(({ by, target }) => by === shot.target && target === shot.by);
+  if (hasRival) return t.race([shot.by, shot.target].sort());
+
+  const phase = phaseOf(view, shot);
+  return t.shot[phase === 'delayed' || phase === 'watchdog' ? phase : 'firing'](shot);
+}
+
+/** What stands between a client and its service. While all are served, the cluster's actions are routine. */
+function recoveryText(view: PublicView, language: Language): string | undefined {
+  const t = mechanismMessages[language];
+  const { down, issues } = view.health;
+  if (issues.some(({ kind }) => kind === 'unclean' || kind === 'fencing')) return undefined;
+
+  const actions = waitTexts(view, t, ['qdevice', 'demote', 'stop', 'promote', 'start']);
+  return unnoticedTexts(view, t)[0] ?? (down.length > 0 ? actions[0] : undefined);
+}
+
+function holdText({ hold, resources, health }: PublicView, t: SentenceMessages): string | undefined {
+  if (Object.keys(resources).length === 0 || health.issues.some(({ kind }) => kind === 'no-quorum')) return undefined;
+  if (hold === 'stop-all') return t.allStopped;
+  return hold === 'no-fencing' ? t.needsFenceDevice : undefined;
+}
+
+/** Whether something is wrong that the loss of a node doesn't account for. */
+function hasOtherIssues({ health: { issues } }: PublicView, { departed }: Account): boolean {
+  const away = departed.filter((name) => issues.some(({ kind, node }) => kind === 'offline' && node === name));
+  const isExpected = ({ kind, node }: Issue) =>
+    node ? away.includes(node) : away.length > 0 && SIGNS_OF_ABSENCE.includes(kind);
+  return issues.some((issue) => issue.kind !== 'fencing-off' && !isExpected(issue));
+}
+
+/** How long clients waited in a fault that is over, and who serves them now. */
+function outcomeText(view: PublicView, language: Language): string | undefined {
+  const t = sentenceMessages[language];
+  const account = recentAccount(view);
+  if (!account?.outages?.length || account.to === null || account.outcome === 'harmed') return undefined;
+  if (view.health.up.length === 0 || view.health.down.length > 0 || hasOtherIssues(view, account)) return undefined;
+
+  const time = preciseDuration(downtimeAt(account, view.clock.now)?.ms ?? 0, language).replaceAll(' ', '\u00a0');
+  if (account.outages.length > 1) return accountMessages[language].waited(time, account.outages.length);
+
+  const standing = account.failovers.filter(({ service, to }) =>
+    Object.values(view.resources).some(({ id, places }) => plainId(id) === service && places[0]?.machine === to),
+  );
+  const successors = [...new Set(standing.map(({ to }) => to))];
+  if (successors.length === 0) return t.cameBack(time);
+
+  const fenced = account.fencings.flatMap(({ state, target }) => (state === 'done' ? target : []));
+  return fenced.length > 0 ? t.fencedAndTookOver(fenced, successors, time) : t.tookOver(successors, time);
+}
+
+/** Fencing is no concern while there is nothing to protect, nor in the lab that comes before it is taught. */
+function progressText(view: PublicView, language: Language): string | undefined {
+  const { health, sites, resources, machines, clients, labId } = view;
+  const lacksOnlyFencing = health.issues.every(({ kind }) => kind === 'unfenceable' || kind === 'fencing-off');
+  if (!lacksOnlyFencing || sites.length !== 1) return undefined;
+
+  const members = Object.values(machines).filter(({ state }) => state === 'member');
+  if (Object.keys(resources).length === 0 && members.length > 0)
+    return sentenceMessages[language].formed(members.length);
+
+  const [client] = clients;
+  if (labId !== FIRST_LAB || !client?.servedBy || health.down.length > 0) return undefined;
+  return healthMessages[language].serves(client.servedBy, client.address);
+}
