@@ -20,7 +20,7 @@ async function openCluster(browser: Browser, url: string, hasCustomers: boolean)
   if (hasCustomers) await start.click();
   await page.waitForTimeout(WARM_UP_MS);
 
-  const disk = page.getByRole('region', { name: 'Orders' }).locator('[data-row="disk"]').first();
+  const disk = page.getByRole('region', { name: 'Orders' }).locator('[data-order]').first();
   await disk.waitFor({ state: hasCustomers ? 'visible' : 'detached' });
   return page;
 }

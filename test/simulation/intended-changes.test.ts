@@ -35,14 +35,14 @@ test.each([
   [['pcs cluster stop node1']],
 ])('what the administrator asks for is a planned stop: %j', async (lines) => {
   const { accounts, clients } = await after('pair', ...lines);
-  expect([accounts, clients[0]?.note]).toEqual([[], expect.stringMatching(/^planned stop/)]);
+  expect([accounts, clients[0]?.note]).toEqual([[], expect.stringMatching(/^The planned stop/)]);
 });
 
 test('a new server that fails later has an outage', async () => {
   const { accounts, clients } = await after('pair', ONLY_ADDRESS, CREATE, 'killall -9 httpd');
 
   expect(accounts).toMatchObject([{ fault: { facts: { line: 'killall -9 httpd' } }, outcome: 'recovered' }]);
-  expect(clients[0]?.note).toMatch(/^last outage/);
+  expect(clients[0]?.note).toMatch(/^The last outage/);
 });
 
 test('the headline warns of a DRBD split brain until it is repaired, and the account keeps it', async () => {

@@ -6,7 +6,7 @@ import { Projector } from '../../src/engine/feeds/projector';
 import { EMPTY_VIEW, type PublicView } from '../../src/engine/view';
 import type { Fault } from '../../src/faults/fault';
 import { everydayIf } from '../../src/kernel/test-runs';
-import { sectionsOf } from '../../src/pages/student/topology/layout/equipment';
+import { sectionsOf } from '../../src/pages/student/topology/scene/equipment';
 import { mechanismOf } from '../../src/views/mechanism';
 import { resourcesOf } from '../../src/views/resources';
 import type { Machine } from '../../src/world/machine';

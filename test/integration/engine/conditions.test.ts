@@ -47,7 +47,7 @@ test.each([
 });
 
 test.each([
-  ['on', 124, 'commits would wait', /^Commits on node1 wait/],
+  ['on', 124, 'Commits would have to wait.', /^Commits on node1 wait/],
   ['local', 0, '', /^The standby on node2 is not streaming/],
 ])(
   'without its standby and with synchronous_commit=%s, the client agrees with psql',
@@ -59,7 +59,7 @@ iptables -I INPUT -p tcp --dport 5432 -s node2.example.com -j DROP
 timeout 3 su - postgres -c "psql -c 'create table t(a int)'"; test $? = ${status}`,
     );
     expect(view.clients.map((client) => clientText(client, view, 'en'))).toMatchObject([
-      { status: 'connects to node1', note },
+      { status: 'node1 accepts connections.', note },
     ]);
     expect(headlineOf(view, 'en').title === 'Commits wait on node1').toBe(status !== 0);
     expect(text).toMatch(told);
@@ -79,7 +79,7 @@ test('a partition that ignores quorum does not wait for it, and one of the two h
     'The partition of node1 has 1 of the 2 votes needed.',
   ]);
   expect(view.clients.map((client) => clientText(client, view, 'en'))).toMatchObject([
-    { mark: 'warning', status: expect.stringMatching(/^node[23] answers$/), note: '2 nodes have this address' },
+    { mark: 'warning', status: expect.stringMatching(/^node[23] answers\.$/), note: '2 nodes have this address.' },
   ]);
 });
 

@@ -14,9 +14,10 @@ import { chipsOn } from '../../../src/pages/student/topology/chips';
 import { cutsOn } from '../../../src/pages/student/topology/cuts';
 import { controllerOfShot } from '../../../src/pages/student/topology/fence-controllers';
 import { unitOf } from '../../../src/pages/student/topology/layout/layout';
+import { sceneOf } from '../../../src/pages/student/topology/scene/scene';
 import type { World } from '../../../src/world/world';
 import { machinesOf, TWO_NODE_CLUSTER } from '../machines';
-import { COLUMN, roomOf, undrawnCables } from './drawn';
+import { roomOf, undrawnCables } from './drawn';
 
 async function watch(world: Promise<World>) {
   const machines = machinesOf(await world);
@@ -31,7 +32,7 @@ test.each(['nfs-clients', 'second-link'])('the task %s has all its cables drawn'
   const lab = readLab(null, labOfTaskCode(codeOfTask(kind, 1)));
   const view = (await watch(labWorld(lab, 1, async () => lab))).view();
 
-  expect(roomOf(view).switches.length).toBeGreaterThan(2);
+  expect(roomOf(view).rails.filter(({ network }) => network).length).toBeGreaterThan(2);
   expect(undrawnCables(view, roomOf(view))).toEqual([]);
 });
 
@@ -102,21 +103,10 @@ test('two promotions are in order where promoted-max allows them', async () => {
   expect(Object.values(resources).filter(isPromotedTwice)).toEqual([]);
 });
 
-test('each site and the arbitrator have a cabinet, and the loss of a site is one cut', async () => {
+test('each site and the arbitrator stand apart, and the loss of a site is one cut', async () => {
   const { view, inject } = await watch(startWorld('after-practice-sites', 1));
-  for (const size of [COLUMN, { width: 1366, height: 580 }]) {
-    const { racks, units } = roomOf(view(), size);
-    const contents = racks.flatMap((rack) =>
-      rack.cabinets.map(({ top, height }) =>
-        units.filter((unit) => unit.rack === rack && unit.box.top >= top && unit.box.top < top + height),
-      ),
-    );
-    expect(contents.map((each) => each.map(({ key }) => key).join())).toEqual([
-      'node1,node2',
-      'node3,node4',
-      'arbitrator',
-    ]);
-  }
+  const contents = sceneOf(view()).sections.map(({ equipment }) => equipment.map(({ key }) => key).join());
+  expect(contents).toEqual(['node1,node2', 'node3,node4', 'arbitrator']);
 
   inject({ kind: 'split', network: 'internal', island: ['node1', 'node2'] });
   expect(cutsOn(view(), 'internal').map((cut) => cut.join(' | '))).toEqual(['node1,node2 | node3,node4,arbitrator']);

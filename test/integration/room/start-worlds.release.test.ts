@@ -7,7 +7,7 @@ import { COLUMN, roomOf, undrawnCables } from './drawn';
 
 const SIZES = [COLUMN, { width: 403, height: 340 }, { width: 1366, height: 580 }];
 
-test.each(await allWorldNames())('everything in %s is drawn, or marked as left out', async (name) => {
+test.each(await allWorldNames())('everything in %s is drawn in the details', async (name) => {
   const world = await startWorld(name, 1);
   await familyLoader.missing(world);
   const view = sceneViewOf(world);
@@ -17,9 +17,8 @@ test.each(await allWorldNames())('everything in %s is drawn, or marked as left o
 
   for (const size of SIZES) {
     const room = roomOf(view, size);
-    const unmarked = undrawnCables(view, room).filter(({ network }) => !room.omitted?.networks.includes(network));
-    expect(unmarked).toEqual([]);
-    expect(room.clients.length + (room.omitted?.clients ?? 0)).toBe(view.clients.length);
+    expect(undrawnCables(view, room)).toEqual([]);
+    expect(room.clients.filter(({ probe }) => probe)).toHaveLength(Math.min(2, view.clients.length));
 
     const chips = room.units
       .flatMap(({ key }) => chipsOn(view, key, null).chips)

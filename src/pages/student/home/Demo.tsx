@@ -118,7 +118,7 @@ export function Demo() {
             rate={view.clock.speed}
             isIdle={view.mechanism.waits.length === 0}
           >
-            <Topology view={view} actions={actions} networks={false} narration />
+            <Topology view={view} actions={actions} narration />
           </StageClock>
         )}
       </div>

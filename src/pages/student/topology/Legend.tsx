@@ -84,7 +84,11 @@ export default function Legend() {
       {section(t.services, [
         [<Glyph name="client" />, t.client],
         [<Glyph name="bolt" />, t.fence],
+        [<Glyph name="frost" />, t.frozen],
+        [<Glyph name="burst" />, t.crashed],
         [<Glyph name="disk" />, t.disk],
+        ['≠', t.copies],
+        [<span className="card-tag tone-plain" />, t.order],
         [<Glyph name="ticket" />, t.ticket],
         [<span className="card-tag tone-planned" />, t.planned],
         [<span className="chip-more">+2</span>, t.more],

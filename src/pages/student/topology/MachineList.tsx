@@ -10,6 +10,7 @@ import { DiskList } from '../disks/DiskList';
 import type { TopologyActions } from './actions';
 import { standingFailovers } from './aftermath';
 import { plainId } from './chips';
+import { clientMessages } from './client-messages';
 import { clientText } from './client-text';
 import { cutsOn } from './cuts';
 import { issueTexts } from './headline-text';
@@ -60,7 +61,8 @@ export default function MachineList({ view, actions }: { view: PublicView; actio
 /** What concerns several machines: health, partitions, tickets, replication and clients. */
 function ClusterList({ view }: { view: PublicView }) {
   const { status } = useMessages();
-  const { topology, client } = useMessages(topologyMessages);
+  const { topology } = useMessages(topologyMessages);
+  const client = useMessages(clientMessages);
   const health = useMessages(healthMessages);
   const room = useMessages(roomMessages);
   const services = useMessages(serviceMessages);
@@ -95,7 +97,7 @@ function ClusterList({ view }: { view: PublicView }) {
     ]),
     ...view.clients.map((each) => {
       const { target, status: answer, note } = clientText(each, view, language);
-      return `${client.name}, ${target}: ${[answer, note].filter(Boolean).join(', ')}`;
+      return `${client.name}, ${target}: ${[answer, note].filter(Boolean).join(' ')}`;
     }),
   ];
   return (

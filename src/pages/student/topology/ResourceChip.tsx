@@ -1,7 +1,8 @@
+import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { isActiveTwice, isPromotedTwice } from '../../shared/state/health';
 import { Control } from './Control';
-import { type Chip, isPinned, plainId } from './chips';
+import { type Chip, isHelper, isPinned, plainId } from './chips';
 import { classes, useDrawing } from './drawing';
 import { Glyph } from './Glyph';
 import { mechanismMessages } from './mechanism/messages';
@@ -9,10 +10,7 @@ import { StepNumber } from './mechanism/Steps';
 import { topologyMessages } from './messages';
 import { ResourceMark } from './ResourceMark';
 import { DETAIL } from './room/detail';
-
-/** Fence devices and the booth daemon's group only distract from the service that they are there for. */
-const isHelper = ({ resource, members }: Chip) =>
-  resource.isFenceDevice || members.some((member) => member.resource.agent?.endsWith(':booth-site'));
+import { isBackground } from './scene/services';
 
 function detailOf(chip: Chip, isMember: boolean, isFirst: boolean, selected: string | null): number {
   if (isPinned(chip, selected)) return DETAIL.trouble;
@@ -33,7 +31,7 @@ interface ChipProps {
 export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipProps) {
   const t = useMessages(topologyMessages).resource;
   const { believedRunning } = useMessages(mechanismMessages);
-  const { view, actions, selectedResource } = useDrawing();
+  const { view, scene, layout, actions, selectedResource } = useDrawing();
   const { resource, state, machine, managed, members } = chip;
   const { id, address, lacksTicket } = resource;
   const isRival = state === 'promoted' && isPromotedTwice(resource);
@@ -55,7 +53,8 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
         'chip-box',
         `state-${state}`,
         members.length > 0 && 'is-group',
-        isHelper(chip) && 'is-helper',
+        isBackground(chip) && 'is-background',
+        machine !== null && entryOf(view.machines, machine)?.power !== 'running' && 'is-halted',
         isTwice && 'is-twice',
         !managed && 'is-unmanaged',
         id === selectedResource && 'is-selected',
@@ -75,25 +74,31 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
         onClick={actions.selectResource && (() => actions.selectResource?.(id))}
       >
         <span className="chip-name">
-          {step ? (
+          {step && scene.isDetailed ? (
             <StepNumber step={step} />
           ) : resource.isFenceDevice && state === 'started' ? (
             <Glyph name="bolt" />
           ) : (
-            <ResourceMark state={state} />
+            (scene.isDetailed || state !== 'started') && <ResourceMark state={state} />
           )}
+          {isTwice && !isRival && !scene.isDetailed && <Glyph name="warning" />}
           {chip.label}
         </span>
-        {note.length > 0 && (
+        {note.length > 0 && (scene.isDetailed || !managed) && (
           <span className="chip-state" data-detail={DETAIL.resourceState}>
             {note.join(', ')}
           </span>
         )}
-        {address !== null && machine !== null && !isMember && note.length === 0 && !resource.isFenceDevice && (
-          <span className="chip-address" data-detail={DETAIL.address}>
-            {address}
-          </span>
-        )}
+        {(scene.isDetailed || !layout.isRow) &&
+          address !== null &&
+          machine !== null &&
+          !isMember &&
+          note.length === 0 &&
+          !resource.isFenceDevice && (
+            <span className="chip-address" data-detail={DETAIL.address}>
+              {address}
+            </span>
+          )}
       </Control>
       {isOpen && members.map((member) => <ResourceChip key={member.resource.id} chip={member} isMember />)}
     </div>

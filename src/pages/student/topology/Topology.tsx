@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo, useRef } from 'react';
+import { type ReactNode, useMemo, useRef, useState } from 'react';
 import type { PublicView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { useSize } from '../../shared/ui/use-size';
@@ -6,12 +6,11 @@ import { NOTHING_PLANNED } from '../outline/tally';
 import type { TopologyActions } from './actions';
 import { type Drawing, DrawingContext } from './drawing';
 import { Headline } from './Headline';
-import { type Contents, layOut } from './layout/layout';
+import { layOut } from './layout/layout';
 import { Narration } from './mechanism/Narration';
 import { LazyOrders } from './orders/LazyOrders';
-import { shownClients } from './room/Clients';
-import { floorLines } from './room/Floor';
 import { Room } from './room/Room';
+import { type SceneOptions, sceneOf } from './scene/scene';
 import { useScrollToSelection } from './use-scroll-to-selection';
 import { useSlide } from './use-slide';
 import { useSteadyHeight } from './use-steady-height';
@@ -22,60 +21,69 @@ import './wide.css';
 const NO_ACTIONS: TopologyActions = {};
 
 /** Without `actions` the drawing is read-only. */
-export interface TopologyProps extends Partial<Omit<Drawing, 'layout'>> {
+export interface TopologyProps
+  extends Omit<SceneOptions, 'isFigure'>,
+    Partial<Pick<Drawing, 'actions' | 'fencePaths' | 'selectedMachine' | 'selectedResource'>> {
   readonly view: PublicView;
-  /** The overview draws what the lesson is about, and is the default. */
-  readonly level?: 'overview' | 'details';
   /** In CSS px; by default that of the parent. What doesn't fit is scrolled. */
   readonly height?: number;
-  /** Whether networks that nothing depends on are drawn, if there is room. */
-  readonly networks?: boolean;
   /** Whether it begins with a sentence about the cluster's state. */
   readonly headline?: boolean;
   /** Whether it ends with a sentence about what the cluster is waiting for. */
   readonly narration?: boolean;
   /** What a panel says besides its own headline. The narration repeats neither. */
   readonly said?: readonly string[];
-  /** Leaves out the clients and the networks, so that the machines stay in sight above a panel of details. */
-  readonly isTrimmed?: boolean;
   /** Draws nothing where it would have to be scrolled. */
   readonly isOptional?: boolean;
   /** Drawn over the room. */
   readonly children?: ReactNode;
 }
 
-/** Draws the machine room from a view. It needs no engine: `sceneViewOf` makes a view of any world. */
+/** Draws the scene of a view. It needs no engine: `sceneViewOf` makes a view of any world. */
 export function Topology(props: TopologyProps) {
   const { view, actions = NO_ACTIONS, subject = 'cluster', plan = NOTHING_PLANNED, fencePaths } = props;
-  const { headline = true, networks = true, selectedMachine = null, selectedResource = null, isTrimmed } = props;
+  const { headline = true, level = 'overview', selectedMachine = null, selectedResource = null, isTrimmed } = props;
   const { landmarks } = useMessages();
-  const [frame, room] = useSize<HTMLDivElement>();
   const [box, size] = useSize<HTMLDivElement>();
   const root = useRef<HTMLDivElement>(null);
   useSlide(root);
   useScrollToSelection(box, selectedMachine ?? selectedResource, size.height);
 
+  const [selectedOrder, selectOrder] = useState<string>();
+  // An order that an undo has taken back must not open its card again when its id is reused.
+  if (selectedOrder !== undefined && !view.orders?.orders.some(({ id }) => id === selectedOrder))
+    selectOrder(undefined);
+
   const { width } = size;
   const height = useSteadyHeight(size.height);
   const drawing = useMemo((): Drawing => {
-    const contents: Contents = {
-      clients: subject === 'cluster' && !isTrimmed ? shownClients(view.clients).length : 0,
-      floorLines: subject === 'cluster' ? floorLines(view) : 0,
-      networks: isTrimmed ? 'none' : networks ? 'all' : 'needed',
-      plan,
-    };
-    const layout = layOut(view, { width, height }, contents);
-    return { view, actions, layout, subject, plan, fencePaths, selectedMachine, selectedResource };
-  }, [view, actions, width, height, networks, isTrimmed, subject, plan, fencePaths, selectedMachine, selectedResource]);
+    const scene = sceneOf(view, { level, subject, plan, isTrimmed, isFigure: !actions.selectResource });
+    const layout = layOut(view, scene, { width, height });
+    const selection = { selectedMachine, selectedResource, selectedOrder, selectOrder };
+    return { view, actions, scene, layout, subject, plan, fencePaths, ...selection };
+  }, [
+    view,
+    actions,
+    width,
+    height,
+    level,
+    isTrimmed,
+    subject,
+    plan,
+    fencePaths,
+    selectedMachine,
+    selectedResource,
+    selectedOrder,
+  ]);
 
   const { layout } = drawing;
-  const isDrawn = width > 0 && (layout.fits || !props.isOptional);
-  const spare = Math.floor(size.height / layout.scale) - layout.height;
+  const spare = Math.floor(size.height / layout.scale) - layout.margin - layout.height;
   // A lab can open on Storage, and its student may never leave it.
   const hasOrders = subject === 'cluster' || (subject === 'storage' && view.orders?.customers === 'lab');
+  const isDrawn = width > 0 && (layout.fits || !props.isOptional || hasOrders);
   return (
-    <div className="topology" ref={frame} style={{ height: props.height }}>
-      {headline && <Headline view={view} />}
+    <div className="topology" data-orders={hasOrders || undefined} style={{ height: props.height }}>
+      {headline && <Headline view={view} level={level} />}
       {/* biome-ignore lint/a11y/useSemanticElements: a drawing, not a form */}
       <div
         className="topology-box"
@@ -86,10 +94,10 @@ export function Topology(props: TopologyProps) {
       >
         {isDrawn && (
           <div
-            className="drawing"
+            className={layout.isRow ? 'drawing is-row' : 'drawing'}
+            data-level={level}
             ref={root}
-            data-lit={subject}
-            style={{ zoom: layout.scale, width: layout.width, height: layout.height }}
+            style={{ marginTop: layout.margin, zoom: layout.scale, width: layout.width, height: layout.height }}
           >
             <DrawingContext value={drawing}>
               <Room />
@@ -98,8 +106,10 @@ export function Topology(props: TopologyProps) {
           </div>
         )}
       </div>
-      {hasOrders && !isTrimmed && <LazyOrders view={view} actions={actions} room={room} />}
-      {props.narration && (
+      {hasOrders && !isTrimmed && (
+        <LazyOrders view={view} actions={actions} level={level} selected={selectedOrder} select={selectOrder} />
+      )}
+      {props.narration && (level === 'details' || !headline) && (
         <Narration view={view} said={props.said} isUnderHeadline={headline || props.said !== undefined} />
       )}
     </div>

@@ -56,6 +56,10 @@ function chipOf(view: PublicView, resource: ResourceView, machine: string | null
   };
 }
 
+/** Fence devices and the booth daemon's group only distract from the service that they are there for. */
+export const isHelper = ({ resource, members }: Chip): boolean =>
+  resource.isFenceDevice || members.some((member) => member.resource.agent?.endsWith(':booth-site'));
+
 /** Failed resources and the selected one are the last to be left out. */
 export const isPinned = ({ state, resource, members }: Chip, selected: string | null): boolean =>
   state === 'failed' ||

@@ -2,19 +2,17 @@ import type { PublicView } from '../../../engine/view';
 import type { Language } from '../../../text/translated';
 import type { ClientView } from '../../../views/cluster-view';
 import { preciseDuration } from '../../shared/time-text';
-import { topologyMessages } from './messages';
+import { clientMessages } from './client-messages';
 
 export function clientText(client: ClientView, { clock, roles, playback }: PublicView, language: Language) {
-  const t = topologyMessages[language].client;
+  const t = clientMessages[language];
   const { address, port, servedBy, holders, problem, downSince, lastOutage } = client;
   const isConflict = holders.length > 1;
   const failure = t.failures[problem?.kind ?? 'no-answer'];
   // The timeline counts in whole seconds, and a replay's banner doesn't.
   const now = playback ? clock.now : Math.floor(clock.now / 1000) * 1000;
   const down =
-    downSince === null || now - downSince < 1000
-      ? failure
-      : t.downFor(failure, preciseDuration(now - downSince, language, 0));
+    downSince === null || now - downSince < 1000 ? '' : t.downFor(preciseDuration(now - downSince, language, 0));
   const isStalled = roles.stalled.some((server) => server.machine === servedBy && server.port === port);
   const warning = isConflict ? t.conflict(holders.length) : isStalled ? t.stalled : '';
   const outageText = client.wasPlanned ? t.plannedStop : t.lastOutage;
@@ -23,8 +21,8 @@ export function clientText(client: ClientView, { clock, roles, playback }: Publi
   return {
     target: port === null ? `ping ${address}` : `${address.includes(':') ? `[${address}]` : address}:${port}`,
     mark: servedBy === null ? 'cross' : warning ? 'warning' : 'check',
-    status: servedBy === null ? down : client.onlyConnects ? t.connects(servedBy) : t.answers(servedBy),
+    status: servedBy === null ? failure : client.onlyConnects ? t.connects(servedBy) : t.answers(servedBy),
     reason: problem?.text[language],
-    note: warning || outage,
+    note: warning || (servedBy === null ? down : outage),
   } as const;
 }

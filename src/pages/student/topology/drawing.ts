@@ -5,11 +5,13 @@ import type { FencedNode } from '../../../views/stage/fencing/path-view';
 import type { Plan } from '../outline/tally';
 import type { TopologyActions } from './actions';
 import type { Layout } from './layout/layout';
+import type { Scene } from './scene/scene';
 
 /** What all parts of one drawing share. */
 export interface Drawing {
   readonly view: PublicView;
   readonly actions: TopologyActions;
+  readonly scene: Scene;
   readonly layout: Layout;
   /** The part of the room that is lit. */
   readonly subject: StageSubject;
@@ -17,6 +19,8 @@ export interface Drawing {
   readonly fencePaths: readonly FencedNode[] | undefined;
   readonly selectedMachine: string | null;
   readonly selectedResource: string | null;
+  readonly selectedOrder: string | undefined;
+  selectOrder(order: string | undefined): void;
 }
 
 export const DrawingContext = createContext<Drawing | null>(null);

@@ -56,9 +56,14 @@ function stateOn(view: PublicView, network: string, a: MachineView, b: MachineVi
   return [a, b].every((machine) => isOn(machine, network) && !isUnplugged(machine, network)) ? 'up' : 'idle';
 }
 
-export function linkBetween(view: PublicView, a: MachineView, b: MachineView): Link {
-  const members = Object.values(view.machines).filter(({ site }) => site !== undefined && site === (a.site ?? b.site));
-  const rings = [...new Set(members.flatMap((machine) => machine.rings ?? []))];
+/** The networks that a cluster's corosync uses. */
+export function ringsOf(view: PublicView, site: string | undefined): string[] {
+  const members = Object.values(view.machines).filter((each) => site !== undefined && each.site === site);
+  return [...new Set(members.flatMap((machine) => machine.rings ?? []))];
+}
+
+export function linkBetween(view: PublicView, a: MachineView, b: MachineView, onlyOn?: string): Link {
+  const rings = onlyOn === undefined ? ringsOf(view, a.site ?? b.site) : [onlyOn];
   const networks = rings.length > 0 ? rings : [clusterNetwork(view) ?? ''];
   const states = new Set(networks.map((network) => stateOn(view, network, a, b)));
   const [only = 'idle'] = states;

@@ -26,6 +26,7 @@ export function useDrawnView(): PublicView {
         view.mechanism,
         view.refusals.length,
         view.roles,
+        view.lab?.id,
         view.lab?.requests,
         view.orders,
         view.canStartCustomers,

@@ -41,7 +41,7 @@ export function Preview({ site, isReading }: { site: OwnSite; isReading: boolean
         aria-busy={isPending}
         data-outdated={mistakes.length > 0}
       >
-        {view && <Topology view={view} height={PICTURE_HEIGHT} headline={false} networks />}
+        {view && <Topology view={view} height={PICTURE_HEIGHT} headline={false} level="details" />}
         {isPending && <p className={styles.drawing}>{t.drawing}</p>}
       </section>
       <Problems problems={mistakes} />

@@ -14,6 +14,7 @@ export interface Box extends Size {
 export const rightOf = ({ left, width }: Box): number => left + width;
 export const bottomOf = ({ top, height }: Box): number => top + height;
 export const middleOf = ({ top, height }: Box): number => top + height / 2;
+export const centreOf = ({ left, width }: Box): number => left + width / 2;
 
 export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -52,3 +53,60 @@ export function roundedPath(points: readonly Point[]): string {
   });
   return parts.join('');
 }
+
+const CURVE_STEPS = 20;
+
+/** A cubic Bézier curve as a polyline, so that things can be placed along it. */
+export function curve(from: Point, leave: Point, arrive: Point, to: Point): Point[] {
+  return Array.from({ length: CURVE_STEPS + 1 }, (_, step) => {
+    const t = step / CURVE_STEPS;
+    const u = 1 - t;
+    const at = (axis: 0 | 1) =>
+      u ** 3 * from[axis] + 3 * u * u * t * leave[axis] + 3 * u * t * t * arrive[axis] + t ** 3 * to[axis];
+    return [at(0), at(1)];
+  });
+}
+
+export const lengthOf = (points: readonly Point[]): number =>
+  sum(points.map(([x, y], at) => Math.hypot(x - (points[at - 1]?.[0] ?? x), y - (points[at - 1]?.[1] ?? y))));
+
+/** A polyline up to a share of its length. */
+export function partOf(points: readonly Point[], share: number): Point[] {
+  const length = share * lengthOf(points);
+  return [...points.filter((_, at) => lengthOf(points.slice(0, at + 1)) < length), pointAlong(points, share)];
+}
+
+const BREAK = { gap: 64, droop: 15 } as const;
+
+/** SVG path data for a cable that is cut in the middle. Its loose ends curl away from each other. */
+export function severedPath(points: readonly Point[]): string {
+  const length = lengthOf(points);
+  const gap = Math.min(BREAK.gap, 0.7 * length);
+  const droop = Math.min(BREAK.droop, gap / 3.5);
+
+  const looseEnd = (route: readonly Point[]) => {
+    const share = (length - gap) / 2 / length;
+    const [x, y] = pointAlong(route, share);
+    const [nextX, nextY] = pointAlong(route, share + 1 / length);
+    const dx = nextX - x;
+    const dy = nextY - y;
+    const bend = [dx * gap * 0.22, dy * gap * 0.22];
+    const tip = [dx * gap * 0.3 - dy * droop, dy * gap * 0.3 + dx * droop];
+    return `${roundedPath(partOf(route, share))}q${bend} ${tip}`;
+  };
+  return looseEnd(points) + looseEnd(points.toReversed());
+}
+
+export const grown = ({ left, top, width, height }: Box, x: number, y = x): Box => ({
+  left: left - x,
+  top: top - y,
+  width: width + 2 * x,
+  height: height + 2 * y,
+});
+
+/** From the first box's top left corner to the last one's bottom right. */
+export const spanning = (first: Box, last: Box): Box => ({
+  ...first,
+  width: rightOf(last) - first.left,
+  height: bottomOf(last) - first.top,
+});

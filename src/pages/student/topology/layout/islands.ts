@@ -1,5 +1,5 @@
 import type { Partition } from '../../../shared/state/cluster';
-import type { Unit } from './layout';
+import type { Unit } from './arrangement';
 
 /** An outline around neighbours that are members of one partition. */
 export interface Island {
@@ -17,8 +17,7 @@ export function islandsOf(units: readonly Unit[]): Island[] {
     if (!partition) continue;
 
     const previous = islands.at(-1);
-    if (previous?.partition === partition && previous.last === units[at - 1] && previous.last.rack === unit.rack)
-      previous.last = unit;
+    if (previous?.partition === partition && previous.last === units[at - 1]) previous.last = unit;
     else
       islands.push({
         partition,

@@ -2,45 +2,67 @@ import { expect, test } from 'vitest';
 import type { PublicView } from '../../../../engine/view';
 import type { MachineView } from '../../../../views/cluster-view';
 import { NOTHING_PLANNED } from '../../outline/tally';
+import { copyOn, ordersView } from '../orders/testing';
+import { sectionsOf } from '../scene/equipment';
+import { networkOfAddress } from '../scene/networks';
+import { equipmentIn, type SceneOptions, sceneOf } from '../scene/scene';
 import { clusterView, nodeNames } from '../testing';
 import { type Box, bottomOf, rightOf, type Size } from './geometry';
 import { islandsOf } from './islands';
 import { layOut } from './layout';
 import { linkArcsOf } from './link-arcs';
-import { networkOfAddress } from './networks';
 
 const COLUMN = { width: 403, height: 560 };
 const BOXES = [COLUMN, { width: 340, height: 700 }, { width: 1366, height: 580 }, { width: 1920, height: 900 }];
 
-const roomOf = (view: PublicView, size: Size = COLUMN, plan = NOTHING_PLANNED) =>
-  layOut(view, size, { clients: 1, floorLines: 1, networks: 'all', plan });
-const placesOf = (view: PublicView, size?: Size) => roomOf(view, size).units.map(({ key, box }) => ({ key, box }));
+const LEVELS = ['overview', 'details'] as const;
+const CASES = BOXES.flatMap((size) => LEVELS.map((level) => ({ ...size, level })));
+
+const roomOf = (view: PublicView, size: Size = COLUMN, options: SceneOptions = { level: 'details' }) =>
+  layOut(view, sceneOf(view, options), size);
+const linksOf = (view: PublicView, level: SceneOptions['level']) =>
+  linkArcsOf(view, sceneOf(view, { level }), roomOf(view, COLUMN, { level }));
 const overlap = (a: Box, b: Box) =>
   a.left < rightOf(b) && b.left < rightOf(a) && a.top < bottomOf(b) && b.top < bottomOf(a);
 
-test.each(BOXES)('2 to 16 machines fit into $width × $height without shrinking or overlapping', (size) => {
+test.each(CASES)('2 to 16 machines fit into $width × $height without shrinking or overlapping ($level)', (given) => {
   for (let count = 2; count <= 16; count++) {
-    const { width, height, scale, units, switches, clients, floor } = roomOf(clusterView(nodeNames(count)), size);
+    const { width, height, scale, units, rails, floor } = roomOf(clusterView(nodeNames(count)), given, given);
     expect(scale).toBeGreaterThanOrEqual(1);
-    expect(width * scale).toBeLessThanOrEqual(size.width);
-    expect(height * scale).toBeLessThanOrEqual(size.height);
-    expect(units.map(({ ports }) => ports.length)).toEqual(Array(count).fill(1));
+    expect(width * scale).toBeLessThanOrEqual(given.width);
+    expect(height * scale).toBeLessThanOrEqual(given.height);
 
-    const boxes = [...[...units, ...switches].map(({ box }) => box), ...clients, floor];
+    const boxes = [...units.map(({ box }) => box), ...rails.flatMap(({ label }) => label ?? []), floor];
+    expect(boxes.filter((box) => box.left < 0 || rightOf(box) > width)).toEqual([]);
     expect(boxes.filter((box, at) => boxes.slice(at + 1).some((other) => overlap(box, other)))).toEqual([]);
   }
 });
 
-test.each(BOXES)('no failure or partition moves a machine in $width × $height', (size) => {
+test.each(CASES)('in $width × $height a failure moves no machine, and a split only parts them ($level)', (given) => {
   for (let count = 2; count <= 16; count++) {
     const nodes = nodeNames(count);
-    const alternating = [0, 1].map((side) => nodes.filter((_, at) => at % 2 === side));
-    const intact = placesOf(clusterView(nodes), size);
-    expect(intact.map(({ key }) => key)).toEqual(nodes);
+    const unitsOf = (...partitions: string[][]) => roomOf(clusterView(nodes, partitions), given, given).units;
+    const placesOf = (...partitions: string[][]) => unitsOf(...partitions).map(({ box }) => box);
+    expect(placesOf(nodes.slice(1))).toEqual(placesOf(nodes));
+    expect(placesOf()).toEqual(placesOf(nodes));
 
-    for (const partitions of [[nodes.slice(1)], alternating, []])
-      expect(placesOf(clusterView(nodes, partitions), size)).toEqual(intact);
+    const alternating = [0, 1].map((side) => nodes.filter((_, at) => at % 2 === side));
+    const firstGap = ([a, b]: Box[]) => (a && b ? Math.max(b.left - rightOf(a), b.top - bottomOf(a)) : 0);
+    expect(unitsOf(...alternating).map(({ key }) => key)).toEqual(nodes);
+    expect(firstGap(placesOf(...alternating))).toBeGreaterThan(firstGap(placesOf(nodes)));
   }
+});
+
+test('machines stand in a row where it fits, and a mirrored pair does so in a narrow column too', () => {
+  const isRow = (view: PublicView, size: Size) => roomOf(view, size, {}).isRow;
+  const pair = clusterView(nodeNames(2));
+  const orders = ordersView([], [copyOn('node1', []), copyOn('node2', [])]);
+
+  expect([3, 7].map((count) => isRow(clusterView(nodeNames(count)), { width: 700, height: 330 }))).toEqual([
+    true,
+    false,
+  ]);
+  expect([pair, { ...pair, orders }].map((view) => isRow(view, { width: 360, height: 560 }))).toEqual([false, true]);
 });
 
 test('an outline holds neither a dead node nor another partition', () => {
@@ -60,7 +82,9 @@ test('machines outside the cluster stand below it, and a planned node beside the
   });
   const machines = { ...view.machines, ...outside('judge', { roles: ['qnetd'] }), ...outside('extra') };
   const kinds = (nodes: number) =>
-    roomOf({ ...view, machines }, COLUMN, { ...NOTHING_PLANNED, nodes }).units.map(({ key, kind }) => `${key} ${kind}`);
+    roomOf({ ...view, machines }, COLUMN, { level: 'details', plan: { ...NOTHING_PLANNED, nodes } }).units.map(
+      ({ key, kind }) => `${key} ${kind}`,
+    );
 
   expect(kinds(0)).toEqual(['node1 node', 'node2 node', 'extra spare', 'judge witness']);
   expect(kinds(1)).toEqual(['node1 node', 'node2 node', 'extra node', 'judge witness']);
@@ -77,12 +101,21 @@ test('a cut link is drawn as cut, and neither links nor cables are drawn while f
     bothWays: true,
   } as const;
   const view = { ...clusterView(nodeNames(3)), faults: [fault] };
-  expect(linkArcsOf(view, roomOf(view)).map(({ state }) => state)).toEqual(['up', 'cut', 'up']);
+  expect(linksOf(view, 'details').map(({ state }) => state)).toEqual(['up', 'cut', 'up']);
+  expect(linksOf(view, 'overview')).toMatchObject([{ from: 'node1', to: 'node3', state: 'cut' }]);
 
   const locked: PublicView = { ...view, policy: { ...view.policy, showsFaults: false } };
-  expect(linkArcsOf(locked, roomOf(locked))).toEqual([]);
-  expect(roomOf(locked).omitted?.networks).toEqual(['internal']);
+  expect(linksOf(locked, 'details')).toEqual([]);
+  expect(roomOf(locked).rails).toEqual([]);
   expect(roomOf(locked).units.flatMap(({ ports }) => ports)).toEqual([]);
+});
+
+test('a pair with two rings has a link on each, which is cut alone', () => {
+  const view = clusterView(nodeNames(2));
+  const node1 = { ...(view.machines.node1 as MachineView), rings: ['internal', 'heartbeat'] };
+  const links = linksOf({ ...view, machines: { ...view.machines, node1 } }, 'overview');
+
+  expect(links.map(({ network }) => network)).toEqual(['internal', 'heartbeat']);
 });
 
 test('a client stays on its network while nobody has its address', () => {
@@ -105,7 +138,7 @@ test('an array keeps its disks while it is off', () => {
   };
   const disk = { id: 'd', name: 'data', network: null, size: 1, layers: [], users: [], keys: [] };
   const arraysWith = (server: string) =>
-    roomOf({ ...view, machines: { ...view.machines, san }, disks: [{ ...disk, server }] }).units.flatMap(
+    equipmentIn(sectionsOf({ ...view, machines: { ...view.machines, san }, disks: [{ ...disk, server }] })).flatMap(
       ({ key, disks }) => (disks?.length ? key : []),
     );
 

@@ -1,32 +1,84 @@
 import type { PublicView } from '../../../../engine/view';
-import { isNetworkHidden, type Link, linkBetween } from '../links';
-import type { Point } from './geometry';
+import { type Link, linkBetween, ringsOf } from '../links';
+import type { Scene } from '../scene/scene';
+import type { Unit } from './arrangement';
+import { lengthOf, type Point } from './geometry';
 import type { Layout } from './layout';
-import { linkRoute } from './routes';
+import { arcRoute, gapRoute } from './routes';
 
-/** Up to this many nodes have all their links drawn. Beyond it, neighbours only. */
+/** In the details, up to this many nodes have all their links drawn. Beyond it, neighbours only. */
 export const FULL_MESH_MAX = 4;
+/** More cut links than this are a tangle, and the machines name them instead. */
+const CUTS_MAX = 6;
+const GAP_MIN = 20;
+const CUT_REACH = 0.7;
 
 export interface LinkArc extends Link {
   readonly route: readonly Point[];
+  /** One of several between the same nodes, which is told from them by its network. */
+  readonly isNamed: boolean;
 }
 
-/** The links that are drawn: those between corosync nodes of one cluster in one rack. */
-export function linkArcsOf(view: PublicView, { units }: Layout): LinkArc[] {
-  if (isNetworkHidden(view)) return [];
+const cutPairsOf = ({ networks }: Scene) => new Set([...networks.values()].flatMap(({ pairs }) => pairs.map(String)));
 
-  const nodes = units.filter(({ site, remote }) => site && !remote);
-  return nodes.flatMap((upper) => {
-    const peers = nodes.filter(({ site }) => site === upper.site);
-    const below = peers.slice(peers.indexOf(upper) + 1).slice(0, peers.length > FULL_MESH_MAX ? 1 : undefined);
-    return below.flatMap((lower, at) => {
-      if (!upper.machine || !lower.machine || upper.rack !== lower.rack) return [];
-      // Of four nodes, the links that skip one would share a stretch.
-      const isShifted = at === 1 && upper !== peers[0];
-      const link = linkBetween(view, upper.machine, lower.machine);
-      // A sound cable is no link while corosync is down at one end.
-      const isSilent = link.state === 'up' && !(upper.machine.cluster && lower.machine.cluster);
-      return { ...link, state: isSilent ? 'idle' : link.state, route: linkRoute(upper, lower, at + 1, isShifted) };
+export const hasTooManyCuts = (scene: Scene): boolean => cutPairsOf(scene).size > CUTS_MAX;
+
+function peersOf({ units }: Layout, scene: Scene, { site }: Unit): Unit[] {
+  if (site) return units.filter((each) => each.site === site && !each.remote);
+  return units.length === 2 && !scene.hasLabels ? units.filter(({ kind }) => kind === 'node') : [];
+}
+
+function shareBesideVotes({ isDetailed, hasVotes }: Scene): number {
+  if (isDetailed) return 0.92;
+  return hasVotes ? 0.6 : 0.5;
+}
+
+function routeOf(layout: Layout, first: Unit, second: Unit, share: number): Point[] {
+  const span = layout.units.indexOf(second) - layout.units.indexOf(first);
+  const straight = gapRoute(layout, first, second, share);
+  if (span === 1 && lengthOf(straight) >= GAP_MIN) return straight;
+  return arcRoute(layout, first, second, Math.min(1, 0.1 + 0.3 * span));
+}
+
+function arcsBetween(
+  view: PublicView,
+  scene: Scene,
+  layout: Layout,
+  first: Unit,
+  second: Unit,
+  isPair: boolean,
+): LinkArc[] {
+  const { machine: a } = first;
+  const { machine: b } = second;
+  if (!a || !b) return [];
+
+  const rings = ringsOf(view, first.site);
+  const isNamed = isPair && rings.length > 1 && lengthOf(gapRoute(layout, first, second, 0)) >= GAP_MIN;
+  const networks = isNamed ? rings : [undefined];
+  return networks.map((network, at) => {
+    const link = linkBetween(view, a, b, network);
+    // A sound cable is no link while corosync is down at one end.
+    const isSilent = link.state === 'up' && first.site && !(a.cluster && b.cluster);
+    const share = layout.isRow || isNamed ? (at + 0.5) / networks.length : shareBesideVotes(scene);
+    const route =
+      isPair || scene.isDetailed ? routeOf(layout, first, second, share) : arcRoute(layout, first, second, CUT_REACH);
+    return { ...link, state: isSilent ? 'idle' : link.state, route, isNamed };
+  });
+}
+
+/** The links that are drawn: that of a pair, the cuts that no broken cable shows, and in the details corosync's mesh. */
+export function linkArcsOf(view: PublicView, scene: Scene, layout: Layout): LinkArc[] {
+  if (!scene.hasLinks) return [];
+
+  const cuts = hasTooManyCuts(scene) ? new Set() : cutPairsOf(scene);
+  return layout.units.flatMap((first, at) => {
+    const peers = peersOf(layout, scene, first);
+    return layout.units.slice(at + 1).flatMap((second, between) => {
+      const arePeers = peers.includes(first) && peers.includes(second);
+      const isPair = arePeers && peers.length === 2;
+      const isInMesh = arePeers && scene.isDetailed && (peers.length <= FULL_MESH_MAX || between === 0);
+      const isDrawn = isPair || isInMesh || cuts.has(String([first.key, second.key]));
+      return isDrawn ? arcsBetween(view, scene, layout, first, second, isPair) : [];
     });
   });
 }

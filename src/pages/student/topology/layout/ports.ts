@@ -1,34 +1,43 @@
-/** The sockets at a server's right edge, from the top: network ports, the BMC's port and the power supplies. */
+/** The sockets along a machine's edge: network ports, the BMC's port and the power supplies. */
 import type { MachineView, NicView } from '../../../../views/cluster-view';
-import type { Equipment } from './equipment';
-import { type Box, bottomOf } from './geometry';
 
-const PITCH = { min: 7, fair: 10, max: 22 } as const;
-
-export interface Port {
-  readonly nic: NicView;
-  readonly network: string;
-  readonly y: number;
+/** `at` is its place along the line of machines. */
+export interface Socket {
+  readonly rail: string;
+  readonly at: number;
 }
 
-export interface Cord {
+export interface Port extends Socket {
+  readonly nic: NicView;
+  readonly network: string;
+}
+
+export interface Cord extends Socket {
   /** The address of its PDU; null for a virtual machine, which its hypervisor powers. */
   readonly pdu: string | null;
   readonly isOutletOn: boolean;
   readonly isPulled: boolean;
-  readonly y: number;
 }
 
 export interface Panel {
-  /** The height of one socket's row. */
+  /** The distance between two sockets. */
   readonly pitch: number;
   readonly ports: readonly Port[];
-  readonly bmc?: { readonly network: string; readonly y: number };
+  readonly bmc?: Socket;
   readonly cords: readonly Cord[];
 }
 
+/** What is cabled at all. */
+interface Wiring {
+  readonly networks: ReadonlyMap<string, unknown>;
+  readonly hasCords: boolean;
+}
+
+/** A network's rail has the network's name, which can't contain a slash. */
+export const powerRail = (pdu: string | null): string => `power/${pdu ?? ''}`;
+
 /** Only a physical server's cord can be pulled. A virtual machine is switched off, and fencing may start it again. */
-export const cordsOf = ({ hardware, power }: MachineView): readonly Omit<Cord, 'y'>[] =>
+const cordsOf = ({ hardware, power }: MachineView): readonly Omit<Cord, keyof Socket>[] =>
   hardware?.cords.length
     ? hardware.cords
     : [{ pdu: null, isOutletOn: hardware !== undefined || power !== 'off', isPulled: hardware?.isPlugged === false }];
@@ -37,33 +46,30 @@ export const cordsOf = ({ hardware, power }: MachineView): readonly Omit<Cord, '
 export const cabledNics = ({ nics }: MachineView) =>
   nics.flatMap((nic) => (nic.network !== null && !nic.kind ? { nic, network: nic.network } : []));
 
-const nicsOn = (machine: MachineView, networks: readonly string[]) =>
-  cabledNics(machine).filter(({ network }) => networks.includes(network));
+export const socketsOf = ({ ports, bmc, cords }: Panel): Socket[] => [...ports, ...(bmc ? [bmc] : []), ...cords];
 
-const rowsOf = (machine: MachineView, networks: readonly string[]) =>
-  nicsOn(machine, networks).length + cordsOf(machine).length + Number(!!machine.hardware?.bmc);
-
-export const panelHeight = ({ machine }: Equipment, networks: readonly string[], level: keyof typeof PITCH): number =>
-  machine ? rowsOf(machine, networks) * PITCH[level] : 0;
-
-/** `networks` are those that have a switch. Every cable to one of them gets its port. */
-export function panelOf({ machine }: Equipment, box: Box, networks: readonly string[]): Panel {
+/** Spreads a machine's sockets over the stretch of its edge that begins at `start`. */
+export function panelOf(machine: MachineView | undefined, wiring: Wiring, start = 0, length = 0): Panel {
   if (!machine) return { pitch: 0, ports: [], cords: [] };
 
-  const { height } = box;
-  const nics = nicsOn(machine, networks);
-  const rows = rowsOf(machine, networks);
-  const pitch = Math.min(PITCH.max, Math.floor(height / rows));
-  const inset = Math.min(4, (height - rows * pitch) / 2) + pitch / 2;
-  const fromTop = (row: number) => Math.round(box.top + inset + row * pitch);
-  const fromBottom = (row: number) => Math.round(bottomOf(box) - inset - row * pitch);
-
-  const cords = cordsOf(machine);
+  const nics = cabledNics(machine).filter(({ network }) => wiring.networks.has(network));
   const bmc = machine.hardware?.bmc;
+  const hasBmc = bmc !== undefined && wiring.hasCords && wiring.networks.has(bmc.network);
+  const cords = wiring.hasCords ? cordsOf(machine) : [];
+
+  const firstCord = nics.length + Number(hasBmc);
+  const pitch = length / Math.max(1, firstCord + cords.length);
+  const placeOf = (index: number) => Math.round(start + (index + 0.5) * pitch);
   return {
     pitch,
-    ports: nics.map((each, at) => ({ ...each, y: fromTop(at) })),
-    bmc: bmc && { network: bmc.network, y: fromTop(nics.length) },
-    cords: cords.map((cord, at) => ({ ...cord, y: fromBottom(cords.length - 1 - at) })),
+    ports: nics.map((each, index) => ({ ...each, rail: each.network, at: placeOf(index) })),
+    bmc: hasBmc ? { rail: bmc.network, at: placeOf(nics.length) } : undefined,
+    cords: cords.map((cord, index) => ({ ...cord, rail: powerRail(cord.pdu), at: placeOf(firstCord + index) })),
   };
 }
+
+/** Of a longer name the end is shown, which tells the cards apart. */
+const LABEL_LENGTH_MAX = 9;
+
+export const portLabel = ({ name }: NicView): string =>
+  name.length > LABEL_LENGTH_MAX ? `…${name.slice(1 - LABEL_LENGTH_MAX)}` : name;

@@ -1,119 +1,115 @@
-/** The ways of cables and arrows through the room. A route is empty if one of its ends isn't drawn. */
-import { type Box, bottomOf, middleOf, type Point, rightOf } from './geometry';
-import type { Layout, Unit } from './layout';
-import type { Port } from './ports';
+/** The ways of the lines between clients, machines and disks. */
+import type { Scene } from '../scene/scene';
+import { PERSON, type PlacedClient, type Unit } from './arrangement';
+import { cableRoute } from './cable-routes';
+import { type Box, bottomOf, centreOf, clamp, curve, middleOf, type Point, rightOf } from './geometry';
+import type { Layout } from './layout';
 
-export const switchOf = ({ switches }: Layout, network: string | null | undefined): Box | undefined =>
-  switches.find((each) => each.network === network)?.box;
+/** How far a column's outermost lines are from the drawing's edges. */
+const LANE = 9;
+const CLEARANCE = 6;
+const LOOSE_LENGTH = { row: 34, column: 64 } as const;
 
-/** The port that carries a unit's traffic on a network. */
-export function portOn(unit: Unit | undefined, network: string | null | undefined): Port | undefined {
-  const ports = unit?.ports.filter((port) => port.network === network) ?? [];
-  return ports.find(({ nic }) => nic.plugged) ?? ports[0];
+const laneOf = ({ width, rails }: Layout, isLeft: boolean) =>
+  isLeft ? LANE : width - (rails.length > 0 ? LANE : 2 * LANE);
+const sideOf = (box: Box, isLeft: boolean) => (isLeft ? box.left : rightOf(box));
+
+function descent(from: Point, to: Point): Point[] {
+  const bend = 0.8 * (to[1] - from[1]);
+  return curve(from, [from[0], from[1] + bend], [to[0], to[1] - bend], to);
 }
 
-/** From a switch down its trunk to a socket, or to `gap` px short of it. */
-export function cableRoute(
-  layout: Layout,
-  unit: Unit | undefined,
-  socket: Omit<Port, 'nic'> | undefined,
-  gap = 0,
-): Point[] {
-  const from = switchOf(layout, socket?.network);
-  const trunk = socket && unit?.rack.trunks.get(socket.network);
-  if (!from || !unit || !socket || trunk === undefined) return [];
-  return [
-    [rightOf(from), middleOf(from)],
-    [trunk, middleOf(from)],
-    [trunk, socket.y],
-    [rightOf(unit.box) + gap, socket.y],
-  ];
+const bracket = (from: Point, x: number, to: Point): Point[] => [from, [x, from[1]], [x, to[1]], to];
+
+/** From a client to a machine, or a short way towards none. */
+export function clientRoute(layout: Layout, scene: Scene, client: PlacedClient, unit: Unit | undefined): Point[] {
+  const { box } = client;
+  if (layout.isRow) {
+    const from: Point = [centreOf(box), bottomOf(box) + CLEARANCE];
+    if (!unit) return [from, [from[0], from[1] + LOOSE_LENGTH.row]];
+
+    // The details have the votes above the rest of the machine.
+    if (scene.isDetailed) return descent(from, [rightOf(unit.box) - 2 * LANE, unit.box.top]);
+
+    const reach = layout.clients.length > 1 ? unit.box.width / 5 : 0;
+    return descent(from, [clamp(from[0], centreOf(unit.box) - reach, centreOf(unit.box) + reach), unit.box.top]);
+  }
+
+  const isLeft = client !== layout.clients.at(-1);
+  const lane = laneOf(layout, isLeft);
+  const from: Point = [sideOf(box, isLeft) + (isLeft ? -CLEARANCE : CLEARANCE), middleOf(box)];
+  if (!unit) return [from, [isLeft ? lane : Math.min(lane, from[0] + LOOSE_LENGTH.column), from[1]]];
+
+  // It follows the machine's only cable, unless it would hide a break in it.
+  const breaks = [...scene.networks.values()].flatMap(({ before, isolated }) => [...before, ...isolated]);
+  const isOnCable = layout.rails.length === 1 && !scene.hasLabels && breaks.length === 0 && client.isServed;
+  const [onRail, socket] = isOnCable && !isLeft ? cableRoute(layout, unit, unit.ports[0]) : [];
+  if (onRail && socket) return bracket(from, onRail[0], socket);
+
+  // Where the ports have names, they leave only the lower corner free.
+  const hasNames = !isLeft && scene.hasLabels;
+  const share = breaks.includes(unit.key) ? 0.8 : 0.2;
+  const y = hasNames ? bottomOf(unit.box) - 5 : unit.box.top + share * unit.box.height;
+  return bracket(from, lane, [sideOf(unit.box, isLeft), y]);
 }
 
-/** From a client, which stands above the rack or beside it, to its switch. */
-export function clientRoute(layout: Layout, client: Box, network: string | null): Point[] {
-  const to = switchOf(layout, network);
-  if (!to) return [];
+/** From a machine to a disk. In a column it passes the other machines on the given side. */
+export function diskRoute(layout: Layout, unit: Unit, disk: Box, isLeft: boolean): Point[] {
+  const { box } = unit;
+  if (layout.isRow || (unit === layout.units.at(-1) && !layout.base)) {
+    const x = centreOf(disk) + clamp((centreOf(box) - centreOf(disk)) / 4, -disk.width / 3, disk.width / 3);
+    const start: Point = [layout.isRow ? centreOf(box) : clamp(x, box.left + LANE, rightOf(box) - LANE), bottomOf(box)];
+    const turn = layout.isRow ? Math.max(start[1], ...layout.rails.map(({ across }) => across)) : start[1];
+    return [start, ...descent([start[0], turn + 1], [x, disk.top + CLEARANCE])];
+  }
 
-  const isBeside = rightOf(client) < to.left;
-  const start = isBeside ? rightOf(client) : client.left;
-  const turn = isBeside ? start + 14 : start - 11;
-  const y = isBeside ? Math.max(middleOf(to), client.top + 9) : middleOf(client);
-  return [
-    [start, y],
-    [turn, y],
-    [turn, middleOf(to)],
-    [to.left, middleOf(to)],
-  ];
+  const from: Point = [sideOf(box, isLeft), bottomOf(box) - box.height / 5];
+  const lane = laneOf(layout, isLeft);
+  if (layout.stores.length === 1) return bracket(from, lane, [sideOf(disk, isLeft), middleOf(disk)]);
+
+  const x = centreOf(disk) + (isLeft ? -disk.width : disk.width) / 4;
+  return [...bracket(from, lane, [x, disk.top - CLEARANCE]), [x, disk.top + CLEARANCE]];
 }
 
-/** A bracket in the gutter between two units of one rack. Longer links reach further out, so that no handles meet. */
-export function linkRoute(upper: Unit, lower: Unit, span: number, isShifted: boolean): Point[] {
-  const { left } = upper.box;
-  const x = left - ([15, 24, 39][span - 1] ?? 0) - (isShifted ? 6 : 0);
-  const inset = Math.min(upper.box.height * 0.4, 4 + 10 * span);
-  const from = bottomOf(upper.box) - inset;
-  const to = lower.box.top + inset;
-  return [
-    [left, from],
-    [x, from],
-    [x, to],
-    [left, to],
-  ];
+/** A bow from one machine to another: above a row, or left of a column. `reach` is a share of the room there. */
+export function arcRoute({ isRow, clients }: Layout, { box: from }: Unit, { box: to }: Unit, reach: number): Point[] {
+  if (isRow) {
+    const inward = Math.sign(to.left - from.left) * from.width * (0.45 - 0.3 * reach);
+    const start = centreOf(from) + inward;
+    const end = centreOf(to) - inward;
+    const lean = (end - start) / 6;
+    const y = from.top - reach * Math.min(72, clients.length === 1 ? from.top - PERSON - LANE : from.top);
+    return curve([start, from.top - 2], [start + lean, y], [end - lean, y], [end, to.top - 3]);
+  }
+
+  const inward = Math.sign(to.top - from.top) * 0.4 * (1 - reach);
+  const start = middleOf(from) + inward * from.height;
+  const end = middleOf(to) - inward * to.height;
+  const x = from.left * (1 - reach);
+  return curve([from.left, start], [x, start], [x, end], [to.left - 2, end]);
 }
 
-/** A fencing runs along the outer edge of the gutter, and to another rack along the floor. */
-export function shotRoute(from: Unit, to: Unit, lane: number): Point[] {
-  const offset = lane % 2;
-  const xOf = ({ box, rack }: Unit) => box.left - rack.gutter + 5 + 5 * offset;
-  const startY = middleOf(from.box) + from.box.height / 10;
-  const endY = middleOf(to.box) - to.box.height / 10;
-  const floor = bottomOf(from.rack.box) + 2 - 4 * offset;
-  const across: Point[] = [
-    [xOf(from), floor],
-    [xOf(to), floor],
-  ];
-  return [
-    [from.box.left, startY],
-    [xOf(from), startY],
-    ...(from.rack === to.rack ? [] : across),
-    [xOf(to), endY],
-    [to.box.left, endY],
-  ];
+/** Straight across the gap between two neighbours, at a share of their facing edges. */
+export function gapRoute({ isRow }: Layout, { box: first }: Unit, { box: second }: Unit, share: number): Point[] {
+  const x = first.left + share * first.width;
+  const y = first.top + share * first.height;
+  return isRow
+    ? [
+        [rightOf(first), y],
+        [second.left, y],
+      ]
+    : [
+        [x, bottomOf(first)],
+        [x, second.top],
+      ];
 }
 
-/** A fence agent's request runs down the gutter to the base. */
-export function requestRoute({ box, rack }: Unit, base: Box, lane: number): Point[] {
-  const x = box.left - rack.gutter + 5 + 5 * (lane % 2);
-  const start: Point[] = [
-    [box.left, middleOf(box)],
-    [x, middleOf(box)],
-  ];
-  return x < base.left ? [...start, [x, middleOf(base)], [base.left, middleOf(base)]] : [...start, [x, base.top]];
-}
-
-/** From the base, up the edge of a power strip and along a machine's cord. */
-export function powerRoute(base: Box, { box, rack, cords: [cord] }: Unit): Point[] {
-  const strip = rack.strips.find(({ pdu }) => pdu === cord?.pdu)?.box;
-  if (!cord || !strip) return [];
-
-  const x = strip.left - 1;
-  return [
-    [x, base.top],
-    [x, cord.y],
-    [rightOf(box), cord.y],
-  ];
-}
-
-/** A hypervisor is on every network, so the first rack's trunks end in the base. */
-export function baseRoute(layout: Layout, network: string | undefined): Point[] {
-  const from = switchOf(layout, network);
-  const trunk = layout.racks[0]?.trunks.get(network ?? '');
-  if (!from || !layout.base || trunk === undefined) return [];
-
-  return [
-    [rightOf(from), middleOf(from)],
-    [trunk, middleOf(from)],
-    [trunk, layout.base.top],
-  ];
+/** A fence agent's request to the base. */
+export function requestRoute({ isRow }: Layout, { box }: Unit, base: Box, lane: number): Point[] {
+  if (isRow)
+    return [
+      [box.left + LANE, bottomOf(box)],
+      [box.left + LANE, base.top],
+    ];
+  return bracket([box.left, middleOf(box)], LANE + CLEARANCE * (1 + (lane % 2)), [base.left, middleOf(base)]);
 }

@@ -4,6 +4,7 @@ import type { WaitKind, WaitView } from '../../../../views/mechanism-view';
 import { useMessages } from '../../../messages';
 import { useSettings } from '../../../shared/state/settings';
 import { preciseDuration } from '../../../shared/time-text';
+import { classes, useDrawing } from '../drawing';
 import { DETAIL } from '../room/detail';
 import { mechanismMessages } from './messages';
 import { useNow } from './StageClock';
@@ -25,10 +26,11 @@ export function waitOn({ mechanism: { waits } }: PublicView, { name, cluster }: 
   return alike.length <= REPEATS_MAX || alike[0] === name ? wait : undefined;
 }
 
-/** A running timer: its name, and its value as a ring and a number. */
+/** A running timer as a ring with its seconds. The details also name it. */
 export function Countdown({ wait }: { wait: WaitView }) {
   const t = useMessages(mechanismMessages);
   const language = useSettings((settings) => settings.language);
+  const { isDetailed } = useDrawing().scene;
   const { kind, since, until, subject = '' } = wait;
   const length = Math.max(1, until - since);
   const left = Math.min(length, Math.max(0, until - useNow()));
@@ -36,7 +38,7 @@ export function Countdown({ wait }: { wait: WaitView }) {
   const shown = isLimit ? length - left : left;
   return (
     <div
-      className={`countdown tone-${kind === 'watchdog' ? 'bad' : 'warn'}`}
+      className={classes('countdown', kind === 'watchdog' ? 'tone-bad' : 'tone-warn', !isDetailed && 'is-dial')}
       role="timer"
       data-wait={kind}
       data-detail={DETAIL.timer}
@@ -44,12 +46,12 @@ export function Countdown({ wait }: { wait: WaitView }) {
     >
       <svg viewBox="-12 -12 24 24" aria-hidden="true">
         <circle r={9} />
-        <circle r={9} pathLength={1} strokeDasharray={`${shown / length} 1`} />
+        <circle r={9} pathLength={1} strokeDasharray={`${left / length} 1`} />
       </svg>
-      <span>{t.timer[kind](subject)}</span>
+      <span className={isDetailed ? undefined : 'spoken'}>{t.timer[kind](subject)}</span>
       <strong data-detail={DETAIL.fault}>
-        {preciseDuration(Math.max(100, shown), language)}
-        {isLimit && <small data-detail={DETAIL.aside}> / {preciseDuration(length, language, 0)}</small>}
+        {isDetailed ? preciseDuration(Math.max(100, shown), language) : Math.ceil(left / 1000)}
+        {isLimit && isDetailed && <small data-detail={DETAIL.aside}> / {preciseDuration(length, language, 0)}</small>}
       </strong>
     </div>
   );

@@ -1,8 +1,10 @@
 import type { ShotView } from '../../../../views/mechanism-view';
 import { useDrawing } from '../drawing';
 import { controllerOfShot, stopOfShot } from '../fence-controllers';
+import { powerRoute } from '../layout/cable-routes';
+import { type Point, partOf, pointAlong } from '../layout/geometry';
 import { unitOf } from '../layout/layout';
-import { powerRoute, requestRoute, shotRoute } from '../layout/routes';
+import { arcRoute, requestRoute } from '../layout/routes';
 import { phaseOf, type ShotPhase } from './shot-phase';
 import { Wire, type WireProps, Wires } from './Wire';
 
@@ -19,13 +21,24 @@ const LOOKS: Record<ShotPhase, Omit<WireProps, 'points'>> = {
   abandoned: { tone: 'plain', isDashed: true },
 };
 
+/** How far along its way the bolt has come. Once it has struck, it is on the machine. */
+const PROGRESS: Partial<Record<ShotPhase, number>> = {
+  requested: 0.25,
+  delayed: 0.25,
+  watchdog: 0.5,
+  firing: 0.7,
+  astray: 0.7,
+  missed: 0.4,
+  failed: 0.4,
+};
+
 /** Each fencing as an arrow from the node that fences to the machine that it hits. */
 export function Shots() {
-  const { view } = useDrawing();
+  const { view, scene } = useDrawing();
   return (
     <Wires>
       {view.mechanism.shots.map((shot, lane) => (
-        <g key={shot.target} className={`shot is-${phaseOf(view, shot)}`}>
+        <g key={shot.target} className={`shot is-${phaseOf(view, shot)}`} data-side={scene.sides.get(shot.by)}>
           <Shot shot={shot} lane={lane} />
         </g>
       ))}
@@ -35,20 +48,48 @@ export function Shots() {
 
 /** An arrow that leads through a controller goes on from there only once that has acted. */
 function Shot({ shot, lane }: { shot: ShotView; lane: number }) {
-  const { view, layout } = useDrawing();
+  const { view, scene, layout } = useDrawing();
   const from = unitOf(layout, shot.by);
   const to = unitOf(layout, shot.hit ?? shot.target);
   if (!from || !to) return null;
 
   const phase = phaseOf(view, shot);
   const base = controllerOfShot(view, shot) && layout.base;
-  if (!base) return <Wire points={shotRoute(from, to, lane)} {...LOOKS[phase]} />;
-
   const isStopped = phase === 'firing' && stopOfShot(view, shot);
+  if (!base) {
+    const route = arcRoute(layout, from, to, lane % 2 === 0 ? 0.95 : 0.5);
+    if (PROGRESS[phase] !== undefined) return <Bolt route={route} phase={isStopped ? 'failed' : phase} />;
+    return scene.isDetailed && <Wire points={route} {...LOOKS[phase]} />;
+  }
+
   return (
     <>
-      <Wire points={requestRoute(from, base, lane)} {...LOOKS[isStopped ? 'failed' : phase]} />
-      {(shot.hit !== null || phase === 'done') && <Wire points={powerRoute(base, to)} {...LOOKS.done} />}
+      <Wire points={requestRoute(layout, from, base, lane)} {...LOOKS[isStopped ? 'failed' : phase]} />
+      {(shot.hit !== null || phase === 'done') && <Wire points={powerRoute(layout, to)} {...LOOKS.done} />}
+    </>
+  );
+}
+
+function Bolt({ route, phase }: { route: readonly Point[]; phase: ShotPhase }) {
+  const share = PROGRESS[phase] ?? 0;
+  const { end } = LOOKS[phase];
+  const tone = end === 'cross' || phase === 'astray' ? 'bad' : 'service';
+
+  return (
+    <>
+      <Wire points={route} tone={tone} end={end} isDashed />
+      <Wire points={partOf(route, share)} tone={tone} />
+      <g
+        className={`bolt tone-${tone}`}
+        style={{
+          translate: pointAlong(route, share)
+            .map((each) => `${each}px`)
+            .join(' '),
+        }}
+      >
+        <circle r={13} />
+        <path d="M2 -9L-6 2h5l-1 7 8-11h-5z" />
+      </g>
     </>
   );
 }

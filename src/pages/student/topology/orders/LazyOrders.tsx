@@ -1,12 +1,17 @@
 import { lazy, Suspense } from 'react';
 import type { PublicView } from '../../../../engine/view';
 import type { TopologyActions } from '../actions';
-import type { Size } from '../layout/geometry';
+import type { OrdersProps } from './Orders';
 
 const Orders = lazy(() => import('./Orders'));
 
-/** Downloads the drawing of orders only for a world that has some, or could take some. */
-export function LazyOrders({ view, actions, room }: { view: PublicView; actions: TopologyActions; room?: Size }) {
+interface LazyOrdersProps extends Pick<OrdersProps, 'level' | 'selected' | 'select'> {
+  readonly view: PublicView;
+  readonly actions: TopologyActions;
+}
+
+/** Downloads what goes with orders only for a world that has some, or could take some. */
+export function LazyOrders({ view, actions, ...drawn }: LazyOrdersProps) {
   const { orders, canStartCustomers, clock } = view;
   if (!orders && !(canStartCustomers && actions.setCustomers)) return null;
   return (
@@ -16,7 +21,7 @@ export function LazyOrders({ view, actions, room }: { view: PublicView; actions:
         canStartCustomers={canStartCustomers}
         setCustomers={actions.setCustomers}
         epoch={clock.epoch}
-        room={room}
+        {...drawn}
       />
     </Suspense>
   );

@@ -11,8 +11,8 @@ const right = numbered(11, 13, { state: 'at-risk', server: 'node2' }, 2);
 const all = [...past, ...left, ...right];
 
 const lines = (view: OrdersView) =>
-  rowsOf(view, orderMessages.en).map(({ name, comparison, unreadable, batches }) =>
-    [name, comparison, unreadable, ...batches.map(({ caption, orders }) => `${caption} [${rangesOf(orders)}]`)]
+  rowsOf(view, orderMessages.en).map(({ name, unreadable, batches }) =>
+    [name, unreadable, ...batches.map(({ caption, orders }) => `${caption} [${rangesOf(orders)}]`)]
       .filter(Boolean)
       .join(' | '),
   );
@@ -21,7 +21,7 @@ test('split copies show their common past, and what discarding each would lose',
   const copies = [copyOn('node1', [...past, ...left]), copyOn('node2', [...past, ...right])];
   expect(lines(ordersView(all, copies))).toEqual([
     'node1 | On both: 9 [1–9] | Only here: 3 · lost if discarded [10,12,14]',
-    'node2 | different | On both: 9 [1–9] | Only here: 2 · lost if discarded [11,13]',
+    'node2 | On both: 9 [1–9] | Only here: 2 · lost if discarded [11,13]',
   ]);
 });
 
@@ -30,7 +30,7 @@ test('nothing is "only here" while a disk cannot be read', () => {
   const copies = [copyOn('node1', orders), copyOn('node2', past), copyOn('node3', [], { unreadable: 'off' })];
   expect(lines(ordersView([...orders, ...numbered(15, 16, { state: 'unknown' })], copies))).toEqual([
     'node1 | On both: 9 [1–9] | Not on node2: 3 [10,12,14]',
-    'node2 | different | On both: 9 [1–9]',
+    'node2 | On both: 9 [1–9]',
     'node3 | Contents unknown: the machine is not running',
     'Unknown | May be on a disk that cannot be read [15–16]',
   ]);

@@ -8,22 +8,20 @@ export interface Batch {
   readonly key: string;
   readonly kind: 'common' | 'apart' | 'cached' | 'lost' | 'unknown';
   readonly caption: string;
-  /** For `apart`: the index of the first copy that has them. */
-  readonly branch?: number;
+  /** The machine whose colour they have: the first whose copy has them, or the one that caches them. */
+  readonly holder?: string;
   readonly orders: readonly OrderView[];
 }
 
 export interface Row {
   readonly key: string;
-  readonly kind: 'disk' | 'memory' | 'lost' | 'unknown';
   readonly name: string;
   readonly subtitle?: string;
   readonly batches: readonly Batch[];
   /** Says why the disk's contents are unknown. */
   readonly unreadable?: string;
-  readonly isDamaged?: boolean;
-  /** How it compares with the disk above, if both can be read. */
-  readonly comparison?: 'same' | 'different';
+  /** The id of the copy that it tells of. */
+  readonly copy?: string;
 }
 
 /** More ways of losing orders than this don't fit side by side. Each order's card still tells its own. */
@@ -62,16 +60,9 @@ function writtenBatches(view: OrdersView, copy: CopyView, t: OrderMessages): Bat
     const isOnlyHere = lacking(orders[0]).length === view.copies.length - 1;
     const where = isOnlyHere ? t.batch.only(count) : t.batch.partial(count, key);
     const isAtStake = isOnlyHere && atRisk > 0;
-    const branch = view.copies.findIndex(({ written }) => written.includes(orders[0].id));
-    return { key, kind: 'apart', branch, orders, caption: isAtStake ? `${where} · ${t.batch.ifDiscarded}` : where };
+    const holder = view.copies.find(({ written }) => written.includes(orders[0].id))?.machine;
+    return { key, kind: 'apart', holder, orders, caption: isAtStake ? `${where} · ${t.batch.ifDiscarded}` : where };
   });
-}
-
-function compare(copy: CopyView, above: CopyView | undefined): Row['comparison'] {
-  if (!above || above.unreadable || copy.unreadable) return undefined;
-
-  const ids = new Set(above.written);
-  return copy.written.length === ids.size && copy.written.every((id) => ids.has(id)) ? 'same' : 'different';
 }
 
 function cacheCaption(copy: CopyView, machine: string, count: number, t: OrderMessages): string {
@@ -81,12 +72,13 @@ function cacheCaption(copy: CopyView, machine: string, count: number, t: OrderMe
 }
 
 /** A single user's cache is in the disk's row. Those of several users get a row above it. */
-function copyRows(view: OrdersView, copy: CopyView, above: CopyView | undefined, t: OrderMessages): Row[] {
+function copyRows(view: OrdersView, copy: CopyView, t: OrderMessages): Row[] {
   const isShared = copy.kind === 'shared';
   const caches = copy.users.map(
     ({ machine, cached }): Batch => ({
       key: `cached ${machine}`,
       kind: 'cached',
+      holder: machine,
       caption: cacheCaption(copy, machine, cached.length, t),
       orders: pick(view, cached),
     }),
@@ -96,16 +88,14 @@ function copyRows(view: OrdersView, copy: CopyView, above: CopyView | undefined,
 
   const disk: Row = {
     key: copy.id,
-    kind: 'disk',
     name: isShared ? t.row.shared : copy.machine,
     subtitle: t.row.disk,
     batches: [...writtenBatches(view, copy, t), ...(hasMemoryRow ? [] : filled)],
     unreadable: copy.unreadable && t.unreadable[copy.unreadable],
-    isDamaged: copy.unreadable === 'damaged',
-    comparison: compare(copy, above),
+    copy: copy.id,
   };
   if (!hasMemoryRow) return [disk];
-  return [{ key: `memory ${copy.id}`, kind: 'memory', name: t.row.memory, batches: caches }, disk];
+  return [{ key: `memory ${copy.id}`, copy: copy.id, name: t.row.memory, batches: caches }, disk];
 }
 
 function missingRows(view: OrdersView, kind: 'lost' | 'unknown', t: OrderMessages): Row[] {
@@ -115,11 +105,11 @@ function missingRows(view: OrdersView, kind: 'lost' | 'unknown', t: OrderMessage
   const byLoss = groupBy(missing, ({ loss }) => (loss ? t.loss[loss.how](loss.machine) : t.batch[kind]));
   const groups = kind === 'lost' && byLoss.size <= LOSSES_MAX ? [...byLoss] : [[t.batch[kind], missing] as const];
   const batches = groups.map(([caption, orders]) => ({ key: caption, kind, caption, orders }));
-  return [{ key: kind, kind, name: t.row[kind], subtitle: t.row.count(view.costs[kind]), batches }];
+  return [{ key: kind, name: t.row[kind], subtitle: t.row.count(view.costs[kind]), batches }];
 }
 
 export const rowsOf = (view: OrdersView, t: OrderMessages): Row[] => [
-  ...view.copies.flatMap((copy, at) => copyRows(view, copy, view.copies[at - 1], t)),
+  ...view.copies.flatMap((copy) => copyRows(view, copy, t)),
   ...missingRows(view, 'unknown', t),
   ...missingRows(view, 'lost', t),
 ];

@@ -1,22 +1,29 @@
 import { expect, test } from 'vitest';
-import { orderMessages } from './messages';
+import type { OrderView } from '../../../../views/orders/order-view';
+import type { Batch } from './rows';
 import { numbered } from './testing';
-import { tilesOf } from './tiles';
+import { tileLabel, tilesOf } from './tiles';
 
-const t = orderMessages.en;
+const DISK = { width: 140, height: 100 };
+
+const batchOf = (kind: Batch['kind'], orders: OrderView[]): Batch => ({ key: kind, kind, caption: '', orders });
 
 test('a few orders each get a tile', () => {
-  expect(tilesOf(numbered(1, 3), 300, t)).toEqual({ latest: numbered(1, 3) });
+  expect(tilesOf([batchOf('common', numbered(1, 7))], [], DISK)).toMatchObject([{ piled: 0, latest: numbered(1, 7) }]);
 });
 
 test.each([0, 90, 300, 2000])('thousands of orders are all accounted for in %i px', (width) => {
-  const { pile, latest } = tilesOf(numbered(1, 5000), width, t);
-  expect(latest.length).toBeLessThanOrEqual(width / 40);
-  expect(pile).toBe(`1–${5000 - latest.length}`);
-  expect(latest).toEqual(numbered(5001 - latest.length, 5000));
+  const [tiles] = tilesOf([batchOf('common', numbered(1, 5000))], [], { width, height: 25 });
+  expect(tiles?.latest.length).toBeLessThanOrEqual(width / 40);
+  expect(tiles?.latest).toEqual(numbered((tiles?.piled ?? 0) + 1, 5000));
 });
 
-test('a pile with gaps is counted, since a range would claim the missing numbers', () => {
-  const { pile, latest } = tilesOf(numbered(2, 200, {}, 2), 200, t);
-  expect(pile).toBe(`${100 - latest.length} more`);
+test('the common past is piled up before what only one copy has', () => {
+  const batches = [batchOf('common', numbered(1001, 1020)), batchOf('apart', numbered(1021, 1029))];
+  expect(tilesOf(batches, [], DISK).map(({ piled }) => piled)).toEqual([18, 0]);
+});
+
+test('orders with one number are told apart by their items', () => {
+  const orders = [...numbered(1, 2, { item: 'piano' }), ...numbered(2, 2, { item: 'tent' })];
+  expect(orders.map((order) => tileLabel(order, orders))).toEqual(['1', '2 piano', '2 tent']);
 });

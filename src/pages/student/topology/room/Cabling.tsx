@@ -1,88 +1,81 @@
-import { rivalWriters } from '../../disks/disk-state';
-import { type Drawing, useDrawing } from '../drawing';
-import { middleOf, type Point, rightOf, roundedPath } from '../layout/geometry';
-import { type Layout, unitOf } from '../layout/layout';
-import { networkOfAddress } from '../layout/networks';
-import { baseRoute, cableRoute, clientRoute, portOn, switchOf } from '../layout/routes';
-import { Wire, Wires } from '../mechanism/Wire';
-import { shownClients } from './Clients';
-import { CutPaths } from './CutPaths';
-import { cableStyle, PULLED } from './cable-look';
-import { writersOf } from './Disks';
+import { entryOf } from '../../../../kernel/records';
+import { classes, useDrawing } from '../drawing';
+import type { Rail, Unit } from '../layout/arrangement';
+import { baseRoute, cableRoute, labelRoute, pointOn } from '../layout/cable-routes';
+import { type Point, roundedPath, severedPath } from '../layout/geometry';
+import { type Socket, socketsOf } from '../layout/ports';
+import { Wires } from '../mechanism/Wire';
+import { cableStyle } from './cable-look';
 
-/** All cables of one network: to the ports, the BMCs and the PDUs. */
-function cablesOf(layout: Layout, network: string): Point[][] {
-  const from = switchOf(layout, network);
-  return layout.units.flatMap((unit) => {
-    const ports = unit.ports.filter((port) => port.network === network);
-    const cables = ports.map((port) => cableRoute(layout, unit, port, port.nic.plugged ? 0 : PULLED));
-    if (unit.bmc?.network === network) cables.push(cableRoute(layout, unit, unit.bmc));
+const isPulled = ({ ports, cords }: Unit, socket: Socket) =>
+  ports.some((port) => port === socket && !port.nic.plugged) || cords.some((cord) => cord === socket && cord.isPulled);
 
-    const cord = unit.machine?.hardware?.cords.findLast((each) => each.network === network);
-    const strip = unit.rack.strips.find(({ pdu }) => pdu === cord?.pdu);
-    if (from && strip)
-      cables.push([
-        [rightOf(from), middleOf(from)],
-        [strip.box.left, middleOf(from)],
-      ]);
-    return cables;
-  });
-}
-
-/** The cables that glow: those that carry a client's requests, or writes to a disk. */
-function trafficOf({ view, layout, subject }: Drawing) {
-  const cableTo = (machine: string, network: string | null) => {
-    const unit = unitOf(layout, machine);
-    return cableRoute(layout, unit, portOn(unit, network));
-  };
-
-  const requests = shownClients(subject === 'cluster' ? view.clients : []).map(({ address, servedBy, holders }) => ({
-    tone: holders.length > 1 ? 'bad' : 'good',
-    routes: (servedBy === null ? [] : holders).map((holder) => cableTo(holder, networkOfAddress(view, address))),
-  }));
-  const writes = view.disks.flatMap((disk) => {
-    const rivals = rivalWriters(view, disk);
-    const writers = subject === 'storage' ? writersOf(disk) : rivals;
-    if (writers.length === 0) return [];
-    return {
-      tone: rivals.length > 0 ? 'bad' : 'storage',
-      routes: [...writers, disk.server].map((name) => cableTo(name, disk.network)),
-    };
-  });
-  return [...requests, ...writes];
-}
-
+/** Each network and each source of power: a trunk along the machines, and a cable to each. */
 export function Cabling() {
-  const drawing = useDrawing();
-  const { view, layout } = drawing;
-  const traffic = trafficOf(drawing);
+  const { layout } = useDrawing();
   return (
     <Wires>
-      {['good', 'storage', 'bad'].map((tone) => {
-        const routes = traffic.flatMap((each) => (each.tone === tone ? each.routes : []));
-        return <path key={tone} className={`cable-glow tone-${tone}`} d={routes.map(roundedPath).join('')} />;
-      })}
-      {layout.switches.map(({ network }) => (
-        <path
-          key={network}
-          className="cable"
-          style={cableStyle(drawing, network)}
-          d={[...cablesOf(layout, network), baseRoute(layout, network)].map(roundedPath).join('')}
-        />
+      {layout.rails.map((rail) => (
+        <Trunk key={rail.key} rail={rail} />
       ))}
-      {layout.switches.map(({ network }) => (
-        <CutPaths key={network} network={network} />
-      ))}
-      {shownClients(view.clients).map(({ address, servedBy }, at) => {
-        const box = layout.clients[at];
-        const route = box ? clientRoute(layout, box, networkOfAddress(view, address)) : [];
-        const isDown = servedBy === null;
-        return (
-          route.length > 0 && (
-            <Wire key={address} points={route} tone={isDown ? 'bad' : 'good'} isDashed={isDown} end="arrow" />
-          )
-        );
-      })}
     </Wires>
   );
+}
+
+function Trunk({ rail }: { rail: Rail }) {
+  const drawing = useDrawing();
+  const { view, scene, layout } = drawing;
+  const breaks = scene.networks.get(rail.key);
+  const taps = layout.units.flatMap((unit) =>
+    socketsOf(unit).flatMap((socket) =>
+      socket.rail === rail.key ? { unit, socket, point: pointOn(layout, rail, socket.at) } : [],
+    ),
+  );
+  const first = taps[0];
+  const last = taps.at(-1);
+  if (!first || !last) return null;
+
+  const whole: Point[][] = [
+    [...labelRoute(layout, rail), first.point],
+    [last.point, ...baseRoute(layout, rail.key)],
+  ];
+  const cut: Point[][] = [];
+  for (const [at, { unit, point }] of taps.entries()) {
+    const previous = taps[at - 1];
+    const isCut = previous?.unit !== unit && breaks?.before.includes(unit.key);
+    if (previous) (isCut ? cut : whole).push([previous.point, point]);
+  }
+
+  const isInactive = entryOf(view.networks, rail.key)?.active === false;
+  return (
+    <g className={classes('cable', isInactive && 'is-dead')} style={cableStyle(drawing, rail.network)}>
+      <path d={whole.map(roundedPath).join('')} />
+      {cut.length > 0 && <path className="cut-path" d={cut.map(severedPath).join('')} />}
+      {taps.map(({ unit, socket }) => (
+        <Cable key={socket.at} unit={unit} socket={socket} isCut={breaks?.isolated.includes(unit.key)} />
+      ))}
+    </g>
+  );
+}
+
+function Cable({ unit, socket, isCut }: { unit: Unit; socket: Socket; isCut?: boolean }) {
+  const { layout } = useDrawing();
+  const route = cableRoute(layout, unit, socket);
+  const cord = unit.cords.find((each) => each === socket);
+
+  if (isPulled(unit, socket))
+    return (
+      <g
+        className={classes(cord && 'cord', 'is-pulled')}
+        transform={`translate(${route[0]}) rotate(${layout.isRow ? 90 : 0})`}
+      >
+        <path d="M0 0q-16 0-18 14" />
+        <rect x={-23} y={13} width={10} height={10} rx={1} />
+        <path d="M-21 24v5m6 0v-5" strokeWidth={2} />
+      </g>
+    );
+  if (isCut) return <path className="cut-path" d={severedPath(route)} />;
+
+  const isDead = cord ? !cord.isOutletOn : socket !== unit.bmc && unit.machine?.power === 'off';
+  return <path className={classes(cord && 'cord', isDead && 'is-dead')} d={roundedPath(route)} />;
 }

@@ -1,51 +1,92 @@
 import type { ClientView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { useSettings } from '../../../shared/state/settings';
+import { clientMessages } from '../client-messages';
 import { clientText } from '../client-text';
 import { classes, useDrawing } from '../drawing';
-import { Glyph } from '../Glyph';
-import { topologyMessages } from '../messages';
+import type { PlacedClient } from '../layout/arrangement';
+import { lengthOf, partOf } from '../layout/geometry';
+import { unitOf } from '../layout/layout';
+import { clientRoute } from '../layout/routes';
+import { Wire, Wires } from '../mechanism/Wire';
+import { Parcel } from '../orders/Parcel';
 import { DETAIL } from './detail';
 import { Fitted } from './Fitted';
 
-/** Further virtual IPs are in the list. */
-const SHOWN_MAX = 2;
+/** A line that gets no answer ends this far short of its machine, in CSS px. */
+const SHORTFALL = 4;
 
-/** The virtual IPs that are drawn. Those that are down come first. */
-export const shownClients = (clients: readonly ClientView[]): readonly ClientView[] =>
-  clients.length <= SHOWN_MAX
-    ? clients
-    : clients.toSorted((a, b) => Number(a.servedBy !== null) - Number(b.servedBy !== null)).slice(0, SHOWN_MAX);
-
-/** What clients outside the cluster experience, each on a laptop's screen. */
+/** The people who use the service, each with a line to the machine that answers. */
 export function Clients() {
-  const t = useMessages(topologyMessages).client;
-  const language = useSettings((settings) => settings.language);
-  const { view, layout } = useDrawing();
-
-  return shownClients(view.clients).map((client, at) => {
-    const box = layout.clients[at];
-    if (!box) return null;
-
-    const { target, mark, status, reason, note } = clientText(client, view, language);
-    return (
-      <div
-        key={client.address}
-        className={classes('client', mark !== 'check' && 'is-down', box.width < 2 * box.height && 'is-upright')}
-        style={box}
-        title={[t.about(client.client), target, reason].filter(Boolean).join('\n')}
+  const { layout, scene } = useDrawing();
+  return layout.clients.map((client) => (
+    <div key={client.key} data-side={scene.sides.get(client.targets[0] ?? '')}>
+      <svg
+        className={classes('person', !client.isServed && 'is-down')}
+        style={client.box}
+        viewBox="0 0 34 34"
+        aria-hidden="true"
       >
-        <span className="laptop">
-          <Glyph name={mark} />
-        </span>
-        <Fitted size={box}>
+        <circle cx={17} cy={9} r={7.5} />
+        <path d="M4 33a13 13.5 0 0 1 26 0z" />
+      </svg>
+      <Wires>
+        {client.targets.length === 0 && <ClientLine client={client} />}
+        {client.targets.map((target) => (
+          <ClientLine key={target} client={client} target={target} />
+        ))}
+      </Wires>
+      {client.probe && <Caption client={client} probe={client.probe} />}
+    </div>
+  ));
+}
+
+function ClientLine({ client, target }: { client: PlacedClient; target?: string }) {
+  const { view, layout, scene } = useDrawing();
+  const unit = unitOf(layout, target);
+  const route = clientRoute(layout, scene, client, unit);
+  const isStalled = view.roles.stalled.some(({ machine }) => machine === target);
+
+  if (!client.isServed)
+    return <Wire points={partOf(route, 1 - SHORTFALL / lengthOf(route))} tone="bad" end="cross" isDashed />;
+  return (
+    <g data-side={scene.sides.get(target ?? '')} data-serves={target}>
+      <Wire points={route} tone={isStalled ? 'warn' : 'service'} isDashed={isStalled} />
+      {view.orders?.customers === 'running' && target && (client.home ?? target) === target && (
+        <Parcel route={route} server={target} />
+      )}
+    </g>
+  );
+}
+
+function Caption({ client: { box, caption }, probe }: { client: PlacedClient; probe: ClientView }) {
+  const t = useMessages(clientMessages);
+  const language = useSettings((settings) => settings.language);
+  const { view, scene } = useDrawing();
+  const { target, mark, status, reason, note } = clientText(probe, view, language);
+  const name = view.clients.length > 1 ? probe.address : scene.clients.length === 1 && t.name;
+  const untold = view.clients.length - scene.clients.length;
+
+  return (
+    <div
+      className={classes('client', mark !== 'check' && 'is-down', caption.left < box.left && 'is-before')}
+      style={caption}
+      title={[t.about(probe.client), target, status, reason].filter(Boolean).join('\n')}
+    >
+      {scene.isDetailed ? (
+        <Fitted size={caption}>
           <strong>{status}</strong>
-          <span data-detail={DETAIL.aside}>
-            {t.name} <code data-detail={DETAIL.address}>{target}</code>
-          </span>
+          <code data-detail={DETAIL.aside}>{target}</code>
           {note && <b data-detail={DETAIL.reason}>{note}</b>}
+          {untold > 0 && probe === scene.clients.at(-1)?.probe && <span>+{untold}</span>}
         </Fitted>
-      </div>
-    );
-  });
+      ) : (
+        <>
+          <Fitted size={caption}>{name}</Fitted>
+          <p className="spoken">{status}</p>
+          {note && <p className="spoken">{note}</p>}
+        </>
+      )}
+    </div>
+  );
 }

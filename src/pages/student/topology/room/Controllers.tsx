@@ -44,7 +44,7 @@ function Answer({ shot, controller }: { shot: ShotView; controller: string }) {
 
   if (stop && (stop.machine === controller || DEVICE_HOPS.includes(stop.hop)))
     return (
-      <Tag tone="danger" detail="trouble" glyph="cross" title={translate(stop.text)}>
+      <Tag isEssential tone="danger" detail="trouble" glyph="cross" title={translate(stop.text)}>
         {t.refuses(shot.by)} <small data-detail={DETAIL.reason}>({translate(stop.label)})</small>
       </Tag>
     );
@@ -52,7 +52,7 @@ function Answer({ shot, controller }: { shot: ShotView; controller: string }) {
   const isAsked = !stop && phaseOf(view, shot) === 'firing';
   return (
     (shot.hit !== null || isAsked) && (
-      <Tag tone={shot.hit === null ? 'warn' : 'bad'} detail="fault" glyph="bolt">
+      <Tag isEssential tone={shot.hit === null ? 'warn' : 'bad'} detail="fault" glyph="bolt">
         {shot.hit === null ? t.askedToFence(shot.target) : t.cutPower(shot.hit)}
       </Tag>
     )

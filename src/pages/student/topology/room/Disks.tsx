@@ -6,7 +6,8 @@ import { diskLabel, keysText, rivalWriters, troubleText } from '../../disks/disk
 import { diskMessages } from '../../disks/messages';
 import { Control } from '../Control';
 import { classes, useDrawing } from '../drawing';
-import type { Unit } from '../layout/layout';
+import type { Unit } from '../layout/arrangement';
+import { writersOf } from '../scene/stores';
 import { DETAIL } from './detail';
 import { roomMessages } from './messages';
 import { Tag, type TagProps } from './Tag';
@@ -19,9 +20,6 @@ const TONES: Record<Exclude<DiskAccess, 'attached'>, TagProps['tone']> = {
   bounced: 'bad',
   lost: 'bad',
 };
-
-export const writersOf = ({ users }: DiskView): string[] =>
-  users.flatMap(({ machine, access }) => (access === 'mounted' || access === 'guest' ? machine : []));
 
 export function Cylinder() {
   return (
@@ -37,10 +35,11 @@ export function Disks({ unit }: { unit: Unit }) {
   return unit.disks?.map((disk) => <Disk key={disk.id} disk={disk} />);
 }
 
-function Disk({ disk }: { disk: DiskView }) {
+/** A disk's name and state. A click opens its facts. */
+export function Disk({ disk }: { disk: DiskView }) {
   const t = useMessages(diskMessages);
   const room = useMessages(roomMessages);
-  const { view, actions } = useDrawing();
+  const { view, scene, subject, actions } = useDrawing();
   const label = [diskLabel(disk, t), troubleText(view, disk, t)].filter(Boolean).join('. ');
   const rivals = rivalWriters(view, disk).length;
   const lost = disk.damage?.lost?.length;
@@ -66,24 +65,25 @@ function Disk({ disk }: { disk: DiskView }) {
       <Cylinder />
       <span>
         <b>{disk.name}</b>{' '}
-        {hasTrouble && (
+        {hasTrouble && (scene.isDetailed || unfenced) && (
           // Its words give way one by one, before the disk itself does.
           <strong data-detail={DETAIL.timer}>
             · {risk && disk.damage && <span data-detail={DETAIL.timer}>{risk}, </span>}
             {disk.damage ? t.damaged : risk}
           </strong>
         )}
-        {!hasTrouble && use && <small data-detail={DETAIL.step}>{use}</small>}
-        {!!lost && <small data-detail={DETAIL.resourceState}>{room.overwritten(lost)}</small>}
-        {disk.keys.map((key) => (
-          <small
-            key={`${key.owner} ${key.key}`}
-            className={classes(key.holdsReservation && 'is-holder')}
-            data-detail={DETAIL.groupMember}
-          >
-            {key.owner} {keysText([key], t)}
-          </small>
-        ))}
+        {scene.isDetailed && !hasTrouble && use && <small data-detail={DETAIL.step}>{use}</small>}
+        {scene.isDetailed && !!lost && <small data-detail={DETAIL.resourceState}>{room.overwritten(lost)}</small>}
+        {(scene.isDetailed || subject === 'fencing') &&
+          disk.keys.map((key) => (
+            <small
+              key={`${key.owner} ${key.key}`}
+              className={classes(key.holdsReservation && 'is-holder')}
+              data-detail={DETAIL.groupMember}
+            >
+              {key.owner} {keysText([key], t)}
+            </small>
+          ))}
       </span>
     </Control>
   );
@@ -107,7 +107,13 @@ export function DiskUse({ machine }: { machine: string }) {
     const { access, tone } = alike[0] as (typeof uses)[number];
     const isOrdinary = tone === 'storage' && subject !== 'storage';
     return (
-      <Tag key={key} tone={tone} detail={isOrdinary ? 'aside' : 'fault'} glyph="disk">
+      <Tag
+        key={key}
+        tone={tone}
+        detail={isOrdinary ? 'aside' : 'fault'}
+        glyph="disk"
+        isEssential={TONES[access] !== 'storage' && access !== 'waiting'}
+      >
         <span data-detail={isOrdinary ? undefined : DETAIL.role}>{alike.map(({ name }) => name).join(', ')}: </span>
         {t.access[access]}
       </Tag>

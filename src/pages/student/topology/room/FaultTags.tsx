@@ -3,8 +3,8 @@ import type { Fault } from '../../../../faults/fault';
 import type { FaultView, MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { useDrawing } from '../drawing';
-import type { Unit } from '../layout/layout';
-import { FULL_MESH_MAX } from '../layout/link-arcs';
+import type { Unit } from '../layout/arrangement';
+import { FULL_MESH_MAX, hasTooManyCuts } from '../layout/link-arcs';
 import { cabledNics } from '../layout/ports';
 import { cutOffFrom, isNetworkHidden } from '../links';
 import { mechanismMessages } from '../mechanism/messages';
@@ -53,7 +53,7 @@ export function FaultTags({ unit, machine }: { unit: Unit; machine: MachineView 
   const t = useMessages(roomMessages);
   const { topology } = useMessages(topologyMessages);
   const { stillCounted } = useMessages(mechanismMessages);
-  const { view, layout } = useDrawing();
+  const { view, scene, layout } = useDrawing();
   if (isNetworkHidden(view)) return null;
 
   const namesOf = (names: readonly string[]) =>
@@ -63,8 +63,8 @@ export function FaultTags({ unit, machine }: { unit: Unit; machine: MachineView 
   const isIsolated = 2 * cutOff.length >= inUse.length;
   const hasArcs = unit.site !== undefined && inUse.length <= FULL_MESH_MAX;
   const believers = stillCounting(view, machine);
+  const unplugged = cabledNics(machine).flatMap(({ nic }) => (nic.plugged ? [] : t.fault.unplugged(nic.name)));
   const faults = [
-    ...cabledNics(machine).flatMap(({ nic }) => (nic.plugged ? [] : t.fault.unplugged(nic.name))),
     ...view.faults.flatMap((fault) => (fault.from === machine.name && weaknessOf(fault, t)) || []),
     ...view.repairs.flatMap(
       (repair) => ('machine' in repair && repair.machine === machine.name && faultOf(repair, t)) || [],
@@ -75,8 +75,14 @@ export function FaultTags({ unit, machine }: { unit: Unit; machine: MachineView 
   ];
   return (
     <>
-      {[...new Set(faults)].map((text) => (
-        <Tag key={text} tone="bad" detail="fault" glyph="cross">
+      {[...new Set([...unplugged, ...faults])].map((text) => (
+        <Tag
+          key={text}
+          tone="bad"
+          detail="fault"
+          glyph="cross"
+          isEssential={faults.includes(text) && machine.power !== 'off'}
+        >
           {text}
         </Tag>
       ))}
@@ -86,6 +92,7 @@ export function FaultTags({ unit, machine }: { unit: Unit; machine: MachineView 
           detail={isIsolated || unit.kind !== 'node' ? 'resourceState' : 'aside'}
           glyph="cross"
           title={cutOff.join(', ')}
+          isEssential={hasTooManyCuts(scene)}
         >
           {topology.cutOff(namesOf(cutOff))}
         </Tag>

@@ -4,7 +4,7 @@ import { useMessages } from '../../../messages';
 import { recentFencings } from '../aftermath';
 import { useDrawing } from '../drawing';
 import { fenceText } from '../fence-text';
-import type { Unit } from '../layout/layout';
+import type { Unit } from '../layout/arrangement';
 import { mechanismMessages } from '../mechanism/messages';
 import { phaseMessages } from '../mechanism/phase-messages';
 import { phaseOf, strayShotAt } from '../mechanism/shot-phase';
@@ -18,7 +18,7 @@ import { Tag } from './Tag';
 export function FenceTags({ unit, machine }: { unit: Unit; machine: MachineView }) {
   const t = useMessages(roomMessages);
   const mechanism = useMessages(mechanismMessages);
-  const { view, fencePaths } = useDrawing();
+  const { view, scene, fencePaths } = useDrawing();
   const { name } = machine;
 
   const stray = strayShotAt(view, name);
@@ -32,7 +32,7 @@ export function FenceTags({ unit, machine }: { unit: Unit; machine: MachineView 
     <>
       <Fencing machine={machine} />
       {stray && (
-        <Tag tone="danger" detail="timer" glyph="bolt">
+        <Tag isEssential tone="danger" detail="timer" glyph="bolt">
           {mechanism.stray(stray.by, stray.target)}
         </Tag>
       )}
@@ -42,14 +42,20 @@ export function FenceTags({ unit, machine }: { unit: Unit; machine: MachineView 
         </Tag>
       )}
       {isLeftOut && unit.remote?.kind !== 'guest' && (
-        <Tag tone="warn" detail="role" glyph="warning">
+        <Tag tone="warn" detail="role" glyph="warning" isEssential={scene.hasFenceDevices}>
           {t.noFenceDevice}
         </Tag>
       )}
       {[...new Set(paths.flatMap((path) => deviceOf(path) ?? []))].map((device) => {
         const tone = toneOf(paths.filter((path) => deviceOf(path) === device));
         return (
-          <Tag key={device} tone={tone} detail={tone === 'bad' ? 'resource' : 'role'} glyph={PATH_GLYPHS[tone]}>
+          <Tag
+            key={device}
+            isEssential
+            tone={tone}
+            detail={tone === 'bad' ? 'resource' : 'role'}
+            glyph={PATH_GLYPHS[tone]}
+          >
             {device}
           </Tag>
         );
@@ -80,7 +86,14 @@ function Fencing({ machine: { name, fence } }: { machine: MachineView }) {
   const tone = ({ pending: 'warn', done: 'bad', failed: 'danger' } as const)[fence.state];
   const note = fence.hasMissed ? why : [shot?.device, phase === 'delayed' && phases[phase]].filter(Boolean).join(', ');
   return (
-    <Tag tone={fence.hasMissed ? 'danger' : tone} detail="timer" glyph="bolt" title={why} data-shot={name}>
+    <Tag
+      tone={fence.hasMissed ? 'danger' : tone}
+      detail="timer"
+      glyph="bolt"
+      title={why}
+      isEssential={fence.hasMissed}
+      data-shot={name}
+    >
       {fence.hasMissed ? `${who}.` : who}{' '}
       {note && (
         <small data-detail={fence.hasMissed ? DETAIL.fault : DETAIL.role}>{fence.hasMissed ? note : `(${note})`}</small>

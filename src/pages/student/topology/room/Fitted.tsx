@@ -8,12 +8,14 @@ interface FittedProps {
   readonly size: Size;
   /** How many things were left out beforehand, since so many never fit. */
   readonly unrendered?: number;
+  /** Describes what shares its box, so that it is fitted again when that changes. */
+  readonly neighbours?: string;
   readonly children: ReactNode;
 }
 
 /** Wraps its children like text, and leaves out as much detail as it must. */
-export function Fitted({ size, unrendered = 0, children }: FittedProps) {
-  const { layout, selectedResource } = useDrawing();
+export function Fitted({ size, unrendered = 0, neighbours, children }: FittedProps) {
+  const { scene, layout, selectedResource } = useDrawing();
   const flow = useRef<HTMLDivElement>(null);
   const fitted = useRef('');
 
@@ -26,8 +28,10 @@ export function Fitted({ size, unrendered = 0, children }: FittedProps) {
         size.width,
         size.height,
         layout.scale,
+        scene.isDetailed,
         selectedResource,
         unrendered,
+        neighbours,
         element.textContent?.replace(/\d(?=[\d.]* ?(s\b|초))/g, '0'),
       ].join();
     if (describe() === fitted.current) return;

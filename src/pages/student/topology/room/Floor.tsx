@@ -1,12 +1,11 @@
-import type { PublicView } from '../../../../engine/view';
 import { useMessages } from '../../../messages';
 import { siteName } from '../../../shared/state/cluster';
-import { chipsOn } from '../chips';
 import { ConstraintTags } from '../constraints/ConstraintTags';
 import { useDrawing } from '../drawing';
 import type { Box } from '../layout/geometry';
 import { topologyMessages } from '../messages';
 import { ResourceChip } from '../ResourceChip';
+import { shownChips } from '../scene/services';
 import { serviceMessages } from '../services/messages';
 import { replicatedGroupsOf } from '../services/role-groups';
 import { DETAIL } from './detail';
@@ -14,19 +13,13 @@ import { Fitted, HiddenCount } from './Fitted';
 import { roomMessages } from './messages';
 import { Tag } from './Tag';
 
-const LINES_MAX = 3;
-
-/** One line is kept for stopped resources even while all run, so that nothing moves when one stops. */
-export const floorLines = (view: PublicView): number =>
-  Math.min(LINES_MAX, 1 + replicatedGroupsOf(view, serviceMessages.en).length);
-
-/** Below the racks: the state of replication, whether fencing is off, and the resources that run nowhere. */
+/** Below the machines: the state of replication, whether fencing is off, and the resources that run nowhere. */
 export function Floor({ box }: { box: Box }) {
   const t = useMessages(topologyMessages);
   const { fencingOff } = useMessages(roomMessages);
-  const { view, selectedResource } = useDrawing();
+  const { view, scene, selectedResource } = useDrawing();
   const groups = replicatedGroupsOf(view, useMessages(serviceMessages));
-  const { chips, omitted } = chipsOn(view, null, selectedResource);
+  const { chips, omitted } = shownChips(view, scene, null, selectedResource);
   const unfenced = view.sites.flatMap(({ site, fencing }) => (fencing === 'off' ? siteName(site) : []));
   return (
     <div className="tray" style={box}>

@@ -2,11 +2,12 @@ import { useMessages } from '../../../messages';
 import { Control } from '../Control';
 import { classes, useDrawing } from '../drawing';
 import { Glyph, type GlyphName } from '../Glyph';
-import { pointAlong, roundedPath } from '../layout/geometry';
+import { pointAlong, roundedPath, severedPath } from '../layout/geometry';
 import { linkArcsOf } from '../layout/link-arcs';
 import type { Link } from '../links';
 import { Token } from '../mechanism/Token';
 import { topologyMessages } from '../messages';
+import { cableStyle } from './cable-look';
 
 export const LINK_GLYPHS: Record<Link['state'], GlyphName> = { up: 'link', idle: 'dash', poor: 'wave', cut: 'cross' };
 
@@ -15,41 +16,45 @@ const HANDLE_RADIUS = 9;
 /** Corosync's links between the nodes, each with a handle that cuts or restores it, and the tokens on them. */
 export function Links() {
   const t = useMessages(topologyMessages).topology;
-  const { view, layout, actions } = useDrawing();
+  const drawing = useDrawing();
+  const { view, scene, layout, actions } = drawing;
   const { rings } = view.mechanism;
-  const arcs = linkArcsOf(view, layout);
+  const arcs = linkArcsOf(view, scene, layout);
   const toggle = actions.toggleLink;
   return (
     <>
       {arcs.map((arc) => {
-        const { from, to, state, route, repairs } = arc;
-        const action = (repairs.length > 0 ? t.healLink : t.cutLink)(from, to);
-        const status = t.linkState(from, to, t.link[state]);
+        const { from, to, state, route, repairs, network, isNamed } = arc;
+        const end = isNamed ? `${to} (${network})` : to;
+        const action = (repairs.length > 0 ? t.healLink : t.cutLink)(from, end);
+        const status = t.linkState(from, end, t.link[state]);
         const isRing = rings.some(({ members, lostAt }) => !lostAt && members.includes(from) && members.includes(to));
         const [x, y] = pointAlong(route, 0.5);
         const corner = { left: x - HANDLE_RADIUS, top: y - HANDLE_RADIUS };
         return (
           <Control
-            key={`${from} ${to}`}
+            key={`${from} ${end}`}
             className={classes(`link link-${state}`, state === 'up' && isRing && 'is-ring')}
-            style={corner}
+            style={{ ...corner, ...(isNamed && cableStyle(drawing, network)) }}
             aria-label={toggle ? action : status}
             title={[status, toggle && action, toggle && repairs.length === 0 && t.oneWay].filter(Boolean).join('\n')}
             onClick={toggle && ((event) => toggle(arc, event.shiftKey))}
           >
             <svg className="wires" viewBox={`${corner.left} ${corner.top} 1 1`} aria-hidden="true">
-              <path className="link-line" d={roundedPath(route)} />
+              <path
+                className="link-line"
+                d={state === 'cut' && !scene.isDetailed ? severedPath(route) : roundedPath(route)}
+              />
               <path className="link-target" d={roundedPath(route)} />
             </svg>
             <span className="link-handle">
               <Glyph name={LINK_GLYPHS[state]} />
             </span>
+            {isNamed && <small className="link-name">{network}</small>}
           </Control>
         );
       })}
-      {rings.map((ring) => (
-        <Token key={ring.members.join()} ring={ring} arcs={arcs} />
-      ))}
+      {scene.isDetailed && rings.map((ring) => <Token key={ring.members.join()} ring={ring} arcs={arcs} />)}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { StateMark } from '../../../shared/ui/StateMark';
 import { Control } from '../Control';
 import { useDrawing } from '../drawing';
 import { fenceText } from '../fence-text';
-import type { Unit } from '../layout/layout';
+import type { Unit } from '../layout/arrangement';
 import { topologyMessages } from '../messages';
 import { serviceMessages } from '../services/messages';
 import { serverText } from '../services/service-text';
@@ -36,13 +36,13 @@ function usePurpose({ unit, machine }: ServerProps): string {
   const t = useMessages(topologyMessages).topology;
   const { state } = useMessages();
   const services = useMessages(serviceMessages);
-  const { view, layout } = useDrawing();
+  const { view, scene, layout } = useDrawing();
   const isDrill = useSession((session) => session.view.lab?.isDrill ?? session.view.lab?.hasTasks);
 
   if (unit.remote) return t.remote(unit.remote.kind, unit.remote.host);
   if (unit.kind === 'node' && !unit.site && view.sites.length > 0) return state.running;
   if (unit.kind === 'node') return machine.serving?.find((role) => role === 'keepalived') ?? '';
-  if (unit.kind !== 'spare') return serverText(view, machine, services);
+  if (unit.kind !== 'spare') return serverText(view, scene.isDetailed ? machine : { ...machine, leases: [] }, services);
   // A drill has one machine besides its cluster and storage, from which its ticket tests the service.
   return isDrill && layout.units.filter(({ kind }) => kind === 'spare').length === 1 ? t.clientMachine : state.running;
 }
@@ -51,7 +51,7 @@ function usePurpose({ unit, machine }: ServerProps): string {
 export function Nameplate({ unit, machine }: ServerProps) {
   const core = useMessages();
   const t = useMessages(topologyMessages);
-  const { actions, fencePaths } = useDrawing();
+  const { scene, actions, fencePaths } = useDrawing();
   const { openTerminal } = actions;
   const isLit = fencePaths?.some((node) => node.machine === machine.name) ?? true;
   const select = isLit ? actions.select : undefined;
@@ -71,6 +71,8 @@ export function Nameplate({ unit, machine }: ServerProps) {
   const isOffline = state === 'running' && unit.site;
   const stateText = isOffline ? t.topology.offline : core.state[state];
   const isOrdinary = state === 'member' || (state === 'running' && !isOffline);
+  // A dark or frozen machine needs no word for it.
+  const isDrawn = !scene.isDetailed && (!scene.hasServices || ['off', 'paused', 'crashed'].includes(state));
   const isDc = cluster !== null && cluster.dc === cluster.nodeName;
   const label = `${name}: ${[purpose !== stateText && purpose, stateText, isDc && 'DC', fence && fenceText(fence, t).who].filter(Boolean).join(', ')}`;
   return (
@@ -79,23 +81,28 @@ export function Nameplate({ unit, machine }: ServerProps) {
         <StateMark state={state} />
         <span className="card-name">{name}</span>
       </Control>
-      {isDc && (
+      {isDc && scene.isDetailed && (
         <abbr className="card-dc" title={t.topology.dc} data-detail={DETAIL.resourceState}>
           DC
         </abbr>
       )}
-      {!isOrdinary && (
-        <span className="card-state" data-detail={DETAIL.state}>
+      {!isOrdinary && !isDrawn && (
+        <span className="card-state" data-detail={scene.isDetailed ? DETAIL.state : DETAIL.role}>
           {stateText}
-          {state === 'unclean' && power !== 'running' && ` · ${core.state[power]}`}
+          {scene.isDetailed && state === 'unclean' && power !== 'running' && ` · ${core.state[power]}`}
         </span>
       )}
-      {purpose && (
-        <span className="card-note" data-detail={DETAIL.step}>
-          {purpose}
+      {purpose &&
+        (scene.isDetailed || (purpose !== core.state.running && !machine.serving?.includes('keepalived'))) && (
+          <span className="card-note" data-detail={DETAIL.step}>
+            {purpose}
+          </span>
+        )}
+      {scene.isDetailed && isOrdinary && !purpose && (
+        <span className="card-address" data-detail={DETAIL.address}>
+          {addressOf(machine)}
         </span>
       )}
-      {isOrdinary && !purpose && <span className="card-address">{addressOf(machine)}</span>}
     </div>
   );
 }

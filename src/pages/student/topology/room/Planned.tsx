@@ -1,6 +1,6 @@
 import { useMessages } from '../../../messages';
 import { useDrawing } from '../drawing';
-import type { Unit } from '../layout/layout';
+import type { Unit } from '../layout/arrangement';
 import { Cylinder } from './Disks';
 import { DETAIL } from './detail';
 import { roomMessages } from './messages';

@@ -1,67 +1,53 @@
-import type { MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { Control } from '../Control';
-import { classes, type Drawing, useDrawing } from '../drawing';
-import { rightOf } from '../layout/geometry';
-import { CABLE_STUB, type Unit } from '../layout/layout';
-import { networksOf } from '../layout/networks';
+import { classes, useDrawing } from '../drawing';
+import { socketPoint } from '../layout/cable-routes';
+import { portLabel, type Socket } from '../layout/ports';
 import { topologyMessages } from '../messages';
 import { cableStyle, isDim, portState } from './cable-look';
 import { roomMessages } from './messages';
+import type { ServerProps } from './Nameplate';
 
-/** Of a longer name the end is shown, which tells the cards apart. */
-const LABEL_LENGTH = { min: 4, max: 9 } as const;
-
-const labelOf = (name: string) => (name.length > LABEL_LENGTH.max ? `…${name.slice(1 - LABEL_LENGTH.max)}` : name);
-
-/** In characters. */
-export const labelLengthOf = ({ ports }: Unit): number =>
-  Math.max(LABEL_LENGTH.min, ...ports.map(({ nic }) => labelOf(nic.name).length));
-
-/** Only the cables that matter to the subject are controls. A machine's details can pull any. */
-function isOffered(drawing: Drawing, { kind }: Unit, network: string): boolean {
-  if (kind === 'spare' || isDim(drawing, network)) return false;
-  return kind !== 'array' || networksOf(drawing.view).needed.includes(network);
-}
-
-interface PortsProps {
-  readonly unit: Unit;
-  readonly machine: MachineView;
-  readonly isLabelled: boolean;
-}
+const TARGET = 28;
+/** With this much room between them, the sockets have their names beside them. */
+const LABELLED_FROM = { row: 40, column: 15 } as const;
 
 /** A server's network ports with their plugs. A click pulls the cable, or plugs it in again. */
-export function Ports({ unit, machine, isLabelled }: PortsProps) {
+export function Ports({ unit, machine }: ServerProps) {
   const t = useMessages(topologyMessages).topology;
   const room = useMessages(roomMessages);
   const drawing = useDrawing();
-  const styleOf = ({ network, y }: { network: string; y: number }) => ({
-    ...cableStyle(drawing, network),
-    left: rightOf(unit.box),
-    top: y - unit.pitch / 2,
-    width: CABLE_STUB,
-    height: unit.pitch,
-  });
+  const { view, scene, layout, actions } = drawing;
+
+  const breadth = Math.min(TARGET, unit.pitch);
+  const styleOf = (socket: Socket) => {
+    const [x, y] = socketPoint(layout, unit, socket);
+    const box = layout.isRow
+      ? { left: x - breadth / 2, top: y, width: breadth, height: TARGET }
+      : { left: x, top: y - breadth / 2, width: TARGET, height: breadth };
+    return { ...cableStyle(drawing, socket.rail), ...box };
+  };
+
+  const isLabelled = scene.hasLabels && unit.pitch >= LABELLED_FROM[layout.isRow ? 'row' : 'column'];
   const isBmcOn = machine.hardware?.bmc?.hasPower;
   const bmcLabel = isBmcOn ? room.bmcOf(machine.name) : `${machine.name}: ${room.fault.bmc}`;
-
   return (
     <>
       {unit.ports.map((port) => {
         const { nic, network } = port;
-        const toggle = isOffered(drawing, unit, network) ? drawing.actions.toggleCable : undefined;
+        const toggle = isDim(drawing, network) ? undefined : actions.toggleCable;
         const facts = [nic.name, ...nic.addresses, !nic.plugged && t.unplugged].filter(Boolean).join(' ');
         const label = `${toggle ? (nic.plugged ? t.cut : t.plug)(machine.name, network) : machine.name} (${facts})`;
         return (
           <Control
             key={nic.name}
-            className={`plug plug-${portState(drawing.view, machine, port)}`}
+            className={`plug plug-${portState(view, machine, port)}`}
             style={styleOf(port)}
             aria-label={label}
             title={label}
             onClick={toggle && (() => toggle(machine.name, nic))}
           >
-            {isLabelled && <small>{labelOf(nic.name)}</small>}
+            {isLabelled && <small>{portLabel(nic)}</small>}
           </Control>
         );
       })}

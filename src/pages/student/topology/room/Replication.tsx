@@ -1,15 +1,25 @@
 import { useMessages } from '../../../messages';
 import { useDrawing } from '../drawing';
-import { bottomOf, type Point, rightOf } from '../layout/geometry';
+import { lengthOf } from '../layout/geometry';
+import { gapRoute } from '../layout/routes';
 import { Wire, Wires } from '../mechanism/Wire';
 import { serviceMessages } from '../services/messages';
 import { replicatedGroupsOf } from '../services/role-groups';
 import { DETAIL } from './detail';
 import { Tag } from './Tag';
 
+const ARROW_MIN = 10;
+
 /** A machine's role in each mirrored volume, replicated database, guest and VRRP instance. */
 export function ReplicaTags({ machine }: { machine: string }) {
-  const groups = replicatedGroupsOf(useDrawing().view, useMessages(serviceMessages));
+  const { view, scene } = useDrawing();
+  const groups = replicatedGroupsOf(view, useMessages(serviceMessages));
+  // Under Pacemaker, the resources tell the roles. They don't tell of a guest that runs behind its back.
+  const isUntold = (key: string) =>
+    scene.hasServices &&
+    (Object.keys(view.resources).length === 0 ||
+      view.roles.guests.some(({ name, isDuplicate, state }) => name === key && (isDuplicate || state !== 'running')));
+
   return groups.flatMap(({ key, name, tone, members }) =>
     members
       .filter((member) => member.machine === machine)
@@ -19,9 +29,13 @@ export function ReplicaTags({ machine }: { machine: string }) {
           tone={tone === 'bad' || loss ? 'danger' : isApart ? 'warn' : state === 'primary' ? 'storage' : 'plain'}
           detail={tone === 'bad' || loss ? 'trouble' : 'resource'}
           title={`${name}: ${role}, ${detail}`}
+          isEssential={isUntold(key) || (Boolean(loss) && !view.orders)}
           data-role={machine}
         >
-          {role} {(loss || detail) && <small data-detail={loss ? DETAIL.fault : DETAIL.role}>({loss || detail})</small>}
+          {role}{' '}
+          {(loss || (scene.isDetailed && detail)) && (
+            <small data-detail={loss ? DETAIL.fault : DETAIL.role}>({loss || detail})</small>
+          )}
         </Tag>
       )),
   );
@@ -29,9 +43,10 @@ export function ReplicaTags({ machine }: { machine: string }) {
 
 /** Between neighbours that replicate, an arrow in the direction of the data, or a broken line. */
 export function ReplicationArrows() {
-  const { view, layout } = useDrawing();
+  const { view, scene, layout } = useDrawing();
   const [group] = replicatedGroupsOf(view, useMessages(serviceMessages));
-  if (!group) return null;
+  const isMigrating = view.roles.guests.some(({ state }) => state === 'arriving');
+  if (!group || !(scene.isDetailed || isMigrating)) return null;
 
   return (
     <Wires>
@@ -39,16 +54,11 @@ export function ReplicationArrows() {
         const upper = layout.units[at - 1];
         const above = group.members.find(({ machine }) => machine === upper?.key);
         const below = group.members.find(({ machine }) => machine === lower.key);
-        if (!above || !below || upper?.rack !== lower.rack || !lower.rack.isSpaced) return null;
+        if (!above || !below || !upper) return null;
 
-        // The gap is taken by a partition's votes.
-        if (lower.partition && lower.partition !== upper.partition) return null;
+        const down = gapRoute(layout, upper, lower, 0.82);
+        if (lengthOf(down) < ARROW_MIN) return null;
 
-        const x = rightOf(lower.box) - 56;
-        const down: Point[] = [
-          [x, bottomOf(upper.box) + 2],
-          [x, lower.box.top - 1],
-        ];
         if (below.source === above.machine) return <Wire key={lower.key} points={down} tone="storage" end="arrow" />;
         if (above.source === below.machine)
           return <Wire key={lower.key} points={down.toReversed()} tone="storage" end="arrow" />;

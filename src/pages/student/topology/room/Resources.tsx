@@ -1,11 +1,12 @@
 import type { MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
-import { standingFailovers } from '../aftermath';
 import { type Chip, plainId } from '../chips';
 import { useDrawing } from '../drawing';
 import { Steps } from '../mechanism/Steps';
 import { topologyMessages } from '../messages';
 import { ResourceChip } from '../ResourceChip';
+import { movesOf } from '../scene/services';
+import { DETAIL } from './detail';
 import { roomMessages } from './messages';
 import { Tag } from './Tag';
 
@@ -21,7 +22,7 @@ export function Resources({
 }) {
   const t = useMessages(topologyMessages).resource;
   const { stillHas, stillRuns } = useMessages(roomMessages);
-  const { view } = useDrawing();
+  const { view, scene } = useDrawing();
   const resources = Object.values(view.resources);
   const here = chips.flatMap(({ resource }) => [resource.id, ...resource.parts]).map(plainId);
   const devices = resources.flatMap(({ id, isFenceDevice }) => (isFenceDevice ? plainId(id) : []));
@@ -40,7 +41,7 @@ export function Resources({
   const departed =
     addresses.length + unlisted.length > 0
       ? []
-      : standingFailovers(view)
+      : movesOf(view)
           .filter(({ from }) => from === name)
           .slice(0, DEPARTED_MAX);
   return (
@@ -49,20 +50,25 @@ export function Resources({
         <ResourceChip key={chip.key} chip={chip} isFirst={at === 0 && !chips.some(({ isNamed }) => isNamed)} />
       ))}
       {unlisted.length > 0 && (
-        <Tag tone="danger" detail="timer">
+        <Tag isEssential tone="danger" detail="timer">
           {stillRuns(unlisted.join(', '))}
         </Tag>
       )}
       {addresses.map(({ address, holders }) => (
-        <Tag key={address} tone={holders.length > 1 ? 'danger' : site ? 'warn' : 'good'} detail="trouble">
+        <Tag
+          key={address}
+          isEssential
+          tone={site ? (holders.length > 1 ? 'danger' : 'warn') : 'service'}
+          detail="trouble"
+        >
           {site ? stillHas(address) : address}
         </Tag>
       ))}
-      <Steps steps={steps} />
+      {scene.isDetailed && <Steps steps={steps} />}
       {departed.map(({ service, to }) => (
-        <Tag key={service} tone="plain" detail="reason">
-          {t.moved(service, to)}
-        </Tag>
+        <p key={service} className="vacancy" data-detail={DETAIL.step} title={t.moved(service, to)}>
+          <span className={scene.isDetailed ? undefined : 'spoken'}>{t.moved(service, to)}</span>
+        </p>
       ))}
     </>
   );

@@ -1,43 +1,45 @@
 import { useDrawing } from '../drawing';
 import { Shots } from '../mechanism/Shots';
 import { Cabling } from './Cabling';
-import { Chassis } from './Chassis';
 import { Clients } from './Clients';
 import { Controllers } from './Controllers';
 import { Floor } from './Floor';
-import { Islands } from './Islands';
+import { Islands, IslandVotes } from './Islands';
 import { Links } from './Links';
-import { Omissions } from './Omissions';
-import { PowerStrips } from './Power';
+import { Machine } from './Machine';
+import { Moves } from './Moves';
+import { RailLabels } from './RailLabels';
 import { ReplicationArrows } from './Replication';
-import { Switches } from './Switches';
-import './racks.css';
-import './servers.css';
+import { Shelf, StoreLines } from './Shelf';
+import { Sites } from './Sites';
+import './room.css';
+import './islands.css';
+import './machines.css';
 import './cables.css';
+import './stores.css';
 
+/** Every part of the scene, from the back to the front. */
 export function Room() {
-  const { layout, subject } = useDrawing();
+  const { layout, scene } = useDrawing();
   return (
     <>
-      {layout.racks.flatMap(({ box, cabinets }) =>
-        cabinets.map((cabinet) => (
-          <div key={`${box.left} ${cabinet.top}`} className="rack" style={{ ...box, ...cabinet }} />
-        )),
-      )}
-      <Clients />
+      <Sites />
       <Islands />
       <Cabling />
-      <Switches />
-      <PowerStrips />
-      {layout.base && <Controllers box={layout.base} />}
-      {subject === 'cluster' && <Links />}
+      <StoreLines />
+      <Clients />
+      <RailLabels />
+      {scene.hasVotes && <IslandVotes />}
+      <Links />
       {layout.units.map((unit) => (
-        <Chassis key={unit.key} unit={unit} />
+        <Machine key={unit.key} unit={unit} />
       ))}
+      {layout.base && <Controllers box={layout.base} />}
+      <Shelf />
       <ReplicationArrows />
+      {scene.hasServices && <Moves />}
       <Shots />
-      {layout.floor.height > 0 && <Floor box={layout.floor} />}
-      {layout.omitted && <Omissions {...layout.omitted} />}
+      {scene.hasServices && <Floor box={layout.floor} />}
     </>
   );
 }

@@ -3,7 +3,7 @@ import type { MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { useDrawing } from '../drawing';
 import { topologyMessages } from '../messages';
-import { serviceMessages } from '../services/messages';
+import { roomMessages } from './messages';
 import { Tag } from './Tag';
 
 const NAMES_MAX = 3;
@@ -15,16 +15,22 @@ const LOOKS = {
 
 /** To which nodes a quorum device gives its vote. */
 export function WitnessTags({ witness }: { witness: MachineView }) {
-  const t = useMessages(serviceMessages);
+  const t = useMessages(roomMessages);
   const { topology } = useMessages(topologyMessages);
-  const { view } = useDrawing();
+  const { view, scene } = useDrawing();
   if (!witness.roles?.includes('qnetd')) return null;
 
   const voters = Object.values(view.machines).flatMap(({ name, qdevice }) => (qdevice ? { name, ...qdevice } : []));
   return [...groupBy(voters, ({ state }) => state)].map(([state, nodes]) => (
-    <Tag key={state} {...LOOKS[state]} title={nodes[0]?.algorithm}>
-      {nodes.length > NAMES_MAX ? topology.machines(nodes.length) : nodes.map(({ name }) => name).join(', ')}:{' '}
-      {t.qdevice[state]}
+    <Tag
+      key={state}
+      {...LOOKS[state]}
+      isEssential={state === 'disconnected' || (state === 'vote' && scene.hasVotes)}
+      title={nodes[0]?.algorithm}
+    >
+      {t.witness[state](
+        nodes.length > NAMES_MAX ? topology.machines(nodes.length) : nodes.map(({ name }) => name).join(', '),
+      )}
     </Tag>
   ));
 }

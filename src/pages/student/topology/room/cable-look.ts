@@ -7,17 +7,18 @@ import type { Port } from '../layout/ports';
 
 const COLOURS = 5;
 
-/** How far from its socket a pulled plug hangs, in CSS px. */
-export const PULLED = 16;
-
 /** Networks that have nothing to do with the subject recede. */
 export const isDim = ({ view, subject }: Drawing, network: string): boolean =>
   subject === 'fencing' || (subject === 'storage' && !view.disks.some((disk) => disk.network === network));
 
-/** A network's colour. */
-export function cableStyle(drawing: Drawing, network: string): CSSProperties {
-  const colour = isDim(drawing, network) ? 'dim' : Object.keys(drawing.view.networks).indexOf(network) % COLOURS;
-  return { '--cable': `var(--cable-${colour})` } as CSSProperties;
+/** The colour of a network or, without one, of power. A lone network needs none of its own. */
+export function cableStyle(drawing: Drawing, network: string | undefined): CSSProperties {
+  if (network === undefined) return { '--cable': 'var(--cord)' } as CSSProperties;
+  if (drawing.scene.networks.size < 2 || isDim(drawing, network)) return {};
+
+  return {
+    '--cable': `var(--cable-${Object.keys(drawing.view.networks).indexOf(network) % COLOURS})`,
+  } as CSSProperties;
 }
 
 export function portState(

@@ -46,7 +46,6 @@ export default function FencePicture({ fencing, view, plan }: PictureProps) {
         plan={plan}
         subject="fencing"
         headline={false}
-        networks={!Object.values(view.machines).some(({ hardware }) => hardware)}
         fencePaths={fencing.nodes}
         selectedMachine={open?.target}
       >

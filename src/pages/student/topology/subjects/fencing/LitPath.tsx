@@ -1,13 +1,13 @@
 import { useDrawing } from '../../drawing';
-import { controllingPdu } from '../../fence-controllers';
-import { middleOf, type Point, rightOf, roundedPath } from '../../layout/geometry';
+import { baseRoute, cableRoute, labelRoute, portOn, powerRoute, railOf } from '../../layout/cable-routes';
+import { type Point, roundedPath } from '../../layout/geometry';
 import { type Layout, unitOf } from '../../layout/layout';
-import { baseRoute, cableRoute, portOn, powerRoute, switchOf } from '../../layout/routes';
+import { powerRail } from '../../layout/ports';
 import { Wire, Wires } from '../../mechanism/Wire';
 import { hopOf, type TargetedPath, toneOf } from './path-groups';
 
-/** From the switch to the BMC that has the path's address, or through a PDU or the hypervisor to a cord. */
-function routeFromSwitch(layout: Layout, path: TargetedPath, network: string | undefined, basePdu?: string): Point[] {
+/** Along the network to the BMC that has the path's address, or through a PDU or the hypervisor to a cord. */
+function onwardRoute(layout: Layout, path: TargetedPath, network: string | undefined): Point[] {
   const victim = unitOf(layout, hopOf(path, 'machine')?.code);
   const bmc = hopOf(path, 'bmc');
   if (bmc) {
@@ -17,20 +17,15 @@ function routeFromSwitch(layout: Layout, path: TargetedPath, network: string | u
 
   const manager = hopOf(path, 'hypervisor') ?? hopOf(path, 'vcenter');
   const pdu = manager ? null : hopOf(path, 'pdu')?.code;
-  const strip = (victim ?? unitOf(layout, path.target))?.rack.strips.find((each) => each.pdu === pdu)?.box;
-  if (layout.base && (manager || (strip && basePdu)))
-    return [...baseRoute(layout, network), ...(victim ? powerRoute(layout.base, victim) : [])];
+  if (pdu === undefined) return [];
+  if (layout.base) return [...baseRoute(layout, network), ...(victim ? powerRoute(layout, victim) : [])];
 
-  const from = switchOf(layout, network);
-  if (!strip || !from) return [];
-
-  const x = strip.left - 1;
-  const toStrip: Point[] = [
-    [rightOf(from), middleOf(from)],
-    [x, middleOf(from)],
-  ];
   const cord = victim?.cords.find((each) => each.pdu === pdu);
-  return victim && cord ? [...toStrip, [x, cord.y], [rightOf(victim.box), cord.y]] : toStrip;
+  return [
+    ...labelRoute(layout, railOf(layout, network)).toReversed(),
+    ...labelRoute(layout, railOf(layout, powerRail(pdu))),
+    ...cableRoute(layout, victim, cord),
+  ];
 }
 
 /** Lights the cables that a fence agent's request takes, as far as it gets. */
@@ -47,9 +42,7 @@ export function LitPath({ path }: { path: TargetedPath }) {
   const shot = view.mechanism.shots.find(({ by, target }) => target === path.target && askers.includes(by));
   const asker = unitOf(layout, shot?.by ?? askers[0]);
   const up = cableRoute(layout, asker, portOn(asker, network)).toReversed();
-  const down = disk
-    ? cableRoute(layout, array, portOn(array, network))
-    : routeFromSwitch(layout, path, network, controllingPdu(view));
+  const down = disk ? cableRoute(layout, array, portOn(array, network)) : onwardRoute(layout, path, network);
   const points = stop === 'network' ? up : [...up, ...down];
   if (points.length === 0) return null;
 

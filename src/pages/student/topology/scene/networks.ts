@@ -1,6 +1,6 @@
 import type { PublicView } from '../../../../engine/view';
 import { clusterNetwork } from '../../../shared/state/cluster';
-import { cabledNics } from './ports';
+import { cabledNics } from '../layout/ports';
 
 const numberOf = (address: string) => address.split('.').reduce((total, part) => total * 256 + Number(part), 0);
 

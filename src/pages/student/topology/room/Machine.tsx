@@ -1,36 +1,33 @@
-import type { CSSProperties } from 'react';
 import { useMessages } from '../../../messages';
 import { diskMessages } from '../../disks/messages';
-import { chipsOn } from '../chips';
 import { ConstraintTags } from '../constraints/ConstraintTags';
 import { classes, useDrawing } from '../drawing';
-import type { Unit } from '../layout/layout';
+import type { Unit } from '../layout/arrangement';
 import { Countdown, waitOn } from '../mechanism/Countdown';
-import { strayShotAt } from '../mechanism/shot-phase';
+import { shownChips } from '../scene/services';
+import { partitionsIn } from '../scene/sides';
 import { Disks, DiskUse } from './Disks';
 import { DETAIL } from './detail';
+import { Emblem } from './Emblem';
 import { FaultTags } from './FaultTags';
 import { FenceTags } from './FenceTags';
 import { Fitted, HiddenCount } from './Fitted';
 import { roomMessages } from './messages';
 import { Nameplate, type ServerProps, stateOf } from './Nameplate';
 import { PlannedParts } from './Planned';
-import { labelLengthOf, Ports } from './Ports';
-import { PowerCords } from './Power';
+import { Ports } from './Ports';
+import { PowerButton } from './PowerButton';
 import { ReplicaTags } from './Replication';
 import { Resources } from './Resources';
 import { WitnessTags } from './WitnessTags';
 
-/** Lower than this, a chassis has one line of text. */
-const SLIM_BELOW = 44;
-const TALL_FROM = 92;
-/** With this much room, the sockets have their names beside them. */
-const LABELLED_FROM = { pitch: 14, width: 230 } as const;
+/** Below these heights a machine has less padding, then one line of text, and then smaller type. */
+const HEIGHT = { low: 76, slim: 58, thin: 34 } as const;
 
-const sizeClass = ({ box: { height } }: Unit) => (height < SLIM_BELOW ? 'is-slim' : height >= TALL_FROM && 'is-tall');
+const sizeClass = ({ box: { height } }: Unit) =>
+  classes(height < HEIGHT.low && 'is-low', height < HEIGHT.slim && 'is-slim', height < HEIGHT.thin && 'is-thin');
 
-/** A piece of equipment in its rack. */
-export function Chassis({ unit }: { unit: Unit }) {
+export function Machine({ unit }: { unit: Unit }) {
   return unit.machine ? <Server unit={unit} machine={unit.machine} /> : <Enclosure unit={unit} />;
 }
 
@@ -58,12 +55,14 @@ function Enclosure({ unit }: { unit: Unit }) {
 }
 
 function Server({ unit, machine }: ServerProps) {
-  const { view, subject, selectedMachine, selectedResource } = useDrawing();
-  const { name, fence } = machine;
+  const { view, scene, layout, selectedMachine, selectedResource } = useDrawing();
+  const { name, power } = machine;
   const state = stateOf(machine, unit);
   const wait = waitOn(view, machine);
-  const { chips, omitted } = subject === 'cluster' ? chipsOn(view, name, selectedResource) : { chips: [], omitted: 0 };
-  const isLabelled = unit.pitch >= LABELLED_FROM.pitch && unit.box.width >= LABELLED_FROM.width;
+  const { chips, omitted } = shownChips(view, scene, name, selectedResource);
+
+  const isServing = scene.clients.some(({ targets, isServed }) => isServed && targets.includes(name));
+  const isApart = unit.partition && partitionsIn(layout.units.filter(({ site }) => site === unit.site)).length > 1;
   return (
     <>
       <div
@@ -71,36 +70,40 @@ function Server({ unit, machine }: ServerProps) {
           'chassis card',
           `state-${state}`,
           sizeClass(unit),
-          isLabelled && 'has-labels',
-          ((fence && !fence.hasMissed) || strayShotAt(view, name)) && 'is-fenced',
-          machine.power === 'off' && 'is-dark',
+          isServing && 'is-serving',
+          isApart && 'is-apart',
+          (power === 'off' || power === 'crashed') && 'is-dark',
           (unit.partition ? !unit.partition.belief.quorate : unit.site && state === 'running') && 'is-blocked',
           name === selectedMachine && 'is-selected',
         )}
         data-machine={name}
         data-state={state}
+        data-power={power}
         data-kind={unit.kind}
-        style={{ ...unit.box, '--label-length': labelLengthOf(unit) } as CSSProperties}
+        data-side={scene.sides.get(name)}
+        style={unit.box}
       >
-        <Fitted size={unit.box} unrendered={omitted}>
+        <Fitted size={unit.box} unrendered={omitted} neighbours={`${wait?.kind} ${power} ${machine.fence?.state}`}>
           <Nameplate unit={unit} machine={machine} />
-          <FaultTags unit={unit} machine={machine} />
-          <FenceTags unit={unit} machine={machine} />
-          {subject === 'cluster' && <Resources machine={machine} chips={chips} />}
+          {scene.hasServices && <Resources machine={machine} chips={chips} />}
           <Disks unit={unit} />
           <HiddenCount />
+          <FaultTags unit={unit} machine={machine} />
+          <FenceTags unit={unit} machine={machine} />
           <ConstraintTags machine={name} />
           <ReplicaTags machine={name} />
           <DiskUse machine={name} />
           <WitnessTags witness={machine} />
           <PlannedParts unit={unit} />
-          {wait && <Countdown wait={wait} />}
+          {wait && scene.isDetailed && <Countdown wait={wait} />}
         </Fitted>
+        {wait && !scene.isDetailed && <Countdown wait={wait} />}
+        <div className="card-signs">
+          <Emblem machine={machine} />
+          <PowerButton machine={name} />
+        </div>
       </div>
-      <div className={classes('sockets', machine.power === 'off' && 'is-off')}>
-        <Ports unit={unit} machine={machine} isLabelled={isLabelled} />
-        <PowerCords unit={unit} machine={machine} />
-      </div>
+      <Ports unit={unit} machine={machine} />
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** What stands in the racks, and in which order. Only the configuration decides it, so that no fault moves a machine. */
+/** What stands in the scene, and in which order. Only the configuration decides it, so that no fault moves a machine. */
 import type { PublicView } from '../../../../engine/view';
 import { byName } from '../../../../views/by-name';
 import type { MachineView } from '../../../../views/cluster-view';
@@ -24,8 +24,6 @@ export interface Equipment {
 export interface Section {
   readonly kind: 'cluster' | 'planned' | 'standalone' | 'support';
   readonly equipment: readonly Equipment[];
-  /** It stands in a place of its own, as each of several clusters does, and their arbitrator. */
-  readonly isApart?: boolean;
 }
 
 type Server = Equipment & { readonly machine: MachineView };
@@ -89,7 +87,6 @@ export function sectionsOf(view: PublicView, plan: Plan = NOTHING_PLANNED): Sect
 
   const support = supportOf(view, servers, plan);
   const arbitrators = support.filter(({ machine }) => machine?.roles?.includes('arbitrator'));
-  const isApart = sites.length + arbitrators.length > 1;
 
   const sections: Section[] = [
     ...sites.map(
@@ -106,5 +103,5 @@ export function sectionsOf(view: PublicView, plan: Plan = NOTHING_PLANNED): Sect
       ],
     },
   ];
-  return sections.filter(({ equipment }) => equipment.length > 0).map((section) => ({ ...section, isApart }));
+  return sections.filter(({ equipment }) => equipment.length > 0);
 }

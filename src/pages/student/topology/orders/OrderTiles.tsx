@@ -1,0 +1,67 @@
+import type { CSSProperties, MouseEvent } from 'react';
+import type { OrderView } from '../../../../views/orders/order-view';
+import { useDrawing } from '../drawing';
+import { type Box, sum } from '../layout/geometry';
+import { labelOf, rangesOf } from './order-text';
+import type { Batch } from './rows';
+import { type Tiles, tileLabel, tilesOf } from './tiles';
+import styles from './tiles.module.css';
+
+const PITCH_MAX = 34;
+
+/** Orders as tiles, stacked from the bottom. */
+export function OrderTiles({ batches, box }: { batches: readonly Batch[]; box: Box }) {
+  const grids = tilesOf(batches, useDrawing().view.orders?.orders ?? [], box);
+  const pitch = Math.min(PITCH_MAX, Math.floor(box.height / sum(grids.map(({ rows }) => rows))));
+
+  return (
+    <div className={styles.stack} style={{ ...box, '--pitch': `${pitch}px` } as CSSProperties}>
+      {grids.map((tiles) => (
+        <BatchButton key={tiles.batch.key} tiles={tiles} />
+      ))}
+    </div>
+  );
+}
+
+/** One button for all its tiles: they come and go with every order, and would take the focus with them. */
+function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tiles }) {
+  const { view, scene, selectedOrder, selectOrder } = useDrawing();
+  const { orders = [], copies = [] } = view.orders ?? {};
+  const holder = batch.holder ?? '';
+
+  // The survivor's newer orders stand out, as they would beside a copy that can be read.
+  const aloneSince = copies.some(({ unreadable }) => unreadable) ? view.account?.from : undefined;
+  const isNew = ({ time }: OrderView) => aloneSince !== undefined && time !== undefined && time > aloneSince;
+
+  function selectClicked({ target }: MouseEvent) {
+    selectOrder((target as HTMLElement).dataset.order ?? batch.orders[0]?.id);
+  }
+
+  return (
+    <button
+      type="button"
+      className={styles.batch}
+      style={{ '--columns': columns } as CSSProperties}
+      data-batch={batch.kind}
+      data-side={scene.sides.get(holder)}
+      aria-label={`${batch.caption} (${rangesOf(batch.orders).join(', ')})`}
+      aria-haspopup="dialog"
+      title={batch.caption}
+      onClick={selectClicked}
+    >
+      {piled > 0 && <span className={styles.pile}>+{piled}</span>}
+      {latest.map((order) => (
+        <span
+          key={order.id}
+          title={order.item && labelOf(order)}
+          data-order={order.id}
+          data-state={order.state}
+          data-new={isNew(order)}
+          data-selected={order.id === selectedOrder}
+        >
+          {tileLabel(order, orders)}
+        </span>
+      ))}
+    </button>
+  );
+}

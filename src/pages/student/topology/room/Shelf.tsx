@@ -1,0 +1,112 @@
+import { useMemo } from 'react';
+import { useMessages } from '../../../messages';
+import { useDrawing } from '../drawing';
+import type { PlacedStore } from '../layout/arrangement';
+import { bottomOf, centreOf, middleOf, rightOf, spanning } from '../layout/geometry';
+import { unitOf } from '../layout/layout';
+import { diskRoute } from '../layout/routes';
+import { Wire, Wires } from '../mechanism/Wire';
+import { orderMessages } from '../orders/messages';
+import { OrderTiles } from '../orders/OrderTiles';
+import { rowsOf } from '../orders/rows';
+import { compareCopies } from '../scene/stores';
+import { roomMessages } from './messages';
+import { Store } from './Store';
+
+const HEAP_HEIGHT = 30;
+const SIGN = 32;
+const HINDERED = ['waiting', 'bounced', 'lost'];
+
+/** The disks with the service's data. Orders that no copy is known to have lie on the floor below them. */
+export function Shelf() {
+  const t = useMessages(orderMessages);
+  const { data } = useMessages(roomMessages);
+  const {
+    view: { orders },
+    layout: { stores },
+  } = useDrawing();
+  const rows = useMemo(() => (orders ? rowsOf(orders, t) : []), [orders, t]);
+  const [first] = stores;
+  if (!first) return null;
+
+  const shelf = spanning(first.box, (stores.at(-1) ?? first).box);
+  const missing = rows.filter(({ copy }) => copy === undefined).flatMap(({ batches }) => batches);
+  const heap = orders?.copies.length === 1 ? [] : missing;
+  const heapBox = { ...shelf, top: bottomOf(shelf) - HEAP_HEIGHT + 4, height: HEAP_HEIGHT - 4 };
+  return (
+    <section className="shelf" style={shelf} aria-label={orders ? t.title : data}>
+      <div style={{ left: -shelf.left, top: -shelf.top }}>
+        {stores.map((store) => {
+          const own = rows.filter(({ copy }) => store.orders && copy === store.orders.id).toReversed();
+          const batches = [...own.flatMap((row) => row.batches), ...(store.orders && heap.length === 0 ? missing : [])];
+          const box = { ...store.box, height: store.box.height - (heap.length > 0 ? HEAP_HEIGHT : 0) };
+          return <Store key={store.key} store={{ ...store, box }} batches={batches} />;
+        })}
+        {stores.slice(1).map((store, at) => (
+          <ComparisonSign key={store.key} left={stores[at] ?? first} right={store} />
+        ))}
+        {heap.map((batch, at) => {
+          const width = shelf.width / heap.length;
+          return (
+            <OrderTiles key={batch.key} batches={[batch]} box={{ ...heapBox, left: shelf.left + at * width, width }} />
+          );
+        })}
+      </div>
+    </section>
+  );
+}
+
+function ComparisonSign({ left, right }: { left: PlacedStore; right: PlacedStore }) {
+  const t = useMessages(roomMessages).comparison;
+  const comparison = compareCopies(useDrawing().view, left, right);
+  if (comparison === 'unknown') return null;
+
+  const corner = { left: (rightOf(left.box) + right.box.left - SIGN) / 2, top: middleOf(left.box) - SIGN / 2 };
+  return (
+    <svg
+      className="comparison"
+      data-comparison={comparison}
+      style={{ ...corner, width: SIGN }}
+      viewBox="0 0 16 16"
+      role="img"
+    >
+      <title>{t[comparison](left.machine, right.machine)}</title>
+      <path d={comparison === 'same' ? 'M3 6h10M3 10h10' : 'M2 5.8h12M2 10.2h12M10.5 2l-5 12'} />
+    </svg>
+  );
+}
+
+/** A coloured line from each machine that writes to a disk, and a grey one from the machine that only has it. */
+export function StoreLines() {
+  const { scene, layout } = useDrawing();
+
+  const lineTo = ({ key, kind, box, writers, disk }: PlacedStore, machine: string) => {
+    const unit = unitOf(layout, machine);
+    const isWriter = writers.includes(machine);
+    if (!unit || (kind === 'copy' && !layout.isRow && !isWriter)) return null;
+
+    const side = scene.sides.get(machine);
+    const isLeft = kind === 'copy' ? centreOf(box) <= layout.width / 2 : side !== 'b';
+    const points = diskRoute(layout, unit, box, isLeft);
+    const isHindered = disk?.users.some((user) => user.machine === machine && HINDERED.includes(user.access));
+    return (
+      <g key={`${key} ${machine}`} data-side={side}>
+        {isHindered ? (
+          <Wire points={points} tone="warn" isDashed />
+        ) : (
+          <Wire points={points} tone={isWriter ? 'service' : 'idle'} />
+        )}
+      </g>
+    );
+  };
+
+  return (
+    <Wires>
+      {layout.stores.flatMap((store) => {
+        const hindered =
+          store.disk?.users.flatMap(({ machine, access }) => (HINDERED.includes(access) ? machine : [])) ?? [];
+        return [...new Set([store.machine, ...hindered, ...store.writers])].map((machine) => lineTo(store, machine));
+      })}
+    </Wires>
+  );
+}

@@ -1,0 +1,52 @@
+import type { PublicView } from '../../../../engine/view';
+import type { ClientView } from '../../../../views/cluster-view';
+import type { Store } from './stores';
+
+/** A person who uses the service. */
+export interface Client {
+  readonly key: string;
+  /** What its caption tells of. Of two people at one address, only the first has it. */
+  readonly probe?: ClientView;
+  /** The machines that its line leads to. */
+  readonly targets: readonly string[];
+  readonly isServed: boolean;
+  /** The machine that it stands above, in a row. */
+  readonly home?: string;
+}
+
+/** Further virtual IPs are in the list. */
+const SHOWN_MAX = 2;
+
+function clientOf(probe: ClientView): Client {
+  const { address, servedBy, holders } = probe;
+  const targets = servedBy === null || holders.length > 1 ? holders : [servedBy];
+  return { key: address, probe, targets, isServed: servedBy !== null };
+}
+
+/** Customers write to the disk, so they need no virtual IP. */
+function customersOf({ orders }: PublicView, stores: readonly Store[]): Client[] {
+  if (!orders || orders.customers === 'lab') return [];
+
+  const targets = stores.flatMap((store) => (store.orders ? store.writers : []));
+  return [{ key: 'customers', targets, isServed: targets.length > 0 && !orders.costs.isWaiting }];
+}
+
+/** One person for each address, those without an answer first. Where two machines can serve one address, each has its own. */
+export function clientsOf(view: PublicView, stores: readonly Store[]): Client[] {
+  const all = view.clients.length > 0 ? view.clients.map(clientOf) : customersOf(view, stores);
+  if (all.length > SHOWN_MAX) return all.sort((a, b) => Number(a.isServed) - Number(b.isServed)).slice(0, SHOWN_MAX);
+
+  const [only, second] = all;
+  if (!only || second) return all;
+
+  const mirror = stores.flatMap(({ kind, machine, orders }) => (kind === 'copy' && orders ? machine : []));
+  const homes = mirror.length === 2 && view.orders?.customers !== 'lab' ? mirror : only.targets;
+  if (homes.length !== 2) return all;
+
+  return homes.map((home, at) => ({
+    ...only,
+    ...(at > 0 && { key: `${only.key} ${home}`, probe: undefined }),
+    targets: only.targets.includes(home) ? [home] : only.targets,
+    home,
+  }));
+}

@@ -1,0 +1,145 @@
+/** Chooses what the topology draws. It reads only the view, which already lacks whatever an attempt withholds. */
+import type { PublicView } from '../../../../engine/view';
+import type { StageSubject } from '../../../../lab/format/schema';
+import type { Plan } from '../../outline/tally';
+import { controllersOf } from '../fence-controllers';
+import { isNetworkHidden } from '../links';
+import { aspectsOf } from './aspects';
+import { type Breaks, breaksOn } from './breaks';
+import { type Client, clientsOf } from './clients';
+import { type Equipment, type Section, sectionsOf } from './equipment';
+import { networksOf } from './networks';
+import { partitionsIn, type Side, sidesOf } from './sides';
+import { type Store, storesOf } from './stores';
+
+export interface SceneOptions {
+  /** The overview draws what the lesson is about, and is the default. */
+  readonly level?: 'overview' | 'details';
+  readonly subject?: StageSubject;
+  readonly plan?: Plan;
+  /** Leaves only the machines, so that they stay in sight above a panel of facts. */
+  readonly isTrimmed?: boolean;
+  /** Nothing in it can be selected, as on the home page. */
+  readonly isFigure?: boolean;
+}
+
+export interface Scene {
+  readonly isDetailed: boolean;
+  readonly sections: readonly Section[];
+  readonly sides: ReadonlyMap<string, Side>;
+  readonly clients: readonly Client[];
+  readonly stores: readonly Store[];
+  /** The networks whose cables are drawn. */
+  readonly networks: ReadonlyMap<string, Breaks>;
+  /** Networks and ports have their names beside them. */
+  readonly hasLabels: boolean;
+  readonly hasLinks: boolean;
+  readonly hasCords: boolean;
+  readonly hasControllers: boolean;
+  readonly hasFenceDevices: boolean;
+  readonly hasServices: boolean;
+  readonly hasVotes: boolean;
+  /** The clusters have their names and tickets above them. */
+  readonly hasTitles: boolean;
+}
+
+export const equipmentIn = (sections: readonly Section[]): Equipment[] =>
+  sections.flatMap(({ equipment }) => equipment);
+
+/** A machine outside the cluster matters if the lab works on it, it has data, or something has happened to it. */
+function isInUse(view: PublicView, { key }: Equipment, stores: readonly Store[]): boolean {
+  return (
+    (Boolean(view.lab?.machines.includes(key)) && stores.every((store) => store.kind === 'shared')) ||
+    stores.some(({ machine, writers }) => machine === key || writers.includes(key)) ||
+    view.clients.some(({ holders }) => holders.includes(key)) ||
+    view.mechanism.shots.some(({ hit }) => hit === key) ||
+    (!isNetworkHidden(view) && view.repairs.some((repair) => 'machine' in repair && repair.machine === key))
+  );
+}
+
+/** An array keeps the disks that aren't drawn large. Beside one that is, the overview leaves them out. */
+function shownSections(
+  view: PublicView,
+  stores: readonly Store[],
+  plan: Plan | undefined,
+  isWhole: boolean,
+): Section[] {
+  const large = stores.flatMap(({ disk }) => disk ?? []);
+  const sections = sectionsOf(view, plan);
+  const hasCluster = sections.some(({ kind }) => kind === 'cluster');
+
+  const shown = (section: Section, each: Equipment): Equipment[] => {
+    const disks = each.disks?.filter((disk) => (isWhole ? !large.includes(disk) : large.length === 0));
+    const isEmptied = !each.machine && Boolean(each.disks?.length) && disks?.length === 0;
+    const isOutside = each.kind === 'spare' || (hasCluster && section.kind === 'standalone' && each.machine);
+    return !isEmptied && (isWhole || !isOutside || isInUse(view, each, stores)) ? [{ ...each, disks }] : [];
+  };
+
+  return sections
+    .map((section) => ({ ...section, equipment: section.equipment.flatMap((each) => shown(section, each)) }))
+    .filter(({ equipment }) => equipment.length > 0);
+}
+
+/** The cluster's own network, and any on which something is broken. Two machines need only the link between them. */
+function essentialNetworks(view: PublicView, equipment: readonly Equipment[]): string[] {
+  const { needed, others } = networksOf(view);
+  const nics = equipment.flatMap(({ machine }) => machine?.nics ?? []);
+  const isPair = equipment.length === 2 && equipment.every(({ kind, remote }) => kind === 'node' && !remote);
+
+  return [...needed, ...others].filter((name, at) => {
+    const isDown = !view.networks[name]?.active || nics.some(({ network, plugged }) => network === name && !plugged);
+    return isDown || (at === 0 ? !isPair : view.faults.some(({ network }) => network === name));
+  });
+}
+
+/** Votes explain a cluster that has no quorum, and which side of a split goes on. In a pair they decide no split. */
+function doVotesDecide({ equipment }: Section): boolean {
+  const beliefs = partitionsIn(equipment).map(({ belief }) => belief);
+  const isContested = beliefs.length > 1 && beliefs.some(({ expectedVotes }) => expectedVotes > 2);
+  return isContested || (beliefs.length > 0 && beliefs.every(({ quorate }) => !quorate));
+}
+
+function needsCords(equipment: readonly Equipment[], isAboutFencing: boolean): boolean {
+  const cords = equipment.flatMap(({ machine }) => machine?.hardware?.cords ?? []);
+  return cords.some(({ isPulled, isOutletOn }) => isAboutFencing || isPulled || !isOutletOn);
+}
+
+export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
+  const { level, subject = 'cluster', plan, isTrimmed = false, isFigure = false } = options;
+  const isDetailed = level === 'details';
+  const isCluster = subject === 'cluster';
+  const aspects = aspectsOf(view);
+
+  const stores = isCluster || subject === 'storage' ? storesOf(view) : [];
+  const sections = shownSections(view, stores, plan, isDetailed || subject === 'hypervisor');
+  const equipment = equipmentIn(sections);
+
+  const hasCables = !isTrimmed && !isNetworkHidden(view);
+  const hasFencePaths = !isTrimmed && (isDetailed || subject === 'fencing');
+  const hasEveryNetwork = hasFencePaths || subject === 'hypervisor';
+  const hasLabels = hasEveryNetwork || aspects.includes('networks');
+  const { needed, others } = networksOf(view);
+  const taught = [...needed, ...others.filter((name) => hasEveryNetwork || name !== 'default')];
+  const networks = hasCables ? [...new Set([...(hasLabels ? taught : []), ...essentialNetworks(view, equipment)])] : [];
+
+  // In a figure of a mirror, the customers' lines and their orders already tell who serves.
+  const isToldByOrders = isFigure && !isDetailed && stores.some(({ kind, orders }) => kind === 'copy' && orders);
+  return {
+    isDetailed,
+    sections,
+    sides: sidesOf(view, sections, stores),
+    clients: isCluster && !isTrimmed ? clientsOf(view, stores) : [],
+    stores: isTrimmed ? [] : stores,
+    networks: new Map(networks.map((name) => [name, breaksOn(view, name, equipment)])),
+    hasLabels: hasLabels && hasCables,
+    hasLinks: !isNetworkHidden(view),
+    hasCords: hasCables && (hasFencePaths || needsCords(equipment, aspects.includes('fencing'))),
+    hasControllers: hasFencePaths && controllersOf(view).length > 0,
+    hasFenceDevices: aspects.includes('fencing'),
+    hasServices: isCluster && !isToldByOrders,
+    hasVotes: isDetailed || (isCluster && aspects.includes('votes')) || sections.some(doVotesDecide),
+    hasTitles:
+      sections.filter(({ kind }) => kind === 'cluster').length > 1 ||
+      view.sites.some(({ tickets }) => tickets.length > 0),
+  };
+}

@@ -1,0 +1,95 @@
+/** The disks that hold the service's data. They are drawn large, below the machines. */
+import type { PublicView } from '../../../../engine/view';
+import { byName } from '../../../../views/by-name';
+import type { DiskView } from '../../../../views/disk-view';
+import type { CopyView } from '../../../../views/orders/order-view';
+import { rivalWriters } from '../../disks/disk-state';
+
+export interface Store {
+  readonly key: string;
+  readonly kind: 'copy' | 'shared';
+  /** The machine that has or serves it. */
+  readonly machine: string;
+  readonly writers: readonly string[];
+  readonly disk?: DiskView;
+  readonly orders?: CopyView;
+}
+
+/** `behind`: one only lacks something. `diverged`: neither can simply catch up with the other. */
+export type Comparison = 'same' | 'behind' | 'diverged' | 'unknown';
+
+const SHARED_MAX = 3;
+
+export const writersOf = ({ users }: DiskView): string[] =>
+  users.flatMap(({ machine, access }) => (access === 'mounted' || access === 'guest' ? machine : []));
+
+function copiesOf({ machines, orders, roles }: PublicView): Store[] {
+  return Object.values(machines)
+    .sort(byName)
+    .flatMap(({ name, drbd = [], roles: purposes = [] }) => {
+      const copy = orders?.copies.find(({ kind, machine }) => kind !== 'shared' && machine === name);
+      const database = roles.copies.find(({ machine }) => machine === name);
+      if (!copy && !database && !purposes.includes('drbd')) return [];
+
+      const isPrimary = database
+        ? database.isRunning && database.role === 'primary'
+        : drbd.some(({ role }) => role === 'Primary') || Boolean(copy?.users.length);
+      return { key: `copy ${name}`, kind: 'copy', machine: name, writers: isPrimary ? [name] : [], orders: copy };
+    });
+}
+
+function sharedDisksOf(view: PublicView): Store[] {
+  const copies = view.orders?.copies.filter(({ kind }) => kind === 'shared') ?? [];
+  const ordersOn = (disk: DiskView) => copies.find(({ id }) => id === disk.id);
+  const isUrgent = (disk: DiskView) => Boolean(ordersOn(disk) || disk.damage || rivalWriters(view, disk).length);
+  // What is on a disk that nobody serves is unknown.
+  const hasData = (disk: DiskView) =>
+    disk.server === '' || writersOf(disk).length > 0 || disk.layers.some(({ content }) => content !== '');
+
+  const urgent = view.disks.filter(isUrgent);
+  const others = view.disks.filter((disk) => hasData(disk) && !isUrgent(disk));
+  const chosen = [...urgent, ...others].slice(0, Math.max(urgent.length, copies.length > 0 ? 0 : SHARED_MAX));
+  const disks = view.disks
+    .filter((disk) => chosen.includes(disk))
+    .map((disk) => ({ key: disk.id, machine: disk.server, writers: writersOf(disk), disk, orders: ordersOn(disk) }));
+
+  const unlisted = copies
+    .filter((copy) => !disks.some(({ orders }) => orders === copy))
+    .map((copy) => ({
+      key: copy.id,
+      machine: copy.machine,
+      writers: copy.users.map(({ machine }) => machine),
+      orders: copy,
+    }));
+  return [...disks, ...unlisted].map((store) => ({ ...store, kind: 'shared' }));
+}
+
+export const storesOf = (view: PublicView): Store[] => [...copiesOf(view), ...sharedDisksOf(view)];
+
+function hasMore(copy: CopyView, other: CopyView): boolean {
+  const ids = new Set(other.written);
+  return copy.written.some((id) => !ids.has(id));
+}
+
+export function compareCopies({ machines, roles }: PublicView, a: Store, b: Store): Comparison {
+  if (a.kind !== 'copy' || b.kind !== 'copy') return 'unknown';
+
+  const names = [a.machine, b.machine];
+  const owners = Object.values(machines).filter(({ name }) => names.includes(name));
+  const volumes = owners.flatMap(({ drbd = [] }) => drbd);
+  const databases = roles.copies.filter(({ machine }) => names.includes(machine));
+  if (volumes.some(({ hasDiverged }) => hasDiverged) || databases.some(({ stranded }) => stranded)) return 'diverged';
+
+  if (a.orders && b.orders && !a.orders.unreadable && !b.orders.unreadable) {
+    const ahead = [hasMore(a.orders, b.orders), hasMore(b.orders, a.orders)];
+    if (ahead.every(Boolean)) return 'diverged';
+    return ahead.some(Boolean) ? 'behind' : 'same';
+  }
+
+  if (owners.some(({ power }) => power !== 'running')) return 'unknown';
+  if (volumes.some(({ sync }) => sync)) return 'behind';
+
+  const isMirrored = volumes.length > 1 && volumes.every(({ disk, peers }) => disk === 'UpToDate' && peers.length > 0);
+  const isStreamed = databases.some(({ upstream }) => upstream) && databases[0]?.lsn === databases[1]?.lsn;
+  return isMirrored || isStreamed ? 'same' : 'unknown';
+}
