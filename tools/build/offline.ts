@@ -10,8 +10,6 @@ import type { WorkerBundle } from './workers.ts';
 import { isDeferred } from './worlds.ts';
 
 const STUDENT_PAGE = 'src/pages/student/boot.ts';
-/** Syllables that none of our texts use. They weigh 0.4 MB, and offline the system's font can draw them. */
-const RARE_HANGUL = /-hangul-rare-/;
 
 /** Writes the service worker, with the list of files that make the student's page work offline. */
 export function offline(workers: () => Promise<WorkerBundle>): Plugin {
@@ -36,9 +34,7 @@ export function offline(workers: () => Promise<WorkerBundle>): Plugin {
         const programs = new Set(filesOf(engine.graph.chunks.filter(familyOf)));
         const isSpare = (file: string) => programs.has(file) && !needs.some(({ needed }) => needed.has(file));
         // Programs that no lab uses, such as git and Python, must work offline too, but nothing waits behind them.
-        const files = siteFiles([STUDENT_PAGE], bundle, engine)
-          .filter((file) => !RARE_HANGUL.test(file))
-          .sort((a, b) => Number(isSpare(a)) - Number(isSpare(b)));
+        const files = siteFiles([STUDENT_PAGE], bundle, engine).sort((a, b) => Number(isSpare(a)) - Number(isSpare(b)));
         const labs = needs.map(({ id, needed }) => [id, files.map((file) => Number(needed.has(file))).join('')]);
 
         const hash = createHash('sha1').update(files.join('\n'));

@@ -15,6 +15,7 @@ import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
 import { lostAtBoot } from './cold-start';
 import { failovers } from './failovers';
+import { changedData, narrowlyMetGoals } from './goal-samples';
 import { hungNodes } from './hung-nodes';
 import { killedServers } from './killed-servers';
 import { openFirewalls, openFirewallsIgnoringAgents } from './open-firewalls';
@@ -67,7 +68,6 @@ async function* newWeaknesses(
   }
 
   if (lab?.features.everySample) {
-    const { changedData, narrowlyMetGoals } = await import('./goal-samples');
     const found = [
       ...(matters({ id: 'data-changed' }) ? await changedData(lab, world, start) : []),
       ...(matters({ id: 'goal-not-general' }) ? await narrowlyMetGoals(lab, world) : []),

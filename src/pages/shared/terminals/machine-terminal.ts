@@ -1,4 +1,5 @@
 import { FitAddon } from '@xterm/addon-fit';
+import { Unicode11Addon } from '@xterm/addon-unicode11';
 import { Terminal } from '@xterm/xterm';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
@@ -71,6 +72,8 @@ export class MachineTerminal {
       rightClickSelectsWord: false,
     });
     this.xterm.loadAddon(this.#fit);
+    this.xterm.loadAddon(new Unicode11Addon());
+    this.xterm.unicode.activeVersion = '11';
     this.xterm.onData((data) => this.#handleInput(data));
     this.xterm.attachCustomKeyEventHandler((event) => this.#filterKey(event));
     this.element.addEventListener('paste', (event) => this.#handlePaste(event), { capture: true });

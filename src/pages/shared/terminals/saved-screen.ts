@@ -5,7 +5,6 @@ import { onActivityEnd } from '../state/activity';
 import { afterFirstScreen } from '../state/first-screen';
 import { editorTexts, hasUnsavedInput, useTab } from '../state/saving';
 import { screens } from './screens';
-import { awaitWidths } from './unicode-widths';
 
 /** Number of scrollback lines restored after a reload. */
 const SAVED_LINES = 200;
@@ -81,7 +80,6 @@ export class SavedScreen {
     const t = getMessages().terminal;
     // Only a reload resumes such a cluster. Any other way to it builds it again.
     const screen = lab === null && hasLeftFirstActivity ? null : screens.load(lab, this.#machine);
-    if (screen) awaitWidths(this.#xterm, screen);
     if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
     else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));
   }

@@ -7,7 +7,6 @@ import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
 import { isFromFile, isNewWorld, undoneStep } from '../state/entry';
 import { useSession } from '../state/session';
 import { noteLine, SavedScreen } from './saved-screen';
-import { awaitWidths } from './unicode-widths';
 
 /** A shell that shows no prompt, such as one whose profile asks a question, gets the waiting keys after this long. */
 const PROMPT_TIMEOUT_MS = 3_000;
@@ -152,7 +151,6 @@ export class ShellConnection {
   }
 
   #write(data: string): void {
-    awaitWidths(this.#xterm, data);
     this.#xterm.write(data, () => {
       engine().tell({ kind: 'terminal.ack', terminal: this.#id, characters: data.length });
       this.#events.written();

@@ -8,17 +8,13 @@ import { useLocked } from '../../shared/state/locks';
 import { useSession } from '../../shared/state/session';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { useNarrow } from '../../shared/ui/use-narrow';
-import { FIRST_LAB } from '../first-lab';
 
 const FenceNotice = lazy(() => import('../topology/FenceNotice'));
 const ErratumNote = lazy(() => import('../errata/ErratumNote'));
 const CopyTerminal = lazy(() => import('../finale/CopyTerminal'));
 
 function explain(outcome: Failure | Success): void {
-  // The first lab follows no slide, so a newcomer downloads the errata only after a failure.
-  const isFirstLab = useSession.getState().view.lab?.id === FIRST_LAB;
-
-  if (outcome.why === 'failure' || (!isFirstLab && mayBeUnsafe(outcome.line)))
+  if (outcome.why === 'failure' || mayBeUnsafe(outcome.line))
     void import('../errata/explain').then(({ explainOutcome }) => explainOutcome(outcome));
 }
 

@@ -1,4 +1,5 @@
 import { FitAddon } from '@xterm/addon-fit';
+import { Unicode11Addon } from '@xterm/addon-unicode11';
 import { Terminal } from '@xterm/xterm';
 import type { EngineNotice } from '../../../engine/protocol';
 import { getMessages } from '../../messages';
@@ -6,7 +7,6 @@ import { engine } from '../../shared/state/engine';
 import { useSettings } from '../../shared/state/settings';
 import { StickyControl } from '../../shared/terminals/sticky-control';
 import { TERMINAL_FONT, TERMINAL_THEME } from '../../shared/terminals/theme';
-import { awaitWidths } from '../../shared/terminals/unicode-widths';
 import { askPlayback } from './ask';
 import { finaleMessages } from './messages';
 
@@ -36,6 +36,8 @@ export class CopyShell {
       theme: TERMINAL_THEME,
       minimumContrastRatio: 4.5,
     });
+    xterm.loadAddon(new Unicode11Addon());
+    xterm.unicode.activeVersion = '11';
     this.#machine = machine;
     this.#xterm = xterm;
     const fit = new FitAddon();
@@ -97,7 +99,6 @@ export class CopyShell {
   }
 
   #write(data: string): void {
-    awaitWidths(this.#xterm, data);
     this.#xterm.write(data, () => {
       void askPlayback('ack', this.id, data.length);
       this.#hasOutput = true;

@@ -1,3 +1,4 @@
+import { scaleUtc } from 'd3-scale';
 import type { Millis } from '../../../world/time';
 
 export interface Range {
@@ -18,30 +19,22 @@ export interface Axis {
   ticks(most: number): Millis[];
 }
 
-const DAY_MS = 86_400_000;
-const TICK_STEPS_MS = [1, 5, 15, 30, 60, 300, 900, 1_800, 3_600, 10_800, 21_600, 43_200].map(
-  (seconds) => seconds * 1000,
-);
-
 /** `epoch` is the Unix time, in ms, at which simulated time began. */
 export function axisOf(shown: Range, left: number, right: number, epoch: number): Axis {
-  const span = shown.to - shown.from;
-  const x = (time: Millis) => left + (right - left) * (span === 0 ? 0.5 : (time - shown.from) / span);
-
+  const scale = scaleUtc([epoch + shown.from, epoch + shown.to], [left, right]);
+  const clamped = scale.copy().clamp(true);
   return {
     shown,
     left,
     right,
-    x,
-    clampedX: (time) => x(Math.min(Math.max(time, shown.from), shown.to)),
-    timeAt: (pixel) => Math.floor(shown.from + (span * (pixel - left)) / (right - left || 1)),
+    x: (time) => scale(epoch + time),
+    clampedX: (time) => clamped(epoch + time),
+    timeAt: (x) => scale.invert(x).getTime() - epoch,
     ticks(most) {
-      const firstOf = (step: Millis) => Math.ceil((epoch + shown.from) / step) * step - epoch;
-      const countOf = (step: Millis) => Math.floor((shown.to - firstOf(step)) / step) + 1;
-      const days = Math.floor(span / DAY_MS / Math.floor(most)) + 1;
-      const step = TICK_STEPS_MS.find((each) => countOf(each) <= most) ?? days * DAY_MS;
-
-      return Array.from({ length: countOf(step) }, (_, at) => firstOf(step) + at * step);
+      // d3 may give twice as many as it is asked for.
+      let dates = scale.ticks(most);
+      for (let count = most; dates.length > most && count > 1; count--) dates = scale.ticks(count - 1);
+      return dates.flatMap((date) => (date.getTime() % 1000 === 0 ? date.getTime() - epoch : []));
     },
   };
 }

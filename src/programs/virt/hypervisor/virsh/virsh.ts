@@ -14,6 +14,7 @@ import { type Arguments, ignoredIn, readArguments, refusedIn, splitLine } from '
 import type { Answer, Command } from './command';
 import type { proposals } from './completion';
 import { powerCommands } from './power';
+import { fallbackOptions, unsimulatedCommand } from './unsimulated';
 
 const OPTIONS = optionList(
   '-c, --connect=URI',
@@ -55,15 +56,12 @@ const POWER_COMMANDS = verbTable(powerCommands);
 /** Throws LibvirtError. */
 async function parse([name = '', ...words]: readonly string[]): Promise<Parsed> {
   const verb = entryOf(POWER_COMMANDS, name) ?? findVerb((await import('./commands')).commands, [name])?.entry;
-  if (!verb)
-    throw (await import('./unsimulated')).unsimulatedCommand(name) ?? new LibvirtError(`unknown command: '${name}'`);
+  if (!verb) throw unsimulatedCommand(name) ?? new LibvirtError(`unknown command: '${name}'`);
   if (words.includes('--help')) return parse(['help', name]);
   const typed = words
     .slice(0, words.includes('--') ? words.indexOf('--') : undefined)
     .map((word) => word.split('=')[0]);
-  const hasOptions = typed.some((word) => word?.startsWith('--'));
-  const missing = hasOptions ? (await import('./unsimulated')).fallbackOptions(name, verb.operands) : [];
-  const unsimulatedWord = missing.find((option) => typed.includes(`--${option}`));
+  const unsimulatedWord = fallbackOptions(name, verb.operands).find((option) => typed.includes(`--${option}`));
   if (unsimulatedWord) throw notSimulated(`option --${unsimulatedWord} of '${name}'`);
   const args = readArguments(name, verb.operands, words);
   if ('error' in args) throw new LibvirtError(args.error);
