@@ -24,6 +24,9 @@ const ROOT = resolve(import.meta.dirname, '..');
 const SOURCES = ['src', 'content', 'test', 'bench', 'tools', 'package-lock.json'];
 /** No bundle has these many files, and a test run may rewrite the baselines while other checks use a bundle. */
 const TEST_DATA = ['cases', 'recordings', 'released', 'conformance/baseline'].map((path) => join(ROOT, 'test', path));
+/** The command imports nothing from these, so editing them neither bundles it again nor repeats its checks. */
+const OUTSIDE_COMMAND = ['src/pages', 'test', 'bench'].map((path) => join(ROOT, path));
+const COMMAND = 'src/cli/main.ts';
 /** A process reads its bundle's few files early on: one that nobody started for so long is in nobody's way. */
 const UNUSED_MS = 3_600_000;
 const MAIN = 'main.mjs';
@@ -34,7 +37,7 @@ const MAIN = 'main.mjs';
  */
 export async function load(file) {
   const name = relative(ROOT, resolve(ROOT, file)).replace(/\W/g, '-');
-  const bundle = join(cache(), `${name}-${fingerprint()}`);
+  const bundle = join(cache(), `${name}-${fingerprint(file === COMMAND ? OUTSIDE_COMMAND : TEST_DATA)}`);
   if (!existsSync(bundle)) await make(file, bundle);
   const now = new Date();
   utimesSync(bundle, now, now);
@@ -81,13 +84,13 @@ function cache() {
   }
 }
 
-/** Changes when any source does: its name, size or time. */
-function fingerprint() {
+/** Changes when any source outside the `skipped` folders does: its name, size or time. */
+function fingerprint(skipped) {
   const hash = createHash('sha1').update(ROOT);
   const add = (path) => {
     const stats = statSync(path, { throwIfNoEntry: false });
     if (stats?.isFile()) hash.update(`${path} ${stats.size} ${stats.mtimeMs}\n`);
-    if (stats?.isDirectory() && !TEST_DATA.includes(path)) for (const name of readdirSync(path)) add(join(path, name));
+    if (stats?.isDirectory() && !skipped.includes(path)) for (const name of readdirSync(path)) add(join(path, name));
   };
   for (const source of SOURCES) add(join(ROOT, source));
   return hash.digest('hex').slice(0, 16);

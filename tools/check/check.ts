@@ -44,7 +44,7 @@ export interface Check {
   readonly needs?: readonly string[];
   /** A run that leaves it out, because smaller checks there assert all that it does. */
   readonly replacedIn?: Run;
-  /** It reads labs, tests and the manual only through Node's `fs`, so an edit to one that it hasn't read leaves its pass valid. */
+  /** It reads pages, labs, tests and the manual only through Node's `fs`, so an edit to one that it hasn't read leaves its pass valid. */
   readonly isTraced?: boolean;
   /** How many cores the command keeps busy. The default is 1. */
   readonly cores?: number;

@@ -14,6 +14,8 @@ const lab = (id: string, more = 'title: A lab') => `id: ${id}\ngoals: []\n${more
 const PROJECT = {
   'package-lock.json': '{}',
   'src/kernel.ts': 'code',
+  'src/pages/headline.ts': 'code',
+  'src/pages/page.css': 'styles',
   'docs/README.md': 'text',
   'labs/one/lab.yaml': lab('one'),
   'labs/two/lab.yaml': lab('two', 'after: one'),
@@ -118,6 +120,27 @@ test.each([
 
   write(path, text);
   expect(open(checks)).toEqual(repeated);
+});
+
+test.each([
+  ['src/pages/page.css', ['bundler', 'browser', 'untraced']],
+  ['src/pages/home/New.tsx', ['bundler', 'browser', 'untraced']],
+  ['index.html', ['bundler', 'browser', 'untraced']],
+  ['src/pages/headline.ts', ['importer', 'bundler', 'browser', 'untraced']],
+  ['src/kernel.ts', ['proof', 'importer', 'bundler', 'browser', 'untraced']],
+])('after a change to %s, the passes of %j are stale, and no others', async (path, stale) => {
+  const checks = [
+    reading('proof', 'labs/one/lab.yaml'),
+    reading('importer', 'src/pages/headline.ts'),
+    script('bundler', `fs.readdirSync('src', { recursive: true })`),
+    reading('browser', 'dist/assets/one-12345678.js'),
+    { ...script('untraced', ''), isTraced: false },
+  ];
+  await run(checks);
+
+  write(path, 'changed');
+  expect(open(checks)).toEqual(stale);
+  expect(verdict(checks).exitStatus).toBe(3);
 });
 
 test('a browser test depends on the manual if that has no chunk of its own', async () => {

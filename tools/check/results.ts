@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Check, Outcome } from './check';
-import { dataAmong, Inputs } from './inputs/inputs';
+import { Inputs, inputsAmong } from './inputs/inputs';
 
 /** The commit that is being tested, with `+` if the checkout has changes. */
 export function currentCommit(): string {
@@ -39,7 +39,7 @@ export class KeptResults {
   }
 
   keep(check: Check, outcome: Outcome, commit: string): void {
-    const reads = outcome.reads && dataAmong(this.root, outcome.reads);
+    const reads = outcome.reads && inputsAmong(this.root, outcome.reads);
     const key = this.atStart.keyOf(reads);
     const isUnchanged = new Inputs(this.root).keyOf(reads) === key;
     const kept: Kept = {

@@ -32,6 +32,11 @@ const slowFiles = () =>
     .flatMap((folder) => listFiles(folder).map((path) => `${folder}/${path}`))
     .filter((path) => path.endsWith('.release.test.ts'));
 
+/** If Vitest looks for tests among the pages, a check depends on them all. The tools' tests must, because some build the pages. */
+const scopeOf = (files: readonly string[]) => ({
+  QUORATE_TESTS: files.some((path) => /^(src\/pages|tools)\//.test(path)) ? 'all' : 'outside-pages',
+});
+
 export function vitestChecks(setting: Setting): Check[] {
   // Each further worker imports and optimizes the whole simulator again.
   const cores = Math.ceil(setting.cores / 2);
@@ -53,17 +58,17 @@ function laterChecks(kind: string, filters: readonly string[], files: readonly s
     const chosen = files.filter((path) => pattern.test(path));
     if (chosen.length === 0) return [];
 
-    return [{ ...vitest(`${kind} of ${subject}`, [...filters, ...chosen], setting), run: 'release' }];
+    return [{ ...vitest(`${kind} of ${subject}`, [...filters, ...chosen], setting, scopeOf(chosen)), run: 'release' }];
   });
 
   const others = files.filter((path) => !Object.values(IN_GATE).some((pattern) => pattern.test(path)));
   const sweep = others.flatMap((path) => {
     const count = PARTS.get(path);
-    if (!count) return vitest(`${kind} ${path}`, [...filters, path], setting);
+    if (!count) return vitest(`${kind} ${path}`, [...filters, path], setting, scopeOf([path]));
 
     const parts = Array.from({ length: count }, (_, at) => `${at + 1}/${count}`);
     return parts.map((part) =>
-      vitest(`${kind} ${path} ${part}`, [...filters, path], setting, { QUORATE_TEST_PART: part }),
+      vitest(`${kind} ${path} ${part}`, [...filters, path], setting, { ...scopeOf([path]), QUORATE_TEST_PART: part }),
     );
   });
 

@@ -4,10 +4,12 @@ import { listFolder } from '../../folders';
 
 /** Stands for the labs' titles and other summaries, which every page has. */
 export const LAB_LIST = 'virtual:labs';
+/** Stands for all of the pages' code, styles and markup. */
+export const PAGES = 'virtual:pages';
 
 /** The search loads the students' guides without the rest of the manual. */
 const MANUAL_CHUNKS = ['Manual', 'student-guides'];
-const EVERYTHING = ['labs/', 'docs/'];
+const EVERYTHING = [PAGES, 'labs/', 'docs/'];
 
 /** `world-preview-lvm-1a2b3c4d.json` and `lvm-Dmd7LUVh.js` both give `lvm`. */
 const subjectOf = (file: string) => /(?:^|\/)(?:world-(?:lab|preview)-)?([^/]+)-[\w-]{8}\.js(?:on)?$/.exec(file)?.[1];
@@ -25,7 +27,7 @@ function foldersOf(root: string, lab: string): string[] {
 }
 
 /**
- * The labs and manual pages that went into the built files among `reads`. Those files can't be compared themselves,
+ * The pages, labs and manual that went into the built files among `reads`. Those files can't be compared themselves,
  * because a changed chunk renames all chunks that lead to it.
  */
 export function siteSources(root: string, reads: readonly string[]): string[] {
@@ -43,6 +45,7 @@ export function siteSources(root: string, reads: readonly string[]): string[] {
 
   const subjects = new Set(built.map(subjectOf));
   return [
+    PAGES,
     LAB_LIST,
     ...(MANUAL_CHUNKS.some((name) => subjects.has(name)) ? ['docs/'] : []),
     ...labs.filter((id) => subjects.has(id)).flatMap((id) => foldersOf(root, id)),
