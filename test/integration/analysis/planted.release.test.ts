@@ -7,7 +7,7 @@ import { expectCured, expectNamed, findingsIn, healthy, isLossOfDrbdBase } from 
 const WITH_SEVERAL_TRACES = ['opt-in-cluster', 'blocked-port', 'fence-network-down', 'fence-password', 'manual-login'];
 
 test.each(builtInCauses().map(({ id }) => id))(
-  'the stress test names %s, and its cures pass the whole test',
+  'the stress test names %s, and its cures pass what had failed and a sample of the rest',
   async (id) => {
     const findings = await expectNamed(id);
     if (WITH_SEVERAL_TRACES.includes(id)) expect(findings.map(({ key }) => key)).toHaveLength(1);

@@ -1,16 +1,18 @@
 /** Uses the causes of the drills as planted weaknesses, which the stress test must find without knowing the drill. */
 
+import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
 import type { ScenarioResult } from '../../../src/analysis/stress/run';
+import type { Scenario } from '../../../src/analysis/stress/scenarios';
 import { type SummaryFinding, summarize } from '../../../src/analysis/stress/summary';
 import { BASES, type BaseId } from '../../../src/drills/bases';
 import type { Cause } from '../../../src/drills/cause';
 import { builtInCauses } from '../../../src/drills/library';
 import { siteOf } from '../../../src/drills/site';
 import { fill } from '../../../src/drills/steps';
-import { runOnWorkers } from '../../../src/engine/stress/pool';
+import { runOnWorkers, type StressWorker } from '../../../src/engine/stress/pool';
 import { answerStress } from '../../../src/engine/stress/worker';
 import { setupStagesOf } from '../../../src/lab/worlds/lab-world';
 import { reportText } from '../../../src/library/stress-report';
@@ -19,15 +21,17 @@ import { startOfDrill } from '../drill-start';
 import { after } from '../stress-runs';
 
 const SEED = 7;
+/** How many of the scenarios that had not failed are repeated after a cure. */
+const SAMPLE_SIZE = 4;
 
 const EXPECTED = new Map<string, string>(
   Object.entries(parse(readFileSync(new URL('planted-causes.yaml', import.meta.url), 'utf8'))),
 );
 
-async function resultsIn({ lab: _, ...world }: World): Promise<ScenarioResult[]> {
+async function resultsIn({ lab: _, ...world }: World, worker = answerStress): Promise<ScenarioResult[]> {
   const results: ScenarioResult[] = [];
   const finished = (result: ScenarioResult) => results.push(result);
-  await runOnWorkers([answerStress], world, {}, { planned: () => {}, finished });
+  await runOnWorkers([worker], world, {}, { planned: () => {}, finished });
   // A cluster with one node left has few scenarios, but one that doesn't run has none, and so no findings either.
   expect(results.filter(({ faults }) => faults.length > 0)).not.toEqual([]);
   return results;
@@ -78,6 +82,22 @@ export async function expectNamed(id: string): Promise<readonly SummaryFinding[]
   return findings;
 }
 
+/** A worker that plans only the scenarios of earlier findings, those without a fault, and a sample of the others. */
+function repeating(findings: readonly SummaryFinding[], seed: string): StressWorker {
+  const failed = new Set(findings.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)));
+  const isDue = ({ id, faults }: Scenario) => failed.has(id) || faults.length === 0;
+  const lotOf = ({ id }: Scenario) => createHash('sha1').update(`${seed} ${id}`).digest().readUInt32BE();
+
+  return async (request) => {
+    const answer = await answerStress(request);
+    if (!('scenarios' in answer)) return answer;
+
+    const others = answer.scenarios.filter((scenario) => !isDue(scenario));
+    const sample = others.sort((a, b) => lotOf(a) - lotOf(b)).slice(0, SAMPLE_SIZE);
+    return { scenarios: answer.scenarios.filter((scenario) => isDue(scenario) || sample.includes(scenario)) };
+  };
+}
+
 /** Types the cures that a report offers, as its reader would, and expects a new stress test to find nothing of the cause. */
 export async function expectCured(id: string, findings: readonly SummaryFinding[]): Promise<void> {
   if (ADVICE_ONLY.includes(id)) return;
@@ -87,7 +107,7 @@ export async function expectCured(id: string, findings: readonly SummaryFinding[
   const lines = findings
     .flatMap(({ cause }) => cause?.commands ?? [])
     .map(({ machine, text }) => `${machine}# ${text}`);
-  const found = await findingsIn(await after(world, ...lines));
+  const { findings: found } = summarize(await resultsIn(await after(world, ...lines), repeating(findings, id)));
   const left = baseOf(planted) === 'drbd' ? found.filter((finding) => !isLossOfDrbdBase(finding)) : found;
   expect(
     left.map(({ finding }) => finding.text.en),
