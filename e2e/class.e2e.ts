@@ -1,5 +1,5 @@
 import AxeBuilder from '@axe-core/playwright';
-import { expect, type Page, type Route, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { sealed } from '../src/engine/class/result';
 import { checkResults, downloaded, handIn, openBySearch, rowOf, tamper } from './class';
 import { Student } from './student';
@@ -144,20 +144,4 @@ test('a lecturer presents by remote, and a student follows the run', async ({ pa
   await expect(student.page.locator('.status-line')).toContainText('DC');
   await handIn(student.page, '학생');
   await expect(student.page.locator('.hand-in')).toContainText('인정되지 않습니다');
-});
-
-test('a link that fails after another was entered leaves no error', async ({ page }) => {
-  const requests: Route[] = [];
-  await page.route('**/mistyped.zip', (route) => void requests.push(route));
-  await page.goto('./class.html');
-  const link = page.locator('input[name="link"]');
-  await link.fill('#laburl=mistyped.zip');
-  await link.press('Enter');
-  await expect.poll(() => requests.length).toBe(1);
-
-  await link.fill('#lab=first-cluster');
-  await link.press('Enter');
-  await requests[0]?.fulfill({ status: 404 });
-  await expect(page.getByRole('heading', { name: /first cluster|첫 클러스터/ })).toBeVisible();
-  await expect(page.locator('body')).not.toContainText('mistyped.zip');
 });

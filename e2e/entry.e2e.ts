@@ -3,9 +3,9 @@ import { expect, type Frame, type Page, test } from '@playwright/test';
 import { parse } from 'yaml';
 import { packLink } from '../src/lab/format/pack';
 import { studentSeed, valuesOf } from '../src/lab/format/variables';
+import { TestLms } from '../test/integration/lms/test-lms';
 import { downloaded } from './class';
 import { drop } from './drop';
-import { TestLms } from './lms';
 import { Student } from './student';
 
 declare const window: Window & { shown: Set<string> };

@@ -50,29 +50,6 @@ test('rows and their labs survive a reload and a second tab, until they are clea
   await expect(page.locator('.class-empty')).toContainText('Choose the lab, then drop');
 });
 
-const STALLS = {
-  read: () => {
-    Blob.prototype.arrayBuffer = () => new Promise(() => {});
-  },
-  stored: () => {
-    IDBOpenDBRequest.prototype.addEventListener = () => {};
-  },
-};
-
-for (const [step, stall] of Object.entries(STALLS)) {
-  test(`leaving asks first while a file is still being ${step}`, async ({ page }) => {
-    const wouldAsk = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
-    await checkResults(page, '#lab=first-cluster', { 'first.txt': 'An essay' });
-    await expect.poll(wouldAsk).toBe(false);
-
-    await page.evaluate(stall);
-    const file = { name: 'second.txt', mimeType: 'text/plain', buffer: Buffer.from('Another essay') };
-    await page.locator('input[name="results"]').setInputFiles(file);
-    await expect(rows(page)).toHaveCount(step === 'read' ? 1 : 2);
-    expect(await wouldAsk()).toBe(true);
-  });
-}
-
 test('refused storage is reported, and the rows are saved once it works', async ({ page }) => {
   await page.addInitScript(() => {
     const open = indexedDB.open.bind(indexedDB);

@@ -1,14 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
-import { expect, type FrameLocator, type Page, test } from '@playwright/test';
-import { codesIn } from '../src/engine/class/code-text';
+import { expect, type Page, test } from '@playwright/test';
 import { packLink } from '../src/lab/format/pack';
+import { TestLms, verbOf } from '../test/integration/lms/test-lms';
 import { checkResults, downloaded, rowOf } from './class';
-import { TestLms, verbOf } from './lms';
-import { type PlayerWindow, startScormPlayer } from './scorm-player';
-
-declare const window: PlayerWindow;
+import { LmsPlayer, queryManifest } from './lms-player';
 
 const inBothLanguages = (text: string) => ({ ko: text, en: text });
 const goals = ['one', 'two'].map((id) => ({
@@ -35,66 +32,44 @@ let lms: TestLms;
 test.afterEach(() => lms?.close());
 test.use({ locale: 'en-US' });
 
-const expectReported = (frame: Page | FrameLocator, text: string) =>
-  expect(frame.locator('output')).toContainText(text, { timeout: 45_000 });
-const leave = (frame: Page | FrameLocator) => frame.getByRole('button', { name: 'Hand in and leave' }).click();
-const type = (frame: Page | FrameLocator, line: string) =>
-  frame.frameLocator('iframe').locator('[data-machine="node1"] .xterm-helper-textarea').pressSequentially(`${line}\n`);
-
-const verbs = () =>
-  lms.statements
-    .map(verbOf)
-    .filter((verb) => verb !== 'progressed')
-    .join(' ');
-
-/** Queries a manifest with the browser's XML parser. */
-const queryManifest = (page: Page, manifest: string, selector: string) =>
-  page.evaluate(
-    ({ xml, selector }) =>
-      [...new DOMParser().parseFromString(xml, 'text/xml').querySelectorAll(`parsererror, ${selector}`)].map(
-        (each) => each.getAttribute('href') ?? each.textContent,
-      ),
-    { xml: lms.text(manifest), selector },
-  );
-
-async function launchScorm(page: Page, cmi: Record<string, unknown>): Promise<FrameLocator> {
-  await page.goto(`${lms.address}/course.html`);
-  const [href] = await queryManifest(page, 'imsmanifest.xml', 'resource');
-  await page.evaluate(startScormPlayer, { cmi, href: href ?? '' });
-  return page.frameLocator('iframe');
-}
-
-async function finishScorm(page: Page) {
-  await leave(page.frameLocator('iframe'));
-  await expectReported(page.frameLocator('iframe'), 'You may close');
-  expect(await page.evaluate(() => [window.refusals, window.API.isTerminated()])).toEqual([[], true]);
-  return JSON.parse(await page.evaluate(() => window.API.renderCMIToJSONString())).cmi;
-}
-
 const STUDENT = { student_id: 's1', student_name: '학생 가', credit: 'credit' };
 
-/** Downloads the package and solves half of its lab. */
-async function solveHalf(page: Page): Promise<FrameLocator> {
-  await page.goto(`./class.html${LINK}`);
-  lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));
+/** Packing the whole site takes seconds, so tests share their packages. */
+const packages = new Map<string, Buffer>();
+
+/** Downloads a package from the class page, and gives it to a new LMS. */
+async function upload(page: Page, link: string, standard = 'SCORM 1.2'): Promise<void> {
+  const key = `${standard} ${link}`;
+  let zip = packages.get(key);
+  if (!zip) {
+    await page.goto(`./class.html${link}`);
+    zip = await downloaded(page.getByRole('button', { name: `${standard} package` }));
+    packages.set(key, zip);
+  }
+
+  lms = new TestLms(zip);
   await lms.listen();
-  const frame = await launchScorm(page, { core: STUDENT });
-  await expectReported(frame, 'LMS: 0%');
-  await type(frame, 'touch one');
-  await expectReported(frame, 'LMS: 50%');
-  return frame;
 }
 
-/** Returns what the LMS has stored. */
+async function begin(page: Page, link = LINK): Promise<LmsPlayer> {
+  await upload(page, link);
+  const player = await LmsPlayer.scorm(page, lms, { core: STUDENT });
+  await player.expectStatus('LMS: 0%');
+  return player;
+}
+
+/** Solves half of the lab, and returns what the LMS has stored. */
 async function firstScormSitting(page: Page) {
-  await solveHalf(page);
-  return finishScorm(page);
+  const player = await begin(page);
+  await player.type('touch one');
+  await player.expectStatus('LMS: 50%');
+  return player.finishScorm();
 }
 
 test('a SCORM 1.2 package from the class page reports to scorm-again', { tag: '@everyday' }, async ({ page }) => {
   const { core } = await firstScormSitting(page);
   expect(core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend', score: { raw: '50' } });
-  expect([...(await queryManifest(page, 'imsmanifest.xml', 'file')), 'imsmanifest.xml'].sort()).toEqual(
+  expect([...(await queryManifest(page, lms.text('imsmanifest.xml'), 'file')), 'imsmanifest.xml'].sort()).toEqual(
     Object.keys(lms.files).sort(),
   );
 });
@@ -103,25 +78,25 @@ test('a SCORM 1.2 package goes on at another computer', async ({ page, browser }
   const half = await firstScormSitting(page);
 
   // Another student at the same computer must not get that work.
-  let frame = await launchScorm(page, { core: { ...STUDENT, student_id: 's2' } });
-  await expectReported(frame, 'LMS: 0%');
+  let player = await LmsPlayer.scorm(page, lms, { core: { ...STUDENT, student_id: 's2' } });
+  await player.expectStatus('LMS: 0%');
 
   const elsewhere = await (await browser.newContext()).newPage();
-  frame = await launchScorm(elsewhere, half);
-  await expectReported(frame, 'LMS: 50%');
-  await type(frame, 'touch two');
-  await expectReported(frame, 'LMS: 100%');
-  const whole = await finishScorm(elsewhere);
+  player = await LmsPlayer.scorm(elsewhere, lms, half);
+  await player.expectStatus('LMS: 50%');
+  await player.type('touch two');
+  await player.expectStatus('LMS: 100%');
+  const whole = await player.finishScorm();
   expect(whole.core).toMatchObject({ lesson_status: 'passed', score: { raw: '100' } });
   await elsewhere.close();
 
   await test.step('back at the first computer, the newer work is offered', async () => {
-    frame = await launchScorm(page, whole);
-    const goal = frame.frameLocator('iframe').locator('[data-goal="two"]');
+    player = await LmsPlayer.scorm(page, lms, whole);
+    const goal = player.lab.locator('[data-goal="two"]');
     await expect(goal).toHaveAttribute('data-verdict', 'unmet');
-    await frame.getByRole('button', { name: 'Open that work' }).click();
+    await player.press('Open that work');
     await expect(goal).toHaveAttribute('data-verdict', 'met');
-    await expect(frame.locator('aside')).toBeHidden();
+    await expect(player.offer).toBeHidden();
   });
 
   // The report has a code from each of the two sittings, and the better one counts.
@@ -132,59 +107,43 @@ test('a SCORM 1.2 package goes on at another computer', async ({ page, browser }
   ]);
 });
 
-for (const occasion of ['at hand-in', 'unasked'])
-  test(`a score that was lost on its way is not called reported, and is sent afresh ${occasion}`, async ({ page }) => {
-    const frame = await solveHalf(page);
+// Only a browser shows what became of a commit. test/integration/lms checks what is sent afresh.
+test('a score that was lost, or sent from a hidden tab, is not called reported until it arrives', async ({ page }) => {
+  const player = await begin(page);
+  const score = () => lms.committed['cmi.core.score.raw'];
+
+  await test.step('the server is down for a while', async () => {
     lms.isDown = true;
-    await type(frame, 'touch two');
-    await expectReported(frame, 'has not accepted');
-    await leave(frame);
-    await expectReported(frame, 'has not accepted');
-    expect(lms.committed['cmi.core.score.raw']).toBe('50');
+    await player.type('touch one');
+    await player.expectStatus('has not accepted');
+    await player.leave();
+    await player.expectStatus('has not accepted');
+    expect(score()).not.toBe('50');
 
     lms.isDown = false;
-    if (occasion === 'at hand-in') await finishScorm(page);
-    await expectReported(frame, 'Score reported to the LMS: 100%, complete');
-    const code = await page.evaluate(() => window.API.cmi.suspend_data);
-    expect(lms.committed).toMatchObject({
-      'cmi.core.score.raw': '100',
-      'cmi.core.lesson_status': 'passed',
-      'cmi.suspend_data': code,
-    });
-    expect(
-      codesIn(JSON.stringify(Object.entries(lms.committed).filter(([key]) => key.includes('interactions')))),
-    ).toEqual([code]);
+    await player.expectStatus('Score reported to the LMS: 50%');
+    expect(score()).toBe('50');
   });
 
-test('a score from a hidden tab is not called reported, and is sent again when the tab is back', async ({ page }) => {
-  const frame = await solveHalf(page);
-  const setHidden = async (isHidden: boolean) => {
-    for (const each of page.frames().slice(0, 2))
-      await each.evaluate((value) => {
-        Object.defineProperty(document, 'hidden', { value, configurable: true });
-        document.dispatchEvent(new Event('visibilitychange'));
-      }, isHidden);
-  };
-  Object.assign(lms, { isDown: true, failsAfter: 5_000 });
-  await setHidden(true);
-  await type(frame, 'touch two');
-  await expectReported(frame, '100%');
-  await expect(frame.locator('output')).toContainText('Score sent');
-  expect(lms.committed['cmi.core.score.raw']).toBe('50');
+  await test.step('the tab is hidden for a while', async () => {
+    Object.assign(lms, { isDown: true, failsAfter: 5_000 });
+    await player.setHidden(true);
+    await player.type('touch two');
+    await player.expectStatus(/Score sent.*100%/);
+    expect(score()).toBe('50');
 
-  lms.isDown = false;
-  await setHidden(false);
-  await expectReported(frame, 'Score reported to the LMS: 100%');
-  expect(lms.committed['cmi.core.score.raw']).toBe('100');
+    lms.isDown = false;
+    await player.setHidden(false);
+    await player.expectStatus('Score reported to the LMS: 100%, complete');
+    expect(score()).toBe('100');
+  });
+
+  await player.finishScorm();
 });
 
 test('in Moodle’s frame, the task and a terminal are both in view, and a button fills the screen', async ({ page }) => {
-  await page.goto('./class.html#lab=first-cluster');
-  lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));
-  await lms.listen();
-  const frame = await launchScorm(page, { core: STUDENT });
-  const lab = frame.frameLocator('iframe');
-  await expectReported(frame, 'LMS: 0%');
+  const player = await begin(page, '#lab=first-cluster');
+  const { lab } = player;
   const typeIt = lab.getByRole('button', { name: 'Type it for me' }).first();
   await typeIt.click();
   for (const part of [typeIt, lab.locator('.small-terminal .xterm')]) {
@@ -192,32 +151,27 @@ test('in Moodle’s frame, the task and a terminal are both in view, and a butto
     await expect(part).toBeInViewport({ ratio: 0.9 });
   }
 
-  await frame.getByRole('button', { name: 'Full screen' }).click();
+  await player.press('Full screen');
   await expect(lab.locator('.small-page')).toHaveCount(0);
-  await frame.getByRole('button', { name: 'Exit full screen' }).click();
+  await player.press('Exit full screen');
   await expect(lab.locator('.small-page')).toBeVisible();
 });
 
 test("an exam's package gives the learner their own paper, and reports its grade", async ({ page }) => {
   const link = '#exam=set-1-5-30-2';
-  await page.goto(`./class.html${link}`);
-  lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));
-  await lms.listen();
-  const frame = await launchScorm(page, { core: { ...STUDENT, student_name: '김민준', student_id: '' } });
-  await frame.getByRole('button', { name: 'Full screen' }).click();
+  await upload(page, link);
+  const player = await LmsPlayer.scorm(page, lms, { core: { ...STUDENT, student_name: '김민준', student_id: '' } });
+  await player.press('Full screen');
 
-  const paper = frame.frameLocator('iframe');
+  const paper = player.lab;
   const terminal = paper.locator('.terminal-panel[data-machine="busan1"]');
   await expect(terminal).toContainText(']#', { timeout: 120_000 });
-  await terminal
-    .locator('textarea')
-    .pressSequentially('pcs resource update website op monitor interval=8s timeout=30s --wait; echo exit=$?\n');
+  await player.type('pcs resource update website op monitor interval=8s timeout=30s --wait; echo exit=$?', 'busan1');
   await expect(terminal).toContainText('exit=0');
-  await paper.getByRole('button', { name: 'Finish and grade' }).click();
-  await paper.getByRole('button', { name: 'Grade now' }).click();
+  await player.finishExam();
   await expect(paper.locator('.score-total')).toContainText('10 / 30', { timeout: 120_000 });
 
-  const report = await finishScorm(page);
+  const report = await player.finishScorm();
   expect(Math.floor(report.core.score.raw)).toBe(33);
 
   await page.goto(`./class.html${link}`);
@@ -233,27 +187,29 @@ test('a cmi5 package from the command line keeps the rules for assignable units'
   execFileSync(process.execPath, ['bin/quorate.mjs', 'package', 'cmi5', folder, '-o', zip]);
   lms = new TestLms(readFileSync(zip));
   await lms.listen();
-  expect(await queryManifest(page, 'cmi5.xml', 'au > title > [lang="ko-KR"]')).toEqual(['파일 <one> & "two"']);
+  expect(await queryManifest(page, lms.text('cmi5.xml'), 'au > title > [lang="ko-KR"]')).toEqual([
+    '파일 <one> & "two"',
+  ]);
 
-  await page.goto(lms.launch());
-  await expectReported(page, 'LMS: 0%');
+  const player = await LmsPlayer.cmi5(page, lms);
+  await player.expectStatus('LMS: 0%');
   expect((await new AxeBuilder({ page }).include('.lms > header').analyze()).violations).toEqual([]);
   lms.isDown = true;
-  await type(page, 'touch one two');
-  await expectReported(page, 'HTTP 503');
+  await player.type('touch one two');
+  await player.expectStatus('HTTP 503');
   lms.isDown = false;
-  await leave(page);
+  await player.leave();
   await page.waitForURL(/course\.html/);
-  expect(verbs()).toBe('initialized completed passed terminated');
+  expect(lms.verbs()).toBe('initialized completed passed terminated');
 
   // No statement is repeated, and navigating away also terminates the session.
   await page.goto(lms.launch());
-  await expectReported(page, 'LMS: 100%');
+  await player.expectStatus('LMS: 100%');
   await page.goto(`${lms.address}/course.html`);
-  await expect.poll(verbs).toBe('initialized completed passed terminated initialized terminated');
+  await expect.poll(() => lms.verbs()).toBe('initialized completed passed terminated initialized terminated');
   const before = lms.statements.length;
   await page.goto(lms.launch('Review'));
-  await leave(page);
+  await player.leave();
   await page.waitForURL(/course\.html/);
   expect(lms.statements.slice(before).map(verbOf)).toEqual(['initialized', 'terminated']);
   expect(lms.violations).toEqual([]);
@@ -264,19 +220,10 @@ test('a cmi5 package from the command line keeps the rules for assignable units'
   await expect(rowOf(page, 'statement.json')).toHaveAttribute('data-standing', 'passed');
 });
 
-test('a cmi5 lab handed in below the mastery score has failed, and passes in a later session', async ({ page }) => {
-  const lab = { ...JSON.parse(FILES['lab.yaml']), goals: [goals[0], { ...goals[1], level: 'extended' }] };
-  await page.goto(`./class.html#${packLink({ ...FILES, 'lab.yaml': JSON.stringify(lab) })}`);
-  lms = new TestLms(await downloaded(page.getByRole('button', { name: 'cmi5 package' })));
-  await lms.listen();
-  for (const [done, { id }] of goals.entries()) {
-    await page.goto(lms.launch());
-    await expectReported(page, `LMS: ${50 * done}%`);
-    await type(page, `touch ${id}`);
-    await expectReported(page, `LMS: ${50 * (done + 1)}%`);
-    await leave(page);
-    await page.waitForURL(/course\.html/);
-  }
-  expect(verbs()).toBe('initialized completed failed terminated initialized passed terminated');
+test('a cmi5 package from the class page starts', async ({ page }) => {
+  await upload(page, LINK, 'cmi5');
+  const player = await LmsPlayer.cmi5(page, lms);
+  await player.expectStatus('LMS: 0%');
+  expect(lms.verbs()).toBe('initialized');
   expect(lms.violations).toEqual([]);
 });

@@ -6,18 +6,18 @@ import Papa from 'papaparse';
 import { classClient } from '../src/classroom/live/client';
 import { randomId } from '../src/classroom/live/joining';
 import { versionsOf } from '../src/classroom/sittings/sitting';
+import { TestLms } from '../test/integration/lms/test-lms';
 import { textOf } from '../test/released/stored';
 import { downloaded } from './class';
 import { COMMAND, startClassServer } from './class-server';
 import { button, saved, show } from './live-class';
-import { TestLms } from './lms';
+import { LmsPlayer } from './lms-player';
 import { expect, expectTexts, PATIENCE_MS, restoreStorage } from './released';
-import { startScormPlayer } from './scorm-player';
 
 const FOLDER = 'test/released/1.2.0';
 const AFTER_LMS_DEADLINE = '2027-01-02T06:00:00Z';
 
-test.use({ locale: 'en-US', contextOptions: { reducedMotion: 'reduce' } });
+test.use({ locale: 'en-US' });
 test.describe.configure({ timeout: 3 * PATIENCE_MS });
 
 const rowsOf = (csv: string) => Papa.parse<Record<string, string>>(csv.trim(), { header: true }).data;
@@ -83,12 +83,9 @@ test('1.2.0 exam in an LMS: a new package grades the second sitting, which was s
     const core = { student_id: 's1', student_name: 'Student A', credit: 'credit' };
     const cmi = { core, suspend_data: JSON.parse(textOf(FOLDER, 'lms.json'))['cmi.suspend_data'] };
     await page.clock.setSystemTime(AFTER_LMS_DEADLINE);
-    await page.goto(`${lms.address}/course.html`);
-    await page.evaluate(startScormPlayer, { cmi, href: 'lms.html' });
-
-    const player = page.frameLocator('iframe');
-    await player.getByRole('button', { name: 'Full screen' }).click();
-    await expect(player.locator('output')).toContainText('LMS');
+    const player = await LmsPlayer.scorm(page, lms, cmi);
+    await player.press('Full screen');
+    await player.expectStatus('LMS');
 
     // After its stored deadline, the sitting must end by itself.
     await expect

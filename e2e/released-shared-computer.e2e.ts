@@ -16,7 +16,7 @@ const STUDENT_A = 'class-WUCRK7FCKBZ9';
 let server: Awaited<ReturnType<typeof startClassServer>>;
 let page: Page;
 
-test.use({ locale: 'en-US', contextOptions: { reducedMotion: 'reduce' } });
+test.use({ locale: 'en-US' });
 test.describe.configure({ timeout: 3 * PATIENCE_MS });
 
 test.beforeEach(async ({ browser }) => {

@@ -1,55 +1,40 @@
-import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { type Locator, type Page, test } from '@playwright/test';
+import { type Page, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { keepsGrade, type Paper, type Progress, storedWork, textOf } from '../test/released/stored';
-import { chooseFile, expect, expectTexts, expectVerdicts, PATIENCE_MS, restoreStorage } from './released';
+import { hashOf, keepsGrade, type Paper, type Progress, storedWork, textOf } from '../test/released/stored';
+import { downloaded, handIn } from './class';
+import { saved } from './live-class';
+import {
+  chooseFile,
+  expect,
+  expectTexts,
+  expectVerdicts,
+  ofEachRelease,
+  PATIENCE_MS,
+  restoreStorage,
+} from './released';
 import { Student } from './student';
 
 /** A release's list names that release's buttons. These are gone, and their links remain. */
 const REMOVED_BUTTONS = new Map([['^Your skills$', '#skills']]);
-const REWORDED_TEXTS = new Map([['The exercises of the 2025 edition', 'The labs of the 2025 edition']]);
 /** A lab's goals appear a moment before its terminals are replaced. */
 const SETTLE_MS = 1000;
 
-test.use({ locale: 'en-US', contextOptions: { reducedMotion: 'reduce' } });
+test.use({ locale: 'en-US' });
 test.describe.configure({ timeout: 3 * PATIENCE_MS });
 test.beforeEach(({ page }) => {
   page.on('dialog', (dialog) => dialog.accept());
 });
-
-const hashOf = (folder: string, link = '') => (link === '' || link.startsWith('#') ? link : textOf(folder, link));
 
 async function visit(page: Page, hash: string): Promise<void> {
   await new Student(page).chooseSettings('en');
   await page.goto(`./${hash}`);
 }
 
-/** Returns the path of the saved file. */
-async function download(button: Locator, name: string): Promise<string> {
-  const started = button.page().waitForEvent('download');
-  const path = test.info().outputPath(name);
-  await button.click();
-  await (await started).saveAs(path);
-  return path;
-}
-
-async function expectToContinue(page: Page, { goals, shows, goon = [], after = {} }: Progress): Promise<void> {
+/** test/released/continued-work.release.test.ts goes on from here. */
+async function expectOpened(page: Page, { goals, shows }: Progress): Promise<void> {
   await expectVerdicts(page, goals);
   await expectTexts(page, shows);
-  await page.waitForTimeout(SETTLE_MS);
-
-  const student = new Student(page);
-  for (const { node, cmd, matches = '' } of goon) {
-    await student.focusTerminal(node);
-    expect(await student.type(cmd, node, PATIENCE_MS), cmd).toMatch(new RegExp(matches, 'm'));
-  }
-
-  // A finished task shows its result in place of the goals.
-  const passesAtFinish = goon.at(-1)?.cmd === 'lab finish' && Object.values(after).every((each) => each === 'met');
-  const verdict = page.locator('[data-final="true"]').getByRole('heading', { name: 'Passed', exact: true });
-
-  await (passesAtFinish ? expect(verdict).toBeVisible({ timeout: PATIENCE_MS }) : expectVerdicts(page, after));
 }
 
 async function expectGrades(page: Page, hash: string, papers: readonly Paper[]): Promise<void> {
@@ -68,7 +53,9 @@ async function expectGrades(page: Page, hash: string, papers: readonly Paper[]):
   }
 }
 
-for (const { name, folder, lab, papers } of storedWork('results'))
+const RESULTS = ofEachRelease(storedWork('results'), ({ papers }) => papers.some(({ note }) => note));
+
+for (const { name, folder, lab, papers } of RESULTS)
   test(`${name}: the class page gives the same grades`, async ({ page }) => {
     const located = papers.map((paper) => ({ ...paper, file: join(folder, paper.file) }));
     await expectGrades(page, hashOf(folder, lab), located);
@@ -83,7 +70,7 @@ for (const { name, folder, link, zip, student, ...progress } of storedWork('lab'
       await page.locator('.lab-title').click();
       await chooseFile(page, /zip/i, join(folder, zip));
     }
-    await expectToContinue(page, progress);
+    await expectOpened(page, progress);
   });
 
 for (const { name, folder, link, lab, ...progress } of storedWork('run'))
@@ -95,7 +82,7 @@ for (const { name, folder, link, lab, ...progress } of storedWork('run'))
       await page.waitForTimeout(SETTLE_MS);
       await page.evaluate((hash) => location.assign(hash), hashOf(folder, link));
     }
-    await expectToContinue(page, progress);
+    await expectOpened(page, progress);
   });
 
 for (const { name, folder, link, storage, steps } of storedWork('page'))
@@ -113,28 +100,35 @@ for (const { name, folder, link, storage, steps } of storedWork('page'))
 
       if (check) await page.getByRole('checkbox', { name: check }).check();
 
-      const texts = shows?.map((text) => REWORDED_TEXTS.get(text) ?? text);
-      await expectTexts(page, texts);
+      await expectTexts(page, shows);
     }
   });
 
-for (const { name, folder, lab, storage, ...work } of storedWork('work'))
-  test(`${name}: the work can be finished and handed in`, async ({ page }) => {
-    const { student = 'Student', standing = 'passed', points, note, ...progress } = work;
+for (const { name, folder, storage, ...progress } of storedWork('work'))
+  test(`${name}: the work opens`, async ({ page }) => {
     await restoreStorage(page, textOf(folder, storage));
     await page.goto('./');
-    await expectToContinue(page, progress);
-
-    await page.locator('.top-bar .palette-button').click();
-    await page
-      .getByRole('option', { name: /Hand in|결과 제출/ })
-      .first()
-      .click();
-    await page.locator('.hand-in input').first().fill(student);
-    await page.keyboard.press('Enter');
-    const file = await download(page.locator('.hand-in-save'), 'result.json');
-    await expectGrades(page, hashOf(folder, lab), [{ file, name: student, standing, points, note }]);
+    await expectOpened(page, progress);
   });
+
+test('the oldest work can be finished and handed in', async ({ page }) => {
+  const [work] = storedWork('work');
+  if (!work?.goon) throw new Error('the oldest work has no commands to go on with');
+
+  await restoreStorage(page, textOf(work.folder, work.storage));
+  await page.goto('./');
+  await expectOpened(page, work);
+
+  const student = new Student(page);
+  for (const { node, cmd } of work.goon) {
+    await student.focusTerminal(node);
+    await student.type(cmd, node, PATIENCE_MS);
+  }
+  await expectVerdicts(page, work.after);
+
+  const file = saved('result.json', (await handIn(page, 'Student')).file);
+  await expectGrades(page, work.lab, [{ file, name: 'Student', standing: 'passed', points: work.points }]);
+});
 
 for (const { name, folder, storage, shows } of storedWork('draft'))
   test(`${name}: the studio saves the draft unchanged`, async ({ page }) => {
@@ -145,7 +139,7 @@ for (const { name, folder, storage, shows } of storedWork('draft'))
     await expectTexts(page, shows);
 
     await page.getByRole('button', { name: 'Save as', exact: true }).click();
-    const saved = unzipSync(readFileSync(await download(page.getByRole('menuitem', { name: 'Zip' }), 'lab.zip')));
+    const zipped = unzipSync(await downloaded(page.getByRole('menuitem', { name: 'Zip' })));
     for (const file of ['lab.yaml', 'ko.md', 'en.md', 'before.sh', 'exercise.md', 'right/1.sh'])
-      expect(saved[file] && strFromU8(saved[file]), file).toBe(files[file]);
+      expect(zipped[file] && strFromU8(zipped[file]), file).toBe(files[file]);
   });

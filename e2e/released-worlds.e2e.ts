@@ -1,14 +1,19 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { type Page, test } from '@playwright/test';
-import { storedWorlds, textOf, type WorldFacts } from '../test/released/stored';
-import { chooseFile, expect, expectTexts, expectVerdicts, PATIENCE_MS, restoreStorage } from './released';
+import { storedWorlds, textOf, trimmed, type WorldFacts } from '../test/released/stored';
+import {
+  chooseFile,
+  expect,
+  expectTexts,
+  expectVerdicts,
+  ofEachRelease,
+  PATIENCE_MS,
+  restoreStorage,
+} from './released';
 import { Student } from './student';
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
 test.describe.configure({ timeout: 3 * PATIENCE_MS });
-
-const trimmed = (text: string) => text.replace(/\s+$/gm, '');
 
 function watchErrors(page: Page): string[] {
   const errors: string[] = [];
@@ -37,20 +42,19 @@ async function outputOf(student: Student, machine: string, command: string): Pro
     .trimEnd();
 }
 
-async function expectIntact(student: Student, { facts, shows, goals, goon = [] }: WorldFacts): Promise<void> {
+/** One fact shows that the terminals reach the world. test/released/worlds.release.test.ts has the rest. */
+async function expectIntact(student: Student, { facts, shows, goals }: WorldFacts): Promise<void> {
   const { page } = student;
   await expect(page.locator('[role=dialog], dialog[open]')).toHaveCount(0);
-  for (const { node, cmd, out } of facts) expect(trimmed(await outputOf(student, node, cmd)), cmd).toBe(trimmed(out));
+  for (const { node, cmd, out } of facts.slice(0, 1))
+    expect(trimmed(await outputOf(student, node, cmd)), cmd).toBe(trimmed(out));
 
   await expectTexts(page, shows);
   await expect(page.locator('[data-goal][data-verdict=checking]')).toHaveCount(0);
   await expectVerdicts(page, goals);
-
-  for (const { node, cmd, matches = '', flags } of goon)
-    expect(await outputOf(student, node, cmd), cmd).toMatch(new RegExp(matches, flags));
 }
 
-for (const { name, stem, ...world } of storedWorlds()) {
+for (const { name, stem, ...world } of ofEachRelease(storedWorlds(), ({ shows }) => shows !== undefined)) {
   test(`${name} opens from its file`, async ({ page }) => {
     const errors = watchErrors(page);
     const student = new Student(page);

@@ -7,8 +7,23 @@ export const PATIENCE_MS = 180_000;
 
 export const expect = baseExpect.configure({ timeout: PATIENCE_MS });
 
+/** A release's lists have that release's words. These are today's. */
+const REWORDED_TEXTS = new Map([['The exercises of the 2025 edition', 'The labs of the 2025 edition']]);
+
+/** Of each release, the specimens that `needsPage`, or else its first. The tests in test/released check all of them. */
+export function ofEachRelease<Specimen extends { folder: string }>(
+  specimens: readonly Specimen[],
+  needsPage: (specimen: Specimen) => boolean,
+): Specimen[] {
+  return [...new Set(specimens.map(({ folder }) => folder))].flatMap((release) => {
+    const own = specimens.filter(({ folder }) => folder === release);
+    return own.some(needsPage) ? own.filter(needsPage) : own.slice(0, 1);
+  });
+}
+
 export async function expectTexts(page: Page, texts: readonly string[] = []): Promise<void> {
-  for (const text of texts) await expect(page.locator('body')).toContainText(text, { useInnerText: true });
+  for (const text of texts)
+    await expect(page.locator('body')).toContainText(REWORDED_TEXTS.get(text) ?? text, { useInnerText: true });
 }
 
 /** Goals that a later release has added to the lab don't matter. */

@@ -3,21 +3,13 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { gradeCommand } from '../../src/cli/grade';
-import { localGrader } from '../../src/cli/grade/graders';
-import { jsonLines, outputOf, temporaryFile } from '../cases/quorate';
-import { keepsGrade, storedClasses, storedWork } from './stored';
+import { labPrint } from '../../src/lab/format/files';
+import { unpackZip } from '../../src/lab/format/pack';
+import { labAt } from '../../src/pages/class/lab-address';
+import { temporaryFile } from '../cases/quorate';
+import { expectGrades, grade, SLOW } from './grading';
+import { hashOf, storedClasses, storedWork } from './stored';
 
-interface Row {
-  readonly source: string;
-  readonly points: number;
-  readonly of: number;
-  readonly topics?: readonly { id: string; points: number }[];
-}
-
-const SLOW = { timeout: 900_000 };
-
-const grade = (...args: string[]) => outputOf(() => gradeCommand([...args, '--jobs', '1'], localGrader));
 /** 1.0.0 wrote this note although nobody had regraded. */
 const FALSE_NOTE = /"[^"]*: Regraded with the current goals\."/g;
 const rowsOf = (csv: string) => Papa.parse(csv, { header: true, skipEmptyLines: true }).data;
@@ -32,21 +24,14 @@ function copyOf(folder: string, file: string): string {
 
 for (const { name, folder, lab, zip, papers } of storedWork('results'))
   test(`${name}: the results keep their grades`, SLOW, async () => {
-    // A lab of the course goes by its id, and any other by its zip.
-    const id = /^#lab=([\w-]+)/.exec(lab)?.[1] ?? join(folder, zip ?? lab.replace(/\.link\.txt$/, '.zip'));
-    const { stdout, stderr } = await grade(id, ...papers.map(({ file }) => join(folder, file)), '--json');
+    const located = papers.map((paper) => ({ ...paper, file: join(folder, paper.file) }));
+    const linked = await labAt(hashOf(folder, lab));
+    await expectGrades(linked, located);
+    if (typeof linked === 'string') return;
 
-    for (const { file, name: student, standing, points, topics = {} } of papers) {
-      const row = jsonLines<Row>(stdout).find(({ source }) => source === join(folder, file));
-      expect(row, `${file} ${stderr}`).toMatchObject({ name: student, standing });
-      if (points)
-        expect(`${row?.points} / ${row?.of}`, `${file} had ${points}`).toSatisfy((grade: string) =>
-          keepsGrade(grade, points),
-        );
-      expect(Object.fromEntries(row?.topics?.map((topic) => [topic.id, topic.points]) ?? []), file).toMatchObject(
-        topics,
-      );
-    }
+    // A drill's link draws its lab anew, while the zip holds what that release drew.
+    const path = join(folder, zip ?? lab.replace(/\.link\.txt$/, '.zip'));
+    if (labPrint(unpackZip(readFileSync(path), path)) !== labPrint(linked)) await expectGrades(path, located);
   });
 
 for (const { name, folder, args, csv } of storedClasses())

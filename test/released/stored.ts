@@ -71,6 +71,12 @@ export function textOf(folder: string, file: string): string {
   return (file.endsWith('.br') ? brotliDecompressSync(bytes) : bytes).toString().trim();
 }
 
+export const hashOf = (folder: string, link = ''): string =>
+  link === '' || link.startsWith('#') ? link : textOf(folder, link);
+
+/** A screen doesn't keep the spaces at the end of a line. */
+export const trimmed = (text: string): string => text.replace(/\s+$/gm, '');
+
 /** The entries of a list in every release that has it. Their files are in `folder`. */
 function entriesOf<Entry>(list: string): (Entry & { name: string; folder: string })[] {
   return RELEASES.flatMap((release) => {
@@ -86,13 +92,13 @@ export const storedWork = <Kind extends keyof Kinds>(kind: Kind) =>
 export const storedClasses = () => entriesOf<{ args: string[]; csv: string }>('class.json');
 
 /** The paths of a world's files begin with its `stem`. */
-export function storedWorlds(): (WorldFacts & { name: string; stem: string })[] {
+export function storedWorlds(): (WorldFacts & { name: string; folder: string; stem: string })[] {
   return RELEASES.flatMap((release) => {
     const folder = join(ROOT, release, 'worlds');
     const names = listFolder(folder).flatMap((file) => /^(.*)\.facts\.json$/.exec(file)?.[1] ?? []);
     return names.map((name) => {
       const stem = join(folder, name);
-      return { ...readJson(`${stem}.facts.json`), name: `${release} ${name}`, stem };
+      return { ...readJson(`${stem}.facts.json`), name: `${release} ${name}`, folder, stem };
     });
   });
 }

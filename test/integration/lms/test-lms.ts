@@ -89,6 +89,14 @@ export class TestLms {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo | null)?.port ?? 0}`;
   }
 
+  /** The verbs of the statements that cmi5 defines, in their order. */
+  verbs(): string {
+    return this.statements
+      .map(verbOf)
+      .filter((verb) => verb !== 'progressed')
+      .join(' ');
+  }
+
   /** Starts a cmi5 session and returns its launch URL. */
   launch(mode = 'Normal'): string {
     this.#session = newSession(mode);
