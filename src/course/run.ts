@@ -17,8 +17,13 @@ export interface Moment {
   readonly output?: string;
 }
 
+/** A start world, the steps that prepare it, and the steps that are watched. */
+export type Scenario = Pick<Explainer, 'after' | 'prepare' | 'play' | 'customers'>;
+
+export type Moments = readonly [Moment, ...Moment[]];
+
 export interface Run {
-  readonly moments: readonly [Moment, ...Moment[]];
+  readonly moments: Moments;
   /** The gauge's value at the end: the answer to the explainer's question. */
   readonly reading: string;
 }
@@ -27,13 +32,20 @@ export interface Run {
 const SEED = 1;
 const SETTLE: Step = { wait: 5 };
 
-/** Runs an explainer in its own world, with `knob` as the value of its setting. */
-export async function runExplainer({ after, prepare, play, gauge, customers }: Explainer, knob: string): Promise<Run> {
+export async function runExplainer(explainer: Explainer, knob: string): Promise<Run> {
+  const { moments, end, last } = await playScenario(explainer, knob);
+  return { moments, reading: readGauge(explainer.gauge, moments[0].world, end, last) };
+}
+
+/** Plays a scenario in its own world, with `knob` as the value of its setting. `last` is its last command's result. */
+export async function playScenario(
+  { after, prepare, play, customers }: Scenario,
+  knob?: string,
+): Promise<{ moments: Moments; end: World; last?: CommandResult }> {
   const simulation = Simulation.ofFork(await startWorld(`after-${after}`, SEED));
   await mustPerform(simulation, [...stepsOf(prepare, knob), SETTLE]);
   if (customers) await takeFirstOrders(simulation);
-  const start = simulation.world;
-  const moments: [Moment, ...Moment[]] = [{ world: start }];
+  const moments: [Moment, ...Moment[]] = [{ world: simulation.world }];
   simulation.runtime.onLeave = (world) => moments.push({ world });
   let last: CommandResult | undefined;
   for (const step of stepsOf(play, knob)) {
@@ -42,7 +54,7 @@ export async function runExplainer({ after, prepare, play, gauge, customers }: E
     moments.push({ world: simulation.world, output: results.map(outputOf).join('\n').trim() });
     last = results.at(-1) ?? last;
   }
-  return { moments, reading: readGauge(gauge, start, simulation.world, last) };
+  return { moments, end: simulation.world, last };
 }
 
 async function takeFirstOrders(simulation: Simulation): Promise<void> {

@@ -31,7 +31,7 @@ if (service) {
     import('./rpc').then(({ serveCalls }) => serveCalls(port as MessagePort, service), reportError);
 } else if (self.name === 'quorate' || self.name === 'demo') {
   // The store opens while the engine downloads. Messages from the page wait for both.
-  // The home page's demo must neither read nor overwrite the user's work.
+  // An embedded cluster must neither read nor overwrite the user's work.
   const storage =
     self.name === 'demo' ? { store: memoryStore() } : { store: indexedDbStore(), writeLock: requestWriteLock() };
   const serving = import('./serve').then(({ serve }) =>

@@ -1,5 +1,6 @@
 // A process of world-pool.ts: answers each job with the files of a start world or a lab.
 import { join } from 'node:path';
+import { recordHomeExperiment } from '../../src/engine/figures/record';
 import { portOf } from '../../src/engine/labs/lab-registry';
 import type { LabPreview } from '../../src/engine/labs/preview';
 import { earlyTicks } from '../../src/engine/labs/ticks';
@@ -61,6 +62,8 @@ const folder = new WorldFolder([
 // Booting five machines and running a lab's before.sh would take a slow browser several seconds.
 async function make(job: Job): Promise<Made> {
   if (job === 'common') return { files: { common: JSON.stringify(folder.common) } };
+  if (job === 'figure/home') return { files: { [job]: JSON.stringify(await recordHomeExperiment()) } };
+
   const lab = labs.find(({ id }) => job === `lab/${id}`);
   if (!lab) return { files: { [job]: JSON.stringify(folder.fold(await startWorld(job, 1))) } };
 

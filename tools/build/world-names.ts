@@ -5,18 +5,18 @@ import { listFolder } from '../folders.ts';
 import { ROOT } from './graph.ts';
 import { cards, worldNameOf } from './labs.ts';
 
-/** The clusters of the home page's demo, which a first visit must not wait for. */
-export const DEMO_WORLDS = ['after-shop-unfenced', 'after-shop', 'after-practice-trio'];
+/** Clusters with customers, which other sites embed by name. */
+const SHOP_WORLDS = ['after-shop-unfenced', 'after-shop'];
 
 /**
- * What the builder is asked for at once: `common`, a named world, or `lab/ID` for all of a lab's files. Its prebuilt files
- * are `NAME`, `lab/ID` and `preview/ID`.
+ * What the builder is asked for at once: `common`, a named world, the recording `figure/home`, or `lab/ID` for all of a
+ * lab's files, which are `lab/ID` and `preview/ID`. Any other job makes one file of its own name.
  */
 export type Job = string;
 
 /** The job that makes each file of the page in one file, which must stay small. */
 export function essentialFiles(): Map<string, Job> {
-  const named = ['common', 'bare', ...DEMO_WORLDS];
+  const named = ['common', 'bare', 'after-practice-trio', 'figure/home'];
   const labWorlds = cards('labs').map(worldNameOf);
   return new Map([...named, ...labWorlds].map((name) => [name, name]));
 }
@@ -42,5 +42,5 @@ export function chapterWorlds(): Record<string, string> {
 function linkedWorlds(): string[] {
   const practice = listFolder(folder('stages')).flatMap((name) => /^(practice-.+)\.sh$/.exec(name)?.[1] ?? []);
   const clusters = [...practice, ...Object.keys(CHAPTERS)].map((name) => `after-${name}`);
-  return [...clusters, ...Object.values(chapterWorlds())];
+  return [...clusters, ...SHOP_WORLDS, ...Object.values(chapterWorlds())];
 }

@@ -4,7 +4,7 @@ import type { Plugin } from 'vite';
 import { publish } from '../publish.mjs';
 import { cards, worldNameOf } from './labs.ts';
 import { hurry, isMade, made, madeFiles, worldFile } from './prebuilt-worlds.ts';
-import { chapterWorlds, DEMO_WORLDS, essentialFiles, type Job, siteWorldFiles } from './world-names.ts';
+import { chapterWorlds, essentialFiles, type Job, siteWorldFiles } from './world-names.ts';
 
 const ID = 'virtual:start-worlds';
 
@@ -44,7 +44,7 @@ const dataUrl = (json: string) => `data:application/json;base64,${Buffer.from(js
 
 /** Set by `npm start`, whose server makes the worlds that the home page and the first lab don't need. */
 const isDeferring = Boolean(process.env.QUORATE_DEFER_WORLDS);
-const FIRST_JOBS = ['common', 'bare', 'ready', 'lab/first-cluster', ...DEMO_WORLDS];
+const FIRST_JOBS = ['common', 'bare', 'ready', 'lab/first-cluster', 'figure/home'];
 
 export const isDeferred = (job: Job): boolean => isDeferring && !FIRST_JOBS.includes(job) && !isMade(job);
 

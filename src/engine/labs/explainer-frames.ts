@@ -1,4 +1,4 @@
-import { entriesBetween, runExplainer } from '../../course/run';
+import { entriesBetween, type Moments, runExplainer } from '../../course/run';
 import type { Explainer } from '../../course/schema';
 import type { Step } from '../../simulation/scripts/steps';
 import type { HistoryEntry } from '../../world/history';
@@ -32,6 +32,10 @@ const STABLE_MS = 200;
 
 export async function explainerFrames({ explainer, knob }: ExplainerRequest): Promise<ExplainerFrames> {
   const { moments, reading } = await runExplainer(explainer, knob);
+  return { frames: framesOf(moments), reading };
+}
+
+export function framesOf(moments: Moments): Frame[] {
   const worlds = moments.map(({ world }) => world);
   const start = moments[0].world;
   const frames: Frame[] = [];
@@ -50,5 +54,5 @@ export async function explainerFrames({ explainer, knob }: ExplainerRequest): Pr
     const same = diffViews(previous, { ...view, clock }) ? null : previous;
     if (isNotable || !same) frames.push({ elapsed: world.now - start.now, view: same ?? view, entries, step, output });
   }
-  return { frames, reading };
+  return frames;
 }

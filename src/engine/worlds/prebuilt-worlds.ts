@@ -40,7 +40,7 @@ function commonParts(): Promise<Parts | undefined> {
   return common;
 }
 
-async function fetchPrebuilt<Content>(name: string): Promise<Content | undefined> {
+export async function fetchPrebuilt<Content>(name: string): Promise<Content | undefined> {
   const started = early.get(name);
   early.delete(name);
   if (started) return started as Promise<Content | undefined>;

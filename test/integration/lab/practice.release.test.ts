@@ -1,13 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { ENTRIES } from '../../../src/course/contents';
-import { injectFault } from '../../../src/engine/timeline/fault-label';
 import { startWorld } from '../../../src/lab/worlds/worlds';
-import { SCENARIOS, type ScenarioId } from '../../../src/pages/student/home/demo-scenarios';
-import { narrate } from '../../../src/pages/student/home/narration';
 import { CLUSTER_IDS, type ClusterId } from '../../../src/pages/student/sandbox/clusters';
 import { SUGGESTIONS } from '../../../src/pages/student/sandbox/suggestions';
 import { Simulation } from '../../../src/simulation/simulation';
-import { DEMO_WORLDS } from '../../../tools/build/world-names';
 
 const start = async (stage: string) => Simulation.ofFork(await startWorld(`after-${stage}`, 1));
 
@@ -76,48 +71,4 @@ describe.each(CLUSTER_IDS)('the practice cluster %s', (id) => {
       expect({ on: serving, fenced: fencing.map(({ facts }) => facts.node) }).toEqual({ on, fenced });
     },
   );
-});
-
-const STORIES: Record<ScenarioId, readonly object[]> = {
-  failover: [
-    { kind: 'power', node: 'node1', time: 0 },
-    { kind: 'token' },
-    { kind: 'membership', partitions: [['node2', 'node3']] },
-    { kind: 'fenced', node: 'node1' },
-    { kind: 'failover', node: 'node2' },
-    { kind: 'rejoined', partitions: [['node1', 'node2', 'node3']] },
-  ],
-  quorum: [
-    { kind: 'cut', node: 'node1', peers: ['node2', 'node3'] },
-    { kind: 'token' },
-    { kind: 'membership', partitions: [['node1'], ['node2', 'node3']] },
-    { kind: 'quorum', node: 'node1', votes: 1, of: 3 },
-    { kind: 'fenced', node: 'node1' },
-    { kind: 'failover', node: 'node2' },
-  ],
-  'split-brain': [
-    { kind: 'cut' },
-    { kind: 'token' },
-    { kind: 'membership', partitions: [['node1'], ['node2']] },
-    { kind: 'two-quorums' },
-    { kind: 'split-brain', nodes: ['node1', 'node2'] },
-  ],
-  fencing: [
-    { kind: 'cut' },
-    { kind: 'token' },
-    { kind: 'membership' },
-    { kind: 'two-quorums' },
-    { kind: 'fenced', node: 'node2', by: 'node1' },
-  ],
-};
-
-test.each(Object.keys(SCENARIOS) as ScenarioId[])('the home page narrates its demo of %s', async (id) => {
-  const { stage, fault, chapter } = SCENARIOS[id];
-  expect(DEMO_WORLDS).toContain(`after-${stage}`);
-  expect(ENTRIES.map((entry) => entry.id)).toContain(chapter);
-  const simulation = await start(stage);
-  const began = simulation.world.now;
-  simulation.runtime.transact((world) => injectFault(world, fault));
-  await simulation.runtime.run(began + 60_000);
-  expect(narrate(simulation.world.history.filter(({ time }) => time >= began))).toMatchObject(STORIES[id]);
 });

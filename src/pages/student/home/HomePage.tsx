@@ -1,20 +1,15 @@
 import { lazy, Suspense } from 'react';
-import { useMessages, useTranslate } from '../../messages';
-import { BoltIcon, BookIcon, TypeIcon } from '../../shared/ui/icons';
+import { useMessages } from '../../messages';
+import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { NextStep } from '../next/NextStep';
-import { PAGES, PLACES } from '../pages';
-import { Card } from '../site/Card';
-import { PencilIcon } from '../site/icons';
 import { SyllabusLink } from '../syllabus/SyllabusLink';
 import { useSyllabus } from '../syllabus/state';
-import { Demo } from './Demo';
+import { Experiment } from './Experiment';
+import styles from './home.module.css';
 import { homeMessages } from './messages';
 import { useIsReturning } from './use-returning';
-import './home.css';
 
 const SyllabusHome = lazy(() => import('../syllabus/SyllabusHome'));
-
-const ICONS = { catalogue: <BookIcon />, practice: <PencilIcon />, sandbox: <BoltIcon /> };
 
 export default function HomePage() {
   const syllabus = useSyllabus((state) => state.syllabus);
@@ -30,36 +25,28 @@ export default function HomePage() {
 function Welcome() {
   const t = useMessages(homeMessages);
   const isReturning = useIsReturning();
-  const translate = useTranslate();
 
   return (
-    <div className="home">
-      <div className="home-intro">
-        <h1>{isReturning ? t.welcomeBack : t.headline}</h1>
-        {!isReturning && <p>{t.sentence}</p>}
-        <nav className="home-ways" aria-label={t.ways}>
-          {/* A newcomer needn't wait for the engine and the course to find that nothing has been done. */}
-          {isReturning ? (
-            <NextStep />
-          ) : (
-            <Card href="#lab=first-cluster" {...t.first} figure={<TypeIcon />} className="is-primary" />
-          )}
-          {PLACES.map((name) => (
-            <Card
-              key={name}
-              href={`#${name}`}
-              title={translate(PAGES[name].title)}
-              text={t.places[name]}
-              figure={ICONS[name]}
-            />
-          ))}
-          <a className="home-shortcut" href="#track">
-            {t.track} <span aria-hidden="true">→</span>
+    <div className={styles.home}>
+      <div className={styles.intro}>
+        <div>
+          <h1>{isReturning ? t.welcomeBack : t.headline}</h1>
+          {!isReturning && <p>{t.sentence}</p>}
+        </div>
+        {/* A newcomer needn't wait for the engine and the course to find that nothing has been done. */}
+        {isReturning ? (
+          <NextStep />
+        ) : (
+          <a className="button primary large" href="#lab=first-cluster">
+            {t.build}
           </a>
-        </nav>
-        <p className="home-note">{t.note}</p>
+        )}
       </div>
-      <Demo />
+      <PanelBoundary>
+        <Suspense fallback={<span className="spinner site-waiting" role="status" aria-label={t.loading} />}>
+          <Experiment />
+        </Suspense>
+      </PanelBoundary>
     </div>
   );
 }

@@ -1,35 +1,87 @@
 import type { Catalog } from '../../../text/translated';
 
+const orders = (count: number) => (count === 1 ? '1 order' : `${count} orders`);
+
 const en = {
   headline: 'Learn high availability by breaking a cluster',
-  sentence:
-    'Quorate is a simulated Pacemaker cluster in your browser: build it with the real commands, make it fail, and see why it recovers.',
-  ways: 'Get started',
-  first: { title: 'First cluster', text: 'Build three nodes and watch your first failover.' },
-  places: {
-    catalogue: 'Read and do labs. See and hand in your progress.',
-    practice: 'Build or repair on your own, or take a timed exam.',
-    sandbox: 'Experiment freely, or open a real cluster’s logs.',
-  },
-  track: 'Go straight to split brain and fencing',
-  note: 'Nothing to install and no account. Your work stays in this browser.',
+  sentence: 'Real Pacemaker commands, simulated in your browser. Nothing to install.',
+  build: 'Build your first cluster',
   welcomeBack: 'Welcome back',
+  experiment: 'The same cut in two clusters',
+  loading: 'Loading the two clusters',
+  setups: { unfenced: 'Without fencing', fenced: 'With fencing' },
+  cut: 'Cut the link',
+  cutAgain: 'Cut the link again',
+  learn: 'How split brain happens',
+  time: {
+    pause: 'Pause',
+    slider: 'Time',
+    before: 'Before the cut',
+    after: (seconds: string) => `${seconds} seconds after the cut`,
+    cut: 'cut',
+    noticed: 'noticed',
+  },
+  verdicts: {
+    mirrored: (count: number) => `Both disks hold the same ${orders(count)}`,
+    waiting: 'Customers are waiting',
+    behind: (count: number) => `One copy is missing ${orders(count)}`,
+    diverged: (fewest: number, most: number) =>
+      fewest === most
+        ? `Keep either copy, and lose ${orders(most)}`
+        : `Keep either copy, and lose ${fewest} or ${most} orders`,
+    safe: 'No order is lost',
+  },
+  causes: {
+    cannotFence: 'Neither node can switch the other off.',
+    canFence: 'Either node can switch the other off.',
+    silent: 'The nodes no longer hear each other.',
+    presumedDead: 'Each node thinks that the other is dead.',
+    fencing: (by: string, target: string) => `${by} is trying to switch ${target} off.`,
+    racing: 'Each node is trying to switch the other off.',
+    fenced: (by: string, target: string) => `${by} switched ${target} off.`,
+    waited: (seconds: number) => `Customers waited ${seconds} seconds.`,
+  },
 };
 
 const ko: typeof en = {
   headline: '클러스터를 고장\u00a0내며 배우는 고가용성',
-  sentence:
-    'Quorate는 브라우저에서 동작하는 Pacemaker 클러스터 시뮬레이터로, 실제 명령으로 구축하고 장애를 일으켜 어떻게 복구되는지 확인할 수 있습니다.',
-  ways: '시작하기',
-  first: { title: '첫 클러스터', text: '3노드 클러스터를 만들고 페일오버를 확인합니다.' },
-  places: {
-    catalogue: '읽고 실습하며, 진도를 확인하고 제출합니다.',
-    practice: '혼자 구축하고, 고장을 고치고, 시험을 봅니다.',
-    sandbox: '자유롭게 실험하거나 실제 클러스터의 로그를 엽니다.',
-  },
-  track: '스플릿 브레인과 펜싱 바로 배우기',
-  note: '설치도 계정도 필요 없습니다. 작업 내용은 이 브라우저에 저장됩니다.',
+  sentence: '실제 Pacemaker 명령을 브라우저에서 시뮬레이션합니다. 설치할 것은 없습니다.',
+  build: '첫 클러스터 만들기',
   welcomeBack: '이어서 학습하기',
+  experiment: '두 클러스터에서 같은 링크 끊기',
+  loading: '두 클러스터를 불러오는 중',
+  setups: { unfenced: '펜싱이 없을 때', fenced: '펜싱이 있을 때' },
+  cut: '링크 끊기',
+  cutAgain: '링크 다시 끊기',
+  learn: '스플릿 브레인이 생기는 이유',
+  time: {
+    pause: '일시 정지',
+    slider: '시간',
+    before: '링크를 끊기 전',
+    after: (seconds) => `링크를 끊고 ${seconds}초 뒤`,
+    cut: '끊김',
+    noticed: '감지',
+  },
+  verdicts: {
+    mirrored: (count) => `두 디스크에 같은 주문 ${count}건이 있습니다`,
+    waiting: '고객이 기다리고 있습니다',
+    behind: (count) => `한쪽 사본에 주문 ${count}건이 없습니다`,
+    diverged: (fewest, most) =>
+      fewest === most
+        ? `어느 쪽을 남겨도 주문 ${most}건을 잃습니다`
+        : `어느 쪽을 남겨도 주문 ${fewest}건이나 ${most}건을 잃습니다`,
+    safe: '주문을 하나도 잃지 않았습니다',
+  },
+  causes: {
+    cannotFence: '어느 노드도 상대의 전원을 끌 수 없습니다.',
+    canFence: '두 노드 모두 상대의 전원을 끌 수 있습니다.',
+    silent: '두 노드가 서로의 응답을 받지 못합니다.',
+    presumedDead: '두 노드 모두 상대가 죽었다고 판단합니다.',
+    fencing: (by, target) => `${by}에서 ${target}의 전원을 끄려고 합니다.`,
+    racing: '두 노드가 서로 상대의 전원을 끄려고 합니다.',
+    fenced: (by, target) => `${by}에서 ${target}의 전원을 껐습니다.`,
+    waited: (seconds) => `고객은 ${seconds}초를 기다렸습니다.`,
+  },
 };
 
 export const homeMessages: Catalog<typeof en> = { en, ko };

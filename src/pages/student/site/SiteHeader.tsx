@@ -37,7 +37,7 @@ export function SiteHeader({ page, openPalette }: { page: PageName; openPalette:
       <SearchButton open={openPalette} />
       <LanguageMenu />
       <ThemeMenu />
-      <TerminalButton />
+      <TerminalButton isAtHome={page === 'home'} />
     </header>
   );
 }

@@ -1,3 +1,4 @@
+import { EMPTY_VIEW } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { TypeIcon } from '../../shared/ui/icons';
@@ -6,7 +7,7 @@ import { CLUSTERS, clusterOf } from '../sandbox/clusters';
 import { siteMessages } from './messages';
 
 /** Leads back to the workspace, and says what is open there. */
-export function TerminalButton() {
+export function TerminalButton({ isAtHome }: { isAtHome: boolean }) {
   const t = useMessages(siteMessages);
   const translate = useTranslate();
   const title = useSession(({ view }) => {
@@ -16,6 +17,12 @@ export function TerminalButton() {
     const cluster = clusterOf(view.world);
     return view.labs.find(({ id }) => id === view.lab?.id)?.title ?? (cluster && CLUSTERS[cluster].title);
   });
+
+  // The home page's main button already leads a newcomer to that lab.
+  const isUntouched = useSession(
+    ({ view }) => view === EMPTY_VIEW || (view.labId === 'first-cluster' && !view.hasWork),
+  );
+  if (isAtHome && isUntouched) return null;
 
   return (
     <button type="button" className="button site-workspace" onClick={showWorkspace}>

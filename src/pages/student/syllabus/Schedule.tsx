@@ -82,14 +82,14 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
             <header>
               <h2>{title ? `${day}: ${translate(title)}` : day}</h2>
               {activities.length > 0 && (
-                <span className="home-note">{t.completed(done.length, activities.length)}</span>
+                <span className="site-note">{t.completed(done.length, activities.length)}</span>
               )}
             </header>
             <ol>{activities.map(row)}</ol>
           </section>
         );
       })}
-      <p className="home-note">{grading.rule}</p>
+      <p className="site-note">{grading.rule}</p>
     </div>
   );
 }

@@ -44,7 +44,7 @@ export default function SyllabusHome({ syllabus, children }: { syllabus: Syllabu
               {t.name}
               <input name="name" required pattern=".*\S.*" maxLength={100} autoComplete="name" defaultValue={name} />
             </label>
-            <p className="home-note">{t.nameNote}</p>
+            <p className="site-note">{t.nameNote}</p>
             <button type="submit" className="button primary">
               {t.start}
             </button>
@@ -54,7 +54,7 @@ export default function SyllabusHome({ syllabus, children }: { syllabus: Syllabu
         )}
         <WorkButtons />
         {children}
-        <details className="syllabus-learner home-note">
+        <details className="syllabus-learner site-note">
           <summary>{name ? t.workingAs(name) : `${t.leave}…`}</summary>
           <div className="work-buttons">
             {name && (

@@ -1,0 +1,22 @@
+import { memo } from 'react';
+import type { RecordedFrame } from '../../../engine/figures/recording';
+import type { Millis } from '../../../world/time';
+import { StageClock } from '../topology/mechanism/StageClock';
+import { Topology } from '../topology/Topology';
+
+/** Between two frames, only the parts that follow the clock are drawn again. */
+const StillTopology = memo(Topology);
+
+interface Props {
+  readonly frame: RecordedFrame;
+  readonly position: Millis;
+}
+
+/** The picture of a recording at one moment. It fills its parent. */
+export function RecordedScene({ frame: { view, elapsed }, position }: Props) {
+  return (
+    <StageClock now={view.clock.now + position - elapsed} rate={0}>
+      <StillTopology view={view} level="overview" headline={false} />
+    </StageClock>
+  );
+}
