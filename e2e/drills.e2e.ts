@@ -57,7 +57,7 @@ test('Practice leads to a ticket, and giving up to the debrief', { tag: '@everyd
   await student.open('en', { lab: 'first-cluster' });
   await page.goto('./#practice');
   await page.getByRole('link', { name: /^Drills/ }).click();
-  await page.getByRole('radio', { name: 'NFS' }).check();
+  await page.getByRole('combobox', { name: 'Skill' }).selectOption('Web, NFS and databases');
   await expectAccessible(page);
   await page.getByRole('button', { name: 'Start a drill' }).click();
   await page.getByRole('button', { name: 'Give up…' }).click({ timeout: 60_000 });

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { devices, expect, test } from '@playwright/test';
+import { Home } from './home';
 import { Student } from './student';
 
 const ONE_FILE = 'dist-file/quorate.html';
@@ -8,8 +9,9 @@ const ONE_FILE = 'dist-file/quorate.html';
 test('the page in one file runs without a server', async ({ page }) => {
   test.skip(!existsSync(ONE_FILE), 'npm run build:file makes it');
   await page.goto(pathToFileURL(ONE_FILE).href);
-  await expect(page.locator('.demo-break')).toBeEnabled();
-  await page.locator('.site-workspace').click();
+  const home = new Home(page);
+  await expect(home.cut).toBeEnabled();
+  await home.firstLab.click();
   const student = new Student(page);
   await student.waitForPrompt('node1');
   await student.focusTerminal('node1');

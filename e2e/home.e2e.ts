@@ -1,12 +1,10 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
+import { Home } from './home';
 import { Student } from './student';
 
 // Without fading, axe measures the final colours.
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
-
-const way = (page: Page, href: string) => page.locator(`.home-ways a[href="${href}"]`);
-const step = (page: Page, kind: string) => page.locator(`[data-step="${kind}"]`);
 
 async function tabToAndPress(target: Locator): Promise<void> {
   await expect(target).toBeEnabled();
@@ -26,58 +24,74 @@ const VISITS = [
     by: 'mouse',
     locale: 'en-US',
     colorScheme: 'light',
-    splitBrain: 'Split brain',
-    failover: 'Failover',
+    intact: /Both disks hold the same/,
+    outcomes: [/Keep either copy, and lose/, /No order is lost/],
     use: (target: Locator) => target.click(),
   },
   {
     by: 'keyboard',
     locale: 'ko-KR',
     colorScheme: 'dark',
-    splitBrain: '스플릿 브레인',
-    failover: '페일오버',
+    intact: /두 디스크에 같은 주문/,
+    outcomes: [/어느 쪽을 남겨도/, /node1이 node2의 전원을 껐습니다/],
     use: tabToAndPress,
   },
 ] as const;
 
-for (const { by, locale, colorScheme, splitBrain, failover, use } of VISITS) {
+for (const { by, locale, colorScheme, intact, outcomes, use } of VISITS) {
   test.describe(`by ${by}`, () => {
     test.use({ locale, colorScheme });
 
-    test('a newcomer sees a split brain in one action, a failover in two more, and the course in one', async ({
-      page,
-    }) => {
+    test('a newcomer sees both outcomes in one action, turns time back, and finds the course', async ({ page }) => {
+      const home = new Home(page);
       await page.goto('./');
       await expect(page).toHaveTitle(/Quorate.*Pacemaker/);
-      await expect(page.locator('.home-intro')).toContainText('Pacemaker');
       await expect(page.locator('a[href="#instructors"]')).toBeInViewport({ ratio: 1 });
+      await expect(home.captions).toHaveText([intact, intact]);
+      await expect(home.time).toBeInViewport({ ratio: 1 });
 
-      await use(page.locator('.demo-break'));
-      await expect(step(page, 'split-brain')).toContainText(splitBrain);
-      await expect(step(page, 'failover')).toHaveCount(0);
+      await use(home.cut);
+      await expect(home.captions).toHaveText(outcomes);
+      for (const outcome of outcomes) await expect(home.announcement).toHaveText(outcome);
       expect(await accessibilityProblems(page)).toEqual([]);
 
-      await use(page.getByRole('button', { name: failover }));
-      await use(page.locator('.demo-break'));
-      await expect(step(page, 'failover')).toContainText('node2');
-      await expect(step(page, 'failover')).toBeInViewport();
-      expect(await accessibilityProblems(page)).toEqual([]);
+      await home.time.press('Home');
+      await expect(home.captions).toHaveText([intact, intact]);
 
-      await use(way(page, '#catalogue'));
+      await use(page.locator('a[href="#catalogue"]'));
       await expect(page.locator('.catalogue-row[href="#course=quorum"]')).toContainText(/\d+( min|분)/);
-      await expect(page.locator('.catalogue-row[href="#lab=first-cluster"]')).toContainText(/Beginner|초급/);
+      await expect(page.locator('.catalogue-row[href="#lab=first-cluster"]')).toHaveAccessibleName(/Beginner|초급/);
       expect(await accessibilityProblems(page)).toEqual([]);
-      await page.goBack();
-      await use(way(page, '#sandbox'));
+
+      await use(page.locator('a[href="#sandbox"]'));
       await expect(page.locator('a[href="#cluster=drbd"]')).toBeVisible();
       expect(await accessibilityProblems(page)).toEqual([]);
     });
   });
 }
 
-test('the demo leaves saved work alone, and a visit continues where the last one ended', { tag: '@everyday' }, async ({
-  page,
-}) => {
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, locale: 'en-US', serviceWorkers: 'block' });
+
+  test('the experiment plays with both clusters in sight, before the simulator has arrived', async ({ page }) => {
+    const home = new Home(page);
+    const held: string[] = [];
+    await page.context().route(/\/worker-[^/]*\.js$/, (route) => void held.push(route.request().url()));
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.goto('./');
+    await expect(home.cut).toBeInViewport({ ratio: 1 });
+
+    await home.cut.click();
+    await expect(home.captions).toHaveText([/waiting/, /waiting/]);
+    await expect(home.captions).toHaveText([/Keep either copy/, /No order is lost/], { timeout: 60_000 });
+    for (const cluster of await home.clusters.all()) await expect(cluster).toBeInViewport({ ratio: 0.99 });
+    expect(held).not.toEqual([]);
+  });
+});
+
+test('the experiment leaves saved work alone, and a visit continues where the last one ended', {
+  tag: '@everyday',
+}, async ({ page }) => {
   const student = new Student(page);
   const visitAgain = async () => {
     await expect(page.locator('.status-line', { hasText: 'Saving' })).toHaveCount(0);
@@ -90,11 +104,10 @@ test('the demo leaves saved work alone, and a visit continues where the last one
   await student.type('echo mine > /root/note', 'node1');
   await expect(page.locator('.status-line').getByText('Saved', { exact: true })).toBeVisible();
 
-  // The demo runs the same start world, and cuts the power of the same node.
+  const home = new Home(page);
   await page.getByRole('link', { name: 'Quorate' }).click();
-  await page.getByRole('button', { name: 'Failover' }).click();
-  await page.locator('.demo-break').click();
-  await expect(step(page, 'token')).toBeVisible();
+  await home.cut.click();
+  await expect(home.captions.last()).toContainText('node1 switched node2 off');
   await visitAgain();
   await page.getByRole('button', { name: 'Terminal Three nodes with fencing' }).click();
   await student.focusTerminal('node1');

@@ -3,6 +3,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { accessibilityProblems } from './axe';
 import { drop } from './drop';
+import { Home } from './home';
 import { Student } from './student';
 
 test.use({ locale: 'en-US', viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -84,7 +85,7 @@ test("a student follows an instructor's course, and takes all work to another co
 
   const home = await (await browser.newContext()).newPage();
   await home.goto('./');
-  await expect(home.locator('.home-ways')).toBeVisible();
+  await expect(new Home(home).firstLab).toBeVisible();
   await drop(home, file);
   await expect(home.locator('.work-report p')).toHaveText([/restored/, /restored/, /restored/], { timeout: 90_000 });
   await expect(home.locator('[data-skill="operation"]')).toHaveAttribute('data-level', 'guided');

@@ -1,6 +1,7 @@
 import { gunzipSync } from 'node:zlib';
 import { test as base, expect, type Page } from '@playwright/test';
 import { checkResults, downloaded, handIn, rowOf } from './class';
+import { Home } from './home';
 import { Instructor } from './instructor';
 import { FAULTS, Site } from './site';
 import { Student } from './student';
@@ -112,7 +113,7 @@ test('a page whose own script fails to load says so, and starts when it can', as
   await page.goto('./');
   await expect(page.getByRole('alert')).toContainText('The network is down');
   site.fault = () => null;
-  await expect(page.locator('.home-ways')).toBeVisible();
+  await expect(new Home(page).cut).toBeVisible();
 });
 
 test('the studio starts although the first requests for its worker and editor fail', async ({ page, site }) => {

@@ -36,20 +36,20 @@ test('the next step leads from the first lab to a chapter, a challenge, a drill 
   await student.focusTerminal('node1');
   expect(await student.type('pcs status', 'node1', SLOW.timeout)).not.toContain('Online');
   await page.goto('./#home');
-  await expect(step).toContainText(/Challenge.*isn’t finished/, SLOW);
+  await expect(step).toContainText(/min challenge.*isn’t finished/, SLOW);
   await page.screenshot({ path: info.outputPath('home.png') });
 
   await press('Skip');
   await press('Skip');
   await press('Undo skip');
-  await expect(step).toContainText(/Chapter.*Reading pcs status/);
+  await expect(step).toContainText(/min read.*Reading pcs status/);
   await press('Skip');
   await press('Start: Find and repair a fault');
   await page.getByRole('button', { name: 'Give up…' }).click(SLOW);
   await page.getByRole('dialog').locator('.primary').click();
   await expect(step).toContainText('Resources and groups', SLOW);
 
-  for (const link of ['#practice', '#finish', '#skills']) {
+  for (const link of ['#finish', '#skills']) {
     await page.goto(`./${link}`);
     await expect(step).toContainText('Resources and groups');
   }

@@ -12,7 +12,7 @@ const OLD_LINKS = [
   ['#finish', 'Course', 'Save all my work'],
   ['#session', 'Course', /question/i],
   ['#track', 'Course', 'Why clusters fence'],
-  ['#practice', 'Practice', 'Open the sandbox'],
+  ['#practice', 'Practice', 'Start a task'],
   ['#task', 'Practice', 'Tune an operation'],
   ['#drill', 'Practice', 'Start a drill'],
   ['#exam', 'Practice', 'Start the exam'],

@@ -15,6 +15,7 @@ test('a failed task is explained, corrected, and counts as done with help', asyn
   const student = new Student(page);
   await student.open('en', { lab: 'first-cluster' });
   await page.goto('./#task');
+  await page.getByText('Choose the task yourself').click();
   await expect(page.getByRole('button', { name: /Tune an operation/ })).toBeVisible();
 
   await page.goto('./#task=operation-timing-1');

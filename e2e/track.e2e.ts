@@ -9,6 +9,7 @@ test('a newcomer finds the track, and it moves on when a lab is done', async ({ 
   const student = new Student(page);
   const next = page.locator('.catalogue-row[aria-current]');
   await page.goto('./');
+  await page.getByRole('link', { name: 'Course' }).click();
   await page.getByRole('link', { name: /split brain and fencing/i }).click();
   await expect(page.locator('.catalogue-progress')).toHaveText(/^0 of \d+ labs/);
   expect(await accessibilityProblems(page)).toEqual([]);

@@ -5,10 +5,8 @@ import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
-import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { isReplaced } from '../classroom/grades';
 import { courseMessages } from '../course/messages';
-import { recordEdition, recordOrder } from '../course/progress';
 import { NextStep } from '../next/NextStep';
 import { useStep } from '../next/use-step';
 import { PAGES } from '../pages';
@@ -18,7 +16,7 @@ import { MergeReport } from '../portfolio/MergeReport';
 import { WorkButtons } from '../portfolio/WorkButtons';
 import { SkillList } from '../skills/SkillList';
 import { useRecord } from '../skills/use-record';
-import { EditionSwitch } from './EditionSwitch';
+import { CourseSettings } from './CourseSettings';
 import { ExerciseIndex } from './ExerciseIndex';
 import { catalogueMessages } from './messages';
 import { LabRow } from './rows';
@@ -38,71 +36,58 @@ export default function CataloguePage() {
 
   const { marks, progress } = record;
   const units = unitsOf(record, labs);
-  const { done, of, minutesLeft } = tally(units.flatMap(countedItems));
-  const timeLeft = t.duration(minutesLeft < 120 ? minutesLeft : 60 * Math.round(minutesLeft / 60));
+  const { done, of } = tally(units.flatMap(countedItems));
   const imported = labs.filter(({ id }) => !isReplaced(marks, id) && !ENTRIES.some((entry) => entry.labs.includes(id)));
 
   return (
-    <div className="site-content catalogue">
+    <div className="site-content is-column catalogue">
       <div className="site-heading">
         <h1>{t.title}</h1>
         <label className="catalogue-progress">
           <progress value={done} max={of} />
           {t.whole(done, of)}
-          {minutesLeft > 0 && ` · ${t.left(timeLeft)}`}
         </label>
-        <EditionSwitch value={progress.edition} choose={recordEdition} />
-        <ToolChoice />
       </div>
       <MergeReport />
-      <div className="catalogue-columns">
-        <div>
-          <NextStep />
-          <div className="catalogue-options">
-            <a href="#track">{translate(PAGES.track.title)}</a>
-            <a href="#course=glossary">{pages.glossary}</a>
-            <a href="#course=errata">{pages.errata}</a>
-            <span className="bar-space" />
-            <label>
-              <input
-                type="checkbox"
-                checked={progress.order === 'slides'}
-                onChange={({ target }) => recordOrder(target.checked ? 'slides' : 'learning')}
-              />
-              {t.slideOrder}
-            </label>
-            <label className="catalogue-unfold">
-              <input type="checkbox" checked={isUnfolded} onChange={({ target }) => setUnfolded(target.checked)} />
-              {t.unfold}
-            </label>
-          </div>
-          {progress.edition === 2025 && <ExerciseIndex />}
-          <UnitList
-            units={units}
-            record={record}
-            next={step?.target.key}
-            isUnfolded={isUnfolded}
-            language={language}
-            open={(item) => void openItem(item).catch(showError)}
-          />
-          {imported.length > 0 && (
-            <section className="catalogue-part is-apart">
-              <h2>{t.imported}</h2>
-              <ul>
-                {imported.map((lab) => (
-                  <LabRow key={lab.id} lab={lab} mark={entryOf(marks, lab.id)} language={language} />
-                ))}
-              </ul>
-            </section>
-          )}
-        </div>
-        <div>
-          <WorkButtons />
-          <p className="catalogue-note">{t.work}</p>
-          <SkillList />
-        </div>
+      <NextStep />
+      <div className="catalogue-options">
+        <a href="#skills">{t.toProgress}</a>
+        <a href="#track">{translate(PAGES.track.title)}</a>
+        <a href="#course=glossary">{pages.glossary}</a>
+        <a href="#course=errata">{pages.errata}</a>
+        <span className="bar-space" />
+        <label className="catalogue-unfold">
+          <input type="checkbox" checked={isUnfolded} onChange={({ target }) => setUnfolded(target.checked)} />
+          {t.unfold}
+        </label>
       </div>
-      <p className="catalogue-note">
+      {progress.edition === 2025 && <ExerciseIndex />}
+      <UnitList
+        units={units}
+        record={record}
+        next={step?.target.key}
+        isUnfolded={isUnfolded}
+        language={language}
+        open={(item) => void openItem(item).catch(showError)}
+      />
+      {imported.length > 0 && (
+        <section className="catalogue-part is-apart">
+          <h2>{t.imported}</h2>
+          <ul>
+            {imported.map((lab) => (
+              <LabRow key={lab.id} lab={lab} mark={entryOf(marks, lab.id)} language={language} />
+            ))}
+          </ul>
+        </section>
+      )}
+      <CourseSettings />
+      <section>
+        <h2>{t.backup}</h2>
+        <p className="site-lead">{t.work}</p>
+        <WorkButtons />
+      </section>
+      <SkillList />
+      <p className="site-note">
         {t.credit}{' '}
         <a href="https://github.com/tangt64/training_memos" target="_blank" rel="noopener noreferrer">
           {t.original}

@@ -72,9 +72,7 @@ export function UnitList({ units, record: { marks, progress }, next, isUnfolded,
             >
               <summary className={styles.summary}>
                 <span className={styles.number}>{done === of ? '✓' : at + 1}</span>
-                <h2>
-                  {unit.title[language]} {isCurrent && <span className="site-badge is-accent">{t.here}</span>}
-                </h2>
+                <h2>{unit.title[language]}</h2>
                 <span className={styles.count}>
                   <progress value={done} max={of} aria-hidden="true" />
                   {done}/{of}

@@ -5,6 +5,7 @@ import { versionsOf } from '../../../kernel/tool-set';
 import type { Language } from '../../../text/translated';
 import { kindOfLab } from '../../shared/activity-kind';
 import type { Item } from '../path/items';
+import { KindIcon } from '../site/KindIcon';
 import { catalogueMessages } from './messages';
 
 interface Common {
@@ -18,7 +19,7 @@ interface RowProps extends Common {
   readonly kind: Item['kind'] | 'exam';
   /** A function makes it a button, for what has no address. */
   readonly target: string | (() => void);
-  /** Replaces the name of its kind. */
+  /** Replaces the icon of its kind. */
   readonly label?: string;
   readonly title: string;
   readonly minutes?: number;
@@ -43,10 +44,11 @@ export function Row({
 }: RowProps) {
   const t = catalogueMessages[language];
   const common = { className: `catalogue-row is-${kind}`, 'aria-current': isCurrent ? ('step' as const) : undefined };
+  const level = difficulty && t.difficulty[difficulty];
   const content = (
     <>
-      <span className="catalogue-label">
-        <span className={kind === 'chapter' ? undefined : 'site-badge is-accent'}>{label ?? t.kinds[kind]}</span>
+      <span className="catalogue-mark" data-done={isDone}>
+        {label ?? <KindIcon kind={kind} />}
       </span>
       <span className="catalogue-title">
         {title}{' '}
@@ -57,10 +59,10 @@ export function Row({
           </span>
         )}
       </span>
-      <span className="catalogue-level" data-level={difficulty}>
-        {difficulty && t.difficulty[difficulty]}
-      </span>
-      <span className="catalogue-time">{minutes && t.duration(minutes)}</span>
+      {level && (
+        <span className="catalogue-level" data-level={difficulty} role="img" aria-label={level} title={level} />
+      )}
+      <span className="catalogue-time">{minutes && t.lengths[kind](t.duration(minutes))}</span>
     </>
   );
   return (

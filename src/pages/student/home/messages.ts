@@ -1,3 +1,4 @@
+import { plain } from '../../../text/korean';
 import type { Catalog } from '../../../text/translated';
 
 const orders = (count: number) => (count === 1 ? '1 order' : `${count} orders`);
@@ -77,9 +78,9 @@ const ko: typeof en = {
     canFence: '두 노드 모두 상대의 전원을 끌 수 있습니다.',
     silent: '두 노드가 서로의 응답을 받지 못합니다.',
     presumedDead: '두 노드 모두 상대가 죽었다고 판단합니다.',
-    fencing: (by, target) => `${by}에서 ${target}의 전원을 끄려고 합니다.`,
+    fencing: (by, target) => plain`${by} 노드가 ${target}의 전원을 끄려고 합니다.`,
     racing: '두 노드가 서로 상대의 전원을 끄려고 합니다.',
-    fenced: (by, target) => `${by}에서 ${target}의 전원을 껐습니다.`,
+    fenced: (by, target) => plain`${by} 노드가 ${target}의 전원을 껐습니다.`,
     waited: (seconds) => `고객은 ${seconds}초를 기다렸습니다.`,
   },
 };

@@ -42,7 +42,7 @@ function isWorkIn(target: Target, lab: string): boolean {
 
 export default function StepCard({ isAfterResult = false, chapter }: NextStepProps) {
   const t = useMessages(nextMessages);
-  const { kinds, duration } = useMessages(catalogueMessages);
+  const { lengths, duration } = useMessages(catalogueMessages);
   const translate = useTranslate();
   const record = useRecord();
   const step = useStep(record);
@@ -79,7 +79,7 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
   if (!step)
     return (
       <Frame title={t.end.title} reason={t.end.text} undo={undoButton}>
-        <a className="button primary" href="#practice">
+        <a className="button primary large" href="#practice">
           {t.end.action}
         </a>
       </Frame>
@@ -88,6 +88,7 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
   const { target, reason, subject, alsoSkips = [] } = step;
   const exam = target.kind === 'activity' ? examIn(member, target.activity) : undefined;
   const kind = exam ? 'exam' : kindOf(target);
+  const time = duration(exam?.minutes ?? target.minutes);
   const title = translate(target.title);
   const isThisChapter = chapter !== undefined && target.key === keyOf('chapter', chapter.id);
   const verb = target.isStarted || reason === 'unanswered' ? t.resume : t.start;
@@ -99,12 +100,12 @@ export default function StepCard({ isAfterResult = false, chapter }: NextStepPro
       title={title}
       undo={undoButton}
       reason={t.reasons[reason](subject ? translate(subject) : '')}
-      facts={[kind && kinds[kind], duration(exam?.minutes ?? target.minutes)].filter(Boolean).join(' · ')}
+      facts={kind && time ? lengths[kind](time) : time}
     >
       {!(graded && isWorkIn(target, graded)) && (
         <button
           type="button"
-          className="button primary"
+          className="button primary large"
           aria-label={isThisChapter ? undefined : `${verb}: ${title}`}
           onClick={isThisChapter ? chapter.showQuestions : take}
         >

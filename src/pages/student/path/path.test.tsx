@@ -59,20 +59,20 @@ describe('the course page', () => {
   test('unfolds only the unit that the learner is in, and counts what is left of each', () => {
     const { units, open, current } = page(learner(['first-cluster']));
     expect(units).toHaveLength(PARTS.length);
-    expect(open).toEqual([expect.stringMatching(/^ 1 .* You are here 1\/12 .*min left/)]);
+    expect(open).toEqual([expect.stringMatching(/^ 1 .* 1\/12 .*min left/)]);
     expect(current).toContain(ENTRIES[0]?.title.en);
     expect(page(learner([]), 'en', true).open).toHaveLength(PARTS.length);
   });
 
   test.each(['en', 'ko'] as const)('ends every unit in a drill (%s)', (language) => {
-    const ending = language === 'en' ? /without hints 10 min $/ : /힌트 없이 고치기 10분 $/;
+    const ending = language === 'en' ? /without hints 10 min drill $/ : /힌트 없이 고치기 드릴 10분 $/;
     for (const unit of page(learner([]), language).units) expect(unit).toMatch(ending);
   });
 
   test('leads to the last drill once the chapters and labs of a unit are done', () => {
-    expect(page(learner(SECOND_UNIT)).current).not.toContain('Drill');
-    expect(page(afterTwoUnits()).current).toContain('Drill');
-    expect(page(afterTwoUnits([drill('not-enabled', 'open')])).current).toContain('Drill');
+    expect(page(learner(SECOND_UNIT)).current).not.toContain('min drill');
+    expect(page(afterTwoUnits()).current).toContain('min drill');
+    expect(page(afterTwoUnits([drill('not-enabled', 'open')])).current).toContain('min drill');
   });
 
   test.each([
@@ -95,11 +95,11 @@ describe('the course page', () => {
     const solved = drill(cause, 'solved');
 
     expect(unitAfter(solved)).toMatch(/^ ✓ .*Optional.*without hints ✓ Completed/);
-    expect(unitAfter({ ...solved, release: '1.2.0' })).toMatch(/^ \d .*without hints 10 min $/);
+    expect(unitAfter({ ...solved, release: '1.2.0' })).toMatch(/^ \d .*without hints 10 min drill $/);
   });
 
   test('does not count a drill on another subject', () => {
-    expect(page(afterTwoUnits([drill('forgotten-ban', 'solved')])).current).toContain('Drill');
+    expect(page(afterTwoUnits([drill('forgotten-ban', 'solved')])).current).toContain('min drill');
   });
 
   test('lists every chapter and lab in the order of the slides too', () => {

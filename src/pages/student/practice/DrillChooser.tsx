@@ -26,23 +26,13 @@ export function DrillChooser() {
   const [choice, setChoice] = useState<Choice>(() =>
     attempts.some(({ outcome }) => outcome !== 'open') ? suggestionOf(attempts) : { difficulty: 'beginner' },
   );
+
+  const chooseTopic = (name: string) =>
+    setChoice({ ...choice, topic: DRILLED_SKILLS.find(({ topic }) => topic === name)?.topic });
+
   return (
     <>
       <fieldset className="drill-options">
-        <legend>{t.skill}</legend>
-        {[undefined, ...DRILLED_SKILLS].map((skill) => (
-          <label key={skill?.id ?? ''}>
-            <input
-              type="radio"
-              name="topic"
-              checked={choice.topic === skill?.topic}
-              onChange={() => setChoice({ ...choice, topic: skill?.topic })}
-            />
-            {skill ? translate(skill.title) : t.anySkill}
-          </label>
-        ))}
-      </fieldset>
-      <fieldset className="drill-options is-wide">
         <legend>{t.difficulty}</legend>
         {DIFFICULTIES.map((difficulty) => (
           <label key={difficulty}>
@@ -52,18 +42,28 @@ export function DrillChooser() {
               checked={choice.difficulty === difficulty}
               onChange={() => setChoice({ ...choice, difficulty })}
             />
-            <span>
-              {level[difficulty]} <small>{t.levels[difficulty]}</small>
-            </span>
+            {level[difficulty]}
           </label>
         ))}
       </fieldset>
+      <p aria-live="polite">{choice.difficulty && t.levels[choice.difficulty]}</p>
+      <label className="practice-skill">
+        {t.skill}
+        <select value={choice.topic ?? ''} onChange={({ target }) => chooseTopic(target.value)}>
+          <option value="">{t.anySkill}</option>
+          {DRILLED_SKILLS.map(({ id, topic, title }) => (
+            <option key={id} value={topic}>
+              {translate(title)}
+            </option>
+          ))}
+        </select>
+      </label>
       <div className="drill-actions practice-start">
-        <button type="button" className="button primary" onClick={() => void openNewDrill(choice)}>
+        <button type="button" className="button primary large" onClick={() => void openNewDrill(choice)}>
           {t.start}
         </button>
         {isUnfinished && (
-          <button type="button" className="button" onClick={showWorkspace}>
+          <button type="button" className="button large" onClick={showWorkspace}>
             {t.resume}
           </button>
         )}

@@ -38,30 +38,32 @@ export function ExamChooser() {
         {LENGTHS.map((length) => (
           <label key={length}>
             <input type="radio" name="length" checked={length === minutes} onChange={() => setMinutes(length)} />
-            {t.minutes(length)} {length === FROM_SCRATCH.minutes && <small>{t.exam.fromScratch}</small>}
+            {t.minutes(length)}
           </label>
         ))}
       </fieldset>
-      {isDrawn && (
-        <fieldset className="drill-options">
-          <legend>{t.exam.skills}</legend>
-          <label>
-            <input type="checkbox" checked={skills.length === 0} onChange={() => setSkills([])} />
-            {t.exam.anySkill}
-          </label>
-          {offered.map(({ skill, title }) => (
-            <label key={skill}>
-              <input type="checkbox" checked={skills.includes(skill)} onChange={() => toggle(skill)} />
-              {translate(title)}
-            </label>
-          ))}
-        </fieldset>
-      )}
-      <p className="site-lead practice-aside">
+      <p aria-live="polite">
         {isDrawn ? t.exam.drawn : t.exam.fixed} {t.exam.caveat}
       </p>
+      {isDrawn && (
+        <details className="practice-more">
+          <summary>{t.exam.skills(skills.length)}</summary>
+          <fieldset className="drill-options" aria-label={t.drill.skill}>
+            <label>
+              <input type="checkbox" checked={skills.length === 0} onChange={() => setSkills([])} />
+              {t.exam.anySkill}
+            </label>
+            {offered.map(({ skill, title }) => (
+              <label key={skill}>
+                <input type="checkbox" checked={skills.includes(skill)} onChange={() => toggle(skill)} />
+                {translate(title)}
+              </label>
+            ))}
+          </fieldset>
+        </details>
+      )}
       <div className="drill-actions practice-start">
-        <button type="button" className="button primary" onClick={start}>
+        <button type="button" className="button primary large" onClick={start}>
           {t.exam.start}
         </button>
       </div>

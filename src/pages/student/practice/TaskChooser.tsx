@@ -10,13 +10,16 @@ export function TaskChooser() {
 
   return (
     <>
+      <p>{t.drawn}</p>
       <div className="drill-actions practice-start">
-        <button type="button" className="button primary" onClick={() => void openNewTask({})}>
+        <button type="button" className="button primary large" onClick={() => void openNewTask({})}>
           {t.start}
         </button>
-        {t.orChoose}
       </div>
-      <KindList />
+      <details className="practice-more">
+        <summary>{t.choose}</summary>
+        <KindList />
+      </details>
     </>
   );
 }

@@ -2,6 +2,7 @@ import { EMPTY_VIEW } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { TypeIcon } from '../../shared/ui/icons';
+import { FIRST_LAB } from '../first-lab';
 import { showWorkspace } from '../pages';
 import { CLUSTERS, clusterOf } from '../sandbox/clusters';
 import { siteMessages } from './messages';
@@ -19,9 +20,7 @@ export function TerminalButton({ isAtHome }: { isAtHome: boolean }) {
   });
 
   // The home page's main button already leads a newcomer to that lab.
-  const isUntouched = useSession(
-    ({ view }) => view === EMPTY_VIEW || (view.labId === 'first-cluster' && !view.hasWork),
-  );
+  const isUntouched = useSession(({ view }) => view === EMPTY_VIEW || (view.labId === FIRST_LAB && !view.hasWork));
   if (isAtHome && isUntouched) return null;
 
   return (

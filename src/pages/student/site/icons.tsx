@@ -16,3 +16,8 @@ export const ClockIcon = () => (
     <path d="M8 4.5V8l2.5 1.5" />
   </Icon>
 );
+export const FlagIcon = () => (
+  <Icon>
+    <path d="M3.5 14V2.5h9l-2 3 2 3h-9" />
+  </Icon>
+);

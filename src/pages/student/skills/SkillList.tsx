@@ -20,7 +20,7 @@ export function SkillList() {
   const firstBegun = standings.find(({ level }) => level !== undefined);
 
   useEffect(() => {
-    // On a narrow screen the list is below the units. An opened file's report comes first.
+    // The list is below the units. An opened file's report comes first.
     if (usePage.getState().page === 'skills' && !useOpening.getState().opening)
       heading.current?.scrollIntoView({ block: 'center' });
   }, []);

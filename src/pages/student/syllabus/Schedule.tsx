@@ -35,7 +35,7 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
 
   const member = useLive((live) => live.member);
   const kindName = (activity: Activity) => {
-    if (examIn(member, activity)) return catalogue.kinds.exam;
+    if (examIn(member, activity)) return names.kinds.exam;
 
     return activity.kind === 'lab' && activity.mode === 'challenge'
       ? t.challenge

@@ -1,5 +1,5 @@
 import { labs, read } from 'virtual:labs';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import { TEMPLATES } from '../../../lab/format/templates';
 import { useMessages, useTranslate } from '../../messages';
@@ -17,8 +17,17 @@ import { showErrorNotice } from '../notices';
 function Choice({ title, note, pick }: { title: string; note?: string; pick: () => unknown }) {
   return (
     <button type="button" className="choice" onClick={pick}>
-      {title} {note && <span className="soft">{note}</span>}
+      <b>{title}</b> {note && <span className="soft">{note}</span>}
     </button>
+  );
+}
+
+function FoldedChoices({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <details>
+      <summary>{title}</summary>
+      <div className="start-choices">{children}</div>
+    </details>
   );
 }
 
@@ -29,17 +38,31 @@ export function StartPage() {
   const translate = useTranslate();
   return (
     <div className="start-page">
-      <section>
-        <h2>{t.newLab}</h2>
-        <Choice title={paste} note={choiceNote} pick={() => importDraft({ [EXERCISE_FILE]: '' })} />
+      <div className="start-intro">
+        <div>
+          <h2>{t.newLab}</h2>
+          <p>{choiceNote}</p>
+        </div>
+        <button type="button" className="button primary large" onClick={() => importDraft({ [EXERCISE_FILE]: '' })}>
+          {paste}
+        </button>
+      </div>
+      <div className="start-choices">
         <Choice title={t.blank} note={t.blankNote} pick={() => importDraft(newLab())} />
         <Choice title={t.cluster} note={t.clusterNote} pick={() => importDraft(fromStudentsPage())} />
-        <h2>{t.templates}</h2>
+      </div>
+      <FoldedChoices title={t.templates}>
         {TEMPLATES.map(({ name, title, files }) => (
           <Choice key={name} title={translate(title)} pick={() => importDraft(files(newLabId()))} />
         ))}
-        <h2>{t.import}</h2>
-        <p className="soft">{t.importNote}</p>
+      </FoldedChoices>
+      <FoldedChoices title={t.builtIn}>
+        {labs.map(({ id, title }) => (
+          <Choice key={id} title={translate(title)} pick={() => importDraft(read(id))} />
+        ))}
+      </FoldedChoices>
+      <FoldedChoices title={t.import}>
+        <p>{t.importNote}</p>
         <Choice title={t.folder} pick={() => importDraft(pickFiles({ webkitdirectory: true }).then(chosenFiles))} />
         <Choice
           title={t.zip}
@@ -51,14 +74,8 @@ export function StartPage() {
             {t.open}
           </button>
         </form>
-      </section>
+      </FoldedChoices>
       <Drafts />
-      <section>
-        <h2>{t.builtIn}</h2>
-        {labs.map(({ id, title }) => (
-          <Choice key={id} title={translate(title)} pick={() => importDraft(read(id))} />
-        ))}
-      </section>
     </div>
   );
 }
@@ -68,10 +85,12 @@ function Drafts() {
   const language = useSettings((settings) => settings.language);
   const [drafts, setDrafts] = useState<readonly Draft[] | null>([]);
   useEffect(() => void draftStore.list().then(setDrafts, () => setDrafts(null)), []);
+  if (drafts?.length === 0) return null;
+
   return (
     <section>
       <h2>{t.drafts}</h2>
-      {!drafts?.length && <p className="soft">{drafts ? t.noDrafts : t.notKept}</p>}
+      {!drafts && <p>{t.notKept}</p>}
       {drafts?.map((draft) => {
         const name = draftTitle(draft.files, language) || t.newLab;
         const remove = () =>
