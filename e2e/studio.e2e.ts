@@ -146,6 +146,7 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
   await expect(preview).toContainText('Mine');
 
   await instructor.button('New or open').click();
+  await page.getByText('Import files or a link').click();
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), instructor.button('A folder…').click()]);
   await chooser.setFiles('labs/score');
   await expect(instructor.editor).toContainText('id: score');
