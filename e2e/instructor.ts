@@ -38,8 +38,9 @@ export class Instructor {
       ? files
       : Buffer.from(zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)]))));
     const chooser = this.page.waitForEvent('filechooser');
-    await this.page.getByText('Import files or a link').click();
-    await this.button('A zip or text file…').click();
+    const choice = this.button('A zip or text file…');
+    if (await choice.isHidden()) await this.page.getByText('Import files or a link').click();
+    await choice.click();
     await (await chooser).setFiles({ name: 'lab.zip', mimeType: 'application/zip', buffer });
   }
 

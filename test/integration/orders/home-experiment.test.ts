@@ -63,7 +63,7 @@ describe('without fencing', () => {
 
   test('the captions follow the split', async () => {
     expect(await storyOf('unfenced', 'cause')).toEqual([
-      'Neither node can switch the other off.',
+      'Nothing stops a node that falls silent.',
       'The nodes no longer hear each other.',
       'Each node thinks that the other is dead.',
     ]);
@@ -96,7 +96,7 @@ describe('with fencing', () => {
     const answered = moments[moments.findLastIndex(isHolding) + 1]?.world.now ?? Number.NaN;
 
     expect(await storyOf('fenced', 'cause')).toEqual([
-      'Either node can switch the other off.',
+      'A node that falls silent is switched off.',
       'The nodes no longer hear each other.',
       'node2 is trying to switch node1 off.',
       'Each node is trying to switch the other off.',

@@ -33,8 +33,8 @@ const en = {
     safe: 'No order is lost',
   },
   causes: {
-    cannotFence: 'Neither node can switch the other off.',
-    canFence: 'Either node can switch the other off.',
+    cannotFence: 'Nothing stops a node that falls silent.',
+    canFence: 'A node that falls silent is switched off.',
     silent: 'The nodes no longer hear each other.',
     presumedDead: 'Each node thinks that the other is dead.',
     fencing: (by: string, target: string) => `${by} is trying to switch ${target} off.`,
@@ -74,8 +74,8 @@ const ko: typeof en = {
     safe: '주문을 하나도 잃지 않았습니다',
   },
   causes: {
-    cannotFence: '어느 노드도 상대의 전원을 끌 수 없습니다.',
-    canFence: '두 노드 모두 상대의 전원을 끌 수 있습니다.',
+    cannotFence: '응답이 없는 노드를 멈출 방법이 없습니다.',
+    canFence: '응답이 없는 노드는 전원을 꺼서 멈춥니다.',
     silent: '두 노드가 서로의 응답을 받지 못합니다.',
     presumedDead: '두 노드 모두 상대가 죽었다고 판단합니다.',
     fencing: (by, target) => plain`${by} 노드가 ${target}의 전원을 끄려고 합니다.`,
