@@ -59,7 +59,7 @@ export function ResultChoice() {
     <>
       <h2>{words.results}</h2>
       <div className="class-buttons">
-        <FileButton name="results" label={words.files} take={takeResults} />
+        <FileButton name="results" label={words.files} take={takeResults} isMain />
         <FileButton name="results-folder" label={words.folder} take={takeResults} folder />
       </div>
       <form
@@ -94,12 +94,17 @@ export function FileButton(props: {
   label: string;
   folder?: boolean;
   single?: boolean;
+  isMain?: boolean;
   take: (files: File[]) => void;
 }) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <button type="button" className="button" onClick={() => input.current?.click()}>
+      <button
+        type="button"
+        className={props.isMain ? 'button primary' : 'button'}
+        onClick={() => input.current?.click()}
+      >
         {props.label}
       </button>
       <input
