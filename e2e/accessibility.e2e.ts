@@ -8,6 +8,7 @@ for (const theme of ['light', 'dark'] as const) {
     await student.open(theme === 'light' ? 'ko' : 'en', { theme });
     await expect(page.locator('[data-goal]').first()).toBeVisible();
     expect(await accessibilityProblems(page)).toEqual([]);
+    await student.showDetails();
     await page.locator('.topology-head .list-toggle').click();
     await page.locator('[data-goal] .quiet-button').first().click();
     await expect(page.locator('.hints').first()).toBeVisible();

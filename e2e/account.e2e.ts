@@ -4,17 +4,19 @@ import { parseScript } from '../src/simulation/scripts/script';
 import { accessibilityProblems } from './axe';
 import { Student } from './student';
 
-test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a typed fence race is compared with the split brain that it prevents', async ({ page }, info) => {
   const student = new Student(page);
-  await student.open('ko', { address: './#cluster=pair' });
+  await student.open('ko', { address: './#cluster=pair', details: true });
   await student.focusTerminal('node1');
   await student.type('iptables -A INPUT -i eth1 -j DROP; iptables -A OUTPUT -o eth1 -j DROP', 'node1');
   await student.type('sleep 20', 'node1');
+  await student.showTime();
   await expect(page.locator('.phases li')).toContainText(['iptables', '토큰 타임아웃', '새 멤버십', '펜싱']);
   await page.screenshot({ path: info.outputPath('race.png') });
 
+  await student.focusTerminal('node1');
   await student.type('pcs property set stonith-enabled=false', 'node1');
   await page.getByRole('button', { name: '장애 다시 일으키기' }).click();
   await expect(page.locator('[data-run=after]')).toHaveAttribute('data-tone', 'danger', { timeout: 60_000 });
@@ -28,7 +30,7 @@ test('a passed lab that loses a node shows no recovery before its fencing, and a
   page,
 }, info) => {
   const student = new Student(page);
-  await student.open('en', { lab: 'fence-levels' });
+  await student.open('en', { lab: 'fence-levels', details: true });
   for (const { machine, command } of parseScript(readFileSync('labs/fence-levels/solution.sh', 'utf8'))) {
     await student.focusTerminal(machine);
     await student.type(command, machine);
@@ -58,10 +60,12 @@ test('a passed lab that loses a node shows no recovery before its fencing, and a
   await pullCord('10.0.0.22');
   await student.focusTerminal('node2');
   await student.type('sleep 20', 'node2');
+  await student.showTime();
   await expect(page.locator('.phases li').last()).toHaveText(/^fencing .* so far$/);
   await expect(result).toContainText('Out of date');
   await page.screenshot({ path: info.outputPath('fencing.png') });
 
+  await student.focusTerminal('node2');
   await student.type('sleep 70', 'node2');
   await expect(page.locator('.phases li').last()).toContainText('recovery');
   await page.screenshot({ path: info.outputPath('recovered.png') });

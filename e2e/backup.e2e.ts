@@ -2,7 +2,7 @@ import { devices, expect, type Page, test } from '@playwright/test';
 import { checkResults, downloaded, handIn, rowOf } from './class';
 import { Student } from './student';
 
-const backUp = (page: Page) => downloaded(page.getByRole('button', { name: 'Download a backup' }).first());
+const backUp = async (page: Page) => downloaded(await new Student(page).menuItem('Download a backup'));
 
 async function openFile(page: Page, file: Buffer | string): Promise<void> {
   const choosing = page.waitForEvent('filechooser');

@@ -99,7 +99,7 @@ test('the offline copy begins with the open lab, resumes, and stays within its l
   hasOtherLabs = true;
   await page.evaluate(() => dispatchEvent(new Event('online')));
   await offlineState(page, 'ready');
-  await expect(page.locator('[data-offline]')).toHaveText('오프라인 사용 가능');
+  expect(await new Student(page).about()).toContain('오프라인 사용 가능');
   expectAtMost('offline copy', server, OFFLINE_BYTES_MAX);
 });
 

@@ -6,7 +6,7 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
   page,
 }) => {
   const student = new Student(page);
-  await student.open('en', { lab: 'lvm', machine: 'node3' });
+  await student.open('en', { lab: 'lvm', machine: 'node3', details: true });
   const showCluster = () => page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await showCluster();
   await student.focusTerminal('node1');

@@ -9,7 +9,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 async function openLab(page: Page, lab: string): Promise<Student> {
   const student = new Student(page);
-  await student.open('en', { lab });
+  await student.open('en', { lab, details: true });
   await expect(voteLabels(page)).toHaveCount(1);
   return student;
 }
@@ -36,6 +36,7 @@ function overlaps(page: Page): Promise<number> {
 
 test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal and share', async ({ page, browser }) => {
   const student = await openLab(page, 'fence-race');
+  await student.showTime();
   const cut = 'Cut the link node1 – node2';
   await clickLine(page, cut);
   await page.locator('.topology-notice').getByRole('button', { name: 'Undo' }).click();
@@ -66,6 +67,7 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
   await expect(page.locator('.topology-panel').getByRole('alert')).toHaveCount(0);
 
   const other = await student.shareRun(browser);
+  await other.showDetails();
   await expect(voteLabels(other.page)).toHaveText(['quorate · 2/2 votes']);
   await other.page.context().close();
 });

@@ -2,14 +2,14 @@ import { expect, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
 import { Student } from './student';
 
-test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a fence device’s path shows the hop that refuses and the machine that it hits, except in a challenge', async ({
   page,
 }) => {
   const student = new Student(page);
   const path = page.getByRole('region', { name: 'To fence node2' });
-  await student.open('en', { lab: 'fence-levels' });
+  await student.open('en', { lab: 'fence-levels', details: true });
   await page.getByRole('button', { name: 'Fencing', exact: true }).click();
   await page
     .locator('.subject-picture')
@@ -47,6 +47,7 @@ test('a fault is run again with a changed setting', async ({ page }) => {
   await page.getByRole('menuitem', { name: 'Cut the power' }).click();
   await student.focusTerminal('node2');
   await student.type('sleep 30; pcs stonith update kvm pcmk_delay_base=7s', 'node2');
+  await student.showTime();
   await page.getByRole('button', { name: 'Repeat the fault' }).click();
 
   const runs = page.getByRole('region', { name: 'The same fault, before and after your change' });
@@ -60,7 +61,7 @@ test('a fault is run again with a changed setting', async ({ page }) => {
 test('a puzzle offers only its own moves, and counts down after the winning one', async ({ page }) => {
   const student = new Student(page);
   const moves = page.locator('.fault-choice button');
-  await student.open('en', { lab: 'break-restart' });
+  await student.open('en', { lab: 'break-restart', details: true });
   await page.locator('.top-bar').getByRole('button', { name: 'Faults' }).click();
   await expect(moves).toHaveText(['Freeze', 'Reset', 'Kill website', 'Kill corosync']);
 

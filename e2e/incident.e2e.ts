@@ -83,10 +83,8 @@ test(
     await student.focusTerminal('node1');
     expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
 
-    const [backup] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Download a backup' }).click(),
-    ]);
+    const download = await student.menuItem('Download a backup');
+    const [backup] = await Promise.all([page.waitForEvent('download'), download.click()]);
     await backup.saveAs(info.outputPath(backup.suggestedFilename()));
     await student.focusTerminal('node1');
     await student.type('rm -f /tmp/input.bz2', 'node1');

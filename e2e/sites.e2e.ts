@@ -5,7 +5,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test('two clusters are two islands, and no partitions', async ({ page }, info) => {
   const student = new Student(page);
-  await student.open('en', { lab: 'dr' });
+  await student.open('en', { lab: 'dr', details: true });
   for (const [site, node, other] of [
     ['PRsite', 'node1', 'node2'],
     ['DRsite', 'node3', 'node4'],
@@ -17,7 +17,7 @@ test('two clusters are two islands, and no partitions', async ({ page }, info) =
     await student.type('pcs resource create app ocf:pacemaker:Dummy --wait', node);
   }
   await expect(page.locator('.hull')).toHaveCount(2);
-  await expect(page.locator('.status-line')).not.toContainText('partitions');
+  await expect(page.locator('.topology-head')).not.toContainText(/partition|split/i);
   await page.locator('[data-resource="app@DRsite"]').first().click();
   await expect(page.locator('.why-body')).toContainText('node3');
   await page.screenshot({ path: info.outputPath('sites.png') });

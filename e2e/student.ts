@@ -1,4 +1,4 @@
-import { type Browser, expect, type Page } from '@playwright/test';
+import { type Browser, expect, type Locator, type Page } from '@playwright/test';
 
 export type Language = 'ko' | 'en';
 
@@ -90,6 +90,12 @@ export class Student {
     if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
   }
 
+  /** Opens the menu of the English page, and returns one of its items. */
+  async menuItem(name: string): Promise<Locator> {
+    await this.page.getByRole('button', { name: 'Menu', exact: true }).click();
+    return this.page.getByRole('menuitem', { name });
+  }
+
   /** The text of the menu's dialog about the versions and the offline copy. */
   async about(): Promise<string> {
     const { page } = this;
@@ -119,6 +125,7 @@ export class Student {
 
   /** Drags the timeline's playhead to a fraction of the whole duration. */
   async scrub(shareRun: number): Promise<void> {
+    await this.showTime();
     const { mouse } = this.page;
     const lanes = this.page.getByRole('slider', { name: 'Moment shown' });
     // Zooms out of the latest incident.

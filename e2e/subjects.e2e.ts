@@ -4,14 +4,14 @@ import { parseScript } from '../src/simulation/scripts/script';
 import { accessibilityProblems } from './axe';
 import { Student } from './student';
 
-test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a refused login, its repair and a reboot are drawn, except in a challenge', async ({ page }) => {
   const student = new Student(page);
   const refusal = page.getByRole('region', { name: 'Where did it stop?' });
   const portal = page.getByRole('table', { name: 'Storage' }).getByRole('row', { name: /^Portal/ });
   const reboot = page.getByRole('switch', { name: 'After a reboot' });
-  await student.open('en', { lab: 'lvm', machine: 'node3' });
+  await student.open('en', { lab: 'lvm', machine: 'node3', details: true });
   await student.focusTerminal('node4');
   await student.type('firewall-cmd --permanent --remove-service=iscsi-target; firewall-cmd --reload', 'node4');
   await student.focusTerminal('node2');
@@ -41,7 +41,7 @@ test('a refused login, its repair and a reboot are drawn, except in a challenge'
 
 test('DLM is drawn waiting for the fencing of the node that holds a lock', async ({ page }, info) => {
   const student = new Student(page);
-  await student.open('en', { lab: 'gfs2', theme: 'dark' });
+  await student.open('en', { lab: 'gfs2', theme: 'dark', details: true });
   await student.focusTerminal('node1');
   for (const { command } of parseScript(readFileSync('labs/gfs2/solution.sh', 'utf8')))
     await student.type(command, 'node1');
@@ -61,7 +61,7 @@ test('the orders that a failover lost are counted once the student has counted t
   page,
 }) => {
   const student = new Student(page);
-  await student.open('en', { lab: 'pg-lost-orders', machine: 'host' });
+  await student.open('en', { lab: 'pg-lost-orders', machine: 'host', details: true });
   const copy = page.locator('[data-role=node1]');
   await expect(copy).toContainText('Primary, stopped');
   await expect(copy).not.toContainText('commits');
@@ -74,7 +74,7 @@ test('the orders that a failover lost are counted once the student has counted t
 
 test('a drill has no subjects, rebooted copy or refusals, even if they were on before it', async ({ page }) => {
   const student = new Student(page);
-  await student.open('en', { lab: 'iscsi', machine: 'node4' });
+  await student.open('en', { lab: 'iscsi', machine: 'node4', details: true });
   await page.getByRole('switch', { name: 'After a reboot' }).click();
   await expect(page.locator('.reboot-note')).toBeVisible();
 
@@ -91,7 +91,7 @@ test('a drill has no subjects, rebooted copy or refusals, even if they were on b
 test('a guest is drawn where it runs, and so is a second copy', async ({ page }, info) => {
   const student = new Student(page);
   const rail = page.locator('.is-roles');
-  await student.open('en', { lab: 'guest-twice' });
+  await student.open('en', { lab: 'guest-twice', details: true });
   await expect(rail).toContainText('runs on node1');
   await page.screenshot({ path: info.outputPath('guest.png') });
 
@@ -103,13 +103,13 @@ test('a guest is drawn where it runs, and so is a second copy', async ({ page },
 });
 
 test('each subject offers only the controls of what it lights up', async ({ page }, info) => {
-  await new Student(page).open('en', { address: './#cluster=san' });
+  await new Student(page).open('en', { address: './#cluster=san', details: true });
   // Each order is a button, and more arrive while the test counts.
   const controls = page.locator(
     '.topology-panel :is(a[href], button, input, select, summary, [tabindex="0"]):not([aria-label="Orders"] *):visible',
   );
 
-  for (const [subject, most] of Object.entries({ cluster: 35, fencing: 9, storage: 13, hypervisor: 10 })) {
+  for (const [subject, most] of Object.entries({ cluster: 36, fencing: 10, storage: 14, hypervisor: 11 })) {
     await page.locator(`button[data-subject=${subject}]`).click();
     await expect(
       page.locator(subject === 'cluster' ? '.disk.is-in-use' : `[data-subject=${subject}] .diagram-box`),

@@ -143,7 +143,7 @@ test('with site data blocked the page runs, and says that nothing is kept', asyn
   await student.waitForPrompt('node1');
   await student.focusTerminal('node1');
   expect(await student.type('hostname', 'node1')).toContain('localhost');
-  await expect(page.getByText('Not saved: browser storage is blocked')).toBeVisible();
+  await expect(page.getByText('the browser’s storage is blocked')).toBeVisible();
   await context.close();
   rmSync(profile, { recursive: true, force: true });
 });
@@ -158,7 +158,7 @@ test('a full disk is named, and the work is saved once there is space', async ({
   await student.open('en');
   await student.focusTerminal('node1');
   await student.type('echo much > /root/full', 'node1');
-  await expect(page.getByText('Not saved: the disk is full.')).toBeVisible();
+  await expect(page.getByText('isn’t saved, because the disk is full')).toBeVisible();
   expect(await wouldAsk()).toBe(true);
 
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
@@ -172,7 +172,7 @@ test('a world too large to save says which file makes it so, and is saved again 
   await student.focusTerminal('node1');
   // A control character takes six bytes in a saved world.
   await student.type(`python3 -c 'print(chr(1) * 23 * 2**20)' > /root/huge`, 'node1');
-  await expect(page.locator('.status-line')).toContainText('too much data. Largest file: node1:/root/huge (23 MB)', {
+  await expect(page.getByRole('alert')).toContainText('too much data. The largest file is node1:/root/huge (23 MB)', {
     timeout: 60_000,
   });
   await student.type('rm -f /root/huge', 'node1');

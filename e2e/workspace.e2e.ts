@@ -71,7 +71,7 @@ for (const language of ['en', 'ko'] as const) {
     };
 
     await test.step('a chapter, with its machines', async () => {
-      await student.open(language, { address: './#course=quorum' });
+      await student.open(language, { address: './#course=quorum', details: true });
       await page.locator('.course-machines button').click();
       await expect(page.locator('.hull-votes').first()).toBeVisible();
       await expect(panelTabs(page)).toHaveText(words.tabs);

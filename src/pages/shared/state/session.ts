@@ -50,7 +50,7 @@ export interface Session {
   readonly preparing: boolean;
   /** How far the set-up of an imported lab's machines has come, from 0 to 1. */
   readonly setupProgress?: number;
-  /** Shown in the status line until it is clicked. */
+  /** Shown below the workspace until it is clicked. */
   readonly notice: string | null;
   /** Number of changes sent to the engine. The view reports how many of them have been saved. */
   readonly actions: number;

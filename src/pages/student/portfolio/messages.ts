@@ -24,7 +24,7 @@ const en = {
   otherName: (name: string) =>
     `This file belongs to ${name}, and this browser is used under another name. If you continue, the answers and drills of both are combined, and you work as ${name}.`,
   continueAs: (name: string) => `Continue as ${name}`,
-  unsaved: 'This tab can’t save, so keep the file. The status line below the terminal says why.',
+  unsaved: 'This tab can’t save, so keep the file. The notice below the terminal says why.',
   merged: 'The progress and results in the file were added.',
   outcomes: {
     restored: 'restored.',

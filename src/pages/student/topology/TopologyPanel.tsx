@@ -156,7 +156,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
           />
         </LiveClock>
       )}
-      <Suspense>{!stage.reboot && hasRefusals && <Refusals stage={stage} level={level} onSay={setRefusal} />}</Suspense>
+      <Suspense>{!stage.reboot && hasRefusals && <Refusals stage={stage} onSay={setRefusal} />}</Suspense>
       <Suspense>{stage.reboot && <RebootNote stage={stage} />}</Suspense>
       {cut && hasDetails ? (
         <Suspense>

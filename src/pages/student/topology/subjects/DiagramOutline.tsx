@@ -6,11 +6,12 @@ import { InlineCode } from '../../../shared/ui/InlineCode';
 import type { TopologyActions } from '../actions';
 import { Control } from '../Control';
 import styles from './diagram-outline.module.css';
-import { foldCells, majorRows } from './fold';
+import { foldCells, outlineRows } from './fold';
 import { Marks, Name } from './Marks';
 import { subjectMessages } from './messages';
 import { RowSymbol } from './RowSymbol';
 import { useScrollStop } from './use-scroll-stop';
+import { useScrollToTrouble } from './use-scroll-to-trouble';
 
 interface OutlineProps {
   readonly subject: StageSubject;
@@ -23,6 +24,8 @@ export function DiagramOutline({ subject, diagram, actions }: OutlineProps) {
   const t = useMessages(subjectMessages);
   const box = useRef<HTMLDivElement>(null);
   const tabIndex = useScrollStop(box);
+  const rows = outlineRows(diagram.rows);
+  useScrollToTrouble(box, rows);
   const troubled = diagram.servers.filter(({ marks }) =>
     marks.some(({ tone, isLost }) => isLost || tone === 'warn' || tone === 'bad'),
   );
@@ -35,7 +38,7 @@ export function DiagramOutline({ subject, diagram, actions }: OutlineProps) {
             <strong>{machine}</strong> <Marks marks={marks} />
           </li>
         ))}
-        {majorRows(diagram.rows).map((row) => (
+        {rows.map((row) => (
           <Entry key={row.id} row={row} columns={diagram.columns} actions={actions} />
         ))}
       </ul>

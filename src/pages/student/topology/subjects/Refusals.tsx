@@ -6,7 +6,6 @@ import { useMessages, useTranslate } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
 import { InlineCode } from '../../../shared/ui/InlineCode';
 import { Glyph } from '../Glyph';
-import type { StageLevel } from '../stage-level';
 import { subjectMessages } from './messages';
 import { chooseStage, type Stage } from './use-stage';
 import './refusal-strip.css';
@@ -29,13 +28,12 @@ const keyOf = ({ id, stop }: RefusalView) => `${id} ${stop.hop} ${stop.subject}`
 
 interface RefusalsProps {
   readonly stage: Stage;
-  readonly level: StageLevel;
   /** Hears which sentence is shown, so that the caption can leave it out. */
   readonly onSay: (sentence: string | undefined) => void;
 }
 
 /** The latest refused attempt, as a path of the hops that it passed and the one that stopped it. */
-export default function Refusals({ stage, level, onSay }: RefusalsProps) {
+export default function Refusals({ stage, onSay }: RefusalsProps) {
   const { refusal: t, show, subjects } = useMessages(subjectMessages);
   const translate = useTranslate();
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
@@ -60,9 +58,9 @@ export default function Refusals({ stage, level, onSay }: RefusalsProps) {
   return (
     <section className="refusal" aria-label={t.title} data-hop={stop.hop}>
       <p className="refusal-title">
-        {level === 'details' && <small>{t.title}</small>} <strong>{translate(title)}</strong>
+        <small>{t.title}</small> <strong>{translate(title)}</strong>
       </p>
-      {level === 'details' && <Path key={keyOf(refusal)} refusal={refusal} />}
+      <Path key={keyOf(refusal)} refusal={refusal} />
       <div className="refusal-actions">
         {refusals.length > 1 && (
           <button

@@ -1,4 +1,4 @@
-import { type CSSProperties, lazy, useEffect, useMemo, useState } from 'react';
+import { type CSSProperties, lazy, useMemo, useState } from 'react';
 import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import type { StageSubject } from '../../../../lab/format/schema';
@@ -15,11 +15,11 @@ import type { StageLevel } from '../stage-level';
 import { Topology } from '../Topology';
 import { DiagramOutline } from './DiagramOutline';
 import { FailedResources } from './FailedResources';
-import { majorRows } from './fold';
 import { Marks } from './Marks';
 import { subjectMessages } from './messages';
 import { Row } from './Row';
 import { useScrollStop } from './use-scroll-stop';
+import { useScrollToTrouble } from './use-scroll-to-trouble';
 import './diagram.css';
 
 const FencePicture = lazy(() => import('./fencing/FencePicture'));
@@ -99,16 +99,12 @@ function DiagramTable({
   const [box, size] = useSize<HTMLDivElement>();
   const tabIndex = useScrollStop(box);
   const [isUnfolded, setUnfolded] = useState(false);
-  const major = useMemo(() => majorRows(diagram.rows), [diagram]);
+  const major = useMemo(() => diagram.rows.filter((row) => !row.isMinor || hasTrouble(row)), [diagram]);
   const isStacked = size.width < Math.max(STACKED_BELOW, WIDTH_MIN.title + columns.length * WIDTH_MIN.column);
   const rowHeight = isStacked ? 2 * ROW_HEIGHT : ROW_HEIGHT;
   const foldable = (diagram.rows.length + 1) * rowHeight > height ? diagram.rows.length - major.length : 0;
   const rows = foldable > 0 && !isUnfolded ? major : diagram.rows;
-  const firstTrouble = rows.find(hasTrouble)?.id;
-  useEffect(() => {
-    if (firstTrouble)
-      box.current?.querySelector('tbody :is(.mark-bad, .mark-warn)')?.scrollIntoView({ block: 'nearest' });
-  }, [box, firstTrouble]);
+  useScrollToTrouble(box, rows);
 
   return (
     <section className="diagram-box" ref={box} tabIndex={tabIndex} aria-label={t.subjects[subject]}>

@@ -1,11 +1,14 @@
 /** Shortens a subject's table for the overview. */
 import { groupBy } from '../../../../kernel/group';
-import { type DiagramRow, hasTrouble, type Mark } from '../../../../views/stage/diagram';
+import { type Cell, type DiagramRow, hasTrouble, type Mark, type RowKind } from '../../../../views/stage/diagram';
 
 interface AlikeCells {
   readonly machines: readonly string[];
   readonly marks: readonly Mark[];
 }
+
+/** How the disks reach the nodes, which is of no interest once they do and are in use. */
+const TRANSPORT: readonly RowKind[] = ['target', 'portal', 'acl', 'session'];
 
 const lookOf = (marks: readonly Mark[]) =>
   JSON.stringify(marks.map(({ tone, code, text, isLost }) => [tone, code, text, isLost]));
@@ -18,6 +21,20 @@ export function foldCells({ cells }: DiagramRow): AlikeCells[] {
   }));
 }
 
-/** The rows that the work is about, and all that have a problem. */
-export const majorRows = (rows: readonly DiagramRow[]): DiagramRow[] =>
-  rows.filter((row) => !row.isMinor || hasTrouble(row));
+const isPresent = ({ marks }: Cell) => marks.some(({ tone }) => tone !== 'absent');
+
+/** Nothing is wrong with it, and no machine that has a view of it lacks it. */
+const isSettled = (row: DiagramRow) => !hasTrouble(row) && row.cells.length > 0 && row.cells.every(isPresent);
+
+/** The rows that the work is about, and all that are unfinished or have a problem. */
+export function outlineRows(rows: readonly DiagramRow[]): DiagramRow[] {
+  const transport = rows.filter(({ kind }) => TRANSPORT.includes(kind));
+  const sessions = transport.filter(({ kind }) => kind === 'session');
+  const isTransportDone =
+    transport.some(({ isMinor }) => isMinor) && !transport.some(hasTrouble) && sessions.every(isSettled);
+
+  return rows.filter((row) => {
+    if (transport.includes(row)) return !isTransportDone && (!row.isMinor || hasTrouble(row));
+    return !row.isMinor || !isSettled(row);
+  });
+}

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { stripPhases } from '../../src/pages/student/timeline/strip-phases';
+import { sentenceOf } from '../../src/pages/student/topology/sentence';
+import { type Mishap, practiceRun } from './account-runs';
+
+const CRASH: Mishap = { kind: 'power', machine: 'node1', action: 'crash' };
+const SPLIT: Mishap = { kind: 'split', island: ['node1'] };
+const typed = (command: string, machine = 'node1'): Mishap => ({ machine, command });
+const UNFENCED = typed('pcs property set stonith-enabled=false');
+
+/** The sentences of the 24 seconds after the last mishap, one a line. */
+async function storyOf(...mishaps: Mishap[]) {
+  const run = await practiceRun('pair');
+  for (const mishap of mishaps) {
+    await run.wait(15);
+    await run.cause(mishap);
+  }
+
+  const sentences: string[] = [];
+  for (let step = 0; step < 48; step++) {
+    await run.wait(0.5);
+    const view = run.view();
+    const { tone, title } = sentenceOf(view, 'en');
+    if (sentences.at(-1) !== `${tone}: ${title}`) sentences.push(`${tone}: ${title}`);
+    expect(sentenceOf(view, 'ko').title).toMatch(/니다…?$/);
+  }
+
+  console.log(sentences.join('\n'));
+  return { story: sentences.join('\n'), view: run.view() };
+}
+
+test('a crash is told from the unnoticed loss to the takeover, and the strip has its three phases', async () => {
+  const { story, view } = await storyOf(CRASH);
+  const phases = view.account ? stripPhases(view.account, view.clock.now, 'en') : [];
+
+  expect(story).toMatch(/hasn’t noticed.*who is there.*node2 is fencing node1.*node1 was fenced, and node2 took over/s);
+  expect(phases.sort((a, b) => a.from - b.from).map(({ label }) => label)).toEqual(['waiting', 'fencing', 'moved']);
+});
+
+test.each<[string, Mishap[], RegExp]>([
+  ['a fence race', [SPLIT], /lost contact.*trying to fence each other/s],
+  ['a split brain', [UNFENCED, SPLIT], /danger: node1 and node2 run .* at the same time$/],
+  ['a takeover without fencing', [UNFENCED, CRASH], /plain: node2 took over after \d\.\d\ss$/],
+  ['a failed fencing', [{ kind: 'fence', machine: 'node1', state: 'fails' }, CRASH], /bad: Fencing node1 failed.*$/],
+  ['a killed server', [typed('killall -9 httpd')], /the next monitor will notice.*website failed earlier on node1$/s],
+  ['a missing fence device', [typed('pcs stonith delete fence')], /Without a fence device.*$/],
+  [
+    'a cluster with nothing to protect',
+    [typed('pcs resource delete web; pcs stonith delete fence')],
+    /2 nodes have formed a cluster$/,
+  ],
+])('%s', async (_, mishaps, expected) => {
+  expect((await storyOf(...mishaps)).story).toMatch(expected);
+});
+
+test('a takeover does not hide a problem that the fault does not explain', async () => {
+  const { story } = await storyOf(typed('pcs resource create d ocf:pacemaker:Dummy meta is-managed=false'), CRASH);
+
+  expect(story).not.toContain('took over');
+});
