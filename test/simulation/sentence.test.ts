@@ -25,8 +25,7 @@ async function storyOf(...mishaps: Mishap[]) {
     expect(sentenceOf(view, 'ko').title).toMatch(/니다…?$/);
   }
 
-  console.log(sentences.join('\n'));
-  return { story: sentences.join('\n'), view: run.view() };
+  return { story: sentences.join('\n'), view: run.view(), run };
 }
 
 test('a crash is told from the unnoticed loss to the takeover, and the strip has its three phases', async () => {
@@ -41,7 +40,6 @@ test.each<[string, Mishap[], RegExp]>([
   ['a fence race', [SPLIT], /lost contact.*trying to fence each other/s],
   ['a split brain', [UNFENCED, SPLIT], /danger: node1 and node2 run .* at the same time$/],
   ['a takeover without fencing', [UNFENCED, CRASH], /plain: node2 took over after \d\.\d\ss$/],
-  ['a failed fencing', [{ kind: 'fence', machine: 'node1', state: 'fails' }, CRASH], /bad: Fencing node1 failed.*$/],
   ['a killed server', [typed('killall -9 httpd')], /the next monitor will notice.*website failed earlier on node1$/s],
   ['a missing fence device', [typed('pcs stonith delete fence')], /Without a fence device.*$/],
   [
@@ -53,8 +51,21 @@ test.each<[string, Mishap[], RegExp]>([
   expect((await storyOf(...mishaps)).story).toMatch(expected);
 });
 
-test('a takeover does not hide a problem that the fault does not explain', async () => {
-  const { story } = await storyOf(typed('pcs resource create d ocf:pacemaker:Dummy meta is-managed=false'), CRASH);
+test('a fencing that keeps failing is told as failed, not as each new attempt', async () => {
+  const { run } = await storyOf({ kind: 'fence', machine: 'node1', state: 'fails' }, CRASH);
+  await run.wait(176);
 
-  expect(story).not.toContain('took over');
+  expect(sentenceOf(run.view(), 'en')).toEqual({
+    tone: 'bad',
+    title: 'Fencing node1 failed, and is being tried again',
+  });
+});
+
+test('a takeover does not hide a problem that the fault does not explain', async () => {
+  const { run } = await storyOf(CRASH);
+  await run.wait(60);
+  expect(sentenceOf(run.view(), 'en').title).toContain('took over');
+
+  await run.cause(typed('kill -STOP $(pidof pacemaker-execd)'));
+  expect(sentenceOf(run.view(), 'en').title).toContain('node1 has a hung cluster daemon');
 });

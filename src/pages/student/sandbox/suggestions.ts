@@ -43,8 +43,8 @@ export const SUGGESTIONS: Record<ClusterId, readonly Suggestion[]> = {
     isolate(
       { en: 'Start a fence race', ko: '펜스 레이스 일으키기' },
       {
-        en: 'Block the cluster network. Each node tries to fence the other, and `pcmk_delay_base` lets node1 win. Then change a setting, such as `stonith-enabled`, and press **Repeat the fault** in the timeline to compare.',
-        ko: '클러스터 네트워크를 차단하십시오. 두 노드가 서로 펜싱을 시도하고, `pcmk_delay_base` 덕분에 node1이 이깁니다. 그 뒤 `stonith-enabled` 같은 설정을 바꾸고 타임라인의 **장애 다시 일으키기**를 눌러 비교해 보십시오.',
+        en: 'Block the cluster network. Each node tries to fence the other, and `pcmk_delay_base` lets node1 win. Then change a setting, such as `stonith-enabled`, open the timeline with the arrow below the topology, and press **Repeat the fault** to compare.',
+        ko: '클러스터 네트워크를 차단하십시오. 두 노드가 서로 펜싱을 시도하고, `pcmk_delay_base` 덕분에 node1이 이깁니다. 그 뒤 `stonith-enabled` 같은 설정을 바꾸고, 구성도 아래의 화살표로 타임라인을 열어 **장애 다시 일으키기**를 눌러 비교해 보십시오.',
       },
     ),
     {

@@ -56,12 +56,12 @@ const ko: typeof en = {
   },
   dataLost: '데이터 유실',
   harm: {
-    'lost-writes': (services, count) => `${services}의 확정된 쓰기 ${count ? `${count}건` : '일부'} 손실`,
-    stranded: (machine, count) => `${machine}의 커밋 ${count ? `${count}건이` : '일부가'} 새 프라이머리에 없음`,
-    diverged: (volumes) => `${volumes} 복제본이 서로 달라진 이력`,
-    'mounted-twice': (disks) => `두 노드가 ${disks}에 동시에 기록`,
-    'active-twice': (ids) => `두 노드에서 ${ids} 중복 실행`,
-    'ticket-twice': (tickets) => `두 사이트가 ${tickets} 티켓 보유`,
+    'lost-writes': (services, count) => `${services}의 확정된 쓰기 ${count ? `${count}건이` : '일부가'} 유실되었습니다`,
+    stranded: (machine, count) => `${machine}의 커밋 ${count ? `${count}건이` : '일부가'} 새 프라이머리에 없습니다`,
+    diverged: (volumes) => `${volumes} 복제본이 서로 달라졌습니다`,
+    'mounted-twice': (disks) => `두 노드가 ${disks}에 동시에 기록했습니다`,
+    'active-twice': (ids) => `두 노드에서 ${ids} 리소스가 중복 실행되었습니다`,
+    'ticket-twice': (tickets) => `두 사이트가 ${tickets} 티켓을 함께 가졌습니다`,
   },
   fencing: {
     pending: (machine) => `${machine} 펜싱 중`,

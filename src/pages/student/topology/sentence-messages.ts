@@ -2,7 +2,7 @@ import type { Violation } from '../../../analysis/health/state';
 import { plain } from '../../../text/korean';
 import type { Catalog } from '../../../text/translated';
 import type { Harm } from '../../../views/account/account-view';
-import type { ShotView } from '../../../views/mechanism-view';
+import type { ShotView, StepView } from '../../../views/mechanism-view';
 import { and, are, list, type Names } from './name-lists';
 
 type Dangers = Record<Violation['kind'], (what: Names, machines: Names) => string>;
@@ -31,6 +31,13 @@ const en = {
     delayed: ({ by, target }: ShotView) => `${by} will fence ${target} after a delay`,
     watchdog: ({ by, target }: ShotView) => `${by} is waiting for ${target}’s watchdog`,
   },
+  step: {
+    start: ({ resource, machine }: StepView) => `${resource} is starting on ${machine}`,
+    stop: ({ resource, machine }: StepView) => `${resource} is stopping on ${machine}`,
+    promote: ({ resource, machine }: StepView) => `${resource} is being promoted on ${machine}`,
+    demote: ({ resource, machine }: StepView) => `${resource} is being demoted on ${machine}`,
+  },
+  awaitsVote: 'The nodes are waiting for the quorum device’s vote',
   race: (nodes: Names) => `${and(nodes)} are trying to fence each other`,
   unnoticed: (nodes: Names) => `${are(nodes)} down, and the cluster hasn’t noticed yet`,
   lostContact: 'The nodes have lost contact, and are waiting for an answer',
@@ -71,6 +78,13 @@ const ko: SentenceMessages = {
     delayed: ({ by, target }) => plain`지연 시간이 지나면 ${by} 노드가 ${target} 노드를 펜싱합니다`,
     watchdog: ({ by, target }) => plain`${by} 노드가 ${target}의 워치독을 기다립니다`,
   },
+  step: {
+    start: ({ resource, machine }) => `${machine}에서 ${resource} 리소스를 시작하고 있습니다`,
+    stop: ({ resource, machine }) => `${machine}에서 ${resource} 리소스를 중지하고 있습니다`,
+    promote: ({ resource, machine }) => `${machine}에서 ${resource} 리소스를 승격하고 있습니다`,
+    demote: ({ resource, machine }) => `${machine}에서 ${resource} 리소스를 강등하고 있습니다`,
+  },
+  awaitsVote: '노드들이 쿼럼 장치의 표를 기다립니다',
   race: (nodes) => plain`${list(nodes)} 노드가 서로를 펜싱하려 합니다`,
   unnoticed: (nodes) => plain`${list(nodes)} 노드가 멈췄지만 클러스터는 아직 모릅니다`,
   lostContact: '노드들이 연락이 끊겨 응답을 기다립니다',

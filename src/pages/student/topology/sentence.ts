@@ -13,7 +13,7 @@ import { plainId } from './chips';
 import { type HeadlineText, headlineOf } from './headline-text';
 import { healthMessages } from './health-messages';
 import { mechanismMessages } from './mechanism/messages';
-import { unnoticedTexts, waitTexts } from './mechanism/narrate';
+import { unnoticedTexts } from './mechanism/narrate';
 import { phaseOf } from './mechanism/shot-phase';
 import { type SentenceMessages, sentenceMessages } from './sentence-messages';
 
@@ -70,7 +70,8 @@ function misfireText(view: PublicView, t: SentenceMessages): string | undefined 
 const waitFor = ({ mechanism }: PublicView, kind: WaitKind) => mechanism.waits.find((wait) => wait.kind === kind);
 
 function membershipText(view: PublicView, t: SentenceMessages): string | undefined {
-  if (!waitFor(view, 'token')) return waitFor(view, 'consensus') && t.regrouping;
+  if (waitFor(view, 'consensus')) return t.regrouping;
+  if (!waitFor(view, 'token')) return waitFor(view, 'qdevice') && t.awaitsVote;
 
   const down = view.health.issues
     .flatMap(({ kind, node }) => (kind === 'silent' && node) || [])
@@ -94,14 +95,15 @@ function fencingText(view: PublicView, t: SentenceMessages): string | undefined 
   return t.shot[phase === 'delayed' || phase === 'watchdog' ? phase : 'firing'](shot);
 }
 
-/** What stands between a client and its service. While all are served, the cluster's actions are routine. */
+/** A failure that the cluster has yet to find, or what it is doing to a service. */
 function recoveryText(view: PublicView, language: Language): string | undefined {
-  const t = mechanismMessages[language];
-  const { down, issues } = view.health;
-  if (issues.some(({ kind }) => kind === 'unclean' || kind === 'fencing')) return undefined;
+  if (view.health.issues.some(({ kind }) => kind === 'unclean' || kind === 'fencing')) return undefined;
 
-  const actions = waitTexts(view, t, ['qdevice', 'demote', 'stop', 'promote', 'start']);
-  return unnoticedTexts(view, t)[0] ?? (down.length > 0 ? actions[0] : undefined);
+  const [unnoticed] = unnoticedTexts(view, mechanismMessages[language]);
+  const step = view.mechanism.steps.find(
+    ({ isRunning, resource }) => isRunning && !entryOf(view.resources, resource)?.isFenceDevice,
+  );
+  return unnoticed ?? (step && sentenceMessages[language].step[step.operation](step));
 }
 
 function holdText({ hold, resources, health }: PublicView, t: SentenceMessages): string | undefined {

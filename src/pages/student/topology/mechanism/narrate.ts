@@ -21,7 +21,7 @@ export interface Line {
 type ToldWait = Extract<WaitKind, keyof MechanismMessages['wait']>;
 
 /** Machines that wait for the same thing share a sentence. */
-export function waitTexts({ mechanism }: PublicView, t: MechanismMessages, kinds: readonly ToldWait[]): string[] {
+function waitTexts({ mechanism }: PublicView, t: MechanismMessages, kinds: readonly ToldWait[]): string[] {
   return kinds.flatMap((kind) => {
     const waits = mechanism.waits.filter((wait) => wait.kind === kind);
     return [...new Set(waits.map(({ subject }) => subject))].map((subject) => {

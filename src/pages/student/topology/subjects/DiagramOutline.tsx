@@ -13,6 +13,9 @@ import { RowSymbol } from './RowSymbol';
 import { useScrollStop } from './use-scroll-stop';
 import { useScrollToTrouble } from './use-scroll-to-trouble';
 
+/** A backstore's type, and a volume group's owner, which its machines' marks already tell. */
+const DETAILED_NOTES = ['plugin', 'owner'];
+
 interface OutlineProps {
   readonly subject: StageSubject;
   readonly diagram: Diagram;
@@ -57,7 +60,8 @@ function Entry({
   actions,
 }: { row: DiagramRow; columns: readonly string[] } & Pick<OutlineProps, 'actions'>) {
   const t = useMessages(subjectMessages);
-  const { kind, depth, label, name, detail, notes, disk, isLost } = row;
+  const { kind, depth, label, name, detail, disk, isLost } = row;
+  const notes = row.notes.filter(({ id }) => !DETAILED_NOTES.includes(id));
   const isEverywhere = (machines: readonly string[]) => columns.length > 1 && machines.length === columns.length;
 
   return (

@@ -64,7 +64,7 @@ export default function SubjectPicture({
         <>
           <div className="subject-parts">
             {diagram.fencing && !diagram.hint ? (
-              <FencePicture view={props.view} plan={plan} fencing={diagram.fencing} />
+              <FencePicture level={props.level} view={props.view} plan={plan} fencing={diagram.fencing} />
             ) : (
               <>
                 <Topology {...props} actions={roomActions} plan={plan} headline={false} isOptional />

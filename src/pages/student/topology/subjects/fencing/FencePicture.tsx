@@ -17,12 +17,12 @@ import { sentencesOf } from './sentences';
 
 const NAMES_MAX = 3;
 
-interface PictureProps extends Pick<TopologyProps, 'view' | 'plan'> {
+interface PictureProps extends Pick<TopologyProps, 'view' | 'plan' | 'level'> {
   readonly fencing: NonNullable<Diagram['fencing']>;
 }
 
 /** The room with one fencing path lit, and a line for each kind of path, of which that one is open. */
-export default function FencePicture({ fencing, view, plan }: PictureProps) {
+export default function FencePicture({ fencing, view, plan, level }: PictureProps) {
   const t = useMessages(fenceMessages);
   const { subjects } = useMessages(subjectMessages);
   const [choice, setChoice] = useState<{ key?: string; target?: string }>({});
@@ -44,6 +44,7 @@ export default function FencePicture({ fencing, view, plan }: PictureProps) {
         view={view}
         actions={roomActions}
         plan={plan}
+        level={level}
         subject="fencing"
         headline={false}
         fencePaths={fencing.nodes}
