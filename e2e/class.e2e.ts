@@ -141,7 +141,8 @@ test('a lecturer presents by remote, and a student follows the run', async ({ pa
   await student.focusTerminal('node1');
   expect(await student.type('pcs status', 'node1')).toContain('Error');
   await panel.getByRole('button', { name: '이 단계부터' }).click();
-  await expect(student.page.locator('.status-line')).toContainText('DC');
+  await expect(student.page.locator('.playback-bar')).toBeHidden();
+  await expect(student.page.locator('.card[data-state=member]')).toHaveCount(3);
   await handIn(student.page, '학생');
   await expect(student.page.locator('.hand-in')).toContainText('인정되지 않습니다');
 });

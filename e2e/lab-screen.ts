@@ -10,7 +10,7 @@ const PARTS = {
   commandWords: '#lab-text .command-line > span',
   stage: '.topology-panel',
   pictures: ['.diagram-box', '.topology-box'],
-  table: '.diagram',
+  table: ':is(.diagram, ul)',
   refusal: '.refusal',
 };
 
@@ -29,6 +29,7 @@ export class LabScreen {
   readonly machines = () => this.page.locator('.card');
   readonly plugs = () => this.page.locator('.plug');
   readonly tableRows = () => this.page.locator(`${PARTS.table} tbody tr`);
+  readonly timeStrip = () => this.page.locator('.scrubber');
   readonly timeline = () => this.page.locator('.timeline-panel');
   readonly subjectButtons = () => this.page.locator('.stage-bar [data-subject]');
   readonly resource = (id: string) => this.page.locator(`.topology [data-resource^=${id}]`);
@@ -90,6 +91,17 @@ export class LabScreen {
     await check();
   }
 
+  /** Shows the picture's details during a check, and then its overview again. */
+  async withDetails(check: () => Promise<void>): Promise<void> {
+    await this.student.showDetails();
+    await check();
+    await this.page.locator('.details-switch').click();
+  }
+
+  async showCluster(): Promise<void> {
+    await this.withDetails(() => this.subjectButtons().first().click());
+  }
+
   expectLayout(state: string): Promise<void> {
     return this.#expectNone(state, () => this.page.evaluate(layoutProblems, PARTS));
   }
@@ -102,22 +114,26 @@ export class LabScreen {
     return this.#expectNone(state, () => illegibleTexts(this.page));
   }
 
-  /** Checks every subject in both languages, and leaves the language and the subject as they were. */
+  /** Checks the overview and every subject in both languages, and leaves the page as it was. */
   async expectSubjectsLegible(state: string): Promise<void> {
+    await this.inBothLanguages(async () => {
+      await this.expectLegible(`${state}-overview`);
+      await this.withDetails(() => this.#expectEachSubjectLegible(state));
+    });
+    await this.switchLanguage();
+  }
+
+  async #expectEachSubjectLegible(state: string): Promise<void> {
     const buttons = this.subjectButtons();
     await expect(buttons.and(this.page.locator('[data-subject=fencing]'))).toBeVisible();
     const chosen = await buttons.evaluateAll((all) => all.findIndex((each) => each.ariaPressed === 'true'));
 
-    await this.inBothLanguages(async () => {
-      for (const button of await buttons.all()) {
-        await button.click();
-        await expect(this.page.locator('.subject-picture[aria-busy=true], .topology:empty')).toHaveCount(0);
-        await this.expectLegible(`${state}-${await button.getAttribute('data-subject')}`);
-      }
-    });
-
+    for (const button of await buttons.all()) {
+      await button.click();
+      await expect(this.page.locator('.subject-picture[aria-busy=true], .topology:empty')).toHaveCount(0);
+      await this.expectLegible(`${state}-${await button.getAttribute('data-subject')}`);
+    }
     await buttons.nth(chosen).click();
-    await this.switchLanguage();
   }
 
   /** A failure doesn't end the test, so that one run lists all that is wrong. */

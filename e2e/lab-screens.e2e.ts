@@ -58,10 +58,11 @@ async function expectFailureToFit(screen: LabScreen, lab: Lab): Promise<void> {
   const output = await screen.run(firstMachineOf(lab), `${FAILING_RESOURCE}; pcs resource; curl 192.168.122.1:81`);
   await expect(screen.part('refusal')).toBeInViewport({ ratio: 1 });
 
-  for (const question of ['Where', '어디서']) {
-    await expect(screen.part('refusal')).toContainText(question);
+  for (const question of [/Where/, /어디서/]) {
+    await expect(screen.part('refusal')).toHaveAccessibleName(question);
     if (output.includes('* broken')) await expect(screen.resource('broken')).toBeInViewport();
     await screen.expectStageFit('failure');
+    await screen.withDetails(() => screen.expectStageFit('failure-details'));
     await screen.switchLanguage();
   }
 }
@@ -70,7 +71,7 @@ async function expectLegibleToTheEnd(screen: LabScreen, slip: Slip): Promise<voi
   const { page } = screen;
   const undo = page.getByRole('button', { name: /^Undo/ }).first();
 
-  await screen.subjectButtons().first().click();
+  await screen.showCluster();
   await screen.cutPower('node1');
   await expect(screen.fencingOf('node1')).toBeVisible({ timeout: 60_000 });
   await page.keyboard.press('Alt+p');

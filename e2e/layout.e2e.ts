@@ -8,7 +8,7 @@ test('the first lab opens with few controls, and those for time come with the fi
   const screen = new LabScreen(page);
   const { student } = screen;
   await student.open('en', { lab: 'first-cluster' });
-  await expect(screen.machines()).toHaveCount(4);
+  await expect(screen.machines()).toHaveCount(3);
   const controls = await page
     .locator('a[href], button, input, select, textarea, summary, [role=tab], [tabindex="0"]')
     .evaluateAll((all) =>
@@ -27,13 +27,12 @@ test('the first lab opens with few controls, and those for time come with the fi
     'pcs property set stonith-enabled=false; pcs resource create address IPaddr2 ip=192.168.90.200 --wait',
     'node1',
   );
-  await expect(page.locator('.scrubber, .timeline-panel, [data-subject]:visible')).toHaveCount(0);
-  for (const name of ['Faults', 'Topology in the whole window'])
-    await expect(page.getByRole('button', { name, exact: true })).toBeVisible();
+  await expect(screen.timeStrip().or(screen.timeline()).or(screen.subjectButtons())).toHaveCount(0);
+  for (const name of ['Faults', 'Details']) await expect(page.getByRole('button', { name, exact: true })).toBeVisible();
 
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 30', 'host');
-  await expect(screen.timeline()).toBeVisible();
+  await expect(screen.timeStrip()).toBeVisible();
   await expect(page.getByRole('button', { name: /pause|freeze/i })).toHaveCount(1);
   await expect(page.locator('[data-machine="host"] .xterm-helper-textarea')).toBeFocused();
   await screen.expectLayout('fault');
@@ -43,6 +42,7 @@ test('the first lab opens with few controls, and those for time come with the fi
   await student.showWholeText();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.finish')).toContainText('completed', { timeout: 60_000 });
+  await student.showDetails();
   await expect(screen.headline('good')).toContainText('Fencing is disabled');
 });
 
@@ -61,7 +61,7 @@ test('a layout that the user has arranged survives a reload and a fault, until i
   await page.reload();
   await student.focusTerminal('host');
   await student.type('virsh destroy node1', 'host');
-  await expect(screen.timeline()).toBeVisible();
+  await expect(screen.timeStrip()).toBeVisible();
   expect(await width()).toBeGreaterThan(fitted + 90);
 
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
@@ -72,7 +72,7 @@ test('a layout that the user has arranged survives a reload and a fault, until i
 test('at 150 % zoom the score and all of the disks are in view', async ({ page }) => {
   await page.setViewportSize({ width: 911, height: 512 });
   const screen = new LabScreen(page);
-  await screen.student.open('ko', { lab: 'lvm', machine: 'node3' });
+  await screen.student.open('ko', { lab: 'lvm', machine: 'node3', details: true });
   await expect(page.locator('.goals-count')).toBeInViewport({ ratio: 1 });
   expect(await page.locator('.goals-count').evaluate((count) => count.scrollWidth - count.clientWidth)).toBe(0);
   await page.getByRole('tab', { name: '구성도' }).click();

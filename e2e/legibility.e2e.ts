@@ -9,7 +9,7 @@ for (const count of [2, 7, 16])
     const screen = new LabScreen(page);
     const { student } = screen;
     const hosts = Array.from({ length: count }, (_, at) => `172.20.1.${at + 11} srv${at + 1}\n`);
-    await student.chooseSettings('en');
+    await student.chooseSettings('en', 'light', true);
     await page.goto('./#machines');
     await page.getByLabel('Paste a hosts file').fill(hosts.join(''));
     await expect(page.getByLabel(`Machine ${count}: Name`)).toHaveValue(`srv${count}`);

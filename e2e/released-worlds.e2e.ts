@@ -49,6 +49,8 @@ async function expectIntact(student: Student, { facts, shows, goals }: WorldFact
   for (const { node, cmd, out } of facts.slice(0, 1))
     expect(trimmed(await outputOf(student, node, cmd)), cmd).toBe(trimmed(out));
 
+  // Some of the texts are among the picture's details.
+  if (shows) await student.showDetails();
   await expectTexts(page, shows);
   await expect(page.locator('[data-goal][data-verdict=checking]')).toHaveCount(0);
   await expectVerdicts(page, goals);

@@ -8,7 +8,11 @@ export const PATIENCE_MS = 180_000;
 export const expect = baseExpect.configure({ timeout: PATIENCE_MS });
 
 /** A release's lists have that release's words. These are today's. */
-const REWORDED_TEXTS = new Map([['The exercises of the 2025 edition', 'The labs of the 2025 edition']]);
+const REWORDED_TEXTS = new Map([
+  ['The exercises of the 2025 edition', 'The labs of the 2025 edition'],
+  ['Of 40 confirmed orders', '40 orders were confirmed'],
+  ['13 lost', '13 are lost'],
+]);
 
 /** Of each release, the specimens that `needsPage`, or else its first. The tests in test/released check all of them. */
 export function ofEachRelease<Specimen extends { folder: string }>(
