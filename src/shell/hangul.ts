@@ -71,6 +71,32 @@ export function latinFromHangul(text: string): string | null {
   return found ? latin : null;
 }
 
+export const hasHangul = (text: string): boolean => /[ㄱ-ㅣ가-힣]/.test(text);
+
+/** Quotes and comments are matched too, in order to leave them alone. */
+const QUOTE_COMMENT_OR_HANGUL = /'[^']*'|"(?:\\.|[^"\\])*"|\s#.*|([ㄱ-ㅣ가-힣]+)/g;
+const LOOSE_LETTER = /[ㄱ-ㅣ]/;
+const EMOTICON = /ㅋ{2,}|ㅎ{2,}|[ㅠㅜ]{2,}/g;
+
+/**
+ * A command line with its mistyped arguments in Latin letters, or null if it has none. Korean is written in whole
+ * syllables, while English keys mostly leave letters over. A word that leaves none must be found in `context`.
+ */
+export function withLatinArguments(line: string, context: string): string | null {
+  // A here-document is text.
+  if (!hasHangul(line) || line.includes('<<')) return null;
+
+  const knownWords = new Set(context.match(/[a-z]{3,}/gi));
+  const corrected = line.replace(QUOTE_COMMENT_OR_HANGUL, (typed, hangul: string | undefined) => {
+    if (hangul === undefined) return typed;
+
+    const latin = latinFromHangul(hangul) ?? typed;
+    return LOOSE_LETTER.test(hangul.replace(EMOTICON, '')) || knownWords.has(latin) ? latin : typed;
+  });
+
+  return corrected === line ? null : corrected;
+}
+
 function keysOf(character: string): string | undefined {
   if (Object.hasOwn(KEYS, character)) return KEYS[character];
   const index = (character.codePointAt(0) ?? 0) - 0xac00;

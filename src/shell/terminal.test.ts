@@ -24,6 +24,7 @@ function open(columns = 80) {
   const table = new ProcessTable(runtime, programs);
   let screen = '';
   const offers: string[] = [];
+  const hints: unknown[] = [];
   const session = new TerminalSession(table, {
     machine: 'node1',
     columns,
@@ -31,11 +32,15 @@ function open(columns = 80) {
     output: (data) => {
       screen += data;
     },
-    offer: ({ line, why }) => why !== 'failure' && why !== 'success' && offers.push(line),
+    offer: (offer) => {
+      if (offer.why === 'keyboard') hints.push(offer);
+      else if (!('status' in offer)) offers.push(offer.line);
+    },
   });
   return {
     session,
     offers,
+    hints,
     runtime,
     table,
     /** Types keys, lets half a second pass, and gives what appeared, without bracketed-paste switches. */
@@ -142,6 +147,24 @@ describe('a terminal session', () => {
     await terminal.type('\x15');
     expect(await terminal.type('sleep\t')).toBe('sleep\x07');
     expect(await terminal.type('\t')).toContain('sleep   sleepy  \r\n');
+  });
+
+  it('offers an argument in Latin letters only if its command failed', async () => {
+    const terminal = await ready();
+    await terminal.type('cd /ㄷㅅㅊ\recho ㅇㅋ\rcd 문서\r');
+
+    expect(terminal.offers).toEqual(['cd /etc']);
+  });
+
+  it('points out Hangul in a password, and neither repeats nor changes it', async () => {
+    const terminal = await ready();
+    for (const keys of ['secret\r', 'centos\r', 'read name\r', '한글\r', 'secret\r']) await terminal.type(keys);
+    expect(terminal.hints).toEqual([]);
+
+    expect(await terminal.type('ㅊ두샌')).toBe('');
+    expect(terminal.hints).toEqual([{ why: 'keyboard', at: 'password' }]);
+    expect(await terminal.type('\r')).toContain('got ㅊ두샌');
+    expect(terminal.offers).toEqual([]);
   });
 
   it('answers a command in Hangul as bash does, and tells which line was meant', async () => {

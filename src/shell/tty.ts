@@ -1,4 +1,5 @@
 import type { ProcessGroup } from './group';
+import { hasHangul } from './hangul';
 import { type Caller, OpenFile, type ReadLimit, ReadTimeoutError, takeLength, Waiters } from './openfile';
 import { characterWidth, visible } from './readline/width';
 import type { TerminalTty } from './terminaltty';
@@ -28,7 +29,13 @@ export interface Success extends Outcome {
   readonly why: 'success';
 }
 
-export type Offer = Correction | Failure | Success;
+/** Hangul was typed where it can't be seen or has no effect. The keys are left out, since they may be a password. */
+export interface KeyboardHint {
+  readonly why: 'keyboard';
+  readonly at: 'password' | 'vi';
+}
+
+export type Offer = Correction | KeyboardHint | Failure | Success;
 
 export interface TerminalHooks {
   /** Characters for the screen, as a VT100 understands them. */
@@ -147,7 +154,13 @@ export class TerminalDevice {
       this.#changed.wake();
       return;
     }
+
+    const typed = this.#line + data;
     for (const character of data) this.#cooked(character, true);
+
+    // The hint outlasts Enter, because it explains the refusal that follows.
+    if (!this.#echo && hasHangul(/[\r\n]/.test(data) ? typed : this.#line))
+      this.hooks.offer?.({ why: 'keyboard', at: 'password' });
   }
 
   #cooked(character: string, signals: boolean): void {

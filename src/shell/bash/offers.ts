@@ -1,4 +1,4 @@
-import { latinFromHangul } from '../hangul';
+import { latinFromHangul, withLatinArguments } from '../hangul';
 import { DEFAULT_PATH } from '../lookup';
 import { type Correction, deviceOf } from '../tty';
 import { plainFromSlide } from '../typography';
@@ -18,8 +18,8 @@ export function offerNote(shell: Shell, command: string): void {
   // A backslash before an empty line continues nothing.
   const line = command.replace(/ \\\n\s*$/, '').trim();
   const output = device.takeWritten();
-  const correction = correctionOf(shell, line);
   const why = status !== 0 || TROUBLE.test(output) ? 'failure' : 'success';
+  const correction = correctionOf(shell, line) ?? (why === 'failure' ? argumentCorrection(shell, line, output) : null);
   device.hooks.offer(correction ?? { why, line, machine: shell.process.machineName, status, output });
 }
 
@@ -37,6 +37,12 @@ function correctionOf(shell: Shell, typed: string): Correction | null {
   if (/^--?[a-z]/i.test(line) && before !== undefined && last?.trim() === typed)
     return { line: `${(plainFromSlide(before) ?? before).trim().replace(PROMPT, '')} ${line}`, why: 'wrapped' };
   return plain === null ? null : { line: plain, why: 'typography' };
+}
+
+/** The word that was meant is often in the usage text that the mistake brought up, or in an earlier command. */
+function argumentCorrection(shell: Shell, typed: string, output: string): Correction | null {
+  const line = withLatinArguments(typed, [output, ...shell.history].join('\n'));
+  return line !== null && isKnown(shell, firstWord(line)) ? { line, why: 'hangul' } : null;
 }
 
 const firstWord = (line: string): string => line.split(/[\s;|&<>()]/)[0] ?? '';

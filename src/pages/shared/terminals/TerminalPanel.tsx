@@ -9,12 +9,13 @@ import {
   useState,
 } from 'react';
 import { entryOf } from '../../../kernel/records';
-import type { Correction, Failure, Success } from '../../../shell/tty';
+import type { Correction, Failure, KeyboardHint, Success } from '../../../shell/tty';
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
 import { useLocked } from '../state/locks';
 import { useSession } from '../state/session';
 import { useTransfer } from '../transfer/state';
+import { keyboardMessages } from './messages';
 import { terminalOf } from './pool';
 
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
@@ -38,13 +39,15 @@ interface Props {
 export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: Props) {
   const areFaultsLocked = useLocked('faults');
   const t = useMessages();
+  const keyboardHints = useMessages(keyboardMessages);
   const description = wayOut ?? t.terminal.wayOut;
   const panel = useRef<HTMLDivElement>(null);
   // What happens to a copy on the stage doesn't happen to this terminal's machine.
   const power = useSession(({ view }) => (view.playback ? undefined : entryOf(view.machines, machine)?.power));
   const [pasting, setPasting] = useState<string | null>(null);
-  const [offer, setOffer] = useState<Correction | null>(null);
+  const [offer, setOffer] = useState<Correction | KeyboardHint | null>(null);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);
+  const [showsWayOut, setShowsWayOut] = useState(false);
   const isTransferring = useTransfer(({ shown }) => shown?.machine === machine);
 
   useEffect(() => {
@@ -80,6 +83,10 @@ export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: 
     const { left, top } = event.currentTarget.getBoundingClientRect();
     setMenu({ x: left + 24, y: top + 24 });
   };
+  // Tab leads into the terminal but not out of it, so whoever presses it may be looking for the way out.
+  const offerWayOut = ({ key }: KeyboardEvent) => {
+    if (key === 'Tab' || key === 'Enter') setShowsWayOut(key === 'Tab');
+  };
   const finishPaste = (text: string | null) => {
     setPasting(null);
     if (text !== null) terminalOf(machine).xterm.paste(text);
@@ -89,9 +96,9 @@ export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: 
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the menu repeats what keys do
     <div className="terminal-panel" data-machine={machine} onContextMenu={openMenu} onKeyDownCapture={openMenuByKey}>
-      <div className="terminal-slot" ref={panel} />
+      <div className="terminal-slot" ref={panel} onKeyUpCapture={offerWayOut} />
       {/* A screen reader has it as the terminal's description. */}
-      <div className="terminal-way-out" aria-hidden="true">
+      <div className="terminal-way-out" aria-hidden="true" hidden={!showsWayOut}>
         {description}
       </div>
       {power !== undefined && power !== 'running' && (
@@ -106,7 +113,12 @@ export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: 
           )}
         </div>
       )}
-      {offer !== null && (
+      {offer?.why === 'keyboard' && (
+        <p className="terminal-keyboard-hint" role="status">
+          {keyboardHints[offer.at]}
+        </p>
+      )}
+      {offer !== null && offer.why !== 'keyboard' && (
         <div className="terminal-offer" role="status">
           <span>{t.terminal[offer.why]}</span>
           <button type="button" className="button" onClick={() => terminalOf(machine).type(offer.line)}>

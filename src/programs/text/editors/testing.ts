@@ -27,11 +27,13 @@ export async function atTerminal(
   const processes = new ProcessTable(runtime, table);
   const open = () => {
     const screen = new Screen(columns, rows);
+    const keyboardHints: string[] = [];
     const session = new TerminalSession(processes, {
       machine: 'node1',
       columns,
       rows,
       output: (data) => screen.write(data),
+      offer: (offer) => offer.why === 'keyboard' && keyboardHints.push(offer.at),
     });
     const type = async (...keys: string[]) => {
       for (const key of keys) {
@@ -40,7 +42,7 @@ export async function atTerminal(
       }
       return screen.last;
     };
-    return { screen, session, type };
+    return { screen, session, type, keyboardHints };
   };
   const first = open();
   await first.type('', "PS1='$ '\r", 'clear\r');

@@ -1,7 +1,9 @@
 import { entryOf } from '../../../../kernel/records';
 import { lookup, normalizePath } from '../../../../machine/files';
 import { boundProcess, textInput } from '../../../../shell/bound';
+import { hasHangul } from '../../../../shell/hangul';
 import type { Process } from '../../../../shell/process';
+import { deviceOf } from '../../../../shell/tty';
 import { PatternLimitError } from '../../../../text/regex/limit';
 import { formatDate } from '../../../system/coreutils/dates';
 import type { Buffer } from './buffer';
@@ -183,6 +185,7 @@ export class Session {
 
   async #run(line: string): Promise<void> {
     const { editor } = this;
+    this.#hintAtHangul(line.charAt(0));
     editor.mention(`:${line}`);
     const echo = editor.message;
     try {
@@ -231,7 +234,14 @@ export class Session {
     return !state.expectLiteralNext && /^\d*$/.test(state.inputState.keyBuffer.join(''));
   }
 
+  /** No command begins with Hangul. In text, a search or a file's name it may well be meant. */
+  #hintAtHangul(command: string): void {
+    if (hasHangul(command)) deviceOf(this.process.tty)?.hooks.offer?.({ why: 'keyboard', at: 'vi' });
+  }
+
   async #command(key: string): Promise<void> {
+    this.#hintAtHangul(key);
+
     const { editor } = this;
     const { inputState, visualMode } = editor.state;
     const isBare = inputState.operator === null || inputState.operator === undefined;

@@ -76,6 +76,15 @@ test('the text scrolls as far as in vim', async () => {
   expect(await top(':set nu\r')).toBe(' 15 line 15');
 });
 
+test('Hangul gets a hint as a command, but not as text, a search or a replacement', async () => {
+  const { type, keyboardHints } = await open();
+  await type('vi f\r', 'i가나다', ESC, '/가\r', 'f나', 'r라', ':s/라/마/\r');
+  expect(keyboardHints).toEqual([]);
+
+  await type('ㅑ', ':ㅈㅂ\r');
+  expect(keyboardHints).toEqual(['vi', 'vi']);
+});
+
 test('Hangul takes two columns, and a whole character is deleted', async () => {
   const { type, screen, file } = await open({ '/root/f': '가나다\n' });
   await type('vi f\r', 'l');
