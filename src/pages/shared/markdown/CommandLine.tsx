@@ -4,7 +4,7 @@ import { useMessages } from '../../messages';
 import { act } from '../state/actions';
 import { useRespelled } from '../state/respelled';
 import { copyText } from '../terminals/clipboard';
-import { CopyIcon, TypeIcon } from '../ui/icons';
+import { CopyIcon } from '../ui/icons';
 
 /** A word that is longer than a line may break anywhere, except within an address. */
 const withWholeAddresses = (text: string) =>
@@ -66,9 +66,14 @@ export function CommandLine({ machine, text, isUnaided, onTyped, children }: Pro
           <span className="command-note">{t.app.typeYourself}</span>
         ) : (
           <>
-            <button type="button" className="quiet-button" title={t.app.copy} onClick={() => void copy()}>
-              <CopyIcon />
-              <span>{copied ? t.app.copied : t.app.copy}</span>
+            <button
+              type="button"
+              className="quiet-button"
+              title={t.app.copy}
+              aria-label={copied ? t.app.copied : t.app.copy}
+              onClick={() => void copy()}
+            >
+              {copied ? t.app.copied : <CopyIcon />}
             </button>
             <button
               type="button"
@@ -79,8 +84,7 @@ export function CommandLine({ machine, text, isUnaided, onTyped, children }: Pro
                 onTyped?.();
               }}
             >
-              <TypeIcon />
-              <span>{t.app.typeForMe}</span>
+              {t.app.typeForMe}
             </button>
           </>
         )}

@@ -26,7 +26,7 @@ function commandsIn(text: string): PlacedCommand[] {
 
 /** A command that a question or a task still holds back stays hidden, for the lecturer to reveal. */
 function showInText({ step, text }: PlacedCommand): void {
-  if (step >= 0) usePresentedStep.setState({ step });
+  usePresentedStep.setState({ step });
   afterPaint(() => {
     const lines = document.querySelectorAll('#lab-text .command:not(.hints *, [hidden] *) code');
     const line = [...lines].find(({ textContent }) => textContent === text);

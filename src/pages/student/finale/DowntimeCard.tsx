@@ -6,8 +6,7 @@ import { useLocked } from '../../shared/state/locks';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { preciseDuration } from '../../shared/time-text';
-import { scrollToTop } from '../lab/scrolling';
-import { harmText, outageText } from '../timeline/account-text';
+import { harmText } from '../timeline/account-text';
 import { askPlayback } from './ask';
 import { lagsOf } from './lag';
 import { finaleMessages } from './messages';
@@ -31,26 +30,20 @@ function useRows(): readonly TrialDowntime[] {
   return rows;
 }
 
-/** The card arrives after the result has been scrolled to, and pushes its end out of sight. */
-const scrollToResult = (card: Element | null) => scrollToTop(card?.closest('.result'));
-
-/** What was done and what came of it, such as "node1 loses power: back after 9.8 s". */
+/** A passed test: what was done, and what that cost the clients. */
 function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined }) {
   const t = useMessages(finaleMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const isPlaying = useSession(({ view }) => view.playback?.trial === trial.id);
   const hasSeveralServices = useSession(({ view }) => view.clients.length > 1);
-  const title = translate((row ?? trial).title).replace(/\.$/, '');
-  if (!row)
-    return (
-      <li>
-        {title}: <b>{t.passed}</b>
-      </li>
-    );
+  const title = translate((row ?? trial).title);
+  if (!row) return <li>{title}</li>;
 
   const { downtime, account, author, tried = 1 } = row;
   const harm = account ? harmText(account, language) : '';
+  const time = preciseDuration(downtime.ms, language);
+  const outage = downtime.isDown ? t.stayedDown(time) : downtime.ms === 0 ? t.noOutage : t.wasDown(time);
   const notes = [
     // Two tests may have the same worst fault.
     row.title.en !== trial.title.en && translate(trial.title),
@@ -63,8 +56,9 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined
   return (
     <li aria-current={isPlaying}>
       <button type="button" title={t.replay} onClick={() => act.watchTrial(trial.id)}>
-        {title}: <b className={harm && 'exam-failed'}>{harm || outageText(downtime, account?.down ?? [], language)}</b>
+        {title}
       </button>
+      <b className={harm && 'exam-failed'}>{harm || outage}</b>
       <small>{notes.filter(Boolean).join(' ')}</small>
     </li>
   );
@@ -74,19 +68,18 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined
 export default function DowntimeCard({ trials }: { trials: readonly ExamFault[] }) {
   const t = useMessages(finaleMessages);
   const rows = useRows();
-  const isFresh = useSession(({ exam }) => exam !== null);
   const isStressLocked = useLocked('stress');
   if (trials.length === 0) return null;
 
   const isLevel = rows.length > 0 && rows.every(({ author }) => author);
   return (
-    <div className="downtime-card" ref={isFresh ? scrollToResult : undefined}>
-      <ul>
+    <div className="downtime-card">
+      <ul aria-label={t.passed}>
         {trials.map((trial) => (
           <Line key={trial.id} trial={trial} row={rows.find(({ id }) => id === trial.id)} />
         ))}
       </ul>
-      <p>
+      <p className="goal-reason">
         {lagsOf(rows).length > 0 ? t.slower : isLevel && t.level}{' '}
         {!isStressLocked && rows.length > 0 && <a href="#stress">{t.stress}</a>}
       </p>

@@ -59,9 +59,11 @@ export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: 
           ))}
         </div>
       )}
-      <button type="submit" className="button" aria-disabled={isClosed}>
-        {t.answer}
-      </button>
+      {text !== '' && (
+        <button type="submit" className="button" aria-disabled={isClosed}>
+          {t.answer}
+        </button>
+      )}
       <p className="answer-wrong" aria-live="polite">
         {given !== '' && !isMet && (awaitsGrading(lab) ? t.recorded : t.wrong(given))}{' '}
         {!isMet && Number.isFinite(left) && t.triesLeft(left)}

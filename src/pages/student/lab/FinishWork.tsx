@@ -34,7 +34,7 @@ export default function FinishWork({ lab }: { lab: LabView }) {
     );
   return (
     <>
-      <button type="button" className="button" onClick={ask}>
+      <button type="button" className="button large" onClick={ask}>
         {t.finish}
       </button>
       {isAsking && (

@@ -1,70 +1,59 @@
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
-import { awaitsGrading } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
+import { GoalCount } from './GoalCount';
 import { GoalRow } from './GoalRow';
-import { isBrokenGuard, isOpen } from './goal-state';
+import { withoutHeldTicks } from './goal-state';
 import { labMessages } from './messages';
-import { openPrediction } from './steps/questions';
+import { pinnedGoals } from './pinned-goals';
+import type { Skipped } from './steps/plan';
+import { InterruptionNote } from './TickNote';
 
 interface Props {
   readonly lab: LabView;
+  /** Their rows all stay mounted, since a row notices when its puzzle is won. */
   readonly goals: readonly Goal[];
-  /** A compact list stays in sight below the text. A full one follows the text, and scrolls with it. */
-  readonly isCompact: boolean;
-  /** Called when a goal needs more room than the compact list has. */
-  readonly expand: () => void;
+  /** Those that the text in view is about. */
+  readonly relevant: readonly Goal[];
+  readonly skipped: Skipped | null;
+  /** Otherwise the steps' bar shows the progress, and the count is mostly for a screen reader. */
+  readonly showsCount?: boolean;
 }
 
-/** The goals that belong to no step of the text. */
-export function Goals({ lab, goals: all, isCompact, expand }: Props) {
+/** Pinned below the text: the goal to work on, with its advice and hints. The others unfold. */
+export function Goals({ lab, goals, relevant, skipped, showsCount = false }: Props) {
   const t = useMessages(labMessages);
-  const [isRevealed, setRevealed] = useState(false);
-  const asked = isRevealed || awaitsGrading(lab) ? undefined : openPrediction(lab);
-  const goals = asked && all.includes(asked.prediction) ? all.filter((goal) => !asked.heldBack.includes(goal)) : all;
+  const [isExpanded, setExpanded] = useState(false);
+  // A question stays while it has the focus, so that the reply to its answer can be read.
+  const [inUse, setInUse] = useState<string>();
 
-  // A selection lasts until that goal is met, or is no longer met.
-  const [selected, setSelected] = useState<{ id: string; wasOpen: boolean } | null>(null);
-  const next = awaitsGrading(lab)
-    ? undefined
-    : (goals.find((goal) => isBrokenGuard(goal, lab)) ?? goals.find((goal) => isOpen(goal, lab)));
-  const current = goals.find((goal) => goal.id === selected?.id && isOpen(goal, lab) === selected.wasOpen) ?? next;
-  const list = useRef<HTMLUListElement>(null);
-  const at = current ? goals.indexOf(current) : -1;
-  useEffect(() => {
-    const row = list.current?.children[at];
-    // Unlike `scrollIntoView`, this doesn't move the text around the list.
-    if (isCompact && row instanceof HTMLElement) list.current?.scrollTo(0, row.offsetTop);
-  }, [at, isCompact]);
+  const pinned = pinnedGoals(goals, relevant, lab);
+  const others = relevant.filter((goal) => !pinned.includes(goal));
+  const shown = [...pinned, ...others.filter(({ id }) => isExpanded || id === inUse)];
 
-  const reveal = () => {
-    setRevealed(true);
-    list.current?.focus();
-  };
   return (
-    <section
-      className={`goals ${isCompact ? 'is-compact' : 'is-expanded'}${lab.hasChallenge && all.length === lab.goals.length ? ' is-whole' : ''}`}
-      aria-label={t.goals}
-    >
-      <h2 hidden={isCompact}>{t.goals}</h2>
-      <ul ref={list} className="goal-list" tabIndex={isCompact ? 0 : -1} aria-label={t.goals}>
+    <section className="goals" aria-label={t.goals} data-expanded={isExpanded}>
+      <div className="goals-head" data-shown={showsCount || others.length > 0}>
+        <GoalCount lab={skipped ? withoutHeldTicks(lab) : lab} />
+        {others.length > 0 && (
+          <button
+            type="button"
+            className="quiet-button"
+            aria-expanded={isExpanded}
+            onClick={() => setExpanded(!isExpanded)}
+          >
+            {isExpanded ? t.collapse : t.expand}
+          </button>
+        )}
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
+      <ul className="goal-list" tabIndex={0} aria-label={t.goals} hidden={shown.length === 0}>
         {goals.map((goal) => (
-          <GoalRow
-            key={goal.id}
-            goal={goal}
-            lab={lab}
-            isCurrent={goal === current}
-            onSelect={() => setSelected({ id: goal.id, wasOpen: isOpen(goal, lab) })}
-            onHint={expand}
-          />
+          <GoalRow key={goal.id} goal={goal} lab={lab} isShown={shown.includes(goal)} onUse={setInUse} />
         ))}
       </ul>
-      {goals.length < all.length && (
-        <button type="button" className="quiet-button goals-reveal" onClick={reveal}>
-          {t.revealGoals}
-        </button>
-      )}
+      <InterruptionNote lab={lab} skipped={skipped} shown={shown} />
     </section>
   );
 }

@@ -7,6 +7,7 @@ import { chooseMode, useLabModes } from '../../shared/state/lab-modes';
 import { useSession } from '../../shared/state/session';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { labMessages } from './messages';
+import { showText } from './result-view';
 
 export function useMode({ id, hasChallenge }: LabView): LabMode {
   return useLabModes((modes) => (hasChallenge && entryOf(modes, id) === 'challenge' ? 'challenge' : 'guided'));
@@ -18,6 +19,7 @@ export const useIsChallenge = ({ id }: LabView): boolean =>
 
 export function switchMode({ id }: LabView, mode: LabMode): void {
   chooseMode(id, mode);
+  showText();
   // Otherwise a reload would return to the mode of the link that opened the lab.
   if (location.hash.includes('&mode=')) history.replaceState(null, '', location.href.replace(/&mode=\w*/, ''));
 }

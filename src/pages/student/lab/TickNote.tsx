@@ -1,6 +1,6 @@
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
-import { useMessages, useTranslate } from '../../messages';
+import { useMessages } from '../../messages';
 import { interruptedGoals, tickOn } from './goal-state';
 import { labMessages } from './messages';
 import type { Skipped } from './steps/plan';
@@ -18,18 +18,22 @@ export function TickNote({ goal, lab }: { goal: Goal; lab: LabView }) {
   );
 }
 
+interface Props {
+  readonly lab: LabView;
+  readonly skipped: Skipped | null;
+  /** These goals speak for themselves. */
+  readonly shown: readonly Goal[];
+}
+
 /** The ticks say what was achieved. While that differs from what would be graded now, this says so. */
-export function InterruptionNote({ lab, skipped }: { lab: LabView; skipped: Skipped | null }) {
+export function InterruptionNote({ lab, skipped, shown }: Props) {
   const t = useMessages(labMessages);
-  const translate = useTranslate();
-  // A test's result says itself that it is out of date.
-  const goals = lab.isExamOutdated ? [] : interruptedGoals(lab);
-  const named = goals.find(({ hidden }) => !hidden);
+  const { length } = interruptedGoals(lab).filter((goal) => !shown.includes(goal));
+
   return (
     <p className="interruption-note" role="status">
       {skipped && `${t.skipped(skipped.step, skipped.waiting)} `}
-      {goals.length > 0 && t.interrupted(goals.length)}
-      {named && ` “${translate(named.text)}”${goals.length > 1 ? ' …' : ''}`}
+      {length > 0 && t.interrupted(length)}
     </p>
   );
 }

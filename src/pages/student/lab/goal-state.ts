@@ -26,6 +26,8 @@ export const awaitsTest = (goal: Goal, lab: LabView): boolean =>
 /** Whether a goal is shown without a tick. */
 export const isOpen = (goal: Goal, lab: LabView): boolean => !isTicked(goal, lab) || awaitsTest(goal, lab);
 
+export const isOptionalQuestion = ({ question, level }: Goal): boolean => Boolean(question) && level !== 'required';
+
 export const isBrokenGuard = (goal: Goal, lab: LabView): boolean =>
   goal.guard === true && verdictOn(goal, lab)?.verdict === 'unmet' && isOpen(goal, lab);
 
@@ -52,7 +54,7 @@ export function mayHaveResult(lab: LabView): boolean {
 export const countedGoals = ({ goals }: LabView): Goal[] =>
   goalsToReach(goals).filter(({ level, question, weight }) => level === 'required' || !question || Boolean(weight));
 
-/** What the progress bar shows. Most goals of a drill are met from the start, so its progress is the causes repaired. */
+/** What the count of goals shows. Most goals of a drill are met from the start, so its progress is the causes repaired. */
 export function progressOf(lab: LabView): { met: number; of: number } {
   if (lab.isDrill || lab.hasTasks) {
     const { points, of } = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);

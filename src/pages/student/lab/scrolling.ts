@@ -1,19 +1,21 @@
-/** The scrolling part of the lab panel. */
-export const labText = (): HTMLElement | null => document.getElementById('lab-text');
+const MARGIN = 8;
 
-/** How far below the top of the visible text an element begins, in CSS pixels. */
-const offsetInText = (element: Element, text: HTMLElement): number =>
-  element.getBoundingClientRect().top - text.getBoundingClientRect().top;
-
-/** Scrolls an element to the top of the text. Unlike `scrollIntoView`, this moves no panel around it. */
-export function scrollToTop(element: Element | null | undefined): void {
-  const text = labText();
-  if (element && text) text.scrollBy(0, offsetInText(element, text) - 8);
+/** Gives the keyboard to the text or the result, whichever the column shows. */
+export function focusColumn(): void {
+  document.querySelector<HTMLElement>('.lab-scroll:not([hidden] *)')?.focus({ preventScroll: true });
 }
 
-/** Scrolls just far enough to show the end of an element that has grown. */
-export function scrollIntoText(element: Element | null): void {
-  const text = labText();
-  if (!element || !text) return;
-  text.scrollBy(0, Math.max(0, element.getBoundingClientRect().bottom + 8 - text.getBoundingClientRect().bottom));
+/**
+ * Scrolls as little as it takes to show an element of the column, or its beginning if it is too tall.
+ * Unlike `scrollIntoView`, this moves no panel around it.
+ */
+export function reveal(element: Element | null): void {
+  const scroller = element?.closest('.lab-scroll, .goals > .goal-list');
+  if (!element || !scroller) return;
+
+  const frame = scroller.getBoundingClientRect();
+  const { top, bottom } = element.getBoundingClientRect();
+  const toEnd = Math.max(0, bottom + MARGIN - frame.bottom);
+
+  scroller.scrollBy(0, Math.min(toEnd, top - MARGIN - frame.top));
 }

@@ -2,6 +2,7 @@ import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { isStageFull, toggleFullStage } from '../dock/full-stage';
 import { machineNames } from '../dock/machine-order';
+import { focusColumn } from '../lab/scrolling';
 import { usePage } from '../pages';
 
 export interface ShortcutHandlers {
@@ -51,7 +52,7 @@ function actionOf(event: KeyboardEvent, handlers: ShortcutHandlers): (() => void
     if (code === 'Period' && !inTerminal(target)) return act.step;
     if (code === 'KeyM') return toggleFullStage;
     if (code === 'KeyW') return act.explainNext;
-    if (code === 'KeyL') return () => document.getElementById('lab-text')?.focus();
+    if (code === 'KeyL') return focusColumn;
   }
   // Esc first closes a menu or the details of a selection.
   if (code === 'Escape' && isStageFull() && !document.querySelector('[role=menu], .why')) return toggleFullStage;

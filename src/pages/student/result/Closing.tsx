@@ -25,7 +25,6 @@ interface Props {
 }
 
 // A lab's result needs none of the code that opens tasks and drills.
-const reopenTask = async () => (await import('../tasks/task-hint')).reopenTask();
 const openAnotherTask = async () => (await import('../tasks/open-task')).openNewTask({});
 
 async function openSuggestedDrill(): Promise<void> {
@@ -36,14 +35,14 @@ async function openSuggestedDrill(): Promise<void> {
   await openNewDrill(suggestionOf(useAttempts.getState().attempts));
 }
 
-/** The end of a result: what is left to do, and what else can be done with this work. */
+/** The end of a result: what else can be done with this work. */
 export function Closing({ lab, outcome }: Props) {
   const t = useMessages(resultMessages);
   const translate = useTranslate();
   const { kind, delivery } = usePolicy();
   const mayHandIn = useMayHandIn();
   const hasWonChallenge = useSession(({ view }) => Boolean(entryOf(view.marks, lab.id)?.challenge));
-  const { isReached, isComplete, hasEnded, verdict } = outcome;
+  const { isReached, isComplete, hasEnded } = outcome;
   const isLab = !lab.gradeAfterRestart && (kind === 'lab' || kind === 'challenge');
 
   const tryChallenge = () => {
@@ -52,15 +51,7 @@ export function Closing({ lab, outcome }: Props) {
   };
 
   return (
-    <div className="finish">
-      {isReached && !lab.gradeAfterRestart && (isComplete || verdict === undefined) && (
-        <Status lab={lab} outcome={outcome} />
-      )}
-      {kind === 'task' && !isComplete && (
-        <button type="button" className="button" onClick={() => void reopenTask().catch(showError)}>
-          {t.undoGrading}
-        </button>
-      )}
+    <div className="result-closing">
       {mayHandIn && (isReached || lab.isOver) && (
         <button type="button" className="button" onClick={() => openExtra('hand-in')}>
           {translate(EXTRAS['hand-in'].title)}
@@ -93,10 +84,12 @@ export function Closing({ lab, outcome }: Props) {
   );
 }
 
-function Status({ lab, outcome: { isComplete } }: Props) {
+/** Once the goals are met: whether that completes the lab. */
+export function Status({ lab, outcome: { isReached, isComplete, verdict } }: Props) {
   const t = useMessages(resultMessages);
   const grade = useGrade(lab.id);
   const isChallenge = useIsChallenge(lab);
+  if (!isReached || lab.gradeAfterRestart || (!isComplete && verdict !== undefined)) return null;
 
   const statusText = () => {
     // A drill's goals can be met before any repair.
@@ -109,7 +102,7 @@ function Status({ lab, outcome: { isComplete } }: Props) {
   };
 
   return (
-    <p role="status">
+    <p className="finish" role="status">
       <Suspense>
         {isUnfinishedByRegrade(grade) ? <RegradedOutcome lab={lab.id} text={statusText()} /> : statusText()}
       </Suspense>

@@ -1,29 +1,32 @@
-import { lazy, Suspense, useEffect, useRef, useState } from 'react';
+import { lazy, Suspense, useEffect, useLayoutEffect, useState } from 'react';
 import type { TaskKey } from '../../../drills/tasks/key';
+import { isExamCopy } from '../../../engine/policy/attempt-policy';
 import type { LabView } from '../../../engine/view';
 import { hasScoreCard } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { usePolicy } from '../../shared/state/policy';
 import { latestView, type Session, useSession } from '../../shared/state/session';
+import { useMayHandIn } from '../classroom/classroom';
 import { askDrill } from '../drills/ask';
 import { useAttempts } from '../drills/attempts';
 import { isChecking, isScoreKnown } from '../lab/goal-state';
 import { useIsChallenge } from '../lab/Mode';
-import { scrollToTop } from '../lab/scrolling';
-import { NextStep } from '../next/NextStep';
-import { Closing } from './Closing';
-import { keepAtTop } from './keep-at-top';
+import { announceResult, showText, useResultView } from '../lab/result-view';
+import { Closing, Status } from './Closing';
 import { resultMessages } from './messages';
 import { OwnChanges } from './OwnChanges';
-import { outcomeOf } from './outcome';
+import { occasionOf, outcomeOf } from './outcome';
 import { RequirementList } from './RequirementList';
+import { ResultFooter } from './ResultFooter';
 import { finalRequirements, openRequirements } from './requirements';
 import { TestReport } from './test/TestReport';
-import { Verdict } from './Verdict';
+import { Verdict, VerdictNotes } from './Verdict';
 import './result-parts.css';
 
 const DrillAnswer = lazy(() => import('./drill/DrillAnswer'));
+const ExamNote = lazy(() => import('../lab/ExamNote'));
+const SittingIntro = lazy(() => import('../classroom/sittings/SittingIntro'));
 
 /** Undefined until it is known, and null unless the work is a finished task or drawn exam. */
 function useTaskKey({ hasTasks, isOver }: LabView): TaskKey | null | undefined {
@@ -54,6 +57,15 @@ function useRefusedGoal(test: Session['exam']): string | undefined {
   return goal;
 }
 
+function useOffer(isAvailable: boolean, occasion: string | undefined): void {
+  useLayoutEffect(() => {
+    useResultView.setState({ isAvailable });
+    return () => useResultView.setState({ isAvailable: false });
+  }, [isAvailable]);
+
+  useLayoutEffect(() => announceResult(occasion), [occasion]);
+}
+
 /** The result of a lab, challenge, task, drill or exam. */
 export default function Result({ lab }: { lab: LabView }) {
   const t = useMessages(resultMessages);
@@ -61,32 +73,26 @@ export default function Result({ lab }: { lab: LabView }) {
   const hasWork = useSession(({ view }) => view.hasWork);
   const drill = useAttempts(({ attempts }) => (lab.isDrill ? attempts.find((each) => each.lab === lab.id) : undefined));
   const isChallenge = useIsChallenge(lab);
-  const { delivery, isSealed } = usePolicy();
+  const policy = usePolicy();
+  const { delivery, isSealed } = policy;
+  const mayHandIn = useMayHandIn();
   const key = useTaskKey(lab);
   const refusedGoal = useRefusedGoal(started);
-  const box = useRef<HTMLElement>(null);
 
   const outcome = outcomeOf(lab, started, drill);
-  const { test, isRefused, isReached, hasEnded } = outcome;
+  const { test, isRefused, isReached, isComplete, hasEnded } = outcome;
   const isRunning = test?.state === 'running';
   const isDrillOver =
     lab.isDrill === true && (delivery === 'server' ? !isSealed : (drill?.outcome ?? 'open') !== 'open');
   // Finished work is graded again after a reload.
   const isShown = lab.isOver
     ? isScoreKnown(lab) && key !== undefined
-    : test !== null || isReached || isDrillOver || (hasScoreCard(lab) && !isChecking(lab));
+    : test !== null ||
+      (isReached && !isSealed && (isComplete || mayHandIn)) ||
+      isDrillOver ||
+      (hasScoreCard(lab) && !isChecking(lab));
 
-  // The buttons that lead here are in the header and the footer, so the result may be far away.
-  const hasArrived = hasEnded && (lab.isOver || lab.isDrill || lab.without?.exam);
-  const testState = started?.state;
-  const hasPassed = started?.state === 'done' && started.result.passed;
-  useEffect(() => {
-    if (!isShown || !box.current || !(hasArrived || testState)) return;
-
-    scrollToTop(box.current);
-    // A failure's cards scroll themselves into sight.
-    return hasPassed ? keepAtTop(box.current) : undefined;
-  }, [isShown, hasArrived, testState, hasPassed]);
+  useOffer(isShown, occasionOf(lab, outcome, started !== null, isDrillOver));
 
   if (!isShown) return null;
 
@@ -98,23 +104,32 @@ export default function Result({ lab }: { lab: LabView }) {
 
   return (
     <section
-      ref={box}
       className="result exam-result"
       aria-label={t.result}
       data-final={lab.isOver}
       data-exam={test?.state === 'done' ? (test.result.passed ? 'passed' : 'failed') : test?.state}
     >
+      <button type="button" className="quiet-button result-back" onClick={showText}>
+        <span aria-hidden="true">←</span> {t.back}
+      </button>
       <Verdict lab={lab} outcome={outcome} />
-      <RequirementList
-        {...help}
-        startsAtOnce={isHelpFree && hasWork && (hasEnded || open.some(({ id }) => id === refusedGoal))}
-        requirements={lab.isOver ? finalRequirements(lab, key ?? null) : open}
-      />
-      {test && <TestReport {...help} test={test} startsAtOnce={isHelpFree && testState === 'done'} />}
-      <Suspense>{isDrillOver && !isRunning && <DrillAnswer hasGivenUp={drill?.outcome === 'gave-up'} />}</Suspense>
-      {isClosed && !lab.isDrill && <OwnChanges isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
-      {!isRunning && <Closing lab={lab} outcome={outcome} />}
-      {isClosed && <NextStep isAfterResult />}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
+      <section className="lab-scroll" tabIndex={0} aria-label={t.details}>
+        <Suspense>{lab.isOver && isExamCopy(policy) && <ExamNote lab={lab} />}</Suspense>
+        <Suspense>{lab.isOver && delivery === 'server' && <SittingIntro />}</Suspense>
+        {!isRunning && <Status lab={lab} outcome={outcome} />}
+        <VerdictNotes lab={lab} outcome={outcome} />
+        <RequirementList
+          {...help}
+          startsAtOnce={isHelpFree && hasWork && (hasEnded || open.some(({ id }) => id === refusedGoal))}
+          requirements={lab.isOver ? finalRequirements(lab, key ?? null) : open}
+        />
+        {test && <TestReport {...help} test={test} startsAtOnce={isHelpFree && started?.state === 'done'} />}
+        <Suspense>{isDrillOver && !isRunning && <DrillAnswer hasGivenUp={drill?.outcome === 'gave-up'} />}</Suspense>
+        {isClosed && !lab.isDrill && <OwnChanges isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
+        {!isRunning && <Closing lab={lab} outcome={outcome} />}
+      </section>
+      <ResultFooter lab={lab} outcome={outcome} isClosed={isClosed} />
     </section>
   );
 }

@@ -2,22 +2,73 @@ import type { LabView } from '../../../engine/view';
 import { hasScoreCard } from '../../../lab/grading/display';
 import { scoreOf, topicScores } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
+import { gradeMessages } from '../classroom/grade-messages';
+import { useGrade } from '../classroom/grades';
 import { PendingWorkNote } from '../lab/PendingWorkNote';
 import { Fold } from './Fold';
 import { resultMessages } from './messages';
 import { countedVerdicts, type Outcome } from './outcome';
 
+interface Props {
+  readonly lab: LabView;
+  readonly outcome: Outcome;
+}
+
+/** The grade that the instructor gave finished work in place of its score. */
+function useChangedGrade({ id, isOver }: LabView) {
+  const grade = useGrade(id);
+  return isOver && grade?.change && !grade.change.isUndone ? grade : undefined;
+}
+
+const MARKS = {
+  passed: 'M4.8 8.2l2.3 2.4 4.2-4.8',
+  hinted: 'M4.8 8.2l2.3 2.4 4.2-4.8',
+  failed: 'M5.5 5.5l5 5m0-5l-5 5',
+  outdated: 'M8 4.6V8l2.4 1.6',
+};
+
 /** The head of a result: whether the work has passed, and its points. */
-export function Verdict({ lab, outcome: { verdict, test, isRefused } }: { lab: LabView; outcome: Outcome }) {
+export function Verdict({ lab, outcome }: Props) {
   const t = useMessages(resultMessages);
+  const changed = useChangedGrade(lab);
+
+  const verdict = changed ? (changed.passed ? 'passed' : 'failed') : outcome.verdict;
+  const { points, of } = changed ?? scoreOf(lab.goals, countedVerdicts(lab, outcome.isRefused), lab.trials, lab.exam);
+  const undecided = outcome.test?.state === 'running' ? t.testing : t.undecided;
+
+  return (
+    <div className="score-total" role="status">
+      {verdict && (
+        <svg className={`exam-${verdict}`} viewBox="0 0 16 16" aria-hidden="true">
+          <circle cx="8" cy="8" r="8" />
+          <path d={MARKS[verdict]} />
+        </svg>
+      )}
+      <div>
+        <h2>{verdict ? t.verdicts[verdict] : undecided}</h2>
+        {(verdict || hasScoreCard(lab)) && of > 0 && <span>{t.points(points, of)}</span>}
+      </div>
+    </div>
+  );
+}
+
+/** How the verdict and the points came about. */
+export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Props) {
+  const t = useMessages(resultMessages);
+  const gradeText = useMessages(gradeMessages);
   const translate = useTranslate();
+  const change = useChangedGrade(lab)?.change;
+
   const verdicts = countedVerdicts(lab, isRefused);
   const { points, of } = scoreOf(lab.goals, verdicts, lab.trials, lab.exam);
   const topics = topicScores(lab, verdicts);
   const hasPassedTest = test?.state === 'done' && test.result.passed;
+  const failsOnlyTest = verdict === 'failed' && test && !isRefused && of > 0 && points === of;
 
   const notes = [
-    verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && t.examPassed,
+    change && t.beforeChange(points, of),
+    verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && lab.isDrill && t.examPassed,
+    failsOnlyTest && t.failedWithoutPoints,
     isRefused && t.examEarly,
     lab.gradeAfterRestart && t.restarted,
     lab.passMark !== undefined && t.passMark(lab.passMark),
@@ -25,12 +76,8 @@ export function Verdict({ lab, outcome: { verdict, test, isRefused } }: { lab: L
 
   return (
     <>
-      <div className="score-total" role="status">
-        {verdict && <h2 className={`exam-${verdict}`}>{t.verdicts[verdict]}</h2>}
-        {test?.state === 'running' && <h2>{t.testing}</h2>}
-        {(verdict || hasScoreCard(lab)) && of > 0 && <span>{t.points(points, of)}</span>}
-        <p className="goal-reason">{notes.filter(Boolean).join(' ')}</p>
-      </div>
+      {change && <p>{gradeText.change(change)}</p>}
+      <p className="result-notes">{notes.filter(Boolean).join(' ')}</p>
       {test?.state === 'done' && <PendingWorkNote work={test.result.untested} heading="untested" />}
       {topics.length > 0 && (
         <Fold title={t.topics}>

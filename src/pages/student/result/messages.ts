@@ -2,11 +2,16 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   result: 'Result',
+  details: 'Findings',
+  back: 'Back to the text',
+  undecided: 'Your work so far',
+  beforeChange: (points: number, of: number) => `Before that change, your work scored ${points} of ${of}.`,
+  failedWithoutPoints: 'You have all the points, but failed a test that carries none.',
   verdicts: { passed: 'Passed', hinted: 'Passed with help', failed: 'Not passed', outdated: 'Out of date' },
   states: { met: 'Done', partlyMet: 'Partly done', unmet: 'Not done' },
   points: (points: number, of: number) => `${points} / ${of} ${of === 1 ? 'point' : 'points'}`,
   topics: 'Points by topic',
-  restarted: 'Graded after a restart.',
+  restarted: 'Your work was graded after a restart.',
   blocksPass: 'This keeps you from passing.',
   explanation: 'Explanation',
   similarTask: 'Try a similar task',
@@ -22,12 +27,14 @@ const en = {
   explainedTests: (count: number) => `${count === 1 ? '1 test' : `${count} tests`} failed for this reason`,
   examPassed: 'Your work held up in every test.',
   examOutdated: (passed: boolean) =>
-    `Your cluster has changed since it ${passed ? 'passed' : 'failed'}. Test it again.`,
+    passed
+      ? 'Your cluster has changed since it passed. Test it again.'
+      : 'Your cluster has changed since it failed. Test it again.',
   examRequired: (points: number) =>
     `All required goals are met. Pass the test (${points} ${points === 1 ? 'point' : 'points'}) to finish.`,
   examDecides: 'The goals are met, but a fault may be hidden. The test shows whether your repair holds.',
   examOffered: 'All required goals are met. Run the test to see whether your work holds up.',
-  examTried: (trial: string) => `Passed: ${trial}`,
+  examTried: (trial: string) => `Your work passed the test “${trial}”`,
   cancelExam: 'Cancel the test',
   examRunning: (done: number, of: number) => `Running test ${Math.min(done + 1, of)} of ${of}…`,
   examEarly: 'Meet all required goals before you run the test.',
@@ -40,12 +47,17 @@ const en = {
   source: (title: string) => `Source: ${title}`,
   outdated: 'This solution is from an earlier release, and may lack precautions. A new task of this kind has them.',
   solution: 'One solution, from the start',
-  sameCause: 'Drill with this cause',
+  sameCause: 'Try a drill with this cause',
   undoGrading: 'Undo and keep working',
 };
 
 const ko: typeof en = {
   result: '결과',
+  details: '확인한 내용',
+  back: '본문으로 돌아가기',
+  undecided: '지금까지의 작업',
+  beforeChange: (points, of) => `변경되기 전의 점수는 ${of}점 만점에 ${points}점입니다.`,
+  failedWithoutPoints: '점수는 모두 받았지만, 배점이 없는 테스트를 통과하지 못했습니다.',
   verdicts: {
     passed: '통과했습니다',
     hinted: '도움받아 통과했습니다',
@@ -71,11 +83,13 @@ const ko: typeof en = {
   explainedTests: (count) => `이 원인으로 실패한 테스트 ${count}개`,
   examPassed: '모든 테스트에서 기대한 대로 동작했습니다.',
   examOutdated: (passed) =>
-    `테스트${passed ? '를 통과한' : '에 실패한'} 뒤 클러스터가 바뀌었으므로 다시 테스트하십시오.`,
+    passed
+      ? '테스트를 통과한 뒤 클러스터가 바뀌었습니다. 다시 테스트하십시오.'
+      : '테스트에 실패한 뒤 클러스터가 바뀌었습니다. 다시 테스트하십시오.',
   examRequired: (points) => `필수 목표를 모두 달성했습니다. 테스트(${points}점)를 통과하면 완료됩니다.`,
   examDecides: '목표를 달성했어도 문제가 숨어 있을 수 있습니다. 테스트로 수리 결과를 확인하십시오.',
   examOffered: '필수 목표를 모두 달성했습니다. 작업한 구성을 테스트로 확인하십시오.',
-  examTried: (trial) => `통과: ${trial}`,
+  examTried: (trial) => `“${trial}” 테스트를 통과했습니다.`,
   cancelExam: '테스트 취소',
   examRunning: (done, of) => `${of}개 항목 중 ${Math.min(done + 1, of)}번째를 실행하고 있습니다…`,
   examEarly: '필수 목표를 모두 달성해야 테스트를 실행할 수 있습니다.',
@@ -88,7 +102,7 @@ const ko: typeof en = {
   source: (title) => `출처: ${title}`,
   outdated: '이전 릴리스의 풀이이므로 예방 조치가 빠져 있을 수 있습니다. 같은 유형의 새 과제에서 확인하십시오.',
   solution: '풀이 예(처음 상태 기준)',
-  sameCause: '같은 원인의 드릴',
+  sameCause: '같은 원인의 드릴 풀기',
   undoGrading: '실행 취소하고 계속 작업',
 };
 

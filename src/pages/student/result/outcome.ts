@@ -65,3 +65,17 @@ export function countedVerdicts(lab: LabView, isRefused: boolean): Verdict[] {
 
   return shownVerdicts({ verdicts: standingVerdicts(lab), ticks: lab.ticks?.filter(({ kind }) => kind !== 'kept') });
 }
+
+/** What gives the result the column, if anything. Merely meeting the goals doesn't: the text may have more to say. */
+export function occasionOf(
+  lab: LabView,
+  { test, isRefused }: Outcome,
+  hasStartedTest: boolean,
+  isDrillOver: boolean,
+): string | undefined {
+  if (test?.state === 'running') return 'testing';
+  if (lab.isOver || isDrillOver) return 'over';
+
+  // A refusal from before a reload is no news.
+  return test && (hasStartedTest || !isRefused) ? 'tested' : undefined;
+}

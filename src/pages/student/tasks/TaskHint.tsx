@@ -3,8 +3,8 @@ import { WORK_HINTS } from '../../../lab/grading/hint';
 import { useMessages } from '../../messages';
 import { Sentence } from '../../shared/cause/CauseCard';
 import { usePolicy } from '../../shared/state/policy';
+import { reveal } from '../lab/scrolling';
 import Causes from '../result/cause/Causes';
-import { reveal } from '../result/reveal';
 import { taskMessages } from './messages';
 import { useTaskHint } from './task-hint';
 
@@ -17,7 +17,7 @@ export default function TaskHint({ lab }: { lab: LabView }) {
 
   const hasMistake = lab.hints.some(({ cards }) => cards?.some(({ lines }) => lines.length > 0));
   return (
-    <section key={requests} ref={reveal} className="result" aria-label={t.hint}>
+    <section key={requests} ref={reveal} className="task-hint" aria-label={t.hint}>
       <h2>{t.hint}</h2>
       <div role="status">{!hasMistake && <Sentence text={text} />}</div>
       {hasWork && offersCauses && <Causes lab={lab} subject={WORK_HINTS} startsAtOnce />}

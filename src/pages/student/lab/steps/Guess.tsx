@@ -1,16 +1,16 @@
 import { useEffect, useRef, useState } from 'react';
-import type { StepWords } from './messages';
+import { useMessages } from '../../../messages';
+import { stepMessages } from './messages';
 import styles from './steps.module.css';
 
 interface Props {
-  readonly t: StepWords;
-  /** Empty if the student didn't know. */
   readonly given: string | undefined;
   readonly onGiven: (answer: string) => void;
 }
 
 /** Takes an answer to a question of the text. Nobody grades it: the student compares it with what follows. */
-export function Guess({ t, given, onGiven }: Props) {
+export function Guess({ given, onGiven }: Props) {
+  const t = useMessages(stepMessages);
   const [text, setText] = useState('');
   const said = useRef<HTMLParagraphElement>(null);
   const wasGiven = useRef(given !== undefined);
@@ -21,8 +21,7 @@ export function Guess({ t, given, onGiven }: Props) {
   if (given !== undefined)
     return (
       <p ref={said} tabIndex={-1} className={styles.said}>
-        {t.youSaid(given || t.unsure)}
-        {given && <span className={styles.aside}>{t.notGraded}</span>}
+        {t.youSaid(given)}
       </p>
     );
   return (
@@ -43,12 +42,11 @@ export function Guess({ t, given, onGiven }: Props) {
         value={text}
         onChange={({ target }) => setText(target.value)}
       />
-      <button type="submit" className="button">
-        {t.submit}
-      </button>
-      <button type="button" className="quiet-button" onClick={() => onGiven('')}>
-        {t.unsure}
-      </button>
+      {text !== '' && (
+        <button type="submit" className="button">
+          {t.submit}
+        </button>
+      )}
     </form>
   );
 }

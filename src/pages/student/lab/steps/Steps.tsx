@@ -1,25 +1,19 @@
 import { Fragment } from 'react';
 import type { Goal } from '../../../../engine/ports';
 import type { LabView } from '../../../../engine/view';
-import { entryOf } from '../../../../kernel/records';
 import { useMessages } from '../../../messages';
 import type { Section } from '../../../shared/markdown/blocks';
 import { Prose } from '../../../shared/markdown/Prose';
-import { activityStore } from '../../../shared/state/activity';
 import { GoalRow } from '../GoalRow';
-import { tickOn } from '../goal-state';
-import { TickNote } from '../TickNote';
 import { Guess } from './Guess';
+import { noteGuess, useGuesses } from './guesses';
 import { stepMessages } from './messages';
-import type { Passage } from './passages';
+import { OVERVIEW } from './navigation';
 import { type Plan, type Position, type Step, stateOf } from './plan';
-import { askedStep } from './questions';
-import { type PlayedStep, StepPlayer } from './StepPlayer';
+import { askedStep, questionsInText } from './questions';
+import { StepPage } from './StepPage';
 import { StepText } from './StepText';
 import styles from './steps.module.css';
-
-/** The answers to the text's own questions, by step and passage. */
-const useGuesses = activityStore<Readonly<Record<string, string>>>(() => ({}));
 
 function StepGoals({ goals, lab }: { goals: readonly Goal[]; lab: LabView }) {
   const t = useMessages(stepMessages);
@@ -33,64 +27,46 @@ function StepGoals({ goals, lab }: { goals: readonly Goal[]; lab: LabView }) {
   );
 }
 
-interface Props {
-  readonly lab: LabView;
-  readonly plan: Plan;
-  readonly position: Position;
-  readonly onOpen: (step: number) => void;
-}
+/** A step's text. Each question holds back what follows it. */
+function Passages({ lab, step, at, isReached }: { lab: LabView; step: Step; at: number; isReached: boolean }) {
+  const guessAt = useGuesses();
+  const { passages, waitsAt } = askedStep(step, lab, (index) => guessAt(at, index) !== undefined);
 
-/** A guided lab, one step at a time. Within a step, each question holds back what follows it. */
-export function Steps({ lab, plan, position: { open, furthest }, onOpen }: Props) {
-  const t = useMessages(stepMessages);
-  const guesses = useGuesses();
+  return [...passages.entries()].map(([index, { blocks, question }]) => {
+    const isHeldBack = waitsAt >= 0 && index > waitsAt;
+    const guess = guessAt(at, index);
 
-  const played = (step: Step, at: number): PlayedStep => {
-    const questions = step.goals.filter(({ question }) => question);
-    const guessAt = (index: number) => entryOf(guesses, `${at} ${index}`);
-    const { passages, waitsAt, heldBack } = askedStep(step, lab, (index) => guessAt(index) !== undefined);
-    const isAskedInText = passages.some(({ question }) => question === 'graded');
-    const isWaiting = waitsAt >= 0;
-    const passage = ({ blocks, question }: Passage, index: number) => (
-      <div key={index} hidden={isWaiting && index > waitsAt}>
-        {at <= furthest && (!isWaiting || index <= waitsAt) && (
-          <StepText blocks={blocks} lab={lab.id} isAnswered={passages[index - 1]?.question === 'open'} />
+    return (
+      <div key={index} hidden={isHeldBack}>
+        {isReached && !isHeldBack && (
+          <StepText blocks={blocks} lab={lab.id} isAnswered={guessAt(at, index - 1) !== undefined} />
         )}
-        {question === 'graded' && <StepGoals goals={questions} lab={lab} />}
-        {question === 'open' && (
-          <Guess t={t} given={guessAt(index)} onGiven={(text) => useGuesses.setState({ [`${at} ${index}`]: text })} />
+        {question === 'graded' && <StepGoals goals={questionsInText(step)} lab={lab} />}
+        {question === 'open' && (guess || index === waitsAt) && (
+          <Guess given={guess} onGiven={(text) => noteGuess(at, index, text)} />
         )}
-        {index === waitsAt && <p className={styles.aside}>{heldBack.length > 0 ? t.goalsFollow : t.goesOn}</p>}
       </div>
     );
-    const undone = step.goals.filter((goal) => tickOn(goal, lab)?.kind === 'undone');
-    return {
-      title: step.title,
-      state: stateOf(step, lab),
-      isWaiting,
-      alert: undone.slice(0, 1).map((goal) => <TickNote key={goal.id} goal={goal} lab={lab} />),
-      content: (
-        <>
-          {passages.map(passage)}
-          <div hidden={heldBack.length > 0}>
-            <StepGoals goals={step.goals.filter((goal) => !isAskedInText || !goal.question)} lab={lab} />
-          </div>
-        </>
-      ),
-    };
-  };
+  });
+}
 
-  const overview = plan.overview.length > 0 && <StepText blocks={plan.overview} lab={lab.id} />;
+/** A guided lab, one step at a time. */
+export function Steps({ lab, plan, position: { open, furthest } }: { lab: LabView; plan: Plan; position: Position }) {
+  const t = useMessages(stepMessages);
+  const isDone = (step: Step) => ['done', 'held'].includes(stateOf(step, lab));
+
   return (
     <Prose>
-      <StepPlayer
-        t={t}
-        overview={overview}
-        steps={plan.steps.map(played)}
-        open={open}
-        furthest={furthest}
-        onOpen={onOpen}
-      />
+      {plan.overview.length > 0 && (
+        <StepPage title={t.overview} at={OVERVIEW} isOpen={open === OVERVIEW}>
+          <StepText blocks={plan.overview} lab={lab.id} />
+        </StepPage>
+      )}
+      {[...plan.steps.entries()].map(([at, step]) => (
+        <StepPage key={at} title={step.title} at={at} isOpen={at === open} isDone={isDone(step)}>
+          <Passages lab={lab} step={step} at={at} isReached={at <= furthest} />
+        </StepPage>
+      ))}
     </Prose>
   );
 }
@@ -98,13 +74,13 @@ export function Steps({ lab, plan, position: { open, furthest }, onOpen }: Props
 /** All of a lab's text, with each step's goals at its end. What follows an open question is folded. */
 export function WholeText({ lab, sections }: { lab: LabView; sections: readonly Section[] }) {
   const t = useMessages(stepMessages);
-  const guesses = useGuesses();
+  const guessAt = useGuesses();
   const steps = sections.filter(({ title }) => title !== undefined);
 
   const shown = (section: Section, at: number) => {
     const { blocks } = section;
     const goals = section.goals.flatMap((id) => lab.goals.find((goal) => goal.id === id) ?? []);
-    const hasGuessed = (index: number) => entryOf(guesses, `${steps.indexOf(section)} ${index}`) !== undefined;
+    const hasGuessed = (index: number) => guessAt(steps.indexOf(section), index) !== undefined;
     const { passages, waitsAt, heldBack } = askedStep({ blocks, goals }, lab, hasGuessed);
     const later = waitsAt < 0 ? [] : passages.slice(waitsAt + 1).flatMap((passage) => passage.blocks);
     return (

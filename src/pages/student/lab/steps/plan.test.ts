@@ -29,8 +29,8 @@ test('headings make steps of a text with commands or goals, and of no other', ()
   expect(planOf(parseSections('## Task\nDo it.\n## Notes\nSome.'), [])).toBeNull();
 });
 
-test('a prediction ends its step without a tick, and a fault leaves a step done', () => {
-  expect(statesIn(labWith(['a']))).toEqual(['done', 'open', 'open', 'reading']);
+test('a prediction neither holds up nor ticks its step, and a fault leaves a step done', () => {
+  expect(statesIn(labWith(['a']))).toEqual(['done', 'reading', 'open', 'reading']);
   const lab = labWith([], { answers: { guess: 'wrong' }, ticks: [{ goal: 'a', kind: 'kept' }] });
   expect(statesIn(lab)).toEqual(['held', 'reading', 'open', 'reading']);
   expect(lastDoneStep(steps, lab)).toBe(0);

@@ -37,10 +37,10 @@ export function planOf(sections: readonly Section[], goals: readonly Goal[]): Pl
 
 export const isAnswered = ({ id }: Goal, lab: LabView): boolean => Boolean(entryOf(lab.answers, id));
 
-/** Optional goals hold a step up only if it has no others, and an optional question only until it has any answer. */
+/** Optional goals hold a step up only if it has no others, and an optional question never does. */
 export function stateOf({ goals }: Pick<Step, 'goals'>, lab: LabView): StepState {
   const required = goals.filter(({ level }) => level === 'required');
-  const due = required.length > 0 ? required : goals.filter((goal) => !goal.question || !isAnswered(goal, lab));
+  const due = required.length > 0 ? required : goals.filter((goal) => !goal.question);
   // A prediction says nothing about whether the experiment was made.
   if (due.length === 0) return 'reading';
   if (due.some((goal) => isOpen(goal, lab))) return 'open';
@@ -85,7 +85,7 @@ export function skippedStep(steps: readonly Step[], lab: LabView, furthest?: num
 
 export interface Position {
   readonly open: number;
-  /** The steps up to this one can be opened again. */
+  /** The last step that has been open. */
   readonly furthest: number;
   readonly lastDone: number;
 }

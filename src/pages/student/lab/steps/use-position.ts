@@ -4,9 +4,10 @@ import { useSession } from '../../../shared/state/session';
 import { usePresentedStep } from '../../classroom/presenting';
 import { isChecking } from '../goal-state';
 import { useKeptState } from '../use-kept-state';
+import { OVERVIEW } from './navigation';
 import { firstPosition, followProgress, lastDoneStep, type Plan, type Position } from './plan';
 
-const START: Position = { open: 0, furthest: 0, lastDone: -1 };
+const START: Position = { open: OVERVIEW, furthest: 0, lastDone: -1 };
 
 /** Which step is open, and a function that opens another. */
 export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: number) => void] {
@@ -22,14 +23,15 @@ export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: 
   }
   if (plan && !isChecking(lab)) {
     const lastDone = hasWork ? lastDoneStep(plan.steps, lab) : -1;
-    if (!position) position = firstPosition(lastDone, plan.steps.length);
+    if (!position) position = hasWork ? firstPosition(lastDone, plan.steps.length) : START;
     else if (lastDone !== position.lastDone) position = followProgress(position, lastDone);
   }
   if (position !== known) setKnown(position);
 
   const current = position ?? START;
+  const first = plan?.overview.length ? OVERVIEW : 0;
   // The text in the other language may have fewer headings.
-  const open = Math.min(current.open, (plan?.steps.length ?? 1) - 1);
+  const open = Math.max(first, Math.min(current.open, (plan?.steps.length ?? 1) - 1));
   const openStep = (step: number) => setKnown({ ...current, open: step, furthest: Math.max(current.furthest, step) });
   useEffect(() => usePresentedStep.subscribe(({ step }) => openStep(step)));
   return [{ ...current, open }, openStep];

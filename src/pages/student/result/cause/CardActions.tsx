@@ -7,7 +7,7 @@ import { Sentence } from '../../../shared/cause/CauseCard';
 import { CommandLine } from '../../../shared/markdown/CommandLine';
 import { act } from '../../../shared/state/actions';
 import { existingTerminal } from '../../../shared/terminals/pool';
-import { reveal } from '../reveal';
+import { reveal } from '../../lab/scrolling';
 import { causeMessages } from './messages';
 import { markLine } from './terminal-mark';
 

@@ -5,7 +5,7 @@ import { useMessages, useTranslate } from '../../../messages';
 import { CauseCard } from '../../../shared/cause/CauseCard';
 import { act, showError } from '../../../shared/state/actions';
 import { useIsChallenge } from '../../lab/Mode';
-import { reveal } from '../reveal';
+import { reveal } from '../../lab/scrolling';
 import { CardActions } from './CardActions';
 import { causeMessages } from './messages';
 import { SearchProgress } from './SearchProgress';

@@ -1,10 +1,11 @@
-import { useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { useMessages } from '../../../messages';
 import type { Block } from '../../../shared/markdown/blocks';
 import { Blocks } from '../../../shared/markdown/Prose';
 import { browserStorage } from '../../../shared/state/browser-storage';
 import { stepMessages } from '../../lab/steps/messages';
-import { type PlayedStep, StepPlayer } from '../../lab/steps/StepPlayer';
+import { OVERVIEW } from '../../lab/steps/navigation';
+import { StepPlayer } from '../../lab/steps/StepPlayer';
 import { guideSteps } from './guide-steps';
 import { machineMessages } from './messages';
 import { RoleCommand } from './RoleCommand';
@@ -13,7 +14,7 @@ const POSITION_KEY = 'quorate.guide-step';
 
 function storedStep(world: string): number {
   const [name, step] = browserStorage.read(POSITION_KEY)?.split(' ') ?? [];
-  return (name === world && Number(step)) || 0;
+  return name === world ? Number(step) || 0 : OVERVIEW;
 }
 
 function GuideBlocks({ blocks }: { blocks: readonly Block[] }) {
@@ -26,8 +27,8 @@ function GuideBlocks({ blocks }: { blocks: readonly Block[] }) {
   );
 }
 
-/** A pasted guide, one step at a time. Nothing is graded, so every step can be opened. */
-export function Guide({ markdown, world }: { markdown: string; world: string }) {
+/** A pasted guide, one step at a time. The children follow each step. */
+export function Guide({ markdown, world, children }: { markdown: string; world: string; children: ReactNode }) {
   const t = useMessages(machineMessages);
   const words = useMessages(stepMessages);
   const { overview, steps } = useMemo(() => guideSteps(markdown), [markdown]);
@@ -37,22 +38,16 @@ export function Guide({ markdown, world }: { markdown: string; world: string }) 
     setOpen(step);
     browserStorage.write(POSITION_KEY, `${world} ${step}`);
   };
-  const played = steps.map(
-    ({ title, blocks }, at): PlayedStep => ({
-      title: title ?? t.step(at + 1),
-      state: 'reading',
-      content: at === open && <GuideBlocks blocks={blocks} />,
-    }),
-  );
+  const played = steps.map(({ title, blocks }, at) => ({
+    title: title ?? t.step(at + 1),
+    content: <GuideBlocks blocks={blocks} />,
+  }));
+
+  const first = overview.length > 0 ? { title: words.overview, content: <GuideBlocks blocks={overview} /> } : undefined;
 
   return (
-    <StepPlayer
-      t={words}
-      overview={overview.length > 0 && <GuideBlocks blocks={overview} />}
-      steps={played}
-      open={open}
-      furthest={steps.length}
-      onOpen={openStep}
-    />
+    <StepPlayer overview={first} steps={played} open={open} onOpen={openStep}>
+      {children}
+    </StepPlayer>
   );
 }

@@ -10,6 +10,7 @@ import { parseBlocks } from '../../../shared/markdown/blocks';
 import { Blocks, Prose } from '../../../shared/markdown/Prose';
 import { showError } from '../../../shared/state/actions';
 import { engine } from '../../../shared/state/engine';
+import { LabScroll } from '../../lab/LabScroll';
 import { PAGES } from '../../pages';
 import { sandboxMessages } from '../messages';
 import { Assumptions } from './Assumptions';
@@ -27,19 +28,34 @@ export default function SiteNotes({ world }: { world: string }) {
   if (!site) return null;
 
   const { guide, description } = site;
-  return (
-    <Prose>
-      {guide ? <Guide markdown={guide.markdown} world={world} /> : <h1>{translate(PAGES.machines.title)}</h1>}
-      {guide && <Assumptions guide={guide} />}
+  const notes = (
+    <>
       <details open={!guide}>
         <summary>{t.access}</summary>
         <Access description={description} />
+        <Blocks blocks={parseBlocks(more)} />
       </details>
-      <Blocks blocks={parseBlocks(more)} />
       <p>
         <a href={linkTo(site)}>{t.change}</a>
       </p>
-    </Prose>
+    </>
+  );
+
+  if (guide)
+    return (
+      <Guide markdown={guide.markdown} world={world}>
+        <Assumptions guide={guide} />
+        {notes}
+      </Guide>
+    );
+
+  return (
+    <LabScroll>
+      <Prose>
+        <h1>{translate(PAGES.machines.title)}</h1>
+        {notes}
+      </Prose>
+    </LabScroll>
   );
 }
 

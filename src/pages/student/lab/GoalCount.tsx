@@ -1,0 +1,24 @@
+import type { LabView } from '../../../engine/view';
+import { awaitsGrading, shownVerdicts } from '../../../lab/grading/display';
+import { isScored, scoreOf } from '../../../lab/grading/score';
+import { useMessages } from '../../messages';
+import { isScoreKnown, progressOf } from './goal-state';
+import { labMessages } from './messages';
+
+/** The goals that are met and the points so far. */
+export function GoalCount({ lab }: { lab: LabView }) {
+  const { progress } = useMessages().lab;
+  const t = useMessages(labMessages);
+  if (awaitsGrading(lab)) return <span className="goals-count">{t.notGraded}</span>;
+
+  const { met, of } = progressOf(lab);
+  const hasPoints = isScored(lab.goals) || Boolean(lab.trials?.length);
+  const score = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);
+  const counts = [...(lab.isDrill || lab.hasTasks ? [] : [progress(met, of)]), ...(hasPoints ? [t.points(score)] : [])];
+
+  return (
+    <span className="goals-count" role="status">
+      {isScoreKnown(lab) ? counts.join(' · ') : t.checking}
+    </span>
+  );
+}

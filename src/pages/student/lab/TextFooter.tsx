@@ -1,0 +1,48 @@
+import type { LabView } from '../../../engine/view';
+import { awaitsGrading } from '../../../lab/grading/display';
+import { useMessages } from '../../messages';
+import type { Section } from '../../shared/markdown/blocks';
+import { Goals } from './Goals';
+import { LabActions } from './LabActions';
+import { labMessages } from './messages';
+import { focusColumn } from './scrolling';
+import type { Skipped } from './steps/plan';
+import { openPrediction } from './steps/questions';
+import { useKeptState } from './use-kept-state';
+
+interface Props {
+  readonly lab: LabView;
+  readonly sections: readonly Section[] | null;
+  readonly skipped: Skipped | null;
+}
+
+/** Under a text that is shown whole: the goals that it doesn't contain, and the end of the lab. */
+export function TextFooter({ lab, sections, skipped }: Props) {
+  const t = useMessages(labMessages);
+  const [isRevealed, setRevealed] = useKeptState(`${lab.id} goals revealed`, false);
+
+  const linked = sections?.flatMap(({ goals }) => goals);
+  const listed = linked && !(lab.hasTasks && lab.isOver) ? lab.goals.filter(({ id }) => !linked.includes(id)) : [];
+  const asked = isRevealed || awaitsGrading(lab) ? undefined : openPrediction(lab);
+  const heldBack = asked && listed.includes(asked.prediction) ? asked.heldBack : [];
+  const goals = listed.filter((goal) => !heldBack.includes(goal));
+
+  const reveal = () => {
+    setRevealed(true);
+    focusColumn();
+  };
+
+  return (
+    <footer className="lab-footer">
+      <Goals lab={lab} goals={goals} relevant={goals} skipped={skipped} showsCount />
+      <div className="lab-actions">
+        {goals.length < listed.length && (
+          <button type="button" className="quiet-button" onClick={reveal}>
+            {t.revealGoals}
+          </button>
+        )}
+        <LabActions lab={lab} />
+      </div>
+    </footer>
+  );
+}

@@ -1,0 +1,61 @@
+import type { LabView } from '../../../../engine/view';
+import { useMessages } from '../../../messages';
+import { Goals } from '../Goals';
+import { BUTTONS, LabActions } from '../LabActions';
+import { focusColumn } from '../scrolling';
+import { noteGuess, useGuesses } from './guesses';
+import { stepMessages } from './messages';
+import { NextButton } from './NextButton';
+import { type Plan, type Skipped, stateOf } from './plan';
+import { askedStep, questionsInText } from './questions';
+
+interface Props {
+  readonly lab: LabView;
+  readonly plan: Plan;
+  readonly open: number;
+  readonly skipped: Skipped | null;
+  readonly onOpen: (step: number) => void;
+}
+
+const NO_STEP = { blocks: [], goals: [] };
+
+/** Under a step: its goal, and the way on. */
+export function StepFooter({ lab, plan: { steps }, open, skipped, onOpen }: Props) {
+  const t = useMessages(stepMessages);
+  const guessAt = useGuesses();
+
+  const step = steps[open] ?? NO_STEP;
+  const isLast = open === steps.length - 1;
+  const { waitsAt, maySkip, heldBack } = askedStep(step, lab, (passage) => guessAt(open, passage) !== undefined);
+  const isWaiting = waitsAt >= 0;
+
+  const inText = steps.flatMap(questionsInText);
+  const goals = lab.goals.filter((goal) => !inText.includes(goal));
+  const linked = steps.flatMap((each) => each.goals);
+  // Goals of no step are mostly guards, which matter before the work and before the test.
+  const hasUnlinked = step === NO_STEP || isLast || linked.length === 0;
+  const relevant = goals.filter((goal) =>
+    linked.includes(goal) ? step.goals.some(({ id }) => id === goal.id) && !heldBack.includes(goal) : hasUnlinked,
+  );
+
+  const skip = () => {
+    noteGuess(open, waitsAt, '');
+    focusColumn();
+  };
+
+  return (
+    <footer className="lab-footer">
+      <Goals lab={lab} goals={goals} relevant={relevant} skipped={skipped} showsCount={isLast} />
+      <div className="lab-actions">
+        {isWaiting && !maySkip && <p className="goal-reason">{t.goesOn}</p>}
+        {maySkip && (
+          <button type="button" className={BUTTONS.plain} onClick={skip}>
+            {t.skip}
+          </button>
+        )}
+        {!isWaiting && <NextButton steps={steps} open={open} isDue={stateOf(step, lab) !== 'open'} onOpen={onOpen} />}
+        <LabActions lab={lab} isUnderWay={!isLast || isWaiting} />
+      </div>
+    </footer>
+  );
+}

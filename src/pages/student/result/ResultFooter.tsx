@@ -1,0 +1,39 @@
+import type { LabView } from '../../../engine/view';
+import { useMessages } from '../../messages';
+import { showError } from '../../shared/state/actions';
+import { usePolicy } from '../../shared/state/policy';
+import { BUTTONS, TestButton } from '../lab/LabActions';
+import { NextStep } from '../next/NextStep';
+import { resultMessages } from './messages';
+import type { Outcome } from './outcome';
+
+interface Props {
+  readonly lab: LabView;
+  readonly outcome: Outcome;
+  /** The learner may move on. */
+  readonly isClosed: boolean;
+}
+
+// A lab's result needs none of the code that opens tasks.
+const reopenTask = async () => (await import('../tasks/task-hint')).reopenTask();
+
+/** A result's main button: another try after a failure, and otherwise the next step. */
+export function ResultFooter({ lab, outcome: { test, verdict, isComplete }, isClosed }: Props) {
+  const t = useMessages(resultMessages);
+  const { kind } = usePolicy();
+  if (test?.state === 'running') return null;
+
+  const isTestDue = !isClosed || verdict === 'outdated' || (verdict === 'failed' && !lab.isDrill);
+
+  return (
+    <footer className="lab-footer">
+      {isTestDue && !lab.isOver && !lab.without?.exam && <TestButton look="main" />}
+      {kind === 'task' && !isComplete && (
+        <button type="button" className={BUTTONS.main} onClick={() => void reopenTask().catch(showError)}>
+          {t.undoGrading}
+        </button>
+      )}
+      {isClosed && <NextStep isAfterResult />}
+    </footer>
+  );
+}
