@@ -1,0 +1,68 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+
+/** Page object for the workspace's left column, in either language. */
+export class LabColumn {
+  readonly root: Locator;
+  /** The open step. */
+  readonly step: Locator;
+  readonly result: Locator;
+  readonly nextButton: Locator;
+  readonly testButton: Locator;
+  readonly backButton: Locator;
+
+  constructor(readonly page: Page) {
+    this.root = page.locator('.lab-panel');
+    this.step = this.root.locator('.step[aria-current]');
+    this.result = this.root.locator('.exam-result');
+    this.nextButton = this.button(/^(Next|다음): /);
+    this.testButton = this.button(/^(Test my cluster|내 클러스터 테스트)$/);
+    this.backButton = this.button(/^(Back to the text|본문으로 돌아가기)$/);
+  }
+
+  button(name: string | RegExp): Locator {
+    return this.root.getByRole('button', { name });
+  }
+
+  goal(id: string): Locator {
+    return this.root.locator(`[data-goal="${id}"]`);
+  }
+
+  /** Leaves the result, if that is shown. */
+  async showText(): Promise<void> {
+    if (await this.backButton.isVisible()) await this.backButton.click();
+  }
+
+  /** Leaves the result or the overview, if one of them is shown. */
+  async showStep(): Promise<void> {
+    await this.showText();
+    if (await this.root.locator('.overview').isVisible()) await this.nextButton.click();
+  }
+
+  /** Counts from 1. */
+  async openStep(number: number): Promise<void> {
+    await this.#chooseFromSteps(new RegExp(`^${number}\\. `));
+  }
+
+  async skipQuestion(): Promise<void> {
+    await this.button(/^(Skip the question|질문 건너뛰기)$/).click();
+  }
+
+  /** Shows all steps at once, and with them the button of the test. */
+  async showWholeText(): Promise<void> {
+    await this.#chooseFromSteps(/^(Whole text|전체 보기)$/);
+    await this.root.locator('.held-goals').evaluateAll((folds) => {
+      for (const fold of folds) fold.setAttribute('open', '');
+    });
+  }
+
+  async runTest(expected: 'passed' | 'failed'): Promise<void> {
+    await this.testButton.click();
+    await expect(this.result).toHaveAttribute('data-exam', expected, { timeout: 180_000 });
+  }
+
+  async #chooseFromSteps(name: RegExp): Promise<void> {
+    await this.showText();
+    await this.root.locator('.step-progress').click();
+    await this.page.getByRole('menuitem', { name }).click();
+  }
+}
