@@ -1,11 +1,13 @@
 import { expect, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 for (const theme of ['light', 'dark'] as const) {
   test(`axe finds nothing serious on the ${theme} page`, async ({ page }) => {
     const student = new Student(page);
     await student.open(theme === 'light' ? 'ko' : 'en', { theme });
+    await new LabColumn(page).openStep(1);
     await expect(page.locator('[data-goal]').first()).toBeVisible();
     expect(await accessibilityProblems(page)).toEqual([]);
     await student.showDetails();

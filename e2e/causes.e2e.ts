@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
 import { checkResults, handIn } from './class';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 const setting = (value: string) =>
@@ -10,6 +11,7 @@ test('the hints name the line with the slip, and their repair meets the goal', a
   await page.setViewportSize({ width: 1366, height: 768 });
   const student = new Student(page);
   await student.open('en', { lab: 'lvm' });
+  await new LabColumn(page).openStep(1);
   for (const machine of ['node1', 'node3', 'node2']) {
     await student.focusTerminal(machine);
     await student.type(setting(machine === 'node2' ? 'unmae' : 'uname'), machine);

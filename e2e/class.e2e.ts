@@ -2,6 +2,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { sealed } from '../src/engine/class/result';
 import { checkResults, downloaded, handIn, openBySearch, rowOf, tamper } from './class';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 async function expectAccessible(page: Page): Promise<void> {
@@ -37,7 +38,7 @@ test('results are played again by the class page, which tells the good from the 
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 20; virsh start node1; sleep 90', 'host');
   await student.waitForGoals();
-  await page.locator('.lab-footer .button').click();
+  await new LabColumn(page).testButton.click();
   await expect(page.locator('.exam-passed').first()).toBeVisible();
   const { file, code } = await handIn(page, '학생 가');
   await expect(page.locator('.hand-in')).toContainText('Every required goal is met. The replay was verified.');

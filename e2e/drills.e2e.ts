@@ -1,6 +1,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { checkResults, handIn, rowOf, tamper } from './class';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -30,7 +31,7 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   await student.type('systemctl start httpd; systemctl stop httpd', 'ulsan2');
   await student.type('pcs resource enable licence --wait', 'ulsan2');
   await student.waitForGoals();
-  await page.locator('.lab-footer .button').click();
+  await new LabColumn(page).testButton.click();
 
   const debrief = page.locator('.debrief');
   await expect(debrief).toBeVisible({ timeout: 120_000 });
@@ -79,7 +80,7 @@ test('a hidden cause earns nothing, is told only by its symptom, and is a hint w
   await student.open('en', { lab: 'first-cluster' });
   await page.goto('./#drill=805596-ogb9hnv2fvb4');
   await expect(page.locator('.goals-count')).toHaveText('0/2 pts', { timeout: 60_000 });
-  await page.locator('.lab-footer .button').click();
+  await new LabColumn(page).testButton.click();
   await expect(page.locator('.trial-failed')).toHaveCount(3, { timeout: 120_000 });
   await expect(page.locator('.exam-result')).not.toContainText('pcmk_delay');
   await expect(page.locator('.goals-count')).toHaveText('0/2 pts');

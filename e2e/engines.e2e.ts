@@ -57,6 +57,7 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
     const { driver } = user;
     await driver.goto(site.url('#lab=first-cluster'));
     await user.see('[data-goal]');
+    await user.click('.step-progress');
     await user.click('button', 'Whole text');
     await user.focusTerminal('node1');
     const faults = site.failFirstRequests(/\.js$/);
@@ -81,6 +82,8 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
     await driver.reload();
     await user.see('.exam-result[data-exam="passed"]');
     if (engine === 'WebKit') await seeStorageWarning(user);
+    await user.click('button', 'Back to the text');
+    await user.click('.step-progress');
     await user.click('button', 'Whole text');
     await user.see('[data-goal="together"][data-verdict="met"]');
     await user.click('.top-bar .palette-button');

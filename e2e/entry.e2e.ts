@@ -6,6 +6,7 @@ import { studentSeed, valuesOf } from '../src/lab/format/variables';
 import { TestLms } from '../test/integration/lms/test-lms';
 import { downloaded } from './class';
 import { drop } from './drop';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 declare const window: Window & { shown: Set<string> };
@@ -176,6 +177,7 @@ test('links in an open tab lead to the first machine with every key, and a step 
   await expect(page.locator('.goals-count')).toContainText('0 of 2');
 
   const steps = page.locator('.step');
+  await new LabColumn(page).openStep(1);
   await page.getByRole('button', { name: 'Hint: which commands?' }).click();
   await page.getByRole('button', { name: 'Last hint' }).click();
   for (const machine of ['node1', 'node2']) {
@@ -183,12 +185,12 @@ test('links in an open tab lead to the first machine with every key, and a step 
     await page.keyboard.press('Enter');
     await expect.poll(() => student.screen(machine)).toContain('successfully added');
   }
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await new LabColumn(page).nextButton.click();
   await steps.nth(1).getByRole('button', { name: 'Type it for me' }).first().click();
   await page.keyboard.press('Enter');
   await expect(steps.nth(1)).toHaveAttribute('data-done', 'true');
   await expect(page.getByText('In the topology, cut the line')).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await new LabColumn(page).nextButton.click();
   await expect(steps.nth(2).getByRole('heading')).toBeInViewport();
 
   for (const fragment of ['#lab=fence-race', '#cluster=pair']) {

@@ -57,7 +57,7 @@ for (const language of ['en', 'ko'] as const) {
     const failure = page.locator('.trial').first();
     await expect(failure).toBeHidden();
     await page.screenshot({ path: test.info().outputPath('cause.png') });
-    await page.locator('.result > details > summary').first().click();
+    await page.locator('.result > .lab-scroll > details > summary').first().click();
     await expect(failure.locator('.trial-title')).toHaveText(words.headline);
     await expect(failure).toContainText(words.done);
     await expect(page.getByText(words.passed)).toBeVisible();

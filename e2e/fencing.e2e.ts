@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -35,6 +36,7 @@ test('a fence device’s path shows the hop that refuses and the machine that it
     await page.screenshot({ path: test.info().outputPath('prediction.png') });
     await student.focusTerminal('node1');
     await student.type('lab answer predict node2', 'node1');
+    await new LabColumn(page).button('More goals').click();
     await expect(page.locator('[data-goal=fallback]')).toBeVisible();
   });
 });

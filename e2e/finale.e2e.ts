@@ -20,7 +20,7 @@ test('a passed test is played, and ends on the downtime beside that of the autho
   await expect(page.locator('.playback-bar')).toBeHidden();
   const card = page.locator('.downtime-card');
   await expect(card).toContainText('about as long as with the author’s solution', { timeout: 120_000 });
-  await expect(card).toContainText(/loses power: back after \d+\.\d s/);
+  await expect(card).toContainText(/loses power\.The service was back after \d+\.\d s/);
   const figures = await card.locator('li').allTextContents();
   await expect(page.locator('.status-line')).toContainText('Saved');
   await page.reload();

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { devices, expect, test } from '@playwright/test';
 import { Home } from './home';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 const ONE_FILE = 'dist-file/quorate.html';
@@ -21,6 +22,7 @@ test('the page in one file runs without a server', async ({ page }) => {
   // SQLite's WebAssembly is embedded in the file too.
   const sql = "dnf install -y mariadb-server >/dev/null; systemctl start mariadb; mysql -e 'SELECT 6 * 7 AS n'";
   expect(await student.type(sql, 'node1')).toContain('| 42 |');
+  await new LabColumn(page).openStep(1);
   await expect(page.locator('[data-goal]').first()).toBeVisible();
   expect(await student.licenses()).toMatch(/^@xterm\/xterm \d.*^unbash \d/ms);
 });

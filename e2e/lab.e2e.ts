@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { parseScript } from '../src/simulation/scripts/script';
+import { LabColumn } from './lab-column';
 import { type Language, Student } from './student';
 
 const LAB = 'cluster-lab';
@@ -18,6 +19,7 @@ for (const language of ['ko', 'en'] as const) {
     test.setTimeout(300_000);
     const student = new Student(page);
     await student.open(language, { lab: LAB });
+    await new LabColumn(page).openStep(1);
     await expect(page.locator('[data-goal]').first()).toBeVisible();
     await expect(page.locator('[data-goal][data-verdict="met"]')).toHaveCount(0);
     let at = '';
@@ -46,6 +48,7 @@ for (const language of ['ko', 'en'] as const) {
 test('a command typed for me arrives in a terminal that has yet to be opened', async ({ page }) => {
   const student = new Student(page);
   await student.open('en');
+  await new LabColumn(page).openStep(1);
   const block = page.locator('.lab-panel .command').first();
   await block.getByRole('button', { name: 'node2', exact: true }).click();
   await block.getByRole('button', { name: 'Type it for me' }).click();
@@ -61,12 +64,13 @@ test('the first lab leads a newcomer to a shorter one, and back', async ({ page 
   await student.showWholeText();
   await page.getByRole('link', { name: 'Create the cluster cluster-lab' }).click();
   await page.getByRole('link', { name: 'Switch to this lab' }).click();
-  await expect(page.locator('[data-goal="network"]')).toBeVisible();
+  await expect(new LabColumn(page).goal('network')).toBeAttached();
 });
 
 test("a guide types into targetcli's shell, and hides a solution until it is asked for", async ({ page }, info) => {
   const student = new Student(page);
   await student.open('en', { lab: 'iscsi' });
+  await new LabColumn(page).openStep(1);
   const step = page.locator('.step').first();
   const buttons = step.getByRole('button', { name: 'Type it for me' });
   await expect(buttons).toHaveCount(3);

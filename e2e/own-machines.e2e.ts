@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -68,11 +69,12 @@ test('a pasted guide stands beside its machines, also after a reload and a reset
   await student.waitForPrompt('castor');
 
   const step = page.locator('[aria-current=step]');
+  await new LabColumn(page).openStep(1);
   await step.getByRole('button', { name: /Type/ }).click();
   await expect.poll(() => student.screen('castor')).toContain('IPaddr2');
   await page.locator('[data-machine=castor] .xterm-helper-textarea').press('Enter');
   await expect.poll(() => student.screen('castor')).toMatch(/'vip' is running on node 'castor'/);
-  await step.getByRole('button', { name: 'Next', exact: true }).click();
+  await new LabColumn(page).nextButton.click();
 
   await expect(page.getByText('Saved', { exact: true })).toBeVisible();
   await page.reload();

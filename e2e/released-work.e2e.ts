@@ -66,7 +66,7 @@ for (const { name, folder, link, zip, student, ...progress } of storedWork('lab'
     await visit(page, hashOf(folder, link) + (student ? `&student=${student}` : ''));
     if (zip) {
       await new Student(page).waitForPrompt('node1', PATIENCE_MS);
-      await page.locator('[data-goal]').first().waitFor();
+      await page.locator('[data-goal]').first().waitFor({ state: 'attached' });
       await page.locator('.lab-title').click();
       await chooseFile(page, /zip/i, join(folder, zip));
     }

@@ -18,9 +18,9 @@ test('a lab that begins with a running cluster: scores are set, both resources m
 
   await test.step('a test can be cancelled', async () => {
     // The page presses the button itself, so that the test can't end first.
-    await page.locator('.lab-content').evaluate((result) => {
+    await page.locator('.lab-panel').evaluate((result) => {
       const observer = new MutationObserver(() => {
-        const cancel = result.querySelector<HTMLElement>('.exam-result > button');
+        const cancel = result.querySelector<HTMLElement>('.exam-result .lab-scroll > button');
         if (cancel?.textContent !== 'Cancel the test') return;
         observer.disconnect();
         cancel.click();

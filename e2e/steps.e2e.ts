@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
@@ -10,6 +11,7 @@ const ADDRESS = 'pcs resource create address IPaddr2 ip=192.168.90.200 --wait';
 test('ticks outlast a fault, the outline fills in, and the finished lab leaves a runbook', async ({ page }, info) => {
   const shoot = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
   const student = new Student(page);
+  const column = new LabColumn(page);
   await student.open('en', { lab: 'first-cluster' });
   const outline = page.getByText('To build: 3 cluster nodes');
   const count = page.locator('.goals-count');
@@ -32,18 +34,20 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   await expect(count).toContainText('2 of 4');
 
   await student.type('pcs resource disable address --wait', 'node1');
-  await expect(page.locator('.interruption-note')).toContainText('One ticked goal does not hold right now');
+  await expect(column.goal('address')).toContainText('it doesn’t hold right now');
   await expect(count).toContainText('2 of 4');
   await shoot('held');
   await student.type('pcs resource enable address --wait', 'node1');
 
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await column.nextButton.click();
   await expect(page.locator('[data-goal="survived"]')).toBeHidden();
-  await page.getByRole('button', { name: 'I don’t know' }).click();
+  await column.skipQuestion();
   await expect(page.locator('[data-goal="survived"]')).toBeVisible();
 
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 30', 'host');
+  await expect(column.goal('survived')).toBeInViewport({ ratio: 1 });
+  await expect(column.nextButton).toBeInViewport({ ratio: 1 });
   await student.type('virsh start node1; sleep 90', 'host');
   await student.type('chmod 666 /etc/hosts', 'host');
   await student.waitForGoals();
@@ -71,8 +75,10 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
 test('a question comes before its result, and a practised command has no buttons', async ({ page }, info) => {
   const shoot = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
   const student = new Student(page);
+  const column = new LabColumn(page);
   await student.open('ko', { lab: 'tie-breaker' });
-  const step = page.locator('.step[aria-current]');
+  const { step } = column;
+  await column.openStep(1);
   await expect(step.getByRole('textbox')).toBeVisible();
   await expect(step).not.toContainText('양쪽 다 리소스를 중지합니다');
   await shoot('question');
@@ -83,7 +89,7 @@ test('a question comes before its result, and a practised command has no buttons
   await student.type('corosync-quorumtool; pcs status resources', 'node1');
   await expect(step.getByRole('button', { name: '대신 입력' })).toBeVisible();
 
-  await step.getByRole('button', { name: '다음', exact: true }).click();
+  await column.nextButton.click();
   await step.getByRole('button', { name: '힌트: 필요한 명령' }).first().click();
   await expect(step).toContainText('필요한 명령: pcs cluster stop');
   await expect(step).not.toContainText('stop --all');
@@ -91,6 +97,8 @@ test('a question comes before its result, and a practised command has no buttons
   expect(await accessibilityProblems(page)).toEqual([]);
 
   await page.goto('./#lab=last-man');
+  await expect(page.locator('.overview')).toBeVisible();
+  await column.showStep();
   await expect(step).toContainText('빈칸을 채워 직접 입력');
   await expect(step.getByRole('button', { name: '대신 입력' })).toHaveCount(0);
   await page.locator('.lab-title').click();
@@ -99,6 +107,8 @@ test('a question comes before its result, and a practised command has no buttons
   await expect(step.getByRole('button', { name: '대신 입력' })).toBeVisible();
 
   await page.goto('./#lab=drbd');
+  await expect(page.locator('.overview')).toBeVisible();
+  await column.showStep();
   await expect(step.getByRole('radio', { name: '1' })).toBeVisible();
   await expect(step.locator('.command, .goal-reason')).toHaveCount(0);
   await shoot('prediction');
@@ -111,11 +121,12 @@ test('the keyboard gets from the terminal into a panel, and a refused test leave
   page,
 }, info) => {
   const student = new Student(page);
+  const column = new LabColumn(page);
   await student.open('en', { lab: 'self-fencing' });
   await page.getByRole('button', { name: 'See why' }).click();
   await expect(page.locator('.why-sentence')).toBeVisible();
   await expect(page.locator('.why')).not.toContainText('stonith-enabled=false');
-  await page.getByRole('button', { name: 'Whole text' }).click();
+  await column.showWholeText();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.exam-result')).toContainText('Meet all required goals');
 
@@ -133,20 +144,23 @@ test('the keyboard gets from the terminal into a panel, and a refused test leave
 
 test('a narrow window keeps the step and its hint, and the terminal tells the way out', async ({ page }) => {
   const student = new Student(page);
+  const column = new LabColumn(page);
   await student.open('en', { lab: 'broken-fence' });
   await student.focusTerminal('node1');
   const wayOut = page.locator('.terminal-way-out:visible');
+  await page.keyboard.press('Tab');
   await expect(wayOut).toContainText('Ctrl+F6');
   await expect(page.locator('.unseen-mark')).toHaveCount(0);
 
-  const step = page.locator('.step[aria-current]');
-  await step.getByRole('button', { name: 'Next', exact: true }).click();
+  const { step } = column;
+  await column.openStep(1);
+  await column.nextButton.click();
   await expect(wayOut).toHaveCount(0);
   await step.locator('[data-shown] button').click();
   await page.setViewportSize({ width: 390, height: 780 });
   await expect(page.locator('.flexlayout__layout')).toHaveCount(0);
   await page.setViewportSize({ width: 1366, height: 768 });
-  await expect(step).toContainText('2. Test the fence device');
+  await expect(step).toContainText('Test the fence device');
   await expect(step.locator('[data-shown="outline"]')).toContainText('pcs stonith update');
 });
 

@@ -1,4 +1,5 @@
 import { type Browser, expect, type Locator, type Page } from '@playwright/test';
+import { LabColumn } from './lab-column';
 
 export type Language = 'ko' | 'en';
 
@@ -175,10 +176,7 @@ export class Student {
 
   /** Shows all steps of the lab at once, and with them the button of its test. */
   async showWholeText(): Promise<void> {
-    await this.page.getByRole('button', { name: /^(Whole text|전체 보기)$/ }).click();
-    await this.page.locator('.held-goals').evaluateAll((folds) => {
-      for (const fold of folds) fold.setAttribute('open', '');
-    });
+    await new LabColumn(this.page).showWholeText();
   }
 
   verdict(goal: string): Promise<string | null> {

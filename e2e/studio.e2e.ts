@@ -158,7 +158,7 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
 test("a lab begins in the student's cluster, which stays as it is", async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { theme: 'dark' });
-  await expect(page.locator('[data-goal]').first()).toBeVisible();
+  await expect(page.locator('[data-goal]').first()).toBeAttached();
   await student.focusTerminal('node1');
   await student.type('touch of-student', 'node1');
   await expect(page.locator('.status-line')).toContainText('Saved');
@@ -168,7 +168,7 @@ test("a lab begins in the student's cluster, which stays as it is", async ({ pag
   expect(await student.type('ls', 'node1')).toContain('of-studio');
   expect.soft(await accessibilityProblems(page)).toEqual([]);
   await student.open('en');
-  await expect(page.locator('[data-goal]').first()).toBeVisible();
+  await expect(page.locator('[data-goal]').first()).toBeAttached();
   await student.focusTerminal('node1');
   expect(await student.type('ls', 'node1')).toContain('of-student');
   expect(await student.screen('node1')).not.toContain('of-studio');

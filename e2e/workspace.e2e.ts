@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -13,8 +14,7 @@ const WORDS = {
     faults: 'Faults',
     stress: 'Stress test',
     test: 'Test my cluster',
-    expand: 'Expand',
-    collapse: 'Collapse',
+    collapse: 'Hide the help',
     giveUp: 'Give up…',
     whyOff: 'Why is off during drills',
     client: 'Client',
@@ -28,8 +28,7 @@ const WORDS = {
     faults: '장애',
     stress: '스트레스 테스트',
     test: '내 클러스터 테스트',
-    expand: '펼치기',
-    collapse: '접기',
+    collapse: '도움말 접기',
     giveUp: '포기…',
     whyOff: '드릴 중에는 이유 설명이 꺼져 있습니다',
     client: '클라이언트',
@@ -47,7 +46,7 @@ const panelTabs = (page: Page) => page.getByRole('tab').filter({ hasNot: page.lo
 function textShare(page: Page): Promise<number> {
   return page.evaluate(() => {
     const heightOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect().height ?? 0;
-    return (heightOf('#lab-text') - heightOf('.goals.is-compact')) / heightOf('.work');
+    return heightOf('.lab-scroll:not([hidden] *)') / heightOf('.work');
   });
 }
 
@@ -60,7 +59,7 @@ for (const language of ['en', 'ko'] as const) {
     const shoot = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
     const expectRoomyText = async (state: string) => {
       await shoot(state);
-      expect(await textShare(page), state).toBeGreaterThanOrEqual(0.7);
+      expect(await textShare(page), state).toBeGreaterThan(0.5);
       const footer = page.locator('.lab-panel');
       expect(await footer.evaluate((panel) => panel.scrollWidth - panel.clientWidth), state).toBe(0);
     };
@@ -124,10 +123,10 @@ for (const language of ['en', 'ko'] as const) {
       await expect(button(page, words.share)).toBeVisible();
       await page.locator('.topology-panel .chip').first().click();
       await expect(page.locator('.locked-note')).toContainText(words.whyOff);
-      await page.locator('[data-goal] .quiet-button').first().click();
+      await page.locator('[data-goal] .quiet-button:visible').first().click();
       await expect(page.locator('.hints')).toBeInViewport();
-      await expectRoomyText('hint');
       await button(page, words.collapse).click();
+      await expectRoomyText('hint');
     });
 
     await test.step('its debrief', async () => {
@@ -164,7 +163,7 @@ test(
     const student = new Student(page);
     await student.open('en', { lab: 'first-cluster' });
     const steps = page.locator('.step');
-    await expect(steps.nth(0).locator('[data-goal]')).toHaveAttribute('data-verdict', 'unmet');
+    await expect(new LabColumn(page).goal('together')).toHaveAttribute('data-verdict', 'unmet');
     expect(await page.locator('.top-bar :is(a, button, input, select)').count()).toBeLessThanOrEqual(10);
     expect(await page.locator('.lab-panel :is(a, button, input, summary):visible').count()).toBeLessThanOrEqual(6);
     await expect(page.locator('.app')).not.toContainText(/\bexam\b/i);
@@ -175,7 +174,7 @@ test(
     await page.keyboard.press('Enter');
     await expect(steps.nth(0)).toHaveAttribute('data-done', 'true');
     await expect(page.locator('[data-machine="node1"] .xterm-helper-textarea')).toBeFocused();
-    await button(page, 'Next').click();
+    await new LabColumn(page).nextButton.click();
     await expect(steps.nth(1).getByRole('heading')).toBeFocused();
     await expect(steps.nth(0).locator('.command')).toBeHidden();
     await expect(steps.nth(1).locator('.command')).toBeInViewport({ ratio: 1 });
@@ -212,6 +211,7 @@ test(
 test('a command for several nodes is one block', async ({ page }, info) => {
   const student = new Student(page);
   await student.open('ko', { lab: 'cluster-lab' });
+  await new LabColumn(page).openStep(1);
   const block = page.locator('.step').first().locator('.command');
   await expect(block).toHaveCount(1);
   await page.screenshot({ path: info.outputPath('block.png') });

@@ -56,7 +56,8 @@ function whenSolved<R>(browser: Browser, { url, lab, world }: Solved, use: (page
     await page.evaluate(storeWorld, world);
     await page.goto(`${url}#lab=${lab}`);
     await untilPrompt(page);
-    await testButton(page).and(page.locator('.primary')).waitFor();
+    // Before the last step, the button is a quiet one, which appears when the goals are met.
+    await testButton(page).and(page.locator('.primary, .quiet-button')).waitFor();
     return use(page);
   });
 }

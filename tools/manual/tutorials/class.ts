@@ -2,6 +2,7 @@
 
 import { expect, type Page } from '@playwright/test';
 import { checkResults, downloaded, handIn } from '../../../e2e/class';
+import { LabColumn } from '../../../e2e/lab-column';
 import { type Language, Student } from '../../../e2e/student';
 import { writeOutput, writePicture } from './write';
 
@@ -15,8 +16,6 @@ const WORDS = {
     power: 'Power of node1',
     off: 'Cut the power',
     on: 'Power on',
-    next: /^Next$/,
-    unsure: 'I don’t know',
     finisher: 'Mina Kim',
     beginner: 'Jun Lee',
   },
@@ -25,8 +24,6 @@ const WORDS = {
     power: 'node1 전원',
     off: '전원 끊기',
     on: '전원 켜기',
-    next: /^다음$/,
-    unsure: '모르겠습니다',
     finisher: '김민아',
     beginner: '이준',
   },
@@ -45,8 +42,9 @@ export async function playClass(page: Page, language: Language): Promise<void> {
 
 /** Returns the result that the student hands in. */
 async function solveLab(page: Page, language: Language): Promise<string> {
-  const { suffix, power, off, on, next, unsure, finisher } = WORDS[language];
+  const { suffix, power, off, on, finisher } = WORDS[language];
   const student = new Student(page);
+  const column = new LabColumn(page);
   const reach = (goal: string) =>
     page.locator(`[data-goal="${goal}"][data-verdict="met"]`).waitFor({ state: 'attached' });
   const press = (name: string | RegExp) => page.getByRole('button', { name }).click();
@@ -65,7 +63,7 @@ async function solveLab(page: Page, language: Language): Promise<string> {
   await student.focusTerminal('node1');
   await student.type(SETUP, 'node1');
   await reach('together');
-  await press(next);
+  await column.nextButton.click();
   await student.focusTerminal('node1');
   await student.type('pcs property set stonith-enabled=false', 'node1');
   await student.type('pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200', 'node1');
@@ -73,18 +71,17 @@ async function solveLab(page: Page, language: Language): Promise<string> {
   await showResources('node1', 'before');
   await writePicture(`workspace${suffix}`, page);
 
-  await press(next);
-  await press(unsure);
+  await column.nextButton.click();
+  await column.skipQuestion();
   await switchPower(off);
   await reach('survived');
   await showResources('node2', 'after');
   await writePicture(`failover${suffix}`, page.locator('.topology-panel'));
 
-  await press(next);
+  await column.openStep(5);
   await switchPower(on);
   await reach('back');
-  await page.locator('.lab-footer .button').click();
-  await page.locator('.exam-passed').first().waitFor();
+  await column.runTest('passed');
   const { file } = await handIn(page, finisher);
   await writePicture(`hand-in${suffix}`, page.locator('.hand-in'));
   return file;

@@ -31,14 +31,12 @@ function useRows(): readonly TrialDowntime[] {
 }
 
 /** A passed test: what was done, and what that cost the clients. */
-function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined }) {
+function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime }) {
   const t = useMessages(finaleMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const isPlaying = useSession(({ view }) => view.playback?.trial === trial.id);
   const hasSeveralServices = useSession(({ view }) => view.clients.length > 1);
-  const title = translate((row ?? trial).title);
-  if (!row) return <li>{title}</li>;
 
   const { downtime, account, author, tried = 1 } = row;
   const harm = account ? harmText(account, language) : '';
@@ -56,7 +54,7 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined
   return (
     <li aria-current={isPlaying}>
       <button type="button" title={t.replay} onClick={() => act.watchTrial(trial.id)}>
-        {title}
+        {translate(row.title)}
       </button>
       <b className={harm && 'exam-failed'}>{harm || outage}</b>
       <small>{notes.filter(Boolean).join(' ')}</small>
@@ -64,24 +62,24 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime | undefined
   );
 }
 
-/** After a pass: a line for each test, with what it cost the clients where that was measured. */
+/** After a pass: a line for each test whose cost to the clients was measured. */
 export default function DowntimeCard({ trials }: { trials: readonly ExamFault[] }) {
   const t = useMessages(finaleMessages);
   const rows = useRows();
   const isStressLocked = useLocked('stress');
-  if (trials.length === 0) return null;
+  if (rows.length === 0) return null;
 
-  const isLevel = rows.length > 0 && rows.every(({ author }) => author);
+  const isLevel = rows.every(({ author }) => author);
   return (
     <div className="downtime-card">
       <ul aria-label={t.passed}>
-        {trials.map((trial) => (
-          <Line key={trial.id} trial={trial} row={rows.find(({ id }) => id === trial.id)} />
-        ))}
+        {trials.map((trial) => {
+          const row = rows.find(({ id }) => id === trial.id);
+          return row && <Line key={trial.id} trial={trial} row={row} />;
+        })}
       </ul>
       <p className="goal-reason">
-        {lagsOf(rows).length > 0 ? t.slower : isLevel && t.level}{' '}
-        {!isStressLocked && rows.length > 0 && <a href="#stress">{t.stress}</a>}
+        {lagsOf(rows).length > 0 ? t.slower : isLevel && t.level} {!isStressLocked && <a href="#stress">{t.stress}</a>}
       </p>
     </div>
   );

@@ -83,8 +83,7 @@ export function GoalRow({ goal, lab, isShown = true, onUse }: Props) {
       <VerdictMark verdict={isRechecked ? 'held' : shown} label={isRechecked ? t.checking : label} />
       <div className="goal-body">
         <p className="goal-text">
-          {text}
-          {level && <span className="goal-level">{t[level]}</span>}
+          {text} {level && <span className="goal-level">{t[level]}</span>}{' '}
           {isScored(lab.goals) && goal.weight !== 0 && (
             <span className="goal-level goal-points">{isGraded && verdict ? t.points(score) : t.worth(score.of)}</span>
           )}

@@ -19,12 +19,14 @@ interface Props {
   readonly skipped: Skipped | null;
   /** Otherwise the steps' bar shows the progress, and the count is mostly for a screen reader. */
   readonly showsCount?: boolean;
+  /** All goals are shown until the student folds them. */
+  readonly hasRoom?: boolean;
 }
 
 /** Pinned below the text: the goal to work on, with its advice and hints. The others unfold. */
-export function Goals({ lab, goals, relevant, skipped, showsCount = false }: Props) {
+export function Goals({ lab, goals, relevant, skipped, showsCount = false, hasRoom = false }: Props) {
   const t = useMessages(labMessages);
-  const [isExpanded, setExpanded] = useState(false);
+  const [isExpanded = hasRoom, setExpanded] = useState<boolean>();
   // A question stays while it has the focus, so that the reply to its answer can be read.
   const [inUse, setInUse] = useState<string>();
 
@@ -43,7 +45,7 @@ export function Goals({ lab, goals, relevant, skipped, showsCount = false }: Pro
             aria-expanded={isExpanded}
             onClick={() => setExpanded(!isExpanded)}
           >
-            {isExpanded ? t.collapse : t.expand}
+            {isExpanded ? t.collapse : pinned.length > 0 ? t.expand : t.goals}
           </button>
         )}
       </div>

@@ -16,6 +16,17 @@ interface Props {
   readonly skipped: Skipped | null;
 }
 
+/** About what fits above an unfolded list of goals. */
+const BRIEF_CHARACTERS_MAX = 400;
+
+/** A brief text, such as a quiz's, leaves it to the goals to say what is asked. */
+function isBrief(sections: readonly Section[]): boolean {
+  const blocks = sections.flatMap((section) => section.blocks);
+  const prose = blocks.flatMap((block) => (block.kind === 'html' ? block.html : []));
+
+  return prose.length === blocks.length && prose.join('').length <= BRIEF_CHARACTERS_MAX;
+}
+
 /** Under a text that is shown whole: the goals that it doesn't contain, and the end of the lab. */
 export function TextFooter({ lab, sections, skipped }: Props) {
   const t = useMessages(labMessages);
@@ -26,6 +37,7 @@ export function TextFooter({ lab, sections, skipped }: Props) {
   const asked = isRevealed || awaitsGrading(lab) ? undefined : openPrediction(lab);
   const heldBack = asked && listed.includes(asked.prediction) ? asked.heldBack : [];
   const goals = listed.filter((goal) => !heldBack.includes(goal));
+  const hasRoom = sections !== null && isBrief(sections) && !lab.isDrill && !lab.hasTasks;
 
   const reveal = () => {
     setRevealed(true);
@@ -34,7 +46,7 @@ export function TextFooter({ lab, sections, skipped }: Props) {
 
   return (
     <footer className="lab-footer">
-      <Goals lab={lab} goals={goals} relevant={goals} skipped={skipped} showsCount />
+      <Goals lab={lab} goals={goals} relevant={goals} skipped={skipped} showsCount hasRoom={hasRoom} />
       <div className="lab-actions">
         {goals.length < listed.length && (
           <button type="button" className="quiet-button" onClick={reveal}>

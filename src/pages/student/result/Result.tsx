@@ -100,6 +100,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const isHelpFree = lab.isOver === true || (!isChallenge && !countsAsHint);
   const help = { lab, countsAsHint };
   const open = isRefused || (hasEnded && hasWork) ? openRequirements(lab) : [];
+  const isUnfinished = isRefused && !hasEnded;
   const isClosed = hasEnded && !isRunning && !isSealed;
 
   return (
@@ -109,9 +110,11 @@ export default function Result({ lab }: { lab: LabView }) {
       data-final={lab.isOver}
       data-exam={test?.state === 'done' ? (test.result.passed ? 'passed' : 'failed') : test?.state}
     >
-      <button type="button" className="quiet-button result-back" onClick={showText}>
-        <span aria-hidden="true">←</span> {t.back}
-      </button>
+      {!isUnfinished && (
+        <button type="button" className="quiet-button result-back" onClick={showText}>
+          <span aria-hidden="true">←</span> {t.back}
+        </button>
+      )}
       <Verdict lab={lab} outcome={outcome} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       <section className="lab-scroll" tabIndex={0} aria-label={t.details}>
@@ -129,7 +132,7 @@ export default function Result({ lab }: { lab: LabView }) {
         {isClosed && !lab.isDrill && <OwnChanges isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
         {!isRunning && <Closing lab={lab} outcome={outcome} />}
       </section>
-      <ResultFooter lab={lab} outcome={outcome} isClosed={isClosed} />
+      <ResultFooter lab={lab} outcome={outcome} isClosed={isClosed} isUnfinished={isUnfinished} />
     </section>
   );
 }

@@ -26,7 +26,7 @@ const en = {
   watch: 'Replay in the topology',
   explainedTests: (count: number) => `${count === 1 ? '1 test' : `${count} tests`} failed for this reason`,
   examPassed: 'Your work held up in every test.',
-  examOutdated: (passed: boolean) =>
+  examOutdated: (passed: boolean): string =>
     passed
       ? 'Your cluster has changed since it passed. Test it again.'
       : 'Your cluster has changed since it failed. Test it again.',
