@@ -38,3 +38,19 @@ test('a command typed on the Hangul layout is offered in Latin letters', async (
   await page.keyboard.press('Enter');
   await expect.poll(() => student.screen('node1')).toMatch(/load average/);
 });
+
+test('Hangul at a password prompt gets a hint that shows nothing of the password', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en');
+  await student.focusTerminal('node1');
+  await page.keyboard.type('passwd\n');
+  await expect.poll(() => student.screen('node1')).toContain('New password:');
+
+  const terminal = page.locator('.terminal-panel[data-machine="node1"]');
+  await page.keyboard.insertText('ㅊ두샌');
+  await expect(terminal.getByRole('status')).toContainText('You typed Hangul');
+  await expect(terminal).not.toContainText(/ㅊ두샌|centos/);
+
+  await page.keyboard.press('Control+u');
+  await expect(terminal.getByRole('status')).toBeHidden();
+});

@@ -32,8 +32,10 @@ function lastAttempt(step: Line, { played, lines }: Replay): PlayedLine | undefi
 
 type NotedBlame = Blame & { readonly note: Translated };
 
-export const stepNote = (step: Line, on: string): Translated =>
-  NOTES.step(fileWrittenBy(step.command) ?? nameOf(step), on);
+export function stepNote(step: Line, on: string): Translated {
+  const file = fileWrittenBy(step.command);
+  return file ? NOTES.editFile(file, on) : NOTES.runCommand(nameOf(step), on);
+}
 
 export const failedLine = (played: PlayedLine, ...more: Translated[]): NotedBlame => ({
   kind: 'line',

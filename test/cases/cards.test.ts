@@ -67,7 +67,7 @@ const CASES: readonly Case[] = [
     line: 2,
     mark: 'link_priority=10',
     says: /highest `link_priority`.*link delete 1/s,
-    never: /Undo|It failed/,
+    never: /Undo|This command failed/,
   },
   {
     name: 'event-alerts-2.wrong.own-script-mode',
@@ -89,7 +89,7 @@ const CASES: readonly Case[] = [
     line: 2,
     mark: 'activation_mode=shared',
     says: /as a meta attribute.*as a parameter/,
-    never: /Try |It failed/,
+    never: /Try |This command failed/,
   },
   { name: 'drill-http-port-closed-1.wrong.runtime-rule', line: 2, says: /enough after a reboot/ },
   { name: 'drill-wrong-fstype-1.wrong.only-cleanup', says: /fstype .* is "ext4".*before you began/ },

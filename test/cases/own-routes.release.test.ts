@@ -25,7 +25,7 @@ const CASES: readonly Case[] = [
   {
     name: 'third-vote.repository-and-password',
     goal: 'vote',
-    says: /dnf -y install corosync-qdevice.*It failed.*host auth.*password.*meets the goal/s,
+    says: /dnf -y install corosync-qdevice.*This command failed.*host auth.*password.*meets the goal/s,
   },
   {
     name: 'acl.own-role-writes',
@@ -102,7 +102,7 @@ const CASES: readonly Case[] = [
     name: 'lvm-2025.too-large',
     goal: 'volume',
     isStudentEdition: true,
-    says: /# lvcreate --size 20G .*It failed.*insufficient free space/s,
+    says: /# lvcreate --size 20G .*This command failed.*insufficient free space/s,
   },
   {
     name: 'tomcat.archive-in-other-folder',
@@ -115,7 +115,7 @@ const CASES: readonly Case[] = [
     name: 'two-node.wrong-password',
     goal: 'cluster',
     isStudentEdition: true,
-    says: /redhat.*needs another value.*meets the goal/s,
+    says: /redhat.*not the right one.*meets the goal/s,
     never: /node1#/,
   },
   {
@@ -136,7 +136,7 @@ const CASES: readonly Case[] = [
     goal: 'disks',
     isStudentEdition: true,
     says: /node2# firewall-cmd.*not applied/s,
-    never: /iscsiadm.*\nCause: It failed/,
+    never: /iscsiadm.*\nCause: This command failed/,
   },
   {
     name: 'multipath.not-started',
@@ -179,11 +179,11 @@ const CASES: readonly Case[] = [
     says: /^(?=.*holds ext4).*line 7: node3# mkfs/s,
     never: /fstype=ext4/,
   },
-  { name: 'apache.mount-failed', goal: 'service', says: /# mount .*lv-web \/mnt\nCause: It failed/ },
+  { name: 'apache.mount-failed', goal: 'service', says: /# mount .*lv-web \/mnt\nCause: This command failed/ },
   {
     name: 'lvm-2025.own-type-mkfs-failed',
     goal: 'mounted',
-    says: /mkfs.ext4 .*It failed.*meets the goal.*# mkfs.ext4/s,
+    says: /mkfs.ext4 .*This command failed.*meets the goal.*# mkfs.ext4/s,
     never: /fstype=|xfs|Seen: .*Seen: /s,
   },
   {
@@ -215,7 +215,7 @@ const CASES: readonly Case[] = [
     name: 'second-link.mistyped-address',
     goal: 'addresses',
     says: /line 2: .*Try `192.168.110.120\/24`/s,
-    never: /Same line/,
+    never: /The same line/,
   },
   {
     name: 'lvm-2025.device-and-type',
@@ -283,7 +283,7 @@ const CASES: readonly Case[] = [
     name: 'node-add-remove.password-of-root',
     goal: 'node4-member',
     says: /line \d+: [^\n]*passwd.*Try `hacluster`/s,
-    never: /another value|\$6\$/,
+    never: /not the right one|\$6\$/,
   },
   {
     name: 'nfs-2025.folder-before-mount',
@@ -299,13 +299,13 @@ const CASES: readonly Case[] = [
   {
     name: 'grow-volume.added-before-rescan',
     goal: 'takeover',
-    says: /adddev \/dev\/sdc.*iscsiadm -m node -R.*It failed.*must come first.*node3# lvmdevices/s,
-    never: /The repair uses/,
+    says: /adddev \/dev\/sdc.*iscsiadm -m node -R.*This command failed.*must come first.*node3# lvmdevices/s,
+    never: /Try to fix this with/,
   },
   {
     name: 'tomcat.order-only',
     goal: 'service',
-    says: /Cause: The repair uses .*group add.*one way/s,
+    says: /Cause: Try to fix this with .*group add.*one way/s,
     never: /Cause: .*tomcat_group/,
   },
   { name: 'lost-uplink.rule-after-push', goal: 'follow', says: /line 4: .*changed only the file `work.xml`/s },

@@ -4,9 +4,9 @@ import type { Translated } from '../../text/translated';
 export const NOTES = {
   furtherCause: (number: number) => ({
     ko: `같은 실패의 ${number}번째 원인입니다.`,
-    en: `Cause ${number} of the same failure.`,
+    en: `This is cause ${number} of the same failure.`,
   }),
-  inTest: ({ en, ko }: Translated) => ({ ko: `테스트 중의 상태: ${ko}`, en: `During the test: ${en}` }),
+  inTest: ({ en, ko }: Translated) => ({ ko: `테스트 중에 확인한 상태입니다. ${ko}`, en: `During the test: ${en}` }),
   tryValue: (word: string) => ({ ko: `\`${word}\` 값을 써 보십시오.`, en: `Try \`${word}\`.` }),
   tryAdding: (word: string) => ({ ko: `\`${word}\` 부분을 더해 보십시오.`, en: `Try adding \`${word}\`.` }),
   tryWithout: (word: string) => ({ ko: `\`${word}\` 부분을 빼 보십시오.`, en: `Try it without \`${word}\`.` }),
@@ -14,37 +14,47 @@ export const NOTES = {
     ko: `이 설정을 \`${from}\` 리소스에서 지우고 \`${to}\` 리소스에 지정하십시오.`,
     en: `Remove this setting from \`${from}\`, and give it to \`${to}\`.`,
   }),
-  forSecond: ({ en, ko }: Translated) => ({ ko: `둘째 줄: ${ko}`, en: `Second line: ${en}` }),
-  forSame: ({ en, ko }: Translated) => ({ ko: `같은 줄: ${ko}`, en: `Same line: ${en}` }),
-  otherValue: { ko: '다른 값이 필요합니다.', en: 'It needs another value.' },
+  forSecond: ({ en, ko }: Translated) => ({
+    ko: `둘째 줄도 고쳐야 합니다. ${ko}`,
+    en: `The second line needs a change too. ${en}`,
+  }),
+  forSame: ({ en, ko }: Translated) => ({
+    ko: `같은 줄에 고칠 곳이 더 있습니다. ${ko}`,
+    en: `The same line needs one more change. ${en}`,
+  }),
+  otherValue: { ko: '입력한 암호나 키가 맞지 않습니다.', en: 'This password or key is not the right one.' },
   change: { ko: '이 줄을 고쳐야 합니다.', en: 'This line has to change.' },
   repairSets: (setting: string) => ({
-    ko: `고치는 방법에는 \`${setting}\` 설정이 들어 있습니다.`,
-    en: `The repair includes \`${setting}\`.`,
+    ko: `\`${setting}\` 설정을 넣어 보십시오.`,
+    en: `Try setting \`${setting}\`.`,
   }),
   afterRepair: ({ en, ko }: Translated) => ({ ko: `고치고 나면 ${ko}.`, en: `After the repair, ${en}.` }),
-  /** `name` is a command's verb, or the file that it edits. */
-  step: (name: string, on: string) => ({
-    ko: `고치는 방법에는 ${on && `${on}의 `}\`${name}\` ${name.startsWith('/') ? '파일 편집' : '명령'}이 들어 있습니다.`,
-    en: `The repair ${name.startsWith('/') ? 'edits' : 'uses'} \`${name}\`${on && ` on ${on}`}.`,
+  /** In both, `on` is empty if the machine doesn't matter. */
+  runCommand: (name: string, on: string) => ({
+    ko: on ? `${on}에서 \`${name}\` 명령으로 고쳐 보십시오.` : `\`${name}\` 명령으로 고쳐 보십시오.`,
+    en: on ? `Try to fix this with \`${name}\` on ${on}.` : `Try to fix this with \`${name}\`.`,
+  }),
+  editFile: (path: string, on: string) => ({
+    ko: on ? `${on}의 \`${path}\` 파일을 고쳐 보십시오.` : `\`${path}\` 파일을 고쳐 보십시오.`,
+    en: on ? `Try to fix this by editing \`${path}\` on ${on}.` : `Try to fix this by editing \`${path}\`.`,
   }),
   untraced: { ko: '어느 줄 때문인지는 알 수 없습니다.', en: "It isn't known which line caused this." },
   wrongScope: (given: Translated, right: Translated) => ({
-    ko: `${given.ko} 자리에 지정했습니다. 고치는 방법에서는 ${right.ko} 자리에 지정합니다.`,
-    en: `You set it as ${given.en}. The repair sets it as ${right.en}.`,
+    ko: `${given.ko} 자리에 지정한 값을 ${right.ko} 자리로 옮겨 보십시오.`,
+    en: `You set this as ${given.en}. Try setting it as ${right.en}.`,
   }),
   stepsRemain: { ko: '그 뒤의 단계도 남아 있습니다.', en: 'Later steps remain too.' },
   given: { ko: '작업을 시작하기 전부터 그랬습니다.', en: 'It was like this before you began.' },
 
-  failed: (error: string) => ({ ko: `이 명령은 실패했습니다: “${error}”`, en: `It failed: “${error}”` }),
-  worksNow: { ko: '지금 다시 실행하면 성공합니다.', en: 'It would work now.' },
+  failed: (error: string) => ({ ko: `이 명령은 실패했습니다: “${error}”`, en: `This command failed: “${error}”` }),
+  worksNow: { ko: '지금 다시 실행하면 성공합니다.', en: 'It would work if you ran it again now.' },
   notEnough: { ko: '이 줄만으로는 부족합니다.', en: "This line isn't enough." },
   onlyDefault: { ko: '이 줄은 모든 리소스의 기본값을 정합니다.', en: 'This line sets the default for all resources.' },
   harmful: { ko: '이 단계가 없으면 검사를 통과합니다.', en: 'The check passes without this step.' },
   heldUntil: { ko: '이 단계 전까지는 검사를 통과했습니다.', en: 'The check passed until this step.' },
   disagree: { ko: '이 값들은 서로 같아야 합니다.', en: 'These values must be the same.' },
   stillInEffect: { ko: '나중에 고쳤지만 그 영향이 남아 있습니다.', en: 'You corrected this, but its effect remains.' },
-  overwritten: { ko: '앞서 한 설정을 이 줄이 바꾸었습니다.', en: 'It undid your earlier setting.' },
+  overwritten: { ko: '앞서 한 설정을 이 줄이 바꾸었습니다.', en: 'This line undid your earlier setting.' },
   replaced: {
     ko: '둘째 줄로 한 설정을 첫째 줄이 덮어썼습니다.',
     en: 'The first line overwrote what the second had set.',
@@ -59,28 +69,28 @@ export const NOTES = {
 
   temporary: {
     ko: '적용은 되었지만, 재부팅 뒤에는 이 줄만으로 부족합니다.',
-    en: "It took effect, but isn't enough after a reboot.",
+    en: "This line took effect, but isn't enough after a reboot.",
   },
-  pending: { ko: '저장만 하고 적용하지 않았습니다.', en: 'It was saved, but not applied.' },
+  pending: { ko: '저장만 하고 적용하지 않았습니다.', en: 'Your change was saved, but not applied.' },
   discarded: {
     ko: '영구 설정이 아니어서 둘째 줄을 실행할 때 사라졌습니다.',
-    en: "It wasn't permanent, so the second line discarded it.",
+    en: "Your change wasn't permanent, so the second line discarded it.",
   },
   onlyInFile: (file: string) => ({
     ko: `\`${file}\` 파일만 바꾸었고, 그 뒤에 클러스터에 적용하지 않았습니다.`,
-    en: `It changed only the file \`${file}\`, which wasn't pushed afterwards.`,
+    en: `This line changed only the file \`${file}\`, which wasn't pushed afterwards.`,
   }),
 
-  early: { ko: '지금 다시 실행해야 합니다.', en: 'It has to run again now.' },
+  early: { ko: '지금 다시 실행해야 합니다.', en: 'Run this command again now.' },
   premature: (name: string) => ({
     ko: `\`${name}\` 단계를 너무 일찍 실행했습니다.`,
     en: `\`${name}\` came too early.`,
   }),
   wrongOrder: { ko: '둘째 줄을 먼저 실행해야 합니다.', en: 'The second line must come first.' },
-  noWait: { ko: '앞의 작업이 끝나기 전에 진행했습니다.', en: "The work before it hadn't ended yet." },
+  noWait: { ko: '앞의 작업이 끝나기 전에 진행했습니다.', en: 'You went on before the previous action had finished.' },
   ineffective: {
     ko: '효과가 없었습니다. 같은 명령들을 하나씩 차례로 실행하면 효과가 있습니다.',
-    en: "It didn't take effect, but it does when your commands run one at a time.",
+    en: 'This line had no effect, but it works when your commands run one at a time.',
   },
   fault: { ko: '장애를 일으키거나 복구하는 단계가 남아 있습니다.', en: 'A fault has yet to be caused or cleared.' },
 
@@ -95,10 +105,10 @@ export const NOTES = {
   }),
   hidden: (on: string, holder: string) => ({
     ko: `${holder && `${holder}에 마운트된 `}볼륨이 아니라 ${on}의 로컬 디스크에 썼습니다.`,
-    en: `It wrote to the local disk of ${on}, not to the volume${holder && ` mounted on ${holder}`}.`,
+    en: `This line wrote to the local disk of ${on}, not to the volume${holder && ` mounted on ${holder}`}.`,
   }),
 
-  writtenTo: (path: string) => ({ ko: `\`${path}\` 경로에 썼습니다.`, en: `It wrote \`${path}\`.` }),
+  writtenTo: (path: string) => ({ ko: `\`${path}\` 경로에 썼습니다.`, en: `This line wrote \`${path}\`.` }),
   unread: (path: string) => ({
     ko: `이 파일은 \`${path}\` 경로에 있어야 합니다.`,
     en: `The file belongs at \`${path}\`.`,
@@ -113,11 +123,11 @@ export const NOTES = {
     en: `Your line is in the section \`${name}\`.`,
   }),
   hasLine: (machine: string, path: string, line: string) => ({
-    ko: `${machine}: ${path} 파일에 \`${line}\` 줄이 있습니다.`,
-    en: `${machine}: ${path} has the line \`${line}\`.`,
+    ko: `${machine}의 ${path} 파일에 \`${line}\` 줄이 있습니다.`,
+    en: `On ${machine}, ${path} has the line \`${line}\`.`,
   }),
   lacksLine: (machine: string, path: string) => ({
-    ko: `${machine}: ${path} 파일에 필요한 줄이 없습니다.`,
-    en: `${machine}: ${path} lacks a line that is needed.`,
+    ko: `${machine}의 ${path} 파일에 필요한 줄이 없습니다.`,
+    en: `On ${machine}, ${path} lacks a line that is needed.`,
   }),
 } as const;

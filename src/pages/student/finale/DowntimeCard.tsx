@@ -56,7 +56,7 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime }) {
       <button type="button" title={t.replay} onClick={() => act.watchTrial(trial.id)}>
         {translate(row.title)}
       </button>
-      <b className={harm && 'exam-failed'}>{harm || outage}</b>
+      <b className={harm && 'exam-failed'}>{harm ? t.harmed(harm) : outage}</b>
       <small>{notes.filter(Boolean).join(' ')}</small>
     </li>
   );

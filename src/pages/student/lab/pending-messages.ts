@@ -1,8 +1,8 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  untested: 'The test did not include:',
-  ungraded: 'Grading will not include:',
+  untested: 'The test left out the following work.',
+  ungraded: 'Grading will leave out the following work.',
   uncommitted: (machine: string) => `Changes in crm on ${machine} that are not committed`,
   job: (machine: string) => `The rest of a background job on ${machine}:`,
   more: (count: number) => `${count} more`,

@@ -2,7 +2,7 @@ import type { Catalog } from '../../../../text/translated';
 
 const en = {
   preparing: 'Collecting the logs…',
-  typed: (count: number) => (count === 1 ? '1 command typed' : `${count} commands typed`),
+  typed: (count: number) => (count === 1 ? 'You typed one command.' : `You typed ${count} commands.`),
   log: 'What this cause left in the logs',
   noLog: 'No warning or error in the logs comes from this cause alone.',
   way: 'How to find it',
@@ -23,20 +23,20 @@ const en = {
     'Both are compared with the start of the drill: the cluster configuration, configuration files, packages and storage connections.',
   own: 'Your changes',
   model: 'Model repair',
-  notCompared: 'Unknown: this work was begun in another release, and could not be replayed.',
+  notCompared: 'Your changes aren’t known. This work was begun in another release, and could not be replayed.',
   unchanged: 'None of these changed.',
   moreLines: (count: number) => (count === 1 ? '1 more line' : `${count} more lines`),
   unavailable: 'The causes of this drill could not be loaded.',
   planted: 'The drill began with this.',
   latent: 'The drill began with this, but only the next failure would have shown it.',
-  weakened: 'Weaker than at the start:',
+  weakened: 'A safeguard is weaker than at the start.',
   noneWeakened: (rules: number) => `${rules} rules found no weakened safeguard. They don’t cover every setting.`,
   notReviewed: 'No cluster is running, so its safeguards were not checked.',
 };
 
 const ko: typeof en = {
   preparing: '로그를 모으는 중…',
-  typed: (count) => `입력한 명령 ${count}개`,
+  typed: (count) => `명령을 ${count}개 입력했습니다.`,
   log: '이 원인이 로그에 남긴 흔적',
   noLog: '이 원인만으로 생긴 경고나 오류는 로그에 없습니다.',
   way: '찾는 방법',
@@ -58,7 +58,7 @@ const ko: typeof en = {
   unavailable: '이 드릴의 원인을 불러오지 못했습니다.',
   planted: '드릴을 시작할 때부터 있던 원인입니다.',
   latent: '드릴을 시작할 때부터 있었으나 다음 장애 때에야 드러나는 원인입니다.',
-  weakened: '시작할 때보다 약해진 점:',
+  weakened: '시작할 때보다 약해진 안전장치가 있습니다.',
   noneWeakened: (rules) =>
     `약해진 안전장치를 규칙 ${rules}개로는 찾지 못했습니다. 규칙이 모든 설정을 다루지는 않습니다.`,
   notReviewed: '실행 중인 클러스터가 없어 안전장치를 확인하지 못했습니다.',

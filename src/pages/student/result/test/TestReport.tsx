@@ -1,6 +1,5 @@
 import { lazy, Suspense } from 'react';
 import type { LabView } from '../../../../engine/view';
-import { evidenceMessages } from '../../../../lab/grading/evidence-messages';
 import { TEST_HINTS } from '../../../../lab/grading/hint';
 import { useMessages, useTranslate } from '../../../messages';
 import { usePolicy } from '../../../shared/state/policy';
@@ -27,7 +26,6 @@ interface Props {
 export function TestReport({ lab, test, ...help }: Props) {
   const { offersCauses } = usePolicy();
   const t = useMessages(resultMessages);
-  const { failedTest } = useMessages(evidenceMessages);
   const translate = useTranslate();
   // During playback the view has the test's own faults.
   const isBroken = useSession(({ view }) => view.playback === null && view.repairs.length > 0);
@@ -47,7 +45,7 @@ export function TestReport({ lab, test, ...help }: Props) {
   return (
     <>
       <Suspense>{passed ? <DowntimeCard trials={faults} /> : isBroken && <FaultsBesideExam />}</Suspense>
-      {explained[0] && <p className="goal-reason">{failedTest(translate(explained[0].title))}</p>}
+      {explained[0] && <p className="goal-reason">{t.failedTest(translate(explained[0].title))}</p>}
       <Suspense>{failed.length > 0 && offersCauses && <Causes lab={lab} subject={TEST_HINTS} {...help} />}</Suspense>
       {explained.length > 0 && (
         <Fold title={t.explainedTests(explained.length)}>

@@ -1,0 +1,179 @@
+import { render, screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { beforeEach, expect, test, vi } from 'vitest';
+import type { Goal } from '../../../engine/ports';
+import type { LabView } from '../../../engine/view';
+import { parseSections } from '../../shared/markdown/blocks';
+import { useActivitiesEnded } from '../../shared/state/activity';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { GoalCount } from './GoalCount';
+import { LabText } from './LabText';
+import { useLabText } from './use-lab-text';
+
+// The text comes from the engine's worker.
+vi.mock('./use-lab-text');
+
+const GUIDE = `The story.
+## 1. Build
+<!-- goals: built -->
+How to build.
+
+<details><summary>Solution</summary>
+
+~~~sh node1
+pcs cluster start --all
+~~~
+
+</details>
+
+## 2. Break
+<!-- goals: broken -->
+What will happen?
+
+<!-- question -->
+
+It fails over.
+## 3. Predict
+<!-- goals: guess -->
+
+<!-- question -->
+
+The explanation.
+## 4. Test
+`;
+
+const both = (text: string) => ({ en: text, ko: text });
+
+function labWith(met: string[], rest: Partial<LabView> = {}, guessLevel: Goal['level'] = 'extended'): LabView {
+  const goals: Goal[] = [
+    { id: 'built', level: 'required', latched: false, text: both('It is built.') },
+    { id: 'broken', level: 'required', latched: false, text: both('It is broken.') },
+    { id: 'guess', level: guessLevel, latched: false, text: both('How many?'), question: { choices: ['1', '2'] } },
+    { id: 'safe', level: 'required', latched: false, text: both('It stays safe.'), guard: true },
+  ];
+  const verdicts = goals.map(
+    ({ id }) => ({ goal: id, verdict: met.includes(id) ? 'met' : 'unmet', reason: both(`Advice on ${id}.`) }) as const,
+  );
+
+  return { id: 'lab', machines: [], goals, verdicts, hints: [], exam: null, ...rest };
+}
+
+const button = (name: string | RegExp) => screen.getByRole('button', { name });
+const press = (name: string | RegExp) => userEvent.click(button(name));
+
+async function openAt(item: RegExp, lab = labWith(['safe'])) {
+  const view = render(<LabText lab={lab} />);
+  await press(/^All steps/);
+  await userEvent.click(await screen.findByRole('menuitem', { name: item }));
+  return view;
+}
+
+beforeEach(() => {
+  useSettings.setState({ language: 'en' });
+  useSession.setState(({ activity }) => ({ activity: (activity ?? 0) + 1 }));
+  useActivitiesEnded.setState((count) => count + 1);
+  vi.mocked(useLabText).mockReturnValue(parseSections(GUIDE));
+});
+
+test('the overview leads to the first step, which shows only its own text and goal', async () => {
+  render(<LabText lab={labWith(['safe'])} />);
+  expect(screen.getByText('The story.')).toBeVisible();
+
+  await press('Next: Build');
+  expect(screen.getByRole('heading', { name: 'Build' })).toHaveFocus();
+  expect(screen.getByText('The story.')).not.toBeVisible();
+  expect(screen.getByRole('listitem')).toHaveTextContent(/It is built.*Advice on built/);
+  expect(screen.queryByRole('button', { name: 'Test my cluster' })).toBeNull();
+});
+
+test('the way on stands out once the step is done, and the list of steps says so', async () => {
+  const { rerender } = await openAt(/Build/);
+  expect(button('Next: Break')).not.toHaveClass('primary');
+
+  rerender(<LabText lab={labWith(['safe', 'built'])} />);
+  expect(button('Next: Break')).toHaveClass('primary');
+
+  await press(/^All steps/);
+  expect(screen.getByRole('menuitem', { name: /Build/ })).toHaveTextContent('Done');
+});
+
+test('a solution begins as a hint that gives nothing away', async () => {
+  const { container } = await openAt(/Build/);
+  expect(container).not.toHaveTextContent('pcs');
+
+  await press('Hint: which commands?');
+  expect(container).toHaveTextContent('pcs cluster start');
+  expect(container).not.toHaveTextContent('--all');
+});
+
+test('a question hides what would answer it, and repeats the guess as text', async () => {
+  await openAt(/Break/);
+  expect(screen.queryByText('It fails over.')).toBeNull();
+  expect(screen.getByText(/It is broken/)).not.toBeVisible();
+
+  await userEvent.type(screen.getByRole('textbox'), '<b>no</b>{Enter}');
+  expect(screen.getByText('You said: <b>no</b>')).toHaveFocus();
+  expect(screen.getByText('It fails over.')).toBeVisible();
+  expect(screen.getByText(/It is broken/)).toBeVisible();
+});
+
+test('doing the work makes its question needless', async () => {
+  await openAt(/Break/, labWith(['safe', 'built', 'broken']));
+
+  expect(screen.getByText('It fails over.')).toBeVisible();
+  expect(button('Next: Predict')).toHaveClass('primary');
+});
+
+test('an optional question can be skipped', async () => {
+  await openAt(/Predict/);
+  await press('Skip the question');
+
+  expect(screen.getByText('The explanation.')).toBeVisible();
+  expect(button('Next: Test')).toHaveClass('primary');
+});
+
+test('a required question has to be answered', async () => {
+  await openAt(/Predict/, labWith(['safe'], {}, 'required'));
+
+  expect(screen.getByText('Answer the question to go on.')).toBeVisible();
+  expect(screen.queryByRole('button', { name: /^(Skip|Next)/ })).toBeNull();
+});
+
+test('a broken guard, a lost goal and an interruption show in any step', async () => {
+  const { rerender } = await openAt(/Predict/, labWith([]));
+  expect(screen.getByText('Advice on safe.')).toBeVisible();
+
+  const undone = { goal: 'built', kind: 'undone', machine: 'node1', line: 'rm -r /etc' } as const;
+  rerender(<LabText lab={labWith(['safe'], { ticks: [undone, { goal: 'broken', kind: 'kept' }] })} />);
+  expect(screen.getByText('rm -r /etc')).toBeVisible();
+  expect(screen.getByText(/must hold again/)).toBeVisible();
+});
+
+test('a long text without steps pins the next goal, and unfolds the others', async () => {
+  vi.mocked(useLabText).mockReturnValue(parseSections('Do it. '.repeat(100)));
+  render(<LabText lab={labWith(['safe', 'built'])} />);
+  expect(screen.getByRole('listitem')).toHaveTextContent('It is broken.');
+
+  await press('More goals');
+  expect(screen.getAllByRole('listitem')).toHaveLength(4);
+});
+
+test('a brief text shows all goals', () => {
+  vi.mocked(useLabText).mockReturnValue(parseSections('Do it.'));
+  render(<LabText lab={labWith(['safe'])} />);
+
+  expect(screen.getAllByRole('listitem')).toHaveLength(4);
+});
+
+const CHECKING = { goal: 'built', verdict: 'unsettled', isChecking: true, reason: both('') } as const;
+
+test.each<[string, Partial<LabView>, string]>([
+  ['is being checked after a reload', { verdicts: [CHECKING] }, 'Checking…'],
+  ['was met and is checked again', { verdicts: [CHECKING], ticks: [{ goal: 'built', kind: 'kept' }] }, '1 of 2'],
+  ['is unmet', {}, '0 of 2'],
+])('the count while a goal %s', (_, state, shown) => {
+  render(<GoalCount lab={labWith([], state)} />);
+
+  expect(screen.getByRole('status')).toHaveTextContent(shown);
+});
