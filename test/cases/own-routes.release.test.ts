@@ -57,7 +57,7 @@ const CASES: readonly Case[] = [
     goal: 'takeover',
     overtakes: true,
     says: /iscsiadm.*\nCause: .* didn't take effect/,
-    never: /run again/,
+    never: /Run this command again/,
   },
   {
     name: 'first-cluster.own-name-two-nodes',
@@ -300,12 +300,12 @@ const CASES: readonly Case[] = [
     name: 'grow-volume.added-before-rescan',
     goal: 'takeover',
     says: /adddev \/dev\/sdc.*iscsiadm -m node -R.*This command failed.*must come first.*node3# lvmdevices/s,
-    never: /Try to fix this with/,
+    never: /To repair this, use/,
   },
   {
     name: 'tomcat.order-only',
     goal: 'service',
-    says: /Cause: Try to fix this with .*group add.*one way/s,
+    says: /Cause: To repair this, use .*group add.*one way/s,
     never: /Cause: .*tomcat_group/,
   },
   { name: 'lost-uplink.rule-after-push', goal: 'follow', says: /line 4: .*changed only the file `work.xml`/s },

@@ -22,26 +22,26 @@ export const NOTES = {
     ko: `같은 줄에 고칠 곳이 더 있습니다. ${ko}`,
     en: `The same line needs one more change. ${en}`,
   }),
-  otherValue: { ko: '입력한 암호나 키가 맞지 않습니다.', en: 'This password or key is not the right one.' },
+  otherValue: { ko: '입력한 값이 맞지 않습니다.', en: 'The value that you gave is not the right one.' },
   change: { ko: '이 줄을 고쳐야 합니다.', en: 'This line has to change.' },
   repairSets: (setting: string) => ({
     ko: `\`${setting}\` 설정을 넣어 보십시오.`,
-    en: `Try setting \`${setting}\`.`,
+    en: `To repair this, set \`${setting}\`.`,
   }),
   afterRepair: ({ en, ko }: Translated) => ({ ko: `고치고 나면 ${ko}.`, en: `After the repair, ${en}.` }),
   /** In both, `on` is empty if the machine doesn't matter. */
   runCommand: (name: string, on: string) => ({
     ko: on ? `${on}에서 \`${name}\` 명령으로 고쳐 보십시오.` : `\`${name}\` 명령으로 고쳐 보십시오.`,
-    en: on ? `Try to fix this with \`${name}\` on ${on}.` : `Try to fix this with \`${name}\`.`,
+    en: on ? `To repair this, use \`${name}\` on ${on}.` : `To repair this, use \`${name}\`.`,
   }),
   editFile: (path: string, on: string) => ({
     ko: on ? `${on}의 \`${path}\` 파일을 고쳐 보십시오.` : `\`${path}\` 파일을 고쳐 보십시오.`,
-    en: on ? `Try to fix this by editing \`${path}\` on ${on}.` : `Try to fix this by editing \`${path}\`.`,
+    en: on ? `To repair this, edit \`${path}\` on ${on}.` : `To repair this, edit \`${path}\`.`,
   }),
   untraced: { ko: '어느 줄 때문인지는 알 수 없습니다.', en: "It isn't known which line caused this." },
   wrongScope: (given: Translated, right: Translated) => ({
     ko: `${given.ko} 자리에 지정한 값을 ${right.ko} 자리로 옮겨 보십시오.`,
-    en: `You set this as ${given.en}. Try setting it as ${right.en}.`,
+    en: `You set this as ${given.en}. To repair this, set it as ${right.en}.`,
   }),
   stepsRemain: { ko: '그 뒤의 단계도 남아 있습니다.', en: 'Later steps remain too.' },
   given: { ko: '작업을 시작하기 전부터 그랬습니다.', en: 'It was like this before you began.' },
@@ -90,7 +90,7 @@ export const NOTES = {
   noWait: { ko: '앞의 작업이 끝나기 전에 진행했습니다.', en: 'You went on before the previous action had finished.' },
   ineffective: {
     ko: '효과가 없었습니다. 같은 명령들을 하나씩 차례로 실행하면 효과가 있습니다.',
-    en: 'This line had no effect, but it works when your commands run one at a time.',
+    en: "This line didn't take effect, but it does when your commands run one at a time.",
   },
   fault: { ko: '장애를 일으키거나 복구하는 단계가 남아 있습니다.', en: 'A fault has yet to be caused or cleared.' },
 

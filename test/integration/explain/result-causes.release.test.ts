@@ -91,7 +91,7 @@ test('a class’s exam names the line that was graded, but neither gives nor sto
   expect(hint?.cards?.[0]?.lines).toMatchObject([{ text: line }]);
   expect(hint?.cards?.[0]?.repair).toBeUndefined();
   expect(hint?.cards?.[0]?.note?.en).toMatch(/\b80 ?s/);
-  expect(JSON.stringify(hint)).not.toMatch(/Try |the repair|interval=(?!80s)/i);
+  expect(JSON.stringify(hint)).not.toMatch(/Try |(the|to) repair|interval=(?!80s)/i);
 
   const stored = () => engine.options.store.read('causes');
   await expect.poll(stored).toMatchObject([{ isFinal: true, explanation: { cards: hint?.cards } }]);

@@ -69,9 +69,9 @@ async function openAt(item: RegExp, lab = labWith(['safe'])) {
   return view;
 }
 
-beforeEach(() => {
+beforeEach(({ task }) => {
   useSettings.setState({ language: 'en' });
-  useSession.setState(({ activity }) => ({ activity: (activity ?? 0) + 1 }));
+  useSession.setState({ activity: task.name });
   useActivitiesEnded.setState((count) => count + 1);
   vi.mocked(useLabText).mockReturnValue(parseSections(GUIDE));
 });

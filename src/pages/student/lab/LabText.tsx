@@ -29,7 +29,9 @@ function useSections(lab: LabView): readonly Section[] | null {
   const title = useLabTitle(lab.id);
 
   // The header has the title. A ticket's heading only says the same in its reporter's words.
-  return text && withoutTitle(lab.hasTasks ? text.map(foldAppendix) : text, lab.isDrill ? undefined : title);
+  return (
+    text && withoutTitle(lab.hasTasks || lab.isDrill ? text.map(foldAppendix) : text, lab.isDrill ? undefined : title)
+  );
 }
 
 /** A lab's text, a step at a time or whole, above its goal and its main button. */

@@ -13,10 +13,11 @@ import { useAttempts } from '../drills/attempts';
 import { isChecking, isScoreKnown } from '../lab/goal-state';
 import { useIsChallenge } from '../lab/Mode';
 import { announceResult, showText, useResultView } from '../lab/result-view';
+import { NextStep } from '../next/NextStep';
 import { Closing, Status } from './Closing';
 import { resultMessages } from './messages';
 import { OwnChanges } from './OwnChanges';
-import { occasionOf, outcomeOf } from './outcome';
+import { mainActionOf, occasionOf, outcomeOf } from './outcome';
 import { RequirementList } from './RequirementList';
 import { ResultFooter } from './ResultFooter';
 import { finalRequirements, openRequirements } from './requirements';
@@ -100,7 +101,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const isHelpFree = lab.isOver === true || (!isChallenge && !countsAsHint);
   const help = { lab, countsAsHint };
   const open = isRefused || (hasEnded && hasWork) ? openRequirements(lab) : [];
-  const isUnfinished = isRefused && !hasEnded;
+  const action = mainActionOf(lab, outcome, policy.kind === 'task');
   const isClosed = hasEnded && !isRunning && !isSealed;
 
   return (
@@ -110,7 +111,7 @@ export default function Result({ lab }: { lab: LabView }) {
       data-final={lab.isOver}
       data-exam={test?.state === 'done' ? (test.result.passed ? 'passed' : 'failed') : test?.state}
     >
-      {!isUnfinished && (
+      {action !== 'back' && (
         <button type="button" className="quiet-button result-back" onClick={showText}>
           <span aria-hidden="true">←</span> {t.back}
         </button>
@@ -131,8 +132,9 @@ export default function Result({ lab }: { lab: LabView }) {
         <Suspense>{isDrillOver && !isRunning && <DrillAnswer hasGivenUp={drill?.outcome === 'gave-up'} />}</Suspense>
         {isClosed && !lab.isDrill && <OwnChanges isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
         {!isRunning && <Closing lab={lab} outcome={outcome} />}
+        {isClosed && action !== 'next' && <NextStep isAfterResult />}
       </section>
-      <ResultFooter lab={lab} outcome={outcome} isClosed={isClosed} isUnfinished={isUnfinished} />
+      {action && <ResultFooter action={action} isClosed={isClosed} isRefused={isRefused} />}
     </section>
   );
 }

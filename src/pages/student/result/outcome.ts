@@ -79,3 +79,18 @@ export function occasionOf(
   // A refusal from before a reload is no news.
   return test && (hasStartedTest || !isRefused) ? 'tested' : undefined;
 }
+
+export type MainAction = 'back' | 'test' | 'reopen' | 'next';
+
+/** What a result's main button does: it leads to another try after a failure, and otherwise to the next step. */
+export function mainActionOf(lab: LabView, outcome: Outcome, isTask: boolean): MainAction | undefined {
+  const { test, verdict, isRefused, isComplete, hasEnded } = outcome;
+  if (test?.state === 'running') return undefined;
+  if (isTask && !isComplete) return 'reopen';
+
+  const mayTest = !lab.isOver && !lab.without?.exam;
+  if (!hasEnded) return mayTest && !isRefused ? 'test' : 'back';
+
+  // A drill that was given up stays failed.
+  return mayTest && (verdict === 'outdated' || (verdict === 'failed' && !lab.isDrill)) ? 'test' : 'next';
+}

@@ -13,7 +13,7 @@ export function RepairReport({ debrief: { changes, safeguards, typed } }: { debr
   return (
     <Fold title={t.changes}>
       <p className="goal-reason">
-        {t.typed(typed)}. {t.compared}
+        {t.typed(typed)} {t.compared}
       </p>
       <div className="debrief-sides">
         {(['own', 'model'] as const).map((side) => (
