@@ -117,5 +117,6 @@ for (const lab of LABS)
 
     await typeScript(student, 'node1# pcs property set maintenance-mode=; sleep 30');
     await column.runTest('passed');
+    await page.waitForTimeout(SETTLE_MS);
     await expectScreen('passed');
   });

@@ -1,6 +1,7 @@
 import { expect, type Locator, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
 import { Home } from './home';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 // Without fading, axe measures the final colours.
@@ -99,6 +100,7 @@ test('the experiment leaves saved work alone, and a visit continues where the la
     await page.goto('./');
   };
   await student.open('en', { address: './#cluster=trio' });
+  await new LabColumn(page).openStep(2);
   await expect(page.getByRole('heading', { name: 'Cause a failover' })).toBeVisible();
   await student.focusTerminal('node1');
   await student.type('echo mine > /root/note', 'node1');

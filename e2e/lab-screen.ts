@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { LabColumn } from './lab-column';
 import { layoutProblems, stageProblems } from './layout-problems';
 import { illegibleTexts } from './legibility';
 import { Student } from './student';
@@ -6,7 +7,7 @@ import { Student } from './student';
 /** The parts of the screen whose sizes are measured. Of several selectors, the first that shows counts. */
 const PARTS = {
   lab: '.lab-panel',
-  step: '#lab-text :is(h1, h2, h3, p)',
+  step: '.lab-scroll :is(h1, h2, h3, p):not([hidden] *, :empty)',
   commandWords: '#lab-text .command-line > span',
   stage: '.topology-panel',
   pictures: ['.diagram-box', '.topology-box'],
@@ -47,6 +48,8 @@ export class LabScreen {
   async goTo(lab: string): Promise<void> {
     await this.page.goto(`./#lab=${lab}`);
     await expect.poll(() => this.page.evaluate(() => history.state?.lab)).toBe(lab);
+    await expect(this.page.locator(PARTS.step).first()).toBeVisible();
+    await new LabColumn(this.page).showStep();
   }
 
   /** A command may have several lines. */
@@ -72,10 +75,7 @@ export class LabScreen {
   }
 
   async runTest(result: 'failed' | 'passed'): Promise<void> {
-    await this.page
-      .getByRole('button', { name: /^Test (my cluster|again)/ })
-      .first()
-      .click();
+    await new LabColumn(this.page).testButton.click();
     await expect(this.page.locator('.exam-result')).toHaveAttribute('data-exam', result, { timeout: TEST_MS });
   }
 

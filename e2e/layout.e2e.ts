@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
+import { LabColumn } from './lab-column';
 import { LabScreen } from './lab-screen';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -69,12 +70,14 @@ test('a layout that the user has arranged survives a reload and a fault, until i
   await expect.poll(width).toBe(fitted);
 });
 
-test('at 150 % zoom the score and all of the disks are in view', async ({ page }) => {
+test('at 150 % zoom the goal and all of the disks are in view', async ({ page }) => {
   await page.setViewportSize({ width: 911, height: 512 });
   const screen = new LabScreen(page);
   await screen.student.open('ko', { lab: 'lvm', machine: 'node3', details: true });
-  await expect(page.locator('.goals-count')).toBeInViewport({ ratio: 1 });
-  expect(await page.locator('.goals-count').evaluate((count) => count.scrollWidth - count.clientWidth)).toBe(0);
+  const column = new LabColumn(page);
+  await column.openStep(1);
+  await expect(column.goal('identity')).toBeInViewport();
+  await expect(column.nextButton).toBeInViewport({ ratio: 1 });
   await page.getByRole('tab', { name: '구성도' }).click();
   await expect(screen.tableRows().last()).toBeInViewport({ ratio: 0.95 });
 });

@@ -1,6 +1,8 @@
 // What the tests of earlier releases' stored work have in common.
+
 import { expect as baseExpect, type Page } from '@playwright/test';
 import type { Verdicts } from '../test/released/stored';
+import { LabColumn } from './lab-column';
 
 /** Stored work is replayed before it shows, which takes minutes on a busy machine. */
 export const PATIENCE_MS = 180_000;
@@ -26,8 +28,19 @@ export function ofEachRelease<Specimen extends { folder: string }>(
 }
 
 export async function expectTexts(page: Page, texts: readonly string[] = []): Promise<void> {
-  for (const text of texts)
-    await expect(page.locator('body')).toContainText(REWORDED_TEXTS.get(text) ?? text, { useInnerText: true });
+  const shownOrBehindOverview = async (wanted: string) => {
+    // The overview may have been left while the page was still loading.
+    const overviews = await page.locator('.overview').allTextContents();
+    const shown = [await page.locator('body').innerText(), ...overviews].join(' ').replace(/\s+/g, ' ');
+    // Earlier releases showed a step together with the overview and the result.
+    if (!shown.includes(wanted)) await new LabColumn(page).showStep();
+    return shown;
+  };
+
+  for (const text of texts) {
+    const wanted = REWORDED_TEXTS.get(text) ?? text;
+    await expect.poll(() => shownOrBehindOverview(wanted)).toContain(wanted);
+  }
 }
 
 /** Goals that a later release has added to the lab don't matter. */

@@ -90,6 +90,7 @@ export function GoalRow({ goal, lab, isShown = true, onUse }: Props) {
         </p>
         {goal.question && <Answer goal={goal} lab={lab} isMet={state === 'met'} />}
         {reason !== '' && <p className="goal-reason goal-advice">{shown === 'held' ? t.rightNow(reason) : reason}</p>}
+        {isUntested && <p className="goal-reason goal-advice">{t.testDecides}</p>}
         <TickNote goal={goal} lab={lab} />
         <Suspense>{goal.puzzle && <PuzzleWin goal={goal} verdict={verdict?.verdict} />}</Suspense>
         {needsWork && <GoalHelp goal={goal} lab={lab} />}
