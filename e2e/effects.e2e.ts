@@ -8,7 +8,7 @@ test("a command's effects and a wrong machine are shown, except in a challenge",
   const student = new Student(page);
   const line = page.getByRole('region', { name: 'What changed?' });
   const history = page.getByRole('dialog', { name: 'What changed?' });
-  await student.open('en', { lab: 'node-add-remove' });
+  await student.open('en', { lab: 'node-add-remove', details: true });
   await student.focusTerminal('node1');
 
   await student.type('firewall-cmd --add-port=81/tcp', 'node1');

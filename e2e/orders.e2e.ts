@@ -6,6 +6,7 @@ import { Student } from './student';
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', locale: 'en-US' });
 
 const ordersOn = (page: Page) => page.getByRole('region', { name: 'Orders' });
+const customersOn = (page: Page) => page.getByRole('region', { name: 'Customers' });
 
 test('split disks grow apart, and a discarded order tells what lost it', async ({ page }) => {
   test.slow();
@@ -17,9 +18,9 @@ test('split disks grow apart, and a discarded order tells what lost it', async (
   await student.focusTerminal('node1');
   await student.type('pcs property set stonith-enabled=false; sleep 30', 'node1');
   await student.type('iptables -A INPUT -s node2 -j DROP; iptables -A OUTPUT -d node2 -j DROP; sleep 50', 'node1');
-  await shelf.getByRole('button', { name: 'Stop customers' }).click();
-  await expect(shelf.getByRole('button', { name: 'Start customers' })).toBeVisible();
-  await expect(shelf).toContainText('Orders waited, until stopped');
+  await page.getByRole('button', { name: 'Stop customers' }).click();
+  await expect(page.getByRole('button', { name: 'Start customers' })).toBeVisible();
+  await expect(shelf.getByRole('img', { name: /have diverged/ })).toBeVisible();
   const branches = shelf.getByRole('button', { name: /^Only here/ });
   await expect(branches).toHaveCount(2);
   expect(await illegibleTexts(page)).toEqual([]);
@@ -46,6 +47,8 @@ test('split disks grow apart, and a discarded order tells what lost it', async (
   await page.keyboard.press('Escape');
   await expect(lost).toBeFocused();
 
+  await student.showDetails();
+  await expect(customersOn(page)).toContainText('when they were stopped');
   await page.locator('.topology-head').getByRole('button', { name: /list/i }).click();
   await expect(shelf.locator('[data-order]')).toHaveCount(0);
   await expect(lost.locator('..')).toContainText(doomed);
@@ -66,22 +69,22 @@ test('a visitor sees one cut lose orders without fencing, and none with it', asy
 
 test('the costs of a split mirror are compared under new settings, and survive a reload', async ({ page }) => {
   const student = new Student(page);
-  const orders = ordersOn(page);
+  const orders = customersOn(page);
   const type = async (line: string) => {
     await student.focusTerminal('node1');
     return student.type(line, 'node1');
   };
 
-  await student.open('en', { address: './#cluster=drbd' });
-  await expect(orders).toContainText('1002');
+  await student.open('en', { address: './#cluster=drbd', details: true });
+  await expect(ordersOn(page)).toContainText('1002');
   expect(await type('ls /var/www/html/orders')).toContain('1002');
   await expect(page.getByText('The cluster is healthy').first()).toBeVisible();
 
   await type('pcs property set stonith-enabled=false');
   await type('iptables -A INPUT -s node2 -j DROP; iptables -A OUTPUT -d node2 -j DROP');
   await type('sleep 45');
-  await expect(orders).toContainText(/[1-9]\d* at risk/);
-  await expect(orders).not.toContainText(/[1-9]\d* lost/);
+  await expect(orders).toContainText(/[1-9]\d* are at risk/);
+  await expect(orders).toContainText('None is lost.');
 
   await type('iptables -F; sleep 40');
   await type('pcs property set stonith-enabled=true');
@@ -93,7 +96,7 @@ test('the costs of a split mirror are compared under new settings, and survive a
   await orders.getByRole('button', { name: 'Stop customers' }).click();
   await type('true');
   await page.reload();
-  await expect(orders).toContainText(/[1-9]\d* at risk/);
+  await expect(orders).toContainText(/[1-9]\d* are at risk/);
   await expect(orders.getByRole('button', { name: 'Start customers' })).toBeVisible();
 });
 

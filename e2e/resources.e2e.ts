@@ -75,7 +75,7 @@ for (const [language, theme] of [
 test('what the topology shows of resources can be reached by keyboard, as a list too', async ({ page }) => {
   test.setTimeout(300_000);
   const student = new Student(page);
-  await student.open('en', { address });
+  await student.open('en', { address, details: true });
   await student.focusTerminal('node1');
   await student.type('pcs property set stonith-enabled=false', 'node1');
   await student.type('pcs resource create a ocf:pacemaker:Dummy --group g', 'node1');

@@ -6,7 +6,7 @@ test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMoti
 
 async function openCluster(page: Page, cluster: string) {
   const student = new Student(page);
-  await student.open('en', { address: `/#cluster=${cluster}` });
+  await student.open('en', { address: `/#cluster=${cluster}`, details: true });
   await student.focusTerminal('node2');
 
   return (command: string) => student.type(command, 'node2');
@@ -34,7 +34,7 @@ test('a fencing with a wrong password ends at the hypervisor', async ({ page }) 
   await expectLegible(page);
 });
 
-test('a DRBD split brain shows both promotions in red, and the cut on the cables', async ({ page }) => {
+test('a DRBD split brain shows both promotions, and the cut on the cables', async ({ page }) => {
   const type = await openCluster(page, 'drbd');
   await type('pcs property set stonith-enabled=false');
   await page.getByRole('button', { name: 'Cut the link node1 – node2' }).press('Enter');
@@ -50,8 +50,7 @@ test('a DRBD split brain shows both promotions in red, and the cut on the cables
 
 test('sites stand apart, and a crowded machine counts every resource that it hides', async ({ page }) => {
   const type = await openCluster(page, 'sites');
-  await expect(page.locator('.rack')).toHaveCount(3);
-  await expect(page.locator('.power-strip')).toHaveCount(3);
+  await expect(page.locator('.site-ground')).toHaveCount(2);
 
   await type('for n in {1..16}; do pcs resource create filler$n ocf:pacemaker:Dummy; done; curl 192.168.122.1:81');
   await expect(page.locator('.refusal')).toBeVisible();

@@ -1,28 +1,20 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { accessibilityProblems } from './axe';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1920, height: 1080 }, reducedMotion: 'no-preference' });
 
-test('in a failover the machines stay, the resource slides, and the fencing and its phases are told', async ({
+test('in a failover the machines keep their order, the resource slides, and the fencing and its phases are told', async ({
   page,
 }) => {
   const student = new Student(page);
-  await student.open('en', { address: '/#cluster=trio' });
+  await student.open('en', { address: '/#cluster=trio', details: true });
   const web = page.locator('.chip[data-resource=web]');
   await expect(web).toHaveAttribute('data-machine', 'node1');
   await expect(page.locator('.client')).toContainText('node1 answers');
-  const corners = () =>
-    page
-      .locator('.card')
-      .evaluateAll((cards) =>
-        cards.map((card) => [
-          card.getAttribute('data-machine'),
-          card.getBoundingClientRect().x,
-          card.getBoundingClientRect().y,
-        ]),
-      );
-  const before = await corners();
+  const names = page.locator('.card-name');
+  const before = await names.allInnerTexts();
   await page.evaluate(() => {
     const { animate } = Element.prototype;
     Element.prototype.animate = function (this: Element, ...parameters) {
@@ -37,9 +29,9 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
   await student.focusTerminal('node2');
   await student.type('sleep 40', 'node2');
   await expect(web).toHaveAttribute('data-machine', /node[23]/);
-  expect(await corners()).toEqual(before);
+  await expect(names).toHaveText(before);
   await expect(page.locator('body')).toHaveAttribute('data-slid', /\bweb\b/);
-  await expect(page.locator('.client')).toContainText(/last outage: [\d.]+ m?s/);
+  await expect(page.locator('.client')).toContainText(/last outage took [\d.]+ m?s/);
   await expect(page.locator('[data-shot=node1]')).toContainText(/Fenced by node[23] \(kvm\)/);
   await expect(page.locator('.phases li')).toContainText([
     'fault',
@@ -64,9 +56,27 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
   await expect(page.locator('.machine-list')).toContainText(/last outage.*failed over from node1.*Fenced by/s);
 });
 
-test('the headline is green only after fencing was tried, and says what is wrong', async ({ page }) => {
+test('the overview draws a failover in a few words, and the details add the rest', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { address: '/#cluster=trio' });
+  await expect(page.locator('[data-serves]')).toHaveAttribute('data-serves', 'node1');
+
+  await page.getByRole('button', { name: /^Unplug node1 from internal/ }).press('Enter');
+  await student.focusTerminal('node2');
+  await student.type('sleep 20', 'node2');
+  await expect(page.locator('[data-serves]')).toHaveAttribute('data-serves', /node[23]/);
+  await expect(page.getByRole('img', { name: /^Fenced by node[23]/ })).toBeVisible();
+  await expect(page.locator('.card[data-machine=node1] .vacancy')).toBeVisible();
+  await expect(page.locator('.card-tag')).toHaveCount(0);
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  await student.showDetails();
+  await expect(page.locator('.drawing').getByText('eth1 unplugged')).toBeVisible();
+});
+
+test('the headline is green only after fencing was tried, and says what is wrong', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { address: '/#cluster=trio', details: true });
   const title = page.locator('.topology-head strong');
   const count = page.locator('.status-line').getByRole('button', { name: /resources running/ });
   await expect(title).toHaveText('The cluster is healthy');
@@ -81,7 +91,7 @@ test('the headline is green only after fencing was tried, and says what is wrong
 
 test('one key gives the room the whole window, where a cable is pulled by keyboard', async ({ page }) => {
   const student = new Student(page);
-  await student.open('en', { address: '/#cluster=trio' });
+  await student.open('en', { address: '/#cluster=trio', details: true });
   await student.focusTerminal('node1');
   const width = async () => (await page.locator('.topology-panel').boundingBox())?.width;
   const column = await width();
@@ -104,7 +114,7 @@ test('one key gives the room the whole window, where a cable is pulled by keyboa
 });
 
 test('a hidden or paused page leaves the drawing alone', async ({ page }) => {
-  await new Student(page).open('en', { address: '/#cluster=pair' });
+  await new Student(page).open('en', { address: '/#cluster=pair', details: true });
   await expect(page.locator('.topology-head.tone-good')).toBeVisible();
   // A running cluster moves at least once a second.
   const changes = () =>
@@ -144,7 +154,7 @@ test('a link to an unknown cluster says so, and offers those that exist', async 
 
 test('a missing fence device is named once, in the cluster and in its fencing paths', async ({ page }) => {
   const student = new Student(page);
-  await student.open('en', { lab: 'sbd' });
+  await student.open('en', { lab: 'sbd', details: true });
   const panel = page.locator('.topology-panel');
   // The headline and the narration get their texts from the same check.
   const expectNamedOnce = async () => {

@@ -21,6 +21,8 @@ async function changesOf(page: Page): Promise<number> {
 async function beginFailover(browser: Browser, url: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale: 'en' });
   await page.goto(`${url}#cluster=trio`);
+  // The details draw the most, and have the links.
+  await page.locator('.details-switch').click();
   await page.getByText('The cluster is healthy').first().waitFor();
   await page.waitForTimeout(3_000);
   for (const peer of ['node2', 'node3'])

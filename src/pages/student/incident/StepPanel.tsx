@@ -53,7 +53,9 @@ export function StepPanel({ story: { steps, zone } }: { story: Story }) {
         {turn(1, t.next, 'M6 3l5 5-5 5')}
       </div>
       <div className="incident-topology">
-        {view && <Topology view={view} actions={ACTIONS} headline={false} selectedResource={resource} />}
+        {view && (
+          <Topology view={view} level="details" actions={ACTIONS} headline={false} selectedResource={resource} />
+        )}
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       <section className="incident-scroll incident-decisions" tabIndex={0} aria-label={t.decisions}>

@@ -22,7 +22,7 @@ const NO_ACTIONS: TopologyActions = {};
 
 /** Without `actions` the drawing is read-only. */
 export interface TopologyProps
-  extends Omit<SceneOptions, 'isFigure'>,
+  extends Omit<SceneOptions, 'isFigure' | 'keepsStores'>,
     Partial<Pick<Drawing, 'actions' | 'fencePaths' | 'selectedMachine' | 'selectedResource'>> {
   readonly view: PublicView;
   /** In CSS px; by default that of the parent. What doesn't fit is scrolled. */
@@ -57,7 +57,8 @@ export function Topology(props: TopologyProps) {
   const { width } = size;
   const height = useSteadyHeight(size.height);
   const drawing = useMemo((): Drawing => {
-    const scene = sceneOf(view, { level, subject, plan, isTrimmed, isFigure: !actions.selectResource });
+    const keepsStores = selectedMachine === null && selectedResource === null;
+    const scene = sceneOf(view, { level, subject, plan, isTrimmed, keepsStores, isFigure: !actions.selectResource });
     const layout = layOut(view, scene, { width, height });
     const selection = { selectedMachine, selectedResource, selectedOrder, selectOrder };
     return { view, actions, scene, layout, subject, plan, fencePaths, ...selection };
@@ -106,7 +107,7 @@ export function Topology(props: TopologyProps) {
           </div>
         )}
       </div>
-      {hasOrders && !isTrimmed && (
+      {hasOrders && (!isTrimmed || selectedOrder) && (
         <LazyOrders view={view} actions={actions} level={level} selected={selectedOrder} select={selectOrder} />
       )}
       {props.narration && (level === 'details' || !headline) && (

@@ -37,7 +37,7 @@ function routeOf(layout: Layout, first: Unit, second: Unit, share: number): Poin
   const span = layout.units.indexOf(second) - layout.units.indexOf(first);
   const straight = gapRoute(layout, first, second, share);
   if (span === 1 && lengthOf(straight) >= GAP_MIN) return straight;
-  return arcRoute(layout, first, second, Math.min(1, 0.1 + 0.3 * span));
+  return arcRoute(layout, first, second, Math.min(1, (layout.isRow ? 0.3 : 0.1) + 0.3 * span));
 }
 
 function arcsBetween(

@@ -8,6 +8,7 @@ import type { Layout } from './layout';
 /** How far a column's outermost lines are from the drawing's edges. */
 const LANE = 9;
 const CLEARANCE = 6;
+const ARC_MAX = 72;
 const LOOSE_LENGTH = { row: 34, column: 64 } as const;
 
 const laneOf = ({ width, rails }: Layout, isLeft: boolean) =>
@@ -71,15 +72,24 @@ export function diskRoute(layout: Layout, unit: Unit, disk: Box, isLeft: boolean
   return [...bracket(from, lane, [x, disk.top - CLEARANCE]), [x, disk.top + CLEARANCE]];
 }
 
-/** A bow from one machine to another: above a row, or left of a column. `reach` is a share of the room there. */
-export function arcRoute({ isRow, clients }: Layout, { box: from }: Unit, { box: to }: Unit, reach: number): Point[] {
+/** A bow from one machine to another: along a row, or left of a column. `reach` is a share of the room there. */
+export function arcRoute(
+  { isRow, clients, rails, stores, floor }: Layout,
+  { box: from }: Unit,
+  { box: to }: Unit,
+  reach: number,
+): Point[] {
   if (isRow) {
     const inward = Math.sign(to.left - from.left) * from.width * (0.45 - 0.3 * reach);
     const start = centreOf(from) + inward;
     const end = centreOf(to) - inward;
     const lean = (end - start) / 6;
-    const y = from.top - reach * Math.min(72, clients.length === 1 ? from.top - PERSON - LANE : from.top);
-    return curve([start, from.top - 2], [start + lean, y], [end - lean, y], [end, to.top - 3]);
+    // Where nothing is below the row, it keeps clear of the clients' lines there.
+    const isBelow = clients.length > 0 && rails.length + stores.length === 0;
+    const sky = Math.min(ARC_MAX, clients.length === 1 ? from.top - PERSON - LANE : from.top);
+    const edge = isBelow ? bottomOf(from) + 2 : from.top - 2;
+    const y = edge + reach * (isBelow ? floor.top - edge : -sky);
+    return curve([start, edge], [start + lean, y], [end - lean, y], [end, edge]);
   }
 
   const inward = Math.sign(to.top - from.top) * 0.4 * (1 - reach);

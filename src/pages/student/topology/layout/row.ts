@@ -78,6 +78,12 @@ function placeUnits(scene: Scene, width: number, top: number, height: number): U
   });
 }
 
+/** The space below the machines and their cables: for the lines to the disks, or else for arrows. */
+function stemOf({ stores, clients }: Scene, rails: number): Range {
+  if (stores.length + rails === 0 && clients.length > 0) return [40, 56];
+  return stores.some(({ kind }) => kind === 'shared') ? [14, 36] : [14, 16];
+}
+
 function placeClients({ clients }: Scene, units: readonly Unit[], area: Box): PlacedClient[] {
   const share = area.width / clients.length;
   return clients.map((client, at) => {
@@ -112,9 +118,9 @@ export function arrangeRow(scene: Scene, { width, height }: Size, { services, fl
   const titles = scene.hasTitles ? HEADING : 0;
 
   const sky: Range =
-    scene.clients.length > 0 ? [scene.isDetailed ? 84 : 62, scene.stores.length > 0 ? 104 : 128] : [44, 70];
+    scene.clients.length > 0 ? [scene.isDetailed ? 100 : 62, scene.stores.length > 0 ? 104 : 128] : [44, 70];
   const card = cardHeight(scene, services);
-  const stem: Range = scene.stores.some(({ kind }) => kind === 'shared') ? [14, 36] : [14, 16];
+  const stem = stemOf(scene, rails.length);
   const shelf = shelfHeight(scene);
   const sized = fitRanges([sky, card, stem, shelf], height - titles - railsHeight - baseHeight - floorHeight - PADDING);
 

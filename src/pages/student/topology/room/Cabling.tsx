@@ -71,7 +71,7 @@ function Cable({ unit, socket, isCut }: { unit: Unit; socket: Socket; isCut?: bo
       >
         <path d="M0 0q-16 0-18 14" />
         <rect x={-23} y={13} width={10} height={10} rx={1} />
-        <path d="M-21 24v5m6 0v-5" strokeWidth={2} />
+        {cord ? <path d="M-21 24v5m6 0v-5" strokeWidth={2} /> : <path d="M-22 24v6h8v-6" strokeWidth={1.5} />}
       </g>
     );
   if (isCut) return <path className="cut-path" d={severedPath(route)} />;

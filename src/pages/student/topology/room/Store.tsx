@@ -1,6 +1,5 @@
 import { entryOf } from '../../../../kernel/records';
 import { useMessages } from '../../../messages';
-import { rivalWriters } from '../../disks/disk-state';
 import { classes, useDrawing } from '../drawing';
 import type { PlacedStore } from '../layout/arrangement';
 import { centreOf, type Size } from '../layout/geometry';
@@ -8,7 +7,7 @@ import { unitOf } from '../layout/layout';
 import { orderMessages } from '../orders/messages';
 import { OrderTiles } from '../orders/OrderTiles';
 import type { Batch } from '../orders/rows';
-import { compareCopies } from '../scene/stores';
+import { compareCopies, isInDanger } from '../scene/stores';
 import { Disk } from './Disks';
 import { Fitted } from './Fitted';
 import { roomMessages } from './messages';
@@ -28,7 +27,7 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
   const owner = entryOf(view.machines, machine);
   const isOff = owner?.power !== 'running';
   const isDamaged = Boolean(disk?.damage) || orders?.unreadable === 'damaged';
-  const isInDanger = isDamaged || (disk && rivalWriters(view, disk).length > 0);
+  const isAtRisk = isDamaged || (disk && isInDanger(view, disk));
   const hasDiverged = scene.stores.some(
     (other) => other.key !== store.key && compareCopies(view, store, other) === 'diverged',
   );
@@ -44,7 +43,7 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
   return (
     // biome-ignore lint/a11y/useSemanticElements: a drawing, not a form
     <div
-      className={classes('store', isOff && 'is-off', isInDanger && 'is-at-risk', hasDiverged && 'has-diverged')}
+      className={classes('store', isOff && 'is-off', isAtRisk && 'is-at-risk', hasDiverged && 'has-diverged')}
       style={box}
       role="group"
       aria-label={kind === 'copy' ? t.card.diskOf(machine) : t.card.sharedDisk}

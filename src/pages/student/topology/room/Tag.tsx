@@ -14,8 +14,10 @@ export interface TagProps extends ComponentProps<'p'> {
 
 /** A short label on a piece of equipment. */
 export function Tag({ tone, detail, glyph, isEssential, className, children, ...props }: TagProps) {
-  const { scene } = useDrawing();
-  if (!scene.isDetailed && !isEssential) return null;
+  const { view, scene } = useDrawing();
+  // Alone in an overview, a label would point at the fault that a student is to find.
+  const isInOverview = isEssential && (view.policy.showsFaults || tone === 'danger' || tone === 'service');
+  if (!scene.isDetailed && !isInOverview) return null;
 
   return (
     <p className={classes('card-tag', `tone-${tone}`, className)} data-detail={DETAIL[detail]} {...props}>

@@ -1,5 +1,8 @@
 import type { PublicView } from '../../../../engine/view';
+import { entryOf } from '../../../../kernel/records';
 import type { ClientView } from '../../../../views/cluster-view';
+import { affects, isDropping } from '../links';
+import { networkOfAddress } from './networks';
 import type { Store } from './stores';
 
 /** A person who uses the service. */
@@ -17,9 +20,20 @@ export interface Client {
 /** Further virtual IPs are in the list. */
 const SHOWN_MAX = 2;
 
-function clientOf(probe: ClientView): Client {
+/** A machine keeps its address when its cable is pulled, but no client gets to it. */
+function isReachable(view: PublicView, { address, client }: ClientView, holder: string): boolean {
+  const network = networkOfAddress(view, address) ?? '';
+  const isPlugged = entryOf(view.machines, holder)?.nics.some((nic) => nic.network === network && nic.plugged);
+  return (
+    Boolean(isPlugged) && !view.faults.some((fault) => isDropping(fault) && affects(fault, network, client, holder))
+  );
+}
+
+function clientOf(view: PublicView, probe: ClientView): Client {
   const { address, servedBy, holders } = probe;
-  const targets = servedBy === null || holders.length > 1 ? holders : [servedBy];
+  const rivals = holders.filter((name) => name === servedBy || isReachable(view, probe, name));
+  const served = rivals.length > 1 ? rivals : [servedBy ?? ''];
+  const targets = servedBy === null ? holders : served;
   return { key: address, probe, targets, isServed: servedBy !== null };
 }
 
@@ -33,7 +47,7 @@ function customersOf({ orders }: PublicView, stores: readonly Store[]): Client[]
 
 /** One person for each address, those without an answer first. Where two machines can serve one address, each has its own. */
 export function clientsOf(view: PublicView, stores: readonly Store[]): Client[] {
-  const all = view.clients.length > 0 ? view.clients.map(clientOf) : customersOf(view, stores);
+  const all = view.clients.length > 0 ? view.clients.map((probe) => clientOf(view, probe)) : customersOf(view, stores);
   if (all.length > SHOWN_MAX) return all.sort((a, b) => Number(a.isServed) - Number(b.isServed)).slice(0, SHOWN_MAX);
 
   const [only, second] = all;

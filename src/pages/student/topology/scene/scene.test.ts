@@ -117,6 +117,9 @@ test('two holders of one address each get a client, in their side’s colour', (
 
   expect(clients.map(({ targets }) => targets)).toEqual([['node1'], ['node2']]);
   expect([...sides.values()]).toEqual(['a', 'b']);
+
+  const unplugged = withMachine(pair, { ...node1, nics: node1.nics.map((nic) => ({ ...nic, plugged: false })) });
+  expect(sceneOf({ ...unplugged, clients: [client] }).clients).toMatchObject([{ targets: ['node2'] }]);
 });
 
 test.each([
@@ -136,6 +139,14 @@ test('every damaged disk is drawn, and no blank one beside them', () => {
   const damaged = ['a', 'b', 'c', 'd'].map((id) => ({ ...blank, id, damage: { of: 'filesystem' } as const }));
 
   expect(sceneOf({ ...trio, disks: [blank, ...damaged] }).stores.map(({ disk }) => disk)).toEqual(damaged);
+});
+
+test('a disk that nobody serves stands out only where faults may be shown', () => {
+  const disks = [{ id: 'd', name: 'sdb', server: '', network: null, size: 1, layers: [], users: [], keys: [] }];
+  const storesWith = (showsFaults: boolean) =>
+    sceneOf({ ...trio, disks, policy: { ...trio.policy, showsFaults } }).stores;
+
+  expect([storesWith(true).length, storesWith(false).length]).toEqual([1, 0]);
 });
 
 test('a fence device appears when it fails, or for a goal about it', () => {

@@ -19,6 +19,8 @@ export interface SceneOptions {
   readonly plan?: Plan;
   /** Leaves only the machines, so that they stay in sight above a panel of facts. */
   readonly isTrimmed?: boolean;
+  /** A trimmed scene keeps its disks, since the facts may be about one of them. */
+  readonly keepsStores?: boolean;
   /** Nothing in it can be selected, as on the home page. */
   readonly isFigure?: boolean;
 }
@@ -93,9 +95,11 @@ function essentialNetworks(view: PublicView, equipment: readonly Equipment[]): s
 }
 
 /** Votes explain a cluster that has no quorum, and which side of a split goes on. In a pair they decide no split. */
-function doVotesDecide({ equipment }: Section): boolean {
+function doVotesDecide({ equipment }: Section, isFigure: boolean): boolean {
   const beliefs = partitionsIn(equipment).map(({ belief }) => belief);
-  const isContested = beliefs.length > 1 && beliefs.some(({ expectedVotes }) => expectedVotes > 2);
+  // A figure has no details to turn to, so one missing vote is enough there.
+  const isShort = isFigure && beliefs.some(({ votes, expectedVotes }) => votes < expectedVotes);
+  const isContested = (beliefs.length > 1 || isShort) && beliefs.some(({ expectedVotes }) => expectedVotes > 2);
   return isContested || (beliefs.length > 0 && beliefs.every(({ quorate }) => !quorate));
 }
 
@@ -129,7 +133,7 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
     sections,
     sides: sidesOf(view, sections, stores),
     clients: isCluster && !isTrimmed ? clientsOf(view, stores) : [],
-    stores: isTrimmed ? [] : stores,
+    stores: isTrimmed && !options.keepsStores ? [] : stores,
     networks: new Map(networks.map((name) => [name, breaksOn(view, name, equipment)])),
     hasLabels: hasLabels && hasCables,
     hasLinks: !isNetworkHidden(view),
@@ -137,7 +141,10 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
     hasControllers: hasFencePaths && controllersOf(view).length > 0,
     hasFenceDevices: aspects.includes('fencing'),
     hasServices: isCluster && !isToldByOrders,
-    hasVotes: isDetailed || (isCluster && aspects.includes('votes')) || sections.some(doVotesDecide),
+    hasVotes:
+      isDetailed ||
+      (isCluster && aspects.includes('votes')) ||
+      sections.some((section) => doVotesDecide(section, isFigure)),
     hasTitles:
       sections.filter(({ kind }) => kind === 'cluster').length > 1 ||
       view.sites.some(({ tickets }) => tickets.length > 0),

@@ -13,7 +13,9 @@ function isBesideThePoint({ resources, sites }: PublicView, scene: Scene, chip: 
     return sites.some(({ tickets }) => tickets.some(({ name, isGranted }) => isGranted && name === lacksTicket));
 
   const isMirror = Boolean(agent?.endsWith(':drbd')) && (chip.state === 'promoted' || chip.state === 'unpromoted');
-  return isMirror && Object.values(resources).some((each) => each.agent?.endsWith(':Filesystem'));
+  return (
+    isMirror && scene.stores.length > 0 && Object.values(resources).some((each) => each.agent?.endsWith(':Filesystem'))
+  );
 }
 
 /** The resources that are drawn on a machine or, for null, among those that run nowhere. */

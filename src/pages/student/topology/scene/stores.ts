@@ -23,6 +23,9 @@ const SHARED_MAX = 3;
 export const writersOf = ({ users }: DiskView): string[] =>
   users.flatMap(({ machine, access }) => (access === 'mounted' || access === 'guest' ? machine : []));
 
+export const isInDanger = (view: PublicView, disk: DiskView): boolean =>
+  disk.damage !== undefined || rivalWriters(view, disk).length > 0;
+
 function copiesOf({ machines, orders, roles }: PublicView): Store[] {
   return Object.values(machines)
     .sort(byName)
@@ -41,7 +44,7 @@ function copiesOf({ machines, orders, roles }: PublicView): Store[] {
 function sharedDisksOf(view: PublicView): Store[] {
   const copies = view.orders?.copies.filter(({ kind }) => kind === 'shared') ?? [];
   const ordersOn = (disk: DiskView) => copies.find(({ id }) => id === disk.id);
-  const isUrgent = (disk: DiskView) => Boolean(ordersOn(disk) || disk.damage || rivalWriters(view, disk).length);
+  const isUrgent = (disk: DiskView) => ordersOn(disk) !== undefined || isInDanger(view, disk);
   // What is on a disk that nobody serves is unknown.
   const hasData = (disk: DiskView) =>
     disk.server === '' || writersOf(disk).length > 0 || disk.layers.some(({ content }) => content !== '');
@@ -64,7 +67,11 @@ function sharedDisksOf(view: PublicView): Store[] {
   return [...disks, ...unlisted].map((store) => ({ ...store, kind: 'shared' }));
 }
 
-export const storesOf = (view: PublicView): Store[] => [...copiesOf(view), ...sharedDisksOf(view)];
+/** Where faults are withheld, a disk's lines and signs would point at one. Only danger to data is drawn large there. */
+export function storesOf(view: PublicView): Store[] {
+  const stores = [...copiesOf(view), ...sharedDisksOf(view)];
+  return stores.filter(({ disk, orders }) => view.policy.showsFaults || orders || (disk && isInDanger(view, disk)));
+}
 
 function hasMore(copy: CopyView, other: CopyView): boolean {
   const ids = new Set(other.written);
