@@ -103,9 +103,9 @@ function doVotesDecide({ equipment }: Section, isFigure: boolean): boolean {
   return isContested || (beliefs.length > 0 && beliefs.every(({ quorate }) => !quorate));
 }
 
-function needsCords(equipment: readonly Equipment[], isAboutFencing: boolean): boolean {
+function hasDeadCord(equipment: readonly Equipment[]): boolean {
   const cords = equipment.flatMap(({ machine }) => machine?.hardware?.cords ?? []);
-  return cords.some(({ isPulled, isOutletOn }) => isAboutFencing || isPulled || !isOutletOn);
+  return cords.some(({ isPulled, isOutletOn }) => isPulled || !isOutletOn);
 }
 
 export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
@@ -121,7 +121,8 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
   const hasCables = !isTrimmed && !isNetworkHidden(view);
   const hasFencePaths = !isTrimmed && (isDetailed || subject === 'fencing');
   const hasEveryNetwork = hasFencePaths || subject === 'hypervisor';
-  const hasLabels = hasEveryNetwork || aspects.includes('networks');
+  const isAboutPower = aspects.includes('fencing') && equipment.some(({ machine }) => machine?.hardware);
+  const hasLabels = hasEveryNetwork || isAboutPower || aspects.includes('networks');
   const { needed, others } = networksOf(view);
   const taught = [...needed, ...others.filter((name) => hasEveryNetwork || name !== 'default')];
   const networks = hasCables ? [...new Set([...(hasLabels ? taught : []), ...essentialNetworks(view, equipment)])] : [];
@@ -137,7 +138,7 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
     networks: new Map(networks.map((name) => [name, breaksOn(view, name, equipment)])),
     hasLabels: hasLabels && hasCables,
     hasLinks: !isNetworkHidden(view),
-    hasCords: hasCables && (hasFencePaths || needsCords(equipment, aspects.includes('fencing'))),
+    hasCords: hasCables && (hasFencePaths || isAboutPower || hasDeadCord(equipment)),
     hasControllers: hasFencePaths && controllersOf(view).length > 0,
     hasFenceDevices: aspects.includes('fencing'),
     hasServices: isCluster && !isToldByOrders,
