@@ -131,7 +131,7 @@ test('#lab= opens a lab in an open tab, once its start world can be downloaded',
   await expect(banner(page)).toContainText('The network is down');
   site.fault = () => null;
   await expect(page.locator('[data-goal="together"]')).toHaveCount(0);
-  await expect(page.locator('.status-line')).toContainText('DC');
+  await expect(page.locator('.card[data-state=member]')).toHaveCount(2);
   await page.locator('.lab-title').click();
   await page.getByRole('menuitemradio', { name: 'Your first cluster' }).click();
   await expect(page).not.toHaveURL(/#lab=/);

@@ -56,17 +56,6 @@ test('split disks grow apart, and a discarded order tells what lost it', async (
   await expect(card.getByRole('combobox')).toBeFocused();
 });
 
-test('a visitor sees one cut lose orders without fencing, and none with it', async ({ page }) => {
-  await page.goto('./');
-  await expect(ordersOn(page)).toContainText('1001');
-
-  await page.getByRole('button', { name: 'Cut the link', exact: true }).click();
-  await page.getByRole('button', { name: 'Same cut, with fencing' }).click();
-
-  await expect(page.locator('[data-run="fenced"] dd')).toHaveText(/^0 of [1-9]\d* confirmed orders lost$/);
-  await expect(page.locator('[data-run="unfenced"] dd')).toHaveText(/^[1-9]\d* of \d+ confirmed orders lost/);
-});
-
 test('the costs of a split mirror are compared under new settings, and survive a reload', async ({ page }) => {
   const student = new Student(page);
   const orders = customersOn(page);

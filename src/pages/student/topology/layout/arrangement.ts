@@ -86,8 +86,8 @@ export function beginsIsland({ equipment }: Section, at: number): boolean {
 
 export function shelfHeight({ stores, isDetailed }: Scene): Range {
   if (stores.length === 0) return [0, 0];
-  if (stores.some(({ kind, orders }) => kind === 'copy' && orders)) return [100, 180];
-  if (stores.some(({ orders }) => orders)) return [isDetailed ? 78 : 88, 136];
+  if (stores.some(({ kind, orders }) => kind === 'copy' && orders)) return [100, isDetailed ? 130 : 180];
+  if (stores.some(({ orders }) => orders)) return isDetailed ? [76, 100] : [88, 136];
   return isDetailed ? [52, 110] : [56, 88];
 }
 

@@ -48,7 +48,7 @@ function cardHeight(equipment: Equipment, scene: Scene, services: number): Range
 }
 
 /** The space above each machine. Islands move apart, which makes room for the lower one's votes. */
-function gapsOf({ sections, hasTitles, hasVotes, isDetailed }: Scene): Range[] {
+function gapsOf({ sections, hasTitles, hasVotes, hasLinks, isDetailed }: Scene): Range[] {
   return sections.flatMap((section, index) =>
     section.equipment.map((_, at): Range => {
       if (at === 0) {
@@ -58,8 +58,9 @@ function gapsOf({ sections, hasTitles, hasVotes, isDetailed }: Scene): Range[] {
         return index === 0 ? [headings + 4, headings + 10] : [headings + (hasTitles ? 22 : 8), headings + 30];
       }
 
-      const isPair = section.kind !== 'support' && section.equipment.length === 2 && !isDetailed;
-      if (beginsIsland(section, at)) return [HEADING + 12, isPair ? 84 : 60];
+      const isPair = hasLinks && section.kind !== 'support' && section.equipment.length === 2 && !isDetailed;
+      const islandGap = isPair ? 84 : 60;
+      if (beginsIsland(section, at)) return [HEADING + 12, isDetailed ? HEADING + 16 : islandGap];
       return isPair ? [20, 68] : [2, isDetailed ? 16 : 30];
     }),
   );

@@ -29,8 +29,8 @@ export function clientRoute(layout: Layout, scene: Scene, client: PlacedClient, 
     const from: Point = [centreOf(box), bottomOf(box) + CLEARANCE];
     if (!unit) return [from, [from[0], from[1] + LOOSE_LENGTH.row]];
 
-    // The details have the votes above the rest of the machine.
-    if (scene.isDetailed) return descent(from, [rightOf(unit.box) - 2 * LANE, unit.box.top]);
+    // The votes may stand above the rest of the machine.
+    if (scene.hasVotes) return descent(from, [rightOf(unit.box) - 2 * LANE, unit.box.top]);
 
     const reach = layout.clients.length > 1 ? unit.box.width / 5 : 0;
     return descent(from, [clamp(from[0], centreOf(unit.box) - reach, centreOf(unit.box) + reach), unit.box.top]);

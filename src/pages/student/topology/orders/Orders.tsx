@@ -37,11 +37,14 @@ export default memo(function Orders({ orders, canStartCustomers, setCustomers, e
 
   const isRunning = orders?.customers === 'running';
   const isBrief = level === 'overview';
+  const hasSwitch = (isRunning || canStartCustomers) && setCustomers;
+  if (isBrief && !hasSwitch && !order) return null;
+
   return (
     <section className={styles.orders} data-level={level} aria-label={level ? t.customers : t.title}>
       <div className={styles.head}>
         {!isBrief && <p>{orders ? <b title={orders.place}>{t.place(orders.place)}</b> : t.invitation}</p>}
-        {(isRunning || canStartCustomers) && setCustomers && (
+        {hasSwitch && (
           <button type="button" className="quiet-button" onClick={() => setCustomers(!isRunning)}>
             {isRunning ? <PauseIcon /> : <PlayIcon />}
             {isRunning ? t.stop : t.start}

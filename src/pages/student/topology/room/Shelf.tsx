@@ -24,6 +24,7 @@ export function Shelf() {
   const {
     view: { orders },
     layout: { stores },
+    actions,
   } = useDrawing();
   const rows = useMemo(() => (orders ? rowsOf(orders, t) : []), [orders, t]);
   const [first] = stores;
@@ -34,7 +35,13 @@ export function Shelf() {
   const heap = orders?.copies.length === 1 ? [] : missing;
   const heapBox = { ...shelf, top: bottomOf(shelf) - HEAP_HEIGHT + 4, height: HEAP_HEIGHT - 4 };
   return (
-    <section className="shelf" style={shelf} aria-label={orders ? t.title : data}>
+    // A page may have several figures, and its landmarks must differ.
+    <section
+      className="shelf"
+      role={actions.selectResource ? undefined : 'group'}
+      style={shelf}
+      aria-label={orders ? t.title : data}
+    >
       <div style={{ left: -shelf.left, top: -shelf.top }}>
         {stores.map((store) => {
           const own = rows.filter(({ copy }) => store.orders && copy === store.orders.id).toReversed();

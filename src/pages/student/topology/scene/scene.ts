@@ -83,10 +83,11 @@ function shownSections(
 }
 
 /** The cluster's own network, and any on which something is broken. Two machines need only the link between them. */
-function essentialNetworks(view: PublicView, equipment: readonly Equipment[]): string[] {
+function essentialNetworks(view: PublicView, equipment: readonly Equipment[], hasLinks: boolean): string[] {
   const { needed, others } = networksOf(view);
   const nics = equipment.flatMap(({ machine }) => machine?.nics ?? []);
-  const isPair = equipment.length === 2 && equipment.every(({ kind, remote }) => kind === 'node' && !remote);
+  const isPair =
+    hasLinks && equipment.length === 2 && equipment.every(({ kind, remote }) => kind === 'node' && !remote);
 
   return [...needed, ...others].filter((name, at) => {
     const isDown = !view.networks[name]?.active || nics.some(({ network, plugged }) => network === name && !plugged);
@@ -125,7 +126,9 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
   const hasLabels = hasEveryNetwork || isAboutPower || aspects.includes('networks');
   const { needed, others } = networksOf(view);
   const taught = [...needed, ...others.filter((name) => hasEveryNetwork || name !== 'default')];
-  const networks = hasCables ? [...new Set([...(hasLabels ? taught : []), ...essentialNetworks(view, equipment)])] : [];
+  const networks = hasCables
+    ? [...new Set([...(hasLabels ? taught : []), ...essentialNetworks(view, equipment, isCluster)])]
+    : [];
 
   // In a figure of a mirror, the customers' lines and their orders already tell who serves.
   const isToldByOrders = isFigure && !isDetailed && stores.some(({ kind, orders }) => kind === 'copy' && orders);
@@ -137,7 +140,7 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
     stores: isTrimmed && !options.keepsStores ? [] : stores,
     networks: new Map(networks.map((name) => [name, breaksOn(view, name, equipment)])),
     hasLabels: hasLabels && hasCables,
-    hasLinks: !isNetworkHidden(view),
+    hasLinks: isCluster && !isNetworkHidden(view),
     hasCords: hasCables && (hasFencePaths || isAboutPower || hasDeadCord(equipment)),
     hasControllers: hasFencePaths && controllersOf(view).length > 0,
     hasFenceDevices: aspects.includes('fencing'),
