@@ -54,6 +54,8 @@ const FIRST_RULESET = {
   everyDelay: 6,
   /** `state` accepts any rule that admits VRRP and other spellings of a path or netmask, and finds a setting in a section of any name. */
   stateByEffect: 6,
+  /** The review knows which fence agents switch only the first of several plugs. */
+  ignoredPlugs: 7,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;
@@ -68,5 +70,6 @@ export const RULESETS = {
   promises: numbered(3),
   timers: numbered(4),
   samples: numbered(5),
-  current: numbered(6),
+  outages: numbered(6),
+  current: numbered(7),
 } as const;

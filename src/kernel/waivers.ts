@@ -19,3 +19,9 @@ export const SYSTEM_URI_FOR_USERS = 'libvirt: qemu:///system for every user';
 
 /** The web, database and mail servers once accepted a directive by its prefix, or skipped a malformed one. */
 export const LOOSE_DIRECTIVES = 'servers: loosely checked directives';
+
+/** Every fence agent once switched all the plugs that it was given, and a stored cluster's fencing may rely on that. */
+export const EVERY_PLUG = 'fence agents: every plug is switched';
+
+/** Whether a world has a device whose agent `EVERY_PLUG` concerns. */
+export const hasPduOrVcenter = ({ rack, vcenter }: World): boolean => Boolean(rack?.pdus.length || vcenter);

@@ -32,8 +32,11 @@ export async function stageWithLab(
     ...stage,
     onlyLab: lab,
     lab: async () => lab,
-    async start(start) {
+    async start(start, begunIn = release) {
       if (course && hasSameStart(course, files)) return stage.start(start);
+      // A site's prepared fencing is that of the release in which the run began, whichever one grades it.
+      if (begunIn !== release && loaded.lab.topology?.pdus)
+        return (await stageWithLab(stage, name, files, begunIn)).start(start);
       if (!course || loaded.lab.values.size > 0) return withToolSet(await lab.start(start.seed), start.tools);
       // The build makes the start world of a course lab with seed 1, and the page reseeds it.
       return withToolSet({ ...(await lab.start(1)), random: seedRandom(start.seed) }, start.tools);

@@ -57,7 +57,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
 }
 
 async function startWorld(stage: Stage, start: Start, release: string): Promise<World> {
-  const today = await stage.start(start);
+  const today = await stage.start(start, release);
   if (today.tools !== start.tools) throw new ReplayError(`the lab begins with ${versionsText(toolSetOf(today))}`);
   return asReleaseBegan(today, release, stage.factory);
 }

@@ -1,6 +1,6 @@
 import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { isBefore, RELEASE } from '../../kernel/release';
-import { LOOSE_DIRECTIVES, withWaiver } from '../../kernel/waivers';
+import { EVERY_PLUG, hasPduOrVcenter, LOOSE_DIRECTIVES, withWaiver } from '../../kernel/waivers';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameGoal, hasSameStart, labRevision } from '../../lab/format/revision';
@@ -37,8 +37,10 @@ export async function releasedLabOf({ start: { lab }, legs: [first] }: Run): Pro
 
 /** A start world with the defaults that `release` had, in which the directives that it accepted still pass. */
 export function asReleaseBegan(today: World, release: string, factory: SimulationFactory) {
-  const waived = isBefore(release, '1.1.1') ? withWaiver(today, LOOSE_DIRECTIVES) : today;
-  const world = /^0\.[1-5]\./.test(release) ? withLabelEnforcement(waived, false) : waived;
+  let world = today;
+  if (isBefore(release, '1.3.0') && hasPduOrVcenter(world)) world = withWaiver(world, EVERY_PLUG);
+  if (isBefore(release, '1.1.1')) world = withWaiver(world, LOOSE_DIRECTIVES);
+  if (/^0\.[1-5]\./.test(release)) world = withLabelEnforcement(world, false);
   return /^0\.[12]\./.test(release) ? factory.withEarlierDefaults(world) : world;
 }
 

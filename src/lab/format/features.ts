@@ -86,6 +86,8 @@ const FIRST_RELEASE = {
   survivalIsFinal: '1.0.0',
   /** The student's cached writes reach the disks before a trial begins. */
   flushedWrites: '1.2.0',
+  /** A prepared cluster has a fence device for each outlet of a PDU. */
+  devicePerOutlet: '1.3.0',
 } as const;
 
 export type Feature = keyof typeof FIRST_FORMAT;
@@ -112,9 +114,9 @@ type Part = 'checks' | 'survives' | 'noWorse' | 'promises' | 'review';
 
 /** The judge's ruleset for each part of a lab. `checks` is for all that have none of their own. */
 export function rulesetsOf(features: Features): Record<Part, Ruleset> {
-  const { basic, sessions, promises, timers, samples, current } = RULESETS;
+  const { basic, sessions, promises, timers, samples, outages } = RULESETS;
   if (features.oneJudge) {
-    const ruleset = features.oneAssessment ? current : features.everySample ? samples : timers;
+    const ruleset = features.oneAssessment ? outages : features.everySample ? samples : timers;
     // Takeovers follow every command, and have no fault whose effects could come late.
     const checks = { ...ruleset, looksAhead: false };
     return { checks, survives: ruleset, noWorse: ruleset, promises: ruleset, review: ruleset };

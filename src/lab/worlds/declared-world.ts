@@ -1,9 +1,11 @@
 import { seedRandom } from '../../kernel/random';
+import { EVERY_PLUG, withWaiver } from '../../kernel/waivers';
 import { writeFile } from '../../machine/files';
 import { installVirtualBox } from '../../programs/virt/virtualbox/installation';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
 import type { World } from '../../world/world';
+import { featuresOf } from '../format/features';
 import type { TopologyFile } from '../format/schema';
 import type { SiteDisk } from '../format/site/disks';
 import { DEFAULT_NETWORK } from '../format/site/networks';
@@ -20,7 +22,12 @@ import { volumeGroupDisks, withVolumeGroups } from './site/volume-groups';
  * Builds a site from a description without mistakes. Unless that says otherwise, the machines are prepared like those
  * of the world `base`, which is `bare` or `ready`. Throws MistakeError if its cluster doesn't form.
  */
-export async function declaredWorld(base: string, topology: TopologyFile, seed: number): Promise<World> {
+export async function declaredWorld(
+  base: string,
+  topology: TopologyFile,
+  seed: number,
+  { devicePerOutlet } = featuresOf({}),
+): Promise<World> {
   const site = planSite(topology, base === 'bare' ? 'bare' : 'ready');
   await SITE_SYSTEMS[site.system].offerPackages();
 
@@ -36,7 +43,8 @@ export async function declaredWorld(base: string, topology: TopologyFile, seed: 
   if (bmcs.length > 0 || pdus.length > 0) world.rack = { bmcs, pdus: [...pdus], unpowered: [] };
   if (vcenter) world.vcenter = vcenter;
 
-  const running = await withVolumeGroups(await booted(world, Object.keys(world.machines)), site);
+  const equipped = pdus.length > 0 && !devicePerOutlet ? withWaiver(world, EVERY_PLUG) : world;
+  const running = await withVolumeGroups(await booted(equipped, Object.keys(world.machines)), site);
   const nodes = site.machines.filter(({ prepared }) => prepared === 'cluster');
   const prepared = nodes.length > 0 ? await withCluster(running, site, nodes) : running;
   return { ...prepared, random: seedRandom(seed) };

@@ -121,8 +121,8 @@ export async function setupStagesOf(lab: Lab, world: World): Promise<SetupStages
   return withSameTools;
 }
 
-async function namedWorld({ world: name, topology, files }: Lab, seed: number): Promise<World> {
-  if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed);
+async function namedWorld({ world: name, topology, files, features }: Lab, seed: number): Promise<World> {
+  if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed, features);
   try {
     if (!Object.hasOwn(files, name)) return await startWorld(name, seed);
     const bytes = bytesOf(entryOf(files, name) as string);

@@ -1,7 +1,14 @@
 import { COROSYNC_CONF } from '../../corosync/config';
 import { loadConfig } from '../../corosync/problems';
 import { isBefore } from '../../kernel/release';
-import { LOOSE_DIRECTIVES, MD5_UNDER_SCRAM, SBD_SYNC_TIMEOUT, SYSTEM_URI_FOR_USERS } from '../../kernel/waivers';
+import {
+  EVERY_PLUG,
+  hasPduOrVcenter,
+  LOOSE_DIRECTIVES,
+  MD5_UNDER_SCRAM,
+  SBD_SYNC_TIMEOUT,
+  SYSTEM_URI_FOR_USERS,
+} from '../../kernel/waivers';
 import { invalidChronyDirectives } from '../../machine/daemons';
 import { readFileIfThere } from '../../machine/files';
 import { readServerConfig } from '../../programs/network/ssh/server-config';
@@ -31,6 +38,7 @@ export function findWaivers(world: World, machine: Machine, release: string): st
     ...(isBefore(release, '0.12.1') && hasPostgresql(machine) ? [MD5_UNDER_SCRAM] : []),
     ...(isBefore(release, '0.13.0') && hasLibvirtUsers(machine) ? [SYSTEM_URI_FOR_USERS] : []),
     ...(isBefore(release, '1.1.1') ? directiveWaivers(machine) : []),
+    ...(isBefore(release, '1.3.0') && hasPduOrVcenter(world) ? [EVERY_PLUG] : []),
   ];
 }
 

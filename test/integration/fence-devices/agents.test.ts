@@ -5,7 +5,7 @@ import { namesIn } from '../../../src/kernel/support';
 import { Cluster } from '../../../src/library/cluster';
 import reference from '../../../src/simulation/support/reference.json';
 import { SCENARIOS } from './scenarios';
-import { equippedSite, succeed } from './site';
+import { equippedSite, siteWithBystander, succeed } from './site';
 
 const site = await equippedSite();
 
@@ -62,17 +62,24 @@ describe('every fence agent', () => {
   });
 });
 
-test('the agents answer as the real ones did to mock devices', async () => {
+async function expectRecording(name: string, cluster: Cluster, machine: string): Promise<void> {
   type Step = Record<'cmd' | 'stdout' | 'stderr', string> & { rc: number };
   const untimed = (text: string) => text.replace(/^20[\d-]+ [\d:,]+ /gm, '');
-  const cluster = await site.fork();
   // The mocks' host had no firewall.
   await cluster.run('host', 'systemctl stop firewalld');
 
-  for (const step of readJsonLines('test/recordings/fence-devices/agents.jsonl') as Step[]) {
-    const { stdout, stderr, exitCode } = await cluster.run('z1', step.cmd);
+  for (const step of readJsonLines(`test/recordings/fence-devices/${name}.jsonl`) as Step[]) {
+    const { stdout, stderr, exitCode } = await cluster.run(machine, step.cmd);
     expect.soft([exitCode, stdout, untimed(stderr)], step.cmd).toEqual([step.rc, step.stdout, untimed(step.stderr)]);
   }
+}
+
+test('the agents answer as the real ones did to mock devices', async () => {
+  await expectRecording('agents', await site.fork(), 'z1');
+});
+
+test('given several plugs, the agents switch those that the real ones did', async () => {
+  await expectRecording('several-plugs', await siteWithBystander(), 'z3');
 });
 
 test('on a site without its device, an agent names the field that adds one', async () => {

@@ -23,6 +23,7 @@ const DEVICES = [
       ['community=public', 'login', "can't switch"],
       ['community=other', 'login', 'ignores requests'],
       ['pcmk_host_map=z2:1', 'outlet', 'Nothing is plugged'],
+      ['pcmk_host_map=z2:5,4', 'outlet', 'outlet 4 is not switched'],
       ['pcmk_host_map=z2:3', 'outlet', 'z1'],
     ],
   },

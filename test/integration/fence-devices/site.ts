@@ -32,3 +32,10 @@ export async function equippedSite(): Promise<Cluster> {
   await succeed(cluster, 'z1', `${INSTALL} pcs pacemaker fence-virt fence-agents-{all,vbox,virsh}`);
   return cluster;
 }
+
+/** z3 has the agents, so that both z1 and z2 can be switched off. */
+export async function siteWithBystander(): Promise<Cluster> {
+  const cluster = await Cluster.create({ site: `${SITE}  - {name: z3, address: 10.0.0.13}` });
+  await succeed(cluster, 'z3', `${INSTALL} fence-agents-{all,vbox}`);
+  return cluster;
+}

@@ -10,7 +10,6 @@ mount -t overlay none -o "lowerdir=${QUORATE_RECORDER_DIR:-/var/cache/quorate-re
 mount --rbind /dev /mnt/root/dev
 mount -t proc none /mnt/root/proc
 cp "$1"/usr/bin/snmp{get,set,walk} "$(dirname "$0")"/* /mnt/root/usr/bin
-cp -r "$1/etc/snmp" /mnt/root/etc
 
 ip link set lo up
 for address in 10.0.0.{5,21,30}; do ip address add "$address" dev lo; done

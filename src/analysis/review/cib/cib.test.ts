@@ -20,6 +20,7 @@ const group = (id: string, ...parts: string[]) => `<group id="${id}">${parts.joi
 const clone = (id: string, ...parts: string[]) => `<clone id="${id}">${parts.join('')}</clone>`;
 const web = (settings = {}) => primitive('web', 'apache', settings);
 const fence = (params: string, options = '', id = 'kvm') => primitive(id, 'fence_virsh', { params, options });
+const pdu = (params: string, id = 'pdu') => primitive(id, 'fence_apc_snmp', { params });
 const location = (id: string, rsc: string, node: string, score = '-INFINITY') =>
   `<rsc_location id="${id}" rsc="${rsc}" node="${node}" score="${score}"/>`;
 const ruled = (id: string, expression: string) =>
@@ -160,8 +161,19 @@ const CASES: Record<CibRuleId, [weak: Variant[], sound: Variant[]]> = {
       { devices: fence('pcmk_reboot_action=monitor') },
       { devices: fence('pcmk_off_action=status'), properties: 'stonith-action=off' },
       { devices: primitive('d', 'fence_dummy') },
+      { devices: pdu('pcmk_host_map=n1:1,2;n2:3,4;n3:5') },
+      { devices: fence('') + pdu('pcmk_host_list=n1 port=1+2 plug_separator=+') },
+      {
+        devices: pdu('ip=a pcmk_host_map=n1:1,2;n2:3;n3:4') + pdu('ip=b pcmk_host_map=n1:2', 'other'),
+        sections: topology(level(1, 'pdu,other')),
+      },
     ],
     [
+      { devices: fence('pcmk_host_map=n1:1,2;n2:3;n3:4') },
+      {
+        devices: pdu('ip=a pcmk_host_map=n1:1,2;n2:3;n3:4') + pdu('ip=a pcmk_host_map=n1:2', 'other'),
+        sections: topology(level(1, 'pdu,other')),
+      },
       { devices: fence('pcmk_reboot_action=off') },
       {
         devices: fence('') + primitive('h', 'fence_heuristics_ping', { params: 'pcmk_host_list=n1' }),

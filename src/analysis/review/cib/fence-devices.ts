@@ -8,6 +8,7 @@ import { aboutNodes, bySubject, listed, type Rule } from '../rule';
 import { bansOn, locationsOf } from './allowed-nodes';
 import { type Configuration, isDisabled, namesOf, parameterOf } from './configuration';
 import { actionOf, forcefulMethodsOf, isBanned, type Method, peersOf, targetsOf, unfenceable } from './fence-coverage';
+import { ignoredPlugs } from './ignored-plugs';
 
 const UNCLEAN = {
   ko: '펜싱할 수 없는 노드는 UNCLEAN 상태로 남고, 그 노드의 리소스는 복구되지 않습니다.',
@@ -155,10 +156,11 @@ export const FENCE_DEVICE_RULES = {
       en: 'Remove the replaced action, or use a device that really stops the node.',
     },
     check(configuration) {
-      const idle = usableMethods(configuration).filter((method) =>
+      const methods = usableMethods(configuration);
+      const idle = methods.filter((method) =>
         method.devices.every((device) => pretence(configuration, device, method)),
       );
-      return bySubject(usesOf(idle), ({ subject: id, primitive, method, machines }) => {
+      const pretenders = bySubject(usesOf(idle), ({ subject: id, primitive, method, machines }) => {
         const setting = pretence(configuration, primitive, method);
         return {
           fix: setting?.includes('=') ? `pcs stonith update ${id} ${setting.replace(/=.*/, '=')}` : [],
@@ -166,6 +168,9 @@ export const FENCE_DEVICE_RULES = {
           en: `${id} reports success without stopping ${listed(machines)} (${setting}).`,
         };
       });
+
+      const active = methods.filter((method) => !idle.includes(method));
+      return [...pretenders, ...ignoredPlugs(configuration, active)];
     },
   },
   'fence-timeout': {

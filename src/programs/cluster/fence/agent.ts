@@ -1,4 +1,5 @@
 import { FENCE_PARAMETERS } from '../../../agents/stonith/parameter-support';
+import { effectivePlugs } from '../../../agents/stonith/plugs';
 import { isSimulatedFenceAgent } from '../../../agents/stonith/simulated';
 import { isUnsimulated, namesIn, notSimulated } from '../../../kernel/support';
 import { noticeNotSimulated } from '../../../machine/support-notice';
@@ -10,7 +11,7 @@ import type { Device } from './device';
 import { type FenceFacts, factsOf } from './facts';
 import { misuse } from './failures';
 import { AgentLog, FenceError } from './log';
-import { resolveSettings, type Settings, seconds } from './settings';
+import { plugsIn, resolveSettings, type Settings, seconds } from './settings';
 import { metadata, usage } from './usage';
 import { findProblems, knowsAction } from './validation';
 
@@ -79,8 +80,16 @@ async function run(
   noticeUnreadOptions(process, settings, facts);
   if (action === 'off' || action === 'reboot') await holdBack(process, seconds(settings, 'delay'), began, log);
 
-  const device = await connect(process, await withPassword(process, settings), facts, log);
-  return performAction(process, settings, device, log);
+  const effective = withEffectivePlugs(process, settings, facts);
+  const device = await connect(process, await withPassword(process, effective), facts, log);
+  return performAction(process, effective, device, log);
+}
+
+function withEffectivePlugs({ world }: Process, settings: Settings, { type }: FenceFacts): Settings {
+  if (!settings.has('plug')) return settings;
+
+  const plugs = effectivePlugs(world, type, plugsIn(settings));
+  return new Map(settings).set('plug', plugs.join(settings.get('plug_separator') || ','));
 }
 
 /** The answer to a call that asks about the agent itself. */

@@ -68,6 +68,8 @@ const en = {
     noSuchGuest: (plug: string) => `There is no guest ${plug}, which missing_as_off reports as a success.`,
     secondSupply: (node: string, pdu: string) =>
       `${node} stays on, because the PDU at ${pdu} still feeds it. Both outlets must be switched in one level.`,
+    secondOutlet: (node: string, outlet: number) =>
+      `${node} stays on, because outlet ${outlet} is not switched. Give each outlet its own device, and put them in one level.`,
     samePdu: (ids: string, node: string, pdu: string) =>
       `The devices ${ids} switch the same PDU. ${node} stays on, because the PDU at ${pdu} still feeds it.`,
     localDisk: (path: string) => `${path} is a local disk, so no other node sees what is written to it.`,
@@ -161,6 +163,8 @@ const ko: FencingMessages = {
     noSuchGuest: (plug) => `${plug} 가상 머신이 없는데도 missing_as_off 때문에 성공으로 보고됩니다.`,
     secondSupply: (node, pdu) =>
       `다른 PDU(${pdu})가 계속 전원을 공급해 ${node} 머신이 꺼지지 않습니다. 두 콘센트를 한 레벨에서 함께 꺼야 합니다.`,
+    secondOutlet: (node, outlet) =>
+      `${outlet}번 콘센트가 계속 전원을 공급해 ${node} 머신이 꺼지지 않습니다. 콘센트마다 장치를 만들어 한 레벨에 넣어야 합니다.`,
     samePdu: (ids, node, pdu) =>
       `${ids} 장치가 같은 PDU를 제어합니다. 다른 PDU(${pdu})가 계속 전원을 공급해 ${node} 머신이 꺼지지 않습니다.`,
     localDisk: (path) => `${path} 장치는 로컬 디스크여서, 기록한 내용을 다른 노드가 볼 수 없습니다.`,

@@ -1,5 +1,6 @@
 /** Paths to a machine's power: through a BMC, a PDU or its hypervisor. */
 
+import { effectivePlugs } from '../../../agents/stonith/plugs';
 import { describeStop } from '../../../analysis/refusals/describe';
 import { hypervisorOf } from '../../../machine/domain';
 import { powerCordsOf } from '../../../network/rack';
@@ -107,8 +108,13 @@ const outletsIn = ({ rack }: World) =>
 type Outlet = ReturnType<typeof outletsIn>[number];
 
 function isSwitchedBy(route: Route, { address, number, machine }: Outlet): boolean {
-  const plugs = plugIn(route)?.split(optionOf(route, 'plug_separator') || ',') ?? [];
-  const isNamed = route.device.agent.endsWith('_snmp') && plugs.includes(machine);
+  const { world, device } = route;
+  const given = plugIn(route)?.split(optionOf(route, 'plug_separator') || ',') ?? [];
+  const plugs = effectivePlugs(world, device.agent, given);
+
+  // Of the outlets that share a name, the agent finds only one.
+  const named = outletsIn(world).find((each) => each.address === address && each.machine === machine);
+  const isNamed = device.agent.endsWith('_snmp') && plugs.includes(machine) && named?.number === number;
   return address === addressOf(route) && (isNamed || plugs.map(Number).includes(number));
 }
 
@@ -142,6 +148,8 @@ const pdu: Medium = {
         !routes.some((each) => isSwitchedBy(each, outlet)),
     );
     if (!feeding) return undefined;
+    if (feeding.address === addressOf(route))
+      return silentFault('outlet', t.problems.secondOutlet(name, feeding.number));
 
     const twins = routes.filter((each) => addressOf(each) === addressOf(route)).map(({ device }) => device.id);
     return twins.length > 1

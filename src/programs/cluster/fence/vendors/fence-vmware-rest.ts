@@ -32,6 +32,7 @@ function passesFilter(guest: Machine, filter = ''): boolean {
 
 const connect = connectToVcenter({
   findGuest: (world, plug) => domains(world).find((guest) => domainName(guest) === plug),
+  reusesGuest: (purpose) => purpose === 'change',
   list: (guests, settings) =>
     guests
       .filter((guest) => passesFilter(guest, settings.get('filter')))

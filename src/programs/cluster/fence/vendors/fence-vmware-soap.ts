@@ -17,6 +17,8 @@ const OPTIONS = [
   '--gnutlscli-path=[path]',
 ];
 
+const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+
 const CAUSES: Partial<Record<Failure, string>> = {
   refused: '<urlopen error [Errno 111] Connection refused>',
   'listener.https': '[Errno 104] Connection reset by peer',
@@ -28,6 +30,7 @@ const CAUSES: Partial<Record<Failure, string>> = {
 const connect = connectToVcenter({
   findGuest: (world, plug) =>
     domains(world).find((guest) => domainName(guest) === plug || domainUuid(guest) === plug.toLowerCase()),
+  reusesGuest: (_, plug) => !UUID.test(plug),
   list: (guests) => guests.map((guest) => ({ name: domainName(guest), alias: domainUuid(guest), state: null })),
   explain(failure, settings) {
     const isRedirected = failure === 'listener.https' && Number(settings.get('ipport')) !== HTTPS_PORT;

@@ -1,4 +1,5 @@
 /** A fence agent's session with the site's vCenter. test/recordings/fence-devices shows what the real agents print. */
+import { EVERY_PLUG, isWaived } from '../../../../kernel/waivers';
 import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import { openConnection, resolve } from '../../../network/netutils/client';
@@ -13,9 +14,13 @@ import { type GuestFinder, type LoginRefusal, loginRefusal, vcenterAttempt } fro
 
 export type Failure = LoginRefusal | 'refused' | 'unreachable';
 
+type Purpose = 'state' | 'change';
+
 /** How the agents for REST and SOAP differ. */
 interface Api {
   readonly findGuest: GuestFinder;
+  /** Whether the agent takes the guest that it found last for this plug. With several plugs, that is the wrong one. */
+  readonly reusesGuest: (purpose: Purpose, plug: string) => boolean;
   readonly list: (guests: readonly Machine[], settings: Settings) => Outlet[];
   /** What the agent says before its usual message, when it gets no session. */
   readonly explain?: (failure: Failure, settings: Settings) => string | undefined;
@@ -53,10 +58,17 @@ export const connectToVcenter =
     if (failure) fail('login');
 
     const inventory = async () => ((await request(process, settings)) ? fail('noState') : process.world);
-    const guestAt = async (plug: string) => api.findGuest(await inventory(), plug) ?? fail('noState');
+
+    let lastPlug: string | undefined;
+    const guestAt = async (plug: string, purpose: Purpose) => {
+      if (lastPlug === undefined || !api.reusesGuest(purpose, plug) || isWaived(process.world, EVERY_PLUG))
+        lastPlug = plug;
+      return api.findGuest(await inventory(), lastPlug) ?? fail('noState');
+    };
+
     return {
       list: async () => api.list(domains(await inventory()), settings),
-      state: async (plug) => powerOf(await guestAt(plug)),
-      change: async (plug, to) => switchGuest(process, await guestAt(plug), to),
+      state: async (plug) => powerOf(await guestAt(plug, 'state')),
+      change: async (plug, to) => switchGuest(process, await guestAt(plug, 'change'), to),
     };
   };

@@ -11,7 +11,7 @@ export const TRACING = {
 
 /** The common options of every fence device, which Pacemaker itself reads. */
 export const FENCING = {
-  pcmk_host_map: 'What the device calls each node, as node1:1;node2:2,3, where that is not the node name',
+  pcmk_host_map: 'What the device calls each node, as node1:1;node2:2, where that is not the node name',
   pcmk_host_list: 'Nodes that the device can fence, as node1,node2',
   pcmk_host_check:
     "How to learn which nodes the device can fence: dynamic-list (asks the device's list), static-list (pcmk_host_list), status (asks the device about each node), none (any node)",
