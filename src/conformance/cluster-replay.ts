@@ -28,7 +28,7 @@ export interface Replay {
 
 interface Recording {
   readonly setup: Setup;
-  /** The machines, if they had more packages than those of the world `recording`. */
+  /** The machines, if they differ from those of the world `recording`. */
   readonly start?: World;
   readonly recorded: readonly RecordedLine[];
   readonly journals: ReadonlyMap<string, readonly JournalLine[]>;
@@ -194,6 +194,7 @@ class Player {
     const change = (apply: (world: World) => void) => this.simulation.runtime.transact(apply);
     switch (name) {
       case 'up':
+      case 'kernels':
         return this.#up(names(argument));
       case 'cluster':
         return this.#cluster(argument);
@@ -276,14 +277,17 @@ class Player {
         for (const machine of Object.keys(world.machines)) injectFault(world, { kind: 'load', machine, average });
       for (const node of nodes) powerOn(world, node);
     });
-    await runtime.run(this.#now + 60_000, () => nodes.every((node) => this.#listens(node)));
+    await runtime.run(this.#now + 60_000, () => nodes.every((node) => this.#isReady(node)));
     await this.#pass(0.3);
     for (const { on, run } of this.recording.setup.start ?? []) await this.#run(on, run, {});
     this.#zero ??= this.#now;
   }
 
-  #listens(node: string): boolean {
-    return this.simulation.world.machines[node]?.units['pcsd.service']?.active === 'active';
+  /** Only containers start pcsd as they boot. */
+  #isReady(node: string): boolean {
+    const machine = this.simulation.world.machines[node];
+    const unit = machine?.virtualization === 'container' ? 'pcsd.service' : 'multi-user.target';
+    return machine?.units[unit]?.active === 'active';
   }
 
   async #cluster(argument: string): Promise<void> {
@@ -384,7 +388,7 @@ class Player {
       runtime.transact((world) => powerOn(world, node));
     }
     await runtime.run(this.#now + Math.round(Math.min(30, this.#left) * 1000), () =>
-      nodes.every((node) => this.#listens(node)),
+      nodes.every((node) => this.#isReady(node)),
     );
   }
 

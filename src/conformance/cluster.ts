@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { clusterWorld } from '../lab/worlds/debian/cluster';
+import { kernelsWorld } from '../lab/worlds/debian/kernels';
 import { offerDebianPackages } from '../programs/families';
 import type { ToolSetName } from '../world/tool-set';
 import { type Replay, replayScenario } from './cluster-replay';
@@ -69,7 +70,8 @@ async function replayAndCompare(data: string, name: string, aids: boolean, tools
   const lines = parseScenario(readFileSync(join(sourcesOf(data), `${name}.scn`), 'utf8'));
   const setup = readSetup(data, name);
   await offerDebianPackages();
-  const start = setup.packages && clusterWorld(setup.packages);
+  const hasKernels = lines.some((line) => line.kind === 'directive' && line.name === 'kernels');
+  const start = hasKernels ? kernelsWorld() : setup.packages && clusterWorld(setup.packages);
   const recording = { recorded, journals: readJournals(data, name, recorded), setup, start };
   return compareRun(name, recorded, await replayScenario(recording, lines, aids, tools));
 }

@@ -28,7 +28,9 @@ async function compareScenario(path: string, tools: ToolSetName): Promise<Compar
   const { name, instructions } = loadScenario(path);
   const suite = suiteOf(path);
   if (suite === undefined || uses(instructions, 'nodes'))
-    throw new Error(`${path}: only scenarios that start with !up, in a folder named scenarios, can be compared here`);
+    throw new Error(
+      `${path}: only scenarios that start with !up or !kernels, in a folder named scenarios, can be compared here`,
+    );
   if (!isRecorded(join(suite, `${name}.jsonl`))) throw new Error(`Record it first: npm run record -- ${path}`);
 
   const { total, failures } = await scenarioRun(suite, name, true, tools);

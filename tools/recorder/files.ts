@@ -10,7 +10,7 @@ export function suiteOf(path: string): string | undefined {
 }
 
 /** Whether a scenario is in the language of the virtual machine. */
-export const isForGuest = (text: string): boolean => /^(>|!quiet) /m.test(text) && !/^!(up|nodes) /m.test(text);
+export const isForGuest = (text: string): boolean => /^(>|!quiet) /m.test(text) && !/^!(up|kernels|nodes) /m.test(text);
 
 export function loadScenario(path: string): Scenario {
   if (!path.endsWith('.scn')) throw new Error(`${path}: the name of a scenario ends in .scn`);

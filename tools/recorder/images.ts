@@ -26,6 +26,17 @@ const IMAGES = {
     packagesByProgram: { ...CONTAINER.packagesByProgram, bindfs: 'bindfs' },
     variant: 'guests',
   },
+  kernels: {
+    script: 'vm/build-node.sh',
+    packagesByProgram: {
+      mmdebstrap: 'mmdebstrap',
+      'linux.uml': 'user-mode-linux',
+      'mkfs.ext4': 'e2fsprogs',
+      nft: 'nftables',
+      ip: 'iproute2',
+    },
+    variant: 'kernels',
+  },
   course: { ...CONTAINER, variant: 'bookworm' },
   current: { ...CONTAINER, variant: 'trixie' },
   agents: { ...GUEST, variant: 'agents' },

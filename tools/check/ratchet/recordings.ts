@@ -19,6 +19,7 @@ export function recordingSuites(scratch: string): Suite[] {
     { ...recorded('agents'), run: 'release' },
     { ...recorded('troubles'), run: 'quick' },
     recorded('operations', 'cluster'),
+    recorded('kernels', 'cluster'),
     { ...recorded('recovery', 'cluster'), run: 'release' },
     { ...recorded('crmsh', 'cluster'), run: 'release' },
     { ...recorded('moments', 'cluster'), run: 'release' },

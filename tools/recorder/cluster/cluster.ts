@@ -2,10 +2,11 @@ import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { system, waitUntil } from '../processes';
+import { system } from '../processes';
 import type { Workspace } from '../workspace';
 import { Container } from './container';
 import { addGateway, CONTROLLER_ADDRESS, createNetwork, heal, repairSite } from './network';
+import type { ClusterNode } from './node';
 import { PowerSwitch, Rack } from './power';
 import { createSharedStorage } from './shared-storage';
 
@@ -13,9 +14,11 @@ const NODE_NAMES = ['node1', 'node2', 'node3', 'node4', 'node5'];
 const CONTROLLER_PORT = 7400;
 const POWER_REQUEST = /^(list|status|on|off|reboot) (\S+)/;
 
+type NodeKind = new (name: string, workspace: Workspace) => ClusterNode;
+
 /** Five nodes with their networks and power hardware. It exists only inside the sandbox. */
 export class Cluster {
-  readonly #nodes = new Map<string, Container>();
+  readonly #nodes = new Map<string, ClusterNode>();
   readonly powerSwitch = new PowerSwitch(this.#nodes);
   readonly rack = new Rack(this.#nodes);
   #hardware: PowerSwitch | Rack = this.powerSwitch;
@@ -39,25 +42,21 @@ export class Cluster {
     return cluster;
   }
 
-  node(name: string): Container {
+  node(name: string): ClusterNode {
     const node = this.#nodes.get(name);
     if (!node) throw new Error(`There is no ${name}.`);
     return node;
   }
 
-  /** Replaces every node by a fresh one, and boots these until pcsd listens. */
-  async reset(names: readonly string[]): Promise<void> {
+  /** Replaces every node by a fresh one, and boots these. */
+  async reset(names: readonly string[], Kind: NodeKind = Container): Promise<void> {
     this.repair();
     for (const node of this.#nodes.values()) await node.powerOff();
-    for (const name of NODE_NAMES) this.#nodes.set(name, new Container(name, this.workspace));
+    for (const name of NODE_NAMES) this.#nodes.set(name, new Kind(name, this.workspace));
 
     const nodes = names.map((name) => this.node(name));
     for (const node of nodes) node.powerOn();
-    for (const node of nodes) {
-      await node.waitForBoot();
-      const isReady = node.init && (await waitUntil(() => node.succeeds('ss -ltn | grep -q :2224'), 120));
-      if (!isReady) throw node.bootFailure();
-    }
+    for (const node of nodes) await node.waitUntilReady();
   }
 
   installRack(): void {

@@ -19,7 +19,7 @@ export interface CommandResult {
   readonly note?: string;
 }
 
-const TIMED_OUT = 124;
+export const TIMED_OUT = 124;
 export const ENVIRONMENT = {
   PATH: SYSTEM_PATH,
   LANG: 'C.UTF-8',
@@ -39,6 +39,12 @@ const WITH_PIPES = [
   'exec "$@"',
 ].join('\n');
 
+/** The words that run a shell command in a user's account and home. */
+export function shellOf(user: string, command: string): string[] {
+  const become = user === 'root' ? [] : ['setpriv', `--reuid=${user}`, `--regid=${user}`, '--init-groups'];
+  return [...become, 'bash', '-c', `export HOME=~${user}; cd; ${command}`];
+}
+
 /** Runs a shell command, without a terminal, in the namespaces of a container's init. */
 export async function runInContainer(
   init: number,
@@ -47,9 +53,7 @@ export async function runInContainer(
 ): Promise<CommandResult> {
   const start = monotonicNow();
   const enter = ['nsenter', `--target=${init}`, '--mount', '--uts', '--ipc', '--net', '--pid', '--cgroup'];
-  const become = user === 'root' ? [] : ['setpriv', `--reuid=${user}`, `--regid=${user}`, '--init-groups'];
-  const shell = ['bash', '-c', `export HOME=~${user}; cd; ${command}`];
-  const child = spawn('bash', ['--norc', '-c', WITH_PIPES, 'bash', ...enter, ...become, ...shell], {
+  const child = spawn('bash', ['--norc', '-c', WITH_PIPES, 'bash', ...enter, ...shellOf(user, command)], {
     detached: true,
     env: { ...ENVIRONMENT, USER: user, LOGNAME: user },
   });

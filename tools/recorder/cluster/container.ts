@@ -1,43 +1,36 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mountOverlay } from '../overlay';
 import { initBelow, isAlive, kill, SYSTEM_PATH, waitUntil } from '../processes';
 import type { Workspace } from '../workspace';
 import { type CommandOptions, type CommandResult, runInContainer } from './command';
 import { attach, detach, namespacePath } from './network';
+import { ClusterNode, POWERED_OFF, REBOOT_SECONDS } from './node';
 import { sharedStorageOptions } from './shared-storage';
 
 /** The exit status of systemd-nspawn when its container asks for a reboot. */
 const REBOOT_STATUS = 133;
-const REBOOT_SECONDS = 2;
 const BOOT_LIMIT_SECONDS = 180;
 
 /** A node: systemd in a container, on an overlay of the shared root file system. */
-export class Container {
+export class Container extends ClusterNode {
   #nspawn: ChildProcess | undefined;
-  #pendingBoot: NodeJS.Timeout | undefined;
-  readonly #folder: string;
   readonly #cgroup: string;
   readonly #root: string;
 
-  constructor(
-    readonly name: string,
-    private readonly workspace: Workspace,
-  ) {
+  constructor(name: string, workspace: Workspace) {
+    super(name, workspace);
     this.#cgroup = join('/sys/fs/cgroup', workspace.cgroup);
-    this.#folder = mkdtempSync(join(workspace.scratch, `${name}-`));
-    this.#root = mountOverlay(name, workspace.root, this.#folder);
+    this.#root = mountOverlay(name, workspace.root, this.folder);
     writeFileSync(join(this.#root, 'etc/hostname'), `${name}.example.com\n`);
   }
 
-  /** The process id of its init, which changes at each boot. Undefined while it is off. */
-  get init(): number | undefined {
+  get pid(): number | undefined {
     return initBelow(this.#nspawn?.pid);
   }
 
-  powerOn(): void {
-    clearTimeout(this.#pendingBoot);
+  protected start(): void {
     if (this.#nspawn) return;
     attach(this.name);
 
@@ -51,15 +44,9 @@ export class Container {
     });
   }
 
-  powerOnAfter(seconds: number): void {
-    clearTimeout(this.#pendingBoot);
-    this.#pendingBoot = setTimeout(() => this.powerOn(), seconds * 1000);
-  }
-
-  /** An abrupt loss of power: every process of the node dies with its init. */
-  async powerOff(): Promise<void> {
-    clearTimeout(this.#pendingBoot);
-    const { init } = this;
+  /** Every process of the node dies with its init. */
+  protected async kill(): Promise<void> {
+    const init = this.pid;
     this.#nspawn?.kill('SIGKILL');
     this.#nspawn = undefined;
     if (init) kill(init);
@@ -73,25 +60,17 @@ export class Container {
     if (!hasEnded) throw this.bootFailure();
   }
 
-  bootFailure(): Error {
-    const log = readFileSync(join(this.#folder, 'console.log'), 'utf8');
-    return new Error(`${this.name} did not boot. Its console ends with:\n${log.slice(-2000)}`);
+  override async waitUntilReady(): Promise<void> {
+    await super.waitUntilReady();
+
+    const hasPcsd = await waitUntil(() => this.succeeds('ss -ltn | grep -q :2224'), 120);
+    if (!hasPcsd) throw this.bootFailure();
   }
 
   async run(command: string, options: CommandOptions = {}): Promise<CommandResult> {
-    const { init } = this;
+    const init = this.pid;
     if (init) return runInContainer(init, command, options);
-    return { stdout: '', stderr: '', rc: 255, secs: 0, note: 'node is powered off' };
-  }
-
-  async succeeds(command: string, limit = 15): Promise<boolean> {
-    return (await this.run(command, { limit })).rc === 0;
-  }
-
-  /** Runs a command of the set-up, without which a recording would be worthless. */
-  async prepare(command: string): Promise<void> {
-    const { rc, stdout, stderr } = await this.run(command, { limit: 360 });
-    if (rc !== 0) throw new Error(`"${command}" ended with status ${rc} on ${this.name}:\n${stdout}${stderr}`);
+    return POWERED_OFF;
   }
 
   #startNspawn(): ChildProcess {
@@ -117,7 +96,7 @@ export class Container {
       ...sharedStorageOptions(this.workspace, this.name),
     ];
 
-    const log = openSync(join(this.#folder, 'console.log'), 'a');
+    const log = openSync(this.consoleLog, 'a');
     const nspawn = spawn('unshare', ['--mount', 'sh', '-c', script, cgroup, ...options], {
       detached: true,
       stdio: ['ignore', log, log],

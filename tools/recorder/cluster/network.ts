@@ -1,4 +1,4 @@
-// Two bridges in the sandbox's network namespace, and a namespace for each node with an interface on both.
+// Two bridges in the sandbox's network namespace, and an interface on both for each node.
 import { existsSync, writeFileSync } from 'node:fs';
 import { system } from '../processes';
 
@@ -14,6 +14,9 @@ const ip = (...commands: string[]) => system('ip', ['-batch', '-'], commands);
 /** The commands form one transaction, so all cuts of a partition happen at the same instant. */
 const nft = (...commands: string[]) => system('nft', [commands.join(';')]);
 const port = (node: string, nic: number) => `${node}e${nic}`;
+const hostNumber = (node: string) => 100 + 10 * Number(node.at(-1));
+const addressOf = (node: string, nic: number) => `${SUBNETS[nic]}.${hostNumber(node)}/24`;
+const macOf = (node: string, nic: number) => `52:54:00:0${nic}:90:${hostNumber(node).toString(16)}`;
 
 export function createNetwork(): void {
   const ipv6Switch = '/proc/sys/net/ipv6/conf/all/disable_ipv6';
@@ -40,14 +43,13 @@ export function attach(node: string): void {
   detach(node);
   ip(`netns add ${node}`);
 
-  const host = 100 + 10 * Number(node.at(-1));
   for (const nic of NICS) {
-    const peer = `name eth${nic} address 52:54:00:0${nic}:90:${host.toString(16)} netns ${node}`;
+    const peer = `name eth${nic} address ${macOf(node, nic)} netns ${node}`;
     ip(`link add ${port(node, nic)} type veth peer ${peer}`, `link set ${port(node, nic)} master br${nic} up`);
   }
 
   const commands = NICS.flatMap((nic) => [
-    `addr add ${SUBNETS[nic]}.${host}/24 brd + dev eth${nic}`,
+    `addr add ${addressOf(node, nic)} brd + dev eth${nic}`,
     `link set eth${nic} up`,
   ]);
   system('ip', ['-netns', node, '-batch', '-'], [...commands, 'link set lo up']);
@@ -56,6 +58,14 @@ export function attach(node: string): void {
 /** Without this, the kernel would go on answering for the addresses of a node that is off. */
 export function detach(node: string): void {
   if (existsSync(namespacePath(node))) ip(...NICS.map((nic) => `link del ${port(node, nic)}`), `netns del ${node}`);
+}
+
+/** The interfaces of a node with a kernel of its own. */
+export const tapsOf = (node: string) =>
+  NICS.map((nic) => ({ nic, tap: port(node, nic), mac: macOf(node, nic), address: addressOf(node, nic) }));
+
+export function createTaps(node: string): void {
+  for (const { nic, tap } of tapsOf(node)) ip(`tuntap add dev ${tap} mode tap`, `link set ${tap} master br${nic} up`);
 }
 
 /** The cable of a node that is off has no state: `attach` plugs it in. */

@@ -1,8 +1,8 @@
 // The power hardware that the fence agent fence_lab talks to.
 import { sleep } from '../processes';
-import type { Container } from './container';
+import type { ClusterNode } from './node';
 
-type Nodes = ReadonlyMap<string, Container>;
+type Nodes = ReadonlyMap<string, ClusterNode>;
 
 /** The time that a server's firmware takes before the system boots. */
 const FIRMWARE_SECONDS = 8;
@@ -29,7 +29,7 @@ export class PowerSwitch {
       await sleep(1);
       return action === 'status' ? NO_STATUS : 'ERR Failed: Timed out waiting to power OFF';
     }
-    if (action === 'status') return node.init ? 'on' : 'off';
+    if (action === 'status') return node.pid ? 'on' : 'off';
 
     if (action === 'on') node.powerOn();
     else await node.powerOff();
@@ -41,7 +41,7 @@ export class PowerSwitch {
 /** Servers with two power supplies. The plugs are nodeN (a hypervisor), bmcN, and aN and bN (outlets of two PDUs). */
 export class Rack {
   readonly silentBmcs = new Set<string>();
-  readonly #unplugged = new Set<Container>();
+  readonly #unplugged = new Set<ClusterNode>();
   readonly #outletsOff = new Set<string>();
   /** The time between accepting a command and carrying it out. */
   lagSeconds = 0;
@@ -58,7 +58,7 @@ export class Rack {
       return NO_STATUS;
     }
     const isOutlet = /^[ab]\d$/.test(plug);
-    if (action === 'status') return (isOutlet ? !this.#outletsOff.has(plug) : node.init) ? 'on' : 'off';
+    if (action === 'status') return (isOutlet ? !this.#outletsOff.has(plug) : node.pid) ? 'on' : 'off';
 
     await sleep(this.lagSeconds);
     if (action !== 'on') {
@@ -73,12 +73,12 @@ export class Rack {
     return 'ok';
   }
 
-  async unplug(node: Container): Promise<void> {
+  async unplug(node: ClusterNode): Promise<void> {
     this.#unplugged.add(node);
     await node.powerOff();
   }
 
-  plugIn(node: Container): void {
+  plugIn(node: ClusterNode): void {
     this.#unplugged.delete(node);
     node.powerOn();
   }
@@ -87,7 +87,7 @@ export class Rack {
     for (const faults of [this.silentBmcs, this.#unplugged, this.#outletsOff]) faults.clear();
   }
 
-  #hasMains(node: Container): boolean {
+  #hasMains(node: ClusterNode): boolean {
     const outlets = ['a', 'b'].map((pdu) => node.name.replace('node', pdu));
     return !this.#unplugged.has(node) && outlets.some((outlet) => !this.#outletsOff.has(outlet));
   }

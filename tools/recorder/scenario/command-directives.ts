@@ -1,6 +1,7 @@
 import type { Cluster } from '../cluster/cluster';
-import type { Container } from '../cluster/container';
+import type { ClusterNode } from '../cluster/node';
 import { monotonicNow, secondsSince, sleep, waitUntil } from '../processes';
+import { KernelNode } from '../vm/kernel-node';
 import type { Recording } from './recording';
 
 const IS_SETTLED = [
@@ -13,7 +14,7 @@ const TIME_OF_DAY = /^Date: .*|\(last updated [^)]*\)|\* Last updated: .*/gm;
 
 /** The directives that set a cluster up, wait for it and run commands on it. */
 export function commandDirectives(cluster: Cluster, recording: Recording) {
-  const onEach = (nodes: string, run: (node: Container) => Promise<unknown>) =>
+  const onEach = (nodes: string, run: (node: ClusterNode) => Promise<unknown>) =>
     Promise.all(nodes.split(',').map((name) => run(cluster.node(name))));
 
   async function settle(node: string, seconds: string) {
@@ -24,6 +25,7 @@ export function commandDirectives(cluster: Cluster, recording: Recording) {
   return {
     settle,
     up: (nodes: string) => cluster.reset(nodes.split(',')),
+    kernels: (nodes: string) => cluster.reset(nodes.split(','), KernelNode),
     sleep: (seconds: string) => sleep(Number(seconds)),
     all: (nodes: string, command: string) => onEach(nodes, (node) => recording.step(node, command)),
 
@@ -55,7 +57,7 @@ export function commandDirectives(cluster: Cluster, recording: Recording) {
 }
 
 /** An output that differs from the previous one only in the time of day is recorded as `same`. */
-async function poll(recording: Recording, node: Container, commands: string[], interval: number, seconds: number) {
+async function poll(recording: Recording, node: ClusterNode, commands: string[], interval: number, seconds: number) {
   const previous = new Map<string, string>();
   const end = recording.now + seconds;
   while (recording.now < end) {

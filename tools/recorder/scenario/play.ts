@@ -27,7 +27,7 @@ export async function recordScenario(cluster: Cluster, scenario: Scenario, folde
       const { name, args } = instruction;
       recording.progress([`!${name}`, ...args.filter(Boolean)].join(' '));
       await directives[name](...args);
-      if (isSettingUp && (name === 'up' || name === 'cluster')) recording.restartClock();
+      if (isSettingUp && ['up', 'kernels', 'cluster'].includes(name)) recording.restartClock();
     } else if (instruction.quiet) {
       const { rc } = await cluster.node(instruction.node).run(instruction.command, instruction);
       recording.progress(`[${rc}] ~${instruction.node}$ ${instruction.command}`);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Cluster } from '../cluster/cluster';
-import type { Container } from '../cluster/container';
 import { dropAtSite } from '../cluster/network';
+import type { ClusterNode } from '../cluster/node';
 import type { Recording } from './recording';
 
 const OBSERVE = readFileSync(new URL('observe.sh', import.meta.url), 'utf8');
@@ -10,18 +10,18 @@ const OBSERVE = readFileSync(new URL('observe.sh', import.meta.url), 'utf8');
 export function rackDirectives(cluster: Cluster, recording: Recording) {
   const { rack } = cluster;
   const checkpoints = new Map<string, object>();
-  const lastInits = new Map<Container, number | undefined>();
+  const lastPids = new Map<ClusterNode, number | undefined>();
   const printed: object[] = [];
-  let observed: Container[] = [];
+  let observed: ClusterNode[] = [];
 
   function begin() {
-    for (const node of observed) lastInits.set(node, node.init);
+    for (const node of observed) lastPids.set(node, node.pid);
   }
 
-  async function stateOf(node: Container) {
-    if (!node.init) return 'off';
+  async function stateOf(node: ClusterNode) {
+    if (!node.pid) return 'off';
     const words = (await node.run(OBSERVE)).stdout.match(/\S+/g) ?? [];
-    return [node.init === lastInits.get(node) ? 'up' : 'rebooted', ...words].join(' ');
+    return [node.pid === lastPids.get(node) ? 'up' : 'rebooted', ...words].join(' ');
   }
 
   return {

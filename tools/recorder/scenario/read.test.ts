@@ -18,7 +18,10 @@ test('a scenario becomes notes, steps and directives with their arguments', () =
 
 test.each([
   ['# Only a note', 'a.scn: the scenario is empty'],
-  ['node1$ true', 'a.scn:1: a scenario starts with !up or !nodes'],
+  ['node1$ true', 'a.scn:1: a scenario starts with !up, !kernels or !nodes'],
+  ['!up node1\n!kernels node2', 'a.scn:2: !kernels must come first'],
+  ['!kernels node1\n!up node2', "a.scn:2: !up can't be used after !kernels"],
+  ['!kernels node1\n!link node1 1 down', "a.scn:2: !link can't be used after !kernels"],
   ['!up node1\nnode1# true', 'a.scn:2: a step is written with $'],
   ['!up node1\npcs status', 'a.scn:2: not a scenario line'],
   ['!up node1\nnode6$ true', 'a.scn:2: there is no node6'],

@@ -18,6 +18,11 @@ export interface Scenario {
   readonly instructions: readonly Instruction[];
 }
 
+const STARTS: readonly DirectiveName[] = ['up', 'kernels', 'nodes'];
+
+/** In user-mode Linux, pcsd's requests time out, a pulled cable goes unnoticed, and the journal has a clock of its own. */
+const ONLY_IN_CONTAINERS: readonly DirectiveName[] = ['cluster', 'link', 'journal'];
+
 /** Reads a scenario. Throws one error that names every bad line, so that none is found minutes into a recording. */
 export function readScenario(path: string, text: string): Scenario {
   const instructions: Instruction[] = [];
@@ -58,9 +63,20 @@ function readLine(text: string): Instruction {
   return { kind: 'directive', name, args: match.slice(1).map((group) => group ?? '') };
 }
 
+const hasStart = (instructions: readonly Instruction[]) => STARTS.some((name) => uses(instructions, name));
+
+function checkKernels(name: DirectiveName, before: readonly Instruction[]): void {
+  if (name === 'kernels' && hasStart(before)) throw new Error('!kernels must come first');
+  if (uses(before, 'kernels') && [...STARTS, ...ONLY_IN_CONTAINERS].includes(name))
+    throw new Error(`!${name} can't be used after !kernels`);
+}
+
 function checkOrder(instruction: Instruction, before: readonly Instruction[]): void {
-  if (instruction.kind === 'note' || uses([instruction], 'up') || uses([instruction], 'nodes')) return;
-  if (!uses(before, 'up') && !uses(before, 'nodes')) throw new Error('a scenario starts with !up or !nodes');
+  if (instruction.kind === 'note') return;
+  if (instruction.kind === 'directive') checkKernels(instruction.name, before);
+  if (hasStart([instruction])) return;
+
+  if (!hasStart(before)) throw new Error('a scenario starts with !up, !kernels or !nodes');
   if (instruction.kind === 'directive' && Object.hasOwn(RACK_SYNTAX, instruction.name) && !uses(before, 'nodes'))
     throw new Error(`!${instruction.name} needs a scenario that starts with !nodes`);
 
@@ -70,7 +86,7 @@ function checkOrder(instruction: Instruction, before: readonly Instruction[]): v
 }
 
 function nodesBootedBy(instruction: Instruction): string[] {
-  const boots = instruction.kind === 'directive' && ['up', 'nodes', 'boot', 'mains'].includes(instruction.name);
+  const boots = instruction.kind === 'directive' && [...STARTS, 'boot', 'mains'].includes(instruction.name);
   return boots ? nodesIn(instruction.args) : [];
 }
 

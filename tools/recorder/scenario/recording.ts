@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { CommandOptions, CommandResult } from '../cluster/command';
-import type { Container } from '../cluster/container';
+import type { ClusterNode } from '../cluster/node';
 import { monotonicNow, secondsSince } from '../processes';
 
 /** A recording that is being written: NAME.jsonl and the files that belong to it. */
@@ -40,7 +40,7 @@ export class Recording {
   }
 
   async step(
-    node: Container,
+    node: ClusterNode,
     cmd: string,
     options: CommandOptions & { background?: true } = {},
   ): Promise<CommandResult> {

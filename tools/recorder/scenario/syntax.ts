@@ -14,6 +14,7 @@ const syntax = (usage: string, pattern: string) => ({
 /** The directives that `npm run compare` can replay. */
 const REPLAYED_SYNTAX = {
   up: syntax('NODES', `(${NODES})`),
+  kernels: syntax('NODES', `(${NODES})`),
   cluster: syntax('NAME NODES [OPTIONS]', `(${NAME}) (${NODES})(?: (.+))?`),
   sleep: syntax('SECONDS', `(${SECONDS})`),
   settle: syntax('NODE [SECONDS]', `(${NODE})(?: (${SECONDS}))?`),

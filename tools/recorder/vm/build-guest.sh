@@ -52,20 +52,5 @@ build_agents() {
 
 # The host name comes from the kernel's command line.
 rm -f "$root/etc/hostname"
-install -m 755 "$(dirname "$0")/guest-agent.py" "$root/usr/local/sbin/guest-agent"
-cat > "$root/etc/systemd/system/guest-agent.service" <<UNIT
-[Unit]
-After=multi-user.target
-[Service]
-ExecStart=/usr/local/sbin/guest-agent
-KillMode=process
-OOMScoreAdjust=-900
-TasksMax=infinity
-LimitMEMLOCK=infinity
-Restart=on-failure
-RestartSec=3
-[Install]
-WantedBy=multi-user.target
-UNIT
-chroot "$root" systemctl --quiet enable guest-agent
+bash "$(dirname "$0")/install-agent.sh" "$root" /dev/virtio-ports/recorder
 mkfs.ext4 -qF -L labroot -d "$root" "$folder/disk.img" 12G

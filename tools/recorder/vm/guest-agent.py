@@ -1,16 +1,23 @@
 #!/usr/bin/python3
-"""Runs the commands that guest.ts sends over a virtio-serial port. Requests and answers are lines of JSON."""
+"""Runs the commands that the recorder sends over a serial port. Requests and answers are lines of JSON."""
 
 import json
 import os
 import pty
 import signal
 import subprocess
+import sys
 import tempfile
+import threading
 import time
+import tty
 from contextlib import ExitStack, suppress
 
 END_OF_INPUT = b"\x04"
+
+# In memory, so that a step writes nothing of its own to the disk.
+tempfile.tempdir = "/run"
+answering = threading.Lock()
 
 
 def open_input(request, files):
@@ -56,8 +63,20 @@ def run(request):
         return answer
 
 
-port = os.open("/dev/virtio-ports/recorder", os.O_RDWR)
+def serve(request, answers):
+    answer = run(request)
+    # Commands that run at the same time may end in any order.
+    if "id" in request:
+        answer["id"] = request["id"]
+    with answering:
+        print(json.dumps(answer), file=answers)
+
+
+port = os.open(sys.argv[1], os.O_RDWR | os.O_NOCTTY)
+if os.isatty(port):
+    tty.setraw(port)
+
 with open(port, encoding="utf-8", closefd=False) as requests, open(port, "w", buffering=1) as answers:
     print("ready", file=answers)
     for line in requests:
-        print(json.dumps(run(json.loads(line))), file=answers)
+        threading.Thread(target=serve, args=(json.loads(line), answers)).start()

@@ -1,6 +1,6 @@
 import { digest, type Facts, full, LOOK, MARK, NODES } from '../../../test/conformance/walks/outcome';
 import type { Cluster } from '../cluster/cluster';
-import type { Container } from '../cluster/container';
+import type { ClusterNode } from '../cluster/node';
 import { monotonicNow, secondsSince, sleep } from '../processes';
 
 type Views = Record<string, Facts>;
@@ -34,14 +34,14 @@ async function idleViews(cluster: Cluster): Promise<Views | undefined> {
   for (const name of NODES) {
     const node = cluster.node(name);
     const { stdout } = await node.run(LOOK, { limit: 60 });
-    const facts = digest(node.init ? stdout : null);
+    const facts = digest(node.pid ? stdout : null);
     if (!(await isIdle(node, facts))) return undefined;
     views[name] = facts;
   }
   return views;
 }
 
-async function isIdle(node: Container, { power, cluster, dc }: Facts): Promise<boolean> {
+async function isIdle(node: ClusterNode, { power, cluster, dc }: Facts): Promise<boolean> {
   if (power === 'off') return true;
   if (cluster === 'stopped') return node.succeeds(STAYS_STOPPED);
   return dc === node.name ? node.succeeds(`crmadmin -S ${full(dc)} 2>&1 | grep -q S_IDLE`) : dc !== '';

@@ -4,6 +4,7 @@ import { makeDirectory, writeFile } from '../../../machine/files';
 import { makeMachine } from '../../../machine/image';
 import { isUnsimulatedOnDebian } from '../../../machine/packages/debian/unsimulated';
 import { initialiseDatabases } from '../../../programs/system/apt/databases';
+import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { assemble, IMAGE_TIME, network } from '../assemble';
 import nodePackages from './node-packages.txt?raw';
@@ -16,13 +17,13 @@ const DISABLED = ['iscsid.socket', 'open-iscsi.service', 'lvm2-monitor.service']
  * The topology of the recorded clusters (`test/recordings/cluster`): five Debian nodes in containers, two NICs, pcsd
  * running, no cluster. All are powered off until a scenario boots them.
  */
-export function clusterWorld(packages: string[] = []): World {
+export function clusterWorld(packages: string[] = [], virtualization: Machine['virtualization'] = 'container'): World {
   const hosts = ['1', '2', '3', '4', '5'].map((n) => `192.168.90.1${n}0 node${n}.example.com node${n}`);
   const machines = ['1', '2', '3', '4', '5'].map((n) => {
     const machine = makeMachine({
       name: `node${n}`,
       distribution: 'debian-12',
-      virtualization: 'container',
+      virtualization,
       hostname: `node${n}.example.com`,
       nics: [
         { name: 'eth0', network: 'outer', address: `10.0.0.1${n}0/24` },

@@ -72,7 +72,7 @@ export function hypervisorWorld(): World {
 }
 
 /** Adds disks to a guest; sizes are in GiB. */
-function addDisks(hypervisor: Machine, guest: Machine, sizes: Readonly<Record<string, number>>): void {
+export function addDisks(hypervisor: Machine, guest: Machine, sizes: Readonly<Record<string, number>>): void {
   for (const [target, gib] of Object.entries(sizes)) {
     const disk = { size: gib * 2 ** 30, source: `/srv/disks/${guest.name}-${target}.img` };
     writeFile(hypervisor, disk.source, '', { time: IMAGE_TIME, makeParents: true }).size = disk.size;

@@ -1,0 +1,54 @@
+#!/usr/bin/env bash
+# build-node.sh NAME FOLDER: builds the nodes that have kernels of their own, as FOLDER/linux and FOLDER/disk.img.
+set -eu
+folder=$2
+root=$folder/root
+here=$(dirname "$0")
+
+mkdir "$folder"
+# The simulated nodes that replay the recordings read the same list.
+packages=$(xargs < "$here/../../../src/lab/worlds/debian/storage-packages.txt")
+bash "$here/../cluster/build-root.sh" bookworm "$root" "$packages"
+
+# The kernel is copied too, so that it still fits its modules after the computer's next upgrade.
+cp /usr/bin/linux.uml "$folder/linux"
+cp -a /usr/lib/uml/modules "$root/usr/lib/"
+echo softdog > "$root/etc/modules-load.d/watchdog.conf"
+# The timeout of the watchdog that a simulated guest has.
+echo 'options softdog soft_margin=30' > "$root/etc/modprobe.d/watchdog.conf"
+echo 'KERNEL=="ubdb", SYMLINK+="vdb"
+KERNEL=="ubdc", SYMLINK+="vdc"' > "$root/etc/udev/rules.d/disks.rules"
+
+# The host name and the addresses come from the kernel's command line.
+rm -f "$root/etc/hostname"
+cat > "$root/etc/systemd/system/addresses.service" <<'UNIT'
+[Unit]
+DefaultDependencies=no
+Before=sysinit.target network.target
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+PassEnvironment=ADDRESS0 ADDRESS1
+ExecStart=sh -c 'ip address add ${ADDRESS0} brd + dev eth0 && ip link set eth0 up'
+ExecStart=sh -c 'ip address add ${ADDRESS1} brd + dev eth1 && ip link set eth1 up'
+[Install]
+WantedBy=sysinit.target
+UNIT
+bash "$here/install-agent.sh" "$root" /dev/ttyS0
+
+chroot "$root" systemctl --quiet enable addresses
+chroot "$root" systemctl --quiet unmask multipathd
+chroot "$root" systemctl --quiet disable multipathd.service multipathd.socket
+
+# A new process costs much more here than in a container, so a node starts as few as it can.
+chroot "$root" systemctl --quiet disable pcsd pcsd-ruby nfs-client.target
+chroot "$root" systemctl --quiet mask getty.target modprobe@{drm,efi_pstore,fuse,loop} \
+  systemd-{binfmt,logind,pstore,random-seed,sysusers,update-utmp,update-utmp-runlevel} sys-kernel-{debug,tracing}.mount
+mkdir -p "$root/etc/systemd/system-generators"
+for name in cryptsetup debug getty gpt-auto hibernate-resume integritysetup rc-local run system-update veritysetup; do
+  ln -s /dev/null "$root/etc/systemd/system-generators/systemd-$name-generator"
+done
+echo DefaultTimeoutStartSec=600 >> "$root/etc/systemd/system.conf"
+
+mkfs.ext4 -qF -d "$root" "$folder/disk.img" 4G
+rm -r "$root"
