@@ -7,7 +7,7 @@ const INSTALL = `virt-install -n node5 --memory 2048 --disk ${IMAGE} -w network=
 test('a machine that is built gets a terminal at once, and its text outlasts its removal', async ({ page }, info) => {
   const student = new Student(page);
   const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`\\b${name}\\b`) });
-  await student.open('en', { lab: 'building', machine: 'host' });
+  await student.open('en', { lab: 'building', machine: 'host', details: true });
   await expect(tab('node1')).toHaveCount(0);
   await expect(page.locator('[data-goal="libvirt"]')).toHaveAttribute('data-verdict', 'unmet', { timeout: 60_000 });
   await page.screenshot({ path: info.outputPath('empty.png') });

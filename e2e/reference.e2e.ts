@@ -54,13 +54,13 @@ test('Back and Forward move between labs that were opened from the menu', async 
   await student.focusTerminal('node1');
   await student.type('touch begun', 'node1');
   await page.goto('./#lab=fence-race');
-  await expect(page.locator('.hull-votes')).toBeVisible();
+  await expect(page.locator('.card[data-state=member]').first()).toBeVisible();
   await title.click();
   await page.getByRole('menuitemradio', { name: 'Your first cluster' }).click();
   await expect(title).toContainText('first cluster');
   await page.goBack();
   await expect(page).toHaveURL(/#lab=fence-race$/);
-  await expect(page.locator('.hull-votes')).toBeVisible();
+  await expect(page.locator('.card[data-state=member]').first()).toBeVisible();
   await page.goForward();
   await expect(title).toContainText('first cluster');
 });
@@ -94,6 +94,6 @@ test('text in an editor can be recovered after a reload', async ({ page }) => {
   expect(await student.type('cat notes', 'node1')).toContain('unsaved');
 
   await page.goto('./#lab=fence-race');
-  await expect(page.locator('.hull-votes')).toBeVisible();
+  await expect(page.locator('.card[data-state=member]').first()).toBeVisible();
   expect(asked).toHaveLength(1);
 });

@@ -113,7 +113,7 @@ test('a second tab reads the course beside a running lab, and asks only for the 
 
   await second.workHere();
   await second.waitForPrompt('node1');
-  await expect(reader.locator('.hull-votes')).toBeVisible();
+  await expect(reader.locator('.card[data-state=member]').first()).toBeVisible();
 });
 
 test('with site data blocked the page runs, and says that nothing is kept', async ({ baseURL }) => {

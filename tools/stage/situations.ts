@@ -40,7 +40,7 @@ async function open(browser: Browser, baseURL: string | undefined, situation: Si
   page.setDefaultTimeout(PATIENCE_MS);
   page.on('pageerror', (error) => console.error(`${situation.name}: ${error.message}`));
   const student = new Student(page);
-  await student.chooseSettings(situation.language, situation.theme);
+  await student.chooseSettings(situation.language, situation.theme, true);
   await page.goto(`./#${situation.open}`);
   await page.locator('.drawing, .diagram').first().waitFor();
   return student;

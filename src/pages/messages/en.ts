@@ -167,7 +167,6 @@ export const en = {
   topology: {
     title: 'Topology',
     details: 'Details',
-    switchDetails: 'Show or hide the topology’s details',
   },
   resource: {
     title: 'Resources',
@@ -221,6 +220,7 @@ export const en = {
     title: 'Keyboard shortcuts',
     help: 'Help: keyboard shortcuts',
     palette: 'Search (in a terminal, add Shift)',
+    details: 'Show or hide the topology’s details',
     fullStage: 'Topology in the whole window',
     list: 'Show this list (outside terminals)',
     terminals: 'Switch to the terminal of the hypervisor, or of another machine',

@@ -167,7 +167,6 @@ export const ko: Messages = {
   topology: {
     title: '구성도',
     details: '자세히',
-    switchDetails: '구성도 자세히 보기 켜기 또는 끄기',
   },
   resource: {
     title: '리소스',
@@ -226,6 +225,7 @@ export const ko: Messages = {
     title: '단축키',
     help: '도움말: 단축키',
     palette: '검색(터미널에서는 Shift를 함께 누름)',
+    details: '구성도 자세히 보기 켜기 또는 끄기',
     fullStage: '구성도를 창 전체에 표시',
     list: '단축키 목록 보기(터미널 밖에서)',
     terminals: '하이퍼바이저 또는 각 머신의 터미널로 이동',

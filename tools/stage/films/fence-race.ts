@@ -16,17 +16,19 @@ async function shoot(page: Page): Promise<Frame[]> {
   // Otherwise the time controls would appear during the film, and resize its frame.
   await new Student(page).showTime();
   const panel = page.locator('.topology-panel');
+  const pause = page.getByRole('button', { name: /^(Pause|일시 ?정지)/ }).first();
+  await pause.click();
+  await page.locator('.scrubber-steps').waitFor();
   const clip = (await panel.boundingBox()) ?? undefined;
   const frames = [{ png: await page.screenshot({ clip }), ms: FIRST_FRAME_MS }];
+
+  await pause.click();
   await panel.locator('.link-handle').click();
   await page.mouse.move(0, 0);
   await panel.locator('.shot.is-abandoned').waitFor({ state: 'attached' });
   await panel.locator('.shot.is-done').waitFor({ state: 'attached' });
   await page.waitForTimeout(2 * ROUNDING_MS);
-  await page
-    .getByRole('button', { name: /^(Pause|일시 ?정지)/ })
-    .first()
-    .click();
+  await pause.click();
 
   // Stepping through the past gives even frames, however long a screenshot takes.
   const slider = page.locator('.scrubber input');

@@ -1,9 +1,8 @@
-import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { StateMark } from '../../shared/ui/StateMark';
 import { machineNames } from '../../student/dock/machine-order';
+import { TabMark } from '../../student/dock/TabMark';
 import { frameMessages } from './messages';
 import { openInQuorate } from './open-in-quorate';
 import { canUndo, startOver } from './start';
@@ -42,21 +41,18 @@ function MachineTabs() {
 
   return (
     <nav className="embed-tabs" aria-label={t.landmarks.terminals}>
-      {machineNames({ machines }).map((name) => {
-        const state = entryOf(machines, name)?.state;
-        return (
-          <button
-            type="button"
-            key={name}
-            className="bar-button"
-            aria-pressed={name === active}
-            onClick={() => act.showTerminal(name)}
-          >
-            {state && <StateMark state={state} label={t.state[state]} />}
-            {name}
-          </button>
-        );
-      })}
+      {machineNames({ machines }).map((name) => (
+        <button
+          type="button"
+          key={name}
+          className="bar-button"
+          aria-pressed={name === active}
+          onClick={() => act.showTerminal(name)}
+        >
+          <TabMark machine={name} />
+          {name}
+        </button>
+      ))}
     </nav>
   );
 }

@@ -14,10 +14,15 @@ import { useClassroom, useMayHandIn } from '../classroom/classroom';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { closeTimeline, openExtra, openTimeline } from '../dock/panels';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
-import { useIsTimelineOpen } from '../dock/time-shown';
+import { useIsTimelineOpen, useIsTimeShown } from '../dock/time-shown';
 import { navigate, PAGES, PLACES } from '../pages';
 
 const AboutDialog = lazy(() => import('./AboutDialog'));
+
+function hideTime(): void {
+  closeTimeline();
+  useIsTimeShown.setState(false);
+}
 
 /** What has no room in the top bar. */
 export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPlaces: boolean }) {
@@ -30,7 +35,7 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
   const panel = (name: ExtraName) => ({ label: translate(EXTRAS[name].title), run: () => openExtra(name) });
   const items = (): MenuItem[] => {
     const { fontSize, screenReader, preset, hasPanelTabs = false, set } = useSettings.getState();
-    const hasTimeline = !isNarrow && useIsTimelineOpen.getState();
+    const hasTimeline = useIsTimelineOpen.getState();
     const isDark = document.documentElement.dataset.theme === 'dark';
     const layouts = [
       ...PRESETS.map((name) => ({ label: t.layout[name], checked: name === preset, run: () => choosePreset(name) })),
@@ -43,7 +48,7 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
       ...(mayHandIn ? [panel('hand-in')] : []),
       ...(isInClass ? [panel('follow')] : []),
       panel('browser'),
-      { label: t.clock.controls, checked: hasTimeline, run: hasTimeline ? closeTimeline : openTimeline },
+      { label: t.clock.controls, checked: hasTimeline, run: hasTimeline ? hideTime : openTimeline },
       { label: t.undo.reset, run: confirmReset },
       { label: t.settings.export, run: () => void exportWorld() },
       { label: t.settings.import, run: importWorld },

@@ -16,7 +16,7 @@ const REASONS: readonly ((session: Session) => unknown)[] = [
   ({ view }) => view.lab?.goals.some(({ puzzle }) => puzzle),
 ];
 
-/** Shows the strip of time once it is of use. */
+/** Shows the strip of time once it is of use. Hidden again, it returns with the next reason. */
 export function showTimeWhenUseful(): void {
   let known: readonly unknown[] = [];
   const check = (session: Session, before?: Session) => {

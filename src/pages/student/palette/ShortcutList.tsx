@@ -12,6 +12,7 @@ export default function ShortcutList({ close }: { close: () => void }) {
     ['Alt+0 … Alt+4', t.terminals],
     ['Alt+L', t.lab],
     ['Alt+M', t.fullStage],
+    ['Alt+I', t.details],
     ['Alt+W', t.why],
     ['Tab · Enter', t.topology],
     ['Esc', t.close],

@@ -53,7 +53,7 @@ function workspaceCommands(t: Messages, view: PublicView): Command[] {
   return [
     ...inGroup(t.landmarks.terminals, machines),
     ...inGroup(t.resource.title, resources),
-    ...inGroup(t.topology.title, [{ label: t.topology.switchDetails, run: toggleDetails }]),
+    ...inGroup(t.topology.title, [{ label: t.keys.details, keys: 'Alt+I', run: toggleDetails }]),
     ...inGroup(t.clock.title, clock),
     ...inGroup(t.faults.menu, view.locked.includes('faults') ? [] : [...powerOn, ...faults]),
     ...inGroup(t.layout.menu, [

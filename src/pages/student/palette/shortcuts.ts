@@ -4,6 +4,7 @@ import { isStageFull, toggleFullStage } from '../dock/full-stage';
 import { machineNames } from '../dock/machine-order';
 import { focusColumn } from '../lab/scrolling';
 import { usePage } from '../pages';
+import { toggleDetails } from '../topology/stage-level';
 
 export interface ShortcutHandlers {
   openPalette(): void;
@@ -51,6 +52,7 @@ function actionOf(event: KeyboardEvent, handlers: ShortcutHandlers): (() => void
     if (code === 'KeyP') return act.togglePause;
     if (code === 'Period' && !inTerminal(target)) return act.step;
     if (code === 'KeyM') return toggleFullStage;
+    if (code === 'KeyI') return toggleDetails;
     if (code === 'KeyW') return act.explainNext;
     if (code === 'KeyL') return focusColumn;
   }

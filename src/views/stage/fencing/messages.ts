@@ -104,7 +104,7 @@ export type FencingMessages = typeof en;
 
 const ko: FencingMessages = {
   language: 'ko',
-  noCluster: '실행 중인 클러스터 없음',
+  noCluster: '실행 중인 클러스터가 없습니다',
   hint: '클러스터를 시작하면 노드마다 펜싱 경로가 여기에 나타납니다.',
   level: (index) => `레벨 ${index}`,
   unreachedLevel: (index) => `레벨 ${index}: 시도되지 않음`,

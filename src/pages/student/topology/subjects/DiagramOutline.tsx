@@ -6,15 +6,12 @@ import { InlineCode } from '../../../shared/ui/InlineCode';
 import type { TopologyActions } from '../actions';
 import { Control } from '../Control';
 import styles from './diagram-outline.module.css';
-import { foldCells, outlineRows } from './fold';
+import { foldCells, outlineNotes, outlineRows } from './fold';
 import { Marks, Name } from './Marks';
 import { subjectMessages } from './messages';
 import { RowSymbol } from './RowSymbol';
 import { useScrollStop } from './use-scroll-stop';
 import { useScrollToTrouble } from './use-scroll-to-trouble';
-
-/** A backstore's type, and a volume group's owner, which its machines' marks already tell. */
-const DETAILED_NOTES = ['plugin', 'owner'];
 
 interface OutlineProps {
   readonly subject: StageSubject;
@@ -61,7 +58,6 @@ function Entry({
 }: { row: DiagramRow; columns: readonly string[] } & Pick<OutlineProps, 'actions'>) {
   const t = useMessages(subjectMessages);
   const { kind, depth, label, name, detail, disk, isLost } = row;
-  const notes = row.notes.filter(({ id }) => !DETAILED_NOTES.includes(id));
   const isEverywhere = (machines: readonly string[]) => columns.length > 1 && machines.length === columns.length;
 
   return (
@@ -74,7 +70,7 @@ function Entry({
         <RowSymbol kind={kind} />
         {label} {name && <Name text={name} />}
       </Control>{' '}
-      <Marks marks={isLost ? [{ id: 'lost', tone: 'bad', text: t.lost }] : notes} />
+      <Marks marks={isLost ? [{ id: 'lost', tone: 'bad', text: t.lost }] : outlineNotes(row)} />
       {foldCells(row).map(({ machines, marks }) => (
         <span key={machines[0]} className={styles.seen}>
           <span title={machines.join(', ')}>{isEverywhere(machines) ? t.all : machines.join(', ')}</span>{' '}

@@ -76,7 +76,7 @@ export default function SubjectPicture({
               </>
             )}
           </div>
-          {hasDetails && <FailedResources view={props.view} actions={props.actions} />}
+          <FailedResources view={props.view} actions={props.actions} />
           {hasDetails && props.actions && (
             <Narration view={props.view} said={[...problemsOf(diagram), ...(props.said ?? [])]} isUnderHeadline />
           )}

@@ -15,7 +15,10 @@ const lookOf = (marks: readonly Mark[]) =>
 
 /** Machines that see a row alike share one entry. */
 export function foldCells({ cells }: DiagramRow): AlikeCells[] {
-  return [...groupBy(cells, ({ marks }) => lookOf(marks)).values()].map((alike) => ({
+  // A challenge withholds some marks, and leaves their cells empty.
+  const marked = cells.filter(({ marks }) => marks.length > 0);
+
+  return [...groupBy(marked, ({ marks }) => lookOf(marks)).values()].map((alike) => ({
     machines: alike.map(({ machine }) => machine),
     marks: alike[0]?.marks ?? [],
   }));
@@ -38,3 +41,7 @@ export function outlineRows(rows: readonly DiagramRow[]): DiagramRow[] {
     return !row.isMinor || !isSettled(row);
   });
 }
+
+/** Without a backstore's type, and without a volume group's owner where the machines' marks tell it. */
+export const outlineNotes = ({ notes, cells }: DiagramRow): Mark[] =>
+  notes.filter(({ id }) => id !== 'plugin' && (id !== 'owner' || !cells.some(isPresent)));
