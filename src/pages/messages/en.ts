@@ -86,6 +86,8 @@ export const en = {
   status: {
     dc: 'DC',
     noDc: 'none',
+    votes: 'Votes',
+    votesOf: (have: number, of: number, need: number) => `${have} of ${of}, ${need} needed`,
     waiting: (command: string) => `Waiting for ${command}`,
     tools: (versions: string) => `These machines simulate ${versions}.`,
     notSaved: 'Not saved',

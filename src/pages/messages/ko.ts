@@ -87,6 +87,8 @@ export const ko: Messages = {
   status: {
     dc: 'DC',
     noDc: '없음',
+    votes: '투표',
+    votesOf: (have, of, need) => `${have}/${of}, ${need}표 필요`,
     waiting: (command) => `${command} 명령이 끝나기를 기다립니다`,
     tools: (versions) => `이 머신들은 ${versions} 버전을 시뮬레이션합니다.`,
     notSaved: '저장 안 됨',
