@@ -7,7 +7,7 @@ const HEIGHT = 430;
 export function PlayerTopology({ view }: { view: PublicView }) {
   return (
     <div className="course-screen" inert>
-      <Topology view={view} height={HEIGHT} narration />
+      <Topology view={view} height={HEIGHT} />
     </div>
   );
 }

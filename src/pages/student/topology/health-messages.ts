@@ -28,7 +28,7 @@ const en = {
   noCluster: 'There is no cluster yet',
   noVerdict: 'No verdict is given during an exam',
   healthy: 'The cluster is healthy',
-  checking: 'Checking the cluster…',
+  checking: 'The cluster is being checked…',
   unknown: 'Everything is running, but failover is unproven',
   stalled: (machine: string) => `Commits wait on ${machine}`,
   serving: 'The cluster is serving',

@@ -26,7 +26,11 @@ export default function FencePicture({ fencing, view, plan, level }: PictureProp
   const t = useMessages(fenceMessages);
   const { subjects } = useMessages(subjectMessages);
   const [choice, setChoice] = useState<{ key?: string; target?: string }>({});
-  const groups = useMemo(() => pathGroupsOf(fencing.nodes), [fencing]);
+  const allGroups = useMemo(() => pathGroupsOf(fencing.nodes), [fencing]);
+  // The overview's sentence tells that fencing is off, or that it lacks a device.
+  const isDetailed = level === 'details';
+  const groups = isDetailed || allGroups.some(({ paths }) => paths.some(deviceOf)) ? allGroups : [];
+  const notes = fencing.notes.filter(({ id }) => isDetailed || id !== 'off');
   const open = openPathOf(groups, choice);
   const roomActions = useMemo(() => ({ select: (target: string) => setChoice({ target }) }), []);
   const box = useRef<HTMLElement>(null);
@@ -59,7 +63,7 @@ export default function FencePicture({ fencing, view, plan, level }: PictureProp
         aria-label={subjects.fencing}
         aria-busy={fencing.isChecking}
       >
-        {fencing.notes.map(({ id, tone, text }) => (
+        {notes.map(({ id, tone, text }) => (
           <p key={id} className={styles.note} data-tone={tone}>
             {text}
           </p>
