@@ -148,3 +148,17 @@ test.each([
 ])('%s is refused', (code) => {
   expect(() => labOfTaskCode(code)).toThrow(`there is no task or exam ${code}`);
 });
+
+test("a class's link always gives a student the same paper", async () => {
+  const lines: string[] = [];
+  for (let edition = 1; edition <= TASK_EDITION; edition++) {
+    const code = codeOfExam({ ...PLAN, edition, skills: [] }, true);
+    const set = labOfTaskCode(code);
+
+    // Enough for each fault to be dealt once.
+    for (let student = 1; student <= 22; student++)
+      lines.push(`${code} ${student} ${labRevision(await labOfStudent(set, student))}\n`);
+  }
+
+  await expect(lines.join('')).toMatchFileSnapshot('../../../content/drills/paper-revisions.txt');
+}, 60_000);
