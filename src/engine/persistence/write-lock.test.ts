@@ -113,44 +113,47 @@ describe('with Web Locks', () => {
 
 describe('on plain HTTP', () => {
   interface Open {
-    version: number;
-    error?: { name: string };
+    result: { close: () => void };
+    onupgradeneeded?: () => void;
     onsuccess?: () => void;
     onerror?: () => void;
   }
 
   function browser() {
     const opens: Open[] = [];
+    const deleteDatabase = vi.fn(() => ({}));
+    const open = () => opens[opens.push({ result: { close: vi.fn() } }) - 1];
+
     vi.stubGlobal('navigator', {});
-    vi.stubGlobal('indexedDB', { open: (_name: string, version: number) => opens[opens.push({ version }) - 1] });
-    return { opens, tab: openTab() };
+    vi.stubGlobal('indexedDB', { deleteDatabase, open });
+    return { opens, deleteDatabase, tab: openTab() };
   }
 
-  test('the lock is a database, upgraded to the time in microseconds', async () => {
-    const before = Date.now();
-    const { opens, tab } = browser();
-    expect(opens[0]?.version).toBeGreaterThanOrEqual(before * 1000);
-    opens[0]?.onsuccess?.();
-    await settled();
-    expect(tab.state).toBe('active');
-  });
-
-  test('an upgrade that does not come through waits for another tab', async () => {
-    const { opens, tab } = browser();
-    vi.advanceTimersByTime(600);
-    await settled();
+  test('a tab waits until it has deleted the database and created it again', async () => {
+    const { opens, deleteDatabase, tab } = browser();
+    await vi.advanceTimersByTimeAsync(600);
+    expect(deleteDatabase).toHaveBeenCalledWith('quorate.world');
     expect(tab.state).toBe('waiting');
+
+    opens[0]?.onupgradeneeded?.();
     opens[0]?.onsuccess?.();
     await settled();
     expect(tab.state).toBe('active');
   });
 
-  test('a higher version is tried after a tab whose clock was ahead, and any other error needs no lock', async () => {
-    const { opens, tab } = browser();
-    Object.assign(opens[0]!, { error: { name: 'VersionError' } }).onerror?.();
+  test('a tab queues again if another has created it first', async () => {
+    const { opens, deleteDatabase, tab } = browser();
+    opens[0]?.onsuccess?.();
     await settled();
-    expect([tab.state, opens[1]!.version > opens[0]!.version]).toEqual(['starting', true]);
-    opens[1]?.onerror?.();
+
+    expect(tab.state).toBe('starting');
+    expect(opens[0]?.result.close).toHaveBeenCalled();
+    expect(deleteDatabase).toHaveBeenCalledTimes(2);
+  });
+
+  test('a tab whose site data is blocked needs no lock', async () => {
+    const { opens, tab } = browser();
+    opens[0]?.onerror?.();
     await settled();
     expect(tab.state).toBe('active');
   });

@@ -73,23 +73,37 @@ function lock(): Promise<Release> {
   const locks = navigator.locks as LockManager | undefined;
 
   return new Promise((grant) => {
-    if (!locks) return lockDatabase(Date.now() * 1000 + Math.floor(Math.random() * 1000), grant);
+    if (!locks) return lockDatabase(grant);
     // If site data is blocked, nothing can be stored and no lock is needed.
     locks.request(LOCK_NAME, () => new Promise<void>((release) => grant(release))).catch(() => grant(() => {}));
   });
 }
 
 /**
- * Fallback for plain HTTP, which has no Web Locks. An IndexedDB upgrade waits until every other connection has closed,
- * and upgrades are served in order. Using the time as the version makes every open an upgrade.
+ * Fallback for plain HTTP, which has no Web Locks. The lock is an open connection to an empty database, held by the tab
+ * that created it. Deleting a database waits until every connection has closed, and requests are served in order.
+ *
+ * Earlier releases wait in the same way, by raising its version. Deleting also frees a browser in which that reached its limit.
  */
-function lockDatabase(version: number, grant: (release: Release) => void): void {
+function lockDatabase(grant: (release: Release) => void): void {
   try {
-    const request = indexedDB.open(LOCK_NAME, version);
-    request.onsuccess = () => grant(() => request.result.close());
-    // VersionError: an earlier tab's clock was ahead. Any other error: site data is blocked, so no lock is needed.
-    request.onerror = () =>
-      request.error?.name === 'VersionError' ? lockDatabase(version * 2, grant) : grant(() => {});
+    const deletion = indexedDB.deleteDatabase(LOCK_NAME);
+    const request = indexedDB.open(LOCK_NAME);
+
+    let isCreator = false;
+    request.onupgradeneeded = () => {
+      isCreator = true;
+    };
+    request.onsuccess = () => {
+      // A browser that fails to delete would be asked for ever.
+      if (isCreator || deletion.error) return grant(() => request.result.close());
+
+      // Another tab came between the two requests.
+      request.result.close();
+      lockDatabase(grant);
+    };
+    // Site data is blocked, so no lock is needed.
+    request.onerror = () => grant(() => {});
   } catch (error) {
     if (!(error instanceof DOMException)) throw error;
     grant(() => {});
