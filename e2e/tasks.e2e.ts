@@ -58,7 +58,7 @@ test("a student sits their own paper of a class's exam, and the class page verif
   await student.open('ko', { lab: 'first-cluster' });
   await page.goto('./#exam&class');
   await page.getByRole('button', { name: '링크 만들기' }).click();
-  await expect(page.locator('.drill-actions input')).toHaveValue(/#exam=set-2-\d+-60-0/);
+  await expect(page.locator('.drill-actions input')).toHaveValue(/#exam=set-3-\d+-60-0/);
 
   await page.goto(`./${EXAM_LINK}`);
   await page.getByRole('textbox', { name: '이름' }).fill('김민준');

@@ -25,11 +25,14 @@ export type TaskSkill = (typeof TASK_SKILLS)[number];
 /** The page offers tasks by this list, without loading the library. */
 export const SKILLS_WITHOUT_TASKS: readonly string[] = ['keepalived', 'postgresql', 'guests', 'sites', 'hypervisor'];
 
-/** Raise it in a release that adds kinds or changes their grading. New kinds get this number as their `edition`. */
-export const TASK_EDITION = 2;
+/** Raise it in a release that adds kinds, or changes their grading or the draw. New kinds get this number as their `edition`. */
+export const TASK_EDITION = 3;
 
 /** The first edition has no partial points and no repairs, and refuses a list of unrelated changes. */
 export const hasFirstRules = ({ edition }: { readonly edition: number }): boolean => edition === 1;
+
+/** Earlier editions drew a paper's fault last, from the few that fitted its tasks. */
+export const dealsFaults = ({ edition }: { readonly edition: number }): boolean => edition >= 3;
 
 export const EXAM_MINUTES = { least: 30, usual: 60, most: 180 };
 
@@ -40,6 +43,8 @@ export interface ExamPlan {
   readonly minutes: number;
   /** None stands for all. */
   readonly skills: readonly TaskSkill[];
+  /** Kept by a class server. With it, one paper tells nothing about its fault's draw or about other papers. */
+  readonly secret?: string;
 }
 
 /** The codes of the first edition don't name it. */

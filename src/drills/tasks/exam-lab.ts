@@ -4,13 +4,25 @@ import { exemptionOf } from '../../lab/prover/unchecked';
 import { fill, scriptOf, stepsOf } from '../steps';
 import { hasFirstRules } from './code';
 import type { Exam } from './draw-exam';
-import { checksOf, failoverChecks, goalsOfTask, keepGuard, POINTS } from './goals';
+import { checksOf, crashCheck, failoverChecks, goalsOfTask, keepGuard, POINTS } from './goals';
+import type { TaskCheck } from './kind';
 import { FAULT_TITLE, FIRST_EDITION_PENALTY, PASS_MARK, paperOf, TITLE } from './paper';
 import { siteOfTask, solutionsOf, textOf } from './task';
 import { answerOf, siteLab } from './task-lab';
 
 /** Another task's restart may do the work of such a step. It is proved necessary in its own task's lab. */
 const LOADS_A_CHANGE = /^(firewall-cmd --reload|pcs resource restart \S+|pcs cluster sync)$/;
+
+/** Tries only what the fault has broken, so that a mistake in a task doesn't cost the repair's points too. */
+function repairCheck({ cause, tasks: [{ base }] }: Exam): TaskCheck {
+  if (cause.topic === 'fencing') return { fenceable: 'all' };
+  if (cause.topic !== 'quorum') return { takesOver: { resource: '{{server}}', on: 'all' } };
+
+  return crashCheck(base, '{{a}}', {
+    ko: '{{a}} 노드가 다운되고 2분이 지난 뒤 서비스가 중단되어 있었습니다.',
+    en: 'Two minutes after {{a}} crashed, the service was down.',
+  });
+}
 
 /** The files of a paper's lab. The review of a class's paper shows no commands. */
 export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
@@ -28,13 +40,7 @@ export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
     text: FAULT_TITLE,
     weight: POINTS,
     ...(!hasFirstRules(first) && { repair: cure }),
-    checks: checksOf(
-      [
-        isOfFencing ? { fenceable: 'all' } : { takesOver: { resource: '{{server}}', on: 'all' } },
-        ...failoverChecks(first),
-      ],
-      site,
-    ),
+    checks: checksOf([repairCheck(exam), ...failoverChecks(first)], site),
   };
   const repairs = isOfFencing
     ? { mayChange: ['resource fence-*', 'node fencing level'], mayAdd: ['fence-device'] }
@@ -72,7 +78,7 @@ export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
     },
     text: paperOf(exam),
     key: { tasks: answers, fault },
-    fault: stepsOf(cause.change ?? '', site),
+    fault: [cause.setup, cause.change].flatMap((script) => stepsOf(script ?? '', site)),
   });
   return { ...files, 'solution.sh': scriptOf(solution) };
 }

@@ -24,6 +24,7 @@ const setSchema = z.strictObject({
   seed: z.int().check(z.minimum(0)),
   minutes: z.int().check(z.minimum(EXAM_MINUTES.least), z.maximum(EXAM_MINUTES.most)),
   skills: z.array(z.enum(TASK_SKILLS)),
+  secret: z.optional(z.string().check(z.regex(/^[0-9a-f]{32}$/))),
   kinds: z.optional(z.record(z.string(), z.string())),
 });
 

@@ -1,7 +1,7 @@
 /** The goals of tasks, and the guards of their cluster. */
 import type { CheckFile, GoalFile } from '../../lab/format/schema';
-import { joined } from '../../text/translated';
-import { BASES } from '../bases';
+import { joined, type Translated } from '../../text/translated';
+import { BASES, type BaseId } from '../bases';
 import { served } from '../requirements';
 import type { Site } from '../site';
 import { actionsOf, fill } from '../steps';
@@ -103,20 +103,22 @@ export function goalsOfTask(task: Task, isInExam = false): GoalFile[] {
   ];
 }
 
+export const crashCheck = (base: BaseId, machine: string, otherwise: Translated): TaskCheck => ({
+  after: `fault# {kind: power, machine: "${machine}", action: crash}\nwait# 120`,
+  ...served(BASES[base]),
+  otherwise,
+});
+
 /** The judge repeats the first of these after each takeover. */
 export const failoverChecks = ({ base }: Task): TaskCheck[] => [
   {
     ...served(BASES[base]),
     otherwise: { ko: '서비스가 데이터를 제공하지 않습니다.', en: "The service doesn't deliver its data." },
   },
-  {
-    after: 'fault# {kind: power, machine: "runs({{server}})", action: crash}\nwait# 120',
-    ...served(BASES[base]),
-    otherwise: {
-      ko: '서비스를 실행하던 노드가 다운되고 2분이 지나도 서비스가 돌아오지 않았습니다.',
-      en: "Two minutes after its node crashed, the service wasn't back.",
-    },
-  },
+  crashCheck(base, 'runs({{server}})', {
+    ko: '서비스를 실행하던 노드가 다운되고 2분이 지나도 서비스가 돌아오지 않았습니다.',
+    en: "Two minutes after its node crashed, the service wasn't back.",
+  }),
 ];
 
 export const failoverGuard = (task: Task): GoalFile => ({

@@ -79,8 +79,10 @@ test('a released edition gains no kind, which would change the papers of its exa
   expect(builtInKinds(1)).toHaveLength(34);
 });
 
-test("a class's papers differ, but have the same cluster and skills", () => {
-  const papers = Array.from({ length: 10 }, (_, student) => drawExam(LIBRARY, PLAN, student));
+test("a class's papers of the second edition differ, but have the same cluster and skills", () => {
+  const papers = Array.from({ length: 10 }, (_, student) =>
+    drawExam(builtInKinds(2), { ...PLAN, edition: 2 }, student),
+  );
   const distinct = (describe: (task: Exam['tasks'][0]) => string) =>
     new Set(papers.map(({ tasks }) => tasks.map(describe).join())).size;
 
