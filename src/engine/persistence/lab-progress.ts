@@ -153,6 +153,13 @@ export class LabProgress {
     this.#unwritten.set(keyOf(lab), state);
   }
 
+  /** Drops a lab's mark, and whatever of its state is not stored yet. */
+  forget(lab: string): void {
+    this.#inMemory.delete(lab);
+    this.#unwritten.delete(keyOf(lab));
+    this.clearMark(lab);
+  }
+
   get unwritten(): Partial<StoredData> {
     return { ...Object.fromEntries(this.#unwritten), ...(this.#marksRead && { marks: this.#marks }) };
   }

@@ -38,6 +38,12 @@ export interface KeptResult {
   readonly text: string;
 }
 
+/** What is put aside for a learner who has left a shared computer. `page` is as in the file of all work. */
+export interface LearnerProgress {
+  readonly page: unknown;
+  readonly marks: Marks;
+}
+
 /** Everything stored between visits. The keys are part of the storage format and must not be renamed. */
 export interface StoredData {
   /** The current world at its last checkpoint, serialized. Every release reads and writes this key. */
@@ -58,6 +64,8 @@ export interface StoredData {
   [files: `files/${string}`]: LabFiles;
   /** The state of a lab that isn't open, and under `lab/ID#LEARNER` that of a learner who has left this computer. */
   [lab: `lab/${string}`]: LabState;
+  /** By the seed of the learner's name. */
+  [learner: `learner/${number}`]: LearnerProgress | null;
 }
 
 export const journalKey = (record: number): `journal/${number}` => `journal/${record}`;

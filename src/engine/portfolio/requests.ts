@@ -1,9 +1,10 @@
 import type { LabFiles } from '../../lab/format/files';
 import type { Author } from '../class/work-results';
 import { switchLab } from '../labs/lab-switching';
-import type { ImportedLabs } from '../persistence/imported-labs';
+import { type ImportedLabs, ignoreStorageError } from '../persistence/imported-labs';
 import type { Marks } from '../persistence/marks';
 import type { WorkSource } from '../persistence/restore-backup';
+import type { LearnerProgress, StoredData } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { captureLab } from './capture';
 import { chooseWork, previewUpdate } from './carry-over';
@@ -34,19 +35,28 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
     return typeof file === 'string' ? file : { name: file.name, sender: file.sender, page: file.page };
   },
   merge: (bytes: Uint8Array, source: WorkSource) => mergeWork(labs, factory, accepted(bytes), source),
-  /** Installs another learner's marks and returns the present ones. The open lab is left, or it would be marked again. */
-  async exchangeMarks(marks: Marks) {
+  marks: async () => labs.engine.persistence.progress.marks,
+  progressOf: (learner: number) => ignoreStorageError(labs.store.read(`learner/${learner}`)),
+  /** Null removes what was put aside. Answers whether it is stored. */
+  async putAside(learner: number, progress: LearnerProgress | null) {
+    const values: Partial<StoredData> = {};
+    values[`learner/${learner}`] = progress;
+    return (await ignoreStorageError(labs.store.write(values, 'strict'))) !== null;
+  },
+  /** Installs another learner's marks. The open lab is left, or it would be marked again. */
+  async replaceMarks(marks: Marks) {
     const { engine } = labs;
     const { progress } = engine.persistence;
     await switchLab(engine, null);
     await engine.settle();
-    const previous = progress.marks;
-    for (const lab of Object.keys(previous)) progress.clearMark(lab);
+    // These quote the last learner's commands.
+    await ignoreStorageError(labs.store.remove('causes'));
+
+    for (const lab of Object.keys(progress.marks)) progress.clearMark(lab);
     for (const [lab, { examEnds: _ends, sittings: _sittings, ...mark }] of Object.entries(marks))
       progress.mark(lab, mark);
     engine.wake();
     await engine.save();
-    return previous;
   },
   /** Settles a conflict in favour of the file. */
   async take(bytes: Uint8Array, lab: string, source: WorkSource) {

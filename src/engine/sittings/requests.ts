@@ -12,6 +12,7 @@ import { stateOf } from '../portfolio/lab-work';
 import { branchesOf, isCopy, type Moment } from '../replay/input-log';
 import { type JournalEntry, journalBetween } from '../replay/journal';
 import { stageOf } from '../replay/stage';
+import { eraseSitting, storedSittings } from './remains';
 import { finished, logOf, sittingRun } from './run';
 
 /** What the class server has of a sitting. A paper without `files` or `code` is a built-in lab. */
@@ -111,10 +112,13 @@ function answersOf(labs: ImportedLabs) {
 
       await engine.openLab(lab);
       sittingAccess.admit({ lab, state: 'review' });
+      return lab;
     },
     setRunning: async (isRunning: boolean) => sittingAccess.setRunning(isRunning),
     leave: async () => sittingAccess.admit(undefined),
     closeLab: () => switchLab(engine, null),
+    stored: () => storedSittings(labs),
+    erase: (lab: string) => eraseSitting(labs, lab),
     async reserve(exams: readonly string[]) {
       sittingAccess.reserved = exams;
     },

@@ -3,7 +3,9 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { messagesLoaded } from '../messages';
 import { beforeReload } from '../shared/downloads/banner';
+import { isInstructorBrowser } from '../shared/state/instructor-browser';
 import { applySettings } from '../shared/state/settings';
+import { ClosedDuringExam } from '../shared/ui/ClosedDuringExam';
 import { ClassPage } from './ClassPage';
 import { askOnce } from './checkers';
 import { adoptCachedGrades } from './gradebook/cached-grades';
@@ -57,7 +59,9 @@ addEventListener('beforeunload', (event) => {
 void Promise.all([messagesLoaded, restore()]).then(() =>
   createRoot(document.getElementById('root') as HTMLElement).render(
     <StrictMode>
-      <ClassPage />
+      <ClosedDuringExam isExempt={isInstructorBrowser()}>
+        <ClassPage />
+      </ClosedDuringExam>
     </StrictMode>,
   ),
 );

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
+import { usePolicy } from '../shared/state/policy';
+import { useRunningExam } from '../shared/state/running-exam';
 import { useTab } from '../shared/state/saving';
-import { useSession } from '../shared/state/session';
 import { Trouble } from './bar/Trouble';
 import { DropTarget } from './drop/DropTarget';
 import { ImportedLabs } from './lab/ImportedLabs';
@@ -18,10 +19,17 @@ const Manual = lazy(() => import('../shared/manual/Manual'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
 export function App() {
-  const isExamLocked = useSession(({ view }) => view.policy.phase === 'locked');
-  const page = usePage().page ?? (isExamLocked ? 'sitting' : null);
+  const { phase, isSealed } = usePolicy();
   const tab = useTab();
-  const reading = useReading();
+  const wanted = usePage().page ?? (phase === 'locked' ? 'sitting' : null);
+  const readable = useReading();
+
+  // During a sitting, every way leads to the exam. The home page only lists the class's course.
+  const isOpenInExam = wanted === 'home' || (wanted === null && isSealed && tab === 'active');
+  const isClosed = useRunningExam() !== null && !isOpenInExam;
+  const page = isClosed ? 'sitting' : wanted;
+  const reading = isClosed ? null : readable;
+
   const panel = tab !== 'active' && reading !== 'page' && reading;
   const [dialog, setDialog] = useState<'palette' | 'keys' | null>(null);
   const [manualPage, setManualPage] = useState<string>();

@@ -3,6 +3,7 @@ import { act, applyChosenTools, mayLeaveMachines, showError } from '../shared/st
 import { engineStarted, replacesWorld } from '../shared/state/engine';
 import { prepareWorld } from '../shared/state/entry';
 import { chooseMode } from '../shared/state/lab-modes';
+import { useRunningExam } from '../shared/state/running-exam';
 import { useTab } from '../shared/state/saving';
 import { latestView } from '../shared/state/session';
 import { chooseTools } from '../shared/state/tool-choice';
@@ -73,6 +74,8 @@ async function followChangedAddress(address = new URLSearchParams(location.hash.
     await prepareWorld(async () => (await import('./classroom/sittings/ask')).askSitting('closeLab'), 'stored');
   const isOtherLab = lab && lab !== latestView().labId;
   if (!isOtherLab && !replacesWorld(address)) return followAddress(address);
+  // The exam's terminals stay connected.
+  if (useRunningExam.getState() !== null) return usePage.setState({ page: 'sitting' });
   if (!mayLeaveMachines()) return navigate('');
   await prepareWorld(async () => {
     if (isOtherLab) await act.openLab(lab, address.get('student') ?? undefined);

@@ -8,8 +8,10 @@ import { messagesLoaded } from '../messages';
 import { droppedFiles } from '../shared/files/dropped-files';
 import { watchFileDrags } from '../shared/files/file-drags';
 import { loadManual } from '../shared/manual/ManualButton';
+import { isInstructorBrowser } from '../shared/state/instructor-browser';
 import { applySettings } from '../shared/state/settings';
 import { waitForLatinFonts } from '../shared/terminals/pool';
+import { ClosedDuringExam } from '../shared/ui/ClosedDuringExam';
 import { checkOnEdit } from './checks';
 import { useDraft } from './drafts/draft';
 import { importDraft, openFromUrl } from './drafts/sources';
@@ -34,7 +36,11 @@ async function start(): Promise<void> {
   checkOnEdit();
   followDraft();
   await Promise.all([openFromUrl(), waitForLatinFonts()]);
-  createRoot(document.getElementById('root') as HTMLElement).render(<Studio />);
+  createRoot(document.getElementById('root') as HTMLElement).render(
+    <ClosedDuringExam isExempt={isInstructorBrowser()}>
+      <Studio />
+    </ClosedDuringExam>,
+  );
   // The studio has no offline copy, so the manual is fetched while there is a network.
   void loadManual();
 }

@@ -1,12 +1,13 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { LabMode } from '../../../lab/grading/display';
+import { persistStorage } from './browser-storage';
 
 const STORAGE_KEY = 'quorate.modes';
 
 /** The mode that the student chose for each lab. Guided is the default. */
 export const useLabModes = create<Readonly<Record<string, LabMode | undefined>>>()(
-  persist(() => ({}), { name: STORAGE_KEY }),
+  persist(() => ({}), { name: STORAGE_KEY, storage: persistStorage() }),
 );
 
 /** Anything but the name of a mode is ignored, since it may come from a link. */

@@ -3,6 +3,7 @@ import { persist } from 'zustand/middleware';
 import type { FaultRequest } from '../../../engine/protocol';
 import type { PublicView } from '../../../engine/view';
 import { onActivityEnd } from './activity';
+import { persistStorage } from './browser-storage';
 
 /** Which nodes keep quorum, which are fenced, and where the service runs. */
 export type Question = 'quorate' | 'fenced' | 'place';
@@ -19,6 +20,7 @@ interface Predictions {
 export const usePredictions = create<Predictions>()(
   persist((): Predictions => ({ asking: false, open: null, marks: [] }), {
     name: 'quorate.predictions',
+    storage: persistStorage(),
     partialize: ({ asking, marks }) => ({ asking, marks }),
   }),
 );

@@ -147,8 +147,8 @@ export class MachineTerminal {
   }
 
   /** Wipes the screen without saving it, if it is that of `lab`. */
-  discardScreen(lab: string | null): void {
-    this.#shell.screen.discard(lab);
+  discardScreen(isDiscarded: (lab: string | null) => boolean): void {
+    this.#shell.screen.discard(isDiscarded);
   }
 
   /** Focuses the terminal. If it is detached or hidden, it takes focus as soon as it becomes visible. */

@@ -74,11 +74,17 @@ export function forgetScreens(): void {
   areScreensStale = true;
 }
 
+/** Deletes the screens of these labs now, also in the terminals, which would otherwise save them again. */
+export function wipeScreens(isWiped: (lab: string | null) => boolean): void {
+  for (const terminal of terminals.values()) terminal.discardScreen(isWiped);
+  for (const lab of new Set(screens.labs())) if (isWiped(lab)) screens.clear(lab);
+}
+
 function prepareScreens({ labId, machines }: PublicView, left: PublicView): void {
   if (left === EMPTY_VIEW) screens.adopt(labId, Object.keys(machines));
   if (areScreensStale) screens.clear(labId);
   for (const terminal of terminals.values()) {
-    if (areScreensStale) terminal.discardScreen(labId);
+    if (areScreensStale) terminal.discardScreen((lab) => lab === labId);
     if (labId !== left.labId) terminal.hasUserInput = false;
   }
   areScreensStale = false;

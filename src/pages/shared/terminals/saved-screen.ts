@@ -84,9 +84,9 @@ export class SavedScreen {
     else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));
   }
 
-  /** Wipes the screen without saving it, if it is that of `lab`. */
-  discard(lab: string | null): void {
-    if (this.#lab === lab) this.#xterm.write(FULL_RESET);
+  /** Wipes the screen without saving it, if it is that of such a lab. */
+  discard(isDiscarded: (lab: string | null) => boolean): void {
+    if (this.#lab !== undefined && isDiscarded(this.#lab)) this.#xterm.write(FULL_RESET);
   }
 
   #save(lab: string | null | undefined, note = ''): void {

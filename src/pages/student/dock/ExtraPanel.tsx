@@ -1,6 +1,7 @@
 import { type ComponentType, lazy, useEffect, useRef } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { afterPaint } from '../../shared/state/after-paint';
+import { ClosedDuringExam } from '../../shared/ui/ClosedDuringExam';
 import type { ExtraName } from './extras';
 import { LazyCoursePanel } from './LazyCoursePanel';
 import { usePanelToFocus } from './panels';
@@ -14,6 +15,8 @@ const PANELS: Record<ExtraName, ComponentType> = {
   'hand-in': lazy(() => import('../classroom/HandIn')),
   follow: lazy(() => import('../classroom/Follow')),
 };
+
+const OPEN_IN_EXAMS: readonly string[] = ['browser', 'support', 'faults'] satisfies ExtraName[];
 
 const CONTROL = ':is(button, a[href], input, select, textarea, [tabindex="0"]):not(:disabled)';
 
@@ -34,7 +37,7 @@ export function ExtraPanel({ name }: { name: string }) {
   }, [takesFocus]);
   return (
     <>
-      {Panel && <Panel />}
+      <ClosedDuringExam isExempt={OPEN_IN_EXAMS.includes(name)}>{Panel && <Panel />}</ClosedDuringExam>
       <span ref={marker} hidden />
     </>
   );

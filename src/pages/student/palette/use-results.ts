@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { act, showError } from '../../shared/state/actions';
+import { useRunningExam } from '../../shared/state/running-exam';
 import { useSession } from '../../shared/state/session';
 import { machineNames } from '../dock/machine-order';
 import { isOpen } from '../dock/panels';
@@ -73,7 +74,10 @@ export function useResults(
   const [actions] = useState(() =>
     actionItems(usePage.getState().page === null ? useSession.getState().view : null, openKeys),
   );
-  const [index, setIndex] = useState<Index | null>(null);
+  const [loaded, setIndex] = useState<Index | null>(null);
+  // The index quotes chapters and the labs' commands.
+  const isInExam = useRunningExam() !== null;
+  const index = isInExam ? null : loaded;
   useEffect(() => {
     Promise.all([import('./content-index'), import('./guide-items'), import('./slide-items')]).then(
       ([{ contentItems, commandItems }, { guideItems }, { slideItems }]) =>
@@ -95,5 +99,5 @@ export function useResults(
   const inTexts = useTextResults(query, hasNoMatch ? index : null);
   if (hasNoMatch) return { results: inTexts ?? [], isComplete: inTexts !== undefined };
 
-  return { results: results.slice(0, RESULTS_MAX), isComplete: index !== null };
+  return { results: results.slice(0, RESULTS_MAX), isComplete: isInExam || index !== null };
 }

@@ -5,7 +5,7 @@ import type { PortfolioRequests } from '../../../engine/portfolio/requests';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { useName } from '../classroom/name';
-import { mergePageState, pageState } from './page-state';
+import { mergePageState, pageState } from '../learner-data/page-state';
 
 export function askPortfolio<Name extends keyof PortfolioRequests>(
   name: Name,

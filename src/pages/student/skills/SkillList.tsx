@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react';
 import { useMessages } from '../../messages';
 import { reviewQueue } from '../course/statistics';
+import { clearAnswers } from '../learner-data/page-state';
 import { usePage } from '../pages';
 import { useOpening } from '../portfolio/opening';
-import { clearAnswers } from './clear-answers';
 import { skillMap } from './levels';
 import { skillMessages } from './messages';
 import { SkillRow } from './SkillRow';

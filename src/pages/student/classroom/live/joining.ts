@@ -1,10 +1,10 @@
 import type { Member } from '../../../../classroom/live/protocol';
+import { handOverTo } from '../../learner-data/hand-over';
 import { navigate } from '../../pages';
 import { enterClassroom } from '../classroom';
 import { forgetName, useName } from '../name';
 import { noteExams } from '../sittings/exams';
 import { captureSoon } from './capturing';
-import { handOverTo } from './hand-over';
 import { serverFor, setMembership, useLive } from './membership';
 import { recordOf } from './record';
 import { fetchCourse } from './reporting';

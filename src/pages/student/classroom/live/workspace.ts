@@ -2,7 +2,7 @@ import { ClassError, type Member } from '../../../../classroom/live/protocol';
 import type { Workspace } from '../../../../classroom/record/workspace';
 import { activitiesOf } from '../../../../course/syllabus/model';
 import { useSession } from '../../../shared/state/session';
-import { pageState } from '../../portfolio/page-state';
+import { pageState } from '../../learner-data/page-state';
 import { askPortfolio, mergeWork } from '../../portfolio/work';
 import { storedSyllabus } from '../../syllabus/state';
 import { nameLearner } from '../learner';

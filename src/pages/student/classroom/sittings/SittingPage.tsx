@@ -5,7 +5,9 @@ import type { StudentExam } from '../../../../classroom/sittings/protocol';
 import { activitiesOf } from '../../../../course/syllabus/model';
 import { useMessages, useTranslate } from '../../../messages';
 import { showError } from '../../../shared/state/actions';
+import { useRunningExam } from '../../../shared/state/running-exam';
 import { useSession } from '../../../shared/state/session';
+import { ClosedDuringExam } from '../../../shared/ui/ClosedDuringExam';
 import { PAGES } from '../../pages';
 import { resultMessages } from '../../result/messages';
 import { openInBrowser } from '../../syllabus/open-activity';
@@ -14,7 +16,7 @@ import { useAddress } from '../../use-address';
 import { gradeMessages } from '../grade-messages';
 import { resultIdOf, useGrade } from '../grades';
 import { useLive } from '../live/membership';
-import { examOf, isLocalAttempt } from './exams';
+import { examOf, isLocalAttempt, lastSatExam } from './exams';
 import { sittingMessages } from './messages';
 import { SittingCard } from './SittingCard';
 import { sit } from './sitting';
@@ -27,8 +29,10 @@ export default function SittingPage() {
   const t = useMessages(sittingMessages);
   const translate = useTranslate();
   const member = useLive((live) => live.member);
-  const openLab = useSession(({ view }) => view.labId);
-  const exam = examOf(member, useAddress().get('sitting') ?? resultIdOf(openLab ?? ''));
+  const lockedLab = useSession(({ view }) => (view.policy.phase === 'locked' ? view.labId : null));
+  const running = useRunningExam();
+  const named = useAddress().get('sitting') || (lockedLab ? resultIdOf(lockedLab) : lastSatExam(member));
+  const exam = examOf(member, running ?? named ?? '');
 
   return (
     <div className="site-content">
@@ -47,6 +51,7 @@ export default function SittingPage() {
         ) : (
           <p>{member ? t.unknown : t.signIn}</p>
         )}
+        <ClosedDuringExam />
         <a href="#home">{t.course}</a>
       </div>
     </div>

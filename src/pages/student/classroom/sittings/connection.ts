@@ -2,6 +2,7 @@ import type { SittingSender } from '../../../../classroom/sittings/sender';
 import { sittingKey } from '../../../../lab/format/sitting-key';
 import { showError } from '../../../shared/state/actions';
 import { engine } from '../../../shared/state/engine';
+import { noteNoRunningExam, noteRunningExam } from '../../../shared/state/running-exam';
 import { askSitting } from './ask';
 import { type OpenSitting, useSitting } from './state';
 
@@ -66,6 +67,10 @@ export class SittingConnection {
       problem,
       isStorageFailing: this.#isStorageFailing,
     };
-    if (JSON.stringify(open) !== JSON.stringify(useSitting.getState().open)) useSitting.setState({ open });
+    if (JSON.stringify(open) === JSON.stringify(useSitting.getState().open)) return;
+
+    useSitting.setState({ open });
+    if (timeLeft > 0) noteRunningExam(sitting.lab, timeLeft);
+    else noteNoRunningExam();
   }
 }

@@ -6,6 +6,7 @@ import { isOnClassServer } from '../classroom';
 import { serverFor, useLive } from '../live/membership';
 import { askSitting } from './ask';
 import { isLocalAttempt } from './exams';
+import { watchRemains } from './remains';
 
 /** The server's last answer is stored, so that going offline unlocks nothing. */
 const KEY = 'quorate.reserved-exams';
@@ -14,7 +15,7 @@ let whileSignedOut: readonly string[] = [];
 let reserved: readonly string[] = [];
 let isStarted = false;
 
-/** From now on, the engine locks the class's exams however they were opened: by a link, a file or a command. */
+/** From now on, the engine locks the class's exams however they were opened: by a link, a file or a command. Their sittings leave nothing behind. */
 export function reserveExams(): void {
   if (isStarted) return;
 
@@ -22,6 +23,7 @@ export function reserveExams(): void {
   if (isOnClassServer()) followServer();
   useLive.subscribe(updateEngine);
   updateEngine();
+  watchRemains();
 }
 
 function followServer(): void {

@@ -17,6 +17,7 @@ import { prefetch } from '../live/prefetch';
 import { askSitting } from './ask';
 import { SittingConnection } from './connection';
 import { examOf, noteExams } from './exams';
+import { remainsErased } from './remains';
 import { useSitting } from './state';
 import { sittingStorage } from './storage';
 
@@ -46,6 +47,8 @@ export async function sit(member: Member, exam: string, number: number): Promise
         throw error;
       });
       current = { code: member.code, exam, connection };
+      // Shows it as open, or it might be taken for the remains of an earlier one.
+      connection.update();
 
       if (isWorkReplaced) forgetScreens();
       useSitting.setState({ isWorkReplaced });
@@ -68,7 +71,7 @@ export function openReview(member: Member, { id, lab: exam }: SittingState): Pro
 
     await prepareWorld(async () => {
       await leave();
-      await askSitting('review', work);
+      useSitting.setState({ review: await askSitting('review', work) });
       current = { code: member.code, exam };
     }, 'stored');
   });
@@ -100,6 +103,7 @@ async function leave(): Promise<void> {
   if (useSitting.getState().open?.isSent === false) backlogSentFor = undefined;
   current?.connection?.close();
   current = undefined;
+  useSitting.setState({ review: undefined });
   await askSitting('leave');
 }
 
@@ -130,6 +134,7 @@ async function whileOpening(lab: string, open: () => Promise<void>): Promise<voi
 
   useSitting.setState({ isOpening: true, refusal: undefined });
   try {
+    await remainsErased();
     await open();
     showLab();
     showWorkspace();

@@ -16,6 +16,8 @@ export interface OpenSitting {
 
 interface State {
   readonly open?: OpenSitting;
+  /** The key of the review that this page has opened. */
+  readonly review?: string;
   readonly isOpening: boolean;
   /** Opening the sitting has replaced different work in this browser, and the student has yet to dismiss the notice. */
   readonly isWorkReplaced?: boolean;
