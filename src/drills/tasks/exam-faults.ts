@@ -17,7 +17,8 @@ export interface ExamFault {
 
 /**
  * The causes that are alike in difficulty: one change that outlasts a restart, leaves every node online and the service up,
- * and spoils the next failover. Links deal from this list, so a change needs a new edition.
+ * and spoils the next failover. Left unrepaired, it must not fail the guard, as `fence-password` would.
+ * Links deal from this list, so a change needs a new edition.
  */
 const GROUPS: readonly { clashesWith: ExamFault['clashesWith']; ids: readonly string[] }[] = [
   {
@@ -50,8 +51,6 @@ const GROUPS: readonly { clashesWith: ExamFault['clashesWith']; ids: readonly st
       'two-node-missing',
     ],
   },
-  // That task checks that the original password is hidden.
-  { clashesWith: (kind) => needsFencing(kind) || kind.id === 'access-rights', ids: ['fence-password'] },
 ];
 
 export const examFaults = (): ExamFault[] =>

@@ -60,7 +60,9 @@ export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
   };
   const answers = tasks.map(answerOf).map((answer) => (isForClass ? { ...answer, solution: [] } : answer));
   const [change = [], ...others] = tasks.map((task) => solutionsOf(task)[0] ?? []);
-  const solution = [...change, ...cure, ...others.flat()];
+  // A cure of quorum restarts the cluster, and the next task needs its service back.
+  const recovery = cause.topic === 'quorum' ? stepsOf('wait# 60', site) : [];
+  const solution = [...change, ...cure, ...recovery, ...others.flat()];
   const exempt = new Set(solution.filter(({ command }) => LOADS_A_CHANGE.test(command)).map(exemptionOf));
 
   const files = siteLab({

@@ -116,7 +116,13 @@ export const propose = () =>
 /** Connects the shared terminals and topology to the studio's own engine, which saves nothing. */
 export function launchSandbox(): void {
   // The stored screens and predictions belong to the student page, so don't touch them.
-  Object.assign(screens, { save() {}, load: () => null, clear() {}, adopt() {} } satisfies typeof screens);
+  Object.assign(screens, {
+    save() {},
+    load: () => null,
+    labs: () => [],
+    clear() {},
+    adopt() {},
+  } satisfies typeof screens);
   usePredictions.persist.setOptions({ name: 'quorate.studio.predictions' });
   usePredictions.setState({ asking: false, marks: [] });
   window.quorate = { screen: screenText };
