@@ -60,6 +60,7 @@ export class Deck {
   #drawTasks({ cause, clashesWith }: ExamFault, seed: number): Tasks | undefined {
     const bases = EXAM_BASES.filter((base) => cause.bases.includes(base));
     const allowed = this.#library.filter((kind) => !clashesWith(kind));
+    if (breadthOf(allowed, this.#plan) < breadthOf(this.#model.kinds, this.#plan)) return undefined;
 
     for (let draw = 0; draw < DRAWS; draw++) {
       const base = pick(seed, `base ${draw}`, bases);

@@ -163,4 +163,4 @@ test("a class's link always gives a student the same paper", async () => {
   }
 
   await expect(lines.join('')).toMatchFileSnapshot('../../../content/drills/paper-revisions.txt');
-}, 60_000);
+});
