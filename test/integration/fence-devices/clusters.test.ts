@@ -14,16 +14,17 @@ import type { World } from '../../../src/world/world';
 import { machinesOf } from '../machines';
 import { succeed } from './site';
 
+const TWO_OUTLETS = 'pdus: [{address: 10.9.0.5, outlets: {3: z1, 4: z2, 5: z2}}]';
+
 const DEVICES = [
   {
     kind: 'pdu',
     agent: 'fence_apc_snmp',
-    field: 'pdus: [{address: 10.9.0.5, outlets: {3: z1, 4: z2, 5: z2}}]',
+    field: TWO_OUTLETS,
     mistakes: [
       ['community=public', 'login', "can't switch"],
       ['community=other', 'login', 'ignores requests'],
       ['pcmk_host_map=z2:1', 'outlet', 'Nothing is plugged'],
-      ['pcmk_host_map=z2:5,4', 'outlet', 'outlet 4 is not switched'],
       ['pcmk_host_map=z2:3', 'outlet', 'z1'],
     ],
   },
@@ -94,4 +95,15 @@ describe.each(DEVICES)('a cluster with a $kind', ({ kind, agent, field, mistakes
 test('a server on two PDUs is fenced by both', async () => {
   const world = await worldWith('pdus: [{address: 10.9.0.5}, {address: 10.9.0.6}]');
   expect(await fencingOfZ2(world)).toEqual({ isFenced: true, problems: [] });
+});
+
+test('with one device for two outlets, the path names the outlet that stays on', async () => {
+  const { run, wait, simulation } = machinesOf(await worldWith(TWO_OUTLETS));
+  await run('z1', 'pcs stonith delete fence-z2_2 && pcs stonith update fence-z2 pcmk_host_map=z2:4,5');
+  await wait(3);
+
+  expect(await fencingOfZ2(simulation.world)).toMatchObject({
+    isFenced: false,
+    problems: [{ hop: 'outlet', text: expect.stringContaining('outlet 5 is not switched') }],
+  });
 });
