@@ -61,7 +61,7 @@ for (const { by, locale, colorScheme, intact, outcomes, use } of VISITS) {
 
       await use(page.locator('a[href="#catalogue"]'));
       await expect(page.locator('.catalogue-row[href="#course=quorum"]')).toContainText(/\d+( min|분)/);
-      await expect(page.locator('.catalogue-row[href="#lab=first-cluster"]')).toHaveAccessibleName(/Beginner|초급/);
+      await expect(page.locator('.catalogue-row[href="#course=split"]')).toContainText(/Advanced|고급/);
       expect(await accessibilityProblems(page)).toEqual([]);
 
       await use(page.locator('a[href="#sandbox"]'));

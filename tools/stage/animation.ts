@@ -31,7 +31,8 @@ const names = process.argv.slice(2);
 if (names.some((name) => !Object.hasOwn(FILMS, name)))
   throw new Error(`Usage: animation.ts [${Object.keys(FILMS).join('|')}]…`);
 
-const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port: 0 } });
+const port = Number(process.env.PORT ?? 0);
+const server = await preview({ configFile: false, preview: { host: '127.0.0.1', port } });
 const browser = await chromium.launch({
   executablePath: findHeadlessShell() ?? findChromium(),
   args: ['--no-sandbox', '--disable-lcd-text', '--disable-gpu', '--disable-webgl'],

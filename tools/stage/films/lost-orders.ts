@@ -4,9 +4,9 @@ import type { Film, Frame } from './film';
 
 const FIRST_FRAME_MS = 2000;
 const LAST_FRAME_MS = 4000;
-const FRAME_MS = 150;
+const FRAME_MS = 300;
 /** Simulated time between two frames. */
-const STEP_MS = 300;
+const STEP_MS = 500;
 const MARGIN = 16;
 
 /** The home page's experiment: one cut makes the copies differ without fencing, and loses no order with it. */

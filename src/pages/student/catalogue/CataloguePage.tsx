@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { ENTRIES } from '../../../course/contents';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
@@ -33,11 +33,17 @@ export default function CataloguePage() {
   const record = useRecord();
   const step = useStep(record);
   const [isUnfolded, setUnfolded] = useState(false);
+  const backup = useRef<HTMLHeadingElement>(null);
 
   const { marks, progress } = record;
   const units = unitsOf(record, labs);
   const { done, of } = tally(units.flatMap(countedItems));
   const imported = labs.filter(({ id }) => !isReplaced(marks, id) && !ENTRIES.some((entry) => entry.labs.includes(id)));
+
+  const showBackup = () => {
+    backup.current?.scrollIntoView();
+    backup.current?.focus();
+  };
 
   return (
     <div className="site-content is-column catalogue">
@@ -51,7 +57,9 @@ export default function CataloguePage() {
       <MergeReport />
       <NextStep />
       <div className="catalogue-options">
-        <a href="#skills">{t.toProgress}</a>
+        <button type="button" className="quiet-button" onClick={showBackup}>
+          {t.toProgress}
+        </button>
         <a href="#track">{translate(PAGES.track.title)}</a>
         <a href="#course=glossary">{pages.glossary}</a>
         <a href="#course=errata">{pages.errata}</a>
@@ -82,7 +90,9 @@ export default function CataloguePage() {
       )}
       <CourseSettings />
       <section>
-        <h2>{t.backup}</h2>
+        <h2 ref={backup} tabIndex={-1}>
+          {t.backup}
+        </h2>
         <p className="site-lead">{t.work}</p>
         <WorkButtons />
       </section>

@@ -44,7 +44,6 @@ export function Row({
 }: RowProps) {
   const t = catalogueMessages[language];
   const common = { className: `catalogue-row is-${kind}`, 'aria-current': isCurrent ? ('step' as const) : undefined };
-  const level = difficulty && t.difficulty[difficulty];
   const content = (
     <>
       <span className="catalogue-mark" data-done={isDone}>
@@ -59,9 +58,7 @@ export function Row({
           </span>
         )}
       </span>
-      {level && (
-        <span className="catalogue-level" data-level={difficulty} role="img" aria-label={level} title={level} />
-      )}
+      <span className="catalogue-level">{difficulty && difficulty !== 'beginner' && t.difficulty[difficulty]}</span>
       <span className="catalogue-time">{minutes && t.lengths[kind](t.duration(minutes))}</span>
     </>
   );

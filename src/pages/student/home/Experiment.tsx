@@ -89,7 +89,7 @@ export function Experiment() {
       </a>
 
       {/* The captions change faster than a screen reader speaks, so it hears them once time stands still. */}
-      <p className={styles.spoken} role="status">
+      <p className="spoken" role="status">
         {!isPlaying &&
           !isIntact &&
           clusters.map(({ setup, verdict, cause }) => `${t.setups[setup]}: ${verdict}. ${cause}`).join(' ')}
