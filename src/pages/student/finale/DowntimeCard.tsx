@@ -43,8 +43,7 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime }) {
   const time = preciseDuration(downtime.ms, language);
   const outage = downtime.isDown ? t.stayedDown(time) : downtime.ms === 0 ? t.noOutage : t.wasDown(time);
   const notes = [
-    // Two tests may have the same worst fault.
-    row.title.en !== trial.title.en && translate(trial.title),
+    row.title.en !== trial.title.en && t.measuredWith(translate(row.title)),
     (harm || downtime.isDown) && t.allowed,
     tried > 1 && t.worstOf(tried),
     // The test's title may name a service that was never down.
@@ -54,9 +53,9 @@ function Line({ trial, row }: { trial: ExamFault; row: TrialDowntime }) {
   return (
     <li aria-current={isPlaying}>
       <button type="button" title={t.replay} onClick={() => act.watchTrial(trial.id)}>
-        {translate(row.title)}
+        {translate(trial.title)}
       </button>
-      <b className={harm && 'exam-failed'}>{harm ? t.harmed(harm) : outage}</b>
+      <p className={harm && 'exam-failed'}>{harm ? t.harmed(harm) : outage}</p>
       <small>{notes.filter(Boolean).join(' ')}</small>
     </li>
   );

@@ -67,7 +67,7 @@ export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Pro
 
   const notes = [
     change && t.beforeChange(points, of),
-    verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && t.examPassed,
+    verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && lab.isDrill && t.examPassed,
     failsOnlyTest && t.failedWithoutPoints,
     isRefused && t.examEarly,
     lab.gradeAfterRestart && t.restarted,
