@@ -30,7 +30,7 @@ export function Room() {
       <Clients />
       <RailLabels />
       {scene.hasVotes && <IslandVotes />}
-      <Links />
+      {scene.hasLinks && <Links />}
       {layout.units.map((unit) => (
         <Machine key={unit.key} unit={unit} />
       ))}

@@ -2,14 +2,14 @@ import { useMemo } from 'react';
 import { useMessages } from '../../../messages';
 import { useDrawing } from '../drawing';
 import type { PlacedStore } from '../layout/arrangement';
-import { bottomOf, centreOf, middleOf, rightOf, spanning } from '../layout/geometry';
+import { bottomOf, centreOf, middleOf, rightOf, severedPath, spanning } from '../layout/geometry';
 import { unitOf } from '../layout/layout';
 import { diskRoute } from '../layout/routes';
 import { Wire, Wires } from '../mechanism/Wire';
 import { orderMessages } from '../orders/messages';
 import { OrderTiles } from '../orders/OrderTiles';
 import { rowsOf } from '../orders/rows';
-import { compareCopies } from '../scene/stores';
+import { compareCopies, isMirrorBroken } from '../scene/stores';
 import { roomMessages } from './messages';
 import { Store } from './Store';
 
@@ -52,6 +52,9 @@ export function Shelf() {
         {stores.slice(1).map((store, at) => (
           <ComparisonSign key={store.key} left={stores[at] ?? first} right={store} />
         ))}
+        {stores.slice(1).map((store, at) => (
+          <BrokenMirror key={store.key} left={stores[at] ?? first} right={store} />
+        ))}
         {heap.map((batch, at) => {
           const width = shelf.width / heap.length;
           return (
@@ -79,6 +82,24 @@ function ComparisonSign({ left, right }: { left: PlacedStore; right: PlacedStore
     >
       <title>{t[comparison](left.machine, right.machine)}</title>
       <path d={comparison === 'same' ? 'M3 6h10M3 10h10' : 'M2 5.8h12M2 10.2h12M10.5 2l-5 12'} />
+    </svg>
+  );
+}
+
+function BrokenMirror({ left, right }: { left: PlacedStore; right: PlacedStore }) {
+  const t = useMessages(roomMessages);
+  if (!isMirrorBroken(useDrawing().view, left, right)) return null;
+
+  const y = left.box.top + left.box.height / 5;
+  return (
+    <svg className="wires" role="img" aria-label={t.notReplicating(left.machine, right.machine)}>
+      <path
+        className="broken-mirror"
+        d={severedPath([
+          [rightOf(left.box), y],
+          [right.box.left, y],
+        ])}
+      />
     </svg>
   );
 }

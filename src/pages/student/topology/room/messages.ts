@@ -14,6 +14,7 @@ const en = {
   drops: (network: string, side: string, others: string) =>
     `The network ${network} drops packets between ${side} and ${others}.`,
   data: 'Data',
+  notReplicating: (a: string, b: string) => `${a} and ${b} are not replicating.`,
   syncing: (percent: number) => `This copy is ${percent}% synchronized.`,
   comparison: {
     same: (a: string, b: string) => `The copies on ${a} and ${b} are the same.`,
@@ -70,6 +71,7 @@ const ko: RoomMessages = {
   cutPower: (machine) => `${machine} 전원 차단함`,
   drops: (network, side, others) => `${network} 네트워크에서 ${side} – ${others} 사이의 패킷이 전달되지 않습니다.`,
   data: '데이터',
+  notReplicating: (a, b) => `${a}, ${b} 사이의 복제가 끊겼습니다.`,
   syncing: (percent) => `이 복제본은 ${percent}% 동기화되었습니다.`,
   comparison: {
     same: (a, b) => `${a}, ${b}의 복제본이 같습니다.`,

@@ -5,7 +5,7 @@ import { copyOn, numbered, ordersView } from '../orders/testing';
 import { clusterView, nodeNames, resourceOn } from '../testing';
 import { equipmentIn, sceneOf } from './scene';
 import { shownChips } from './services';
-import { compareCopies } from './stores';
+import { compareCopies, isMirrorBroken } from './stores';
 
 const pair = clusterView(nodeNames(2));
 const trio = clusterView(nodeNames(3));
@@ -132,6 +132,27 @@ test.each([
   const [a, b] = sceneOf(view).stores;
 
   expect(a && b && compareCopies(view, a, b)).toBe(comparison);
+});
+
+test.each([
+  { peers: ['node1', 'node2'], faults: [], isBroken: false },
+  { peers: [], faults: [], isBroken: true },
+  { peers: [], faults: [cut([1, 2])], isBroken: false },
+])('a mirror has a break of its own only if no cut link explains it (%#)', ({ peers, faults, isBroken }) => {
+  const volume = {
+    name: 'r0',
+    role: 'Secondary',
+    disk: 'UpToDate',
+    peers,
+    isStandAlone: false,
+    hasDiverged: false,
+    sync: null,
+  } as const;
+  const nodes = Object.values(pair.machines).map((node): MachineView => ({ ...node, roles: ['drbd'], drbd: [volume] }));
+  const view = { ...nodes.reduce(withMachine, pair), faults };
+  const [a, b] = sceneOf(view).stores;
+
+  expect(a && b && isMirrorBroken(view, a, b)).toBe(isBroken);
 });
 
 test('every damaged disk is drawn, and no blank one beside them', () => {

@@ -116,7 +116,8 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
   const aspects = aspectsOf(view);
 
   const stores = isCluster || subject === 'storage' ? storesOf(view) : [];
-  const sections = shownSections(view, stores, plan, isDetailed || subject === 'hypervisor');
+  const shelved = isTrimmed && !options.keepsStores ? [] : stores;
+  const sections = shownSections(view, shelved, plan, isDetailed || subject === 'hypervisor');
   const equipment = equipmentIn(sections);
 
   const hasCables = !isTrimmed && !isNetworkHidden(view);
@@ -137,7 +138,7 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
     sections,
     sides: sidesOf(view, sections, stores),
     clients: isCluster && !isTrimmed ? clientsOf(view, stores) : [],
-    stores: isTrimmed && !options.keepsStores ? [] : stores,
+    stores: shelved,
     networks: new Map(networks.map((name) => [name, breaksOn(view, name, equipment)])),
     hasLabels: hasLabels && hasCables,
     hasLinks: isCluster && !isNetworkHidden(view),

@@ -1,9 +1,11 @@
 /** The disks that hold the service's data. They are drawn large, below the machines. */
 import type { PublicView } from '../../../../engine/view';
+import { entryOf } from '../../../../kernel/records';
 import { byName } from '../../../../views/by-name';
 import type { DiskView } from '../../../../views/disk-view';
 import type { CopyView } from '../../../../views/orders/order-view';
 import { rivalWriters } from '../../disks/disk-state';
+import { linkBetween } from '../links';
 
 export interface Store {
   readonly key: string;
@@ -99,4 +101,13 @@ export function compareCopies({ machines, roles }: PublicView, a: Store, b: Stor
   const isMirrored = volumes.length > 1 && volumes.every(({ disk, peers }) => disk === 'UpToDate' && peers.length > 0);
   const isStreamed = databases.some(({ upstream }) => upstream) && databases[0]?.lsn === databases[1]?.lsn;
   return isMirrored || isStreamed ? 'same' : 'unknown';
+}
+
+/** Both sides of a mirror are up and could reach each other, but they don't replicate. */
+export function isMirrorBroken(view: PublicView, a: Store, b: Store): boolean {
+  const first = entryOf(view.machines, a.machine);
+  const second = entryOf(view.machines, b.machine);
+  if (b.kind !== 'copy' || !first?.drbd?.length || !second?.drbd?.length) return false;
+
+  return first.drbd.some(({ peers }) => !peers.includes(b.machine)) && linkBetween(view, first, second).state === 'up';
 }
