@@ -115,7 +115,8 @@ export function StoreLines() {
 
     const side = scene.sides.get(machine);
     const isLeft = kind === 'copy' ? centreOf(box) <= layout.width / 2 : side !== 'b';
-    const points = diskRoute(layout, unit, box, isLeft);
+    // From the disk outwards, so that the dashes of lines that share a stretch coincide.
+    const points = diskRoute(layout, unit, box, isLeft).toReversed();
     const isHindered = disk?.users.some((user) => user.machine === machine && HINDERED.includes(user.access));
     return (
       <g key={`${key} ${machine}`} data-side={side}>
