@@ -98,7 +98,7 @@ for (const lab of ['torn-disk', 'drbd-split-brain'])
   });
 
 test('a lab’s orders stay in sight under a long storage table', async ({ page }) => {
-  await new Student(page).open('en', { lab: 'torn-disk' });
+  await new Student(page).open('en', { lab: 'torn-disk', details: true });
   await page.locator('button[data-subject=storage]').click();
 
   await expect(page.getByRole('table', { name: 'Storage' })).toBeInViewport();

@@ -33,6 +33,7 @@ test('in a failover the machines keep their order, the resource slides, and the 
   await expect(page.locator('body')).toHaveAttribute('data-slid', /\bweb\b/);
   await expect(page.locator('.client')).toContainText(/last outage took [\d.]+ m?s/);
   await expect(page.locator('[data-shot=node1]')).toContainText(/Fenced by node[23] \(kvm\)/);
+  await student.showTime();
   await expect(page.locator('.phases li')).toContainText([
     'fault',
     'token timeout',
@@ -78,13 +79,13 @@ test('the headline is green only after fencing was tried, and says what is wrong
   const student = new Student(page);
   await student.open('en', { address: '/#cluster=trio', details: true });
   const title = page.locator('.topology-head strong');
-  const count = page.locator('.status-line').getByRole('button', { name: /resources running/ });
+  const head = page.locator('.topology-head');
   await expect(title).toHaveText('The cluster is healthy');
-  await expect(count).toHaveClass(/is-good/);
+  await expect(head).toHaveClass(/tone-good/);
   await student.focusTerminal('node1');
   await student.type('pcs stonith update kvm pcmk_host_map=node2:node3', 'node1');
   await expect(title).toHaveText(/^The service is up, but .*node2.* can't be fenced$/);
-  await expect(count).toHaveClass(/is-warn/);
+  await expect(head).toHaveClass(/tone-warn/);
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(title).toHaveText('The cluster is healthy');
 });

@@ -29,6 +29,8 @@ export interface CopyView {
   readonly unreadable?: 'off' | 'syncing' | 'damaged' | 'missing';
   /** The ids of the orders on the disk, oldest first. */
   readonly written: readonly string[];
+  /** What lies on it while its machine is off. No order's state counts on this. */
+  readonly dormant?: readonly string[];
   /** The machines that have it mounted. `cached`: orders that one has in memory, but the disk lacks. */
   readonly users: readonly { readonly machine: string; readonly cached: readonly string[] }[];
 }

@@ -38,6 +38,7 @@ function copyView(holding: Holding, orders: readonly Order[]): CopyView {
   const shown = unreadable ? [] : orders;
   const written = shown.filter(({ id }) => holding.written?.has(id));
   const unwritten = shown.map(({ id }) => id).filter((id) => !holding.written?.has(id));
+  const isDormant = unreadable === 'off' && !holding.damage && !holding.isDiscarding && holding.written;
 
   return {
     id: copy.id,
@@ -45,6 +46,7 @@ function copyView(holding: Holding, orders: readonly Order[]): CopyView {
     machine: copy.machine,
     unreadable,
     written: written.map(({ id }) => id),
+    ...(isDormant && { dormant: orders.map(({ id }) => id).filter((id) => holding.written?.has(id)) }),
     users: caches.map(({ machine, contents }) => ({ machine, cached: unwritten.filter((id) => contents.has(id)) })),
   };
 }

@@ -50,7 +50,7 @@ export function Countdown({ wait }: { wait: WaitView }) {
       </svg>
       <span className={isDetailed ? undefined : 'spoken'}>{t.timer[kind](subject)}</span>
       <strong data-detail={DETAIL.fault}>
-        {isDetailed ? preciseDuration(Math.max(100, shown), language) : Math.ceil(left / 1000)}
+        {isDetailed ? preciseDuration(Math.max(100, shown), language) : !isLimit && Math.ceil(left / 1000)}
         {isLimit && isDetailed && <small data-detail={DETAIL.aside}> / {preciseDuration(length, language, 0)}</small>}
       </strong>
     </div>

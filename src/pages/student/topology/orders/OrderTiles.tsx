@@ -30,8 +30,7 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
   const holder = batch.holder ?? '';
 
   // The survivor's newer orders stand out, as they would beside a copy that can be read.
-  const aloneSince = copies.some(({ unreadable }) => unreadable) ? view.account?.from : undefined;
-  const isNew = ({ time }: OrderView) => aloneSince !== undefined && time !== undefined && time > aloneSince;
+  const isNew = ({ id }: OrderView) => copies.some(({ dormant }) => dormant && !dormant.includes(id));
 
   function selectClicked({ target }: MouseEvent) {
     selectOrder((target as HTMLElement).dataset.order ?? batch.orders[0]?.id);
@@ -49,7 +48,11 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
       title={batch.caption}
       onClick={selectClicked}
     >
-      {piled > 0 && <span className={styles.pile}>+{piled}</span>}
+      {piled > 0 && (
+        <span className={styles.pile} data-new={batch.orders.slice(0, piled).every(isNew)}>
+          +{piled}
+        </span>
+      )}
       {latest.map((order) => (
         <span
           key={order.id}

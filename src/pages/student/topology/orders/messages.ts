@@ -40,6 +40,7 @@ const en = {
   },
   batch: {
     written: (count: number) => `On this disk: ${count}`,
+    dormant: (count: number) => `On this disk, whose machine is not running: ${count}`,
     mounted: (machines: string) => `mounted on ${machines}`,
     mountedBy: (machine: string) => `${machine} has it mounted`,
     common: (count: number, disks: number) => `On ${disks === 2 ? 'both' : `${disks} disks`}: ${count}`,
@@ -126,6 +127,7 @@ const ko: typeof en = {
   },
   batch: {
     written: (count) => `이 디스크에 ${count}건`,
+    dormant: (count) => `실행 중이 아닌 머신의 디스크에 ${count}건`,
     mounted: (machines) => `${machines}에 마운트됨`,
     mountedBy: (machine) => `${machine}에서 마운트 중`,
     common: (count, disks) => (disks === 2 ? `양쪽 모두 ${count}건` : `${disks}곳 모두 ${count}건`),

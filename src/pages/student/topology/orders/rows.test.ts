@@ -36,6 +36,11 @@ test('nothing is "only here" while a disk cannot be read', () => {
   ]);
 });
 
+test('a machine that is off keeps what was on its disk', () => {
+  const copies = [copyOn('node1', all), copyOn('node2', [], { unreadable: 'off', dormant: idsOf(past) })];
+  expect(lines(ordersView(all, copies))[1]).toBe('node2 | On this disk, whose machine is not running: 9 [1–9]');
+});
+
 test('two writers have their caches above the shared disk, and what they overwrote below it', () => {
   const users = [
     { machine: 'node1', cached: idsOf(left) },

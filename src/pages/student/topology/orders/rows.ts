@@ -6,7 +6,7 @@ import type { OrderMessages } from './messages';
 /** Orders of a row that are in the same places. `common`: on every readable disk. `apart`: missing from one. */
 export interface Batch {
   readonly key: string;
-  readonly kind: 'common' | 'apart' | 'cached' | 'lost' | 'unknown';
+  readonly kind: 'common' | 'apart' | 'cached' | 'dormant' | 'lost' | 'unknown';
   readonly caption: string;
   /** The machine whose colour they have: the first whose copy has them, or the one that caches them. */
   readonly holder?: string;
@@ -86,12 +86,17 @@ function copyRows(view: OrdersView, copy: CopyView, t: OrderMessages): Row[] {
   const filled = caches.filter(({ orders }) => orders.length > 0);
   const hasMemoryRow = caches.length > 1;
 
+  // The orders of an only copy are all among the unknown ones.
+  const resting = pick(view, view.copies.length > 1 ? (copy.dormant ?? []) : []);
+  const dormant: Batch = { key: 'dormant', kind: 'dormant', caption: t.batch.dormant(resting.length), orders: resting };
+  const onDisk = resting.length > 0 ? [dormant] : writtenBatches(view, copy, t);
+
   const disk: Row = {
     key: copy.id,
     name: isShared ? t.row.shared : copy.machine,
     subtitle: t.row.disk,
-    batches: [...writtenBatches(view, copy, t), ...(hasMemoryRow ? [] : filled)],
-    unreadable: copy.unreadable && t.unreadable[copy.unreadable],
+    batches: [...onDisk, ...(hasMemoryRow ? [] : filled)],
+    unreadable: resting.length > 0 ? undefined : copy.unreadable && t.unreadable[copy.unreadable],
     copy: copy.id,
   };
   if (!hasMemoryRow) return [disk];

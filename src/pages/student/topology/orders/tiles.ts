@@ -14,7 +14,7 @@ export interface Tiles {
 }
 
 /** These include the gap to the next tile. */
-const TILE = { height: 25, widthMin: 36, padding: 10 } as const;
+const TILE = { height: 25, widthMin: 36, padding: 13 } as const;
 const FONT_SIZE = 14;
 
 /** Where two orders have one number, only their items tell them apart. */

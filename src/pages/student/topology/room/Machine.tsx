@@ -22,7 +22,7 @@ import { Resources } from './Resources';
 import { WitnessTags } from './WitnessTags';
 
 /** Below these heights a machine has less padding, then one line of text, and then smaller type. */
-const HEIGHT = { low: 76, slim: 58, thin: 34 } as const;
+const HEIGHT = { low: 76, slim: 62, thin: 36 } as const;
 
 const sizeClass = ({ box: { height } }: Unit) =>
   classes(height < HEIGHT.low && 'is-low', height < HEIGHT.slim && 'is-slim', height < HEIGHT.thin && 'is-thin');

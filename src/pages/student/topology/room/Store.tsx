@@ -14,7 +14,7 @@ import { roomMessages } from './messages';
 
 /** Half the height of a drum's lid. */
 const LID = 9;
-const INSET = 8;
+const INSET = 4;
 const NAME_HEIGHT = 20;
 
 /** A disk with the service's data, and the orders that lie on it. */
@@ -39,7 +39,7 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
   const lines = Number(isNamed || disk !== undefined);
   const name = { ...inside, height: orders || !disk ? lines * NAME_HEIGHT : inside.height };
   const contents = { ...inside, top: name.top + name.height, height: inside.height - name.height };
-  const unreadable = orders?.unreadable && t.unreadable[orders.unreadable];
+  const unreadable = orders?.dormant ? undefined : orders?.unreadable && t.unreadable[orders.unreadable];
   return (
     // biome-ignore lint/a11y/useSemanticElements: a drawing, not a form
     <div
