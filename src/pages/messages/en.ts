@@ -39,8 +39,8 @@ export const en = {
     step: 'Next event',
     controls: 'Time controls and timeline',
     times: (speed: number) => `${speed}×`,
-    hurrying: 'fast-forwarding',
-    paused: 'paused',
+    hurrying: 'Fast-forwarding',
+    paused: 'Paused',
   },
   undo: {
     leave: 'Back to my cluster as it is now',
