@@ -61,11 +61,11 @@ test('a fencing that keeps failing is told as failed, not as each new attempt', 
   });
 });
 
-test('a takeover does not hide a problem that the fault does not explain', async () => {
+test('the news of a takeover gives way to a warning when the survivor has a problem', async () => {
   const { run } = await storyOf(CRASH);
   await run.wait(60);
   expect(sentenceOf(run.view(), 'en').title).toContain('took over');
 
-  await run.cause(typed('kill -STOP $(pidof pacemaker-execd)'));
-  expect(sentenceOf(run.view(), 'en').title).toContain('node1 has a hung cluster daemon');
+  await run.cause(typed('kill -STOP $(pidof pacemaker-execd)', 'node2'));
+  expect(sentenceOf(run.view(), 'en').title).toMatch(/^The service is up, but/);
 });
