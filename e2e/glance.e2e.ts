@@ -112,7 +112,7 @@ for (const lab of LABS)
     await column.showWholeText();
     await typeScript(student, 'node1# pcs property set maintenance-mode=true; sleep 5');
     await column.runTest('failed');
-    await expect(column.result.locator('[data-test-cause="found"], [data-test-cause="none"]')).toBeVisible(SLOW);
+    await column.findCause();
     await expectScreen('failed');
 
     await typeScript(student, 'node1# pcs property set maintenance-mode=; sleep 30');

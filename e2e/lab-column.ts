@@ -60,6 +60,17 @@ export class LabColumn {
     await expect(this.result).toHaveAttribute('data-exam', expected, { timeout: 180_000 });
   }
 
+  /** Waits for the end of the search for a failure's cause. After a refused test, it may have to be asked for. */
+  async findCause(): Promise<void> {
+    const ask = this.button(/^(Find the cause|원인 찾기)$/);
+    const answer = this.result.locator('[data-test-cause="found"], [data-test-cause="none"]');
+
+    await expect(async () => {
+      if (await ask.isVisible()) await ask.click({ timeout: 2000 });
+      await expect(answer).toBeVisible({ timeout: 2000 });
+    }).toPass({ timeout: 120_000 });
+  }
+
   async #chooseFromSteps(name: RegExp): Promise<void> {
     await this.showText();
     await this.root.locator('.step-progress').click();
