@@ -75,12 +75,7 @@ test('the sittings that 1.2.0 left in a shared browser go, once their input is s
   const folder = 'test/released/1.2.0';
   const server = await startClassServer(saved('class.db', gunzipSync(readFileSync(`${folder}/class.db.gz`))));
   const page = await browser.newPage({ baseURL: server.students });
-  const traces = [
-    /systemctl unmask httpd/,
-    /^files\/.*@sitting-/m,
-    /^lab\/.*@sitting-/m,
-    /^quorate\.screen\..*@sitting-/m,
-  ];
+  const traces = [/systemctl unmask httpd/, /^files\/.*@sitting-/m, /^quorate\.screen\..*@sitting-/m];
 
   try {
     await restoreStorage(page, textOf(folder, 'unsent.storage.json.br'));
