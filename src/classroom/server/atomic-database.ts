@@ -13,6 +13,7 @@ import {
 import { dirname } from 'node:path';
 import type { Database, JSValue } from 'node-sqlite3-wasm';
 import { suppress } from '../../kernel/expected-errors';
+import type { FileLock } from './file-lock';
 
 export type Statement = readonly [sql: string, ...values: JSValue[]];
 
@@ -38,19 +39,19 @@ export class AtomicDatabase {
   /** The spare's name while the file is written in place. */
   readonly #recovery: string;
   readonly #open: (path: string) => Database;
-  readonly #unlock: () => void;
+  readonly #lock: FileLock;
   #reader: Database | undefined;
   /** What the spare lacks, as long as both files have this stamp. */
   #lag: { readonly statements: readonly Statement[]; readonly stamp: string } | undefined;
 
-  /** The caller has locked the file, and `close` calls `unlock`. */
-  constructor(path: string, open: (path: string) => Database, unlock: () => void) {
+  /** The caller has locked the file, and `close` releases it. */
+  constructor(path: string, open: (path: string) => Database, lock: FileLock) {
     this.#path = path;
     this.#spare = `${path}-spare`;
     this.#previous = `${path}-previous`;
     this.#recovery = `${path}-recovery`;
     this.#open = open;
-    this.#unlock = unlock;
+    this.#lock = lock;
     this.#recover();
   }
 
@@ -67,6 +68,8 @@ export class AtomicDatabase {
     this.#lag = undefined;
 
     try {
+      if (!this.#lock.isHeld()) throw new StorageError('this server has lost its lock, and must be stopped');
+
       this.#recover();
       const isInStep = lag?.stamp === this.#stamp();
       if (!isInStep) this.#renewSpare();
@@ -87,9 +90,9 @@ export class AtomicDatabase {
   close(): void {
     try {
       this.#closeReader();
-      for (const path of [this.#spare, this.#previous]) rmSync(path, { force: true });
+      if (this.#lock.isHeld()) for (const path of [this.#spare, this.#previous]) rmSync(path, { force: true });
     } finally {
-      this.#unlock();
+      this.#lock.release();
     }
   }
 

@@ -13,7 +13,7 @@ export async function openClassFile(name: string): Promise<AtomicDatabase> {
   try {
     if (!isSqliteOrNew(name)) throw notAClass(name);
     const path = realpathSync(name);
-    database = new AtomicDatabase(path, (file) => new sqlite.Database(file), lockFile(path));
+    database = new AtomicDatabase(path, (file) => new sqlite.Database(file), await lockFile(path));
     if (statSync(path).size === 0) createClass(database);
     else validate(database, name);
     // This moves the write-ahead log of a file from 0.12 into it.
