@@ -101,11 +101,15 @@ export function gradebookOf(
   return { columns, rows };
 }
 
+/** The ids of single tasks, exams and drills. Those of sets, which instructors hand out, don't match. */
+const DRAWN_FOR_PRACTICE = /^(task-.+-\d+|exam(-\d+){3}-\w+|drill-\d+-\w+)$/;
+
 function columnsOf(handedIn: readonly string[], course: Syllabus | null, labs: readonly Summary[]): Column[] {
   const planned = (course?.days ?? []).flatMap(({ activities }, day) =>
     activities.flatMap(({ kind, id, title }) => (kind === 'chapter' ? [] : { id, title, day: day + 1 })),
   );
-  const others = handedIn.filter((id) => !planned.some((column) => column.id === id)).sort();
+  const isPractice = (id: string) => course && DRAWN_FOR_PRACTICE.test(id) && !labs.some((lab) => lab.id === id);
+  const others = handedIn.filter((id) => !planned.some((column) => column.id === id) && !isPractice(id)).sort();
   return [
     ...planned,
     ...others.map((id) => {

@@ -71,10 +71,12 @@ export async function gradeBackup(
   }
 
   const graded = await gradeUnrecorded(submissions, new GradeRecords(entries), labs, graders, options.limit);
+  const gradebook = gradebookOf(graded, entries, course, [...labs.values()]);
+  const isPractice = ({ label }: Submission) => label && !gradebook.columns.some(({ id }) => id === label.lab);
   return {
     graded,
-    counted: classResults(graded, entries).submissions.filter(({ isBlank }) => !isBlank),
-    gradebook: gradebookOf(graded, entries, course, [...labs.values()]),
+    counted: classResults(graded, entries).submissions.filter((each) => !each.isBlank && !isPractice(each)),
+    gradebook,
     skipped: roster?.skipped ?? [],
   };
 }

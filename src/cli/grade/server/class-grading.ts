@@ -47,6 +47,7 @@ export class ClassGrading {
   readonly #retriedCrashes = new Set<string>();
   readonly #due = new Set<Replay>();
   #submissions: Submission[] = [];
+  #labs: LabGrading[] = [];
   #isStale = true;
   #isTold = false;
   #tellAt = 0;
@@ -163,6 +164,7 @@ export class ClassGrading {
     const jobs = new Map<string, Replay>();
     let through = lastResult;
     this.#submissions = [];
+    this.#labs = [...labs.values()].filter((lab) => lab !== undefined);
     for (const result of results.values()) {
       const { place, label } = result;
       const lab = labs.get(label.lab);
@@ -210,7 +212,7 @@ export class ClassGrading {
     const { entries, course } = this.#copy;
     const began = performance.now();
     for (const entry of confirmedInheritance(this.#submissions, entries)) this.#copy.write(...entry);
-    for (const entry of gradeEntries(gradebookOf(this.#submissions, entries, course, []), entries))
+    for (const entry of gradeEntries(gradebookOf(this.#submissions, entries, course, this.#labs), entries))
       this.#copy.write(...entry);
     this.#tellAt = began + TELLING_PAUSE_FACTOR * (performance.now() - began);
     this.#isTold = true;

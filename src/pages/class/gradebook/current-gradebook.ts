@@ -17,6 +17,7 @@ export function currentGradebook(gap?: Gap) {
   const known = [...tables.map(({ lab }) => lab), ...labs];
   const gradebook = gradebookOf(submissions, entriesIn(), course, known, gap);
   const unknown = gradebook.columns.filter(({ isUnknown }) => isUnknown).map(({ id }) => id);
+  const hasLab = (id: string) => gradebook.columns.some((column) => column.id === id && !column.isUnknown);
   const ended = SECRET ? sittingsWithoutResult(entriesIn()).filter(({ refused }) => !refused) : [];
   return {
     gradebook,
@@ -25,8 +26,7 @@ export function currentGradebook(gap?: Gap) {
     title: course?.title,
     unreadable: rows.filter(({ submission }) => !submission.label && submission.refused),
     canRetry: submissions.some(needsRetry),
-    waiting:
-      ended.length + submissions.filter((each) => isDue(each) && !unknown.includes(each.label?.lab ?? '')).length,
+    waiting: ended.length + submissions.filter((each) => isDue(each) && (!each.label || hasLab(each.label.lab))).length,
   };
 }
 
