@@ -1,5 +1,5 @@
 import { activitiesOf, type Syllabus } from '../../course/syllabus/model';
-import { syllabusForStudents } from '../../course/syllabus/student-edition';
+import { syllabusForServer } from '../../course/syllabus/student-edition';
 import { recover } from '../../kernel/expected-errors';
 import { LabError } from '../../lab/format/problem';
 import { labRevision } from '../../lab/format/revision';
@@ -25,7 +25,7 @@ export function courseChanges(entries: Entries, before: Syllabus | null, after: 
   return [
     ...keepLabs(entries, [...revisionsIn(before), ...revisionsIn(after)]),
     [COURSE, JSON.stringify(after.files)],
-    [HANDOUT, JSON.stringify(syllabusForStudents(after.files))],
+    [HANDOUT, JSON.stringify(syllabusForServer(after.files))],
   ];
 }
 

@@ -23,7 +23,7 @@ const labSummarySchema = z.object({
 });
 
 /** Reads only what a list of activities shows. The rest of a lab is checked when it is handed out or opened. */
-function summaryOf(files: LabFiles): Summary {
+export function summaryOf(files: LabFiles): Summary {
   const source = new Source(files['lab.yaml'] ?? '');
   const { title, ...summary } = shapedBy(labSummarySchema, source.value, source);
   return { ...summary, title: asTranslated(title) };

@@ -1,6 +1,7 @@
 import { applyPatches, type Patches } from '../../kernel/patches';
 import { entryOf } from '../../kernel/records';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
+import { sittingOf } from '../../lab/format/sitting-key';
 import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
 import { asReleaseBegan } from '../revisions/legacy';
@@ -41,6 +42,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
     lab = await stage.lab(world);
     latched = lab && new LatchedGoals(lab);
     if (latchAll) latched?.want(lab?.goals.map(({ id }) => id) ?? []);
+    else if (lab) latched?.want(sealedQuestions(lab, world));
     return [world, origin];
   };
 
@@ -54,6 +56,12 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
 
   const player = await play(to);
   return { player, players, lab };
+}
+
+/** The page of a sitting doesn't have these questions' answers, so its log can't claim them. */
+function sealedQuestions(lab: LabPort, world: World): string[] {
+  if (!sittingOf(lab.id) || !lab.display?.(world).gradeAfterRestart) return [];
+  return lab.goals.filter(({ question }) => question).map(({ id }) => id);
 }
 
 async function startWorld(stage: Stage, start: Start, release: string): Promise<World> {

@@ -1,7 +1,7 @@
 import { linkedLab } from '../../drills/linked-lab';
 import { labOfStudent } from '../../drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
-import { sittingKey } from '../../lab/format/sitting-key';
+import { reviewKey, sittingKey } from '../../lab/format/sitting-key';
 import type { ToolSetName } from '../../world/tool-set';
 import { reproduceRun } from '../class/reproduce-run';
 import type { Run } from '../class/run';
@@ -29,10 +29,14 @@ interface SittingRecord {
 }
 
 /** Stores the student's paper as a lab, and returns its key. */
-async function keepPaper(labs: ImportedLabs, { sitting, paper, seed }: SittingRecord): Promise<string> {
+async function keepPaper(
+  labs: ImportedLabs,
+  { sitting, paper, seed }: SittingRecord,
+  keyOf: typeof sittingKey,
+): Promise<string> {
   const { id, files, code, tools = 'course' } = paper;
   const lab = files ?? (await (code ? linkedLab(code) : labs.engine.labSession.catalogue.files?.(id))) ?? {};
-  return labs.keep(await labOfStudent(lab, seed), { key: sittingKey(id, sitting.id), seed, tools });
+  return labs.keep(await labOfStudent(lab, seed), { key: keyOf(id, sitting.id), seed, tools });
 }
 
 /** Whether this browser's log has everything that is `known` to the server. */
@@ -83,10 +87,10 @@ function answersOf(labs: ImportedLabs) {
   const { engine } = labs;
   const { sittingAccess } = engine;
 
-  async function prepare(record: SittingRecord): Promise<string> {
+  async function prepare(record: SittingRecord, keyOf = sittingKey): Promise<string> {
     sittingAccess.admit(undefined);
     await engine.persistence.restore(engine.lab);
-    return keepPaper(labs, record);
+    return keepPaper(labs, record, keyOf);
   }
 
   return {
@@ -107,7 +111,7 @@ function answersOf(labs: ImportedLabs) {
     },
     /** Opens the graded work as a copy, which the sitting can't continue from if it is reopened. */
     async review(record: SittingRecord) {
-      const lab = await prepare(record);
+      const lab = await prepare(record, reviewKey);
       await install(engine, lab, record.entries, (run) => finished({ ...run, start: { ...run.start, shared: true } }));
 
       await engine.openLab(lab);

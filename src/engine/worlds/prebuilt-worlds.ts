@@ -1,8 +1,8 @@
 import { labWorlds, prebuilt } from 'virtual:start-worlds';
+import { type FoldedWorld, type Parts, unfoldParts, unfoldWorld } from '../../lab/worlds/folded-world';
 import type { World } from '../../world/world';
 import { fetchFile } from '../downloads/download';
 import type { LabPreview } from '../labs/preview';
-import { type FoldedWorld, type Parts, unfoldParts, unfoldWorld } from './folded-world';
 
 /** The start world when no lab is open, and the first lab's. */
 export const FIRST_WORLD = 'bare';

@@ -87,8 +87,9 @@ function shapedFile(source: Source, values: Values): LabFile {
   );
 }
 
-/** The checked `lab.yaml` of a lab without variables, for `labOfFile`. */
-export const labFileOf = (files: LabFiles): LabFile => shapedFile(new Source(files['lab.yaml'] ?? ''), new Map());
+/** The checked `lab.yaml` with `values` in place of its variables. */
+export const labFileOf = (files: LabFiles, values: Values = new Map()): LabFile =>
+  shapedFile(new Source(files['lab.yaml'] ?? ''), values);
 
 /** A class server keeps the time, which the instructor may extend, and gives no hints. */
 const inSitting = (file: LabFile): LabFile => ({

@@ -23,6 +23,7 @@ import { FIELDS, FILES, unknown } from '../format/mistakes';
 import type { Lab, Script } from '../format/model';
 import { precautionOf } from '../format/precaution';
 import { LabError, placed } from '../format/problem';
+import { SEALED_START, sittingOf } from '../format/sitting-key';
 import { machinesOf, performAction } from '../grading/actions';
 import { invariantsOf } from '../grading/invariants';
 import { rememberStart } from './starts';
@@ -57,6 +58,9 @@ export async function labWorld(
   dependents: readonly string[] = [],
   observer: SetupObserver = {},
 ): Promise<World> {
+  if (sittingOf(template.id) && template.world === SEALED_START)
+    return (await import('./sealed-start')).sealedStartOf(template);
+
   const lab = template.variant(seed);
   const { source, after, minutes, locked } = lab;
   const origin = await placed(source.place([after === null ? 'world' : 'after']), () =>

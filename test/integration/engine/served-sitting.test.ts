@@ -17,6 +17,7 @@ import { stageOf } from '../../../src/engine/replay/stage';
 import { simulations } from '../../../src/engine/simulations';
 import { answerSitting } from '../../../src/engine/sittings/requests';
 import { sittingResult } from '../../../src/engine/sittings/result';
+import { sealedEdition } from '../../../src/engine/sittings/sealed-edition';
 import { SITTING_NOT_COPIED } from '../../../src/lab/format/sitting-key';
 import { readFileIfThere } from '../../../src/machine/files';
 
@@ -44,11 +45,11 @@ const engines: Engine[] = [];
 afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
 
 /** A computer that opens the sitting with these entries, and adds its own to `record`. */
-async function sit(entries: readonly unknown[] = []) {
+async function sit(entries: readonly unknown[] = [], lab = files, isSealed = true) {
   const record = {
     sitting: { id: 'S1' },
-    paper: { id: 'files', files },
-    seed: 7,
+    paper: { id: 'files', files: isSealed ? await sealedEdition(lab, 7, () => Promise.reject()) : lab },
+    seed: isSealed ? 0 : 7,
     entries: [...entries],
     isFinal: false,
   };
@@ -76,8 +77,8 @@ async function sit(entries: readonly unknown[] = []) {
     await expect.poll(() => read(made), PATIENT).toBeDefined();
   };
   const points = async (entries = record.entries) => {
-    const result = await sittingResult({ id: 'S1', seed: 7, entries, endedAt: 0 }, files, AUTHOR);
-    return (await checkResult(result, files, stage)).score.points;
+    const result = await sittingResult({ id: 'S1', seed: 7, entries, endedAt: 0 }, lab, AUTHOR);
+    return (await checkResult(result, lab, stage)).score.points;
   };
   return { engine, labs, stage, record, read, type, points };
 }
@@ -120,10 +121,37 @@ test('a sitting gives no copy, and no verdict before its review', async () => {
   const { bytes } = await collectWork(labs, simulations, AUTHOR, null);
   expect(readPortfolio(bytes)).toMatchObject({ backups: [], results: [] });
 
-  await answerSitting(labs, ['review', record]);
+  await answerSitting(labs, ['review', { ...record, paper: { id: 'files', files }, seed: 7 }]);
   const verdicts = () => publicViewOf(engine).lab?.verdicts.map(({ verdict }) => verdict);
   await expect.poll(verdicts, PATIENT).toEqual(['met', 'unmet', 'unmet']);
 
   await labs.add({ files });
   expect(read('one')).toBeUndefined();
 }, 120_000);
+
+test.each([
+  ['sealed', true],
+  ['whole, as in 1.2.0,', false],
+])(
+  'a paper that is sent %s earns the points for its values, latched goals and answers',
+  async (_form, isSealed) => {
+    const lab = {
+      ...files,
+      'en.md': 'Make file-{{number}}',
+      'lab.yaml': `${files['lab.yaml']}
+  - {id: own, text: own, checks: [{probe: {machine: node1, run: "test -f /root/file-{{number}}"}, otherwise: missing}]}
+  - {id: once, text: once, latched: true, checks: [{holds: "file('node1', '/root/brief') != ''", otherwise: missing}]}
+  - {id: asked, text: asked, checks: [{answer: "file('node1', '/root/brief') != '' ? 'there' : 'gone'", otherwise: wrong}]}
+variables: {number: {from: 1, to: 99999}}
+`,
+    };
+    const { engine, type, points } = await sit([], lab, isSealed);
+    const [, name = ''] = engine.labSession.text('en', engine.world).split(' ');
+
+    await type(`echo x > brief; lab answer asked there; sleep 2; touch ${name}`, name);
+    await expect.poll(() => engine.world.lab?.reached, PATIENT).toHaveProperty('once');
+    await type('rm -f brief; touch notes', 'notes');
+    expect(await points()).toBe(3);
+  },
+  120_000,
+);

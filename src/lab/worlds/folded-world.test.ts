@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import { unfoldParts, unfoldWorld, WorldFolder } from './folded-world';
+import { startWorld } from './worlds';
 
 test('folded worlds are unchanged, store repeated values once, and run alike', async () => {
   const [world, other] = [await startWorld('ready', 5), await startWorld('qdevice', 5)];
