@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
+import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { networkAddressesOf } from '../classroom/server/addresses';
+import { type Certificate, certifiedUrls } from './certificate';
 import { CliError } from './cli-error';
 import { StaticFiles } from './static-files';
 
@@ -15,7 +17,7 @@ export const LISTENING = {
   port: { type: 'string', default: '4173' },
 } as const;
 
-export type Listening = Readonly<Record<keyof typeof LISTENING, string>>;
+export type Listening = Readonly<Record<keyof typeof LISTENING, string>> & { readonly certificate?: Certificate };
 
 /** Serves the built page, except for the URLs that `handlerOf` has a handler for. Throws CliError. */
 export async function listen(values: Listening, handlerOf: (url: string) => RequestListener | null, head?: string) {
@@ -24,11 +26,12 @@ export async function listen(values: Listening, handlerOf: (url: string) => Requ
     throw new CliError(`--port takes 0 to 65535, not "${values.port}"`);
   if (!existsSync(join(PAGE, 'index.html'))) throw new CliError('the page has not been built: npm run build');
   const files = new StaticFiles(PAGE, head);
-  const server = createServer((request, response) => {
+  const respond: RequestListener = (request, response) => {
     const handler = handlerOf(request.url ?? '/');
     if (handler) handler(request, response);
     else void files.respond(request, response);
-  });
+  };
+  const server = values.certificate ? createSecureServer(values.certificate, respond) : createServer(respond);
   await new Promise<void>((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
       const advice =
@@ -37,7 +40,9 @@ export async function listen(values: Listening, handlerOf: (url: string) => Requ
     });
     server.listen(port, values.host, resolve);
   });
-  return { server, files };
+
+  const bound = { ...(server.address() as AddressInfo), scheme: values.certificate ? 'https' : 'http' };
+  return { server, files, bound };
 }
 
 /** `fragment` is appended to the printed URLs. `made` supplies files that are generated for each request. */
@@ -46,14 +51,16 @@ export async function servePage(
   fragment = '',
   made: (url: string) => Uint8Array | null = () => null,
 ): Promise<number> {
-  const { server, files } = await listen(values, (url) => {
+  const { server, files, bound } = await listen(values, (url) => {
     const bytes = made(url);
     const headers = { 'content-type': 'application/octet-stream', 'cache-control': 'no-store' };
     return bytes && ((_, response) => response.writeHead(200, headers).end(bytes));
   });
-  const bound = server.address() as AddressInfo;
   const shown = values.host.includes(':') ? `[${values.host}]` : values.host;
-  const urls = [`http://${shown}:${bound.port}/`, ...networkAddressesOf(bound)];
+  const urls = certifiedUrls(
+    [`${bound.scheme}://${shown}:${bound.port}/`, ...networkAddressesOf(bound)],
+    values.certificate,
+  );
   process.stdout.write(urls.map((url) => `${url}${fragment}\n`).join(''));
   void files.precompress();
   await new Promise((resolve) => server.once('close', resolve));

@@ -1,40 +1,58 @@
 import { once } from 'node:events';
-import type { AddressInfo } from 'node:net';
 import { getRequestListener } from '@hono/node-server';
 import { CLASS_SERVER_META } from '../classroom/live/page-marker';
 import { addressesOf } from '../classroom/server/addresses';
 import { openClassFile } from '../classroom/server/database';
+import { Exams } from '../classroom/server/exams/exams';
+import { PaperCache } from '../classroom/server/exams/papers/paper-cache';
+import { PaperPool } from '../classroom/server/exams/papers/paper-pool';
 import { serverMessages } from '../classroom/server/messages';
 import { classRoutes } from '../classroom/server/routes';
 import { upgradeClass } from '../classroom/server/schema';
 import { ClassStore } from '../classroom/server/store';
 import type { Language } from '../text/translated';
+import { certifiedUrls } from './certificate';
+import { defaultJobs } from './grade/graders';
 import { startGrading } from './grade/server/supervisor';
 import { labCatalogue } from './labs';
 import { type Listening, listen } from './page-server';
+import { DrawingProcess } from './papers/drawing-process';
+
+const PLANNING_MS = 1_000;
 
 /** `quorate serve --class FILE`: the page, the routes that collect a class's work, and its grading. */
 export async function serveClass(path: string, listening: Listening, language: Language): Promise<number> {
   const words = serverMessages[language];
   const file = await openClassFile(path);
+  // One core stays free for the students' input.
+  const drawers = Array.from({ length: Math.max(1, defaultJobs() - 1) }, () => new DrawingProcess());
   try {
     upgradeClass(file);
     const store = new ClassStore(file, (why) => process.stderr.write(`${words.notWritten(path, why)}\n`));
+    const labs = labCatalogue();
+    const papers = new PaperPool(
+      drawers.map(({ draw }) => draw),
+      new PaperCache(`${path}-papers`),
+    );
+    const exams = new Exams(store, labs, papers);
+
+    const { certificate } = listening;
     // Looked up each time, because a laptop may join the classroom's network after the start.
-    const links = (): string[] => addressesOf(bound).students.map((page) => `${page}#join=${store.invitation}`);
-    const api = getRequestListener(classRoutes(store, links, labCatalogue()).fetch);
+    const links = (): string[] =>
+      certifiedUrls(addressesOf(bound).students, certificate).map((page) => `${page}#join=${store.invitation}`);
+    const api = getRequestListener(classRoutes(store, links, labs, exams).fetch);
     const marker = `<meta name="${CLASS_SERVER_META}" content="yes" />`;
     // Files are compressed on demand: a class needs one encoding, and not the studio.
-    const { server } = await listen(listening, (url) => (url.startsWith('/api/') ? api : null), marker);
-    const bound = server.address() as AddressInfo;
+    const { server, bound } = await listen(listening, (url) => (url.startsWith('/api/') ? api : null), marker);
     const { instructor, isLoopback } = addressesOf(bound);
     const lines = [
       words.students,
       ...links().map((link) => `  ${link}`),
       words.instructor,
-      `  ${instructor}class.html#secret=${store.secret}`,
+      `  ${certifiedUrls([instructor], certificate)[0]}class.html#secret=${store.secret}`,
       '',
-      isLoopback ? words.loopback : words.plain,
+      ...(isLoopback ? [words.loopback] : []),
+      ...(isLoopback || certificate ? [] : [words.plain]),
       words.kept(path),
     ];
     // Closing the file removes its spare copy and its lock.
@@ -43,9 +61,17 @@ export async function serveClass(path: string, listening: Listening, language: L
     process.stdout.write(`${lines.join('\n')}\n`);
 
     const stopGrading = startGrading(store, () => process.stderr.write(`${words.gradingRestarted}\n`));
-    await once(server, 'close').finally(stopGrading);
+    const planning = setInterval(() => {
+      exams.drawAhead().catch(({ stack }: Error) => process.stderr.write(`${stack}\n`));
+    }, PLANNING_MS);
+
+    await once(server, 'close').finally(() => {
+      clearInterval(planning);
+      stopGrading();
+    });
     return 0;
   } finally {
+    for (const drawer of drawers) drawer.close();
     file.close();
   }
 }

@@ -3,7 +3,8 @@ import { decodeText, EncodingError } from '../../text/decode';
 import { inheritedEntries } from '../grades/inherited';
 import { GRADED_THROUGH, OVERRIDE, SITTING } from '../grades/keys';
 import { validateGradeEntries } from '../grades/schemas';
-import { COURSE, commentKey, type Entries, ROSTER } from './entries';
+import { loggedChangeSchema } from '../sittings/changes';
+import { browsersKey, COURSE, commentKey, type Entries, firstSettingsKey, ROSTER } from './entries';
 import { GradebookError } from './messages';
 import { rosterChanges } from './replace-roster';
 import { rosterSchema } from './students';
@@ -41,6 +42,10 @@ export function readGradebookBackup(bytes: Uint8Array): GradebookBackup {
     z.parse(rosterSchema, JSON.parse(entries.get(ROSTER) || '[]'));
     z.parse(files, JSON.parse(entries.get(COURSE) || '{}'));
     validateGradeEntries(entries);
+    for (const [key, value] of entries) {
+      if (value && key.startsWith(firstSettingsKey(''))) z.parse(loggedChangeSchema, JSON.parse(value));
+      if (value && key.startsWith(browsersKey(''))) z.parse(z.array(z.string()), JSON.parse(value));
+    }
 
     // Another class file numbers its results differently.
     entries.delete(GRADED_THROUGH);

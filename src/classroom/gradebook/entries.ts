@@ -13,6 +13,9 @@ export const ROSTER = 'roster';
 /** The instructor's latest `Announcement` as JSON. */
 export const ANNOUNCEMENT = 'announcement';
 
+/** Has a value while the students' link takes no new names. */
+export const JOINING_CLOSED = 'joining-closed';
+
 const MEMBER = 'member/';
 
 /** The name of a student who has joined the class server. */
@@ -21,6 +24,12 @@ export const memberIdIn = (key: string): string | undefined =>
   key.startsWith(MEMBER) ? key.slice(MEMBER.length) : undefined;
 /** A member's `Grades` as JSON. The member's page reads it. */
 export const gradesKey = (id: string): string => `grades/${id}`;
+/** The line of the roster whose personal invitation a member has used. */
+export const invitedKey = (id: string): string => `invited/${id}`;
+/** The ids of the browsers in which a member has signed in, as JSON. */
+export const browsersKey = (id: string): string => `browsers/${id}`;
+/** The `LoggedChange` with which an exam was added. It reaches the server before the course, so the exam is never open without it. */
+export const firstSettingsKey = (lab: string): string => `first-settings/${lab}`;
 export const commentKey = (person: string): string => `comment/${person}`;
 /** The person whose row the instructor has put this one's results into. */
 export const assignmentKey = (person: string): string => `assigned/${person}`;

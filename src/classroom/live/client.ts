@@ -3,13 +3,14 @@ import type { ExamChange } from '../sittings/changes';
 import type { ExamsOverview } from '../sittings/overview';
 import type { Input, InputReceipt, Opening, SittingWork, StudentExams } from '../sittings/protocol';
 import type { Version } from '../sittings/sitting';
-import type { Application, Decision } from './joining';
+import type { Application, Decision, Renewal } from './joining';
 import {
   ClassError,
   type ClassView,
   ENTRIES_PER_PAGE,
   HTTP_STATUS,
   type Member,
+  type PersonalInvitation,
   type ReceivedEntry,
   type ReceivedResult,
   type Status,
@@ -85,6 +86,8 @@ export function classClient(page: string, credential: string, send: (request: Re
     saveEntry: (key: string, value: string) => call<null>(`PUT class/entries?${new URLSearchParams({ key })}`, value),
     decide: (request: string, decision: Decision) =>
       call<null>(`PUT class/requests/${request}`, JSON.stringify(decision)),
+    invitations: () => call<PersonalInvitation[]>('GET class/invitations'),
+    renewLinks: (renewal: Renewal) => call<{ secret: string }>('POST class/links', JSON.stringify(renewal)),
     cluster: (student: string) => call<string>(`GET class/students/${student}/cluster`),
     lowerHand: (student: string) => call<null>(`DELETE class/students/${student}/hand`),
     remove: (student: string) => call<null>(`DELETE class/students/${student}`),

@@ -24,6 +24,10 @@ export type Application = z.infer<typeof applicationSchema>;
 export const decisionSchema = z.union([z.enum(['new', 'declined']), z.object({ student: z.string() })]);
 export type Decision = z.infer<typeof decisionSchema>;
 
+/** The students' link is always replaced. The personal invitations follow from the instructor's. */
+export const renewalSchema = z.object({ includesInstructor: z.boolean() });
+export type Renewal = z.infer<typeof renewalSchema>;
+
 export const randomId = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 

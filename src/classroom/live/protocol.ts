@@ -44,6 +44,8 @@ export const count = z.number().check(z.minimum(0), z.maximum(Number.MAX_SAFE_IN
 
 /** Times are durations in ms, because the clocks of a classroom differ. */
 export const statusSchema = z.object({
+  /** The same for everybody who signs in at this browser. */
+  browser: z.optional(z.string().check(z.maxLength(40))),
   isPaused: z.optional(z.boolean()),
   /** Identifies one raising of the hand, so that the instructor's answer doesn't lower the next. */
   hand: z.optional(z.object({ id: count, age: count })),
@@ -152,6 +154,15 @@ export interface ClassView {
   readonly isStorageFailing: boolean;
 }
 
+/** The code with which a line of the roster joins. It then becomes that student's credential. */
+export interface PersonalInvitation {
+  readonly name: string;
+  readonly studentId: string;
+  readonly code: string;
+}
+
+export const PERSONAL_CODE_LENGTH = 16;
+
 export interface ReceivedResult {
   readonly number: number;
   readonly text: string;
@@ -177,6 +188,9 @@ export const HTTP_STATUS = {
   closed: 403,
   'no-sittings': 403,
   'not-released': 403,
+  'needs-approval': 403,
+  'start-code': 403,
+  'joining-closed': 403,
   'sitting-full': 403,
   missing: 404,
   ended: 409,
@@ -184,8 +198,11 @@ export const HTTP_STATUS = {
   'needs-id': 409,
   unlisted: 409,
   waiting: 409,
+  drawing: 409,
+  'no-paper': 409,
   'too-large': 413,
   rate: 429,
+  'start-code-tries': 429,
   storage: 507,
 } as const;
 
@@ -199,4 +216,4 @@ export class ClassError<Problem extends ClassProblem = ClassProblem> extends Err
 }
 
 /** A student's code as it is shown. */
-export const groupedCode = ({ code }: Member): string => code.replace(/.{4}(?!$)/g, '$&-');
+export const groupedCode = ({ code }: Pick<Member, 'code'>): string => code.replace(/.{4}(?!$)/g, '$&-');

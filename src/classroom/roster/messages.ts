@@ -12,6 +12,7 @@ const en = {
     pending: 'Pending',
     begun: 'Begun',
   },
+  examStandings: { passed: 'Passed', open: 'Not passed' },
   verdicts: { met: 'met', unmet: 'not met', unsettled: 'not settled yet' },
   columns: {
     name: 'Name',
@@ -71,6 +72,7 @@ const ko: typeof en = {
     pending: '채점 보류',
     begun: '응시 중',
   },
+  examStandings: { passed: '합격', open: '불합격' },
   verdicts: { met: '달성', unmet: '미달성', unsettled: '판정 대기' },
   columns: {
     name: '이름',

@@ -1,4 +1,4 @@
-import { assignmentKey, ROSTER } from '../gradebook/entries';
+import { assignmentKey, JOINING_CLOSED, ROSTER } from '../gradebook/entries';
 import { listedIn, type Person, rosterIndex, senderKey } from '../gradebook/students';
 import { type Application, type Decision, requestNumber } from '../live/joining';
 import { ClassError, type JoinRequest, LIMITS, type Member, OFFLINE_MS } from '../live/protocol';
@@ -52,7 +52,7 @@ export class Admissions {
     if (admitted) return admitted;
 
     const { name, candidates } = identify(application, this.#roster(), store.members());
-    if (candidates.length === 0) return store.join(name, id);
+    if (candidates.length === 0) return this.#joinAsNew(name, id);
 
     if (this.requests().length >= LIMITS.students) throw new ClassError('rate');
     const request = { id, name, number: requestNumber(ticket), candidates: candidates.map((member) => member.id) };
@@ -81,7 +81,12 @@ export class Admissions {
   #joinAtOnce(application: Application): Member {
     const { name, candidates } = identify(application, this.#roster(), this.#store.members());
     if (candidates.length > 0) throw new ClassError('declined');
-    return this.#store.join(name);
+    return this.#joinAsNew(name);
+  }
+
+  #joinAsNew(name: string, request?: string): Member {
+    if (this.#store.entry(JOINING_CLOSED)) throw new ClassError('joining-closed');
+    return this.#store.join(name, request);
   }
 
   #approve(request: JoinRequest, student: string): void {

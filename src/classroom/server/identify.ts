@@ -3,7 +3,7 @@ import type { Application } from '../live/joining';
 import { ClassError, type Member } from '../live/protocol';
 
 /** A namesake's ID is part of their name, so it also tells their results, work files and lab values apart. */
-const withId = (name: string, id?: string) => (id ? `${name} (${id})` : name);
+export const withId = (name: string, id?: string) => (id ? `${name} (${id})` : name);
 const withoutId = (name: string) => name.replace(/ \(.*\)$/, '');
 
 /**

@@ -1,6 +1,6 @@
 import { type Context, Hono } from 'hono';
 import { ANNOUNCEMENT, gradesKey, memberIdIn } from '../gradebook/entries';
-import { applicationSchema, decisionSchema } from '../live/joining';
+import { applicationSchema, decisionSchema, renewalSchema } from '../live/joining';
 import { problemMessages } from '../live/messages';
 import {
   ClassError,
@@ -18,6 +18,7 @@ import { partSchema, type RecordIndex, runContentSchema } from '../record/parts'
 import { isArchiveKey } from '../sittings/archive-keys';
 import { EXAM_LIMITS } from '../sittings/protocol';
 import { Admissions } from './admissions';
+import { noteBrowser } from './browsers';
 import { isSameCode } from './codes';
 import { restoreArchived } from './exams/archive';
 import type { BuiltInLabs } from './exams/course-exams';
@@ -26,6 +27,7 @@ import { instructorExamRoutes, studentExamRoutes } from './exams/routes';
 import { clusterOf, runningSitting } from './exams/running-cluster';
 import { fileResult } from './file-result';
 import { Allowances, credentialOf, sameOrigin } from './guards';
+import { Invitations } from './invitations';
 import { Presence } from './presence';
 import { numberIn, parse } from './requests';
 import type { ClassStore } from './store';
@@ -34,17 +36,24 @@ interface Services {
   readonly store: ClassStore;
   readonly admissions: Admissions;
   readonly exams: Exams;
+  readonly invitations: Invitations;
   readonly labs?: BuiltInLabs;
   readonly presence: Presence;
   readonly allowances: Allowances;
 }
 
 /** The routes below /api. `links` gives the students' link for each address of this computer. */
-export function classRoutes(store: ClassStore, links: () => readonly string[], labs?: BuiltInLabs) {
+export function classRoutes(
+  store: ClassStore,
+  links: () => readonly string[],
+  labs?: BuiltInLabs,
+  exams = new Exams(store, labs),
+) {
   const services = {
     store,
     labs,
-    exams: new Exams(store, labs),
+    exams,
+    invitations: new Invitations(store),
     admissions: new Admissions(store),
     presence: new Presence(),
     allowances: new Allowances(),
@@ -76,10 +85,11 @@ export function classRoutes(store: ClassStore, links: () => readonly string[], l
 }
 
 /** No route names a student: the credential alone decides whose data it reaches. */
-function studentRoutes({ store, exams, presence, allowances }: Services) {
+function studentRoutes({ store, exams, invitations, presence, allowances }: Services) {
   return new Hono<{ Variables: { member: Member } }>()
     .use((context, next) => {
-      const member = store.memberWith(credentialOf(context));
+      const code = credentialOf(context);
+      const member = store.memberWith(code) ?? invitations.accept(code);
       if (!member) throw new ClassError('credential');
       if (context.req.path.endsWith('/input'))
         allowances.admit(`input ${member.code}`, EXAM_LIMITS.inputRequestsPerMinute);
@@ -92,7 +102,10 @@ function studentRoutes({ store, exams, presence, allowances }: Services) {
     .get('/course', async (context) => context.json(await exams.handout(context.var.member.id)))
     .put('/status', async (context) => {
       const { id } = context.var.member;
-      const answeredHand = presence.report(id, parse(statusSchema, await allowances.body(context, LIMITS.statusBytes)));
+      const { browser, ...status } = parse(statusSchema, await allowances.body(context, LIMITS.statusBytes));
+      noteBrowser(store, id, browser);
+
+      const answeredHand = presence.report(id, status);
       const grades: Grades = JSON.parse(store.entry(gradesKey(id)) || '{}');
       const answer: StatusAnswer = {
         atStart: { startId: store.startId, sequences: store.parts.sequencesAtStart(id) },
@@ -132,7 +145,7 @@ function studentRoutes({ store, exams, presence, allowances }: Services) {
 }
 
 function instructorRoutes(
-  { store, labs, exams, admissions, presence, allowances }: Services,
+  { store, labs, exams, admissions, invitations, presence, allowances }: Services,
   links: () => readonly string[],
 ) {
   const view = (): ClassView => ({
@@ -168,6 +181,11 @@ function instructorRoutes(
       else if (member && value) store.restoreMember(member, value);
       else store.saveEntry(key, value);
       return context.json(null);
+    })
+    .get('/invitations', (context) => context.json(invitations.list()))
+    .post('/links', async (context) => {
+      store.renewLinks(parse(renewalSchema, await allowances.body(context, LIMITS.statusBytes)));
+      return context.json({ secret: store.secret });
     })
     .put('/requests/:id', async (context) => {
       admissions.decide(

@@ -1,6 +1,6 @@
 import { type Statement, StorageError } from './atomic-database';
 import { ClassFileError } from './class-file-error';
-import { randomCode } from './codes';
+import { newInvitation, newSecret } from './codes';
 import type { ClassDatabase } from './tables';
 
 /** "QRTC", which tells a class from other SQLite files. */
@@ -56,7 +56,7 @@ export function createClass(database: ClassDatabase): void {
     [SINCE_FORMAT_1],
     [SINCE_FORMAT_2],
     [SINCE_FORMAT_3],
-    ['INSERT INTO class VALUES (?, ?)', randomCode(26), randomCode(8)],
+    ['INSERT INTO class VALUES (?, ?)', newSecret(), newInvitation()],
   ]);
 }
 

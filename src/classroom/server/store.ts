@@ -1,16 +1,18 @@
-import { memberKey } from '../gradebook/entries';
+import { invitedKey, memberKey } from '../gradebook/entries';
 import { RECEIVED } from '../grades/keys';
+import type { Renewal } from '../live/joining';
 import {
   ClassError,
   LIMITS,
   MEMBER_PREFIX,
   type Member,
+  PERSONAL_CODE_LENGTH,
   type ReceivedEntry,
   type ReceivedResult,
 } from '../live/protocol';
 import type { RecordIndex } from '../record/parts';
 import type { Statement } from './atomic-database';
-import { digestOf, randomCode } from './codes';
+import { digestOf, newInvitation, newSecret, randomCode } from './codes';
 import { ExamLog } from './exams/exam-log';
 import { HeldResultStore } from './exams/held-results';
 import { SittingStore } from './exams/sitting-store';
@@ -25,9 +27,9 @@ const ADMIT = 'REPLACE INTO admissions VALUES (?, ?)';
 /** What a class keeps in its file. A method that writes returns once the change is on the disk, or throws ClassError. */
 export class ClassStore {
   /** The instructor's credential. */
-  readonly secret: string;
+  secret: string;
   /** The credential in the students' link, which allows nothing but joining. */
-  readonly invitation: string;
+  invitation: string;
   readonly startId = randomCode(12);
   readonly parts: PartStore;
   readonly sittings: SittingStore;
@@ -43,7 +45,7 @@ export class ClassStore {
     this.#tables = new Tables(database, warn);
     this.parts = new PartStore(this.#tables);
     this.sittings = new SittingStore(this.#tables, now);
-    this.examLog = new ExamLog(this.#tables);
+    this.examLog = new ExamLog(this.#tables, (key) => this.entry(key));
     this.heldResults = new HeldResultStore(this.#tables);
     const [row] = database.all('SELECT secret, invitation FROM class');
     if (!row) throw new Error('the class file has no credentials');
@@ -53,6 +55,26 @@ export class ClassStore {
 
   get isFailing(): boolean {
     return this.#tables.isFailing;
+  }
+
+  renewLinks({ includesInstructor }: Renewal): void {
+    const secret = includesInstructor ? newSecret() : this.secret;
+    const invitation = newInvitation();
+    this.#tables.write(['UPDATE class SET secret = ?, invitation = ?', secret, invitation]);
+
+    this.secret = secret;
+    this.invitation = invitation;
+  }
+
+  /** Makes the invitation of a line of the roster a member's only credential. Whoever has joined under their name is signed out. */
+  acceptInvitation(id: string, line: string, code: string): void {
+    this.#members.clear();
+    this.#values.clear();
+    this.#tables.write(
+      ['UPDATE students SET code = ?, digest = ? WHERE id = ?', code, digestOf(code), id],
+      ['DELETE FROM admissions WHERE student = ?', id],
+      [SAVE_ENTRY, invitedKey(id), line],
+    );
   }
 
   /** Makes a new student, and remembers the request that they were made for. */
@@ -67,7 +89,7 @@ export class ClassStore {
   }
 
   #enrol(id: string, name: string, request?: string): Member {
-    const code = randomCode(16);
+    const code = randomCode(PERSONAL_CODE_LENGTH);
     const admission: Statement[] = request ? [[ADMIT, request, id]] : [];
     this.#tables.write(
       ['INSERT INTO students VALUES (?, ?, ?, ?)', id, name, code, digestOf(code)],

@@ -12,12 +12,15 @@ export const dateText = (time: number, language: Language): string =>
 
 export function settingsText(settings: ExamSettings, ownMinutes: number | undefined, language: Language): string {
   const words = sittingMessages[language];
-  const { minutes = ownMinutes, opensAt, closesAt, sittings } = settings;
+  const { minutes = ownMinutes, opensAt, closesAt, sittings, isHeld, needsApproval, startCode } = settings;
   const parts = [
     minutes && words.minutes(minutes),
     words.sittings(sittings),
     opensAt && words.opens(dateText(opensAt, language)),
     closesAt && words.closes(dateText(closesAt, language)),
+    isHeld && words.openedByHand,
+    needsApproval && words.byInvitation,
+    startCode && words.withStartCode,
   ];
   return parts.filter(Boolean).join(' · ');
 }
@@ -51,6 +54,8 @@ function actionText({ action, countsLateInput }: LoggedChange, exam: ExamOvervie
       return words.reopened(action.number, action.minutes);
     case 'accept-results':
       return words.accepted;
+    case 'approve':
+      return words.approved;
     case 'count': {
       const sitting = exam.sittings.find(
         ({ student, number }) => student === action.student && number === action.number,
@@ -68,7 +73,8 @@ export function changeList(exam: ExamOverview, gradebook: Gradebook, language: L
   const toExam = exam.changes.map((change) => {
     const { id, at, action } = change;
     const student = 'student' in action ? action.student : undefined;
-    const name = student === undefined ? words.everybody : (names.get(student) ?? student);
+    const students = action.kind === 'approve' ? action.students : [student];
+    const name = students.map((each) => (each === undefined ? words.everybody : (names.get(each) ?? each))).join(', ');
     return { id, at, name, text: actionText(change, exam, language) };
   });
   const toGrades = gradebook.rows.flatMap(({ student: [{ name }], overrides }) =>

@@ -15,9 +15,17 @@ const settingsSchema = z
     opensAt: z.optional(time),
     closesAt: z.optional(time),
     sittings: between(1, EXAM_LIMITS.sittings),
+    /** It stays closed until the instructor opens it. */
+    isHeld: z.optional(z.boolean()),
+    /** A student who has used no personal invitation may begin only with the instructor's approval. */
+    needsApproval: z.optional(z.boolean()),
+    startCode: z.optional(shortText),
   })
   .check(z.refine(({ opensAt = 0, closesAt = Infinity }) => opensAt < closesAt));
 export type ExamSettings = z.infer<typeof settingsSchema>;
+
+/** An exam of an earlier release has no settings, and is open to everybody. */
+export const NEW_EXAM_SETTINGS: ExamSettings = { sittings: 1, isHeld: true, needsApproval: true };
 
 /** Where `student` is optional, leaving it out means everybody. */
 const actionSchema = z.discriminatedUnion('kind', [
@@ -34,6 +42,7 @@ const actionSchema = z.discriminatedUnion('kind', [
   z.object({ kind: kind('reopen'), student: shortText, number: whole, minutes }),
   /** Grades the first `length` entries of a branch. */
   z.object({ kind: kind('count'), student: shortText, number: whole, branch: requestId, length: whole }),
+  z.object({ kind: kind('approve'), students: z.array(shortText) }),
   z.object({ kind: kind('accept-results'), student: shortText }),
 ]);
 export type ExamAction = z.infer<typeof actionSchema>;
@@ -53,6 +62,7 @@ export interface ExamRules {
   readonly extraMinutes: number;
   /** The highest sitting that the instructor has allowed this student personally, or 0. */
   readonly granted: number;
+  readonly isApproved: boolean;
   readonly areReviewsReleased: boolean;
 }
 
@@ -61,6 +71,7 @@ export function rulesOf(changes: readonly LoggedChange[], student?: string): Exa
   let settings: ExamSettings = { sittings: 1 };
   let extraMinutes = 0;
   let granted = 0;
+  let isApproved = false;
   let areReviewsReleased = false;
 
   for (const { action, at } of changes) {
@@ -69,11 +80,12 @@ export function rulesOf(changes: readonly LoggedChange[], student?: string): Exa
     if (action.kind === 'settings') settings = action.settings;
     if (action.kind === 'extra-time') extraMinutes = Math.max(0, extraMinutes + action.minutes);
     if (action.kind === 'allow-sitting') granted = Math.max(granted, action.number);
+    if (action.kind === 'approve' && student) isApproved ||= action.students.includes(student);
     if (action.kind === 'reviews') areReviewsReleased = action.areReleased;
     if (action.kind === 'collect' && action.student === undefined) {
       settings = { ...settings, closesAt: Math.min(at, settings.closesAt ?? at) };
       granted = 0;
     }
   }
-  return { settings, extraMinutes, granted, areReviewsReleased };
+  return { settings, extraMinutes, granted, isApproved, areReviewsReleased };
 }

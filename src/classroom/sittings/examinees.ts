@@ -55,6 +55,11 @@ export function examineesOf(exam: ExamOverview, { rows, columns }: Gradebook): E
 export const phaseOf = (sitting: Sitting | undefined, now: number) =>
   sitting ? (endOf(sitting, now)?.by ?? 'running') : 'unbegun';
 
+export function awaitsApproval({ changes, uninvited }: ExamOverview, { id }: Examinee): boolean {
+  const { settings, isApproved } = rulesOf(changes, id);
+  return Boolean(settings.needsApproval) && !isApproved && uninvited.includes(id);
+}
+
 /** What the replay gave, before any change by the instructor. */
 export function scoreOfSitting({ cell }: Examinee, { student, number }: Sitting): Score | undefined {
   const submissions = cell?.sittings.map(({ submission }) => submission);
@@ -66,10 +71,12 @@ export function sittingNotes(sitting: Sitting, now: number, language: Language):
   const words = sittingMessages[language];
   const versions = versionsOf(sitting);
   const isLateChosen = versions.some((version) => version.isLate && isSameVersion(version, countedVersion(sitting)));
+  const browsers = new Set(sitting.branches.flatMap(({ browser }) => browser ?? []));
   const notes = [
     stateOf(sitting, now).hasLateInput && words.late,
     (sitting.continuesLateInput || isLateChosen) && words.lateCounted,
     versions.some(({ isSuperseded }) => isSuperseded) && words.forked,
+    browsers.size > 1 && words.severalBrowsers(browsers.size),
   ];
   return notes.filter((note) => note !== false);
 }
@@ -87,14 +94,17 @@ function gradeNotes(cell: Cell | undefined, language: Language): string[] {
 }
 
 export function examineeNotes(
-  { changes, held, begunEarlier }: ExamOverview,
+  { changes, held, begunEarlier, sharedBrowsers }: ExamOverview,
   { id, sittings, cell, hasNamesake = false }: Examinee,
   language: Language,
 ): string[] {
   const words = sittingMessages[language];
-  const { extraMinutes, granted } = rulesOf(changes, id);
+  const { extraMinutes, granted, isApproved } = rulesOf(changes, id);
   const heldCount = held.find(({ student }) => student === id)?.count ?? 0;
+  const shared = sharedBrowsers.find(({ student }) => student === id);
   const notes = [
+    shared !== undefined && words.sharedBrowser(shared.names.join(', ')),
+    isApproved && words.approved,
     extraMinutes !== rulesOf(changes).extraMinutes && words.extraTime(extraMinutes),
     granted > sittings.length && words.allowed(granted),
     heldCount > 0 && words.held(heldCount),

@@ -9,6 +9,14 @@ export interface HeldResults {
   readonly lastAt: number;
 }
 
+/** The papers for those who can still begin. */
+export interface DrawingProgress {
+  readonly ready: number;
+  readonly of: number;
+  /** Why none can be drawn. */
+  readonly failure?: string;
+}
+
 /** An activity of the course that is an exam or can be made one, or a former one that has sittings. */
 export interface ExamOverview {
   readonly lab: string;
@@ -21,6 +29,13 @@ export interface ExamOverview {
   readonly held: readonly HeldResults[];
   /** The students who began it while the class ran on a release without sittings. */
   readonly begunEarlier: readonly string[];
+  /** Any copy of Quorate can make its papers, or similar ones, with their answers. */
+  readonly isPublic?: boolean;
+  readonly papers?: DrawingProgress;
+  /** The members who have used no personal invitation. */
+  readonly uninvited: readonly string[];
+  /** For each student who shares a browser, the other names that have signed in there. */
+  readonly sharedBrowsers: readonly { readonly student: string; readonly names: readonly string[] }[];
 }
 
 /** What the instructor's exam screen shows. */

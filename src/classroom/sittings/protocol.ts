@@ -14,6 +14,7 @@ export const EXAM_LIMITS = {
   inputBytes: 20_000_000,
   /** Apart from a student's other requests, which must not use up what an exam needs. */
   inputRequestsPerMinute: 1_500,
+  startCodeTriesPerMinute: 10,
 } as const;
 
 /** Made by the sender with `randomId`, so that a repeated request is recognised. */
@@ -46,7 +47,7 @@ export interface SittingState {
   readonly hasLateInput: boolean;
 }
 
-export type StartRefusal = 'not-open' | 'closed' | 'no-sittings';
+export type StartRefusal = 'not-open' | 'closed' | 'no-sittings' | 'needs-approval';
 
 export interface StudentExam {
   readonly lab: string;
@@ -62,6 +63,7 @@ export interface StudentExam {
   readonly isBegunEarlier: boolean;
   /** Why no new sitting can begin now. */
   readonly refusal?: StartRefusal;
+  readonly needsStartCode?: boolean;
   readonly areReviewsReleased: boolean;
 }
 
@@ -77,6 +79,8 @@ export const openingSchema = z.object({
   branch: requestId,
   /** The branch to continue, instead of the one that counts. */
   parent: z.optional(requestId),
+  startCode: z.optional(shortText),
+  browser: z.optional(requestId),
 });
 export type Opening = z.infer<typeof openingSchema>;
 
@@ -85,7 +89,7 @@ export interface SittingWork {
   readonly now: number;
   readonly sitting: SittingState;
   readonly paper: Paper;
-  /** Draws the student's tasks, drill or values, in place of their name. */
+  /** Draws the student's tasks, drill or values, in place of their name. It is 0 with a sealed paper, which is drawn already. */
   readonly seed: number;
   /** The server doesn't read them. */
   readonly entries: readonly unknown[];

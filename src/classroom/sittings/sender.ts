@@ -23,6 +23,16 @@ export interface SenderOptions {
   readonly onChange?: () => void;
 }
 
+/** The server makes each request wait for the paper, so there is no need to pause between them. */
+async function onceDrawn(open: () => Promise<SittingWork>): Promise<SittingWork> {
+  try {
+    return await open();
+  } catch (error) {
+    if (error instanceof ClassError && error.problem === 'drawing') return onceDrawn(open);
+    throw error;
+  }
+}
+
 /** Sends the input of one page to its sitting, and knows the time that is left. */
 export class SittingSender {
   readonly branch: string;
@@ -53,7 +63,7 @@ export class SittingSender {
 
     const branch = randomId();
     const clock = new ServerClock(monotonic);
-    const work = await clock.setBy(() => server.openSitting({ ...opening, branch }));
+    const work = await onceDrawn(() => clock.setBy(() => server.openSitting({ ...opening, branch })));
     const sender = new SittingSender(options, clock, branch, work);
     await sender.#saveSnapshot();
     return { sender, work };

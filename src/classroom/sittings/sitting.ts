@@ -5,6 +5,7 @@ import { requestId, type SittingEnd, type SittingState, shortText, whole } from 
 const branchSchema = z.object({
   id: requestId,
   openedAt: whole,
+  browser: z.optional(requestId),
   /** Its page was reloaded while the server was unreachable. */
   isResumed: z.optional(z.boolean()),
   parent: z.optional(requestId),
@@ -30,6 +31,8 @@ export const sittingSchema = z.object({
   /** The paper's digest. */
   paper: shortText,
   seed: whole,
+  /** Its pages get the sealed edition. Those of a sitting that began in 1.2.0 draw the paper themselves. */
+  isSealed: z.optional(z.boolean()),
   startedAt: whole,
   deadline: whole,
   /** Its deadline no longer follows from the exam's settings. */

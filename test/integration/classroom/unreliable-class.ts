@@ -1,6 +1,9 @@
 import sqlite from 'node-sqlite3-wasm';
 import { classClient } from '../../../src/classroom/live/client';
 import { StorageError } from '../../../src/classroom/server/atomic-database';
+import { Exams } from '../../../src/classroom/server/exams/exams';
+import type { DrawPaper } from '../../../src/classroom/server/exams/papers/draw-paper';
+import { PaperPool } from '../../../src/classroom/server/exams/papers/paper-pool';
 import { classRoutes } from '../../../src/classroom/server/routes';
 import { createClass } from '../../../src/classroom/server/schema';
 import { ClassStore } from '../../../src/classroom/server/store';
@@ -31,6 +34,10 @@ export class UnreliableClass {
     },
   };
 
+  exams!: Exams;
+  /** A model, because setting real machines up takes seconds. */
+  drawPaper: DrawPaper = async ({ paper, seed }) => ({ 'en.md': `${paper.files?.['en.md'] ?? paper.code} ${seed}` });
+
   constructor(readonly random: () => number = () => 0) {
     createClass(this.#database);
     this.restart();
@@ -57,7 +64,8 @@ export class UnreliableClass {
     };
     const store: ClassStore = new ClassStore({ ...this.#database, write }, undefined, () => this.now);
     this.store = store;
-    this.#routes = classRoutes(this.store, () => []);
+    this.exams = new Exams(store, undefined, new PaperPool([(order) => this.drawPaper(order)]));
+    this.#routes = classRoutes(store, () => [], undefined, this.exams);
   }
 
   /** Restarts on a class file as it was before anybody sent work. */

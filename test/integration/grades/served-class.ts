@@ -8,6 +8,8 @@ import { classClient } from '../../../src/classroom/live/client';
 import { csvOf } from '../../../src/classroom/roster/csv';
 import type { Submission } from '../../../src/classroom/roster/submissions';
 import { openClassFile } from '../../../src/classroom/server/database';
+import { Exams } from '../../../src/classroom/server/exams/exams';
+import { PaperPool } from '../../../src/classroom/server/exams/papers/paper-pool';
 import { classRoutes } from '../../../src/classroom/server/routes';
 import { upgradeClass } from '../../../src/classroom/server/schema';
 import { ClassStore } from '../../../src/classroom/server/store';
@@ -38,7 +40,13 @@ export async function servedClass(grader: Grader, content: Uint8Array | string =
   upgradeClass(file);
 
   const store = new ClassStore(file);
-  const routes = classRoutes(store, () => []);
+  // No page opens the papers, so their machines aren't set up.
+  const routes = classRoutes(
+    store,
+    () => [],
+    undefined,
+    new Exams(store, undefined, new PaperPool([async () => ({})])),
+  );
   const client = (code: string) => classClient('http://127.0.0.1/', code, async (request) => routes.fetch(request));
   const entries = () => new Map(store.entriesAfter(0).map(({ key, value }) => [key, value]));
 

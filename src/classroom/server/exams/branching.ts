@@ -9,7 +9,12 @@ export function withOpenedBranch(sitting: Sitting, opening: Opening, now: number
   if (opening.parent && !parent) throw new ClassError('missing');
 
   const origin = { parent: parent?.id, inherited: parent?.length ?? 0 };
-  return withBranch(sitting, sitting.branches.length, { id: opening.branch, openedAt: now, ...origin });
+  return withBranch(sitting, sitting.branches.length, {
+    id: opening.branch,
+    browser: opening.browser,
+    openedAt: now,
+    ...origin,
+  });
 }
 
 /**

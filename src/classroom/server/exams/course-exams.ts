@@ -2,8 +2,9 @@ import { drillActivity } from '../../../course/syllabus/drill-activity';
 import { ownLabsOf, syllabusFiles } from '../../../course/syllabus/files';
 import { SYLLABUS_FILE } from '../../../course/syllabus/model';
 import { parseSyllabus } from '../../../course/syllabus/read';
+import { isSecretExam } from '../../../course/syllabus/secret-exam';
 import { withheldLab } from '../../../course/syllabus/withheld-lab';
-import { SET_FILE } from '../../../drills/lab-files';
+import { ANSWER_KEY, SET_FILE, TASK_KEY } from '../../../drills/lab-files';
 import { recover } from '../../../kernel/expected-errors';
 import type { Catalogue } from '../../../lab/catalogue';
 import type { LabFiles } from '../../../lab/format/files';
@@ -15,14 +16,14 @@ import { asTranslated, type Translated } from '../../../text/translated';
 import { BUILT_IN, DRILL_SET } from '../../gradebook/kept-labs';
 import type { Paper } from '../../sittings/protocol';
 
-export type BuiltInLabs = Pick<Catalogue, 'has' | 'files'>;
+export type BuiltInLabs = Pick<Catalogue, 'has' | 'files' | 'lab'>;
 
 /** An activity that is an exam, or becomes one with a time limit from the instructor. */
 export interface CourseExam {
   readonly title: Translated;
   readonly paper: Paper;
   readonly ownMinutes?: number;
-  /** The course's folder of a lab whose files show the paper. A set's files don't: they need the seed. */
+  /** The course's folder of an instructor's own lab. */
   readonly secretFolder?: string;
 }
 
@@ -63,8 +64,13 @@ function examOfLab(files: LabFiles, folder?: string): CourseExam | undefined {
     paper: folder ? { id, revision: labRevision(files), files } : { id, revision: BUILT_IN },
     title: asTranslated(lab.title),
     ownMinutes: lab.gradeAfterRestart ? lab.minutes : undefined,
-    secretFolder: isSet ? undefined : folder,
+    secretFolder: folder,
   };
+}
+
+/** Built-in labs are published, and a drawn paper without a secret shows its seed in its id or its values. */
+export function isPublicPaper({ files }: Paper): boolean {
+  return !files || ((TASK_KEY in files || ANSWER_KEY in files) && !isSecretExam(files));
 }
 
 /** Of these exams, the course keeps only what its list of activities shows. */

@@ -1,3 +1,4 @@
+import { firstSettingsKey } from '../../gradebook/entries';
 import type { LoggedChange } from '../../sittings/changes';
 import type { Statement } from '../atomic-database';
 import type { Tables } from '../tables';
@@ -5,12 +6,14 @@ import type { Tables } from '../tables';
 /** What has happened to the exams of a class, apart from their sittings. */
 export class ExamLog {
   readonly #tables: Tables;
+  readonly #entry: (key: string) => string;
   /** Every report asks for the rules. */
   #cache: LoggedChange[] | undefined;
   #earlierWork: { lab: string; student: string }[] | undefined;
 
-  constructor(tables: Tables) {
+  constructor(tables: Tables, entry: (key: string) => string) {
     this.#tables = tables;
+    this.#entry = entry;
   }
 
   all(): readonly LoggedChange[] {
@@ -21,7 +24,9 @@ export class ExamLog {
   }
 
   changesTo(lab: string): LoggedChange[] {
-    return this.all().filter((change) => change.lab === lab);
+    const first = this.#entry(firstSettingsKey(lab));
+    const later = this.all().filter((change) => change.lab === lab);
+    return first ? [JSON.parse(first), ...later] : later;
   }
 
   has(id: string): boolean {

@@ -1,28 +1,33 @@
-import { randomInt } from 'node:crypto';
 import { asTranslated } from '../../../text/translated';
-import { HANDOUT } from '../../gradebook/entries';
+import { HANDOUT, invitedKey } from '../../gradebook/entries';
 import { ClassError, type Member } from '../../live/protocol';
 import { type ExamChange, type ExamRules, rulesOf } from '../../sittings/changes';
 import type { ExamsOverview } from '../../sittings/overview';
 import type { Opening, SittingWork, StudentExam, StudentExams } from '../../sittings/protocol';
 import { endOf, isSameVersion, type Sitting, stateOf, versionsOf } from '../../sittings/sitting';
-import type { Statement } from '../atomic-database';
-import { digestOf, randomCode } from '../codes';
+import { sharedBrowsers } from '../browsers';
 import type { ClassStore } from '../store';
-import { withOpenedBranch } from './branching';
-import { type BuiltInLabs, type CourseExam, examsIn, withoutPapers } from './course-exams';
-import { ADD_PAPER } from './sitting-store';
-import { afterChange, deadlineOf, startRefusal } from './timing';
+import { type BuiltInLabs, type CourseExam, examsIn, isPublicPaper, withoutPapers } from './course-exams';
+import { Openings } from './openings';
+import { drawPaper, paperForReview } from './papers/draw-paper';
+import { PaperPool } from './papers/paper-pool';
+import { afterChange } from './timing';
 
 /** Applies the instructor's rules to the exams of the course. Its methods throw ClassError. */
 export class Exams {
   readonly #store: ClassStore;
   readonly #builtIn: BuiltInLabs | undefined;
+  readonly #openings: Openings;
   #course: { readonly version: number; readonly exams: Promise<CourseExam[]> } | undefined;
 
-  constructor(store: ClassStore, builtIn?: BuiltInLabs) {
+  constructor(
+    store: ClassStore,
+    builtIn?: BuiltInLabs,
+    papers = new PaperPool([(order) => drawPaper(order, builtIn)]),
+  ) {
     this.#store = store;
     this.#builtIn = builtIn;
+    this.#openings = new Openings(store, papers);
   }
 
   #candidates(): Promise<CourseExam[]> {
@@ -33,9 +38,11 @@ export class Exams {
   }
 
   async #timed(): Promise<CourseExam[]> {
-    return (await this.#candidates()).filter(
-      ({ paper, ownMinutes }) => ownMinutes ?? this.#rules(paper.id).settings.minutes,
-    );
+    return (await this.#candidates()).filter((exam) => this.#isTimed(exam));
+  }
+
+  #isTimed({ paper, ownMinutes }: CourseExam): boolean {
+    return Boolean(ownMinutes ?? this.#rules(paper.id).settings.minutes);
   }
 
   async ids(): Promise<string[]> {
@@ -46,13 +53,6 @@ export class Exams {
     return rulesOf(this.#store.examLog.changesTo(lab), student);
   }
 
-  #sittings(lab: string, student?: string): Sitting[] {
-    return this.#store.sittings
-      .all()
-      .filter((each) => each.lab === lab && (!student || each.student === student))
-      .sort((a, b) => a.number - b.number);
-  }
-
   async ofStudent(student: string): Promise<StudentExams> {
     const timed = await this.#timed();
     const now = this.#store.sittings.now();
@@ -60,7 +60,7 @@ export class Exams {
     const exams = timed.map(({ paper: { id: lab }, title, ownMinutes = 0 }): StudentExam => {
       const rules = this.#rules(lab, student);
       const { minutes = ownMinutes, opensAt, closesAt } = rules.settings;
-      const sittings = this.#sittings(lab, student).map((sitting) => stateOf(sitting, now));
+      const sittings = this.#store.sittings.ofExam(lab, student).map((sitting) => stateOf(sitting, now));
       return {
         lab,
         title,
@@ -70,7 +70,8 @@ export class Exams {
         sittingsAllowed: Math.max(rules.settings.sittings, rules.granted),
         sittings,
         isBegunEarlier: this.#store.examLog.begunEarlier(lab).includes(student),
-        refusal: startRefusal(rules, sittings.length + 1, now),
+        refusal: this.#openings.refusal(lab, student, sittings.length + 1),
+        needsStartCode: Boolean(rules.settings.startCode),
         areReviewsReleased: this.#mayReview(lab, student),
       };
     });
@@ -80,7 +81,9 @@ export class Exams {
   /** A review would help with a sitting that is running. */
   #mayReview(lab: string, student?: string): boolean {
     const now = this.#store.sittings.now();
-    return this.#rules(lab).areReviewsReleased && this.#sittings(lab, student).every((each) => endOf(each, now));
+    return (
+      this.#rules(lab).areReviewsReleased && this.#store.sittings.ofExam(lab, student).every((each) => endOf(each, now))
+    );
   }
 
   /** The exams that a browser may not practise while it is signed out, and so could be any student's. */
@@ -88,9 +91,11 @@ export class Exams {
     return (await this.ids()).filter((lab) => !this.#mayReview(lab));
   }
 
-  review(sitting: Sitting): SittingWork {
+  async review(sitting: Sitting): Promise<SittingWork> {
     if (!this.#mayReview(sitting.lab, sitting.student)) throw new ClassError('not-released');
-    return this.#store.sittings.work(sitting);
+
+    const work = this.#store.sittings.work(sitting);
+    return { ...work, paper: await paperForReview(work) };
   }
 
   /** Settings decide which labs are exams, and so which of them the course shows. */
@@ -110,52 +115,17 @@ export class Exams {
 
   /** Taking an exam out of the course doesn't let untimed results in. */
   async isExam(lab: string): Promise<boolean> {
-    return (await this.ids()).includes(lab) || this.#sittings(lab).length > 0;
+    return (await this.ids()).includes(lab) || this.#store.sittings.ofExam(lab).length > 0;
   }
 
   async open(member: Member, opening: Opening): Promise<SittingWork> {
     const exam = (await this.#timed()).find(({ paper }) => paper.id === opening.lab);
-    const { sittings } = this.#store;
-    sittings.flush();
-
-    const now = sittings.now();
-    const known = this.#sittings(opening.lab, member.id).find(({ number }) => number === opening.number);
-    const { sitting, statements } = known
-      ? { sitting: known, statements: [] }
-      : this.#begin(member, opening, exam, now);
-    if (endOf(sitting, now)) throw new ClassError('ended');
-
-    if (!sitting.branches.some(({ id }) => id === opening.branch))
-      sittings.save([withOpenedBranch(sitting, opening, now)], statements);
-    return sittings.work(sittings.get(sitting.id), { branch: opening.branch, length: Number.MAX_SAFE_INTEGER });
+    return this.#openings.open(member, opening, exam);
   }
 
-  #begin({ id: student, name }: Member, { lab, number }: Opening, exam: CourseExam | undefined, now: number) {
-    if (!exam) throw new ClassError('missing');
-
-    const earlier = this.#sittings(lab, student);
-    if (number !== earlier.length + 1 || !earlier.every((each) => endOf(each, now))) throw new ClassError('outdated');
-
-    const rules = this.#rules(lab, student);
-    const refusal = startRefusal(rules, number, now);
-    if (refusal) throw new ClassError(refusal);
-
-    const paper = JSON.stringify(exam.paper);
-    const sitting: Sitting = {
-      id: randomCode(16),
-      student,
-      name,
-      lab,
-      number,
-      paper: digestOf(paper).toString('hex'),
-      seed: randomInt(2 ** 31),
-      startedAt: now,
-      deadline: deadlineOf({ startedAt: now, number }, rules, exam.ownMinutes),
-      branches: [],
-      inputBytes: 0,
-    };
-    const statements: Statement[] = [[ADD_PAPER, sitting.paper, paper]];
-    return { sitting, statements };
+  /** Has a paper drawn for everybody who can still begin. Call it every few seconds. */
+  async drawAhead(): Promise<void> {
+    this.#openings.drawAhead(await this.#timed());
   }
 
   async overview(): Promise<ExamsOverview> {
@@ -163,16 +133,27 @@ export class Exams {
     const { sittings, examLog, heldResults } = this.#store;
     const labs = new Set([...candidates.keys(), ...sittings.all().map(({ lab }) => lab)]);
 
-    const exams = [...labs].map((lab) => ({
-      lab,
-      title: candidates.get(lab)?.title ?? asTranslated(lab),
-      isInCourse: candidates.has(lab),
-      ownMinutes: candidates.get(lab)?.ownMinutes,
-      changes: examLog.changesTo(lab),
-      sittings: this.#sittings(lab),
-      held: heldResults.list(lab),
-      begunEarlier: examLog.begunEarlier(lab),
-    }));
+    const people = {
+      uninvited: this.#store.members().flatMap(({ id }) => (this.#store.entry(invitedKey(id)) ? [] : id)),
+      sharedBrowsers: sharedBrowsers(this.#store),
+    };
+
+    const exams = [...labs].map((lab) => {
+      const exam = candidates.get(lab);
+      return {
+        lab,
+        title: exam?.title ?? asTranslated(lab),
+        isInCourse: exam !== undefined,
+        ownMinutes: exam?.ownMinutes,
+        changes: examLog.changesTo(lab),
+        sittings: sittings.ofExam(lab),
+        held: heldResults.list(lab),
+        begunEarlier: examLog.begunEarlier(lab),
+        isPublic: exam && isPublicPaper(exam.paper),
+        papers: exam && this.#isTimed(exam) ? this.#openings.progressOf(exam) : undefined,
+        ...people,
+      };
+    });
     return { now: sittings.now(), exams };
   }
 
@@ -187,7 +168,7 @@ export class Exams {
     this.#validate(request, exam);
 
     const change = { ...request, at: sittings.now() };
-    const own = this.#sittings(lab);
+    const own = sittings.ofExam(lab);
     const earlierChanges = examLog.changesTo(lab);
     const changed = own.flatMap((sitting) => {
       const isLatest = own.findLast(({ student }) => student === sitting.student) === sitting;
@@ -204,7 +185,7 @@ export class Exams {
 
   #validate({ lab, action }: ExamChange, exam: CourseExam | undefined): void {
     const student = 'student' in action ? action.student : undefined;
-    const sittings = this.#sittings(lab, student);
+    const sittings = this.#store.sittings.ofExam(lab, student);
     const isMember = student === undefined || this.#store.members().some(({ id }) => id === student);
     if (sittings.length === 0 && !(exam && isMember)) throw new ClassError('missing');
 

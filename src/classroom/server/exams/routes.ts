@@ -2,6 +2,7 @@ import { Hono } from 'hono';
 import { ClassError, LIMITS, type Member } from '../../live/protocol';
 import { changeSchema } from '../../sittings/changes';
 import { inputSchema, openingSchema } from '../../sittings/protocol';
+import { noteBrowser } from '../browsers';
 import type { Allowances } from '../guards';
 import { numberIn, parse } from '../requests';
 import type { ClassStore } from '../store';
@@ -26,10 +27,11 @@ export function studentExamRoutes({ store, exams, allowances }: Services) {
     .get('/exams', async (context) => context.json(await exams.ofStudent(context.var.member.id)))
     .post('/sittings', async (context) => {
       const opening = parse(openingSchema, await allowances.body(context, LIMITS.statusBytes));
+      noteBrowser(store, context.var.member.id, opening.browser);
       return context.json(await exams.open(context.var.member, opening));
     })
-    .get('/sittings/:id', (context) =>
-      context.json(exams.review(ownSitting(context.var.member, context.req.param('id')))),
+    .get('/sittings/:id', async (context) =>
+      context.json(await exams.review(ownSitting(context.var.member, context.req.param('id')))),
     )
     .post('/sittings/:id/input', async (context) => {
       const { id } = ownSitting(context.var.member, context.req.param('id'));

@@ -55,6 +55,13 @@ export class SittingStore {
     return [...this.#sittings.values()];
   }
 
+  /** In the order of their numbers. */
+  ofExam(lab: string, student?: string): Sitting[] {
+    return this.all()
+      .filter((each) => each.lab === lab && (!student || each.student === student))
+      .sort((a, b) => a.number - b.number);
+  }
+
   /** Those to grade. A sitting's `countedVersion` may change later, by a decision of the instructor. */
   ended(): Sitting[] {
     this.flush();

@@ -8,7 +8,7 @@ import { countedVersion, endOf, isSameVersion, type Sitting, versionsOf } from '
 const MINUTE_MS = 60_000;
 
 export function startRefusal({ settings, granted }: ExamRules, number: number, now: number): StartRefusal | undefined {
-  if (now < (settings.opensAt ?? 0)) return 'not-open';
+  if (settings.isHeld || now < (settings.opensAt ?? 0)) return 'not-open';
   if (number <= granted) return undefined;
   if (number > settings.sittings) return 'no-sittings';
   return now >= (settings.closesAt ?? Infinity) ? 'closed' : undefined;

@@ -12,6 +12,8 @@ import { openClassFile } from '../database';
 import { classRoutes } from '../routes';
 import { upgradeClass } from '../schema';
 import { ClassStore } from '../store';
+import { Exams } from './exams';
+import { PaperPool } from './papers/paper-pool';
 
 const released = (name: string) => readFileSync(`test/released/1.1.0/${name}`);
 
@@ -40,7 +42,13 @@ test('a class of 1.1.0 keeps its contents, and an exam that was running there st
   upgradeClass(file);
   expect(contents()).toEqual(before);
 
-  const routes = classRoutes(store, () => []);
+  // No page opens the papers, so their machines aren't set up.
+  const routes = classRoutes(
+    store,
+    () => [],
+    undefined,
+    new Exams(store, undefined, new PaperPool([async () => ({})])),
+  );
   const student = classClient('http://127.0.0.1/', code, async (request) => routes.fetch(request));
   expect((await student.exams()).exams).toMatchObject([{ lab: result.lab, minutes: 30, isBegunEarlier: true }]);
 

@@ -10,35 +10,8 @@ import { SittingSender } from '../../../../src/classroom/sittings/sender';
 import { versionsOf } from '../../../../src/classroom/sittings/sitting';
 import { readSyllabus } from '../../../../src/course/syllabus/read';
 import { defined } from '../defined';
-import { UnreliableClass } from '../unreliable-class';
-import { EXAM, EXAM_FILES, handOutExam, MINUTE, memoryStorage } from './exam-class';
-
-async function examClass() {
-  const network = new UnreliableClass();
-  onTestFinished(() => network.close());
-  await handOutExam(network.instructor);
-
-  function enrol(name: string) {
-    const { id, code } = network.store.join(name);
-    const server = network.client(code);
-    const computer = () => ({ server, student: id, storage: memoryStorage(), monotonic: () => network.now - 1e12 });
-    const sit = (number = 1, options = computer()) => SittingSender.open(options, { lab: EXAM, number });
-    return { id, server, computer, sit, exam: async () => defined((await server.exams()).exams[0]) };
-  }
-
-  return {
-    network,
-    enrol,
-    change: (action: ExamAction, lab = EXAM) => network.instructor.changeExam({ id: randomId(), lab, action }),
-    counted: () => network.store.sittings.ended().map((sitting) => network.store.sittings.work(sitting).entries),
-    /** Each call takes a minute. */
-    async type(sender: SittingSender, ...entries: string[]) {
-      await sender.add(entries);
-      network.now += MINUTE;
-      await sender.tick();
-    },
-  };
-}
+import { EXAM, EXAM_FILES, handOutExam, MINUTE } from './exam-class';
+import { examClass } from './served-exam';
 
 test('a student goes on at another computer with the time that is left, and the sitting ends without a page', async () => {
   const { network, enrol, type, counted } = await examClass();
@@ -191,14 +164,13 @@ test.each<[string, ExamAction[], boolean]>([
 });
 
 test('a paper goes only to its student, during the sitting or after the reviews are released', async () => {
-  const { enrol, change } = await examClass();
+  const { network, enrol, change } = await examClass();
   const ann = enrol('Ann');
   const bo = enrol('Bo');
   const { sender, work } = await ann.sit();
-  const { id } = work.sitting;
+  const { id, seed } = network.store.sittings.get(work.sitting.id);
   expect(work.paper.files?.['en.md']).toContain('secret paper');
-  expect(work.paper.files).not.toHaveProperty(['solution.sh']);
-  expect((await (await examClass()).enrol('Ann').sit()).work.seed).not.toBe(work.seed);
+  expect((await (await examClass()).enrol('Ann').sit()).work.paper).not.toEqual(work.paper);
 
   await expect(bo.server.sendInput(id, { branch: sender.branch, from: 0, entries: ['x'] })).rejects.toThrow('missing');
   await expect(bo.server.openSitting({ lab: EXAM, number: 1, branch: 'b', parent: sender.branch })).rejects.toThrow(
@@ -207,17 +179,17 @@ test('a paper goes only to its student, during the sitting or after the reviews 
   await change({ kind: 'collect' });
   for (const { server } of [ann, bo]) {
     const seen = await Promise.all([server.course(), server.exams(), server.report({}), server.record()]);
-    expect(JSON.stringify(seen)).not.toMatch(new RegExp(`secret paper|/root/one|\\b${work.seed}\\b`));
+    expect(JSON.stringify(seen)).not.toMatch(new RegExp(`secret paper|/root/one|\\b${seed}\\b`));
     expect(readSyllabus(JSON.parse(seen[0]), []).days[0]?.activities[0]?.id).toBe(EXAM);
   }
   await expect(ann.server.review(id)).rejects.toThrow('not-released');
 
   await change({ kind: 'reviews', areReleased: true });
-  expect((await ann.server.review(id)).seed).toBe(work.seed);
+  expect((await ann.server.review(id)).seed).toBe(seed);
   await expect(bo.server.review(id)).rejects.toThrow('missing');
 
   await change({ kind: 'allow-sitting', student: ann.id, number: 2 });
-  expect((await ann.sit(2)).work.seed).not.toBe(work.seed);
+  expect((await ann.sit(2)).work.paper).not.toEqual(work.paper);
   await expect(ann.server.review(id)).rejects.toThrow('not-released');
 });
 
@@ -243,7 +215,7 @@ test('a time limit makes an exam of a drill set', async () => {
 
   await change({ kind: 'settings', settings: { minutes: 15, sittings: 1 } }, lab);
   expect(await open()).toMatchObject({
-    paper: { code: 'set-3-1-any-beginner' },
+    paper: { files: { 'en.md': expect.stringContaining('set-3-1-any-beginner') } },
     sitting: { deadline: network.now + 15 * MINUTE },
   });
 });
@@ -259,7 +231,8 @@ test('a result without a sitting waits for the instructor, whichever release it 
       lab: EXAM,
       run: { start: { seed }, legs: [{ release: '1.1.0' }] },
     });
-  for (const seed of [-1, -1, (await ann.sit()).work.seed]) await ann.server.handIn(resultOf(seed));
+  const sitting = network.store.sittings.get((await ann.sit()).work.sitting.id);
+  for (const seed of [-1, -1, sitting.seed]) await ann.server.handIn(resultOf(seed));
   expect(await network.instructor.results(0)).toEqual([]);
   expect((await network.instructor.examsOverview()).exams[0]?.held).toMatchObject([{ student: ann.id, count: 1 }]);
 
@@ -278,6 +251,7 @@ test('a backup brings sittings and changes to another class file, and takes noth
   const final = await network.instructor.examArchive();
 
   const other = await examClass();
+  for (const { id, name } of network.store.members()) other.network.store.restoreMember(id, name);
   for (const entry of [...early, ...running, ...final, ...early])
     for (const { instructor } of [network, other.network]) await instructor.saveEntry(...entry);
 
@@ -309,7 +283,7 @@ test('a student who joins a restored class is the same member, with the same sit
 
   const server = restored.client((await join()).code);
   await expect(server.openSitting({ lab: EXAM, number: 2, branch: 'a' })).rejects.toThrow('no-sittings');
-  expect((await server.review(work.sitting.id)).seed).toBe(work.seed);
+  expect((await server.review(work.sitting.id)).seed).toBe(network.store.sittings.get(work.sitting.id).seed);
 });
 
 test('a student who joined before the backup was restored is noted on both lines', async () => {

@@ -1,0 +1,29 @@
+import { linkedLab } from '../../../../drills/linked-lab';
+import { labOfStudent } from '../../../../drills/student-lab';
+import { Catalogue } from '../../../../lab/catalogue';
+import type { LabFiles } from '../../../../lab/format/files';
+import type { Paper } from '../../../sittings/protocol';
+import type { BuiltInLabs } from '../course-exams';
+
+/** One student's paper, before it is drawn. */
+export interface PaperOrder {
+  readonly paper: Paper;
+  readonly seed: number;
+}
+
+export type DrawPaper = (order: PaperOrder) => Promise<LabFiles>;
+
+const NO_LABS = new Catalogue({ labs: [], read: async () => ({}) });
+
+/** Makes the sealed edition, which takes seconds. Throws LabError. */
+export async function drawPaper({ paper, seed }: PaperOrder, builtIn: BuiltInLabs = NO_LABS): Promise<LabFiles> {
+  const files = paper.files ?? (await (paper.code ? linkedLab(paper.code) : builtIn.files(paper.id)));
+  const { sealedEdition } = await import('../../../../engine/sittings/sealed-edition');
+  return sealedEdition(files, seed, (id) => builtIn.lab(id));
+}
+
+/** A review has this student's answers, but not the set from which the other papers are drawn. Throws LabError. */
+export async function paperForReview({ paper, seed }: PaperOrder): Promise<Paper> {
+  const files = paper.code ? await linkedLab(paper.code) : paper.files;
+  return files ? { ...paper, files: await labOfStudent(files, seed) } : paper;
+}

@@ -1,0 +1,33 @@
+import { isSecretExam } from '../../../../course/syllabus/secret-exam';
+import type { Paper } from '../../../sittings/protocol';
+import { derivedBytes } from '../../codes';
+import type { ClassStore } from '../../store';
+import type { PaperOrder } from './draw-paper';
+import type { PaperPool } from './paper-pool';
+
+/** One paper that can't be set up is skipped. So many in a row show a mistake in the exam. */
+const FAILURES_MAX = 3;
+
+interface NextPapers {
+  readonly orders: readonly PaperOrder[];
+  readonly failure?: string;
+}
+
+/** The papers that an exam's next `count` sittings get. They are the same after a restart, so that none is drawn twice. */
+export function nextPapers(store: ClassStore, pool: PaperPool, paper: Paper, count: number): NextPapers {
+  const dealt = new Set(store.sittings.all().flatMap(({ lab, seed }) => (lab === paper.id ? seed : [])));
+  // A secret exam spreads its faults evenly over consecutive numbers. Any other needs seeds that can't be guessed.
+  const isNumbered = paper.files !== undefined && isSecretExam(paper.files);
+  const orders: PaperOrder[] = [];
+  let failures = 0;
+
+  for (let number = 1; orders.length < count; number++) {
+    const seed = isNumbered ? number : derivedBytes(store.secret, `paper ${paper.id} ${number}`).readUInt32BE() >>> 1;
+    const failure = pool.failureOf({ paper, seed });
+
+    failures = failure === undefined ? 0 : failures + 1;
+    if (failures >= FAILURES_MAX) return { orders, failure };
+    if (failure === undefined && !dealt.has(seed)) orders.push({ paper, seed });
+  }
+  return { orders };
+}
