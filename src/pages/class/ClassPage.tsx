@@ -1,5 +1,6 @@
 import { lazy, Suspense, useEffect } from 'react';
 import { refusalText } from '../../classroom/roster/refusal-messages';
+import { isSecretExam } from '../../course/syllabus/secret-exam';
 import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
 import { useMessages } from '../messages';
@@ -82,7 +83,7 @@ export function ClassPage() {
           <aside className="class-panel">
             <LabChoice />
             <ResultChoice />
-            {lab && <HandOut lab={lab} />}
+            {lab && !isSecretExam(lab.files) && <HandOut lab={lab} />}
           </aside>
         )}
         <main>

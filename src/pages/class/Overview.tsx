@@ -53,7 +53,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
         <p role="status">
           {(['passed', 'open', 'unverified', 'refused', 'pending'] as const).map((standing) => (
             <span key={standing}>
-              <StandingMark standing={standing} />{' '}
+              <StandingMark standing={standing} isExam={roster.some(({ submission }) => submission.sitting)} />{' '}
               <b>{roster.filter((row) => row.standing === standing && !row.superseded).length}</b>
             </span>
           ))}

@@ -33,11 +33,17 @@ export const STANDINGS = {
 } as const;
 const VERDICTS = { met: '✓', unmet: '○', unsettled: '…' };
 
-export function StandingMark({ standing }: { standing: Standing }) {
+/** A lab is complete, and an exam is passed. */
+export function useStandingNames(isExam = false): Record<Standing, string> {
+  const { standings, examStandings } = useMessages(classMessages);
+  return isExam ? { ...standings, ...examStandings } : standings;
+}
+
+export function StandingMark({ standing, isExam }: { standing: Standing; isExam?: boolean }) {
   const [mark, className] = STANDINGS[standing];
   return (
     <span className={className}>
-      <span aria-hidden="true">{mark}</span> {useMessages(classMessages).standings[standing]}
+      <span aria-hidden="true">{mark}</span> {useStandingNames(isExam)[standing]}
     </span>
   );
 }
@@ -73,7 +79,11 @@ export function StudentRow({
         <td>
           <span className="status-wait">
             {busy.has(submission) && <span className="spinner" />}
-            {row.superseded ? words.notBest : <StandingMark standing={standing} />}
+            {row.superseded ? (
+              words.notBest
+            ) : (
+              <StandingMark standing={standing} isExam={row.submission.sitting !== undefined} />
+            )}
           </span>
         </td>
         <td>{row.superseded ? <s>{points}</s> : points}</td>

@@ -4,7 +4,7 @@ import type { Activity } from '../../course/syllabus/model';
 const IDS = [
   ['task', /^task-.+-\d+$/],
   ['drill', /^drill-\d+-([a-z\d]{6})+$|^drill-set-\d+-\d+-/],
-  ['exam', /^exam(-set)?(-\d+){3}-\w+$|^mock-exam$/],
+  ['exam', /^exam(-set)?(-\d+){3}-\w+$|^mock-exam$|^class-exam-/],
 ] as const;
 
 type LabKind = 'lab' | (typeof IDS)[number][0];

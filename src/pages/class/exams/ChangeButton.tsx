@@ -15,6 +15,7 @@ interface Props {
   /** The student's name, if the change concerns one. */
   readonly name?: string;
   readonly submitLabel?: string;
+  readonly isPrimary?: boolean;
   /** A text says what is wrong with the fields. */
   readonly action: (fields: FormData) => ExamAction | string;
   readonly children: ReactNode;
@@ -25,7 +26,7 @@ export function ChangeButton(props: Props) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button type="button" className="button" onClick={() => setOpen(true)}>
+      <button type="button" className={props.isPrimary ? 'button primary' : 'button'} onClick={() => setOpen(true)}>
         {props.label}
       </button>
       {isOpen && <ChangeDialog {...props} close={() => setOpen(false)} />}

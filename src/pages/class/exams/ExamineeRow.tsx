@@ -3,6 +3,7 @@ import { stateOf } from '../../../classroom/live/attention';
 import type { LiveStudent } from '../../../classroom/live/protocol';
 import { rulesOf } from '../../../classroom/sittings/changes';
 import {
+  awaitsApproval,
   type Examinee,
   examineeNotes,
   phaseOf,
@@ -15,6 +16,7 @@ import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Grade } from '../gradebook/Grade';
 import { monitorMessages } from '../live/messages';
+import { ApproveButton } from './ApproveButton';
 import { ExamineeDialog } from './ExamineeDialog';
 import { examMessages } from './messages';
 import { CollectButton, ExtraTimeButton, ReopenButton } from './TimeButtons';
@@ -40,6 +42,7 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
   const { id, name, sittings, cell, hasJoined } = examinee;
   const latest = sittings.at(-1);
   const phase = phaseOf(latest, now);
+  const isUnapproved = awaitsApproval(exam, examinee);
   const presence = live && stateOf(live);
   const warnings = new Set(sittings.flatMap((sitting) => sittingNotes(sitting, now, language)));
   const scores = sittings.map((sitting) => scoreOfSitting(examinee, sitting)?.points ?? '…');
@@ -51,13 +54,14 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
         <span className="live-state" data-state={COLOURS[phase]}>
           {hasJoined ? terms.states[phase] : words.notJoined}
         </span>
+        {isUnapproved && <small>{words.approve.needed}</small>}
         {(presence === 'hand' || (presence === 'offline' && phase === 'running')) && (
           <small className="is-warn">{states[presence]}</small>
         )}
       </td>
       <td className="exam-time">{latest && phase === 'running' && timeLeftText(latest, now)}</td>
       <td>
-        {cell && <Grade cell={cell} />}
+        {cell && <Grade cell={cell} isExam />}
         {scores.length > 1 && (
           <small>
             {words.sittings}: {scores.join(', ')}
@@ -77,6 +81,7 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
       </td>
       <td>
         <div className="class-buttons">
+          {isUnapproved && <ApproveButton lab={exam.lab} examinees={[examinee]} />}
           {live && (phase === 'unbegun' || phase === 'running') && (
             <ExtraTimeButton lab={exam.lab} examinee={examinee} given={rulesOf(exam.changes, id).extraMinutes} />
           )}

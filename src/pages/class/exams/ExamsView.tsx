@@ -1,173 +1,100 @@
-import { useState } from 'react';
-import { dateText, settingsText } from '../../../classroom/sittings/change-list';
-import { rulesOf } from '../../../classroom/sittings/changes';
-import { examineesOf, phaseOf } from '../../../classroom/sittings/examinees';
-import { sittingMessages } from '../../../classroom/sittings/messages';
+import { lazy, useState } from 'react';
 import type { ExamOverview } from '../../../classroom/sittings/overview';
-import { useMessages } from '../../messages';
-import { useSettings } from '../../shared/state/settings';
-import { useGradebook } from '../gradebook/current-gradebook';
-import { useConnection } from '../live/connection';
-import { JoinRequests } from '../live/JoinRequests';
-import { ChangeButton } from './ChangeButton';
-import { ExamineeRow } from './ExamineeRow';
-import { ExamRecords } from './ExamRecords';
+import { LabError } from '../../../lab/format/problem';
+import { useMessages, useTranslate } from '../../messages';
+import { useHasEntries } from '../gradebook/entry-store';
+import { showFailure } from '../state';
+import { addExam } from './add-exam';
+import { ExamScreen } from './ExamScreen';
+import { isTimed, runningIn } from './exam-state';
 import { examMessages } from './messages';
-import { OfflineWarning } from './OfflineWarning';
+import type { CreatedExam } from './NewExam';
 import { useExamsOverview } from './overview';
-import { SettingsButton } from './SettingsButton';
-import { CollectButton, ExtraTimeButton } from './TimeButtons';
 import '../live/live.css';
 import './exams.css';
 
-const isTimed = ({ ownMinutes, changes, sittings }: ExamOverview) =>
-  Boolean(ownMinutes ?? rulesOf(changes).settings.minutes) || sittings.length > 0;
+const NewExam = lazy(() => import('./NewExam'));
 
-const runningIn = ({ sittings }: ExamOverview, now: number) =>
-  sittings.filter((sitting) => phaseOf(sitting, now) === 'running').length;
-
-/** The instructor runs an exam from here. */
+/** Shows one of the class's exams, or the form for a new one. */
 export default function ExamsView() {
   const words = useMessages(examMessages);
-  const language = useSettings((settings) => settings.language);
   const overview = useExamsOverview();
+  const hasEntries = useHasEntries();
   const [chosen, choose] = useState<string>();
+  const [step, setStep] = useState<'viewing' | 'creating' | 'saving'>('viewing');
   if (!overview) return null;
 
+  function create(exam: CreatedExam): void {
+    try {
+      addExam(exam);
+      choose(exam.id);
+      setStep('saving');
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      showFailure(error);
+    }
+  }
+
   const { exams, now } = overview;
-  const exam =
-    exams.find(({ lab }) => lab === chosen) ??
-    exams.find((each) => runningIn(each, now)) ??
-    exams.find(isTimed) ??
-    exams[0];
-  if (!exam) return <p className="class-empty">{words.none}</p>;
+  const found = exams.find(({ lab }) => lab === chosen);
+  if (step === 'creating') return <NewExam create={create} cancel={() => setStep('viewing')} />;
+  if (step === 'saving' && !found)
+    return (
+      <p role="status" className="status-wait">
+        <span className="spinner" /> {words.newExam.saving}
+      </p>
+    );
+
+  const exam = found ?? exams.find((each) => runningIn(each, now)) ?? exams.find(isTimed) ?? exams[0];
   // The screen must not turn to another exam when the last student finishes.
-  if (exam.lab !== chosen) choose(exam.lab);
+  if (exam && !found) choose(exam.lab);
 
   return (
     <>
-      <div className="class-toolbar" key={exam.lab}>
-        <h2>{exam.title[language]}</h2>
-        {exam.isInCourse && <SettingsButton exam={exam} />}
-        {isTimed(exam) && <ExamButtons exam={exam} now={now} />}
-      </div>
-      {exams.length > 1 && (
-        <select
-          className="exam-choice"
-          aria-label={words.exam}
-          value={exam.lab}
-          onChange={({ target }) => choose(target.value)}
+      <div className={exam ? 'class-buttons' : 'class-empty exam-none'}>
+        {!exam && <p>{words.none}</p>}
+        {exams.length > 1 && <ExamChoice exams={exams} chosen={exam?.lab} choose={choose} />}
+        <button
+          type="button"
+          className={exam ? 'button' : 'button primary large'}
+          // A course made now would replace the one that the server is about to send.
+          disabled={!hasEntries}
+          onClick={() => setStep('creating')}
         >
-          {exams.map(({ lab, title }) => (
-            <option key={lab} value={lab}>
-              {title[language]} ({lab})
-            </option>
-          ))}
-        </select>
-      )}
-      {isTimed(exam) ? <Sittings exam={exam} now={now} /> : <p className="class-empty">{words.untimed}</p>}
-    </>
-  );
-}
-
-interface Props {
-  readonly exam: ExamOverview;
-  readonly now: number;
-}
-
-function availabilityOf({ exam, now }: Props) {
-  const { opensAt = 0, closesAt = Infinity } = rulesOf(exam.changes).settings;
-  if (!exam.isInCourse) return 'removed';
-  if (now >= closesAt) return 'closed';
-  return now < opensAt ? 'upcoming' : 'open';
-}
-
-function ExamButtons({ exam, now }: Props) {
-  const words = useMessages(examMessages).reviews;
-  const { extraMinutes, areReviewsReleased } = rulesOf(exam.changes);
-  const isUnderWay = availabilityOf({ exam, now }) === 'open' || runningIn(exam, now) > 0;
-
-  return (
-    <>
-      <ExtraTimeButton lab={exam.lab} given={extraMinutes} />
-      {isUnderWay && (
-        <CollectButton lab={exam.lab}>
-          <OfflineWarning exam={exam} now={now} />
-        </CollectButton>
-      )}
-      <ChangeButton
-        key={String(areReviewsReleased)}
-        lab={exam.lab}
-        label={areReviewsReleased ? words.hide : words.release}
-        action={() => ({ kind: 'reviews', areReleased: !areReviewsReleased })}
-      >
-        <p>{areReviewsReleased ? words.aboutHiding : words.about}</p>
-        {isUnderWay && !areReviewsReleased && <p className="is-warn">{words.stillOpen}</p>}
-      </ChangeButton>
-    </>
-  );
-}
-
-function Sittings({ exam, now }: Props) {
-  const words = useMessages(examMessages);
-  const terms = useMessages(sittingMessages);
-  const language = useSettings((settings) => settings.language);
-  const { view, problem } = useConnection();
-  const { gradebook } = useGradebook();
-
-  const { settings, extraMinutes, areReviewsReleased } = rulesOf(exam.changes);
-  const availability = availabilityOf({ exam, now });
-  const examinees = examineesOf(exam, gradebook);
-  const unbegun = examinees.filter(({ sittings }) => sittings.length === 0).length;
-  const running = runningIn(exam, now);
-  const rules = [
-    settingsText(settings, exam.ownMinutes, language),
-    extraMinutes > 0 && terms.extraTime(extraMinutes),
-    areReviewsReleased ? terms.released : terms.withheld,
-  ];
-
-  return (
-    <>
-      <div className="class-toolbar">
-        <p className="exam-rules">
-          <span className="live-state" data-state={availability === 'open' ? 'working' : undefined}>
-            {words.availability[availability]}
-          </span>{' '}
-          {rules.filter(Boolean).join(' · ')}
-        </p>
-        <span>
-          {words.counts(unbegun, running, examinees.length - unbegun - running)} ·{' '}
-          {words.serverTime(dateText(now, language))}
-        </span>
+          {words.newExam.heading}
+        </button>
       </div>
-      {view && <JoinRequests requests={view.requests} students={view.students} />}
-      {examinees.length === 0 ? (
-        <p className="class-empty">{words.noStudents}</p>
-      ) : (
-        <div className="class-card" data-stale={problem !== undefined}>
-          <table className="roll exam-table" aria-label={words.sittings}>
-            <thead>
-              <tr>
-                {words.columns.map((column) => (
-                  <th key={column}>{column}</th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {examinees.map((examinee) => (
-                <ExamineeRow
-                  key={examinee.id}
-                  exam={exam}
-                  examinee={examinee}
-                  live={view?.students.find(({ id }) => id === examinee.id)}
-                  now={now}
-                />
-              ))}
-            </tbody>
-          </table>
-        </div>
-      )}
-      <ExamRecords exam={exam} gradebook={gradebook} now={now} />
+      {exam && <ExamScreen key={exam.lab} exam={exam} now={now} />}
     </>
+  );
+}
+
+interface ChoiceProps {
+  readonly exams: readonly ExamOverview[];
+  readonly chosen?: string;
+  readonly choose: (lab: string) => void;
+}
+
+function ExamChoice({ exams, chosen, choose }: ChoiceProps) {
+  const words = useMessages(examMessages);
+  const translate = useTranslate();
+  const nameOf = ({ lab, title }: ExamOverview) => {
+    const isShared = exams.some((other) => other.lab !== lab && translate(other.title) === translate(title));
+    return isShared ? `${translate(title)} (${lab})` : translate(title);
+  };
+
+  return (
+    <select
+      className="exam-choice"
+      aria-label={words.exam}
+      value={chosen}
+      onChange={({ target }) => choose(target.value)}
+    >
+      {exams.map((exam) => (
+        <option key={exam.lab} value={exam.lab}>
+          {nameOf(exam)}
+        </option>
+      ))}
+    </select>
   );
 }

@@ -1,41 +1,36 @@
-import { type ExamAction, rulesOf } from '../../../classroom/sittings/changes';
+import { type ExamAction, NEW_EXAM_SETTINGS, rulesOf } from '../../../classroom/sittings/changes';
 import type { ExamOverview } from '../../../classroom/sittings/overview';
 import { EXAM_LIMITS } from '../../../classroom/sittings/protocol';
 import { useMessages } from '../../messages';
 import { ChangeButton } from './ChangeButton';
+import { availabilityOf, isTimed } from './exam-state';
 import { examMessages } from './messages';
-import { fieldTime } from './time-text';
+import { SettingFields, withSettingFields } from './SettingFields';
 
-export function SettingsButton({ exam }: { exam: ExamOverview }) {
+export function SettingsButton({ exam, now }: { exam: ExamOverview; now: number }) {
   const words = useMessages(examMessages).settings;
-  const { settings } = rulesOf(exam.changes);
+  const settings = isTimed(exam) ? rulesOf(exam.changes).settings : NEW_EXAM_SETTINGS;
 
   function actionOf(fields: FormData): ExamAction | string {
-    const timeIn = (name: string) => Date.parse(String(fields.get(name))) || undefined;
-    const opensAt = timeIn('opensAt');
-    const closesAt = timeIn('closesAt');
-    if (opensAt && closesAt && closesAt <= opensAt) return words.closesFirst;
+    // Clearing the opening time must not open the exam.
+    const isHeld = settings.isHeld || availabilityOf(exam, now) === 'upcoming';
+    const entered = withSettingFields({ ...settings, isHeld }, fields);
+    if (!entered) return words.closesFirst;
 
     const minutes = Number(fields.get('minutes')) || undefined;
-    if (!minutes && !exam.ownMinutes && (opensAt || closesAt || exam.sittings.length > 0)) return words.needsLimit;
+    if (!minutes && !exam.ownMinutes && (entered.opensAt || entered.closesAt || exam.sittings.length > 0))
+      return words.needsLimit;
 
-    return { kind: 'settings', settings: { minutes, opensAt, closesAt, sittings: Number(fields.get('sittings')) } };
+    const sittings = Number(fields.get('sittings'));
+    return {
+      kind: 'settings',
+      settings: { ...entered, minutes, sittings, needsApproval: fields.has('needsApproval') },
+    };
   }
 
   return (
     <ChangeButton lab={exam.lab} label={words.title} submitLabel={words.save} action={actionOf}>
-      {(['opensAt', 'closesAt'] as const).map((name) => (
-        <label key={name}>
-          {words[name]}
-          <input
-            type="datetime-local"
-            name={name}
-            min="2000-01-01T00:00"
-            max="9000-01-01T00:00"
-            defaultValue={fieldTime(settings[name])}
-          />
-        </label>
-      ))}
+      <SettingFields settings={settings} />
       <label>
         {words.minutes}
         <input
@@ -57,6 +52,10 @@ export function SettingsButton({ exam }: { exam: ExamOverview }) {
           max={EXAM_LIMITS.sittings}
           defaultValue={settings.sittings}
         />
+      </label>
+      <label>
+        {words.needsApproval}
+        <input type="checkbox" name="needsApproval" defaultChecked={settings.needsApproval} />
       </label>
       <p>{words.about}</p>
     </ChangeButton>

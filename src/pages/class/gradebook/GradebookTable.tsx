@@ -12,7 +12,7 @@ import { useMessages } from '../../messages';
 import { activityMessages } from '../../shared/activity-messages';
 import { useSettings } from '../../shared/state/settings';
 import { classMessages } from '../messages';
-import { STANDINGS } from '../StudentRow';
+import { STANDINGS, useStandingNames } from '../StudentRow';
 import { storeEntries } from './entry-store';
 import { bookMessages } from './messages';
 import { StudentDialog } from './StudentDialog';
@@ -97,7 +97,7 @@ export function GradebookTable({ columns, rows }: Gradebook) {
 }
 
 function Grade({ column, cell, open }: { column: Column; cell?: Cell; open: () => void }) {
-  const { standings } = useMessages(classMessages);
+  const standings = useStandingNames(Boolean(cell?.sittings.length));
   const language = useSettings((settings) => settings.language);
   if (!cell) return <td data-lab={column.id} />;
   const { standing, grade: score } = cell.best;

@@ -46,7 +46,8 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
           return (
             <details key={column.id} open={column.id === lab}>
               <summary>
-                <b>{column.title[language]}</b> <StandingMark standing={cell.best.standing} />{' '}
+                <b>{column.title[language]}</b>{' '}
+                <StandingMark standing={cell.best.standing} isExam={cell.sittings.length > 0} />{' '}
                 {grade && `${grade.points} / ${grade.of}`}
               </summary>
               <small hidden={!source}>

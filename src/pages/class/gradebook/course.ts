@@ -1,6 +1,8 @@
 import { labs } from 'virtual:labs';
 import { courseChanges } from '../../../classroom/gradebook/course-changes';
 import { COURSE } from '../../../classroom/gradebook/entries';
+import type { ExamSettings } from '../../../classroom/sittings/changes';
+import { firstSettingsEntries } from '../../../classroom/sittings/first-settings';
 import type { Syllabus } from '../../../course/syllabus/model';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { LabError } from '../../../lab/format/problem';
@@ -27,4 +29,9 @@ export function storedCourse(): Syllabus | null {
 
 export const useCourse = (): Syllabus | null => useRecords(storedCourse);
 
-export const storeCourse = (course: Syllabus): void => storeEntries(courseChanges(entriesIn(), storedCourse(), course));
+/** `settings` are for the exams that it adds. */
+export function storeCourse(course: Syllabus, settings?: ExamSettings): void {
+  const entries = entriesIn();
+  const before = storedCourse();
+  storeEntries([...firstSettingsEntries(entries, before, course, settings), ...courseChanges(entries, before, course)]);
+}

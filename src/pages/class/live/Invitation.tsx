@@ -1,43 +1,38 @@
-import { useMemo, useState } from 'react';
-import { encode } from 'uqr';
+import { JOINING_CLOSED } from '../../../classroom/gradebook/entries';
 import { useMessages } from '../../messages';
+import { storedEntry, storeEntries } from '../gradebook/entry-store';
+import { useRecords } from '../gradebook/records';
+import { accessMessages } from './access-messages';
 import { monitorMessages } from './messages';
+import { NewLinks } from './NewLinks';
+import { PrintInvitations } from './PrintInvitations';
+import { QrCode } from './QrCode';
+import { useStudentLink } from './use-student-link';
 
-const isLoopback = (link: string) => /^(localhost$|127\.|\[::1\])/.test(new URL(link).hostname);
+/** The students' link, large enough for a projector, and the ways to limit who joins. */
+export function Invitation({ links, onPrint }: { links: readonly string[]; onPrint?: () => void }) {
+  const { invitation } = useMessages(monitorMessages);
+  const words = useMessages(accessMessages);
+  const { link, addressChoice } = useStudentLink(links);
+  const isClosed = useRecords(() => Boolean(storedEntry(JOINING_CLOSED)?.value));
 
-/** The students' link, large enough for a projector. */
-export function Invitation({ links }: { links: readonly string[] }) {
-  const words = useMessages(monitorMessages);
-  // Behind a proxy, only this page knows the address that works.
-  const offered = isLoopback(location.href)
-    ? links
-    : links.slice(0, 1).map((link) => new URL(`./${new URL(link).hash}`, location.href).href);
-  const [chosen, choose] = useState(0);
-  const link = offered[chosen] ?? offered[0] ?? '';
-  const { size, path } = useMemo(() => {
-    const { size, data } = encode(link, { border: 4, ecc: 'M' });
-    return {
-      size,
-      path: data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : ''))).join(''),
-    };
-  }, [link]);
   return (
     <div className="invitation">
-      <svg viewBox={`0 0 ${size} ${size}`} role="img" aria-label={words.qr} shapeRendering="crispEdges">
-        <path d={path} />
-      </svg>
-      <p>{words.invitation}</p>
+      <QrCode link={link} />
+      <p>{isClosed ? words.closed : invitation}</p>
       <code>{link}</code>
-      {offered.length > 1 && (
-        <select aria-label={words.address} value={chosen} onChange={({ target }) => choose(Number(target.value))}>
-          {offered.map((each, at) => (
-            <option key={each} value={at}>
-              {new URL(each).host}
-            </option>
-          ))}
-        </select>
-      )}
-      {isLoopback(link) && <p className="is-warn">{words.loopback}</p>}
+      {addressChoice}
+      <div className="class-buttons">
+        <PrintInvitations onPrint={onPrint} />
+        <button
+          type="button"
+          className="button"
+          onClick={() => storeEntries([[JOINING_CLOSED, isClosed ? '' : 'yes']])}
+        >
+          {isClosed ? words.reopen : words.close}
+        </button>
+        <NewLinks />
+      </div>
     </div>
   );
 }

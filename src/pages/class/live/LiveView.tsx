@@ -92,7 +92,7 @@ export default function LiveView() {
       {opened && <MemberDialog student={opened} close={() => setOpenId(null)} />}
       {isInviting && (
         <Dialog title={words.invite} className="invitation-dialog" close={() => setInviting(false)}>
-          <Invitation links={links} />
+          <Invitation links={links} onPrint={() => setInviting(false)} />
         </Dialog>
       )}
     </>

@@ -5,7 +5,8 @@ import { useSettings } from '../../shared/state/settings';
 import { showFailure, useClass } from '../state';
 import { server } from './connection';
 
-function attempt(request: Promise<unknown>): void {
+/** Shows a refusal at the top of the page. */
+export function attempt(request: Promise<unknown>): void {
   useClass.setState({ failure: null });
   request.catch(({ problem }: ClassError) =>
     showFailure(new Error(problemMessages[useSettings.getState().language][problem])),

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { problemMessages } from '../../../../classroom/live/messages';
-import { LIMITS } from '../../../../classroom/live/protocol';
+import { LIMITS, PERSONAL_CODE_LENGTH } from '../../../../classroom/live/protocol';
 import { useMessages } from '../../../messages';
 import { Dialog } from '../../../shared/ui/Dialog';
 import { useName } from '../name';
@@ -26,12 +26,29 @@ export function JoinDialog({ invitation }: { invitation: string }) {
     else apply({ ...earlier, name, studentId: form.get('id')?.toString() });
   };
 
+  const close = () => state === 'busy' || useLive.setState({ invitation: null });
+  const isPersonal = invitation.replaceAll('-', '').length === PERSONAL_CODE_LENGTH;
+  if (isPersonal)
+    return (
+      <Dialog title={words.joinTitle} className="class-dialog" close={close}>
+        <div className="class-panel">
+          <p>{words.shared}</p>
+          <button
+            type="button"
+            className="button primary"
+            data-autofocus
+            disabled={state === 'busy'}
+            onClick={() => apply({ code: invitation })}
+          >
+            {words.join}
+          </button>
+          <Answer {...joining} />
+        </div>
+      </Dialog>
+    );
+
   return (
-    <Dialog
-      title={words.joinTitle}
-      className="class-dialog"
-      close={() => state === 'busy' || useLive.setState({ invitation: null })}
-    >
+    <Dialog title={words.joinTitle} className="class-dialog" close={close}>
       <div className="class-panel">
         <p>{words.shared}</p>
         <form onSubmit={submit}>

@@ -4,6 +4,7 @@ import { navigate } from '../../pages';
 import { enterClassroom } from '../classroom';
 import { forgetName, useName } from '../name';
 import { noteExams } from '../sittings/exams';
+import { browserId } from './browser-id';
 import { captureSoon } from './capturing';
 import { serverFor, setMembership, useLive } from './membership';
 import { recordOf } from './record';
@@ -16,7 +17,7 @@ export async function enterClass(student: Member, invitation: string): Promise<v
   setMembership(member);
   enterClassroom();
   try {
-    const { course, record, exams } = await serverFor(member).report({});
+    const { course, record, exams } = await serverFor(member).report({ browser: browserId() });
     noteExams(member, exams, performance.now());
     await fetchCourse(member, course);
     await recordOf(member).receiver.receive(record);

@@ -14,6 +14,7 @@ import { joinSyllabus } from '../../syllabus/state';
 import { resultIdOf } from '../grades';
 import { noteExams } from '../sittings/exams';
 import { sendBacklog } from '../sittings/sitting';
+import { browserId } from './browser-id';
 import { captureWork, isAtRest } from './capturing';
 import { changeMembership, type Membership, serverFor, useLive } from './membership';
 import { recordOf, sendRecord, showRecordState } from './record';
@@ -73,7 +74,7 @@ async function sendStatus(member: Membership): Promise<void> {
   const text = JSON.stringify(status, (key, value) => (key === 'age' ? undefined : value));
   const askedAt = performance.now();
   if (text === reported.text && askedAt < reported.at + HEARTBEAT_MS) return;
-  const answer = await serverFor(member).report(status);
+  const answer = await serverFor(member).report({ ...status, browser: browserId() });
   reported = { text, at: performance.now() };
   noteExams(member, answer.exams, askedAt);
   latest = { ...answer, member: member.id };

@@ -123,14 +123,27 @@ function Begin({ member, exam }: { member: Member; exam: StudentExam }) {
       <p role="status">{refusal ? problems[refusal] : t.rules}</p>
       {!refusal && closesAt !== undefined && <p>{t.cutShort}</p>}
       {!refusal && (
-        <button
-          type="button"
-          className={hasLocalAttempt ? 'button' : 'button primary'}
-          disabled={isOpening}
-          onClick={() => void sit(member, lab, sittings.length + 1)}
+        <form
+          className={styles.begin}
+          onSubmit={(event) => {
+            event.preventDefault();
+            void sit(member, lab, sittings.length + 1, new FormData(event.currentTarget).get('code')?.toString());
+          }}
         >
-          {sittings.length > 0 ? t.again : t.begin}
-        </button>
+          {exam.needsStartCode && (
+            <label>
+              {t.startCode}
+              <input name="code" required autoComplete="off" spellCheck={false} />
+            </label>
+          )}
+          <button
+            type="submit"
+            className={hasLocalAttempt ? 'button large' : 'button primary large'}
+            disabled={isOpening}
+          >
+            {sittings.length > 0 ? t.again : t.begin}
+          </button>
+        </form>
       )}
     </>
   );

@@ -12,6 +12,7 @@ import { forgetScreens } from '../../../shared/terminals/pool';
 import { showLab } from '../../dock/panels';
 import { showWorkspace } from '../../pages';
 import { storedSyllabus } from '../../syllabus/state';
+import { browserId } from '../live/browser-id';
 import { type Membership, serverFor } from '../live/membership';
 import { prefetch } from '../live/prefetch';
 import { askSitting } from './ask';
@@ -29,11 +30,11 @@ let current: { readonly code: string; readonly exam: string; readonly connection
 let backlogSentFor: string | undefined;
 
 /** Begins sitting `number` of an exam, or continues it here. */
-export async function sit(member: Member, exam: string, number: number): Promise<void> {
+export async function sit(member: Member, exam: string, number: number, startCode?: string): Promise<void> {
   if (current?.exam === exam && current.connection?.phase === 'running') return returnToSitting();
 
   await whileOpening(exam, async () => {
-    const { sender, work } = await connect(member, exam, number);
+    const { sender, work } = await connect(member, exam, number, startCode);
     const syllabus = await storedSyllabus();
     const activity = syllabus && activitiesOf(syllabus).find(({ id }) => id === exam);
 
@@ -108,10 +109,10 @@ async function leave(): Promise<void> {
 }
 
 /** Rejects with ClassError. */
-async function connect(member: Member, lab: string, number: number) {
+async function connect(member: Member, lab: string, number: number, startCode?: string) {
   const options = { server: serverFor(member), student: member.id, storage: sittingStorage };
   try {
-    const opened = await SittingSender.open(options, { lab, number });
+    const opened = await SittingSender.open(options, { lab, number, startCode, browser: browserId() });
     const askedAt = performance.now();
     // A reload continues only a sitting that the stored list has. The next report brings it too.
     options.server.exams().then(

@@ -1,0 +1,21 @@
+import type { Examinee } from '../../../classroom/sittings/examinees';
+import { useMessages } from '../../messages';
+import { ChangeButton } from './ChangeButton';
+import { examMessages } from './messages';
+
+export function ApproveButton({ lab, examinees }: { lab: string; examinees: readonly Examinee[] }) {
+  const words = useMessages(examMessages).approve;
+
+  return (
+    <ChangeButton
+      lab={lab}
+      label={examinees.length > 1 ? words.all : words.one}
+      action={() => ({ kind: 'approve', students: examinees.map(({ id }) => id) })}
+    >
+      <p>
+        <b>{examinees.map(({ name }) => name).join(', ')}</b>
+      </p>
+      <p>{words.about}</p>
+    </ChangeButton>
+  );
+}
