@@ -1,44 +1,56 @@
-// `node tools/run.mjs bench/exam.ts [--seconds N] [--students N]`: a class types an exam on loopback, for N seconds by itself and
-// N more while other sittings are graded. Then the server is killed. It needs a built page, and Linux for the peak of memory.
+// `node tools/run.mjs bench/exam.ts [--seconds N] [--students N] [--browsers N] [--baseline CHECKOUT]`: the server draws a class's
+// papers, and the class begins within one minute. It types for N seconds by itself, and N more while other sittings are graded.
+// Then the server is killed. It runs on loopback, and needs a built page, and Linux for the peak of memory.
+
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { startClassServer } from '../e2e/class-server';
-import { courseChanges } from '../src/classroom/gradebook/course-changes';
+import { clientOf, startClassServer } from '../e2e/class-server';
 import { RECORD } from '../src/classroom/grades/keys';
-import { classClient } from '../src/classroom/live/client';
-import { HEARTBEAT_MS, POLL_MS, SEND_MS } from '../src/classroom/live/protocol';
+import { HEARTBEAT_MS, type Member, POLL_MS, SEND_MS } from '../src/classroom/live/protocol';
 import { openClassFile } from '../src/classroom/server/database';
 import { ClassStore } from '../src/classroom/server/store';
+import { newExamKeys, secretExam } from '../src/classroom/sittings/new-exam';
 import { SittingSender } from '../src/classroom/sittings/sender';
-import { syllabusFiles } from '../src/course/syllabus/files';
-import { readSyllabus } from '../src/course/syllabus/read';
-import { labOfTaskCode } from '../src/drills/tasks/link';
+import { EXAM_MINUTES } from '../src/drills/tasks/code';
 import type { JournalEntry } from '../src/engine/replay/journal';
+import { handOut, waitInBrowser, waitsInRelease } from './exam/first-prompt';
 import { lightClient } from './exam/light-client';
+import { lastRelease } from './last-release';
+import { median } from './page/median';
+import { launchBrowser } from './page/site';
 
-const EXAM = 'exam-set-1-77-30-0';
+const EXAM = newExamKeys();
 const LINE = 'pcs resource update web op monitor interval=20s\r';
-/** These hand in an empty paper halfway through. Each is set up, restarted and checked. */
-const EARLY_FINISHERS = 60;
+const ARRIVAL_MS = 60_000;
+/** So many for each typing student hand in an empty paper halfway through. Each is set up, restarted and checked. */
+const EARLY_FINISHERS = 0.3;
 /** The script types 4.2 a second. A computer that is too busy for that would measure a lighter load. */
 const KEYS_PER_SECOND_MIN = 3.7;
 const DELAY_MS_MAX = 200;
 const MEMORY_MB_MAX = 2_000;
 
 const { values } = parseArgs({
-  options: { seconds: { type: 'string', default: '30' }, students: { type: 'string', default: '200' } },
+  options: {
+    seconds: { type: 'string', default: '30' },
+    students: { type: 'string', default: '200' },
+    browsers: { type: 'string', default: '3' },
+    baseline: { type: 'string' },
+  },
   allowPositionals: true,
 });
+const finisherCount = Math.ceil(EARLY_FINISHERS * Number(values.students));
+const baseline = values.baseline ?? lastRelease();
+const browser = await launchBrowser();
 const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
 const path = join(folder, 'exam.db');
 const server = await startClassServer(path);
-const clientOf = (link: string) => classClient(link, link.replace(/.*=/, ''));
 const instructor = clientOf(server.instructor);
 let isOver = false;
+let peak = 0;
 
 interface Key {
   readonly pressedAt: number;
@@ -54,8 +66,8 @@ async function every(ms: number, step: () => Promise<unknown>): Promise<void> {
   for (await sleep(randomInt(ms)); !isOver; await sleep(ms)) await Promise.allSettled([step()]);
 }
 
-async function sit(name: string) {
-  const { id, code } = await clientOf(server.students).join(name);
+async function sit({ id, code }: Member) {
+  const askedAt = performance.now();
   const client = lightClient(server.students, code);
   const keys: Key[] = [];
   const onChange = () => {
@@ -64,9 +76,9 @@ async function sit(name: string) {
   const storage = { all: async () => [], put: async () => {}, delete: async () => {} };
   const { sender } = await SittingSender.open(
     { server: client, student: id, storage, onChange },
-    { lab: EXAM, number: 1 },
+    { lab: EXAM.id, number: 1 },
   );
-  return { client, sender, keys };
+  return { client, sender, keys, waitedMs: Math.round(performance.now() - askedAt) };
 }
 
 type Student = Awaited<ReturnType<typeof sit>>;
@@ -114,6 +126,44 @@ function peakMegabytes(pid: string): number {
   return children.reduce((sum, child) => sum + peakMegabytes(child), own);
 }
 
+function noteMemory(): void {
+  peak = Math.max(peak, peakMegabytes(String(server.pid)));
+}
+
+async function enrol(role: string, count: number): Promise<Member[]> {
+  const members: Member[] = [];
+  while (members.length < count) members.push(await clientOf(server.students).join(`${role} ${members.length}`));
+  return members;
+}
+
+async function drawPapers(): Promise<void> {
+  const began = performance.now();
+  await handOut(instructor, EXAM.id, secretExam(EXAM, { minutes: EXAM_MINUTES.usual, skills: [] }));
+
+  for (;;) {
+    await sleep(1_000);
+    noteMemory();
+
+    const papers = (await instructor.examsOverview()).exams[0]?.papers;
+    if (!papers || papers.failure) throw new Error(`no papers are drawn: ${papers?.failure}`);
+    if (papers.ready < papers.of) continue;
+
+    process.stdout.write(`${papers.of} papers drawn ahead in ${Math.round((performance.now() - began) / 1000)} s\n`);
+    return;
+  }
+}
+
+/** Only a few students have a browser. The others' wait is their own request, plus the whole wait of such a student. */
+function reportWaits(students: readonly Student[], inBrowsers: number[], before: number[]): void {
+  const requests = students.map(({ waitedMs }) => waitedMs).sort((a, b) => a - b);
+  const request = Number(requests[Math.ceil(0.95 * requests.length) - 1]);
+  const wait = request + median(inBrowsers);
+  report(
+    `95 % of ${students.length} students wait ${wait} ms for their paper (request ${request}; browsers ${inBrowsers.join(', ')}); alone in the last release: ${median(before)} ms`,
+    wait <= median(before),
+  );
+}
+
 async function reportClassFile(students: readonly Student[]): Promise<void> {
   const file = await openClassFile(path);
   const store = new ClassStore(file);
@@ -124,30 +174,37 @@ async function reportClassFile(students: readonly Student[]): Promise<void> {
   const graded = store.entriesAfter(0).filter(({ key }) => key.startsWith(RECORD) && key.endsWith('/confirmed')).length;
   file.close();
 
-  report(`${graded} of ${EARLY_FINISHERS} ended sittings graded meanwhile`, graded > 0);
+  report(`${graded} of ${finisherCount} ended sittings graded meanwhile`, graded > 0);
   report(`after a kill, ${short.length} of ${students.length} sittings lack acknowledged input`, short.length === 0);
 }
 
 try {
-  const plan = JSON.stringify({ title: 'Exam', days: [{ activities: [{ lab: EXAM }] }] });
-  const course = readSyllabus(syllabusFiles(plan, new Map([[EXAM, labOfTaskCode(EXAM)]])), []);
-  for (const entry of courseChanges(new Map(), null, course)) await instructor.saveEntry(...entry);
+  const before = await waitsInRelease(browser, baseline, join(folder, 'released.db'), Number(values.browsers));
+  const typists = await enrol('Student', Number(values.students));
+  const early = await enrol('Finisher', finisherCount);
+  const browsing = await enrol('Browser', Number(values.browsers));
+  await drawPapers();
 
-  const students: Student[] = [];
-  while (students.length < Number(values.students) + EARLY_FINISHERS)
-    students.push(await sit(`Student ${students.length}`));
-  const finishers = students.splice(0, EARLY_FINISHERS);
-
-  const start = performance.now();
-  const running = [
-    every(POLL_MS, instructor.view),
-    every(2 * POLL_MS, instructor.examsOverview),
-    ...students.flatMap((student) => [
+  const finishers = await Promise.all(early.map(sit));
+  const running = [every(POLL_MS, instructor.view), every(2 * POLL_MS, instructor.examsOverview)];
+  const arriving = typists.map(async (member) => {
+    await sleep(randomInt(ARRIVAL_MS));
+    const student = await sit(member);
+    running.push(
       type(student),
       every(SEND_MS, () => student.sender.tick()),
       every(HEARTBEAT_MS, () => student.client.report({})),
-    ]),
-  ];
+    );
+    return student;
+  });
+
+  const inBrowsers: number[] = [];
+  await sleep(ARRIVAL_MS / 3);
+  for (const { code } of browsing) inBrowsers.push(await waitInBrowser(browser, server.students, code));
+  const students = await Promise.all(arriving);
+  reportWaits(students, inBrowsers, before);
+
+  const start = performance.now();
   await sleep(Number(values.seconds) * 1000);
 
   const half = performance.now();
@@ -157,18 +214,19 @@ try {
   const end = performance.now();
   // The last keys get their answers while typing goes on.
   await sleep(3_000);
-  const peak = peakMegabytes(String(server.pid));
+  noteMemory();
   await server.kill();
   isOver = true;
   await Promise.all(running);
 
   reportDelays('typing', students, start, half);
   reportDelays('typing and grading', students, half, end);
-  report(`peak memory of the server and its graders: ${Math.round(peak)} MB`, peak <= MEMORY_MB_MAX);
+  report(`peak memory of the server and its child processes: ${Math.round(peak)} MB`, peak <= MEMORY_MB_MAX);
   await reportClassFile(students);
   process.stdout.write(`load average: ${loadavg()[0]}\n`);
 } finally {
   isOver = true;
   await server.kill();
+  await browser.close();
   rmSync(folder, { recursive: true });
 }

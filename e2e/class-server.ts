@@ -1,8 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { classClient } from '../src/classroom/live/client';
 
 export const COMMAND = fileURLToPath(new URL('../bin/quorate.mjs', import.meta.url));
+
+/** For the holder of a link that the server has printed. */
+export const clientOf = (link: string) => classClient(link, link.replace(/.*=/, ''));
 
 /** Runs `quorate serve --class` on loopback, and reads the links that it prints. */
 export async function startClassServer(file: string, port = '0', command = COMMAND) {

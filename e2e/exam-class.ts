@@ -1,21 +1,25 @@
+import { readFileSync } from 'node:fs';
 import { type Browser, type BrowserContext, expect, type Page, test } from '@playwright/test';
 import { COURSE, HANDOUT } from '../src/classroom/gradebook/entries';
-import { classClient } from '../src/classroom/live/client';
 import { randomId } from '../src/classroom/live/joining';
 import type { ExamAction } from '../src/classroom/sittings/changes';
 import { syllabusFiles } from '../src/course/syllabus/files';
 import type { LabFiles } from '../src/lab/format/files';
-import { startClassServer } from './class-server';
+import { clientOf, startClassServer } from './class-server';
 import { Student } from './student';
 
-const credentialIn = (link: string) => link.split('=').at(-1) ?? '';
-
 /** A served class with one student, whose course is the exam `lab`. The instructor acts through the server's API. */
-export async function startExamClass(browser: Browser, lab: string, activity: object, files?: LabFiles) {
+export async function startExamClass(
+  browser: Browser,
+  lab: string,
+  activity: object,
+  files?: LabFiles,
+  host = '127.0.0.1',
+) {
   const file = test.info().outputPath('class.db');
   let server = await startClassServer(file);
-  const instructor = classClient(server.instructor, credentialIn(server.instructor));
-  const member = await classClient(server.students, credentialIn(server.students)).join('Student A');
+  const instructor = clientOf(server.instructor);
+  const member = await clientOf(server.students).join('Student A');
   const contexts: BrowserContext[] = [];
 
   const syllabus = JSON.stringify({ title: 'Exam day', days: [{ activities: [activity] }] });
@@ -34,12 +38,13 @@ export async function startExamClass(browser: Browser, lab: string, activity: ob
     },
 
     /** Signs the student in at a new computer, and goes to the exam's page. */
-    async computer(): Promise<Student> {
+    async computer(prepare?: (page: Page) => void): Promise<Student> {
       const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
       contexts.push(context);
 
       const page = await context.newPage();
-      await page.goto(server.students);
+      prepare?.(page);
+      await page.goto(server.students.replace('127.0.0.1', host));
       await page.getByRole('dialog').getByLabel('Personal code').fill(member.code);
       await page.keyboard.press('Enter');
       await page.locator(`[data-activity$=" ${lab}"]`).click();
@@ -63,4 +68,15 @@ export async function shiftDate(page: Page, minutes: number): Promise<void> {
   };
   await page.evaluate(shift, minutes * 60_000);
   for (const worker of page.workers()) await worker.evaluate(shift, minutes * 60_000);
+}
+
+/** The engine's worker reads the date as it starts, so its script is changed on the way. */
+export async function reloadWithDateShifted(page: Page, minutes: number): Promise<void> {
+  const shift = `Date.now = () => new Date().getTime() + ${minutes * 60_000};`;
+  await page.addInitScript(shift);
+  await page.route(/\/assets\/.*worker.*\.js$/, async (route) => {
+    const script = readFileSync(`dist${new URL(route.request().url()).pathname}`);
+    await route.fulfill({ contentType: 'text/javascript', body: shift + script });
+  });
+  await page.reload();
 }

@@ -5,7 +5,7 @@ import type { JournalEntry } from '../src/engine/replay/journal';
 import { RELEASE } from '../src/kernel/release';
 import { accessibilityProblems } from './axe';
 import { downloaded } from './class';
-import { startClassServer } from './class-server';
+import { clientOf, startClassServer } from './class-server';
 import { button, choose, LAB, rowOf, saved, show } from './live-class';
 
 const EXAM = 'two-files';
@@ -18,8 +18,6 @@ const COURSE_FILES = JSON.stringify({
 const GRADED = { timeout: 60_000 };
 
 test.use({ actionTimeout: 30_000 });
-
-const clientOf = (link: string) => classClient(link, link.replace(/.*=/, ''));
 
 /** Entry `number` of a journal: the command, typed in a new terminal. */
 function typed(number: number, command: string): JournalEntry {
@@ -65,6 +63,8 @@ test('the instructor runs an exam from one screen, and a backup keeps its sittin
     await change(page, 'Settings', { Opens: '2999-01-01T09:00' });
     await expect(begin()).rejects.toThrow('not-open');
     await change(page, 'Settings', { Opens: '' });
+    await expect(begin()).rejects.toThrow('not-open');
+    await change(page, 'Open now');
 
     const { sitting } = await begin();
     await student.sendInput(sitting.id, { branch: 'a', from: 0, entries: [typed(0, 'touch one')] });
@@ -79,6 +79,7 @@ test('the instructor runs an exam from one screen, and a backup keeps its sittin
     await student.sendInput(sitting.id, { branch: 'a', from: 1, entries: [typed(1, 'touch two')] });
     await expect(row).toContainText('Late input, not counted');
     await expect(row).toContainText('1 / 2', GRADED);
+    await expect(row).toContainText('Not passed');
 
     await button(page, 'Details').click();
     await page.getByText('Typed lines').last().click();
