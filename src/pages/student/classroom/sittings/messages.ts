@@ -48,7 +48,7 @@ const en = {
   notStored: 'This browser can’t store your work. Don’t close or reload the page until it is sent.',
   changed: (minutes: number) =>
     minutes > 0 ? `Your instructor has added ${minutes} min.` : `Your instructor has taken off ${-minutes} min.`,
-  badges: { 'not-open': 'Not open yet', closed: 'Closed', 'no-sittings': 'Ended' },
+  badges: { 'not-open': 'Not open yet', closed: 'Closed', 'no-sittings': 'Ended', 'needs-approval': 'Approval needed' },
 };
 
 const ko: typeof en = {
@@ -98,7 +98,7 @@ const ko: typeof en = {
   notStored: '이 브라우저에 작업을 저장할 수 없습니다. 전송이 끝날 때까지 페이지를 닫거나 새로 고치지 마십시오.',
   changed: (minutes) =>
     minutes > 0 ? `강사가 시간을 ${minutes}분 늘렸습니다.` : `강사가 시간을 ${-minutes}분 줄였습니다.`,
-  badges: { 'not-open': '시작 전', closed: '마감', 'no-sittings': '응시 완료' },
+  badges: { 'not-open': '시작 전', closed: '마감', 'no-sittings': '응시 완료', 'needs-approval': '승인 필요' },
 };
 
 export const sittingMessages: Catalog<typeof en> = { en, ko };
