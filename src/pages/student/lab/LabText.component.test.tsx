@@ -1,4 +1,4 @@
-import { render, screen } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { Goal } from '../../../engine/ports';
@@ -7,8 +7,10 @@ import { parseSections } from '../../shared/markdown/blocks';
 import { useActivitiesEnded } from '../../shared/state/activity';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
+import { usePresentedStep } from '../classroom/presenting';
 import { GoalCount } from './GoalCount';
 import { LabText } from './LabText';
+import { showResult, useResultView } from './result-view';
 import { useLabText } from './use-lab-text';
 
 // The text comes from the engine's worker.
@@ -96,6 +98,15 @@ test('the way on stands out once the step is done, and the list of steps says so
 
   await press(/^All steps/);
   expect(screen.getByRole('menuitem', { name: /Build/ })).toHaveTextContent('Done');
+});
+
+test('a presenter’s remote turns from the result to its command’s step', () => {
+  render(<LabText lab={labWith(['safe'])} />);
+  act(showResult);
+  act(() => usePresentedStep.setState({ step: 1 }));
+
+  expect(useResultView.getState().isWanted).toBe(false);
+  expect(screen.getByRole('heading', { name: 'Break' })).toBeVisible();
 });
 
 test('a solution begins as a hint that gives nothing away', async () => {

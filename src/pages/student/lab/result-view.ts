@@ -5,6 +5,8 @@ interface ResultView {
   readonly isAvailable: boolean;
   /** The latest event that brought the result up. */
   readonly occasion?: string;
+  /** The same, but kept after that event is over. */
+  readonly lastOccasion?: string;
   readonly isWanted: boolean;
 }
 
@@ -19,7 +21,12 @@ export const showText = (): void => useResultView.setState({ isWanted: false });
 
 /** Each new occasion opens the result once. When there is none any more, the text returns. */
 export function announceResult(occasion: string | undefined): void {
-  if (occasion === useResultView.getState().occasion) return;
+  const { occasion: current, lastOccasion } = useResultView.getState();
+  if (occasion === current) return;
 
-  useResultView.setState({ occasion, isWanted: occasion !== undefined });
+  // A refused test comes back whenever a goal is lost again. Only one that has just run is news.
+  const isOldTest = occasion === 'tested' && lastOccasion === 'tested';
+  const isWanted = occasion !== undefined && !isOldTest;
+
+  useResultView.setState({ occasion, lastOccasion: occasion ?? lastOccasion, isWanted });
 }

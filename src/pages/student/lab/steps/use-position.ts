@@ -3,6 +3,7 @@ import type { LabView } from '../../../../engine/view';
 import { useSession } from '../../../shared/state/session';
 import { usePresentedStep } from '../../classroom/presenting';
 import { isChecking } from '../goal-state';
+import { showText } from '../result-view';
 import { useKeptState } from '../use-kept-state';
 import { OVERVIEW } from './navigation';
 import { firstPosition, followProgress, lastDoneStep, type Plan, type Position } from './plan';
@@ -33,6 +34,13 @@ export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: 
   // The text in the other language may have fewer headings.
   const open = Math.max(first, Math.min(current.open, (plan?.steps.length ?? 1) - 1));
   const openStep = (step: number) => setKnown({ ...current, open: step, furthest: Math.max(current.furthest, step) });
-  useEffect(() => usePresentedStep.subscribe(({ step }) => openStep(step)));
+
+  useEffect(() =>
+    usePresentedStep.subscribe(({ step }) => {
+      showText();
+      openStep(step);
+    }),
+  );
+
   return [{ ...current, open }, openStep];
 }
