@@ -28,6 +28,21 @@ function withSecondNetwork(plugged: boolean): PublicView {
   return withMachine({ ...trio, networks: { ...trio.networks, spare } }, { ...node1, nics: [...node1.nics, nic] });
 }
 
+function mirrorWith(peers: string[]): PublicView {
+  const volume = {
+    name: 'r0',
+    role: 'Secondary',
+    disk: 'UpToDate',
+    peers,
+    isStandAlone: false,
+    hasDiverged: false,
+    sync: null,
+  } as const;
+  const nodes = Object.values(pair.machines).map((node): MachineView => ({ ...node, roles: ['drbd'], drbd: [volume] }));
+
+  return nodes.reduce(withMachine, pair);
+}
+
 const cut = ([from, to]: number[]): FaultView => ({
   id: `${from} ${to}`,
   network: 'internal',
@@ -139,20 +154,21 @@ test.each([
   { peers: [], faults: [], isBroken: true },
   { peers: [], faults: [cut([1, 2])], isBroken: false },
 ])('a mirror has a break of its own only if no cut link explains it (%#)', ({ peers, faults, isBroken }) => {
-  const volume = {
-    name: 'r0',
-    role: 'Secondary',
-    disk: 'UpToDate',
-    peers,
-    isStandAlone: false,
-    hasDiverged: false,
-    sync: null,
-  } as const;
-  const nodes = Object.values(pair.machines).map((node): MachineView => ({ ...node, roles: ['drbd'], drbd: [volume] }));
-  const view = { ...nodes.reduce(withMachine, pair), faults };
+  const view = { ...mirrorWith(peers), faults };
   const [a, b] = sceneOf(view).stores;
 
   expect(a && b && isMirrorBroken(view, a, b)).toBe(isBroken);
+});
+
+test.each([
+  ['same', ['node1', 'node2']],
+  ['unknown', []],
+])('copies with equal orders compare as %s if their peers are %j', (comparison, peers) => {
+  const all = numbered(1, 3);
+  const view = { ...mirrorWith(peers), orders: ordersView(all, [copyOn('node1', all), copyOn('node2', all)]) };
+  const [a, b] = sceneOf(view).stores;
+
+  expect(a && b && compareCopies(view, a, b)).toBe(comparison);
 });
 
 test('every damaged disk is drawn, and no blank one beside them', () => {

@@ -89,17 +89,25 @@ export function compareCopies({ machines, roles }: PublicView, a: Store, b: Stor
   const databases = roles.copies.filter(({ machine }) => names.includes(machine));
   if (volumes.some(({ hasDiverged }) => hasDiverged) || databases.some(({ stranded }) => stranded)) return 'diverged';
 
+  const isMirrored =
+    volumes.length > 1 &&
+    volumes.every(({ disk, peers }) => disk === 'UpToDate' && peers.some((peer) => names.includes(peer)));
+  const isStreaming = databases.some(({ upstream }) => upstream);
+
   if (a.orders && b.orders && !a.orders.unreadable && !b.orders.unreadable) {
     const ahead = [hasMore(a.orders, b.orders), hasMore(b.orders, a.orders)];
     if (ahead.every(Boolean)) return 'diverged';
-    return ahead.some(Boolean) ? 'behind' : 'same';
+    if (ahead.some(Boolean)) return 'behind';
+
+    // Once replication has stopped, equal orders say nothing about the rest of the data.
+    const hasStopped = volumes.length + databases.length > 0 && !isMirrored && !isStreaming;
+    if (!hasStopped) return 'same';
   }
 
   if (owners.some(({ power }) => power !== 'running')) return 'unknown';
   if (volumes.some(({ sync }) => sync)) return 'behind';
 
-  const isMirrored = volumes.length > 1 && volumes.every(({ disk, peers }) => disk === 'UpToDate' && peers.length > 0);
-  const isStreamed = databases.some(({ upstream }) => upstream) && databases[0]?.lsn === databases[1]?.lsn;
+  const isStreamed = isStreaming && databases[0]?.lsn === databases[1]?.lsn;
   return isMirrored || isStreamed ? 'same' : 'unknown';
 }
 
