@@ -13,6 +13,7 @@ import { usePlan } from '../outline/use-plan';
 import type { TopologyActions } from './actions';
 import type { Cut } from './CutNote';
 import { classes } from './drawing';
+import { warnsOfCommand } from './effects/warning';
 import { Headline } from './Headline';
 import { liveActions } from './live-actions';
 import { LiveClock } from './mechanism/LiveClock';
@@ -174,14 +175,6 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
       </Suspense>
     </section>
   );
-}
-
-/** Whether the last command went wrong without an error. What a fault has led to is the headline's to tell. */
-function warnsOfCommand({ lastCommand, account, refusals }: PublicView): boolean {
-  if (!lastCommand || lastCommand.line === account?.fault?.facts.line || refusals.length > 0) return false;
-
-  const isOnWrongMachine = lastCommand.hasChanged && lastCommand.meantFor.length > 0;
-  return isOnWrongMachine || lastCommand.effects[0]?.isWarning === true;
 }
 
 function Selected({ actions }: { actions: TopologyActions }) {

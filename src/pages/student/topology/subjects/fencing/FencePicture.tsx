@@ -27,10 +27,11 @@ export default function FencePicture({ fencing, view, plan, level }: PictureProp
   const { subjects } = useMessages(subjectMessages);
   const [choice, setChoice] = useState<{ key?: string; target?: string }>({});
   const allGroups = useMemo(() => pathGroupsOf(fencing.nodes), [fencing]);
-  // The overview's sentence tells that fencing is off, or that it lacks a device.
+  // Until there is a device, the overview has no paths to list.
   const isDetailed = level === 'details';
   const groups = isDetailed || allGroups.some(({ paths }) => paths.some(deviceOf)) ? allGroups : [];
-  const notes = fencing.notes.filter(({ id }) => isDetailed || id !== 'off');
+  // Paths that work would pass for protection without the note that fencing is off.
+  const notes = fencing.notes.filter(({ id }) => isDetailed || groups.length > 0 || id !== 'off');
   const open = openPathOf(groups, choice);
   const roomActions = useMemo(() => ({ select: (target: string) => setChoice({ target }) }), []);
   const box = useRef<HTMLElement>(null);
