@@ -27,12 +27,22 @@ const overlap = (a: Box, b: Box) =>
 
 test.each(CASES)('2 to 16 machines fit into $width × $height without shrinking or overlapping ($level)', (given) => {
   for (let count = 2; count <= 16; count++) {
-    const { width, height, scale, units, rails, floor } = roomOf(clusterView(nodeNames(count)), given, given);
+    const view = { ...clusterView(nodeNames(count)), orders: ordersView([], []) };
+    const { width, height, scale, units, rails, clients, floor } = roomOf(view, given, given);
+    expect(clients).toHaveLength(1);
     expect(scale).toBeGreaterThanOrEqual(1);
     expect(width * scale).toBeLessThanOrEqual(given.width);
     expect(height * scale).toBeLessThanOrEqual(given.height);
 
-    const boxes = [...units.map(({ box }) => box), ...rails.flatMap(({ label }) => label ?? []), floor];
+    // In the overview, a pair has only the link between its machines.
+    const cables = count === 2 && given.level === 'overview' ? 0 : 1;
+    expect(units.map(({ ports }) => ports.length)).toEqual(Array(count).fill(cables));
+
+    const boxes = [
+      ...[...units, ...clients].map(({ box }) => box),
+      ...rails.flatMap(({ label }) => label ?? []),
+      floor,
+    ];
     expect(boxes.filter((box) => box.left < 0 || rightOf(box) > width)).toEqual([]);
     expect(boxes.filter((box, at) => boxes.slice(at + 1).some((other) => overlap(box, other)))).toEqual([]);
   }
