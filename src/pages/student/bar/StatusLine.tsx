@@ -24,7 +24,8 @@ export function StatusLine() {
   return (
     <div className="status-line" data-offline={offline}>
       <span className="status-wait" role="status">
-        {wait && <span className="spinner" role="img" aria-label={wait} title={wait} />}
+        {wait && <span className="spinner" aria-hidden="true" title={wait} />}
+        <span className="spoken">{wait}</span>
         {isPaused && (
           <span className="is-warn" title="Alt+P">
             {t.clock.paused}

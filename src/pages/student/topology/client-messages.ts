@@ -41,7 +41,7 @@ const ko: typeof en = {
   downFor: (time) => `${time} 전에 중단되었습니다.`,
   conflict: (count) => `노드 ${count}대가 이 주소를 사용합니다.`,
   plannedStop: (time) => `계획에 따라 ${time} 동안 중단되었습니다.`,
-  lastOutage: (time) => `최근 ${time} 동안 중단되었습니다.`,
+  lastOutage: (time) => `마지막 중단은 ${time} 동안 이어졌습니다.`,
 };
 
 export const clientMessages: Catalog<typeof en> = { en, ko };

@@ -82,7 +82,6 @@ const en = {
     askWhy: 'Click to see why',
     running: ({ running, total, disabled }: ResourceSummary['instances']) =>
       `${running}/${total} resources running${disabled > 0 ? ` (${disabled} disabled)` : ''}`,
-    look: 'Why? (Alt+W)',
     none: 'No resources yet. Create one with',
     what: 'See why',
     unmanaged: 'unmanaged',
@@ -175,7 +174,6 @@ const ko: TopologyMessages = {
     askWhy: '클릭하면 이유를 설명합니다',
     running: ({ running, total, disabled }) =>
       `리소스 ${running}/${total} 실행 중${disabled > 0 ? ` (${disabled}개 비활성)` : ''}`,
-    look: '이유 보기 (Alt+W)',
     none: '아직 리소스가 없습니다. 만드는 방법:',
     what: '이유 보기',
     unmanaged: '관리 제외',

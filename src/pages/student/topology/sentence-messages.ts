@@ -64,7 +64,7 @@ const ko: SentenceMessages = {
     diverged: (_, on) => `${list(on)}의 복제본이 서로 달라졌습니다`,
   },
   harm: {
-    'lost-writes': (service) => `${service} 서비스가 확정된 쓰기를 잃었습니다`,
+    'lost-writes': (service) => `${service} 서비스에서 확정된 쓰기가 유실되었습니다`,
     stranded: (machine) => `${machine}의 커밋이 새 프라이머리에 전달되지 않았습니다`,
     diverged: (volume) => `${volume} 복제본이 서로 달라졌습니다`,
     'mounted-twice': () => '두 노드가 한 디스크에 썼으므로 데이터를 확인해야 합니다',
@@ -73,7 +73,7 @@ const ko: SentenceMessages = {
   },
   shot: {
     astray: ({ by, target, hit }) => plain`${by} 노드가 ${target} 대신 ${hit} 머신을 펜싱했습니다`,
-    missed: ({ target }) => plain`펜싱되었다던 ${target} 노드가 계속 동작했습니다`,
+    missed: ({ target }) => plain`펜싱에 성공했다고 보고되었지만 ${target} 노드는 계속 동작했습니다`,
     firing: ({ by, target }) => plain`${by} 노드가 ${target} 노드를 펜싱하고 있습니다`,
     delayed: ({ by, target }) => plain`지연 시간이 지나면 ${by} 노드가 ${target} 노드를 펜싱합니다`,
     watchdog: ({ by, target }) => plain`${by} 노드가 ${target}의 워치독을 기다립니다`,
@@ -87,7 +87,7 @@ const ko: SentenceMessages = {
   awaitsVote: '노드들이 쿼럼 장치의 표를 기다립니다',
   race: (nodes) => plain`${list(nodes)} 노드가 서로를 펜싱하려 합니다`,
   unnoticed: (nodes) => plain`${list(nodes)} 노드가 멈췄지만 클러스터는 아직 모릅니다`,
-  lostContact: '노드들이 연락이 끊겨 응답을 기다립니다',
+  lostContact: '노드 간 통신이 끊겨 응답을 기다립니다',
   regrouping: '어느 노드가 살아 있는지 서로 확인하고 있습니다',
   watchdog: (node) => plain`워치독이 곧 ${node} 노드를 리셋합니다`,
   formed: (nodes) => `노드 ${nodes}대가 클러스터를 이루었습니다`,
