@@ -67,5 +67,5 @@ test('the news of a takeover gives way to a warning when the survivor has a prob
   expect(sentenceOf(run.view(), 'en').title).toContain('took over');
 
   await run.cause(typed('kill -STOP $(pidof pacemaker-execd)', 'node2'));
-  expect(sentenceOf(run.view(), 'en').title).toMatch(/^The service is up, but/);
+  expect(sentenceOf(run.view(), 'en').title).toContain('node2 has a hung cluster daemon');
 });

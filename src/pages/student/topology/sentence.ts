@@ -22,6 +22,9 @@ type Sentence = Pick<HeadlineText, 'tone' | 'title'>;
 /** What any cluster has while one of its nodes is away. */
 const SIGNS_OF_ABSENCE: readonly Issue['kind'][] = ['offline', 'partitioned', 'not-replicating', 'link-down'];
 
+/** Failures of what still runs. The judge ranks them below a node's absence, which the picture already shows. */
+const LIVE_FAILURES: readonly Issue['kind'][] = ['hung', 'unhealthy', 'address-conflict', 'error-page'];
+
 /** Danger to data comes first, then what the cluster is waiting for, then how a fault ended, and last its health. */
 export function sentenceOf(view: PublicView, language: Language): Sentence {
   const t = sentenceMessages[language];
@@ -35,6 +38,9 @@ export function sentenceOf(view: PublicView, language: Language): Sentence {
   const wait = membershipText(view, t) ?? fencingText(view, t) ?? recoveryText(view, language) ?? holdText(view, t);
   if (wait) return { tone: 'warn', title: withoutStop(wait) };
   if (tone === 'bad') return { tone, title };
+
+  const failure = survivorText(view, language);
+  if (failure) return { tone, title: failure };
 
   const news = outcomeText(view, language) ?? progressText(view, language);
   return news ? { tone: tone === 'good' ? tone : 'plain', title: withoutStop(news) } : { tone, title };
@@ -110,6 +116,19 @@ function holdText({ hold, resources, health }: PublicView, t: SentenceMessages):
   if (Object.keys(resources).length === 0 || health.issues.some(({ kind }) => kind === 'no-quorum')) return undefined;
   if (hold === 'stop-all') return t.allStopped;
   return hold === 'no-fencing' ? t.needsFenceDevice : undefined;
+}
+
+/** While a node is away, what is failing on the others. */
+function survivorText(view: PublicView, language: Language): string | undefined {
+  const { health } = view;
+  if (health.state !== 'degraded' || health.issues[0]?.kind !== 'offline') return undefined;
+
+  const away = health.issues.flatMap(({ kind, node }) => (kind === 'offline' ? node : []));
+  const failures = health.issues.filter(({ kind, node }) => LIVE_FAILURES.includes(kind) && !away.includes(node));
+  if (failures.length === 0) return undefined;
+
+  const issues = [...new Set([...failures, ...health.issues])];
+  return headlineOf({ ...view, health: { ...health, issues } }, language).title;
 }
 
 /** Whether something is wrong that the loss of a node doesn't account for. */
