@@ -42,7 +42,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
     lab = await stage.lab(world);
     latched = lab && new LatchedGoals(lab);
     if (latchAll) latched?.want(lab?.goals.map(({ id }) => id) ?? []);
-    else if (lab) latched?.want(sealedQuestions(lab, world));
+    else if (lab) latched?.want(unclaimableGoals(lab, world));
     return [world, origin];
   };
 
@@ -58,10 +58,14 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
   return { player, players, lab };
 }
 
-/** The page of a sitting doesn't have these questions' answers, so its log can't claim them. */
-function sealedQuestions(lab: LabPort, world: World): string[] {
-  if (!sittingOf(lab.id) || !lab.display?.(world).gradeAfterRestart) return [];
-  return lab.goals.filter(({ question }) => question).map(({ id }) => id);
+/** The page of a sitting doesn't have the answers, so its log can claim neither the questions nor the goals that wait for one. */
+function unclaimableGoals(port: LabPort, world: World): string[] {
+  const lab = sittingOf(port.id) ? port.variantFor?.(world) : undefined;
+  if (!lab?.gradeAfterRestart || !lab.goals.some(({ question }) => question)) return [];
+
+  return lab.goals
+    .filter(({ question, checks }) => question || checks.some(({ expression }) => expression?.includes('reached')))
+    .map(({ id }) => id);
 }
 
 async function startWorld(stage: Stage, start: Start, release: string): Promise<World> {

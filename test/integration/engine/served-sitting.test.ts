@@ -155,3 +155,17 @@ variables: {number: {from: 1, to: 99999}}
   },
   120_000,
 );
+
+test('a latched goal that waits for a sealed question earns its point', async () => {
+  const { type, points } = await sit([], {
+    ...files,
+    'lab.yaml': `${files['lab.yaml']}
+  - {id: asked, text: asked, checks: [{answer: "'there'", otherwise: wrong}]}
+  - {id: then, text: then, latched: true, checks: [{holds: "reached('asked') && file('node1', '/root/brief') != ''", otherwise: missing}]}
+`,
+  });
+
+  await type('lab answer asked there; touch answered', 'answered');
+  await type('echo x > brief; sleep 2; rm -f brief; touch notes', 'notes');
+  expect(await points()).toBe(2);
+}, 120_000);
