@@ -26,6 +26,8 @@ export const memberIdIn = (key: string): string | undefined =>
 export const gradesKey = (id: string): string => `grades/${id}`;
 /** The line of the roster whose personal invitation a member has used. */
 export const invitedKey = (id: string): string => `invited/${id}`;
+/** Has a value if the personal invitation with this digest was that of a member who has been removed. */
+export const revokedKey = (digest: string): string => `revoked/${digest}`;
 /** The ids of the browsers in which a member has signed in, as JSON. */
 export const browsersKey = (id: string): string => `browsers/${id}`;
 /** The `LoggedChange` with which an exam was added. It reaches the server before the course, so the exam is never open without it. */

@@ -1,7 +1,7 @@
 import { groupBy } from '../../kernel/group';
 import { OVERRIDE } from '../grades/keys';
 import type { Override } from '../grades/overrides';
-import { assignmentKey, commentKey, type Entries, ROSTER } from './entries';
+import { assignmentKey, commentKey, type Entries, invitedKey, ROSTER } from './entries';
 import { listedIn, nameKey, type Person } from './students';
 
 /** Names come before IDs alone, which may be mere row numbers. */
@@ -33,7 +33,7 @@ function matchKeys(before: readonly Person[], after: readonly Person[]): Map<str
   return keys;
 }
 
-/** The entries that change with a new roster. Comments, changed grades and assigned results follow a student whose line has changed. */
+/** The entries that change with a new roster. Comments, changed grades, assigned results and used invitations follow a student whose line has changed. */
 export function rosterChanges(entries: Entries, roster: string): [string, string][] {
   const changes = new Map([[ROSTER, roster]]);
   const moves = new Map([...matchKeys(listedIn(entries), listedIn(changes))].filter(([from, to]) => from !== to));
@@ -44,7 +44,8 @@ export function rosterChanges(entries: Entries, roster: string): [string, string
     changes.set(commentKey(to), comment);
   }
   for (const [key, target] of entries) {
-    const moved = key.startsWith(assignmentKey('')) && moves.get(target);
+    const namesLine = key.startsWith(assignmentKey('')) || key.startsWith(invitedKey(''));
+    const moved = namesLine && moves.get(target);
     if (moved) changes.set(key, moved);
   }
   for (const [key, value] of entries) {

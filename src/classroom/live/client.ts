@@ -51,6 +51,8 @@ export function classClient(page: string, credential: string, send: (request: Re
     join: (name: string, details?: Omit<Application, 'name'>) =>
       call<Member>('POST join', JSON.stringify({ ...details, name })),
 
+    /** Whose code this is. Unlike `member`, it accepts no invitation. */
+    ownerName: () => call<string>('GET student/name'),
     member: () => call<Member>('GET student'),
     course: () => call<string>('GET student/course'),
     report: (status: Status) => call<StatusAnswer>('PUT student/status', JSON.stringify(status)),

@@ -1,7 +1,7 @@
-import { assignmentKey, invitedKey, ROSTER } from '../gradebook/entries';
+import { assignmentKey, invitedKey, ROSTER, revokedKey } from '../gradebook/entries';
 import { listedIn, type Person, rosterIndex, senderKey } from '../gradebook/students';
 import { type Member, PERSONAL_CODE_LENGTH, type PersonalInvitation } from '../live/protocol';
-import { derivedCode } from './codes';
+import { derivedCode, digestOf } from './codes';
 import { withId } from './identify';
 import type { ClassStore } from './store';
 
@@ -12,6 +12,7 @@ interface CodedRoster {
 }
 
 const assignmentOf = ({ name, id }: Member) => assignmentKey(senderKey(name, id));
+const revocationOf = (code: string) => revokedKey(digestOf(code).toString('hex'));
 
 /** A code for each line of the roster. They follow from the instructor's secret, so printing them again gives the same ones. */
 export class Invitations {
@@ -26,6 +27,11 @@ export class Invitations {
     return [...this.#roster.byCode].map(([code, { name, listed }]) => ({ name, studentId: listed?.id ?? '', code }));
   }
 
+  nameOn(code: string): string | undefined {
+    const line = this.#roster.byCode.get(code);
+    return line && withId(line.name, line.listed?.id);
+  }
+
   /** The student whom a code invites, with any work that was done under their name. Throws ClassError. */
   accept(code: string): Member | undefined {
     const line = this.#roster.byCode.get(code);
@@ -36,12 +42,30 @@ export class Invitations {
     return { ...member, code };
   }
 
+  /** If this member has used an invitation, their line of the roster gets another. Throws ClassError. */
+  revoke(student: string): void {
+    const member = this.#store.members().find(({ id }) => id === student);
+    if (!member || !this.#store.entry(invitedKey(student))) return;
+
+    this.#store.saveEntry(revocationOf(member.code), 'yes');
+    this.#cache = undefined;
+  }
+
+  #codeOf({ key }: Person): string {
+    for (let number = 1; ; number++) {
+      const code = derivedCode(this.#store.secret, `invitation ${number} ${key}`, PERSONAL_CODE_LENGTH);
+      if (!this.#store.entry(revocationOf(code))) return code;
+    }
+  }
+
   #memberOf(line: Person): Member | undefined {
     const store = this.#store;
     const candidates = store.members().filter((member) => {
       const assigned = store.entry(assignmentOf(member));
+      if (assigned) return assigned === line.key;
+
       const [named, rival] = this.#roster.linesOf(member.name);
-      return assigned ? assigned === line.key : named === line && !rival;
+      return store.entry(invitedKey(member.id)) === line.key || (named === line && !rival);
     });
     return candidates.find(({ id }) => store.entry(invitedKey(id))) ?? candidates[0];
   }
@@ -53,15 +77,15 @@ export class Invitations {
     return member;
   }
 
-  /** Every request with an unknown credential asks for it. */
+  /** Cached, because anybody can send a code to look up. */
   get #roster(): CodedRoster {
     const store = this.#store;
     const source = `${store.secret} ${store.entryVersion(ROSTER)}`;
     if (this.#cache?.source === source) return this.#cache;
 
     const lines = listedIn(new Map([[ROSTER, store.entry(ROSTER)]]));
-    const codeOf = ({ key }: Person) => derivedCode(store.secret, `invitation ${key}`, PERSONAL_CODE_LENGTH);
-    this.#cache = { source, byCode: new Map(lines.map((line) => [codeOf(line), line])), linesOf: rosterIndex(lines) };
+    const byCode = new Map(lines.map((line) => [this.#codeOf(line), line]));
+    this.#cache = { source, byCode, linesOf: rosterIndex(lines) };
     return this.#cache;
   }
 }

@@ -87,9 +87,19 @@ export function classRoutes(
 /** No route names a student: the credential alone decides whose data it reaches. */
 function studentRoutes({ store, exams, invitations, presence, allowances }: Services) {
   return new Hono<{ Variables: { member: Member } }>()
+    .get('/name', (context) => {
+      const code = credentialOf(context);
+      const name = invitations.nameOn(code) ?? store.memberWith(code)?.name;
+      if (name === undefined) throw new ClassError('credential');
+
+      allowances.admit(code);
+      return context.json(name);
+    })
     .use((context, next) => {
       const code = credentialOf(context);
-      const member = store.memberWith(code) ?? invitations.accept(code);
+      // A page whose member this class file lacks must not go on as a new member, whose id it doesn't know.
+      const isSigningIn = context.req.path === '/api/student';
+      const member = store.memberWith(code) ?? (isSigningIn ? invitations.accept(code) : undefined);
       if (!member) throw new ClassError('credential');
       if (context.req.path.endsWith('/input'))
         allowances.admit(`input ${member.code}`, EXAM_LIMITS.inputRequestsPerMinute);
@@ -207,7 +217,9 @@ function instructorRoutes(
       return context.json(null);
     })
     .delete('/students/:id', (context) => {
-      store.remove(context.req.param('id'));
+      const id = context.req.param('id');
+      invitations.revoke(id);
+      store.remove(id);
       return context.json(null);
     });
 }

@@ -2,7 +2,6 @@ import { type Activity, activitiesOf, type Syllabus } from '../../course/syllabu
 import { Source } from '../../lab/format/reading/source';
 import type { LabFile } from '../../lab/format/schema';
 import { type Entries, firstSettingsKey } from '../gradebook/entries';
-import { latestRevision } from '../gradebook/kept-labs';
 import { type LoggedChange, NEW_EXAM_SETTINGS } from './changes';
 
 const BUILT_IN_EXAM = 'mock-exam';
@@ -15,21 +14,30 @@ function isExam(activity: Activity): boolean {
   return Boolean(minutes && gradeAfterRestart);
 }
 
-/** The entries that give `settings` to the exams that a class has never had before. */
+const examIdsIn = (course: Syllabus) =>
+  activitiesOf(course)
+    .filter(isExam)
+    .map(({ id }) => id);
+
+/**
+ * The entries that give `settings` to the exams that a course gains. Those of its other exams are repeated, because the class file
+ * may be an older copy, in which they would otherwise be open.
+ */
 export function firstSettingsEntries(
   entries: Entries,
   before: Syllabus | null,
   after: Syllabus,
   settings = NEW_EXAM_SETTINGS,
 ): [string, string][] {
-  const earlier = before ? activitiesOf(before) : [];
-  const isNew = ({ kind, id }: Activity) =>
-    !latestRevision(entries, id) && !earlier.some((each) => each.kind === kind && each.id === id);
+  const earlier = before ? examIdsIn(before) : [];
 
-  return activitiesOf(after)
-    .filter((activity) => isNew(activity) && isExam(activity))
-    .map(({ id: lab }) => {
-      const change: LoggedChange = { id: 'first', lab, at: Date.now(), action: { kind: 'settings', settings } };
-      return [firstSettingsKey(lab), JSON.stringify(change)];
-    });
+  return examIdsIn(after).flatMap((lab): [string, string][] => {
+    const key = firstSettingsKey(lab);
+    const kept = entries.get(key);
+    if (kept) return [[key, kept]];
+    if (earlier.includes(lab)) return [];
+
+    const change: LoggedChange = { id: 'first', lab, at: Date.now(), action: { kind: 'settings', settings } };
+    return [[key, JSON.stringify(change)]];
+  });
 }

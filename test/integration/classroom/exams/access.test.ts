@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { JOINING_CLOSED, ROSTER } from '../../../../src/classroom/gradebook/entries';
 import { gradebookOf } from '../../../../src/classroom/gradebook/gradebook';
+import { keepLabs } from '../../../../src/classroom/gradebook/kept-labs';
+import { rosterChanges } from '../../../../src/classroom/gradebook/replace-roster';
 import { randomId } from '../../../../src/classroom/live/joining';
 import { examineeNotes, examineesOf, sittingNotes } from '../../../../src/classroom/sittings/examinees';
 import { firstSettingsEntries } from '../../../../src/classroom/sittings/first-settings';
@@ -12,36 +14,90 @@ import { examClass } from './served-exam';
 
 const FIRST = { lab: EXAM, number: 1, branch: 'a' };
 
+const rosterOf = (names: readonly string[]) =>
+  JSON.stringify(names.map((name, at) => ({ name, id: `s${at}`, email: '' })));
+
 async function listedClass(names = ['Student C', 'Student D']) {
   const served = await examClass();
   const { network, change } = served;
-  await network.instructor.saveEntry(
-    ROSTER,
-    JSON.stringify(names.map((name, at) => ({ name, id: `s${at}`, email: '' }))),
-  );
+  await network.instructor.saveEntry(ROSTER, rosterOf(names));
   await change({ kind: 'settings', settings: { sittings: 1, needsApproval: true } });
 
   const invitations = await network.instructor.invitations();
+  const entries = () => new Map(network.store.entriesAfter(0).map(({ key, value }) => [key, value]));
   return {
     ...served,
+    entries,
     visitor: network.client(network.store.invitation),
     invited: (line: number) => network.client(defined(invitations[line]).code),
     async notes() {
       const exam = defined((await network.instructor.examsOverview()).exams[0]);
-      const entries = new Map(network.store.entriesAfter(0).map(({ key, value }) => [key, value]));
-      return examineesOf(exam, gradebookOf([], entries, null, [])).map((each) => examineeNotes(exam, each, 'en'));
+      return examineesOf(exam, gradebookOf([], entries(), null, [])).map((each) => examineeNotes(exam, each, 'en'));
     },
   };
 }
 
-test('an exam that is added begins closed, and one that the class had keeps its settings', async () => {
-  const { network, enrol } = await examClass();
+function courseWith(lab = EXAM_FILES) {
   const text = JSON.stringify({ title: 'Course', days: [{ activities: [{ lab: EXAM }] }] });
-  const course = readSyllabus(syllabusFiles(text, new Map([[EXAM, EXAM_FILES]])), []);
-  expect(firstSettingsEntries(new Map(), course, course)).toEqual([]);
+  return readSyllabus(syllabusFiles(text, new Map([[EXAM, lab]])), []);
+}
 
-  network.store.saveEntries(firstSettingsEntries(new Map(), null, course));
+const COURSE = courseWith();
+const UNTIMED = courseWith({
+  ...EXAM_FILES,
+  'lab.yaml': defined(EXAM_FILES['lab.yaml']).replace('minutes', 'duration'),
+});
+
+test.each([
+  ['is added', [], null],
+  ['has had results before it is added', keepLabs(new Map(), [{ id: EXAM, revision: 'tried' }]), null],
+  ['was a lab of the course', [], UNTIMED],
+  ['is sent again to an older copy of the class file', firstSettingsEntries(new Map(), null, COURSE), COURSE],
+])('an exam that %s begins closed', async (_case, entries, before) => {
+  const { network, enrol } = await examClass();
+  network.store.saveEntries(firstSettingsEntries(new Map(entries), before, COURSE));
+
   await expect(enrol('Student A').sit()).rejects.toThrow('not-open');
+});
+
+test('an exam of an earlier release keeps its settings', () => {
+  expect(firstSettingsEntries(new Map(), COURSE, COURSE)).toEqual([]);
+});
+
+test('only signing in accepts an invitation', async () => {
+  const { network, invited } = await listedClass();
+  expect(await invited(0).ownerName()).toBe('Student C (s0)');
+  await expect(invited(0).report({})).rejects.toThrow('credential');
+
+  expect(network.store.members()).toEqual([]);
+});
+
+test('a removed student’s invitation stops working, and only their line gets a new one', async () => {
+  const { network, invited } = await listedClass();
+  await network.instructor.remove((await invited(0).member()).id);
+  await expect(invited(0).member()).rejects.toThrow('credential');
+  const [reprinted] = await network.instructor.invitations();
+
+  network.restart();
+  await expect(invited(0).member()).rejects.toThrow('credential');
+  expect((await network.client(defined(reprinted).code).member()).name).toBe('Student C');
+  expect((await invited(1).member()).name).toBe('Student D');
+});
+
+test.each([
+  ['corrects their name', ['Student Cee']],
+  ['adds a namesake', ['Student C', 'Student C']],
+])('after a roster that %s, a student’s new invitation gives no second sitting', async (_change, names) => {
+  const { network, invited, entries } = await listedClass();
+  await invited(0).member();
+  const { sitting } = await invited(0).openSitting(FIRST);
+
+  network.store.saveEntries(rosterChanges(entries(), rosterOf(names)));
+  const [reprinted] = await network.instructor.invitations();
+  const student = network.client(defined(reprinted).code);
+  await student.member();
+
+  expect((await student.openSitting(FIRST)).sitting.id).toBe(sitting.id);
 });
 
 test('typing a classmate’s name opens no paper, and their invitation takes the name back', async () => {
@@ -76,6 +132,7 @@ test('namesakes on the roster are invited as two students', async () => {
 
 test('two names in one browser, and one sitting in two, are noted', async () => {
   const { network, invited, notes } = await listedClass();
+  for (const line of [0, 1]) await invited(line).member();
   await invited(1).report({ browser: 'one' });
   await invited(0).openSitting({ ...FIRST, browser: 'two' });
   expect(await notes()).toEqual([[], []]);

@@ -4,13 +4,14 @@ import { LIMITS, PERSONAL_CODE_LENGTH } from '../../../../classroom/live/protoco
 import { useMessages } from '../../../messages';
 import { Dialog } from '../../../shared/ui/Dialog';
 import { useName } from '../name';
+import { InvitationOwner } from './InvitationOwner';
 import { useLive } from './membership';
 import { liveMessages } from './messages';
 import { useApplication } from './use-application';
 
 const focus = (input: HTMLInputElement | null) => input?.focus();
 
-/** Nothing is sent before the student submits one of its forms. */
+/** Nothing about the student is sent before they submit one of its forms. */
 export function JoinDialog({ invitation }: { invitation: string }) {
   const words = useMessages(liveMessages);
   const joining = useApplication(invitation);
@@ -32,6 +33,7 @@ export function JoinDialog({ invitation }: { invitation: string }) {
     return (
       <Dialog title={words.joinTitle} className="class-dialog" close={close}>
         <div className="class-panel">
+          <InvitationOwner code={invitation} />
           <p>{words.shared}</p>
           <button
             type="button"

@@ -6,6 +6,7 @@ const en = {
   shared:
     'Your instructor sees your activity, your current goal and the time on it, and your last error. Their server keeps your results, your progress and everything you type in labs. You can pause this at any time.',
   name: 'Your name',
+  invitationOf: (name: string) => `This invitation is for ${name}. Join only if that is you.`,
   join: 'Join',
   joining: 'Joining, and restoring any earlier work…',
   joinedBefore: 'Joined before?',
@@ -66,6 +67,7 @@ const ko: typeof en = {
   shared:
     '강사는 현재 활동, 진행 중인 목표와 걸린 시간, 마지막 오류를 볼 수 있습니다. 결과와 진도, 실습에서 입력한 모든 내용은 강사의 서버에 보관됩니다. 공유는 언제든지 일시 중지할 수 있습니다.',
   name: '이름',
+  invitationOf: (name) => `${name} 님의 초대장입니다. 본인인 경우에만 참여하십시오.`,
   join: '참여',
   joining: '참여하는 중입니다. 이전 작업이 있으면 복원합니다…',
   joinedBefore: '이전에 참여한 적이 있습니까?',
