@@ -26,9 +26,9 @@ test('the stress test fills its matrix, names a cause, replays a cell and can be
   await details.getByRole('button', { name: 'Replay in the topology' }).click();
   const topology = page.locator('.topology-panel');
   await expect(page.locator('.playback-bar')).toContainText(/Split: node1 \| node2.*at the end/, { timeout: 60_000 });
-  await expect(topology).toContainText(/Split brain|Data at risk/);
+  await expect(topology).toContainText('node1 and node2 run web at the same time');
   await page.getByRole('button', { name: 'Back to my cluster' }).click();
-  await expect(topology).not.toContainText(/Split brain|Data at risk/);
+  await expect(topology).not.toContainText('node1 and node2 run web at the same time');
 
   await panel.getByRole('checkbox', { name: 'Include pairs of faults' }).check();
   await run.click();
@@ -55,5 +55,7 @@ test('the search can be cancelled, and shows and replays what it finds', async (
   const { violations } = await new AxeBuilder({ page }).include('.stress-search').analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
   await search.getByRole('button', { name: 'Replay in the topology' }).first().click();
-  await expect(page.locator('.topology-panel')).toContainText(/Split brain|Data at risk/, { timeout: 60_000 });
+  await expect(page.locator('.topology-panel')).toContainText('node1 and node2 run web at the same time', {
+    timeout: 60_000,
+  });
 });
