@@ -44,7 +44,7 @@ export async function sealedEdition(exam: LabFiles, seed: number, find: FindLab)
   // A drawn paper is just called “Exam”.
   const { title } = isSecretExam(exam) ? readLab(null, exam) : lab;
   // These two files also tell what kind of lab it is.
-  const emptyKeys = [ANSWER_KEY, TASK_KEY].filter((path) => path in paper).map((path) => [path, 'null']);
+  const emptyKeys = [ANSWER_KEY, TASK_KEY].filter((path) => Object.hasOwn(paper, path)).map((path) => [path, 'null']);
 
   return {
     ...textFiles(lab),

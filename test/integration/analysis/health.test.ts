@@ -121,7 +121,10 @@ test('an exam has the same headline with and without a fault that pcs status doe
 
   expect(headlineOf(faulty, 'en')).not.toEqual(headlineOf(sound, 'en'));
   expect(withoutVerdict(faulty).health).toEqual(withoutVerdict(sound).health);
-  expect(headlineOf(withoutVerdict(faulty), 'en')).toMatchObject({ tone: 'plain', title: 'No verdict is given during an exam' });
+  expect(headlineOf(withoutVerdict(faulty), 'en')).toMatchObject({
+    tone: 'plain',
+    title: 'No verdict is given during an exam',
+  });
 });
 
 test('a drill says that something is wrong, but not that DRBD has a split brain', async () => {

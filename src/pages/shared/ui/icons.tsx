@@ -18,16 +18,6 @@ export const PlayIcon = () => (
     <path d="M4.5 3l8 5-8 5z" className="filled" />
   </Icon>
 );
-export const UndoIcon = () => (
-  <Icon>
-    <path d="M6 3L2.5 6.5 6 10M3 6.5h6a4 4 0 0 1 0 8H6" />
-  </Icon>
-);
-export const BoltIcon = () => (
-  <Icon>
-    <path d="M9 1.5L3.5 9H8l-1 5.5L12.5 7H8z" />
-  </Icon>
-);
 export const ThemeIcon = () => (
   <Icon>
     <circle cx="8" cy="8" r="5.5" />

@@ -1,5 +1,6 @@
 /** What is said under a cluster of the experiment. It depends on the view alone, not on the setup or the time. */
 import type { PublicView } from '../../../engine/view';
+import { entryOf } from '../../../kernel/records';
 import type { Language } from '../../../text/translated';
 import type { OrdersView } from '../../../views/orders/order-view';
 import { homeMessages } from './messages';
@@ -50,7 +51,7 @@ function causeOf(view: PublicView, { costs }: OrdersView, language: Language): s
   if (!isCut(view)) return hasFencing ? t.canFence : t.cannotFence;
 
   const { shots } = view.mechanism;
-  const hit = shots.find(({ target }) => view.machines[target]?.power === 'off');
+  const hit = shots.find(({ target }) => entryOf(view.machines, target)?.power === 'off');
   if (hit) {
     const fenced = t.fenced(hit.by, hit.target);
     return costs.isWaiting || !costs.waitedMs ? fenced : `${fenced} ${t.waited(Math.round(costs.waitedMs / 1000))}`;

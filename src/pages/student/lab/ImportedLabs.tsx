@@ -8,7 +8,7 @@ import { Dialog } from '../../shared/ui/Dialog';
 import { isImported, useImportState } from './import-state';
 import { labMessages } from './messages';
 import { reportStoppedLab, stopLab, watchEngine } from './watchdog';
-import './lab.css';
+import './lab-column.css';
 
 /** Handles imported labs: restores stored labs and reports problems. */
 export function ImportedLabs() {

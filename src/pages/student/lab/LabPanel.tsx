@@ -10,8 +10,8 @@ import { ModeLabel } from './Mode';
 import { labMessages } from './messages';
 import { TimeLeft } from './TimeLeft';
 import './column.css';
-import './goals.css';
-import './lab.css';
+import './goal-rows.css';
+import './lab-column.css';
 
 const DrillActions = lazy(() => import('../drills/DrillActions'));
 const TaskActions = lazy(() => import('../tasks/TaskActions'));

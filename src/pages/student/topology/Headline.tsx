@@ -7,7 +7,7 @@ import { Glyph } from './Glyph';
 import { headlineOf } from './headline-text';
 import { sentenceOf } from './sentence';
 import type { StageLevel } from './stage-level';
-import './headline.css';
+import './topology-head.css';
 
 interface HeadlineProps {
   readonly view: PublicView;

@@ -1,5 +1,6 @@
 /** Chooses what the topology draws. It reads only the view, which already lacks whatever an attempt withholds. */
 import type { PublicView } from '../../../../engine/view';
+import { entryOf } from '../../../../kernel/records';
 import type { StageSubject } from '../../../../lab/format/schema';
 import type { Plan } from '../../outline/tally';
 import { controllersOf } from '../fence-controllers';
@@ -90,7 +91,8 @@ function essentialNetworks(view: PublicView, equipment: readonly Equipment[], ha
     hasLinks && equipment.length === 2 && equipment.every(({ kind, remote }) => kind === 'node' && !remote);
 
   return [...needed, ...others].filter((name, at) => {
-    const isDown = !view.networks[name]?.active || nics.some(({ network, plugged }) => network === name && !plugged);
+    const isDown =
+      !entryOf(view.networks, name)?.active || nics.some(({ network, plugged }) => network === name && !plugged);
     return isDown || (at === 0 ? !isPair : view.faults.some(({ network }) => network === name));
   });
 }
