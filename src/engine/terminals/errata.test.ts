@@ -4,6 +4,7 @@ import { testWorld } from '../../shell/testing';
 import type { Failure } from '../../shell/tty';
 import type { Lock } from '../../world/lab';
 import type { EngineContext } from '../context';
+import { attemptPolicy } from '../policy/attempt-policy';
 import { answerErratum } from './errata';
 
 const FAILURE: Failure = {
@@ -17,7 +18,9 @@ const FAILURE: Failure = {
 function engineIn(mode: LabMode, locked: Lock[] = [], text = ''): EngineContext {
   const world = { ...testWorld({}), lab: { id: 'any', reached: {}, locked } };
   const act: EngineContext['act'] = async (action) => action();
-  return { world, lab: 'any', labSession: { mode, text: () => text }, act } as unknown as EngineContext;
+  const policy = attemptPolicy({ progress: world.lab, mode });
+
+  return { world, lab: 'any', policy, labSession: { text: () => text }, act } as unknown as EngineContext;
 }
 
 test.each<[string, LabMode, Lock[], string | undefined]>([

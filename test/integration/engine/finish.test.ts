@@ -155,7 +155,8 @@ test("a copy of an exam is practice, and shows no grades while this browser's at
   expect(engine.world.lab?.handedIn).toBeUndefined();
   expect(await type('sleep 900; lab grade')).toContain('A copy can’t be graded');
   await expect.poll(() => engine.labSession.view?.isOver, PATIENT).toBe(true);
-  expect(publicViewOf(engine).lab).toMatchObject({ isPractice: true, withheld: 'copy', isOver: false, verdicts: [] });
+  expect(publicViewOf(engine).policy).toMatchObject({ kind: 'exam', delivery: 'copy' });
+  expect(publicViewOf(engine).lab).toMatchObject({ withheld: 'copy', isOver: false, verdicts: [] });
 
   for (let times = 0; times < 2; times++) await engine.undo();
   expect(engine.examClock.endsAt).toBe(endsAt);
