@@ -7,15 +7,14 @@ import { startExamClass } from './exam-class';
 import { EXAM } from './exam-lab';
 import { button, saved } from './live-class';
 import { restoreStorage } from './released';
+import { expectText, finish, PATIENT } from './sitting-page';
 import { storedText } from './stored-text';
 
 const LAB = 'three-files';
 const CLOSED = 'closed until your exam ends';
-const PATIENT = { timeout: 40_000 };
 
 test.use({ locale: 'en-US', actionTimeout: 40_000, contextOptions: { reducedMotion: 'reduce' } });
 
-const expectText = (page: Page, text: string) => expect(page.locator('body')).toContainText(text, PATIENT);
 const go = (page: Page, address: string) => page.goto(new URL(address, page.url()).href);
 
 async function storedOf(page: Page, traces: readonly RegExp[]): Promise<RegExp[]> {
@@ -54,8 +53,7 @@ test('a sitting closes practice in every tab, and leaves nothing behind', async 
       await expect(button(page, 'Finish and grade')).toBeVisible();
     }
 
-    await button(page, 'Finish and grade').click();
-    await button(page, 'Grade now').click();
+    await finish(page);
     await expectText(page, 'Grade: 1 / 3');
     await expect.poll(() => storedOf(page, traces), PATIENT).toEqual([]);
 

@@ -13,6 +13,9 @@ import { drawPaper, paperForReview } from './papers/draw-paper';
 import { PaperPool } from './papers/paper-pool';
 import { afterChange } from './timing';
 
+/** Raise it when a release withholds more of a course, so that browsers replace the copy that they have. */
+const WITHHOLDING_REVISION = 1;
+
 /** Applies the instructor's rules to the exams of the course. Its methods throw ClassError. */
 export class Exams {
   readonly #store: ClassStore;
@@ -101,7 +104,8 @@ export class Exams {
   /** Settings decide which labs are exams, and so which of them the course shows. */
   get handoutVersion(): number {
     const version = this.#store.entryVersion(HANDOUT);
-    return version && version + this.#store.examLog.all().filter(({ action }) => action.kind === 'settings').length;
+    const settings = this.#store.examLog.all().filter(({ action }) => action.kind === 'settings');
+    return version && version + settings.length + WITHHOLDING_REVISION;
   }
 
   /** The course as this student may have it. A paper comes only with its sitting. */
