@@ -102,5 +102,5 @@ test('a lab’s orders stay in sight under a long storage table', async ({ page 
   await page.locator('button[data-subject=storage]').click();
 
   await expect(page.getByRole('table', { name: 'Storage' })).toBeInViewport();
-  await expect(ordersOn(page)).toBeInViewport({ ratio: 0.95 });
+  await expect(page.getByRole('group', { name: 'Orders', exact: true })).toBeInViewport({ ratio: 0.95 });
 });

@@ -81,6 +81,8 @@ export function Topology(props: TopologyProps) {
   const spare = Math.floor(size.height / layout.scale) - layout.margin - layout.height;
   // A lab can open on Storage, and its student may never leave it.
   const hasOrders = subject === 'cluster' || (subject === 'storage' && view.orders?.customers === 'lab');
+  // Above a table, the tally would push the disk and its orders out of sight.
+  const ordersLevel = subject === 'cluster' ? level : 'overview';
   const isDrawn = width > 0 && (layout.fits || !props.isOptional || hasOrders);
   return (
     <div className="topology" data-orders={hasOrders || undefined} style={{ height: props.height }}>
@@ -108,7 +110,7 @@ export function Topology(props: TopologyProps) {
         )}
       </div>
       {hasOrders && (!isTrimmed || selectedOrder) && (
-        <LazyOrders view={view} actions={actions} level={level} selected={selectedOrder} select={selectOrder} />
+        <LazyOrders view={view} actions={actions} level={ordersLevel} selected={selectedOrder} select={selectOrder} />
       )}
       {props.narration && (level === 'details' || !headline) && (
         <Narration view={view} said={props.said} isUnderHeadline={headline || props.said !== undefined} />
