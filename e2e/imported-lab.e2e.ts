@@ -25,7 +25,7 @@ test('a test from a link is answered by keyboard, kept over a reload, and ends i
   const student = new Student(page);
   await student.open('en', { address: `./#${packLink(timed)}&student=2024001` });
   const goals = page.locator('.lab-panel');
-  await expect(goals).toContainText('A hidden goal');
+  await expect(goals.getByText('A hidden goal')).toBeVisible();
   const account = (await page.locator('.goals').innerText()).match(/op\d+/)?.[0];
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'order.txt' }).click();

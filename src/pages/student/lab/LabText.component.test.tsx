@@ -170,8 +170,11 @@ test('a long text without steps pins the next goal, and unfolds the others', asy
   expect(screen.getAllByRole('listitem')).toHaveLength(4);
 });
 
-test('a brief text shows all goals', () => {
-  vi.mocked(useLabText).mockReturnValue(parseSections('Do it.'));
+test.each([
+  ['of prose', 'Do it.'],
+  ['with a command', 'Read the order.\n\n~~~sh node1\ncat order.txt\n~~~'],
+])('a brief text %s shows all goals', (_, text) => {
+  vi.mocked(useLabText).mockReturnValue(parseSections(text));
   render(<LabText lab={labWith(['safe'])} />);
 
   expect(screen.getAllByRole('listitem')).toHaveLength(4);

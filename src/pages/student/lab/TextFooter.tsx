@@ -1,7 +1,7 @@
 import type { LabView } from '../../../engine/view';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
-import type { Section } from '../../shared/markdown/blocks';
+import type { Block, Section } from '../../shared/markdown/blocks';
 import { Goals } from './Goals';
 import { LabActions } from './LabActions';
 import { labMessages } from './messages';
@@ -18,13 +18,21 @@ interface Props {
 
 /** About what fits above an unfolded list of goals. */
 const BRIEF_CHARACTERS_MAX = 400;
+/** A command's frame and buttons take the room of this much prose. */
+const COMMAND_FRAME_CHARACTERS = 120;
+
+function lengthOf(block: Block): number {
+  if (block.kind === 'html') return block.html.length;
+  if (block.kind === 'command') return COMMAND_FRAME_CHARACTERS + (block.commands[0]?.text.length ?? 0);
+
+  return Number.POSITIVE_INFINITY;
+}
 
 /** A brief text, such as a quiz's, leaves it to the goals to say what is asked. */
 function isBrief(sections: readonly Section[]): boolean {
   const blocks = sections.flatMap((section) => section.blocks);
-  const prose = blocks.flatMap((block) => (block.kind === 'html' ? block.html : []));
 
-  return prose.length === blocks.length && prose.join('').length <= BRIEF_CHARACTERS_MAX;
+  return blocks.reduce((sum, block) => sum + lengthOf(block), 0) <= BRIEF_CHARACTERS_MAX;
 }
 
 /** Under a text that is shown whole: the goals that it doesn't contain, and the end of the lab. */
