@@ -1,5 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { checkResults, handIn, rowOf } from './class';
+import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 }, locale: 'en-US', contextOptions: { reducedMotion: 'reduce' } });
@@ -14,6 +15,7 @@ test('a student breaks a cluster by stepping, repairs it and hands the result in
   const pause = page.getByRole('button', { name: 'Pause' });
   await student.open('en', { lab: 'break-reboot' });
   const link = page.url();
+  await new LabColumn(page).openStep(1);
 
   await pause.click();
   await power('Reboot');

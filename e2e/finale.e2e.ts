@@ -48,11 +48,11 @@ test('the wide stage steps through a failure, and plays it again in slow motion'
   await expect(page.locator('.scrubber, .timeline-panel')).toHaveCount(0);
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 30', 'host');
-  await expect(page.locator('.scrubber [data-phase="recovery"]')).toBeAttached();
+  await expect(page.locator('.scrubber [data-tone="good"]')).toBeAttached();
   const slider = page.getByRole('slider', { name: 'Time in the topology' });
   const position = async () => Number(await slider.inputValue());
   await slider.press('Home');
-  await expect(page.locator('.timeline-past')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
   const start = await position();
   await page.getByRole('button', { name: 'Next event' }).click();
   await expect.poll(position).toBeGreaterThan(start);
@@ -69,5 +69,6 @@ test('a drill’s ticket can be read while its cluster is built, and it opens on
   await expect(page.locator('.early-ticket p').first()).toBeVisible();
   await expect(page.locator('.lab-overlay')).toBeHidden({ timeout: 120_000 });
   await expect(page.locator('.terminal-panel:visible')).toContainText('[root@rack2 ~]#');
+  await new Student(page).showTime();
   await expect(page.locator('.standing-frozen').first()).toBeAttached();
 });

@@ -123,17 +123,22 @@ test('the form adds a PDU and what an installer leaves', async ({ page }) => {
   await expect(page.getByText('Volume group cs_web1')).toBeVisible();
 });
 
-test('a PDU that fences is named once, and feeds the power strip', async ({ page }, info) => {
-  await new Student(page).chooseSettings('en');
+test('a PDU that fences is named once, and feeds the cords', async ({ page }, info) => {
+  const student = new Student(page);
+  await student.chooseSettings('en');
   await page.goto('./#machines');
   await page.getByLabel('Prepare all machines').selectOption('cluster');
   await page.getByLabel('PDU address').fill('10.0.0.21');
   await page.getByRole('button', { name: 'Start these machines' }).click();
+  await student.waitForPrompt('web1', 90_000);
+  await student.showDetails();
   await expect(page.locator('.fence-controller')).toContainText('10.0.0.21 PDU', { timeout: 90_000 });
 
   await page.getByText('Fencing', { exact: true }).first().click();
 
   await expect(page.locator('.lit-path')).toBeAttached({ timeout: 60_000 });
-  await expect(page.locator('.power-strip')).toHaveAttribute('title', 'Power from 10.0.0.21');
+  await expect(page.locator('.drawing').getByText('10.0.0.21')).toHaveCount(1);
+  await expect(page.locator('.rail-label', { hasText: 'Power' })).toBeVisible();
+  await expect(page.locator('.drawing .cord')).toHaveCount(2);
   await page.screenshot({ path: info.outputPath('pdu.png') });
 });

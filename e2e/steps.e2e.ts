@@ -12,7 +12,7 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   const shoot = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
   const student = new Student(page);
   const column = new LabColumn(page);
-  await student.open('en', { lab: 'first-cluster' });
+  await student.open('en', { lab: 'first-cluster', details: true });
   const outline = page.getByText('To build: 3 cluster nodes');
   const count = page.locator('.goals-count');
   await expect(outline).toBeVisible();
@@ -122,7 +122,7 @@ test('the keyboard gets from the terminal into a panel, and a refused test leave
 }, info) => {
   const student = new Student(page);
   const column = new LabColumn(page);
-  await student.open('en', { lab: 'self-fencing' });
+  await student.open('en', { lab: 'self-fencing', details: true });
   await page.getByRole('button', { name: 'See why' }).click();
   await expect(page.locator('.why-sentence')).toBeVisible();
   await expect(page.locator('.why')).not.toContainText('stonith-enabled=false');
