@@ -38,7 +38,7 @@ for (const host of ['127.0.0.1', PLAIN_HOST]) {
     const copy = await browser.newPage();
     await copy.goto(exam.instructorLink);
     await expectText(copy, 'Student A');
-    await copy.goto(new URL(`#follow=${await exam.instructor.cluster(exam.member.id)}&copy=A`, copy.url()).href);
+    await copy.goto(new URL(`./#follow=${await exam.instructor.cluster(exam.member.id)}&copy=A`, copy.url()).href);
     await expectText(copy, 'touch one');
     await copy.close();
 
