@@ -29,7 +29,7 @@ for (const { name, folder, lab, zip, papers } of storedWork('results'))
     await expectGrades(linked, located);
     if (typeof linked === 'string') return;
 
-    // A drill's link draws its lab anew, while the zip holds what that release drew.
+    // A drill's link draws its lab again, while the zip holds what that release drew.
     const path = join(folder, zip ?? lab.replace(/\.link\.txt$/, '.zip'));
     if (labPrint(unpackZip(readFileSync(path), path)) !== labPrint(linked)) await expectGrades(path, located);
   });
