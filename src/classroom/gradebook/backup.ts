@@ -1,15 +1,18 @@
 import * as z from 'zod/mini';
+import { isSecretExam } from '../../course/syllabus/secret-exam';
 import { decodeText, EncodingError } from '../../text/decode';
 import { inheritedEntries } from '../grades/inherited';
 import { GRADED_THROUGH, OVERRIDE, SITTING } from '../grades/keys';
 import { validateGradeEntries } from '../grades/schemas';
+import { isArchiveKey } from '../sittings/archive-keys';
 import { loggedChangeSchema } from '../sittings/changes';
-import { browsersKey, COURSE, commentKey, type Entries, firstSettingsKey, ROSTER } from './entries';
+import { browsersKey, COURSE, commentKey, type Entries, firstSettingsKey, isAdmissionKey, ROSTER } from './entries';
+import { keptFiles } from './kept-labs';
 import { GradebookError } from './messages';
 import { rosterChanges } from './replace-roster';
 import { rosterSchema } from './students';
 
-const FORMAT = 2;
+const FORMAT = 3;
 const files = z.record(z.string(), z.string());
 const header = z.object({ quorate: z.literal('gradebook'), format: z.int() });
 
@@ -25,9 +28,17 @@ const backupSchema = z.object({
 
 export type GradebookBackup = z.infer<typeof backupSchema>;
 
-/** 1.1.0 would overlook changed grades and sittings, so it must refuse a backup that has any. */
-const formatOf = ({ entries }: GradebookBackup) =>
-  entries.some(([key]) => key.startsWith(OVERRIDE) || key.startsWith(SITTING)) ? FORMAT : 1;
+/** The lowest format that makes every release refuse the backup if it would mishandle it. */
+function formatOf({ entries, labs }: GradebookBackup): number {
+  const hasKey = (test: (key: string) => boolean) => entries.some(([key, value]) => value && test(key));
+  const ownLabs = [...keptFiles(new Map(entries)), ...labs.flatMap(({ lab }) => (typeof lab === 'string' ? [] : lab))];
+
+  // 1.2.0 would hand out an exam's secret, and overlook who may sit. The rules of exams are in their archive.
+  if (ownLabs.some(isSecretExam) || hasKey(isAdmissionKey) || hasKey(isArchiveKey)) return 3;
+
+  // 1.1.0 would overlook changed grades and sittings.
+  return hasKey((key) => key.startsWith(OVERRIDE) || key.startsWith(SITTING)) ? 2 : 1;
+}
 
 export const backupText = (backup: GradebookBackup): string =>
   `${JSON.stringify({ quorate: 'gradebook', format: formatOf(backup), ...backup })}\n`;

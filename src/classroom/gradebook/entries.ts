@@ -36,6 +36,10 @@ export const commentKey = (person: string): string => `comment/${person}`;
 /** The person whose row the instructor has put this one's results into. */
 export const assignmentKey = (person: string): string => `assigned/${person}`;
 
+/** Whether an entry decides who may join the class or sit an exam. */
+export const isAdmissionKey = (key: string): boolean =>
+  key === JOINING_CLOSED || [invitedKey, revokedKey, firstSettingsKey].some((keyOf) => key.startsWith(keyOf('')));
+
 export const membersIn = (entries: Entries): { sender: string; name: string }[] =>
   [...entries].flatMap(([key, name]) =>
     key.startsWith(MEMBER) && name ? { sender: key.slice(MEMBER.length), name } : [],

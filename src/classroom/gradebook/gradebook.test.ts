@@ -85,7 +85,7 @@ test('a backup is read whole or refused', () => {
   const read = (text: string) => readGradebookBackup(strToU8(text));
   expect(read(backupText(backup))).toEqual(backup);
   expect(() => read(backupText({ ...backup, entries: [[ROSTER, '[1]']] }))).toThrow('damaged');
-  expect(() => read('{"quorate":"gradebook","format":3}')).toThrow('newer release');
+  expect(() => read('{"quorate":"gradebook","format":4}')).toThrow('newer release');
 });
 
 test.each([

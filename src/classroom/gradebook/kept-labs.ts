@@ -113,6 +113,10 @@ function keptRevisions(entries: Entries, id: string): string[] {
   return names.sort();
 }
 
+/** The files of every kept revision of the instructor's own labs. */
+export const keptFiles = (entries: Entries): LabFiles[] =>
+  [...entries].flatMap(([key, text]) => (text && key.startsWith('lab/') ? (JSON.parse(text).files ?? []) : []));
+
 /** A kept revision's files, or the id of a built-in lab. Throws LabError. */
 async function keptLab(entries: Entries, id: string, revision: string): Promise<LabFiles | string | undefined> {
   const text = entries.get(revisionKey(id, revision));

@@ -35,3 +35,25 @@ test('a class of 0.12 keeps its students, results, work and clusters', async () 
   expect(await as(store.secret).cluster(ann.id)).toBe('QR1.a.Q');
   expect(await as(store.secret).results(0)).toEqual(results);
 });
+
+test('a class of 1.2.0 keeps every row, and 1.2.0 refuses it once it has been served, as it does a new one', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-class-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'class.db'), gunzipSync(readFileSync('test/released/1.2.0/class.db.gz')));
+  const file = await openClassFile(join(folder, 'class.db'));
+  onTestFinished(() => file.close());
+  const created = await openClassFile(join(folder, 'new.db'));
+  onTestFinished(() => created.close());
+
+  const formatOf = (database: typeof file) => Number(database.all('PRAGMA user_version')[0]?.user_version);
+  const contents = () =>
+    file
+      .all("SELECT name FROM sqlite_schema WHERE type = 'table'")
+      .map(({ name }) => file.all(`SELECT * FROM ${name}`));
+  const released = { format: formatOf(file), contents: contents() };
+  upgradeClass(file);
+
+  expect(contents()).toEqual(released.contents);
+  expect(formatOf(file)).toBeGreaterThan(released.format);
+  expect(formatOf(created)).toBe(formatOf(file));
+});

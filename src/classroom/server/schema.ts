@@ -5,7 +5,7 @@ import type { ClassDatabase } from './tables';
 
 /** "QRTC", which tells a class from other SQLite files. */
 export const APPLICATION_ID = 0x51525443;
-export const FORMAT = 3;
+export const FORMAT = 4;
 
 // Long values come last in each row, so that reading the other columns doesn't read them.
 const SINCE_FORMAT_1 = `
@@ -37,6 +37,9 @@ const SINCE_FORMAT_3 = `
   CREATE TABLE earlier_work (lab TEXT NOT NULL, student TEXT NOT NULL, PRIMARY KEY (lab, student));
   PRAGMA user_version = 3;`;
 
+// The tables are the same, but 1.2.0 would hand out an exam's secret, and overlook who may sit.
+const SINCE_FORMAT_4 = 'PRAGMA user_version = 4;';
+
 // Format 1 had one work file and one more recent run for each student. Its ranks counted the test, so they can't be compared.
 const FROM_FORMAT_1 = `
   INSERT INTO parts SELECT student, 'work', '', 'format1', 1, 1, NULL, content FROM files WHERE kind = 'work';
@@ -56,18 +59,20 @@ export function createClass(database: ClassDatabase): void {
     [SINCE_FORMAT_1],
     [SINCE_FORMAT_2],
     [SINCE_FORMAT_3],
+    [SINCE_FORMAT_4],
     ['INSERT INTO class VALUES (?, ?)', newSecret(), newInvitation()],
   ]);
 }
 
 /** Only serving needs this. Grading reads every format, and leaves the file usable by the release that made it. Throws ClassFileError. */
 export function upgradeClass(database: ClassDatabase): void {
-  const format = database.all('PRAGMA user_version')[0]?.user_version;
+  const format = Number(database.all('PRAGMA user_version')[0]?.user_version);
   if (format === FORMAT) return;
 
   const toFormat2: Statement[] = format === 1 ? [[SINCE_FORMAT_2], [FROM_FORMAT_1]] : [];
+  const toFormat3: Statement[] = format <= 2 ? [[SINCE_FORMAT_3], [FROM_FORMAT_2]] : [];
   try {
-    database.write([...toFormat2, [SINCE_FORMAT_3], [FROM_FORMAT_2]]);
+    database.write([...toFormat2, ...toFormat3, [SINCE_FORMAT_4]]);
   } catch (error) {
     throw error instanceof StorageError ? new ClassFileError(`can't upgrade the class file: ${error.message}`) : error;
   }
