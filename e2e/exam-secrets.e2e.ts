@@ -64,7 +64,7 @@ async function expectSecretsKept(
   await button(page, 'See the full result').click();
   const { paper, seed } = await (await review).json();
 
-  // A secret exam's papers have small numbers for seeds, which tell nothing.
+  // A short number occurs by chance.
   const secrets = [...secretsOf(paper.files), ...others, ...(seed > 100_000 ? [String(seed)] : [])];
   expect(secrets.length).toBeGreaterThan(4);
   expect(secrets.filter((secret) => texts.some((text) => text.includes(secret)))).toEqual([]);

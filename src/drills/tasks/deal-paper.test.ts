@@ -3,15 +3,16 @@ import { EXAM_MINUTES, type ExamPlan, TASK_EDITION } from './code';
 import { Deck } from './deal-paper';
 import { examFaults } from './exam-faults';
 import { builtInKinds } from './library';
+import { seriesStartOf } from './series';
 import { overlapOf, varietyOf } from './variety';
 
 const LIBRARY = builtInKinds();
 const SECRET = '0123456789abcdef'.repeat(2);
 const DEFAULT: ExamPlan = { edition: TASK_EDITION, seed: 1, minutes: EXAM_MINUTES.usual, skills: [], secret: SECRET };
 
-function papersOf(plan: ExamPlan) {
+function papersOf(plan: ExamPlan, start = 0) {
   const deck = new Deck(LIBRARY, plan);
-  return Array.from({ length: 40 }, (_, at) => deck.deal(at + 1));
+  return Array.from({ length: 40 }, (_, at) => deck.deal(start + at + 1));
 }
 
 /** How often each name occurs, the most frequent first. */
@@ -22,7 +23,7 @@ const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => tota
 
 describe.each([30, 60, 90])('40 papers of %i minutes, in each of 20 exams', (minutes) => {
   const exams = Array.from({ length: 20 }, (_, seed) =>
-    papersOf({ ...DEFAULT, minutes, seed, secret: String(seed).padStart(32, '0') }),
+    papersOf({ ...DEFAULT, minutes, seed, secret: String(seed).padStart(32, '0') }, seriesStartOf(seed * 100_000_000)),
   );
 
   test('no fault is in more than five, and those of any five are in at most a quarter of the rest', () => {
@@ -64,9 +65,12 @@ test('every paper asks for the chosen skills', () => {
     expect(kinds.map(({ skill }) => skill)).toEqual(expect.arrayContaining([...skills]));
 });
 
-test('without the secret, the same seed gives other sites and deals the faults in another order', () => {
+test.each([
+  ['without the secret', { ...DEFAULT, secret: undefined }, 0],
+  ['in another series', DEFAULT, seriesStartOf(1_000_000)],
+])('%s, the same seed gives other sites and deals the faults in another order', (_case, plan, start) => {
   const real = papersOf(DEFAULT);
-  const guessed = papersOf({ ...DEFAULT, secret: undefined });
+  const guessed = papersOf(plan, start);
 
   expect(real.filter(({ seed }, at) => seed === guessed[at]?.seed)).toEqual([]);
   expect(real.filter(({ cause }, at) => cause === guessed[at]?.cause).length).toBeLessThan(8);

@@ -6,6 +6,7 @@ import type { ExamPlan } from './code';
 import { type ExamFault, examFaults } from './exam-faults';
 import type { Kind } from './kind';
 import { breadthOf, broadestPaper, EXAM_BASES, kindsOn, modelPaper, type Outline, shuffled } from './model-paper';
+import { seriesStartOf } from './series';
 import { pick } from './task';
 
 type Tasks = Pick<Outline, 'base' | 'kinds'>;
@@ -47,11 +48,13 @@ export class Deck {
     });
   }
 
-  /** Papers 1, 2, 3… get every fault once before the deck is shuffled again. */
+  /** The papers of a series get every fault once before the deck is shuffled again. */
   deal(number: number): Outline {
     const size = this.cards.length;
-    const round = Math.floor((number - 1) / size);
-    const card = shuffled(this.cards, seedFor(this.#plan, `faults ${round}`))[number - 1 - round * size] as Card;
+    const start = seriesStartOf(number);
+    const place = number - start - 1;
+    const round = Math.floor(place / size);
+    const card = shuffled(this.cards, seedFor(this.#plan, `faults ${start + round}`))[place - round * size] as Card;
 
     const tasks = this.#drawTasks(card, seedFor(this.#plan, `tasks ${number}`)) ?? card.tasks;
     return { ...tasks, cause: card.cause, seed: seedFor(this.#plan, `site ${number}`) };

@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ROSTER } from '../../../../src/classroom/gradebook/entries';
 import { PaperCache } from '../../../../src/classroom/server/exams/papers/paper-cache';
+import { newExamKeys, secretExam } from '../../../../src/classroom/sittings/new-exam';
 import { temporaryFile } from '../../../cases/quorate';
-import { EXAM_MINUTES, MINUTE } from './exam-class';
+import { EXAM, EXAM_MINUTES, handOutExam, MINUTE } from './exam-class';
 import { examClass } from './served-exam';
 
 const NAMES = ['Student A', 'Student B', 'Student C'];
@@ -39,6 +40,26 @@ test('students who wait together get different papers and their full time', asyn
   const opened = await Promise.all(NAMES.map((name) => enrol(name).sit()));
   expect(new Set(opened.map(({ work }) => work.paper.files?.['en.md'])).size).toBe(3);
   for (const { work } of opened) expect(work.sitting.deadline).toBeGreaterThan(askedAt + EXAM_MINUTES * MINUTE);
+});
+
+test('a copy of a secret exam deals other papers, and a class goes on with its series after new links', async () => {
+  const files = secretExam({ ...newExamKeys(), id: EXAM }, { minutes: EXAM_MINUTES, skills: [] });
+
+  async function seedsInNewClass(): Promise<number[]> {
+    const { network, enrol } = await examClass();
+    network.drawPaper = async () => ({});
+    await handOutExam(network.instructor, files);
+
+    await enrol('Student A').sit();
+    network.store.renewLinks({ includesInstructor: true });
+    await enrol('Student B').sit();
+    return network.store.sittings.all().map(({ seed }) => seed);
+  }
+
+  // Two classes take the same series once in 32,768 times.
+  const classes = [await seedsInNewClass(), await seedsInNewClass(), await seedsInNewClass()];
+  expect(new Set(classes.map(([first]) => first)).size).toBeGreaterThan(1);
+  for (const seeds of classes) expect(Math.max(...seeds) - Math.min(...seeds)).toBe(1);
 });
 
 test('one paper that fails is skipped, and an exam that can’t be set up says why and uses no sitting', async () => {

@@ -1,4 +1,5 @@
 import { isSecretExam } from '../../../../course/syllabus/secret-exam';
+import { seriesStartOf } from '../../../../drills/tasks/series';
 import type { Paper } from '../../../sittings/protocol';
 import { derivedBytes } from '../../codes';
 import type { ClassStore } from '../../store';
@@ -13,16 +14,25 @@ interface NextPapers {
   readonly failure?: string;
 }
 
+/** The seeds of this class's papers 1, 2, 3… Nobody can guess them. */
+function seedsOf(store: ClassStore, paper: Paper, dealt: ReadonlySet<number>): (number: number) => number {
+  const derived = (number: number) => derivedBytes(store.secret, `paper ${paper.id} ${number}`).readUInt32BE() >>> 1;
+  if (!paper.files || !isSecretExam(paper.files)) return derived;
+
+  // A series spreads the faults evenly, so one that is begun goes on after new links, or from a backup.
+  const [first = derived(0)] = dealt;
+  return (number) => seriesStartOf(first) + number;
+}
+
 /** The papers that an exam's next `count` sittings get. They are the same after a restart, so that none is drawn twice. */
 export function nextPapers(store: ClassStore, pool: PaperPool, paper: Paper, count: number): NextPapers {
   const dealt = new Set(store.sittings.all().flatMap(({ lab, seed }) => (lab === paper.id ? seed : [])));
-  // A secret exam spreads its faults evenly over consecutive numbers. Any other needs seeds that can't be guessed.
-  const isNumbered = paper.files !== undefined && isSecretExam(paper.files);
+  const seedOf = seedsOf(store, paper, dealt);
   const orders: PaperOrder[] = [];
   let failures = 0;
 
   for (let number = 1; orders.length < count; number++) {
-    const seed = isNumbered ? number : derivedBytes(store.secret, `paper ${paper.id} ${number}`).readUInt32BE() >>> 1;
+    const seed = seedOf(number);
     const failure = pool.failureOf({ paper, seed });
 
     failures = failure === undefined ? 0 : failures + 1;
