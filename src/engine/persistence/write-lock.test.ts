@@ -3,16 +3,20 @@ import { settled } from './teststore';
 import { requestWriteLock } from './write-lock';
 
 beforeEach(() => {
-  const channels: Channel[] = [];
+  const channels = new Set<Channel>();
   class Channel {
-    onmessage: (() => void) | null = null;
+    onmessage: ((event: { data: string }) => void) | null = null;
 
-    constructor() {
-      channels.push(this);
+    constructor(readonly name: string) {
+      channels.add(this);
     }
 
-    postMessage(): void {
-      for (const channel of channels) if (channel !== this) channel.onmessage?.();
+    postMessage(data: string): void {
+      for (const channel of channels) if (channel !== this && channel.name === this.name) channel.onmessage?.({ data });
+    }
+
+    close(): void {
+      channels.delete(this);
     }
   }
   vi.stubGlobal('BroadcastChannel', Channel);
@@ -103,6 +107,19 @@ describe('with Web Locks', () => {
     expect((await statesAfter(1)).slice(1)).toEqual(['active', 'waiting']);
   });
 
+  test('so does one that was opened after the holder had started', async () => {
+    const locks = new Locks();
+    vi.stubGlobal('navigator', { locks });
+    openTab();
+    await settled();
+
+    const later = openTab();
+    await vi.advanceTimersByTimeAsync(5000);
+    locks.closeHolder();
+    await settled();
+    expect(later.state).toBe('waiting');
+  });
+
   test('a tab whose site data is blocked needs none', async () => {
     vi.stubGlobal('navigator', { locks: { request: () => Promise.reject(new DOMException('denied')) } });
     const tab = openTab();
@@ -134,6 +151,16 @@ describe('on plain HTTP', () => {
     await vi.advanceTimersByTimeAsync(600);
     expect(deleteDatabase).toHaveBeenCalledWith('quorate.world');
     expect(tab.state).toBe('waiting');
+
+    opens[0]?.onupgradeneeded?.();
+    opens[0]?.onsuccess?.();
+    await settled();
+    expect(tab.state).toBe('active');
+  });
+
+  test('the only tab goes on unasked, however long a slow disk takes', async () => {
+    const { opens, tab } = browser();
+    await vi.advanceTimersByTimeAsync(20_000);
 
     opens[0]?.onupgradeneeded?.();
     opens[0]?.onsuccess?.();

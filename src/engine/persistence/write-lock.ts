@@ -12,6 +12,8 @@ type Release = () => void;
 
 /** Tabs of earlier releases use this name too. */
 const LOCK_NAME = 'quorate.world';
+/** Earlier releases take any message on the lock's own channel for a request. */
+const HOLDER_CHANNEL = 'quorate.world.holder';
 const BUSY_AFTER_MS = 600;
 /** The page before a reload may keep the lock for this long, if a command has hung it. */
 const RELOAD_MS_MAX = 4_000;
@@ -22,6 +24,7 @@ export function requestWriteLock(): WriteLock {
   const channel = new BroadcastChannel(LOCK_NAME);
   const requestedAt = performance.now();
   const first = lock();
+  const holder = watchHolder();
   let release: Release | undefined;
   let isWanted = false;
   let want = () => {};
@@ -45,13 +48,18 @@ export function requestWriteLock(): WriteLock {
       let granted = await first;
       clearTimeout(timer);
 
-      if (wasBusy && !isWanted && performance.now() - requestedAt > RELOAD_MS_MAX) {
+      if (wasBusy && holder.isKnown && !isWanted && performance.now() - requestedAt > RELOAD_MS_MAX) {
         // The other tab may only be reloading, and a forgotten tab must not take its place.
         granted();
         await wanted;
         granted = await lock();
       }
-      release = granted;
+
+      holder.announce();
+      release = () => {
+        holder.close();
+        granted();
+      };
     },
     takeOver() {
       if (!isWanted) ask();
@@ -66,6 +74,29 @@ export function requestWriteLock(): WriteLock {
       };
       channel.onmessage = answer;
     },
+  };
+}
+
+/** Finds out whether another tab has the lock. A long wait doesn't tell, because a slow disk delays the fallback too. */
+function watchHolder() {
+  const channel = new BroadcastChannel(HOLDER_CHANNEL);
+  let isKnown = false;
+
+  channel.onmessage = ({ data }) => {
+    isKnown ||= data === 'held';
+  };
+  channel.postMessage('who');
+
+  return {
+    get isKnown() {
+      return isKnown;
+    },
+    /** Tells the tabs that are waiting, and those that come later, that this one has the lock. */
+    announce() {
+      channel.onmessage = ({ data }) => data === 'who' && channel.postMessage('held');
+      channel.postMessage('held');
+    },
+    close: () => channel.close(),
   };
 }
 
