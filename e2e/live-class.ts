@@ -6,7 +6,13 @@ import { Student } from './student';
 /** Options that give loopback these host names. It is then no secure context, like a laptop's address in a classroom. */
 export function classroomAt(hosts: string) {
   const launch = config.use?.launchOptions;
-  const args = [...(launch?.args ?? []), '--no-proxy-server', `--host-resolver-rules=MAP ${hosts} 127.0.0.1`];
+  const args = [
+    ...(launch?.args ?? []),
+    '--no-proxy-server',
+    `--host-resolver-rules=MAP ${hosts} 127.0.0.1`,
+    // A worker whose script a test has replaced counts as public, and Chromium would keep it from its own server.
+    '--ip-address-space-overrides=127.0.0.1:0=public',
+  ];
   return { actionTimeout: 60_000, launchOptions: { ...launch, args } };
 }
 

@@ -107,10 +107,16 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
     await own.getByRole('dialog').getByLabel('Your name').fill('김민준');
     await own.keyboard.press('Enter');
     await own.locator('[data-activity^="lab exam-"]').click();
+    await expect(own.getByText('This exam has not opened yet.')).toBeVisible(SLOW);
+
+    await show(page, 'Exams');
+    for (const name of ['Open now', 'Approve to sit']) {
+      await button(page, name).click();
+      await page.getByRole('dialog').locator('[type="submit"]').click();
+    }
     await handInBlank(own, 'Begin the exam');
     await expect(own.getByText('You have no sitting left.')).toBeVisible(SLOW);
 
-    await show(page, 'Exams');
     await page.getByRole('button', { name: 'Details' }).click();
     await page.getByRole('button', { name: 'Allow a new sitting' }).click();
     await page.getByRole('dialog').last().locator('[type="submit"]').click();
