@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useState } from 'react';
+import { createContext, type ReactNode, use, useId, useState } from 'react';
 import type { FaultRequest } from '../../../engine/protocol';
 import type { PresetName } from '../../../faults/fault';
 import { presetMessages } from '../../../faults/messages';
@@ -18,6 +18,9 @@ const PROCESS_AGENTS = /^(systemd|service):|:(apache|nginx)$/;
 
 type Choice = readonly [text: readonly [name: string, what: string], fault: FaultRequest];
 
+/** Takes the sentence of the button that is pointed at or has the focus. */
+const Preview = createContext<(what: string) => void>(() => undefined);
+
 const useAllowedKinds = () => useSession(({ view }) => allowedKinds(view));
 
 /** Every fault that the chosen machine can suffer, or that a puzzle allows, each with a sentence about what it does. */
@@ -32,6 +35,7 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
   const [chosen, choose] = useState('');
   const [other, chooseOther] = useState('');
   const [chosenNetwork, chooseNetwork] = useState('');
+  const [preview, setPreview] = useState('');
   const target = guests.find(({ name }) => name === chosen) ?? nodes[0] ?? guests[0];
   if (!target) return null;
   const machine = target.name;
@@ -66,71 +70,74 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
     [[t.stop('corosync'), t.stopped], { kind: 'process', machine, name: 'corosync', action: 'stop' }] satisfies Choice,
   ];
   return (
-    <>
-      <label className="fault-machine">
-        {t.on}{' '}
-        <select value={machine} onChange={(event) => choose(event.target.value)}>
-          {(allowed && nodes.length > 0 ? nodes : guests).map(({ name }) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
-      </label>
-      {allowed && <p className="fault-rules">{t.onlyAllowed}</p>}
-      <div className="fault-groups">
-        <Group
-          title={t.groups.power}
-          choices={[
-            target.power === 'off'
-              ? [t.powerOn, { kind: 'power', machine, action: 'on' }]
-              : [t.off, { kind: 'power', machine, action: 'off' }],
-            [t.crash, { kind: 'power', machine, action: 'crash' }],
-            [t.freeze, { kind: 'power', machine, action: 'freeze' }],
-            ...(allowed ? restarts : []),
-          ]}
-        />
-        {hasCluster && <Group title={t.groups.presets} choices={presets} />}
-        <Group
-          title={t.groups.link}
-          choices={[
-            [t.cut, { ...link, cut: true }],
-            [t.oneWay, { ...link, cut: true, oneWay: true }],
-            [t.loss, { ...link, loss: 30 }],
-            [t.delay, { ...link, delay: 300 }],
-            [t.flap, { ...link, flap: { down: 4, up: 10 } }],
-          ]}
-        >
-          <select aria-label={t.groups.link} value={network} onChange={(event) => chooseNetwork(event.target.value)}>
-            {Object.keys(view.networks).map((name) => (
+    <Preview value={setPreview}>
+      <div className="fault-machine">
+        <label>
+          {t.on}{' '}
+          <select value={machine} onChange={(event) => choose(event.target.value)}>
+            {(allowed && nodes.length > 0 ? nodes : guests).map(({ name }) => (
               <option key={name}>{name}</option>
             ))}
           </select>
-          <label>
-            {t.towards}{' '}
-            <select value={link.to ?? ''} onChange={(event) => chooseOther(event.target.value)}>
-              <option value="">{t.others}</option>
-              {peers.map((name) => (
-                <option key={name}>{name}</option>
-              ))}
-            </select>
-          </label>
-        </Group>
-        {hasCluster && <Group title={t.groups.processes} choices={processes} />}
-        <Group
-          title={t.groups.disk}
-          choices={[
-            [t.fill, { kind: 'disk', machine, action: 'fill' }],
-            [t.slow, { kind: 'disk', machine, action: 'slow' }],
-          ]}
-        />
-        <Group
-          title={t.groups.fence}
-          choices={[
-            [t.fails, { kind: 'fence', machine, state: 'fails' }],
-            [t.hangs, { kind: 'fence', machine, state: 'hangs' }],
-          ]}
-        />
+        </label>
+        <p className="fault-preview" aria-hidden="true">
+          {preview}
+        </p>
       </div>
-    </>
+      {allowed && <p className="fault-rules">{t.onlyAllowed}</p>}
+      <Group
+        title={t.groups.power}
+        choices={[
+          target.power === 'off'
+            ? [t.powerOn, { kind: 'power', machine, action: 'on' }]
+            : [t.off, { kind: 'power', machine, action: 'off' }],
+          [t.crash, { kind: 'power', machine, action: 'crash' }],
+          [t.freeze, { kind: 'power', machine, action: 'freeze' }],
+          ...(allowed ? restarts : []),
+        ]}
+      />
+      {hasCluster && <Group title={t.groups.presets} choices={presets} />}
+      <Group
+        title={t.groups.link}
+        choices={[
+          [t.cut, { ...link, cut: true }],
+          [t.oneWay, { ...link, cut: true, oneWay: true }],
+          [t.loss, { ...link, loss: 30 }],
+          [t.delay, { ...link, delay: 300 }],
+          [t.flap, { ...link, flap: { down: 4, up: 10 } }],
+        ]}
+      >
+        <select aria-label={t.groups.link} value={network} onChange={(event) => chooseNetwork(event.target.value)}>
+          {Object.keys(view.networks).map((name) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+        <label>
+          {t.towards}{' '}
+          <select value={link.to ?? ''} onChange={(event) => chooseOther(event.target.value)}>
+            <option value="">{t.others}</option>
+            {peers.map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        </label>
+      </Group>
+      {hasCluster && <Group title={t.groups.processes} choices={processes} />}
+      <Group
+        title={t.groups.disk}
+        choices={[
+          [t.fill, { kind: 'disk', machine, action: 'fill' }],
+          [t.slow, { kind: 'disk', machine, action: 'slow' }],
+        ]}
+      />
+      <Group
+        title={t.groups.fence}
+        choices={[
+          [t.fails, { kind: 'fence', machine, state: 'fails' }],
+          [t.hangs, { kind: 'fence', machine, state: 'hangs' }],
+        ]}
+      />
+    </Preview>
   );
 }
 
@@ -139,27 +146,32 @@ function Group({ title, choices, children }: { title: string; choices: readonly 
   const shown = choices.filter(([, fault]) => !allowed || isAllowed(fault, allowed));
   if (shown.length === 0) return null;
   return (
-    <section aria-label={title}>
-      <div className="fault-group">
-        <h3>{title}</h3>
+    <section className="fault-group" aria-label={title}>
+      <h3>{title}</h3>
+      <div className="fault-choices">
         {children}
+        {shown.map((choice) => (
+          <ChoiceButton key={JSON.stringify(choice[1])} choice={choice} />
+        ))}
       </div>
-      {shown.map((choice) => (
-        <ChoiceRow key={JSON.stringify(choice[1])} choice={choice} />
-      ))}
     </section>
   );
 }
 
-function ChoiceRow({ choice: [[name, what], fault] }: { choice: Choice }) {
+function ChoiceButton({ choice: [[name, what], fault] }: { choice: Choice }) {
   const t = useMessages(faultMessages);
   const id = useId();
+  const preview = use(Preview);
   const [isRefused, setRefused] = useState(false);
   return (
     <div className="fault-choice">
       <button
         type="button"
         aria-describedby={id}
+        onPointerEnter={() => preview(what)}
+        onPointerLeave={() => preview('')}
+        onFocus={() => preview(what)}
+        onBlur={() => preview('')}
         onClick={async () => setRefused((await act.fault(fault)) === 'refused')}
       >
         {name}
