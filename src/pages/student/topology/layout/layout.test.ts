@@ -11,6 +11,7 @@ import { type Box, bottomOf, rightOf, type Size } from './geometry';
 import { islandsOf } from './islands';
 import { layOut } from './layout';
 import { linkArcsOf } from './link-arcs';
+import { HANDLE_RADIUS, handleOf, withRoomForHandle } from './link-handles';
 
 const COLUMN = { width: 403, height: 560 };
 const BOXES = [COLUMN, { width: 340, height: 700 }, { width: 1366, height: 580 }, { width: 1920, height: 900 }];
@@ -153,4 +154,21 @@ test('an array keeps its disks while it is off', () => {
     );
 
   expect(['san', '', 'node1'].map(arraysWith)).toEqual([['san'], ['san'], ['shared disks']]);
+});
+
+test('links have handles where there is room, and no two overlap', () => {
+  const view = clusterView(nodeNames(4));
+  const handlesAt = (height: number) => {
+    const arcs = linkArcsOf(view, sceneOf(view, { level: 'details' }), roomOf(view, { ...COLUMN, height }));
+    const size = { width: 2 * HANDLE_RADIUS, height: 2 * HANDLE_RADIUS };
+    return withRoomForHandle(arcs)
+      .map(handleOf)
+      .map(([left, top]) => ({ left, top, ...size }));
+  };
+
+  expect(handlesAt(COLUMN.height)).toHaveLength(6);
+
+  const tight = handlesAt(200);
+  expect(tight.length).toBeGreaterThan(2);
+  expect(tight.filter((box, at) => tight.slice(at + 1).some((other) => overlap(box, other)))).toEqual([]);
 });

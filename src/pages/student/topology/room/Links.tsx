@@ -2,16 +2,15 @@ import { useMessages } from '../../../messages';
 import { Control } from '../Control';
 import { classes, useDrawing } from '../drawing';
 import { Glyph, type GlyphName } from '../Glyph';
-import { pointAlong, roundedPath, severedPath } from '../layout/geometry';
+import { roundedPath, severedPath } from '../layout/geometry';
 import { linkArcsOf } from '../layout/link-arcs';
+import { HANDLE_RADIUS, handleOf, withRoomForHandle } from '../layout/link-handles';
 import type { Link } from '../links';
 import { Token } from '../mechanism/Token';
 import { topologyMessages } from '../messages';
 import { cableStyle } from './cable-look';
 
 export const LINK_GLYPHS: Record<Link['state'], GlyphName> = { up: 'link', idle: 'dash', poor: 'wave', cut: 'cross' };
-
-const HANDLE_RADIUS = 9;
 
 /** Corosync's links between the nodes, each with a handle that cuts or restores it, and the tokens on them. */
 export function Links() {
@@ -20,6 +19,7 @@ export function Links() {
   const { view, scene, layout, actions } = drawing;
   const { rings } = view.mechanism;
   const arcs = linkArcsOf(view, scene, layout);
+  const withHandle = withRoomForHandle(arcs);
   const toggle = actions.toggleLink;
   return (
     <>
@@ -29,12 +29,16 @@ export function Links() {
         const action = (repairs.length > 0 ? t.healLink : t.cutLink)(from, end);
         const status = t.linkState(from, end, t.link[state]);
         const isRing = rings.some(({ members, lostAt }) => !lostAt && members.includes(from) && members.includes(to));
-        const [x, y] = pointAlong(route, 0.5);
+        const [x, y] = handleOf(arc);
         const corner = { left: x - HANDLE_RADIUS, top: y - HANDLE_RADIUS };
         return (
           <Control
             key={`${from} ${end}`}
-            className={classes(`link link-${state}`, state === 'up' && isRing && 'is-ring')}
+            className={classes(
+              `link link-${state}`,
+              state === 'up' && isRing && 'is-ring',
+              !withHandle.includes(arc) && 'is-crowded',
+            )}
             style={{ ...corner, ...(isNamed && cableStyle(drawing, network)) }}
             aria-label={toggle ? action : status}
             title={[status, toggle && action, toggle && repairs.length === 0 && t.oneWay].filter(Boolean).join('\n')}
