@@ -141,6 +141,7 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
   await instructor.importZip(await readFile(await zip.path()));
   await expect(preview).toContainText('Mine');
   await instructor.button('New or open').click();
+  await page.getByText('Import files or a link').click();
   await page.getByRole('textbox').fill(link);
   await page.keyboard.press('Enter');
   await expect(preview).toContainText('Mine');
