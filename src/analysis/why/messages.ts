@@ -234,7 +234,7 @@ const ko: WhyMessages = {
     starting: (id, node) => `${id} 리소스는 ${node}에서 시작하는 중입니다`,
     toStart: (id, node) => `${id} 리소스는 ${node}에서 시작할 예정입니다`,
     moving: (id, from, to) => `${id} 리소스는 ${from}에서 ${to} 노드로 이동할 예정입니다`,
-    stopping: (id, nodes) => `${id} 리소스는 ${nodes}에서 정지할 예정입니다`,
+    stopping: (id, nodes) => `${id} 리소스는 ${nodes}에서 중지할 예정입니다`,
     recovering: (id, node) => `${id} 리소스는 ${node}에서 복구될 예정입니다`,
     stopped: (id) => `${id} 리소스는 실행되고 있지 않습니다`,
     left: (id, nodes) => `${id} 리소스는 ${nodes}에서 현재 상태로 유지됩니다`,
@@ -325,7 +325,7 @@ const ko: WhyMessages = {
     quorum: (node) => `${node} 노드는 쿼럼이 없어서 no-quorum-policy 설정에 따라 펜싱해야 합니다.`,
   },
   alsoOut: (reasons) => `제외된 노드가 있습니다(${reasons}).`,
-  leaving: (reasons) => `일부 인스턴스는 정지할 예정입니다(${reasons}).`,
+  leaving: (reasons) => `일부 인스턴스는 중지할 예정입니다(${reasons}).`,
   better: (reasons) => `점수가 더 높은 노드는 지금 사용할 수 없습니다(${reasons}).`,
   idle: (reasons) => `다른 노드에는 인스턴스가 없습니다(${reasons}).`,
   remedy: {

@@ -63,7 +63,7 @@ const ko: typeof en = {
   service: {
     starting: (name, node) => `${node}에서 ${name} 서비스가 시작 중이었습니다.`,
     stopping: (name, node) => `${node}에서 ${name} 서비스가 종료를 시작했습니다.`,
-    stopped: (name, node) => `${node}에서 ${name} 서비스가 정지했습니다.`,
+    stopped: (name, node) => `${node}에서 ${name} 서비스가 중지했습니다.`,
   },
   systemError: (daemon, node, error) => `${node}에서 ${daemon} 프로세스가 시스템 오류("${error}")를 보고했습니다.`,
   planned: (action) => `스케줄러의 계획: ${action}.`,

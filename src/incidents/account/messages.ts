@@ -219,7 +219,7 @@ const ko: typeof en = {
   notBack: '복구된 기록은 이 파일에 없습니다.',
   ifSilent: (node) => `${node} 노드가 응답을 멈춘 때부터 서비스하지 못했다면 긴 쪽이 맞습니다.`,
   ifKilled: (unit) => `${unit} 유닛의 프로세스가 강제 종료된 때부터 서비스하지 못했다면 긴 쪽이 맞습니다.`,
-  fromStop: '긴 쪽은 정지를 시작한 때부터 센 시간입니다.',
+  fromStop: '긴 쪽은 중지를 시작한 때부터 센 시간입니다.',
   untilMonitor: '실제로 실패한 때는 모니터가 발견하기 전입니다.',
   noticed: {
     node: (time) => `노드가 사라졌다는 첫 기록은 ${time}입니다.`,
@@ -307,7 +307,7 @@ const ko: typeof en = {
   unseen: (nodes) => `이 파티션에서는 ${nodes} 노드가 보이지 않으므로 그곳에서 무엇이 실행 중인지 알 수 없습니다.`,
   notRecovered: (failure) => `${failure} 복구된 기록은 이 파일에 없습니다.`,
   notStopped: (failure) =>
-    `${failure} 그 뒤에 정지되거나 펜싱된 기록은 이 파일에 없습니다. 이런 경우 클러스터는 보통 리소스를 차단합니다.`,
+    `${failure} 그 뒤에 중지되거나 펜싱된 기록은 이 파일에 없습니다. 이런 경우 클러스터는 보통 리소스를 차단합니다.`,
   forcedAway: (name, nodes) => `${name} 리소스는 실패 기록을 지우기 전까지 ${nodes}에서 실행될 수 없습니다.`,
   linkDown: (link, node, peer) =>
     `${node}에서 ${peer && `${peer} 노드로 가는 `}corosync ${link}번 링크가 복구된 기록은 이 파일에 없습니다.`,

@@ -203,7 +203,7 @@ const ko: typeof en = {
     if (result === 'promoted' && operation === 'monitor')
       return `${subject} 승격되면 안 되는 인스턴스가 승격된 것을 발견했`;
     if (result === 'ok' && expected === 'not running')
-      return `${subject} 정지되어 있어야 할 리소스가 실행 중인 것을 발견했`;
+      return `${subject} 중지되어 있어야 할 리소스가 실행 중인 것을 발견했`;
     return `${subject} "${reason ? `${result}: ${reason}` : result}" 결과로 실패했`;
   },
   cause: {
@@ -215,7 +215,7 @@ const ko: typeof en = {
     'unknown-state': () => '상태를 알 수 없었',
     requested: () => '노드 속성 terminate로 요청되었',
     'no-quorum': () => 'no-quorum-policy가 펜싱하도록 설정되어 있는데 쿼럼이 없었',
-    'actions-unrunnable': () => '그 노드의 리소스를 정지할 수 없었',
+    'actions-unrunnable': () => '그 노드의 리소스를 중지할 수 없었',
     'connection-unrecoverable': () => '원격 연결을 복구할 수 없었',
     'stranded-resources': () => '리소스가 실행 중인데 원격 연결을 복구할 수 없었',
     'unprobed-resources': () => '리소스 상태를 모르는데 원격 연결을 복구할 수 없었',
@@ -270,7 +270,7 @@ const ko: typeof en = {
   },
   silentAt: (time) => `corosync 토큰은 ${time}쯤부터 멈춰 있었습니다.`,
   wasDc: (name) => `${name} 노드는 DC였습니다.`,
-  onRequest: '이 노드의 corosync는 종료 요청을 받아 정지했습니다.',
+  onRequest: '이 노드의 corosync는 종료 요청을 받아 중지했습니다.',
   lasted: (from, to) => `${from}부터 ${to}까지 이어졌습니다.`,
   corosync: {
     'qdevice-lost': (name) => `${name} 노드가 쿼럼 장치(qnetd)에 연결하지 못했습니다.`,
@@ -298,7 +298,7 @@ const ko: typeof en = {
   quorumGained: (members) => `${members} 쪽 파티션이 쿼럼을 얻었습니다.`,
   verb: {
     Start: (_, to) => twice(`${to}에서 시작`),
-    Stop: (from) => twice(`${from}에서 정지`),
+    Stop: (from) => twice(`${from}에서 중지`),
     Move: (from, to) => twice(`${from}에서 ${to} 노드로 이동`),
     Migrate: (from, to) => twice(`${from}에서 ${to} 노드로 라이브 마이그레이션`),
     Recover: (from, to) => twice(from === to ? `${to}에서 재시작` : `${from}에서 ${to} 노드로 이동`),

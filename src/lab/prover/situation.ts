@@ -34,7 +34,7 @@ export function situationOf(before: World, world: World): Translated {
       const onRemotes = remotes.filter(({ name }) => running.includes(name)).map(({ machine }) => machine.name);
       const on = [...machines, ...onRemotes].join(' ');
       if (failed) parts.push({ ko: `${id} 실패`, en: `${id} has failed` });
-      else parts.push(on ? { ko: `${id}: ${on}`, en: `${id} on ${on}` } : { ko: `${id} 정지`, en: `${id} is stopped` });
+      else parts.push(on ? { ko: `${id}: ${on}`, en: `${id} on ${on}` } : { ko: `${id} 중지`, en: `${id} is stopped` });
     }
   } else parts.push({ ko: '실행 중인 클러스터 없음', en: 'no cluster runs' });
   return inBoth((language) => parts.map((part) => part[language]).join('; '));

@@ -236,7 +236,7 @@ const ko: DiagramMessages = {
     noHost: '이 머신들에는 하이퍼바이저가 없습니다.',
     hint: '아직 게스트가 없습니다. 네트워크와 이미지를 만들고 `virt-install`을 실행하면 차례로 여기에 나타납니다.',
     running: '실행 중',
-    notRunning: '정지됨',
+    notRunning: '중지됨',
     notInstalled: '설치 안 됨',
     onDemand: '요청 시 시작',
     domain: '게스트',

@@ -36,9 +36,9 @@ export const KINDS = {
     },
   },
   'start-stop': {
-    title: { ko: '리소스의 시작과 정지', en: 'Starting and stopping a resource' },
+    title: { ko: '리소스의 시작과 중지', en: 'Starting and stopping a resource' },
     why: {
-      ko: '`pcs resource`에는 `start`와 `stop`이 없습니다. `enable`이나 `disable`로 원하는 상태를 정하면 클러스터가 시작하거나 정지합니다.',
+      ko: '`pcs resource`에는 `start`와 `stop`이 없습니다. `enable`이나 `disable`로 원하는 상태를 정하면 클러스터가 시작하거나 중지합니다.',
       en: '`pcs resource` has no `start` or `stop`. You set the wanted state with `enable` or `disable`, and the cluster acts on it.',
     },
   },
@@ -360,7 +360,7 @@ export const KINDS = {
   'cluster-running': {
     title: { ko: '실행 중에 바꾸는 쿼럼 옵션', en: 'Quorum options of a running cluster' },
     why: {
-      ko: '쿼럼 옵션은 클러스터 전체를 정지해야 바꿀 수 있습니다. 그동안 서비스가 멈춥니다.',
+      ko: '쿼럼 옵션은 클러스터 전체를 중지해야 바꿀 수 있습니다. 그동안 서비스가 멈춥니다.',
       en: 'Quorum options can be changed only while the whole cluster is stopped. The services are down meanwhile.',
     },
   },

@@ -90,7 +90,7 @@ export const fencingMeanings = [
   {
     pattern: /Device is held open by someone/,
     en: 'DRBD could not give up its device, which was still in use. Whatever is mounted or activated on it has to stop first.',
-    ko: '장치가 사용 중이어서 DRBD가 해제하지 못했습니다. 그 위에 마운트하거나 활성화한 것을 먼저 정지해야 합니다.',
+    ko: '장치가 사용 중이어서 DRBD가 해제하지 못했습니다. 그 위에 마운트하거나 활성화한 것을 먼저 중지해야 합니다.',
   },
   {
     pattern: /PingAck did not arrive in time|conn\( \w+ -> (?:NetworkFailure|BrokenPipe|Timeout) /,

@@ -44,7 +44,7 @@ export const pacemakerMeanings = [
   {
     pattern: /No further recovery can be attempted/,
     en: 'The cluster cannot stop the resource, so it will not start it elsewhere. Fix the error, then clean up the resource.',
-    ko: '클러스터가 리소스를 정지하지 못해 다른 곳에서도 시작하지 않습니다. 오류를 고친 뒤 cleanup을 실행하십시오.',
+    ko: '클러스터가 리소스를 중지하지 못해 다른 곳에서도 시작하지 않습니다. 오류를 고친 뒤 cleanup을 실행하십시오.',
   },
   {
     pattern: /(?:is|might be) active on (?:[2-9]|multiple) nodes/,
@@ -102,6 +102,6 @@ export const pacemakerMeanings = [
   {
     pattern: /Forcing \S+ away from \S+ after 1000000 fail/,
     en: '1000000 stands for INFINITY, which one failed start or stop sets by default. Find that failure, fix it, and clean up the resource.',
-    ko: '1000000은 INFINITY를 뜻하며, 기본 설정에서는 시작이나 정지가 한 번만 실패해도 이 값이 됩니다. 그 실패를 찾아 고친 뒤 cleanup을 실행하십시오.',
+    ko: '1000000은 INFINITY를 뜻하며, 기본 설정에서는 시작이나 중지가 한 번만 실패해도 이 값이 됩니다. 그 실패를 찾아 고친 뒤 cleanup을 실행하십시오.',
   },
 ];

@@ -74,7 +74,7 @@ export const SUGGESTIONS: Record<ClusterId, readonly Suggestion[]> = {
       title: { en: 'Lose quorum', ko: '쿼럼 잃어 보기' },
       text: {
         en: 'Power off two nodes. The last one has one vote of three, so it stops the service.',
-        ko: '두 노드의 전원을 끄십시오. 남은 노드는 3표 중 1표뿐이어서 서비스를 정지합니다.',
+        ko: '두 노드의 전원을 끄십시오. 남은 노드는 3표 중 1표뿐이어서 서비스를 중지합니다.',
       },
       machine: 'host',
       command: 'virsh destroy node2; virsh destroy node3',
@@ -200,7 +200,7 @@ export const SUGGESTIONS: Record<ClusterId, readonly Suggestion[]> = {
       title: { en: 'Switch sites on purpose', ko: '계획된 사이트 전환' },
       text: {
         en: 'Revoke the ticket and grant it to site B. The service stops at one site before it starts at the other.',
-        ko: '티켓을 회수한 뒤 사이트 B에 부여하십시오. 서비스는 한쪽에서 정지한 다음 다른 쪽에서 시작됩니다.',
+        ko: '티켓을 회수한 뒤 사이트 B에 부여하십시오. 서비스는 한쪽에서 중지한 다음 다른 쪽에서 시작됩니다.',
       },
       machine: 'node3',
       command: 'pcs booth ticket revoke webticket; pcs booth ticket grant webticket',

@@ -54,7 +54,7 @@ export const legendMessages: Catalog<LegendMessages> = {
       unfence: '언펜싱',
       started: '시작',
       promoted: '승격',
-      stopped: '정지',
+      stopped: '중지',
       failed: '실패',
       danger: '데이터 손상 위험',
       ticket: '티켓',

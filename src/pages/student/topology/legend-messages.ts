@@ -48,7 +48,7 @@ const ko: typeof en = {
   mechanism: '동작 원리',
   token: 'Corosync 토큰. 실제보다 훨씬 느리게 표시하며, 지나갈 수 없는 구간에서 빨갛게 바뀝니다.',
   votes: '표. 세로선까지 채워야 쿼럼이 됩니다. 네모는 쿼럼 장치의 표입니다.',
-  step: 'DC가 리소스를 정지하고 시작하는 순서',
+  step: 'DC가 리소스를 중지하고 시작하는 순서',
   belief: '다른 노드가 사실과 다르게 알고 있는 내용',
   machines: '머신',
   network: '네트워크',

@@ -152,17 +152,17 @@ const ko: TopologyMessages = {
   },
   resource: {
     title: '리소스',
-    tray: '정지 상태',
+    tray: '중지 상태',
     state: {
       started: '실행 중',
       promoted: '승격됨',
       unpromoted: '비승격',
       starting: '시작 중',
-      stopping: '정지 중',
+      stopping: '중지 중',
       failed: '실패',
       blocked: '차단됨',
       lost: '상태 불명',
-      stopped: '정지됨',
+      stopped: '중지됨',
       disabled: '비활성',
     },
     chip: (name, state, machine, address) => `${name}: ${[state, machine, address].filter(Boolean).join(', ')}`,
@@ -179,9 +179,9 @@ const ko: TopologyMessages = {
     unmanaged: '관리 제외',
     hold: {
       'no-fencing': '펜싱이 켜져 있는데 펜스 장치가 없어, 리소스를 새로 시작하거나 페일오버할 수 없습니다.',
-      maintenance: '유지보수 모드에서는 클러스터가 리소스를 시작, 정지, 감시하지 않습니다.',
+      maintenance: '유지보수 모드에서는 클러스터가 리소스를 시작, 중지, 감시하지 않습니다.',
       'no-quorum': '쿼럼이 없으면 클러스터가 리소스를 시작하지 않습니다.',
-      'stop-all': 'stop-all-resources가 설정되어 모든 리소스가 정지되었습니다.',
+      'stop-all': 'stop-all-resources가 설정되어 모든 리소스가 중지되었습니다.',
     },
   },
 };

@@ -67,7 +67,7 @@ const ko: QuorumMessages = {
   suppose: '옵션을 바꾸면',
   supposing: '처음부터 이 옵션으로 구성했을 때의 결과:',
   refused: '이 구성으로는 corosync가 시작하지 않습니다:',
-  command: '적용하려면 클러스터를 정지하고 다음을 실행합니다:',
+  command: '적용하려면 클러스터를 중지하고 다음을 실행합니다:',
   option: {
     two_node: '2노드에서는 1표로 충분',
     wait_for_all: '모든 노드가 한 번 모여야 시작',

@@ -113,7 +113,7 @@ const ko: FencingMessages = {
   lastResort: '쓸 장치가 없을 때',
   none: '없음',
   unknown: '알 수 없음',
-  noPeer: '없음 (다른 노드가 모두 정지됨)',
+  noPeer: '없음 (다른 노드가 모두 중지됨)',
   multicast: '멀티캐스트, 응답은 TCP',
   port: (port) => `포트 ${port}`,
   seconds: (seconds) => `${seconds}초`,

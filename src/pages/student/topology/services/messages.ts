@@ -78,7 +78,7 @@ const ko: ServiceMessages = {
     primary: '프라이머리',
     standby: '스탠바이',
     sync: '동기 스탠바이',
-    stopped: (role) => `${role}, 정지됨`,
+    stopped: (role) => `${role}, 중지됨`,
     position: (lsn, timeline) => `${lsn} · 타임라인\u00a0${timeline}`,
     stranded: (commits, primary) => `${primary}에 없는 커밋 ${commits}건`,
     streaming: (from) => `${from}에서 복제 중`,
@@ -111,7 +111,7 @@ const ko: ServiceMessages = {
     twice: '둘 이상의 노드에서 실행 중',
   },
   role: { qnetd: '쿼럼 장치', arbitrator: 'booth 중재자', target: 'iSCSI 타깃' },
-  notServing: (role) => `${role}, 정지됨`,
+  notServing: (role) => `${role}, 중지됨`,
   qdevice: { vote: '표 받음', 'no-vote': '표 없음', disconnected: '연결 끊김' },
   lease: (ticket, site) => `${ticket} → ${site ?? '보유 사이트 없음'}`,
 };
