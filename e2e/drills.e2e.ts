@@ -41,7 +41,9 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   );
   await expect(debrief).toContainText('클러스터 모르게 리소스를 시작합니다');
   await expect(debrief.locator('[data-side="own"]')).toContainText('- licence: target-role=Stopped');
-  await expect(debrief.locator('[data-debrief="safeguards"]')).toContainText(/규칙 \d+개로는 찾지 못했습니다/);
+  await expect(debrief.locator('[data-debrief="safeguards"]')).toContainText(
+    /규칙 \d+개로 검사했으나 약해진 안전장치는 찾지 못했습니다/,
+  );
   await expectAccessible(page);
 
   const { file } = await handIn(page, '김민준');

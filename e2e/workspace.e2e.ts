@@ -16,7 +16,7 @@ const WORDS = {
     test: 'Test my cluster',
     collapse: 'Hide the help',
     giveUp: 'Give up…',
-    whyOff: 'Why is off during drills',
+    whyOff: '“Why?” is turned off during drills',
     client: 'Client',
     share: 'Share',
     copied: 'Link copied',

@@ -20,7 +20,7 @@ export const ko: Messages = {
     copied: '복사했습니다',
     typeYourself: '배운 명령입니다. 빈칸을 채워 직접 입력하십시오.',
     typeForMe: '대신 입력',
-    typeForMeOn: (machine) => `${machine} 터미널에 입력합니다. Enter는 직접 누르십시오`,
+    typeForMeOn: (machine) => `${machine} 터미널에 입력합니다. Enter는 직접 누르십시오.`,
     drawer: '패널',
   },
   landmarks: {

@@ -115,7 +115,7 @@ const ko: CourseMessages = {
   events: '이벤트',
   questions: '문제',
   another: '다른 설정으로 풀기',
-  comesAgain: (when) => `다음 복습: ${when}`,
+  comesAgain: (when) => `이 문제는 ${when}에 다시 나옵니다.`,
   again: {
     position: (number, of) => `문제 ${number}/${of}`,
     next: '다음 문제',
@@ -123,7 +123,7 @@ const ko: CourseMessages = {
     skip: '건너뛰기',
     more: '문제 더 풀기',
     noCards: '각 장의 문제를 풀면 간격을 늘려 가며 여기에 다시 나옵니다.',
-    noneDue: (when) => `지금은 다시 풀 문제가 없습니다. 다음 문제: ${when}`,
+    noneDue: (when) => `다음 복습 문제는 ${when}에 나옵니다.`,
   },
   labs: '실습',
   goals: (met, of) => `목표 ${of}개 중 ${met}개`,

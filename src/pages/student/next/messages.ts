@@ -21,8 +21,8 @@ const en = {
     unfinished: () => 'You have begun this, and it isn’t finished yet.',
     track: () => 'It is the next lab on split brain and fencing.',
     scheduled: (day: string) => `Your instructor has planned it for ${day}.`,
-    mistake: (chapter: string) => `You didn’t solve one like this alone. Its lesson is “${chapter}”.`,
-    missedQuestions: () => 'An answer was wrong last time.',
+    mistake: (chapter: string) => `You didn’t solve one like this on your own. “${chapter}” covers it.`,
+    missedQuestions: () => 'You got an answer wrong last time.',
     dueQuestions: () => 'See whether you still remember what you answered earlier.',
   },
   end: {
@@ -60,7 +60,7 @@ const ko: typeof en = {
     dueQuestions: () => '전에 푼 문제를 아직 기억하는지 확인합니다.',
   },
   end: {
-    title: '과정의 마지막에 도달했습니다',
+    title: '과정의 끝까지 왔습니다',
     text: '연습에서 언제든 새 과제, 드릴, 시험을 풀 수 있습니다.',
     action: '연습으로 가기',
   },

@@ -33,7 +33,7 @@ const en = {
     drawn: 'You get several tasks and one repair, without hints. Your cluster is graded after a restart and a crash.',
     fixed:
       'You build a whole cluster and its shared storage, always with the same tasks. It is graded after a restart.',
-    caveat: 'It predicts no result of a real exam.',
+    caveat: 'It doesn’t predict your result in a real exam.',
     start: 'Start the exam',
     forClass: 'Make one link that gives each student their own exam, with the same skills, number of tasks and points.',
     nameNeeded:

@@ -6,7 +6,7 @@ const tasks = (count: number) => (count === 1 ? '1 task' : `${count} tasks`);
 
 const en = {
   title: 'Progress by skill',
-  note: 'Each level comes from something that you have done. It predicts no result of a real exam.',
+  note: 'Each level comes from something that you have done. It doesn’t predict your result in a real exam.',
   levels: {
     seen: 'Started',
     guided: 'Done with help',

@@ -3,7 +3,7 @@ import type { Catalog } from '../../../text/translated';
 const en = {
   hint: 'Hint',
   hintCounts: 'After the hint, this task no longer counts as done alone',
-  moreHelp: 'Still stuck? Finish and grade shows what is missing, and a solution.',
+  moreHelp: 'Still stuck? “Finish and grade” shows what is missing, and a solution.',
   linkAbout: 'Copy link to this task',
 };
 

@@ -58,7 +58,7 @@ const ko: typeof en = {
     waiting: '계속 대기 중',
     confirmed: (count, time) => `${time} 동안 ${count}건 확정`,
     lost: (count) => `주문 ${count}건 유실`,
-    atRisk: (count) => `${count}건 위험`,
+    atRisk: (count) => `${count}건 유실 위험`,
     unreplicated: (count) => `${count}건 미복제`,
     unknown: (count) => `${count}건 확인 불가`,
   },

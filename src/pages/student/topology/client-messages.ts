@@ -27,7 +27,7 @@ const ko: typeof en = {
   about: (machine) => `${machine}에서 이 주소로 계속 접속을 시도하는 클라이언트`,
   answers: (machine) => `${machine}에서 응답합니다.`,
   connects: (machine) => `${machine}에 연결됩니다.`,
-  stalled: '커밋하면 기다려야 합니다.',
+  stalled: '지금 커밋하면 대기하게 됩니다.',
   failures: {
     'no-answer': '응답이 없습니다.',
     'not-running': '서비스가 실행 중이 아닙니다.',

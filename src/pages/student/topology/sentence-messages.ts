@@ -90,7 +90,8 @@ const ko: SentenceMessages = {
   lostContact: '노드 간 통신이 끊겨 응답을 기다립니다',
   regrouping: '어느 노드가 살아 있는지 서로 확인하고 있습니다',
   watchdog: (node) => plain`워치독이 곧 ${node} 노드를 리셋합니다`,
-  formed: (nodes) => `노드 ${nodes}대가 클러스터를 이루었습니다`,
+  formed: (nodes) =>
+    nodes === 1 ? '클러스터가 노드 1대로 실행 중입니다' : `노드 ${nodes}대가 클러스터를 이루었습니다`,
   needsFenceDevice: '펜스 장치가 없어 리소스를 새로 시작할 수 없습니다',
   allStopped: 'stop-all-resources 설정으로 모든 리소스가 중지되어 있습니다',
   tookOver: (nodes, time) => plain`${list(nodes)} 노드가 ${time} 만에 서비스를 넘겨받았습니다`,

@@ -12,7 +12,7 @@ const en = {
   repairWorks:
     'Run all steps in this order. In a copy of the drill as it began, they met every goal. If you have changed anything, reset the drill first.',
   repairFails: (reason: string) =>
-    `These steps were not enough in a copy of the drill as it began. ${reason} The hints may tell what else is needed.`,
+    `These steps were not enough in a copy of the drill as it began. ${reason} The hints may show what else is needed.`,
   purposes: {
     cure: (cause: string) => `Fix: ${cause}`,
     recover: 'Recover from the failure',
@@ -52,7 +52,7 @@ const ko: typeof en = {
   compared: '클러스터 설정, 설정 파일, 패키지, 스토리지 연결을 드릴을 시작할 때와 비교한 결과입니다.',
   own: '내가 바꾼 것',
   model: '모범 수리',
-  notCompared: '알 수 없습니다. 다른 릴리스에서 시작한 작업을 다시 실행하지 못했습니다.',
+  notCompared: '다른 릴리스에서 시작한 작업을 다시 실행하지 못해, 무엇을 바꿨는지 알 수 없습니다.',
   unchanged: '비교한 항목에는 바뀐 것이 없습니다.',
   moreLines: (count) => `${count}줄 더 있음`,
   unavailable: '이 드릴의 원인을 불러오지 못했습니다.',
@@ -60,7 +60,7 @@ const ko: typeof en = {
   latent: '드릴을 시작할 때부터 있었으나 다음 장애 때에야 드러나는 원인입니다.',
   weakened: '시작할 때보다 약해진 안전장치가 있습니다.',
   noneWeakened: (rules) =>
-    `약해진 안전장치를 규칙 ${rules}개로는 찾지 못했습니다. 규칙이 모든 설정을 다루지는 않습니다.`,
+    `규칙 ${rules}개로 검사했으나 약해진 안전장치는 찾지 못했습니다. 규칙이 모든 설정을 다루지는 않습니다.`,
   notReviewed: '실행 중인 클러스터가 없어 안전장치를 확인하지 못했습니다.',
 };
 

@@ -31,7 +31,7 @@ test('nothing is "only here" while a disk cannot be read', () => {
   expect(lines(ordersView([...orders, ...numbered(15, 16, { state: 'unknown' })], copies))).toEqual([
     'node1 | On both: 9 [1–9] | Not on node2: 3 [10,12,14]',
     'node2 | On both: 9 [1–9]',
-    'node3 | Contents unknown: the machine is not running',
+    'node3 | The data can’t be read while the machine is not running',
     'Unknown | May be on a disk that cannot be read [15–16]',
   ]);
 });
@@ -63,5 +63,5 @@ test('the caches over a damaged disk are not called empty', () => {
 test('an order whose deletion has not reached the disks is counted as at risk in their rows', () => {
   const orders = [...past, ...numbered(10, 10, { state: 'at-risk' })];
   const [first] = lines(ordersView(orders, [copyOn('node1', orders), copyOn('node2', orders)]));
-  expect(first).toBe('node1 | On both: 10 · 1 at risk [1–10]');
+  expect(first).toBe('node1 | On both: 10 · 1 of them at risk [1–10]');
 });

@@ -68,7 +68,7 @@ const ko: ServiceMessages = {
     inSync: '연결됨, Primary 없음',
     dualPrimary: '연결됨, 듀얼 Primary',
     syncing: (to, percent) => `${to} 동기화 중 ${percent}%`,
-    paused: (percent) => `동기화 일시 중지 (${percent}%)`,
+    paused: (percent) => `동기화 일시 정지 (${percent}%)`,
     connecting: '복제 중단: 피어를 기다리는 중',
     standAlone: '복제 중단: StandAlone',
     rivals: '연결이 끊긴 채 양쪽 모두 Primary',
