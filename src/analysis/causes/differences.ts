@@ -124,10 +124,13 @@ function fileDifference(path: string, failing: Machine, working: Machine): Cause
     one.split('\n').find((line) => /^\s*[^#\s]/.test(line) && !other.split('\n').includes(line));
   const [holder, line] = onlyIn(own, theirs) ? [failing, onlyIn(own, theirs)] : [working, onlyIn(theirs, own)];
   const [a, b, quoted] = [failing.name, working.name, line?.trim().slice(0, 80)];
-  const state = own === undefined ? { ko: '없습니다', en: 'is missing' } : { ko: '다릅니다', en: 'differs' };
+  const state =
+    own === undefined
+      ? { ko: `${b}에 있는 ${path} 파일이 ${a}에는 없습니다.`, en: `${path} exists on ${b}, but is missing on ${a}.` }
+      : { ko: `${a}의 ${path} 파일이 ${b}의 것과 다릅니다.`, en: `${path} differs between ${a} and ${b}.` };
   const text = {
-    ko: `${b} 노드와 비교하면 ${a}의 ${path} 파일이 ${state.ko}.${quoted ? ` ${holder.name}에만 있는 줄: ${quoted}` : ''}`,
-    en: `On ${a}, ${path} ${state.en}, compared with ${b}.${quoted ? ` Only ${holder.name} has the line: ${quoted}` : ''}`,
+    ko: `${state.ko}${quoted ? ` 다음 줄은 ${holder.name}에만 있습니다: ${quoted}` : ''}`,
+    en: `${state.en}${quoted ? ` Only ${holder.name} has the line: ${quoted}` : ''}`,
   };
   const file = quoteIfNeeded(path);
   const mkdir = peekInode(failing, parentPath(path)) ? '' : `mkdir -p ${quoteIfNeeded(parentPath(path))} && `;

@@ -15,7 +15,7 @@ export async function jobCauses({ observer, faults }: Run): Promise<Cause[]> {
         subject: name,
         machine: machine.name,
         text: {
-          ko: `예약 작업이 클러스터의 상태를 바꿉니다: ${name}.`,
+          ko: `예약 작업(${name})이 클러스터의 상태를 바꿉니다.`,
           en: `The scheduled job ${name} changes the cluster.`,
         },
         commands: [{ machine: machine.name, text: switchOff }],

@@ -151,7 +151,7 @@ export async function plugCauses(start: Start, target: ClusterNode): Promise<Cau
     const isOther = (node: ClusterNode) => Object.values(world.machines).map(domainName).includes(plugOf(node));
     const texts = wrong.map((node) => ({
       ko: `펜스 장치(${id})가 ${node.name} 노드를 ${isOther(node) ? '다른' : '존재하지 않는'} 머신(${plugOf(node)})에 대응시킵니다. 이 노드의 머신 이름은 ${domainName(node.machine)}입니다.`,
-      en: `The fence device ${id} maps ${node.name} to ${plugOf(node)}, which is ${isOther(node) ? 'another' : 'no'} machine. The node's machine is called ${domainName(node.machine)}.`,
+      en: `The fence device ${id} maps ${node.name} to ${plugOf(node)}, which ${isOther(node) ? 'is another machine' : "doesn't exist"}. The node's machine is called ${domainName(node.machine)}.`,
     }));
     if (fixed)
       texts.unshift({

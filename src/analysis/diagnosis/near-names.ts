@@ -30,4 +30,4 @@ export function nearPath(machine: Machine, path: string): string | undefined {
 export const withNearName = (text: Translated, near: string | undefined): Translated =>
   near === undefined
     ? text
-    : { ko: `${text.ko} 비슷한 것으로 ${near} 하나가 있습니다.`, en: `${text.en} There is ${near}, however.` };
+    : { ko: `${text.ko} 가장 비슷한 것은 ${near}입니다.`, en: `${text.en} The closest match is ${near}.` };

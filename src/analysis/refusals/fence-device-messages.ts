@@ -119,7 +119,7 @@ export const FENCE_DEVICES = {
     ...SHOW_DEVICES,
   }),
   'guest.vcenter': ({ subject: guest, detail: address }) => ({
-    ko: `vCenter(${address})에 ${guest} 이름의 가상 머신이 없습니다.`,
+    ko: `vCenter(${address})에 이름이 ${guest}인 가상 머신이 없습니다.`,
     en: `The vCenter at ${address} has no guest named ${guest}.`,
     ...SHOW_DEVICES,
   }),

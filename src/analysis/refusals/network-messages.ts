@@ -73,7 +73,7 @@ export const NETWORK = {
     look: 'virsh net-list --all',
   }),
   'network.missing': ({ subject: network }) => ({
-    ko: `${network} 이름의 가상 네트워크가 없습니다.`,
+    ko: `이름이 ${network}인 가상 네트워크가 없습니다.`,
     en: `There is no virtual network ${network}.`,
     look: 'virsh net-list --all',
   }),

@@ -3,7 +3,7 @@ import type { Wordings } from './wording';
 
 export const POWER = {
   'guest.unknown': ({ machine, subject: guest }) => ({
-    ko: `${machine}에 ${guest} 이름의 가상 머신이 없습니다.`,
+    ko: `${machine}에 이름이 ${guest}인 가상 머신이 없습니다.`,
     en: `${machine} has no guest named ${guest}.`,
     look: 'virsh list --all',
   }),

@@ -201,11 +201,11 @@ export function symptomText(symptom: Exclude<StressSymptom, { kind: 'rule' }>): 
     case 'active-twice':
       if (symptom.isPromoted)
         return {
-          ko: `여러 노드에서 동시에 승격됩니다: ${symptom.what} (${list(symptom.machines)})`,
+          ko: `${symptom.what} 리소스가 여러 노드(${list(symptom.machines)})에서 동시에 승격됩니다.`,
           en: `${symptom.what} is promoted on several nodes at once: ${list(symptom.machines)}.`,
         };
       return {
-        ko: `여러 노드에서 동시에 활성화됩니다: ${symptom.what} (${list(symptom.machines)})`,
+        ko: `여러 노드(${list(symptom.machines)})에서 같은 대상(${symptom.what})이 동시에 활성화됩니다.`,
         en: `${symptom.what} is active on several nodes at once: ${list(symptom.machines)}.`,
       };
     case 'lost-writes': {

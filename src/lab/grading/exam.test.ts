@@ -101,7 +101,7 @@ test.each([
   [
     `do: [{run: {machine: node1, command: pcs cluster config update totem token=90000}}, {powerOff: node1}],
      expect: [{within: 5, holds: "runs('web') == 'node2'", text: Fine.}]`,
-    'web is not running. During the trial, node2 had a long wait for a membership change. Its length is set by token=90000.',
+    'web is not running. During the test, node2 waited a long time for a membership change. Its length is set by token=90000.',
   ],
 ])(
   'a failure is titled with the condition that did not hold, and then says what was seen: %s',

@@ -127,7 +127,7 @@ test('the hops before the refusal are listed, and an iscsid with an old name is 
     'listener node4',
     'target node4',
   ]);
-  expect(refusal?.stop.text.en).toContain('There is iqn.2023-02.com.example:node1.init, however.');
+  expect(refusal?.stop.text.en).toContain('The closest match is iqn.2023-02.com.example:node1.init.');
 
   await prepare(rename('nod1/node1'));
   expect((await shown())[0]?.stop.text.en).toContain('iscsid reads that file only when it starts');
@@ -153,7 +153,7 @@ test.each([
   ['curl 192.168.90.140', /only after a reload\.$/, ['node4# firewall-cmd --permanent --add-service=http']],
   ['curl 192.168.90.140', /in the zone public\.$/, ['node4# dnf -y install httpd; systemctl start httpd']],
   ['iscsiadm -m discovery -t st -p 192.168.90.130', /Nothing on node3 listens/, []],
-  ['iscsiadm -m node -T iqn.2023-02.com.example:block -l', /There is \S+:blocks, however/, []],
+  ['iscsiadm -m node -T iqn.2023-02.com.example:block -l', /The closest match is \S+:blocks\./, []],
   ['mount 192.168.90.140:/srv /mnt', /hasn't been applied/, NFS],
   ['mount 192.168.90.140:/srv /mnt', /It is exported to 10.0.0.0\/8/, [...NFS, 'node4# exportfs -r']],
 ])('the refusal of %s says %s', async (attempt, advice, setup) => {

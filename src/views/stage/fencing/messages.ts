@@ -47,14 +47,15 @@ const en = {
   },
   problems: {
     noDevice: NO_FENCE_DEVICE.en,
-    uncovered: (node: string, lists: string) => `No device has ${node} in its host list or map. They have: ${lists}.`,
+    uncovered: (node: string, lists: string) =>
+      `No device has ${node} in its host list or map. Their lists are as follows: ${lists}.`,
     missing: (id: string) => `The level names ${id}, but there is no such device.`,
     disabled: (id: string) => `${id} is disabled, so no node uses it.`,
     unlisted: (id: string, node: string, names: string) =>
       `The host list or map of ${id} has ${names}, but not ${node}.`,
     banned: (id: string, node: string) => `Constraints keep ${id} off every node that could fence ${node}.`,
     notInstalled: (agent: string, node: string) => `${agent} is not installed on ${node}.`,
-    notInList: (plug: string, names: string) => `The device has no plug ${plug}. It lists: ${names || 'nothing'}.`,
+    notInList: (plug: string, names: string) => `The device has no plug ${plug}. It lists ${names || 'nothing'}.`,
     noSlot: (name: string, names: string) =>
       `The disk has no slot for ${name}${names && `, only for ${names}`}. A node takes its slot when its sbd starts with that disk.`,
     timesOut: (seconds: number, setting: string) =>
@@ -144,14 +145,16 @@ const ko: FencingMessages = {
   },
   problems: {
     noDevice: NO_FENCE_DEVICE.ko,
-    uncovered: (node, lists) => `호스트 목록이나 맵에 ${node} 이름이 적힌 장치가 없습니다. 지금 적힌 이름: ${lists}`,
+    uncovered: (node, lists) =>
+      `호스트 목록이나 맵에 ${node} 이름이 적힌 장치가 없습니다. 장치별 목록은 다음과 같습니다: ${lists}`,
     missing: (id) => `레벨에 적힌 장치(${id})가 존재하지 않습니다.`,
     disabled: (id) => `${id} 장치가 비활성화되어 어느 노드도 쓰지 않습니다.`,
     unlisted: (id, node, names) =>
-      `${id} 장치의 호스트 목록이나 맵에 ${node} 이름이 없습니다. 지금 적힌 이름: ${names}`,
+      `${id} 장치의 호스트 목록이나 맵에 ${node} 이름이 없습니다. 지금 적힌 이름은 ${names}입니다.`,
     banned: (id, node) => `제약 조건 때문에 ${node} 이외의 어느 노드도 ${id} 장치를 쓸 수 없습니다.`,
     notInstalled: (agent, node) => `${node}에 ${agent} 에이전트가 설치되어 있지 않습니다.`,
-    notInList: (plug, names) => `장치에 ${plug} 플러그가 없습니다. 장치가 알려 준 플러그: ${names || '없음'}`,
+    notInList: (plug, names) =>
+      `장치에 ${plug} 플러그가 없습니다. ${names ? `장치에 있는 플러그는 ${names}입니다.` : '장치가 알려 준 플러그가 하나도 없습니다.'}`,
     noSlot: (name, names) =>
       `디스크에 ${name} 슬롯이 없습니다${names && `(있는 슬롯: ${names})`}. 슬롯은 그 노드의 sbd가 이 디스크로 시작할 때 만들어집니다.`,
     timesOut: (seconds, setting) => `에이전트가 제한 시간 ${seconds}초(${setting}) 안에 끝나지 않습니다.`,
@@ -181,7 +184,8 @@ const ko: FencingMessages = {
     otherDisk: (disk, node) =>
       `${disk} 디스크도 사용 중인데, 이 경로는 그 디스크에 대한 ${node}의 접근을 막지 않습니다.`,
     noSbd: (node) => `${node}에서 sbd가 실행되지 않아 노드가 리셋되지 않습니다. 그런데도 펜싱은 성공으로 처리됩니다.`,
-    unread: (node, disks) => `${node}의 sbd는 이 슬롯의 메시지를 보지 못합니다. 감시하는 디스크: ${disks || '없음'}`,
+    unread: (node, disks) =>
+      `${node}의 sbd는 이 슬롯의 메시지를 보지 못합니다. ${disks ? `감시하는 디스크는 ${disks}입니다.` : '감시하는 디스크가 없습니다.'}`,
     lostDisk: (node, disks) => `${node}의 sbd가 ${disks} 디스크를 읽지 못해 메시지를 보지 못합니다.`,
     noWatchdog: (node) => `${node}의 sbd가 워치독을 쓰지 않아, 노드가 멈추면 리셋할 수단이 없습니다.`,
     slowWatchdog: (node, setting, wait, watchdog) =>
