@@ -15,7 +15,7 @@ const labels = {
   ko: {
     exam: '내 클러스터 테스트',
     done: 'node1에서 node2까지의 링크를 끊었습니다.',
-    passed: '1개 항목 통과',
+    passed: '통과한 테스트 1개',
     headline: /^실패: web 리소스가 실행되고 있지/,
     end: '실패한 순간',
     typeForMe: '대신 입력',

@@ -59,7 +59,7 @@ export const MESSAGES = {
   },
   solved: {
     ko: '지금 상태에서는 이 검사가 실패하지 않습니다.',
-    en: 'In the present state, this check no longer fails.',
+    en: 'This check no longer fails.',
   },
   noCause: {
     ko: '원인을 찾지 못했습니다.',
@@ -83,7 +83,7 @@ export const MESSAGES = {
       en: 'This repairs it from where you are now:',
     },
     partial: {
-      ko: '다음과 같이 이 원인을 없앱니다. 그 뒤에도 할 일이 남아 있습니다.',
+      ko: '다음과 같이 하면 이 원인은 없어지지만, 할 일이 더 남아 있습니다.',
       en: 'This removes the cause, but more remains to be done:',
     },
   },
@@ -98,10 +98,10 @@ export const MESSAGES = {
   nextStep: { ko: '다음 단계를 진행하는 한 가지 방법입니다.', en: 'This is one way to take the next step:' },
   noRepair: { ko: '지금 상태에서 고치는 명령은 찾지 못했습니다.', en: 'No repair was found for the present state.' },
   undo: ({ machine, text }: { machine: string; text: string }): Translated => ({
-    ko: `${machine}의 \`${text}\` 명령 전으로 실행 취소하십시오.`,
+    ko: `실행 취소로 ${machine}의 \`${text}\` 명령 전까지 되돌리십시오.`,
     en: `Undo to before \`${text}\` on ${machine}.`,
   }),
-  goOn: { ko: '그 뒤에 다음 내용으로 다시 진행하십시오.', en: 'Then go on with:' },
+  goOn: { ko: '그런 다음 아래와 같이 진행하십시오.', en: 'Then go on with:' },
   look: ({ machine, text }: { machine: string; text: string }): Translated => ({
     ko: `${machine}에서 \`${text}\` 명령으로 확인할 수 있습니다.`,
     en: `To see it, run \`${text}\` on ${machine}.`,

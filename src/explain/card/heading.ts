@@ -15,7 +15,7 @@ const LONG_COMMAND = /“(\S+) [^”]{25,}”/;
 /** Its quotation is an author's sentence, which says nothing if it is cut like a command. */
 const UNMET_CONDITION = /” (did not hold|must always hold)/;
 /** It tells what the test did, and not what went wrong. */
-const SETUP = /^(In a test, [^,]* (was|were) \w+ed\.$|The test first |Tried: )/;
+const SETUP = /^(In a test, [^,]* (was|were) \w+ed\.$|The test (first|ran the) )/;
 /** Its reason is in the next sentence. */
 const BARE_FAILURE = /^\S+ can't start on \S+\. /;
 

@@ -8,7 +8,7 @@ export const NOTES = {
   }),
   inTest: ({ en, ko }: Translated) => ({ ko: `테스트 중에 확인한 상태입니다. ${ko}`, en: `During the test: ${en}` }),
   tryValue: (word: string) => ({ ko: `\`${word}\` 값을 써 보십시오.`, en: `Try \`${word}\`.` }),
-  tryAdding: (word: string) => ({ ko: `\`${word}\` 부분을 더해 보십시오.`, en: `Try adding \`${word}\`.` }),
+  tryAdding: (word: string) => ({ ko: `\`${word}\` 부분을 추가해 보십시오.`, en: `Try adding \`${word}\`.` }),
   tryWithout: (word: string) => ({ ko: `\`${word}\` 부분을 빼 보십시오.`, en: `Try it without \`${word}\`.` }),
   moveSetting: (from: string, to: string) => ({
     ko: `이 설정을 \`${from}\` 리소스에서 지우고 \`${to}\` 리소스에 지정하십시오.`,
@@ -89,10 +89,10 @@ export const NOTES = {
   wrongOrder: { ko: '둘째 줄을 먼저 실행해야 합니다.', en: 'The second line must come first.' },
   noWait: { ko: '앞의 작업이 끝나기 전에 진행했습니다.', en: 'You went on before the previous action had finished.' },
   ineffective: {
-    ko: '효과가 없었습니다. 같은 명령들을 하나씩 차례로 실행하면 효과가 있습니다.',
+    ko: '이 줄은 효과가 없었지만, 명령을 하나씩 실행하면 적용됩니다.',
     en: "This line didn't take effect, but it does when your commands run one at a time.",
   },
-  fault: { ko: '장애를 일으키거나 복구하는 단계가 남아 있습니다.', en: 'A fault has yet to be caused or cleared.' },
+  fault: { ko: '장애를 일으키거나 복구하는 단계가 남아 있습니다.', en: 'You still have to cause or clear a fault.' },
 
   elsewhere: (on: string) => ({ ko: `${on}에는 이 변경이 없습니다.`, en: `${on} didn't get this change.` }),
   misplaced: (name: string, on: string, wantedOn: string) => ({
@@ -101,14 +101,14 @@ export const NOTES = {
   }),
   unnoticed: (on: string) => ({
     ko: `${on}에서는 아직 이 변경을 인식하지 못했습니다.`,
-    en: `This isn't known on ${on} yet.`,
+    en: `This hasn't been detected on ${on} yet.`,
   }),
   hidden: (on: string, holder: string) => ({
     ko: `${holder && `${holder}에 마운트된 `}볼륨이 아니라 ${on}의 로컬 디스크에 썼습니다.`,
     en: `This line wrote to the local disk of ${on}, not to the volume${holder && ` mounted on ${holder}`}.`,
   }),
 
-  writtenTo: (path: string) => ({ ko: `\`${path}\` 경로에 썼습니다.`, en: `This line wrote \`${path}\`.` }),
+  writtenTo: (path: string) => ({ ko: `이 줄은 \`${path}\` 경로에 썼습니다.`, en: `This line wrote \`${path}\`.` }),
   unread: (path: string) => ({
     ko: `이 파일은 \`${path}\` 경로에 있어야 합니다.`,
     en: `The file belongs at \`${path}\`.`,

@@ -5,7 +5,7 @@ const en = {
   changes: 'Other changes',
   none: 'No other lasting change was found.',
   compared:
-    'These lasting changes are in neither the text nor the model solution. Another right solution may need them. A change costs points only if it makes a goal or the test fail.',
+    'These lasting changes are in neither the text nor the model solution. Another correct solution may need them. A change costs points only if it makes a goal or the test fail.',
   notCompared:
     'This lab has no model solution to compare with, so the list may include what was asked for. A change costs points only if it makes a goal or the test fail.',
   noCommand: 'No command was found for this:',

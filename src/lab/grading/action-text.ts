@@ -7,7 +7,7 @@ const POWER: Readonly<Record<PowerAction, (machine: string) => Translated>> = {
   on: (machine) => ({ ko: `${machine}의 전원을 켰습니다.`, en: `${machine} was powered on.` }),
   off: (machine) => ({ ko: `${machine}의 전원을 끊었습니다.`, en: `${machine} lost its power.` }),
   reset: (machine) => ({ ko: `${machine}의 리셋 버튼을 눌렀습니다.`, en: `${machine} was reset.` }),
-  crash: (machine) => ({ ko: `${machine}의 커널이 크래시했습니다.`, en: `The kernel of ${machine} crashed.` }),
+  crash: (machine) => ({ ko: `${machine}에서 커널 패닉이 일어났습니다.`, en: `The kernel of ${machine} crashed.` }),
   shutdown: (machine) => ({ ko: `${machine} 머신을 종료했습니다.`, en: `${machine} was shut down.` }),
   reboot: (machine) => ({ ko: `${machine} 머신을 재부팅했습니다.`, en: `${machine} was rebooted.` }),
   freeze: (machine) => ({ ko: `${machine} 머신을 멈췄습니다.`, en: `${machine} was frozen.` }),
@@ -16,7 +16,7 @@ const POWER: Readonly<Record<PowerAction, (machine: string) => Translated>> = {
 };
 
 const SIGNALS = {
-  kill: { ko: '죽였습니다', en: 'killed' },
+  kill: { ko: '강제 종료했습니다', en: 'killed' },
   stop: { ko: '멈췄습니다', en: 'stopped' },
   continue: { ko: '재개했습니다', en: 'resumed' },
 };
@@ -66,7 +66,7 @@ function faultText(fault: Fault): Translated {
     case 'split': {
       const island = fault.island.join(', ');
       return {
-        ko: `${island} 머신을 나머지와 단절했습니다.`,
+        ko: `${island} 머신과 나머지 머신 사이의 네트워크를 끊었습니다.`,
         en: `The network was split between ${island} and the rest.`,
       };
     }
@@ -74,7 +74,7 @@ function faultText(fault: Fault): Translated {
       const { machine, name = fault.resource, action } = fault;
       return {
         ko: `${machine}에서 ${name} 프로세스를 ${SIGNALS[action].ko}.`,
-        en: `The process of ${name} on ${machine} was ${SIGNALS[action].en}.`,
+        en: `The ${name} process on ${machine} was ${SIGNALS[action].en}.`,
       };
     }
     case 'disk': {
@@ -87,7 +87,7 @@ function faultText(fault: Fault): Translated {
     }
     case 'load':
       return {
-        ko: `${fault.machine}의 부하 평균을 바꿨습니다: ${fault.average}`,
+        ko: `${fault.machine}의 부하 평균을 ${fault.average} 수준으로 바꿨습니다.`,
         en: `The load average of ${fault.machine} was set to ${fault.average}.`,
       };
     case 'preset': {

@@ -17,7 +17,7 @@ const ko: typeof en = {
   done: '수행한 동작',
   client: '클라이언트가 본 결과',
   noStatus: '이 복사본에는 Pacemaker를 실행하는 노드가 없습니다.',
-  passed: (count) => `${count}개 항목 통과`,
+  passed: (count) => `통과한 테스트 ${count}개`,
 };
 
 export const evidenceMessages: Catalog<typeof en> = { en, ko };

@@ -34,7 +34,5 @@ test('a service that answers while its stop hangs is not called uninterrupted', 
   expect(await clientLines(start)).toBe('No service was interrupted.');
 
   await type('pcs node standby node1; sleep 30');
-  expect(await clientLines(start, sandbox.world)).toContain(
-    "Clients get an answer, but slow doesn't count as running.",
-  );
+  expect(await clientLines(start, sandbox.world)).toContain("answers its clients, but slow doesn't count as running.");
 });

@@ -32,16 +32,16 @@ function experienceOf(state: ServiceState): Translated[] {
   if (missing !== null)
     return [
       {
-        ko: `${service.id}: 클라이언트는 응답을 받지만, ${missing} 리소스는 실행 중으로 볼 수 없는 상태입니다.`,
-        en: `${service.id}: Clients get an answer, but ${missing} doesn't count as running.`,
+        ko: `${service.id} 서비스는 클라이언트에 응답하지만, ${missing} 리소스는 실행 중으로 볼 수 없는 상태입니다.`,
+        en: `${service.id} answers its clients, but ${missing} doesn't count as running.`,
       },
     ];
   if (outages.length === 0) return [];
   const duration = durationText(outages.reduce((sum, { from, to }) => sum + to - from, 0));
   return [
     {
-      ko: `${service.id}: ${duration.ko} 중단되었다가 복구되었습니다.`,
-      en: `${service.id}: It was down for ${duration.en}, and works again.`,
+      ko: `${service.id} 서비스가 ${duration.ko} 중단되었다가 복구되었습니다.`,
+      en: `${service.id} was down for ${duration.en}, and then recovered.`,
     },
   ];
 }

@@ -84,7 +84,7 @@ test('an expectation must still hold at its deadline', async () => {
   expect(late && (await runTrial(late, world)).detail.en).toBe(
     '“a” did not hold after 10 s. At that moment: /a is missing or empty on node1.',
   );
-  expect(healed && (await runTrial(healed, world)).detail.en).toMatch(/^a \([67]\.\d s\)$/);
+  expect(healed && (await runTrial(healed, world)).detail.en).toMatch(/^a\. That took [67]\.\d s\.$/);
 });
 
 test('a failed trial tells of a command of its own that failed', async () => {
@@ -92,7 +92,10 @@ test('a failed trial tells of a command of its own that failed', async () => {
   expect((await runTrial(trial, await after('true'))).detail.en).toContain(
     "the test's command on node1 failed (exit status 1): “cat: /b: No such file or directory”",
   );
-  expect(await runTrial(trial, await after('printf a > /a'))).toMatchObject({ verdict: 'passed', detail: { en: 'a' } });
+  expect(await runTrial(trial, await after('printf a > /a'))).toMatchObject({
+    verdict: 'passed',
+    detail: { en: 'a.' },
+  });
 });
 
 test('the hints for eth1 never make a second connection of that name', async () => {

@@ -31,7 +31,7 @@ const HELPED = {
 const WEAKENED = { ko: '수리하면서 새로 생긴 약점이 있습니다.', en: 'Your repair has added a weakness.' };
 const HIDDEN = {
   ko: '시나리오는 모두 전처럼 견뎠지만, 정상일 때는 없던 약점이 설정에 남아 있습니다. 어디인지는 힌트에서 볼 수 있습니다.',
-  en: "Every scenario went as well as before, but the configuration still has a weakness that the healthy cluster didn't have. A hint tells where.",
+  en: "Every scenario went as well as before, but the configuration still has a weakness that the healthy cluster didn't have. A hint shows where.",
 };
 
 /** Unless `explains`, it stops at the first thing that is worse, and the detail may give a cause away. */
@@ -96,8 +96,8 @@ async function tried(world: World, { ruleset }: NoWorse): Promise<Told> {
   const rules = reviewCluster(baseline.world).rules.length;
   return {
     detail: {
-      ko: `시나리오 ${scenarios}개와 규칙 ${rules}개에서 정상일 때보다 나빠진 것이 없습니다.`,
-      en: `Nothing is worse than in the healthy cluster in these ${scenarios} scenarios and ${rules} rules.`,
+      ko: `시나리오 ${scenarios}개와 규칙 ${rules}개로 확인한 결과, 정상일 때보다 나빠진 것이 없습니다.`,
+      en: `${scenarios} scenarios and ${rules} rules found nothing worse than in the healthy cluster.`,
     },
   };
 }

@@ -7,11 +7,11 @@ import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 
 const STATES: Record<Violation['kind'], Translated> = {
-  diverged: { ko: '사본의 내용이 서로 달랐습니다', en: 'had copies that differed' },
-  'mounted-twice': { ko: '여러 머신에 동시에 마운트되어 있었습니다', en: 'was mounted on several machines' },
-  'active-twice': { ko: '여러 머신에서 동시에 활성화되어 있었습니다', en: 'was active on several machines' },
-  'ticket-twice': { ko: '여러 사이트가 같은 티켓을 가지고 있었습니다', en: 'was granted to several sites' },
-  'two-partitions': { ko: '여러 파티션이 쿼럼을 가지고 있었습니다', en: 'had quorum in several partitions' },
+  diverged: { ko: '복제본의 내용이 서로 달랐습니다', en: 'had copies that differed' },
+  'mounted-twice': { ko: '장치가 여러 머신에 동시에 마운트되어 있었습니다', en: 'was mounted on several machines' },
+  'active-twice': { ko: '리소스가 여러 머신에서 동시에 활성화되어 있었습니다', en: 'was active on several machines' },
+  'ticket-twice': { ko: '티켓을 여러 사이트가 가지고 있었습니다', en: 'was granted to several sites' },
+  'two-partitions': { ko: '클러스터의 여러 파티션이 쿼럼을 가지고 있었습니다', en: 'had quorum in several partitions' },
 };
 
 /** The watchers follow only what the cluster starts, so they miss an address that was added by hand. */
@@ -33,7 +33,7 @@ export function standingDanger(handedIn: World): Translated | undefined {
 
   const { kind, what, machines } = danger;
   return {
-    ko: `작업을 끝냈을 때 ${STATES[kind].ko}: ${what} (${machines.join(', ')}).`,
+    ko: `작업을 끝냈을 때 ${what} ${STATES[kind].ko}(${machines.join(', ')}).`,
     en: `When you finished, ${what} ${STATES[kind].en}: ${machines.join(', ')}.`,
   };
 }

@@ -75,7 +75,7 @@ export async function exclusionFailure(
       ['standby', 'unmanaged'].includes(kind),
     );
     if (takeover.outcome === 'offline' || isResting) {
-      const ko = `${machine} 노드가 지금은 리소스를 받지 않아 ${service} 서비스의 배치를 시험할 수 없습니다.`;
+      const ko = `${machine} 노드가 지금은 리소스를 받지 않아 ${service} 서비스의 배치를 테스트할 수 없습니다.`;
       const en = `${machine} takes no resources now, so it is unknown whether ${service} stays off it.`;
       return { reason: { ko, en }, isUntried: true };
     }

@@ -297,16 +297,20 @@ async function missed(
   );
 }
 
-const SECONDS: Translated = { ko: '초', en: ' s' };
+const took = (ms: Millis): Translated => ({
+  ko: `${seconds(ms)}초가 걸렸습니다.`,
+  en: `That took ${seconds(ms)} s.`,
+});
 
 function passText({ expect }: Trial, since: readonly (Millis | null)[]): Translated {
-  return inBoth((language) =>
-    expect
-      .map(({ text }, index) => {
-        const after = since[index] as Millis;
-        // Omit the time if the expectation already held after the last action.
-        return after === 0 ? text[language] : `${text[language]} (${seconds(after)}${SECONDS[language]})`;
-      })
-      .join(' · '),
-  );
+  const sentences = expect.flatMap(({ text }, index) => {
+    // An author may leave out the full stop.
+    const held = inBoth((language) => text[language].trim().replace(/[^.!?]$/, '$&.'));
+    const after = since[index] as Millis;
+
+    // Omit the time if the expectation already held after the last action.
+    return after === 0 ? [held] : [held, took(after)];
+  });
+
+  return joined(...sentences);
 }

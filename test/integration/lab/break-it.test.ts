@@ -31,17 +31,13 @@ const minute = { wait: 60 };
 
 test.each<[string, ActionFile[], RegExp]>([
   ['inside the window', [reboot, { wait: 8 }, plug, minute], /^met/],
-  [
-    'before the harm shows',
-    [reboot, { wait: 8 }, plug],
-    /^unsettled: Waiting to see that the service stays down: \d+ s more/,
-  ],
+  ['before the harm shows', [reboot, { wait: 8 }, plug], /^unsettled: The service must stay down for another \d+ s/],
   ['too late', [reboot, minute, plug, minute], /^unmet: .*node1 loses power \(60\.0 s\)\. The cluster survives/],
   ['with every node off', [plug, { powerOff: 'node2' }, minute], /^unmet: .*greater loss/],
   ['on a changed design', [typed('pcs node standby node2'), plug, minute], /^unmet: .*The cluster survives/],
   ['by a command', [typed('pcs resource disable web'), minute], /^unmet: You have not injected/],
   ['with three faults', [reboot, minute, reboot, { wait: 8 }, plug, minute], /^unmet: You have only two/],
-  ['with another kind', [{ unplug: 'node1 eth1' }], /^unmet: .*only these faults of nodes: power loss, reset, reboot/],
+  ['with another kind', [{ unplug: 'node1 eth1' }], /^unmet: .*only these node faults: power loss, reset, reboot/],
 ])('an attempt %s', async (_, actions, grade) => {
   expect((await attempt('break-reboot', ...actions)).grade).toMatch(grade);
 });

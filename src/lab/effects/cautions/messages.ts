@@ -57,13 +57,13 @@ const ko: typeof en = {
   unrotatedLog: (logs) =>
     `/etc/logrotate.d에 ${logs} 파일의 규칙이 없습니다. 규칙을 추가하지 않으면 디스크가 가득 찰 때까지 로그가 커집니다.`,
   unprotectedMirror: (resources) =>
-    `DRBD의 ${resources} 리소스에 펜싱 정책도 쿼럼도 없습니다. 복제가 끊기면 오래된 사본이 승격되어 스플릿 브레인이 생길 수 있습니다. 둘 중 하나를 설정하십시오.`,
+    `DRBD의 ${resources} 리소스에 펜싱 정책도 쿼럼도 없습니다. 복제가 끊기면 오래된 복제본이 승격되어 스플릿 브레인이 생길 수 있습니다. 둘 중 하나를 설정하십시오.`,
   lastFenceDevice: () =>
     '마지막 펜스 장치를 삭제하면 클러스터가 펜싱을 할 수 없습니다. 대체 수단을 먼저 설정하고 시험하십시오. 최신 pcs는 이 작업을 거부합니다.',
   oldPassword: (resources) =>
     `${resources}에서 없앤 암호는 이전 CIB 사본과 로그에 남아 있습니다. 노출되면 안 되는 암호라면 암호 자체를 바꾸십시오.`,
   discardedData: (resources) =>
-    `이 노드의 ${resources} 사본을 버리므로, 상대 노드에 없는 쓰기는 모두 사라집니다. 어느 쪽 데이터가 맞는지 확인하고 이쪽을 먼저 백업하십시오.`,
+    `이 노드의 ${resources} 복제본을 버리므로, 상대 노드에 없는 쓰기는 모두 사라집니다. 어느 쪽 데이터가 맞는지 확인하고 이쪽을 먼저 백업하십시오.`,
   rawWrite: (disks) =>
     `${disks} 디스크에 직접 쓰면 그 디스크를 공유하는 모든 머신에서 기존 데이터가 사라집니다. 먼저 lsblk -f로 이름과 내용을 확인하십시오.`,
   formatted: (devices) => `포맷하면 ${devices}의 데이터가 사라집니다. 필요한 데이터가 없는지 먼저 확인하십시오.`,
@@ -75,7 +75,7 @@ const ko: typeof en = {
   fenced: (nodes) => `실습에서는 ${nodes} 노드가 펜싱되었습니다.`,
   resourceFailed: (resources) => `실습에서는 ${resources} 리소스가 실패했습니다.`,
   splitBrain: () => '실습에서는 클러스터의 두 파티션이 모두 쿼럼을 가졌습니다.',
-  usedTwice: (things) => `실습에서는 여러 머신이 동시에 사용했습니다: ${things}.`,
+  usedTwice: (things) => `실습에서는 여러 머신이 같은 대상(${things})을 동시에 사용했습니다.`,
   damaged: (things) => `실습에서는 ${things}의 데이터가 손상되었습니다.`,
 };
 

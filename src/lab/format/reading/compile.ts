@@ -45,7 +45,7 @@ const DEFAULT_WITHIN_SECONDS = 120;
 
 const WEAKNESS_TRIAL: Trial = {
   id: 'weaknesses',
-  title: { ko: '새로 생긴 약점이 있는지 찾습니다.', en: 'Your work is checked for new weaknesses.' },
+  title: { ko: '새로 생긴 약점이 발견되지 않습니다.', en: 'No new weakness is found.' },
   weight: 0,
   actions: [],
   expect: [],
@@ -56,8 +56,8 @@ const SAMPLE_TRIAL: Trial = {
   ...WEAKNESS_TRIAL,
   id: 'samples',
   title: {
-    ko: '다른 클라이언트와 노드에서도 목표를 확인합니다.',
-    en: 'The goals are checked with other clients and nodes.',
+    ko: '다른 클라이언트와 노드에서도 목표를 충족합니다.',
+    en: 'The goals also hold with other clients and nodes.',
   },
 };
 

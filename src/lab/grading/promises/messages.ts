@@ -25,17 +25,20 @@ export const MESSAGES = {
   kept(tried: readonly Translated[]) {
     const { ko, en } = tried[0] as Translated;
     return tried.length === 1
-      ? { ko: `시험을 통과했습니다: ${ko}.`, en: `It held in this trial: ${en}.` }
+      ? { ko: `“${ko}” 시나리오를 통과했습니다.`, en: `Your work passed the scenario “${en}”.` }
       : {
-          ko: `“${ko}” 등 시험 ${tried.length}개를 모두 통과했습니다.`,
-          en: `It held in all ${tried.length} trials, beginning with “${en}”.`,
+          ko: `“${ko}” 등 시나리오 ${tried.length}개를 모두 통과했습니다.`,
+          en: `Your work passed all ${tried.length} scenarios, beginning with “${en}”.`,
         };
   },
   longestOutage: (seconds: number) => ({
     ko: `장애로 인한 가장 긴 중단은 ${seconds.toFixed(1)}초였습니다.`,
     en: `The longest outage after a fault was ${seconds.toFixed(1)} s.`,
   }),
-  tried: ({ ko, en }: Translated) => ({ ko: `테스트한 순서: ${ko}.`, en: `Tried: ${en}.` }),
+  tried: ({ ko, en }: Translated) => ({
+    ko: `“${ko}” 시나리오를 테스트했습니다.`,
+    en: `The test ran the scenario “${en}”.`,
+  }),
   beforeAnyFault: { ko: '장애는 주입하지 않았습니다.', en: 'No fault was injected.' },
   rareMonitors: {
     ko: '간격이나 시작 지연이 5분 이상인 모니터는 기다리지 않고 앞당겨 실행했습니다.',
@@ -85,7 +88,7 @@ export const MESSAGES = {
     en: `${machine} can no longer take over ${service}.`,
   }),
   goalLost: ({ ko, en }: Translated) => ({
-    ko: `유지되지 않은 목표: “${ko}”`,
+    ko: `다음 목표가 더 이상 충족되지 않습니다: “${ko}”`,
     en: `This goal is no longer met: “${en}”`,
   }),
 
@@ -93,16 +96,16 @@ export const MESSAGES = {
 
   // What the test could not do.
   noService: (name: string) => ({
-    ko: `클러스터에 활성화된 서비스가 없습니다: ${name}.`,
+    ko: `클러스터에 활성화된 ${name} 서비스가 없습니다.`,
     en: `The cluster has no enabled service ${name}.`,
   }),
   noWrites: (name: string) => ({
     ko: `${name} 서비스에 쓸 수 있는 클라이언트가 없어 판정하지 못했습니다.`,
-    en: `It could not be judged, because no client can write to ${name}.`,
+    en: `The outcome could not be judged, because no client can write to ${name}.`,
   }),
   nothingToHit: ({ ko, en }: Translated) => ({
-    ko: `이 클러스터에는 다음 장애를 시험할 대상이 없습니다: ${ko}.`,
-    en: `This cluster has nothing to try this on: ${en}.`,
+    ko: `이 클러스터에는 “${ko}” 장애를 일으킬 대상이 없습니다.`,
+    en: `This cluster has nothing on which to try the fault “${en}”.`,
   }),
   impossible: { ko: '테스트가 장애를 주입하지 못했습니다.', en: 'The test could not inject its fault.' },
   notRebuilt: (machine: string) => ({

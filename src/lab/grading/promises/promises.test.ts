@@ -57,7 +57,7 @@ test('a goal that does not outlast a restart is named with its command', async (
     judged('ready', `node1-2# touch ${path}`, LASTS, `succeeds: node1-2# test -e ${path}`);
   expect((await marking('/etc/mark')).verdict).toBe('passed');
   expect((await marking('/run/mark')).detail.en).toBe(
-    'On node1, “test -e /run/mark” fails (exit status 1). This goal is no longer met: “G” Tried: all machines restart.',
+    'On node1, “test -e /run/mark” fails (exit status 1). This goal is no longer met: “G” The test ran the scenario “all machines restart”.',
   );
 });
 
@@ -112,7 +112,7 @@ test("a command that looks for a fault's traces need not succeed after a move", 
 
 for (const [promise, script, seen] of [
   ['{served: nothing, under: [kill]}', '', 'no enabled service nothing'],
-  ['{served: web, under: [storage-path]}', '', 'nothing to try this on'],
+  ['{served: web, under: [storage-path]}', '', 'nothing on which to try the fault'],
   ['{served: web, under: [freeze], within: 1}', '', 'more than 1 s'],
   ['{keepsWrites: web, under: [kill]}', '', 'could not be judged'],
   ['{staysUp: [node2], under: [split]}', '', 'node2 was fenced'],
@@ -130,7 +130,7 @@ for (const [promise, script, seen] of [
     "{served: web, succeeds: 'runs(vip)# test -L /etc/mark', under: [standby]}",
     `node1# pcs resource create mark symlink link=/etc/mark target=/etc/hosts
 node1# for id in web mark; do pcs constraint location $id prefers node1; done`,
-    'web is moved to node2.',
+    'web is moved to node2”.',
   ],
 ] as const)
   test(`${promise} is broken: ${seen}`, SLOW, async () => {

@@ -23,8 +23,8 @@ test('a fault hits each node, and the holder again after a repair, a restart and
 test.each([
   [{ served: 'web', oneHolder: 'absent' }, 'no enabled service absent'],
   [{ keepsWrites: 'web' }, 'no client can write'],
-  [{ served: 'web', under: ['storage-path'] }, 'nothing to try this on'],
-  [{ served: 'web', under: ['restart'], underBoth: ['reset', 'storage-path'] }, 'nothing to try this on'],
+  [{ served: 'web', under: ['storage-path'] }, 'nothing on which to try the fault'],
+  [{ served: 'web', under: ['restart'], underBoth: ['reset', 'storage-path'] }, 'nothing on which to try the fault'],
   [{ served: 'web', under: ['restart'] }, "doesn't start the cluster at boot"],
 ])('%j is broken: %s', async (fields, seen) => {
   expect(await judgePromise(promiseOf(fields), pair, false)).toMatchObject({

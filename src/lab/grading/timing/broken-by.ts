@@ -62,7 +62,10 @@ const ENDINGS = {
     ko: '마지막 장애는 재생에서 그 시점에 일으킬 수 없습니다. 대상이 실행 중이 아닙니다.',
     en: "In the replay, the last of these can't happen at its moment, because its target isn't running.",
   },
-  unfinished: { ko: '재생이 끝나지 않아 결과를 알 수 없습니다.', en: 'The replay did not end, so nothing is known.' },
+  unfinished: {
+    ko: '재생이 끝나지 않아 결과를 알 수 없습니다.',
+    en: 'The replay did not end, so its outcome is unknown.',
+  },
 };
 
 /** Goals are graded after every change, but the faults rarely differ. */
@@ -83,12 +86,12 @@ function waitText({ harm, shownAt }: Win, now: Millis): Translated {
   const left = Math.ceil((shownAt - now) / 1000);
   return isOutage(harm)
     ? {
-        ko: `서비스가 끝내 복구되지 않는지 지켜보고 있습니다. 시계로 ${left}초 남았습니다.`,
-        en: `Waiting to see that the service stays down: ${left} s more on the clock.`,
+        ko: `서비스가 끝내 복구되지 않는지 시뮬레이션 시간으로 ${left}초 더 지켜봅니다.`,
+        en: `The service must stay down for another ${left} s of simulated time.`,
       }
     : {
-        ko: `주입한 장애의 피해가 드러나기를 기다리고 있습니다. 시계로 ${left}초 남았습니다.`,
-        en: `Waiting for your faults to do their harm: ${left} s more on the clock.`,
+        ko: `주입한 장애의 피해가 드러나는지 시뮬레이션 시간으로 ${left}초 더 지켜봅니다.`,
+        en: `Your faults get another ${left} s of simulated time to do their harm.`,
       };
 }
 
@@ -109,8 +112,8 @@ async function judge(challenge: Challenge, injections: Injection[], start: World
   if (!given?.every(({ action }) => isAmong(action, kinds))) {
     const { ko, en } = kindsText(kinds);
     return {
-      ko: `이 과제에서 노드에 쓸 수 있는 장애: ${ko}. 다른 장애는 실행 취소하십시오.`,
-      en: `This challenge allows only these faults of nodes: ${en}. Undo the others.`,
+      ko: `이 과제에서는 노드에 다음 장애만 일으킬 수 있습니다: ${ko}. 다른 장애는 실행 취소하십시오.`,
+      en: `This challenge allows only these node faults: ${en}. Undo the others.`,
     };
   }
   const faults = given.flatMap(({ action }) => (action.kind === 'repair' ? [] : action));
@@ -158,7 +161,7 @@ export function stepsText(steps: readonly Step[]): Translated {
 function replayText(steps: readonly Step[], ending: keyof typeof ENDINGS): Translated {
   const { ko, en } = stepsText(steps);
   return {
-    ko: `원래 설계에서 재생한 장애: ${ko}. ${ENDINGS[ending].ko}`,
-    en: `Replayed on the original design: ${en}. ${ENDINGS[ending].en}`,
+    ko: `원래 설계에서 다음 장애를 재생했습니다: ${ko}. ${ENDINGS[ending].ko}`,
+    en: `Your faults were replayed on the original design: ${en}. ${ENDINGS[ending].en}`,
   };
 }

@@ -31,7 +31,7 @@ export const LOST_AT_BOOT = {
 } as const;
 
 const SLOW_START_ADVICE = {
-  ko: '시험이 끝날 때까지 시작이 완료되지 않았습니다. 시작이 왜 느린지, 무엇을 기다리는지 확인합니다.',
+  ko: '테스트가 끝날 때까지 시작이 완료되지 않았습니다. 시작이 왜 느린지, 무엇을 기다리는지 확인합니다.',
   en: 'The test ended before the start did. Find out why it is slow, or what it waits for.',
 };
 

@@ -24,8 +24,8 @@ export async function narrowlyMetGoals(lab: Lab, world: World): Promise<Weakness
 }
 
 const NO_DIFFERENCE = {
-  ko: '해당하는 경우 다른 클라이언트에서, 그리고 서비스를 옮긴 뒤에 목표를 다시 확인했습니다. 실패한 목표는 없습니다.',
-  en: 'Where that applies, the goals were checked again from other clients and after takeovers. None failed.',
+  ko: '가능한 범위에서 클라이언트를 바꾸거나 서비스를 옮겨 가며 목표를 다시 확인했습니다. 실패한 목표는 없습니다.',
+  en: 'Where possible, the goals were checked again from other clients and after takeovers. None failed.',
 };
 
 /** The trial `samples`. */

@@ -26,8 +26,8 @@ import { addedSince, isTolerated, type Search, type Weakness } from './weakness'
 const SHOWN_MAX = 3;
 
 const NONE = {
-  ko: '구성을 검토하고, 해당하는 경우 펜싱과 서비스 이동을 시험했습니다. 이 실습이 허용하지 않는 새로운 약점은 찾지 못했습니다.',
-  en: "The configuration was reviewed, and fencing and takeovers were tried where they apply. No new weakness was found that this lab doesn't allow.",
+  ko: '구성을 검토하고, 펜싱과 서비스 이동도 가능한 범위에서 테스트했습니다. 이 실습에서 허용하는 것 외에 새로 생긴 약점은 찾지 못했습니다.',
+  en: 'The configuration was reviewed, and fencing and takeovers were tried where they apply. No new weakness was found, apart from any that this lab allows.',
 };
 
 function searchesFor(features: Features): readonly Search[] {

@@ -18,8 +18,8 @@ const stoppedFirewalls = (world: World): Weakness[] =>
       id: 'firewall-off',
       machines: [name],
       text: {
-        ko: `${name}의 방화벽이 지금 또는 재부팅 뒤에 꺼져 있습니다.`,
-        en: `The firewall of ${name} is off, now or after a reboot.`,
+        ko: `${name}의 방화벽이 꺼져 있거나, 재부팅하면 꺼집니다.`,
+        en: `The firewall of ${name} is off, or will be after a reboot.`,
       },
       advice: {
         ko: '`systemctl enable --now firewalld`를 실행하고 필요한 포트만 엽니다.',
