@@ -126,8 +126,11 @@ function fileDifference(path: string, failing: Machine, working: Machine): Cause
   const [a, b, quoted] = [failing.name, working.name, line?.trim().slice(0, 80)];
   const state =
     own === undefined
-      ? { ko: `${b}에 있는 ${path} 파일이 ${a}에는 없습니다.`, en: `${path} exists on ${b}, but is missing on ${a}.` }
-      : { ko: `${a}의 ${path} 파일이 ${b}의 것과 다릅니다.`, en: `${path} differs between ${a} and ${b}.` };
+      ? {
+          ko: `${b}에 있는 ${path} 파일이 ${a}에는 없습니다.`,
+          en: `On ${a}, ${path} is missing, although ${b} has it.`,
+        }
+      : { ko: `${a}의 ${path} 파일이 ${b}의 것과 다릅니다.`, en: `On ${a}, ${path} differs from the one on ${b}.` };
   const text = {
     ko: `${state.ko}${quoted ? ` 다음 줄은 ${holder.name}에만 있습니다: ${quoted}` : ''}`,
     en: `${state.en}${quoted ? ` Only ${holder.name} has the line: ${quoted}` : ''}`,
