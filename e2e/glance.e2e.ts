@@ -77,6 +77,15 @@ test.describe('the main screens', () => {
       await new LabColumn(page).showStep();
       await expectGlance(page, `${screen}-step`, budget);
     });
+
+  test('the faults on offer', async ({ page }) => {
+    await new Student(page).open('en', { address: './#cluster=trio' });
+    await page.getByRole('button', { name: 'Faults', exact: true }).click();
+    await page.getByRole('button', { name: 'Kernel panic' }).hover();
+
+    await expect(page.locator('.fault-preview')).toHaveText('The machine stays on but stops responding.');
+    await expectGlance(page, 'faults', LAB_WORDS_MAX);
+  });
 });
 
 const LABS = [
@@ -92,19 +101,23 @@ const LABS = [
   'pg-lost-orders',
 ];
 
+const POWER_CUT = 'host# virsh destroy node1';
+/** For labs whose student has no terminal on the hypervisor. */
+const FAULTS: Partial<Record<string, string>> = { 'fence-levels': 'node2# pcs stonith fence node1' };
+
 for (const lab of LABS)
   test(`${lab}, through a fault, a failed test and a pass`, async ({ page }) => {
     const student = new Student(page);
     const column = new LabColumn(page);
     const undo = () => page.getByRole('button', { name: /^Undo/ }).first().click();
     const expectScreen = async (screen: string) => {
-      await expect(column.root.locator('.lab-footer .button:visible').last()).toBeInViewport({ ratio: 1 });
+      await expect(column.root.locator('.lab-footer')).toBeInViewport({ ratio: 1 });
       await expectGlance(page, screen, LAB_WORDS_MAX);
     };
 
     await student.open('en', { lab });
     await column.openStep(1);
-    await typeScript(student, 'host# virsh destroy node1; sleep 30');
+    await typeScript(student, `${FAULTS[lab] ?? POWER_CUT}; sleep 30`);
     await expectScreen('fault');
     await undo();
 
