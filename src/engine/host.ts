@@ -7,6 +7,7 @@ import { visibleHistories } from './feeds/visible-history';
 import { answer } from './labs/answer';
 import { showHint, showText } from './labs/attempt';
 import { finish } from './labs/finish';
+import { resumeSandbox } from './labs/lab-switching';
 import type { Playback } from './playback/playback';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
 
@@ -135,7 +136,9 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       return null;
     },
     'tools.apply': async ({ tools }) => (await import('./worlds/tool-choice')).applyToolSet(engine, tools),
-    async 'chapter.open'({ chapter }) {
+    async 'chapter.open'({ chapter, resumes }) {
+      if (resumes && (await resumeSandbox(engine, `after-${chapter}`))) return null;
+
       const { world, start } = await engine.startWorlds.of(null, `after-${chapter}`);
       await engine.replace(world, 'reset', { start });
       return null;

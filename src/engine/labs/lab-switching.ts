@@ -56,6 +56,15 @@ export async function switchLab(engine: EngineContext, lab: string | null, stude
   });
 }
 
+/** Leaves the open lab for the machines that it put aside, if they are the named world. Returns whether they are. */
+export async function resumeSandbox(engine: EngineContext, name: string): Promise<boolean> {
+  const saved = engine.lab === null ? undefined : await engine.persistence.progress.find(null);
+  if (saved?.world.name !== name) return false;
+
+  await switchLab(engine, null);
+  return true;
+}
+
 /** Installs a world and switches to its lab. That lab's previous world becomes an undo step called `label`. */
 export async function replaceWorld(
   engine: EngineContext,

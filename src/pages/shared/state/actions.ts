@@ -83,6 +83,7 @@ export const act = {
     await loadWorld(() => engine().ask('lab.open', { lab, student }).then(applyChosenTools));
   },
   openChapter: (chapter: string) => loadWorld(() => engine().ask('chapter.open', { chapter })),
+  openCluster: (chapter: string) => loadWorld(() => engine().ask('chapter.open', { chapter, resumes: true })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
   /** Plays a scenario of the stress test in the topology panel. */
   watchScenario: (params: Requests['stress.watch']['params']) => {
