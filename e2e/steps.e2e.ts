@@ -177,3 +177,20 @@ test('time controls that are asked for while the page loads stay', async ({ page
   await new Student(page).type('hostname', 'node1');
   await expect(page.locator('.timeline-panel')).toBeVisible();
 });
+
+test('a reload keeps the open step, even one ahead of the work', async ({ page }) => {
+  const student = new Student(page);
+  const column = new LabColumn(page);
+  await student.open('en', { lab: 'first-cluster' });
+  await student.focusTerminal('node1');
+  await student.type('touch note', 'node1');
+  await column.openStep(3);
+  await column.skipQuestion();
+  await student.waitUntilSaved();
+
+  await page.reload();
+  await student.waitForPrompt('node1');
+
+  await expect(column.step.getByRole('heading')).toHaveText('Cut the power');
+  await expect(column.nextButton).toBeVisible();
+});

@@ -7,6 +7,7 @@ import { wipeScreens } from '../../shared/terminals/pool';
 import { enterClassroom, useClassroom } from '../classroom/classroom';
 import { addProgress, clearProgress, useProgress } from '../course/progress';
 import { addAttempts, clearAttempts, useAttempts } from '../drills/attempts';
+import { forgetPlace } from '../lab/steps/place';
 import { addPractised, forgetPractised, usePractised } from '../lab/steps/practised';
 import { mergeHistories } from '../portfolio/histories';
 import { joinSyllabus, storedSyllabus } from '../syllabus/state';
@@ -111,6 +112,7 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
       (labs) => addPractised(Object.entries(labs)),
     ),
   },
+  'quorate.place': { scope: 'learner', clear: forgetPlace, forgetLabs: forgetPlace },
   'quorate.screen.': { scope: 'learner', clear: () => wipeScreens(() => true), forgetLabs: wipeScreens },
 
   'quorate.tools': {

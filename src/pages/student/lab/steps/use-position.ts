@@ -6,6 +6,7 @@ import { isChecking } from '../goal-state';
 import { showText } from '../result-view';
 import { useKeptState } from '../use-kept-state';
 import { OVERVIEW } from './navigation';
+import { keepPlace, placeIn } from './place';
 import { firstPosition, followProgress, lastDoneStep, type Plan, type Position } from './plan';
 
 const START: Position = { open: OVERVIEW, furthest: 0, lastDone: -1 };
@@ -24,10 +25,14 @@ export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: 
   }
   if (plan && !isChecking(lab)) {
     const lastDone = hasWork ? lastDoneStep(plan.steps, lab) : -1;
-    if (!position) position = hasWork ? firstPosition(lastDone, plan.steps.length) : START;
-    else if (lastDone !== position.lastDone) position = followProgress(position, lastDone);
+    position ??= hasWork ? (placeIn(lab.id).position ?? firstPosition(lastDone, plan.steps.length)) : START;
+    if (lastDone !== position.lastDone) position = followProgress(position, lastDone);
   }
   if (position !== known) setKnown(position);
+
+  useEffect(() => {
+    if (known) keepPlace(lab.id, { position: known });
+  }, [lab.id, known]);
 
   const current = position ?? START;
   const first = plan?.overview.length ? OVERVIEW : 0;
