@@ -1,6 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import { toolsField } from '../../kernel/tool-set';
-import { goalsToReach, scoreOf } from '../../lab/grading/score';
+import { countedGoals, scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult } from '../ports';
@@ -129,7 +129,7 @@ export class Persistence {
   ): void {
     if (!lab || lab.verdicts.length === 0) return;
     const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
-    const goals = goalsToReach(lab.goals);
+    const goals = countedGoals(lab.goals);
     const score = scoreOf(lab.goals, lab.verdicts, lab.trials, this.exam, lab.passMark);
     const done = score.passed;
     // Just after a reset, the verdicts are still those of the previous attempt.

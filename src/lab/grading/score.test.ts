@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { covers, goalsToReach, isScored, rankOf, scoreOf, topicScores } from './score';
+import { countedGoals, covers, isScored, rankOf, scoreOf, topicScores } from './score';
 
 const required = (id: string, weight?: number) => ({ id, level: 'required', weight }) as const;
 const extended = (id: string, weight?: number) => ({ id, level: 'extended', weight }) as const;
@@ -103,7 +103,16 @@ test.each([
 
 test('a guard counts as progress only if it carries points', () => {
   const goals = [{ id: 'plain' }, { id: 'guard', guard: true, weight: 0 }, { id: 'scored', guard: true, weight: 2 }];
-  expect(goalsToReach(goals).map(({ id }) => id)).toEqual(['plain', 'scored']);
+  expect(countedGoals(goals).map(({ id }) => id)).toEqual(['plain', 'scored']);
+});
+
+test('an optional question counts as progress only if it carries points', () => {
+  const goals = [
+    { id: 'required', question: {}, level: 'required' },
+    { id: 'optional', question: {}, level: 'optional' },
+    { id: 'scored', question: {}, level: 'optional', weight: 1 },
+  ];
+  expect(countedGoals(goals).map(({ id }) => id)).toEqual(['required', 'scored']);
 });
 
 test('a trial without points must be passed, unless the stored test is older than it', () => {

@@ -96,10 +96,21 @@ export function isScored(
   return goals.some(({ weight = 1, partial, guard }) => weight !== (guard ? 0 : 1) || partial);
 }
 
-/** The goals that count as progress. A guard without points holds from the start, and is no achievement. */
-export const goalsToReach = <Goal extends { readonly weight?: number; readonly guard?: boolean }>(
-  goals: readonly Goal[],
-): Goal[] => goals.filter(({ guard, weight }) => !guard || Boolean(weight));
+interface CountedGoal {
+  readonly weight?: number;
+  readonly guard?: boolean;
+  readonly level?: string;
+  readonly question?: unknown;
+}
+
+/**
+ * The goals in "3 of 4". A guard without points holds from the start, and is no achievement. An optional prediction
+ * without points may be wrong for good, and mustn't make the lab look unfinished.
+ */
+export const countedGoals = <Goal extends CountedGoal>(goals: readonly Goal[]): Goal[] =>
+  goals.filter(
+    ({ guard, weight, level, question }) => Boolean(weight) || !(guard || (question && level !== 'required')),
+  );
 
 /** Orders a browser's results before any replay, to decide which to keep and send. It is stored with them. */
 export const rankOf = ({ passed, points, of }: Score): number => Number(passed) + points / (of || 1);

@@ -1,10 +1,11 @@
 import type { Goal } from '../../../engine/ports';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
+import { countedGoals } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { asTask } from '../lab/as-task';
-import { countedGoals, isOpen } from '../lab/goal-state';
+import { isOpen } from '../lab/goal-state';
 import { openPrediction } from '../lab/steps/questions';
 
 /** The progress and the next goal, for a screen on which the terminal hides the lab. */
@@ -14,7 +15,7 @@ export function GoalStrip() {
   const language = useSettings((settings) => settings.language);
   const lab = useSession(({ view }) => view.lab);
   if (!lab || awaitsGrading(lab)) return null;
-  const goals = countedGoals(lab);
+  const goals = countedGoals(lab.goals);
   const open = goals.filter((goal) => isOpen(goal, lab));
   const [next] = open;
   const asked = openPrediction(lab);

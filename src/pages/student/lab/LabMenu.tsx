@@ -48,7 +48,7 @@ export function LabMenu() {
     return {
       label: titleOf(lab),
       checked: lab.id === open,
-      ...(mark && { note: mark.done ? `✓ ${t.doneMark}` : t.progress(mark.met, mark.of) }),
+      ...(mark?.done && { note: `✓ ${t.doneMark}` }),
       run: () => act.openLab(lab.id),
     };
   };

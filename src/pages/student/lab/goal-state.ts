@@ -2,7 +2,7 @@ import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
 import { awaitsGrading, hasScoreCard, shownVerdicts, type Tick } from '../../../lab/grading/display';
 import type { Verdict } from '../../../lab/grading/goals';
-import { goalsToReach, scoreOf } from '../../../lab/grading/score';
+import { countedGoals, scoreOf } from '../../../lab/grading/score';
 
 export const verdictOn = ({ id }: Goal, { verdicts }: LabView): Verdict | undefined =>
   verdicts.find(({ goal }) => goal === id);
@@ -50,17 +50,13 @@ export function mayHaveResult(lab: LabView): boolean {
   return lab.exam !== null || lab.isDrill || hasScoreCard(lab) || scoreOf(lab.goals, standingVerdicts(lab)).passed;
 }
 
-/** The goals in "3 of 4". An optional prediction without points may be wrong for good, and mustn't make the lab look unfinished. */
-export const countedGoals = ({ goals }: LabView): Goal[] =>
-  goalsToReach(goals).filter(({ level, question, weight }) => level === 'required' || !question || Boolean(weight));
-
 /** What the count of goals shows. Most goals of a drill are met from the start, so its progress is the causes repaired. */
 export function progressOf(lab: LabView): { met: number; of: number } {
   if (lab.isDrill || lab.hasTasks) {
     const { points, of } = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);
     return { met: points, of };
   }
-  const goals = countedGoals(lab);
+  const goals = countedGoals(lab.goals);
   return { met: goals.filter((goal) => !isOpen(goal, lab)).length, of: goals.length };
 }
 
