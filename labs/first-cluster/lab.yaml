@@ -71,7 +71,7 @@ goals:
       - holds: >-
           ['node1', 'node2', 'node3'].exists(lost, !machines[lost].running && ['node1', 'node2', 'node3'].exists(n, machines[n].cluster.quorate
           && cib(n, "//node_state[starts-with(@uname, '" + lost + "')]//lrm_resource[starts-with(@type, 'IPaddr')]/lrm_rsc_op[@operation='start' and @rc-code='0']")))
-        otherwise: {ko: 가상 IP를 가진 채 꺼진 노드가 없습니다. 정상 종료하는 노드는 주소를 먼저 넘겨줍니다. 꺼진 노드를 켠 뒤 주소를 가진 노드의 전원을 끊으십시오., en: 'No node lost power while it had the virtual IP. A node that is shut down hands the address over first. Power the node on, then cut the power of the one that has the address.'}
+        otherwise: {ko: 가상 IP를 가진 채 꺼진 노드가 없습니다. 꺼진 노드를 켠 뒤 주소를 가진 노드의 전원을 끊으십시오. 정상 종료하면 주소를 먼저 넘겨주므로 인정되지 않습니다., en: 'No node lost power while it had the virtual IP. Power the node on, then cut the power of the one that has the address. A shutdown does not count, because it hands the address over first.'}
       - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && machines[n].cluster.quorate && '192.168.90.200' in machines[n].addresses.eth1)"
         otherwise: {ko: 주소가 아직 다른 노드로 옮겨지지 않았습니다., en: The address has not moved to another node yet.}
 
