@@ -111,7 +111,7 @@ for (const lab of LABS)
     const column = new LabColumn(page);
     const undo = () => page.getByRole('button', { name: /^Undo/ }).first().click();
     const expectScreen = async (screen: string) => {
-      await expect(column.root.locator('.lab-footer')).toBeInViewport({ ratio: 1 });
+      await expect(column.root.locator('.lab-footer:visible')).toBeInViewport({ ratio: 1 });
       await expectGlance(page, screen, LAB_WORDS_MAX);
     };
 
