@@ -43,6 +43,19 @@ export class LabColumn {
     await this.#chooseFromSteps(new RegExp(`^${number}\\. `));
   }
 
+  /** As the list of steps gives them. Empty if there are no steps. */
+  async stepTitles(): Promise<string[]> {
+    const progress = this.root.locator('.step-progress');
+    if (!(await progress.isVisible())) return [];
+
+    await progress.click();
+    const items = this.page.getByRole('menu').locator('[role^="menuitem"]');
+    await items.first().waitFor();
+    const titles = await items.allInnerTexts();
+    await this.page.keyboard.press('Escape');
+    return titles;
+  }
+
   async skipQuestion(): Promise<void> {
     await this.button(/^(Skip the question|질문 건너뛰기)$/).click();
   }

@@ -32,9 +32,12 @@ export async function expectTexts(page: Page, texts: readonly string[] = []): Pr
     // The overview may have been left while the page was still loading.
     const overviews = await page.locator('.overview').allTextContents();
     const shown = [await page.locator('body').innerText(), ...overviews].join(' ').replace(/\s+/g, ' ');
-    // Earlier releases showed a step together with the overview and the result.
-    if (!shown.includes(wanted)) await new LabColumn(page).showStep();
-    return shown;
+    if (shown.includes(wanted)) return shown;
+
+    // Earlier releases showed a step together with the overview, the result and the other steps' titles.
+    const column = new LabColumn(page);
+    await column.showStep();
+    return [shown, ...(await column.stepTitles())].join(' ');
   };
 
   for (const text of texts) {
