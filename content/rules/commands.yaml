@@ -10,13 +10,13 @@ property:
     en: An operation's options go after `op` and its name. Otherwise pcs takes them for the agent's parameters.
 
   - error: "Error: (invalid .*option|unknown cluster property).*"
-    ko: pcs는 이름과 위치가 정확한 옵션만 인식하며, 모르는 옵션이 하나라도 있으면 명령 전체를 거부합니다.
-    en: pcs knows an option only by its exact name and place, and refuses the whole command for one unknown option.
+    ko: pcs는 이름과 위치가 정확한 옵션만 인식하며, 모르는 옵션이 하나라도 있으면 `--force` 없이는 명령 전체를 거부합니다.
+    en: pcs knows an option only by its exact name and place. Without `--force`, one unknown option makes it refuse the whole command.
 
 resource:
   - error: "Error: required .*option.*"
-    ko: 필수 옵션을 모두 지정하지 않으면 pcs는 아무것도 만들지 않습니다.
-    en: pcs creates nothing until all required options are given.
+    ko: 필수 옵션이 하나라도 빠지면 pcs는 `--force` 없이는 아무것도 만들지 않습니다.
+    en: Without `--force`, pcs creates nothing until all required options are given.
 
   - error: "Error: .*already exists.*"
     ko: 같은 것을 다시 만들어도 대체되지 않습니다. 기존 것을 수정하거나 먼저 삭제해야 합니다.
@@ -59,8 +59,8 @@ split:
 
 sbd:
   - error: .*stonith-watchdog-timeout.*sbd is disabled.*
-    ko: "`stonith-watchdog-timeout`은 SBD가 실행 중이어야 설정할 수 있으며, 그러려면 활성화한 뒤 클러스터를 재시작해야 합니다."
-    en: "`stonith-watchdog-timeout` can be set only once SBD runs, which takes a cluster restart after enabling it."
+    ko: "`stonith-watchdog-timeout`은 SBD가 실행된 뒤에 설정합니다. SBD를 실행하려면 활성화한 뒤 클러스터를 재시작해야 합니다."
+    en: Set `stonith-watchdog-timeout` only once SBD runs, which takes a cluster restart after enabling it.
 
 first-cluster:
   - error: .*not known to pcs.*
@@ -74,16 +74,16 @@ first-cluster:
 
 hosts-ssh:
   - error: .*(No match for argument|Unable to find a match).*
-    ko: dnf는 활성화된 저장소에서 정확한 패키지 이름을 찾으며, 하나라도 없으면 아무것도 설치하지 않습니다.
-    en: dnf needs each package's exact name in an enabled repository. If one is missing, it installs none.
+    ko: dnf는 활성화된 저장소에서만 패키지를 찾으며, 하나라도 없으면 아무것도 설치하지 않습니다.
+    en: dnf looks for packages only in the enabled repositories. If one is missing, it installs none.
 
   - error: .*command not found.*
     ko: 명령은 이름이 정확하고 그 머신에 패키지가 설치되어 있어야 실행됩니다.
     en: A command runs only under its exact name, on a machine where its package is installed.
 
   - error: .*Unit .*(not found|does not exist).*
-    ko: 유닛은 패키지를 설치해야 생기며, 그 이름은 패키지 이름과 다를 수 있습니다.
-    en: systemd knows a unit only once its package is installed, and its name may differ from the package's.
+    ko: 패키지의 유닛은 그 패키지를 설치해야 생기며, 그 이름은 패키지 이름과 다를 수 있습니다.
+    en: systemd knows a package's unit only once that is installed, and the unit's name may differ from the package's.
 
   - error: .*INVALID_(SERVICE|PORT|PROTOCOL).*
     ko: firewalld에서 서비스는 `--get-services`에 나오는 이름으로, 포트는 `번호/tcp`나 `번호/udp`로 씁니다.

@@ -3,12 +3,12 @@
 stonith:
   - key: property stonith-enabled
     wants: "false"
-    ko: 펜싱이 켜져 있는데 펜스 장치가 없으면 클러스터는 리소스를 시작하지 않습니다.
-    en: While fencing is enabled and no fence device exists, the cluster starts no resources.
+    ko: 펜싱이 켜져 있는데 펜스 장치도 SBD도 없으면 클러스터는 리소스를 시작하지 않습니다.
+    en: While fencing is enabled with neither a fence device nor SBD, the cluster starts no resources.
 
   - key: property stonith-enabled
-    ko: "`stonith-enabled=false`이면 펜스 장치를 쓰지 않고 응답 없는 노드를 죽었다고 가정하므로, 리소스가 두 곳에서 실행될 수 있습니다."
-    en: "With `stonith-enabled=false`, no device is used: a silent node is assumed dead, so its resources can run twice."
+    ko: "`stonith-enabled=false`이면 응답 없는 노드를 펜싱하지 않고 죽었다고 가정하므로, 리소스가 두 곳에서 실행될 수 있습니다."
+    en: "With `stonith-enabled=false`, a silent node is assumed dead without being fenced, so its resources can run twice."
 
   - key: agent
     agent: fence_(?!sbd).*
@@ -94,7 +94,7 @@ stonith:
 
   - key: property stonith-max-attempts
     ko: 펜싱이 `stonith-max-attempts`번 실패하면 클러스터는 더 이상 곧바로 재시도하지 않습니다.
-    en: After `stonith-max-attempts` failures, the cluster stops retrying a node's fencing at once.
+    en: After `stonith-max-attempts` failures, the cluster no longer retries a node's fencing immediately.
 
   - key: (meta|default) requires
     ko: "`requires`가 `nothing`이나 `quorum`이면 이전 노드가 펜싱되기 전에 리소스가 시작되어 두 곳에서 실행될 수 있습니다."
@@ -208,8 +208,8 @@ sbd:
     en: SBD starts, and reads its settings, only together with the cluster, so a change needs a cluster restart.
 
   - key: service sbd (running|enabled)
-    ko: SBD는 모든 노드에서 활성화하고 클러스터를 재시작해야 실행됩니다.
-    en: SBD runs only after it has been enabled on every node and the cluster has been restarted.
+    ko: SBD는 모든 노드에서 활성화해야 하며, 클러스터를 재시작할 때 함께 시작됩니다.
+    en: SBD must be enabled on every node, and starts when the cluster is restarted.
 
   - cure: (sbd .*create|pcs stonith sbd device setup).*
     ko: SBD 디스크의 타임아웃은 초기화할 때 정해집니다. `msgwait`가 지나면 펜싱된 것으로 간주하므로 워치독 타임아웃보다 길어야 합니다.

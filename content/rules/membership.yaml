@@ -2,8 +2,8 @@
 
 first-cluster:
   - key: token *
-    ko: pcs는 `pcs host auth`로 토큰을 저장한 호스트만, 그때 쓴 이름으로 관리할 수 있습니다.
-    en: pcs can manage only hosts for which `pcs host auth` has stored a token, under exactly that name.
+    ko: pcs는 `pcs host auth`로 토큰을 저장한 호스트만, 그때 쓴 이름으로 원격 관리할 수 있습니다.
+    en: pcs can manage remotely only those hosts for which `pcs host auth` has stored a token, under exactly that name.
 
   - key: user hacluster password
     ko: "`pcs host auth`는 각 노드에 `hacluster`로 로그인하므로, 모든 노드에 그 암호를 설정해야 합니다."
@@ -16,8 +16,8 @@ first-cluster:
   - key: service (corosync|pacemaker) (running|enabled)
     when: unsaved
     wants: "true"
-    ko: "`pcs cluster start`의 효과는 재부팅 전까지입니다. `pcs cluster enable`을 해야 노드가 스스로 다시 합류합니다."
-    en: "`pcs cluster start` lasts until the next reboot. A node rejoins by itself only after `pcs cluster enable`."
+    ko: "`pcs cluster start`의 효과는 재부팅 전까지입니다. `pcs cluster enable` 등으로 클러스터 서비스의 자동 시작을 켜야 노드가 스스로 다시 합류합니다."
+    en: "`pcs cluster start` lasts until the next reboot. A node rejoins by itself only if its cluster services are enabled, as by `pcs cluster enable`."
 
   - key: service (corosync|pacemaker) (running|enabled)|node online
     wants: "true"
@@ -54,8 +54,8 @@ token:
     en: Corosync reads its file only at its start, or, for most settings, with `pcs cluster reload corosync`.
 
   - key: setting corosync totem.(token|consensus|token_coefficient)
-    ko: "`token`은 밀리초 단위입니다. 그보다 짧은 멈춤은 무시되고, 죽은 노드는 `token`에 `consensus`(보통 `token`의 1.2배)를 더한 시간 뒤에 제외됩니다."
-    en: "`token` is in milliseconds. Shorter pauses go unnoticed, and a dead node is dropped after `token` plus `consensus` (normally 1.2 × `token`)."
+    ko: "`token`은 밀리초 단위이며 세 번째 노드부터 한 대마다 `token_coefficient`가 더해집니다. 응답 없는 노드는 그 시간과 `consensus`(보통 그 1.2배)가 지나면 제외됩니다."
+    en: "`token` is in milliseconds, and each node beyond the second adds `token_coefficient`. A silent node is dropped after that plus `consensus` (normally 1.2 × as long)."
 
   - key: setting corosync totem.config_version
     ko: "`config_version`이 다른 노드보다 낮은 노드는 합류하려다 종료됩니다."

@@ -62,8 +62,8 @@ links:
   - key: link * bond|profile **
     wants: .*(miimon|mode)=.*
     has: .*(miimon|mode)=.*
-    ko: 본드는 링크 감시(`miimon`)로 끊긴 포트를 알아챕니다. `active-backup`은 기본 모드와 달리 스위치 설정이 필요 없습니다.
-    en: A bond notices a dead port by link monitoring (`miimon`). `active-backup` needs nothing of the switches, unlike the default mode.
+    ko: 본드는 링크 감시(`miimon`이나 `arp_interval`)로 끊긴 포트를 알아챕니다. `active-backup`은 기본 모드와 달리 스위치 설정이 필요 없습니다.
+    en: A bond notices a dead port by link monitoring (`miimon` or `arp_interval`). `active-backup` needs nothing of the switches, unlike the default mode.
 
 hosts-ssh:
   - key: hosts *
@@ -117,8 +117,8 @@ hosts-ssh:
     en: Initiators connect to the target's TCP port 3260, which the target's firewall must admit.
 
   - key: firewall **
-    ko: firewalld는 규칙이 그 포트와 프로토콜을 허용하지 않으면 들어오는 연결을 거부합니다. 클러스터가 열어 주지는 않습니다.
-    en: firewalld refuses incoming connections unless a rule admits their exact port and protocol. The cluster opens none.
+    ko: "`public` 같은 존에서 firewalld는 규칙이 그 포트와 프로토콜을 허용하지 않으면 들어오는 연결을 거부합니다. 클러스터가 열어 주지는 않습니다."
+    en: In a zone such as `public`, firewalld refuses incoming connections unless a rule admits their exact port and protocol. The cluster opens none.
 
   - key: zone panic
     ko: 패닉 모드의 firewalld는 모든 패킷을 버립니다.
@@ -130,8 +130,8 @@ hosts-ssh:
 
   - key: service firewalld (running|enabled)
     wants: "true"
-    ko: firewalld를 끄면 필요한 포트만이 아니라 모든 포트가 누구에게나 열립니다.
-    en: Without firewalld, every port is open to everyone, not just the one that is needed.
+    ko: 다른 패킷 필터 없이 firewalld를 끄면 필요한 포트만이 아니라 모든 포트가 누구에게나 열립니다.
+    en: Without firewalld or another packet filter, every port is open to everyone, not just the one that is needed.
 
   - key: filter **
     ko: iptables나 nft 규칙이 버리는 패킷은 firewalld가 허용해도 전달되지 않습니다.
@@ -149,8 +149,8 @@ keepalived:
     en: A value in a sysctl file takes effect only at boot, or when loaded, as by `sysctl --system`.
 
   - key: sysctl net.ipv4.ip_nonlocal_bind
-    ko: 머신에 아직 없는 주소에서 수신하려면 `ip_nonlocal_bind=1`이어야 합니다.
-    en: A program can listen on an address that its machine doesn't have yet only with `ip_nonlocal_bind=1`.
+    ko: 머신에 아직 없는 주소에서 수신하려면 보통 `ip_nonlocal_bind=1`이 필요합니다.
+    en: To listen on an address that its machine doesn't have yet, a program normally needs `ip_nonlocal_bind=1`.
 
   - key: firewall (vrrp|112(/udp|/tcp)?|rule protocol value="vrrp" accept)
     ko: VRRP는 포트가 아니라 IP 프로토콜 112번입니다. 광고를 받지 못하는 라우터는 스스로 마스터가 됩니다.
@@ -161,12 +161,12 @@ keepalived:
     en: Routers elect one master only if their `{option}` agrees. Otherwise each takes the address.
 
   - key: setting keepalived */(priority|state|nopreempt)
-    ko: "`nopreempt`가 없으면 `priority`가 가장 높은 라우터가 마스터가 됩니다. `state`는 시작할 때의 상태일 뿐입니다."
-    en: The router with the highest `priority` becomes master, unless `nopreempt` holds it back. `state` is only how it starts.
+    ko: "`nopreempt`가 없으면 `priority`가 가장 높은 라우터가 마스터가 됩니다. `state`는 시작할 때의 상태이며, `MASTER`이면 `nopreempt`가 무시됩니다."
+    en: The router with the highest `priority` becomes master, unless `nopreempt` holds it back. `state` is how it starts, and `MASTER` cancels `nopreempt`.
 
   - key: setting keepalived */(track|script|interval)
-    ko: 서비스 장애로 주소가 옮겨지려면 추적 스크립트가 이를 감지해야 하고, `weight`를 쓴다면 우선순위 차이보다 커야 합니다.
-    en: A failed service moves the address only if a tracked script notices, and any `weight` exceeds the gap in priority.
+    ko: 서비스 장애로 주소가 옮겨지려면 keepalived가 `track_script` 등으로 이를 추적해야 하고, `weight`를 쓴다면 우선순위 차이보다 커야 합니다.
+    en: A failed service moves the address only if keepalived tracks it, as with `track_script`, and any `weight` exceeds the gap in priority.
 
   - key: setting keepalived */(interface|virtual_ipaddress|unicast_peer)
     ko: 마스터는 `interface`에 `virtual_ipaddress`를 추가하며, 다른 라우터는 그 네트워크에서 마스터의 광고를 받아야 합니다.

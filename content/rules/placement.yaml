@@ -8,8 +8,8 @@ constraint:
 
   - key: constraint colocation * *
     when: reversed
-    ko: "`A with B`에서는 B가 먼저 배치되고 A가 거기에 의존합니다. 따라서 양보하는 쪽은 A입니다."
-    en: In `A with B`, B is placed first and A depends on it, so A is the one that yields.
+    ko: "`A with B`에서는 B가 먼저 배치되고 A가 거기에 의존합니다. 필수 조건을 지킬 수 없으면 중지되는 쪽은 A입니다."
+    en: In `A with B`, B is placed first and A depends on it. If a mandatory colocation can't be met, A is what stops.
 
   - key: constraint order * *
     has: .*(kind=Optional|score=0).*
@@ -85,12 +85,12 @@ constraint:
 
   - key: constraint colocation * *
     wants: score=-.*
-    ko: 두 리소스를 어디로 옮겨지든 떼어 놓는 것은 음수 코로케이션뿐입니다. 위치 제약 조건은 노드만 지정합니다.
-    en: Only a negative colocation keeps two resources apart wherever they move. A location constraint knows only nodes.
+    ko: 음수 코로케이션은 두 리소스가 어디로 옮겨지든 서로 떼어 놓습니다. 위치 제약 조건은 노드만 지정합니다.
+    en: A negative colocation keeps two resources apart wherever they move. A location constraint knows only nodes.
 
   - key: constraint (other )?colocation **|(with|follows) *
-    ko: 리소스를 같은 노드에 두는 것은 코로케이션과 그룹뿐입니다. 순서 제약 조건은 시점만 정합니다.
-    en: Only a colocation or a group keeps resources on the same node. An order says only when.
+    ko: 리소스가 어디로 옮겨지든 같은 노드에 두려면 코로케이션이나 그룹이 필요합니다. 순서 제약 조건은 시점만 정합니다.
+    en: It takes a colocation or a group to keep resources together wherever they move. An order says only when.
 
   - key: constraint (other )?location **
     when: only-preferred
@@ -147,8 +147,8 @@ constraint:
     en: "A rule gives its score to the nodes where its condition holds: a positive one attracts the resource, `-INFINITY` bans it."
 
   - key: node attribute *
-    ko: 노드 속성은 한 노드에 속하며, 그것을 읽는 규칙을 통해서만 배치에 영향을 줍니다.
-    en: A node attribute belongs to one node, and affects placement only through the rules that read it.
+    ko: 노드 속성은 한 노드에 속합니다. 직접 정의한 속성은 규칙이나 제약 조건이 읽어야 배치에 영향을 줍니다.
+    en: A node attribute belongs to one node. One that you define yourself affects placement only if a rule or constraint reads it.
 
   - key: property symmetric-cluster
     ko: "`symmetric-cluster=false`이면 리소스는 위치 제약 조건이 허용한 노드에서만 실행됩니다."
@@ -157,8 +157,8 @@ constraint:
 score:
   - key: constraint (other )?location **
     when: against-stickiness
-    ko: 실행 중인 리소스는 선호 점수가 스티키니스보다 클 때만 그 노드로 옮겨집니다. 여기서 스티키니스는 {stickiness}입니다.
-    en: A running resource moves to a preferred node only if that score exceeds its stickiness, which is {stickiness} here.
+    ko: 실행 중인 리소스는 선호하는 노드의 점수가 현재 노드보다 스티키니스 넘게 높을 때만 옮겨집니다. 여기서 스티키니스는 {stickiness}입니다.
+    en: A running resource moves to a preferred node only if that node leads by more than its stickiness, which is {stickiness} here.
 
   - key: constraint location * *
     has: score=INFINITY
@@ -170,8 +170,8 @@ score:
     en: "A resource runs on the node with the highest total: its location scores, plus stickiness where it runs now."
 
   - key: (meta|default) resource-stickiness
-    ko: 리소스는 다른 노드의 점수가 `resource-stickiness`를 넘지 않으면 제자리에 남습니다. 그룹에서는 멤버의 값이 합산됩니다.
-    en: A resource stays put unless another node's score exceeds its `resource-stickiness`. A group adds up that of its members.
+    ko: "`resource-stickiness`는 리소스가 실행 중인 노드의 점수에 더해지므로, 그보다 작은 점수 차이로는 리소스가 옮겨지지 않습니다. 그룹에서는 멤버의 값이 합산됩니다."
+    en: "`resource-stickiness` is added to the score of the node where a resource runs, so a smaller lead doesn't move it. A group adds up that of its members."
 
   - key: property node-health-strategy
     ko: "`node-health-strategy`를 설정하면 `#health` 속성이 red인 노드는 모든 리소스를 잃을 수 있습니다."
@@ -234,8 +234,8 @@ booth:
     en: A ticket controls only the resources that a constraint binds to it, at each site. `loss-policy` handles its loss.
 
   - key: granted *
-    ko: 티켓에 묶인 리소스는 티켓을 받은 사이트에서만 실행되며, 그 사이트를 하나로 지켜 주는 것은 Booth뿐입니다.
-    en: Resources bound to a ticket run only where it is granted, and only Booth keeps that to one site.
+    ko: 티켓에 묶인 리소스는 티켓을 받은 사이트에서만 실행되며, Booth가 없으면 두 사이트에 함께 부여해도 아무것도 막지 않습니다.
+    en: Resources bound to a ticket run only where it is granted. Without Booth, nothing keeps you from granting it at both sites.
 
   - key: file /etc/booth**
     ko: 모든 사이트와 중재자에 같은 Booth 설정과 키가 있어야 하며, Booth는 시작할 때 이를 읽습니다.

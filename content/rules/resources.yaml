@@ -26,8 +26,8 @@ resource:
 
   - key: parameter ip
     agent: IPaddr2?
-    ko: "`ip`는 클라이언트가 접속하는 주소입니다. 노드 인터페이스의 네트워크에 속하고 아무도 쓰지 않는 주소여야 합니다."
-    en: "`ip` is the address that clients use. It must be free, and in the network of a node's interface."
+    ko: "`ip`는 클라이언트가 접속하는 주소입니다. 아무도 쓰지 않는 주소여야 하며, `nic`과 `cidr_netmask`를 모두 지정하지 않는 한 노드의 네트워크에 속해야 합니다."
+    en: "`ip` is the address that clients use. It must be free and, unless both `nic` and `cidr_netmask` are set, in one of the node's networks."
 
   - key: parameter cidr_netmask
     ko: "`cidr_netmask`는 주소가 속한 네트워크의 프리픽스 길이이며, 에이전트가 인터페이스를 찾을 때도 쓰입니다."
@@ -87,8 +87,8 @@ property:
     en: A default applies to every resource without a value of its own, not just to one.
 
   - key: property stop-all-resources
-    ko: "`stop-all-resources`가 true인 동안에는 어떤 리소스도 실행될 수 없습니다."
-    en: While `stop-all-resources` is true, no resource may run.
+    ko: "`stop-all-resources`가 true인 동안에는 클러스터가 관리하는 모든 리소스가 중지됩니다."
+    en: While `stop-all-resources` is true, the cluster keeps all managed resources stopped.
 
   - key: property cluster-recheck-interval
     ko: "`cluster-recheck-interval`은 아무 일이 없을 때 클러스터가 규칙을 다시 확인하기까지의 최대 시간입니다."
@@ -158,8 +158,8 @@ intro:
 
 move:
   - key: (meta|default) failure-timeout
-    ko: 실패 기록은 `failure-timeout`이 지나면 만료되어 리소스가 돌아올 수 있습니다. 이 값이 없으면 cleanup할 때까지 남습니다.
-    en: Failures expire after `failure-timeout`, and the resource may then return. Without it, they count until a cleanup.
+    ko: 실패 기록은 마지막 실패 뒤 `failure-timeout`이 지나면 만료되어 리소스가 돌아올 수 있습니다. 이 값이 없으면 cleanup하거나 그 노드를 재시작할 때까지 남습니다.
+    en: Failures expire `failure-timeout` after the last one, and the resource may then return. Without it, they count until a cleanup or the node's restart.
 
   - key: node failures **
     ko: 원인을 없애도 실패 횟수는 남아서, `cleanup`할 때까지 리소스가 그 노드에서 실행되지 못할 수 있습니다.

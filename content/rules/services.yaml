@@ -105,8 +105,8 @@ databases:
 
 final:
   - key: (service|package) php-fpm( running)?
-    ko: Apache는 PHP 페이지를 php-fpm에 넘기므로, 같은 노드에서 php-fpm이 실행되어야 합니다.
-    en: Apache hands PHP pages to php-fpm, which must run on the same node.
+    ko: 기본 설정의 Apache는 PHP 페이지를 php-fpm에 넘기므로, 같은 노드에서 php-fpm이 실행되어야 합니다.
+    en: By default, Apache hands PHP pages to a local php-fpm, so that must run on the same node.
 
   - key: file */wp-config.php content
     ko: WordPress는 wp-config.php의 호스트, 데이터베이스, 사용자, 암호로 로그인하므로 이 값이 데이터베이스와 맞아야 합니다.
@@ -130,8 +130,8 @@ replication:
     en: A standby answers queries, the agent's monitor included, only with `hot_standby = on`.
 
   - key: setting postgres wal_(sender|receiver)_timeout
-    ko: PostgreSQL은 `{option}` 시간이 지나야 응답 없는 복제 연결을 끊습니다.
-    en: PostgreSQL gives up a silent replication connection only after `{option}`.
+    ko: PostgreSQL은 `{option}` 시간이 지나면 응답 없는 복제 연결을 끊습니다.
+    en: PostgreSQL gives up a silent replication connection after `{option}`.
 
   - key: setting postgres wal_keep_size
     ko: 스탠바이는 놓친 WAL이 남아 있어야 따라잡을 수 있습니다. `wal_keep_size`는 남겨 둘 양입니다.

@@ -77,8 +77,8 @@ iscsi-client:
     en: A node sees a target's new or resized LUN only after it logs in, or rescans its session.
 
   - key: disk (/dev/[sv]d[a-z]+\d+|* table)
-    ko: 공유 디스크의 파티션은 한 번만 만듭니다. 다른 노드에는 `partprobe`를 실행하거나 재부팅해야 보입니다.
-    en: A shared disk is partitioned once. The other nodes see the partitions only after `partprobe` or a reboot.
+    ko: 공유 디스크의 파티션은 한 번만 만듭니다. 다른 노드에는 `partprobe`나 재부팅 등으로 테이블을 다시 읽어야 보입니다.
+    en: A shared disk is partitioned once. The other nodes see the partitions only when they reread its table, as with `partprobe` or a reboot.
 
 multipath:
   - key: disk (* paths|/dev/mapper/*)|service multipathd running
@@ -120,15 +120,15 @@ lvm:
 
   - key: volume **
     when: seen-elsewhere
-    ko: 각 노드의 LVM은 그 노드에 보이고 자신의 devices 파일(`lvmdevices`)에 있는 디스크만 씁니다.
-    en: Each node's LVM uses only the disks that it sees and has in its own devices file (`lvmdevices`).
+    ko: 각 노드의 LVM은 그 노드에 보이는 디스크만 쓰며, 장치 파일(`lvmdevices`)을 쓰는 경우에는 거기에도 있어야 합니다.
+    en: Each node's LVM uses only the disks that it sees and, if it uses a devices file (`lvmdevices`), has listed there.
 
   - key: file /etc/lvm/devices**|setting lvm devices/use_devicesfile
     review: disk-not-in-devices-file
 
   - key: volume * disks
-    ko: 볼륨 그룹은 정확한 이름으로 식별되며, 디스크가 공유 디스크여야 페일오버할 수 있습니다.
-    en: A volume group is known by its exact name, and can fail over only if its disks are shared.
+    ko: 볼륨 그룹은 정확한 이름으로 식별되며, 디스크가 공유되거나 복제되어야 페일오버할 수 있습니다.
+    en: A volume group is known by its exact name, and can fail over only if its disks are shared or replicated.
 
   - key: volume * size
     ko: "`-L`에는 크기를, `-l`에는 익스텐트 수나 비율을 씁니다. `+`를 붙이면 현재 크기에 더합니다."
@@ -188,8 +188,8 @@ lvm:
     en: Only the cluster may mount its file systems. A mount by hand or from /etc/fstab bypasses its control.
 
   - key: mount * missing
-    ko: 부팅은 /etc/fstab의 장치를 기다리며, `nofail`이 없는 로컬 장치를 찾지 못하면 실패합니다.
-    en: A boot waits for each device in /etc/fstab, and without `nofail` fails if a local one is missing.
+    ko: "`nofail`이나 `noauto`가 없으면 부팅은 /etc/fstab의 장치를 기다리며, 로컬 장치를 찾지 못하면 실패합니다."
+    en: Without `nofail` or `noauto`, a boot waits for a device in /etc/fstab, and fails if a local one is missing.
 
   - key: mount *
     ko: "`mount`는 그 머신에서 `umount`하거나 재부팅할 때까지 유지됩니다. 부팅할 때 마운트할 것은 /etc/fstab이 정합니다."
@@ -212,8 +212,8 @@ lvm:
 
 storage-changes:
   - key: volume * unused
-    ko: "`lvextend`는 볼륨만 늘립니다. 파일 시스템에는 `-r` 옵션이나 전용 도구(`xfs_growfs`, ext4의 `resize2fs`, `gfs2_grow`)가 필요합니다."
-    en: "`lvextend` grows only the volume. The file system needs `-r`, or its own tool: `xfs_growfs`, `resize2fs` (ext4) or `gfs2_grow`."
+    ko: "`lvextend`는 볼륨만 늘립니다. XFS는 `-r`이나 `xfs_growfs`로, ext4는 `-r`이나 `resize2fs`로, GFS2는 `gfs2_grow`로 늘립니다."
+    en: "`lvextend` grows only the volume. XFS needs `-r` or `xfs_growfs`, ext4 `-r` or `resize2fs`, and GFS2 `gfs2_grow`."
 
   - key: volume * disks
     has: .+
@@ -227,12 +227,12 @@ gfs2:
     en: Each node that mounts a GFS2 needs a journal. `mkfs.gfs2 -j` sets their number, and `gfs2_jadd -j` adds that many.
 
   - key: volume * locktable
-    ko: GFS2는 잠금 테이블(`클러스터:이름`)에 적힌 클러스터에서만 마운트됩니다.
-    en: A GFS2 mounts only in the cluster that its lock table, `CLUSTER:NAME`, names.
+    ko: GFS2는 마운트 옵션으로 바꾸지 않는 한 잠금 테이블(`클러스터:이름`)에 적힌 클러스터에서만 마운트됩니다.
+    en: Unless a mount option overrides it, a GFS2 mounts only in the cluster that its lock table, `CLUSTER:NAME`, names.
 
   - key: volume * shared|setting lvm global/use_lvmlockd
-    ko: 볼륨 그룹을 여러 노드가 함께 쓰려면 `--shared`로 만들고 노드마다 `use_lvmlockd = 1`을 설정해야 합니다.
-    en: Nodes can share a volume group only if it was made with `--shared`, and each has `use_lvmlockd = 1`.
+    ko: 볼륨 그룹을 여러 노드가 함께 쓰려면 `--shared`로 만들거나 `--lock-type`으로 전환하고, 노드마다 `use_lvmlockd = 1`을 설정해야 합니다.
+    en: Nodes can share a volume group only if it was made with `--shared` or converted with `--lock-type`, and each has `use_lvmlockd = 1`.
 
   - key: parameter activation_mode
     ko: 볼륨은 `activation_mode=shared`일 때만 여러 노드에서 활성화됩니다. 기본값은 `exclusive`입니다.
@@ -261,8 +261,8 @@ drbd:
     en: A DRBD resource must be up on both nodes, and can be written only where it is Primary.
 
   - key: drbd * disk
-    ko: DRBD는 `UpToDate` 데이터가 있어야 승격합니다. 새 미러에는 한쪽을 원본으로 지정하기 전까지 그런 데이터가 없습니다.
-    en: DRBD promotes only with `UpToDate` data. A new mirror has none until one side is declared the source.
+    ko: DRBD는 `--force`가 없으면 `UpToDate` 데이터가 있어야 승격합니다. 새 미러에는 한쪽을 원본으로 지정하기 전까지 그런 데이터가 없습니다.
+    en: Without `--force`, DRBD promotes only with `UpToDate` data. A new mirror has none until one side is declared the source.
 
   - key: parameter drbd_resource
     ko: "`drbd_resource`는 파일이나 장치의 이름이 아니라 DRBD 설정에서 `resource` 뒤에 적은 이름입니다."
@@ -283,8 +283,8 @@ drbd-cluster:
     en: A `StandAlone` side never reconnects by itself. After a split brain, one side must connect with `--discard-my-data`.
 
   - key: drbd * connection
-    ko: DRBD는 양쪽 모두 연결을 시도하고 서로의 포트에 닿을 때만 복제합니다.
-    en: DRBD replicates only while both sides are told to connect, and reach each other's port.
+    ko: DRBD는 양쪽 모두 연결을 시도하고 복제 포트로 통신할 수 있을 때만 복제합니다.
+    en: DRBD replicates only while both sides are told to connect, and can communicate over its port.
 
   - key: setting drbd */(fencing|fence-peer)
     ko: Pacemaker는 복제 링크의 단절을 모릅니다. DRBD의 `fencing` 정책과 `fence-peer` 핸들러가 함께 있어야 뒤처진 쪽의 승격을 막습니다.
