@@ -81,8 +81,8 @@
   name: {ko: UNCLEAN, en: UNCLEAN}
   chapter: status
   definition:
-    ko: 예고 없이 사라졌고 아직 펜싱되지 않은 노드의 상태입니다. 그 노드의 리소스는 계속 실행 중일 수 있습니다.
-    en: The state of a node that left unexpectedly and has not been fenced yet. Its resources may still be running.
+    ko: 예고 없이 사라지거나 리소스 중지에 실패해 펜싱이 필요하지만 아직 펜싱되지 않은 노드의 상태입니다. 그 노드의 리소스는 계속 실행 중일 수 있습니다.
+    en: The state of a node that has yet to be fenced, for example after it left unexpectedly or failed to stop a resource. Its resources may still be running.
 - id: resource-agent
   name: {ko: 리소스 에이전트, en: resource agent}
   chapter: resource
@@ -127,8 +127,8 @@
   name: {ko: 클론, en: clone}
   chapter: stack
   definition:
-    ko: 여러 노드에서 인스턴스를 하나씩 동시에 실행하는 리소스입니다.
-    en: A resource that runs on several nodes at once, with one instance on each.
+    ko: 여러 노드에서 인스턴스를 보통 하나씩 동시에 실행하는 리소스입니다.
+    en: A resource that runs on several nodes at once, normally with one instance on each.
 - id: promotable
   name: {ko: 승격 가능 클론, en: promotable clone}
   chapter: stack

@@ -35,16 +35,16 @@ text:
       node1-3# firewall-cmd --permanent --add-service=mysql; firewall-cmd --reload
       node1# mkdir /srv/mysql; chown mysql:mysql /srv/mysql
   - ko: |
-      SELinux는 서버가 `mysqld_db_t` 타입의 파일에만 데이터를 쓰게 하며, 정책은 이 타입을 `/var/lib/mysql`에만 지정합니다. 디렉터리를 옮겼다면 `semanage fcontext`로 규칙을 추가하고 `restorecon`으로 적용합니다. 레이블은 볼륨을 따라가지만 규칙은 노드마다 따로 있습니다. 규칙이 없는 노드에서 누군가 `restorecon`을 실행하면 레이블이 되돌아가므로 규칙은 모든 노드에 추가합니다. `chcon`으로 직접 붙인 레이블도 같은 이유로 오래가지 못합니다.
+      SELinux는 서버가 `mysqld_db_t` 타입의 파일에만 데이터를 쓰게 하며, 정책은 이 타입을 기본 위치인 `/var/lib/mysql`에 지정합니다. 디렉터리를 옮겼다면 `semanage fcontext`로 규칙을 추가하고 `restorecon`으로 적용합니다. 레이블은 볼륨을 따라가지만 규칙은 노드마다 따로 있습니다. 규칙이 없는 노드에서 누군가 `restorecon`을 실행하면 레이블이 되돌아가므로 규칙은 모든 노드에 추가합니다. `chcon`으로 직접 붙인 레이블도 같은 이유로 오래가지 못합니다.
     en: |
-      SELinux lets the server keep its data only in files of the type `mysqld_db_t`, which the policy prescribes only for `/var/lib/mysql`. For another directory, add a rule with `semanage fcontext` and apply it with `restorecon`. The labels travel with the volume, but each node has its own rules. Add the rule everywhere, or a later `restorecon` on a node without it takes the labels away again. Labels that were set directly with `chcon` are lost in the same way.
+      SELinux lets the server keep its data only in files of the type `mysqld_db_t`, which the policy prescribes for the default location, `/var/lib/mysql`. For another directory, add a rule with `semanage fcontext` and apply it with `restorecon`. The labels travel with the volume, but each node has its own rules. Add the rule everywhere, or a later `restorecon` on a node without it takes the labels away again. Labels that were set directly with `chcon` are lost in the same way.
   - type: |
       node1-3# dnf -y install policycoreutils-python-utils; semanage fcontext -a -t mysqld_db_t '/srv/mysql(/.*)?'
       node1# restorecon -Rv /srv
   - ko: |
-      아직 없는 주소에는 바인드할 수 없으므로 가상 IP가 먼저입니다. 로그 재생에 시간이 걸리므로 시작 타임아웃은 넉넉히 줍니다. MySQL이라면 패키지는 mysql-server, 리소스는 `systemd:mysqld`입니다.
+      아직 없는 주소에는 보통 바인드할 수 없으므로 가상 IP가 먼저입니다. 로그 재생에 시간이 걸리므로 시작 타임아웃은 넉넉히 줍니다. MySQL이라면 패키지는 mysql-server, 리소스는 `systemd:mysqld`입니다.
     en: |
-      A server can't bind to an address that doesn't exist yet, so the virtual IP comes first. Give the start a generous timeout, because replaying the log takes time. For MySQL, the package is mysql-server and the resource is `systemd:mysqld`.
+      A server normally can't bind to an address that doesn't exist yet, so the virtual IP comes first. Give the start a generous timeout, because replaying the log takes time. For MySQL, the package is mysql-server and the resource is `systemd:mysqld`.
   - type: |
       node1# pcs resource create vip IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group shop
       node1# pcs resource create db systemd:mariadb op start timeout=120s --group shop --wait
@@ -84,9 +84,9 @@ text:
         ko: node1에서 만든 데이터베이스가 여기에 있습니다.
         en: The database created on node1 is here.
   - ko: |
-      PostgreSQL의 데이터 디렉터리는 `postgresql-setup --initdb`로 만듭니다. 볼륨을 마운트한 노드에서 한 번만 실행합니다.
+      `postgresql-setup --initdb`도 데이터 디렉터리를 만들지만 기본 위치는 `/var/lib/pgsql/data`입니다. 그 위치가 공유 볼륨에 있을 때, 볼륨을 마운트한 노드에서 한 번만 실행합니다.
     en: |
-      `postgresql-setup --initdb` creates PostgreSQL's data directory. Run it once, on the node that has the volume mounted.
+      `postgresql-setup --initdb` creates a data directory too, by default in `/var/lib/pgsql/data`. If that is on the shared volume, run it once, on the node that has the volume mounted.
 mistakes:
   ko: |
     - **페일오버 뒤에 `pcs status`만 확인하는 것.** 그 전에 쓴 데이터를 조회해 보아야 합니다.

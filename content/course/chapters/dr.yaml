@@ -19,7 +19,7 @@ text:
   - ko: |
       계획은 두 숫자로 결정됩니다. 복구 시간 목표(RTO)는 서비스가 멈춰 있어도 되는 시간이고, 복구 시점 목표(RPO)는 잃어도 되는 최근 데이터의 범위입니다. 매일 밤 데이터를 복사하고 수동으로 전환한다면 RPO는 최대 하루, RTO는 몇 시간이 됩니다. 상시 복제는 RPO를, 자동 전환은 RTO를 줄입니다. 줄일수록 비용이 커지므로 구축하기 전에 목표부터 합의해야 합니다.
     en: |
-      Two numbers shape the plan. The recovery time objective (RTO) is how long the service may be down, and the recovery point objective (RPO) is how much recent data may be lost. If you copy the data every night and switch by hand, the RPO is up to a day and the RTO probably hours. Continuous replication reduces the first, and automatic switching the second. Each step costs more, so agree on the numbers before you build anything.
+      Two numbers shape the plan. The recovery time objective (RTO) is how long the service may be down, and the recovery point objective (RPO) is how much recent data may be lost. If you copy the data every night and switch by hand, the RPO is up to a day and the RTO probably hours. Continuous replication reduces the RPO, and automatic switching the RTO. Each step costs more, so agree on the numbers before you build anything.
   - ko: |
       ### 복구 사이트 등록
 

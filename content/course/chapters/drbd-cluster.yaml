@@ -40,7 +40,7 @@ text:
   - ko: |
       ### 복구
 
-      갈라진 두 사본은 다시 만나면 연결을 끊고 `StandAlone` 상태가 됩니다. 어느 쪽의 변경을 버릴지는 관리자가 정합니다.
+      갈라진 두 사본은 다시 만나면 기본적으로 연결을 끊고, 적어도 한쪽은 `StandAlone` 상태가 됩니다. 어느 쪽의 변경을 버릴지는 관리자가 정합니다.
 
       1. 양쪽의 데이터를 비교하고, 버릴 쪽에서 필요한 파일을 `cp`나 `scp`로 미러 밖에 저장합니다.
       2. 버릴 쪽이 Primary이면 서비스를 다른 노드로 옮깁니다.
@@ -63,7 +63,7 @@ text:
     en: |
       ### Recovery
 
-      When diverged copies meet, they drop the connection and go `StandAlone`. You must decide which side loses its changes.
+      When diverged copies meet, they drop the connection by default, and at least one goes `StandAlone`. You must decide which side loses its changes.
 
       1. Compare the data, and save what you need from the losing side outside the mirror, with `cp` or `scp`.
       2. If that side is Primary, move the service to the other node.

@@ -5,7 +5,7 @@ text:
 
       ### 네트워크 미러링
 
-      **DRBD**(Distributed Replicated Block Device)가 이 일을 하는 커널 드라이버입니다. `/dev/drbd0` 같은 장치를 제공하고 모든 쓰기를 로컬 디스크와 상대 노드에 함께 보냅니다. 일반적으로 쓰는 프로토콜 C에서는 양쪽 디스크에 모두 기록되어야 쓰기가 완료되므로 완료된 쓰기는 페일오버해도 잃지 않습니다. 대신 모든 쓰기가 네트워크를 기다립니다.
+      **DRBD**(Distributed Replicated Block Device)가 이 일을 하는 커널 드라이버입니다. `/dev/drbd0` 같은 장치를 제공하고 모든 쓰기를 로컬 디스크와 상대 노드에 함께 보냅니다. 일반적으로 쓰는 프로토콜 C에서는 두 노드가 연결되어 있는 동안 양쪽 디스크에 모두 기록되어야 쓰기가 완료되므로 그 쓰기는 페일오버해도 잃지 않습니다. 대신 모든 쓰기가 네트워크를 기다립니다.
 
       노드마다 역할이 있습니다. 장치는 **Primary**만 사용할 수 있고, **Secondary**는 변경 내용을 받기만 하며 마운트도 할 수 없습니다. Primary가 없을 때는 DRBD 9 드라이버가 장치를 먼저 마운트하는 노드를 자동으로 승격합니다.
     en: |
@@ -13,7 +13,7 @@ text:
 
       ### Mirroring over the network
 
-      **DRBD** (Distributed Replicated Block Device) is a kernel driver that does this. It provides a device such as `/dev/drbd0`, and sends every write both to the local disk and to the peer. With the usual protocol C, a write completes only when both disks have it, so a failover loses nothing that was acknowledged. In return, every write waits for the network.
+      **DRBD** (Distributed Replicated Block Device) is a kernel driver that does this. It provides a device such as `/dev/drbd0`, and sends every write both to the local disk and to the peer. With the usual protocol C, and while the nodes are connected, a write completes only when both disks have it, so a failover doesn't lose it. In return, every write waits for the network.
 
       Each node has a role. Only the **Primary** may use the device. The **Secondary** just receives changes, and can't even mount it. If no node is Primary, DRBD 9 promotes the first one that mounts the device.
   - diagram:

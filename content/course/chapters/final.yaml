@@ -5,13 +5,13 @@ text:
 
       ### 한 층씩 쌓기
 
-      아래에서 위로 쌓되 다음 층을 올리기 전에 모든 노드에서 시험합니다. 그러면 문제는 항상 방금 올린 층에 있습니다.
+      아래에서 위로 쌓되 다음 층을 올리기 전에 모든 노드에서 시험합니다. 그러면 문제는 대개 방금 올린 층에 있습니다.
     en: |
       A real application combines everything in this course. WordPress needs files, a database, a web server and an address, on a cluster with shared storage and working fencing. With that many parts, the hard thing is no longer any single command. It is finding the mistake when the whole doesn't work.
 
       ### Build in layers
 
-      Build from the bottom up, and test each layer on every node before you add the next. A failure is then always in the layer that you just added.
+      Build from the bottom up, and test each layer on every node before you add the next. A failure is then usually in the layer that you just added.
   - diagram:
       ko: 맨 아래부터 시작합니다. 오른쪽은 각 층을 확인하는 방법입니다.
       en: Start at the bottom. The right column is the test for each layer.

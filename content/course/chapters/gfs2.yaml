@@ -7,7 +7,7 @@ text:
 
       **GFS2**는 여러 노드가 함께 마운트하도록 설계된 파일 시스템입니다. 노드는 무언가를 읽거나 고치기 전에 **DLM**(Distributed Lock Manager)에서 잠금을 얻습니다. 다른 노드가 그 잠금을 가지고 있으면 그 노드가 변경 내용을 디스크에 먼저 기록합니다. lvmlockd도 같은 방식으로 DLM을 이용해 LVM의 메타데이터를 보호합니다.
 
-      노드에 장애가 나면 그 노드가 쓰기를 멈추었다는 것이 확실해질 때까지 잠금을 풀 수 없습니다. 그래서 펜싱이 성공할 때까지 모든 노드에서 GFS2가 멈춥니다. 펜싱 없이는 GFS2를 쓸 수 없습니다.
+      노드에 장애가 나면 그 노드가 쓰기를 멈추었다는 것이 확실해질 때까지 잠금을 풀 수 없습니다. 그래서 펜싱이 성공할 때까지 모든 노드에서 GFS2가 멈춥니다. 펜싱 없이는 GFS2를 안전하게 쓸 수 없습니다.
     en: |
       HA-LVM gives a file system to one node at a time. Some services need the same files on all nodes at once, in an **active/active** design. XFS can't do that, because each node would cache and change the disk without regard for the others.
 
@@ -15,7 +15,7 @@ text:
 
       **GFS2** is a file system designed to be mounted by many nodes. Before a node reads or changes anything, it takes a lock from the **DLM** (Distributed Lock Manager). If another node holds that lock, it first writes out its changes. lvmlockd uses the DLM in the same way to protect LVM's metadata.
 
-      When a node fails, its locks can't be released until it is certain that the node has stopped writing. GFS2 therefore blocks on all nodes until fencing succeeds. It can't be used without fencing.
+      When a node fails, its locks can't be released until it is certain that the node has stopped writing. GFS2 therefore blocks on all nodes until fencing succeeds. It can't be used safely without fencing.
   - ko: |
       ### 같은 계층을 함께 쓰기
 
@@ -114,7 +114,7 @@ text:
 
       - `-j4`는 저널을 네 개 만듭니다. 나중에 `gfs2_jadd`로 추가할 수 있습니다.
       - `-p lock_dlm`은 DLM의 잠금을 쓰게 합니다.
-      - `-t`에는 클러스터 이름과 잠금 공간의 이름을 콜론으로 이어 적습니다. 이름이 다른 클러스터에서는 마운트할 수 없습니다.
+      - `-t`에는 클러스터 이름과 잠금 공간의 이름을 콜론으로 이어 적습니다. 이름이 다른 클러스터에서는 마운트 옵션 `locktable` 없이는 마운트할 수 없습니다.
       - `-O`는 볼륨에 데이터가 있어도 확인 질문을 생략합니다.
     en: |
       ### Create the file system
@@ -123,7 +123,7 @@ text:
 
       - `-j4` creates four journals. `gfs2_jadd` can add more later.
       - `-p lock_dlm` takes the locks from the DLM.
-      - `-t` is the cluster's name, a colon and a name for the lockspace. A cluster of another name can't mount it.
+      - `-t` is the cluster's name, a colon and a name for the lockspace. A cluster of another name can mount it only with the option `locktable`.
       - `-O` skips the confirmation, even if the volume already holds data.
   - type: |
       node1# mkfs.gfs2 -O -j4 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2

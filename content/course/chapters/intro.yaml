@@ -65,13 +65,13 @@ text:
 
       ### 서비스만 죽었을 때
 
-      노드는 멀쩡한데 프로세스만 죽을 수도 있습니다. Pacemaker는 이를 감지하려고 **모니터 작업**(monitor operation)으로 각 리소스를 주기적으로 검사합니다. 검사가 실패하면 먼저 같은 노드에서 리소스를 재시작합니다. 재시작도 실패하거나 실패한 횟수가 관리자가 정한 한도인 `migration-threshold`에 이르렀을 때만 다른 노드로 옮깁니다. 예를 들어 `pcs resource meta web migration-threshold=3`을 실행하면 web은 세 번째 실패에서 옮겨집니다.
+      노드는 멀쩡한데 프로세스만 죽을 수도 있습니다. Pacemaker는 이를 감지하려고 **모니터 작업**(monitor operation)으로 각 리소스를 주기적으로 검사합니다. 검사가 실패하면 보통은 먼저 같은 노드에서 리소스를 재시작합니다. 재시작도 실패하거나 실패한 횟수가 관리자가 정한 한도인 `migration-threshold`에 이르면 다른 노드로 옮깁니다. 예를 들어 `pcs resource meta web migration-threshold=3`을 실행하면 web은 세 번째 실패에서 옮겨집니다.
     en: |
       The failover took about ten seconds. Most of that time went into deciding that node1 was really gone. `virsh start node1` on the host turns the machine on again.
 
       ### When only the service fails
 
-      A process can also crash on a healthy node. To detect that, Pacemaker checks each resource at regular intervals with a **monitor operation**. When the check fails, Pacemaker first restarts the resource on the same node. It moves the resource only if the restart fails, or if the number of failures reaches a limit that you set, `migration-threshold`. After `pcs resource meta web migration-threshold=3`, for example, the third failure moves web.
+      A process can also crash on a healthy node. To detect that, Pacemaker checks each resource at regular intervals with a **monitor operation**. When the check fails, Pacemaker normally restarts the resource on the same node first. It moves the resource if the restart fails, or if the number of failures reaches a limit that you set, `migration-threshold`. After `pcs resource meta web migration-threshold=3`, for example, the third failure moves web.
 mistakes:
   ko: |
     - **무중단을 기대하는 것.** 페일오버는 서비스를 다시 시작하는 것입니다. 맺어 둔 연결은 끊기고 메모리에만 있던 내용은 사라집니다.

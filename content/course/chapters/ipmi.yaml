@@ -5,13 +5,13 @@ text:
 
       ### BMC
 
-      **BMC**(Baseboard Management Controller)는 서버 안에 들어 있는 작은 독립 컴퓨터로 네트워크 포트도 따로 있습니다. 서버가 꺼져 있어도 플러그만 꽂혀 있으면 동작합니다. 제조사에 따라 iLO, iDRAC 같은 이름으로 부릅니다. BMC와 통신하는 표준 프로토콜이 IPMI이고 클라이언트로는 보통 `ipmitool`을 씁니다.
+      **BMC**(Baseboard Management Controller)는 서버 안에 들어 있는 작은 독립 컴퓨터로 네트워크 주소도 따로 있습니다. 서버가 꺼져 있어도 플러그만 꽂혀 있으면 동작합니다. 제조사에 따라 iLO, iDRAC 같은 이름으로 부릅니다. BMC와 통신하는 표준 프로토콜이 IPMI이고 클라이언트로는 보통 `ipmitool`을 씁니다.
     en: |
       Fencing must work when a node's operating system is frozen, so it can't rely on SSH or on anything else that runs there. For virtual machines, the hypervisor can cut the power. Physical servers have dedicated hardware for it.
 
       ### The BMC
 
-      A server's **BMC** (baseboard management controller) is a small independent computer with its own network port. It runs whenever the server is plugged in, even if the server is off. Vendors sell it under names such as iLO and iDRAC. IPMI is the standard protocol for talking to it, and `ipmitool` is the usual client.
+      A server's **BMC** (baseboard management controller) is a small independent computer with its own network address. It runs whenever the server is plugged in, even if the server is off. Vendors sell it under names such as iLO and iDRAC. IPMI is the standard protocol for talking to it, and `ipmitool` is the usual client.
   - diagram:
       ko: BMC는 운영체제의 도움 없이 전원을 제어합니다.
       en: The BMC controls the power without any help from the operating system.

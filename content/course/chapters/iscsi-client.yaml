@@ -15,9 +15,9 @@ text:
   - type: |
       node1-4# dnf -y install iscsi-initiator-utils; echo InitiatorName=iqn.2023-02.com.example:$(hostname -s).init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
   - ko: |
-      검색(discovery)은 서버에 어떤 타깃이 있는지 물어 그 결과를 저장합니다. 로그인하면 세션이 열리고 LUN이 디스크로 나타납니다. 저장된 타깃에는 부팅할 때 자동으로 로그인합니다.
+      검색(discovery)은 서버에 어떤 타깃이 있는지 물어 그 결과를 저장합니다. 로그인하면 세션이 열리고 LUN이 디스크로 나타납니다. CentOS의 기본 설정에서는 부팅할 때 저장된 타깃에 자동으로 로그인합니다.
     en: |
-      Discovery asks the server which targets it has, and saves a record of each. Logging in opens a session, and the LUNs appear as disks. At boot, the node logs in to the saved targets automatically.
+      Discovery asks the server which targets it has, and saves a record of each. Logging in opens a session, and the LUNs appear as disks. With CentOS's defaults, the node logs in to the saved targets at boot.
   - show: node1# iscsiadm -m discovery -t sendtargets -p 192.168.90.140
     notes:
       - at: blocks
@@ -40,9 +40,9 @@ text:
   - type: |
       node2-4# iscsiadm -m discovery -t sendtargets -p 192.168.90.140; iscsiadm -m node --login
   - ko: |
-      어느 단계에서 실패했는지를 보면 원인을 좁힐 수 있습니다. 검색이 실패하면 주소, 타깃의 방화벽, 타깃의 실행 여부 같은 네트워크 쪽 문제입니다. 검색은 되는데 로그인이 실패하면 타깃이 이니시에이터의 이름이나 암호를 거부한 것입니다. 로그인은 되는데 디스크가 나타나지 않으면 그 이니시에이터에 연결된 LUN이 없는 것입니다.
+      어느 단계에서 실패했는지를 보면 원인을 좁힐 수 있습니다. 검색이 실패하면 대개 주소, 타깃의 방화벽, 타깃의 실행 여부 같은 네트워크 쪽 문제입니다. 검색은 되는데 로그인이 실패하면 대개 타깃이 이니시에이터의 이름이나 암호를 거부한 것입니다. 로그인은 되는데 디스크가 나타나지 않으면 그 이니시에이터에 연결된 LUN이 없는 것입니다.
     en: |
-      If a step fails, its position tells you where to look. A failed discovery is a network problem: the address, the target's firewall, or a target that isn't running. A failed login after a successful discovery means that the target refused the initiator's name or password. A successful login without new disks means that no LUN is mapped to that initiator.
+      If a step fails, its position tells you where to look. A failed discovery is usually a network problem: the address, the target's firewall, or a target that isn't running. A failed login after a successful discovery usually means that the target refused the initiator's name or password. A successful login without new disks means that no LUN is mapped to that initiator.
   - ko: |
       ### 디스크는 하나, 커널은 여럿
 

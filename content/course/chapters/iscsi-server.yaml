@@ -156,13 +156,13 @@ explainers:
         gives: no
         shows: error (24
         because:
-          ko: 검색은 누구나 할 수 있지만 로그인하려면 이름이 정확히 일치해야 합니다. 오류 24는 인가 실패입니다.
-          en: Anyone may discover the target, but a login needs an exact match. Error 24 is an authorization failure.
+          ko: 기본적으로 검색은 누구나 할 수 있지만 로그인하려면 이름이 정확히 일치해야 합니다. 오류 24는 인가 실패입니다.
+          en: By default, anyone may discover the target, but a login needs an exact match. Error 24 is an authorization failure.
       - value: node2.init
         gives: yes
         because:
-          ko: 타깃은 이름의 진위를 확인하지 않습니다. node2의 이름을 도용하는 것은 CHAP으로만 막을 수 있습니다.
-          en: The target doesn't verify the name. Only CHAP would stop node1 from using node2's.
+          ko: 타깃은 이름의 진위를 확인하지 않습니다. node2의 이름을 도용하지 못하게 하려면 CHAP 같은 인증이 필요합니다.
+          en: The target doesn't verify the name. It takes authentication, such as CHAP, to stop node1 from using node2's.
 questions:
   - id: iscsi-server-acl
     after: target

@@ -5,23 +5,23 @@ text:
 
       ### 마스터와 백업
 
-      **마스터**는 주소를 가지고 1초마다 광고(advertisement)를 보냅니다. **백업**은 광고를 세 번 놓치면 마스터가 됩니다. 노드마다 설정 파일이 따로 있으며 `keepalived -t`로 검사합니다.
+      **마스터**는 주소를 가지고 기본적으로 1초마다 광고(advertisement)를 보냅니다. **백업**은 광고를 세 번 놓치면 마스터가 됩니다. 노드마다 설정 파일이 따로 있으며 `keepalived -t`로 검사합니다.
     en: |
       When only an address has to move, many sites use keepalived instead of Pacemaker. The server runs on every node all the time, and **VRRP** decides which node has the virtual IP.
 
       ### Master and backup
 
-      The **master** holds the address and sends an advertisement every second. A **backup** that misses three becomes master. Each node has its own configuration file, which `keepalived -t` checks.
+      The **master** holds the address and sends an advertisement, by default every second. A **backup** that misses three becomes master. Each node has its own configuration file, which `keepalived -t` checks.
   - show: node1# cat /etc/keepalived/keepalived.conf
     notes:
       - at: virtual_router_id
         ko: 주소를 공유하는 모든 노드에서 같아야 합니다.
         en: This must be the same on all nodes that share the address.
       - at: priority
-        ko: node2는 100입니다. `nopreempt`가 없으면 우선순위가 높은 노드가 돌아올 때 주소를 되찾습니다.
-        en: node2 has 100. The higher priority takes the address back when it returns, unless it has `nopreempt`.
+        ko: node2는 100입니다. 우선순위가 높은 노드는 돌아올 때 주소를 되찾습니다. 이를 막으려면 `nopreempt`를 설정하고 `state MASTER`는 쓰지 않습니다.
+        en: node2 has 100. The higher priority takes the address back when it returns. To prevent that, give it `nopreempt`, and not `state MASTER`.
   - ko: |
-      keepalived는 서버를 시작하지 않고, `track_script`가 없으면 감시하지도 않습니다. 추적하는 스크립트가 실패한 노드는 주소를 내놓습니다. 스크립트에 `weight`가 있으면 우선순위만 그만큼 바뀝니다.
+      keepalived는 서버를 시작하지 않고, `track_script`나 `track_process` 같은 설정이 없으면 감시하지도 않습니다. 추적하는 스크립트가 실패한 노드는 주소를 내놓습니다. 스크립트에 `weight`가 있으면 우선순위만 그만큼 바뀝니다.
 
       HAProxy 같은 서버가 백업에서도 가상 IP에 바인드하려면 `/etc/sysctl.d`의 파일에 `net.ipv4.ip_nonlocal_bind = 1`을 쓰고 `sysctl --system`으로 적용합니다. HAProxy의 설정 파일은 `haproxy -c -f /etc/haproxy/haproxy.cfg`로 검사합니다.
 
@@ -29,7 +29,7 @@ text:
 
       백업은 죽은 마스터와 들리지 않는 마스터를 구별하지 못합니다. 방화벽 규칙 하나만 빠져도 마스터가 둘이 됩니다. 유니캐스트 구성에서도 이를 재현하려면 백업에서 `iptables -I INPUT -p vrrp -j DROP`을 실행합니다.
     en: |
-      keepalived doesn't start the server, and watches it only through a `track_script`. A node whose script fails gives the address up. If the script has a `weight`, only the priority changes, by that much.
+      keepalived doesn't start the server, and watches it only if told to, as with `track_script` or `track_process`. A node whose script fails gives the address up. If the script has a `weight`, only the priority changes, by that much.
 
       For a server such as HAProxy to bind the virtual IP on a backup, put `net.ipv4.ip_nonlocal_bind = 1` in a file in `/etc/sysctl.d`, and apply it with `sysctl --system`. HAProxy checks its own file with `haproxy -c -f /etc/haproxy/haproxy.cfg`.
 

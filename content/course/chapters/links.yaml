@@ -36,7 +36,7 @@ text:
   - show: node1# corosync-cfgtool -s
     notes:
       - at: LINK ID 1
-        ko: 링크의 상태는 여기에만 나타납니다. `pcs status`는 링크 하나가 끊어져도 알려 주지 않습니다.
+        ko: 링크의 상태는 여기에 나타납니다. `pcs status`는 링크 하나가 끊어져도 알려 주지 않습니다.
         en: This is where a link's state shows. `pcs status` says nothing when one link fails.
   - ko: |
       두 번째 링크는 펜싱을 대신하지 못합니다. 멈춘 노드는 모든 링크에서 응답하지 않습니다. 오히려 새로운 문제도 생깁니다. 클라이언트 쪽 케이블이 뽑힌 노드가 이제는 멤버로 남아, 아무도 접속할 수 없는 서비스를 계속 실행합니다.
@@ -96,8 +96,8 @@ text:
         ko: 지금 트래픽을 나르는 포트입니다.
         en: This port carries the traffic now.
       - at: Polling
-        ko: "`miimon`의 값입니다. 0이면 케이블이 뽑혀도 알아채지 못합니다."
-        en: This is `miimon`. With 0, a pulled cable goes unnoticed.
+        ko: "`miimon`의 값입니다. 0이고 ARP 감시도 없으면 케이블이 뽑혀도 알아채지 못합니다."
+        en: This is `miimon`. With 0 and no ARP monitoring, a pulled cable goes unnoticed.
 mistakes:
   ko: |
     - **두 링크를 같은 인터페이스나 스위치에 두는 것.** 두 링크가 함께 끊어집니다.

@@ -8,7 +8,7 @@ text:
       디스크에 바로 만든 파일 시스템은 그 디스크의 크기에 묶이고, `/dev/sdb1`처럼 노드마다 다를 수 있는 이름을 써야 합니다. LVM은 그 사이에 세 계층을 둡니다.
 
       - **물리 볼륨**(physical volume, PV)은 LVM에 맡긴 디스크나 그 일부입니다.
-      - **볼륨 그룹**(volume group, VG)은 하나 이상의 PV를 묶고 그 공간을 4 MiB 단위의 익스텐트(extent)로 나눕니다.
+      - **볼륨 그룹**(volume group, VG)은 하나 이상의 PV를 묶고 그 공간을 기본 크기가 4 MiB인 익스텐트(extent)로 나눕니다.
       - **논리 볼륨**(logical volume, LV)은 거기서 할당받은 익스텐트의 모음입니다. 디스크처럼 쓰이고, 나중에 늘릴 수 있으며, 모든 노드에서 이름이 같습니다.
 
       이 구성을 기록한 메타데이터는 PV 자체에 저장되므로 디스크가 보이는 노드라면 어디서나 읽을 수 있습니다.
@@ -20,7 +20,7 @@ text:
       A file system directly on a disk is tied to that disk's size, and to a name such as `/dev/sdb1` that may differ on the next node. LVM puts three layers in between.
 
       - A **physical volume** (PV) is a disk, or a part of one, that you have given to LVM.
-      - A **volume group** (VG) pools one or more PVs, and divides their space into extents of 4 MiB.
+      - A **volume group** (VG) pools one or more PVs, and divides their space into extents, of 4 MiB by default.
       - A **logical volume** (LV) is a set of extents from the pool. It acts as a disk, can grow later, and has the same name on every node.
 
       The description of all this, the metadata, is stored on the PVs themselves. Any node that sees the disk can read it.

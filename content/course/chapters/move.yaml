@@ -1,17 +1,17 @@
 after: web
 text:
   - ko: |
-      페일오버를 시험할 때처럼 서비스를 직접 옮겨야 할 때가 있습니다. 반대로 노드를 고친 지 한참 지났는데도 리소스가 돌아오지 않을 때도 있습니다. 어느 경우든 Pacemaker에는 "저기로 가라"는 명령이 없다는 점을 기억해야 합니다. Pacemaker는 점수를 다시 계산할 뿐이고, 이 장의 명령은 모두 점수를 바꾸는 방식으로 동작합니다.
+      페일오버를 시험할 때처럼 서비스를 직접 옮겨야 할 때가 있습니다. 반대로 노드를 고친 지 한참 지났는데도 리소스가 돌아오지 않을 때도 있습니다. 어느 경우든 Pacemaker에는 "저기로 가라"는 명령이 없다는 점을 기억해야 합니다. Pacemaker는 점수를 다시 계산할 뿐이고, 리소스를 옮기는 명령은 모두 점수를 바꾸는 방식으로 동작합니다.
 
       ### 이동: move
 
-      `pcs resource move`는 임시 위치 제약 조건을 추가하고, 리소스가 옮겨 가면 그 조건을 다시 지웁니다. 그 뒤에 리소스를 새 노드에 붙잡아 두는 것은 스티키니스뿐입니다. 지금은 web이 node1을 50점 더 선호하므로 pcs 0.11이 이동을 거부합니다.
+      `pcs resource move`는 임시 위치 제약 조건을 추가하고, 리소스가 옮겨 가면 그 조건을 다시 지웁니다. 그 뒤에는 스티키니스를 포함한 평소의 점수가 다시 위치를 정합니다. 지금은 web이 node1을 50점 더 선호하므로 pcs 0.11이 이동을 거부합니다.
     en: |
-      Sometimes you need to move a service yourself, for example to test a failover. At other times a resource refuses to return to a node long after you have repaired it. In both cases, remember that Pacemaker has no "go there" instruction. It only ever recalculates scores, so every command in this chapter works by changing them.
+      Sometimes you need to move a service yourself, for example to test a failover. At other times a resource refuses to return to a node long after you have repaired it. In both cases, remember that Pacemaker has no "go there" instruction. It only ever recalculates scores, so every command that moves a resource works by changing them.
 
       ### Move
 
-      `pcs resource move` adds a temporary location constraint, waits for the resource to move, and removes the constraint again. Only stickiness keeps the resource on its new node. Here web prefers node1 by 50 points, so pcs 0.11 refuses.
+      `pcs resource move` adds a temporary location constraint, waits for the resource to move, and removes the constraint again. After that, the usual scores decide again, including stickiness. Here web prefers node1 by 50 points, so pcs 0.11 refuses.
   - show: node1# pcs resource move web node2
     notes:
       - at: Unable to ensure
@@ -40,11 +40,11 @@ text:
   - ko: |
       ### 실패 횟수와 정리: cleanup
 
-      Pacemaker는 리소스마다 노드별 **실패 횟수**(fail count)를 기록합니다. 이 값이 `migration-threshold`에 이르면 리소스는 그 노드에서 실행될 수 없습니다. 시작에 실패하면 곧바로 `INFINITY`가 됩니다. `failure-timeout`을 설정하지 않았다면 원인을 고쳐도 횟수는 줄지 않습니다.
+      Pacemaker는 리소스마다 노드별 **실패 횟수**(fail count)를 기록합니다. 이 값이 `migration-threshold`에 이르면 리소스는 그 노드에서 실행될 수 없습니다. 기본 설정에서는 시작에 실패하면 곧바로 `INFINITY`가 됩니다. `failure-timeout`을 설정하지 않았다면 원인을 고쳐도 횟수는 줄지 않습니다.
     en: |
       ### Fail counts and cleanup
 
-      Pacemaker keeps a **fail count** for each resource on each node. When it reaches `migration-threshold`, the resource is banned from that node. A failed start sets the count to `INFINITY` at once. The count doesn't go down when you fix the cause, unless you have set a `failure-timeout`.
+      Pacemaker keeps a **fail count** for each resource on each node. When it reaches `migration-threshold`, the resource is banned from that node. By default, a failed start sets the count to `INFINITY` at once. The count doesn't go down when you fix the cause, unless you have set a `failure-timeout`.
   - diagram:
       ko: 리소스를 노드에서 밀어내는 원인은 두 가지이고 푸는 명령도 각각 다릅니다.
       en: Two different things can keep a resource off a node, and each has its own remedy.
@@ -78,13 +78,13 @@ text:
 
       페일오버를 시험하거나 서비스 하나의 위치를 바꿀 때는 `move`를 씁니다. 원인을 조사하는 동안 서비스를 특정 노드에서 빼 두려면 `ban`을 씁니다. 노드를 통째로 비우려면 다음 장에서 다룰 스탠바이를, 제자리에서 재시작하려면 `pcs resource restart`를 씁니다.
 
-      이동은 한 노드에서 중지한 뒤 다른 노드에서 시작하는 것이므로 어느 명령을 쓰든 서비스가 잠시 끊깁니다. 그룹의 리소스 하나를 옮기거나 금지하면 그룹 전체와, 코로케이션으로 묶인 리소스까지 영향을 받습니다.
+      라이브 마이그레이션이 아니라면 이동은 한 노드에서 중지한 뒤 다른 노드에서 시작하는 것이므로 서비스가 잠시 끊깁니다. 그룹의 리소스 하나를 옮기거나 금지하면 그룹 전체와, 코로케이션으로 묶인 리소스까지 영향을 받습니다.
     en: |
       ### Which command do you need?
 
       To test a failover or to rebalance one service, use `move`. To keep one service off a node while you investigate, use `ban`. To take everything off a node, use standby, which the next chapter covers. To restart a service in place, use `pcs resource restart`.
 
-      All of these interrupt the service, because moving means stopping on one node and then starting on another. Moving or banning one member of a group affects the whole group, and any resources that are colocated with it.
+      Unless a resource can migrate live, a move interrupts the service, because it means stopping on one node and then starting on another. Moving or banning one member of a group affects the whole group, and any resources that are colocated with it.
 mistakes:
   ko: |
     - **ban을 걸어 놓고 잊는 것.** 몇 달 뒤 페일오버할 때 갈 노드가 없습니다. 수동 작업 뒤에는 `pcs constraint`를 확인하십시오.

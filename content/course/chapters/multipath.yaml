@@ -42,9 +42,9 @@ text:
         ko: 두 장치가 같은 WWID를 보고하므로 같은 디스크입니다.
         en: Both devices report this WWID, so they are the same disk.
   - ko: |
-      `mpathconf --enable`은 `/etc/multipath.conf`를 만듭니다. 기본 설정에서는 노드마다 발견한 순서대로 mpatha, mpathb 같은 이름을 붙이므로 노드에 따라 이름이 다를 수 있습니다. 그러므로 디스크마다 별칭을 정하고 모든 노드에서 같은 파일을 씁니다.
+      `mpathconf --enable`은 `/etc/multipath.conf`를 만듭니다. 이 파일은 `user_friendly_names`를 켜는데, 그러면 노드마다 발견한 순서대로 mpatha, mpathb 같은 이름을 붙이므로 노드에 따라 이름이 다를 수 있습니다. 그러므로 디스크마다 별칭을 정하고 모든 노드에서 같은 파일을 씁니다.
     en: |
-      `mpathconf --enable` creates `/etc/multipath.conf`. By default, each node names its devices mpatha, mpathb and so on, in the order in which it finds them, so the names can differ between nodes. Give each disk an alias instead, and use the same file on all nodes.
+      `mpathconf --enable` creates `/etc/multipath.conf`. That file turns on `user_friendly_names`, with which each node names its devices mpatha, mpathb and so on, in the order in which it finds them, so the names can differ between nodes. Give each disk an alias instead, and use the same file on all nodes.
   - type: |
       node1# mpathconf --enable
       node1# cat >> /etc/multipath.conf <<END
@@ -89,11 +89,11 @@ text:
       Multipath can't take a disk that is mounted or has an active volume. Move the service to another node, and run `multipath`. Then make the new device known to LVM on each node, with `lvmdevices --adddev`. A lab of the chapter on HA-LVM practises this.
 mistakes:
   ko: |
-    - **`/dev/sdb`를 직접 쓰는 것.** 동작은 하지만 이중화되지 않습니다.
+    - **`/dev/sdb`를 직접 쓰는 것.** 멀티패스가 그 경로를 쓰고 있으면 사용 중이라며 마운트가 거부되고, 아니면 이중화되지 않습니다.
     - **두 경로를 같은 스위치에 연결하는 것.** 그 스위치는 여전히 단일 장애점입니다.
     - **경로를 감시하지 않는 것.** 경로 하나가 끊겨도 서비스는 멀쩡하므로 나머지마저 끊길 때까지 방치됩니다.
   en: |
-    - **Using `/dev/sdb` directly.** It works, but without any redundancy.
+    - **Using `/dev/sdb` directly.** While multipath holds that path, a mount is refused as busy. Otherwise it works, but without redundancy.
     - **Running both paths through one switch.** That switch is still a single point of failure.
     - **Not monitoring the paths.** A failed path causes no outage, so it stays broken until the second one fails.
 summary:

@@ -74,8 +74,8 @@ text:
   - show: node1# chronyc sources
     notes:
       - at: ^\^\*
-        ko: "`*`는 현재 동기화 중인 서버입니다. `?`이면 그 서버에 연결할 수 없다는 뜻입니다."
-        en: "`*` marks the server that the clock is synchronized to. `?` would mean that a server is unreachable."
+        ko: "`*`는 현재 동기화 중인 서버입니다. `?`이면 연결할 수 없거나 측정이 부족해 아직 쓸 수 없는 서버입니다."
+        en: "`*` marks the server that the clock is synchronized to. `?` marks one that can't be used, for example because it is unreachable or hasn't been measured enough."
   - slides:
       ko: CentOS Stream 9의 표준 시간 동기화 서비스는 여전히 chrony입니다. 다른 것으로 바꿀 필요가 없습니다.
       en: chrony is still the standard time service on CentOS Stream 9. You don't need to replace it.

@@ -20,7 +20,7 @@ text:
       | 99.99% | 53분 |
       | 99.999% | 5.3분 |
 
-      담당자가 잠에서 깨어 로그인하고 원인을 찾다 보면 99.99%의 1년 치 허용량을 장애 한 번에 다 쓰기 쉽습니다. 99.9%를 넘어서려면 복구가 자동이어야 합니다.
+      담당자가 잠에서 깨어 로그인하고 원인을 찾다 보면 99.99%의 1년 치 허용량을 장애 한 번에 다 쓰기 쉽습니다. 99.9%를 넘어서려면 대개 복구가 자동이어야 합니다.
 
       ### 중단 시간의 구성
 
@@ -33,7 +33,7 @@ text:
       | 99.99% | 53 minutes |
       | 99.999% | 5.3 minutes |
 
-      A person who is woken up, logs in and investigates can easily use a year's allowance for four nines in one incident. Beyond three nines, recovery has to be automatic.
+      A person who is woken up, logs in and investigates can easily use a year's allowance for four nines in one incident. Beyond three nines, recovery usually has to be automatic.
 
       ### What an outage consists of
 

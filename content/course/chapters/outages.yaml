@@ -1,13 +1,13 @@
 after: practice-pair
 text:
   - ko: |
-      클러스터는 모든 노드의 상태를 알 때만 리소스를 시작합니다. 사이트 하나가 펜스 장치와 함께 사라지면 남은 노드는 그 상태를 알아낼 방법이 없어 멈춥니다. 이때는 사람이 대신 확인해야 합니다.
+      클러스터는 사라진 노드의 상태를 확인한 뒤에야 그 리소스를 넘겨받습니다. 사이트 하나가 펜스 장치와 함께 사라지면 남은 노드는 그 상태를 알아낼 방법이 없어 멈춥니다. 이때는 사람이 대신 확인해야 합니다.
 
       ### 펜싱할 수 없을 때
 
       응답이 없다고 꺼진 것은 아닙니다. 네트워크만 끊긴 노드는 공유 디스크에 계속 쓰고 있습니다. 그래서 순서가 중요합니다. 먼저 콘솔이나 현장에서 전원을 차단하고, 그다음에 `pcs stonith confirm`으로 클러스터에 알립니다. 가상 머신이라면 호스트에서 `virsh destroy`로 끕니다.
     en: |
-      A cluster starts resources only when it knows the state of every node. If a site disappears together with its fence device, the remaining node has no way to find out, and waits. A person has to find out for it.
+      A cluster takes over a lost node's resources only when it knows that node's state. If a site disappears together with its fence device, the remaining node has no way to find out, and waits. A person has to find out for it.
 
       ### When fencing is impossible
 

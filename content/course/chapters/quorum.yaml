@@ -5,7 +5,7 @@ text:
 
       ### 과반수 투표
 
-      노드마다 한 표가 있습니다. 실행 여부와 관계없이 설정에 있는 모든 노드의 표를 합한 것이 **기대 표 수**(expected votes)입니다. 기대 표 수의 절반을 넘는 표를 가진 파티션이 **쿼럼**(quorum)을 얻습니다. 두 파티션이 모두 절반을 넘을 수는 없습니다.
+      기본적으로 노드마다 한 표가 있습니다. 실행 여부와 관계없이 설정에 있는 모든 노드의 표를 합한 것이 **기대 표 수**(expected votes)입니다. 기대 표 수의 절반을 넘는 표를 가진 파티션이 **쿼럼**(quorum)을 얻습니다. 두 파티션이 모두 절반을 넘을 수는 없습니다.
 
       쿼럼이 있는 파티션은 사라진 노드를 펜싱하고 그 리소스를 넘겨받습니다. 쿼럼이 없는 파티션은 기본적으로 자기 리소스를 중지하고, 사라진 노드를 펜싱하지 않습니다. 다만 자기 파티션의 멤버는 펜싱할 수 있고, 관리자나 DLM이 요청한 펜싱은 쿼럼이 없어도 Pacemaker가 실행합니다.
     en: |
@@ -13,7 +13,7 @@ text:
 
       ### Majority voting
 
-      Each node has one vote. The **expected votes** are the votes of all configured nodes, whether they are running or not. A partition has **quorum**, or is *quorate*, if it holds more than half of the expected votes. Two partitions can never both hold more than half.
+      By default, each node has one vote. The **expected votes** are the votes of all configured nodes, whether they are running or not. A partition has **quorum**, or is *quorate*, if it holds more than half of the expected votes. Two partitions can never both hold more than half.
 
       A quorate partition fences the missing nodes and takes over their resources. By default, a partition without quorum stops its resources and doesn't fence the missing nodes. It may still fence its own members, and Pacemaker carries out a request from an administrator or the DLM even without quorum.
   - diagram:
@@ -86,8 +86,8 @@ text:
 
       With two nodes, a majority would be both of them, so no failure could be tolerated. pcs therefore sets the option `two_node`, which makes one vote sufficient. If the link fails, both nodes then have quorum, and only fencing prevents split brain. `two_node` also turns on `wait_for_all`: a node that starts alone gets no quorum until it has seen its peer once.
   - slides:
-      ko: 투표하는 것은 노드뿐입니다. 리소스에는 표가 없고 리소스의 점수는 쿼럼과 관계가 없습니다.
-      en: Only nodes vote. Resources have no votes, and their scores have nothing to do with quorum.
+      ko: 투표하는 것은 노드이고, 쿼럼 장치가 있으면 그 장치도 투표합니다. 리소스에는 표가 없고 리소스의 점수는 쿼럼과 관계가 없습니다.
+      en: Nodes vote, and so does a quorum device if there is one. Resources have no votes, and their scores have nothing to do with quorum.
 mistakes:
   ko: |
     - **절반을 과반수로 착각하는 것.** 4표 중 2표로는 부족합니다.
@@ -99,11 +99,11 @@ mistakes:
     - **Relying on quorum instead of fencing.** Quorum tells a partition to stop. It can't confirm that it did.
 summary:
   ko: |
-    - 쿼럼을 얻으려면 기대 표 수의 절반을 넘어야 합니다.
+    - 쿼럼을 얻으려면 보통 기대 표 수의 절반을 넘어야 합니다.
     - 쿼럼이 없는 파티션은 기본적으로 리소스를 중지합니다.
     - `two_node`를 켠 2노드 클러스터는 한 표로 충분한 대신 펜싱에 전적으로 의존합니다.
   en: |
-    - Quorum requires more than half of the expected votes.
+    - Quorum normally requires more than half of the expected votes.
     - By default, a partition without quorum stops its resources.
     - With `two_node`, a cluster of two needs only one vote, and depends entirely on fencing.
 explainers:

@@ -29,8 +29,8 @@ text:
   - show: node1# psql -h node1 -U postgres -xc 'SELECT application_name, sent_lsn, flush_lsn, sync_state FROM pg_stat_replication'
     notes:
       - at: flush_lsn
-        ko: 대기 서버가 디스크에 기록한 로그 위치입니다. 이 뒤의 변경은 페일오버하면 사라집니다.
-        en: The log position that the standby has on disk. A failover loses whatever comes after it.
+        ko: 대기 서버가 디스크에 기록한 로그 위치입니다. 이 뒤의 변경은 페일오버하면 사라질 수 있습니다.
+        en: The log position that the standby has on disk. A failover can lose whatever comes after it.
       - at: sync_state
         ko: "`synchronous_commit`이 `local`이나 `off`가 아니면 커밋이 이 서버를 기다립니다."
         en: Commits wait for this server, unless `synchronous_commit` is `local` or `off`.

@@ -10,7 +10,7 @@ text:
       - `ocf:heartbeat:IPaddr2` 같은 **ocf** 에이전트는 클러스터용으로 작성되었습니다. 파라미터를 받고 서비스가 실제로 동작하는지도 검사할 수 있으므로 가능하면 이쪽을 씁니다.
       - `systemd:httpd` 같은 **systemd** 리소스는 기존 유닛을 그대로 씁니다. 유닛이 활성 상태인지만 확인합니다.
       - `lsb:myapp` 같은 **lsb** 리소스는 `/etc/init.d`의 init 스크립트를 씁니다. 파라미터가 없고, 스크립트가 LSB 규격의 종료 코드를 지켜야 합니다. 예를 들어 중지된 서비스의 `status`는 3을, 이미 중지된 서비스의 `stop`은 0을 돌려주어야 합니다.
-      - `service:httpd` 같은 **service** 리소스는 노드마다 그 이름의 init 스크립트를 먼저 찾고, 없으면 systemd 유닛을 씁니다.
+      - `service:httpd` 같은 **service** 리소스는 그 이름의 init 스크립트와 systemd 유닛 중 노드에 있는 쪽을 씁니다.
       - `ocf:pacemaker:Dummy`는 아무 일도 하지 않아 연습에 적합합니다.
 
       에이전트 목록은 `pcs resource list`로, 각 에이전트의 파라미터는 `pcs resource describe`로 봅니다.
@@ -24,7 +24,7 @@ text:
       - **ocf** agents, such as `ocf:heartbeat:IPaddr2`, are written for clusters. They take parameters and can test whether the service really works. Prefer them.
       - **systemd** resources, such as `systemd:httpd`, use an existing unit. They check only that the unit is active.
       - **lsb** resources, such as `lsb:myapp`, use an init script in `/etc/init.d`. They take no parameters, and the script must return the exit codes of the LSB specification: `status` gives 3 for a stopped service, for example, and stopping it again gives 0.
-      - **service** resources, such as `service:httpd`, use the node's init script of that name if there is one, and otherwise its systemd unit.
+      - **service** resources, such as `service:httpd`, use an init script or a systemd unit of that name, whichever the node has.
       - `ocf:pacemaker:Dummy` does nothing, which makes it useful for practice.
 
       `pcs resource list` lists the agents, and `pcs resource describe` explains an agent's parameters.

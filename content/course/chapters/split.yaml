@@ -5,13 +5,13 @@ text:
 
       ### auto_tie_breaker
 
-      표가 정확히 같으면 노드 ID가 가장 낮은 노드가 있는 파티션이 쿼럼을 유지합니다. 양쪽이 통신하지 않고도 같은 결론을 낼 수 있습니다. 대신 승자가 고정됩니다. 그 노드가 있는 쪽이 정전되면 살아남은 절반은 쿼럼이 없어 펜싱도 인계도 하지 못합니다.
+      표가 정확히 같으면 지정한 노드(기본값은 ID가 가장 낮은 노드)가 있는 파티션이 쿼럼을 유지합니다. 양쪽이 통신하지 않고도 같은 결론을 낼 수 있습니다. 대신 승자가 고정됩니다. 그 노드가 있는 쪽이 정전되면 살아남은 절반은 쿼럼이 없어 펜싱도 인계도 하지 못합니다.
     en: |
       Simple majority voting is safe, but it can stop a cluster that still has healthy nodes: after an even split, or after nodes have failed one by one. If you have no machine for a quorum device, Corosync offers options that adjust the rule. Each helps in one situation, and has a cost.
 
       ### auto_tie_breaker
 
-      In an exact tie, the partition that contains the node with the lowest ID keeps quorum. Both sides can work this out without communicating. The cost is that the choice is fixed. If the half with that node is the one that loses power, the surviving half has no quorum, and can neither fence nor take over.
+      In an exact tie, the partition that contains a chosen node, by default the one with the lowest ID, keeps quorum. Both sides can work this out without communicating. The cost is that the choice is fixed. If the half with that node is the one that loses power, the surviving half has no quorum, and can neither fence nor take over.
   - diagram:
       ko: auto_tie_breaker를 켜면 동수일 때 node1이 있는 쪽이 이깁니다.
       en: With auto_tie_breaker, the half that contains node1 wins a tie.
@@ -23,11 +23,11 @@ text:
   - ko: |
       ### last_man_standing
 
-      노드를 잃은 뒤 나머지가 10초 동안 쿼럼을 유지하면 Corosync가 기대 표 수를 남은 노드 수로 낮춥니다. 그래서 클러스터가 한 단계씩 줄어들 수 있습니다. 여러 노드가 한꺼번에 죽을 때는 소용이 없습니다. 두 대에서 한 대로 줄어드는 마지막 단계에는 `auto_tie_breaker`도 필요합니다.
+      노드를 잃은 뒤 나머지가 일정 시간(기본값 10초) 쿼럼을 유지하면 Corosync가 기대 표 수를 남은 노드 수로 낮춥니다. 그래서 클러스터가 한 단계씩 줄어들 수 있습니다. 여러 노드가 한꺼번에 죽을 때는 소용이 없습니다. 두 대에서 한 대로 줄어드는 마지막 단계에는 `auto_tie_breaker`도 필요합니다.
     en: |
       ### last_man_standing
 
-      After a node is lost, if the rest keep quorum for ten seconds, Corosync lowers the expected votes to the number of remaining nodes. The cluster can then shrink step by step. It doesn't help when many nodes fail at once. The last step, from two nodes to one, also needs `auto_tie_breaker`.
+      After a node is lost, if the rest keep quorum for a while (ten seconds by default), Corosync lowers the expected votes to the number of remaining nodes. The cluster can then shrink step by step. It doesn't help when many nodes fail at once. The last step, from two nodes to one, also needs `auto_tie_breaker`.
   - diagram:
       ko: 노드가 하나씩 죽을 때마다 필요한 표도 함께 줄어듭니다.
       en: Nodes fail one at a time, and the required majority shrinks with them.
@@ -47,9 +47,9 @@ text:
 
       A cluster that is starting gets quorum only after all nodes have been seen together once. This keeps nodes that boot in isolation from forming a second cluster, which matters once the expected votes can shrink. The cost is that after a full shutdown, one broken node keeps the cluster from starting.
   - ko: |
-      이 옵션들은 펜싱과도 관련이 있습니다. Pacemaker는 쿼럼이 있을 때만 사라진 노드를 스스로 펜싱하므로, 누가 계속 동작하는지뿐 아니라 누가 꺼지는지도 이 옵션이 결정합니다. 2노드 클러스터에 `auto_tie_breaker`를 켜면 node1이 죽었을 때 node2는 서비스를 넘겨받지 못합니다.
+      이 옵션들은 펜싱과도 관련이 있습니다. Pacemaker는 쿼럼이 있을 때만 사라진 노드를 스스로 펜싱하므로, 누가 계속 동작하는지뿐 아니라 누가 꺼지는지도 이 옵션이 결정합니다. 2노드 클러스터에 `auto_tie_breaker`를 켜면 node1이 죽었을 때 node2는 서비스를 자동으로 넘겨받지 못합니다.
     en: |
-      These options interact with fencing in one important way: Pacemaker fences a missing node on its own initiative only if it has quorum. So they decide not just who keeps running, but also who gets turned off. With `auto_tie_breaker` in a two-node cluster, node2 can never take over from a failed node1.
+      These options interact with fencing in one important way: Pacemaker fences a missing node on its own initiative only if it has quorum. So they decide not just who keeps running, but also who gets turned off. With `auto_tie_breaker` in a two-node cluster, node2 can't take over from a failed node1 automatically.
   - ko: |
       ### 옵션 변경
 

@@ -62,11 +62,11 @@ text:
 mistakes:
   ko: |
     - **네트워크가 안정적이라며 펜싱을 끄는 것.** 과부하에 걸리거나 멈춘 노드도 케이블이 끊긴 것과 똑같이 보입니다.
-    - **클러스터 통신과 같은 링크로 펜싱하는 것.** 정작 필요할 때 펜스 장치에 연결할 수 없습니다.
+    - **클러스터 통신과 같은 링크로 펜싱하는 것.** 그 링크가 끊기면 펜스 장치에도 연결할 수 없습니다.
     - **스토리지를 간과하는 것.** 이 과정에서는 모든 공유 디스크를 제공하는 node4가 단일 장애점입니다.
   en: |
     - **Turning fencing off because "the network is reliable".** An overloaded or frozen node looks just like a cut cable.
-    - **Fencing over the cluster's own link.** The device is then unreachable exactly when you need it.
+    - **Fencing over the cluster's own link.** When that link fails, the device is unreachable too.
     - **Overlooking the storage.** In this course, node4 serves all shared disks, and is a single point of failure.
 summary:
   ko: |

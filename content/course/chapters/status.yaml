@@ -1,9 +1,9 @@
 after: web
 text:
   - ko: |
-      클러스터에 로그인했을 때, 그리고 무언가를 바꾼 뒤에 가장 먼저 실행할 명령이 `pcs status`입니다. 출력이 길지만 구성은 항상 같습니다. 위쪽 항목의 문제가 아래쪽 문제의 원인인 경우가 많으므로 위에서 아래로 읽습니다.
+      클러스터에 로그인했을 때, 그리고 무언가를 바꾼 뒤에 가장 먼저 실행할 명령이 `pcs status`입니다. 출력이 길지만 항목의 순서는 항상 같습니다. 위쪽 항목의 문제가 아래쪽 문제의 원인인 경우가 많으므로 위에서 아래로 읽습니다.
     en: |
-      `pcs status` is the first command to run whenever you log in to a cluster, and again after every change. Its output is long, but it always has the same sections. Read them from top to bottom, because a problem in one section usually explains the problems below it.
+      `pcs status` is the first command to run whenever you log in to a cluster, and again after every change. Its output is long, but its sections always come in the same order. Read them from top to bottom, because a problem in one section usually explains the problems below it.
   - diagram:
       ko: 이 순서대로 네 가지를 확인합니다.
       en: Four questions to ask, in this order.
@@ -94,8 +94,8 @@ text:
         ko: web은 이미 재시작되었습니다.
         en: web has already been restarted.
       - at: not running
-        ko: 어떤 작업이 어느 노드에서 어떤 결과로 언제 실패했는지 보여 줍니다. 이 기록은 `pcs resource cleanup`을 실행할 때까지 남습니다.
-        en: Which operation failed, on which node, with what result and when. This record stays until you run `pcs resource cleanup`.
+        ko: 어떤 작업이 어느 노드에서 어떤 결과로 언제 실패했는지 보여 줍니다. 기본적으로 이 기록은 `pcs resource cleanup`을 실행하거나 그 노드를 재시작할 때까지 남습니다.
+        en: Which operation failed, on which node, with what result and when. By default, this record stays until you run `pcs resource cleanup` or restart that node.
   - ko: |
       실패의 원인을 고친 뒤에는 `pcs resource cleanup`으로 기록을 지우면 클러스터가 다시 시도합니다. 켜져 있는데도 `OFFLINE`인 노드는 그 노드에서 `pcs cluster start`를 실행해 합류시킵니다.
 

@@ -1,11 +1,11 @@
 after: web
 text:
   - ko: |
-      이 과정은 2023년의 pcs 0.11.5와 Pacemaker 2.1.5를 씁니다. 지금 새로 설치하는 시스템에는 pcs 0.12와 Pacemaker 3.0이 들어 있는 경우가 많습니다. 쿼럼, 펜싱, 점수, 제약 조건의 원리는 그대로이고, 달라진 것은 주로 명령의 문법과 출력의 모양입니다.
+      이 과정은 pcs 0.11.5(2023년 3월)와 Pacemaker 2.1.5(2022년 12월)를 씁니다. 지금 새로 설치하는 시스템에는 pcs 0.12와 Pacemaker 3.0이 들어 있는 경우가 많습니다. 쿼럼, 펜싱, 점수, 제약 조건의 원리는 그대로이고, 달라진 것은 주로 명령의 문법과 출력의 모양입니다.
 
       pcs는 문법을 한 번에 바꾸지 않습니다. 먼저 새 문법을 추가하고, 한동안 옛 문법에 **사용 중단 경고**(deprecation warning)를 표시한 뒤, 나중 버전에서 옛 문법을 제거합니다. 경고가 나온 명령은 실행된 것이고, 제거된 문법을 쓴 명령은 아무것도 바꾸지 않습니다.
     en: |
-      This course uses pcs 0.11.5 and Pacemaker 2.1.5, which date from 2023. A system that you install today is likely to have pcs 0.12 and Pacemaker 3.0. Quorum, fencing, scores and constraints work as you have learned. What differs is mostly the syntax of commands and the layout of their output.
+      This course uses pcs 0.11.5 (March 2023) and Pacemaker 2.1.5 (December 2022). A system that you install today is likely to have pcs 0.12 and Pacemaker 3.0. Quorum, fencing, scores and constraints work as you have learned. What differs is mostly the syntax of commands and the layout of their output.
 
       pcs changes its syntax in steps. It adds the new form, prints a **deprecation warning** for the old one for some time, and removes the old one in a later version. A command that warns has still been carried out. A command in removed syntax changes nothing.
   - diagram:
