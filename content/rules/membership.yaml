@@ -89,7 +89,7 @@ quorum:
     en: One of two votes is no majority. `two_node` lets one node keep quorum, and leaves the decision to fencing.
 
   - key: quorum( expected)?|setting corosync (quorum.expected_votes|*/quorum_votes)
-    ko: 쿼럼에는 보통 기대 투표수의 과반수가 필요하며, 기대 투표수에는 중지된 노드의 표도 들어갑니다.
+    ko: 쿼럼에는 보통 기대 표 수의 과반수가 필요하며, 기대 표 수에는 중지된 노드의 표도 들어갑니다.
     en: Quorum normally takes more than half of the expected votes, which include those of stopped nodes.
 
 split:
@@ -102,7 +102,7 @@ split:
     en: With `auto_tie_breaker`, exactly half the votes keep quorum if they include the chosen node, by default the lowest id.
 
   - key: setting corosync quorum.last_man_standing(_window)?
-    ko: "`last_man_standing`은 노드가 하나씩 빠질 때 기대 투표수를 낮춥니다. 둘에서 하나가 될 때는 `auto_tie_breaker`도 필요합니다."
+    ko: "`last_man_standing`은 노드가 하나씩 빠질 때 기대 표 수를 낮춥니다. 둘에서 하나가 될 때는 `auto_tie_breaker`도 필요합니다."
     en: "`last_man_standing` lowers the expected votes as nodes leave one by one. The step from two to one needs `auto_tie_breaker`."
 
 qdevice:
@@ -124,7 +124,7 @@ qdevice:
 
 logs:
   - key: setting corosync logging.(to_)?logfile
-    ko: Corosync는 `to_logfile`이 켜져 있고 폴더가 있을 때 `logging` 섹션의 `logfile`에 기록합니다.
+    ko: Corosync는 `to_logfile`이 켜져 있고 디렉터리가 있을 때 `logging` 섹션의 `logfile`에 기록합니다.
     en: Corosync writes to the `logfile` of its `logging` section, if `to_logfile` is on and the folder exists.
 
   - key: setting corosync logging.*

@@ -28,7 +28,7 @@ constraint:
 
   - key: constraint order * *
     wants: .*first-action=promote.*
-    ko: 시작된 인스턴스는 아직 승격된 것이 아닙니다. 프라이머리가 필요한 리소스는 `promote` 뒤로 순서를 정해야 합니다.
+    ko: 시작된 인스턴스는 아직 승격된 것이 아닙니다. 승격된 인스턴스가 필요한 리소스는 `promote` 뒤로 순서를 정해야 합니다.
     en: A started instance isn't promoted yet, so what needs the primary must be ordered after `promote`.
 
   - key: constraint order * *
@@ -47,7 +47,7 @@ constraint:
   - key: constraint colocation * *
     has: (?!.*with-rsc-role=(Promoted|Master)).*
     wants: .*with-rsc-role=(Promoted|Master).*
-    ko: 승격된 역할과의 코로케이션만 프라이머리를 따라갑니다. 클론과의 코로케이션은 아무 인스턴스나 허용합니다.
+    ko: 승격된 역할과의 코로케이션만 승격된 인스턴스를 따라갑니다. 클론과의 코로케이션은 아무 인스턴스나 허용합니다.
     en: Only a colocation with the promoted role follows the primary. One with the clone accepts any instance.
 
   - key: constraint colocation * *

@@ -117,7 +117,7 @@ intro:
     en: A failure is noticed only by the next monitor, so it can go unnoticed for a whole `interval`.
 
   - key: op monitor * (interval|role)
-    ko: 승격 가능한 클론의 모니터는 한 역할만 감시하므로, 역할마다 간격이 서로 다른 모니터가 필요합니다.
+    ko: 승격 가능 클론의 모니터는 한 역할만 감시하므로, 역할마다 주기가 서로 다른 모니터가 필요합니다.
     en: A monitor of a promotable clone watches only one role, so each role needs one, with different intervals.
 
   - key: op stop timeout
@@ -187,11 +187,11 @@ stack:
     en: "`clone-node-max` limits the instances on each node. `clone-max` limits those in the whole cluster."
 
   - key: meta (promotable|promoted-max|promoted-node-max|master-max)
-    ko: 승격 가능한 클론만 인스턴스를 승격하며, 그 수는 최대 `promoted-max`개입니다.
+    ko: 승격 가능 클론만 인스턴스를 승격하며, 그 수는 최대 `promoted-max`개입니다.
     en: Only a promotable clone has promoted instances, and at most `promoted-max` of them.
 
   - key: meta notify
-    ko: 클론에 `notify=true`가 있어야 다른 인스턴스의 시작, 중지, 승격이 에이전트에 통보됩니다.
+    ko: 클론에 `notify=true`가 있어야 다른 인스턴스의 시작, 중지, 승격이 에이전트에 통지됩니다.
     en: Only with `notify=true` on the clone is the agent told when its peers start, stop or are promoted.
 
 config:

@@ -14,7 +14,7 @@ apache:
     en: Apache answers only at the addresses and ports of its `Listen` lines, and needs one line for each.
 
   - key: setting httpd (*/)?(DocumentRoot|DirectoryIndex|Alias)
-    ko: Apache는 `DocumentRoot` 아래의 파일을 제공하며, 폴더를 요청하면 `DirectoryIndex`의 파일을 보냅니다.
+    ko: Apache는 `DocumentRoot` 아래의 파일을 제공하며, 디렉터리를 요청하면 `DirectoryIndex`의 파일을 보냅니다.
     en: Apache serves the files below `DocumentRoot`, and for a folder the one that `DirectoryIndex` names.
 
   - key: setting nginx **(listen|root)
@@ -43,7 +43,7 @@ nfs:
 
   - key: parameter options
     agent: exportfs
-    ko: "`options`는 그 익스포트의 모든 클라이언트에 적용됩니다. `rw`가 없으면 읽기 전용이고, `no_root_squash`가 없으면 root가 nobody로 바뀝니다."
+    ko: "`options`는 그 내보내기의 모든 클라이언트에 적용됩니다. `rw`가 없으면 읽기 전용이고, `no_root_squash`가 없으면 root가 nobody로 바뀝니다."
     en: "`options` applies to all of an export's clients. Without `rw` they only read, and without `no_root_squash` root becomes nobody."
 
   - key: agent
@@ -66,7 +66,7 @@ nfs:
     en: Clients can reclaim their locks after a failover only if `nfs_shared_infodir` is on the shared volume.
 
   - key: parameter (source_host|nfs_no_notify)
-    ko: 클라이언트는 마운트한 주소에서 온 재시작 통보만 받아들이므로, `nfsnotify`가 가상 IP에서 통보해야 합니다.
+    ko: 클라이언트는 마운트한 주소에서 온 재시작 통지만 받아들이므로, `nfsnotify`가 가상 IP에서 통지해야 합니다.
     en: Clients heed a restart notice only from the address that they mounted, so `nfsnotify` sends it from the virtual IP.
 
   - key: export *|parameter clientspec
@@ -100,7 +100,7 @@ databases:
     en: A MariaDB account is a name and a host together, with its own password and only the rights granted.
 
   - key: file /var/lib/tomcat/webapps/*
-    ko: Tomcat은 `webapps` 폴더의 아카이브를 그 이름의 경로로 제공하며, ROOT.war는 `/`로 제공합니다.
+    ko: Tomcat은 `webapps` 디렉터리의 아카이브를 그 이름의 경로로 제공하며, ROOT.war는 `/`로 제공합니다.
     en: Tomcat serves each archive in its `webapps` folder under that archive's name, and ROOT.war as `/`.
 
 final:
@@ -114,11 +114,11 @@ final:
 
 replication:
   - key: parameter rep_mode|setting postgres synchronous_(commit|standby_names)
-    ko: 동기 복제만 스탠바이에 기록된 뒤에 커밋을 완료합니다. 아니면 페일오버 때 커밋된 행을 잃을 수 있습니다.
+    ko: 동기 복제만 대기 서버에 기록된 뒤에 커밋을 완료합니다. 아니면 페일오버 때 커밋된 행을 잃을 수 있습니다.
     en: Only synchronous replication confirms a commit after the standby has it. Otherwise a failover can lose confirmed rows.
 
   - key: parameter master_ip|setting postgres primary_conninfo
-    ko: 에이전트는 스탠바이를 `master_ip`에 연결합니다. 이 주소는 프라이머리를 따라가야 하고, 다른 설정이 덮어쓰면 안 됩니다.
+    ko: 에이전트는 대기 서버를 `master_ip`에 연결합니다. 이 주소는 주 서버를 따라가야 하고, 다른 설정이 덮어쓰면 안 됩니다.
     en: The agent points each standby at `master_ip`, so that address must follow the primary, and nothing may override it.
 
   - key: parameter node_list
@@ -126,7 +126,7 @@ replication:
     en: "`node_list` names all replicating nodes as the cluster does, separated by spaces."
 
   - key: setting postgres hot_standby
-    ko: 스탠바이는 `hot_standby = on`일 때만 에이전트의 모니터를 비롯한 쿼리에 응답합니다.
+    ko: 대기 서버는 `hot_standby = on`일 때만 에이전트의 모니터를 비롯한 쿼리에 응답합니다.
     en: A standby answers queries, the agent's monitor included, only with `hot_standby = on`.
 
   - key: setting postgres wal_(sender|receiver)_timeout
@@ -134,15 +134,15 @@ replication:
     en: PostgreSQL gives up a silent replication connection after `{option}`.
 
   - key: setting postgres wal_keep_size
-    ko: 스탠바이는 놓친 WAL이 남아 있어야 따라잡을 수 있습니다. `wal_keep_size`는 남겨 둘 양입니다.
+    ko: 대기 서버는 놓친 WAL이 남아 있어야 따라잡을 수 있습니다. `wal_keep_size`는 남겨 둘 양입니다.
     en: A standby can catch up only while the WAL that it missed still exists. `wal_keep_size` keeps that much.
 
   - key: setting postgres wal_log_hints
-    ko: "`wal_log_hints`나 데이터 체크섬이 켜져 있어야 `pg_rewind`로 이전 프라이머리를 스탠바이로 되돌릴 수 있습니다."
+    ko: "`wal_log_hints`나 데이터 체크섬이 켜져 있어야 `pg_rewind`로 이전 주 서버를 대기 서버로 되돌릴 수 있습니다."
     en: "`pg_rewind` can turn a former primary into a standby only if `wal_log_hints` or data checksums were on."
 
   - key: file */PGSQL.lock
-    ko: PGSQL.lock은 데이터가 갈라졌을 수 있는 이전 프라이머리의 시작을 막습니다. 다시 동기화한 뒤에 파일을 지웁니다.
+    ko: PGSQL.lock은 데이터가 갈라졌을 수 있는 이전 주 서버의 시작을 막습니다. 다시 동기화한 뒤에 파일을 지웁니다.
     en: PGSQL.lock keeps a former primary from starting, since its data may have diverged. Resynchronize it before removing the file.
 
 guests:

@@ -309,7 +309,7 @@ drbd-cluster:
 
 ha-target:
   - key: parameter (iqn|target_iqn)
-    ko: 논리 유닛은 `iqn`이 자신의 `target_iqn`과 같은 타깃에 연결되며, 이니시에이터도 그 이름에 로그인합니다.
+    ko: 논리 장치는 `iqn`이 자신의 `target_iqn`과 같은 타깃에 연결되며, 이니시에이터도 그 이름에 로그인합니다.
     en: A logical unit joins the target whose `iqn` equals its `target_iqn`, and initiators log in to that name.
 
   - key: parameter allowed_initiators
@@ -322,7 +322,7 @@ ha-target:
 
   - key: parameter (lun|path)
     agent: iSCSILogicalUnit
-    ko: 논리 유닛은 `path`의 장치를 `lun` 번호로 제공합니다. 두 노드에서 그 장치의 데이터가 같아야 합니다.
+    ko: 논리 장치는 `path`의 장치를 `lun` 번호로 제공합니다. 두 노드에서 그 장치의 데이터가 같아야 합니다.
     en: A logical unit offers the device in `path` under the number `lun`. Both nodes need the same data there.
 
   - key: agent|parameter (action|ip|portno|protocol)

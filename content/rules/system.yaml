@@ -72,7 +72,7 @@ hosts-ssh:
 
   - key: (setting|sysctl|file) **
     when: unread
-    ko: "프로그램은 폴더, 이름, 확장자로 파일을 찾으며, 그 밖의 파일은 읽지 않습니다."
+    ko: "프로그램은 디렉터리, 이름, 확장자로 파일을 찾으며, 그 밖의 파일은 읽지 않습니다."
     en: A program finds its files by folder, name and extension, and never reads others.
 
   - key: syntax *

@@ -122,7 +122,7 @@ text:
         ko: 출력은 입력과 문법이 같습니다. `crm configure edit`은 이 텍스트를 편집기로 엽니다.
         en: The output has the syntax that you typed. `crm configure edit` opens this text in an editor.
       - at: op monitor
-        ko: pcs와 달리 crm 4.4는 직접 적은 오퍼레이션만 만듭니다.
+        ko: pcs와 달리 crm 4.4는 직접 적은 작업만 만듭니다.
         en: Unlike pcs, crm 4.4 creates only the operations that you write.
   - ko: |
       ### 운영하기

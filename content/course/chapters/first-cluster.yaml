@@ -26,7 +26,7 @@ text:
       node1# pcs host auth -u hacluster -p centos node{1..3}.example.com
       node1# pcs cluster setup ha_cluster_lab node{1..3}.example.com
   - ko: |
-      그 결과 모든 노드에 똑같은 `/etc/corosync/corosync.conf`가 생깁니다. `nodelist` 절에는 노드마다 이름, 주소, 숫자 ID가 있고 `totem` 절에는 클러스터 이름과 통신 설정이 있습니다. 리소스는 이 파일이 아니라 클러스터가 시작된 뒤 CIB에 저장됩니다.
+      그 결과 모든 노드에 똑같은 `/etc/corosync/corosync.conf`가 생깁니다. `nodelist` 섹션에는 노드마다 이름, 주소, 숫자 ID가 있고 `totem` 섹션에는 클러스터 이름과 통신 설정이 있습니다. 리소스는 이 파일이 아니라 클러스터가 시작된 뒤 CIB에 저장됩니다.
     en: |
       The result is `/etc/corosync/corosync.conf`, identical on all nodes. Its `nodelist` section gives each node a name, an address and a numeric ID, and `totem` holds the cluster's name and communication settings. Resources aren't in this file. They go into the CIB once the cluster is running.
   - type: |

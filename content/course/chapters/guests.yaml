@@ -21,7 +21,7 @@ text:
         ko: 게스트가 있는지만 확인합니다. 일시 정지되거나 멈춘 게스트는 `monitor_scripts`가 있어야 알아챕니다.
         en: This checks only that the guest exists. It takes `monitor_scripts` to notice one that is paused or hangs.
       - at: 'stop:'
-        ko: 종료 요청에 응하지 않는 게스트는 제한 시간 5초 전에 전원이 꺼집니다.
+        ko: 종료 요청에 응하지 않는 게스트는 타임아웃 5초 전에 전원이 꺼집니다.
         en: A guest that won't shut down has its power cut five seconds before the timeout.
   - ko: |
       ### 라이브 마이그레이션

@@ -68,7 +68,7 @@ text:
   - ko: |
       **멀티패스를 쓰면 120초가 적용되지 않습니다.** 멀티패스의 `fast_io_fail_tmo`(기본값 5초)가 `replacement_timeout`보다 우선하고, 그 뒤로는 `no_path_retry`가 대기 시간을 정합니다. 페일오버 중에는 모든 경로가 끊기므로 이 값이 페일오버보다 길어야 합니다. 예를 들어 `no_path_retry 24`는 5초 간격으로 24번, 즉 120초 동안 기다립니다.
 
-      이름이 비슷한 `ocf:heartbeat:iscsi`는 이니시에이터 쪽의 에이전트입니다. 시작할 때 로그인하고 중지할 때 로그아웃하므로 활성 노드에만 디스크가 보입니다. Debian에는 있지만 Red Hat은 이 에이전트를 제공하지 않으므로, RHEL에서는 모든 노드가 부팅할 때 로그인하게 합니다.
+      이름이 비슷한 `ocf:heartbeat:iscsi`는 이니시에이터 쪽의 에이전트입니다. 시작할 때 로그인하고 중지할 때 로그아웃하므로 액티브 노드에만 디스크가 보입니다. Debian에는 있지만 Red Hat은 이 에이전트를 제공하지 않으므로, RHEL에서는 모든 노드가 부팅할 때 로그인하게 합니다.
     en: |
       **With multipath, the 120 seconds don't apply.** Its `fast_io_fail_tmo`, 5 seconds by default, overrides `replacement_timeout`, and `no_path_retry` then decides how long I/O waits. A failover takes all paths away, so that setting must outlast it. For example, `no_path_retry 24` waits for 24 checks, 5 seconds apart.
 

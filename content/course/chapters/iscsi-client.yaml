@@ -62,7 +62,7 @@ text:
       - {from: a, to: d, text: parted}
       - {from: d, to: b, text: partprobe}
   - ko: |
-      디스크에 파티션을 만든 뒤에는 다른 노드에서 `partprobe`를 실행해 테이블을 다시 읽게 합니다. 타깃에 LUN을 추가한 뒤에는 모든 노드에서 세션을 다시 검색합니다.
+      디스크에 파티션을 만든 뒤에는 다른 노드에서 `partprobe`를 실행해 테이블을 다시 읽게 합니다. 타깃에 LUN을 추가한 뒤에는 모든 노드에서 세션을 다시 스캔합니다.
     en: |
       After you partition a disk, run `partprobe` on the other nodes to make them reread the table. After you add a LUN to the target, rescan the session on every node.
   - type: |

@@ -7,7 +7,7 @@ text:
 
       중요한 메시지는 `journalctl -u corosync -u pacemaker`로 보고, 더 자세한 내용은 `/var/log/pacemaker/pacemaker.log`에서 봅니다. 클러스터가 내린 결정은 당시 DC였던 노드에만 기록됩니다. 에이전트의 오류는 그 에이전트가 실행된 노드에 기록됩니다.
 
-      로그 파일의 위치를 바꾸려면 Corosync는 `/etc/corosync/corosync.conf`의 `logging` 절에서 `logfile`을, Pacemaker는 `/etc/sysconfig/pacemaker`에서 `PCMK_logfile`을 설정합니다. 모든 노드에서 두 파일을 고친 뒤 클러스터를 재시작합니다.
+      로그 파일의 위치를 바꾸려면 Corosync는 `/etc/corosync/corosync.conf`의 `logging` 섹션에서 `logfile`을, Pacemaker는 `/etc/sysconfig/pacemaker`에서 `PCMK_logfile`을 설정합니다. 모든 노드에서 두 파일을 고친 뒤 클러스터를 재시작합니다.
     en: |
       `pcs status` tells you where things stand, but not how they got there. When someone asks why the service moved last night, the answer is in the logs. They are verbose, and each node records only its own part, so you need to know which node to ask and which lines to look for.
 

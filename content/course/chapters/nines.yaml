@@ -174,5 +174,5 @@ questions:
         en: The timeout of the monitor operation is too short.
     evidence:
       at: interval=1h
-      ko: "`pcs status`는 마지막 검사 결과를 보여 줍니다. 간격이 한 시간이면 그만큼 모를 수 있습니다."
+      ko: "`pcs status`는 마지막 검사 결과를 보여 줍니다. 주기가 한 시간이면 그만큼 모를 수 있습니다."
       en: "`pcs status` shows the result of the last check, which here may be an hour old."

@@ -37,7 +37,7 @@ text:
   - ko: |
       ### Pacemaker가 맡는 일
 
-      `ocf:heartbeat:pgsql`은 `notify=true`인 승격 가능한 클론으로 실행합니다. `node_list`에는 노드를, `master_ip`에는 승격된 인스턴스를 따라가는 가상 IP를 적습니다. 서버는 에이전트만 시작해야 하므로 `systemctl disable --now postgresql`을 실행해 둡니다. 리소스와 제약 조건은 `pcs -f db.xml`로 파일에 준비한 뒤 한꺼번에 적용합니다.
+      `ocf:heartbeat:pgsql`은 `notify=true`인 승격 가능 클론으로 실행합니다. `node_list`에는 노드를, `master_ip`에는 승격된 인스턴스를 따라가는 가상 IP를 적습니다. 서버는 에이전트만 시작해야 하므로 `systemctl disable --now postgresql`을 실행해 둡니다. 리소스와 제약 조건은 `pcs -f db.xml`로 파일에 준비한 뒤 한꺼번에 적용합니다.
 
       | `rep_mode` | 주 서버가 죽으면 | 대기 서버가 죽으면 |
       |---|---|---|

@@ -49,7 +49,7 @@ text:
       2. `SBD_WATCHDOG_TIMEOUT`: 기본값은 5초이므로 두 기본값은 함께 쓸 수 없습니다.
       3. `stonith-watchdog-timeout`: 보통 앞의 값의 두 배입니다.
 
-      빨리 부팅하는 노드는 그 시간이 지나기 전에 돌아올 수 있고, 그러면 자신이 펜싱되었다는 통보를 받고 클러스터를 떠납니다. `SBD_DELAY_START`로 합류를 늦춥니다.
+      빨리 부팅하는 노드는 그 시간이 지나기 전에 돌아올 수 있고, 그러면 자신이 펜싱되었다는 통지를 받고 클러스터를 떠납니다. `SBD_DELAY_START`로 합류를 늦춥니다.
     en: |
       A node that loses the disk keeps running while the cluster is healthy. The disk is therefore no single point of failure, but the cluster won't survive a second fault meanwhile. With three disks, fencing still works after the loss of one.
 

@@ -1,7 +1,7 @@
 after: practice-san
 text:
   - ko: |
-      디스크는 가득 차고 스토리지는 낡습니다. 한 노드에서만 활성화하는 LVM 볼륨이라면 두 경우 모두 서비스를 멈추지 않고 처리할 수 있습니다. 클러스터에서는 주의할 점이 하나 더 있습니다. 명령은 활성 노드에서 실행하지만 그 결과는 **모든 노드**가 쓸 수 있어야 합니다. 패시브 노드가 디스크를 보는지는 어떤 모니터도 검사하지 않습니다.
+      디스크는 가득 차고 스토리지는 낡습니다. 한 노드에서만 활성화하는 LVM 볼륨이라면 두 경우 모두 서비스를 멈추지 않고 처리할 수 있습니다. 클러스터에서는 주의할 점이 하나 더 있습니다. 명령은 액티브 노드에서 실행하지만 그 결과는 **모든 노드**가 쓸 수 있어야 합니다. 패시브 노드가 디스크를 보는지는 어떤 모니터도 검사하지 않습니다.
 
       ### 모든 노드에 새 LUN 알리기
 
@@ -23,7 +23,7 @@ text:
 
       ### 볼륨 늘리기
 
-      활성 노드에서 볼륨 그룹, 논리 볼륨, 파일 시스템 순서로 늘립니다. `-r`은 파일 시스템도 함께 늘립니다. 빠뜨렸다면 `xfs_growfs`를 실행합니다. XFS는 다시 줄일 수 없으므로 필요한 만큼만 늘립니다.
+      액티브 노드에서 볼륨 그룹, 논리 볼륨, 파일 시스템 순서로 늘립니다. `-r`은 파일 시스템도 함께 늘립니다. 빠뜨렸다면 `xfs_growfs`를 실행합니다. XFS는 다시 줄일 수 없으므로 필요한 만큼만 늘립니다.
     en: |
       `pvcreate` updates only its own node's devices file, so the others need `lvmdevices`. A name like `sde` can differ between nodes, while a link in `by-path` means the same LUN everywhere.
 
@@ -77,7 +77,7 @@ text:
       Once all LUNs of the old array are empty, log out on every node with `iscsiadm -m node -p ADDRESS --logout`, and remove the record with `-o delete` in place of `--logout`. Only then switch the array off. `pvmove` only copies, so erase the array before it leaves your hands.
 mistakes:
   ko: |
-    - **활성 노드만 준비하는 것.** 다음 페일오버 때까지는 아무 문제가 없어 보입니다.
+    - **액티브 노드만 준비하는 것.** 다음 페일오버 때까지는 아무 문제가 없어 보입니다.
     - **모든 노드에서 `--deldev /dev/sdb`를 실행하는 것.** 패시브 노드에서는 그 이름이 새 디스크일 수 있고, LVM은 묻지 않고 지웁니다.
     - **로컬 디스크로 늘리는 것.** 다른 노드는 그 볼륨 그룹을 활성화할 수 없습니다.
     - **펜싱을 잊는 것.** `fence_scsi`나 SBD에 디스크를 지정해 두었다면 그 목록도 고쳐야 합니다.
