@@ -95,7 +95,7 @@
   chapter: resource
   also: [group]
   definition:
-    ko: 같은 노드에서 실행되며 순서대로 시작하고 역순으로 중지하는 리소스의 묶음입니다.
+    ko: 같은 노드에서 실행되며 순서대로 시작되고 역순으로 중지되는 리소스의 묶음입니다.
     en: A list of resources that run on the same node, start in order and stop in reverse order.
 - id: meta-attribute
   name: {ko: 메타 속성, en: meta attribute}

@@ -3,7 +3,7 @@
 constraint:
   - key: constraint order * *
     when: reversed
-    ko: "`A then B`에서는 A가 먼저 시작하고 나중에 중지합니다. 따라서 필요한 쪽을 앞에 씁니다."
+    ko: "`A then B`에서는 A가 먼저 시작되고 나중에 중지됩니다. 따라서 필요한 쪽을 앞에 씁니다."
     en: In `A then B`, A starts first and stops last, so what is needed comes first.
 
   - key: constraint colocation * *

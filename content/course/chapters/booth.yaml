@@ -71,10 +71,10 @@ text:
         ko: 사이트 A의 주소가 티켓을 가지고 있습니다. 갱신하지 않으면 표시된 시각에 만료됩니다.
         en: Site A's address holds the ticket, until the time shown unless it renews.
       - at: app
-        ko: 티켓이 부여되어 클러스터가 app을 시작했습니다. 사이트 B에서는 중지해 있습니다.
+        ko: 티켓이 부여되어 클러스터가 app을 시작했습니다. 사이트 B에서는 중지되어 있습니다.
         en: With the ticket granted, the cluster starts app. At site B it stays stopped.
   - ko: |
-      서비스를 계획적으로 옮기려면 `pcs booth ticket revoke`로 티켓을 회수하고, 서비스가 중지한 뒤 다른 사이트에서 티켓을 부여합니다. 중지에 시간이 오래 걸린다면 만료 뒤의 추가 대기 시간인 `acquire-after`를 티켓에 설정해 두 사이트가 겹치지 않게 합니다.
+      서비스를 계획적으로 옮기려면 `pcs booth ticket revoke`로 티켓을 회수하고, 서비스가 중지된 뒤 다른 사이트에서 티켓을 부여합니다. 중지에 시간이 오래 걸린다면 만료 뒤의 추가 대기 시간인 `acquire-after`를 티켓에 설정해 두 사이트가 겹치지 않게 합니다.
     en: |
       To move the service on purpose, run `pcs booth ticket revoke`, wait until it has stopped, and grant the ticket at the other site. If stopping can take long, set the ticket's `acquire-after`, an extra wait after expiry, so that the sites never overlap.
 mistakes:
@@ -169,5 +169,5 @@ questions:
     check: |
       node1# ! pcs resource status | grep 'web.*Started' && crm_ticket --ticket webticket --grant --force && sleep 5 && pcs resource status | grep 'web.*Started'
     because:
-      ko: 티켓이 없어 web이 중지했고, 시험 삼아 티켓을 부여하자 다시 시작했습니다.
+      ko: 티켓이 없어 web이 중지되었고, 시험 삼아 티켓을 부여하자 다시 시작했습니다.
       en: web stopped, because the cluster didn't hold the ticket. It started again when the ticket was granted as a test.

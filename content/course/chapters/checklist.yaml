@@ -80,7 +80,7 @@ text:
 
       ### 시험에 실패하면
 
-      `pcs status`를 쿼럼, 노드, 리소스, 실패 기록의 순서로 읽습니다. `UNCLEAN`인 노드가 있으면 펜싱을 고칩니다. 리소스가 실패했으면 에이전트가 남긴 이유를 읽습니다. 실패 없이 중지해 있으면 제약 조건과 점수를 봅니다. 클러스터가 무엇을 왜 결정했는지는 DC의 로그에 있습니다.
+      `pcs status`를 쿼럼, 노드, 리소스, 실패 기록의 순서로 읽습니다. `UNCLEAN`인 노드가 있으면 펜싱을 고칩니다. 리소스가 실패했으면 에이전트가 남긴 이유를 읽습니다. 실패 없이 중지되어 있으면 제약 조건과 점수를 봅니다. 클러스터가 무엇을 왜 결정했는지는 DC의 로그에 있습니다.
     en: |
       A clean shutdown is no substitute for the harsh tests. A node that shuts down is fenced only if a resource fails to stop, so fencing remains untested.
 

@@ -55,7 +55,7 @@ text:
         ko: 용량이 되는 두 노드 중 node2의 점수가 더 높습니다.
         en: Of the two nodes that fit, node2 has the higher score.
   - ko: |
-      자리가 있는 노드가 없으면 리소스는 아무 실패 기록 없이 중지한 채로 남습니다. 중요한 리소스에는 `priority`를 높게 주어 먼저 배치되게 합니다.
+      자리가 있는 노드가 없으면 리소스는 아무 실패 기록 없이 중지된 채로 남습니다. 중요한 리소스에는 `priority`를 높게 주어 먼저 배치되게 합니다.
     en: |
       If no node has room, the resource stays stopped, without any failure being reported. Give important resources a higher `priority`, so that they are placed first.
   - ko: |
@@ -137,7 +137,7 @@ questions:
       wait# 3
     show: node1# pcs resource status; pcs resource utilization; pcs node utilization; pcs property config | grep placement
     ask:
-      ko: 모든 노드가 온라인이고 실패 기록도 없습니다. web이 중지해 있는 이유는 무엇입니까?
+      ko: 모든 노드가 온라인이고 실패 기록도 없습니다. web이 중지되어 있는 이유는 무엇입니까?
       en: All nodes are online, and nothing has failed. Why is web stopped?
     choices:
       - ko: web에 필요한 용량을 가진 노드가 하나도 없습니다.

@@ -64,7 +64,7 @@ text:
         ko: "`avoids`로 만든 조건입니다. vip는 여기서 실행되지 않으며 따라서 web도 마찬가지입니다."
         en: "From `avoids`: vip never runs here, and therefore neither does web."
       - at: then start web
-        ko: 필수 순서입니다. vip가 중지하거나 재시작하려면 web이 먼저 중지해야 합니다.
+        ko: 필수 순서입니다. vip를 중지하거나 재시작하려면 web이 먼저 중지되어야 합니다.
         en: "Mandatory: if vip stops or restarts, web must stop first."
       - at: web with vip
         ko: web은 vip가 있는 노드에서만 실행됩니다.
@@ -150,14 +150,14 @@ explainers:
       node1# pcs resource disable db
       wait# 5
     question:
-      ko: 어떤 리소스가 어떤 순서로 중지합니까?
+      ko: 어떤 리소스가 어떤 순서로 중지됩니까?
       en: Which resources stop, and in what order?
     gauge: {kind: order, event: resource.stopped}
     settings:
       - value: db then web
         gives: web → db
         because:
-          ko: 순서 제약 조건은 기본적으로 대칭입니다. 나중에 시작한 것이 먼저 중지합니다.
+          ko: 순서 제약 조건은 기본적으로 대칭입니다. 나중에 시작한 것이 먼저 중지됩니다.
           en: "Order constraints are symmetrical by default: what starts last stops first."
       - value: db then web symmetrical=false
         gives: db
@@ -172,7 +172,7 @@ explainers:
       - value: web then db
         gives: db
         because:
-          ko: db에 의존하는 것이 없으므로 db만 중지합니다.
+          ko: db에 의존하는 것이 없으므로 db만 중지됩니다.
           en: Nothing depends on db, so only db stops.
 questions:
   - id: constraint-follow
@@ -187,7 +187,7 @@ questions:
     check: |
       node1# pcs resource status | grep 'report.*Started node1' && pcs resource disable web --wait && pcs resource status | grep 'report.*Stopped'
     because:
-      ko: report가 web의 노드로 옮겨 갔고, web이 중지하면 함께 중지합니다.
+      ko: report가 web의 노드로 옮겨 갔고, web이 중지되면 함께 중지됩니다.
       en: report moved to web's node, and stops when web stops.
   - id: constraint-apart
     prepare: |

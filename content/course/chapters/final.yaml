@@ -65,7 +65,7 @@ text:
         ko: 데이터베이스는 이를 쓰는 웹 서버보다 먼저 시작합니다.
         en: The database starts before the web server that needs it.
       - at: website
-        ko: 웹 서버는 마지막에 시작하고 가장 먼저 중지합니다.
+        ko: 웹 서버는 마지막에 시작되고 가장 먼저 중지됩니다.
         en: The web server starts last and stops first.
   - ko: |
       증상을 보면 대개 어느 층의 문제인지 알 수 있습니다. 접속 자체가 안 되면 가상 IP, Apache, 방화벽을 봅니다. 페이지 대신 PHP 소스나 503 오류가 나오면 그 노드에 PHP가 없거나 php-fpm이 실행 중이 아닙니다. "Error establishing a database connection"은 MariaDB나 `wp-config.php`의 값이 문제입니다. 페일오버 뒤에 설치 화면이 다시 나오면 데이터베이스가 공유 볼륨에 있지 않았던 것입니다.
@@ -148,5 +148,5 @@ questions:
         en: vip
     evidence:
       at: \* db
-      ko: 시작되지 않은 첫 리소스입니다. website는 그룹에서 그 뒤에 있어서 중지했을 뿐입니다.
+      ko: 시작되지 않은 첫 리소스입니다. website는 그룹에서 그 뒤에 있어서 중지되었을 뿐입니다.
       en: This is the first member that isn't started. website is stopped only because it comes later in the group.

@@ -43,7 +43,7 @@ text:
 
       A lock is either **shared**, so that many nodes can read, or **exclusive**, so that one can write. Say that node1 has written to a file, and node2 wants to read it. The DLM asks node1 to give up its exclusive lock. node1 writes its cached changes to the disk and does so. Only then does node2 get its lock and read the disk. Locks travel between the nodes, while the data goes through the disk.
   - diagram:
-      ko: 클론으로 만든 그룹 두 개가 모든 노드에서 실행됩니다. 잠금 계층이 가장 먼저 시작하고 가장 늦게 중지합니다.
+      ko: 클론으로 만든 그룹 두 개가 모든 노드에서 실행됩니다. 잠금 계층이 가장 먼저 시작되고 가장 늦게 중지됩니다.
       en: Two cloned groups run on every node. Locking starts first and stops last.
     rows:
       - - {id: a, text: "gfs2_locking-clone\n1. dlm, 2. lvmlockd", tone: accent}

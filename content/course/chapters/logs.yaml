@@ -66,7 +66,7 @@ text:
       | `error` (1) | 일반적인 실패입니다. 뒤에 붙은 이유를 읽습니다. |
       | `not installed` (5) | 이 노드에 프로그램이나 파일이 없습니다. |
       | `not configured` (6) | 파라미터가 잘못되어 어느 노드에서도 시도하지 않습니다. |
-      | `not running` (7) | 서비스가 중지해 있습니다. |
+      | `not running` (7) | 서비스가 중지되어 있습니다. |
 
       리소스가 노드에서 이미 실행 중인지 알아보는 일회성 검사를 **프로브**(probe)라고 하며, 프로브의 결과가 `not running`인 것은 정상입니다.
 
@@ -150,7 +150,7 @@ questions:
         en: node1 was fenced, and web failed over.
     evidence:
       at: not running
-      ko: 모니터 작업이 web이 중지한 것을 발견한 것이 시작입니다. 이어지는 stop과 start는 복구 과정입니다.
+      ko: 모니터 작업이 web이 중지된 것을 발견한 것이 시작입니다. 이어지는 stop과 start는 복구 과정입니다.
       en: It begins with a monitor operation that found web stopped. The stop and start that follow are the recovery.
   - id: logs-bad-address
     prepare: |

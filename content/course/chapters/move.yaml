@@ -124,7 +124,7 @@ questions:
       node1# pcs resource ban web node2; pcs resource ban web node3; pcs node standby node1 --wait
     show: "node1# pcs resource status; pcs constraint location config --full | sed -n '/Resource: web/,$p'"
     ask:
-      ko: node1을 스탠바이로 바꾸었습니다. node2와 node3이 온라인인데도 web이 중지했습니다. 어느 명령을 실행해야 그중 한 곳에서 시작됩니까?
+      ko: node1을 스탠바이로 바꾸었습니다. node2와 node3이 온라인인데도 web이 중지되었습니다. 어느 명령을 실행해야 그중 한 곳에서 시작됩니까?
       en: You put node1 in standby. node2 and node3 are online, but web has stopped. Which command starts it on one of them?
     choices:
       - ko: "`pcs resource clear web`"

@@ -55,13 +55,13 @@ text:
   - ko: |
       ### 그룹
 
-      Pacemaker는 서로 관계없는 리소스를 여러 노드에 분산합니다. 함께 있어야 하는 리소스는 위의 shop과 같은 **리소스 그룹**(resource group)에 넣습니다. pcs 0.11.5에서는 `--group shop`, pcs 0.12에서는 `group shop --future`라고 씁니다. 그룹의 리소스는 같은 노드에서 실행되며, 나열된 순서대로 시작하고 역순으로 중지합니다. 뒤의 리소스는 앞의 리소스에 의존합니다. 이미 있는 리소스는 `pcs resource group add`로 그룹에 넣습니다.
+      Pacemaker는 서로 관계없는 리소스를 여러 노드에 분산합니다. 함께 있어야 하는 리소스는 위의 shop과 같은 **리소스 그룹**(resource group)에 넣습니다. pcs 0.11.5에서는 `--group shop`, pcs 0.12에서는 `group shop --future`라고 씁니다. 그룹의 리소스는 같은 노드에서 실행되며, 나열된 순서대로 시작되고 역순으로 중지됩니다. 뒤의 리소스는 앞의 리소스에 의존합니다. 이미 있는 리소스는 `pcs resource group add`로 그룹에 넣습니다.
     en: |
       ### Groups
 
       Pacemaker spreads unrelated resources across the nodes. To keep resources together, put them in a **resource group**, such as shop above. That is written `--group shop` in pcs 0.11.5, and `group shop --future` in pcs 0.12. Its members run on the same node, start in the order listed and stop in reverse order. Each member depends on the ones before it. `pcs resource group add` puts existing resources into a group.
   - diagram:
-      ko: 그룹은 왼쪽부터 시작하고 오른쪽부터 중지합니다. 하나가 실행되지 못하면 그 뒤의 리소스도 시작되지 않습니다.
+      ko: 그룹은 왼쪽부터 시작되고 오른쪽부터 중지됩니다. 하나가 실행되지 못하면 그 뒤의 리소스도 시작되지 않습니다.
       en: A group starts from left to right and stops from right to left. If one member can't run, those after it stay stopped.
     rows:
       - - {id: g, text: {ko: "그룹: 모두 같은 노드에서 실행", en: "A group: all on one node"}, tone: accent}
@@ -121,24 +121,24 @@ explainers:
       node1# pcs resource disable {{knob}}
       wait# 5
     question:
-      ko: 어떤 리소스가 어떤 순서로 중지합니까?
+      ko: 어떤 리소스가 어떤 순서로 중지됩니까?
       en: Which resources stop, and in what order?
     gauge: {kind: order, event: resource.stopped}
     settings:
       - value: disk
         gives: web → db → disk
         because:
-          ko: db와 web이 모두 disk에 의존하므로 셋 다 역순으로 중지합니다.
+          ko: db와 web이 모두 disk에 의존하므로 셋 다 역순으로 중지됩니다.
           en: Both db and web depend on disk, so all three stop, in reverse order.
       - value: web
         gives: web
         because:
-          ko: 마지막 리소스에 의존하는 것은 없으므로 web만 중지합니다.
+          ko: 마지막 리소스에 의존하는 것은 없으므로 web만 중지됩니다.
           en: Nothing depends on the last member, so only web stops.
       - value: db
         gives: web → db
         because:
-          ko: db에 의존하는 web이 먼저 중지합니다. db보다 앞에 있는 disk는 계속 실행됩니다.
+          ko: db에 의존하는 web이 먼저 중지됩니다. db보다 앞에 있는 disk는 계속 실행됩니다.
           en: web depends on db and stops first. disk comes before db and keeps running.
 questions:
   - id: resource-vip
@@ -159,7 +159,7 @@ questions:
       node1# pcs resource disable db --wait
     show: node1# pcs resource status
     ask:
-      ko: web이 중지한 이유는 무엇입니까?
+      ko: web이 중지된 이유는 무엇입니까?
       en: Why is web stopped?
     choices:
       - ko: 그룹에서 앞에 있는 db가 비활성화되었습니다.
@@ -183,5 +183,5 @@ questions:
     solution: pcs resource disable web
     wrong: pcs resource debug-stop web
     because:
-      ko: 클러스터에 원하는 상태를 알렸으므로 중지한 채로 있습니다. 클러스터 모르게 중지하면 장애로 보고 다시 시작합니다.
+      ko: 클러스터에 원하는 상태를 알렸으므로 중지된 채로 있습니다. 클러스터 모르게 중지하면 장애로 보고 다시 시작합니다.
       en: The cluster now wants web stopped. A stop behind its back would have counted as a failure, and been undone.

@@ -206,7 +206,7 @@ questions:
       node1# pcs constraint location web avoids node3=10; pcs node standby node1 node2 --wait
     show: node1# pcs status | grep -E 'Online|web'; crm_simulate -sL | grep 'web alloc.*node3'
     ask:
-      ko: node3은 온라인인데 web이 중지해 있습니다. 이유는 무엇입니까?
+      ko: node3은 온라인인데 web이 중지되어 있습니다. 이유는 무엇입니까?
       en: node3 is online, but web is stopped. Why?
     choices:
       - ko: 점수가 음수인 노드는 쓰지 않습니다.

@@ -53,7 +53,7 @@ text:
   - ko: |
       ### 옵션 변경
 
-      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 중지해 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다. 새 클러스터라면 `pcs cluster setup`의 `quorum` 뒤에 적으면 됩니다.
+      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 중지되어 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다. 새 클러스터라면 `pcs cluster setup`의 `quorum` 뒤에 적으면 됩니다.
     en: |
       ### Change the options
 
@@ -172,7 +172,7 @@ questions:
         en: Set it with `pcs property set` instead.
     evidence:
       at: running
-      ko: 모든 노드에서 Corosync 자체가 중지해야 합니다. 스탠바이에서는 Corosync가 계속 실행됩니다.
+      ko: 모든 노드에서 Corosync 자체가 중지되어야 합니다. 스탠바이에서는 Corosync가 계속 실행됩니다.
       en: Corosync itself must be stopped everywhere. Standby would leave it running.
   - id: split-wrong-half
     prepare: |

@@ -184,7 +184,7 @@ questions:
     choices:
       - ko: node1에서 계속 실행되고, 새 DC가 선출됩니다.
         en: It keeps running on node1, and a new DC is elected.
-      - ko: 중지했다가 새 DC가 된 노드에서 시작됩니다.
+      - ko: 중지되었다가 새 DC가 된 노드에서 시작됩니다.
         en: It stops, and starts on whichever node becomes the DC.
       - ko: DC가 돌아올 때까지 감시되지 않습니다.
         en: It is not monitored until that DC comes back.
