@@ -17,7 +17,7 @@ first-cluster:
     when: unsaved
     wants: "true"
     ko: "`pcs cluster start`의 효과는 재부팅 전까지입니다. `pcs cluster enable` 등으로 클러스터 서비스의 자동 시작을 켜야 노드가 스스로 다시 합류합니다."
-    en: "`pcs cluster start` lasts until the next reboot. A node rejoins by itself only if its cluster services are enabled, as by `pcs cluster enable`."
+    en: "`pcs cluster start` lasts until the next reboot. To rejoin by itself, a node needs `pcs cluster enable` or its equivalent."
 
   - key: service (corosync|pacemaker) (running|enabled)|node online
     wants: "true"
@@ -54,8 +54,8 @@ token:
     en: Corosync reads its file only at its start, or, for most settings, with `pcs cluster reload corosync`.
 
   - key: setting corosync totem.(token|consensus|token_coefficient)
-    ko: "`token`은 밀리초 단위이며 세 번째 노드부터 한 대마다 `token_coefficient`가 더해집니다. 응답 없는 노드는 그 시간과 `consensus`(보통 그 1.2배)가 지나면 제외됩니다."
-    en: "`token` is in milliseconds, and each node beyond the second adds `token_coefficient`. A silent node is dropped after that plus `consensus` (normally 1.2 × as long)."
+    ko: "응답 없는 노드는 `token`(밀리초)에 세 번째 노드부터 한 대마다 `token_coefficient`를 더하고, 여기에 `consensus`를 더한 시간 뒤에 제외됩니다."
+    en: "A silent node is dropped after `token` milliseconds, plus `token_coefficient` for each node beyond the second, plus `consensus`."
 
   - key: setting corosync totem.config_version
     ko: "`config_version`이 다른 노드보다 낮은 노드는 합류하려다 종료됩니다."

@@ -118,7 +118,7 @@ hosts-ssh:
 
   - key: firewall **
     ko: "`public` 같은 존에서 firewalld는 규칙이 그 포트와 프로토콜을 허용하지 않으면 들어오는 연결을 거부합니다. 클러스터가 열어 주지는 않습니다."
-    en: In a zone such as `public`, firewalld refuses incoming connections unless a rule admits their exact port and protocol. The cluster opens none.
+    en: In zones like `public`, firewalld refuses incoming connections unless a rule admits their port and protocol. The cluster opens none.
 
   - key: zone panic
     ko: 패닉 모드의 firewalld는 모든 패킷을 버립니다.
@@ -162,11 +162,11 @@ keepalived:
 
   - key: setting keepalived */(priority|state|nopreempt)
     ko: "`nopreempt`가 없으면 `priority`가 가장 높은 라우터가 마스터가 됩니다. `state`는 시작할 때의 상태이며, `MASTER`이면 `nopreempt`가 무시됩니다."
-    en: The router with the highest `priority` becomes master, unless `nopreempt` holds it back. `state` is how it starts, and `MASTER` cancels `nopreempt`.
+    en: The highest `priority` becomes master, unless `nopreempt` holds it back. `state` is how a router starts, and `MASTER` cancels `nopreempt`.
 
   - key: setting keepalived */(track|script|interval)
     ko: 서비스 장애로 주소가 옮겨지려면 keepalived가 `track_script` 등으로 이를 추적해야 하고, `weight`를 쓴다면 우선순위 차이보다 커야 합니다.
-    en: A failed service moves the address only if keepalived tracks it, as with `track_script`, and any `weight` exceeds the gap in priority.
+    en: A failed service moves the address only if keepalived tracks it, as with `track_script`, and any `weight` exceeds the priority gap.
 
   - key: setting keepalived */(interface|virtual_ipaddress|unicast_peer)
     ko: 마스터는 `interface`에 `virtual_ipaddress`를 추가하며, 다른 라우터는 그 네트워크에서 마스터의 광고를 받아야 합니다.

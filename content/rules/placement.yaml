@@ -9,7 +9,7 @@ constraint:
   - key: constraint colocation * *
     when: reversed
     ko: "`A with B`에서는 B가 먼저 배치되고 A가 거기에 의존합니다. 필수 조건을 지킬 수 없으면 중지되는 쪽은 A입니다."
-    en: In `A with B`, B is placed first and A depends on it. If a mandatory colocation can't be met, A is what stops.
+    en: In `A with B`, B is placed first and A depends on it. If a mandatory colocation is impossible, A stops.
 
   - key: constraint order * *
     has: .*(kind=Optional|score=0).*
@@ -148,7 +148,7 @@ constraint:
 
   - key: node attribute *
     ko: 노드 속성은 한 노드에 속합니다. 직접 정의한 속성은 규칙이나 제약 조건이 읽어야 배치에 영향을 줍니다.
-    en: A node attribute belongs to one node. One that you define yourself affects placement only if a rule or constraint reads it.
+    en: A node attribute belongs to one node. A custom one affects placement only if a rule or constraint reads it.
 
   - key: property symmetric-cluster
     ko: "`symmetric-cluster=false`이면 리소스는 위치 제약 조건이 허용한 노드에서만 실행됩니다."
@@ -157,7 +157,7 @@ constraint:
 score:
   - key: constraint (other )?location **
     when: against-stickiness
-    ko: 실행 중인 리소스는 선호하는 노드의 점수가 현재 노드보다 스티키니스 넘게 높을 때만 옮겨집니다. 여기서 스티키니스는 {stickiness}입니다.
+    ko: 실행 중인 리소스는 선호하는 노드와 현재 노드의 점수 차이가 스티키니스보다 클 때만 옮겨집니다. 여기서 스티키니스는 {stickiness}입니다.
     en: A running resource moves to a preferred node only if that node leads by more than its stickiness, which is {stickiness} here.
 
   - key: constraint location * *
@@ -171,7 +171,7 @@ score:
 
   - key: (meta|default) resource-stickiness
     ko: "`resource-stickiness`는 리소스가 실행 중인 노드의 점수에 더해지므로, 그보다 작은 점수 차이로는 리소스가 옮겨지지 않습니다. 그룹에서는 멤버의 값이 합산됩니다."
-    en: "`resource-stickiness` is added to the score of the node where a resource runs, so a smaller lead doesn't move it. A group adds up that of its members."
+    en: "A resource's current node gets `resource-stickiness` extra points, so a smaller lead doesn't move it. A group adds up its members' values."
 
   - key: property node-health-strategy
     ko: "`node-health-strategy`를 설정하면 `#health` 속성이 red인 노드는 모든 리소스를 잃을 수 있습니다."
@@ -234,7 +234,7 @@ booth:
     en: A ticket controls only the resources that a constraint binds to it, at each site. `loss-policy` handles its loss.
 
   - key: granted *
-    ko: 티켓에 묶인 리소스는 티켓을 받은 사이트에서만 실행되며, Booth가 없으면 두 사이트에 함께 부여해도 아무것도 막지 않습니다.
+    ko: 티켓에 묶인 리소스는 티켓을 받은 사이트에서만 실행되며, Booth가 없으면 티켓이 두 사이트에 동시에 부여될 수도 있습니다.
     en: Resources bound to a ticket run only where it is granted. Without Booth, nothing keeps you from granting it at both sites.
 
   - key: file /etc/booth**

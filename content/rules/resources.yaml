@@ -27,7 +27,7 @@ resource:
   - key: parameter ip
     agent: IPaddr2?
     ko: "`ip`는 클라이언트가 접속하는 주소입니다. 아무도 쓰지 않는 주소여야 하며, `nic`과 `cidr_netmask`를 모두 지정하지 않는 한 노드의 네트워크에 속해야 합니다."
-    en: "`ip` is the address that clients use. It must be free and, unless both `nic` and `cidr_netmask` are set, in one of the node's networks."
+    en: "`ip` is the address that clients use. It must be free and, unless `nic` and `cidr_netmask` are set, in a local network."
 
   - key: parameter cidr_netmask
     ko: "`cidr_netmask`는 주소가 속한 네트워크의 프리픽스 길이이며, 에이전트가 인터페이스를 찾을 때도 쓰입니다."
@@ -105,8 +105,8 @@ intro:
     en: "`migration-threshold` counts failures, not restarts: at {has}, the resource is restarted in place {restarts}, and the next failure moves it."
 
   - key: (meta|default) migration-threshold
-    ko: 비정상 종료된 리소스는 그 노드의 실패 횟수가 자신의 `migration-threshold`에 이를 때까지 제자리에서 재시작되고, 이르면 옮겨집니다.
-    en: A crashed resource is restarted in place until its own fail count there reaches its `migration-threshold`. Then it moves.
+    ko: 비정상 종료된 리소스는 그 노드의 실패 횟수가 자신의 `migration-threshold`에 이를 때까지 보통 제자리에서 재시작되고, 이르면 옮겨집니다.
+    en: A crashed resource is normally restarted in place until its fail count there reaches its `migration-threshold`. Then it moves.
 
   - key: op monitor (interval|enabled)
     has: "|0s?|false"
@@ -159,7 +159,7 @@ intro:
 move:
   - key: (meta|default) failure-timeout
     ko: 실패 기록은 마지막 실패 뒤 `failure-timeout`이 지나면 만료되어 리소스가 돌아올 수 있습니다. 이 값이 없으면 cleanup하거나 그 노드를 재시작할 때까지 남습니다.
-    en: Failures expire `failure-timeout` after the last one, and the resource may then return. Without it, they count until a cleanup or the node's restart.
+    en: Failures expire `failure-timeout` after the last one, and the resource may return. Otherwise they count until a cleanup or node restart.
 
   - key: node failures **
     ko: 원인을 없애도 실패 횟수는 남아서, `cleanup`할 때까지 리소스가 그 노드에서 실행되지 못할 수 있습니다.

@@ -2,8 +2,8 @@
 
 apache:
   - key: setting httpd SetHandler for *|parameter statusurl
-    ko: 에이전트는 자기 노드에서 `statusurl`(보통 `/server-status`)을 요청합니다. Apache가 그 페이지를 제공하지 않으면 시작이 실패합니다.
-    en: The agent fetches `statusurl`, normally `/server-status`, on its own node. If Apache doesn't serve that page, the start fails.
+    ko: 에이전트는 자기 노드에서 `statusurl`(보통 `/server-status`)을 요청합니다. 지정한 페이지를 Apache가 제공하지 않으면 시작이 실패합니다.
+    en: The agent fetches `statusurl`, normally `/server-status`, on its own node. If it is set and Apache doesn't serve it, the start fails.
 
   - key: setting httpd Require for *
     ko: Apache는 `Require`가 허용하지 않는 요청에 403으로 응답합니다. 에이전트의 요청은 그 노드 자신에게서 옵니다.
@@ -49,8 +49,8 @@ nfs:
   - key: agent
     agent: exportfs
     has: ""
-    ko: "`exportfs` 리소스 하나는 디렉터리 하나를 한 벌의 옵션으로 내보냅니다. 디렉터리나 권한이 다르면 리소스가 더 필요합니다."
-    en: An `exportfs` resource exports one directory with one set of options. Other directories or rights need another resource.
+    ko: "`exportfs` 리소스는 자신의 `directory`만 한 가지 `clientspec`과 옵션으로 내보냅니다. 클라이언트나 권한이 다르면 리소스가 더 필요합니다."
+    en: An `exportfs` resource exports only its `directory`, with one `clientspec` and one set of options. Other clients or rights need another resource.
 
   - key: parameter directory
     agent: exportfs

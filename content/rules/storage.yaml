@@ -77,8 +77,8 @@ iscsi-client:
     en: A node sees a target's new or resized LUN only after it logs in, or rescans its session.
 
   - key: disk (/dev/[sv]d[a-z]+\d+|* table)
-    ko: 공유 디스크의 파티션은 한 번만 만듭니다. 다른 노드에는 `partprobe`나 재부팅 등으로 테이블을 다시 읽어야 보입니다.
-    en: A shared disk is partitioned once. The other nodes see the partitions only when they reread its table, as with `partprobe` or a reboot.
+    ko: 공유 디스크의 파티션은 한 번만 만듭니다. 다른 노드에는 `partprobe` 등으로 테이블을 다시 읽어야 보입니다.
+    en: A shared disk is partitioned once. The other nodes see the partitions only after rereading its table, as with `partprobe`.
 
 multipath:
   - key: disk (* paths|/dev/mapper/*)|service multipathd running
@@ -102,8 +102,8 @@ multipath:
     en: "`no_path_retry` decides whether I/O waits or fails when all paths are gone."
 
   - key: setting multipath */(find_multipaths|devnode)
-    ko: multipathd는 블랙리스트의 디스크를 제외하며, `find_multipaths`를 켜면 경로가 하나뿐인 새 디스크도 제외합니다.
-    en: multipathd leaves out blacklisted disks, and with `find_multipaths` also new ones that have only one path.
+    ko: multipathd는 블랙리스트의 디스크를 제외하며, `find_multipaths yes`이면 경로가 하나뿐인 새 디스크도 제외합니다.
+    en: multipathd leaves out blacklisted disks, and with `find_multipaths yes` also new ones that have only one path.
 
 lvm:
   - key: setting lvm (global/system_id_source|local/system_id)
@@ -121,7 +121,7 @@ lvm:
   - key: volume **
     when: seen-elsewhere
     ko: 각 노드의 LVM은 그 노드에 보이는 디스크만 쓰며, 장치 파일(`lvmdevices`)을 쓰는 경우에는 거기에도 있어야 합니다.
-    en: Each node's LVM uses only the disks that it sees and, if it uses a devices file (`lvmdevices`), has listed there.
+    en: Each node's LVM uses only disks that it sees. If it has a devices file (`lvmdevices`), they must be listed there.
 
   - key: file /etc/lvm/devices**|setting lvm devices/use_devicesfile
     review: disk-not-in-devices-file
@@ -232,7 +232,7 @@ gfs2:
 
   - key: volume * shared|setting lvm global/use_lvmlockd
     ko: 볼륨 그룹을 여러 노드가 함께 쓰려면 `--shared`로 만들거나 `--lock-type`으로 전환하고, 노드마다 `use_lvmlockd = 1`을 설정해야 합니다.
-    en: Nodes can share a volume group only if it was made with `--shared` or converted with `--lock-type`, and each has `use_lvmlockd = 1`.
+    en: To share a volume group, create it with `--shared` or convert it with `--lock-type`. Each node needs `use_lvmlockd = 1`.
 
   - key: parameter activation_mode
     ko: 볼륨은 `activation_mode=shared`일 때만 여러 노드에서 활성화됩니다. 기본값은 `exclusive`입니다.

@@ -95,7 +95,7 @@ hosts-ssh:
 apache:
   - key: file ** label
     ko: SELinux는 정책이 그 서비스에 허용한 타입의 파일만 쓰게 합니다. 옮겨 온 파일과 새 파일 시스템에는 `restorecon`이 필요합니다.
-    en: SELinux lets a service use only files of the types that the policy allows it. Moved files and new file systems need `restorecon`.
+    en: SELinux lets a service use only the file types that its policy allows. Moved files and new file systems need `restorecon`.
 
   - key: selinux context *
     ko: "`semanage fcontext`는 경로의 타입을 기록할 뿐입니다. 맞든 틀리든 그 타입은 `restorecon`이 적용합니다."
