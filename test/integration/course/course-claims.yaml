@@ -620,3 +620,212 @@
     node1# drbdadm connect r0; sleep 15
     node1-2# drbdadm dump r0 | grep -c zero-changes; mount /dev/drbd0 /mnt; ls /mnt | grep node; umount /mnt
   shows: '^1\s+node1\s+1\s+node2$'
+- chapter: stonith
+  claim: With stonith-enabled=false, an administrator can still use a device.
+  after: web
+  script: |
+    node1# pcs property set stonith-enabled=false
+    node1# pcs stonith fence node2
+  shows: 'node2 fenced'
+- chapter: stonith
+  claim: With diskless SBD, resources start without a fence device.
+  after: trio
+  script: |
+    node1-3# dnf -y --enablerepo=highavailability install sbd
+    node1# pcs stonith delete kvm; pcs cluster stop --all; pcs stonith sbd enable; pcs cluster start --all --wait
+    node1# pcs property set stonith-watchdog-timeout=10; pcs resource create app ocf:pacemaker:Dummy; sleep 10
+    node1# pcs stonith status; pcs resource status
+  shows: 'NO stonith devices[^]*app.*Started'
+- chapter: resource
+  claim: With nic and cidr_netmask, an address needn't be in a node's network.
+  after: trio
+  script: |
+    node1# pcs resource create vip IPaddr2 ip=10.9.9.9 cidr_netmask=24 nic=eth1; sleep 10
+    node1# pcs resource status
+  shows: 'vip.*Started'
+- chapter: resource
+  claim: With --force, pcs stores an unknown option.
+  after: web
+  script: |
+    node1# pcs resource update web color=red --force
+    node1# pcs resource config web
+  shows: 'color=red'
+- chapter: constraint
+  claim: The attribute standby moves resources without a rule.
+  after: web
+  script: |
+    node1# pcs node attribute node1 standby=on; crm_resource --wait
+    node1# pcs resource status
+  shows: 'Started node2'
+- chapter: score
+  claim: A resource can leave for a node whose score is below its stickiness.
+  after: web
+  script: |
+    node1# pcs resource meta web resource-stickiness=200; pcs constraint location web prefers node1=-190; crm_resource --wait
+    node1# pcs resource status
+  shows: 'Started node2'
+- chapter: intro
+  claim: After "not installed", a resource moves without a restart in place.
+  after: web
+  script: |
+    node1# printf '#!/bin/sh\ntest $1 = monitor && exit 5\nexit 0\n' > /usr/lib/ocf/resource.d/pacemaker/Dummy; sleep 20
+    node1# pcs resource status; pcs resource failcount show web
+  shows: 'Started node2[^]*node1: 1$'
+- chapter: status
+  claim: A failed action and its count go when the node's cluster restarts.
+  after: web
+  script: |
+    node1# pcs resource debug-stop web; sleep 15
+    node1# pcs status | grep -c Failed; (pcs cluster stop; pcs cluster start --wait; sleep 10) > /dev/null; pcs status | grep -c Failed; pcs resource failcount show web
+  shows: '^1\n0\nNo failcounts'
+- chapter: move
+  claim: With start-failure-is-fatal=false, a failed start counts as one failure.
+  after: web
+  script: |
+    node1# pcs property set start-failure-is-fatal=false; pcs resource create vip IPaddr2 ip=10.9.9.9 meta migration-threshold=2; sleep 20
+    node1# pcs resource failcount show vip
+  shows: 'node1: 2\b'
+- chapter: move
+  claim: A ban on another node doesn't interrupt the service.
+  after: web
+  script: |
+    node1# for n in node3 node1; do pcs resource ban web $n --wait &> /dev/null; journalctl -u pacemaker | grep -c 'Result of stop operation for web'; done
+  shows: '^(\d)\n(?!\1)\d$'
+- chapter: quorum
+  claim: A node can have more than one vote.
+  after: quartet
+  script: |
+    node1# pcs cluster stop --all; sed -i '/nodeid: 1$/a quorum_votes: 2' /etc/corosync/corosync.conf; pcs cluster sync; pcs cluster start node1 node2; sleep 30
+    node1# corosync-quorumtool
+  shows: 'Quorate: +Yes[^]*Total votes: +3'
+- chapter: qdevice
+  claim: With tie_breaker=highest, the half with the lowest ID loses.
+  after: qnetd
+  script: |
+    node1# pcs quorum device add model net host=qdevice algorithm=ffsplit tie_breaker=highest; sleep 10
+    node3-4# for peer in 110 120; do iptables -I INPUT -s 192.168.90.$peer -j DROP; done
+    wait# 60
+    node2-3# corosync-quorumtool | grep Quorate:
+  shows: 'No\n.*Yes'
+- chapter: multipath
+  claim: Without user_friendly_names, a device is named by its WWID.
+  after: portals
+  script: |
+    node1# dnf -y install iscsi-initiator-utils device-mapper-multipath; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi
+    node1# printf 'defaults {\nfind_multipaths yes\n}\n' > /etc/multipath.conf; systemctl start multipathd; iscsiadm -m discovery -t st -p 192.168.90.140 -l; sleep 5
+    node1# ls /dev/mapper
+  shows: '36001405'
+- chapter: multipath
+  claim: A path that multipath holds cannot be mounted.
+  after: portals
+  script: |
+    node1# dnf -y install iscsi-initiator-utils device-mapper-multipath; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi
+    node1# mpathconf --enable --with_multipathd y; iscsiadm -m discovery -t st -p 192.168.90.140 -l; sleep 5; mkfs.xfs /dev/mapper/mpatha
+    node1# mount /dev/sdb /mnt
+  shows: 'busy'
+- chapter: gfs2
+  claim: The mount option locktable overrides the cluster's name on the disk.
+  after: locking
+  script: |
+    node1# mkfs.gfs2 -O -j3 -p lock_dlm -t other:data /dev/sdb
+    node1# mount /dev/sdb /mnt; echo "plain: $?"; mount -o locktable=trio:data /dev/sdb /mnt; echo "option: $?"
+  shows: 'plain: [1-9][^]*option: 0'
+- chapter: gfs2
+  claim: With allow_stonith_disabled, the DLM starts without fencing.
+  after: shared
+  script: |
+    node1-3# dnf -y --enablerepo=resilientstorage install dlm
+    node1# pcs property set stonith-enabled=false; pcs resource create dlm ocf:pacemaker:controld allow_stonith_disabled=true clone; sleep 20
+    node1# pcs resource status
+  shows: 'Started: . node1 node2 node3'
+- chapter: gfs2
+  claim: An existing volume group can be made shared.
+  after: locking
+  script: |
+    node1# vgcreate v /dev/sdb; dnf -y --enablerepo=resilientstorage install lvm2-lockd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf; systemctl start lvmlockd
+    node1# vgchange -y --lock-type dlm v; vgchange --lock-start v; vgs --noheadings -o lock_type v
+  shows: 'dlm$'
+- chapter: storage-changes
+  claim: lvextend -r doesn't grow a GFS2.
+  after: locking
+  script: |
+    node1# vgcreate v /dev/sdb; lvcreate -L 1G -n l v; mkfs.gfs2 -O -j1 -p lock_dlm -t trio:data /dev/v/l; mount /dev/v/l /mnt
+    node1# lvextend -r -L +500M v/l; echo status $?
+  shows: 'status [1-9]'
+- chapter: keepalived
+  claim: track_process moves the address without a script.
+  after: keepalived
+  script: |
+    node1# sed -i '/priority/a track_process {\nweb\n}' /etc/keepalived/keepalived.conf; sed -i '1i vrrp_track_process web {\nprocess httpd\n}' /etc/keepalived/keepalived.conf; systemctl restart keepalived; sleep 10
+    node1# ip address | grep -c 90.200; systemctl stop httpd; sleep 10; ip address | grep -c 90.200
+  shows: '^1\n0$'
+- chapter: apache
+  claim: Listen can keep clients out although the firewall is open.
+  after: website
+  script: |
+    node1# sed -i 's/^Listen 80/Listen 127.0.0.1:80/' /etc/httpd/conf/httpd.conf; pcs resource restart website
+    node1# curl -fsS http://127.0.0.1/; ping -c1 192.168.90.210 | grep received; curl -sS http://192.168.90.210/
+  shows: 'node1[^]*1 received[^]*refused'
+- chapter: apache
+  claim: Without statusurl, the server starts although it has no status page.
+  after: website
+  script: |
+    node1-3# rm /etc/httpd/conf.d/server-status.conf
+    node1# pcs resource update website statusurl=; sleep 200; pcs resource status
+  shows: 'website.*Started'
+- chapter: databases
+  claim: postgresql-setup uses /var/lib/pgsql, wherever the volume is mounted.
+  after: volume
+  script: |
+    node1# dnf -y install postgresql-server; postgresql-setup --initdb
+    node1# find /srv /var/lib/pgsql -name PG_VERSION | head -1
+  shows: '^/var/lib/pgsql/data/'
+- chapter: hosts-ssh
+  claim: dnf also finds a package by a pattern.
+  after: net
+  script: |
+    node1# dnf -y install 'sshpa*'
+    node1# rpm -q sshpass
+  shows: '^sshpass-'
+- chapter: hosts-ssh
+  claim: The zone trusted admits a port without a rule.
+  after: hosts-ssh
+  script: |
+    node2# firewall-cmd --permanent --remove-service=high-availability; firewall-cmd --reload; firewall-cmd --set-default-zone=trusted
+    node1# pcs host auth -u hacluster -p centos node2
+  shows: 'Authorized'
+- chapter: iscsi-client
+  claim: A login can fail for the network although the discovery worked.
+  after: portals
+  script: |
+    node1# dnf -y install iscsi-initiator-utils; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi; iptables -I OUTPUT -d 192.168.122.0/24 -p tcp --dport 3260 -j DROP
+    node1# iscsiadm -m discovery -t st -p 192.168.90.140 && iscsiadm -m node --login
+  shows: 'timed out'
+- chapter: lvm
+  claim: Extents can have another size than 4 MiB.
+  after: shared
+  script: |
+    node1# vgcreate -s 16M v /dev/sdb
+    node1# vgs --noheadings -o vg_extent_size v
+  shows: '16.00m'
+- chapter: lvm
+  claim: With use_devicesfile = 0, LVM uses a disk that its devices file lacks.
+  after: volume
+  script: |
+    node2# lvmdevices -y --deldev /dev/sdb
+    node2# vgs --foreign | grep -c data; sed -i 's/^.*use_devicesfile = .*/use_devicesfile = 0/' /etc/lvm/lvm.conf; vgs --foreign | grep -c data
+  shows: '^0\n1$'
+- chapter: drbd
+  claim: With --force, DRBD promotes an outdated disk.
+  after: mirror
+  script: |
+    node2# drbdadm disconnect r0; drbdadm outdate r0
+    node2# drbdadm primary r0; echo "plain: $?"; drbdadm primary --force r0; echo "forced: $?"
+  shows: 'plain: [1-9][^]*forced: 0'
+- chapter: nfs
+  claim: One exportfs resource can export several directories.
+  after: exports
+  script: |
+    node1# mkdir /srv/a /srv/b; pcs resource create two exportfs clientspec='*' directory='/srv/a /srv/b' fsid=10 --group shop; sleep 10
+    node1# exportfs | sort
+  shows: '/srv/a[^]*/srv/b'
