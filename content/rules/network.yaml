@@ -161,8 +161,8 @@ keepalived:
     en: Routers elect one master only if their `{option}` agrees. Otherwise each takes the address.
 
   - key: setting keepalived */(priority|state|nopreempt)
-    ko: "`nopreempt`가 없으면 `priority`가 가장 높은 라우터가 마스터가 됩니다. `state`는 시작할 때의 상태이며, `MASTER`이면 `nopreempt`가 무시됩니다."
-    en: The highest `priority` becomes master, unless `nopreempt` holds it back. `state` is how a router starts, and `MASTER` cancels `nopreempt`.
+    ko: "`nopreempt`가 없으면 `priority`가 가장 높은 라우터가 마스터가 됩니다. `state`는 시작할 때의 상태이며, `nopreempt`를 쓰려면 `BACKUP`이어야 합니다."
+    en: The highest `priority` becomes master, unless `nopreempt` holds it back. `state` is how a router starts, and `nopreempt` requires `BACKUP`.
 
   - key: setting keepalived */(track|script|interval)
     ko: 서비스 장애로 주소가 옮겨지려면 keepalived가 `track_script` 등으로 이를 추적해야 하고, `weight`를 쓴다면 우선순위 차이보다 커야 합니다.
