@@ -100,10 +100,12 @@ async function loading(): Promise<Figure[]> {
 }
 
 async function drawing(): Promise<Figure[]> {
-  const [own, earlier] = await onBoth((at) => failoverFrames(browser, at));
+  const [own, earlier] = await onBoth((at) => failoverFrames(browser, at, 'details'));
+  const overview = await failoverFrames(browser, url, 'overview');
   return [
-    ...compared('mean frame of a failover', own.frameMs, earlier.frameMs, AS_QUICK),
-    { name: 'paused topology', unit: 'changes', value: own.pausedChanges, limit: 0 },
+    ...compared('mean frame of a failover', overview.frameMs, earlier.frameMs, AS_QUICK),
+    ...compared('mean frame of a failover, with details', own.frameMs, earlier.frameMs, AS_QUICK),
+    { name: 'paused topology', unit: 'changes', value: own.pausedChanges + overview.pausedChanges, limit: 0 },
     { name: 'hidden topology', unit: 'changes', value: await hiddenChanges(browser, url), limit: 0 },
   ];
 }

@@ -18,12 +18,18 @@ async function changesOf(page: Page): Promise<number> {
   }, WATCH_MS);
 }
 
+/** 1.2.0 has no switch, and always draws the details. */
+async function toggleDetails(page: Page): Promise<void> {
+  const toggle = page.locator('.details-switch');
+  if (await toggle.isVisible()) await toggle.click();
+}
+
 async function beginFailover(browser: Browser, url: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale: 'en' });
   await page.goto(`${url}#cluster=trio`);
-  // The details draw the most, and have the links.
-  await page.locator('.details-switch').click();
   await page.getByText('The cluster is healthy').first().waitFor();
+  // The details have the links.
+  await toggleDetails(page);
   await page.waitForTimeout(3_000);
   for (const peer of ['node2', 'node3'])
     await page.getByRole('button', { name: `Cut the link node1 – ${peer}` }).press('Enter');
@@ -55,8 +61,10 @@ export function meanFrameMs(page: Page): Promise<number> {
 }
 
 /** The mean interval between the frames of a failover in ms, and the number of changes to the paused topology. */
-export async function failoverFrames(browser: Browser, url: string) {
+export async function failoverFrames(browser: Browser, url: string, level: 'overview' | 'details') {
   const page = await beginFailover(browser, url);
+  if (level === 'overview') await toggleDetails(page);
+
   const pause = page.getByRole('button', { name: 'Pause' }).first();
   await pause.click();
   const pausedChanges = await changesOf(page);
