@@ -2,7 +2,6 @@
 import type { Client } from '../scene/clients';
 import type { Equipment, Section } from '../scene/equipment';
 import { equipmentIn, type Scene } from '../scene/scene';
-import { partitionsIn } from '../scene/sides';
 import type { Store } from '../scene/stores';
 import { type Box, clamp, type Size, sum } from './geometry';
 import { type Panel, panelOf, powerRail } from './ports';
@@ -77,11 +76,11 @@ export function railsOf(scene: Scene): Omit<Rail, 'across'>[] {
   ];
 }
 
-/** Whether a machine is the first of a further partition of its cluster. */
+/** Whether a machine is in another partition than the last one before it. */
 export function beginsIsland({ equipment }: Section, at: number): boolean {
   const partition = equipment[at]?.partition;
-  const earlier = partitionsIn(equipment.slice(0, at));
-  return partition !== undefined && earlier.length > 0 && !earlier.includes(partition);
+  const previous = equipment.slice(0, at).findLast((each) => each.partition)?.partition;
+  return partition !== undefined && previous !== undefined && partition !== previous;
 }
 
 export function shelfHeight({ stores, isDetailed }: Scene): Range {

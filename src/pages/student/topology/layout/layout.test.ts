@@ -64,6 +64,17 @@ test.each(CASES)('in $width × $height a failure moves no machine, and a split o
   }
 });
 
+test('a node that is cut off between two others has a gap on both sides', () => {
+  const gapsOf = (...partitions: string[][]) => {
+    const boxes = roomOf(clusterView(nodeNames(3), partitions), COLUMN, {}).units.map(({ box }) => box);
+    return boxes.slice(1).map((box, at) => box.top - bottomOf(boxes[at]!));
+  };
+  const [whole = 0] = gapsOf(nodeNames(3));
+
+  expect(gapsOf(['node1', 'node3'], ['node2']).map((gap) => gap > whole)).toEqual([true, true]);
+  expect(gapsOf(['node1'], ['node2', 'node3']).map((gap) => gap > whole)).toEqual([true, false]);
+});
+
 test('machines stand in a row where it fits, and a mirrored pair does so in a narrow column too', () => {
   const isRow = (view: PublicView, size: Size) => roomOf(view, size, {}).isRow;
   const pair = clusterView(nodeNames(2));

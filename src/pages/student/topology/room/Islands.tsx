@@ -4,7 +4,7 @@ import type { Partition } from '../../../shared/state/cluster';
 import { isInSplitBrain } from '../../../shared/state/health';
 import { Control } from '../Control';
 import { useDrawing } from '../drawing';
-import { HEADING } from '../layout/arrangement';
+import { beginsIsland, HEADING } from '../layout/arrangement';
 import { type Box, grown, spanning } from '../layout/geometry';
 import { islandsOf } from '../layout/islands';
 import { unitsIn } from '../layout/layout';
@@ -61,25 +61,41 @@ export function IslandVotes() {
 
   return scene.sections.flatMap((section) => {
     const units = unitsIn(layout, section);
-    const islands = islandsOf(units).filter(({ isContinued }) => !isContinued);
-    return islands.map(({ partition, first }, at) => {
+    const islands = islandsOf(units).filter(
+      ({ isContinued, first }) => !isContinued || beginsIsland(section, units.indexOf(first)),
+    );
+    return islands.map(({ partition, first, isContinued }, at) => {
       const { box } = (at === 0 && !layout.isRow && units[0]) || first;
       const top = box.top - HEADING - (scene.isDetailed ? 2 : MARGIN);
       const width = box.width - (scene.hasLabels && !layout.isRow ? LABEL_ROOM : 0);
       const side = islands.length > 1 ? scene.sides.get(first.key) : undefined;
-      return (
-        <PartitionVotes
-          key={first.key}
-          partition={partition}
-          side={side}
-          box={{ ...box, top, width, height: HEADING }}
-        />
-      );
+      const Label = isContinued ? SamePartition : PartitionVotes;
+      return <Label key={first.key} partition={partition} side={side} box={{ ...box, top, width, height: HEADING }} />;
     });
   });
 }
 
-function PartitionVotes({ partition, side, box }: { partition: Partition; side?: string; box: Box }) {
+interface LabelProps {
+  readonly partition: Partition;
+  readonly side?: string;
+  readonly box: Box;
+}
+
+/** Another partition stands between these members and their votes, and only the colour would join them. */
+function SamePartition({ partition, side, box }: LabelProps) {
+  const t = useMessages(roomMessages);
+  const { view } = useDrawing();
+
+  return (
+    <div className={`hull-label ${lookOf(view, partition)}`} data-side={side} style={box}>
+      <Fitted size={box}>
+        <b>{t.samePartition(partition.members[0]?.name ?? '')}</b>
+      </Fitted>
+    </div>
+  );
+}
+
+function PartitionVotes({ partition, side, box }: LabelProps) {
   const t = useMessages(topologyMessages).topology;
   const { needed } = useMessages(roomMessages);
   const { lastCount } = useMessages(mechanismMessages);
