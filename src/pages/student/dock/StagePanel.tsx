@@ -7,7 +7,7 @@ import { Scrubber } from '../timeline/Scrubber';
 import { useStageLevel } from '../topology/stage-level';
 import { TopologyPanel } from '../topology/TopologyPanel';
 import { isStageFull, toggleFullStage } from './full-stage';
-import { closeTimeline, openTimeline } from './panels';
+import { closeTimeline, mayCloseTimeline, openTimeline } from './panels';
 import { isInSight } from './presets';
 import { TIMELINE } from './tabs';
 import { useIsTimeShown } from './time-shown';
@@ -18,12 +18,13 @@ export function StagePanel() {
   // The narrow layout has a tab for the timeline.
   const isNarrow = useNarrow();
   const hasTimeline = useSettings(() => !isNarrow && isInSight(TIMELINE));
+  const hasToggle = useSettings(() => !isNarrow && (!isInSight(TIMELINE) || mayCloseTimeline()));
 
   return (
     <div className="scrubbed-stage">
       <TopologyPanel buttons={<FullStageToggle />} />
       {(isTimeShown || isPlaying) && (
-        <Scrubber isTimelineInSight={hasTimeline}>{!isNarrow && <TimelineToggle isOpen={hasTimeline} />}</Scrubber>
+        <Scrubber isTimelineInSight={hasTimeline}>{hasToggle && <TimelineToggle isOpen={hasTimeline} />}</Scrubber>
       )}
     </div>
   );

@@ -2,10 +2,11 @@ import { Actions } from 'flexlayout-react';
 import { create } from 'zustand';
 import { onShowLab } from '../../shared/state/actions';
 import { onActivityEnd } from '../../shared/state/activity';
-import { addExtra, extrasOf, frontOf, pinLab, selectTab, shareRoom } from './extra-tabs';
+import { useSettings } from '../../shared/state/settings';
+import { addExtra, extrasOf, frontOf, isBelowTerminals, pinLab, selectTab, shareRoom } from './extra-tabs';
 import { type ExtraName, extraNamed } from './extras';
 import { FAULTS_SHARE, type FaultsView, useFaultsView } from './faults-view';
-import { useDock } from './presets';
+import { isInSight, useDock } from './presets';
 import { TIMELINE } from './tabs';
 import { showTime, showTimeline, useIsTimelineOpen } from './time-shown';
 
@@ -50,10 +51,24 @@ export function openTimeline(): void {
   bringToFront(TIMELINE);
 }
 
+const besideTimeline = () =>
+  dock()
+    .getNodeById(TIMELINE)
+    ?.getParent()
+    ?.getChildren()
+    .find((tab) => tab.getId() !== TIMELINE);
+
+/** A layout that the user has chosen or arranged keeps a pane that it has for the timeline. */
+export function mayCloseTimeline(): boolean {
+  const isPassing = useSettings.getState().preset === 'student' && isBelowTerminals(dock(), TIMELINE);
+  return isPassing || besideTimeline() !== undefined;
+}
+
 export function closeTimeline(): void {
   useIsTimelineOpen.setState(false);
-  // A layout that the user has chosen or arranged would keep its tab.
-  if (dock().getNodeById(TIMELINE)) dock().doAction(Actions.deleteTab(TIMELINE));
+
+  const neighbour = besideTimeline();
+  if (neighbour && isInSight(TIMELINE)) selectTab(dock(), neighbour.getId());
 }
 
 function closeExtras(isOver: (name: string) => boolean): void {
