@@ -17,6 +17,8 @@ import { Student } from './student';
 
 /** A release's list names that release's buttons. These are gone, and their links remain. */
 const REMOVED_BUTTONS = new Map([['^Your skills$', '#skills']]);
+/** These have moved, and another button leads to them. */
+const BUTTONS_BEFORE = new Map([['Your runbook', 'See the result']]);
 /** A lab's goals appear a moment before its terminals are replaced. */
 const SETTLE_MS = 1000;
 
@@ -90,6 +92,9 @@ for (const { name, folder, link, storage, steps } of storedWork('page'))
     if (storage) await restoreStorage(page, textOf(folder, storage));
     await visit(page, hashOf(folder, link));
     for (const { link: next, click, check, shows } of steps) {
+      const before = BUTTONS_BEFORE.get(click ?? '');
+      if (before) await page.getByRole('button', { name: before }).click();
+
       const hash = next ?? REMOVED_BUTTONS.get(click ?? '');
       if (hash) await page.goto(`./${hash}`);
       else if (click)
