@@ -3,7 +3,7 @@
 // Then the server is killed. It runs on loopback, and needs a built page, and Linux for the peak of memory.
 
 import { randomInt } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -19,6 +19,7 @@ import { EXAM_MINUTES } from '../src/drills/tasks/code';
 import type { JournalEntry } from '../src/engine/replay/journal';
 import { handOut, waitInBrowser, waitsInRelease } from './exam/first-prompt';
 import { lightClient } from './exam/light-client';
+import { peakMegabytes } from './exam/memory';
 import { lastRelease } from './last-release';
 import { median } from './page/median';
 import { launchBrowser } from './page/site';
@@ -32,6 +33,8 @@ const EARLY_FINISHERS = 0.3;
 const KEYS_PER_SECOND_MIN = 3.7;
 const DELAY_MS_MAX = 200;
 const MEMORY_MB_MAX = 2_000;
+/** A drawing process ends after ten idle seconds, and its peak with it. */
+const MEMORY_SAMPLE_MS = 5_000;
 
 const { values } = parseArgs({
   options: {
@@ -119,15 +122,8 @@ function reportDelays(phase: string, students: readonly Student[], from: number,
   );
 }
 
-/** Of a process and its descendants. */
-function peakMegabytes(pid: string): number {
-  const own = (Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * 1024) / 1e6;
-  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').split(' ').filter(Boolean);
-  return children.reduce((sum, child) => sum + peakMegabytes(child), own);
-}
-
 function noteMemory(): void {
-  peak = Math.max(peak, peakMegabytes(String(server.pid)));
+  peak = Math.max(peak, peakMegabytes(Number(server.pid)));
 }
 
 async function enrol(role: string, count: number): Promise<Member[]> {
@@ -186,7 +182,11 @@ try {
   await drawPapers();
 
   const finishers = await Promise.all(early.map(sit));
-  const running = [every(POLL_MS, instructor.view), every(2 * POLL_MS, instructor.examsOverview)];
+  const running = [
+    every(POLL_MS, instructor.view),
+    every(2 * POLL_MS, instructor.examsOverview),
+    every(MEMORY_SAMPLE_MS, async () => noteMemory()),
+  ];
   const arriving = typists.map(async (member) => {
     await sleep(randomInt(ARRIVAL_MS));
     const student = await sit(member);
