@@ -36,7 +36,7 @@ export function gradeEntries({ columns, rows }: Gradebook, entries: Entries): [s
           earned: by && 'earned' in by ? by.earned : undefined,
           change:
             change && (best.override || !change.to)
-              ? { at: change.at, reason: change.reason, isUndone: !change.to }
+              ? { at: change.at, reason: change.reason, isUndone: !change.to, isMinimum: change.isMinimum || undefined }
               : undefined,
           isRecorded: true,
         };

@@ -91,3 +91,11 @@ test.each(['admitted/x', 'served-exams', 'override/x', 'graded/x', 'sat/x', 'rec
     expect(() => readGradebookBackup(Buffer.from(text))).toThrow('damaged');
   },
 );
+
+test('a student is told whether a better result still counts', () => {
+  const { entries, book } = classWith([memberKey('class-a'), 'Student A']);
+  const student = book().rows[0]?.student as Student;
+  entries.set(...overrideEntry(entries, student, { lab: 'web', at: 0, to: score(2), isMinimum: true, reason: 'Oral' }));
+
+  expect(JSON.parse(gradeEntries(book(result(1)), entries)[0]?.[1] ?? '').web.change.isMinimum).toBe(true);
+});

@@ -94,7 +94,13 @@ export interface ToldGrade extends ToldScore {
   /** Absent in the grades of 1.1.0, which had no record behind them. */
   readonly isRecorded?: true;
   /** The instructor has set this grade, or has undone that. `at` is in ms since 1970. */
-  readonly change?: { readonly at: number; readonly reason: string; readonly isUndone: boolean };
+  readonly change?: {
+    readonly at: number;
+    readonly reason: string;
+    readonly isUndone: boolean;
+    /** A better result still counts. */
+    readonly isMinimum?: boolean;
+  };
   /** Present if the instructor has regraded this lab. */
   readonly regrade?: {
     /** When that last lowered the grade, in ms since 1970. */

@@ -67,6 +67,22 @@ export function scoreOfSitting({ cell }: Examinee, { student, number }: Sitting)
     ?.score;
 }
 
+/** The instructor's grade, if no sitting can replace it. */
+export function fixedGradeOf({ cell }: Examinee): Score | undefined {
+  const { override, grade } = cell?.best ?? {};
+  return override && !override.isMinimum ? grade : undefined;
+}
+
+/** Whether a fixed grade keeps a sitting from counting that the instructor couldn't see when they set it. */
+export function hasOverruledSitting({ changes }: ExamOverview, examinee: Examinee, now: number): boolean {
+  const { id, sittings, cell } = examinee;
+  if (!fixedGradeOf(examinee)) return false;
+
+  const changedAt = cell?.best.override?.at ?? 0;
+  const isLater = (sitting: Sitting) => (endOf(sitting, now)?.at ?? Infinity) > changedAt;
+  return rulesOf(changes, id).granted > sittings.length || sittings.some(isLater);
+}
+
 export function sittingNotes(sitting: Sitting, now: number, language: Language): string[] {
   const words = sittingMessages[language];
   const versions = versionsOf(sitting);

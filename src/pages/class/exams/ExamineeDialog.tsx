@@ -1,6 +1,12 @@
 import { dateText, versionText } from '../../../classroom/sittings/change-list';
 import { rulesOf } from '../../../classroom/sittings/changes';
-import { type Examinee, examineeNotes, phaseOf, scoreOfSitting } from '../../../classroom/sittings/examinees';
+import {
+  type Examinee,
+  examineeNotes,
+  hasOverruledSitting,
+  phaseOf,
+  scoreOfSitting,
+} from '../../../classroom/sittings/examinees';
 import { sittingMessages } from '../../../classroom/sittings/messages';
 import type { ExamOverview } from '../../../classroom/sittings/overview';
 import { countedVersion, endOf, isSameVersion, type Sitting, versionsOf } from '../../../classroom/sittings/sitting';
@@ -10,6 +16,7 @@ import { preciseDuration } from '../../shared/time-text';
 import { Dialog } from '../../shared/ui/Dialog';
 import { ChangeGradeButton } from '../gradebook/ChangeGrade';
 import { ChangeButton } from './ChangeButton';
+import { FixedGradeWarning } from './FixedGradeWarning';
 import { examMessages } from './messages';
 import { TypedLines } from './TypedLines';
 
@@ -27,12 +34,14 @@ export function ExamineeDialog({ exam, examinee, now, close }: Props) {
   const { lab } = exam;
   const { id: student, name, sittings } = examinee;
   const next = sittings.length + 1;
+  const override = examinee.cell?.best.override;
 
   return (
     <Dialog title={name} className="examinee-dialog" close={close}>
       {examineeNotes(exam, examinee, language).map((note) => (
         <p key={note}>{note}</p>
       ))}
+      {hasOverruledSitting(exam, examinee, now) && <FixedGradeWarning examinee={examinee} />}
       {sittings.length === 0 && <p>{words.noSitting}</p>}
       {sittings.map((sitting) => (
         <SittingDetails key={sitting.id} examinee={examinee} sitting={sitting} now={now} />
@@ -46,6 +55,7 @@ export function ExamineeDialog({ exam, examinee, now, close }: Props) {
             action={() => ({ kind: 'accept-results', student })}
           >
             <p>{words.accept.about}</p>
+            <FixedGradeWarning examinee={examinee} />
           </ChangeButton>
         )}
         {exam.isInCourse && rulesOf(exam.changes, student).granted < next && (
@@ -55,7 +65,10 @@ export function ExamineeDialog({ exam, examinee, now, close }: Props) {
             name={name}
             action={() => ({ kind: 'allow-sitting', student, number: next })}
           >
-            <p>{words.allow.about}</p>
+            <p>
+              {words.allow.about} {override ? override.isMinimum && words.allow.minimum : words.allow.best}
+            </p>
+            <FixedGradeWarning examinee={examinee} />
           </ChangeButton>
         )}
         <ChangeGradeButton member={student} lab={lab} />
@@ -105,6 +118,7 @@ function SittingDetails({ examinee, sitting, now }: { examinee: Examinee; sittin
                   <p>
                     {words.count.about} {isLate && words.count.aboutLate}
                   </p>
+                  <FixedGradeWarning examinee={examinee} />
                 </ChangeButton>
               )}
             </div>

@@ -6,6 +6,7 @@ import {
   awaitsApproval,
   type Examinee,
   examineeNotes,
+  hasOverruledSitting,
   phaseOf,
   scoreOfSitting,
   sittingNotes,
@@ -78,6 +79,7 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
           <div key={note}>{note}</div>
         ))}
         {cell?.best.override && <div>{words.gradeChanged(cell.best.override.reason)}</div>}
+        {hasOverruledSitting(exam, examinee, now) && <div className="is-warn">{words.fixedGrade.note}</div>}
       </td>
       <td>
         <div className="class-buttons">
@@ -87,7 +89,7 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
           )}
           {phase === 'running' && <CollectButton lab={exam.lab} examinee={examinee} />}
           {live && latest && (phase === 'deadline' || phase === 'instructor') && (
-            <ReopenButton sitting={latest} name={name} />
+            <ReopenButton sitting={latest} examinee={examinee} />
           )}
           {hasJoined && (
             <button type="button" className="button" onClick={() => setOpen(true)}>

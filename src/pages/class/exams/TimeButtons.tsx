@@ -4,6 +4,7 @@ import { EXAM_LIMITS } from '../../../classroom/sittings/protocol';
 import type { Sitting } from '../../../classroom/sittings/sitting';
 import { useMessages } from '../../messages';
 import { ChangeButton } from './ChangeButton';
+import { FixedGradeWarning } from './FixedGradeWarning';
 import { examMessages } from './messages';
 
 /** Without `examinee`, the change is for everybody. */
@@ -66,17 +67,24 @@ export function CollectButton({ lab, examinee, children }: PropsWithChildren<Tar
   );
 }
 
-export function ReopenButton({ sitting: { lab, student, number }, name }: { sitting: Sitting; name: string }) {
+export function ReopenButton({
+  sitting: { lab, student, number },
+  examinee,
+}: {
+  sitting: Sitting;
+  examinee: Examinee;
+}) {
   const words = useMessages(examMessages).reopen;
   return (
     <ChangeButton
       lab={lab}
       label={words.title}
-      name={name}
+      name={examinee.name}
       action={(fields) => ({ kind: 'reopen', student, number, minutes: minutesIn(fields) })}
     >
       <MinutesField least={1} />
       <p>{words.about}</p>
+      <FixedGradeWarning examinee={examinee} />
     </ChangeButton>
   );
 }

@@ -19,6 +19,11 @@ const en = {
   minutes: 'Minutes',
   lateBy: (duration: string) => `Last arrival ${duration} after the end`,
   gradeChanged: (reason: string) => `Grade changed: ${reason}`,
+  fixedGrade: {
+    note: 'A later sitting doesn’t count while the changed grade stands',
+    about: (points: number, of: number) =>
+      `You have set this grade to ${points} / ${of}, and it stays whatever the student earns. For their work to count, choose Change grade, and undo your change or tick “A better result still counts”.`,
+  },
   changes: 'Changes',
   exportSittings: 'Export sittings',
   exportChanges: 'Export changes',
@@ -99,8 +104,9 @@ const en = {
   },
   allow: {
     title: 'Allow a new sitting',
-    about:
-      'The student can begin one new sitting with the full time, even after the closing time. Their best sitting counts.',
+    about: 'The student can begin one new sitting with the full time, even after the closing time.',
+    best: 'Their best sitting counts.',
+    minimum: 'The grade that you have set counts, unless a sitting earns more.',
   },
   accept: {
     title: 'Count these results',
@@ -134,6 +140,11 @@ const ko: typeof en = {
   minutes: '시간(분)',
   lateBy: (duration) => `종료 ${duration} 뒤 마지막 도착`,
   gradeChanged: (reason) => `성적 변경: ${reason}`,
+  fixedGrade: {
+    note: '변경한 성적이 유지되는 동안 이후의 응시는 반영되지 않음',
+    about: (points, of) =>
+      `성적을 ${points} / ${of}점으로 변경했으므로 학생이 몇 점을 받아도 그대로 유지됩니다. 학생의 점수를 반영하려면 ‘성적 변경’에서 변경을 취소하거나 ‘더 좋은 결과가 있으면 그 결과를 집계’를 선택하십시오.`,
+  },
   changes: '변경 기록',
   exportSittings: '응시 기록 내보내기',
   exportChanges: '변경 기록 내보내기',
@@ -211,7 +222,9 @@ const ko: typeof en = {
   },
   allow: {
     title: '새 응시 허용',
-    about: '마감 시각이 지나도 제한 시간을 모두 받고 한 번 새로 응시할 수 있습니다. 가장 높은 점수가 성적이 됩니다.',
+    about: '마감 시각이 지나도 제한 시간을 모두 받고 한 번 새로 응시할 수 있습니다.',
+    best: '가장 높은 점수가 성적이 됩니다.',
+    minimum: '더 높은 점수를 받지 않으면 변경한 성적이 유지됩니다.',
   },
   accept: {
     title: '이 결과 반영',

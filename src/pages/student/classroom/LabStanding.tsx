@@ -12,7 +12,7 @@ import { isChecking, isScoreKnown, standingVerdicts } from '../lab/goal-state';
 import { updateOf } from '../syllabus/lab-update';
 import { useSyllabus } from '../syllabus/state';
 import { gradeMessages } from './grade-messages';
-import { bestSoFar, resultIdOf, useGrade } from './grades';
+import { bestSoFar, isFixed, resultIdOf, useGrade } from './grades';
 import styles from './lab-standing.module.css';
 
 function useIsOutdated(lab: string): boolean {
@@ -74,7 +74,7 @@ function GradeLine({ lab }: { lab: LabView }) {
   const isUntested = Boolean(lab.trials?.length) && !lab.exam && scoreOf(lab.goals, verdicts).passed;
   const remarks = [isOutdated && t.outdated, isUntested && t.untested].filter(Boolean).join(', ');
   return (
-    <p className={styles.standing} title={t.rule} data-grade>
+    <p className={styles.standing} title={grade && isFixed(grade) ? t.fixed : t.rule} data-grade>
       <b>{parts.filter(Boolean).join(' · ')}</b>{' '}
       {isScoreKnown(lab) && <span>{remarks ? `${t.now(now)} (${remarks})` : t.now(now)}</span>}
       {grade?.earned && <span> {t.earned(grade.earned)}</span>}

@@ -6,6 +6,7 @@ const figures = ({ points, of }: Score) => `${points} / ${of}`;
 
 const en = {
   rule: 'Your best attempt counts, as a share of the lab’s points. A correction lowers it only if your instructor regrades, and then you are told.',
+  fixed: 'This grade stays, even if you earn more. Only your instructor can change it.',
   grade: (grade: ToldScore) =>
     grade.isUnverified ? 'No grade: your work could not be verified' : `Grade: ${figures(grade)}`,
   best: (score: Score) => `Best so far: ${figures(score)}`,
@@ -35,6 +36,7 @@ const en = {
 
 const ko: typeof en = {
   rule: '가장 좋은 시도를 실습 만점에 대한 비율로 집계합니다. 실습이 수정되어도 강사가 다시 채점할 때만 성적이 낮아지며, 그때는 알려 드립니다.',
+  fixed: '더 높은 점수를 받아도 이 성적이 유지됩니다. 강사만 변경할 수 있습니다.',
   grade: (grade) => (grade.isUnverified ? '성적 없음: 작업을 검증하지 못했습니다' : `성적: ${figures(grade)}`),
   best: (score) => `최고 기록: ${figures(score)}`,
   bestShare: (percent) => `최고 기록: ${percent}%`,

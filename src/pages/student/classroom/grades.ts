@@ -16,6 +16,10 @@ export const resultIdOf = (lab: string): string => lab.replace(/@.*/, '');
 export const useGrade = (lab: string): ToldGrade | undefined =>
   useGrades(({ grades }) => entryOf(grades, resultIdOf(lab)));
 
+/** The instructor has set the grade, and no result replaces it. */
+export const isFixed = ({ change }: ToldGrade): boolean =>
+  change !== undefined && !change.isUndone && !change.isMinimum;
+
 export const isUnfinishedByRegrade = (grade?: ToldGrade): boolean => grade?.regrade !== undefined && !grade.passed;
 
 /** The best score that this browser has seen in any version of a lab. Unknown if it has only been told of the completion. */

@@ -66,7 +66,7 @@ export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Pro
   const failsOnlyTest = verdict === 'failed' && test && !isRefused && of > 0 && points === of;
 
   const notes = [
-    change && t.beforeChange(points, of),
+    change && t.withoutChange(points, of),
     verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && lab.isDrill && t.examPassed,
     failsOnlyTest && t.failedWithoutPoints,
     isRefused && t.examEarly,

@@ -5,7 +5,7 @@ const en = {
   details: 'Findings',
   back: 'Back to the text',
   undecided: 'Your work so far',
-  beforeChange: (points: number, of: number) => `Before that change, your work scored ${points} of ${of}.`,
+  withoutChange: (points: number, of: number) => `Without that change, this work scores ${points} of ${of}.`,
   failedWithoutPoints: 'You have all the points, but failed a test that carries none.',
   verdicts: { passed: 'Passed', hinted: 'Passed with help', failed: 'Not passed', outdated: 'Out of date' },
   states: { met: 'Done', partlyMet: 'Partly done', unmet: 'Not done' },
@@ -57,7 +57,7 @@ const ko: typeof en = {
   details: '확인한 내용',
   back: '본문으로 돌아가기',
   undecided: '지금까지의 작업',
-  beforeChange: (points, of) => `변경되기 전의 점수는 ${of}점 만점에 ${points}점입니다.`,
+  withoutChange: (points, of) => `변경을 반영하지 않은 이 작업의 점수는 ${of}점 만점에 ${points}점입니다.`,
   failedWithoutPoints: '점수는 모두 받았지만, 배점이 없는 테스트를 통과하지 못했습니다.',
   verdicts: {
     passed: '통과했습니다',

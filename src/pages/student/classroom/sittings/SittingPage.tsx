@@ -14,7 +14,7 @@ import { openInBrowser } from '../../syllabus/open-activity';
 import { storedSyllabus } from '../../syllabus/state';
 import { useAddress } from '../../use-address';
 import { gradeMessages } from '../grade-messages';
-import { resultIdOf, useGrade } from '../grades';
+import { isFixed, resultIdOf, useGrade } from '../grades';
 import { useLive } from '../live/membership';
 import { examOf, isLocalAttempt, lastSatExam } from './exams';
 import { sittingMessages } from './messages';
@@ -81,12 +81,16 @@ function Facts({ exam: { minutes, opensAt, closesAt, sittings, sittingsAllowed }
   );
 }
 
-function Grade({ exam: { lab, sittings } }: { exam: StudentExam }) {
+function Grade({ exam: { lab, sittings, sittingsAllowed } }: { exam: StudentExam }) {
   const t = useMessages(sittingMessages);
   const grading = useMessages(gradeMessages);
   const { passed, failed } = useMessages(resultMessages).verdicts;
   const grade = useGrade(lab);
   if (!grade) return sittings.some(({ end }) => end) && <p role="status">{t.ungraded}</p>;
+
+  const unfixedRule = grade.change?.isMinimum ? t.minimum : t.best;
+  const rule = isFixed(grade) ? grading.fixed : unfixedRule;
+  const hasRetake = sittings.length > 1 || sittingsAllowed > 1;
 
   return (
     <div role="status">
@@ -94,7 +98,7 @@ function Grade({ exam: { lab, sittings } }: { exam: StudentExam }) {
         {grading.grade(grade)} {!grade.isUnverified && `· ${grade.passed ? passed : failed}`}
       </b>
       {grade.change && <p>{grading.change(grade.change)}</p>}
-      {sittings.length > 1 && <p>{t.best}</p>}
+      {(hasRetake || isFixed(grade)) && <p>{rule}</p>}
     </div>
   );
 }
