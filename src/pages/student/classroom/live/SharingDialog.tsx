@@ -13,7 +13,9 @@ import { currentStatus } from './status';
 export function SharingDialog({ member, close }: { member: Membership; close: () => void }) {
   const words = useMessages(liveMessages);
   const translate = useTranslate();
-  const isWorkSent = useLive((live) => live.isWorkPacked && isLabWorkSent(live));
+  const isSent = useLive(isLabWorkSent);
+  // The work file waits for a pause, and for the end of a sitting.
+  const sentText = useLive(({ isWorkPacked }) => (isWorkPacked ? words.workSent : words.labWorkSent));
   const { activity, goal, error } = currentStatus(member);
   // The student may be about to change computers.
   useEffect(captureSoon, []);
@@ -40,8 +42,8 @@ export function SharingDialog({ member, close }: { member: Membership; close: ()
         <h2>{words.code}</h2>
         <code className="personal-code">{groupedCode(member)}</code>
         <p>{words.aboutCode}</p>
-        <p role="status" className={isWorkSent ? 'is-good' : 'is-warn'}>
-          {isWorkSent ? words.workSent : words.workUnsent}
+        <p role="status" className={isSent ? 'is-good' : 'is-warn'}>
+          {isSent ? sentText : words.workUnsent}
         </p>
         <SignOut close={close} />
       </div>

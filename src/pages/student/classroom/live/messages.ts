@@ -42,6 +42,8 @@ const en = {
   leaving:
     'You will be signed out once your work is sent. Unsent work doesn’t count until you join again in this browser.',
   workSent: 'The class server has your latest work.',
+  labWorkSent:
+    'The class server has all your work in labs and exams. Other progress follows once you stop typing, but not during an exam.',
   workUnsent: 'Your latest work has not been sent yet.',
   review: 'Look at work from your other computer',
   delivered: 'The class server has received this result.',
@@ -104,6 +106,8 @@ const ko: typeof en = {
   leaving:
     '작업 전송이 끝나면 로그아웃됩니다. 전송하지 않은 작업은 이 브라우저에서 다시 참여할 때까지 성적에 반영되지 않습니다.',
   workSent: '최신 작업이 수업 서버에 저장되었습니다.',
+  labWorkSent:
+    '실습과 시험의 작업은 모두 수업 서버에 저장되었습니다. 그 밖의 진도는 시험 중이 아닐 때 잠시 입력을 멈추면 전송됩니다.',
   workUnsent: '최신 작업이 아직 전송되지 않았습니다.',
   review: '다른 컴퓨터의 작업 확인',
   delivered: '수업 서버가 이 결과를 받았습니다.',
