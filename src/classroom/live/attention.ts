@@ -1,5 +1,5 @@
 import type { Translated } from '../../text/translated';
-import { type LiveStudent, OFFLINE_MS, type RunSummary } from './protocol';
+import { HEARTBEAT_MS, type LiveStudent, OFFLINE_MS, type RunSummary } from './protocol';
 
 /** So long on one goal counts as stuck. */
 export const STUCK_MINUTES = 5;
@@ -22,6 +22,13 @@ const OVERDUE_MS = 30_000;
 
 export const hasOverdueWork = ({ status, silence = 0 }: LiveStudent): boolean =>
   status?.unsent !== undefined && status.unsent.age + silence >= OVERDUE_MS;
+
+/** Much sooner than `offline`, which allows for hidden tabs. */
+const SILENT_MS = 3 * HEARTBEAT_MS;
+
+/** Whether the server may lack some of what the student has done. */
+export const isOutOfContact = (student: LiveStudent): boolean =>
+  !student.status || (student.silence ?? 0) > SILENT_MS || hasOverdueWork(student);
 
 /** While a student has unsent work, or hasn't reported since a restart, the count of goals is that of their record. */
 export function recordedProgress({ status, recorded = {} }: LiveStudent): RunSummary {

@@ -54,6 +54,9 @@ function OpenButton({ exam: { lab, changes, papers } }: Pick<Props, 'exam'>) {
 
 function ExamButtons({ exam, now }: Props) {
   const words = useMessages(examMessages).reviews;
+  const { view } = useConnection();
+  const { gradebook } = useGradebook();
+
   const { extraMinutes, areReviewsReleased } = rulesOf(exam.changes);
   const isUnderWay = availabilityOf(exam, now) === 'open' || runningIn(exam, now) > 0;
   const opener = availabilityOf(exam, now) === 'upcoming' && <OpenButton exam={exam} />;
@@ -64,7 +67,7 @@ function ExamButtons({ exam, now }: Props) {
       <ExtraTimeButton lab={exam.lab} given={extraMinutes} />
       {isUnderWay && (
         <CollectButton lab={exam.lab}>
-          <OfflineWarning exam={exam} now={now} />
+          <OfflineWarning examinees={examineesOf(exam, gradebook)} students={view?.students ?? []} now={now} />
         </CollectButton>
       )}
       <ChangeButton

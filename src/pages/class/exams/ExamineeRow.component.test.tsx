@@ -88,3 +88,13 @@ test.each([false, true])('a retake is noted unless a better result still counts:
 
   expect(screen.queryAllByText(/A later sitting doesn’t count/)).toHaveLength(isMinimum ? 0 : 1);
 });
+
+test.each([
+  [4_000, 0],
+  [20_000, 1],
+])('after %i ms of silence, collecting gives %i warnings', async (silence, count) => {
+  show({ sittings: [RUNNING], live: { ...STUDENT, status: {}, silence } });
+  await press('Collect');
+
+  expect(screen.queryAllByText(/Not heard from recently.*Student A/)).toHaveLength(count);
+});

@@ -20,6 +20,7 @@ import { monitorMessages } from '../live/messages';
 import { ApproveButton } from './ApproveButton';
 import { ExamineeDialog } from './ExamineeDialog';
 import { examMessages } from './messages';
+import { OfflineWarning } from './OfflineWarning';
 import { CollectButton, ExtraTimeButton, ReopenButton } from './TimeButtons';
 import { timeLeftText } from './time-text';
 
@@ -87,7 +88,11 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
           {live && (phase === 'unbegun' || phase === 'running') && (
             <ExtraTimeButton lab={exam.lab} examinee={examinee} given={rulesOf(exam.changes, id).extraMinutes} />
           )}
-          {phase === 'running' && <CollectButton lab={exam.lab} examinee={examinee} />}
+          {phase === 'running' && (
+            <CollectButton lab={exam.lab} examinee={examinee}>
+              {live && <OfflineWarning examinees={[examinee]} students={[live]} now={now} />}
+            </CollectButton>
+          )}
           {live && latest && (phase === 'deadline' || phase === 'instructor') && (
             <ReopenButton sitting={latest} examinee={examinee} />
           )}

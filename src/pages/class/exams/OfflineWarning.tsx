@@ -1,19 +1,21 @@
-import { stateOf } from '../../../classroom/live/attention';
-import { examineesOf, phaseOf } from '../../../classroom/sittings/examinees';
-import type { ExamOverview } from '../../../classroom/sittings/overview';
+import { isOutOfContact } from '../../../classroom/live/attention';
+import type { LiveStudent } from '../../../classroom/live/protocol';
+import { type Examinee, phaseOf } from '../../../classroom/sittings/examinees';
 import { useMessages } from '../../messages';
-import { useGradebook } from '../gradebook/current-gradebook';
-import { useConnection } from '../live/connection';
 import { examMessages } from './messages';
 
-/** Names the students in a running sitting whose latest work may not have arrived. */
-export function OfflineWarning({ exam, now }: { exam: ExamOverview; now: number }) {
-  const words = useMessages(examMessages).collect;
-  const { view } = useConnection();
-  const { gradebook } = useGradebook();
+interface Props {
+  readonly examinees: readonly Examinee[];
+  readonly students: readonly LiveStudent[];
+  readonly now: number;
+}
 
-  const isOffline = (id: string) => view?.students.some((live) => live.id === id && stateOf(live) === 'offline');
-  const names = examineesOf(exam, gradebook)
+/** Names the students in a running sitting whose latest work may not have arrived. */
+export function OfflineWarning({ examinees, students, now }: Props) {
+  const words = useMessages(examMessages).collect;
+
+  const isOffline = (id: string) => students.some((live) => live.id === id && isOutOfContact(live));
+  const names = examinees
     .filter(({ id, sittings }) => phaseOf(sittings.at(-1), now) === 'running' && isOffline(id))
     .map(({ name }) => name);
 

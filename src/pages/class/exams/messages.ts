@@ -88,7 +88,7 @@ const en = {
     aboutAll:
       'This closes the exam and ends every sitting, including those with extra time. The work that has arrived is graded.',
     offline: (names: string) =>
-      `Offline now: ${names}. Work that arrives later is kept as late input, which you can count in Details.`,
+      `Not heard from recently, or still sending: ${names}. Work that arrives later is kept as late input, which you can count in Details.`,
   },
   reopen: {
     title: 'Reopen',
@@ -206,7 +206,8 @@ const ko: typeof en = {
     aboutOne: '이 학생의 응시를 끝내고, 서버에 도착한 작업을 채점합니다.',
     aboutAll:
       '시험을 마감하고, 추가 시간을 받은 학생을 포함하여 모든 응시를 끝냅니다. 서버에 도착한 작업을 채점합니다.',
-    offline: (names) => `현재 오프라인: ${names}. 늦게 도착한 입력은 보관되며, 나중에 성적에 반영할 수 있습니다.`,
+    offline: (names) =>
+      `최근 응답이 없거나 아직 전송 중인 학생: ${names}. 늦게 도착한 입력은 보관되며, 나중에 성적에 반영할 수 있습니다.`,
   },
   reopen: {
     title: '다시 열기',
