@@ -51,6 +51,8 @@ const en = {
   counted: (number: number, version: string) => `Sitting ${number}, chosen for grading: ${version}`,
   version: (page: number, isLate: boolean) =>
     `Page ${page}, ${isLate ? 'with late input' : 'input that arrived in time'}`,
+  cutOff: (program: string, machine: string) =>
+    `[${program} on ${machine} was cut off here, for example by a reload, and may have had no effect]`,
   accepted: 'Results without a sitting counted',
   gradeSet: (points: number, of: number) => `Grade set to ${points} / ${of}`,
   gradeRestored: 'Grade change undone',
@@ -104,6 +106,8 @@ const ko: typeof en = {
   reopened: (number, minutes) => `${number}회차를 ${minutes}분 동안 다시 열기`,
   counted: (number, version) => `${number}회차 채점 대상: ${version}`,
   version: (page, isLate) => `페이지 ${page}, ${isLate ? '늦게 도착한 입력 포함' : '제시간에 도착한 입력'}`,
+  cutOff: (program, machine) =>
+    `[새로 고침 등으로 ${machine}의 ${program} 실행이 여기서 중단되어 적용되지 않았을 수 있음]`,
   accepted: '응시 기록 없는 결과 반영',
   gradeSet: (points, of) => `성적 변경 ${points} / ${of}`,
   gradeRestored: '성적 변경 취소',

@@ -3,6 +3,7 @@ import { problemMessages } from '../../../classroom/live/messages';
 import { ClassError } from '../../../classroom/live/protocol';
 import type { Sitting, Version } from '../../../classroom/sittings/sitting';
 import { useMessages } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
 import { server } from '../live/connection';
 import { examMessages } from './messages';
 
@@ -10,12 +11,13 @@ import { examMessages } from './messages';
 export function TypedLines({ sitting, version }: { sitting: Sitting; version: Version }) {
   const words = useMessages(examMessages).typed;
   const problems = useMessages(problemMessages);
+  const language = useSettings((settings) => settings.language);
   const [text, setText] = useState('…');
 
   async function load(): Promise<void> {
     const { typedLines } = await import('../../../classroom/sittings/typed-lines');
     try {
-      const lines = typedLines(await server.sittingInput(sitting.id, version));
+      const lines = typedLines(await server.sittingInput(sitting.id, version), language);
       setText(lines ? lines.join('\n') || words.nothing : words.unreadable);
     } catch (error) {
       if (!(error instanceof ClassError)) throw error;
@@ -27,6 +29,7 @@ export function TypedLines({ sitting, version }: { sitting: Sitting; version: Ve
     <details onToggle={({ currentTarget }) => currentTarget.open && load()}>
       <summary>{words.title}</summary>
       <pre>{text}</pre>
+      <small>{words.about}</small>
     </details>
   );
 }

@@ -119,7 +119,12 @@ const en = {
     about: 'The sitting is graded again from this work, even if that lowers the grade. You can switch back.',
     aboutLate: 'The server knows when input arrived, but not when it was typed.',
   },
-  typed: { title: 'Typed lines', nothing: 'Nothing was typed.', unreadable: 'This input can’t be read.' },
+  typed: {
+    title: 'Typed lines',
+    about: 'This shows what was typed, not whether each command finished or succeeded.',
+    nothing: 'Nothing was typed.',
+    unreadable: 'This input can’t be read.',
+  },
 };
 
 const ko: typeof en = {
@@ -238,7 +243,12 @@ const ko: typeof en = {
     about: '이 작업으로 다시 채점하며, 점수가 낮아질 수도 있습니다. 나중에 되돌릴 수 있습니다.',
     aboutLate: '서버는 입력이 도착한 시각만 알고, 실제로 입력한 시각은 알 수 없습니다.',
   },
-  typed: { title: '입력한 내용', nothing: '입력한 내용이 없습니다.', unreadable: '읽을 수 없는 입력입니다.' },
+  typed: {
+    title: '입력한 내용',
+    about: '입력한 내용만 보여 주며, 명령이 끝까지 실행되었거나 성공했다는 뜻은 아닙니다.',
+    nothing: '입력한 내용이 없습니다.',
+    unreadable: '읽을 수 없는 입력입니다.',
+  },
 };
 
 export const examMessages: Catalog<typeof en> = { en, ko };
