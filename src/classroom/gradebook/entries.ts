@@ -30,6 +30,8 @@ export const invitedKey = (id: string): string => `invited/${id}`;
 export const revokedKey = (digest: string): string => `revoked/${digest}`;
 /** The ids of the browsers in which a member has signed in, as JSON. */
 export const browsersKey = (id: string): string => `browsers/${id}`;
+/** The same for the time before their personal invitation was used, when anybody could have typed their name. */
+export const uninvitedBrowsersKey = (id: string): string => browsersKey(`uninvited/${id}`);
 /** The `LoggedChange` with which an exam was added. It reaches the server before the course, so the exam is never open without it. */
 export const firstSettingsKey = (lab: string): string => `first-settings/${lab}`;
 export const commentKey = (person: string): string => `comment/${person}`;

@@ -1,35 +1,55 @@
 import { suppress } from '../../kernel/expected-errors';
 import { groupBy } from '../../kernel/group';
-import { browsersKey } from '../gradebook/entries';
+import { browsersKey, uninvitedBrowsersKey } from '../gradebook/entries';
 import { ClassError } from '../live/protocol';
-import type { ExamOverview } from '../sittings/overview';
+import type { SharedBrowser } from '../sittings/overview';
 import type { ClassStore } from './store';
 
 const BROWSERS_PER_STUDENT = 100;
 
-const browsersOf = (store: ClassStore, student: string): string[] =>
-  JSON.parse(store.entry(browsersKey(student)) || '[]');
+const browsersIn = (store: ClassStore, key: string): string[] => JSON.parse(store.entry(key) || '[]');
 
 /** Remembers where a student has signed in. If the disk is full, their next report tries again. */
 export function noteBrowser(store: ClassStore, student: string, browser: string | undefined): void {
-  const known = browsersOf(store, student);
+  const known = browsersIn(store, browsersKey(student));
   if (!browser || known.includes(browser) || known.length >= BROWSERS_PER_STUDENT) return;
 
   suppress(ClassError, () => store.saveEntry(browsersKey(student), JSON.stringify([...known, browser])));
 }
 
+/** Until now, anybody could have used the student's name. Only a browser with one of their sittings stays theirs. Throws ClassError. */
+export function disownBrowsers(store: ClassStore, student: string): void {
+  const known = browsersIn(store, browsersKey(student));
+  if (known.length === 0) return;
+
+  const sittings = store.sittings.all().filter((sitting) => sitting.student === student);
+  const kept = known.filter((id) => sittings.some(({ branches }) => branches.some(({ browser }) => browser === id)));
+  const uninvited = new Set([...browsersIn(store, uninvitedBrowsersKey(student)), ...known]);
+
+  store.saveEntries([
+    [browsersKey(student), JSON.stringify(kept)],
+    [uninvitedBrowsersKey(student), JSON.stringify([...uninvited])],
+  ]);
+}
+
 /** Includes those who were removed from the class after a sitting. */
-export function sharedBrowsers(store: ClassStore): ExamOverview['sharedBrowsers'] {
+export function sharedBrowsers(store: ClassStore): SharedBrowser[] {
   const people = new Map(store.sittings.all().map(({ student, name }) => [student, name]));
   for (const { id, name } of store.members()) people.set(id, name);
 
-  const uses = [...people].flatMap(([student, name]) =>
-    browsersOf(store, student).map((browser) => ({ student, name, browser })),
-  );
+  const uses = [...people].flatMap(([student, name]) => {
+    const own = browsersIn(store, browsersKey(student));
+    const all = new Set([...own, ...browsersIn(store, uninvitedBrowsersKey(student))]);
+    return [...all].map((browser) => ({ student, name, browser, isOwn: own.includes(browser) }));
+  });
   const byBrowser = groupBy(uses, ({ browser }) => browser);
 
-  return [...groupBy(uses, ({ student }) => student)].flatMap(([student, own]) => {
-    const others = own.flatMap(({ browser }) => byBrowser.get(browser) ?? []).filter((use) => use.student !== student);
-    return others.length > 0 ? { student, names: [...new Set(others.map(({ name }) => name))] } : [];
+  return [...groupBy(uses, ({ student }) => student)].flatMap(([student, used]) => {
+    const others = used
+      .flatMap(({ browser, isOwn }) => (isOwn && byBrowser.get(browser)) || [])
+      .filter((use) => use.student !== student);
+    const namesOf = (isOwn: boolean) => [...new Set(others.flatMap((use) => (use.isOwn === isOwn ? use.name : [])))];
+
+    return others.length > 0 ? { student, names: namesOf(true), typedNames: namesOf(false) } : [];
   });
 }

@@ -1,6 +1,7 @@
 import { assignmentKey, invitedKey, ROSTER, revokedKey } from '../gradebook/entries';
 import { listedIn, type Person, rosterIndex, senderKey } from '../gradebook/students';
 import { type Member, PERSONAL_CODE_LENGTH, type PersonalInvitation } from '../live/protocol';
+import { disownBrowsers } from './browsers';
 import { derivedCode, digestOf } from './codes';
 import { withId } from './identify';
 import type { ClassStore } from './store';
@@ -38,6 +39,7 @@ export class Invitations {
     if (!line) return undefined;
 
     const member = this.#memberOf(line) ?? this.#enrol(line);
+    if (!this.#store.entry(invitedKey(member.id))) disownBrowsers(this.#store, member.id);
     this.#store.acceptInvitation(member.id, line.key, code);
     return { ...member, code };
   }

@@ -117,9 +117,10 @@ export function examineeNotes(
   const words = sittingMessages[language];
   const { extraMinutes, granted, isApproved } = rulesOf(changes, id);
   const heldCount = held.find(({ student }) => student === id)?.count ?? 0;
-  const shared = sharedBrowsers.find(({ student }) => student === id);
+  const { names = [], typedNames = [] } = sharedBrowsers.find(({ student }) => student === id) ?? {};
   const notes = [
-    shared !== undefined && words.sharedBrowser(shared.names.join(', ')),
+    names.length > 0 && words.sharedBrowser(names.join(', ')),
+    ...typedNames.map(words.typedName),
     isApproved && words.approved,
     extraMinutes !== rulesOf(changes).extraMinutes && words.extraTime(extraMinutes),
     granted > sittings.length && words.allowed(granted),

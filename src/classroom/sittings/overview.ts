@@ -17,6 +17,14 @@ export interface DrawingProgress {
   readonly failure?: string;
 }
 
+/** The other names that have signed in at a student's browsers. */
+export interface SharedBrowser {
+  readonly student: string;
+  readonly names: readonly string[];
+  /** These were only typed there. Their owners have since used their invitations elsewhere. */
+  readonly typedNames: readonly string[];
+}
+
 /** An activity of the course that is an exam or can be made one, or a former one that has sittings. */
 export interface ExamOverview {
   readonly lab: string;
@@ -34,8 +42,7 @@ export interface ExamOverview {
   readonly papers?: DrawingProgress;
   /** The members who have used no personal invitation. */
   readonly uninvited: readonly string[];
-  /** For each student who shares a browser, the other names that have signed in there. */
-  readonly sharedBrowsers: readonly { readonly student: string; readonly names: readonly string[] }[];
+  readonly sharedBrowsers: readonly SharedBrowser[];
 }
 
 /** What the instructor's exam screen shows. */

@@ -143,6 +143,23 @@ test('two names in one browser, and one sitting in two, are noted', async () => 
   expect(sittingNotes(defined(network.store.sittings.all()[0]), network.now, 'en')).toEqual(['Opened in 2 browsers']);
 });
 
+test('a name that was typed in a classmate’s browser is noted for that classmate, unless its owner signs in there', async () => {
+  const { network, visitor, invited, notes } = await listedClass();
+  const taken = await visitor.join('Student D', { ticket: randomId() });
+  await network.client(taken.code).report({ browser: 'one' });
+
+  for (const line of [0, 1]) await invited(line).member();
+  await invited(0).report({ browser: 'one' });
+  await invited(1).report({ browser: 'two' });
+  expect(await notes()).toEqual([
+    ['Somebody joined as Student D in this student’s browser, without the invitation'],
+    [],
+  ]);
+
+  await invited(1).report({ browser: 'one' });
+  expect(await notes()).toEqual([['Same browser as Student D'], ['Same browser as Student C']]);
+});
+
 test('once joining is closed, only invited and returning students get in', async () => {
   const { network, visitor, invited } = await listedClass();
   await network.instructor.saveEntry(JOINING_CLOSED, 'yes');
