@@ -93,6 +93,7 @@ export function sittingNotes(sitting: Sitting, now: number, language: Language):
     (sitting.continuesLateInput || isLateChosen) && words.lateCounted,
     versions.some(({ isSuperseded }) => isSuperseded) && words.forked,
     browsers.size > 1 && words.severalBrowsers(browsers.size),
+    sitting.otherNames !== undefined && words.otherNames(sitting.otherNames.join(', ')),
   ];
   return notes.filter((note) => note !== false);
 }

@@ -40,6 +40,8 @@ export const sittingSchema = z.object({
   /** It went on from input that had arrived after its earlier end. */
   continuesLateInput: z.optional(z.boolean()),
   stopped: z.optional(z.object({ at: whole, by: z.enum(['student', 'instructor']) })),
+  /** The other students who were signed in at one of its browsers while it ran. */
+  otherNames: z.optional(z.array(shortText)),
   /** A later one outranks an earlier one. */
   branches: z.array(branchSchema),
   /** The instructor's choice of what is graded. */

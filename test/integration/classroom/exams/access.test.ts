@@ -160,6 +160,28 @@ test('a name that was typed in a classmate’s browser is noted for that classma
   expect(await notes()).toEqual([['Same browser as Student D'], ['Same browser as Student C']]);
 });
 
+test('another name in a sitting’s browser is noted only while the sitting runs', async () => {
+  const { network, visitor, invited, change } = await listedClass();
+  async function joinAs(name: string, browser: string) {
+    const { code } = await visitor.join(name, { isUnlisted: true });
+    for (const _ of [1, 2]) await network.client(code).report({ browser });
+  }
+
+  await joinAs('Student E', 'one');
+  await invited(0).member();
+  const { sitting } = await invited(0).openSitting({ ...FIRST, browser: 'one' });
+  await invited(0).report({ browser: 'one' });
+  await joinAs('Student F', 'one');
+  await joinAs('Student G', 'two');
+  await change({ kind: 'collect' });
+  await joinAs('Student H', 'one');
+
+  network.restart();
+  expect(sittingNotes(network.store.sittings.get(sitting.id), network.now, 'en')).toEqual([
+    'During the sitting, its browser was signed in as Student F, which opens practice',
+  ]);
+});
+
 test('once joining is closed, only invited and returning students get in', async () => {
   const { network, visitor, invited } = await listedClass();
   await network.instructor.saveEntry(JOINING_CLOSED, 'yes');
