@@ -10,7 +10,7 @@ import { refusalText } from '../roster/refusal-messages';
 import { rulesOf } from './changes';
 import { sittingMessages } from './messages';
 import type { ExamOverview } from './overview';
-import { countedVersion, endOf, isSameVersion, type Sitting, stateOf, versionsOf } from './sitting';
+import { countedVersion, endOf, isFinishedLate, isSameVersion, type Sitting, stateOf, versionsOf } from './sitting';
 
 /** A line of the instructor's list for one exam. */
 export interface Examinee {
@@ -90,6 +90,7 @@ export function sittingNotes(sitting: Sitting, now: number, language: Language):
   const browsers = new Set(sitting.branches.flatMap(({ browser }) => browser ?? []));
   const notes = [
     stateOf(sitting, now).hasLateInput && words.late,
+    isFinishedLate(sitting) && words.finishedLate,
     (sitting.continuesLateInput || isLateChosen) && words.lateCounted,
     versions.some(({ isSuperseded }) => isSuperseded) && words.forked,
     browsers.size > 1 && words.severalBrowsers(browsers.size),

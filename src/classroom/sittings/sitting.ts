@@ -8,6 +8,8 @@ const branchSchema = z.object({
   browser: z.optional(requestId),
   /** Its page was reloaded while the server was unreachable. */
   isResumed: z.optional(z.boolean()),
+  /** The student finished on its page, but the server heard of that only after the end. */
+  isFinishedLate: z.optional(z.boolean()),
   parent: z.optional(requestId),
   inherited: whole,
   onTime: whole,
@@ -68,6 +70,12 @@ function usualVersion(sitting: Sitting): Version {
 }
 
 export const countedVersion = (sitting: Sitting): Version => sitting.chosen ?? usualVersion(sitting);
+
+/** Whether the work that a reopening would continue is finished already. */
+export function isFinishedLate({ branches, stopped }: Sitting): boolean {
+  const latest = branches.findLast(({ length, inherited }) => length > inherited) ?? branches[0];
+  return stopped?.by !== 'student' && latest?.isFinishedLate === true;
+}
 
 export const isSameVersion = (a: Version, b: Version): boolean => a.branch === b.branch && a.length === b.length;
 

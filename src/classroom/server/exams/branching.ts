@@ -30,6 +30,15 @@ export function withResumedBranch(sitting: Sitting, id: string, origin: BranchOr
   return withBranch(sitting, position, { id, openedAt: now, isResumed: true, ...origin });
 }
 
+/** The same object if the finish is known already. */
+export function withLateFinish(sitting: Sitting, id: string): Sitting {
+  const branch = sitting.branches.find((each) => each.id === id);
+  if (branch?.isFinishedLate || sitting.stopped?.by === 'student') return sitting;
+
+  const branches = sitting.branches.map((each) => (each === branch ? { ...each, isFinishedLate: true } : each));
+  return { ...sitting, branches };
+}
+
 function withBranch(
   sitting: Sitting,
   position: number,

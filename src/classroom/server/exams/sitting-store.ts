@@ -3,7 +3,7 @@ import { EXAM_LIMITS, type Input, type InputReceipt, type Paper, type SittingWor
 import { countedVersion, endOf, isSuperseded, type Sitting, stateOf, type Version } from '../../sittings/sitting';
 import type { Statement } from '../atomic-database';
 import type { Tables } from '../tables';
-import { withResumedBranch } from './branching';
+import { withLateFinish, withResumedBranch } from './branching';
 
 export const ADD_INPUT = 'INSERT INTO input VALUES (?, ?, ?, ?, ?)';
 export const ADD_PAPER = 'INSERT OR IGNORE INTO papers VALUES (?, ?)';
@@ -108,8 +108,9 @@ export class SittingStore {
     }
 
     const superseded = isSuperseded(sitting, branchId);
-    if (isFinal && isRunning && !superseded && from <= branch.length)
-      sitting = { ...sitting, stopped: { at: now, by: 'student' } };
+    const isFinished = isFinal && from <= branch.length;
+    if (isFinished && isRunning && !superseded) sitting = { ...sitting, stopped: { at: now, by: 'student' } };
+    if (isFinished && !isRunning) sitting = withLateFinish(sitting, branchId);
 
     // A repeat of input that is still in the batch waits for the disk too.
     if (sitting !== this.get(id)) await this.#saveSoon(sitting, statements);

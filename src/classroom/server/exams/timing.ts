@@ -1,7 +1,7 @@
 import { ClassError } from '../../live/protocol';
 import { type ExamRules, type LoggedChange, rulesOf } from '../../sittings/changes';
 import type { StartRefusal } from '../../sittings/protocol';
-import { countedVersion, endOf, isSameVersion, type Sitting, versionsOf } from '../../sittings/sitting';
+import { countedVersion, endOf, isFinishedLate, isSameVersion, type Sitting, versionsOf } from '../../sittings/sitting';
 
 /** When a sitting may begin and when it ends, and how the instructor's changes bear on it. */
 
@@ -51,7 +51,7 @@ export function afterChange(sitting: Sitting, change: LoggedChange, circumstance
 
     case 'reopen':
       if (!end || end.by === 'student' || !circumstances.isLatest) throw new ClassError('outdated');
-      return { ...reopened(sitting, at + action.minutes * MINUTE_MS), isReopened: true };
+      return { ...reopened(sitting, at, at + action.minutes * MINUTE_MS), isReopened: true };
 
     case 'count':
       if (!end || !versionsOf(sitting).some((version) => isSameVersion(version, action)))
@@ -76,7 +76,7 @@ function rescheduled(sitting: Sitting, change: LoggedChange, circumstances: Circ
 
   // After an outage, extra time may come just too late for those who began first.
   const isRevived = change.action.kind === 'extra-time' && end.by === 'deadline' && isLatest && deadline > change.at;
-  return isRevived && !isConcluded(sitting, earlierChanges) ? reopened(sitting, deadline) : sitting;
+  return isRevived && !isConcluded(sitting, earlierChanges) ? reopened(sitting, change.at, deadline) : sitting;
 }
 
 /** The exam has been collected, or the student may have read the review. Only `reopen` then lets them go on. */
@@ -86,10 +86,11 @@ function isConcluded({ deadline }: Sitting, changes: readonly LoggedChange[]): b
   return wasCollected || rulesOf(changes).areReviewsReleased || sinceEnd.some(({ kind }) => kind === 'reviews');
 }
 
-/** All input so far has arrived before the new deadline. */
-function reopened(sitting: Sitting, deadline: number): Sitting {
+/** All input so far has arrived before the new deadline. So has a finish, after which no page can go on. */
+function reopened(sitting: Sitting, now: number, deadline: number): Sitting {
+  const stopped: Sitting['stopped'] = isFinishedLate(sitting) ? { at: now, by: 'student' } : undefined;
   const branches = sitting.branches.map((branch) => ({ ...branch, onTime: branch.length }));
-  const after = { ...sitting, deadline, branches, stopped: undefined, chosen: undefined };
+  const after = { ...sitting, deadline, branches, stopped, chosen: undefined };
 
   const { branch, length } = countedVersion(after);
   const wasLate = sitting.branches.some(({ id, onTime }) => id === branch && length > onTime);

@@ -98,3 +98,9 @@ test.each([
 
   expect(screen.queryAllByText(/Not heard from recently.*Student A/)).toHaveLength(count);
 });
+
+test.each([false, true])('a collected sitting can be reopened unless its finish arrived late: %s', (isFinishedLate) => {
+  show({ sittings: [{ ...COLLECTED, branches: COLLECTED.branches.map((branch) => ({ ...branch, isFinishedLate })) }] });
+
+  expect(screen.queryAllByRole('button', { name: 'Reopen' })).toHaveLength(isFinishedLate ? 0 : 1);
+});

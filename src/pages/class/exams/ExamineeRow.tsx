@@ -13,6 +13,7 @@ import {
 } from '../../../classroom/sittings/examinees';
 import { sittingMessages } from '../../../classroom/sittings/messages';
 import type { ExamOverview } from '../../../classroom/sittings/overview';
+import { isFinishedLate } from '../../../classroom/sittings/sitting';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Grade } from '../gradebook/Grade';
@@ -93,7 +94,7 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
               {live && <OfflineWarning examinees={[examinee]} students={[live]} now={now} />}
             </CollectButton>
           )}
-          {live && latest && (phase === 'deadline' || phase === 'instructor') && (
+          {live && latest && (phase === 'deadline' || phase === 'instructor') && !isFinishedLate(latest) && (
             <ReopenButton sitting={latest} examinee={examinee} />
           )}
           {hasJoined && (

@@ -15,6 +15,7 @@ interface Script {
   /** Pages that were reloaded offline share it with the page that was opened. */
   readonly opening: number;
   inTime: number;
+  isFinishedLate?: boolean;
 }
 
 interface Seat {
@@ -120,7 +121,7 @@ export class Invigilator {
       if (this.timeLeft(seat) > 0) {
         script.inTime = script.entries.length;
         seat.isStopped = isFinal === true && !receipt.isSuperseded;
-      }
+      } else script.isFinishedLate ||= isFinal;
     }
     this.#expect('the acknowledgement', receipt.received, script.entries.length);
   }
@@ -150,6 +151,8 @@ const leading = ({ scripts }: Seat) =>
   scripts.toSorted((a, b) => a.opening - b.opening).findLast(({ inTime, inherited }) => inTime > inherited);
 
 function runUntil(seat: Seat, deadline: number): void {
-  Object.assign(seat, { deadline, isStopped: false, chosen: undefined });
   for (const script of seat.scripts) script.inTime = script.entries.length;
+
+  const isStopped = (leading(seat) ?? seat.scripts[0])?.isFinishedLate === true;
+  Object.assign(seat, { deadline, isStopped, chosen: undefined });
 }

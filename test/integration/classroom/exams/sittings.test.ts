@@ -107,6 +107,26 @@ test('reopening notes the late input that it takes in, and the note stays', asyn
   expect(await notesAfterReopening()).toEqual(['Late input counted']);
 });
 
+test.each(['reopen', 'extra-time'] as const)(
+  'after a late finish, %s counts the work and shows no time left',
+  async (kind) => {
+    const { network, enrol, change, counted } = await examClass();
+    const ann = enrol('Ann');
+    const { sender } = await ann.sit();
+    await sender.add(['offline'], true);
+    network.now += 31 * MINUTE;
+    await sender.tick();
+    expect(counted()).toEqual([[]]);
+    expect(sittingNotes(network.store.sittings.get(sender.sitting.id), network.now, 'en')).toContain(
+      'The student’s finish arrived late, so the sitting can’t be reopened',
+    );
+
+    await change({ kind, student: ann.id, number: 1, minutes: 10 });
+    expect((await ann.exam()).sittings).toMatchObject([{ end: { by: 'student' }, hasLateInput: false }]);
+    expect(counted()).toEqual([['offline']]);
+  },
+);
+
 test('opening and closing times bind everybody, apart from extra time and a sitting that the instructor allows', async () => {
   const { network, enrol, change } = await examClass();
   const ann = enrol('Ann');
