@@ -1,5 +1,5 @@
 import type { Member } from '../../../../classroom/live/protocol';
-import type { SittingState } from '../../../../classroom/sittings/protocol';
+import type { SittingState, StudentExam } from '../../../../classroom/sittings/protocol';
 import { useMessages } from '../../../messages';
 import { sittingMessages } from './messages';
 import { openReview, sit } from './sitting';
@@ -10,11 +10,11 @@ import { useTimeText } from './use-time-text';
 interface Props {
   readonly member: Member;
   readonly sitting: SittingState;
-  readonly hasReview: boolean;
+  readonly exam: StudentExam;
 }
 
 /** How one sitting stands, and the way into it or its review. */
-export function SittingCard({ member, sitting, hasReview }: Props) {
+export function SittingCard({ member, sitting, exam }: Props) {
   const t = useMessages(sittingMessages);
   const timeText = useTimeText();
   const isOpening = useSitting((state) => state.isOpening);
@@ -23,6 +23,8 @@ export function SittingCard({ member, sitting, hasReview }: Props) {
   // The open sitting hears of its end before the list does, and in an outage only the page knows of it.
   const { end, deadline } = open?.sitting ?? sitting;
   const endedBy = end?.by ?? (open?.phase === 'finished' ? 'student' : open?.phase === 'over' ? 'deadline' : undefined);
+  const hasReview = exam.areReviewsReleased;
+  const isRetaking = exam.sittings.some((other) => other.number > sitting.number && !other.end);
 
   return (
     <section className={styles.sitting} aria-label={t.sitting(sitting.number)}>
@@ -45,7 +47,7 @@ export function SittingCard({ member, sitting, hasReview }: Props) {
           {t.continue}
         </button>
       )}
-      {endedBy && !hasReview && <p>{t.unreleased}</p>}
+      {endedBy && !hasReview && <p>{isRetaking ? t.retaking : t.unreleased}</p>}
       {endedBy && hasReview && (
         <button type="button" className="button" disabled={isOpening} onClick={() => void openReview(member, sitting)}>
           {t.review}

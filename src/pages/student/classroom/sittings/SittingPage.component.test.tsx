@@ -45,3 +45,19 @@ test.each([
 
   expect(screen.getByText(/Grade: 0/).parentElement?.lastElementChild).toHaveTextContent(rule);
 });
+
+test('during a retake, an earlier result isn’t said to await its release', () => {
+  show({});
+
+  expect(screen.getByRole('region', { name: 'Sitting 1' })).toHaveTextContent('closed while you have a sitting');
+  expect(screen.queryByText(/releases it/)).toBeNull();
+});
+
+test.each([
+  [RETAKE.deadline, 1],
+  [RETAKE.deadline - 1, 0],
+])('a closing time is shown only if it binds the running sitting: %i', (closesAt, count) => {
+  show({ closesAt });
+
+  expect(screen.queryAllByText('Closes')).toHaveLength(count);
+});

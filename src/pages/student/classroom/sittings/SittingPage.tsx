@@ -43,7 +43,7 @@ export default function SittingPage() {
             <Facts exam={exam} />
             <Grade exam={exam} />
             {exam.sittings.map((sitting) => (
-              <SittingCard key={sitting.id} member={member} sitting={sitting} hasReview={exam.areReviewsReleased} />
+              <SittingCard key={sitting.id} member={member} sitting={sitting} exam={exam} />
             ))}
             {exam.sittings.every(({ end }) => end) && <Begin member={member} exam={exam} />}
             <Opening exam={exam} />
@@ -61,10 +61,12 @@ export default function SittingPage() {
 function Facts({ exam: { minutes, opensAt, closesAt, sittings, sittingsAllowed } }: { exam: StudentExam }) {
   const t = useMessages(sittingMessages);
   const timeText = useTimeText();
+  // A retake, a reopening and extra time all run past the closing time.
+  const isPastClosing = sittings.some(({ end, deadline }) => !end && deadline > (closesAt ?? Infinity));
   const facts = [
     [t.limit, t.minutes(minutes)],
     [t.opens, opensAt && timeText(opensAt)],
-    [t.closes, closesAt && timeText(closesAt)],
+    [t.closes, closesAt && !isPastClosing && timeText(closesAt)],
     // The instructor may have taken back a sitting that was already used.
     [t.used, `${sittings.length} / ${Math.max(sittings.length, sittingsAllowed)}`],
   ].filter(([, value]) => value);
