@@ -5,12 +5,14 @@ import { gradebookMessages } from '../gradebook/messages';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
 
-/** Every change of a grade, oldest first, with the cells of `gradebookMessages.changeColumns`. */
-export function overrideList({ columns, rows }: Gradebook, language: Language) {
+/** Every change of a grade, oldest first, with the cells of `gradebookMessages.changeColumns`. The labs in `exams` are passed, not complete. */
+export function overrideList({ columns, rows }: Gradebook, language: Language, exams: readonly string[] = []) {
   const words = gradebookMessages[language];
-  const { standings } = rosterMessages[language];
-  const gradeText = ({ points, of, passed }: Score) =>
-    `${points} / ${of} (${passed ? standings.passed : standings.open})`;
+  const { standings, examStandings } = rosterMessages[language];
+  const gradeText = ({ points, of, passed }: Score, lab: string) => {
+    const names = exams.includes(lab) ? examStandings : standings;
+    return `${points} / ${of} (${passed ? names.passed : names.open})`;
+  };
 
   return rows
     .flatMap(({ student: [person], overrides }) => overrides.map((override) => ({ ...override, person })))
@@ -20,8 +22,8 @@ export function overrideList({ columns, rows }: Gradebook, language: Language) {
       person.name,
       person.listed?.id ?? '',
       columns.find(({ id }) => id === lab)?.title[language] ?? lab,
-      from ? gradeText(from) : '',
-      to ? `${isMinimum ? '≥ ' : ''}${gradeText(to)}` : words.changeUndone,
+      from ? gradeText(from, lab) : '',
+      to ? `${isMinimum ? '≥ ' : ''}${gradeText(to, lab)}` : words.changeUndone,
       reason,
     ]);
 }

@@ -9,7 +9,7 @@ import { rosterChanges } from '../gradebook/replace-roster';
 import type { Student } from '../gradebook/students';
 import { csvOf } from '../roster/csv';
 import type { Submission } from '../roster/submissions';
-import { overridesCsv } from './override-list';
+import { overrideList, overridesCsv } from './override-list';
 import { overrideEntry } from './overrides';
 
 const score = (points: number, of = 4) => ({ points, of, passed: points === of });
@@ -98,4 +98,11 @@ test('a student is told whether a better result still counts', () => {
   entries.set(...overrideEntry(entries, student, { lab: 'web', at: 0, to: score(2), isMinimum: true, reason: 'Oral' }));
 
   expect(JSON.parse(gradeEntries(book(result(1)), entries)[0]?.[1] ?? '').web.change.isMinimum).toBe(true);
+});
+
+test('the list of changes calls a failed exam not passed', () => {
+  const { book, change } = classWith([memberKey('class-a'), 'Student A']);
+  change(1, 'Copied');
+
+  expect(overrideList(book(), 'en', ['web'])[0]).toContain('1 / 4 (Not passed)');
 });

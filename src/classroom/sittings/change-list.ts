@@ -1,7 +1,7 @@
 import type { Language } from '../../text/translated';
 import type { Gradebook } from '../gradebook/gradebook';
 import { csvText } from '../roster/csv';
-import type { ExamSettings, LoggedChange } from './changes';
+import { type ExamSettings, type LoggedChange, rulesOf } from './changes';
 import { examineesOf } from './examinees';
 import { sittingMessages } from './messages';
 import type { ExamOverview } from './overview';
@@ -37,11 +37,25 @@ export function versionText(
   return sittingMessages[language].version(at + 1, wasLate ?? length > (pages[at]?.onTime ?? length));
 }
 
-function actionText({ action, countsLateInput }: LoggedChange, exam: ExamOverview, language: Language): string {
+/** *Open now* is logged as a change of the settings. */
+function opensExam(change: LoggedChange, changes: readonly LoggedChange[]): boolean {
+  const isUpcoming = (count: number) => {
+    const { isHeld = false, opensAt = 0 } = rulesOf(changes.slice(0, count)).settings;
+    return isHeld || change.at < opensAt;
+  };
+
+  const index = changes.indexOf(change);
+  return isUpcoming(index) && !isUpcoming(index + 1);
+}
+
+function actionText(change: LoggedChange, exam: ExamOverview, language: Language): string {
+  const { action, countsLateInput } = change;
   const words = sittingMessages[language];
   switch (action.kind) {
-    case 'settings':
-      return `${words.settings}: ${settingsText(action.settings, exam.ownMinutes, language)}`;
+    case 'settings': {
+      const heading = opensExam(change, exam.changes) ? words.opened : words.settings;
+      return `${heading}: ${settingsText(action.settings, exam.ownMinutes, language)}`;
+    }
     case 'extra-time':
       return words.extraTime(action.minutes);
     case 'collect':

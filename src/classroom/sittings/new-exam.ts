@@ -4,6 +4,7 @@ import { examSetLab } from '../../drills/tasks/exam-set';
 import { builtInKinds } from '../../drills/tasks/library';
 import { varietyOf } from '../../drills/tasks/variety';
 import type { LabFiles } from '../../lab/format/files';
+import { asTranslated, type Translated } from '../../text/translated';
 import { randomId } from '../live/joining';
 
 /** None of the three follows from another. Students see only the id. */
@@ -30,9 +31,9 @@ const setOf = ({ seed, secret }: ExamKeys, choice: ExamChoice) => ({ edition: TA
 /** An exam for a class server. Its own text is a sample paper, which no student gets. Throws DrillError. */
 export const secretExam = (keys: ExamKeys, choice: ExamChoice): LabFiles => examSetLab(setOf(keys, choice), keys.id);
 
-export function withTitle(files: LabFiles, title: string): LabFiles {
+export function withTitle(files: LabFiles, title: Translated | string): LabFiles {
   const document = parseDocument(files['lab.yaml'] ?? '');
-  document.set('title', { ko: title, en: title });
+  document.set('title', typeof title === 'string' ? asTranslated(title) : title);
   return { ...files, 'lab.yaml': document.toString({ lineWidth: 0 }) };
 }
 

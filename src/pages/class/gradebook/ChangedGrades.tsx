@@ -11,7 +11,9 @@ export function ChangedGrades({ gradebook }: { gradebook: Gradebook }) {
   const words = useMessages(changeMessages);
   const { changeColumns } = useMessages(gradebookMessages);
   const language = useSettings((settings) => settings.language);
-  const changes = overrideList(gradebook, language);
+  const { columns, rows } = gradebook;
+  const exams = columns.filter((_, at) => rows.some(({ cells }) => cells[at]?.sittings.length)).map(({ id }) => id);
+  const changes = overrideList(gradebook, language, exams);
   if (changes.length === 0) return null;
 
   const save = () => download('changed-grades.csv', overridesCsv(gradebook, language), 'text/csv');

@@ -4,6 +4,7 @@ import { gradebookOf } from '../../../../src/classroom/gradebook/gradebook';
 import { keepLabs } from '../../../../src/classroom/gradebook/kept-labs';
 import { rosterChanges } from '../../../../src/classroom/gradebook/replace-roster';
 import { randomId } from '../../../../src/classroom/live/joining';
+import { changeList } from '../../../../src/classroom/sittings/change-list';
 import { examineeNotes, examineesOf, sittingNotes } from '../../../../src/classroom/sittings/examinees';
 import { firstSettingsEntries } from '../../../../src/classroom/sittings/first-settings';
 import { syllabusFiles } from '../../../../src/course/syllabus/files';
@@ -221,4 +222,13 @@ test('a start code is needed to begin but not to continue, and allows ten tries 
   network.now += MINUTE;
   const { sitting } = await begin('blue42');
   expect((await server.openSitting({ ...FIRST, branch: 'b' })).sitting).toEqual(sitting);
+});
+
+test('the list of changes says when the exam was opened', async () => {
+  const { network, change } = await examClass();
+  for (const isHeld of [true, false, false]) await change({ kind: 'settings', settings: { sittings: 1, isHeld } });
+
+  const exam = defined((await network.instructor.examsOverview()).exams[0]);
+  const texts = changeList(exam, gradebookOf([], new Map(), null, []), 'en').map(({ text }) => text);
+  expect(texts.slice(-3).map((text) => text.split(':')[0])).toEqual(['Settings', 'Exam opened', 'Settings']);
 });

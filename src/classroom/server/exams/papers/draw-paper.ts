@@ -1,7 +1,10 @@
+import { isSecretExam } from '../../../../course/syllabus/secret-exam';
 import { linkedLab } from '../../../../drills/linked-lab';
 import { labOfStudent } from '../../../../drills/student-lab';
 import { Catalogue } from '../../../../lab/catalogue';
 import type { LabFiles } from '../../../../lab/format/files';
+import { readLab } from '../../../../lab/format/read-lab';
+import { withTitle } from '../../../sittings/new-exam';
 import type { Paper } from '../../../sittings/protocol';
 import type { BuiltInLabs } from '../course-exams';
 
@@ -25,5 +28,8 @@ export async function drawPaper({ paper, seed }: PaperOrder, builtIn: BuiltInLab
 /** A review has this student's answers, but not the set from which the other papers are drawn. Throws LabError. */
 export async function paperForReview({ paper, seed }: PaperOrder): Promise<Paper> {
   const files = paper.code ? await linkedLab(paper.code) : paper.files;
-  return files ? { ...paper, files: await labOfStudent(files, seed) } : paper;
+  if (!files) return paper;
+
+  const own = await labOfStudent(files, seed);
+  return { ...paper, files: isSecretExam(files) ? withTitle(own, readLab(null, files).title) : own };
 }
