@@ -21,6 +21,8 @@ export interface Examinee {
   readonly hasJoined: boolean;
   /** Another member may be the same person, with sittings of their own. */
   readonly hasNamesake?: boolean;
+  /** The class has a roster, and their name isn't on it. */
+  readonly isUnlisted?: boolean;
   readonly sittings: readonly Sitting[];
   readonly cell?: Cell;
 }
@@ -31,6 +33,7 @@ const byName = new Intl.Collator('ko', { numeric: true }).compare;
 export function examineesOf(exam: ExamOverview, { rows, columns }: Gradebook): Examinee[] {
   const names = listedNames(rows.map(({ student }) => student));
   const column = columns.findIndex(({ id }) => id === exam.lab);
+  const hasRoster = rows.some(({ student: [{ listed }] }) => listed);
 
   // The gradebook may not have heard of the latest sitting yet.
   const people = new Map<string, Omit<Examinee, 'id' | 'sittings'>>(
@@ -38,7 +41,7 @@ export function examineesOf(exam: ExamOverview, { rows, columns }: Gradebook): E
   );
   for (const { student, cells, flags } of rows) {
     const [{ key, listed }] = student;
-    const common = { listedId: listed?.id, cell: cells[column] };
+    const common = { listedId: listed?.id, cell: cells[column], isUnlisted: hasRoster && !listed };
     const members = student.flatMap(({ sender, name }) => (sender?.startsWith(MEMBER_PREFIX) ? { sender, name } : []));
     const hasNamesake = members.length > 1 || (!listed && flags.includes('namesake'));
 

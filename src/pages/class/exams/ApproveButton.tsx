@@ -1,3 +1,4 @@
+import { gradebookMessages } from '../../../classroom/gradebook/messages';
 import type { Examinee } from '../../../classroom/sittings/examinees';
 import { useMessages } from '../../messages';
 import { ChangeButton } from './ChangeButton';
@@ -5,6 +6,8 @@ import { examMessages } from './messages';
 
 export function ApproveButton({ lab, examinees }: { lab: string; examinees: readonly Examinee[] }) {
   const words = useMessages(examMessages).approve;
+  const { unlisted } = useMessages(gradebookMessages);
+  const unlistedNames = examinees.flatMap(({ name, isUnlisted }) => (isUnlisted ? name : []));
 
   return (
     <ChangeButton
@@ -15,6 +18,11 @@ export function ApproveButton({ lab, examinees }: { lab: string; examinees: read
       <p>
         <b>{examinees.map(({ name }) => name).join(', ')}</b>
       </p>
+      {unlistedNames.length > 0 && (
+        <p className="is-warn">
+          {unlisted}: {unlistedNames.join(', ')}
+        </p>
+      )}
       <p>{words.about}</p>
     </ChangeButton>
   );

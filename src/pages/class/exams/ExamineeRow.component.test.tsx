@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
-import { memberKey } from '../../../classroom/gradebook/entries';
+import { memberKey, ROSTER } from '../../../classroom/gradebook/entries';
 import { gradebookOf } from '../../../classroom/gradebook/gradebook';
 import { senderKey } from '../../../classroom/gradebook/students';
 import { OVERRIDE } from '../../../classroom/grades/keys';
@@ -103,4 +103,13 @@ test.each([false, true])('a collected sitting can be reopened unless its finish 
   show({ sittings: [{ ...COLLECTED, branches: COLLECTED.branches.map((branch) => ({ ...branch, isFinishedLate })) }] });
 
   expect(screen.queryAllByRole('button', { name: 'Reopen' })).toHaveLength(isFinishedLate ? 0 : 1);
+});
+
+test.each([
+  ['Student A', 0],
+  ['Student B', 1],
+])('with only %s on the roster, Student A has %i marks', (name, count) => {
+  show({ sittings: [], entries: [[ROSTER, JSON.stringify([{ name, id: '1', email: '' }])]] });
+
+  expect(screen.queryAllByText('Not on the roster')).toHaveLength(count);
 });

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { gradebookMessages } from '../../../classroom/gradebook/messages';
 import { stateOf } from '../../../classroom/live/attention';
 import type { LiveStudent } from '../../../classroom/live/protocol';
 import { rulesOf } from '../../../classroom/sittings/changes';
@@ -39,6 +40,7 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
   const words = useMessages(examMessages);
   const terms = useMessages(sittingMessages);
   const { states } = useMessages(monitorMessages);
+  const { unlisted } = useMessages(gradebookMessages);
   const language = useSettings((settings) => settings.language);
   const [isOpen, setOpen] = useState(false);
 
@@ -57,6 +59,7 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
         <span className="live-state" data-state={COLOURS[phase]}>
           {hasJoined ? terms.states[phase] : words.notJoined}
         </span>
+        {examinee.isUnlisted && <small className="is-warn">{unlisted}</small>}
         {isUnapproved && <small>{words.approve.needed}</small>}
         {(presence === 'hand' || (presence === 'offline' && phase === 'running')) && (
           <small className="is-warn">{states[presence]}</small>

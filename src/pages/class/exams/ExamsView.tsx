@@ -37,7 +37,8 @@ export default function ExamsView() {
 
   const { exams, now } = overview;
   const found = exams.find(({ lab }) => lab === chosen);
-  if (step === 'creating') return <NewExam create={create} cancel={() => setStep('viewing')} />;
+  const titles = exams.flatMap(({ title }) => Object.values(title));
+  if (step === 'creating') return <NewExam titles={titles} create={create} cancel={() => setStep('viewing')} />;
   if (step === 'saving' && !found)
     return (
       <p role="status" className="status-wait">

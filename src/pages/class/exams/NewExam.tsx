@@ -32,12 +32,14 @@ export interface CreatedExam {
 }
 
 interface Props {
+  /** Those of the class's other exams. */
+  readonly titles: readonly string[];
   readonly create: (exam: CreatedExam) => void;
   readonly cancel: () => void;
 }
 
 /** One form for a drawn exam, beside a sample paper. */
-export default function NewExam({ create, cancel }: Props) {
+export default function NewExam({ titles, create, cancel }: Props) {
   const words = useMessages(examMessages);
   const { app } = useMessages();
   const [keys] = useState(newExamKeys);
@@ -50,7 +52,8 @@ export default function NewExam({ create, cancel }: Props) {
     const settings = withSettingFields(NEW_EXAM_SETTINGS, fields);
     const title = String(fields.get('title')).trim();
 
-    if (settings) create({ id: keys.id, title, files: withTitle(secretExam(keys, choice), title), settings });
+    if (titles.some((other) => other.toLowerCase() === title.toLowerCase())) setFailure(words.newExam.titleTaken);
+    else if (settings) create({ id: keys.id, title, files: withTitle(secretExam(keys, choice), title), settings });
     else setFailure(words.settings.closesFirst);
   }
 

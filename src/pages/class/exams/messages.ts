@@ -32,6 +32,7 @@ const en = {
   newExam: {
     heading: 'New exam',
     title: 'Title',
+    titleTaken: 'This title is in use. Choose another, so that students can tell the exams apart.',
     skills: 'Skills',
     allSkills: 'All',
     narrow: 'This choice is narrow, so the papers will be much alike. Add skills, or shorten the exam.',
@@ -158,6 +159,7 @@ const ko: typeof en = {
   newExam: {
     heading: '새 시험',
     title: '제목',
+    titleTaken: '이미 사용 중인 제목입니다. 학생이 시험을 구별할 수 있도록 다른 제목을 입력하십시오.',
     skills: '출제 범위',
     allSkills: '전체',
     narrow: '범위가 좁아 시험지가 서로 비슷해집니다. 범위를 넓히거나 제한 시간을 줄이십시오.',
