@@ -33,6 +33,10 @@ export const summariesIn = (entries: Entries): SittingSummary[] => valuesUnder(e
 export const sittingsWithoutResult = (entries: Entries): SittingSummary[] =>
   summariesIn(entries).filter(({ input, counted }) => input !== undefined && !counted);
 
+/** The digests of the results that were made from input which no longer counts. */
+export const replacedResults = (entries: Entries): Set<string> =>
+  new Set(summariesIn(entries).flatMap(({ results, counted }) => results.filter((digest) => digest !== counted)));
+
 /** Gives each sitting exactly one submission. Other work on its exam counts only if the server let it in, or if it is older. */
 export function withSittings(submissions: readonly Submission[], entries: Entries): readonly Submission[] {
   const exams = servedExamsIn(entries);

@@ -2,7 +2,7 @@ import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { DeleteButton } from './DeleteButton';
 import { useRecords } from './gradebook/records';
-import { storedLabs } from './gradebook/tables';
+import { countResults, storedLabs } from './gradebook/tables';
 import { SECRET } from './live/secret';
 import { classMessages } from './messages';
 import { clearAll, reopenLab, useClass } from './state';
@@ -19,15 +19,15 @@ export function SavedResults() {
   );
   return (
     <section className="class-saved" aria-label={words.title} data-saving={saving}>
-      {labs.map(({ lab, rows }) => (
+      {labs.map((table) => (
         <button
-          key={lab.id}
+          key={table.lab.id}
           type="button"
           className="button"
-          aria-current={lab.id === open}
-          onClick={() => void reopenLab(lab)}
+          aria-current={table.lab.id === open}
+          onClick={() => void reopenLab(table.lab)}
         >
-          {lab.title[language]} ({rows})
+          {table.lab.title[language]} ({countResults(table)})
         </button>
       ))}
       {/* A class server would send everything again. */}

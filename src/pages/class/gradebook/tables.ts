@@ -1,4 +1,5 @@
 import { basisPrint } from '../../../classroom/grades/basis';
+import { replacedResults } from '../../../classroom/grades/sitting-results';
 import { withoutTimeRefusal } from '../../../classroom/roster/pending';
 import { isChecked, type Submission, unchecked } from '../../../classroom/roster/submissions';
 import { fingerprint } from '../../../engine/replay/fingerprint';
@@ -6,6 +7,7 @@ import { RELEASE } from '../../../kernel/release';
 import type { ClassLab } from '../checkers';
 import { SECRET } from '../live/secret';
 import type { StoredLab, StoredRecord, StoredRow } from './database';
+import { entriesIn } from './entry-store';
 import { forgetGrades, withRecords } from './recorded-grades';
 import { changeRecords, useRecords } from './records';
 
@@ -47,6 +49,14 @@ export const tableOf = ({ table }: StoredRow, tables: readonly StoredLab[]) =>
 /** The rows that count. */
 export const currentRows = (tables: readonly StoredLab[]): StoredRow[] =>
   allRows().filter((row) => !isOutdated(row, tableOf(row, tables)));
+
+/** How many results a lab has. A sitting that was graded again is still one. */
+export function countResults(table: StoredLab): number {
+  const replaced = replacedResults(entriesIn());
+  return rowsOf(table.lab.id).filter(
+    (row) => !isOutdated(row, table) && !replaced.has(row.submission.label?.digest ?? ''),
+  ).length;
+}
 
 /** A row's result with the grade that it has in this table, if that is known. */
 function submissionIn(table: Table, { submission, basis }: StoredRow): Submission {
