@@ -33,7 +33,7 @@ export const secretExam = (keys: ExamKeys, choice: ExamChoice): LabFiles => exam
 
 export function withTitle(files: LabFiles, title: Translated | string): LabFiles {
   const document = parseDocument(files['lab.yaml'] ?? '');
-  document.set('title', typeof title === 'string' ? asTranslated(title) : title);
+  document.set('title', asTranslated(title));
   return { ...files, 'lab.yaml': document.toString({ lineWidth: 0 }) };
 }
 

@@ -4,7 +4,6 @@ import { labOfStudent } from '../../../../drills/student-lab';
 import { Catalogue } from '../../../../lab/catalogue';
 import type { LabFiles } from '../../../../lab/format/files';
 import { readLab } from '../../../../lab/format/read-lab';
-import { withTitle } from '../../../sittings/new-exam';
 import type { Paper } from '../../../sittings/protocol';
 import type { BuiltInLabs } from '../course-exams';
 
@@ -31,5 +30,8 @@ export async function paperForReview({ paper, seed }: PaperOrder): Promise<Paper
   if (!files) return paper;
 
   const own = await labOfStudent(files, seed);
-  return { ...paper, files: isSecretExam(files) ? withTitle(own, readLab(null, files).title) : own };
+  if (!isSecretExam(files)) return { ...paper, files: own };
+
+  const { withTitle } = await import('../../../sittings/new-exam');
+  return { ...paper, files: withTitle(own, readLab(null, files).title) };
 }
