@@ -6,6 +6,7 @@ import { storeEntries } from './entry-store';
 import { collectRows, countResults, storedLab, storedSubmissions, storeTable } from './tables';
 
 vi.mock('./database', () => ({ writeRecords: async () => {} }));
+vi.mock('../../shared/storage/eviction', () => ({ requestPersistence: async () => {} }));
 
 const table = (id: string) => ({ lab: { id, revision: '1' } as ClassLab, seconds: 60, regrade: false });
 const sourcesOf = (id: string) => storedSubmissions(table(id)).map(({ source }) => source);
