@@ -66,7 +66,7 @@ function Facts({ exam: { minutes, opensAt, closesAt, sittings, sittingsAllowed }
   const facts = [
     [t.limit, t.minutes(minutes)],
     [t.opens, opensAt && timeText(opensAt)],
-    [t.closes, closesAt && !isPastClosing && timeText(closesAt)],
+    [t.closes, isPastClosing ? undefined : closesAt && timeText(closesAt)],
     // The instructor may have taken back a sitting that was already used.
     [t.used, `${sittings.length} / ${Math.max(sittings.length, sittingsAllowed)}`],
   ].filter(([, value]) => value);
