@@ -44,9 +44,10 @@ export function faultsOf(
   );
 }
 
-/** A further fault belongs to an incident that the cluster is in the middle of. */
+/** A further fault belongs to an incident that the cluster is in the middle of, or whose danger it ends. */
 function takesFault({ from, spans }: Incident, { time }: HistoryEntry): boolean {
   if (spans.length === 0) return time - from <= ONE_ACTION_MS;
+  if (spans.some(({ harm, to }) => harm && to === time)) return true;
   return spans.some((span) => endOf(span) > time && time - span.from <= FOLLOWS_MS);
 }
 

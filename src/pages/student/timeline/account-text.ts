@@ -3,6 +3,7 @@ import type { Downtime } from '../../../engine/ports';
 import type { PublicView } from '../../../engine/view';
 import type { Language } from '../../../text/translated';
 import type { Account, Outcome } from '../../../views/account/account-view';
+import type { Millis } from '../../../world/time';
 import { preciseDuration } from '../../shared/time-text';
 import { accountMessages } from './account-messages';
 
@@ -19,9 +20,12 @@ export const OUTCOME_TONES = {
   unaffected: 'good',
 } as const satisfies Record<Outcome, string>;
 
+export const isRecent = ({ isSuperseded, to }: Account, now: Millis): boolean =>
+  !isSuperseded && now - (to ?? now) <= TOLD_MS;
+
 /** The account of the displayed moment, while it is news. */
 export const recentAccount = ({ account, clock }: PublicView): Account | null =>
-  account && !account.isSuperseded && clock.now - (account.to ?? clock.now) <= TOLD_MS ? account : null;
+  account && isRecent(account, clock.now) ? account : null;
 
 /** The worst harm, or nothing. */
 export function harmText({ harms }: Pick<Account, 'harms'>, language: Language): string {

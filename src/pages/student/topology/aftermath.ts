@@ -1,7 +1,8 @@
 /** The parts of a fault's account that still show in the room. */
 import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
-import type { Failover, FencingResult } from '../../../views/account/account-view';
+import { type Account, type Failover, type FencingResult, leavesHarm } from '../../../views/account/account-view';
+import { isRecent } from '../timeline/account-text';
 import { plainId } from './chips';
 import { isNetworkHidden } from './links';
 
@@ -31,4 +32,10 @@ export function recentFencings(view: PublicView): FencingResult[] {
     const hasWorked = state === 'done' && !account.misses.some((miss) => miss.target === target);
     return isBack && hasWorked && clock.now - time < FENCING_TOLD_MS;
   });
+}
+
+/** A later fault doesn't undo the harm of a recent one. The accounts are those of the present, not of a replay. */
+export function earlierHarmful({ accounts, clock, past, playback }: PublicView): Account | null {
+  if (past || playback) return null;
+  return accounts.present.findLast((account) => isRecent(account, clock.now) && leavesHarm(account)) ?? null;
 }

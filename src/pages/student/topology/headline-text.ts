@@ -40,9 +40,11 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
   const counts = countsOf(view, language);
   if (state === 'withheld') return { tone: 'plain', title: t.noVerdict, detail: counts };
   if (awaitsFencing(view)) return { tone: 'bad', title: t.twoQuorums, detail: line(outage, t.fencingDecides) };
+  const isWorking = ['healthy', 'checking', 'unknown', 'degraded'].includes(state);
+  // The judge misses a loss that happened on a copy that wasn't serving.
+  if (view.orders?.costs.lost && isWorking) return { tone: 'danger', title: t.dataLost, detail: line(first, counts) };
   // The verdict rests on a connection, which such a database still accepts.
   const [stalled] = view.roles.stalled;
-  const isWorking = ['healthy', 'checking', 'unknown', 'degraded'].includes(state);
   if (stalled && isWorking) return { tone: 'bad', title: t.stalled(stalled.machine), detail: line(first, counts) };
   // Harm that is over has still been done.
   const account = recentAccount(view);

@@ -3,18 +3,20 @@ import type { Issue } from '../../../analysis/health/state';
 import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import type { Language } from '../../../text/translated';
-import { type Account, downtimeAt, leavesHarm } from '../../../views/account/account-view';
+import { type Account, downtimeAt, type Failover, leavesHarm } from '../../../views/account/account-view';
 import type { WaitKind } from '../../../views/mechanism-view';
 import { preciseDuration } from '../../shared/time-text';
 import { FIRST_LAB } from '../first-lab';
 import { accountMessages } from '../timeline/account-messages';
 import { recentAccount } from '../timeline/account-text';
+import { earlierHarmful } from './aftermath';
 import { plainId } from './chips';
 import { type HeadlineText, headlineOf } from './headline-text';
 import { healthMessages } from './health-messages';
 import { mechanismMessages } from './mechanism/messages';
 import { unnoticedTexts } from './mechanism/narrate';
 import { phaseOf } from './mechanism/shot-phase';
+import { storesOf } from './scene/stores';
 import { type SentenceMessages, sentenceMessages } from './sentence-messages';
 
 type Sentence = Pick<HeadlineText, 'tone' | 'title'>;
@@ -25,21 +27,29 @@ const SIGNS_OF_ABSENCE: readonly Issue['kind'][] = ['offline', 'partitioned', 'n
 /** Failures of what still runs. The judge ranks them below a node's absence, which the picture already shows. */
 const LIVE_FAILURES: readonly Issue['kind'][] = ['hung', 'unhealthy', 'address-conflict', 'error-page'];
 
+/** States that matter less than unprotected data. */
+const MILD: readonly Issue['kind'][] = ['offline', 'maintenance', 'standby', 'failure', 'banned', 'fencing-off'];
+
 /** Danger to data comes first, then what the cluster is waiting for, then how a fault ended, and last its health. */
 export function sentenceOf(view: PublicView, language: Language): Sentence {
   const t = sentenceMessages[language];
   const { tone, title } = headlineOf(view, language);
   if (view.health.state === 'withheld') return { tone, title };
-  if (tone === 'danger') return { tone, title: dangerText(view, t) ?? title };
 
-  const harm = harmText(view, t) ?? misfireText(view, t);
+  const danger = (tone === 'danger' ? dangerText(view, t) : undefined) ?? lossText(view, t);
+  if (danger || tone === 'danger') return { tone: 'danger', title: danger ?? title };
+
+  const harm = harmText(recentAccount(view), t) ?? misfireText(view, t);
   if (harm) return { tone: 'bad', title: harm };
 
   const wait = membershipText(view, t) ?? fencingText(view, t) ?? recoveryText(view, language) ?? holdText(view, t);
   if (wait) return { tone: 'warn', title: withoutStop(wait) };
   if (tone === 'bad') return { tone, title };
 
-  const failure = survivorText(view, language);
+  const earlierHarm = harmText(earlierHarmful(view), t);
+  if (earlierHarm) return { tone: 'bad', title: earlierHarm };
+
+  const failure = survivorText(view, language) ?? unprotectedText(view, language);
   if (failure) return { tone, title: failure };
 
   const news = outcomeText(view, language) ?? progressText(view, language);
@@ -60,8 +70,11 @@ function dangerText({ health: { violations }, clients }: PublicView, t: Sentence
   return shared && t.danger['active-twice']([shared.address], shared.holders);
 }
 
-function harmText(view: PublicView, t: SentenceMessages): string | undefined {
-  const account = recentAccount(view);
+function lossText({ orders }: PublicView, t: SentenceMessages): string | undefined {
+  return orders?.costs.lost ? t.ordersLost(orders.costs.lost) : undefined;
+}
+
+function harmText(account: Account | null, t: SentenceMessages): string | undefined {
   const [worst] = account?.outages && leavesHarm(account) ? account.harms : [];
   return worst && t.harm[worst.kind](worst.subject);
 }
@@ -125,10 +138,24 @@ function survivorText(view: PublicView, language: Language): string | undefined 
 
   const away = health.issues.flatMap(({ kind, node }) => (kind === 'offline' ? node : []));
   const failures = health.issues.filter(({ kind, node }) => LIVE_FAILURES.includes(kind) && !away.includes(node));
-  if (failures.length === 0) return undefined;
+  return failures.length > 0 ? titleLedBy(failures, view, language) : undefined;
+}
 
-  const issues = [...new Set([...failures, ...health.issues])];
-  return headlineOf({ ...view, health: { ...health, issues } }, language).title;
+/** Without fencing, the next fault can corrupt data that several nodes reach. */
+function unprotectedText(view: PublicView, language: Language): string | undefined {
+  const { state, issues } = view.health;
+  const [first] = issues;
+  const unfenced = issues.filter(({ kind }) => kind === 'fencing-off');
+  if (state !== 'degraded' || !first || !MILD.includes(first.kind) || unfenced.length === 0) return undefined;
+
+  const hasData = storesOf(view).some(({ writers }) => writers.length > 0);
+  return hasData ? titleLedBy(unfenced, view, language) : undefined;
+}
+
+/** The headline as it would be if the judge ranked these issues first. */
+function titleLedBy(first: readonly Issue[], view: PublicView, language: Language): string {
+  const issues = [...new Set([...first, ...view.health.issues])];
+  return headlineOf({ ...view, health: { ...view.health, issues } }, language).title;
 }
 
 /** Whether something is wrong that the loss of a node doesn't account for. */
@@ -152,11 +179,20 @@ function outcomeText(view: PublicView, language: Language): string | undefined {
   const standing = account.failovers.filter(({ service, to }) =>
     Object.values(view.resources).some(({ id, places }) => plainId(id) === service && places[0]?.machine === to),
   );
-  const successors = [...new Set(standing.map(({ to }) => to))];
-  if (successors.length === 0) return t.cameBack(time);
+  if (standing.length === 0) return t.cameBack(time);
 
-  const fenced = account.fencings.flatMap(({ state, target }) => (state === 'done' ? target : []));
-  return fenced.length > 0 ? t.fencedAndTookOver(fenced, successors, time) : t.tookOver(successors, time);
+  const machines = (failovers: readonly Failover[], end: 'from' | 'to') => [
+    ...new Set(failovers.map((failover) => failover[end])),
+  ];
+  const forced = standing.filter((failover) => followsFencing(failover, account));
+  if (forced.length === 0) return t.tookOver(machines(standing, 'to'), time);
+  return t.fencedAndTookOver(machines(forced, 'from'), machines(forced, 'to'), time);
+}
+
+/** Whether the node that a service left was fenced before the service came back. */
+function followsFencing({ from }: Failover, { fencings, outages }: Account): boolean {
+  const back = outages?.at(-1)?.to ?? Number.POSITIVE_INFINITY;
+  return fencings.some(({ state, target, time }) => state === 'done' && target === from && time <= back);
 }
 
 /** Fencing is no concern while there is nothing to protect, nor in the lab that comes before it is taught. */

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { PublicView } from '../../../engine/view';
 import { recentAccount } from '../timeline/account-text';
-import { recentFencings } from './aftermath';
+import { earlierHarmful, recentFencings } from './aftermath';
 import { isUnfencedByDesign } from './headline-text';
 import { useVisibleView } from './use-visible-view';
 
@@ -21,6 +21,7 @@ export function useDrawnView(): PublicView {
         clients,
         view.account,
         recentAccount(view),
+        earlierHarmful(view),
         recentFencings(view).length,
         view.services,
         view.mechanism,
