@@ -50,7 +50,7 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
     >
       {piled > 0 && (
         <span className={styles.pile} data-new={batch.orders.slice(0, piled).every(isNew)}>
-          +{piled}
+          {batch.kind === 'lost' ? `−${piled}` : `+${piled}`}
         </span>
       )}
       {latest.map((order) => (
@@ -58,6 +58,7 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
           key={order.id}
           title={order.item && labelOf(order)}
           data-order={order.id}
+          data-worded={tileLabel(order, orders) !== `${order.number}`}
           data-state={order.state}
           data-new={isNew(order)}
           data-selected={order.id === selectedOrder}

@@ -25,5 +25,11 @@ test('the common past is piled up before what only one copy has', () => {
 
 test('orders with one number are told apart by their items', () => {
   const orders = [...numbered(1, 2, { item: 'piano' }), ...numbered(2, 2, { item: 'tent' })];
-  expect(orders.map((order) => tileLabel(order, orders))).toEqual(['1', '2 piano', '2 tent']);
+  expect(orders.map((order) => tileLabel(order, orders))).toEqual(['1', '2: piano', '2: tent']);
+});
+
+test('lost orders with long items are each drawn', () => {
+  const lost = numbered(1002, 1003, { item: '1 sofa for Kim, paid by card', state: 'lost' });
+  const all = [...lost, ...numbered(1002, 1002, { server: 'node2' })];
+  expect(tilesOf([batchOf('lost', lost)], all, { width: 156, height: 26 })).toMatchObject([{ piled: 0 }]);
 });

@@ -23,17 +23,28 @@ export function tileLabel(order: OrderView, all: readonly OrderView[]): string {
   if (number === null) return item ?? '?';
 
   const isAmbiguous = item !== undefined && all.some((other) => other !== order && other.number === number);
-  return isAmbiguous ? `${number} ${item}` : `${number}`;
+  return isAmbiguous ? `${number}: ${item}` : `${number}`;
+}
+
+/** A lost order rather has its item cut short than disappear in a pile. */
+function columnsOf({ kind, orders }: Batch, all: readonly OrderView[], width: number): number {
+  const fitting = (labels: readonly string[]) => {
+    const widths = labels.map((label) => textWidth(label, FONT_SIZE) + TILE.padding);
+    return Math.max(1, Math.floor(width / Math.max(TILE.widthMin, ...widths)));
+  };
+
+  const whole = fitting(orders.map((order) => tileLabel(order, all)));
+  if (kind !== 'lost') return whole;
+
+  const shortened = fitting(orders.map((order) => tileLabel(order, all).replace(/:.*/, ': …')));
+  return Math.max(whole, Math.min(orders.length, shortened));
 }
 
 /** Every batch gets a row. What differs gets the spare rows before the common past does. */
 export function tilesOf(batches: readonly Batch[], all: readonly OrderView[], { width, height }: Size): Tiles[] {
   const grids = batches
     .filter(({ orders }) => orders.length > 0)
-    .map((batch) => {
-      const widths = batch.orders.map((order) => textWidth(tileLabel(order, all), FONT_SIZE) + TILE.padding);
-      return { batch, rows: 1, columns: Math.max(1, Math.floor(width / Math.max(TILE.widthMin, ...widths))) };
-    });
+    .map((batch) => ({ batch, rows: 1, columns: columnsOf(batch, all, width) }));
 
   for (const grid of grids.toReversed()) {
     const spare = Math.floor(height / TILE.height) - sum(grids.map(({ rows }) => rows));

@@ -8,6 +8,7 @@ import { diskRoute } from '../layout/routes';
 import { Wire, Wires } from '../mechanism/Wire';
 import { orderMessages } from '../orders/messages';
 import { OrderTiles } from '../orders/OrderTiles';
+import { placeOnFloor, withoutOverwritten } from '../orders/placement';
 import { rowsOf } from '../orders/rows';
 import { compareCopies, isMirrorBroken } from '../scene/stores';
 import { roomMessages } from './messages';
@@ -45,7 +46,8 @@ export function Shelf() {
       <div style={{ left: -shelf.left, top: -shelf.top }}>
         {stores.map((store) => {
           const own = rows.filter(({ copy }) => store.orders && copy === store.orders.id).toReversed();
-          const batches = [...own.flatMap((row) => row.batches), ...(store.orders && heap.length === 0 ? missing : [])];
+          const held = withoutOverwritten(own.flatMap((row) => row.batches));
+          const batches = [...held, ...(store.orders && heap.length === 0 ? missing : [])];
           const box = { ...store.box, height: store.box.height - (heap.length > 0 ? HEAP_HEIGHT : 0) };
           return <Store key={store.key} store={{ ...store, box }} batches={batches} />;
         })}
@@ -55,12 +57,9 @@ export function Shelf() {
         {stores.slice(1).map((store, at) => (
           <BrokenMirror key={store.key} left={stores[at] ?? first} right={store} />
         ))}
-        {heap.map((batch, at) => {
-          const width = shelf.width / heap.length;
-          return (
-            <OrderTiles key={batch.key} batches={[batch]} box={{ ...heapBox, left: shelf.left + at * width, width }} />
-          );
-        })}
+        {placeOnFloor(heap, stores, heapBox).map(({ batch, box }) => (
+          <OrderTiles key={batch.key} batches={[batch]} box={box} />
+        ))}
       </div>
     </section>
   );
