@@ -4,7 +4,7 @@ import { lostFilesText, problemText } from '../analysis/judge/messages';
 import type { Observation } from '../analysis/judge/observe';
 import type { World } from '../world/world';
 import { plannedOutagesIn } from './account/accounts';
-import { sightingsOf } from './account/sightings';
+import { cacheServerOf, sightingsOf } from './account/sightings';
 import type { ClientView, ServiceView } from './cluster-view';
 
 export interface ClientViews {
@@ -26,7 +26,9 @@ export function clientsOf(
 
   return {
     health: healthOf(observation),
-    clients: addresses.flatMap(({ address, answers, holders, problem, downSince, outages }) => {
+    clients: addresses.flatMap((state) => {
+      const { address, answers, holders, problem, downSince, outages } = state;
+      const cachedBy = cacheServerOf(state);
       const answer = answers.find((each) => each.problem) ?? answers[0];
       if (!answer) return [];
       return {
@@ -34,6 +36,7 @@ export function clientsOf(
         port: answer.port,
         client: answer.client,
         servedBy: problem ? null : answer.machine,
+        ...(cachedBy && { cachedBy }),
         ...(!problem && answer.port !== null && !answer.seen && { onlyConnects: true }),
         holders,
         problem: problem && {

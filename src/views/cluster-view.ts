@@ -127,6 +127,8 @@ export interface ClientView {
   readonly client: string;
   /** The machine that answers rightly; null if none does. */
   readonly servedBy: string | null;
+  /** The machine that has lost its disk, so that it serves nothing rightly, but still answers from its cache. */
+  readonly cachedBy?: string;
   /** The client only opened a connection, and sent no request. */
   readonly onlyConnects?: boolean;
   /** The running machines that have the address. More than one is an address conflict. */

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { experiment } from '../../src/analysis/diagnosis/experiment';
 import { stripPhases } from '../../src/pages/student/timeline/strip-phases';
+import { sceneOf } from '../../src/pages/student/topology/scene/scene';
 import { sentenceOf } from '../../src/pages/student/topology/sentence';
 import { type Mishap, practiceRun } from './account-runs';
 
@@ -68,4 +70,30 @@ test('the news of a takeover gives way to a warning when the survivor has a prob
 
   await run.cause(typed('kill -STOP $(pidof pacemaker-execd)', 'node2'));
   expect(sentenceOf(run.view(), 'en').title).toContain('node2 has a hung cluster daemon');
+});
+
+test('cutting the power of a second writer leaves its harm in the sentence and on the strip', async () => {
+  const run = await practiceRun('san');
+  for (const mishap of [UNFENCED, typed('killall -9 corosync'), CRASH]) {
+    await run.cause(mishap);
+    await run.wait(60);
+  }
+
+  const view = run.view();
+  const phases = view.account ? stripPhases(view.account, view.clock.now, 'en') : [];
+  expect(sentenceOf(view, 'en').title).toContain('check the data');
+  expect(phases.map(({ tone }) => tone)).toContain('bad');
+});
+
+test('a server that answers from its cache is not shown as down', async () => {
+  const run = await practiceRun('san');
+  await run.cause({ kind: 'power', machine: 'node4', action: 'off' });
+  await run.wait(15);
+
+  const view = run.view();
+  const phases = view.account ? stripPhases(view.account, view.clock.now, 'en') : [];
+  const curl = await experiment(run.runtime.world, { machine: 'host', text: 'curl -fsS -m 1 http://192.168.90.200/' });
+  expect(curl?.status).toBe(0);
+  expect(phases.map(({ label }) => label)).toEqual(['writes stopped']);
+  expect(sceneOf(view).clients).toMatchObject([{ targets: ['node1'], isServed: true }]);
 });

@@ -85,7 +85,8 @@ for (const name of ['trio', 'san', 'drbd'])
               world.now,
             ).some(({ to }) => to === world.now),
           }).toEqual({ headline: isUp, client: isUp, timeline: isUp });
-          if (!isUp) expect([tone === 'good', client && clientText(client, view, 'en').mark]).toEqual([false, 'cross']);
+          const mark = client?.cachedBy ? 'warning' : 'cross';
+          if (!isUp) expect([tone === 'good', client && clientText(client, view, 'en').mark]).toEqual([false, mark]);
 
           // A server may still have a page in its cache when its disk is gone.
           const curl = await experiment(world, { machine: 'host', text: 'curl -fsS -m 1 http://192.168.90.200/' });

@@ -65,12 +65,13 @@ const concealMechanism = ({ waits, shots, steps }: MechanismView): MechanismView
   steps,
 });
 
-/** Hides the fault, what a fence device really did, and that copies have diverged. An account of nothing else is left out. */
+/** Hides the fault, what a fence device really did, a lost disk and diverged copies. An account of nothing else is left out. */
 function concealAccount(account: Account): Account[] {
   const harms = account.harms.filter(({ kind }) => kind !== 'diverged' && kind !== 'stranded');
   const hasMissed = account.fencings.some(({ state }) => state === 'missed');
   const phases = account.phases
     .filter(({ name }) => name !== 'detection' && (harms.length > 0 || (name !== 'danger' && name !== 'takeover')))
+    .map(({ isCached: _isCached, ...phase }) => phase)
     .map((phase) => (hasMissed && phase.name === 'unfenced' ? { ...phase, name: 'fencing' as const } : phase));
   const [first] = phases;
   if (!first) return [];

@@ -24,6 +24,8 @@ export type PhaseName =
 
 export interface Phase extends Stretch {
   readonly name: PhaseName;
+  /** Throughout a `down` phase, only the disk was lost, and clients were answered from a cache. */
+  readonly isCached?: boolean;
 }
 
 export interface FencingResult {

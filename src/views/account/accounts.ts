@@ -4,7 +4,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { machineNamed } from '../fence-view';
 import { fencingsOf, isDown } from '../fencings';
-import { type Account, type Outcome, worstFirst } from './account-view';
+import { type Account, type Outcome, type Phase, worstFirst } from './account-view';
 import { failoversOf } from './failovers';
 import { faultsOf, type Incident, incidentsOf } from './incidents';
 import { isUnprotected, phasesOf } from './phases';
@@ -41,6 +41,13 @@ function departedBetween({ history }: World, from: Millis, until: Millis): strin
   return [...new Set(exits.flatMap(({ machine }) => machine ?? []))];
 }
 
+function withCaching(phase: Phase, conditions: Sightings['conditions']): Phase {
+  const isCached = conditions.some(
+    (each) => each.kind === 'cached' && each.from <= phase.from && endOf(each) >= endOf(phase),
+  );
+  return phase.name === 'down' && isCached ? { ...phase, isCached } : phase;
+}
+
 /** `until` is the beginning of the next incident. */
 function accountOf(
   incident: Incident,
@@ -61,7 +68,7 @@ function accountOf(
     fault,
     from,
     to: Number.isFinite(end) ? end : null,
-    phases: phasesOf(incident, changes),
+    phases: phasesOf(incident, changes).map((phase) => withCaching(phase, conditions)),
     fencings: [...fencings.values()],
     misses: spans.flatMap(({ miss }) => miss ?? []),
     departed: departedBetween(observation.world, from, until),

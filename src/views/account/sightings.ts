@@ -12,7 +12,7 @@ import type { Stretch } from './account-view';
 import { withoutFirstStarts } from './first-starts';
 
 interface Condition {
-  readonly kind: 'served' | 'outage' | 'quorum' | 'lost-writes' | 'diverged' | 'active-twice';
+  readonly kind: 'served' | 'outage' | 'cached' | 'quorum' | 'lost-writes' | 'diverged' | 'active-twice';
   readonly subject: string;
   readonly count?: number;
   /** An outage began while the cluster itself was stopping or moving resources, or as the service was reconfigured. */
@@ -39,6 +39,12 @@ function isSupporting(service: Service, addresses: Observation['addresses']): bo
   );
 }
 
+/** The machine that has lost its disk, but still answers an address from its cache. */
+export function cacheServerOf({ problem, answers }: Observation['addresses'][number]): string | undefined {
+  if (problem?.kind !== 'storage' || problem.awaitsLocks) return undefined;
+  return answers.every((answer) => !answer.problem) ? problem.machine : undefined;
+}
+
 function* conditionsOf(
   { world, services, addresses, clusters }: Observation,
   before?: Observation,
@@ -56,6 +62,9 @@ function* conditionsOf(
     }
     if (lostFiles > 0) yield { kind: 'lost-writes', subject: service.id, count: lostFiles };
   }
+
+  const failing = addresses.filter(({ problem }) => problem);
+  if (failing.length > 0 && failing.every(cacheServerOf)) yield { kind: 'cached', subject: '' };
 
   const members = running.flatMap(({ corosync }) => corosync ?? []);
   if (members.length > 0 && !members.some(({ quorum }) => quorum.quorate)) yield { kind: 'quorum', subject: '' };

@@ -61,6 +61,7 @@ function serviceSpans({ observation: { world, services } }: Sightings): Span[] {
 function spansOfSighting({ kind, subject, count, isPlanned, from, to }: Sighting): Span[] {
   switch (kind) {
     case 'served':
+    case 'cached':
       return [];
     case 'outage':
       return [{ name: 'down', from, to, service: subject, isRoutine: isPlanned }];

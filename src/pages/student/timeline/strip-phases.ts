@@ -1,5 +1,5 @@
 import type { Language } from '../../../text/translated';
-import type { Account, PhaseName } from '../../../views/account/account-view';
+import type { Account, Phase, PhaseName } from '../../../views/account/account-view';
 import type { Millis } from '../../../world/time';
 import type { StripPhase } from '../../shared/ui/TimeStrip';
 import { upTo } from './account-range';
@@ -19,8 +19,9 @@ const TONES: Record<PhaseName, StripPhase['tone']> = {
   danger: 'bad',
 };
 
-function labelOf(name: PhaseName, { failovers }: Account, language: Language): string {
+function labelOf({ name, isCached }: Phase, { failovers }: Account, language: Language): string {
   const { phase, scrubber } = timelineMessages[language];
+  if (isCached) return scrubber.cached;
   if (name === 'token' || name === 'membership') return scrubber.waiting;
   return name === 'recovery' && failovers.length > 0 ? scrubber.moved : phase[name];
 }
@@ -30,7 +31,7 @@ export function stripPhases(account: Account, now: Millis, language: Language): 
   const phases: StripPhase[] = [];
   for (const phase of account.phases) {
     const { name, from, to } = upTo(phase, now);
-    const label = labelOf(name, account, language);
+    const label = labelOf(phase, account, language);
     const continued = name === 'membership' && phases.at(-1)?.label === label ? phases.pop() : undefined;
     phases.push({ from: continued?.from ?? from, to, tone: TONES[name], label });
   }

@@ -4,9 +4,12 @@ import type { ClientView } from '../../../views/cluster-view';
 import { preciseDuration } from '../../shared/time-text';
 import { clientMessages } from './client-messages';
 
-export function clientText(client: ClientView, { clock, roles, playback }: PublicView, language: Language) {
+/** Only the details recall an outage that is over. In the overview, the sentence or a figure's caption tells its cost. */
+export function clientText(client: ClientView, view: PublicView, language: Language, isDetailed = true) {
+  const { clock, roles, playback } = view;
   const t = clientMessages[language];
-  const { address, port, servedBy, holders, problem, downSince, lastOutage } = client;
+  const { address, port, cachedBy, holders, problem, downSince, lastOutage } = client;
+  const servedBy = cachedBy ?? client.servedBy;
   const isConflict = holders.length > 1;
   const failure = t.failures[problem?.kind ?? 'no-answer'];
   // The timeline counts in whole seconds, and a replay's banner doesn't.
@@ -14,10 +17,13 @@ export function clientText(client: ClientView, { clock, roles, playback }: Publi
   const down =
     downSince === null || now - downSince < 1000 ? '' : t.downFor(preciseDuration(now - downSince, language, 0));
   const isStalled = roles.stalled.some((server) => server.machine === servedBy && server.port === port);
-  const warning = isConflict ? t.conflict(holders.length) : isStalled ? t.stalled : '';
+  const hindrance = cachedBy ? t.failures.storage : isStalled ? t.stalled : '';
+  const warning = isConflict ? t.conflict(holders.length) : hindrance;
   const outageText = client.wasPlanned ? t.plannedStop : t.lastOutage;
   const outage =
-    lastOutage && servedBy !== null ? outageText(preciseDuration(lastOutage.to - lastOutage.from, language)) : '';
+    isDetailed && lastOutage && servedBy !== null
+      ? outageText(preciseDuration(lastOutage.to - lastOutage.from, language))
+      : '';
   return {
     target: port === null ? `ping ${address}` : `${address.includes(':') ? `[${address}]` : address}:${port}`,
     mark: servedBy === null ? 'cross' : warning ? 'warning' : 'check',
@@ -25,4 +31,10 @@ export function clientText(client: ClientView, { clock, roles, playback }: Publi
     reason: problem?.text[language],
     note: warning || (servedBy === null ? down : outage),
   } as const;
+}
+
+/** The length of the outage that a client's caption recalls in the details, so that nothing else repeats it. */
+export function recalledOutageMs({ clients }: PublicView): number | undefined {
+  const outage = clients.find(({ servedBy }) => servedBy !== null)?.lastOutage;
+  return outage ? outage.to - outage.from : undefined;
 }

@@ -45,7 +45,7 @@ function ClientLine({ client, target }: { client: PlacedClient; target?: string 
   const { view, layout, scene } = useDrawing();
   const unit = unitOf(layout, target);
   const route = clientRoute(layout, scene, client, unit);
-  const isStalled = view.roles.stalled.some(({ machine }) => machine === target);
+  const isStalled = view.roles.stalled.some(({ machine }) => machine === target) || Boolean(client.isCached);
 
   if (!client.isServed)
     return <Wire points={partOf(route, 1 - SHORTFALL / lengthOf(route))} tone="bad" end="cross" isDashed />;
@@ -63,7 +63,7 @@ function Caption({ client: { box, caption }, probe }: { client: PlacedClient; pr
   const t = useMessages(clientMessages);
   const language = useSettings((settings) => settings.language);
   const { view, scene } = useDrawing();
-  const { target, mark, status, reason, note } = clientText(probe, view, language);
+  const { target, mark, status, reason, note } = clientText(probe, view, language, scene.isDetailed);
   const name = view.clients.length > 1 ? probe.address : scene.clients.length === 1 && t.name;
   const untold = view.clients.length - scene.clients.length;
 

@@ -13,6 +13,8 @@ export interface Client {
   /** The machines that its line leads to. */
   readonly targets: readonly string[];
   readonly isServed: boolean;
+  /** It gets answers, but nothing can be written. */
+  readonly isCached?: boolean;
   /** The machine that it stands above, in a row. */
   readonly home?: string;
 }
@@ -30,11 +32,12 @@ function isReachable(view: PublicView, { address, client }: ClientView, holder: 
 }
 
 function clientOf(view: PublicView, probe: ClientView): Client {
-  const { address, servedBy, holders } = probe;
+  const { address, holders } = probe;
+  const servedBy = probe.cachedBy ?? probe.servedBy;
   const rivals = holders.filter((name) => name === servedBy || isReachable(view, probe, name));
   const served = rivals.length > 1 ? rivals : [servedBy ?? ''];
   const targets = servedBy === null ? holders : served;
-  return { key: address, probe, targets, isServed: servedBy !== null };
+  return { key: address, probe, targets, isServed: servedBy !== null, isCached: probe.cachedBy !== undefined };
 }
 
 /** Customers write to the disk, so they need no virtual IP. */
