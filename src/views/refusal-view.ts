@@ -14,6 +14,8 @@ export interface RefusalView {
   /** The same for every repetition of the attempt. */
   readonly id: string;
   readonly attempt: AttemptKind;
+  /** A command that the user typed made it, not a daemon. */
+  readonly isTyped?: boolean;
   /** The machine that tried. */
   readonly from: string;
   /** What it asked for: a host, a target's IQN, a device, a volume group, a guest or the node to fence. */

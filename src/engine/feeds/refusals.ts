@@ -16,6 +16,7 @@ const KEPT_MAX = 24;
 interface Made {
   readonly attempt: Attempt;
   readonly from: string;
+  readonly isTyped: boolean;
 }
 
 interface Announced extends Made {
@@ -23,7 +24,6 @@ interface Announced extends Made {
   readonly world: World;
   /** The history entry of the typed line or the fencing. */
   readonly cause: number;
-  readonly isTyped: boolean;
   /** Where it stopped in that world, once it has been traced. */
   original?: Refusal;
 }
@@ -153,7 +153,7 @@ export class Refusals {
     return machines.flatMap((machine) =>
       (this.#daemonAttemptsOf?.(machine) ?? []).flatMap((attempt) => {
         const refusal = trace(world, machine.name, attempt);
-        return refusal ? { attempt, from: machine.name, refusal } : [];
+        return refusal ? { attempt, from: machine.name, isTyped: false, refusal } : [];
       }),
     );
   }
@@ -165,7 +165,10 @@ export class Refusals {
       });
 
     return refused
-      .flatMap(({ from, attempt, refusal }) => this.#describe?.(world, from, attempt, refusal) ?? [])
+      .flatMap(({ from, attempt, refusal, isTyped }) => {
+        const view = this.#describe?.(world, from, attempt, refusal);
+        return view ? { ...view, isTyped } : [];
+      })
       .filter((view, _, all) => view === all.find(({ id }) => id === view.id))
       .slice(0, SHOWN_MAX);
   }

@@ -172,6 +172,7 @@ test("a typed attempt comes before the daemons', a script's is not shown, and a 
 
   await prepare('node4# targetcli clearconfig confirm=true');
   expect((await kinds()).slice(0, 2)).toEqual(['ping', 'iscsi-login']);
+  expect((await shown()).slice(0, 2).map(({ isTyped }) => isTyped)).toEqual([true, false]);
 
   await prepare('node4# targetcli restoreconfig');
   await type('node1# ping -c 1 node2.example.com');

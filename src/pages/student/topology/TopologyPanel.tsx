@@ -21,6 +21,7 @@ import { topologyMessages } from './messages';
 import { LazyOrders } from './orders/LazyOrders';
 import { toggleDetails, useStageLevel } from './stage-level';
 import { StageBar } from './subjects/StageBar';
+import { shownRefusals } from './subjects/shown-refusals';
 import { useStage } from './subjects/use-stage';
 import { Topology } from './Topology';
 import { useDrawnView } from './use-drawn-view';
@@ -57,7 +58,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
   const hasCommand = useSession((session) =>
     hasDetails ? session.view.lastCommand !== null : warnsOfCommand(session.view),
   );
-  const hasRefusals = useSession((session) => session.view.refusals.length > 0);
+  const hasRefusals = useSession((session) => shownRefusals(session.view.refusals, level).length > 0);
   const selection = useSession((session) => session.selection);
   const [panel, { width }] = useSize<HTMLElement>();
   const plan = usePlan(live);
@@ -157,7 +158,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
           />
         </LiveClock>
       )}
-      <Suspense>{!stage.reboot && hasRefusals && <Refusals stage={stage} onSay={setRefusal} />}</Suspense>
+      <Suspense>{!stage.reboot && hasRefusals && <Refusals stage={stage} level={level} onSay={setRefusal} />}</Suspense>
       <Suspense>{stage.reboot && <RebootNote stage={stage} />}</Suspense>
       {cut && hasDetails ? (
         <Suspense>

@@ -22,7 +22,7 @@ test.each<[string, boolean, Partial<CommandView>]>([
   ['an ordinary change', false, {}],
   ['an attempt that changed nothing', false, { hasChanged: false, effects: [WARNING] }],
 ])('beside a refusal, %s gets a warning: %s', (_, isWarned, part) => {
-  const refusals = [{ id: 'firewall' } as RefusalView];
+  const refusals = [{ id: 'firewall', isTyped: true } as RefusalView];
 
   expect(warnsOfCommand({ ...EMPTY_VIEW, refusals, lastCommand: { ...REPAIR, ...part } })).toBe(isWarned);
 });

@@ -1,4 +1,5 @@
 import type { PublicView } from '../../../../engine/view';
+import { shownRefusals } from '../subjects/shown-refusals';
 
 /** Whether the last command went wrong without an error. What a fault has led to is the headline's to tell. */
 export function warnsOfCommand({ lastCommand, account, refusals }: PublicView): boolean {
@@ -6,7 +7,7 @@ export function warnsOfCommand({ lastCommand, account, refusals }: PublicView): 
 
   const { hasChanged, meantFor, effects } = lastCommand;
   // A refusal explains the attempt that met it, but not why a repair hasn't lifted it.
-  if (refusals.length > 0 && !hasChanged) return false;
+  if (shownRefusals(refusals, 'overview').length > 0 && !hasChanged) return false;
 
   return (hasChanged && meantFor.length > 0) || effects[0]?.isWarning === true;
 }

@@ -6,7 +6,9 @@ import { useMessages, useTranslate } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
 import { InlineCode } from '../../../shared/ui/InlineCode';
 import { Glyph } from '../Glyph';
+import type { StageLevel } from '../stage-level';
 import { subjectMessages } from './messages';
+import { shownRefusals } from './shown-refusals';
 import { chooseStage, type Stage } from './use-stage';
 import './refusal-strip.css';
 
@@ -28,17 +30,19 @@ const keyOf = ({ id, stop }: RefusalView) => `${id} ${stop.hop} ${stop.subject}`
 
 interface RefusalsProps {
   readonly stage: Stage;
+  readonly level: StageLevel;
   /** Hears which sentence is shown, so that the caption can leave it out. */
   readonly onSay: (sentence: string | undefined) => void;
 }
 
 /** The latest refused attempt, as a path of the hops that it passed and the one that stopped it. */
-export default function Refusals({ stage, onSay }: RefusalsProps) {
+export default function Refusals({ stage, level, onSay }: RefusalsProps) {
   const { refusal: t, show, subjects } = useMessages(subjectMessages);
   const translate = useTranslate();
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const [paged, setPaged] = useState({ newest: '', at: 0 });
-  const all = useSession(({ view }) => view.refusals);
+  const known = useSession(({ view }) => view.refusals);
+  const all = shownRefusals(known, level);
   const drawn = stage.shown?.diagram?.fencing?.nodes.flatMap(({ paths }) => paths.map(({ problem }) => problem?.text));
   const isDrawn = ({ stop }: RefusalView) => drawn?.some((text) => text === stop.text.en || text === stop.text.ko);
   const refusals = all.filter((each) => !dismissed.includes(keyOf(each)) && !isDrawn(each));
