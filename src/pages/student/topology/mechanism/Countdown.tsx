@@ -15,6 +15,8 @@ const LIMITS: readonly WaitKind[] = ['fence-agent', 'qdevice', 'action', 'start'
 const SHARED: readonly WaitKind[] = ['token', 'consensus', 'election'];
 
 const REPEATS_MAX = 4;
+/** A third digit doesn't fit into the ring. */
+const DIAL_MAX_MS = 99_000;
 
 /** What a machine waits for. A timer that many members of a partition run is drawn on the first of them only. */
 export function waitOn({ mechanism: { waits } }: PublicView, { name, cluster }: MachineView): WaitView | undefined {
@@ -35,6 +37,7 @@ export function Countdown({ wait }: { wait: WaitView }) {
   const length = Math.max(1, until - since);
   const left = Math.min(length, Math.max(0, until - useNow()));
   const isLimit = LIMITS.includes(kind);
+  const hasSeconds = !isLimit && left <= DIAL_MAX_MS;
   const shown = isLimit ? length - left : left;
   return (
     <div
@@ -50,7 +53,7 @@ export function Countdown({ wait }: { wait: WaitView }) {
       </svg>
       <span className={isDetailed ? undefined : 'spoken'}>{t.timer[kind](subject)}</span>
       <strong data-detail={DETAIL.fault}>
-        {isDetailed ? preciseDuration(Math.max(100, shown), language) : !isLimit && Math.ceil(left / 1000)}
+        {isDetailed ? preciseDuration(Math.max(100, shown), language) : hasSeconds && Math.ceil(left / 1000)}
         {isLimit && isDetailed && <small data-detail={DETAIL.aside}> / {preciseDuration(length, language, 0)}</small>}
       </strong>
     </div>
