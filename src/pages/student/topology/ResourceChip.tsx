@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { isActiveTwice, isPromotedTwice } from '../../shared/state/health';
@@ -36,6 +37,7 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
   const { id, address, lacksTicket } = resource;
   const isRival = state === 'promoted' && isPromotedTwice(resource);
   const isTwice = isRival || (machine !== null && isActiveTwice(view, resource));
+  const isPartial = state === 'started' && chip.runningShare < 1;
   const isPlain = state === 'started' || state === 'stopped' || isMember;
   const note = [
     !isPlain && !isRival && t.state[state],
@@ -46,19 +48,26 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
   ].filter(Boolean);
   const isOpen = state !== 'lost' && (!isHelper(chip) || isPinned(chip, selectedResource));
   const step = view.mechanism.steps.find((each) => each.machine === machine && each.resource === plainId(id));
-  const label = t.chip(id, [...new Set([t.state[state], ...note])].join(', '), machine, address);
+  const label = t.chip(
+    id,
+    [...new Set([isPartial ? t.partlyStarted : t.state[state], ...note])].join(', '),
+    machine,
+    address,
+  );
   return (
     <div
       className={classes(
         'chip-box',
         `state-${state}`,
         members.length > 0 && 'is-group',
+        isPartial && 'is-partial',
         isBackground(chip) && 'is-background',
         machine !== null && entryOf(view.machines, machine)?.power !== 'running' && 'is-halted',
         isTwice && 'is-twice',
         !managed && 'is-unmanaged',
         id === selectedResource && 'is-selected',
       )}
+      style={isPartial ? ({ '--share': `${100 * chip.runningShare}%` } as CSSProperties) : undefined}
       data-detail={isTwice && !isMember ? DETAIL.trouble : detailOf(chip, isMember, isFirst, selectedResource)}
       data-counted={chip.label}
       data-slide={isMember ? undefined : chip.key}

@@ -26,3 +26,14 @@ test('a resource keeps its key when it moves, and each instance of a clone has i
   expect(keyOn('node2')).toBe(keyOn('node1'));
   expect(keyOn('node2', { kind: 'clone' })).not.toBe(keyOn('node1', { kind: 'clone' }));
 });
+
+test('a group with a disabled member runs only in part', () => {
+  const shareWith = (website: Partial<ResourceView>) => {
+    const group = resourceOn('node1', 'web', { kind: 'group', parts: ['vip', 'website'] });
+    const members = [resourceOn('node1', 'vip'), resourceOn('node1', 'website', website)];
+    return on([group, ...members.map((member) => ({ ...member, parent: 'web' }))], null).chips[0]?.runningShare;
+  };
+
+  expect(shareWith({})).toBe(1);
+  expect(shareWith({ places: [], idle: 'disabled' })).toBe(0.5);
+});

@@ -14,6 +14,8 @@ export interface Chip {
   readonly state: ChipState;
   /** It has failed, and the cluster believes that it is running. */
   readonly isUnnoticed: boolean;
+  /** Of a started group, the share of members that are not stopped. Otherwise 1. */
+  readonly runningShare: number;
   /** The open task names it, or a part of it. */
   readonly isNamed: boolean;
   readonly managed: boolean;
@@ -31,7 +33,12 @@ export const plainId = (id: string): string => id.replace(/@.*/, '');
 function chipOf(view: PublicView, resource: ResourceView, machine: string | null): Chip {
   const place = resource.places.find((each) => each.machine === machine);
   const isInstance = resource.kind === 'clone' || resource.kind === 'bundle';
-  const members = machine !== null && resource.kind === 'group' ? resource.parts : [];
+  const parts = machine !== null && resource.kind === 'group' ? resource.parts : [];
+  const members = parts.flatMap((id) => {
+    const member = entryOf(view.resources, id);
+    return member ? chipOf(view, member, machine) : [];
+  });
+  const stopped = members.filter(({ state }) => state === 'stopped' || state === 'disabled');
   const ids = [resource.id, resource.primitive, ...resource.parts].map((id) => id?.replace(/@.*/, ''));
   const isUnnoticed =
     RUNNING.includes(place?.state) &&
@@ -42,6 +49,7 @@ function chipOf(view: PublicView, resource: ResourceView, machine: string | null
 
   return {
     isUnnoticed,
+    runningShare: place?.state === 'started' && stopped.length > 0 ? 1 - stopped.length / members.length : 1,
     isNamed: words.some((word) => ids.includes(word)),
     key: place && (isInstance || place !== resource.places[0]) ? `${resource.id} ${machine}` : resource.id,
     resource,
@@ -49,10 +57,7 @@ function chipOf(view: PublicView, resource: ResourceView, machine: string | null
     state: isUnnoticed ? 'failed' : (place?.state ?? resource.idle ?? 'stopped'),
     managed: place?.managed ?? true,
     label: machine === null ? resource.id : plainId(resource.id),
-    members: members.flatMap((id) => {
-      const member = entryOf(view.resources, id);
-      return member ? chipOf(view, member, machine) : [];
-    }),
+    members,
   };
 }
 

@@ -74,6 +74,7 @@ const en = {
     },
     chip: (name: string, state: string, machine: string | null, address: string | null) =>
       `${name}: ${[state, machine && `on ${machine}`, address].filter(Boolean).join(', ')}`,
+    partlyStarted: 'partly started',
     twice: 'active twice',
     promotedTwice: 'promoted twice',
     noTicket: 'standing by for the ticket',
@@ -166,6 +167,7 @@ const ko: TopologyMessages = {
       disabled: '비활성',
     },
     chip: (name, state, machine, address) => `${name}: ${[state, machine, address].filter(Boolean).join(', ')}`,
+    partlyStarted: '일부만 실행 중',
     twice: '중복 실행',
     promotedTwice: '중복 승격',
     noTicket: '티켓 대기',
