@@ -45,7 +45,7 @@ for (const language of ['en', 'ko'] as const) {
     await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'failed', { timeout: 120_000 });
 
     await expect(page.locator('.playback-bar')).toContainText(words.end, { timeout: 60_000 });
-    await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'true');
+    await expect(page.locator('.downtime-counter')).toHaveCount(0);
     await page.getByRole('button', { name: words.back }).click();
 
     const cause = page.locator('[data-test-cause="found"]');

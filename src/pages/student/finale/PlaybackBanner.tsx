@@ -34,18 +34,20 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
   const time = durationText(elapsed, language);
   const isPassedFinale = finale !== undefined && exam?.passed === true;
   const isFrozen = isFailed && over && !isDebugging;
-  // The lab's panel says why a test failed, and the headline what is wrong.
+  // The lab's panel says which test failed and why, and the headline what is wrong.
   const heading = title && translate(title);
   return (
     <div className="playback-bar" data-failed={isFrozen}>
-      <p>
-        <b aria-live="polite">{trial === '' ? t.lecture : isFrozen ? t.failedTest(heading ?? '') : heading}</b>{' '}
+      <p title={isFrozen ? heading : undefined}>
+        <b aria-live="polite" className={isFrozen ? 'spoken' : undefined}>
+          {trial === '' ? t.lecture : isFrozen ? t.failedTest(heading ?? '') : heading}
+        </b>{' '}
         <small>
           {finale && !isFrozen && `${t.part(finale.indexOf(trial) + 1, finale.length)} · `}
-          {trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.playbackFailed(time) : t.playback(time, over))}
+          {trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.failedCopy : t.playback(time, over))}
         </small>
       </p>
-      {trial !== '' && <DowntimeCounter />}
+      {trial !== '' && !isFrozen && <DowntimeCounter />}
       {isFrozen && (
         <button type="button" className="button primary" onClick={() => debug().catch(showError)}>
           {t.debug}

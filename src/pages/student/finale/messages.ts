@@ -2,7 +2,7 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   playback: (time: string, over: boolean) => `A copy of your machines, ${over ? 'at the end, ' : ''}after ${time}`,
-  playbackFailed: (time: string) => `A copy of your machines, at the moment of failure, after ${time}`,
+  failedCopy: 'This is a copy, at the moment of failure.',
   lecture: 'The lecturer’s cluster',
   endPlayback: 'Back to my cluster',
   part: (at: number, of: number) => `Replay ${at} of ${of}`,
@@ -38,7 +38,7 @@ const en = {
 
 const ko: typeof en = {
   playback: (time, over) => `머신의 복사본, ${time} 뒤${over ? ' (끝)' : ''}`,
-  playbackFailed: (time) => `머신의 복사본, ${time} 뒤 (실패한 순간)`,
+  failedCopy: '실패한 순간의 복사본입니다.',
   lecture: '강사의 클러스터',
   endPlayback: '내 클러스터로 돌아가기',
   part: (at, of) => `재생 ${at}/${of}`,

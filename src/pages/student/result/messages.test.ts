@@ -8,15 +8,8 @@ test.each(['en', 'ko'] as const)(
   (language) => {
     const { testExplained } = labMessages[language];
     const { examOffered, examPassed, verdicts } = resultMessages[language];
-    const { playback, playbackFailed } = finaleMessages[language];
-    for (const text of [
-      examOffered,
-      testExplained,
-      examPassed,
-      verdicts.failed,
-      playback('', true),
-      playbackFailed(''),
-    ])
+    const { playback, failedCopy } = finaleMessages[language];
+    for (const text of [examOffered, testExplained, examPassed, verdicts.failed, playback('', true), failedCopy])
       expect(text).not.toMatch(/cluster|클러스터/);
   },
 );
