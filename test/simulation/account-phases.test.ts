@@ -105,12 +105,20 @@ test.each([
     /node1 is being fenced/,
     /^node2 first waits/,
   ],
-  [[CRASH, 16], /node1 was fenced/, /^Clients waited/],
   [[FENCING_FAILS, CRASH, 200], /^Fencing node1 failed/, /^node2 (first )?waits/],
 ])('the headline names a fencing, and the caption only adds to it (%#)', async (steps, title, caption) => {
   const view = sceneViewOf((await after(...steps)).world);
   expect(headlineOf(view, 'en').title).toMatch(title);
   expect(captionOf(view, 'en')[0]?.text).toMatch(caption);
+});
+
+test('the caption repeats neither the headline’s fencing nor the client’s outage', async () => {
+  const view = sceneViewOf((await after(CRASH, 16)).world);
+  const caption = captionOf(view, 'en').map(({ text }) => text);
+
+  expect(headlineOf(view, 'en').title).toMatch(/node1 was fenced/);
+  expect(view.clients[0]?.lastOutage).not.toBeNull();
+  expect(caption.join(' ')).not.toMatch(/fenced|waited/);
 });
 
 test.each<[string, (Mishap | number)[], object]>([

@@ -8,6 +8,7 @@ import { groupByPartition, partitionCount } from '../../../shared/state/cluster'
 import { preciseDuration } from '../../../shared/time-text';
 import { accountMessages } from '../../timeline/account-messages';
 import { recentAccount } from '../../timeline/account-text';
+import { recalledOutageMs } from '../client-text';
 import { fencingsIn, headlineOf } from '../headline-text';
 import { aftermathTexts, obstacleTexts } from './conditions';
 import { type MechanismMessages, mechanismMessages } from './messages';
@@ -133,6 +134,7 @@ function costText(view: PublicView, language: Language): string {
   if (account.outages.length === 0) return isUndecided(view) ? '' : t.unaffected;
 
   const longest = downtimeAt(account, view.clock.now)?.ms ?? 0;
+  if (account.outages.length === 1 && longest === recalledOutageMs(view)) return '';
   return t.waited(preciseDuration(longest, language).replaceAll(' ', '\u00a0'), account.outages.length);
 }
 

@@ -1,6 +1,7 @@
 import { lazy, Suspense } from 'react';
 import type { PublicView } from '../../../../engine/view';
 import type { TopologyActions } from '../actions';
+import { recalledOutageMs } from '../client-text';
 import type { OrdersProps } from './Orders';
 
 const Orders = lazy(() => import('./Orders'));
@@ -21,6 +22,7 @@ export function LazyOrders({ view, actions, ...drawn }: LazyOrdersProps) {
         canStartCustomers={canStartCustomers}
         setCustomers={actions.setCustomers}
         epoch={clock.epoch}
+        toldMs={recalledOutageMs(view)}
         {...drawn}
       />
     </Suspense>

@@ -18,6 +18,8 @@ export interface OrdersProps
   extends Pick<PublicView, 'orders' | 'canStartCustomers'>,
     Pick<TopologyActions, 'setCustomers'> {
   readonly epoch: number;
+  /** The length of an outage that is told elsewhere. */
+  readonly toldMs?: number;
   /** That of the drawing above, which has the orders themselves. Without one, they are listed here. */
   readonly level?: 'overview' | 'details';
   /** The order that is selected in the drawing. */
@@ -53,7 +55,7 @@ export default memo(function Orders({ orders, canStartCustomers, setCustomers, e
       </div>
       {orders && !level && <OrderList rows={rows} select={select} />}
       {level === 'details' && rows.length > 1 && <Tally rows={rows} />}
-      {orders && !isBrief && <Summary view={orders} />}
+      {orders && !isBrief && <Summary view={orders} toldMs={drawn.toldMs} />}
       {orders?.isBacklogFull && <p>{t.backlogFull}</p>}
       <Suspense>
         {orders && order && <OrderCard view={orders} rows={rows} order={order} epoch={epoch} select={select} />}
@@ -71,7 +73,7 @@ function Tally({ rows }: { rows: readonly Row[] }) {
   ));
 }
 
-function Summary({ view }: { view: OrdersView }) {
+function Summary({ view, toldMs }: { view: OrdersView; toldMs?: number }) {
   const t = useMessages(orderMessages);
   const language = useSettings((settings) => settings.language);
   const written = new Set(view.copies.flatMap((copy) => copy.written));
@@ -82,5 +84,5 @@ function Summary({ view }: { view: OrdersView }) {
     view.costs.archived > 0 && t.archived(view.costs.archived),
     shown.some(({ state }) => state === 'unconfirmed') && t.unconfirmedNote,
   ];
-  return <p>{[...costSentences(view, language), ...notes].filter(Boolean).join(' ')}</p>;
+  return <p>{[...costSentences(view, language, toldMs), ...notes].filter(Boolean).join(' ')}</p>;
 }

@@ -11,3 +11,12 @@ test.each([
   const view = ordersView(numbered(1, 2, { state }), []);
   expect(costSentences(view, 'en').join(' ')).toBe(`2 orders were confirmed. ${text}`);
 });
+
+test('the customers’ wait is told unless it is the outage that the client tells', () => {
+  const view = ordersView(numbered(1, 2), []);
+  const textBeside = (toldMs: number) =>
+    costSentences({ ...view, costs: { ...view.costs, waitedMs: 9000 } }, 'en', toldMs).join(' ');
+
+  expect(textBeside(9400)).not.toContain('waited');
+  expect(textBeside(28)).toContain('waited');
+});
