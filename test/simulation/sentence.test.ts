@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { experiment } from '../../src/analysis/diagnosis/experiment';
+import { concealed } from '../../src/engine/feeds/concealment';
 import { stripPhases } from '../../src/pages/student/timeline/strip-phases';
 import { sceneOf } from '../../src/pages/student/topology/scene/scene';
 import { sentenceOf } from '../../src/pages/student/topology/sentence';
+import type { World } from '../../src/world/world';
 import { type Mishap, practiceRun } from './account-runs';
 
 const CRASH: Mishap = { kind: 'power', machine: 'node1', action: 'crash' };
@@ -85,7 +87,7 @@ test('cutting the power of a second writer leaves its harm in the sentence and o
   expect(phases.map(({ tone }) => tone)).toContain('bad');
 });
 
-test('a server that answers from its cache is not shown as down', async () => {
+test('a server that answers from its cache is not shown as down, except in a drill', async () => {
   const run = await practiceRun('san');
   await run.cause({ kind: 'power', machine: 'node4', action: 'off' });
   await run.wait(15);
@@ -96,4 +98,8 @@ test('a server that answers from its cache is not shown as down', async () => {
   expect(curl?.status).toBe(0);
   expect(phases.map(({ label }) => label)).toEqual(['writes stopped']);
   expect(sceneOf(view).clients).toMatchObject([{ targets: ['node1'], isServed: true }]);
+
+  const { world } = run.runtime;
+  const drill = concealed({ ...world, lab: { ...world.lab, locked: ['causes'] } } as World, view);
+  expect(drill.account?.phases.map(({ isCached }) => isCached)).toEqual([undefined]);
 });

@@ -91,5 +91,4 @@ test('a service that has only its cache has lost its storage, which a drill does
   });
   expect(headlineOf(view, 'en').title).toBe('web has lost its storage');
   expect(headlineOf(drill, 'en').title).toBe('web is down');
-  expect([view, drill].map(({ account }) => account?.phases.some(({ isCached }) => isCached))).toEqual([true, false]);
 });
