@@ -175,12 +175,13 @@ async function reportClassFile(students: readonly Student[]): Promise<void> {
 }
 
 try {
-  const before = await waitsInRelease(browser, baseline, join(folder, 'released.db'), Number(values.browsers));
   const typists = await enrol('Student', Number(values.students));
   const early = await enrol('Finisher', finisherCount);
   const browsing = await enrol('Browser', Number(values.browsers));
   await drawPapers();
 
+  // Drawing takes many minutes, in which the machine's speed may change.
+  const before = await waitsInRelease(browser, baseline, join(folder, 'released.db'), Number(values.browsers));
   const finishers = await Promise.all(early.map(sit));
   const running = [
     every(POLL_MS, instructor.view),
