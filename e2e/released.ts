@@ -36,6 +36,10 @@ export async function expectTexts(page: Page, texts: readonly string[] = []): Pr
 
     // Earlier releases showed a step together with the overview, the result and the other steps' titles.
     const column = new LabColumn(page);
+    // A result may still be looking for its cause.
+    const isBehindResult = (await column.root.allTextContents()).join(' ').replace(/\s+/g, ' ').includes(wanted);
+    if (!isBehindResult && (await column.result.isVisible())) return shown;
+
     await column.showStep();
     return [shown, ...(await column.stepTitles())].join(' ');
   };
