@@ -4,9 +4,6 @@ import type { Kind } from './kind';
 
 /** How much the papers of a class differ. */
 export interface Variety {
-  readonly faults: number;
-  /** The kinds of task in all papers together. */
-  readonly kinds: number;
   /** What a few students tell the others would answer much of their papers. */
   readonly isNarrow: boolean;
 }
@@ -28,7 +25,5 @@ export function varietyOf(library: readonly Kind[], plan: ExamPlan): Variety {
   const deck = new Deck(library, plan);
   const papers = Array.from({ length: CLASS_SIZE }, (_, at) => deck.deal(at + 1).kinds);
 
-  const faults = deck.cards.length;
-  const isNarrow = faults < ENOUGH_FAULTS || overlapOf(papers) > OVERLAP_MAX;
-  return { faults, kinds: new Set(papers.flat()).size, isNarrow };
+  return { isNarrow: deck.cards.length < ENOUGH_FAULTS || overlapOf(papers) > OVERLAP_MAX };
 }
