@@ -128,6 +128,10 @@ export class Player {
     if (!latched || !goals?.length) return;
     this.log.write({ kind: 'reached', lab: latched.lab, goals });
     this.simulation.runtime.transact((world) => recordReached(world, latched.lab, goals));
+
+    // Another goal may have been waiting for one of these.
+    latched.observe(this.#world);
+    await this.latch();
   }
 
   async #reach(action: InputAction | null, instant: Instant): Promise<void> {

@@ -169,3 +169,19 @@ test('a latched goal that waits for a sealed question earns its point', async ()
   await type('echo x > brief; sleep 2; rm -f brief; touch notes', 'notes');
   expect(await points()).toBe(2);
 }, 120_000);
+
+test('latched goals that wait for the last answer before the finish earn their points', async () => {
+  const { engine, record, type, points } = await sit([], {
+    ...files,
+    'lab.yaml': `${files['lab.yaml']}
+  - {id: asked, text: asked, checks: [{answer: "'there'", otherwise: wrong}]}
+  - {id: then, text: then, latched: true, checks: [{holds: "reached('asked') && file('node1', '/root/brief') != ''", otherwise: missing}]}
+  - {id: last, text: last, latched: true, checks: [{holds: "reached('then')", otherwise: missing}]}
+`,
+  });
+
+  await type('echo x > brief; lab answer asked there; touch answered', 'answered');
+  engine.notice({ kind: 'terminal.input', terminal: 1, data: 'lab finish\r' });
+  await expect.poll(() => record.isFinal, PATIENT).toBe(true);
+  expect(await points()).toBe(3);
+}, 120_000);
