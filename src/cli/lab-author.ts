@@ -16,6 +16,7 @@ import { CliError } from './cli-error';
 import { labCatalogue, readLabFiles } from './labs';
 import { LANGUAGE, languageOf } from './language-option';
 import { LISTENING, servePage } from './page-server';
+import { refuseSecretExam } from './secret-exam';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate lab new|pack|serve`: for authors with an editor of their own. */
@@ -84,6 +85,8 @@ export async function packLab(args: readonly string[]): Promise<number> {
     throw new CliError(`--link takes the address of the students' page, not "${link}"`);
   try {
     const full = readLabFiles(folder);
+    if (values['student-edition'] || link !== undefined) refuseSecretExam(full);
+
     // The page that opens the lab only has the course's labs.
     const problems = await reviewLab(full, { find: (id) => labCatalogue().lab(id) });
     if (problems.length > 0) throw new LabError(problems);

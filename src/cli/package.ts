@@ -12,6 +12,7 @@ import { warnOfQuestions } from './lab-author';
 import { labCatalogue } from './labs';
 import { locate } from './locate-lab';
 import { PAGE } from './page-server';
+import { refuseSecretExam } from './secret-exam';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate package`: a lab and the page as a zip for an LMS. */
@@ -26,10 +27,12 @@ export async function packageCommand(args: readonly string[]): Promise<number> {
   if (!standard || name === undefined || extra !== undefined)
     throw new CliError('package takes scorm or cmi5, and one lab');
   const tools = chosenTools(values);
-  if (!existsSync(join(PAGE, FILE_LIST))) throw new CliError('the page has not been built: npm run build');
   try {
     const course = labCatalogue();
     const files = await locate(name, course).read();
+    refuseSecretExam(files);
+    if (!existsSync(join(PAGE, FILE_LIST))) throw new CliError('the page has not been built: npm run build');
+
     const problems = await reviewLab(files, { find: (id) => course.lab(id) });
     if (problems.length > 0) throw new LabError(problems);
     warnOfQuestions(files, 'en');

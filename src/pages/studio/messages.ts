@@ -55,6 +55,8 @@ const en = {
     'The link contains the lab without its solution files, so keep your draft or its zip. Students see any commands in its text. Nothing is uploaded.',
   isStudentEdition: 'This is a student edition, which can’t be edited. Open the instructor’s full lab.',
   linkHolds: 'The link contains the whole lab, including its solution. Nothing is uploaded.',
+  linkSecretExam:
+    'This exam has no link, because its files contain the secret that draws its papers. Students can take it only on a class server.',
   linkProblems: 'The lab has problems: students may not be able to open or solve it.',
   linkUnproved: 'The current version of the lab hasn’t been proved.',
   linkLong: (length: number) =>
@@ -199,6 +201,8 @@ const ko: StudioMessages = {
     '링크에는 풀이 파일이 들어 있지 않으므로 초안이나 zip을 보관하십시오. 본문에 있는 명령은 학생에게 보입니다. 업로드되는 것은 없습니다.',
   isStudentEdition: '학생용 사본은 편집할 수 없습니다. 강사용 원본 실습을 여십시오.',
   linkHolds: '링크에는 풀이를 포함한 실습 전체가 들어 있습니다. 업로드되는 것은 없습니다.',
+  linkSecretExam:
+    '이 시험의 파일에는 시험지를 뽑는 비밀 값이 들어 있어 링크를 만들 수 없습니다. 학생은 수업 서버에서만 응시할 수 있습니다.',
   linkProblems: '실습에 문제가 있어 학생이 열거나 풀지 못할 수 있습니다.',
   linkUnproved: '지금 내용은 아직 검증되지 않았습니다.',
   linkLong: (length) => `링크가 ${length}자여서 메일이나 메신저에서 잘릴 수 있습니다. zip이 더 안전합니다.`,

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { isSecretExam } from '../../../course/syllabus/secret-exam';
 import type { LabFiles } from '../../../lab/format/files';
 import { packLink, SAFE_LINK_LENGTH } from '../../../lab/format/pack';
 import { LabError } from '../../../lab/format/problem';
@@ -38,6 +39,14 @@ export function LinkDialog({ close }: { close: () => void }) {
     link.length > SAFE_LINK_LENGTH && t.linkLong(link.length),
     /^(localhost|127\.|\[::1\])/.test(location.hostname) && t.linkLocal,
   ];
+
+  if (isSecretExam(files))
+    return (
+      <Dialog title={t.link} close={close}>
+        <p>{t.linkSecretExam}</p>
+      </Dialog>
+    );
+
   return (
     <Dialog title={t.link} close={close}>
       <p>{edition ? t.linkHoldsEdition : t.linkHolds}</p>
