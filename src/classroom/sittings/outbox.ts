@@ -2,7 +2,7 @@ import { groupBy } from '../../kernel/group';
 import type { ClassClient } from '../live/client';
 import { ClassError, type ClassProblem } from '../live/protocol';
 import type { Input, InputReceipt } from './protocol';
-import { inputKey, type SittingStorage, type StoredInput, storedItems } from './storage';
+import { inputKey, markReceived, type SittingStorage, type StoredInput, storedItems } from './storage';
 
 /** Well below the 1 MB that proxies allow by default. */
 const BATCH_CHARACTERS = 200_000;
@@ -30,8 +30,13 @@ export async function sendStoredInput(server: ClassClient, student: string, stor
     try {
       for (const run of unbrokenRuns(items)) {
         const receipt = await sendRun(server, run);
+        if (!receipt) continue;
+
         // A running sitting's snapshot needs the input that follows it.
-        if (!receipt || (hasSnapshot && !receipt.sitting.end)) continue;
+        if (hasSnapshot && !receipt.sitting.end) {
+          await markReceived(storage, run);
+          continue;
+        }
 
         if (hasSnapshot) await storage.delete(receipt.sitting.id);
         await Promise.all(run.map((item) => storage.delete(inputKey(item))));

@@ -4,7 +4,7 @@ import { ClassError, type ClassProblem } from '../live/protocol';
 import { sendBatch, sendStoredInput } from './outbox';
 import type { BranchOrigin, Opening, SittingState, SittingWork } from './protocol';
 import { ServerClock } from './server-clock';
-import { inputKey, type SittingStorage, type StoredInput, storedWork } from './storage';
+import { inputKey, markReceived, type SittingStorage, type StoredInput, storedWork } from './storage';
 
 /** At most two requests in this time keep a fast typist within the server's limit, and seldom make a key wait. */
 const TWO_REQUESTS_MS = 100;
@@ -48,6 +48,7 @@ export class SittingSender {
   /** Acknowledged ones stay, because the class file may be replaced by an older copy. */
   readonly #entries: unknown[];
   readonly #stored = new Set<StoredInput>();
+  readonly #marked = new WeakSet<StoredInput>();
   #origin: BranchOrigin | undefined;
   /** An earlier page's input must reach the server first. */
   #hasBacklog = false;
@@ -185,6 +186,16 @@ export class SittingSender {
 
     // The snapshot may be another tab's by now.
     if (!isSuperseded && (isRescheduled || this.#stored.size >= ITEMS_PER_SNAPSHOT)) await this.#saveSnapshot();
+
+    const unmarked = this.#confirmedItems.filter((item) => !this.#marked.has(item));
+    for (const item of unmarked) this.#marked.add(item);
+    await markReceived(storage, unmarked);
+  }
+
+  get #confirmedItems(): StoredInput[] {
+    return [...this.#stored].filter(({ isFinal, from, entries }) =>
+      isFinal ? this.isConfirmed : from + entries.length <= this.received,
+    );
   }
 
   /** Replaces the stored input that the server has. An ended sitting leaves no paper behind. */
@@ -192,9 +203,7 @@ export class SittingSender {
     const { student, storage } = this.#options;
     const { sitting, branch } = this;
     const work = { ...this.#opened, sitting, now: this.#clock.now, entries: [...this.#entries] };
-    const confirmed = [...this.#stored].filter(({ isFinal, from, entries }) =>
-      isFinal ? this.isConfirmed : from + entries.length <= this.received,
-    );
+    const confirmed = this.#confirmedItems;
 
     const [saving] = await Promise.allSettled([
       sitting.end

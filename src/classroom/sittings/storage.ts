@@ -6,6 +6,8 @@ export interface StoredInput extends Omit<Input, 'entries'> {
   readonly student: string;
   readonly sitting: string;
   readonly entries: readonly unknown[];
+  /** The server has it. It stays only for as long as the snapshot that it follows is of use. */
+  readonly isReceived?: boolean;
 }
 
 /** With the stored input that follows it, this lets a page go on after a reload during an outage. */
@@ -28,6 +30,12 @@ export interface SittingStorage {
 }
 
 export const inputKey = ({ branch, from }: StoredInput): string => `${branch} ${from}`;
+
+/** If the storage refuses, the items stay as they are, and are sent again later. */
+export async function markReceived(storage: SittingStorage, items: readonly StoredInput[]): Promise<void> {
+  const unmarked = items.filter(({ isReceived }) => !isReceived);
+  await Promise.allSettled(unmarked.map((item) => storage.put(inputKey(item), { ...item, isReceived: true })));
+}
 
 /** A snapshot's key is the id of its sitting. Input is in the order of its numbers, so a branch follows its parent. */
 export async function storedItems(storage: SittingStorage, student: string) {

@@ -1,4 +1,4 @@
-import { isStillNeeded } from '../../../../classroom/sittings/remains';
+import { deleteStoredRemains, isStillNeeded } from '../../../../classroom/sittings/remains';
 import { sittingOf } from '../../../../lab/format/sitting-key';
 import { showError } from '../../../shared/state/actions';
 import { enterWorld } from '../../../shared/state/entry';
@@ -53,7 +53,7 @@ async function eraseRemains(): Promise<void> {
     const stored = await sittingStorage.all();
     if (sitting === sittingInUse() || isStillNeeded(sitting, useLive.getState().member, stored)) continue;
 
-    await sittingStorage.delete(sitting);
+    await deleteStoredRemains(sittingStorage, sitting);
     await erase(lab);
   }
 }
