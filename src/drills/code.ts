@@ -10,7 +10,7 @@ import { drawn } from './site';
  */
 
 const HASH_LENGTH = 6;
-const LAB_PREFIX = 'drill-';
+export const LAB_PREFIX = 'drill-';
 
 const hashOf = (seed: number, name: string) =>
   (drawn(seed, `code ${name}`) % 36 ** HASH_LENGTH).toString(36).padStart(HASH_LENGTH, '0');

@@ -176,7 +176,7 @@ test.each([
   ['unread', '"Kim","\'000",,,,,,,,,,"Not all results had been read'],
   ['offline', '"Kim","\'000",,0,0,,,,,,,"The class server didn’t answer'],
 ] as const)('an export with the gap %s says so in every row', (gap, line) => {
-  const csv = gradebookCsv(gradebookOf([], new Map([roster('Kim')]), course, [], gap), 'en');
+  const csv = gradebookCsv(gradebookOf([], new Map([roster('Kim')]), course, [], { gap }), 'en');
   expect(csv).toContain(line);
   expect(csv.includes('Absent')).toBe(gap === 'offline');
 });

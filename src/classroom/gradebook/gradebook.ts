@@ -1,4 +1,5 @@
-import type { Summary, Syllabus } from '../../course/syllabus/model';
+import { activitiesOf, type Summary, type Syllabus } from '../../course/syllabus/model';
+import { isSecretExam } from '../../course/syllabus/secret-exam';
 import { groupBy } from '../../kernel/group';
 import type { Score } from '../../lab/grading/score';
 import { asTranslated, type Language } from '../../text/translated';
@@ -40,7 +41,7 @@ export type Gap = 'unread' | 'offline';
 export interface GradebookRow {
   readonly student: Student;
   readonly cells: readonly (Cell | undefined)[];
-  /** If there is a course, these two count only its activities. They are null until each of its cells is graded. */
+  /** These two leave out the columns that are outside the course. They are null until each counted cell is graded. */
   readonly completed: number | null;
   readonly points: number | null;
   readonly comment: string;
@@ -54,20 +55,28 @@ export interface Gradebook {
   readonly rows: readonly GradebookRow[];
 }
 
+interface GradebookOptions {
+  readonly gap?: Gap;
+  /** With a course, these labs get no column. The caller supplies it, because it needs the libraries of tasks and drills. */
+  readonly isPracticeLab?: (id: string) => boolean;
+}
+
 /** Students by activities. `labs` are those that can be graded besides the course's. */
 export function gradebookOf(
   graded: readonly Submission[],
   entries: Entries,
   course: Syllabus | null,
   labs: readonly Summary[],
-  gap?: Gap,
+  { gap, isPracticeLab }: GradebookOptions = {},
 ): Gradebook {
   const { submissions, students, rowsOf } = classResults(graded, entries);
   const byLab = groupBy(
     submissions.filter(({ label }) => label),
     ({ label }) => label?.lab ?? '',
   );
-  const columns = columnsOf([...byLab.keys()], course, labs);
+  const columns = columnsOf([...byLab.keys()], course, labs).filter(
+    ({ id, isUnknown }) => !(course && isUnknown && isPracticeLab?.(id)),
+  );
   const overrides = overridesIn(entries);
   const heldSenders = sendersOfHeldResults(entries);
   const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
@@ -77,7 +86,7 @@ export function gradebookOf(
     const [{ name, listed }] = student;
     const own = student.flatMap((person) => person.submissions.flatMap((each) => compared.get(each) ?? []));
     const cells = columns.map(({ id }) => cellOf(own.filter(({ submission }) => submission.label?.lab === id)));
-    const counted = cells.filter((_, at) => !course || columns[at]?.day);
+    const counted = cells.filter((_, at) => !columns[at]?.isOutside);
     const scores = counted.flatMap((cell) => cell?.best.grade ?? []);
     const isGraded =
       gap !== 'unread' && counted.every((cell) => !cell || isSettled(cell) || columns[cells.indexOf(cell)]?.isUnknown);
@@ -101,20 +110,23 @@ export function gradebookOf(
   return { columns, rows };
 }
 
-/** The ids of single tasks, exams and drills. Those of sets, which instructors hand out, don't match. */
-const DRAWN_FOR_PRACTICE = /^(task-.+-\d+|exam(-\d+){3}-\w+|drill-\d+-\w+)$/;
+/** *New exam* makes such a course for a class that has none. It says nothing about which other labs count. */
+function hasOnlyNewExams(course: Syllabus): boolean {
+  const activities = activitiesOf(course);
+  return activities.length > 0 && activities.every((each) => each.kind === 'lab' && isSecretExam(each.files ?? {}));
+}
 
 function columnsOf(handedIn: readonly string[], course: Syllabus | null, labs: readonly Summary[]): Column[] {
   const planned = (course?.days ?? []).flatMap(({ activities }, day) =>
     activities.flatMap(({ kind, id, title }) => (kind === 'chapter' ? [] : { id, title, day: day + 1 })),
   );
-  const isPractice = (id: string) => course && DRAWN_FOR_PRACTICE.test(id) && !labs.some((lab) => lab.id === id);
-  const others = handedIn.filter((id) => !planned.some((column) => column.id === id) && !isPractice(id)).sort();
+  const others = handedIn.filter((id) => !planned.some((column) => column.id === id)).sort();
+  const isOutside = course !== null && !hasOnlyNewExams(course);
   return [
     ...planned,
     ...others.map((id) => {
       const title = labs.find((lab) => lab.id === id)?.title;
-      return { id, title: title ?? asTranslated(id), isUnknown: !title, isOutside: course !== null };
+      return { id, title: title ?? asTranslated(id), isUnknown: !title, isOutside };
     }),
   ];
 }

@@ -11,6 +11,7 @@ import { GradeRecords, isConclusive } from '../../classroom/grades/grade-records
 import { inheritedEntries } from '../../classroom/grades/inherited';
 import { type Submission, unchecked } from '../../classroom/roster/submissions';
 import { readSyllabus } from '../../course/syllabus/read';
+import { isPracticeLab } from '../../drills/practice-lab';
 import { labelOf } from '../../engine/class/check-text';
 import type { Catalogue } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
@@ -71,7 +72,7 @@ export async function gradeBackup(
   }
 
   const graded = await gradeUnrecorded(submissions, new GradeRecords(entries), labs, graders, options.limit);
-  const gradebook = gradebookOf(graded, entries, course, [...labs.values()]);
+  const gradebook = gradebookOf(graded, entries, course, [...labs.values()], { isPracticeLab });
   const isPractice = ({ label }: Submission) => label && !gradebook.columns.some(({ id }) => id === label.lab);
   return {
     graded,

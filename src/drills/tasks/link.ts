@@ -21,7 +21,8 @@ export function labOfTaskCode(written: string): LabFiles {
   return files;
 }
 
-function examOfCode(code: string): LabFiles | null {
+/** Null unless it is the code of one exam, or of a set for a class. */
+export function parseExamCode(code: string) {
   const [, set, edition, seed, minutes, mask = ''] = /^exam(-set)?-(\d+)-(\d+)-(\d+)-(\w+)$/.exec(code) ?? [];
   const plan = parseExamSet({
     edition: Number(edition),
@@ -29,7 +30,14 @@ function examOfCode(code: string): LabFiles | null {
     minutes: Number(minutes),
     skills: skillsOfMask(mask),
   });
-  if (!plan || codeOfExam(plan, Boolean(set)) !== code) return null;
+  const isSet = Boolean(set);
+  return plan && codeOfExam(plan, isSet) === code ? { plan, isSet } : null;
+}
 
-  return set ? examSetLab(plan, code) : examLab(drawExam(builtInKinds(plan.edition), plan), code);
+function examOfCode(code: string): LabFiles | null {
+  const named = parseExamCode(code);
+  if (!named) return null;
+
+  const { plan, isSet } = named;
+  return isSet ? examSetLab(plan, code) : examLab(drawExam(builtInKinds(plan.edition), plan), code);
 }

@@ -7,6 +7,7 @@ import { servedExamChanges } from '../../../classroom/grades/served-exams';
 import { sittingsWithoutResult, summariesIn } from '../../../classroom/grades/sitting-results';
 import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../../classroom/roster/pending';
 import type { Submission } from '../../../classroom/roster/submissions';
+import { isPracticeLab } from '../../../drills/practice-lab';
 import { groupBy } from '../../../kernel/group';
 import type { Catalogue } from '../../../lab/catalogue';
 import type { Grader, Outcome } from '../graders';
@@ -212,8 +213,9 @@ export class ClassGrading {
     const { entries, course } = this.#copy;
     const began = performance.now();
     for (const entry of confirmedInheritance(this.#submissions, entries)) this.#copy.write(...entry);
-    for (const entry of gradeEntries(gradebookOf(this.#submissions, entries, course, this.#labs), entries))
-      this.#copy.write(...entry);
+
+    const gradebook = gradebookOf(this.#submissions, entries, course, this.#labs, { isPracticeLab });
+    for (const entry of gradeEntries(gradebook, entries)) this.#copy.write(...entry);
     this.#tellAt = began + TELLING_PAUSE_FACTOR * (performance.now() - began);
     this.#isTold = true;
     await this.#copy.save();

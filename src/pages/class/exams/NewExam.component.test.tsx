@@ -7,7 +7,7 @@ vi.mock('../../../classroom/sittings/new-exam', () => ({
   newExamKeys: () => ({ id: 'exam' }),
   isNarrowChoice: () => false,
   secretExam: () => ({}),
-  withTitle: () => ({}),
+  withTitle: (_files: object, title: string) => ({ title }),
 }));
 
 test('a second exam needs a title of its own', async () => {
@@ -19,5 +19,5 @@ test('a second exam needs a title of its own', async () => {
   expect(create).not.toHaveBeenCalled();
 
   await userEvent.type(screen.getByLabelText('Title'), '2{Enter}');
-  expect(create).toHaveBeenCalledWith(expect.objectContaining({ title: 'midterm 2' }));
+  expect(create).toHaveBeenCalledWith(expect.objectContaining({ files: { title: 'midterm 2' } }));
 });

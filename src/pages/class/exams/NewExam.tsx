@@ -26,7 +26,6 @@ const LENGTHS = [EXAM_MINUTES.least, 45, EXAM_MINUTES.usual, 90, 120, EXAM_MINUT
 
 export interface CreatedExam {
   readonly id: string;
-  readonly title: string;
   readonly files: LabFiles;
   readonly settings: ExamSettings;
 }
@@ -53,7 +52,7 @@ export default function NewExam({ titles, create, cancel }: Props) {
     const title = String(fields.get('title')).trim();
 
     if (titles.some((other) => other.toLowerCase() === title.toLowerCase())) setFailure(words.newExam.titleTaken);
-    else if (settings) create({ id: keys.id, title, files: withTitle(secretExam(keys, choice), title), settings });
+    else if (settings) create({ id: keys.id, files: withTitle(secretExam(keys, choice), title), settings });
     else setFailure(words.settings.closesFirst);
   }
 

@@ -1,11 +1,13 @@
 import { labs } from 'virtual:labs';
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { type Gap, gradebookOf } from '../../../classroom/gradebook/gradebook';
 import { sittingsWithoutResult } from '../../../classroom/grades/sitting-results';
 import { isDue, needsRetry } from '../../../classroom/roster/pending';
 import { SECRET } from '../live/secret';
+import { showFailure } from '../state';
 import { storedCourse } from './course';
 import { entriesIn } from './entry-store';
+import { loadPracticeLabs, usePracticeLabs } from './practice-labs';
 import { useRecords } from './records';
 import { currentRows, currentSubmission, storedLabs } from './tables';
 
@@ -15,7 +17,7 @@ export function currentGradebook(gap?: Gap) {
   const rows = currentRows(tables);
   const submissions = rows.map((row) => currentSubmission(row, tables));
   const known = [...tables.map(({ lab }) => lab), ...labs];
-  const gradebook = gradebookOf(submissions, entriesIn(), course, known, gap);
+  const gradebook = gradebookOf(submissions, entriesIn(), course, known, { gap, ...usePracticeLabs.getState() });
   const unknown = gradebook.columns.filter(({ isUnknown }) => isUnknown).map(({ id }) => id);
   const hasLab = (id: string) => gradebook.columns.some((column) => column.id === id && !column.isUnknown);
   const ended = SECRET ? sittingsWithoutResult(entriesIn()).filter(({ refused }) => !refused) : [];
@@ -32,6 +34,14 @@ export function currentGradebook(gap?: Gap) {
 
 export function useGradebook() {
   const records = useRecords((state) => state.records);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the gradebook is made from the records
-  return useMemo(() => currentGradebook(), [records]);
+  const { isPracticeLab } = usePracticeLabs();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the gradebook is made from these
+  const current = useMemo(() => currentGradebook(), [records, isPracticeLab]);
+
+  const hasUnknownLab = current.unknown.length > 0;
+  useEffect(() => {
+    if (hasUnknownLab) loadPracticeLabs().catch(showFailure);
+  }, [hasUnknownLab]);
+
+  return current;
 }
