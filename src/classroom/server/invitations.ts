@@ -1,5 +1,5 @@
 import { assignmentKey, invitedKey, ROSTER, revokedKey } from '../gradebook/entries';
-import { listedIn, type Person, rosterIndex, senderKey } from '../gradebook/students';
+import { listedIn, nameKey, type Person, rosterIndex, senderKey } from '../gradebook/students';
 import { type Member, PERSONAL_CODE_LENGTH, type PersonalInvitation } from '../live/protocol';
 import { disownBrowsers } from './browsers';
 import { derivedCode, digestOf } from './codes';
@@ -14,6 +14,12 @@ interface CodedRoster {
 
 const assignmentOf = ({ name, id }: Member) => assignmentKey(senderKey(name, id));
 const revocationOf = (code: string) => revokedKey(digestOf(code).toString('hex'));
+
+/** A line's key changes with the other lines of the roster, so it serves only where there is nothing better. */
+function identityOf({ key, name, listed }: Person): string {
+  const id = listed?.id || listed?.email.toLowerCase();
+  return id ? `${nameKey(name)} ${id}` : key;
+}
 
 /** A code for each line of the roster. They follow from the instructor's secret, so printing them again gives the same ones. */
 export class Invitations {
@@ -38,8 +44,14 @@ export class Invitations {
     const line = this.#roster.byCode.get(code);
     if (!line) return undefined;
 
-    const member = this.#memberOf(line) ?? this.#enrol(line);
-    if (!this.#store.entry(invitedKey(member.id))) disownBrowsers(this.#store, member.id);
+    const candidates = this.#membersOf(line);
+    const uninvited = candidates.filter(({ id }) => !this.#store.entry(invitedKey(id)));
+    const member = this.#likeliestOf(candidates) ?? this.#enrol(line);
+    for (const { id } of uninvited) {
+      disownBrowsers(this.#store, id);
+      if (id !== member.id) this.#store.signOut(id);
+    }
+
     this.#store.acceptInvitation(member.id, line.key, code);
     return { ...member, code };
   }
@@ -53,23 +65,30 @@ export class Invitations {
     this.#cache = undefined;
   }
 
-  #codeOf({ key }: Person): string {
+  /** A line that repeats an earlier one gets a code of its own. */
+  #codeOf(line: Person, taken: ReadonlyMap<string, Person>): string {
     for (let number = 1; ; number++) {
-      const code = derivedCode(this.#store.secret, `invitation ${number} ${key}`, PERSONAL_CODE_LENGTH);
-      if (!this.#store.entry(revocationOf(code))) return code;
+      const code = derivedCode(this.#store.secret, `invitation ${number} ${identityOf(line)}`, PERSONAL_CODE_LENGTH);
+      if (!taken.has(code) && !this.#store.entry(revocationOf(code))) return code;
     }
   }
 
-  #memberOf(line: Person): Member | undefined {
+  #membersOf(line: Person): Member[] {
     const store = this.#store;
-    const candidates = store.members().filter((member) => {
+    return store.members().filter((member) => {
       const assigned = store.entry(assignmentOf(member));
       if (assigned) return assigned === line.key;
 
       const [named, rival] = this.#roster.linesOf(member.name);
       return store.entry(invitedKey(member.id)) === line.key || (named === line && !rival);
     });
-    return candidates.find(({ id }) => store.entry(invitedKey(id))) ?? candidates[0];
+  }
+
+  /** The others keep their work, for the instructor to assign. */
+  #likeliestOf(candidates: readonly Member[]): Member | undefined {
+    const invited = candidates.find(({ id }) => this.#store.entry(invitedKey(id)));
+    const assigned = candidates.find((member) => this.#store.entry(assignmentOf(member)));
+    return invited ?? assigned ?? candidates[0];
   }
 
   #enrol({ key, name, listed }: Person): Member {
@@ -86,7 +105,9 @@ export class Invitations {
     if (this.#cache?.source === source) return this.#cache;
 
     const lines = listedIn(new Map([[ROSTER, store.entry(ROSTER)]]));
-    const byCode = new Map(lines.map((line) => [this.#codeOf(line), line]));
+    const byCode = new Map<string, Person>();
+    for (const line of lines) byCode.set(this.#codeOf(line, byCode), line);
+
     this.#cache = { source, byCode, linesOf: rosterIndex(lines) };
     return this.#cache;
   }

@@ -77,6 +77,16 @@ export class ClassStore {
     );
   }
 
+  /** Gives a member a code that nobody has. */
+  signOut(id: string): void {
+    const code = randomCode(PERSONAL_CODE_LENGTH);
+    this.#members.clear();
+    this.#tables.write(
+      ['UPDATE students SET code = ?, digest = ? WHERE id = ?', code, digestOf(code), id],
+      ['DELETE FROM admissions WHERE student = ?', id],
+    );
+  }
+
   /** Makes a new student, and remembers the request that they were made for. */
   join(name: string, request?: string): Member {
     if (this.#tables.number('SELECT count(*) FROM students') >= LIMITS.students) throw new ClassError('class-full');
