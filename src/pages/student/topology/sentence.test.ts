@@ -4,7 +4,7 @@ import type { PublicView } from '../../../engine/view';
 import type { Account } from '../../../views/account/account-view';
 import { headlineOf } from './headline-text';
 import { copyOn, numbered, ordersView } from './orders/testing';
-import { sentenceOf } from './sentence';
+import { dataWarningOf, sentenceOf } from './sentence';
 import { clusterView, nodeNames, resourceOn } from './testing';
 
 const trio = clusterView(nodeNames(3));
@@ -55,6 +55,13 @@ test('disabled fencing outranks a standby where there is data to protect', () =>
 
   expect(titleOf(serving(issues, { orders: ordersView([], [disk]) }))).toContain('fencing is disabled');
   expect(titleOf(serving(issues))).toContain('standby');
+});
+
+test('harm to data is a warning wherever the picture is out of sight, and a failover is not', () => {
+  const harms = [{ kind: 'mounted-twice', subject: 'sdb', from: 0, to: 9000 }] as const;
+
+  expect(dataWarningOf(serving([], { account: { ...FAILOVER, harms } }), 'en')).toContain('check the data');
+  expect(dataWarningOf(serving([], { account: FAILOVER }), 'en')).toBeUndefined();
 });
 
 test('the harm of a recent fault outranks the news of a later one', () => {

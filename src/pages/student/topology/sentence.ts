@@ -56,6 +56,16 @@ export function sentenceOf(view: PublicView, language: Language): Sentence {
   return news ? { tone: tone === 'good' ? tone : 'plain', title: withoutStop(news) } : { tone, title };
 }
 
+/** The sentence, if it is about danger or harm to data. */
+export function dataWarningOf(view: PublicView, language: Language): string | undefined {
+  const { tone, title } = sentenceOf(view, language);
+  const harms = [recentAccount(view), earlierHarmful(view)].map((account) =>
+    harmText(account, sentenceMessages[language]),
+  );
+
+  return tone === 'danger' || harms.includes(title) ? title : undefined;
+}
+
 /** The sentence is set as a heading. */
 const withoutStop = (text: string) => text.replace(/\.$/, '');
 
