@@ -31,7 +31,10 @@ export type GradebookBackup = z.infer<typeof backupSchema>;
 /** The lowest format that makes every release refuse the backup if it would mishandle it. */
 function formatOf({ entries, labs }: GradebookBackup): number {
   const hasKey = (test: (key: string) => boolean) => entries.some(([key, value]) => value && test(key));
-  const ownLabs = [...keptFiles(new Map(entries)), ...labs.flatMap(({ lab }) => (typeof lab === 'string' ? [] : [lab]))];
+  const ownLabs = [
+    ...keptFiles(new Map(entries)),
+    ...labs.flatMap(({ lab }) => (typeof lab === 'string' ? [] : [lab])),
+  ];
 
   // 1.2.0 would hand out an exam's secret, and overlook who may sit. The rules of exams are in their archive.
   if (ownLabs.some(isSecretExam) || hasKey(isAdmissionKey) || hasKey(isArchiveKey)) return 3;

@@ -88,7 +88,8 @@ export class Invitations {
   #likeliestOf(candidates: readonly Member[]): Member | undefined {
     const invited = candidates.find(({ id }) => this.#store.entry(invitedKey(id)));
     const assigned = candidates.find((member) => this.#store.entry(assignmentOf(member)));
-    return invited ?? assigned ?? candidates[0];
+    const sitters = this.#store.sittings.all().map(({ student }) => student);
+    return invited ?? assigned ?? candidates.find(({ id }) => sitters.includes(id)) ?? candidates[0];
   }
 
   #enrol({ key, name, listed }: Person): Member {

@@ -232,3 +232,13 @@ test('the list of changes says when the exam was opened', async () => {
   const texts = changeList(exam, gradebookOf([], new Map(), null, []), 'en').map(({ text }) => text);
   expect(texts.slice(-3).map((text) => text.split(':')[0])).toEqual(['Settings', 'Exam opened', 'Settings']);
 });
+
+test('of two members under one name, an invitation leads to the one who is sitting', async () => {
+  const { enrol, change, invited } = await listedClass();
+  enrol('Student C');
+  const sitter = enrol('s0');
+  await change({ kind: 'approve', students: [sitter.id] });
+  await sitter.sit();
+
+  expect((await invited(0).member()).id).toBe(sitter.id);
+});
