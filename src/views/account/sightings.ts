@@ -42,7 +42,7 @@ function isSupporting(service: Service, addresses: Observation['addresses']): bo
 /** The machine that has lost its disk, but still answers an address from its cache. */
 export function cacheServerOf({ problem, answers }: Observation['addresses'][number]): string | undefined {
   if (problem?.kind !== 'storage' || problem.awaitsLocks) return undefined;
-  return answers.every((answer) => !answer.problem) ? problem.machine : undefined;
+  return answers.every((answer) => !answer.problem && answer.seen) ? problem.machine : undefined;
 }
 
 function* conditionsOf(
