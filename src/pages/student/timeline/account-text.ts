@@ -27,6 +27,14 @@ export const isRecent = ({ isSuperseded, to }: Account, now: Millis): boolean =>
 export const recentAccount = ({ account, clock }: PublicView): Account | null =>
   account && isRecent(account, clock.now) ? account : null;
 
+/** Whether orders were lost a short while ago, and no fault has come since. */
+export function isLossRecent({ orders, account, clock }: PublicView): boolean {
+  const since = Math.max(clock.now - TOLD_MS, account?.from ?? 0);
+  return (
+    orders?.orders.some(({ state, loss }) => state === 'lost' && loss !== undefined && loss.time >= since) ?? false
+  );
+}
+
 /** The worst harm, or nothing. */
 export function harmText({ harms }: Pick<Account, 'harms'>, language: Language): string {
   const [worst] = harms;

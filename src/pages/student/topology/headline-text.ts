@@ -8,7 +8,7 @@ import { siteName } from '../../shared/state/cluster';
 import { awaitsFencing } from '../../shared/state/health';
 import { summarizeResources } from '../../shared/state/resource-summary';
 import { accountMessages } from '../timeline/account-messages';
-import { harmText, recentAccount } from '../timeline/account-text';
+import { harmText, isLossRecent, recentAccount } from '../timeline/account-text';
 import { standingFailovers } from './aftermath';
 import { type HealthMessages, healthMessages } from './health-messages';
 import { topologyMessages } from './messages';
@@ -42,7 +42,7 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
   if (awaitsFencing(view)) return { tone: 'bad', title: t.twoQuorums, detail: line(outage, t.fencingDecides) };
   const isWorking = ['healthy', 'checking', 'unknown', 'degraded'].includes(state);
   // The judge misses a loss that happened on a copy that wasn't serving.
-  if (view.orders?.costs.lost && isWorking) return { tone: 'danger', title: t.dataLost, detail: line(first, counts) };
+  if (isLossRecent(view) && isWorking) return { tone: 'danger', title: t.dataLost, detail: line(first, counts) };
   // The verdict rests on a connection, which such a database still accepts.
   const [stalled] = view.roles.stalled;
   if (stalled && isWorking) return { tone: 'bad', title: t.stalled(stalled.machine), detail: line(first, counts) };

@@ -33,8 +33,18 @@ const FAILOVER: Account = {
 
 const titleOf = (view: PublicView) => sentenceOf(view, 'en').title;
 
+function afterLoss(now: number, part: Partial<PublicView> = {}): PublicView {
+  const lost = numbered(1, 2, { state: 'lost', loss: { time: 0, how: 'discarded', machine: 'node2' } });
+  return serving([], { orders: ordersView(lost, [copyOn('node2', [])]), clock: { ...trio.clock, now }, ...part });
+}
+
+test('an earlier loss yields to a later fault, and is never called healthy', () => {
+  expect(titleOf(afterLoss(10_000, { account: { ...FAILOVER, from: 1000 } }))).toContain('took over');
+  expect(sentenceOf(afterLoss(3_600_000), 'en')).toEqual({ tone: 'plain', title: '2 confirmed orders are lost' });
+});
+
 test('lost orders are the sentence of a cluster that is otherwise healthy, unless its verdict is withheld', () => {
-  const view = serving([], { orders: ordersView(numbered(1, 2, { state: 'lost' }), [copyOn('node2', [])]) });
+  const view = afterLoss(0);
 
   expect(sentenceOf(view, 'en')).toEqual({ tone: 'danger', title: '2 confirmed orders are lost' });
   expect(headlineOf(view, 'en').tone).toBe('danger');

@@ -8,7 +8,7 @@ import type { WaitKind } from '../../../views/mechanism-view';
 import { preciseDuration } from '../../shared/time-text';
 import { FIRST_LAB } from '../first-lab';
 import { accountMessages } from '../timeline/account-messages';
-import { recentAccount } from '../timeline/account-text';
+import { isLossRecent, recentAccount } from '../timeline/account-text';
 import { earlierHarmful } from './aftermath';
 import { plainId } from './chips';
 import { type HeadlineText, headlineOf } from './headline-text';
@@ -36,7 +36,8 @@ export function sentenceOf(view: PublicView, language: Language): Sentence {
   const { tone, title } = headlineOf(view, language);
   if (view.health.state === 'withheld') return { tone, title };
 
-  const danger = (tone === 'danger' ? dangerText(view, t) : undefined) ?? lossText(view, t);
+  const loss = lossText(view, t);
+  const danger = (tone === 'danger' ? dangerText(view, t) : undefined) ?? (isLossRecent(view) ? loss : undefined);
   if (danger || tone === 'danger') return { tone: 'danger', title: danger ?? title };
 
   const harm = harmText(recentAccount(view), t) ?? misfireText(view, t);
@@ -53,7 +54,10 @@ export function sentenceOf(view: PublicView, language: Language): Sentence {
   if (failure) return { tone, title: failure };
 
   const news = outcomeText(view, language) ?? progressText(view, language);
-  return news ? { tone: tone === 'good' ? tone : 'plain', title: withoutStop(news) } : { tone, title };
+  if (news) return { tone: tone === 'good' ? tone : 'plain', title: withoutStop(news) };
+
+  // An earlier loss yields to any news, but not to a clean bill of health.
+  return loss && view.health.issues.length === 0 ? { tone: 'plain', title: loss } : { tone, title };
 }
 
 /** The sentence, if it is about danger or harm to data. */
