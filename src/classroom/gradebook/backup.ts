@@ -10,7 +10,7 @@ import { browsersKey, COURSE, commentKey, type Entries, firstSettingsKey, isAdmi
 import { keptFiles } from './kept-labs';
 import { GradebookError } from './messages';
 import { rosterChanges } from './replace-roster';
-import { rosterSchema } from './students';
+import { rosterIn, rosterSchema } from './students';
 
 const FORMAT = 3;
 const files = z.record(z.string(), z.string());
@@ -38,6 +38,9 @@ function formatOf({ entries, labs }: GradebookBackup): number {
 
   // 1.2.0 would hand out an exam's secret, and overlook who may sit. The rules of exams are in their archive.
   if (ownLabs.some(isSecretExam) || hasKey(isAdmissionKey) || hasKey(isArchiveKey)) return 3;
+
+  // It would also take a renamed student's results off their line of the roster.
+  if (rosterIn(new Map(entries)).some(({ formerNames }) => formerNames)) return 3;
 
   // 1.1.0 would overlook changed grades and sittings.
   return hasKey((key) => key.startsWith(OVERRIDE) || key.startsWith(SITTING)) ? 2 : 1;
@@ -78,6 +81,8 @@ export function restoredEntries(own: Entries, saved: Entries): [string, string][
   return [...entries].flatMap(([key, value]): [string, string][] => {
     const kept = own.get(key);
     if (!kept) return [[key, value]];
+    // It is the gradebook's own roster, with any other names that the backup has for its students.
+    if (key === ROSTER && value !== kept) return [[key, value]];
     if (!key.startsWith(commentKey('')) || kept.includes(value)) return [];
     return [[key, value.includes(kept) ? value : `${kept} ${value}`]];
   });

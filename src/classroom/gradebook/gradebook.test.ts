@@ -101,6 +101,28 @@ test.each([
   expect(shown(after, ...restoredEntries(new Map([after]), saved))).toEqual(expected);
 });
 
+test('members and results follow a line through corrections of its name, also from a backup', () => {
+  const results = [result('Kimm', 'class-1', 'a', 5), result('Le (001)', 'x', 'a', 2)];
+  const saved = new Map([roster('Kimm', 'Le'), [memberKey('class-1'), 'Kimm']]);
+  const corrected = roster('Kim', 'Lee');
+  const entries = new Map(saved);
+  for (const [, text] of [roster('Kym', 'Le'), corrected, corrected])
+    for (const change of rosterChanges(entries, text)) entries.set(...change);
+
+  expect(lines(results, ...entries)).toEqual(['Kim 5', 'Lee 2']);
+  expect(lines(results, corrected, ...restoredEntries(new Map([corrected]), saved))).toEqual(['Kim 5', 'Lee 2']);
+  expect(gradebookCsv(book(results, ...entries), 'en')).toContain('Formerly listed as Kimm, Kym');
+  expect(JSON.parse(backupText({ entries: [...entries], labs: [], results: [] })).format).toBe(3);
+});
+
+test('a later student with a classmate’s former name doesn’t get their results', () => {
+  const entries = new Map([roster('Kimm')]);
+  for (const [, text] of [roster('Kim'), roster('Kim', 'Kimm')])
+    for (const change of rosterChanges(entries, text)) entries.set(...change);
+
+  expect(book([result('Kimm', 'x', 'a', 5)], ...entries).rows.map(({ points }) => points)).toEqual([0, 0, 5]);
+});
+
 test.each([
   ['Ill on Monday', 'Ill on Monday'],
   ['Late', 'Ill Late'],

@@ -173,7 +173,13 @@ export function cellNotes({ best, latest, earned, sittings }: Cell, column: Colu
 export function studentNotes({ flags, student }: GradebookRow, language: Language): string[] {
   const words = gradebookMessages[language];
   const senders = student.filter(({ sender }) => sender).length;
-  return [...flags.map((flag) => words[flag]), ...(senders > 1 ? [words.merged(senders)] : [])];
+  const formerNames = student[0].listed?.formerNames;
+
+  return [
+    ...flags.map((flag) => words[flag]),
+    ...(senders > 1 ? [words.merged(senders)] : []),
+    ...(formerNames ? [words.formerly(formerNames.join(', '))] : []),
+  ];
 }
 
 /** The notes on a student and on each of their results. */

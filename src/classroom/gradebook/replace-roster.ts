@@ -33,10 +33,26 @@ function matchKeys(before: readonly Person[], after: readonly Person[]): Map<str
   return keys;
 }
 
-/** The entries that change with a new roster. Comments, changed grades, assigned results and used invitations follow a student whose line has changed. */
+/** The new roster's lines, each with the other names that its student has had. */
+function withFormerNames(before: readonly Person[], after: readonly Person[], keys: ReadonlyMap<string, string>) {
+  const earlier = new Map(before.map((person) => [keys.get(person.key), person]));
+
+  return after.map(({ key, name, listed }) => {
+    const old = earlier.get(key);
+    const names = [old?.listed?.formerNames, old?.name, listed?.formerNames].flatMap((each) => each ?? []);
+    const formerNames = [...new Set(names)].filter((each) => nameKey(each) !== nameKey(name));
+    return formerNames.length > 0 ? { ...listed, formerNames } : listed;
+  });
+}
+
+/** The entries that change with a new roster. Members, results, comments, changed grades and used invitations follow a student whose line has changed. */
 export function rosterChanges(entries: Entries, roster: string): [string, string][] {
-  const changes = new Map([[ROSTER, roster]]);
-  const moves = new Map([...matchKeys(listedIn(entries), listedIn(changes))].filter(([from, to]) => from !== to));
+  const before = listedIn(entries);
+  const after = listedIn(new Map([[ROSTER, roster]]));
+  const keys = matchKeys(before, after);
+
+  const changes = new Map([[ROSTER, JSON.stringify(withFormerNames(before, after, keys))]]);
+  const moves = new Map([...keys].filter(([from, to]) => from !== to));
   for (const [from, to] of moves) {
     const comment = entries.get(commentKey(from));
     if (!comment) continue;

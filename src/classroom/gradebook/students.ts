@@ -4,7 +4,15 @@ import { MEMBER_PREFIX } from '../live/protocol';
 import type { Submission } from '../roster/submissions';
 import { assignmentKey, type Entries, membersIn, ROSTER } from './entries';
 
-export const rosterSchema = z.array(z.object({ name: z.string(), id: z.string(), email: z.string() }));
+export const rosterSchema = z.array(
+  z.object({
+    name: z.string(),
+    id: z.string(),
+    email: z.string(),
+    /** This student's names in earlier rosters. Members and results keep the name that they came with. */
+    formerNames: z.optional(z.array(z.string())),
+  }),
+);
 export type RosterEntry = z.infer<typeof rosterSchema>[number];
 
 /** A line of the roster, or a name as one browser gave it. A student may be several of these. */
@@ -82,8 +90,10 @@ export function studentsOf(
   return [...new Set(students.values())];
 }
 
+export const rosterIn = (entries: Entries): RosterEntry[] => JSON.parse(entries.get(ROSTER) || '[]');
+
 export function listedIn(entries: Entries): Person[] {
-  const roster: RosterEntry[] = JSON.parse(entries.get(ROSTER) || '[]');
+  const roster = rosterIn(entries);
   const counts = new Map<string, number>();
   return roster.map((listed) => {
     // Comments are stored under this key, so it must survive a roster that is sorted again or gains a column.
@@ -127,8 +137,9 @@ function sendersOf(submissions: readonly Submission[], entries: Entries, kept: r
 /** Finds lines of the roster by what a student typed: a name, an ID or an email address, or the name with either. */
 export function rosterIndex(people: readonly Person[]): (name: string) => Person[] {
   const forms = people.flatMap((person) => {
-    const { name = '', id = '', email = '' } = person.listed ?? {};
-    return [name, id, email, `${name} ${id}`, `${id} ${name}`, `${name} ${email}`]
+    const { name = '', id = '', email = '', formerNames = [] } = person.listed ?? {};
+    return [name, ...formerNames]
+      .flatMap((each) => [each, id, email, `${each} ${id}`, `${id} ${each}`, `${each} ${email}`])
       .filter(Boolean)
       .flatMap(spellingsOf)
       .map((form) => ({ form, person }));

@@ -101,6 +101,19 @@ test.each([
   expect((await student.openSitting(FIRST)).sitting.id).toBe(sitting.id);
 });
 
+test('a student who sat by approval gets no second sitting from the invitation for their corrected name', async () => {
+  const { network, enrol, change, entries } = await listedClass();
+  const sitter = enrol('Student C');
+  await change({ kind: 'approve', students: [sitter.id] });
+  await sitter.sit();
+
+  network.store.saveEntries(rosterChanges(entries(), rosterOf(['Student Cee'])));
+  const [reprinted] = await network.instructor.invitations();
+
+  expect((await network.client(defined(reprinted).code).member()).id).toBe(sitter.id);
+  expect(gradebookOf([], entries(), null, []).rows).toHaveLength(1);
+});
+
 test('typing a classmate’s name opens no paper, and their invitation takes the name back', async () => {
   const { network, visitor, invited } = await listedClass();
   const ticket = randomId();
