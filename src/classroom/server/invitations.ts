@@ -56,6 +56,19 @@ export class Invitations {
     return { ...member, code };
   }
 
+  /**
+   * The instructor has assigned results to a line of the roster. If that brings sittings to it, a member who has used its
+   * invitation and has none is signed out, so that the invitation leads to those sittings. Throws ClassError.
+   */
+  followAssignment(lineKey: string): void {
+    const [code, line] = [...this.#roster.byCode].find(([, { key }]) => key === lineKey) ?? [];
+    if (!code || !line) return;
+
+    const candidates = this.#membersOf(line);
+    const holder = candidates.find((member) => member.code === code);
+    if (holder && holder !== this.#likeliestOf(candidates)) this.#store.signOut(holder.id);
+  }
+
   /** If this member has used an invitation, their line of the roster gets another. Throws ClassError. */
   revoke(student: string): void {
     const member = this.#store.members().find(({ id }) => id === student);
@@ -86,10 +99,13 @@ export class Invitations {
 
   /** The others keep their work, for the instructor to assign. */
   #likeliestOf(candidates: readonly Member[]): Member | undefined {
-    const invited = candidates.find(({ id }) => this.#store.entry(invitedKey(id)));
-    const assigned = candidates.find((member) => this.#store.entry(assignmentOf(member)));
+    const invited = candidates.filter(({ id }) => this.#store.entry(invitedKey(id)));
+    const assigned = candidates.filter((member) => this.#store.entry(assignmentOf(member)));
+    const confirmed = [...invited, ...assigned];
+
     const sitters = this.#store.sittings.all().map(({ student }) => student);
-    return invited ?? assigned ?? candidates.find(({ id }) => sitters.includes(id)) ?? candidates[0];
+    const hasSat = ({ id }: Member) => sitters.includes(id);
+    return confirmed.find(hasSat) ?? confirmed[0] ?? candidates.find(hasSat) ?? candidates[0];
   }
 
   #enrol({ key, name, listed }: Person): Member {

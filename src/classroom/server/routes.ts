@@ -1,5 +1,5 @@
 import { type Context, Hono } from 'hono';
-import { ANNOUNCEMENT, gradesKey, memberIdIn } from '../gradebook/entries';
+import { ANNOUNCEMENT, assignmentKey, gradesKey, memberIdIn } from '../gradebook/entries';
 import { applicationSchema, decisionSchema, renewalSchema } from '../live/joining';
 import { problemMessages } from '../live/messages';
 import {
@@ -192,6 +192,8 @@ function instructorRoutes(
       if (isArchiveKey(key)) await restoreArchived(store, value);
       else if (member && value) store.restoreMember(member, value);
       else store.saveEntry(key, value);
+
+      if (key.startsWith(assignmentKey(''))) invitations.followAssignment(value);
       return context.json(null);
     })
     .get('/invitations', (context) => context.json(invitations.list()))

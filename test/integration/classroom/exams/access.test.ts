@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { JOINING_CLOSED, ROSTER } from '../../../../src/classroom/gradebook/entries';
+import { assignmentKey, JOINING_CLOSED, ROSTER } from '../../../../src/classroom/gradebook/entries';
 import { gradebookOf } from '../../../../src/classroom/gradebook/gradebook';
 import { keepLabs } from '../../../../src/classroom/gradebook/kept-labs';
 import { rosterChanges } from '../../../../src/classroom/gradebook/replace-roster';
+import { listedIn, senderKey } from '../../../../src/classroom/gradebook/students';
 import { randomId } from '../../../../src/classroom/live/joining';
 import { changeList } from '../../../../src/classroom/sittings/change-list';
 import { examineeNotes, examineesOf, sittingNotes } from '../../../../src/classroom/sittings/examinees';
@@ -113,6 +114,23 @@ test('a student who sat by approval gets no second sitting from the invitation f
   expect((await network.client(defined(reprinted).code).member()).id).toBe(sitter.id);
   expect(gradebookOf([], entries(), null, []).rows).toHaveLength(1);
 });
+
+test.each([false, true])(
+  'a used invitation follows an assigned sitting, unless it has led to a sitting itself: %s',
+  async (hasSat) => {
+    const { network, enrol, change, invited, entries } = await listedClass();
+    const sitter = enrol('Nickname');
+    await change({ kind: 'approve', students: [sitter.id] });
+    await sitter.sit();
+
+    const holder = await invited(0).member();
+    if (hasSat) await invited(0).openSitting(FIRST);
+    const line = defined(listedIn(entries())[0]);
+    await network.instructor.saveEntry(assignmentKey(senderKey('Nickname', sitter.id)), line.key);
+
+    expect((await invited(0).member()).id).toBe(hasSat ? holder.id : sitter.id);
+  },
+);
 
 test('typing a classmate’s name opens no paper, and their invitation takes the name back', async () => {
   const { network, visitor, invited } = await listedClass();
