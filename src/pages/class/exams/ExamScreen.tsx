@@ -15,6 +15,7 @@ import { availabilityOf, isTimed, runningIn } from './exam-state';
 import { examMessages } from './messages';
 import { OfflineWarning } from './OfflineWarning';
 import { Readiness } from './Readiness';
+import { RetakeWarning } from './RetakeWarning';
 import { SettingsButton } from './SettingsButton';
 import { CollectButton, ExtraTimeButton } from './TimeButtons';
 
@@ -62,12 +63,15 @@ function ExamButtons({ exam, now }: Props) {
   const opener = availabilityOf(exam, now) === 'upcoming' && <OpenButton exam={exam} />;
   if (opener && exam.sittings.length === 0 && !areReviewsReleased) return opener;
 
+  const examinees = examineesOf(exam, gradebook);
+
   return (
     <>
       <ExtraTimeButton lab={exam.lab} given={extraMinutes} />
       {isUnderWay && (
         <CollectButton lab={exam.lab}>
-          <OfflineWarning examinees={examineesOf(exam, gradebook)} students={view?.students ?? []} now={now} />
+          <OfflineWarning examinees={examinees} students={view?.students ?? []} now={now} />
+          <RetakeWarning changes={exam.changes} examinees={examinees} />
         </CollectButton>
       )}
       <ChangeButton

@@ -88,6 +88,8 @@ const en = {
     aboutOne: 'This ends the student’s sitting, and grades the work that has arrived.',
     aboutAll:
       'This closes the exam and ends every sitting, including those with extra time. The work that has arrived is graded.',
+    retakes: (names: string) =>
+      `This also cancels the new sittings that are allowed but not begun: ${names}. You can allow them again in Details.`,
     offline: (names: string) =>
       `Not heard from recently, or still sending: ${names}. Work that arrives later is kept as late input, which you can count in Details.`,
   },
@@ -213,6 +215,8 @@ const ko: typeof en = {
     aboutOne: '이 학생의 응시를 끝내고, 서버에 도착한 작업을 채점합니다.',
     aboutAll:
       '시험을 마감하고, 추가 시간을 받은 학생을 포함하여 모든 응시를 끝냅니다. 서버에 도착한 작업을 채점합니다.',
+    retakes: (names) =>
+      `허용했지만 아직 시작하지 않은 새 응시도 취소됩니다: ${names}. ‘자세히’에서 다시 허용할 수 있습니다.`,
     offline: (names) =>
       `최근 응답이 없거나 아직 전송 중인 학생: ${names}. 늦게 도착한 입력은 보관되며, 나중에 성적에 반영할 수 있습니다.`,
   },
