@@ -3,6 +3,7 @@ import { listedIn, nameKey, type Person, rosterIndex, senderKey } from '../grade
 import { type Member, PERSONAL_CODE_LENGTH, type PersonalInvitation } from '../live/protocol';
 import { disownBrowsers } from './browsers';
 import { derivedCode, digestOf } from './codes';
+import { noteLaterInvitation } from './exams/later-invitation';
 import { withId } from './identify';
 import type { ClassStore } from './store';
 
@@ -49,7 +50,8 @@ export class Invitations {
     const member = this.#likeliestOf(candidates) ?? this.#enrol(line);
     for (const { id } of uninvited) {
       disownBrowsers(this.#store, id);
-      if (id !== member.id) this.#store.signOut(id);
+      if (id === member.id) noteLaterInvitation(this.#store.sittings, id);
+      else this.#store.signOut(id);
     }
 
     this.#store.acceptInvitation(member.id, line.key, code);

@@ -23,6 +23,7 @@ import { isSameCode } from './codes';
 import { restoreArchived } from './exams/archive';
 import type { BuiltInLabs } from './exams/course-exams';
 import { Exams } from './exams/exams';
+import { noteInvitedBrowser } from './exams/later-invitation';
 import { noteOtherName } from './exams/other-names';
 import { instructorExamRoutes, studentExamRoutes } from './exams/routes';
 import { clusterOf, runningSitting } from './exams/running-cluster';
@@ -116,6 +117,7 @@ function studentRoutes({ store, exams, invitations, presence, allowances }: Serv
       const { browser, ...status } = parse(statusSchema, await allowances.body(context, LIMITS.statusBytes));
       noteBrowser(store, id, browser);
       noteOtherName(store.sittings, context.var.member, browser);
+      noteInvitedBrowser(store.sittings, id, browser);
 
       const answeredHand = presence.report(id, status);
       const grades: Grades = JSON.parse(store.entry(gradesKey(id)) || '{}');

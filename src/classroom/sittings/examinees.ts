@@ -91,11 +91,13 @@ export function sittingNotes(sitting: Sitting, now: number, language: Language):
   const versions = versionsOf(sitting);
   const isLateChosen = versions.some((version) => version.isLate && isSameVersion(version, countedVersion(sitting)));
   const browsers = new Set(sitting.branches.flatMap(({ browser }) => browser ?? []));
+  const invitedBrowser = sitting.laterInvitation?.browser;
   const notes = [
     stateOf(sitting, now).hasLateInput && words.late,
     isFinishedLate(sitting) && words.finishedLate,
     (sitting.continuesLateInput || isLateChosen) && words.lateCounted,
     versions.some(({ isSuperseded }) => isSuperseded) && words.forked,
+    invitedBrowser !== undefined && invitedBrowser !== sitting.branches[0]?.browser && words.begunElsewhere,
     browsers.size > 1 && words.severalBrowsers(browsers.size),
     sitting.otherNames !== undefined && words.otherNames(sitting.otherNames.join(', ')),
   ];

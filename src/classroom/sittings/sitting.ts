@@ -44,6 +44,8 @@ export const sittingSchema = z.object({
   stopped: z.optional(z.object({ at: whole, by: z.enum(['student', 'instructor']) })),
   /** The other students who were signed in at one of its browsers while it ran. */
   otherNames: z.optional(z.array(shortText)),
+  /** The student first used their personal invitation after it began. The browser is known once it has reported. */
+  laterInvitation: z.optional(z.object({ browser: z.optional(requestId) })),
   /** A later one outranks an earlier one. */
   branches: z.array(branchSchema),
   /** The instructor's choice of what is graded. */

@@ -146,6 +146,23 @@ test('typing a classmate’s name opens no paper, and their invitation takes the
   expect((await invited(1).openSitting(FIRST)).sitting.number).toBe(1);
 });
 
+test.each([
+  ['one', []],
+  ['two', ['Began in another browser before the invitation was used']],
+])('a sitting that began in browser one, before its invitation was used in %s, notes %j', async (browser, notes) => {
+  const { network, enrol, change, invited } = await listedClass();
+  const sitter = enrol('Student C');
+  await change({ kind: 'approve', students: [sitter.id] });
+  const { sitting } = await sitter.server.openSitting({ ...FIRST, browser: 'one' });
+  await sitter.server.report({ browser: 'one' });
+
+  await invited(0).member();
+  for (const each of [browser, 'one', 'three']) await invited(0).report({ browser: each });
+
+  network.restart();
+  expect(sittingNotes(network.store.sittings.get(sitting.id), network.now, 'en')).toEqual(notes);
+});
+
 test('somebody outside the roster sits only with approval, which is noted', async () => {
   const { network, visitor, change, notes } = await listedClass();
   const { id, code } = await visitor.join('Student E', { isUnlisted: true });
