@@ -16,6 +16,7 @@ import { JoinRequests } from './JoinRequests';
 import { LiveRow } from './LiveRow';
 import { MemberDialog } from './MemberDialog';
 import { monitorMessages } from './messages';
+import { NewOwnLink } from './NewOwnLink';
 import './live.css';
 
 const BOTTLENECKS_SHOWN = 3;
@@ -89,6 +90,7 @@ export default function LiveView() {
           </table>
         )}
       </div>
+      <NewOwnLink />
       {opened && <MemberDialog student={opened} close={() => setOpenId(null)} />}
       {isInviting && (
         <Dialog title={words.invite} className="invitation-dialog" close={() => setInviting(false)}>

@@ -37,7 +37,7 @@ function NewLinksDialog({ close }: { close: () => void }) {
       const { secret } = await server.renewLinks({ includesInstructor });
       if (!includesInstructor) return close();
 
-      history.replaceState(null, '', `#secret=${secret}`);
+      history.replaceState(null, '', `#secret=${secret}&new`);
       location.reload();
     } catch (error) {
       if (!(error instanceof ClassError)) throw error;

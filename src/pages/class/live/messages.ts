@@ -54,7 +54,8 @@ const en = {
   remove: 'Remove from the class',
   removeText:
     'The student’s code stops working, and their unfinished work is deleted from the server. Their results stay in the gradebook.',
-  openLink: 'Open the instructor’s link that the server printed when it started.',
+  openLink:
+    'Open the current instructor’s link, which the server prints when it starts. If you have used New links since then, open the link shown there, or restart the server.',
   catchesUp: 'Students can keep working. This page may be out of date, and catches up by itself.',
 };
 
@@ -109,7 +110,8 @@ const ko: typeof en = {
   aboutCode: '개인 코드가 있으면 강사의 승인 없이 다른 컴퓨터에서 이어서 할 수 있습니다. 본인에게만 보여 주십시오.',
   remove: '수업에서 내보내기',
   removeText: '학생의 코드를 더 이상 쓸 수 없게 되고, 진행 중인 작업이 서버에서 삭제됩니다. 결과는 성적표에 남습니다.',
-  openLink: '서버가 시작할 때 출력한 강사용 링크를 여십시오.',
+  openLink:
+    '서버가 시작할 때 출력하는 강사용 링크를 여십시오. 그 뒤에 ‘새 링크’로 바꾸었다면 그때 표시된 링크를 열거나 서버를 다시 시작하십시오.',
   catchesUp:
     '학생은 계속 작업할 수 있습니다. 이 화면은 최신 상태가 아닐 수 있으며, 문제가 해결되면 자동으로 갱신됩니다.',
 };

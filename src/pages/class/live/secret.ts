@@ -2,6 +2,9 @@ import { fingerprint } from '../../../engine/replay/fingerprint';
 
 const KEY = 'quorate.class-secret';
 
+/** Whether *New links* has just reloaded the page. It is read before the secret leaves the address. */
+export const IS_SECRET_NEW = typeof location !== 'undefined' && /^#secret=.+&new$/.test(location.hash);
+
 /** The secret moves from the address to this tab's storage, since the page may be on a projector. */
 function takeSecret(): string | null {
   const given = new URLSearchParams(location.hash.slice(1)).get('secret');
