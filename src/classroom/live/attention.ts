@@ -32,7 +32,9 @@ export const isOutOfContact = (student: LiveStudent): boolean =>
 
 /** While a student has unsent work, or hasn't reported since a restart, the count of goals is that of their record. */
 export function recordedProgress({ status, recorded = {} }: LiveStudent): RunSummary {
-  if (!status) return recorded;
+  // A page also records the lab that it loads by default, which the student may never have seen.
+  if (!status) return recorded.progress?.met ? recorded : {};
+
   const { activity, progress, unsent } = status;
   if (!unsent) return { activity, progress };
   return activity?.id === recorded.activity?.id ? recorded : { activity };

@@ -1,7 +1,8 @@
 import type { Gradebook } from '../../../classroom/gradebook/gradebook';
 import { hasOverdueWork, recordedProgress, stateOf } from '../../../classroom/live/attention';
-import type { LiveStudent } from '../../../classroom/live/protocol';
+import type { LiveStudent, RunSummary } from '../../../classroom/live/protocol';
 import type { ExamsOverview } from '../../../classroom/sittings/overview';
+import { endOf } from '../../../classroom/sittings/sitting';
 import { useMessages, useTranslate } from '../../messages';
 import { GoalText } from '../../shared/ui/GoalText';
 import { TimeLeft } from '../exams/TimeLeft';
@@ -19,6 +20,14 @@ function gradeToShow({ columns, rows }: Gradebook, member: string, openLab?: str
   );
 }
 
+/** Without a report, a running sitting says more than the record, which has no exams. */
+function activityToShow(student: LiveStudent, overview?: ExamsOverview): RunSummary {
+  const exam = overview?.exams.find(({ sittings }) =>
+    sittings.some((sitting) => sitting.student === student.id && !endOf(sitting, overview.now)),
+  );
+  return exam && !student.status ? { activity: { id: exam.lab, title: exam.title } } : recordedProgress(student);
+}
+
 export function LiveRow({
   student,
   gradebook,
@@ -34,7 +43,7 @@ export function LiveRow({
   const translate = useTranslate();
   const { id, name, status = {}, silence = 0, hasCluster } = student;
   const { goal, error, hand } = status;
-  const { activity, progress } = recordedProgress(student);
+  const { activity, progress } = activityToShow(student, exams);
   const state = stateOf(student);
   const minutes = (age: number) => Math.floor((age + silence) / 60_000);
 

@@ -1,0 +1,32 @@
+import { render, screen } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import { gradebookOf } from '../../../classroom/gradebook/gradebook';
+import type { ExamOverview } from '../../../classroom/sittings/overview';
+import type { Sitting } from '../../../classroom/sittings/sitting';
+import { asTranslated } from '../../../text/translated';
+import { LiveRow } from './LiveRow';
+
+vi.mock('./actions', () => ({}));
+
+const DEADLINE = 60_000;
+const sittings: readonly Sitting[] = [{ student: 'a', deadline: DEADLINE } as Sitting];
+const EXAM = { lab: 'midterm', title: asTranslated('Midterm'), sittings } as ExamOverview;
+
+test.each([
+  ['the exam of a running sitting', 0, 1, /^Midterm[^/]* left$/],
+  ['no lab without progress', DEADLINE, 0, /^$/],
+  ['a lab with progress', DEADLINE, 1, /^First lab.*1 \/ 8$/],
+])('a student who has not reported since a restart is shown in %s', (_, now, met, expected) => {
+  const recorded = { activity: { id: 'first', title: asTranslated('First lab') }, progress: { met, of: 8 } };
+  const student = { id: 'a', name: 'Student A', code: 'A', hasCluster: true, recorded };
+  const gradebook = gradebookOf([], new Map(), null, []);
+  render(
+    <table>
+      <tbody>
+        <LiveRow student={student} gradebook={gradebook} exams={{ now, exams: [EXAM] }} open={() => {}} />
+      </tbody>
+    </table>,
+  );
+
+  expect(screen.getAllByRole('cell')[1]?.textContent).toMatch(expected);
+});
