@@ -51,7 +51,7 @@ export class Admissions {
     const admitted = store.admitted(id);
     if (admitted) return admitted;
 
-    const { name, candidates } = identify(application, this.#roster(), store.members());
+    const { name, candidates } = this.#identify(application);
     if (candidates.length === 0) return this.#joinAsNew(name, id);
 
     if (this.requests().length >= LIMITS.students) throw new ClassError('rate');
@@ -79,9 +79,15 @@ export class Admissions {
 
   /** Without a ticket a browser can't be told from the next one, so it can't wait for approval. */
   #joinAtOnce(application: Application): Member {
-    const { name, candidates } = identify(application, this.#roster(), this.#store.members());
+    const { name, candidates } = this.#identify(application);
     if (candidates.length > 0) throw new ClassError('declined');
     return this.#joinAsNew(name);
+  }
+
+  /** While joining is closed, nobody is asked whether to join without being on the roster, since they couldn't. */
+  #identify(application: Application) {
+    const isUnlisted = application.isUnlisted || Boolean(this.#store.entry(JOINING_CLOSED));
+    return identify({ ...application, isUnlisted }, this.#roster(), this.#store.members());
   }
 
   #joinAsNew(name: string, request?: string): Member {

@@ -235,7 +235,8 @@ test('once joining is closed, only invited and returning students get in', async
   const { network, visitor, invited } = await listedClass();
   await network.instructor.saveEntry(JOINING_CLOSED, 'yes');
   for (const ticket of [undefined, randomId()])
-    await expect(visitor.join('Student C', { ticket })).rejects.toThrow('joining-closed');
+    for (const name of ['Student C', 'Unlisted'])
+      await expect(visitor.join(name, { ticket })).rejects.toThrow('joining-closed');
 
   await invited(0).member();
   await expect(visitor.join('Student C', { ticket: randomId() })).rejects.toThrow('waiting');

@@ -45,6 +45,7 @@ export function JoinDialog({ invitation }: { invitation: string }) {
             {words.join}
           </button>
           <Answer {...joining} />
+          {state === 'credential' && <p>{words.askForInvitation}</p>}
         </div>
       </Dialog>
     );
