@@ -41,6 +41,11 @@ export function Scrubber({ isTimelineInSight, children }: ScrubberProps) {
     if (direction < 0) stepBack();
     else if (position < to) step();
   };
+  const returnToNow = () => {
+    // The next tick of a running replay would go back into the past.
+    if (!isReplay) setSpeed(0);
+    void seekTo('present', null);
+  };
 
   return (
     // biome-ignore lint/a11y/useSemanticElements: a toolbar, not a form
@@ -61,7 +66,7 @@ export function Scrubber({ isTimelineInSight, children }: ScrubberProps) {
         </div>
       )}
       {isPast && !isTimelineInSight && (
-        <button type="button" className="bar-button scrubber-return" onClick={() => void seekTo('present', null)}>
+        <button type="button" className="bar-button scrubber-return" onClick={returnToNow}>
           {t.present}
         </button>
       )}
