@@ -7,11 +7,13 @@ import { sectionsOf } from '../scene/equipment';
 import { networkOfAddress } from '../scene/networks';
 import { equipmentIn, type SceneOptions, sceneOf } from '../scene/scene';
 import { clusterView, nodeNames } from '../testing';
+import { cableRoute } from './cable-routes';
 import { type Box, bottomOf, rightOf, type Size } from './geometry';
 import { islandsOf } from './islands';
 import { layOut } from './layout';
 import { linkArcsOf } from './link-arcs';
 import { HANDLE_RADIUS, handleOf, withRoomForHandle } from './link-handles';
+import { clientRoute } from './routes';
 
 const COLUMN = { width: 403, height: 560 };
 const BOXES = [COLUMN, { width: 340, height: 700 }, { width: 1366, height: 580 }, { width: 1920, height: 900 }];
@@ -73,6 +75,19 @@ test('a node that is cut off between two others has a gap on both sides', () => 
 
   expect(gapsOf(['node1', 'node3'], ['node2']).map((gap) => gap > whole)).toEqual([true, true]);
   expect(gapsOf(['node1'], ['node2', 'node3']).map((gap) => gap > whole)).toEqual([true, false]);
+});
+
+test("a client's line shares only the cable of its own network", () => {
+  const view = { ...clusterView(nodeNames(3)), orders: ordersView([], []) };
+  const scene = sceneOf(view, {});
+  const layout = layOut(view, scene, COLUMN);
+  const unit = layout.units[0]!;
+  const endOn = (network: string) =>
+    clientRoute(layout, scene, { ...layout.clients[0]!, isServed: true, network }, unit).at(-1);
+  const socket = cableRoute(layout, unit, unit.ports[0]).at(-1);
+
+  expect(endOn(unit.ports[0]!.network)).toEqual(socket);
+  expect(endOn('other')).not.toEqual(socket);
 });
 
 test('machines stand in a row where it fits, and a mirrored pair does so in a narrow column too', () => {

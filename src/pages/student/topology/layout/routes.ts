@@ -41,10 +41,12 @@ export function clientRoute(layout: Layout, scene: Scene, client: PlacedClient, 
   const from: Point = [sideOf(box, isLeft) + (isLeft ? -CLEARANCE : CLEARANCE), middleOf(box)];
   if (!unit) return [from, [isLeft ? lane : Math.min(lane, from[0] + LOOSE_LENGTH.column), from[1]]];
 
-  // It follows the machine's only cable, unless it would hide a break in it.
+  // It follows the machine's only cable, unless it would hide a break in it or comes over another network.
   const breaks = [...scene.networks.values()].flatMap(({ before, isolated }) => [...before, ...isolated]);
-  const isOnCable = layout.rails.length === 1 && !scene.hasLabels && breaks.length === 0 && client.isServed;
-  const [onRail, socket] = isOnCable && !isLeft ? cableRoute(layout, unit, unit.ports[0]) : [];
+  const [port] = unit.ports;
+  const usesPort = client.isServed && port?.nic.plugged && (client.network ?? port.network) === port.network;
+  const isOnCable = layout.rails.length === 1 && !scene.hasLabels && breaks.length === 0 && usesPort;
+  const [onRail, socket] = isOnCable && !isLeft ? cableRoute(layout, unit, port) : [];
   if (onRail && socket) return bracket(from, onRail[0], socket);
 
   // Where the ports have names, they leave only the lower corner free.

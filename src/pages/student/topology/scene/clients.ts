@@ -10,6 +10,8 @@ export interface Client {
   readonly key: string;
   /** What its caption tells of. Of two people at one address, only the first has it. */
   readonly probe?: ClientView;
+  /** Unknown for customers, who use no address. */
+  readonly network?: string | null;
   /** The machines that its line leads to. */
   readonly targets: readonly string[];
   readonly isServed: boolean;
@@ -37,7 +39,8 @@ function clientOf(view: PublicView, probe: ClientView): Client {
   const rivals = holders.filter((name) => name === servedBy || isReachable(view, probe, name));
   const served = rivals.length > 1 ? rivals : [servedBy ?? ''];
   const targets = servedBy === null ? holders : served;
-  return { key: address, probe, targets, isServed: servedBy !== null, isCached: probe.cachedBy !== undefined };
+  const network = networkOfAddress(view, address);
+  return { key: address, probe, network, targets, isServed: servedBy !== null, isCached: probe.cachedBy !== undefined };
 }
 
 /** Customers write to the disk, so they need no virtual IP. */
