@@ -126,7 +126,7 @@ export const en = {
   },
   terminal: {
     title: (machine: string) => `Terminal of ${machine}`,
-    wayOut: 'Ctrl+F6 leaves the terminal, and Alt+L goes to the lab.',
+    wayOut: 'Ctrl+F6 leaves the terminal. Alt+L goes to the lab, and Alt+G to the topology.',
     off: (machine: string) => `${machine} is powered off.`,
     notRunning: (machine: string) => `${machine} isn't running.`,
     hostLocked:
@@ -230,6 +230,7 @@ export const en = {
     pause: 'Pause or resume the simulation',
     step: 'Next event',
     lab: 'Focus the lab text',
+    toTopology: 'Focus the topology',
     why: 'Explain the selected resource, or one that is stopped',
     topology: 'Move through the topology: machines, resources, links and cables',
     close: 'Close a menu, dialog or details panel',

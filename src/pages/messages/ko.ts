@@ -126,7 +126,7 @@ export const ko: Messages = {
   },
   terminal: {
     title: (machine) => `${machine} 터미널`,
-    wayOut: 'Ctrl+F6을 누르면 터미널에서 나가고, Alt+L을 누르면 실습으로 이동합니다.',
+    wayOut: 'Ctrl+F6을 누르면 터미널에서 나갑니다. Alt+L은 실습으로, Alt+G는 구성도로 이동합니다.',
     off: (machine) => `${machine}의 전원이 꺼져 있습니다.`,
     notRunning: (machine) => `${machine} 머신이 실행 중이 아닙니다.`,
     hostLocked:
@@ -235,6 +235,7 @@ export const ko: Messages = {
     pause: '시뮬레이션 일시 정지 또는 재개',
     step: '다음 이벤트',
     lab: '실습 본문으로 이동',
+    toTopology: '구성도로 이동',
     why: '선택한 리소스나 중지된 리소스의 배치 이유 보기',
     topology: '구성도의 머신, 리소스, 링크, 케이블 사이 이동',
     close: '메뉴, 대화 상자, 상세 패널 닫기',

@@ -11,6 +11,7 @@ export default function ShortcutList({ close }: { close: () => void }) {
     ['?', t.list],
     ['Alt+0 … Alt+4', t.terminals],
     ['Alt+L', t.lab],
+    ['Alt+G', t.toTopology],
     ['Alt+M', t.fullStage],
     ['Alt+I', t.details],
     ['Alt+W', t.why],

@@ -55,11 +55,17 @@ function actionOf(event: KeyboardEvent, handlers: ShortcutHandlers): (() => void
     if (code === 'KeyI') return toggleDetails;
     if (code === 'KeyW') return act.explainNext;
     if (code === 'KeyL') return focusColumn;
+    if (code === 'KeyG') return focusTopology;
   }
   // Esc first closes a menu or the details of a selection.
   if (code === 'Escape' && isStageFull() && !document.querySelector('[role=menu], .why')) return toggleFullStage;
   if (event.key === '?' && !inField(target)) return handlers.openKeys;
   return null;
+}
+
+/** Tab doesn't lead there from the lab, because a terminal lies between them. */
+function focusTopology(): void {
+  document.querySelector<HTMLElement>('.topology-panel .details-switch')?.focus();
 }
 
 /** The shell uses Tab for completion, so keyboard users need another way out of a terminal. */
