@@ -136,6 +136,9 @@ test('the keyboard gets from the terminal into a panel, and a refused test leave
   await student.waitForGoals();
   await expect(page.locator('[data-exam]')).toHaveCount(0);
 
+  await page.keyboard.press('Alt+g');
+  await expect(page.getByRole('button', { name: 'Details', exact: true })).toBeFocused();
+
   await page.keyboard.press('Control+F6');
   await page.getByRole('button', { name: 'Faults', exact: true }).press('Enter');
   await expect(page.getByRole('button', { name: 'Inject a fault' })).toBeFocused();
@@ -193,4 +196,19 @@ test('a reload keeps the open step, even one ahead of the work', async ({ page }
 
   await expect(column.step.getByRole('heading')).toHaveText('Cut the power');
   await expect(column.nextButton).toBeVisible();
+});
+
+test('another cluster says that it has replaced the work in a sandbox, which Undo brings back', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { address: './#cluster=pair' });
+  await student.focusTerminal('node1');
+  await student.type('echo mine > note', 'node1');
+
+  await page.goto('./#cluster=trio');
+  await expect(page.locator('.status-notice')).toContainText('replaced your last sandbox');
+
+  await page.getByRole('button', { name: /^Undo/ }).first().click();
+  await expect(page.getByRole('tab', { name: /node3/ })).toHaveCount(0);
+  await student.focusTerminal('node1');
+  expect(await student.type('cat note', 'node1')).toContain('mine');
 });

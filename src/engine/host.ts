@@ -7,7 +7,7 @@ import { visibleHistories } from './feeds/visible-history';
 import { answer } from './labs/answer';
 import { showHint, showText } from './labs/attempt';
 import { finish } from './labs/finish';
-import { resumeSandbox } from './labs/lab-switching';
+import { hasSandboxWork, resumeSandbox } from './labs/lab-switching';
 import type { Playback } from './playback/playback';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
 
@@ -137,11 +137,12 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     },
     'tools.apply': async ({ tools }) => (await import('./worlds/tool-choice')).applyToolSet(engine, tools),
     async 'chapter.open'({ chapter, resumes }) {
-      if (resumes && (await resumeSandbox(engine, `after-${chapter}`))) return null;
+      if (resumes && (await resumeSandbox(engine, `after-${chapter}`))) return false;
 
+      const hadWork = await hasSandboxWork(engine);
       const { world, start } = await engine.startWorlds.of(null, `after-${chapter}`);
       await engine.replace(world, 'reset', { start });
-      return null;
+      return hadWork;
     },
     'site.read': async ({ text }) => (await ownSite()).siteOfText(text),
     'site.preview': async ({ description }) => (await ownSite()).sitePreview(description),

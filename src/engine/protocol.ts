@@ -96,8 +96,8 @@ export interface Requests {
   /** Gives it to the open one too, if no work has been done in it. */
   'tools.apply': { params: { tools: ToolSetName }; answer: KeptTools | null };
   /** Installs the world at the end of a course chapter, outside any lab. */
-  /** With `resumes`, such machines go on as they were if a lab has put them aside. */
-  'chapter.open': { params: { chapter: string; resumes?: boolean }; answer: null };
+  /** With `resumes`, such machines go on as they were if a lab has put them aside. Answers whether work was replaced. */
+  'chapter.open': { params: { chapter: string; resumes?: boolean }; answer: boolean };
   /** Installs the copy of a real cluster, outside any lab. Answers null, or why it can't run. */
   'rehearsal.open': { params: Rehearsal; answer: Translated | null };
   /** Infers the machines of a pasted hosts file or guide. */

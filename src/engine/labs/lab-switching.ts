@@ -3,7 +3,7 @@ import { studentSeed } from '../../lab/format/variables';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { LabState } from '../persistence/world-store';
-import type { Origin } from '../replay/input-log';
+import { isUntouched, type Origin } from '../replay/input-log';
 import type { TimelineBranch } from '../timeline/branch';
 import { beginAttempt, endChallenge } from './attempt';
 
@@ -54,6 +54,13 @@ export async function switchLab(engine: EngineContext, lab: string | null, stude
     engine.install(world, start ? { start } : state.moment ? { from: state.moment } : { world }, 'lab');
     engine.timeline.restoreCheckpoints(state.undo, state.world);
   });
+}
+
+export async function hasSandboxWork({ lab, timeline, persistence }: EngineContext): Promise<boolean> {
+  if (lab === null) return !isUntouched(timeline.log.branch);
+
+  const saved = await persistence.progress.find(null);
+  return Boolean(saved?.undo.length);
 }
 
 /** Leaves the open lab for the machines that it put aside, if they are the named world. Returns whether they are. */

@@ -1,7 +1,8 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  lead: 'Type and break whatever you like. Nothing is graded, and your work in labs is kept.',
+  lead: 'Type and break whatever you like. Nothing is graded, and your work in labs is kept. The sandbox holds one cluster at a time.',
+  replaced: 'This cluster has replaced your last sandbox. Undo brings that back.',
   clusters: 'Start from a cluster that works',
   unknown: (name: string) => `There is no cluster named “${name}”. Choose one below.`,
   open: 'Open now',
@@ -18,7 +19,8 @@ const en = {
 };
 
 const ko: typeof en = {
-  lead: '마음껏 명령을 입력하고 장애를 일으켜 보십시오. 채점하지 않으며, 진행 중인 실습은 그대로 보관됩니다.',
+  lead: '마음껏 명령을 입력하고 장애를 일으켜 보십시오. 채점하지 않으며, 진행 중인 실습은 그대로 보관됩니다. 샌드박스에는 클러스터를 한 번에 하나만 둘 수 있습니다.',
+  replaced: '이 클러스터가 이전 샌드박스를 대체했습니다. 실행 취소를 누르면 되돌아갑니다.',
   clusters: '동작하는 클러스터에서 시작하기',
   unknown: (name) => `“${name}” 클러스터는 없습니다. 아래에서 선택하십시오.`,
   open: '사용 중',
