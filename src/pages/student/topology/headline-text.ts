@@ -96,6 +96,8 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
       return { tone: isUrgent ? 'bad' : 'warn', title, detail: note ?? line(move, line(...rest) || counts) };
     }
     default:
+      if (state === 'healthy' && view.orders?.costs.lost) return { tone: 'plain', title: t.dataLost, detail: counts };
+
       return { tone: state === 'healthy' ? 'good' : 'plain', title: t[state], detail: counts };
   }
 }

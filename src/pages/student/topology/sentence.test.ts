@@ -41,6 +41,7 @@ function afterLoss(now: number, part: Partial<PublicView> = {}): PublicView {
 test('an earlier loss yields to a later fault, and is never called healthy', () => {
   expect(titleOf(afterLoss(10_000, { account: { ...FAILOVER, from: 1000 } }))).toContain('took over');
   expect(sentenceOf(afterLoss(3_600_000), 'en')).toEqual({ tone: 'plain', title: '2 confirmed orders are lost' });
+  expect(headlineOf(afterLoss(3_600_000), 'en').title).not.toContain('healthy');
 });
 
 test('lost orders are the sentence of a cluster that is otherwise healthy, unless its verdict is withheld', () => {

@@ -82,8 +82,10 @@ test("a client's line shares only the cable of its own network", () => {
   const scene = sceneOf(view, {});
   const layout = layOut(view, scene, COLUMN);
   const unit = layout.units[0]!;
-  const endOn = (network: string) =>
-    clientRoute(layout, scene, { ...layout.clients[0]!, isServed: true, network }, unit).at(-1);
+  const endOn = (network: string) => {
+    const client = { ...layout.clients[0]!, isServed: true, network };
+    return clientRoute({ ...layout, clients: [client] }, scene, client, unit).at(-1);
+  };
   const socket = cableRoute(layout, unit, unit.ports[0]).at(-1);
 
   expect(endOn(unit.ports[0]!.network)).toEqual(socket);
