@@ -1,5 +1,5 @@
 import { strToU8 } from 'fflate';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Syllabus } from '../../course/syllabus/model';
 import type { VerifiedResult } from '../../engine/class/check';
 import { asTranslated } from '../../text/translated';
@@ -107,18 +107,32 @@ test('members and results follow a line through corrections of its name, also fr
   const corrected = roster('Kim', 'Lee');
   const entries = new Map(saved);
   for (const [, text] of [roster('Kym', 'Le'), corrected, corrected])
-    for (const change of rosterChanges(entries, text)) entries.set(...change);
+    for (const change of rosterChanges(entries, text, () => true)) entries.set(...change);
 
   expect(lines(results, ...entries)).toEqual(['Kim 5', 'Lee 2']);
-  expect(lines(results, corrected, ...restoredEntries(new Map([corrected]), saved))).toEqual(['Kim 5', 'Lee 2']);
+  expect(lines(results, ...entries, ...restoredEntries(entries, saved))).toEqual(['Kim 5', 'Lee 2']);
   expect(gradebookCsv(book(results, ...entries), 'en')).toContain('Formerly listed as Kimm, Kym');
   expect(JSON.parse(backupText({ entries: [...entries], labs: [], results: [] })).format).toBe(3);
+});
+
+test('a newcomer with a leaver’s number gets none of their results, unless that is confirmed', () => {
+  const results = [result('Cat', 'x', 'a', 5)];
+  const saved = new Map([roster('Ann', 'Cat')]);
+  const next = roster('Ann', 'Dan');
+  const pointsOfDan = (...entries: Entry[]) => book(results, ...entries).rows[1]?.points;
+  const confirm = vi.fn(() => false);
+
+  expect(pointsOfDan(...rosterChanges(saved, next[1], confirm))).toBe(0);
+  expect(confirm.mock.calls).toMatchObject([[[{ from: 'Cat', to: 'Dan' }]]]);
+  expect(pointsOfDan(...rosterChanges(saved, next[1]))).toBe(0);
+  expect(pointsOfDan(next, ...restoredEntries(new Map([next]), saved))).toBe(0);
+  expect(pointsOfDan(...rosterChanges(saved, next[1], () => true))).toBe(5);
 });
 
 test('a later student with a classmate’s former name doesn’t get their results', () => {
   const entries = new Map([roster('Kimm')]);
   for (const [, text] of [roster('Kim'), roster('Kim', 'Kimm')])
-    for (const change of rosterChanges(entries, text)) entries.set(...change);
+    for (const change of rosterChanges(entries, text, () => true)) entries.set(...change);
 
   expect(book([result('Kimm', 'x', 'a', 5)], ...entries).rows.map(({ points }) => points)).toEqual([0, 0, 5]);
 });

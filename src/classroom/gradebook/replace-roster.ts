@@ -33,6 +33,33 @@ function matchKeys(before: readonly Person[], after: readonly Person[]): Map<str
   return keys;
 }
 
+/** A line whose ID or email address stays, and whose name is new. */
+export interface Rename {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Whether the renamed lines are still the same students. Only the instructor knows, since an ID may be a row number. */
+export type ConfirmRenames = (renames: readonly Rename[]) => boolean;
+
+/** The matches without the renamed lines, unless those are confirmed. */
+function sameStudents(
+  before: readonly Person[],
+  after: readonly Person[],
+  keys: ReadonlyMap<string, string>,
+  confirm: ConfirmRenames,
+): ReadonlyMap<string, string> {
+  const lines = new Map(after.map((line) => [line.key, line]));
+  const renames = before.flatMap(({ key, name }) => {
+    const line = lines.get(keys.get(key) ?? '');
+    const known = [line?.name ?? name, ...(line?.listed?.formerNames ?? [])].map(nameKey);
+    return line && !known.includes(nameKey(name)) ? { key, from: name, to: line.name } : [];
+  });
+  if (renames.length === 0 || confirm(renames)) return keys;
+
+  return new Map([...keys].filter(([from]) => !renames.some(({ key }) => key === from)));
+}
+
 /** The new roster's lines, each with the other names that its student has had. */
 function withFormerNames(before: readonly Person[], after: readonly Person[], keys: ReadonlyMap<string, string>) {
   const earlier = new Map(before.map((person) => [keys.get(person.key), person]));
@@ -45,13 +72,21 @@ function withFormerNames(before: readonly Person[], after: readonly Person[], ke
   });
 }
 
-/** The entries that change with a new roster. Members, results, comments, changed grades and used invitations follow a student whose line has changed. */
-export function rosterChanges(entries: Entries, roster: string): [string, string][] {
+/**
+ * The entries that change with a new roster. Comments and changed grades follow a line that has changed. Members, results and
+ * used invitations follow a new name only if that is confirmed.
+ */
+export function rosterChanges(
+  entries: Entries,
+  roster: string,
+  confirm: ConfirmRenames = () => false,
+): [string, string][] {
   const before = listedIn(entries);
   const after = listedIn(new Map([[ROSTER, roster]]));
   const keys = matchKeys(before, after);
+  const students = sameStudents(before, after, keys, confirm);
 
-  const changes = new Map([[ROSTER, JSON.stringify(withFormerNames(before, after, keys))]]);
+  const changes = new Map([[ROSTER, JSON.stringify(withFormerNames(before, after, students))]]);
   const moves = new Map([...keys].filter(([from, to]) => from !== to));
   for (const [from, to] of moves) {
     const comment = entries.get(commentKey(from));
@@ -60,7 +95,7 @@ export function rosterChanges(entries: Entries, roster: string): [string, string
     changes.set(commentKey(to), comment);
   }
   for (const [key, target] of entries) {
-    const namesLine = key.startsWith(assignmentKey('')) || key.startsWith(invitedKey(''));
+    const namesLine = key.startsWith(assignmentKey('')) || (key.startsWith(invitedKey('')) && students.has(target));
     const moved = namesLine && moves.get(target);
     if (moved) changes.set(key, moved);
   }

@@ -44,7 +44,7 @@ export default function GradebookView() {
     );
   };
   const takeRoster = async (file: File) => {
-    const skipped = await openRoster(file);
+    const skipped = await openRoster(file, (renames) => confirm(words.areSameStudents(renames)));
     if (skipped.length > 0) setProblem(inBoth((each) => bookMessages[each].skipped(skipped)));
   };
   const [isSaving, setSaving] = useState(false);

@@ -5,7 +5,7 @@ import { revisionsIn } from '../../../classroom/gradebook/course-changes';
 import { COURSE } from '../../../classroom/gradebook/entries';
 import { keepLabs } from '../../../classroom/gradebook/kept-labs';
 import { readRoster } from '../../../classroom/gradebook/read-roster';
-import { rosterChanges } from '../../../classroom/gradebook/replace-roster';
+import { type ConfirmRenames, rosterChanges } from '../../../classroom/gradebook/replace-roster';
 import { restoredAdmission } from '../../../classroom/grades/served-exams';
 import { isArchiveKey } from '../../../classroom/sittings/archive-keys';
 import { readSyllabus } from '../../../course/syllabus/read';
@@ -20,9 +20,9 @@ import { revisionOf, tableFor } from './revisions';
 import { allRows, rowKey, storedLabs, storeLab } from './tables';
 
 /** Returns the rows that gave no student. Rejects with GradebookError. */
-export async function openRoster(file: File): Promise<string[]> {
+export async function openRoster(file: File, confirmRenames: ConfirmRenames): Promise<string[]> {
   const { students, skipped } = readRoster(await bytesOf(file));
-  storeEntries(rosterChanges(entriesIn(), JSON.stringify(students)));
+  storeEntries(rosterChanges(entriesIn(), JSON.stringify(students), confirmRenames));
   return skipped;
 }
 

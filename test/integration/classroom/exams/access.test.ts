@@ -94,7 +94,7 @@ test.each([
   await invited(0).member();
   const { sitting } = await invited(0).openSitting(FIRST);
 
-  network.store.saveEntries(rosterChanges(entries(), rosterOf(names)));
+  network.store.saveEntries(rosterChanges(entries(), rosterOf(names), () => true));
   const [reprinted] = await network.instructor.invitations();
   const student = network.client(defined(reprinted).code);
   await student.member();
@@ -108,7 +108,7 @@ test('a student who sat by approval gets no second sitting from the invitation f
   await change({ kind: 'approve', students: [sitter.id] });
   await sitter.sit();
 
-  network.store.saveEntries(rosterChanges(entries(), rosterOf(['Student Cee'])));
+  network.store.saveEntries(rosterChanges(entries(), rosterOf(['Student Cee']), () => true));
   const [reprinted] = await network.instructor.invitations();
 
   expect((await network.client(defined(reprinted).code).member()).id).toBe(sitter.id);
@@ -131,6 +131,16 @@ test.each([false, true])(
     expect((await invited(0).member()).id).toBe(hasSat ? holder.id : sitter.id);
   },
 );
+
+test('a newcomer with a leaver’s number doesn’t inherit the leaver’s member', async () => {
+  const { network, invited, entries } = await listedClass();
+  const leaver = await invited(0).member();
+
+  network.store.saveEntries(rosterChanges(entries(), rosterOf(['Student N'])));
+  const [printed] = await network.instructor.invitations();
+
+  expect((await network.client(defined(printed).code).member()).id).not.toBe(leaver.id);
+});
 
 test('typing a classmate’s name opens no paper, and their invitation takes the name back', async () => {
   const { network, visitor, invited } = await listedClass();
