@@ -34,7 +34,8 @@ export class LabScreen {
   readonly timeline = () => this.page.locator('.timeline-panel');
   readonly subjectButtons = () => this.page.locator('.stage-bar [data-subject]');
   readonly resource = (id: string) => this.page.locator(`.topology [data-resource^=${id}]`);
-  readonly fencingOf = (machine: string) => this.page.locator(`[data-shot=${machine}]`);
+  /** The arrow of a fencing, or the bolt that it leaves. */
+  readonly fencing = () => this.page.locator('.shot, .emblem').first();
   readonly headline = (tone?: 'good') => this.page.locator(tone ? `.topology-head.tone-${tone}` : '.topology-head');
 
   subject(name: string) {

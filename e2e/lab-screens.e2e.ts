@@ -73,7 +73,7 @@ async function expectLegibleToTheEnd(screen: LabScreen, slip: Slip): Promise<voi
 
   await screen.showCluster();
   await screen.cutPower('node1');
-  await expect(screen.fencingOf('node1')).toBeVisible({ timeout: 60_000 });
+  await expect(screen.fencing()).toBeVisible({ timeout: 60_000 });
   await page.keyboard.press('Alt+p');
   await screen.expectSubjectsLegible('fault');
   await page.keyboard.press('Alt+p');

@@ -28,6 +28,8 @@ const STUB = 46;
 const RAIL_PITCH = 8;
 /** Outside the rails, for a client's line. */
 const LANE = 20;
+/** Two clients stand this far outside the machines, so that an address fits beside each. */
+const CLIENT_OVERHANG = 16;
 const LETTER = 7;
 const SOCKET_PITCH = { min: 7, max: 24 } as const;
 const CARD_MIN = 22;
@@ -74,7 +76,8 @@ function stubOf(scene: Scene): number {
 }
 
 /** Two clients stand at the ends, with their captions between them, so that each has a side for its line. */
-function placeClients({ clients, isDetailed }: Scene, area: Box): PlacedClient[] {
+function placeClients({ clients, isDetailed }: Scene, span: Box): PlacedClient[] {
+  const area = clients.length > 1 && !isDetailed ? grown(span, CLIENT_OVERHANG, 0) : span;
   const captions = Math.max(1, clients.filter(({ probe }) => probe).length);
   const isCentred = clients.length === 1 && !isDetailed;
   const last = isCentred ? centreOf(area) - PERSON / 2 : rightOf(area) - PERSON;
