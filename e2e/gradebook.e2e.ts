@@ -4,6 +4,7 @@ import { RECORD } from '../src/classroom/grades/keys';
 import { classClient } from '../src/classroom/live/client';
 import { checkResults, downloaded, rowOf } from './class';
 import { startClassServer } from './class-server';
+import { choose, saved, show } from './live-class';
 
 const released = (name: string) => readFileSync(`test/released/0.1.0/${name}`, 'utf8').trim();
 const rows = (page: Page) => page.locator('tr[data-standing]');
@@ -130,4 +131,24 @@ test('a backup has the results of a live class that the page has yet to read', a
   } finally {
     await server.kill();
   }
+});
+
+test('a new name under a known ID is the same student only if the instructor says so', async ({ page }) => {
+  const importName = (name: string) => choose(page, 'Roster…', saved('roster.csv', `ID,Name\n3,${name}\n`));
+  const questions: string[] = [];
+  page.on('dialog', (dialog) => {
+    questions.push(dialog.message());
+    return questions.length === 1 ? dialog.accept() : dialog.dismiss();
+  });
+  await page.goto('class.html');
+  await show(page, 'Gradebook');
+  await importName('Kat');
+  await expect(page.getByRole('row', { name: /Kat/ })).toBeVisible();
+
+  await importName('Cat');
+  await expect(page.getByRole('row', { name: /Cat/ })).toContainText('Formerly listed as Kat');
+
+  await importName('Dan');
+  await expect(page.getByRole('row', { name: /Dan/ })).not.toContainText('Formerly');
+  expect(questions).toEqual([expect.stringContaining('Kat → Cat'), expect.stringContaining('Cat → Dan')]);
 });
