@@ -159,6 +159,7 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
   'quorate.settings': BROWSER,
   'quorate.work-here': BROWSER,
   'quorate.world': BROWSER,
+  'quorate.world.holder': BROWSER,
 
   // An instructor's.
   'quorate-class': BROWSER,

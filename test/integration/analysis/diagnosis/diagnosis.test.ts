@@ -53,14 +53,19 @@ type Case = [kind: CauseKind, says: string, symptom: Symptom, ...mistakes: strin
 describe('a cause with a fix is gone after the fix', () => {
   test.each<Case>([
     ['fencing-disabled', 'stonith-enabled', fencing, noFencing],
-    ['no-such-address', 'There is 192.168.122.1', fencing, kvm('ip=192.168.112.1')],
+    ['no-such-address', 'The closest match is 192.168.122.1', fencing, kvm('ip=192.168.112.1')],
     ['device-login', 'has no account rot', fencing, kvm('username=rot')],
     ['node-not-covered', 'NODE:PLUG', fencing, kvm('pcmk_host_map=node2:node2.example.com')],
     ['unknown-plug', 'to vm2', fencing, kvm('pcmk_host_map=node2.example.com:vm2')],
     ['wrong-machine', 'to node3', fencing, kvm('pcmk_host_map=node2.example.com:node3')],
-    ['no-device', 'There is /dev/data/files', store, 'node1# pcs resource update fs device=/dev/data/filez'],
+    [
+      'no-device',
+      'The closest match is /dev/data/files',
+      store,
+      'node1# pcs resource update fs device=/dev/data/filez',
+    ],
     ['wrong-fstype', 'holds xfs', store, 'node1# pcs resource update fs fstype=ext4'],
-    ['no-volume-group', 'There is data', store, 'node1# pcs resource update vg vgname=date'],
+    ['no-volume-group', 'The closest match is data', store, 'node1# pcs resource update vg vgname=date'],
     [
       'fail-count',
       'on-fail=stop',
@@ -68,7 +73,7 @@ describe('a cause with a fix is gone after the fix', () => {
       'node1# pcs resource update vip op monitor interval=5s on-fail=stop --wait',
       ...['node1', 'node2'].map((node) => `${node}# ip addr del 192.168.90.200/24 dev eth1; sleep 10`),
     ],
-    ['bad-parameter', 'There is eth1', vip, 'node1# pcs resource update vip nic=eht1'],
+    ['bad-parameter', 'The closest match is eth1', vip, 'node1# pcs resource update vip nic=eht1'],
     [
       'unknown-parameter',
       'no parameter ipp',
@@ -110,7 +115,11 @@ describe('no fix is offered where it would take a secret or a guess', () => {
     ['device-unavailable', 'other than node2', fencing, 'node1# pcs constraint location kvm avoids node1.example.com'],
     ['agent-missing', 'fence_virsh', fencing, 'node1# dnf remove -y fence-agents-virsh'],
     ['bad-parameter', '192.168.90.', vip, 'node1# pcs resource update vip ip=10.1.1.1'],
-    ['unresolved', 'There is node3.example.com', { kind: 'connection', from: 'node1', host: 'node3.exmple.com' }],
+    [
+      'unresolved',
+      'The closest match is node3.example.com',
+      { kind: 'connection', from: 'node1', host: 'node3.exmple.com' },
+    ],
     ['not-listening', '80/tcp', { kind: 'connection', from: 'node1', host: 'node1.example.com', port: 80 }],
   ])('%s: %s', async (kind, says, symptom, ...mistakes) => {
     const [cause] = await diagnose(await played(sound, ...mistakes), symptom);
