@@ -44,7 +44,7 @@ text:
 
       1. 양쪽의 데이터를 비교하고, 버릴 쪽에서 필요한 파일을 `cp`나 `scp`로 미러 밖에 저장합니다.
       2. 버릴 쪽이 Primary이면 서비스를 다른 노드로 옮깁니다.
-      3. 버릴 쪽에서 `drbdadm disconnect r0`과 `drbdadm connect --discard-my-data r0`을 실행합니다.
+      3. 버릴 쪽에서 `drbdadm disconnect r0`과 `drbdadm connect --discard-my-data r0`을 실행합니다. 이미 StandAlone인 DRBD 8.4는 첫 명령에 `unknown connection` 오류를 내는데, 무시해도 됩니다.
       4. 남길 쪽이 `StandAlone`이면 그곳에서 `drbdadm connect r0`을 실행합니다.
 
       ### 예방
@@ -65,7 +65,7 @@ text:
 
       1. Compare the data, and save what you need from the losing side outside the mirror, with `cp` or `scp`.
       2. If that side is Primary, move the service to the other node.
-      3. On the losing side, run `drbdadm disconnect r0` and `drbdadm connect --discard-my-data r0`.
+      3. On the losing side, run `drbdadm disconnect r0` and `drbdadm connect --discard-my-data r0`. If it is StandAlone already, DRBD 8.4 answers the first with a harmless `unknown connection`.
       4. If the other side is `StandAlone`, run `drbdadm connect r0` there.
 
       ### Prevention

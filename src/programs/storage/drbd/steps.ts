@@ -230,8 +230,27 @@ const peerOf = ({ connection }: Side, { peers }: Plan) =>
 export const namedSides = (side: Side, { onlyPeer }: Plan): Side[] =>
   sidesPerPeer(side).filter(({ connection }) => connection.peerName === (onlyPeer ?? connection.peerName));
 
-export const disconnect = (side: Side, plan: Plan): Result =>
-  ask(side, 'disconnect', () => firstOutcome(namedSides(side, plan), (face) => kernel.disconnect(face)));
+export function disconnect(side: Side, plan: Plan): Result {
+  const peer = peerOf(side, plan);
+  if (peer && !side.connection.link && !isDrbd9(side.machine)) return unknownConnection(peer);
+
+  return ask(side, 'disconnect', () => firstOutcome(namedSides(side, plan), (face) => kernel.disconnect(face)));
+}
+
+/** DRBD 8.4 knows a connection by its two addresses, and forgets them when it goes StandAlone. */
+function unknownConnection({ local, remote }: Plan['peers'][number]): CommandError {
+  const ends = [local, remote].map(({ address, port }) =>
+    address.includes(':') ? `ipv6:[${address}]:${port}` : `ipv4:${address}:${port}`,
+  );
+  const lines = [
+    '??: Failure: (162) Invalid configuration request',
+    'additional info from kernel:',
+    'unknown connection',
+    `Command 'drbdsetup-84 disconnect ${ends.join(' ')}' terminated with exit code 10`,
+  ];
+
+  return new CommandError(lines.join('\n'), 10);
+}
 
 const HASHES = /^(|md[45]|crc32c?|crct10dif|sha(1|224|256|384|512|3-\d+)|xxhash64|rmd160|wp\d+|blake2b-\d+)(-\w+)?$/;
 
