@@ -261,10 +261,10 @@ export class BoundProcess implements Process, Caller {
     return this.#blocking(() => this.task.until(() => probe(this.world), timeout));
   }
 
-  noteBlocked(ms: Millis): void {
+  noteBlocked(ms: Millis, state: 'D' | 'S' = 'D'): void {
     const { now } = this.world;
     const { blocked } = this.running;
-    this.running.blocked = { since: blocked && blocked.until >= now ? blocked.since : now, until: now + ms };
+    this.running.blocked = { since: blocked && blocked.until >= now ? blocked.since : now, until: now + ms, state };
   }
 
   /** Lets other tasks run. */

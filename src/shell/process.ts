@@ -142,8 +142,8 @@ export interface Process extends Resident {
   compute(work: number): Promise<void>;
   /** Blocks until `probe` gives something other than undefined; undefined after `timeout` ms. */
   until<T>(probe: (world: World) => T | undefined, timeout?: Millis): Promise<T | undefined>;
-  /** Announces a wait of `ms` before I/O that is blocked is tried again. */
-  noteBlocked(ms: Millis): void;
+  /** Announces a wait of `ms` before I/O that is blocked is tried again. One that waits for a server, not for storage, is in state S. */
+  noteBlocked(ms: Millis, state?: 'D' | 'S'): void;
   /** Starts a program found along PATH (or by path). Status 127/126 with bash's message where it can't. */
   spawn(argv: readonly string[], options?: SpawnOptions): Promise<Child>;
   /** `spawn` and wait. */

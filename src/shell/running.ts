@@ -119,7 +119,7 @@ export class RunningProcess {
   budget: WorkBudget | null = null;
   stopped: SignalName | null = null;
   /** Its latest unbroken wait for blocked I/O. */
-  blocked: { readonly since: Millis; readonly until: Millis } | null = null;
+  blocked: { readonly since: Millis; readonly until: Millis; readonly state: 'D' | 'S' } | null = null;
   /** What it runs; null until that is loaded. */
   program: Program | null = null;
   /** Exit status, once it has ended. */

@@ -137,7 +137,7 @@ export interface ProcessRecord {
   tty: string | null;
   startedAt: Millis;
   /** `S` sleeping, `R` running, `T` stopped, `Z` zombie. */
-  state: 'R' | 'S' | 'T' | 'Z';
+  state: 'R' | 'S' | 'D' | 'T' | 'Z';
   unit: string | null;
   /** Set for processes that belong to a terminal or a script: a fork or a reload drops them. */
   session: boolean;

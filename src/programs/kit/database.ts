@@ -41,7 +41,7 @@ export async function exchange<T>(
       throw outcome;
     } catch (error) {
       if (!(error instanceof StalledError) || waited >= patience) throw error;
-      process.noteBlocked(RETRY_MS);
+      process.noteBlocked(RETRY_MS, 'S');
       await pause(process, RETRY_MS);
     }
   }

@@ -200,7 +200,7 @@ async function reachDisks(lvm: Session): Promise<void> {
       .devices.some(({ device, excluded }) => !excluded && ioFailure(at(process, device), 'read') === 'blocked');
   await process.sleep(SCAN_MS);
   while (hangs()) {
-    process.noteBlocked(RETRY_MS);
+    process.noteBlocked(RETRY_MS, 'S');
     await process.sleep(RETRY_MS);
   }
   reportFindings(lvm);

@@ -11,6 +11,7 @@ import { type Column as TableColumn, tableLines } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { twoDigits } from '../../kit/text';
 import { REAL_SPECIFIERS } from './ps-specifiers';
+import { processRecords } from './records';
 
 /** A column of ps and what it shows. */
 interface Column extends TableColumn {
@@ -334,8 +335,7 @@ export const ps: Program = ownSyntax(
       await process.stderr.write(`error: ${error.message}\n${HELP}`);
       return 1;
     }
-    const records = Object.values(process.machine.processes)
-      .map((record) => (record.pid === process.pid ? { ...record, state: 'R' as const } : record))
+    const records = processRecords(process)
       .filter(call.select)
       .sort((a, b) => a.pid - b.pid);
     const ordered = order(records, call, process);

@@ -14,6 +14,7 @@ import { type Dialect, letters, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
 import { counted, twoDigits } from '../../kit/text';
 import { keysOf } from '../shell/less';
+import { processRecords } from './records';
 
 /** What a call of top asks for. */
 interface TopCall {
@@ -97,9 +98,9 @@ function row(process: Process, record: ProcessRecord, commandLine: boolean): str
 }
 
 function lines(process: Process, commandLine: boolean): { head: string[]; table: string[] } {
-  const records = Object.values(process.machine.processes)
-    .map((record) => (record.pid === process.pid ? { ...record, state: 'R' as const } : record))
-    .sort((a, b) => Number(b.state === 'R') - Number(a.state === 'R') || a.pid - b.pid);
+  const records = processRecords(process).sort(
+    (a, b) => Number(b.state === 'R') - Number(a.state === 'R') || a.pid - b.pid,
+  );
   return { head: summary(process, records), table: records.map((record) => row(process, record, commandLine)) };
 }
 

@@ -5,6 +5,7 @@ import { BoundedRegExp } from '../../../text/regex/bounded-regexp';
 import { failWith } from '../../kit/errors';
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
+import { processRecords } from './records';
 
 const USAGE = `
 Usage:
@@ -84,14 +85,14 @@ export const vmstat: Program = program(
       const rows = (process.tty?.rows ?? 24) - 3;
       if (i === 0 || (i % rows === 0 && !given.has('one-header'))) await process.stdout.write(head);
       const memory = memoryOf(process);
-      const running = Object.values(process.machine.processes).filter(({ state }) => state === 'R').length;
+      const records = processRecords(process);
+      const inState = (wanted: string) => records.filter(({ state }) => state === wanted).length;
       const cached = [memory('Buffers'), memory('Cached')];
       const sizes = [memory('SwapTotal') - memory('SwapFree'), memory('MemFree'), ...cached].map(shown);
       // The first line tells of the time since the start, the others of what came after the one before.
       const work = i === 0 ? [48, 21, 61, 95] : [0, 0, 42, 68];
       const cells = [
-        String(Math.max(1, running)).padStart(wide ? 4 : 2),
-        '0'.padStart(wide ? 4 : 2),
+        ...['R', 'D'].map((state) => String(inState(state)).padStart(wide ? 4 : 2)),
         ...sizes.map((size) => String(size).padStart(wide ? 12 : 6)),
         ...[0, 0].map((value) => String(value).padStart(4)),
         ...work.slice(0, 2).map((value) => String(value).padStart(5)),
