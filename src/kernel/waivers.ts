@@ -23,5 +23,11 @@ export const LOOSE_DIRECTIVES = 'servers: loosely checked directives';
 /** Every fence agent once switched all the plugs that it was given, and a stored cluster's fencing may rely on that. */
 export const EVERY_PLUG = 'fence agents: every plug is switched';
 
+/**
+ * An fsync once saved a whole file system, and a repair brought back what a second writer had overwritten. A lab's set-up and
+ * a student's stored work may rely on that.
+ */
+export const MILD_DATA_LOSS = 'storage: mild data loss';
+
 /** Whether a world has a device whose agent `EVERY_PLUG` concerns. */
 export const hasPduOrVcenter = ({ rack, vcenter }: World): boolean => Boolean(rack?.pdus.length || vcenter);

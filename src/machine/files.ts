@@ -11,6 +11,7 @@ import {
   type Actor,
   actorOn,
   type LookupOptions,
+  pathInVolume,
   permitted,
   plainInode,
   type Resolved,
@@ -93,6 +94,15 @@ function unlink(tree: FileTree, inode: Inode | undefined): void {
   if (!file?.link) return;
   file.names = (file.names ?? 1) - 1;
   if (file.names === 0) delete tree.links?.[file.link];
+}
+
+/** Tells the cache that whatever gets this name next is another inode than the one on the disk. */
+function noteUnlinked(at: Resolved, how: 'removed' | 'replaced'): void {
+  const { volume } = at.on;
+  if (!volume?.disk) return;
+
+  volume.unlinked ??= {};
+  setEntry(volume.unlinked, pathInVolume(at), how);
 }
 
 /** Resolves a path like `walk`, but throws FileError instead of returning an error code. */
@@ -346,6 +356,7 @@ export function removeFile(machine: Machine, path: string, options: ChangeOption
   const at = resolveForRemoval(machine, path, options);
   if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
   unlink(at.on.tree, entryOf(at.parent.entries, at.name));
+  noteUnlinked(at, 'removed');
   delete at.parent.entries[at.name];
   at.parent.mtime = options.time;
 }
@@ -369,6 +380,7 @@ export function removeDirectory(
   if (at.inode === machine.root) throw new FileError('EBUSY', path);
   if (!options.recursive && Object.keys(at.inode.entries).length > 0) throw new FileError('ENOTEMPTY', path);
   unlink(at.on.tree, at.inode);
+  noteUnlinked(at, 'removed');
   delete at.parent.entries[at.name];
   at.parent.mtime = options.time;
 }
@@ -399,6 +411,8 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
   if (profileOf(machine).selinux) keepTypes(moved, source, target);
   if (left) unlink(left, entry);
   if (target.inode) unlink(target.on.tree, entryOf(target.parent.entries, target.name));
+  if (target.inode) noteUnlinked(target, 'replaced');
+  noteUnlinked(source, 'removed');
   delete source.parent.entries[source.name];
   source.parent.mtime = options.time;
   setEntry(target.parent.entries, target.name, moved);

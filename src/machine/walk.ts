@@ -181,6 +181,11 @@ export function plainInode(machine: Machine, path: string): Inode | undefined | 
   return cursor.value as Inode | undefined;
 }
 
+/** A resolved path as its own file system knows it, wherever that is mounted. The top directory is the empty string. */
+export function pathInVolume({ path, on: { graft } }: Resolved): string {
+  return graft ? `${graft.path === '/' ? '' : graft.path}${path.slice(graft.target.length)}` : path;
+}
+
 /** Finds the latest mount at a path. Mounts older than the enclosing mount `within` are hidden by it. */
 function graftAt(grafts: readonly Graft[], path: string, within: Graft | undefined): Graft | undefined {
   for (let at = grafts.length - 1; at >= 0 && grafts[at] !== within; at--)

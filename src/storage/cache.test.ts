@@ -1,50 +1,16 @@
 // The expectations come from "When a write is safe" in docs/reference/simulated/storage.md.
 
 import { expect, test } from 'vitest';
-import { Kernel } from '../kernel/kernel';
-import { peekInode, readFileIfThere } from '../machine/files';
+import { peekInode } from '../machine/files';
 import { runFor } from '../machine/testing';
 import type { Directory } from '../world/file';
-import type { Volume } from '../world/filesystem';
-import type { World } from '../world/world';
-import { flusher, handlers, reread, setVolumeSuspended, syncAll } from './cache';
+import { reread, setVolumeSuspended } from './cache';
 import type { Site } from './drivers';
-import { type Place, readContent } from './io';
+import type { Place } from './io';
 import { WHOLE, writeMedium } from './medium';
 import { unmountTree } from './mount';
 import { bytesAt } from './raw';
-import { addDisk, bareNodes, breakDisk, formatDisk, mountDisk, putFile } from './testing';
-
-type Node = 'node1' | 'node2';
-
-/** Two nodes that have mounted the same disk. */
-function sharedMount(type = 'xfs', options: string[] = [], flags: Partial<Volume> = {}) {
-  const { world, node1, node2 } = bareNodes();
-  const disks = [addDisk(node1, 'vdb'), addDisk(node2, 'vdb')];
-  formatDisk(disks[0]!, type);
-  for (const disk of disks) {
-    mountDisk(disk, { options });
-    Object.assign(disk.machine.volumes!.vdb!, flags);
-  }
-
-  const kernel = new Kernel({ ...world, queue: [] }, handlers, [flusher]);
-  const diskIn = (state: World, node: Node): Place => {
-    const machine = state.machines[node]!;
-    return { world: state, machine, device: machine.devices!.vdb! };
-  };
-  const on = <Result>(node: Node, act: (disk: Place) => Result) => kernel.transact((draft) => act(diskIn(draft, node)));
-  const stored = () => readContent(diskIn(kernel.world, 'node2'), 'filesystem')!;
-  return {
-    kernel,
-    on,
-    stored,
-    write: (node: Node, name: string) => on(node, (disk) => void putFile(disk, `/mnt/${name}`, name)),
-    read: (node: Node, name: string) => readFileIfThere(kernel.world.machines[node]!, `/mnt/${name}`),
-    sync: (node: Node) => on(node, (disk) => syncAll(disk.world, disk.machine)),
-    failure: (node: Node) => kernel.world.machines[node]!.volumes!.vdb!.failure,
-    storedNames: () => Object.keys(stored().tree.root.entries).filter((name) => name !== 'lost+found'),
-  };
-}
+import { breakDisk, formatDisk, mountDisk, putFile, sharedMount } from './testing';
 
 const siteOf = (disk: Place): Site => ({ ...disk, device: 'vdb' });
 

@@ -4,6 +4,7 @@ import { record } from '../kernel/history';
 import type { Reaction } from '../kernel/kernel';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
+import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
 import type { Directory, FileTree, Inode } from '../world/file';
 import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -11,12 +12,15 @@ import type { World } from '../world/world';
 import { filesystemDriver, type Site } from './drivers';
 import { emptyDirectory } from './filesystem';
 import { type IoFailure, ioFailure, type Place, placeOf, readContent, writeContent } from './io';
+import { committedTree, type DataFilter } from './journal';
 import { mergeTrees } from './tree-merge';
 
 declare module '../kernel/events' {
   interface EventMap {
     /** A volume's dirty pages are due to be written to disk, or the writes that it has missed to be read. */
     'cache.due': { machine: string; device: string };
+    /** A volume's journal is due to be committed. */
+    'journal.due': { machine: string; device: string };
   }
 }
 
@@ -45,9 +49,9 @@ export function copyOfTree(tree: FileTree): FileTree {
 /**
  * Writes a volume's changes to its disk, and returns undefined on success. A kernel that takes no cluster locks assumes
  * that the disk is unchanged, so it corrupts anything another machine has written since. The next machine to read the
- * disk finds the damage.
+ * disk finds the damage. With `only`, the data of other files stays in the cache.
  */
-export function writeBack(site: Site): IoFailure | undefined {
+export function writeBack(site: Site, only?: DataFilter): IoFailure | undefined {
   const { world, machine, device } = site;
   const volume = entryOf(machine.volumes, device);
   if (volume?.dirty && volume.nfs?.holds === 'lookup') return 'blocked';
@@ -68,14 +72,19 @@ export function writeBack(site: Site): IoFailure | undefined {
     volume.disk.generation = found.generation;
   }
   delete volume.missed;
-  const { root, links = {} } = plain(volume);
+  const { root, links = {}, unlinked } = plain(volume);
   const isTorn = found.generation !== volume.disk.generation;
+  const isWhole = !only || isTorn || volume.coherent || isWaived(world, MILD_DATA_LOSS);
+  const tree = isWhole
+    ? { root, links }
+    : committedTree(found.tree, { root, links, unlinked }, only, filesystemDriver(volume.type)?.flushesOnRename);
   const generation = found.generation + 1;
   const damage = isTorn && { damage: { orphans: orphans(found.tree, found.tree.root, root) } };
-  writeContent(place, { ...found, tree: { root, links }, generation, ...damage });
+  writeContent(place, { ...found, tree, generation, ...damage });
   if (isTorn) record(world, 'filesystem.torn', machine.name, { device });
   volume.disk.generation = generation;
-  delete volume.dirty;
+  delete volume.unlinked;
+  if (tree.root === root && tree.links === links) delete volume.dirty;
   if (volume.coherent) {
     refreshClusterMounts(world, volume.disk.uuid);
     noteMissedWrite(world, found);
@@ -201,6 +210,17 @@ function scheduleWriteBack({ world, machine: { name }, device }: Site, delay: nu
   if (!isPending(world, key)) schedule(world, delay, 'cache.due', { machine: name, device }, { key, machine: name });
 }
 
+function scheduleCommit({ world, machine, device }: Site, before: World): void {
+  const { name } = machine;
+  const volume = plain(entryOf(machine.volumes, device) as Volume);
+  const delay = filesystemDriver(volume.type)?.commitMs;
+  const key = `journal:${name}:${device}`;
+  if (delay === undefined || isWaived(world, MILD_DATA_LOSS) || isPending(world, key)) return;
+
+  if (volume.root !== entryOf(before.machines[name]?.volumes, device)?.root)
+    schedule(world, delay, 'journal.due', { machine: name, device }, { key, machine: name });
+}
+
 function writeNow(site: Site): void {
   if (writeBack(site) === 'blocked') scheduleWriteBack(site, RETRY_MS);
 }
@@ -239,7 +259,10 @@ export const flusher: Reaction = {
       tried.add(entryOf(site.machine.volumes, site.device)?.id);
       writeNow(site);
     }
-    for (const site of findVolumes(world, ({ dirty, failure }) => dirty && !failure)) scheduleWriteBack(site, DIRTY_MS);
+    for (const site of findVolumes(world, ({ dirty, failure }) => dirty && !failure)) {
+      scheduleWriteBack(site, DIRTY_MS);
+      scheduleCommit(site, before);
+    }
   },
 };
 
@@ -248,6 +271,9 @@ export const handlers: EventHandlers = {
     const site = { world, machine: entryOf(world.machines, machine) as Machine, device };
     writeNow(site);
     catchUp(site);
+  },
+  'journal.due'(world, { machine, device }) {
+    writeBack({ world, machine: entryOf(world.machines, machine) as Machine, device }, () => false);
   },
   'kernel.told'(world, { machine: name, path }) {
     const machine = entryOf(world.machines, name) as Machine;

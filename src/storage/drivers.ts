@@ -20,6 +20,10 @@ export interface Site {
 export interface FilesystemDriver {
   /** Matches each mount option that is specific to this type. */
   readonly options?: RegExp;
+  /** Ms after which new names reach the disk by themselves, if that is sooner than their data does. */
+  readonly commitMs?: number;
+  /** Whether a file's data is flushed when it is renamed over another file. */
+  readonly flushesOnRename?: boolean;
   /**
    * Called before a device is first mounted on a machine, with the options specific to this file system type. Returns
    * the options for the mount table, or an errno: EINVAL for a bad option or superblock, EUCLEAN for corruption.
@@ -112,6 +116,8 @@ const EXT_OPTIONS =
 
 const ext: FilesystemDriver = {
   options: EXT_OPTIONS,
+  commitMs: 5000,
+  flushesOnRename: true,
   mount(site, { writers, damage, options: own = [] }, options) {
     if (!checkOptions(site, 'ext4', EXT_OPTIONS, options)) return 'EINVAL';
     if (damage) {

@@ -1,13 +1,17 @@
 /** Machines with disks and no operating system, which are cheap enough for each row of a table test. */
 
 import { type EventHandlers, takeEvent } from '../kernel/events';
+import { Kernel } from '../kernel/kernel';
 import { entryOf } from '../kernel/records';
-import { makeDirectory, peekInode, writeFile } from '../machine/files';
+import { makeDirectory, peekInode, readFileIfThere, writeFile } from '../machine/files';
 import { emptyMachine } from '../machine/image';
+import { resolveHardLink } from '../machine/walk';
 import { testNic, testWorld } from '../network/testworld';
-import type { Filesystem } from '../world/filesystem';
+import type { Directory, FileTree } from '../world/file';
+import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { handlers as cacheHandlers, flusher, syncAll } from './cache';
 import { plugDisk } from './disks';
 import { blankFilesystem, xfsSpace } from './filesystem';
 import { type Place, placeOf, readContent, registerBlockDrivers, writeContent } from './io';
@@ -105,4 +109,42 @@ export function cutLink(world: World, from: string, to: string): void {
     ...world.faults,
     { id: from + to, network: null, from, to, verdict: 'drop', delayMs: 0, bothWays: true },
   ];
+}
+
+type Node = 'node1' | 'node2';
+
+/** Two nodes that have mounted the same disk, in a kernel that writes their caches back. */
+export function sharedMount(type = 'xfs', options: string[] = [], flags: Partial<Volume> = {}) {
+  const { world, node1, node2 } = bareNodes();
+  const [first, second] = [addDisk(node1, 'vdb'), addDisk(node2, 'vdb')];
+  formatDisk(first, type);
+  for (const disk of [first, second]) {
+    mountDisk(disk, { options });
+    Object.assign(disk.machine.volumes?.vdb ?? {}, flags);
+  }
+
+  const kernel = new Kernel({ ...world, queue: [] }, cacheHandlers, [flusher]);
+  const diskIn = (state: World, node: Node) => placeOf(state, state.machines[node] as Machine, 'vdb') as Place;
+  const on = <Result>(node: Node, act: (disk: Place) => Result) => kernel.transact((draft) => act(diskIn(draft, node)));
+  const stored = () => readContent(diskIn(kernel.world, 'node2'), 'filesystem') as Filesystem;
+  return {
+    kernel,
+    on,
+    stored,
+    write: (node: Node, name: string) => on(node, (disk) => void putFile(disk, `/mnt/${name}`, name)),
+    read: (node: Node, name: string) => readFileIfThere(diskIn(kernel.world, node).machine, `/mnt/${name}`),
+    sync: (node: Node) => on(node, (disk) => syncAll(disk.world, disk.machine)),
+    failure: (node: Node) => kernel.world.machines[node]?.volumes?.vdb?.failure,
+    storedNames: () => Object.keys(stored().tree.root.entries).filter((name) => name !== 'lost+found'),
+    /** The content of each file on the disk, by its path. */
+    storedFiles: () => Object.fromEntries(filesIn(stored().tree, stored().tree.root)),
+  };
+}
+
+function filesIn(tree: FileTree, { entries }: Directory, prefix = ''): [string, string][] {
+  return Object.entries(entries).flatMap(([name, entry]): [string, string][] => {
+    const inode = resolveHardLink(tree, entry);
+    if (inode.kind === 'directory') return filesIn(tree, inode, `${prefix}${name}/`);
+    return inode.kind === 'file' ? [[prefix + name, inode.content]] : [];
+  });
 }

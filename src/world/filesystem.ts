@@ -48,6 +48,8 @@ export interface Volume extends FileTree {
   context?: string;
   /** Has changes not yet written to the disk or server. */
   dirty?: true;
+  /** The paths that have lost their inode since the last journal commit. `replaced`: another file was renamed to it. */
+  unlinked?: Record<string, 'removed' | 'replaced'>;
   /** Changes go to the disk at once: mounted with `sync`, or holding a disk image that is written to. */
   synchronous?: true;
   /** A cluster file system, kept coherent across machines by locks. */

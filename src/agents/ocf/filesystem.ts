@@ -2,11 +2,11 @@ import { findUser } from '../../machine/accounts';
 import { FileError, lookup, makeDirectory, readFileIfThere, realPath, writeFile } from '../../machine/files';
 import { killProcess } from '../../machine/units';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
-import { writeBack } from '../../storage/cache';
 import { findDevice, isTag } from '../../storage/devices';
+import { fsync } from '../../storage/fsync';
 import { ioFailure } from '../../storage/io';
 import { formatMountFailure, mountTree, unmountTree } from '../../storage/mount';
-import { graftAt, isUnder, mountsOf, mountTable } from '../../storage/mounts';
+import { isUnder, mountsOf, mountTable } from '../../storage/mounts';
 import { processesIn } from '../../storage/process-files';
 import { agentLog, agentPrints } from './agent-log';
 import { unixNow } from './state-file';
@@ -231,7 +231,7 @@ function monitor(call: AgentCall, parameters: Parameters): Outcome {
       makeParents: true,
       as: { uid: 0, gid: 0, groups: [] },
     });
-    const failure = writeBack({ world, machine, device: graftAt(machine, parameters.directory)?.volume ?? '' });
+    const failure = fsync(world, machine, path);
     if (failure === undefined || failure === 'blocked') return failure ? RETRY_IN_A_SECOND : DONE;
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

@@ -5,7 +5,7 @@ import { type ClientSession, clientFor, type Untried, type WorldCopy } from '../
 import { fileSession, mountAt } from '../../servers/clients/files';
 import { CUSTOMERS_TABLE } from '../../servers/clients/tables';
 import { serversOn } from '../../servers/sql/server';
-import { writeBack } from '../../storage/cache';
+import { fsync } from '../../storage/fsync';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { Customers, DataCopy } from '../../world/orders';
@@ -95,10 +95,10 @@ function openFiles(copy: WorldCopy, { place }: Shop, { name }: Machine): OrderSe
     if (!client.read(name)?.includes(id)) return false;
 
     // A blocked fsync returns when the disk answers, long before the kernel's own writeback is due.
-    copy.transact((world) => writeBack({ world, machine: machineIn(world), device: mount.device }));
+    const error = copy.transact((world) => fsync(world, machineIn(world), `${place.directory}/${id}`));
 
-    const { dirty, failure } = volumeAt(machineIn(copy.world), directory) ?? {};
-    return !dirty && !failure;
+    const { dirty, failure, nfs } = volumeAt(machineIn(copy.world), directory) ?? {};
+    return !error && !failure && !(nfs && dirty);
   };
   return [{ server: name, client, connection: String(mount.volume.id), finishWrite }];
 }

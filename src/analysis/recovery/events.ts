@@ -69,6 +69,7 @@ const ROLES: Roles = {
   'iscsi.review': 'step',
   'iscsi.timer': ({ timer: name }) =>
     name === 'login' ? 'step' : extraTimer('storage', name === 'ping' ? 'noop_out_timeout' : 'replacement_timeout'),
+  'journal.due': 'routine',
   'kdump.announce': 'step',
   'kdump.saved': 'step',
   'kernel.told': 'step',

@@ -11,7 +11,7 @@ import {
   writeFile,
 } from '../../machine/files';
 import type { ClientSession, WorldCopy, WriteResult } from '../../network/clients';
-import { writeBack } from '../../storage/cache';
+import { fsync } from '../../storage/fsync';
 import { ioFailure, placeOf } from '../../storage/io';
 import { graftAt } from '../../storage/mounts';
 import { isHeldBack } from '../../storage/shares';
@@ -54,34 +54,42 @@ export function fileSession(copy: WorldCopy, directory: string, layout = TEST_FI
   const folder = layout.folder ? `${directory}/${layout.folder}` : directory;
   const pathOf = (key: string) => `${folder}/${layout.prefix}${key}`;
 
-  function changeAndSync(name: string, change: (machine: Machine, options: ChangeOptions) => void): WriteResult {
+  function changeAndSync(
+    name: string,
+    path: string,
+    change: (machine: Machine, options: ChangeOptions) => void,
+  ): WriteResult {
     const mount = usable(name);
     if (!mount) return { outcome: 'unknown' };
     // An NFS server may map root to nobody, so the directory's owner writes.
     const { uid, gid } = mount.volume.nfs ? mount.volume.root : { uid: 0, gid: 0 };
+    let isPending: boolean;
     try {
-      copy.transact((world) => {
+      isPending = copy.transact((world) => {
         const machine = machineOf(name, world);
         change(machine, { time: world.epoch + world.now, as: { uid, gid, groups: [] } });
-        writeBack({ world, machine, device: mount.device });
+        return fsync(world, machine, path) !== undefined;
       });
     } catch (error) {
       if (error instanceof FileError) return { outcome: 'refused', error: error.text };
       throw error;
     }
     const { failure, dirty } = volumeAt(machineOf(name), directory) ?? {};
-    return failure ? { outcome: 'refused', error: errorText[failure] } : { outcome: dirty ? 'unknown' : 'confirmed' };
+    if (failure) return { outcome: 'refused', error: errorText[failure] };
+
+    // A share's changes go to its server after the transaction.
+    return { outcome: (mount.volume.nfs ? dirty : isPending) ? 'unknown' : 'confirmed' };
   }
 
   return {
     directory,
     write: (key, name) =>
-      changeAndSync(name, (machine, options) => {
+      changeAndSync(name, pathOf(key), (machine, options) => {
         if (layout.folder) makeDirectory(machine, folder, { ...options, parents: true });
         writeFile(machine, pathOf(key), layout.contentOf(key), options);
       }),
     remove(keys, name) {
-      changeAndSync(name, (machine, options) => {
+      changeAndSync(name, directory, (machine, options) => {
         for (const path of keys.map(pathOf)) if (peekInode(machine, path)) removeFile(machine, path, options);
       });
     },

@@ -5,9 +5,10 @@ import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import { peekInode } from '../../machine/files';
 import { kernelLog } from '../../machine/log';
-import { isWritable, writeBack } from '../../storage/cache';
+import { isWritable } from '../../storage/cache';
 import type { Site } from '../../storage/drivers';
 import { emptyDirectory } from '../../storage/filesystem';
+import { fsyncBelow } from '../../storage/fsync';
 import { ioFailure, placeOf } from '../../storage/io';
 import type { Volume } from '../../world/filesystem';
 import type { Machine } from '../../world/machine';
@@ -144,8 +145,8 @@ function contact(share: Share, answer: Answer | Silence): Served[] {
 function send({ world, server, path, entry, volume, nfs }: Served): void {
   if (!nfs.base || volume.failure === 'EIO') return;
   if (entry && !volume.failure) {
-    sendChanges(server, path, plain(nfs.base), plain(volume));
-    if (hasSwitch(entry, 'sync') && writeBack(siteOf(world, server, path))) return;
+    const written = sendChanges(server, path, plain(nfs.base), plain(volume));
+    if (hasSwitch(entry, 'sync') && fsyncBelow(world, server, path, written)) return;
   }
   delete nfs.base;
   delete volume.dirty;

@@ -17,31 +17,44 @@ const entry = (entries: Entries, name: string) => (Object.hasOwn(entries, name) 
 const isSame = (a: Inode | undefined, b: Inode) =>
   a === b || (a?.mtime === b.mtime && JSON.stringify(a) === JSON.stringify(b));
 
-function changeEntries(draft: Entries, from: Entries, to: Entries): void {
+/** Returns the paths that it has written, relative to the entries. */
+function changeEntries(draft: Entries, from: Entries, to: Entries): string[] {
+  const written: string[] = [];
   for (const name of Object.keys(from)) if (!entry(to, name)) delete draft[name];
   for (const [name, now] of Object.entries(to)) {
     const then = entry(from, name);
     if (then === now) continue;
     const there = entry(draft, name);
-    if (now.kind === 'directory' && there?.kind === 'directory')
-      changeDirectory(there, then?.kind === 'directory' ? then : emptyDirectory(0, 0), now);
-    else if (!isSame(then, now)) setEntry(draft, name, now.kind === 'directory' ? structuredClone(now) : { ...now });
+    if (now.kind === 'directory' && there?.kind === 'directory') {
+      const below = changeDirectory(there, then?.kind === 'directory' ? then : emptyDirectory(0, 0), now);
+      for (const path of below) written.push(`${name}/${path}`);
+    } else if (!isSame(then, now)) {
+      setEntry(draft, name, now.kind === 'directory' ? structuredClone(now) : { ...now });
+      written.push(name);
+    }
   }
+  return written;
 }
 
-function changeDirectory(draft: Directory, from: Directory, to: Directory): void {
+function changeDirectory(draft: Directory, from: Directory, to: Directory): string[] {
   for (const key of ['mode', 'uid', 'gid', 'mtime'] as const) if (from[key] !== to[key]) draft[key] = to[key];
-  changeEntries(draft.entries, from.entries, to.entries);
+  return changeEntries(draft.entries, from.entries, to.entries);
 }
 
-/** Does to a directory of the server what a client did to its mirror. What others have done there meanwhile stays. */
-export function sendChanges(server: Machine, path: string, from: FileTree, to: FileTree): void {
+/**
+ * Does to a directory of the server what a client did to its mirror. What others have done there meanwhile stays.
+ * Returns the paths that were written, relative to the directory.
+ */
+export function sendChanges(server: Machine, path: string, from: FileTree, to: FileTree): string[] {
   const at = walk(server, path, {});
-  if (typeof at === 'string' || at.inode?.kind !== 'directory') return;
-  changeDirectory(at.inode, from.root, to.root);
+  if (typeof at === 'string' || at.inode?.kind !== 'directory') return [];
+  const written = changeDirectory(at.inode, from.root, to.root);
   at.on.tree.links ??= {};
-  changeEntries(at.on.tree.links, from.links ?? {}, to.links ?? {});
+  const linked = changeEntries(at.on.tree.links, from.links ?? {}, to.links ?? {});
   if (at.on.volume?.disk) at.on.volume.dirty = true;
+
+  // A hard-linked file may have its name anywhere.
+  return linked.length > 0 ? [''] : written;
 }
 
 /** The files under a directory of the server, and how full its file system is without them. They are the server's own values. */

@@ -3,8 +3,8 @@ import { profileOf } from '../../machine/distribution/profile';
 import { FileError, peekInode, readFileIfThere, writeFile } from '../../machine/files';
 import { isSuspended } from '../../machine/process-records';
 import { walk } from '../../machine/walk';
-import { writeBack } from '../../storage/cache';
 import type { Site } from '../../storage/drivers';
+import { fsync } from '../../storage/fsync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 
@@ -56,7 +56,7 @@ export function keepLines(world: World, machine: Machine, path: string, lines: r
   if (readFileIfThere(machine, path) === text) return;
   suppress(FileError, () => {
     writeFile(machine, path, text, { time: world.epoch + world.now, makeParents: true });
-    writeBack(siteOf(world, machine, path));
+    fsync(world, machine, path);
   });
 }
 

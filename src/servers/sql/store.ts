@@ -14,7 +14,8 @@ import {
   volumeAt,
   writeFile,
 } from '../../machine/files';
-import { isCutOff, writeBack } from '../../storage/cache';
+import { isCutOff } from '../../storage/cache';
+import { fsyncBelow } from '../../storage/fsync';
 import { charactersLeft, spaceLeft } from '../../storage/space';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -193,7 +194,10 @@ export class Store {
       fault('unwritable', this.root);
     }
     const site = this.#site();
-    const failure = site && writeBack(site);
+    // A volume that has given up is empty, so the directory can't be found on it.
+    if (site && entryOf(this.machine.volumes, site.device)?.failure === 'EIO') throw new DiskLostError();
+
+    const failure = fsyncBelow(this.world, this.machine, this.root);
     if (failure) throw failure === 'blocked' ? new StalledError() : new DiskLostError();
   }
 }

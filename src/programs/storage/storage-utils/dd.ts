@@ -2,7 +2,7 @@ import { entryOf, setEntry } from '../../../kernel/records';
 import { exists, FileError, fileSize, peekInode, volumeAt } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Process, Program } from '../../../shell/process';
-import { syncAll } from '../../../storage/cache';
+import { fsync } from '../../../storage/fsync';
 import { failWith } from '../../kit/errors';
 import { ownSyntax } from '../../kit/own-syntax';
 import { program } from '../../kit/program';
@@ -149,7 +149,7 @@ function converted({ size, extents }: Data, conversions: readonly string[], bloc
 async function syncFailure(process: Process, file: string): Promise<Outcome | undefined> {
   const id = volumeAt(process.machine, absolute(process, file))?.id;
   if (id === undefined) return undefined;
-  await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
+  await patiently(process, (world, machine) => fsync(world, machine, absolute(process, file)));
   const hasFailed = Object.values(process.machine.volumes ?? {}).some((volume) => volume.id === id && volume.failure);
   return hasFailed ? { size: 0, error: new FileError('EIO', file) } : undefined;
 }

@@ -1,21 +1,28 @@
+import { isWaived, MILD_DATA_LOSS } from '../../../kernel/waivers';
 import { errorText, normalizePath, peekInode, volumeAt } from '../../../machine/files';
 import { syncAll } from '../../../storage/cache';
+import { fsync, syncFilesystem } from '../../../storage/fsync';
 import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { gnu } from '../../options';
 import { patiently } from './access';
 
 /** sync of coreutils. Of a disk that refuses it tells only where a file is named. */
-export const sync = program(gnu(optionList(harmless('-d, --data', '-f, --file-system'))), async (process, options) => {
+export const sync = program(gnu(optionList(harmless('-d, --data'), '-f, --file-system')), async (process, options) => {
   const missing = options.operands.filter((file) => !peekInode(process.machine, normalizePath(file, process.cwd)));
-  await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
+  if (options.operands.length === 0 || isWaived(process.world, MILD_DATA_LOSS))
+    await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
+
+  const save = options.has('file-system') ? syncFilesystem : fsync;
   let status = 0;
   for (const file of options.operands) {
-    const hasFailed =
-      volumeAt(process.machine, normalizePath(file, process.cwd))?.failure ||
-      !peekInode(process.machine, normalizePath(file, process.cwd));
-    if (!hasFailed) continue;
+    const path = normalizePath(file, process.cwd);
     const isMissing = missing.includes(file);
+    if (!isMissing) await patiently(process, (world, machine) => save(world, machine, path));
+
+    const hasFailed = volumeAt(process.machine, path)?.failure || !peekInode(process.machine, path);
+    if (!hasFailed) continue;
+
     await process.stderr.write(
       `sync: error ${isMissing ? 'opening' : 'syncing'} '${file}': ${errorText[isMissing ? 'ENOENT' : 'EIO']}\n`,
     );

@@ -2,6 +2,7 @@ import { recover } from '../../../../kernel/expected-errors';
 import { byteLength, bytesOf, textOf } from '../../../../machine/bytes';
 import { FileError, normalizePath, parentPath, permitted, readFile, stat } from '../../../../machine/files';
 import type { Process } from '../../../../shell/process';
+import { fsync } from '../../../../storage/fsync';
 import type { RegularFile } from '../../../../world/file';
 import { storeFile } from '../../../kit/store-file';
 
@@ -100,7 +101,10 @@ export function writeText(
     const [file, directory] = [stat(process.machine, path), stat(process.machine, parentPath(path))];
     return file.uid === as.uid || permitted(directory, as, 3);
   };
-  const write = (actor: typeof as | null) => storeFile(process, path, content, { as: actor, umask, append });
+  const write = (actor: typeof as | null) => {
+    storeFile(process, path, content, { as: actor, umask, append });
+    process.transact((world, machine) => fsync(world, machine, path));
+  };
   try {
     write(as);
     return null;
