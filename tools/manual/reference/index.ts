@@ -7,11 +7,12 @@ import { findingsPage } from './findings';
 import { formatsPage } from './formats';
 import { labYamlPage } from './lab-yaml';
 import { limitsPage } from './limits';
+import { realLabsPage } from './real-labs';
 import { reviewRulesPage } from './review-rules';
 import { startWorldsPage } from './start-worlds';
 
 /** The generated pages of the manual, by path. */
-export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
+export const GENERATED_PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/reference/cli.md': cliPage,
   'docs/reference/commands.md': commandsPage,
   'docs/reference/drill-parts.md': drillPartsPage,
@@ -21,6 +22,7 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string>> = {
   'docs/reference/formats.md': formatsPage,
   'docs/reference/lab-yaml.md': labYamlPage,
   'docs/reference/limits.md': limitsPage,
+  'docs/reference/real-labs.md': realLabsPage,
   'docs/reference/review-rules.md': reviewRulesPage,
   'docs/reference/start-worlds.md': startWorldsPage,
 };

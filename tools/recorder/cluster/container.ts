@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mountOverlay } from '../overlay';
 import { initBelow, isAlive, kill, SYSTEM_PATH, waitUntil } from '../processes';
 import type { Workspace } from '../workspace';
 import { type CommandOptions, type CommandResult, runInContainer } from './command';
-import { attach, detach, namespacePath } from './network';
+import { attach, detach, namespacePath, setLink } from './network';
 import { ClusterNode, POWERED_OFF, REBOOT_SECONDS } from './node';
 import { sharedStorageOptions } from './shared-storage';
 
@@ -16,6 +16,7 @@ const BOOT_LIMIT_SECONDS = 180;
 /** A node: systemd in a container, on an overlay of the shared root file system. */
 export class Container extends ClusterNode {
   #nspawn: ChildProcess | undefined;
+  #bootCgroup = '';
   readonly #cgroup: string;
   readonly #root: string;
 
@@ -28,6 +29,16 @@ export class Container extends ClusterNode {
 
   get pid(): number | undefined {
     return initBelow(this.#nspawn?.pid);
+  }
+
+  override get isFrozen(): boolean {
+    return this.#nspawn !== undefined && readFileSync(join(this.#bootCgroup, 'cgroup.freeze'), 'utf8').startsWith('1');
+  }
+
+  /** The kernel would go on answering pings, so the cables are pulled too. */
+  override setFrozen(isFrozen: boolean): void {
+    writeFileSync(join(this.#bootCgroup, 'cgroup.freeze'), isFrozen ? '1' : '0');
+    for (const nic of [0, 1]) setLink(this.name, nic, isFrozen ? 'down' : 'up');
   }
 
   protected start(): void {
@@ -75,7 +86,7 @@ export class Container extends ClusterNode {
 
   #startNspawn(): ChildProcess {
     // Each boot gets a new cgroup, because one whose controllers were delegated accepts no process.
-    const cgroup = mkdtempSync(join(this.#cgroup, `${this.name}-`));
+    this.#bootCgroup = mkdtempSync(join(this.#cgroup, `${this.name}-`));
     // A killed systemd-nspawn leaves its state in /run/systemd, where it would stop the next boot.
     const script = 'mount -t tmpfs tmpfs /run/systemd && echo $$ > "$0/cgroup.procs" && exec systemd-nspawn "$@"';
     const options = [
@@ -97,7 +108,7 @@ export class Container extends ClusterNode {
     ];
 
     const log = openSync(this.consoleLog, 'a');
-    const nspawn = spawn('unshare', ['--mount', 'sh', '-c', script, cgroup, ...options], {
+    const nspawn = spawn('unshare', ['--mount', 'sh', '-c', script, this.#bootCgroup, ...options], {
       detached: true,
       stdio: ['ignore', log, log],
       env: { PATH: SYSTEM_PATH, SYSTEMD_NSPAWN_UNIFIED_HIERARCHY: '1', SYSTEMD_NSPAWN_LOCK: '0' },

@@ -51,6 +51,15 @@ export abstract class ClusterNode {
     return this.kill();
   }
 
+  get isFrozen(): boolean {
+    return false;
+  }
+
+  /** Stops the node without a trace on the network, or lets it go on. A power cut ends this state too. */
+  setFrozen(_isFrozen: boolean): void {
+    throw new Error(`${this.name} can't be frozen.`);
+  }
+
   /** Waits until a scenario can begin on a new node. */
   async waitUntilReady(): Promise<void> {
     await this.waitForBoot();

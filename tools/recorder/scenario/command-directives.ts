@@ -4,7 +4,7 @@ import { monotonicNow, secondsSince, sleep, waitUntil } from '../processes';
 import { KernelNode } from '../vm/kernel-node';
 import type { Recording } from './recording';
 
-const IS_SETTLED = [
+export const IS_SETTLED = [
   'crmadmin -q -D 2>&1 | grep -q .',
   'crmadmin -q -S $(crmadmin -q -D) 2>&1 | grep -q S_IDLE',
   'crm_resource --wait --timeout=20',

@@ -2,6 +2,7 @@ import type { Cluster } from '../cluster/cluster';
 import { commandDirectives } from './command-directives';
 import { faultDirectives } from './fault-directives';
 import { fileDirectives } from './file-directives';
+import { labDirectives } from './lab-directives';
 import { rackDirectives } from './rack-directives';
 import type { Scenario } from './read';
 import { Recording } from './recording';
@@ -16,6 +17,7 @@ export async function recordScenario(cluster: Cluster, scenario: Scenario, folde
     ...commandDirectives(cluster, recording),
     ...faultDirectives(cluster, recording),
     ...fileDirectives(cluster, recording),
+    ...labDirectives(cluster, recording),
     ...rackDirectives(cluster, recording),
   };
 

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import type { Cluster } from '../cluster/cluster';
-import { dropAtSite } from '../cluster/network';
 import type { ClusterNode } from '../cluster/node';
 import type { Recording } from './recording';
 
@@ -26,8 +25,6 @@ export function rackDirectives(cluster: Cluster, recording: Recording) {
 
   return {
     begin,
-    drop: dropAtSite,
-    repair: () => cluster.repair(),
     silence: (bmc: string) => rack.silentBmcs.add(bmc),
     unsilence: (bmc: string) => rack.silentBmcs.delete(bmc),
     mains: (node: string, state: string) =>

@@ -10,6 +10,8 @@ export class Recording {
   note: string | undefined;
   /** The steps that were started in the background. */
   readonly background: Promise<unknown>[] = [];
+  /** The recorded steps that have failed, each with the end of its output. */
+  readonly failures: string[] = [];
   #zero = monotonicNow();
 
   constructor(
@@ -51,6 +53,10 @@ export class Recording {
     const result = await node.run(cmd, options);
     this.add({ ...start, ...result, note: note ?? result.note, background });
     this.progress(`[${result.rc}] ${node.name}$ ${cmd}`);
+    if (result.rc !== 0) {
+      const lastLine = (result.stderr || result.stdout).trim().split('\n').at(-1);
+      this.failures.push(`[${result.rc}] ${node.name}$ ${cmd}: ${lastLine}`);
+    }
     return result;
   }
 

@@ -46,11 +46,20 @@ export const RACK_SYNTAX = {
   silence: syntax('BMC', '(bmc[1-5])'),
   unsilence: syntax('BMC', '(bmc[1-5])'),
   lag: syntax('SECONDS', `(${SECONDS})`),
+};
+
+/** The other directives for playing labs, which work after any start. */
+const LAB_SYNTAX = {
+  require: syntax('NODE COMMAND', `(${NODE}) (.+)`),
+  rest: syntax('NODES SECONDS', `(${NODES}) (${SECONDS})`),
+  checkpoint: syntax('NAME NODES COMMAND', `(${NAME}) (${NODES}) (.+)`),
+  freeze: syntax('NODE', `(${NODE})`),
+  thaw: syntax('NODE', `(${NODE})`),
   drop: syntax('MATCH', '(.+)'),
   repair: syntax('', ''),
 };
 
-export const SYNTAX = { ...REPLAYED_SYNTAX, ...RACK_SYNTAX };
+export const SYNTAX = { ...REPLAYED_SYNTAX, ...RACK_SYNTAX, ...LAB_SYNTAX };
 
 export type DirectiveName = keyof typeof SYNTAX;
 

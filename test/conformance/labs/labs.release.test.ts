@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { labCatalogue } from '../../../src/cli/labs';
+import type { Lab } from '../../../src/lab/format/model';
+import { type Play, readPlays, recordedCheckpoints, recordedLabs } from '../../../tools/recorder/labs/plays';
+import { compareLab } from '../../../tools/recorder/labs/simulate';
+
+const catalogue = labCatalogue();
+const find = (id: string) => catalogue.lab(id);
+
+test.each(recordedLabs())('%s has the outcomes that the real nodes had', async (id, play) => {
+  const real = recordedCheckpoints(id);
+  const seenWhenSolved = Object.values(real.solved?.nodes ?? {}).flatMap((lines) => lines.slice(1));
+  expect(seenWhenSolved).not.toEqual([]);
+
+  expect(await compareLab(id, play, real, find)).toEqual(play.differs?.lines ?? []);
+});
+
+test('a solution that lets the other node win the fence race is noticed', async () => {
+  const lab = await find('fence-race');
+  const swap = (command: string) => command.replace(/:node2$/, '$& pcmk_delay_base=20s');
+  const solutions = lab.solutions.map(({ file, steps }) => ({
+    file,
+    steps: steps.map((step) => ({ ...step, command: swap(step.command) })),
+  }));
+  const changed: Lab = { ...lab, solutions, variant: () => changed };
+
+  const lines = await compareLab(lab.id, readPlays()[lab.id] as Play, recordedCheckpoints(lab.id), async () => changed);
+  expect(lines).toContain('1-exam-race: simulated node1: rebooted');
+});

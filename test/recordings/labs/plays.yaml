@@ -1,0 +1,183 @@
+# How each lab is played on real software, or why it is not. README.md explains the fields.
+
+# In containers
+
+acl:
+  nodes: [node1, node2, node3, node4]
+  faults: [exam standby, power-off node4]
+  show: ["su - cluster-monitor -c 'crm_resource --locate -r web; crm_attribute -n maintenance-mode -v false || echo refused'"]
+
+booth:
+  nodes: [node1, node2, node3, node4]
+  faults: [exam site-lost]
+  show: [crm_ticket -t webticket -G granted]
+
+break-fencing:
+  nodes: [node1, node2]
+  checkAfter: [wait# 40, wait# 90]
+
+break-reboot:
+  nodes: [node1, node2]
+  checkAfter: [wait# 40]
+
+break-restart:
+  nodes: [node1, node2]
+  checkAfter: [wait# 40]
+
+break-startup:
+  nodes: [node1, node2]
+  checkAfter: [wait# 90]
+
+broken-fence:
+  nodes: [node1, node2, node3]
+  faults: [freeze node3]
+
+cluster-lab:
+  nodes: [node1, node2, node3]
+  faults: [power-off node2, repair, isolate node1]
+
+cluster-logging:
+  nodes: [node1, node2]
+  faults: [exam node1]
+  show:
+    - grep -o 'A processor failed' /var/log/cluster/membership.log | sort -u
+    - grep -o 'state is now lost' /var/log/pacemaker/$(hostname -s).log | sort -u
+
+debian-crm:
+  nodes: [node1, node2]
+  faults: [split node1]
+
+dr:
+  nodes: [node1, node2, node3, node4]
+  faults: [exam site-lost]
+  show: [pcs dr config]
+
+fence-levels:
+  nodes: [node1, node2]
+  faults: [power-off node1]
+  show: [pcs stonith level]
+
+fence-loop:
+  nodes: [node1, node2]
+  faults: [power-off node1]
+
+fence-race:
+  nodes: [node1, node2]
+  faults: [exam race, repair]
+
+first-cluster:
+  nodes: [node1, node2, node3]
+  checkAfter: [host# ping -c 20 192.168.90.200]
+  faults: [exam failover]
+  references: {runs(ocf ip=192.168.90.200): node2}
+
+ipmi-fencing:
+  nodes: [node1, node2]
+  faults: [freeze node1, split node1]
+
+keepalived:
+  nodes: [node1, node2, node3, node4]
+  checkAfter: [node2# sleep 10]
+  faults: [kill node1 haproxy, power-off node1]
+  show: ["curl -sm 3 192.168.90.200 | sed 's/node[34]/served/'"]
+
+last-man:
+  nodes: [node1, node2, node3, node4]
+  faults: [exam one-by-one, repair, exam at-once]
+
+lost-uplink:
+  nodes: [node1, node2]
+  faults: [exam upstream, exam gateway]
+  references: {runs(vip): node1, spare(vip): node1}
+  show: [attrd_updater -Q -n pingd]
+
+node-add-remove:
+  nodes: [node1, node2, node3, node4]
+  faults: [power-off node3]
+  show: ["grep -E 'name|nodeid' /etc/corosync/corosync.conf | tr -d '\\n'; echo"]
+
+pg-replication:
+  nodes: [node1, node2]
+  faults: [power-off node2]
+  show: &orders
+    - psql -h 127.0.0.1 -U postgres shop -Atc 'SELECT pg_is_in_recovery()' -c 'SELECT item FROM orders ORDER BY id'
+
+pg-two-primaries:
+  nodes: [node1, node2]
+  faults: [power-off node2]
+  show: *orders
+
+priority-fencing:
+  nodes: [node1, node2]
+  faults: [exam race]
+  references: {spare(database): node1}
+
+rolling-maintenance:
+  nodes: [node1, node2, node3]
+  faults: [power-off node2]
+
+score:
+  nodes: [node1, node2, node3, node4]
+  faults: [exam back]
+
+second-link:
+  nodes: [node1, node2]
+  faults: [link node1 internal, split node1]
+
+third-vote:
+  nodes: [node1, node2]
+  faults: [split node1, repair, power-off node1]
+
+tie-breaker:
+  nodes: [node1, node2, node3, node4]
+  faults: ['split node3,node4', repair, exam wrong-half]
+
+two-node:
+  nodes: [node1, node2]
+  faults: [power-off node1]
+
+# Not playable on the rig
+
+alert-smtp: The nodes have no mail server.
+alerts-2025: The nodes have no mail server.
+bonded-link: It is about NetworkManager, which the nodes lack.
+booth-2025: It needs six nodes, and the rig has five.
+building: It builds the hypervisor and its guests, which the rig replaces.
+dr-2025: "It needs a third network. `dr` covers its commands."
+guest-twice: It needs guests with an operating system inside the nodes.
+ha-guest: It needs guests with an operating system inside the nodes.
+mariadb-drbd: The nodes have no MariaDB.
+mysql: The nodes have no MariaDB.
+pg-lost-orders: Its script drives the hypervisor's cables between two queries, which the rig can't do.
+tomcat: The nodes have no Tomcat.
+wordpress: The nodes have no MariaDB or PHP.
+wordpress-2025: The nodes have no MariaDB or PHP.
+
+# On real kernels
+
+apache: It needs disks or a watchdog, and has not been recorded on real kernels.
+apache-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
+break-mirror: It needs disks or a watchdog, and has not been recorded on real kernels.
+break-sbd: It needs disks or a watchdog, and has not been recorded on real kernels.
+drbd: It needs disks or a watchdog, and has not been recorded on real kernels.
+drbd-by-hand: It needs disks or a watchdog, and has not been recorded on real kernels.
+drbd-split-brain: It needs disks or a watchdog, and has not been recorded on real kernels.
+gfs2: It needs disks or a watchdog, and has not been recorded on real kernels.
+gfs2-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
+grow-volume: It needs disks or a watchdog, and has not been recorded on real kernels.
+ha-target: It needs disks or a watchdog, and has not been recorded on real kernels.
+iscsi: It needs disks or a watchdog, and has not been recorded on real kernels.
+lone-survivor: It needs disks or a watchdog, and has not been recorded on real kernels.
+lvm: It needs disks or a watchdog, and has not been recorded on real kernels.
+lvm-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
+mock-exam: It needs disks or a watchdog, and has not been recorded on real kernels.
+multipath: It needs disks or a watchdog, and has not been recorded on real kernels.
+nfs-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
+nfs-vdo: It needs disks or a watchdog, and has not been recorded on real kernels.
+pcs-lab: It needs disks or a watchdog, and has not been recorded on real kernels.
+pcs-lab-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
+pgsql-drbd: It needs disks or a watchdog, and has not been recorded on real kernels.
+replace-array: It needs disks or a watchdog, and has not been recorded on real kernels.
+sbd: It needs disks or a watchdog, and has not been recorded on real kernels.
+self-fencing: It needs disks or a watchdog, and has not been recorded on real kernels.
+torn-disk: It needs disks or a watchdog, and has not been recorded on real kernels.

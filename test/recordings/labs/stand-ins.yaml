@@ -1,0 +1,218 @@
+# What Debian and the rig need instead of a lab's own lines. Rows apply from top to bottom.
+#
+# name, note  how the manual lists the stand-in. A row without them only translates the notation.
+# only, labs  restrict the row to `containers` or `kernels`, or to some labs.
+# when        a pattern that one of the lab's own lines must match. Default: any pattern of `replace`.
+# setup       a script that runs on every node first.
+# replace     patterns and their replacements. ^ and $ match at each line of a step.
+#
+# `npm run record:lab -- scenario LAB` prints the result. A change makes the recordings that it affects stale.
+
+# Containers, and both rigs
+
+- name: packages
+  note: Debian's packages are installed beforehand, so `dnf` does nothing.
+  when: \bdnf\b
+  setup: ln -s /bin/true /usr/local/bin/dnf
+  replace:
+    '^\S+# dnf [^;&|\n]*$': ''
+
+- name: firewall
+  note: There is no firewalld. Closing the cluster's ports cuts the nodes' link, and other rules are left out.
+  when: firewall-cmd
+  setup: ln -s /bin/true /usr/local/bin/firewall-cmd
+  replace:
+    '^(node\d)# firewall-cmd (?:--permanent )?--remove-service=high-availability': "!partition $1|{others}\n$1# true"
+    '^node\d# firewall-cmd (?:--permanent )?--add-service=high-availability$': '!heal'
+    '^\S+# firewall-cmd [^;&|\n]*$': ''
+    systemctl enable --now firewalld: 'true'
+
+- name: fence agents
+  note: >-
+    `fence_virsh`, `fence_ipmilan` and `fence_apc` describe their real parameters, but switch the rig's power controller.
+    Only the password of `fence_virsh` is checked.
+  only: containers
+  when: fence_(virsh|ipmilan|apc)
+  setup: |
+    echo centos > /etc/host-password
+    cat > /root/agent <<'AGENT'
+    #!/bin/bash
+    while IFS== read -r name value; do declare "o_${name//-/_}=$value"; done < <([ $# = 0 ] && grep -E '^[a-z_]+=')
+    case "$* $o_action" in
+      *metadata*) exec /usr/libexec/${0##*/} -o metadata;;
+      *validate-all*) exit 0;;
+    esac
+    plug=${o_plug:-$o_port}
+    case $0 in
+      *virsh) [ "$o_password" = "$(< /etc/host-password)" ] || { echo 'Unable to connect/login to fencing device' >&2; exit 1; };;
+      *ipmilan) plug=bmc${o_ip: -1};;
+      *apc) plug=$(tr 12 ab <<< ${o_ip: -1})$plug;;
+    esac
+    exec fence_lab -a 10.0.0.1 -o $o_action -n "$plug"
+    AGENT
+    chmod +x /root/agent
+    for agent in /usr/sbin/fence_{virsh,ipmilan,apc}; do mv $agent /usr/libexec; cp /root/agent $agent; done
+  replace:
+    '^host# echo root:(\w+) \| chpasswd$': '!all {nodes} echo $1 > /etc/host-password'
+
+- name: Apache
+  note: Debian's `apache2` stands in for `httpd`.
+  only: containers
+  when: /etc/httpd|systemd:httpd|--now httpd
+  setup: cp /lib/systemd/system/apache2.service /etc/systemd/system/httpd.service; systemctl daemon-reload
+  replace:
+    /etc/httpd/conf\.d/: /etc/apache2/conf-enabled/
+
+- name: no MariaDB
+  note: A unit that only sleeps stands in for MariaDB.
+  only: containers
+  when: systemd:mariadb
+  setup: printf '[Service]\nExecStart=sleep infinity\n' > /etc/systemd/system/mariadb.service
+
+- name: PostgreSQL
+  note: >-
+    Debian's PostgreSQL 15 gets the paths and the unit of CentOS. The agent there needs short host names, and a
+    [wrapped `crm_attribute`](../../test/integration/real-pgsql-agent/README.md).
+  only: containers
+  when: postgresql-setup
+  setup: |
+    hostname -s > /etc/hostname; hostname -F /etc/hostname
+    install -d -o postgres -g postgres -m 700 /var/lib/pgsql /var/lib/pgsql/data; usermod -d /var/lib/pgsql postgres
+    ln -sf /usr/lib/postgresql/15/bin/{pg_ctl,pg_rewind,initdb,psql,pg_isready} /usr/bin
+    printf '#!/bin/sh\nsu - postgres -c "initdb -D data"\n' > /usr/local/bin/postgresql-setup
+    printf '[Service]\nType=notify\nUser=postgres\nExecStart=/usr/lib/postgresql/15/bin/postgres -D /var/lib/pgsql/data\nExecReload=kill -HUP $MAINPID\nKillSignal=SIGINT\nKillMode=mixed\n[Install]\nWantedBy=multi-user.target\n' > /etc/systemd/system/postgresql.service
+    rm -r /etc/postgresql/15; systemctl daemon-reload
+    mv /usr/sbin/crm_attribute /usr/lib/
+    printf '%s\n' '#!/bin/bash' 'a=(); for x; do if [[ $x = -INFINITY && ${a[-1]} = -v ]]; then a[-1]=--update=$x; else a+=("$x"); fi; done; exec /usr/lib/crm_attribute "${a[@]}"' > /usr/sbin/crm_attribute
+    chmod +x /usr/sbin/crm_attribute /usr/local/bin/postgresql-setup
+  replace:
+    ocf:heartbeat:pgsql: $& pgctl=/usr/bin/pg_ctl pgdata=/var/lib/pgsql/data config=/var/lib/pgsql/data/postgresql.conf tmpdir=/var/lib/pgsql/tmp socketdir=/var/run/postgresql
+
+- name: accounts
+  note: "`useradd` and `chpasswd` stand in for `adduser` and `passwd --stdin`."
+  replace:
+    \badduser\b: useradd -m -s /bin/bash
+    echo (\w+) \| passwd --stdin ([\w-]+): echo $2:$1 | chpasswd
+
+- name: log paths
+  note: Pacemaker's options are in `/etc/default`, and `/var/log/cluster` is created first.
+  when: /etc/sysconfig/pacemaker
+  setup: mkdir /var/log/cluster
+  replace:
+    /etc/sysconfig/pacemaker: /etc/default/pacemaker
+
+- name: installed cluster
+  note: The cluster's packages are installed already, so their units are only enabled.
+  replace:
+    apt install -y pacemaker .*: $& && systemctl enable corosync pacemaker
+
+- name: management network
+  note: The power controller ignores a node in place of its interface being down.
+  labs: [ipmi-fencing]
+  replace:
+    '^node2# nmcli con mod eth2 connection.autoconnect no$': '!drop ip saddr 10.0.0.120'
+    '^node2# nmcli con up eth2$': '!repair'
+
+- name: second link
+  note: The second link runs on the power controller's network.
+  labs: [second-link, lost-uplink]
+  replace:
+    '^host# .*virsh (net-define|attach-interface) .*': ''
+    192\.168\.110\.: 10.0.0.
+
+- name: addresses
+  note: The nodes have their addresses and names already, so `nmcli` and `hostnamectl` are left out.
+  only: containers
+  replace:
+    '^\S+# (nmcli con|hostnamectl) [^;\n]*(; hostnamectl .*)?$': ''
+
+- name: gateway
+  note: The rig answers at the host's address.
+  labs: [lost-uplink]
+  replace:
+    '^world# ready$': '!nodes {booted}'
+    '^fault# link cut=true from=node(\d) network=internal to=host$': '!drop ip saddr 192.168.90.1$10'
+    '^host# sysctl -w net.ipv4.icmp_echo_ignore_all=1$': '!drop icmp type echo-request'
+
+- name: rack
+  note: The rig's power controller plays the BMCs and PDUs.
+  labs: [fence-levels, ipmi-fencing]
+  when: ^world# rack$
+  replace:
+    '^host# systemctl disable --now sshd$': ''
+    '^fault# power action=off machine=(node\d)$': '!mains $1 off'
+    '^fault# fence machine=node(\d) state=fails$': '!silence bmc$1'
+
+- name: backup
+  note: The backup's script is replaced by a freeze of the same length.
+  labs: [cluster-logging]
+  replace:
+    '^host# printf .*nightly-backup$': ''
+    '^host# nightly-backup$': "!freeze node2\n!sleep 20\n!thaw node2"
+
+- name: client
+  note: A fifth node is the client, in place of the host.
+  replace:
+    '^host# (ping|curl|psql) ': 'node5# $1 '
+
+- name: quorum device
+  note: A fifth node is the quorum device or the arbitrator. The certificates that Debian creates for qnetd are removed.
+  when: ^(qdevice|arbitrator)#
+  setup: |
+    echo '192.168.90.150 qdevice.example.com qdevice arbitrator.example.com arbitrator' >> /etc/hosts
+    rm -rf /etc/corosync/qnetd/nssdb
+  replace:
+    '^(qdevice|arbitrator)#': 'node5#'
+
+- name: unused nodes
+  note: Nodes that the lab doesn't use are not started.
+  replace:
+    (?<=pcs host auth -u hacluster -p centos )node1 node2 node3 node4$: '{{nodes}}'
+    (?<=for n in )node\{1\.\.[46]\}(?=; do sshpass -p centos ssh-copy-id): '{{nodes}}'
+
+- name: hypervisor
+  note: The rig switches the nodes, in place of `virsh` on the host.
+  replace:
+    '^host# for n in (node\d) (node\d); do virsh destroy \$n; virsh undefine \$n; done.*': '!poweroff $1,$2'
+    '^host# virsh destroy (node\d)(; virsh undefine \1)?$': '!poweroff $1'
+    '^host# virsh start (node\d)$': '!boot $1'
+
+- only: containers
+  replace:
+    '^world# rack$': '!nodes {booted}'
+    '^world# (ready|qdevice|sites|bare|debian)$': '!up {booted}'
+    '^rest#$': '!rest {nodes} 60'
+    '^fault# cable machine=(node\d) nic=eth1 plugged=false$': "!link $1 1 down\n$&"
+    '^fault# process action=kill machine=(node\d) resource=website$': '!fault $1 pkill -KILL -x apache2'
+
+# Real kernels
+
+- only: kernels
+  replace:
+    '^world# (ready|qdevice|san)$': '!kernels {booted}'
+    '^rest#$': '!rest {nodes} 300'
+
+# The notation, for both
+
+- replace:
+    '^\S+# lab answer .*': ''
+    '^(?:host# sleep|wait#) ([\d.]+)$': '!sleep $1'
+    '^checkpoint# (\S+)$': '!checkpoint $1 {nodes} bash /root/probe.sh'
+    '^repair#$': "!repair\n!fencefail none\n!boot {nodes}"
+    '^(node\d)# (.*&& )?reboot$': "$1# touch /run/old-boot; $2systemd-run --on-active=1 --timer-property=AccuracySec=1ms reboot\n!waitfor $1 600 test ! -e /run/old-boot || { sleep 2; false; }\n!boot $1\n!sleep 30"
+    '^fault# power action=off machine=(node\d)$': '!poweroff $1'
+    '^fault# power action=on machine=(node\d)$': '!boot $1'
+    '^fault# power action=reset machine=(node\d)$': "!poweroff $1\n!boot $1"
+    '^fault# power action=reboot machine=(node\d)$': '!fault $1 reboot'
+    '^fault# power action=(freeze|thaw) machine=(node\d)$': '!$1 $2'
+    '^fault# split island=(\S+)$': '!partition both:$1|{others}'
+    '^fault# link cut=true from=(node\d) to=(node\d)$': '!partition both:$1|$2'
+    '^fault# link cut=true from=(node\d) network=internal to=(node\d)$': '!partition $1|$2'
+    '^fault# link cut=true from=(node\d) network=internal$': '!partition $1|{others}'
+    '^fault# link cut=true from=node(\d)$': "!partition both:node$1|{others}\n!drop ip saddr 10.0.0.1$10"
+    '^fault# cable machine=node(\d) nic=eth0 plugged=false$': '!drop ip saddr 10.0.0.1$10'
+    '^fault# cable machine=(node\d) nic=eth1 plugged=false$': '!partition $1|{others}'
+    '^fault# fence machine=(node\d) state=fails$': '!fencefail $1'
+    '^fault# fence machine=node\d state=works$': '!fencefail none'
+    '^fault# process action=kill machine=(node\d) name=(\S+)$': '!fault $1 pkill -KILL -x $2'
+    '^fault# heal$': "!repair\n!fencefail none"

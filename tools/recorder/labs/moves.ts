@@ -1,0 +1,96 @@
+// What happens in a lab after its start. The real nodes and the simulator both play this list.
+import { readFileSync } from 'node:fs';
+import { injectionsOf } from '../../../src/analysis/stress/injections';
+import type { Fault } from '../../../src/faults/fault';
+import type { Lab } from '../../../src/lab/format/model';
+import type { ActionFile } from '../../../src/lab/format/schema';
+import type { ScriptStep } from '../../../src/simulation/scripts/script';
+import type { Play } from './plays';
+
+export type Move =
+  | { readonly step: ScriptStep }
+  | { readonly action: ActionFile }
+  /** Ends the faults, and switches on the nodes that are off. */
+  | { readonly repair: true }
+  /** Lets the cluster finish what it is doing. */
+  | { readonly rest: true }
+  | { readonly checkpoint: string };
+
+const STORAGE_SERVER = 'node4';
+const AFTER_SOLUTION_SECONDS = 20;
+/** Long enough for a fenced node to return. */
+const AFTER_FAULT_SECONDS = 60;
+
+/** The commands that a checkpoint types on each running node. */
+export function probeOf({ show = [] }: Play): string {
+  const common = readFileSync(new URL('probe.sh', import.meta.url), 'utf8').split('\n');
+  return [...common.filter((line) => line !== '' && !line.startsWith('#')), ...show].join('\n');
+}
+
+export function movesOf(lab: Lab, play: Play): Move[] {
+  const faults = (play.faults ?? []).flatMap((fault, at): Move[] => {
+    const { moves, seconds } = faultMoves(lab, play, fault);
+    const name = `${at + 1}-${fault.replace(/\W+/g, '-')}`;
+    return [...moves, ...ending(Math.max(seconds, AFTER_FAULT_SECONDS), name)];
+  });
+  return [{ checkpoint: 'start' }, ...solutionMoves(lab, play), ...ending(AFTER_SOLUTION_SECONDS, 'solved'), ...faults];
+}
+
+const ending = (wait: number, checkpoint: string): Move[] => [{ action: { wait } }, { rest: true }, { checkpoint }];
+
+function solutionMoves({ id, solutions }: Lab, { checkAfter = [] }: Play): Move[] {
+  const steps = solutions[0]?.steps ?? [];
+  const lines = steps.map(({ machine, command }) => `${machine}# ${command}`);
+  const missing = checkAfter.find((line) => !lines.includes(line));
+  if (missing) throw new Error(`${id}: the solution has no step "${missing}"`);
+
+  return steps.flatMap((step, at): Move[] =>
+    checkAfter.includes(lines[at] as string) ? [{ step }, { checkpoint: `step-${at + 1}` }] : [{ step }],
+  );
+}
+
+/** Looks a fault up in the lab's exam or promises, and returns it with the time that the lab allows for recovery. */
+function faultMoves({ id, exam }: Lab, play: Play, fault: string): { moves: Move[]; seconds: number } {
+  const [kind = '', target = '', detail = ''] = fault.split(' ');
+  if (kind === 'repair') return { moves: [{ repair: true }], seconds: 0 };
+
+  if (kind === 'exam') {
+    const trial = exam.find((each) => each.id === target && each.actions.length > 0);
+    if (!trial) throw new Error(`${id}: the exam has no scripted trial "${target}"`);
+    const moves = trial.actions.map((action) => ({ action }));
+    return { moves, seconds: Math.max(...trial.expect.map(({ within }) => within)) };
+  }
+
+  const promise = exam.find((trial) => trial.promise?.under.some((each) => each === kind))?.promise;
+  if (!promise) throw new Error(`${id}: no promise is made under "${kind}"`);
+  const moves = promisedFaults(play, kind, target, detail).map((each) => ({ action: { fault: each } }));
+  return { moves, seconds: promise.within };
+}
+
+function promisedFaults({ nodes }: Play, kind: string, machine: string, detail: string): readonly Fault[] {
+  const side = machine.split(',');
+  const others = nodes.filter((node) => !side.includes(node));
+  switch (kind) {
+    case 'power-off':
+    case 'freeze':
+    case 'isolate':
+    case 'reboot':
+    case 'corosync':
+    case 'panic':
+      return injectionsOf({ kind, machine });
+    case 'split':
+      return injectionsOf({ kind, sides: [side, others] });
+    case 'link':
+      return injectionsOf({ kind, machine, peers: others, network: detail });
+    case 'uplink':
+      return [{ kind: 'cable', machine, nic: detail, plugged: false }];
+    case 'storage-path':
+      return [{ kind: 'link', network: detail, from: machine, to: STORAGE_SERVER, cut: true }];
+    case 'kill':
+      return [{ kind: 'process', machine, name: detail, action: 'kill' }];
+    case 'restart':
+      return nodes.map((node) => ({ kind: 'power', machine: node, action: 'reset' }));
+    default:
+      throw new Error(`a fault of the kind "${kind}" can't be played`);
+  }
+}

@@ -1,0 +1,65 @@
+import type { FindLab } from '../../../src/lab/worlds/lab-world';
+import { moveLine, startLines } from './lab-lines';
+import { movesOf, probeOf } from './moves';
+import type { Play } from './plays';
+import { rewrite, type StandIn, standInsFor } from './stand-ins';
+
+/** Stands for the host, the quorum device or the arbitrator. It runs only if a line needs it, and is not observed. */
+const EXTRA_NODE = 'node5';
+const STEP_LIMIT_SECONDS = 900;
+/** A directive or a prompt begins a new line of the scenario. Other lines continue a command. */
+const LINE_START = /\n(?=![a-z]|(?:[\w-]+@)?(?:node\d|host|wait|rest|fault)#)/;
+
+/** Makes the scenario that plays a lab on real nodes, and tells which stand-ins it needs. */
+export async function labScenario(id: string, play: Play, find: FindLab) {
+  const lab = (await find(id)).variant(1);
+  const start = await startLines(lab, play, find);
+  const moves = movesOf(lab, play).map((move) => moveLine(move, play));
+  const probe = probeOf(play);
+  const standIns: StandIn[] = standInsFor(id, play, [...start, ...moves, probe]);
+
+  const translate = (lines: readonly string[]) =>
+    lines.flatMap((line) => rewrite(line, standIns).split(LINE_START)).filter((line) => line.trim() !== '');
+  const [first = '', ...preparation] = translate(start);
+  const rest = translate(moves);
+  const needsExtraNode = [...preparation, ...rest].some((line) => line.includes(EXTRA_NODE));
+  const booted = needsExtraNode ? [...play.nodes, EXTRA_NODE] : play.nodes;
+
+  const setup = [
+    ...standIns.flatMap((row) => row.setup?.trimEnd() ?? []),
+    `cat > /root/probe.sh <<'PROBE'\n${rewrite(probe, standIns)}\nPROBE`,
+  ];
+  const lines = [
+    ...scenarioLines([first], booted, play, false),
+    ...setup.map((script) => `!all ${booted} ${oneLine(script)}`),
+    ...scenarioLines(preparation, booted, play, true),
+    ...scenarioLines(rest, booted, play, false),
+  ];
+  return { text: `${lines.join('\n')}\n`, standIns };
+}
+
+function scenarioLines(lines: readonly string[], booted: readonly string[], play: Play, isRequired: boolean): string[] {
+  return lines.flatMap((written) => {
+    const line = withNodes(written.trimEnd(), booted, play);
+    if (line.startsWith('!')) return line;
+
+    const [, user = '', node, command = ''] = /^([\w-]+@)?(node\d)# ?(.*)$/s.exec(line) ?? [];
+    if (!node) throw new Error(`stand-ins.yaml has nothing for: ${line}`);
+    if (!booted.includes(node) || command === '') return [];
+    if (isRequired && user === '') return `!require ${node} ${oneLine(command)}`;
+    return `${user}${node}[${STEP_LIMIT_SECONDS}]$ ${oneLine(command)}`;
+  });
+}
+
+/** Fills in `{booted}`, `{nodes}` and, after the first side of a partition, `{others}`. */
+function withNodes(line: string, booted: readonly string[], { nodes }: Play): string {
+  const others = (side: string) => booted.filter((node) => !side.split(',').includes(node));
+  return line
+    .replace('{booted}', booted.join())
+    .replace('{nodes}', nodes.join())
+    .replace(/([\w,]+)\|\{others\}/, (_, side: string) => `${side}|${others(side)}`);
+}
+
+/** A scenario has one line for each step. */
+const oneLine = (command: string): string =>
+  command.includes('\n') ? `eval $'${command.replace(/[\\']/g, '\\$&').replaceAll('\n', '\\n')}'` : command;

@@ -1,0 +1,63 @@
+// Plays a lab in the simulator: in its own start world, with its own scripts, and without any stand-in.
+import { performAction } from '../../../src/lab/grading/actions';
+import { type FindLab, labWorld } from '../../../src/lab/worlds/lab-world';
+import { Sandbox } from '../../../src/simulation/scripts/sandbox';
+import type { World } from '../../../src/world/world';
+import { type Checkpoint, differences, outputLines } from './checkpoint';
+import { moveLine } from './lab-lines';
+import { type Move, movesOf, probeOf } from './moves';
+import type { Play } from './plays';
+
+const REST_MS = 30_000;
+
+async function stateOf(world: World, before: World, node: string, probe: string): Promise<string[]> {
+  const machine = world.machines[node];
+  if (!machine || machine.power === 'off' || machine.power === 'crashed') return ['off'];
+  if (machine.power === 'paused') return ['frozen'];
+
+  const { stdout } = await new Sandbox(world).command(node, probe);
+  return [machine.boot === before.machines[node]?.boot ? 'up' : 'rebooted', ...outputLines(stdout)];
+}
+
+/** Returns the exit status, if the move is a command. */
+async function perform(sandbox: Sandbox, move: Move, { nodes }: Play): Promise<number | undefined> {
+  if ('step' in move) return (await sandbox.step(move.step)).status;
+  if ('action' in move) return (await performAction(sandbox, move.action))?.status;
+
+  if ('rest' in move) await sandbox.wait(REST_MS);
+  if ('repair' in move) {
+    await performAction(sandbox, { fault: { kind: 'heal' } });
+    for (const node of nodes)
+      if (sandbox.world.machines[node]?.power === 'off') await performAction(sandbox, { powerOn: node });
+  }
+  return undefined;
+}
+
+export async function simulatedCheckpoints(id: string, play: Play, find: FindLab) {
+  const lab = (await find(id)).variant(1);
+  const checkpoints: Record<string, Checkpoint> = {};
+  const failed: string[] = [];
+  let before = await labWorld(lab, 1, find);
+  let sandbox = new Sandbox(before);
+
+  for (const move of movesOf(lab, play)) {
+    if (await perform(sandbox, move, play)) failed.push(moveLine(move, play));
+    if (!('checkpoint' in move)) continue;
+
+    const nodes: Record<string, string[]> = {};
+    for (const node of play.nodes) nodes[node] = await stateOf(sandbox.world, before, node, probeOf(play));
+    checkpoints[move.checkpoint] = { failed: failed.splice(0), nodes };
+    before = sandbox.world;
+    // Each leg gets a script's budget of work.
+    sandbox = new Sandbox(before);
+  }
+  return checkpoints;
+}
+
+/** Each line names its checkpoint, the side that shows it, and the node. */
+export async function compareLab(id: string, play: Play, real: Record<string, Checkpoint>, find: FindLab) {
+  const simulated = await simulatedCheckpoints(id, play, find);
+  return Object.entries(simulated).flatMap(([name, checkpoint]) =>
+    differences(real[name] ?? { failed: [], nodes: {} }, checkpoint).map((line) => `${name}: ${line}`),
+  );
+}

@@ -1,0 +1,64 @@
+import type { Cluster } from '../cluster/cluster';
+import { dropAtSite } from '../cluster/network';
+import type { ClusterNode } from '../cluster/node';
+import type { Checkpoint } from '../labs/checkpoint';
+import { outputLines } from '../labs/checkpoint';
+import { waitUntil } from '../processes';
+import { IS_SETTLED } from './command-directives';
+import type { Recording } from './recording';
+
+const IS_AT_REST = `! systemctl is-active -q pacemaker || { ${IS_SETTLED}; }`;
+const REQUIRED_LIMIT_SECONDS = 900;
+const PROBE_LIMIT_SECONDS = 300;
+
+/** The directives for playing a lab. Checkpoints go into NAME.recorded.json. */
+export function labDirectives(cluster: Cluster, recording: Recording) {
+  const checkpoints: Record<string, Checkpoint> = {};
+  const lastPids = new Map<ClusterNode, number | undefined>();
+  const nodesOf = (list: string) => list.split(',').map((name) => cluster.node(name));
+
+  async function stateOf(node: ClusterNode, command: string): Promise<string[]> {
+    const hasRebooted = lastPids.has(node) && lastPids.get(node) !== node.pid;
+    lastPids.set(node, node.pid);
+    if (!node.pid) return ['off'];
+    if (node.isFrozen) return ['frozen'];
+
+    const { stdout } = await node.run(command, { limit: PROBE_LIMIT_SECONDS });
+    return [hasRebooted ? 'rebooted' : 'up', ...outputLines(stdout)];
+  }
+
+  async function rest(node: ClusterNode, seconds: number) {
+    if (node.isFrozen) return;
+
+    await node.waitForBoot();
+    const isAtRest = await waitUntil(async () => !node.pid || (await node.succeeds(IS_AT_REST, 60)), seconds, 3);
+    if (!isAtRest) recording.progress(`Warning: the cluster of ${node.name} did not settle in time.`);
+  }
+
+  return {
+    drop: dropAtSite,
+    repair: () => cluster.repair(),
+    freeze: (node: string) => cluster.node(node).setFrozen(true),
+    thaw: (node: string) => cluster.node(node).setFrozen(false),
+    rest: (list: string, seconds: string) => Promise.all(nodesOf(list).map((node) => rest(node, Number(seconds)))),
+
+    async require(node: string, command: string) {
+      const { rc, stdout, stderr } = await recording.step(cluster.node(node), command, {
+        limit: REQUIRED_LIMIT_SECONDS,
+      });
+      if (rc !== 0) throw new Error(`"${command}" ended with status ${rc} on ${node}:\n${stdout}${stderr}`);
+    },
+
+    async checkpoint(name: string, list: string, command: string) {
+      const states = nodesOf(list).map(async (node) => [node.name, await stateOf(node, command)]);
+      checkpoints[name] = {
+        failed: recording.failures.splice(0),
+        nodes: Object.fromEntries(await Promise.all(states)),
+      };
+      console.log(JSON.stringify(checkpoints[name]));
+
+      const digest = { recorded: new Date().toISOString().slice(0, 10), checkpoints };
+      recording.save(`${recording.name}.recorded.json`, `${JSON.stringify(digest, null, 2)}\n`);
+    },
+  };
+}
