@@ -5,7 +5,7 @@ import type { Reaction } from '../kernel/kernel';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
-import type { Directory, FileTree, Inode } from '../world/file';
+import type { FileTree, Inode } from '../world/file';
 import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -13,7 +13,9 @@ import { filesystemDriver, type Site } from './drivers';
 import { emptyDirectory } from './filesystem';
 import { type IoFailure, ioFailure, type Place, placeOf, readContent, writeContent } from './io';
 import { committedTree, type DataFilter } from './journal';
+import { orphans } from './orphans';
 import { mergeTrees } from './tree-merge';
+import { afterWrite, hasClashed, withDiskData } from './two-writers';
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -48,8 +50,8 @@ export function copyOfTree(tree: FileTree): FileTree {
 
 /**
  * Writes a volume's changes to its disk, and returns undefined on success. A kernel that takes no cluster locks assumes
- * that the disk is unchanged, so it corrupts anything another machine has written since. The next machine to read the
- * disk finds the damage. With `only`, the data of other files stays in the cache.
+ * that the disk is unchanged, so it overwrites anything another machine has written since.
+ * With `only`, the data of other files stays in the cache.
  */
 export function writeBack(site: Site, only?: DataFilter): IoFailure | undefined {
   const { world, machine, device } = site;
@@ -74,13 +76,16 @@ export function writeBack(site: Site, only?: DataFilter): IoFailure | undefined 
   delete volume.missed;
   const { root, links = {}, unlinked } = plain(volume);
   const isTorn = found.generation !== volume.disk.generation;
-  const isWhole = !only || isTorn || volume.coherent || isWaived(world, MILD_DATA_LOSS);
+  const isMild = isWaived(world, MILD_DATA_LOSS);
+  const isWhole = !only || isTorn || hasClashed(found, volume.id) || volume.coherent || isMild;
   const tree = isWhole
     ? { root, links }
     : committedTree(found.tree, { root, links, unlinked }, only, filesystemDriver(volume.type)?.flushesOnRename);
   const generation = found.generation + 1;
-  const damage = isTorn && { damage: { orphans: orphans(found.tree, found.tree.root, root) } };
-  writeContent(place, { ...found, tree, generation, ...damage });
+  if (isMild || volume.coherent) {
+    const damage = isTorn && { damage: { orphans: isMild ? orphans(found.tree, found.tree.root, root) : [] } };
+    writeContent(place, { ...found, tree, generation, ...damage });
+  } else writeContent(place, { ...afterWrite(world, found, { id: volume.id, tree, isStale: isTorn }), generation });
   if (isTorn) record(world, 'filesystem.torn', machine.name, { device });
   volume.disk.generation = generation;
   delete volume.unlinked;
@@ -110,17 +115,6 @@ function noteMissedWrite(world: World, old: Filesystem): void {
   }
 }
 
-/** Returns the inodes that are orphaned when the directory `written` overwrites the directory `old` on disk. */
-function orphans(tree: FileTree, old: Directory, written: Directory): Inode[] {
-  return Object.entries(old.entries).flatMap(([name, inode]): Inode[] => {
-    const other = Object.hasOwn(written.entries, name) ? written.entries[name] : undefined;
-    if (other) return inode.kind === 'directory' && other.kind === 'directory' ? orphans(tree, inode, other) : [];
-    if (inode.kind !== 'file' || inode.link === undefined) return [inode];
-    const { link, names, ...file } = entryOf(tree.links, inode.link) ?? inode;
-    return [file];
-  });
-}
-
 function failVolume(site: Site, volume: Volume, cause: 'refused' | 'corrupt', failure: IoFailure = 'EIO'): IoFailure {
   volume.failure = filesystemDriver(volume.type)?.giveUp(site, cause) ?? 'EIO';
   delete volume.dirty;
@@ -141,9 +135,28 @@ export function reread(site: Site): void {
   }
   volume.disk.space = { ...found.space };
   delete volume.missed;
+  if (hasClashed(found, volume.id)) {
+    // A writer's own directories stay in memory, so only the data is read again.
+    Object.assign(volume, copyOfTree(withDiskData(found, volume.id, plain(volume))));
+    return;
+  }
   if (found.generation === volume.disk.generation) return;
   Object.assign(volume, copyOfTree(found.tree));
   volume.disk.generation = found.generation;
+}
+
+/**
+ * Writes a volume back for its last unmount. A sync leaves the new directories in the log, and they are written in place
+ * only later. So a kernel that has written recently overwrites its rival once more.
+ */
+export function writeBackAtUnmount(site: Site): void {
+  const volume = entryOf(site.machine.volumes, site.device);
+  const found = volume?.disk && readContent(placeAt(site), 'filesystem');
+  const lastWrite = found && entryOf(found.contention?.rivals, String(volume.id))?.time;
+  const isRecent = lastWrite !== undefined && site.world.now - lastWrite < DIRTY_MS;
+  if (isRecent && found && found.generation !== volume?.disk?.generation) volume.dirty = true;
+
+  writeBack(site);
 }
 
 /** Returns the volumes that match a predicate, by default only on machines that are not paused. */

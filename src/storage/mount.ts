@@ -12,7 +12,7 @@ import type { Machine } from '../world/machine';
 import type { ContentOf } from '../world/medium';
 import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
-import { copyOfTree, isWritable, writeBack } from './cache';
+import { copyOfTree, isWritable, writeBack, writeBackAtUnmount } from './cache';
 import { devicePath, findDevice, isBusy, isTag } from './devices';
 import { type FilesystemDriver, filesystemDriver, type Site } from './drivers';
 import { emptyDirectory } from './filesystem';
@@ -29,6 +29,7 @@ import {
 } from './mount-options';
 import { graftAt, isUnder, type Mount, mountOf, mountsOf, mountTable, setMountTable } from './mounts';
 import { isWrittenIn, processesIn } from './process-files';
+import { hasClashed } from './two-writers';
 
 /** The arguments of a mount request, as the caller wrote them. */
 export interface MountRequest {
@@ -287,7 +288,9 @@ function updateJournalWriters({ world, machine, device }: Site): undefined {
   if (writes === found.writers.includes(volume.id)) return;
   const alive = Object.values(world.machines).flatMap(({ volumes = {} }) => Object.values(volumes).map(({ id }) => id));
   const others = found.writers.filter((id) => id !== volume.id && alive.includes(id));
-  writeContent(place, { ...found, writers: writes ? [...others, volume.id] : others });
+  const { contention, ...uncontended } = found;
+  const isSoleWriter = writes && others.length === 0 && !hasClashed(found, volume.id);
+  writeContent(place, { ...(isSoleWriter ? uncontended : found), writers: writes ? [...others, volume.id] : others });
 }
 
 function bind(world: World, machine: Machine, { source, target, options }: MountRequest): MountOutcome {
@@ -387,7 +390,8 @@ export function unmountTree(
     if (isLast && isWaiting && !volume?.failure) return 'blocked';
   }
   for (const mount of above.reverse()) unmountTree(world, machine, mount.target, options);
-  writeBack(site);
+  if (isLast) writeBackAtUnmount(site);
+  else writeBack(site);
   if (graft)
     machine.mounts?.splice(
       machine.mounts.findLastIndex((each) => each.target === target),

@@ -27,7 +27,7 @@ export interface KeyView {
 export interface DamageView {
   /** A file system, or the system of a guest. */
   readonly of: 'filesystem' | 'guest';
-  /** The first line of each file that has lost its name; absent if that is withheld. */
+  /** The first line of each file that was overwritten; absent if that is withheld. */
   readonly lost?: readonly string[];
 }
 

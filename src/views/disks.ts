@@ -70,6 +70,8 @@ function damageIn(extents: readonly Extent[]): DamageView | undefined {
     if (content.kind === 'system' && content.system.isDamaged) return { of: 'guest' };
     if (content.kind === 'filesystem' && content.damage)
       return { of: 'filesystem', lost: content.damage.orphans.flatMap(firstLines) };
+    if (content.kind === 'filesystem' && content.contention?.overwritten)
+      return { of: 'filesystem', lost: content.contention.overwritten };
   }
   return undefined;
 }

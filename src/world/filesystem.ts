@@ -1,6 +1,7 @@
 import type { FileTree, Inode } from './file';
 import type { Signed } from './medium';
 import type { NfsMount } from './nfs';
+import type { Millis } from './time';
 
 declare module './medium' {
   interface Contents {
@@ -22,8 +23,34 @@ export interface Filesystem extends Signed {
   readonly generation: number;
   /** Ids of the volumes that have it mounted read-write or never unmounted it. If there are any, its log is dirty. */
   readonly writers: readonly number[];
-  /** Set if it needs repair before it can be mounted. `orphans`: inodes that no directory refers to. */
+  /**
+   * Set if it needs repair before it can be mounted. `orphans`: inodes that no directory refers to. Only work from
+   * before 1.3.0 has any.
+   */
   readonly damage?: { readonly orphans: readonly Inode[] };
+  /** Present from a write while another machine had it mounted too, until one machine has it to itself again. */
+  readonly contention?: Contention;
+}
+
+/** What several kernels that take no cluster locks have written to one file system. */
+export interface Contention {
+  /** The files before the first of those writes. */
+  readonly base: FileTree;
+  /** The data that was written since, by block. A block is known by its number, or by its file's path in `base`. */
+  readonly blocks: Readonly<Record<string, { readonly content: string; readonly writer: number }>>;
+  /** By the id of their volume. */
+  readonly rivals: Readonly<Record<string, Rival>>;
+  /** Present once one has written over another: the first line of each file that the disk has lost. */
+  readonly overwritten?: readonly string[];
+}
+
+export interface Rival {
+  /** Of its last write. */
+  readonly time: Millis;
+  /** How many free blocks it has taken. */
+  readonly allocated: number;
+  /** By path, where it has written each file, and which version. */
+  readonly files: Record<string, { readonly block: string; readonly mtime: number }>;
 }
 
 /** The statfs figures of the empty file system, in bytes. */

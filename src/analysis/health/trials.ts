@@ -30,7 +30,7 @@ const INCIDENTAL = new RegExp(
 /** What an order changes. With customers, no trial would otherwise hold for more than a few seconds. */
 const OF_ORDERS = new RegExp(
   `^/(${[
-    'orders|.*/orders(/\\d+|\\.rel|\\.ibd)|.*/(content|disk)/generation',
+    'orders|.*/orders(/\\d+|\\.rel|\\.ibd)|.*/(content|disk)/generation|.*/content/contention',
     'machines/[^/]+/drbd/[^/]+/counters|.*/(content|meta)/outOfSync',
     '.*/(pg_control/content|pg_wal/\\w+)',
     'machines/[^/]+/processes/\\d+/(command|daemon/replication/(replayedTime|senders/[^/]+/(flushed|replayed)))',

@@ -45,6 +45,10 @@ const filesIn = weakMemoize(
         // A shell creates a file before it fills it.
         if (!number || inode.kind !== 'file' || inode.content === '') return [];
 
+        // After two writers, a file can hold the data of another order.
+        const [, stated = number] = /^order (\d+)/.exec(inode.content) ?? [];
+        if (stated !== number) return [];
+
         const isCustomers = name === number && inode.content === orderText(number);
         const item = isCustomers ? undefined : itemIn(inode);
         return [[fileOrderId(number, inode), { number: Number(number), item }] as const];

@@ -16,6 +16,8 @@ export interface Holding {
   readonly written: Contents | undefined;
   readonly unreadable: 'off' | 'syncing' | 'damaged' | 'missing' | undefined;
   readonly damage: Filesystem['damage'];
+  /** One machine has written over another's data. The disk may look healthy. */
+  readonly isOverwritten: boolean;
   /** DRBD has been told to replace it, or is doing so. */
   readonly isDiscarding: boolean;
   readonly caches: readonly Cache[];
@@ -35,7 +37,7 @@ function cachesOf(machine: Machine, place: OrderPlace, path: string, filesystem:
     .map(({ root, disk }) => ({
       machine: machine.name,
       contents: contentsOf(place, inodeAt(root, path), waitingOn(machine, place)) ?? EMPTY,
-      isCurrent: disk?.generation === filesystem.generation,
+      isCurrent: disk?.generation === filesystem.generation && !filesystem.contention?.overwritten,
     }));
 }
 
@@ -70,6 +72,7 @@ function holdingOf(world: World, place: OrderPlace, copy: DataCopy): Holding {
     written,
     unreadable: obstacle(),
     damage: filesystem?.damage,
+    isOverwritten: (filesystem?.damage ?? filesystem?.contention?.overwritten) !== undefined,
     isDiscarding: isInconsistent || mirror?.link?.discardsData === true,
     caches: filesystem ? users.flatMap((machine) => cachesOf(machine, place, copy.path, filesystem)) : [],
   };

@@ -53,7 +53,7 @@ function copiesAt(world: World, place: OrderPlace): DataCopy[] {
   });
 }
 
-/** The orders that a second writer overwrote before the lab began. Their files have lost their names. */
+/** The orders that a second writer overwrote before a lab of 1.2.0 or earlier began. Their files have lost their names. */
 function overwrittenOrders(world: World, holdings: readonly Holding[]): Order[] {
   return holdings
     .flatMap(({ damage }) => damage?.orphans ?? [])

@@ -65,7 +65,7 @@ export function trackOrder(order: Order, change: Change): Order {
   if (cache && !lastSeen?.isWritten) return seenOn(order, cache.machine, false);
   if (!lastSeen) return order;
 
-  const overwrite = holdings.some(({ damage }) => damage) ? lastOverwrite(world) : undefined;
+  const overwrite = holdings.some(({ isOverwritten }) => isOverwritten) ? lastOverwrite(world) : undefined;
   const loss = pendingLoss ?? overwrite ?? lossIn(change, 'removed', lastSeen.machine);
   return { ...order, lastSeen: undefined, pendingLoss: undefined, loss };
 }

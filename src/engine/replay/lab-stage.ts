@@ -1,5 +1,6 @@
 import { seedRandom } from '../../kernel/random';
 import { type Catalogue, LoadedLab } from '../../lab/catalogue';
+import { featuresOf } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameStart } from '../../lab/format/revision';
@@ -34,8 +35,9 @@ export async function stageWithLab(
     lab: async () => lab,
     async start(start, begunIn = release) {
       if (course && hasSameStart(course, files)) return stage.start(start);
-      // A site's prepared fencing is that of the release in which the run began, whichever one grades it.
-      if (begunIn !== release && loaded.lab.topology?.pdus)
+      // A site's prepared fencing, and what a set-up loses, are those of the release in which the run began.
+      const losesOtherwise = featuresOf({}, begunIn).realDataLoss !== loaded.lab.features.realDataLoss;
+      if (begunIn !== release && (loaded.lab.topology?.pdus || losesOtherwise))
         return (await stageWithLab(stage, name, files, begunIn)).start(start);
       if (!course || loaded.lab.values.size > 0) return withToolSet(await lab.start(start.seed), start.tools);
       // The build makes the start world of a course lab with seed 1, and the page reseeds it.

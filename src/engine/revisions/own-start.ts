@@ -55,10 +55,10 @@ export async function ownStartOf({ labs }: Stage, run: Run): Promise<LabFiles | 
 export function stageWithOwnStart(stage: Stage, moment: Moment): Stage {
   return {
     ...stage,
-    async start(start) {
+    async start(start, release) {
       const run = runOf(moment);
       const files = run && (await ownStartOf(stage, run));
-      return (files && start.lab !== null ? await stageWithLab(stage, start.lab, files) : stage).start(start);
+      return (files && start.lab !== null ? await stageWithLab(stage, start.lab, files) : stage).start(start, release);
     },
   };
 }

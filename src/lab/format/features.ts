@@ -88,6 +88,8 @@ const FIRST_RELEASE = {
   flushedWrites: '1.2.0',
   /** A prepared cluster has a fence device for each outlet of a PDU. */
   devicePerOutlet: '1.3.0',
+  /** A lab's set-up loses data as real kernels do. */
+  realDataLoss: '1.3.0',
 } as const;
 
 export type Feature = keyof typeof FIRST_FORMAT;

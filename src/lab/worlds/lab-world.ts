@@ -4,6 +4,7 @@ import { seedRandom } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import type { Pause } from '../../kernel/runtime';
 import { toolSetOf } from '../../kernel/tool-set';
+import { MILD_DATA_LOSS, withWaiver } from '../../kernel/waivers';
 import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
 import type { CommandResult } from '../../shell/command';
@@ -181,9 +182,11 @@ async function solvedWorld(id: string, seed: number, find: FindLab, dependents: 
   }
 }
 
-async function preparedWorld(lab: Lab, base: World, observer: SetupObserver): Promise<World> {
+async function preparedWorld(lab: Lab, today: World, observer: SetupObserver): Promise<World> {
   const { handouts, before, faults } = lab;
-  if (handouts.length === 0 && !before && faults.length === 0) return base;
+  if (handouts.length === 0 && !before && faults.length === 0) return today;
+
+  const base = lab.features.realDataLoss ? today : withWaiver(today, MILD_DATA_LOSS);
   const build = () => applySetup(lab, base, observer);
   if (observer.onMoment || observer.onProgress || observer.onStage) return build();
   return storedWorld({ builder: 'lab-world', inputs: { base, handouts, before, faults } }, build);

@@ -160,12 +160,12 @@ describe('DRBD', { timeout: 60_000 }, () => {
     await run('node1', 'drbdadm disconnect r0');
   });
 
-  it('lets two primaries tear an XFS', async () => {
+  it('lets two primaries overwrite each other on an XFS', async () => {
     const { attempt, onBoth, configure } = labOf(mirrored);
     await configure('net { allow-two-primaries; }');
     await onBoth('mount /dev/drbd0 /mnt');
     await onBoth('touch /mnt/$HOSTNAME; umount /mnt');
-    expect((await attempt('node1', 'mount /dev/drbd0 /mnt')).stderr).toContain('Structure needs cleaning');
+    expect((await attempt('node1', 'mount /dev/drbd0 /mnt; ls /mnt')).stdout.match(/node\d/g)).toEqual(['node2']);
   });
 
   it('finds by a verify what was written past it', async () => {

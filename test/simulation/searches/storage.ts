@@ -1,9 +1,8 @@
 /**
- * Random work and faults on random stacks of LUN, multipath, partition, LVM and file system. The next node to mount it must find the
- * files as they were at some moment since the last sync.
+ * Random work and faults on random stacks of LUN, multipath, partition, LVM and file system. The next node to mount it must find each
+ * file as it was at some moment since the last sync.
  */
 import { deepStrictEqual, ok } from 'node:assert';
-import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { parseWorld } from '../../../src/simulation/saved-world';
@@ -87,7 +86,7 @@ class Site {
     await this.run(`mount ${this.device} /mnt`);
     const found = await this.files('/mnt');
     ok(
-      this.moments.some((moment) => isDeepStrictEqual(moment, found)),
+      NODES.every((name) => this.moments.some((moment) => moment[name] === found[name])) && !found.fenced,
       `${node} finds ${JSON.stringify(found)}, expected one of ${JSON.stringify(this.moments)}`,
     );
     this.moments = [found];
@@ -100,7 +99,7 @@ class Site {
   cutPower = (node: string) => this.run(`virsh destroy ${node}; virsh start ${node}; sleep 40`, 'host');
 }
 
-/** Each takes a node name, which `write` and `remove` use as the file name. */
+/** Each takes a node name, which `write`, `remove` and `fsync` use as the file name. */
 export const ACTIONS = {
   async write(site, name) {
     site.moments.push({ ...site.present, [name]: `${++site.count}` });
@@ -109,6 +108,13 @@ export const ACTIONS = {
   async remove(site, name) {
     site.moments.push(Object.fromEntries(Object.entries(site.present).filter(([other]) => other !== name)));
     await site.run(`rm -f /mnt/${name}`);
+  },
+  async fsync(site, name) {
+    const text = site.present[name];
+    if (text === undefined) return;
+
+    await site.run(`sync /mnt/${name}`);
+    site.moments = site.moments.map((moment) => ({ ...moment, [name]: text }));
   },
   sync: (site) => site.synced('sync'),
   wait: (site) => site.synced('sleep 31'),

@@ -77,6 +77,6 @@ export function formatsPage(): string {
     `\`grading: ${LAB_FORMAT}\` grades a lab by that format's rules, and leaves the demands of the proof at those of \`format\`.`,
     '## Releases',
     "Formats 13, 12, 11, 10, 9 and 8 need at least Quorate 1.2.0, 1.1.0, 1.0.0, 0.13.0, 0.10.0 and 0.9.0 respectively. An earlier format N needs 0.N.0, but 0.1.0 doesn't know the field `format`.",
-    "Four corrections apply to labs of every format, but not to earlier results, which keep their grades. Since 0.13.0, the port of a configured `fence_kdump` device is no weakness. Since 1.0.0, `survives` fails while the cluster is still reacting. Since 1.2.0, the student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost. Since 1.3.0, `fence_apc_snmp` switches only the first of several outlets, and a prepared cluster has a device for each.",
+    "Five corrections apply to labs of every format, but not to earlier results, which keep their grades. Since 0.13.0, the port of a configured `fence_kdump` device is no weakness. Since 1.0.0, `survives` fails while the cluster is still reacting. Since 1.2.0, the student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost. Since 1.3.0, `fence_apc_snmp` switches only the first of several outlets, and a prepared cluster has a device for each. Also since 1.3.0, an fsync saves only its file, and no repair brings back what [two writers](simulated/storage.md#two-writers) have overwritten.",
   ]);
 }

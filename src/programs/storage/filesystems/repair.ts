@@ -30,7 +30,7 @@ export function orphansOf(found: Found, first: number, nameOf: (number: number, 
  * which has kept it mounted meanwhile tears it again.
  */
 export function repaired(found: Found, orphans: readonly Orphan[], time: number): Found {
-  const { damage: _, tree, ...rest } = found;
+  const { damage, contention, tree, ...rest } = found;
   const home = lostAndFound(found) ?? emptyDirectory(0o755, time);
   const entries = { ...home.entries, ...Object.fromEntries(orphans.map(({ name, inode }) => [name, inode])) };
   const root =

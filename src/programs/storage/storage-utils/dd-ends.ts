@@ -2,6 +2,7 @@ import { byteLength, joinAll, sliceBytes } from '../../../machine/bytes';
 import { FileError, fileSize, peekInode, setLength, writeFile } from '../../../machine/files';
 import { openInput, openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
+import { overwrittenContent } from '../../../storage/direct-read';
 import { systemOn } from '../../../storage/guest-disk';
 import { ioFailure, readRange } from '../../../storage/io';
 import { readMedium, shifted, within, writeMedium } from '../../../storage/medium';
@@ -29,12 +30,13 @@ export interface Outcome {
 const FILE_MAX = 32 * 2 ** 20;
 const CHUNK = 65536;
 
-/** Reads at most `limit` bytes behind `skip`. Throws FileError where it can't be opened. */
+/** Reads at most `limit` bytes behind `skip`, with `isDirect` past the cache. Throws FileError where it can't be opened. */
 export async function take(
   process: Process,
   from: string | undefined,
   skip: number,
   limit: number,
+  isDirect: boolean,
 ): Promise<Data & Outcome> {
   const path = from === undefined ? undefined : absolute(process, from);
   const inode = path === undefined ? undefined : peekInode(process.machine, path);
@@ -51,6 +53,8 @@ export async function take(
       : data;
   }
   const input = path === undefined ? process.stdin : await openInput(process, path);
+  const onDisk = path && isDirect ? overwrittenContent(process.world, process.machine, path) : undefined;
+  if (onDisk) return part(byteLength(onDisk), bytesAt(0, onDisk));
   if (path && inode?.kind === 'file' && inode.image?.format === 'raw' && limit >= fileSize(inode)) {
     const system = systemOn(process.world, process.machine, path);
     if (system) return part(fileSize(inode), [{ offset: 0, content: { kind: 'system', system } }]);

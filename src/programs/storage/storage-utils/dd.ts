@@ -92,7 +92,7 @@ export const dd: Program = ownSyntax(
     try {
       // Standard input is open already, and may keep dd waiting with its output open.
       if (given.if === undefined) await openTarget();
-      read = await take(process, given.if, skip, limit);
+      read = await take(process, given.if, skip, limit, /direct\b/.test(given.iflag ?? ''));
       if (given.if !== undefined) await openTarget();
       const keepsRest = conversions.includes('notrunc');
       const old = opening === undefined ? undefined : peekInode(process.machine, absolute(process, opening));

@@ -54,7 +54,7 @@ export function factsOf(view: OrdersView, order: OrderView, epoch: number, langu
       facts.push({ name: t.card.cause, text: fault ?? (isOverwritten ? t.card.twoWriters : t.state.unknown) });
     }
 
-    if (isOverwritten) facts.push({ name: t.card.recovery, text: t.card.lostAndFound });
+    if (isOverwritten) facts.push({ name: t.card.recovery, text: t.card.fromBackup });
   }
 
   return facts.filter(({ text }) => text !== '');
