@@ -72,8 +72,10 @@ function costsOf(ledger: OrderLedger, customers: Customers | undefined, orders: 
   };
 }
 
-function commandFor(place: OrderPlace): string {
-  if (place.kind === 'files') return `ls ${place.directory}`;
+function commandFor({ place, orders }: OrderLedger): string {
+  // The name of an overwritten order can remain, with another order's data.
+  const isOverwritten = orders.some(({ loss }) => loss?.how === 'overwritten');
+  if (place.kind === 'files') return `${isOverwritten ? 'grep -ra order' : 'ls'} ${place.directory}`;
 
   const select = `'SELECT * FROM ${ORDERS}'`;
   if (place.kind === 'mysql') return `mysql ${place.database} -e ${select}`;
@@ -90,7 +92,7 @@ function viewOf(ledger: OrderLedger | Customers, holdings: readonly Holding[]): 
     customers: customers ? activity : 'lab',
     isBacklogFull: customers?.isRunning && isBacklogFull(customers),
     place: place.kind === 'files' ? place.directory : `${place.database}.${ORDERS}`,
-    command: commandFor(place),
+    command: commandFor(ledger),
     copies: holdings.map((holding) => copyView(holding, ledger.orders)),
     orders,
     attempts: customers?.attempts ?? [],

@@ -11,7 +11,7 @@ const SEEDS = Array.from({ length: 8 }, (_, at) => at + 1);
 const NODES = ['node1', 'node2'];
 
 const listImage = (device: string) =>
-  `dd if=${device} of=/root/copy.img conv=sparse bs=1M && mount -t xfs -o loop,ro,nouuid /root/copy.img /mnt && ls /mnt/orders`;
+  `dd if=${device} of=/root/copy.img conv=sparse bs=1M && mount -t xfs -o loop,ro,nouuid /root/copy.img /mnt && { grep -ra order /mnt/orders; test $? != 2; }`;
 
 const SELECT = "psql customers -Atc 'SELECT id FROM orders'";
 
@@ -28,7 +28,10 @@ async function listed(world: World, machine: string, command: string): Promise<s
 
   const fork = Simulation.ofFork({ ...world, queue: [] });
   const { status, stdout } = await fork.command(machine, command, { limit: 20_000 });
-  return status === 0 ? (stdout.match(/^\d+$/gm) ?? []).sort() : undefined;
+  if (status !== 0) return undefined;
+
+  // In grep's output, a file counts only if it holds its own order.
+  return [...stdout.matchAll(/^(\d+)$|\/(\d+):order \2$/gm)].map(([, name, file]) => (name ?? file) as string).sort();
 }
 
 /** node3 is outside the cluster, and sees the LUN too. */
