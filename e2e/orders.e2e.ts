@@ -93,7 +93,7 @@ for (const lab of ['torn-disk', 'drbd-split-brain'])
   test(`the lab ${lab} shows its own orders, and has no customers`, async ({ page }) => {
     await new Student(page).open('en', { lab });
 
-    await expect(ordersOn(page)).toContainText('1002');
+    await expect(ordersOn(page)).toContainText('1003');
     await expect(page.getByRole('button', { name: /customers/ })).toHaveCount(0);
   });
 

@@ -1,4 +1,4 @@
-# Repairing the damage of a split brain, and adding the fencing that would have prevented it.
+# Finding what a split brain has silently destroyed, and adding the fencing that would have prevented it.
 id: torn-disk
 format: 12
 enforcesLabels: false
@@ -13,25 +13,34 @@ machines: [node1, node2]
 
 # Probes run in a copy of the world. They read the LUN from node3, which is not a member and has none of it cached.
 goals:
-  - id: mended
-    text:
-      ko: /dev/sdb의 XFS를 다시 마운트할 수 있고, 주문 1001과 1003이 남아 있습니다.
-      en: The XFS on /dev/sdb mounts again, and still holds orders 1001 and 1003.
-    checks:
-      - probe: {machine: node3, run: mount -o ro /dev/sdb /mnt && umount /mnt}
-        otherwise: {ko: 파일 시스템을 마운트할 수 없습니다., en: The file system cannot be mounted.}
-      - probe: {machine: node3, run: mount -o ro /dev/sdb /mnt; grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt}
-        otherwise:
-          ko: 주문이 사라졌습니다. 실행 취소나 lab reset으로 되돌리십시오.
-          en: Orders have been lost. Go back with Undo or lab reset.
-
   - id: found
     text:
-      ko: 주문 1002를 1002.txt로 복구했습니다.
-      en: Order 1002 is restored as 1002.txt.
+      ko: 살릴 수 있는 주문이 모두 원래 이름으로 디스크에 있습니다.
+      en: Every order that can be saved is on the disk, under its own name.
     checks:
-      - probe: {machine: node3, run: sleep 31; mount -o ro /dev/sdb /mnt; grep -q '12 chairs' /mnt/1002.txt}
-        otherwise: {ko: 디스크에 그 주문이 담긴 1002.txt가 없습니다., en: The disk has no 1002.txt with that order.}
+      - probe:
+          machine: node3
+          run: |
+            sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt
+            grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt || exit
+            # The start of 1.2.0 has no order 1005, and its repair makes lost+found.
+            grep -q '2 shelves' /mnt/1005.txt || test -d /mnt/lost+found
+        otherwise:
+          ko: 살아남았던 주문을 디스크에서 읽을 수 없습니다. 실행 취소나 lab reset으로 되돌리십시오.
+          en: Orders that had survived can't be read from the disk. Go back with Undo or lab reset.
+      - probe:
+          machine: node3
+          run: sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt; grep -q '12 chairs' /mnt/1002.txt
+        otherwise: {ko: 아직 되살릴 수 있는 주문이 디스크에 없습니다., en: The disk lacks an order that can still be restored.}
+
+  - id: gone
+    text: {ko: 확정된 주문 중 영영 사라진 것은 몇 번입니까?, en: 'Which confirmed order is gone for good? Give its number.'}
+    checks:
+      # Work that began in 1.2.0 has neither receipts nor a backup, and lost nothing.
+      - answer: "file('node1', '/root/receipts') + file('node1', '/root/backup.tar') != '' ? [1004] : []"
+        otherwise:
+          ko: 영수증에는 있지만 디스크에도 백업에도 없는 주문을 찾습니다.
+          en: Look for an order that has a receipt, but is neither on the disk nor in the backup.
 
   - id: fencing
     text:
@@ -49,6 +58,8 @@ goals:
       en: orders runs on exactly one node, and the other can take it over safely.
     settling: '!idle'
     checks:
+      - holds: same(option('stonith-enabled'), 'true')
+        otherwise: {ko: 펜싱 없이는 안전하게 넘겨받을 수 없습니다., en: No takeover is safe without fencing.}
       - running: Filesystem directory=/srv/orders
       - holds: machines.exists_one(n, 'sdb' in machines[n].mounted)
         otherwise: {ko: /dev/sdb는 정확히 한 노드에만 마운트되어 있어야 합니다., en: /dev/sdb must be mounted on exactly one node.}
@@ -64,38 +75,48 @@ goals:
 
 # The diagnosis covers wrong addresses and maps, stonith-enabled and the failed starts.
 hints:
-  - goal: mended
-    nudge: {ko: /dev/sdb를 수동으로 마운트해 보고 dmesg를 읽습니다., en: 'Try to mount /dev/sdb by hand, and read dmesg.'}
+  - goal: found
+    when: &earlier file('node1', '/root/receipts') + file('node1', '/root/backup.tar') == ''
+    nudge: &reset
+      ko: 이전 릴리스에서 시작한 작업입니다. lab reset으로 새로 시작할 수도 있습니다.
+      en: You began this lab in an earlier release. With lab reset, you can start it afresh.
     diagnosis:
-      ko: XFS의 로그는 마운트할 때 재생됩니다. 마운트할 수 없다면 로그를 버리고 복구하는 수밖에 없습니다.
-      en: XFS replays its log during a mount. If it cannot be mounted, the repair has to discard the log.
-    command: {machine: node1, type: xfs_repair -L /dev/sdb}
+      ko: 그 릴리스에서는 복구 도구가 덮어쓴 주문을 lost+found에 되살립니다. 실제 XFS에서는 그렇지 않습니다.
+      en: In that release, a repair puts the overwritten order into lost+found. Real XFS doesn't.
+    command:
+      machine: node1
+      type: >-
+        pcs resource disable orders --wait; umount /mnt; xfs_repair -L /dev/sdb;
+        mount /dev/sdb /mnt && mv $(grep -rl 'order 1002' /mnt) /mnt/1002.txt; umount /mnt; pcs resource enable orders
   - goal: found
-    each: *nodes
-    when: file('$node', '/srv/orders/lost+found/131') != ''
-    nudge: {ko: $node에서 /srv/orders/lost+found를 확인합니다., en: Look in /srv/orders/lost+found on $node.}
+    when: meta('Filesystem', 'target-role') == 'Stopped'
+    nudge: {ko: orders는 지금 어디에 마운트되어 있습니까?, en: Where is orders mounted now?}
+    diagnosis: {ko: 파일을 복원하려면 클러스터가 디스크를 다시 마운트해야 합니다., en: The cluster has to mount the disk again before you can restore a file.}
+    command:
+      machine: node1
+      type: pcs resource enable orders --wait; mountpoint /srv/orders && tar -xf /root/backup.tar -C /srv/orders 1002.txt; sync
+  - goal: found
+    when: runs('Filesystem') == 'node2'
+    nudge: &backup {ko: node1에서 tar -tf /root/backup.tar로 백업의 내용을 확인합니다., en: List the backup on node1 with tar -tf /root/backup.tar.}
     diagnosis:
-      ko: 디스크가 $node에 마운트되어 있으므로 그 노드에서 작업합니다. 다른 노드에서도 마운트하면 다시 손상됩니다.
-      en: The disk is mounted on $node, so work there. A second mount on the other node would corrupt it again.
-    command: {machine: $node, type: mv /srv/orders/lost+found/131 /srv/orders/1002.txt}
+      ko: 백업은 node1에 있고 디스크는 node2에 마운트되어 있습니다. 다시 마운트하지 말고 리소스를 옮깁니다.
+      en: The backup is on node1, but the disk is mounted on node2. Move the resource instead of mounting it twice.
+    command: {machine: node1, type: pcs resource move orders node1.example.com --wait; tar -xf /root/backup.tar -C /srv/orders 1002.txt; sync}
   - goal: found
-    each: *nodes
-    when: file('$node', '/mnt/lost+found/131') != ''
-    nudge: &inode {ko: xfs_repair는 연결이 끊긴 inode를 어디로 옮겼습니까?, en: Where did xfs_repair move the disconnected inode?}
-    diagnosis: &lost-found
-      ko: xfs_repair는 이름을 잃은 파일을 lost+found에 inode 번호를 이름으로 하여 보관합니다.
-      en: xfs_repair keeps a file that has lost its name in lost+found, under its inode number.
-    command: {machine: $node, type: mv /mnt/lost+found/131 /mnt/1002.txt; umount /mnt}
-  - goal: found
-    each: *nodes
-    when: file('$node', '/srv/orders/1001.txt') != ''
-    nudge: {ko: $node의 /srv/orders에서 주문 1002가 든 파일을 찾습니다., en: Search /srv/orders on $node for the file with order 1002.}
-    diagnosis: {ko: 파일이 1002.txt가 아닌 이름으로 저장되어 있습니다., en: The file has a name other than 1002.txt.}
-    command: {machine: $node, type: "mv $(grep -rl 'order 1002' /srv/orders) /srv/orders/1002.txt"}
-  - goal: found
-    nudge: *inode
-    diagnosis: *lost-found
-    command: {machine: node1, type: "mount /dev/sdb /mnt && mv $(grep -rl 'order 1002' /mnt) /mnt/1002.txt; umount /mnt"}
+    nudge: *backup
+    diagnosis:
+      ko: 덮어쓴 주문은 디스크에 없지만 1002는 백업에 있습니다. 빠진 파일만 꺼냅니다.
+      en: The overwritten orders are not on the disk, but the backup has 1002. Extract only what is missing.
+    command: {machine: node1, type: tar -xf /root/backup.tar -C /srv/orders 1002.txt; sync}
+  - goal: gone
+    when: *earlier
+    nudge: *reset
+    diagnosis: {ko: 그 릴리스의 실습에서는 사라진 주문이 없습니다., en: "In that release's lab, no order is gone."}
+    command: {machine: node1, type: lab answer gone none}
+  - goal: gone
+    nudge: {ko: 'node1의 /root/receipts를 디스크, 백업과 비교합니다.', en: Compare /root/receipts on node1 with the disk and the backup.}
+    diagnosis: {ko: 주문 1004는 백업 뒤에 들어왔고 node2가 덮어썼습니다., en: 'Order 1004 came after the backup, and node2 overwrote it.'}
+    command: {machine: node1, type: lab answer gone 1004}
   - goal: fencing
     when: "!resources('stonith').exists(d, d.id == 'kill-node1' || d.parameters.exists(name, d.parameters[name].contains('node1')))"
     nudge: &devices {ko: pcs stonith config를 확인합니다., en: Check pcs stonith config.}
@@ -150,8 +171,7 @@ promises:
     under: [split, power-off]
 
 symptoms:
-  - {at: start, machine: node1, run: crm_mon -1, shows: "Couldn't mount device"}
-  - {at: start, machine: node1, run: mount /dev/sdb /mnt, shows: Structure needs cleaning}
-  - {at: start, machine: node1, run: dmesg, shows: Unmount and run xfs_repair}
-  - {at: start, machine: node1, run: xfs_repair -n /dev/sdb, shows: disconnected inode 131}
-  - {at: start, machine: node1, run: xfs_repair /dev/sdb, shows: valuable metadata changes}
+  - {at: start, machine: node1, run: crm_mon -1, shows: Started node1}
+  - {at: start, machine: node1, run: ls /srv/orders | xargs, shows: 1001.txt 1003.txt 1005.txt}
+  - {at: start, machine: node1, run: tar -tf /root/backup.tar | xargs, shows: 1001.txt 1002.txt}
+  - {at: start, machine: node1, run: dmesg, shows: Ending clean mount}

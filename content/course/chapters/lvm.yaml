@@ -149,13 +149,13 @@ text:
 
       시스템 ID는 실수를 막아 줄 뿐이고, 에이전트는 다른 노드가 아직 쓰고 있는 볼륨 그룹도 가져올 수 있습니다. 이를 안전하게 만드는 것은 펜싱뿐입니다.
 
-      노드가 갑자기 죽기만 했다면 보통은 복구할 필요가 없습니다. XFS는 구조의 변경을 로그에 먼저 적어 두고 다음 마운트 때 재생합니다. 두 노드가 함께 썼다면 사정이 다릅니다. 같은 블록을 각자 할당하여 서로의 데이터를 덮어씁니다. **이 손상은 오류 없이 생기고, 되돌리지 못할 수 있습니다.** 실제 XFS는 파일이 사라졌는데도 정상적으로 마운트되기도 하며, 그 파일은 복구 도구로도 되살리지 못할 수 있습니다.
+      노드가 갑자기 죽기만 했다면 보통은 복구할 필요가 없습니다. XFS는 구조의 변경을 로그에 먼저 적어 두고 다음 마운트 때 재생합니다. 두 노드가 함께 썼다면 사정이 다릅니다. 같은 블록을 각자 할당하여 서로의 데이터를 덮어씁니다. **이 손상은 대개 오류 없이 생기고, 되돌릴 수 없습니다.** 파일이 사라지거나 다른 파일의 내용이 들어 있어도 XFS는 대개 정상적으로 마운트되고, 검사에서도 아무것도 나오지 않습니다. 덮어쓴 데이터는 복구 도구로 되살릴 수 없습니다.
     en: |
       ### Check and repair XFS
 
       A system ID guards against mistakes, but the agent can take a group from a node that is still using it. Only fencing makes that safe.
 
-      A crash alone normally needs no repair. XFS notes changes to its structure in a log first, and the next mount replays that log. Two writers are another matter: they hand out the same blocks, and overwrite each other's data. **That damage can be silent and final.** Real XFS may mount without an error although files are gone, and a repair may not bring them back.
+      A crash alone normally needs no repair. XFS notes changes to its structure in a log first, and the next mount replays that log. Two writers are another matter: they hand out the same blocks, and overwrite each other's data. **That damage is usually silent, and it is final.** Files vanish or hold another file's data, yet XFS mounts as usual, and a check finds nothing. No repair brings back what was overwritten.
   - figure: two-writers
   - ko: |
       정상인 볼륨으로 검사를 연습해 봅니다. 볼륨은 활성 상태이되 마운트되어 있지 않아야 하므로 마운트 리소스만 비활성화합니다. `-n`을 주면 `xfs_repair`는 아무것도 고치지 않습니다.
@@ -171,20 +171,20 @@ text:
   - type: |
       node3# pcs resource enable lvm_ha_mount --wait
   - ko: |
-      손상되었다면 다음 순서로 진행합니다.
+      두 노드가 함께 썼거나 마운트가 실패한다면 다음 순서로 진행합니다.
 
       1. **모든** 노드에서 마운트를 해제합니다. 클러스터가 해제하지 않은 곳에서는 `umount`를 씁니다. 공간이 있으면 장치를 복사해 둡니다.
       2. 한 노드에서 그 장치에 `xfs_repair`를 실행합니다. 로그를 재생하라고 하면 한 번 `mount`했다가 해제하고 다시 실행합니다.
       3. 그 마운트마저 실패할 때만 `xfs_repair -L`을 씁니다. 로그를 버리므로 최근 변경을 잃고, 예전 파일까지 손상될 수 있습니다.
-      4. 한 노드에서 마운트해 이름을 잃은 파일이 `lost+found`에 있는지 봅니다. 이름을 되돌린 뒤 마운트를 해제합니다. 복구되는 것은 구조뿐이며 덮어쓴 내용은 백업에서 가져와야 합니다.
+      4. 복구되는 것은 구조뿐입니다. 한 노드에서 마운트해 파일의 이름과 내용을 백업이나 다른 기록과 대조합니다. 이름을 잃은 파일은 `lost+found`에 있을 수 있지만 덮어쓴 파일은 백업에서 가져와야 합니다. 끝나면 마운트를 해제합니다.
       5. 펜싱이 동작하게 한 다음 `pcs resource cleanup`으로 서비스를 다시 시작합니다.
     en: |
-      If it is damaged, proceed in this order:
+      After two writers, or if it no longer mounts, proceed in this order:
 
       1. Unmount it on **every** node, with `umount` where the cluster hasn't. Copy the device if you have the space.
       2. Run `xfs_repair` on the device, from one node. If it asks for the log to be replayed, `mount` and unmount the device once, and try again.
       3. Only if that mount fails, use `xfs_repair -L`. It discards the log with the latest changes, and can damage older files too.
-      4. Mount it on one node, and look in `lost+found` for files that have lost their names. Rename them, and unmount it. A repair restores the structure, but overwritten contents must come from a backup.
+      4. A repair restores only the structure. Mount it on one node, and compare the names and contents with a backup or other records. Files that have lost their names may be in `lost+found`, but overwritten ones must come from a backup. Then unmount it.
       5. Make fencing work, and then restart the service with `pcs resource cleanup`.
   - slides:
       ko: "`vgcreate --shared`와 lvmlockd는 여러 노드가 동시에 쓰는 볼륨을 위한 다른 방식입니다. 시스템 ID와 섞어 쓰지 마십시오."
@@ -280,8 +280,8 @@ explainers:
       - value: "node2# pcs stonith confirm node1 --force"
         gives: node1 node2
         because:
-          ko: 에이전트는 시스템 ID를 바꾸고 마운트하지만 node1도 계속 씁니다. 두 노드가 서로의 주문을 덮어씁니다. 실제 디스크에서는 이 손상이 오류 없이 생기고, 되돌리지 못할 수 있습니다.
-          en: The agent changes the system ID, and node2 mounts the volume while node1 keeps writing. They overwrite each other's orders. On a real disk, that damage can be silent and final.
+          ko: 에이전트는 시스템 ID를 바꾸고 마운트하지만 node1도 계속 씁니다. 두 노드가 서로의 주문을 덮어씁니다. 어느 노드에도 오류는 나지 않고, 사라진 주문은 복구 도구로 되살릴 수 없습니다.
+          en: The agent changes the system ID, and node2 mounts the volume while node1 keeps writing. They overwrite each other's orders. Neither sees an error, and no repair brings those orders back.
 questions:
   - id: lvm-device
     after: volume

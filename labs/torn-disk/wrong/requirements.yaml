@@ -1,10 +1,16 @@
-- says: make the disk usable again
-  without: xfs_repair
-  fails: mended
-
-- says: Recover all three orders
-  without: lost+found
+- says: Put back what can be saved
+  without: tar
   fails: found
+
+- says: without losing the orders that survived
+  replace:
+    tar -xf: rm /srv/orders/1005.txt; tar -xf
+  fails: found
+
+- says: Name the order that is gone for good
+  replace:
+    gone 1004: gone 1002
+  fails: gone
 
 - says: the same outage can't do this damage again
   without: stonith-enabled
@@ -15,7 +21,6 @@
     ' pcmk_delay_base=5s': ''
   fails: weaknesses
 
-- says: either node can run it
-  replace:
-    cleanup orders: cleanup orders node=node1.example.com
+- says: Either node must be able to run
+  append: node1# pcs resource ban orders node2.example.com
   fails: service

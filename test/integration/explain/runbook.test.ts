@@ -86,15 +86,19 @@ const shortened = async (id: string, edit: (script: string) => string) =>
   parseScript(await textOf(id, edit)).map(({ machine, command }) => `${machine}# ${command}`);
 
 test('checks, precautions and cautions stay, although the grader needs none of them', async () => {
-  const checks = 'node2# findmnt /dev/sdb\nnode1# xfs_repair -n /dev/sdb\n';
+  const checks = `node1# pcs resource disable orders --wait
+node2# findmnt /srv/orders
+node1# xfs_repair -n /dev/disk/by-path/*-lun-0
+node1# pcs resource enable orders --wait
+`;
   const ownPrecaution = `node1# pcs property set maintenance-mode=true
 node1# systemctl restart chronyd
 node1# pcs property set maintenance-mode=false
 `;
   const text = await textOf('torn-disk', (script) => checks + script + ownPrecaution);
 
-  expect(text).toMatch(/=== 2\. Repair ===.*copy the disk first.*xfs_repair -n.*xfs_repair -L.*=== 3\. .*# umount/s);
-  expect(text).toContain('node2# findmnt /dev/sdb');
+  expect(text).toMatch(/=== 2\. Try a repair ===.*copy the disk first.*xfs_repair -n.*=== 3\. .*# sync/s);
+  expect(text).toContain('node2# findmnt /srv/orders');
   expect(text).toContain(ownPrecaution);
 });
 

@@ -27,7 +27,6 @@ async function follow(id: string) {
 
 test.each([
   { id: 'drbd-split-brain', state: 'at-risk', orders: [SOFA, STOOLS], total: 4 },
-  { id: 'torn-disk', state: 'lost', orders: ['1002 12 chairs'], total: 3 },
   {
     id: 'pg-two-primaries',
     state: 'at-risk',
@@ -62,12 +61,30 @@ test('a row has no number while the copies give it different ones', async () => 
   expect(piano()).toMatchObject({ state: 'safe', number: null });
 });
 
+test('torn-disk does not give its loss away, and shows the order that is restored', async () => {
+  const { simulation, view } = await follow('torn-disk');
+  const states = () => view().orders.map(({ number, state }) => `${number} ${state}`);
+  expect(states()).toEqual(['1001 safe', '1003 safe', '1005 safe']);
+
+  await type(simulation, 'node1# tar -xf /root/backup.tar -C /srv/orders 1002.txt; sync');
+  expect(states()).toContain('1002 safe');
+});
+
 test('an overwritten order tells why, and where to look for it', async () => {
-  const { view } = await follow('torn-disk');
+  const { simulation, view } = await follow('torn-disk');
+  await type(
+    simulation,
+    `node2# mount /dev/sdb /mnt
+node1# echo 'order 1006: 1 rug' > /srv/orders/1006.txt; sync
+node2# echo 'order 1007: 1 bed' > /mnt/1007.txt; sync
+node1# echo 3 > /proc/sys/vm/drop_caches`,
+  );
+  expect(idsIn(view(), 'lost')).toEqual(['1006 1 rug']);
+
   const lost = view().orders.find(({ state }) => state === 'lost') ?? expect.unreachable();
   const facts = factsOf(view(), lost, 0, 'en').map(({ name, text }) => `${name}: ${text}`);
 
-  expect(facts.join('\n')).toMatch(/Cause: two machines.*\nRecovery: .*lost\+found/);
+  expect(facts.join('\n')).toMatch(/Cause: node2# mount .*\nRecovery: .*backup/);
 });
 
 test('the receipts of pg-lost-orders are unknown while the old primary is off, and lost when it is rebuilt', async () => {
