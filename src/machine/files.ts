@@ -361,6 +361,13 @@ export function removeFile(machine: Machine, path: string, options: ChangeOption
   at.parent.mtime = options.time;
 }
 
+/** Puts a new inode in a file's place, as renaming a temporary file over it does. Throws FileError. */
+export function replaceFile(machine: Machine, path: string, inode: Inode, options: ChangeOptions): void {
+  removeFile(machine, path, options);
+  placeInode(machine, path, inode, options);
+  noteUnlinked(resolve(machine, path, { follow: false }), 'replaced');
+}
+
 /** Removes a file if it exists. Returns whether it did. */
 export function removeFileIfThere(machine: Machine, path: string, time: number): boolean {
   const inode = peekInode(machine, path, { follow: false });

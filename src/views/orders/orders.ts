@@ -2,7 +2,7 @@ import { isBacklogFull } from '../../analysis/orders/archive';
 import { ORDERS } from '../../analysis/orders/contents';
 import { cacheWith, type Holding, holdingsOf } from '../../analysis/orders/holdings';
 import { weakMemoize } from '../../kernel/memoize';
-import type { Customers, Order, OrderLedger, OrderPlace } from '../../world/orders';
+import type { Customers, Order, OrderLedger } from '../../world/orders';
 import type { World } from '../../world/world';
 import type { CopyView, CostsView, OrderState, OrdersView, OrderView } from './order-view';
 

@@ -1,5 +1,5 @@
 import manualPage from '../../../../content/man/commands/sed.txt?raw';
-import { FileError, lookup, placeInode, realPath, removeFile, rename, stat } from '../../../machine/files';
+import { FileError, lookup, placeInode, realPath, removeFile, rename, replaceFile, stat } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import type { RegularFile } from '../../../world/file';
@@ -247,13 +247,13 @@ async function inPlace(
         mtime: change.time,
         ...(label && { label }),
       };
-      if (suffix === undefined) removeFile(machine, place, change);
+      if (suffix === undefined) replaceFile(machine, place, file, change);
       else {
         const backup = backupPath(path, suffix);
         if (lookup(machine, backup, { follow: false })) removeFile(machine, backup, change);
         rename(machine, place, backup, change);
+        placeInode(machine, place, file, change);
       }
-      placeInode(machine, place, file, change);
     });
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
