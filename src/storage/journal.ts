@@ -26,6 +26,8 @@ const childOf = (inode: Inode | undefined, name: string) =>
 
 class Commit {
   readonly #links = new Map<string, Link>();
+  /** The data of a hard-linked file changes without its directories, so none of those can then be skipped. */
+  readonly #hasLinks: boolean;
   #unnamed: Unnamed[] | undefined;
 
   constructor(
@@ -33,7 +35,9 @@ class Commit {
     readonly cache: Cache,
     readonly isWritten: DataFilter,
     readonly flushesOnRename: boolean,
-  ) {}
+  ) {
+    this.#hasLinks = Object.keys(cache.links ?? {}).length > 0;
+  }
 
   tree(): FileTree {
     const root = this.#directory(this.cache.root, this.disk.root, '');
@@ -49,11 +53,6 @@ class Commit {
       return inode === old && !this.#hasLinks ? inode : this.#inode(inode, old, `${path}/${name}`);
     });
     return entries === cached.entries ? cached : { ...cached, entries };
-  }
-
-  /** The data of a hard-linked file changes without its directories, so none of those can be skipped. */
-  get #hasLinks(): boolean {
-    return Object.keys(this.cache.links ?? {}).length > 0;
   }
 
   #inode(cached: Inode, old: Inode | undefined, path: string): Inode {

@@ -1,8 +1,11 @@
 /** What each copy holds now, read from the world's disks and page caches. */
 import { isUp } from '../../faults/watchers/watcher';
+import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import type { Postmaster } from '../../servers/postgresql/postmaster';
 import { serversOn } from '../../servers/sql/server';
+import { hasClashed, withDiskData } from '../../storage/two-writers';
+import type { Directory } from '../../world/file';
 import type { Filesystem } from '../../world/filesystem';
 import type { Machine } from '../../world/machine';
 import type { DataCopy, OrderLedger, OrderPlace } from '../../world/orders';
@@ -27,16 +30,25 @@ export interface Holding {
 interface Cache {
   readonly machine: string;
   readonly contents: Contents;
+  /** What a write-back would leave on the disk. Data that another writer has overwritten is not written again. */
+  readonly savable: Contents;
   /** It has seen all that is on the disk, so what it lacks was deleted. */
   readonly isCurrent: boolean;
 }
 
+const savableRoots = weakMemoize((filesystem: Filesystem) =>
+  weakMemoizeBy((root: Directory, id: number) => withDiskData(filesystem, id, { root }).root, String),
+);
+
 function cachesOf(machine: Machine, place: OrderPlace, path: string, filesystem: Filesystem): Cache[] {
+  const contentsBelow = (root: Directory) => contentsOf(place, inodeAt(root, path), waitingOn(machine, place)) ?? EMPTY;
+
   return Object.values(machine.volumes ?? {})
     .filter(({ disk, failure }) => disk?.uuid === filesystem.signature.uuid && failure !== 'EIO')
-    .map(({ root, disk }) => ({
+    .map(({ id, root, disk }) => ({
       machine: machine.name,
-      contents: contentsOf(place, inodeAt(root, path), waitingOn(machine, place)) ?? EMPTY,
+      contents: contentsBelow(root),
+      savable: contentsBelow(hasClashed(filesystem, id) ? savableRoots(filesystem)(root, id) : root),
       isCurrent: disk?.generation === filesystem.generation && !filesystem.contention?.overwritten,
     }));
 }
@@ -105,6 +117,9 @@ export const isOnEveryCopy = (holdings: readonly Holding[], id: string): boolean
 
 export const cacheWith = (holdings: readonly Holding[], id: string): Cache | undefined =>
   holdings.flatMap(({ caches }) => caches).find(({ contents }) => contents.has(id));
+
+export const isSavable = (holdings: readonly Holding[], id: string): boolean =>
+  holdings.some(({ caches }) => caches.some(({ savable }) => savable.has(id)));
 
 export const isAnywhere = (holdings: readonly Holding[], id: string): boolean =>
   holdings.some(({ written }) => written?.has(id)) || cacheWith(holdings, id) !== undefined;

@@ -1,6 +1,6 @@
 import { isBacklogFull } from '../../analysis/orders/archive';
 import { ORDERS } from '../../analysis/orders/contents';
-import { cacheWith, type Holding, holdingsOf } from '../../analysis/orders/holdings';
+import { type Holding, holdingsOf, isSavable } from '../../analysis/orders/holdings';
 import { weakMemoize } from '../../kernel/memoize';
 import type { Customers, Order, OrderLedger } from '../../world/orders';
 import type { World } from '../../world/world';
@@ -15,7 +15,7 @@ function stateOf({ id, outcome, isArchived, loss, pendingLoss }: Order, holdings
   const holders = readable.filter(({ written }) => written?.has(id));
   if (holders.length > 0) return holders.length === readable.length && !pendingLoss ? 'safe' : 'at-risk';
   if (!loss && readable.length < holdings.length) return 'unknown';
-  return cacheWith(readable, id) ? 'at-risk' : 'lost';
+  return isSavable(readable, id) ? 'at-risk' : 'lost';
 }
 
 /** A row that is inserted again gets a new number. While the copies disagree, no one number is true. */

@@ -76,8 +76,7 @@ test('an overwritten order tells why, and where to look for it', async () => {
     simulation,
     `node2# mount /dev/sdb /mnt
 node1# echo 'order 1006: 1 rug' > /srv/orders/1006.txt; sync
-node2# echo 'order 1007: 1 bed' > /mnt/1007.txt; sync
-node1# echo 3 > /proc/sys/vm/drop_caches`,
+node2# echo 'order 1007: 1 bed' > /mnt/1007.txt; sync`,
   );
   expect(idsIn(view(), 'lost')).toEqual(['1006 1 rug']);
 
