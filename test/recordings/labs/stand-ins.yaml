@@ -27,6 +27,12 @@
     '^\S+# firewall-cmd [^;&|\n]*$': ''
     systemctl enable --now firewalld: 'true'
 
+- name: CentOS defaults
+  note: A new cluster is given the stickiness of 1 and the concurrent fencing that CentOS builds into Pacemaker.
+  only: containers
+  replace:
+    pcs cluster setup [^;&\n]*--wait=\d+: $& && crm_attribute -t rsc_defaults -s build-resource-defaults -n resource-stickiness -v 1 && crm_attribute -n concurrent-fencing -v true
+
 - name: fence agents
   note: >-
     `fence_virsh`, `fence_ipmilan` and `fence_apc` describe their real parameters, but switch the rig's power controller.
@@ -44,8 +50,8 @@
     esac
     plug=${o_plug:-$o_port}
     case $0 in
-      *virsh) [ "$o_password" = "$(< /etc/host-password)" ] || { echo 'Unable to connect/login to fencing device' >&2; exit 1; };;
-      *ipmilan) plug=bmc${o_ip: -1};;
+      *virsh) [ "$o_password" = "$(< /etc/host-password)" ] || { sleep 5; echo 'Unable to connect/login to fencing device' >&2; exit 1; };;
+      *ipmilan) plug=bmc${o_ip: -1}; [ $o_action = monitor ] && { fence_lab -a 10.0.0.1 -o status -n $plug; exit $(($? == 1)); };;
       *apc) plug=$(tr 12 ab <<< ${o_ip: -1})$plug;;
     esac
     exec fence_lab -a 10.0.0.1 -o $o_action -n "$plug"
@@ -156,11 +162,12 @@
     '^host# (ping|curl|psql) ': 'node5# $1 '
 
 - name: quorum device
-  note: A fifth node is the quorum device or the arbitrator. The certificates that Debian creates for qnetd are removed.
+  note: A fifth node is the quorum device or the arbitrator. qnetd runs as root, without the certificates that Debian creates.
   when: ^(qdevice|arbitrator)#
   setup: |
     echo '192.168.90.150 qdevice.example.com qdevice arbitrator.example.com arbitrator' >> /etc/hosts
     rm -rf /etc/corosync/qnetd/nssdb
+    install -D -m 644 <(printf '[Service]\nUser=root\n') /etc/systemd/system/corosync-qnetd.service.d/root.conf; systemctl daemon-reload
   replace:
     '^(qdevice|arbitrator)#': 'node5#'
 
