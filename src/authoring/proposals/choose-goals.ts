@@ -21,6 +21,7 @@ import { exclusionEffects } from './exclusion-effects';
 import { failoverEffects, triesFailover } from './failover-effects';
 import { firewallEffects } from './firewall-effects';
 import { type ChosenGoal, goalOf } from './goal-of';
+import { hereDocumentOf, innerLines, opensCrm, withoutLine } from './inner-lines';
 import { machineEffects } from './machine-effects';
 import { mountEffects } from './mount-effects';
 import { keyOf, missesGoal, Observer } from './observer';
@@ -33,6 +34,7 @@ import { type Omitted, ONLY_ONCE, stateGoals } from './state-goals';
 import { stepEffects } from './step-effects';
 import { storageEffects } from './storage-effects';
 import { sudoEffects } from './sudo-effects';
+import { unitEffects } from './unit-effects';
 import { vrrpEffects } from './vrrp-effects';
 
 const SOURCES = [
@@ -44,6 +46,7 @@ const SOURCES = [
   mountEffects,
   machineEffects,
   accessEffects,
+  unitEffects,
 ];
 /** Their checks need the newest lab format. */
 const NEWER_SOURCES = [vrrpEffects, balancerEffects, firewallEffects];
@@ -120,7 +123,7 @@ export class GoalChooser {
     return { goals: goals.sort((one, other) => one.step - other.step || 0), unnoticed };
   }
 
-  /** Sees to it that a goal needs the step `at`, and each command that it chains. Returns what none can need. */
+  /** Sees to it that a goal needs the step `at`, and each command that it chains or types into crm. Returns what none can need. */
   async #coverOmissions(at: number): Promise<ScriptStep[]> {
     const { states } = this.solved;
     const cover = async (rest: readonly ScriptStep[]) => {
@@ -137,6 +140,11 @@ export class GoalChooser {
     const unnoticed: ScriptStep[] = [];
     for (const { omitted, rest, excuse } of commandOmissions(this.steps, at, states))
       if (!(await excuse()) && !(await cover(rest))) unnoticed.push(omitted);
+
+    const { command } = whole.omitted;
+    const typed = opensCrm(command) ? hereDocumentOf(command) : [];
+    for (const line of innerLines(typed, true))
+      await cover([{ ...whole.omitted, command: withoutLine(command, typed, line) }, ...whole.rest]);
 
     return unnoticed;
   }
@@ -280,7 +288,7 @@ export class GoalChooser {
     const { effects, kind } = choice;
     const needs = this.#omissions.flatMap(({ at, noticedBy }) => (noticedBy === choice ? at : []));
     const { name } = effects[0];
-    const goal = { ...goalOf(effects), ...(kind !== 'plain' && { [kind]: true }) };
+    const goal = { ...goalOf(effects, usesCrm(this.context.typed)), ...(kind !== 'plain' && { [kind]: true }) };
     if (kind === 'latched') goal.text = joined({ ...goal.text, ko: goal.text.ko.replace(/\.?$/, '.') }, ONLY_ONCE);
     if (kind === 'guard') return { name, goal, needs, step: this.steps.length };
     // An effect that needs a moment belongs to the step that began it.
@@ -297,6 +305,8 @@ export class GoalChooser {
     return { name, goal, needs, step: from };
   }
 }
+
+const usesCrm = (typed: string) => /\bcrm /.test(typed) && !/\bpcs /.test(typed);
 
 /** A latched goal is tried every second, which only these are quick enough for. */
 const canLatch = ({ seen }: Effect) => !('check' in seen) || seen.check.running !== undefined;

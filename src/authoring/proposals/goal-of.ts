@@ -16,21 +16,22 @@ export interface ChosenGoal {
 }
 
 /** Where a student can see what a condition reads. */
-const LOOKS: readonly (readonly [reads: RegExp, command: string])[] = [
+const LOOKS: readonly (readonly [reads: RegExp, command: string, inCrm?: string])[] = [
   [/\.(votes|quorumOptions)\b/, 'corosync-quorumtool'],
-  [/\b(runs|resource)\(|\.cluster\./, 'pcs status'],
-  [/\b(preference|parameter)\(/, 'pcs config'],
+  [/\b(runs|resource)\(|\.cluster\./, 'pcs status', 'crm status'],
+  [/\b(preference|parameter)\(/, 'pcs config', 'crm configure show'],
 ];
 
-function otherwiseOf(holds: string): Translated {
-  const look = LOOKS.find(([reads]) => reads.test(holds))?.[1];
+function otherwiseOf(holds: string, usesCrm: boolean): Translated {
+  const [, usual, inCrm = usual] = LOOKS.find(([reads]) => reads.test(holds)) ?? [];
+  const look = usesCrm ? inCrm : usual;
   return look
     ? { ko: `${look} 명령의 출력이 아직 목표와 다릅니다.`, en: `The output of ${look} doesn't show this yet.` }
     : { ko: '아직 그렇지 않습니다.', en: 'This is not yet the case.' };
 }
 
 /** The goal that demands some effects of one name. */
-export function goalOf(effects: readonly [Effect, ...Effect[]]): ProposedGoal {
+export function goalOf(effects: readonly [Effect, ...Effect[]], usesCrm = false): ProposedGoal {
   const subjects = [...new Set(effects.map(({ subject }) => subject))].join(', ');
   const observations = effects.map(({ seen }) => seen);
 
@@ -44,7 +45,7 @@ export function goalOf(effects: readonly [Effect, ...Effect[]]): ProposedGoal {
   );
   const conditions = observations.flatMap((seen) => ('holds' in seen ? seen.holds : []));
   const holds = conditions.join(' && ');
-  const otherwise = observations.find((seen) => 'holds' in seen)?.otherwise ?? otherwiseOf(holds);
+  const otherwise = observations.find((seen) => 'holds' in seen)?.otherwise ?? otherwiseOf(holds, usesCrm);
   const checks = [
     ...(conditions.length > 0 ? [{ holds, otherwise }] : []),
     ...probes,

@@ -57,7 +57,11 @@ function isImplied(world: World, id: string, key: string, prose: string): boolea
     return links.some(
       (between) => has(id, `${relation} ${between}`) && has(between, key) && !has(other, `${relation} ${between}`),
     );
-  return PLACEMENT.test(key) && first !== id;
+
+  // A clone is on several nodes, so a location is stated for what runs beside it.
+  const isSingle = (each: string) => valueIn(world, `resource ${each}`, 'cloned') === false;
+  const placed = ids.find((each) => (each === id || has(id, `with ${each}`)) && isSingle(each)) ?? first;
+  return PLACEMENT.test(key) && placed !== id;
 }
 
 /** An entry about a resource, named as a goal names it. None if its name or another entry says as much. */

@@ -3,6 +3,7 @@ import { readCommandLine } from '../../shell/bash/command-line';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
 import { joined } from '../../text/translated';
 import type { ChosenGoal } from './goal-of';
+import { opensCrm } from './inner-lines';
 import type { Unchecked } from './proposal';
 import { sentencesFor } from './sentences';
 import type { Change } from './state-changes';
@@ -28,7 +29,7 @@ function valuesIn(command: string): string[] {
   const input = /^(?!cat|tee)\S.*<<.*\n([\s\S]*)\n/.exec(command)?.[1]?.split('\n') ?? [];
   const commands = [
     ...readCommandLine(command).commands.map((words) => words.map(({ text }) => text)),
-    ...input.map((line) => line.trim().split(/\s+/)),
+    ...input.map((line) => [...(opensCrm(command) ? ['crm'] : []), ...line.trim().split(/\s+/)]),
   ];
   return commands.flatMap((words) =>
     words.flatMap((word, at) => {
