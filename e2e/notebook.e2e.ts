@@ -41,7 +41,7 @@ test('an exercise is corrected in place, keeps its corrections, and is proved', 
     }
     await instructor.step(2).getByRole('button', { name: 'Run', exact: true }).click();
     await instructor.step(2).getByRole('button', { name: 'web2' }).click();
-    await instructor.button('Confirm the plan').click();
+    await instructor.button('Confirm the plan and goals').click();
   });
 
   await test.step('a command typed at the failure becomes a step', async () => {
@@ -123,7 +123,7 @@ test('misreadings are corrected in the plan, without rewording', async ({ page }
   await page.getByLabel('The exercise').fill(MISREAD);
   await instructor.button('Import').click();
   await expect(plan).toContainText('First choose how step 4 writes its file.', { timeout: 120_000 });
-  await expect(instructor.button('Confirm the plan')).toBeDisabled();
+  await expect(instructor.button('Confirm the plan and goals')).toBeDisabled();
   await expect(plan.getByLabel('How the file is written').getByRole('button', { pressed: true })).toHaveCount(0);
   await expectAccessible(page);
 
@@ -141,7 +141,7 @@ test('misreadings are corrected in the plan, without rewording', async ({ page }
   await instructor.button('Apply').click();
   await expect(instructor.step(10)).toContainText(/lines\)open\s+Floor 2\s+editors:\S+\s+644/);
 
-  await instructor.button('Confirm the plan').click();
+  await instructor.button('Confirm the plan and goals').click();
   await instructor.saveAs('Link');
   await expect(page.getByRole('group', { name: 'Are the machines named correctly?' })).toBeFocused();
   await instructor.button('Keep the names').click();
@@ -169,4 +169,38 @@ test('a pasted guide is corrected, and its machines start at a step', async ({ p
   await student.waitForPrompt('web1');
   expect(await student.type('cat /srv/board/notice', 'web1')).toContain('closed');
   await expect(page.locator('.prose').first()).toContainText('mkdir /srv/board');
+});
+
+const GUESSED = [
+  '# A worker',
+  'The cluster is not needed yet. The servers are app1 (10.1.1.11), app2 (10.1.1.12) and app3 (10.1.1.13).',
+  'On the two licensed nodes:',
+  '```sh\nuseradd kim\n```',
+  '```ini app1 file=/etc/systemd/system/job.service\n[Service]\nUser=kim\nNice=5\nExecStart=/usr/bin/sleep infinity\n```',
+  '```sh app1\nsystemctl start job\n```',
+].join('\n\n');
+
+test('the plan marks guessed machines and unchecked lines, and is confirmed with its goals', async ({ page }) => {
+  const instructor = new Instructor(page);
+  const plan = page.getByRole('group', { name: 'Plan', exact: true });
+  const machines = plan.getByRole('group', { name: 'Machines' }).first();
+
+  await page.goto('./studio.html');
+  await instructor.button(/^Paste an exercise/).click();
+  await page.getByLabel('The exercise').fill(GUESSED);
+  await instructor.button('Import').click();
+  await instructor.waitForNotebook();
+  await expect(plan).toContainText('Where it runs is a guess.');
+  await expect(plan.locator('pre')).toHaveText(/User=kim\s+Nice=5Not checked\s+ExecStart=\S+ infinity$/);
+  await expectAccessible(page);
+
+  await machines.getByRole('button', { name: 'app3' }).click();
+  await expect(machines.getByRole('button', { pressed: true })).toHaveText(['app1', 'app2']);
+  await expect(plan).not.toContainText('Where it runs is a guess.');
+  await instructor.waitForNotebook();
+  await expect(plan.getByRole('region', { name: 'Goals' })).toContainText('On app1 and app2, the account kim exists.');
+
+  await instructor.button('Confirm the plan and goals').click();
+  await expect(instructor.panel('Goals')).toBeVisible();
+  await expect(instructor.step(2)).toContainText('Nice=5Not checked');
 });

@@ -240,7 +240,7 @@ test('a pasted exercise is corrected, becomes a lab, and the author overrules a 
   await page.getByLabel('Machine 1, Card 1: Address').fill('10.1.2.3');
   await instructor.button('Apply').click();
   await instructor.waitForNotebook();
-  await instructor.button('Confirm the plan').click();
+  await instructor.button('Confirm the plan and goals').click();
   await instructor.button('Files').click();
   await expect(instructor.panel('Preview').locator('h1')).toHaveText('Open <img src=x> the port');
   await expect(instructor.editor).toContainText('10.1.2.3');

@@ -5,12 +5,14 @@ import type { LabFiles } from '../../lab/format/files';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import { deadByName } from '../../lab/prover/dead-services';
 import { exemptionOf } from '../../lab/prover/unchecked';
+import type { Translated } from '../../text/translated';
 import { isGuessed } from '../explicit/checksum';
 import { EXERCISE_FILE, type ExplicitExercise, FAILOVER } from '../explicit/model';
 import { stampOf } from '../explicit/open-questions';
 import { readExplicit } from '../explicit/read';
 import { fieldsOf, goalIds, withItems, yamlText } from '../lab-yaml';
 import { IMPORT, type ImportProgress } from '../messages';
+import { gradableLab } from '../partial-lab';
 import { unique } from '../patterns';
 import { addProposals, idsFor } from '../proposals/add-proposals';
 import type { Proposal, Proposed, Waived } from '../proposals/proposal';
@@ -28,6 +30,7 @@ import { rehearsalOf } from './rehearsal';
 import { solutionText } from './solution-text';
 import { startFields } from './start';
 import { titleOf, titleOfFile } from './title';
+import { uncheckedLines } from './unchecked-lines';
 
 export interface BuiltLab {
   readonly files: LabFiles;
@@ -37,6 +40,10 @@ export interface BuiltLab {
   readonly notes: readonly Problem[];
   /** For each step, the ids of the goals that check it. */
   readonly goalsByStep: readonly (readonly string[])[];
+  /** For each step, what it sets and no goal checks directly. */
+  readonly uncheckedValues: readonly (Translated | undefined)[];
+  /** For each step, the lines of its file or session that no goal needs. Empty unless they were tried. */
+  readonly uncheckedLines: readonly (readonly number[])[];
   /** What doesn't work at the end, by the names that the setting `broken` takes. */
   readonly broken: readonly string[];
   /** The setting `goals` drops one by its key. */
@@ -50,6 +57,7 @@ interface BuildOptions {
   readonly file: string;
   readonly start: Built;
   readonly player: Player;
+  readonly triesLines?: boolean;
   readonly onProgress?: (progress: ImportProgress) => void;
 }
 
@@ -147,6 +155,9 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
     weaknesses: dead.length > 0 ? [] : proposed.weaknesses,
   };
 
+  const goals = options.triesLines ? gradableLab(files)?.goals : undefined;
+  const onLine = (done: number, of: number) => onProgress?.({ stage: 'lines', done, of });
+
   const unsupplied = [...start.unsupplied].map(([what, why]) => problemIn(file, IMPORT.unsupplied(what, why)));
   const isSetupGuessed = isGuessed(settings, 'before');
 
@@ -166,6 +177,8 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
       ...gradingNotes(file, rehearsal, reported),
     ],
     goalsByStep: steps.map(({ index }) => ids.flatMap(([each, goal]) => (checks(each, index + 1) ? goal : []))),
+    uncheckedValues: steps.map(({ index }) => proposed.unchecked.find(({ line }) => line === index + 1)?.values),
+    uncheckedLines: goals ? await uncheckedLines(steps, numbered, start.begun, goals, onLine) : [],
     broken: unique(broken.map(({ name }) => name)),
     promises: proposals.flatMap(({ key, text, promise }) => (promise ? { key, text } : [])),
     waived: proposed.waived,

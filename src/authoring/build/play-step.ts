@@ -56,7 +56,7 @@ export function waitBetween(world: World, later: World): Step[] {
   return seconds > 0 ? [{ machine: 'wait', user: 'root', command: String(seconds) }] : [];
 }
 
-const hasEffect = async (before: World, { command }: Step, { world }: Outcome) =>
+export const hasEffect = async (before: World, { command }: Step, { world }: Outcome): Promise<boolean> =>
   world !== before && worldsDiffer(world, await afterIdling(before, world.now - before.now), command);
 
 async function outcomeOf(world: World, step: Step): Promise<Outcome> {

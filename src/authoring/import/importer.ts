@@ -8,6 +8,7 @@ import { type Built, builtStart } from '../build/built-start';
 import { Player, type PlayOptions } from '../build/player';
 import { reversalsIn } from '../build/reversals';
 import type { StepResult } from '../build/run';
+import { wouldOnlyLook } from '../build/shown-looks';
 import { startFiles } from '../build/start';
 import { frontMatterOf } from '../explicit/front-matter';
 import type { Settings } from '../explicit/model';
@@ -26,6 +27,8 @@ export interface ImporterOptions extends GuessOptions {
   readonly find: FindLab;
   /** What a guide's reader has chosen. */
   readonly tools?: ToolSetName;
+  /** Also finds the unchecked lines of files and sessions, which takes an attempt for each line. */
+  readonly triesLines?: boolean;
 }
 
 interface Listeners extends Pick<PlayOptions, 'onStep' | 'signal'> {
@@ -92,7 +95,8 @@ export class Importer {
     const { markdown, assumptions, renamed } = played;
     const { settings, unused } = frontMatterOf(markdown);
 
-    const built = await buildLab(markdown, { ...stage, id: this.options.id, file, onProgress });
+    const { id, triesLines } = this.options;
+    const built = await buildLab(markdown, { ...stage, id, file, triesLines, onProgress });
     const leftOut = unused.length > 0 ? [problemIn(file, IMPORT.frontMatter(unused.join(', ')))] : [];
     return { ...built, notes: [...built.notes, ...leftOut], world: settings.world, assumptions, renamed };
   }
@@ -149,11 +153,16 @@ export class Importer {
 
     const unconfirmed = exercise.settings.unconfirmed ? exercise.steps : [];
     const reversals = reversalsIn(unconfirmed, (index) => stage.player.worldBefore(index));
+    const looks: boolean[] = [];
+    for (const step of unconfirmed) looks.push(await wouldOnlyLook(step, stage.player.worldBefore(step.index)));
+    signal?.throwIfAborted();
+
     const results = steps.map(
       ({ result, script }, index): StepResult => ({
         ...result,
         script: script.map(stepText),
         undoes: reversals.get(index),
+        wouldOnlyLook: looks[index],
       }),
     );
     const markdown = rewritten(guessed.markdown, (step) => {

@@ -78,7 +78,7 @@ export class NotebookService {
   }
 
   #inTurn<Value>(subject: Subject, work: (importer: Importer) => Promise<Value>) {
-    const importer = this.#importer ?? new Importer({ ...subject, find: (id) => builtIn.lab(id) });
+    const importer = this.#importer ?? new Importer({ ...subject, triesLines: true, find: (id) => builtIn.lab(id) });
     this.#importer = importer;
 
     const answer = this.#queue.then(() => checked(() => work(importer)));

@@ -9,26 +9,29 @@ interface Props {
   readonly choose: (machines: readonly string[]) => void;
 }
 
-/** A click on a name moves a step to that machine. The menu puts it on several. */
+/** A click moves a step that is on one machine. Where it is on several, a click adds or removes one. */
 export function MachineChoice({ chosen, choose }: Props) {
   const t = useMessages(notebookMessages);
   const built = useNotebook(({ machines }) => machines);
   const nodes = useNotebook(({ exercise }) => exercise?.settings.nodes) ?? [];
   const all = [...new Set([...built, ...nodes, ...chosen])];
 
+  const toggle = (name: string) => choose(all.filter((each) => chosen.includes(each) !== (each === name)));
+  const click = (name: string) => (chosen.length > 1 ? toggle(name) : choose([name]));
+
   const several = () => [
     ...(nodes.length > 1 ? [{ label: t.allNodes, run: () => choose(nodes) }] : []),
     ...all.map((name) => ({
       label: chosen.includes(name) ? t.notOn(name) : t.alsoOn(name),
       disabled: chosen.length === 1 && chosen[0] === name,
-      run: () => choose(all.filter((each) => chosen.includes(each) !== (each === name))),
+      run: () => toggle(name),
     })),
   ];
 
   return (
     <fieldset className={styles.choice} aria-label={t.machines}>
       {all.map((name) => (
-        <button type="button" key={name} aria-pressed={chosen.includes(name)} onClick={() => choose([name])}>
+        <button type="button" key={name} aria-pressed={chosen.includes(name)} onClick={() => click(name)}>
           {name}
         </button>
       ))}

@@ -1,4 +1,4 @@
-import { useRef } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { planOf } from '../../../authoring/explicit/plan';
 import { useMessages } from '../../messages';
 import { useNotebook, useNotebookHost } from './context';
@@ -6,7 +6,8 @@ import { notebookMessages } from './messages';
 import shared from './notebook.module.css';
 import styles from './Plan.module.css';
 import { PlanParagraph } from './PlanParagraph';
-import { isGap, needsConfirmation } from './plan-rows';
+import { needsConfirmation } from './plan-rows';
+import { usePlanMarks } from './use-plan-marks';
 
 const PLAN_ID = 'notebook-plan';
 
@@ -16,19 +17,21 @@ export function focusPlan(): void {
   plan?.querySelector('summary')?.focus();
 }
 
-/** Sets what the text says beside what is done for it. Any guess may be wrong, so none is left out. */
-export function Plan() {
+/** Sets what the text says beside what is done for it. Any guess may be wrong, so none is left out. `goals` are confirmed with it. */
+export function Plan({ goals }: { goals?: ReactNode }) {
   const t = useMessages(notebookMessages);
   const { session } = useNotebookHost();
   const exercise = useNotebook((state) => state.exercise);
   const played = useNotebook((state) => state.played);
-  const isPlaying = useNotebook(({ stage }) => stage === 'playing');
+  const stage = useNotebook((state) => state.stage);
+  const { gaps } = usePlanMarks();
   const summary = useRef<HTMLElement>(null);
   if (!exercise) return null;
 
   const isPending = needsConfirmation(exercise);
   const undecided = exercise.steps.find(({ reading }) => reading.doubts.includes('write'));
-  const isReady = !isPlaying && played === exercise.steps.length && !undecided;
+  const isPlayed = stage !== 'playing' && played === exercise.steps.length;
+  const isReady = (goals ? stage === 'done' : isPlayed) && !undecided;
 
   const confirm = () => {
     session.correct({ kind: 'confirmPlan' });
@@ -43,15 +46,16 @@ export function Plan() {
       <p className={styles.advice}>{t.plan.advice}</p>
       <ol>
         {[...planOf(exercise.cells).entries()].map(([at, item]) => (
-          <PlanParagraph key={at} item={item} isGap={isGap(item, exercise)} />
+          <PlanParagraph key={at} item={item} isGap={gaps.includes(item.line)} />
         ))}
       </ol>
+      {isPending && goals && <div className={`${shared.summary} ${styles.goals}`}>{goals}</div>}
       {isPending && (
         <div className={`${shared.buttons} ${styles.end}`}>
           <button type="button" className="button primary" disabled={!isReady} onClick={confirm}>
-            {t.plan.confirm}
+            {goals ? t.plan.confirmWithGoals : t.plan.confirm}
           </button>
-          {undecided ? t.plan.undecided(undecided.index + 1) : isPlaying && t.stages.playing}
+          {undecided ? t.plan.undecided(undecided.index + 1) : stage !== 'done' && t.stages[stage]}
         </div>
       )}
     </details>

@@ -10,7 +10,10 @@ import styles from './Plan.module.css';
 import type { Row } from './plan-rows';
 import { actionsFor, isPlayable, lacksEdit } from './readings';
 import { type FormKind, StepForm } from './StepForm';
+import { StepLines } from './StepLines';
 import { StepLink } from './StepLink';
+import { useCurrentLab } from './use-current-lab';
+import { usePlanMarks } from './use-plan-marks';
 
 const PREVIEW_LINES = 3;
 
@@ -19,6 +22,7 @@ export function PlanRow({ steps }: { steps: Row }) {
   const t = useMessages(notebookMessages);
   const { session } = useNotebookHost();
   const results = useNotebook((state) => state.results);
+  const allMarks = usePlanMarks().steps;
   const [isSplit, setSplit] = useState(false);
   const [form, setForm] = useState<{ kind: FormKind; step: ExerciseStep }>();
   const row = useRef<HTMLDivElement>(null);
@@ -28,7 +32,7 @@ export function PlanRow({ steps }: { steps: Row }) {
   const { action, machines, node, file, write, doubts } = first.reading;
   const isRun = action !== 'show';
   const isLeftOut = !isRun && doubts.length > 0;
-  const isRunGuessed = isRun && own.some(({ reading }) => reading.doubts.includes('run'));
+  const marks = own.flatMap(({ index }) => allMarks[index] ?? []);
   const isUndecided = doubts.includes('write');
   const outputs = results[first.index]?.outputs ?? [];
   const found = node && outputs.length > 0 ? outputs.map(({ machine }) => machine) : machines;
@@ -48,7 +52,7 @@ export function PlanRow({ steps }: { steps: Row }) {
 
   return (
     <>
-      <div ref={row} tabIndex={-1} className={styles.row} data-doubted={isLeftOut || isRunGuessed}>
+      <div ref={row} tabIndex={-1} className={styles.row} data-doubted={marks.length > 0}>
         <div>
           {own.map((step) => (
             <PlanStep key={step.index} step={step} />
@@ -64,7 +68,9 @@ export function PlanRow({ steps }: { steps: Row }) {
           />
           {isRun && <MachineChoice chosen={found} choose={(chosen) => change({ machines: chosen })} />}
           {isRun && node && <p>{t.nodes[node]}</p>}
-          {isRunGuessed && <p>{t.guessedRun}</p>}
+          {marks.includes('machines') && <p className={styles.reason}>{t.guessedMachine}</p>}
+          {marks.includes('run') && <p className={styles.reason}>{t.guessedRun}</p>}
+          {marks.includes('optional') && <p className={styles.reason}>{t.plan.optional}</p>}
           {onlyLooks && <p>{t.plan.onlyLooks}</p>}
           {own.length > 1 && (
             <button type="button" className="quiet-button" onClick={split}>
@@ -107,15 +113,24 @@ function PlanStep({ step }: { step: ExerciseStep }) {
   const undone = useNotebook(({ results, exercise }) =>
     exercise?.settings.unconfirmed ? results[step.index]?.undoes : undefined,
   );
+  const unchecked = useCurrentLab()?.uncheckedLines[step.index] ?? [];
   const { file, user, orRoot, doubts } = step.reading;
-  const lines = [...step.text.split('\n').slice(file ? 0 : 1), ...step.input];
-  const preview = lines.length > PREVIEW_LINES + 1 ? [...lines.slice(0, PREVIEW_LINES), '…'] : lines;
+
+  // A command's first line is in its link.
+  const first = file ? 0 : 1;
+  const lines = [...step.text.split('\n'), ...step.input].slice(first);
+  const isCut = lines.length > PREVIEW_LINES + 1 && unchecked.length === 0;
+  const preview = isCut ? [...lines.slice(0, PREVIEW_LINES), '…'] : lines;
 
   return (
     <div className={styles.command} data-failed={error !== undefined}>
       {step.comments.length > 0 && <p>{step.comments.join(' ')}</p>}
       <StepLink step={step} />
-      {preview.length > 0 && <pre>{preview.join('\n')}</pre>}
+      {preview.length > 0 && (
+        <pre>
+          <StepLines lines={preview} unchecked={unchecked.map((at) => at - first)} />
+        </pre>
+      )}
       {user && <p>{`${t.user}: ${orRoot ? t.orRoot(user) : user}`}</p>}
       {undone !== undefined && <p className={styles.undoes}>{t.plan.undoes(undone + 1)}</p>}
       {error && <p>{`${t.states.failed}: ${error}`}</p>}

@@ -8,6 +8,7 @@ import { notebookMessages } from './messages';
 import { stepsAround } from './passages';
 import { actionsFor, isPlayable, readAs } from './readings';
 import { focusStep } from './StepLink';
+import { usePlanMarks } from './use-plan-marks';
 
 /** How a step was read. Each part changes with one click. */
 export function ReadingControls({ step }: { step: ExerciseStep }) {
@@ -15,6 +16,7 @@ export function ReadingControls({ step }: { step: ExerciseStep }) {
   const { session } = useNotebookHost();
   const outputs = useNotebook(({ results }) => results[step.index]?.outputs) ?? [];
   const { action, machines, node, file, write, doubts } = step.reading;
+  const marks = usePlanMarks().steps[step.index] ?? [];
   const [lastChange, setLastChange] = useState<Partial<Reading>>();
 
   const change = (reading: Partial<Reading>) => {
@@ -37,9 +39,8 @@ export function ReadingControls({ step }: { step: ExerciseStep }) {
         <>
           <MachineChoice chosen={found} choose={(chosen) => change({ machines: chosen })} />
           {node && <p>{t.nodes[node]}</p>}
-          {doubts.some((doubt) => doubt !== 'write') && (
-            <p className="is-warn">{doubts.includes('machine') ? t.guessedMachine : t.guessedRun}</p>
-          )}
+          {marks.includes('machines') && <p className="is-warn">{t.guessedMachine}</p>}
+          {marks.includes('run') && <p className="is-warn">{t.guessedRun}</p>}
           {file && !doubts.includes('write') && (
             <Choice
               label={t.writing}

@@ -10,9 +10,12 @@ import { Placeholders } from './Placeholders';
 import { ReadingControls } from './ReadingControls';
 import { lacksEdit } from './readings';
 import { type FormKind, StepForm } from './StepForm';
+import { StepLines } from './StepLines';
 import { focusStep, stepId } from './StepLink';
 import { StepMenu } from './StepMenu';
 import { StepQuestions } from './StepQuestions';
+import { useCurrentLab } from './use-current-lab';
+import { usePlanMarks } from './use-plan-marks';
 
 export function Step({ step, children }: { step: ExerciseStep; children?: ReactNode }) {
   const t = useMessages(notebookMessages);
@@ -20,9 +23,14 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
   const { index, text, input, reading, form } = step;
   const result = useNotebook(({ results }) => results[index]);
   const isCurrent = useNotebook(({ played }) => index < played);
+  const unchecked = useCurrentLab()?.uncheckedLines[index] ?? [];
+  const marks = usePlanMarks().steps[index] ?? [];
   const [openForm, setOpenForm] = useState<FormKind | null>(null);
 
   const state = (isCurrent && result?.state) || 'waiting';
+  const lines = text.split('\n');
+  const asks =
+    marks.length > 0 || reading.doubts.includes('write') || (form === 'sentence' && reading.doubts.length > 0);
   const repair = lacksEdit(step, result) ? 'change' : 'edit';
   const closeForm = () => {
     setOpenForm(null);
@@ -36,7 +44,7 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
       className={styles.step}
       aria-label={t.step(index + 1)}
       data-step={state}
-      data-asks={reading.doubts.length > 0}
+      data-asks={asks}
     >
       <div className={styles.content}>
         <p className={styles.caption}>
@@ -51,9 +59,15 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
             <InlineCode text={text} />
           </q>
         ) : (
-          <pre>{text}</pre>
+          <pre>
+            <StepLines lines={lines} unchecked={unchecked} />
+          </pre>
         )}
-        {input.length > 0 && <pre className={styles.input}>{input.map((line) => `↳ ${line}`).join('\n')}</pre>}
+        {input.length > 0 && (
+          <pre className={styles.input}>
+            <StepLines lines={input.map((line) => `↳ ${line}`)} unchecked={unchecked.map((at) => at - lines.length)} />
+          </pre>
+        )}
         {result && <Output result={result} />}
         <WrittenOutput step={step} />
         {result?.state === 'failed' && (

@@ -1,6 +1,5 @@
 import { isCommandStep } from '../../../authoring/explicit/commands';
 import type { ExerciseStep, ExplicitExercise } from '../../../authoring/explicit/model';
-import type { PlanItem } from '../../../authoring/explicit/plan';
 import { continued } from '../../../authoring/explicit/print';
 import { wordsOf } from '../../../authoring/explicit/words';
 
@@ -8,12 +7,6 @@ export type Row = [ExerciseStep, ...ExerciseStep[]];
 
 export const needsConfirmation = (exercise: ExplicitExercise | null): boolean =>
   exercise !== null && (exercise.settings.unconfirmed === true || exercise.questions.length > 0);
-
-/** Once the steps have begun, a paragraph without one may ask for work in words. */
-export function isGap({ text, line, isHeading, steps }: PlanItem, exercise: ExplicitExercise): boolean {
-  const hasBegun = exercise.steps.some((step) => step.line < line);
-  return hasBegun && steps.length === 0 && !isHeading && !text.startsWith('|');
-}
 
 const isInBlock = (step: ExerciseStep) => step.form === 'block' && isCommandStep(step);
 

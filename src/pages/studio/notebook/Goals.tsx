@@ -6,7 +6,9 @@ import { entryOf } from '../../../kernel/records';
 import type { Language, Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
+import { notebookMessages } from '../../shared/notebook/messages';
 import shared from '../../shared/notebook/notebook.module.css';
+import { useCurrentLab } from '../../shared/notebook/use-current-lab';
 import { useSettings } from '../../shared/state/settings';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { MoreIcon } from '../../shared/ui/icons';
@@ -33,8 +35,10 @@ function wordingOf({ text, id }: Fields, language: Language): string {
 }
 
 /** The goals that notice if this step is left out. */
-export function StepGoals({ step: { index } }: { step: ExerciseStep }) {
+export function StepGoals({ step: { index, reading } }: { step: ExerciseStep }) {
   const t = useMessages(exerciseMessages);
+  const { notChecked } = useMessages(notebookMessages);
+  const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const goals = useGoals();
   const isDone = useNotebook(({ stage }) => stage === 'done');
@@ -42,9 +46,10 @@ export function StepGoals({ step: { index } }: { step: ExerciseStep }) {
   const hasSameSteps = useNotebook(({ lab, exercise }) => lab?.goalsByStep.length === exercise?.steps.length);
   const ids = useNotebook(({ lab }) => lab?.goalsByStep[index]) ?? [];
   const hasEffect = useNotebook(({ results }) => results[index]?.state === 'changed');
+  const values = useCurrentLab()?.uncheckedValues[index];
 
   if (!isDone && (!hasSameSteps || ids.length === 0)) return <p>{t.goal} …</p>;
-  if (ids.length === 0) return <p className={hasEffect ? 'is-warn' : undefined}>{t.notChecked}</p>;
+  if (ids.length === 0) return <p className={hasEffect ? 'is-warn' : undefined}>{notChecked}</p>;
 
   const [first, ...others] = ids.map((id) => (
     <p key={id}>
@@ -61,11 +66,18 @@ export function StepGoals({ step: { index } }: { step: ExerciseStep }) {
           {others}
         </details>
       )}
+      {/* A file's lines have marks of their own. */}
+      {values && !reading.file && (
+        <p>
+          <span className="is-warn">{t.notCheckedDirectly}</span> <InlineCode text={translate(values)} />
+        </p>
+      )}
     </>
   );
 }
 
-export function Goals() {
+/** `isAsked`: the author has yet to confirm them. */
+export function Goals({ isAsked }: { isAsked?: boolean }) {
   const t = useMessages(exerciseMessages);
   const { session } = useNotebookHost();
   const goals = useGoals();
@@ -82,6 +94,7 @@ export function Goals() {
           {t.addGoal}
         </button>
       </header>
+      {isAsked && <p className="soft">{t.goalsQuestion}</p>}
       {isAdding && (
         <CommandGoalForm taken={[...goals.keys(), ...Object.keys(changes)]} close={() => setAdding(false)} />
       )}

@@ -4,6 +4,7 @@ import { Cells } from '../../shared/notebook/Cells';
 import { NotebookContext, useNotebook } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
 import { Plan } from '../../shared/notebook/Plan';
+import { needsConfirmation } from '../../shared/notebook/plan-rows';
 import { Status } from '../../shared/notebook/Status';
 import type { NotebookSession } from '../../shared/notebook/session';
 import { useDraft } from '../drafts/draft';
@@ -34,6 +35,7 @@ function Columns() {
   const files = useDraft((draft) => draft.files);
   const isEmpty = useNotebook(({ text }) => text === '');
   const isUnread = useNotebook(({ exercise, stage }) => !exercise && stage === 'stopped');
+  const isPending = useNotebook(({ exercise }) => needsConfirmation(exercise));
   const isEditing = useDraft(({ view }) => view === 'text');
 
   return (
@@ -50,7 +52,7 @@ function Columns() {
                   {t.editText}
                 </button>
               </div>
-              <Plan />
+              <Plan goals={<Goals isAsked />} />
               <Cells pictures={files} Grading={StepGoals} />
             </>
           )}
@@ -62,7 +64,7 @@ function Columns() {
         {!isUnread && !isEditing && (
           <>
             <Remarks />
-            <Goals />
+            {!isPending && <Goals />}
             <OtherSolutions />
             <HandOut />
           </>

@@ -6,6 +6,7 @@ import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
 import { Notes } from '../../shared/notebook/Notes';
 import shared from '../../shared/notebook/notebook.module.css';
 import { failedSteps } from '../../shared/notebook/session';
+import { useCurrentLab } from '../../shared/notebook/use-current-lab';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
 import { setListed } from './grading';
@@ -17,7 +18,7 @@ export function Remarks() {
   const t = useMessages(exerciseMessages);
   const { replace } = useMessages(studioMessages);
   const { session } = useNotebookHost();
-  const lab = useNotebook((state) => (state.stage === 'done' ? state.lab : null));
+  const lab = useCurrentLab();
   const hasFailure = useNotebook((state) => failedSteps(state).length > 0);
   const intended = useNotebook(({ exercise }) => exercise?.settings.broken) ?? [];
   const files = useDraft((draft) => draft.files);
