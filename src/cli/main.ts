@@ -92,8 +92,8 @@ changes lists the lasting changes of a script or result that neither the lab's t
   --labs DIR       looks for labs in this folder instead of the course's
   --json           prints a JSON line for each lab
   --only DEMANDS   proves only these, with commas between them: nothing, solution, expressions, omission, near-miss,
-                   requirement, hints, exam, offer, symptom, spelling, harm, typo, variant, option, weakening,
-                   variables, tools
+                   requirement, misconception, hints, exam, offer, symptom, spelling, harm, typo, variant, option,
+                   weakening, variables, tools
   --all-mutants    tries every mutant of the solutions instead of two of each kind
   --strict         fails on warnings: advice, and demands that are newer than the lab's format
   --template NAME  promises (default), small, failover, repair or test

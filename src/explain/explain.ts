@@ -2,9 +2,12 @@ import type { Check, Lab, Trial } from '../lab/format/model';
 import { asHandedIn } from '../lab/grading/after-actions';
 import type { Failure } from '../lab/grading/failure';
 import { grade, worldToGrade } from '../lab/grading/goals';
+import type { Misconception } from '../lab/misconceptions/read';
+import { misconceptionIn } from '../lab/misconceptions/recognize';
 import type { World } from '../world/world';
 import type { Answer } from './answer';
 import { explanationOf, followedBy } from './card/explanation-of';
+import { explanationBy } from './card/misconception';
 import { withRepairs } from './card/repairs';
 import { breakingLine } from './chain/breaking-line';
 import { isContinuation } from './chain/continuation';
@@ -141,6 +144,16 @@ async function withRepair(
   return later.repair ? followedBy(explanation, later) : explanation;
 }
 
+/** Half a repair may be about something else, so it is given only if it ends the misconception's effect. */
+async function withAptRepair(inquiry: Inquiry, question: Question, written: Explanation, { isIn }: Misconception) {
+  const answer = await answerTo(inquiry);
+  const { repair, isRepaired } = answer ? await withRepair(inquiry, question, answer, written, CARDS_MAX - 1) : written;
+  const isApt = answer && (isRepaired || !isIn(answer.cured));
+
+  const repaired: Explanation = { ...written, repair: isApt ? repair : null, isRepaired };
+  return { ...repaired, cards: withRepairs(repaired, []) };
+}
+
 /** Finds the causes of a failure in the student's work, and their repair. Null if nothing fails. */
 export async function explain(
   work: Replay,
@@ -160,6 +173,16 @@ export async function explain(
 
   const { subject, standing } = inquiry;
   const isQuestion = 'goal' in subject && subject.goal.question;
+  const misconception =
+    !isQuestion && misconceptionIn(lab, inquiry.world, 'goal' in subject ? subject.goal : subject.trial);
+  const written = misconception && (await explanationBy(misconception, inquiry));
+  if (misconception && written) {
+    if (options.withoutRepair) return written;
+
+    options.onCause?.(written);
+    return withAptRepair(inquiry, question, written, misconception);
+  }
+
   const answer = isQuestion ? null : await answerTo(inquiry);
   if (!answer) {
     const cause = isQuestion ? null : ((await causeWithoutCure(inquiry)) ?? (await breakingLine(inquiry)));

@@ -19,6 +19,7 @@ import { selectElements, selectPaths } from '../../xml/xpath';
 import { admissions, writableBy } from './access';
 import { celInput } from './cel-input';
 import { areApart, follows, lossPolicyOf, preferenceOf, waitsFor } from './constraints';
+import { fenceDevicesOf } from './fence-devices';
 import { allows } from './firewall';
 import { httpdFacts } from './httpd';
 import { operationsOf } from './operations';
@@ -70,6 +71,9 @@ export function functions(present: () => World | null) {
       const found = findNode(present() as World, machine);
       return celInput((found && configuredLevelsFor(found.cluster.cib, found.node.name)) ?? []);
     }),
+    celFunc('fenceDevices', [STRING], CelScalar.DYN, (machine) =>
+      celInput(fenceDevicesOf(present() as World, machine)),
+    ),
     celFunc('lvm', [STRING], CelScalar.DYN, (name) => {
       const world = present();
       const machine = entryOf(world?.machines, name);
@@ -157,6 +161,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   defaultLabel: 'defaultLabel(machine, path)',
   httpd: 'httpd(machine, configfile)',
   fenceLevels: 'fenceLevels(machine)',
+  fenceDevices: 'fenceDevices(machine)',
   lvm: 'lvm(machine)',
   resolves: 'resolves(machine, name, address)',
   allows: 'allows(machine, source, port)',

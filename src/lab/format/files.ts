@@ -7,6 +7,7 @@ import { FILES } from './mistakes';
 import { LabError, lineAt, problemIn } from './problem';
 
 export const REQUIREMENTS_FILE = 'wrong/requirements.yaml';
+export const MISCONCEPTIONS_FILE = 'wrong/misconceptions.yaml';
 
 /** The files of a lab by path (`lab.yaml`, `wrong/forgot-hosts.sh`). Binary files are `data:` URLs. */
 export type LabFiles = Readonly<Record<string, string>>;

@@ -6,6 +6,7 @@ export const DEMANDS = [
   'omission',
   'near-miss',
   'requirement',
+  'misconception',
   'hints',
   'exam',
   'offer',

@@ -9,6 +9,7 @@ export const FAILURES = {
   expressions: { ko: '계산할 수 없는 식이 있습니다', en: "an expression can't be evaluated" },
   omission: { ko: '이 단계를 빼도 알아채지 못합니다', en: 'leaving out a step goes unnoticed' },
   requirement: { ko: '본문의 조건이 검사와 맞지 않습니다', en: "a requirement of the text isn't tied to its check" },
+  misconception: { ko: '오개념을 의도대로 알아보지 못합니다', en: "a misconception isn't recognized as intended" },
   'near-miss': { ko: '오답을 의도대로 걸러 내지 못합니다', en: "a wrong attempt doesn't fail as intended" },
   hints: { ko: '힌트를 따라도 목표에 이르지 못합니다', en: "the hints don't lead to every goal" },
   exam: { ko: '풀이가 시험을 통과하지 못합니다', en: 'a solution fails the exam' },

@@ -23,12 +23,14 @@ import { grade, unmetRequiredGoals, type Verdict } from '../grading/goals';
 import { settle } from '../grading/settle';
 import { attemptTrial } from '../grading/trial';
 import { weaknessesLeft } from '../grading/weaknesses';
+import { misconceptionsOf } from '../misconceptions/read';
 import { type FindLab, labWorld, withChosenTools } from '../worlds/lab-world';
 import { deadServices } from './dead-services';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
 import { type FindRepair, followHints, followHintsAfter, promisesHints, type Way } from './follow-hints';
 import { PROOFS } from './messages';
+import { proveRecognized, proveUnrecognized } from './misconceptions';
 import { missesOf } from './misses';
 import { MUTANT_KINDS, type MutantKind } from './mutants/mutant';
 import { proveMutants } from './mutants/prove';
@@ -78,6 +80,7 @@ export async function prove(
     ...(log.wants('solution') ? lab.rightAttempts : []).map((script) => () => prover.rightAttempt(script)),
     ...(log.wants('near-miss', 'hints') ? lab.nearMisses : []).map((script) => () => prover.nearMiss(script, options)),
     ...(log.wants('requirement') ? requirementsOf(lab) : []).map((each) => () => prover.requirement(each)),
+    ...(log.wants('misconception') && misconceptionsOf(lab).length > 0 ? [() => prover.misconceptions()] : []),
     ...MUTANT_KINDS.filter((kind) => log.wants(kind)).map((kind) => () => prover.mutants(kind, options)),
     ...(isChoiceOpen && log.wants('tools') ? lab.solutions : []).map((script) => () => prover.withCurrentTools(script)),
     ...(log.wants('variables') ? otherSeeds(lab.variables, seed) : []).map((other) => async () => {
@@ -97,6 +100,8 @@ export async function prove(
   }
   return log.proofOf(lab.id);
 }
+
+const NO_WORK: Script = { file: 'before.sh', steps: [] };
 
 /** Checks the demands on a lab with one student's values. `whose` names those values in titles. */
 class Prover {
@@ -169,7 +174,7 @@ class Prover {
       ...(log.wants('offer') ? [passed((_end, states) => this.#offer(solution, states))] : []),
       ...(log.wants('symptom') ? [passed((end) => this.#symptoms(end))] : []),
     ];
-    return dependent.length > 0 || log.wants('solution', 'requirement', ...MUTANT_KINDS)
+    return dependent.length > 0 || log.wants('solution', 'requirement', 'misconception', ...MUTANT_KINDS)
       ? [() => this.solution(solution), ...dependent]
       : [];
   }
@@ -293,11 +298,24 @@ class Prover {
   }
 
   async requirement(requirement: Requirement): Promise<void> {
-    const endOf = (attempt: Script) => {
-      const { world, played } = this.#afterCommonSteps(attempt);
-      return this.#after(world, { ...attempt, steps: attempt.steps.slice(played) });
-    };
-    this.log.add(await proveRequirement(requirement, this.lab, endOf));
+    this.log.add(await proveRequirement(requirement, this.lab, (attempt) => this.#endOf(attempt)));
+  }
+
+  async misconceptions(): Promise<void> {
+    const { lab, log } = this;
+    const restOf = async (script: Script) =>
+      settle(lab, await aftermath(this.#played.get(script)?.at(-1) ?? (await this.#endOf(script))));
+
+    for (const misconception of misconceptionsOf(lab))
+      for (const attempt of misconception.attempts) log.add(await proveRecognized(misconception, attempt, lab, restOf));
+
+    for (const script of [NO_WORK, ...lab.solutions, ...lab.rightAttempts])
+      log.add(proveUnrecognized(lab, script, await restOf(script)));
+  }
+
+  #endOf(attempt: Script): Promise<World> {
+    const { world, played } = this.#afterCommonSteps(attempt);
+    return this.#after(world, { ...attempt, steps: attempt.steps.slice(played) });
   }
 
   /** A near miss often begins like the solution, and those steps needn't be played again. */

@@ -1,6 +1,6 @@
 import { isLanguage } from '../../../text/translated';
 import { CHALLENGE_TEXTS } from '../challenge';
-import { isSource, REQUIREMENTS_FILE } from '../files';
+import { isSource, MISCONCEPTIONS_FILE, REQUIREMENTS_FILE } from '../files';
 import { isTranslatedField } from '../languages';
 import { FIELDS, FILES, HINTS, unknown } from '../mistakes';
 import type { Lab } from '../model';
@@ -76,6 +76,7 @@ function ofScripts({ files, before, solutions, rightAttempts, nearMisses, handou
   const scripts = [...solutions, ...rightAttempts, ...nearMisses];
   const used = [
     REQUIREMENTS_FILE,
+    MISCONCEPTIONS_FILE,
     before?.file,
     ...scripts.map(({ file }) => file),
     ...handouts.map(({ from }) => from),

@@ -4,7 +4,9 @@ import { REQUIREMENTS_FILE } from '../../format/files';
 import { LIMITS } from '../../format/limits';
 import { FIELDS, unknown } from '../../format/mistakes';
 import type { Lab, Script } from '../../format/model';
+import type { Place } from '../../format/problem';
 import { filled } from '../../format/variables';
+import type { Variation } from '../../format/variation-schema';
 import { REQUIREMENTS } from './messages';
 import type { Requirement } from './read';
 
@@ -43,19 +45,18 @@ function stepsOf(text: string, { machines }: Lab): ScriptStep[] {
   }
 }
 
-/** The script that overlooks a requirement. Throws MistakeError if the entry doesn't fit the lab's texts, scripts or goals. */
-export function attemptOf(requirement: Requirement, lab: Lab): Script {
-  const { from = 'solution.sh', without = [], replace = {}, append = '', line } = requirement;
-  checkReferences(requirement, lab);
+/** `place` is where the variation is written. Throws MistakeError if it doesn't fit the lab's scripts. */
+export function variedScript(variation: Variation, lab: Lab, { file, line }: Place): Script {
+  const { from = 'solution.sh', without = [], replace = {}, append = '' } = variation;
 
   const scripts = [...lab.solutions, ...lab.nearMisses];
-  let script = scripts.find(({ file }) => file === from);
+  let script = scripts.find((each) => each.file === from);
   if (!script)
     throw new MistakeError(
       unknown(
         'file',
         from,
-        scripts.map(({ file }) => file),
+        scripts.map((each) => each.file),
       ),
     );
 
@@ -66,5 +67,11 @@ export function attemptOf(requirement: Requirement, lab: Lab): Script {
   const steps = [...script.steps, ...stepsOf(append, lab)];
   if (steps.length > LIMITS.commands) throw new MistakeError(FIELDS.most(String(LIMITS.commands)));
 
-  return { file: REQUIREMENTS_FILE, steps: steps.map((step) => ({ ...step, line })) };
+  return { file, steps: steps.map((step) => ({ ...step, line })) };
+}
+
+/** The script that overlooks a requirement. Throws MistakeError if the entry doesn't fit the lab's texts, scripts or goals. */
+export function attemptOf(requirement: Requirement, lab: Lab): Script {
+  checkReferences(requirement, lab);
+  return variedScript(requirement, lab, { file: REQUIREMENTS_FILE, line: requirement.line });
 }

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { MISCONCEPTIONS_FILE } from '../../lab/format/files';
+import { readLab } from '../../lab/format/read-lab';
+import { tinyLab } from '../../lab/grading/testing';
+import { startWorld } from '../../lab/worlds/worlds';
+import { parseScript } from '../../simulation/scripts/script';
+import { explain } from '../explain';
+import { Replay } from '../work/replay';
+import { workOfScript } from '../work/script-work';
+
+const TEXT = 'It seems temporary. But it must last.';
+const GOALS = [{ succeeds: 'node1# test -f /root/a' }, { succeeds: 'node1# test -f /root/b' }];
+const SOLUTION = 'node1# touch /root/a\nnode1# touch /root/b\n';
+
+async function cardsFor(script: string, { goal = 'g0', solution = SOLUTION, ...fields }: Record<string, string> = {}) {
+  const entry = { when: "file('node1', '/tmp/a') != ''", en: TEXT, explains: ['g0'], attempts: [{}], ...fields };
+  const files = {
+    ...tinyLab(GOALS, { world: 'bare' }).files,
+    'solution.sh': solution,
+    [MISCONCEPTIONS_FILE]: JSON.stringify([entry]),
+  };
+  const work = await Replay.of(readLab(null, files), workOfScript(await startWorld('bare', 1), parseScript(script)));
+
+  const { cards = [] } = (await explain(work, { goal })) ?? {};
+  return cards.map(({ rule, lines, repair }) => ({
+    rule: rule?.en,
+    lines: lines.map(({ number }) => number),
+    hasRepair: Boolean(repair?.commands.length),
+  }));
+}
+
+const MISPLACED = 'node1# echo 1 > /srv/a\nnode1# cp /srv/a /tmp/a\nnode1# echo 2 >> /tmp/a\n';
+
+test('the card has the written explanation, the first line with the effect, and the repair', async () => {
+  expect(await cardsFor(MISPLACED)).toEqual([{ rule: TEXT, lines: [2], hasRepair: true }]);
+});
+
+test('it needs no repair', async () => {
+  expect(await cardsFor('node1# hostname > /tmp/a\n', { solution: 'node1# true\n' })).toEqual([
+    { rule: TEXT, lines: [1], hasRepair: false },
+  ]);
+});
+
+test('an entry may name an earlier line', async () => {
+  expect(await cardsFor(MISPLACED, { command: 'echo' })).toMatchObject([{ rule: TEXT, lines: [1] }]);
+});
+
+test.each([
+  ['for another goal', MISPLACED, { goal: 'g1' }],
+  ['once the effect is gone', `${MISPLACED}node1# rm -f /tmp/a\n`, {}],
+  [
+    'where a failed command may have the same effect',
+    'node1# touch /rot/a\n',
+    { when: "file('node1', '/root/a') == ''" },
+  ],
+  ['from a faulty file', MISPLACED, { when: '(' }],
+])('it is not shown %s', async (_, script, fields) => {
+  const cards = await cardsFor(script, fields);
+
+  expect(cards).not.toEqual([]);
+  expect(cards.map(({ rule }) => rule)).not.toContain(TEXT);
+});
