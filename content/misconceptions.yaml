@@ -231,9 +231,9 @@ runtime-firewall:
 
 service-enabled:
   when: >-
-    machines.exists(n, machines[n].cluster.configured && [machines[n].units].exists(u, u.httpd.enabled
-    || u.apache2.enabled || u.mariadb.enabled || u.mysqld.enabled || u['nfs-server'].enabled || u.postgresql.enabled
-    || u.drbd.enabled))
+    machines.exists(n, machines[n].cluster.configured && (machines[n].units.httpd.enabled
+    || machines[n].units.mariadb.enabled || machines[n].units.mysqld.enabled
+    || machines[n].units['nfs-server'].enabled || machines[n].units.drbd.enabled))
   ko: >-
     단일 서버에서는 재부팅 뒤에도 실행되도록 서비스를 enable합니다.
     그러나 클러스터에서는 systemd가 클러스터의 결정과 상관없이 그 노드에서 서비스를 시작하게 됩니다.
