@@ -73,6 +73,11 @@ first-cluster:
     en: pcs changes the cluster of the machine on which it is typed, so the cluster must be running there.
 
 hosts-ssh:
+  - seen: .*(served other|admits another source).*
+    command: firewall-cmd .*--add-(port|service)[= ].*
+    ko: 열린 포트는 존의 모든 출발지를 허용하며, 존에 출발지를 추가해도 제한되지 않습니다. 리치 규칙이나 별도의 존을 씁니다.
+    en: An open port admits its whole zone, and adding a source restricts nothing. Use a rich rule, or a separate zone.
+
   - error: .*(No match for argument|Unable to find a match).*
     ko: dnf는 활성화된 저장소에서만 패키지를 찾으며, 하나라도 없으면 아무것도 설치하지 않습니다.
     en: dnf looks for packages only in the enabled repositories. If one is missing, it installs none.

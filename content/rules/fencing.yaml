@@ -13,6 +13,7 @@ stonith:
   - key: agent
     agent: fence_(?!sbd).*
     has: ""
+    when: more-targets
     ko: 사라진 노드의 리소스는 펜싱이 끝나야 복구되므로, 노드마다 그 노드를 펜싱할 장치가 필요합니다.
     en: A lost node's resources are recovered only after it is fenced, so each node needs a device that can fence it.
 
@@ -78,6 +79,11 @@ stonith:
     agent: fence_.*
     ko: 장치의 지연은 그 장치가 펜싱하는 노드를 보호합니다. 펜스 레이스에서는 지연이 더 긴 쪽 노드가 살아남습니다.
     en: "A device's delay protects the node that it fences: the node with the longer delay wins a fence race."
+
+  - key: parameter (pcmk_delay_base|delay)
+    when: equal-delays
+    ko: 두 노드의 지연이 같으면 펜스 레이스가 늦게 시작될 뿐입니다. 살아남을 노드의 펜싱만 지연시켜야 합니다.
+    en: The same delay for both nodes only postpones the race. Only the fencing of the node that should survive must wait.
 
   - key: parameter (pcmk_delay_base|delay)
     when: lowered

@@ -97,6 +97,11 @@ constraint:
     ko: 양수 점수는 `INFINITY`라도 선호일 뿐입니다. 다른 노드에서 실행되지 않게 하려면 그 노드에 `-INFINITY`를 줍니다.
     en: A positive score, even `INFINITY`, is only a preference. To keep a resource off other nodes, give those `-INFINITY`.
 
+  - key: constraint (other )?location **
+    when: negative-score
+    ko: "`-INFINITY`가 아니어도 점수 합계가 음수인 노드에서는 리소스가 실행되지 못합니다. 선호만 나타내려면 원하는 노드에 양수 점수를 줍니다."
+    en: Any negative total bans a node, not only `-INFINITY`. For a mere preference, give the wanted node a positive score.
+
   - key: constraint location * *
     when: unknown-node
     ko: 제약 조건은 노드 이름이 정확해야 적용되는데, 이 클러스터에는 `{wrong}` 노드가 없습니다.
@@ -143,8 +148,8 @@ constraint:
     en: A rule with `-INFINITY` bans every node where its condition holds, even if no other node is left.
 
   - key: constraint other location **|rule (text|reads *)
-    ko: 규칙은 조건이 맞는 노드에 점수를 줍니다. 양수 점수는 리소스를 끌어오고 `-INFINITY`는 금지합니다.
-    en: "A rule gives its score to the nodes where its condition holds: a positive one attracts the resource, `-INFINITY` bans it."
+    ko: 규칙은 조건이 맞는 노드에 점수를 줍니다. 양수 점수는 리소스를 끌어오고, 합계가 음수이면 실행을 금지합니다.
+    en: "A rule gives its score to the nodes where its condition holds: a positive one attracts the resource, a negative total bans it."
 
   - key: node attribute *
     ko: 노드 속성은 한 노드에 속합니다. 직접 정의한 속성은 규칙이나 제약 조건이 읽어야 배치에 영향을 줍니다.

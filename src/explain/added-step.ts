@@ -6,7 +6,7 @@ import type { Blame } from './card/blame';
 import { NOTES } from './card/notes';
 import { isSamePlace, Likeness } from './edits/likeness';
 import { verbOf } from './edits/tokens';
-import { fileWrittenBy, nameOf } from './line-names';
+import { fileWrittenBy } from './line-names';
 import { errorOf } from './quotation';
 import type { Line } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
@@ -30,29 +30,21 @@ function lastAttempt(step: Line, { played, lines }: Replay): PlayedLine | undefi
   return there.findLast(({ line }) => isAlike(line)) ?? there.findLast(({ line }) => hasSameTarget(line, step));
 }
 
-type NotedBlame = Blame & { readonly note: Translated };
-
-export function stepNote(step: Line, on: string): Translated {
-  const file = fileWrittenBy(step.command);
-  return file ? NOTES.editFile(file, on) : NOTES.runCommand(nameOf(step), on);
-}
-
-export const failedLine = (played: PlayedLine, ...more: Translated[]): NotedBlame => ({
+export const failedLine = (played: PlayedLine, more?: Translated): Blame => ({
   kind: 'line',
   origin: 'failed',
   quotes: [{ line: played.line }],
   isEvident: true,
-  note: joined(NOTES.failed(errorOf(played)), ...more),
+  note: joined(NOTES.failed(errorOf(played)), ...(more ? [more] : [])),
 });
 
 /** `replay` is the work with the step, if that was inserted into it. */
-export function addedStep(step: Line, on: string, work: Replay, replay?: Replay): NotedBlame {
-  const note = stepNote(step, on);
-  const missing: NotedBlame = { kind: 'missing', quotes: [], note, steps: [step] };
+export function addedStep(step: Line, work: Replay, replay?: Replay): Blame {
+  const missing: Blame = { kind: 'missing', quotes: [], steps: [step] };
   const after = (played: PlayedLine) => work.lines.slice(work.played.indexOf(played) + 1);
 
   const own = lastAttempt(step, work);
-  if (own && own.status !== 0) return failedLine(own, note);
+  if (own && own.status !== 0) return failedLine(own);
 
   const file = own && CIB_FILE.exec(own.line.command)?.[1];
   if (own && file && !after(own).some(({ command }) => /cib-push|cibadmin/.test(command)))

@@ -26,7 +26,7 @@ export const commandOf = (line: Line): Command => ({ machine: line.machine, text
 const machinesOf = (lines: readonly Line[]) => [...new Set(lines.map(({ machine }) => machine))].sort();
 
 /** A part of the blame for an edit, and its label. */
-type Wording = Partial<Blame> & { readonly label: Translated; readonly note: Translated };
+type Wording = Partial<Blame> & { readonly label: Translated };
 
 function quoteOf(line: Line, word?: Edit['word']): Quote {
   if (!word?.from) return { line };
@@ -81,6 +81,15 @@ function asHaste(edit: Edit, added: readonly Line[], { lines }: Replay): Edit {
 /** A command for the whole cluster belongs to no machine, which lets students be grouped wherever they typed it. */
 export const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : machinesOf(lines).join(', '));
 
+/** A line that is known to be at fault, although no correction of it is. */
+export const causeAt = (quote: Quote, note: Translated, look?: Command): Account => ({
+  kind: 'change',
+  label: LABELS.wrongLine(nameOf(quote.line), placeOf([quote.line])),
+  blames: [{ kind: 'line', quotes: [quote], note, look }],
+  machines: [],
+  corrected: [],
+});
+
 function wordingOfAddition({ kind, line }: Edit, lines: readonly Line[], work: Replay, replay: Replay): Wording {
   const original = kind === 'repeat' ? line : undefined;
   const steps = lines.filter((each) =>
@@ -96,7 +105,7 @@ function wordingOfAddition({ kind, line }: Edit, lines: readonly Line[], work: R
   const isTried = (own: Line) => nameOf(own) === nameOf(step) && steps.some((each) => isSamePlace(own, each));
   if (original && !work.lines.some(isTried))
     return { label: LABELS.missing(nameOf(original), on), origin: 'elsewhere', note: NOTES.elsewhere(on) };
-  return { label: LABELS.missing(stepName(step), on), ...addedStep(step, on, work, replay) };
+  return { label: LABELS.missing(stepName(step), on), ...addedStep(step, work, replay) };
 }
 
 function wordingOf(edit: Edit, lines: readonly Line[], work: Replay, replay: Replay): Wording {
@@ -123,7 +132,7 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay, replay: Rep
       return { label: LABELS.tooEarly(stepName(line)), note: NOTES.premature(name) };
     case 'change': {
       // A whole command is left to the repair, which ends a challenge.
-      if (!word) return { label: LABELS.wrongLine(name, on), note: NOTES.change };
+      if (!word) return { label: LABELS.wrongLine(name, on) };
       if (other)
         return { label: LABELS.disagreement([...new Set([name, nameOf(other)])].sort()), note: NOTES.disagree };
 
@@ -183,10 +192,10 @@ function causeOfEdit(found: Edit, work: Replay, { replay, completed }: Finding):
   const needsRest = completed && (kind === 'change' || kind === 'leave-out');
   const blame: Blame = {
     kind: isAddition(edit) ? 'missing' : 'line',
-    isEvident: word !== undefined || (kind !== 'add' && kind !== 'change'),
+    isEvident: (word && note) !== undefined || (kind !== 'add' && kind !== 'change'),
     ...details,
     quotes,
-    note: needsRest ? joined(note, NOTES.stepsRemain) : note,
+    note: needsRest && note ? joined(note, NOTES.stepsRemain) : note,
   };
   return {
     kind,
@@ -211,7 +220,7 @@ function reuseOf({ line, word, replaced, disagreesWith }: Edit): Quote[] {
 }
 
 /** The first command from a position on that has changed something. Undo knows no others. */
-function undoPoint({ played }: Replay, from: number): Command | undefined {
+export function undoPoint({ played }: Replay, from: number): Command | undefined {
   const first = played.slice(from).find(({ line, hasEffect }) => hasEffect && isCommand(line))?.line.source;
   return from >= 0 && first ? { machine: first.machine, text: first.text.split('\n', 1)[0] as string } : undefined;
 }
@@ -237,8 +246,6 @@ export function causeOf(finding: Finding, work: Replay): Account | null {
 
   const machines = isCommand(step) && !isClusterWide(step) ? [step.machine] : [];
   const label = isCommand(step) ? LABELS.next(stepName(step)) : LABELS.nextFault;
-  const blame: Blame = isCommand(step)
-    ? addedStep(step, placeOf([step]), work)
-    : { kind: 'missing', quotes: [], note: NOTES.fault };
+  const blame: Blame = isCommand(step) ? addedStep(step, work) : { kind: 'missing', quotes: [], note: NOTES.fault };
   return { kind: 'next', label, blames: [blame], machines, corrected: [commandOf(step)] };
 }

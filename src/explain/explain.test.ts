@@ -178,7 +178,7 @@ test('a missing loop is called by the command that it repeats', async () => {
   const lab = readLab(null, { ...FILES, 'solution.sh': solution });
   const steps = expandRanges(parseScript(SOLUTION.replace(/.*mkdir.*\n/, '')));
   const work = await Replay.of(lab, workOfScript(await startWorld('bare', 1), steps));
-  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toContain('`mkdir`');
+  expect((await explain(work, { goal: 'page' }))?.cause?.label.en).toContain('mkdir');
 });
 
 test('a line that another solution has is not called wrong', async () => {
@@ -191,5 +191,5 @@ node1-2# chmod g+r /srv/site/index
   const solutions = [...lab.solutions, ...readLab(null, { ...FILES, 'solution.sh': otherWay }).solutions];
   const steps = expandRanges(parseScript(SOLUTION.replace('640', '600')));
   const work = await Replay.of({ ...lab, solutions }, workOfScript(await startWorld('bare', 1), steps));
-  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toMatch(/is 600\..* is 640\./);
+  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toMatch(/is 600\./);
 });

@@ -107,13 +107,14 @@ async function inquiryInto(
   return null;
 }
 
-/** Adds the repair, and then the further causes that it brings to light. `room` is the number of cards left for those. */
+/** Adds the repair, and up to `room` cards for the causes that it brings to light. `own` is the world without any repair. */
 async function withRepair(
   inquiry: Inquiry,
   question: Question,
   answer: Answer,
   found: Explanation,
   room: number,
+  own = inquiry.graded,
 ): Promise<Explanation> {
   const { work, beforeExperiment } = inquiry;
   const { blames } = answer.cause;
@@ -125,22 +126,25 @@ async function withRepair(
     const typed = [...inquiry.earlierRepairs, ...commands];
     const rest = latest?.world && (await inquiryInto(work, question, latest.world, beforeExperiment, typed));
     const next = rest && room > 0 && isDue(answer) ? await chainOf(rest) : null;
-    return { rest, next: next && isDue(next) ? next : null };
+    const ownFailure = rest && next && (await failureIn(rest.check, own));
+    return { rest, next: next && isDue(next) ? next : null, ownFailure };
   };
 
-  let { rest, next } = await after(repair);
-  for (let round = 0; next && isContinuation(next.links, blames); round++) {
+  // What only the repair has made fail is its own next step, and no cause.
+  let { rest, next, ownFailure } = await after(repair);
+  for (let round = 0; next && (isContinuation(next.links, blames) || !(ownFailure || next.blamed[0])); round++) {
     const more = round < CONTINUATIONS_MAX ? await next.repair() : null;
     commands.push(...(more?.commands ?? []));
-    ({ rest, next } = await after(more));
+    ({ rest, next, ownFailure } = await after(more));
   }
 
   const repaired = { ...found, repair: repair && commands, isRepaired: rest === null };
   const explanation = { ...repaired, cards: withRepairs(repaired, blames) };
   if (!rest || !next) return explanation;
 
-  const second = await explanationOf(rest, next.cause, next.cured);
-  const later = await withRepair(rest, question, next, second, room - second.cards.length);
+  const isSeen = ownFailure?.reason.en === rest.failure.reason.en;
+  const second = await explanationOf(rest, next.cause, next.cured, isSeen);
+  const later = await withRepair(rest, question, next, second, room - second.cards.length, own);
   return later.repair ? followedBy(explanation, later) : explanation;
 }
 

@@ -7,14 +7,13 @@ import { confirmedLinks } from './chain/confirmed-links';
 import { type Cure, cureFor } from './chain/cure';
 import { cureByDiagnosis } from './chain/diagnosed-cure';
 import { isInEffect } from './chain/history';
-import type { Inquiry } from './chain/inquiry';
-import { isMeantAsFinished } from './chain/inquiry';
+import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
 import { type Link, respectsWork } from './chain/links';
 import { modelStepsFor, skippedSteps } from './chain/model-steps';
+import { observedCause } from './chain/observed-causes';
 import { withCorrectedFailure } from './chain/obstacles';
 import { openFailures } from './chain/open-failures';
-import type { Edit } from './edits/edit';
-import { newLinesOf } from './edits/edit';
+import { type Edit, newLinesOf } from './edits/edit';
 import { isAddition } from './edits/smaller';
 import { isTypo, programOf } from './edits/tokens';
 import { nameOf } from './line-names';
@@ -133,7 +132,14 @@ function suspectsBehind(inquiry: Inquiry, { links, cure }: Chain): IsSuspect {
 
 async function firstAnswer(inquiry: Inquiry): Promise<Answer | null> {
   const chain = await chainOf(inquiry);
-  if (!chain) return (await slipAnswer(inquiry)) ?? diagnosedChain(inquiry);
+  const observed = chain?.blamed.length ? undefined : await observedCause(inquiry);
+  const uncured = { check: inquiry.check, cured: inquiry.graded, repair: async () => null };
+  if (!chain)
+    return observed ? { ...uncured, cause: observed } : ((await slipAnswer(inquiry)) ?? diagnosedChain(inquiry));
+
+  // A right line may discard what a later step brings back.
+  const isRight = observed?.blames[0]?.quotes.every(({ line }) => inquiry.model.vouchesFor(line));
+  if (observed && !isRight) return { ...chain, cause: observed };
 
   // The replay has gone otherwise than the session, so changing it would prove nothing.
   const { links, blamed, cause } = chain;

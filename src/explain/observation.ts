@@ -3,6 +3,7 @@
 import { type Cause, type Command, nativeIn } from '../analysis/diagnosis/cause';
 import { clustersOf } from '../analysis/facts/clusters';
 import { primitivesIn } from '../analysis/facts/primitives';
+import { selectedResources } from '../analysis/facts/selected-resources';
 import { recover } from '../kernel/expected-errors';
 import { entryOf } from '../kernel/records';
 import type { Behaviour, Check, Trial } from '../lab/format/model';
@@ -42,6 +43,7 @@ export const directDiagnosisOf = async (failure: Failure, world: World): Promise
 /** The commands that show what a condition reads, by the function or fact that it uses. */
 const LOOKS: readonly (readonly [RegExp, string])[] = [
   [/\bfile\([^,]+, *['"]([^'"]+)['"]\)/, 'cat $1'],
+  [/\bfile\([^,]+, *['"]([^'"]+)\/['"] \+/, 'ls $1'],
   [/^machines\.[\w-]+\.cluster\.configured$/, 'ls -l /etc/corosync/corosync.conf'],
   [/\.units(?:\.|\[['"])([\w@-]+)/, 'systemctl status $1'],
   [/\blvm\([^)]*\)\.systemId/, 'lvm systemid'],
@@ -104,7 +106,9 @@ async function findLook(check: Check | Trial, failure: Failure, world: World): P
     if (!match) continue;
     // A condition may compare the facts of two machines.
     const owner = /\bmachines\.([\w-]+)\.?$/.exec(match.input.slice(0, match.index))?.[1];
-    const machine = owner ?? named ?? node;
+    const resource = /^file\(runs\('([\w-]+)'/.exec(match[0])?.[1];
+    const holder = resource ? selectedResources(world, resource)[0]?.machines[0] : undefined;
+    const machine = owner ?? holder ?? named ?? node;
     if (machine !== undefined) return { machine, text: match[0].replace(pattern, command) };
   }
   return undefined;

@@ -77,10 +77,7 @@ async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Account 
   if (!cause || !blame) return null;
 
   const failed = work.played.find(({ line, status }) => line === blame.quotes[0]?.line && status !== 0);
-  const error =
-    failed && blame.note && blame.origin !== 'failed'
-      ? { ...failedLine(failed, blame.note), quotes: blame.quotes }
-      : {};
+  const error = failed && blame.origin !== 'failed' ? { ...failedLine(failed, blame.note), quotes: blame.quotes } : {};
 
   const corrected = await (edit ? replay : completed).end();
   const differences = new Map(effectsBetween(corrected, world).map((each) => [idOf(each), each]));

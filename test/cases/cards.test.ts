@@ -22,6 +22,7 @@ interface Case {
   readonly mark?: string;
   readonly says: RegExp;
   readonly never?: RegExp;
+  readonly hasNoRepair?: true;
 }
 
 const CASES: readonly Case[] = [
@@ -93,9 +94,39 @@ const CASES: readonly Case[] = [
   },
   { name: 'drill-http-port-closed-1.wrong.runtime-rule', line: 2, says: /enough after a reboot/ },
   { name: 'drill-wrong-fstype-1.wrong.only-cleanup', says: /fstype .* is "ext4".*before you began/ },
+  {
+    name: 'drbd-split-brain.wrong.wrong-victim',
+    line: 6,
+    says: /run `ls \S+orders` on node2.*node1# drbdadm connect --discard-my-data.*1002, 1003.*Undo to before/s,
+    hasNoRepair: true,
+  },
+  {
+    name: 'web-port-43.wrong.source-as-zone-source',
+    line: 3,
+    says: /port 81\/tcp to every source.*rich rule/,
+    hasNoRepair: true,
+  },
+  { name: 'torn-disk.wrong.equal-delays', line: 4, says: /postpones the race.*update kvm/s, never: /kill-node/ },
+  {
+    name: 'fence-race.wrong.one-device-one-delay',
+    line: 1,
+    mark: 'pcmk_delay_base=5',
+    says: /postpones the race.*update kvm pcmk_delay_base=node1/s,
+    never: /kill-node/,
+  },
+  {
+    name: 'debian-crm.wrong.host-list-not-changed',
+    line: 9,
+    mark: 'pcmk_host_list=node2',
+    says: /# crm resource param f1 set pcmk_host_list node1/,
+    never: /kill-node|\bpcs\b/,
+  },
+  { name: 'debian-crm.wrong.device-unmonitored', line: 9, says: /# crm configure monitor f1/, never: /\bpcs\b/ },
+  { name: 'mysql.wrong.file-ends-in-conf', line: 2, says: /must end in `.cnf`.*bind\.cnf/s, never: /cluster\.cnf/ },
+  { name: 'home-node-41.wrong.small-negative-score', line: 1, says: /Any negative total/, never: /doesn't prefer/ },
 ];
 
-for (const { name, goal, line, mark, says, never } of CASES)
+for (const { name, goal, line, mark, says, never, hasNoRepair } of CASES)
   test(`${name} gets one card`, everydayIf(name.startsWith('drill-wrong-fstype')), async () => {
     const explanation = await explained(name, goal ? { goal } : undefined);
     const { cards, isRepaired } = explanation;
@@ -103,12 +134,18 @@ for (const { name, goal, line, mark, says, never } of CASES)
 
     expect(cards.map(({ lines }) => lines[0]?.number)).toEqual([line]);
     if (mark) expect(cards.map(markOf)).toEqual([mark]);
-    expect(isRepaired).toBe(true);
+    expect(isRepaired).toBe(!hasNoRepair);
 
     expect(report).toMatch(says);
     if (never) expect(report).not.toMatch(never);
     expect(JSON.stringify(cards)).not.toMatch(/a copy|복사본/);
   });
+
+test('the guard of lost orders names the same line as the goal that needs them', RELEASE_ONLY, async () => {
+  const { cards } = await explained('drbd-split-brain.wrong.wrong-victim', { goal: 'orders' });
+
+  expect(cards.map(({ lines }) => lines)).toMatchObject([[{ number: 6, machine: 'node1', losesData: true }]]);
+});
 
 test('a typo in a file is marked and corrected there, and a second cause gets its own card', RELEASE_ONLY, async () => {
   const { cards, isRepaired } = await explained('apache-2025.wrong.typo-and-runtime-rule', { trials: ['power'] });

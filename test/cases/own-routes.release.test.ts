@@ -77,7 +77,7 @@ const CASES: readonly Case[] = [
   {
     name: 'apache.copied-to-other-folder',
     goal: 'prepared',
-    says: /conf\/server-status.conf.*file belongs at.*# mv /s,
+    says: /conf\/server-status.conf.*Try `\/etc\/httpd\/conf.d\/server-status.conf`.*# mv /s,
     never: /dnf|pcs config/,
   },
   { name: 'iscsi.lun-repeated', goal: 'luns', says: /nfs already exists.*meets the goal.*gfs2/s },
@@ -91,7 +91,7 @@ const CASES: readonly Case[] = [
   {
     name: 'apache.written-in-other-folder',
     goal: 'prepared',
-    says: /\/etc\/httpd\/status.conf.*file belongs at.*meets the goal.*# mv /s,
+    says: /\/etc\/httpd\/status.conf.*Try `\/etc\/httpd\/conf.d\/status.conf`.*meets the goal.*# mv /s,
   },
   {
     name: 'lvm.edited-after-cd',
@@ -108,14 +108,14 @@ const CASES: readonly Case[] = [
     name: 'tomcat.archive-in-other-folder',
     goal: 'application',
     isStudentEdition: true,
-    says: /tomcat\/ROOT.war.*file belongs at.*node3# mv /s,
+    says: /tomcat\/ROOT.war.*Try `\S+webapps\/ROOT.war`.*node3# mv /s,
     never: /dnf/,
   },
   {
     name: 'two-node.wrong-password',
     goal: 'cluster',
     isStudentEdition: true,
-    says: /redhat.*not the right one.*meets the goal/s,
+    says: /redhat.*\^{6}.*meets the goal/s,
     never: /node1#/,
   },
   {
@@ -124,7 +124,7 @@ const CASES: readonly Case[] = [
     says: /f2 .*password=centso/s,
     never: /delete|Cause: .*centos/,
   },
-  { name: 'drbd-by-hand.other-suffix', goal: 'mirror', says: /d.conf.*file belongs at.*meets the goal/s },
+  { name: 'drbd-by-hand.other-suffix', goal: 'mirror', says: /d.conf.*must end in `.res`.*meets the goal/s },
   {
     name: 'drbd-by-hand.not-forced',
     goal: 'mirror',
@@ -142,14 +142,14 @@ const CASES: readonly Case[] = [
     name: 'multipath.not-started',
     goal: 'daemon',
     isStudentEdition: true,
-    says: /multipathd is not running.*`mpathconf`/s,
+    says: /multipathd is not running.*# mpathconf/s,
     never: /volume group|didn't get/,
   },
   {
     name: 'cluster-logging.copy-edited',
     goal: 'corosync',
     isStudentEdition: true,
-    says: /root\/corosync.conf.*file belongs at.*meets the goal/s,
+    says: /root\/corosync.conf.*Try `\/etc\/corosync\/corosync.conf`.*meets the goal/s,
     never: />>/,
   },
   {
@@ -283,7 +283,7 @@ const CASES: readonly Case[] = [
     name: 'node-add-remove.password-of-root',
     goal: 'node4-member',
     says: /line \d+: [^\n]*passwd.*Try `hacluster`/s,
-    never: /not the right one|\$6\$/,
+    never: /\$6\$/,
   },
   {
     name: 'nfs-2025.folder-before-mount',
@@ -300,12 +300,11 @@ const CASES: readonly Case[] = [
     name: 'grow-volume.added-before-rescan',
     goal: 'takeover',
     says: /adddev \/dev\/sdc.*iscsiadm -m node -R.*This command failed.*must come first.*node3# lvmdevices/s,
-    never: /To repair this, use/,
   },
   {
     name: 'tomcat.order-only',
     goal: 'service',
-    says: /Cause: To repair this, use .*group add.*one way/s,
+    says: /one way.*group add/s,
     never: /Cause: .*tomcat_group/,
   },
   { name: 'lost-uplink.rule-after-push', goal: 'follow', says: /line 4: .*changed only the file `work.xml`/s },

@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { withCrm } from '../../machine/packages/debian/crm-commands';
 import { nativeCommand } from '../../machine/packages/native-command';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
@@ -114,9 +115,17 @@ export const on = (machine: Machine | { readonly name: string }, text: string): 
   text: 'packages' in machine ? nativeCommand(machine, text) : text,
 });
 
-/** The same for a command that was made from a machine's name. */
+/** A machine may have both tools. The user's own commands then tell which one they know. */
+export function usesCrm({ machines, history }: World, machine: string): boolean {
+  const { crmsh, pcs } = entryOf(machines, machine)?.packages ?? {};
+  if (!crmsh) return false;
+
+  return !pcs || history.some((entry) => entry.kind === 'command.typed' && /\bcrm (conf|res)/.test(entry.facts.line));
+}
+
+/** The same for a command that was made from a machine's name, and with the user's cluster tool. */
 export const nativeIn = (world: World, { machine, text }: Command): Command =>
-  on(entryOf(world.machines, machine) ?? { name: machine }, text);
+  on(entryOf(world.machines, machine) ?? { name: machine }, usesCrm(world, machine) ? withCrm(text) : text);
 
 export function withNativeCommands<Found extends Cause>(world: World, cause: Found): Found {
   const { look, fix, commands } = cause;

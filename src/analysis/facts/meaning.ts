@@ -22,10 +22,12 @@ export function parameterIn(parameters: Readonly<Record<string, string>>, name: 
 }
 
 /** The hosts that a fence device is for, whether a list, a map or its only plug names them. */
-export function fencedHosts(parameters: Readonly<Record<string, string>>): string {
+export const fencedHosts = (parameters: Readonly<Record<string, string>>): string => targetsOf(parameters).join();
+
+export function targetsOf(parameters: Readonly<Record<string, string>>): string[] {
   const named = [...hostNames(parameters.pcmk_host_list ?? ''), ...hostMapIn(parameters.pcmk_host_map).keys()];
   const hosts = named.length > 0 ? named : hostNames(parameterIn(parameters, 'plug') ?? '');
-  return [...new Set(hosts.map(shortName))].sort().join();
+  return [...new Set(hosts.map(shortName))].sort();
 }
 
 export function pathOf(text: string): string {

@@ -3,6 +3,7 @@ import { installedPcs } from '../../machine/packages/updates';
 import type { CommandView } from '../../views/command-view';
 import type { EngineContext } from '../context';
 import { isOutdated } from '../exam/tested-work';
+import { withBlamedTicks } from '../labs/blamed-ticks';
 import { NO_ORDERS } from '../orders/orders-feed';
 import { isUntouched } from '../replay/input-log';
 import type { PublicView } from '../view';
@@ -97,5 +98,9 @@ export function publicViewOf(engine: EngineContext): PublicView {
   };
 
   const orders = policy.showsOrders && !hidesLosses ? engine.orders.viewOf(view) : NO_ORDERS;
-  return concealed(engine.world, { ...view, ...orders }, policy);
+  return concealed(
+    engine.world,
+    { ...view, ...orders, lab: view.lab && withBlamedTicks(view.lab, orders.orders?.orders ?? []) },
+    policy,
+  );
 }

@@ -12,6 +12,7 @@ export interface Quote {
   readonly word?: string;
   /** One of the lines that it has written to a file. */
   readonly written?: string;
+  readonly losesData?: true;
 }
 
 /** What the search knows about one cause. It becomes a card. */

@@ -57,5 +57,5 @@ export function cardLineOf(inquiry: Inquiry, quote: Quote): CardLine {
   if (!fileLine && inScript && /^(sudo )?crm .*<</.test(command))
     return { ...place, ...marked(inScript.trim(), quote.word) };
 
-  return { ...place, ...(fileLine ?? marked(first, word)) };
+  return { ...place, ...(fileLine ?? marked(first, word)), losesData: quote.losesData };
 }

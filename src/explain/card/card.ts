@@ -13,6 +13,8 @@ export interface CardLine {
   readonly number: number;
   /** All that was entered with it, and where: this is what its terminal shows. */
   readonly entered: Command;
+  /** It destroyed the last copy of data that the goal asks for. */
+  readonly losesData?: true;
 }
 
 export interface CardRepair {

@@ -10,7 +10,7 @@ test.each([
 ])('%j is corrected to %j', (wrong, right, word, advice) => {
   const correction = correctionBetween(wrong, right);
 
-  expect([correction.from, adviceFor(correction, wrong).en]).toEqual([word, advice]);
+  expect([correction.from, adviceFor(correction, wrong)?.en]).toEqual([word, advice]);
 });
 
 test.each([
@@ -28,7 +28,5 @@ test.each([
   'pcs stonith update f password=lemon',
   'mysql -u ann -plemon',
 ])('the right password for %j is withheld', (command) => {
-  const { en, ko } = adviceFor(correctionBetween(command, command.replace('lemon', 'orange')), command);
-
-  expect(en + ko).not.toContain('orange');
+  expect(adviceFor(correctionBetween(command, command.replace('lemon', 'orange')), command)).toBeUndefined();
 });

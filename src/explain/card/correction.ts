@@ -17,7 +17,7 @@ export interface Correction {
 }
 
 /** Whether a fact's key or a command may go with a password, which only the repair shows. */
-export const isSecret = (text: string): boolean => /pass|secret|auth\b|identified by|community| -p ?[^\s/]/i.test(text);
+const isSecret = (text: string): boolean => /pass|secret|auth\b|identified by|community| -p ?[^\s/]/i.test(text);
 
 /** What lies between the words that both texts begin and end with. */
 export function correctionBetween(wrong: string, right: string): Correction {
@@ -55,16 +55,16 @@ export function withCorrection(command: string, { from, to, written }: Correctio
   return start < 0 ? command : command.slice(0, start) + to + command.slice(start + from.length);
 }
 
-export function adviceFor({ from, to, written, isOwner }: Correction, command: string): Translated {
+/** Undefined for a password, and for a text that can't be quoted. */
+export function adviceFor({ from, to, written, isOwner }: Correction, command: string): Translated | undefined {
   if (isOwner) return NOTES.moveSetting(from, to);
-  if (!QUOTABLE.test(to || from)) return NOTES.change;
+  if (!QUOTABLE.test(to || from)) return undefined;
   if (to === '') return NOTES.tryWithout(from);
 
   const account = /\bpasswd (?:--stdin )?(\S+)$/.exec(command)?.[1];
   if (from === account) return NOTES.tryValue(to);
 
   // A setting has its own name, but a bare word is known only by its line.
-  if (isSecret(/^'?[\w.-]+[= ]/.test(to) ? to : `${written ?? command} ${to}`))
-    return from ? NOTES.otherValue : NOTES.change;
+  if (isSecret(/^'?[\w.-]+[= ]/.test(to) ? to : `${written ?? command} ${to}`)) return undefined;
   return from ? NOTES.tryValue(to) : NOTES.tryAdding(to);
 }

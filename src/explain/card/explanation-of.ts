@@ -10,7 +10,8 @@ import { placementSeen } from '../placement-seen';
 import type { Account } from './blame';
 import { shown } from './card-line';
 import { cardsOf } from './cards';
-import { withDistinctTitles } from './heading';
+import { sentencesOf, withDistinctTitles } from './heading';
+import { NOTES } from './notes';
 
 const known = (texts: readonly (Translated | undefined)[]) => texts.filter((text) => text !== undefined);
 
@@ -20,19 +21,25 @@ const withoutMethod = ({ ko, en }: Translated): Translated => ({
   en: en.replace(/\b(in) a copy( of the cluster|(?! of))/gi, '$1 a test'),
 });
 
-function causeOf({ blames, ...cause }: Account, reasons: readonly Translated[]): Cause {
+function causeOf({ blames, ...cause }: Account, seen: Translated, reasons: readonly Translated[]): Cause {
+  const texts = known(blames.flatMap(({ fact, note }) => [fact, note]));
   const lines = blames.flatMap(({ quotes }) => quotes.slice(0, 2).map(shown));
   return {
     ...cause,
-    text: joined(...known(blames.flatMap(({ fact, note }) => [fact, note]))),
+    text: texts.length > 0 ? joined(...texts) : seen,
     look: blames[0]?.look,
     lines: distinctBy(lines, ({ number, machine, text }) => `${number} ${machine} ${text}`),
     ...(reasons.length > 0 && { mechanism: joined(...reasons) }),
   };
 }
 
-/** It has no repair yet. */
-export async function explanationOf(inquiry: Inquiry, account: Account | null, cured?: World): Promise<Explanation> {
+/** It has no repair yet. Without `isSeen`, the check says this only after an earlier repair, so the cards don't. */
+export async function explanationOf(
+  inquiry: Inquiry,
+  account: Account | null,
+  cured?: World,
+  isSeen = true,
+): Promise<Explanation> {
   const { subject, check, failure, standing, world, graded } = inquiry;
   const title = 'goal' in subject ? subject.goal.text : subject.trial.title;
   const seen = seenOf(failure, standing, graded);
@@ -43,19 +50,23 @@ export async function explanationOf(inquiry: Inquiry, account: Account | null, c
     cured && blames.some(({ kind, quotes }) => kind === 'given' || quotes.length > 0)
       ? await mechanismOf(inquiry, cured)
       : undefined;
-  const cards = cardsOf(inquiry, cured ?? world, blames, {
-    seen: seen.en ? withoutMethod(seen) : title,
+
+  // A weakness is followed by general advice, which may not fit this cluster or its tools.
+  const finding = 'weaknesses' in check && check.weaknesses ? sentencesOf(seen)[0] : seen;
+  const observation = {
+    seen: seen.en ? withoutMethod(finding) : title,
     obstacle: obstacle ?? (await placementSeen(check, graded)),
     isAfterActions: !obstacle && 'behaviour' in check && Boolean(check.after?.check.behaviour),
     look,
-  });
+  };
+  const cards = cardsOf(inquiry, cured ?? world, blames, isSeen ? observation : { seen: NOTES.furtherCause });
 
   return {
     subject:
       'goal' in subject ? { kind: 'goal', id: subject.goal.id, title } : { kind: 'trial', id: subject.trial.id, title },
     seen,
     look,
-    cause: account && causeOf(account, known([obstacle, ...cards.map(({ rule }) => rule)])),
+    cause: account && causeOf(account, observation.seen, known([obstacle, ...cards.map(({ rule }) => rule)])),
     cards,
     trials: [],
     replays: 0,

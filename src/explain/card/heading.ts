@@ -84,7 +84,7 @@ export const withDistinctTitles = (cards: readonly Card[]): Card[] =>
 
     return {
       ...card,
-      title: NOTES.furtherCause(at + 1),
+      title: NOTES.furtherCause,
       seen: card.seen?.en === twin.seen?.en ? undefined : card.seen,
     };
   });

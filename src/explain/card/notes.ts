@@ -2,10 +2,7 @@
 import type { Translated } from '../../text/translated';
 
 export const NOTES = {
-  furtherCause: (number: number) => ({
-    ko: `같은 실패의 ${number}번째 원인입니다.`,
-    en: `This is cause ${number} of the same failure.`,
-  }),
+  furtherCause: { ko: '원인이 하나 더 있습니다.', en: 'There is a further cause.' },
   inTest: ({ en, ko }: Translated) => ({ ko: `테스트 중에 확인한 상태입니다. ${ko}`, en: `During the test: ${en}` }),
   tryValue: (word: string) => ({ ko: `\`${word}\` 값을 써 보십시오.`, en: `Try \`${word}\`.` }),
   tryAdding: (word: string) => ({ ko: `\`${word}\` 부분을 추가해 보십시오.`, en: `Try adding \`${word}\`.` }),
@@ -22,26 +19,9 @@ export const NOTES = {
     ko: `같은 줄에 고칠 곳이 더 있습니다. ${ko}`,
     en: `The same line needs one more change. ${en}`,
   }),
-  otherValue: { ko: '입력한 값이 맞지 않습니다.', en: 'The value that you gave is not the right one.' },
-  change: { ko: '이 줄을 고쳐야 합니다.', en: 'This line has to change.' },
-  repairSets: (setting: string) => ({
-    ko: `\`${setting}\` 설정을 넣어 보십시오.`,
-    en: `To repair this, set \`${setting}\`.`,
-  }),
-  afterRepair: ({ en, ko }: Translated) => ({ ko: `고치고 나면 ${ko}.`, en: `After the repair, ${en}.` }),
-  /** In both, `on` is empty if the machine doesn't matter. */
-  runCommand: (name: string, on: string) => ({
-    ko: on ? `${on}에서 \`${name}\` 명령으로 고쳐 보십시오.` : `\`${name}\` 명령으로 고쳐 보십시오.`,
-    en: on ? `To repair this, use \`${name}\` on ${on}.` : `To repair this, use \`${name}\`.`,
-  }),
-  editFile: (path: string, on: string) => ({
-    ko: on ? `${on}의 \`${path}\` 파일을 고쳐 보십시오.` : `\`${path}\` 파일을 고쳐 보십시오.`,
-    en: on ? `To repair this, edit \`${path}\` on ${on}.` : `To repair this, edit \`${path}\`.`,
-  }),
-  untraced: { ko: '어느 줄 때문인지는 알 수 없습니다.', en: "It isn't known which line caused this." },
   wrongScope: (given: Translated, right: Translated) => ({
     ko: `${given.ko} 자리에 지정한 값을 ${right.ko} 자리로 옮겨 보십시오.`,
-    en: `You set this as ${given.en}. To repair this, set it as ${right.en}.`,
+    en: `You set this as ${given.en}. Set it as ${right.en}.`,
   }),
   stepsRemain: { ko: '그 뒤의 단계도 남아 있습니다.', en: 'Later steps remain too.' },
   given: { ko: '작업을 시작하기 전부터 그랬습니다.', en: 'It was like this before you began.' },
@@ -108,10 +88,23 @@ export const NOTES = {
     en: `This line wrote to the local disk of ${on}, not to the volume${holder && ` mounted on ${holder}`}.`,
   }),
 
+  lost: (orders: string) => ({
+    ko: `이 줄 때문에 다음 주문이 서비스의 모든 사본에서 사라졌습니다: ${orders}.`,
+    en: `Because of this line, these orders are gone from all of the service's copies: ${orders}.`,
+  }),
+  discardsCopy: (on: string) => ({
+    ko: `이 줄은 ${on}의 사본을 버립니다.`,
+    en: `This line discards the copy on ${on}.`,
+  }),
+  admitsAll: (port: string) => ({
+    ko: `이 줄은 ${port} 포트를 모든 출발지에 엽니다.`,
+    en: `This line opens port ${port} to every source.`,
+  }),
+
   writtenTo: (path: string) => ({ ko: `이 줄은 \`${path}\` 경로에 썼습니다.`, en: `This line wrote \`${path}\`.` }),
-  unread: (path: string) => ({
-    ko: `이 파일은 \`${path}\` 경로에 있어야 합니다.`,
-    en: `The file belongs at \`${path}\`.`,
+  wrongEnding: (ending: string) => ({
+    ko: `파일 이름의 끝이 \`${ending}\` 확장자여야 합니다.`,
+    en: `The file's name must end in \`${ending}\`.`,
   }),
   idle: (on: string) => ({
     ko: `입력한 줄이 ${on}에 적용되지 않습니다.`,

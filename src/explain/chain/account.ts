@@ -4,11 +4,11 @@ import { distinctBy } from '../../analysis/review/rule';
 import { groupBy } from '../../kernel/group';
 import { topicOf } from '../../lab/effects/fact';
 import { addedStep, failedLine } from '../added-step';
-import type { Account, Blame } from '../card/blame';
+import type { Account } from '../card/blame';
 import { commandOf, placeOf } from '../cause';
 import { standalone } from '../edits/edit';
 import { remainingSteps } from '../edits/from-solution';
-import { programOf, renamed } from '../edits/tokens';
+import { renamed } from '../edits/tokens';
 import { nameOf, stepName } from '../line-names';
 import { LABELS } from '../messages';
 import { isCommand, type Line } from '../work/line';
@@ -18,7 +18,7 @@ import type { Cure } from './cure';
 import type { Inquiry } from './inquiry';
 import { isLateFormatting } from './late-formatting';
 import type { Link } from './links';
-import { skippedSteps, untriedStep } from './model-steps';
+import { skippedSteps } from './model-steps';
 
 const MISTAKES_MAX = 2;
 const SETTING = /^(setting|firewall|sysctl|selinux|parameter|meta|property) /;
@@ -41,18 +41,6 @@ function kindOf({ origin, step }: Link, on: string, isPassedOver: boolean): Pick
 function mistakeOf({ origin, step }: Link): string {
   if (!origin) return renamed(step.command, step.machine, '');
   return origin.kind === 'misplaced' ? origin.kind : `${origin.kind} ${nameOf(origin.played.line)}`;
-}
-
-/** The cure must not take a skipped step in silence. After a missing or misplaced step, the others belong to that. */
-function untried(told: readonly Link[], cure: Cure, { model, work }: Inquiry): Blame | undefined {
-  if (told.some(({ origin }) => !origin || /^(misplaced|elsewhere|unnoticed)$/.test(origin.kind))) return undefined;
-
-  const isTold = ({ command }: Line) => told.some(({ step }) => programOf(step.command) === programOf(command));
-  const step = untriedStep(
-    model,
-    cure.typed.map(({ line }) => line).filter((line) => !isTold(line)),
-  );
-  return step && addedStep(step, placeOf([step]), work);
 }
 
 /** The cure takes a setting from one resource, and gives it to another. */
@@ -101,14 +89,8 @@ export async function causeFrom(inquiry: Inquiry, cure: Cure, links: readonly Li
 
   const further = second ?? unrelatedSetting(first, links);
   const firstSteps = first.map(({ step }) => step);
-  const more = further
-    ? blameOf(
-        inquiry,
-        cure,
-        further,
-        await confirmedAdvice(inquiry, cure, further, { links: first, steps: firstSteps }),
-      )
-    : untried(first, cure, inquiry);
+  const other = { links: first, steps: firstSteps };
+  const more = further && blameOf(inquiry, cure, further, await confirmedAdvice(inquiry, cure, further, other));
   const advice = await confirmedAdvice(inquiry, cure, first, { links: further, steps: more?.steps });
 
   const steps = skipped.length > 0 ? skipped.map(standalone) : cure.typed.map(({ line }) => line);
@@ -137,7 +119,7 @@ export function causeOfSteps({ model, work }: Inquiry, { typed }: Cure): Account
       ...common,
       kind: 'next',
       label: LABELS.next(stepName(step)),
-      blames: [{ ...addedStep(step, on, work), steps }],
+      blames: [{ ...addedStep(step, work), steps }],
     };
 
   const label = LABELS.refused(nameOf(failed.line), on);

@@ -1,16 +1,15 @@
 /** Tells one mistake: the fact, the line that left it so, and what that line doesn't show. */
 import { distinctBy } from '../../analysis/review/rule';
-import { factOf, statementOf } from '../../lab/effects';
-import { resourceIn } from '../../lab/effects/fact';
+import { factOf } from '../../lab/effects';
 import { isWarning } from '../../lab/effects/principal';
 import { joined, type Translated } from '../../text/translated';
-import { addedStep, stepNote } from '../added-step';
+import { addedStep } from '../added-step';
 import type { Blame, Quote } from '../card/blame';
-import { adviceFor, isSecret } from '../card/correction';
+import { adviceFor } from '../card/correction';
 import { NOTES } from '../card/notes';
 import { placeOf } from '../cause';
 import { isSamePlace } from '../edits/likeness';
-import { pathsIn, wordsOf } from '../edits/tokens';
+import { pathsIn } from '../edits/tokens';
 import { nameOf } from '../line-names';
 import type { Model } from '../model/model';
 import { errorOf } from '../quotation';
@@ -26,7 +25,7 @@ import { hasPlantedFault, type Inquiry } from './inquiry';
 import type { Link } from './links';
 import { modelStepsFor, skippedSteps } from './model-steps';
 import type { Origin } from './origin';
-import { factText, isStatable, lacksOnlyName, lookFor } from './statements';
+import { factText, lacksOnlyName, lookFor } from './statements';
 import { scopeNote } from './wrong-scope';
 import { correctionOf, overridesDefault } from './wrong-word';
 
@@ -35,18 +34,6 @@ type Links = readonly [Link, ...Link[]];
 /** With these, the line and its note say what the fact is. */
 const EVIDENT =
   /^(temporary|pending|discarded|hidden|unread|failed|replaced|misplaced|elsewhere|unnoticed|unused|scope)$/;
-
-/** The value that the cure gives a fact. That something is absent needs no contrast. */
-function valueNote({ wanted, step }: Link): Translated | undefined {
-  const { subject, key, now, was } = wanted;
-  if (typeof now !== 'string' || now === was.now || now === was.boot || !isStatable(wanted) || key.endsWith(' content'))
-    return undefined;
-  if (isSecret(key)) return was.now ? NOTES.otherValue : undefined;
-
-  const setting = wordsOf(step.command).find(({ text }) => text.startsWith(`${key.split(/[ ./]/).at(-1)}=`));
-  if (setting && !setting.text.endsWith('=')) return NOTES.repairSets(setting.text);
-  return was.now ? NOTES.afterRepair(statementOf(key, now, resourceIn(subject))) : undefined;
-}
 
 /** That one of `lines` is one of the skipped `steps`, typed on a machine for which the lab doesn't give it. */
 function machineNote(model: Model, lines: readonly PlayedLine[], steps: readonly Line[]): Translated | undefined {
@@ -73,11 +60,18 @@ function missedNote(model: Model, links: Links, played: PlayedLine): Translated 
 
 function adviceNote([first, second]: readonly Advice[]): Translated | undefined {
   const note = first && adviceFor(first, first.line.command);
-  if (!note || !second) return note;
+  const further = second && adviceFor(second, second.line.command);
+  if (!note || !further) return note;
 
   // Advice that is for one line must not seem to be for the next too.
   const label = second.line.command === first.line.command ? NOTES.forSame : NOTES.forSecond;
-  return joined(note, label(adviceFor(second, second.line.command)));
+  return joined(note, label(further));
+}
+
+function pathNote(path: string, move: Line): Translated {
+  const right = pathsIn(move.command).at(-1) ?? path;
+  const ending = /\.\w+$/.exec(right)?.[0];
+  return ending && right === path.replace(/\.\w+$/, '') + ending ? NOTES.wrongEnding(ending) : NOTES.tryValue(right);
 }
 
 function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, advice?: Translated) {
@@ -86,22 +80,21 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
   const { line } = played;
   const wantedOn = [...new Set(links.map(({ wanted }) => wanted.subject))].join(', ');
   const typedOn = placeOf(links.map(({ step }) => step));
-  const step = nameOf(link.step) === nameOf(line) ? undefined : stepNote(link.step, typedOn);
 
   switch (kind) {
     case 'failed': {
       const first = cure.typed[0]?.line;
       const isRetried = first?.machine === line.machine && first.user === line.user && first.command === line.command;
-      return [NOTES.failed(errorOf(played)), isRetried && !line.keys ? NOTES.worksNow : (advice ?? step)];
+      return [NOTES.failed(errorOf(played)), isRetried && !line.keys ? NOTES.worksNow : advice];
     }
     case 'set':
     case 'instead':
     case 'omitted':
     case 'default': {
-      if (overridesDefault(link, line)) return [NOTES.onlyDefault, step];
+      if (overridesDefault(link, line)) return [NOTES.onlyDefault];
 
       const ignored = factText(origin.strays?.filter(isWarning) ?? []);
-      return [machineNote(model, [played], model.nearest.missing) ?? advice ?? ignored ?? valueNote(link) ?? step];
+      return [machineNote(model, [played], model.nearest.missing) ?? advice ?? ignored];
     }
     case 'scope':
       return [scopeNote(origin, link.wanted)];
@@ -111,25 +104,22 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
       const setting = writtenSetting(played, link.wanted);
       if (setting?.text.startsWith('#')) return [NOTES.isComment];
       if (advice) return [advice];
-      return [setting?.section ? NOTES.inSection(setting.section) : NOTES.idle(wantedOn), step];
+      return [setting?.section ? NOTES.inSection(setting.section) : NOTES.idle(wantedOn)];
     }
     case 'temporary':
     case 'pending':
       return [NOTES[kind], missedNote(model, links, played)];
     case 'elsewhere':
     case 'unnoticed':
-      return [NOTES[kind](wantedOn), step];
+      return [NOTES[kind](wantedOn)];
     case 'hidden':
       return [NOTES.hidden(line.machine, thing)];
     case 'misplaced':
       return [NOTES.misplaced(nameOf(line), line.machine, typedOn || link.step.machine)];
     case 'unread':
-      return [
-        asTyped(line).includes(thing) ? undefined : NOTES.writtenTo(thing),
-        NOTES.unread(pathsIn(link.step.command).at(-1) ?? thing),
-      ];
+      return [asTyped(line).includes(thing) ? undefined : NOTES.writtenTo(thing), pathNote(thing, link.step)];
     case 'unused':
-      return [NOTES.unused(thing), step];
+      return [NOTES.unused(thing)];
     case 'demanded':
       return [other ? NOTES.otherPort : NOTES.demanded];
     default:
@@ -150,18 +140,13 @@ function quotesOf(inquiry: Inquiry, cure: Cure, link: Link, advice: readonly Adv
   return [{ line: played.line, word, written }, ...(other && kind !== 'overwritten' ? [{ line: other.line }] : [])];
 }
 
-function withoutLine(inquiry: Inquiry, links: Links): Pick<Blame, 'kind' | 'quotes' | 'note'> {
-  const [{ wanted, step, isUntraced }] = links;
-  const added = addedStep(step, placeOf(links.map((link) => link.step)), inquiry.work);
-  const value = valueNote(links[0]);
-  if (isUntraced)
-    return { kind: 'missing', quotes: [], note: joined(NOTES.untraced, value ?? stepNote(step, placeOf([step]))) };
-  if (added.quotes.length > 0) return value && !added.isEvident ? { ...added, note: joined(added.note, value) } : added;
+function withoutLine(inquiry: Inquiry, { wanted, step, isUntraced }: Link): Pick<Blame, 'kind' | 'quotes' | 'note'> {
+  if (isUntraced) return { kind: 'missing', quotes: [] };
 
-  const note = value ?? added.note;
+  const added = addedStep(step, inquiry.work);
   const isAsGiven = haveSameValues(factOf(inquiry.work.start, wanted.subject, wanted.key), wanted.was);
-  if (hasPlantedFault(inquiry) && isAsGiven) return { kind: 'given', quotes: [], note: joined(NOTES.given, note) };
-  return { ...added, note };
+  const isPlanted = added.quotes.length === 0 && hasPlantedFault(inquiry) && isAsGiven;
+  return isPlanted ? { kind: 'given', quotes: [], note: NOTES.given } : added;
 }
 
 export function blameOf(inquiry: Inquiry, cure: Cure, links: Links, advice: readonly Advice[]): Blame {
@@ -176,17 +161,18 @@ export function blameOf(inquiry: Inquiry, cure: Cure, links: Links, advice: read
     fact: factText(facts.filter(({ key }) => !origin?.isMistake || !key.startsWith('node fencing '))),
     look: lookFor(inquiry.world, reversed(link.wanted)),
   };
-  if (!origin) return { ...common, ...withoutLine(inquiry, links) };
+  if (!origin) return { ...common, ...withoutLine(inquiry, link) };
 
   const quoted = distinctBy(links, (each) => each.origin?.played.line.command ?? '');
-  const notes = notesOf(inquiry, cure, links, origin, adviceNote(advice)).filter((each) => each !== undefined);
+  const correction = adviceNote(advice);
+  const notes = notesOf(inquiry, cure, links, origin, correction).filter((each) => each !== undefined);
 
   return {
     ...common,
     kind: origin.isMistake ? 'line' : 'missing',
     origin: origin.kind,
     quotes: quoted.flatMap((each) => quotesOf(inquiry, cure, each, advice)),
-    isEvident: advice.length > 0 || EVIDENT.test(origin.kind),
+    isEvident: correction !== undefined || EVIDENT.test(origin.kind),
     note: notes.length > 0 ? joined(...notes) : undefined,
   };
 }

@@ -1,8 +1,6 @@
 import type { Account } from '../card/blame';
 import { NOTES } from '../card/notes';
-import { placeOf } from '../cause';
-import { nameOf } from '../line-names';
-import { LABELS } from '../messages';
+import { causeAt } from '../cause';
 import { failureIn } from '../subject';
 import { isWait } from '../work/line';
 import { cameToRest } from '../work/replay';
@@ -27,13 +25,5 @@ export async function breakingLine({ work, check, beforeExperiment }: Inquiry): 
   }
 
   const line = changes[good]?.line;
-  if (!line) return null;
-
-  return {
-    kind: 'change',
-    label: LABELS.wrongLine(nameOf(line), placeOf([line])),
-    blames: [{ kind: 'line', quotes: [{ line }], note: NOTES.heldUntil }],
-    machines: [],
-    corrected: [],
-  };
+  return line ? causeAt({ line }, NOTES.heldUntil) : null;
 }

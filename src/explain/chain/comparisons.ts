@@ -9,6 +9,7 @@ import { type Effect, factOf } from '../../lab/effects';
 import { holds } from '../../lab/expressions/predicate';
 import { ladderFor } from '../../lab/grading/advice';
 import { commandOf } from '../../lab/grading/hint-command';
+import { crmStatements, PCS_INSTALLATION } from '../../machine/packages/debian/crm-commands';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { World } from '../../world/world';
 import { standalone } from '../edits/edit';
@@ -42,7 +43,7 @@ import { lateFormatting } from './late-formatting';
 import { movingSteps } from './misplaced-files';
 import { obstaclesIn } from './obstacles';
 import { retrySteps, withCompletions } from './open-failures';
-import { holderSteps, lineCorrections, spellingSteps, syncSteps } from './own-work';
+import { headStartSteps, holderSteps, lineCorrections, spellingSteps, syncSteps } from './own-work';
 import { straysOf } from './provenance';
 
 /** So many of the author's hints are followed in a row. */
@@ -50,8 +51,9 @@ const HINTS_MAX = 4;
 const FIXES_MAX = 2;
 const PARAMETERS_MAX = 4;
 
+/** A tool that only the repair would need is not installed. */
 export const linesOf = ({ machine, text }: Command, { machines }: World): Line[] =>
-  splitLine(lineOn(machine, text), Object.keys(machines)).map(standalone);
+  splitLine(lineOn(machine, text.replace(PCS_INSTALLATION, '')), Object.keys(machines)).map(standalone);
 
 /** False also if it would take an experiment to tell. */
 const passesIn = ({ check, standing }: Inquiry, world: World): boolean =>
@@ -92,9 +94,11 @@ async function lackingSteps(inquiry: Inquiry, model: Replay): Promise<Step[]> {
     ) && /^(restorecon|partprobe|iscsiadm|lvmdevices|drbdadm (create-md|up)) /.test(line.command);
 
   const stop = model.lines.find(({ command }) => command.startsWith('pcs cluster stop --all'));
-  // A start is the second half of a restart.
+  // A start is the second half of a restart. A whole script for crm would define again what the student has.
   const commandsFor = ({ command }: Line) =>
-    stop && command.startsWith('pcs cluster start --all') ? [stop.command, command] : withPrerequisites(command);
+    stop && command.startsWith('pcs cluster start --all')
+      ? [stop.command, command]
+      : crmStatements(command).flatMap(withPrerequisites);
 
   const passing = reached >= 0 ? reached : model.played.findLastIndex(({ after }) => !passesIn(inquiry, after)) + 1;
   const lines = model.played
@@ -242,6 +246,8 @@ export async function* comparisons(inquiry: Inquiry): AsyncGenerator<Step[]> {
   if (moves.length > 0) yield [...moves, ...unapplied, ...reloads(inquiry), ...retries];
 
   const solved = await model.replay?.end();
+  if (solved) yield headStartSteps(inquiry, solved);
+
   const statements = solved ? [...statementSteps(world, solved, work.lines), ...lineCorrections(inquiry, solved)] : [];
   if (solved && statements.length > 0)
     yield [...statements, ...settingSteps(world, solved, []), ...reloads(inquiry), ...retries];

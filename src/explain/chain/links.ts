@@ -1,13 +1,16 @@
 /** The facts behind a failure are those that its cure changes. */
 
+import { targetsOf } from '../../analysis/facts/meaning';
 import { type Effect, effectsBetween, factOf } from '../../lab/effects';
 import { nameIn } from '../../lab/effects/fact';
 import { isWarning } from '../../lab/effects/principal';
 import { pcsForm } from '../../simulation/scripts/pcs-form';
+import type { World } from '../../world/world';
 import { commandOf } from '../cause';
 import { namesIn } from '../edits/tokens';
 import { reversed } from '../repair/fact-updates';
 import { repartitions } from '../repair/volume-updates';
+import { resourcesOf } from '../rules/difference';
 import type { Line } from '../work/line';
 import type { Cure } from './cure';
 import { effectsOfLine, historyOf, idOf, mainEffectsOf, telling } from './history';
@@ -139,9 +142,22 @@ const doublesProfile = ({ world }: Inquiry, cure: Cure): boolean =>
     ({ key, now, was }) => /^profile .* copies$/.test(key) && Number(now) > Number(was.now),
   );
 
+/** Whether a cure makes a resource beside the student's own for the same job, more often than the model has one. */
+function doublesResource({ world, model: { replay } }: Inquiry, cure: Cure): boolean {
+  const solved = replay?.before(replay.played.length);
+  const jobsIn = (each: World) =>
+    resourcesOf(each).flatMap(({ type, parameters }) => [type, ...targetsOf(parameters).map((to) => `${type} ${to}`)]);
+  const countIn = (each: World, job: string) => jobsIn(each).filter((other) => other === job).length;
+
+  return jobsIn(cure.world).some(
+    (job) => solved && countIn(cure.world, job) > Math.max(countIn(world, job), countIn(solved, job), 1),
+  );
+}
+
 /** A cure must go on from the student's work, and not do the model's over it. */
 export const respectsWork = (inquiry: Inquiry, cure: Cure): boolean =>
   !imposesName(inquiry, cure) &&
   !adaptsToMistake(inquiry, cure) &&
   !doublesProfile(inquiry, cure) &&
+  !doublesResource(inquiry, cure) &&
   !cure.typed.some(({ line }) => repartitions(commandOf(line), inquiry.work.played));

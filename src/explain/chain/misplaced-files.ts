@@ -1,5 +1,6 @@
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { isTypo, namesIn } from '../edits/tokens';
+import { isDemanded } from '../model/roles';
 import { lineOn, type Step } from '../repair/typing';
 import { fileIn } from '../work/files';
 import type { PlayedLine } from '../work/replay';
@@ -20,6 +21,9 @@ function writtenBy(work: readonly PlayedLine[]): Written[] {
 }
 
 const stemOf = (path: string) => path.replace(/^.*\/|\.[^./]*$/g, '');
+
+/** A program reads every file of a drop-in folder that has the right ending, so the student's name can stay. */
+const DROP_IN = /^(.*(?:\.d|-enabled)\/)[^/]+(\.(?:conf|cnf|res|repo|exports))$/;
 
 function standsFor(own: Written, wanted: Written): boolean {
   if (own.machine !== wanted.machine) return false;
@@ -53,7 +57,11 @@ export function movingSteps({ model, work, world }: Inquiry): Step[] {
 
     // A copy gets the SELinux label of its new place.
     const isNear = present === undefined && own.path.split('/')[1] === file.path.split('/')[1];
-    const command = `${isNear ? 'mv' : '\\cp'} ${quoteIfNeeded(own.path)} ${quoteIfNeeded(file.path)}`;
+    const isFree = present === undefined && !isDemanded(work.lab, file.path);
+    const path = isFree
+      ? file.path.replace(DROP_IN, (_, folder, ending) => folder + stemOf(own.path) + ending)
+      : file.path;
+    const command = `${isNear ? 'mv' : '\\cp'} ${quoteIfNeeded(own.path)} ${quoteIfNeeded(path)}`;
     return [[{ ...lineOn(file.machine, command), completes: own.played.line }]];
   });
 }

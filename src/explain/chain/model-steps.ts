@@ -1,11 +1,6 @@
 /** The steps by which the model brings about the facts that the student lacks. */
-import { remainingSteps } from '../edits/from-solution';
-import { isSamePlace } from '../edits/likeness';
-import { verbOf } from '../edits/tokens';
-import { fileWrittenBy } from '../line-names';
 import type { Model } from '../model/model';
 import type { Line } from '../work/line';
-import { isWait } from '../work/line';
 import { historyOf } from './history';
 import type { Link } from './links';
 
@@ -28,19 +23,3 @@ export const skippedSteps = (model: Model, links: readonly Link[]): Line[] =>
   [...new Set(links.flatMap((link) => modelStepsFor(model, link)))].filter((step) =>
     model.nearest.missing.includes(step),
   );
-
-/** A step of the cure that the student has passed over, and never tried there. It need not change a known fact. */
-export function untriedStep({ attempts, nearest }: Model, cure: readonly Line[]): Line | undefined {
-  const remaining = remainingSteps(attempts, nearest);
-  const gaps = nearest.missing.filter(
-    (step) => !remaining.includes(step) && !isWait(step) && !fileWrittenBy(step.command),
-  );
-  const wasTried = (step: Line) =>
-    attempts.some(({ line }) => isSamePlace(line, step) && verbOf(line.command) === verbOf(step.command));
-
-  return gaps.find(
-    (step) =>
-      cure.some((line) => !line.completes && line.machine === step.machine && line.command === step.command) &&
-      !wasTried(step),
-  );
-}

@@ -1,4 +1,7 @@
 /** Cures that keep the student's own files and values, where the model would put its own beside them. */
+
+import { clustersOf } from '../../analysis/facts/clusters';
+import { targetsOf } from '../../analysis/facts/meaning';
 import { isUnder } from '../../storage/mounts';
 import { distance } from '../../text/nearest';
 import type { World } from '../../world/world';
@@ -7,9 +10,10 @@ import { assignmentsIn, isTypo, namesIn, pathsIn, verbOf } from '../edits/tokens
 import { sedFor } from '../repair/file-updates';
 import { editedPaths } from '../repair/towards';
 import { lineOn, type Step } from '../repair/typing';
+import { resourcesOf } from '../rules/difference';
 import { linesAdded } from '../work/files';
 import { fileOf } from './history';
-import type { Inquiry } from './inquiry';
+import { cluesOf, type Inquiry } from './inquiry';
 
 const CORRECTIONS_MAX = 8;
 
@@ -57,6 +61,18 @@ export function spellingSteps({ model }: Inquiry): Step[] {
     const right = amounts.find((each) => isTypo(each.name, name) && usesOf(each.name) > usesOf(name))?.name;
     return right ? [[lineOn(line.machine, `${target} ${name}= ${right}=${value}`)]] : [];
   });
+}
+
+/** The model has a device for each node. One device for all can be given that node's delay too. */
+export function headStartSteps(inquiry: Inquiry, solved: World): Step[] {
+  const [cluster] = clustersOf(inquiry.world);
+  const { parameters = {} } = resourcesOf(solved).find((each) => each.parameters.pcmk_delay_base) ?? {};
+  const node = cluster?.nodes.find(({ machine }) => machine.name === targetsOf(parameters).join());
+  const shared = resourcesOf(inquiry.world).find((each) => targetsOf(each.parameters).length > 1);
+  if (!node || !shared || !/race|delay|is fenced in|takes more than/.test(cluesOf(inquiry))) return [];
+
+  const settings = [`pcmk_delay_base=${node.name}:${parameters.pcmk_delay_base}`, 'pcmk_delay_max=', 'delay='];
+  return settings.map((setting) => [lineOn(node.machine.name, `pcs stonith update ${shared.id} ${setting}`)]);
 }
 
 /** Gives the other nodes the student's edit of corosync.conf, and applies it. */

@@ -1,5 +1,5 @@
 /** States the facts in which the student's world differs from one that works. */
-import type { Command } from '../../analysis/diagnosis/cause';
+import { type Command, nativeIn } from '../../analysis/diagnosis/cause';
 import { distinctBy } from '../../analysis/review/rule';
 import { groupBy } from '../../kernel/group';
 import { describeFact, type Effect, queryOf } from '../../lab/effects';
@@ -31,7 +31,7 @@ function statementOf(difference: Effect): Translated {
 }
 
 /** Rules, resource sets and the devices of a level are recorded in a notation that no student has typed. */
-export const isStatable = ({ key, now }: Effect): boolean =>
+const isStatable = ({ key, now }: Effect): boolean =>
   !key.startsWith('constraint other ') && !(key.startsWith('node fencing level ') && now);
 
 /** States the first difference, with the student's value, and names the others that it holds for. */
@@ -94,5 +94,6 @@ export function lookFor(world: World, difference: Effect): Command | undefined {
   if (/^(initiator|setting) /.test(key) && now !== was.now && difference.boot === was.now) return undefined;
 
   const text = now === was.now ? BOOT_QUERIES.get(topicOf(key)) : undefined;
-  return text === undefined ? queryOf(world, difference) : { machine: subject, text };
+  const look = text === undefined ? queryOf(world, difference) : { machine: subject, text };
+  return look && nativeIn(world, look);
 }

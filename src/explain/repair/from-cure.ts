@@ -165,7 +165,7 @@ export async function repairOfCure(inquiry: Inquiry, cure: Cure, links: readonly
     return origin?.kind === 'failed' ? standalone(origin.played.line) : line;
   });
   if (await cures(asTried, true)) lines = asTried;
-  if (await cures(joinLines(lines))) lines = joinLines(lines);
+  if (!lines.some(({ spelling }) => spelling) && (await cures(joinLines(lines)))) lines = joinLines(lines);
 
   // A file is edited by line number, so its leftovers go last. Others may be in the cure's way.
   const removals = leftovers(inquiry, cure, links);

@@ -1,8 +1,10 @@
 /** Types commands in a copy of the student's world. */
 
+import { usesCrm } from '../../analysis/diagnosis/cause';
 import { weakMemoize } from '../../kernel/memoize';
 import type { Lab } from '../../lab/format/model';
 import { latchGoals } from '../../lab/grading/settle';
+import { crmForms } from '../../machine/packages/debian/crm-commands';
 import { respell } from '../../programs/cluster/pcs/profile/respell';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
@@ -54,20 +56,32 @@ async function run(lab: Lab, world: World, line: Line): Promise<Outcome> {
   }
 }
 
+/** For crm, only the spelling changes, so that the line can still be read as a pcs command. */
+async function formsOf(written: Line, world: World): Promise<Line[]> {
+  const command = await respell(written.command, world.tools);
+  const line = command === written.command ? written : { ...written, command };
+  if (!/\bpcs /.test(command) || line.spelling?.of === command || !usesCrm(world, line.machine)) return [line];
+
+  return [...crmForms(command).map((typed) => ({ ...line, spelling: { typed, of: command } })), line];
+}
+
 /** The lines that did something. Those that fail or change nothing are forgotten, with their world. */
 export async function typeLines(lab: Lab, start: World, lines: readonly Line[]): Promise<Typed[]> {
   const typed: Typed[] = [];
   for (const written of lines) {
     const before = typed.at(-1)?.world ?? start;
-    const command = await respell(written.command, before.tools);
-    const line = command === written.command ? written : { ...written, command };
 
-    const key = JSON.stringify([line.machine, line.user, withSetup(line), line.keys]);
-    const pending = outcomes(before).get(key) ?? run(lab, before, line);
-    outcomes(before).set(key, pending);
+    for (const line of await formsOf(written, before)) {
+      const key = JSON.stringify([line.machine, line.user, withSetup(line), line.keys]);
+      const pending = outcomes(before).get(key) ?? run(lab, before, line);
+      outcomes(before).set(key, pending);
 
-    const outcome = await pending;
-    if (outcome) typed.push({ line, before, ...outcome });
+      const outcome = await pending;
+      if (!outcome) continue;
+
+      typed.push({ line, before, ...outcome });
+      break;
+    }
   }
   return typed;
 }

@@ -80,5 +80,10 @@ export function ruleFor(mistake: Mistake): Rule | undefined {
   const ofLine = ruleOfCommand({ ...line, seen: failure?.reason.en });
   if (ofLine) return { ...ofLine, look: ofFacts?.look };
 
-  return ofFacts ?? ruleOfCure(steps) ?? (failure?.rule && { text: failure.rule.reason, chapter: REVIEW_CHAPTER });
+  // The cure's commands tell what a missing step is for, but not what is wrong with a line.
+  return (
+    ofFacts ??
+    ruleOfCure(mistake.origin === 'set' ? [] : steps) ??
+    (failure?.rule && { text: failure.rule.reason, chapter: REVIEW_CHAPTER })
+  );
 }

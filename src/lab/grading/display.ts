@@ -35,8 +35,8 @@ export type Tick = { readonly goal: string } & (
   { readonly kind: 'kept' }
   /** It has held since the start, or holds before the event that it should follow. It gets its tick when the goals before it are met. */
   | { readonly kind: 'early' }
-  /** It was met until this command. */
-  | { readonly kind: 'undone'; readonly machine: string; readonly line: string }
+  /** It was met until this command, or this command is why its data are gone. */
+  | { readonly kind: 'undone'; readonly machine: string; readonly line: string; readonly losesData?: true }
 );
 
 /** The verdicts as they are ticked off on the page. */

@@ -13,6 +13,7 @@ const locationsOf = (world: World, resource: string): string[] =>
 
 const isRule = (location: string) => location.startsWith('constraint other ');
 const isBan = (location: string) => location.includes('score=-INFINITY');
+const isDislike = (location: string) => /score=-\d/.test(location);
 const isPreference = (location: string) => /score=\+?[1-9I]/.test(location);
 
 /** The attributes of the elements in location constraints: those of one resource, if it is given. */
@@ -135,6 +136,7 @@ export const CONSTRAINT_MECHANISMS: Mechanisms = {
   },
   'unknown-value': unknownValue,
   'ping-unused': (_, { world, cured }) => !!unreadPingAttribute(world) && !unreadPingAttribute(cured),
+  'negative-score': comparing((own, right) => own.some(isDislike) && !right.some(isDislike) && !right.some(isBan)),
   'fixed-nodes': comparing((own, right) => own.length > 0 && !own.some(isRule) && right.some(isRule)),
   'only-preferred': comparing((own, right) => own.some(isPreference) && !own.some(isBan) && right.some(isBan)),
   'banned-by-rule': comparing((own, right) => own.filter(isRule).some(isBan) && !right.some(isBan)),

@@ -1,6 +1,8 @@
 /** Fencing levels and delays that work against each other. */
+
 import { findNode } from '../../../analysis/facts/clusters';
 import { secondsOf } from '../../../analysis/facts/durations';
+import { targetsOf } from '../../../analysis/facts/meaning';
 import { factOf } from '../../../lab/effects';
 import { configuredLevels, configuredLevelsFor, matchesTarget } from '../../../pacemaker/fencer/topology';
 import type { World } from '../../../world/world';
@@ -36,10 +38,24 @@ const lowered: Mechanism = ({ name, has, wants }, { world }) => {
   return delayed.length === 1 && seconds > 0 && seconds < (secondsOf(has) ?? 0);
 };
 
+const devicesOf = (world: World) => resourcesOf(world).filter((each) => each.class === 'stonith');
+
+const targetsIn = (world: World) => new Set(devicesOf(world).flatMap(({ parameters }) => targetsOf(parameters)));
+
+/** Every device has the same fixed delay, and so has every node. */
+const equalDelays: Mechanism = (_, { world }) => {
+  const delays = devicesOf(world).map(({ parameters }) => parameters.pcmk_delay_base ?? parameters.delay ?? '');
+  const [delay, another] = new Set(delays.map((each) => secondsOf(each) ?? 0));
+  return !!delay && another === undefined && targetsIn(world).size > 1;
+};
+
 export const FENCING_MECHANISMS: Mechanisms = {
   'pattern-hidden': patternHidden,
   'level-shared': levelShared,
   'level-split': ({ subject }, { world, cured }) => !sharedLevelOf(world, subject) && !!sharedLevelOf(cured, subject),
   'priority-fencing': (_, { cured }) => factOf(cured, 'cluster', 'property priority-fencing-delay').now !== false,
+  'equal-delays': equalDelays,
   lowered,
+  'more-targets': (_, { world, cured }) =>
+    targetsIn(cured).size > targetsIn(world).size || devicesOf(world).length === 0,
 };

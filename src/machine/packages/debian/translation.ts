@@ -1,5 +1,6 @@
 /** Turns commands for CentOS into those for Debian. */
 import { catalogue, debianCatalogue } from '../catalogue';
+import { PCS_INSTALLATION, withCrm } from './crm-commands';
 import { DEBIAN_ENTRIES, partsOf } from './index';
 
 type Rewrite = readonly [pattern: RegExp, replacement: string];
@@ -40,22 +41,6 @@ const WITHOUT_NETWORK_MANAGER: readonly Rewrite[] = [
   [/\bnmcli con\w* show[^;&|]*/g, 'cat /etc/network/interfaces'],
 ];
 
-const WITH_CRM: readonly Rewrite[] = [
-  [/\bpcs status( --full)?$/g, 'crm status'],
-  [/\bpcs (config|acl|constraint|\w+ config)( --full)?$/g, 'crm configure show'],
-  [/\bpcs (?:resource|stonith) config (?=\w)/g, 'crm configure show '],
-  [/\bpcs property set (?=\S+=\S)/g, 'crm configure property '],
-  [/\bpcs constraint (?:delete|remove) /g, 'crm configure delete '],
-  [/\bpcs (?:resource|stonith) (cleanup|refresh|clear|manage)(?=( \w\S*)?($| &&))/g, 'crm resource $1'],
-  [/\bpcs (?:resource|stonith) enable(?= \S+($| &&))/g, 'crm resource start'],
-  [/\bpcs (?:resource|stonith) update (\S+) ([\w-]+)=([^\s;]+)(?=$|;| &&)/g, 'crm resource param $1 set $2 $3'],
-  [/\bpcs (?:resource|stonith) meta (\S+) ([\w-]+)=([^\s;]+)(?=$|;| &&)/g, 'crm resource meta $1 set $2 $3'],
-  [/\bpcs node unstandby(?=( \w\S*)?($| &&))/g, 'crm node online'],
-  [/\bpcs cluster (start|enable)(?=$| &&)/g, 'systemctl $1 corosync pacemaker'],
-];
-
-const PCS_INSTALLATION = 'apt-get install -y pcs > /dev/null && ';
-
 /** The Debian package for a CentOS package's name, or for a file's path. */
 export function debianCounterpart(name: string): string | undefined {
   if (name.startsWith('/'))
@@ -79,10 +64,10 @@ export function toDebian(command: string, isInstalled: (name: string) => boolean
     ...ALWAYS,
     ...(isInstalled('firewalld') ? [] : WITHOUT_FIREWALLD),
     ...(isInstalled('network-manager') ? [] : WITHOUT_NETWORK_MANAGER),
-    ...(isInstalled('crmsh') && !isInstalled('pcs') ? WITH_CRM : []),
   ];
   const withApt = command.replace(/\bdnf (?:-\S+ )*install((?: [^\s;&|]+)+)/g, (_, words) => aptInstallation(words));
-  const native = rewrites.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), withApt);
+  const withPcs = rewrites.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), withApt);
+  const native = isInstalled('crmsh') && !isInstalled('pcs') ? withCrm(withPcs) : withPcs;
 
   const lacksPcs = !isInstalled('pcs') && /(^|[;&|] )pcs /.test(native) && !native.startsWith(PCS_INSTALLATION);
   return lacksPcs ? PCS_INSTALLATION + native : native;

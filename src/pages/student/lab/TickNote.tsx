@@ -13,7 +13,7 @@ export function TickNote({ goal, lab }: { goal: Goal; lab: LabView }) {
   if (tick?.kind !== 'undone') return null;
   return (
     <p className="goal-undone" role="status">
-      {t.undoneBy(tick.machine)} <code>{tick.line}</code>
+      {tick.losesData ? t.lostBy(tick.machine) : t.undoneBy(tick.machine)} <code>{tick.line}</code>
     </p>
   );
 }

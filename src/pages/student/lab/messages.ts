@@ -32,6 +32,7 @@ const en = {
       ? `“${step}” isn’t done yet. A later goal counts already, but its tick waits for that step.`
       : `“${step}” isn’t done yet. ${count} later goals count already, but their ticks wait for that step.`,
   undoneBy: (machine: string) => `This was met until you ran this command on ${machine}:`,
+  lostBy: (machine: string) => `The data were lost because of this command on ${machine}:`,
   checking: 'Checking…',
   expand: 'More goals',
   collapse: 'Fewer goals',
@@ -101,6 +102,7 @@ const ko: typeof en = {
   skipped: (step, count) =>
     `“${step}” 단계가 아직 남았습니다. 뒤의 목표 ${count}개는 이미 인정되며, 그 단계를 마치면 체크됩니다.`,
   undoneBy: (machine) => `${machine}에서 다음 명령을 실행한 뒤로 목표를 충족하지 않습니다:`,
+  lostBy: (machine) => `${machine}에서 실행한 다음 명령 때문에 데이터가 사라졌습니다:`,
   checking: '확인하는 중…',
   expand: '목표 더 보기',
   collapse: '목표 접기',
