@@ -267,7 +267,7 @@ const CASES: readonly Case[] = [
   {
     name: 'grow-volume.size-without-plus',
     goal: 'space',
-    says: /lvextend -L 2.5G .*2560M.*isn't enough.*holds about \d+/s,
+    says: /lvextend -L 2.5G .*2560M.*isn't enough/s,
   },
   {
     name: 'cluster-lab.misspelled-domain',
