@@ -45,7 +45,7 @@ async function lostOrders({ work, world, model }: Inquiry, clues: string): Promi
     undoBefore: mayUndo ? undoPoint(work, work.lines.indexOf(line)) : undefined,
   });
 
-  const ledger = /orders/i.test(clues) ? await ledgerOf(work) : undefined;
+  const ledger = /orders|an order|order \d/i.test(clues) ? await ledgerOf(work) : undefined;
   if (!ledger) {
     // The data are in a file that no ledger follows.
     const isRight = (machine: string) =>
