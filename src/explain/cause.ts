@@ -192,7 +192,7 @@ function causeOfEdit(found: Edit, work: Replay, { replay, completed }: Finding):
   const needsRest = completed && (kind === 'change' || kind === 'leave-out');
   const blame: Blame = {
     kind: isAddition(edit) ? 'missing' : 'line',
-    isEvident: (word && note) !== undefined || (kind !== 'add' && kind !== 'change'),
+    isEvident: Boolean(word && note) || (kind !== 'add' && kind !== 'change'),
     ...details,
     quotes,
     note: needsRest && note ? joined(note, NOTES.stepsRemain) : note,

@@ -16,7 +16,7 @@ function blamed(tick: Tick, { verdicts, hints }: Lab, orders: readonly OrderView
   if (cause) return [];
 
   const lines = hints.flatMap(({ goal, lines = [] }) => (goal === tick.goal ? lines : []));
-  const isNamed = lines.some(({ entered }) => entered?.machine === tick.machine && entered.text.trim() === tick.line);
+  const isNamed = lines.some(({ entered }) => entered.machine === tick.machine && entered.text.trim() === tick.line);
   return lines.length === 0 || isNamed ? tick : [];
 }
 

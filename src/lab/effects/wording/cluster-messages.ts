@@ -115,7 +115,7 @@ export const CLUSTER_PHRASES: readonly Phrase[] = [
   thing('colocation with **', ['colocation of $r with $1', '"$r with $1" 코로케이션 제약 조건']),
   either(
     'prefers **',
-    ['$r, or a resource that it runs with, prefers $1', '$r 리소스나 그와 함께 실행되는 리소스가 $1 노드를 선호합니다'],
+    ['$r prefers $1', '$r 리소스가 $1 노드를 선호합니다'],
     ['$r does not prefer $1', '$r 리소스가 $1 노드를 선호하지 않습니다'],
   ),
   either(

@@ -182,6 +182,11 @@ function reasonFor(world: World, { subject, key, value }: Entry): Translated {
       ko: `${owner}에 점수가 유한한 "${name}" 항목이 없습니다.`,
       en: `${owner} lacks "${name}" with a finite score.`,
     };
+  // The constraint may name any of the resources that share a node.
+  if (value === false && /^(prefers|avoids) /.test(key)) {
+    const holder = { ko: `${owner} 또는 그와 함께 실행되는`, en: `${owner}, or a resource that runs with it,` };
+    return inBoth((language) => `${statementOf(ownKey, found, holder[language])[language]}.`);
+  }
   if (found === false || value === false) {
     const statement = statementOf(ownKey, found, owner);
     return inBoth((language) => `${owner}: ${statement[language]}.`);
