@@ -11,7 +11,13 @@ export interface NamedLoss {
   readonly names: readonly string[];
 }
 
-const hasWord = (text: string, word: string) => new RegExp(`(?<!\\w)${word.replace(/\W/g, '\\$&')}(?!\\w)`).test(text);
+const wordsOf = (text: string) =>
+  ` ${text
+    .split(/[^\p{L}\p{N}]+/u)
+    .join(' ')
+    .trim()} `;
+
+const hasWord = (text: string, word: string) => wordsOf(text).includes(wordsOf(word));
 
 /**
  * The loss that a failing goal is about: the first one with a known cause, of an order that `text` names. The goal, its

@@ -3,46 +3,41 @@
 /** It goes before a command that only pcs has. */
 export const PCS_INSTALLATION = 'apt-get install -y pcs > /dev/null && ';
 
-/** `END` stands for the end of a command, so that one with further words is left as it is. */
-const FORMS: readonly (readonly [pcs: string, crm: string])[] = [
-  ['status( --full)?END', 'status'],
-  ['(resource|stonith)( status)?END', 'status'],
+/** Most patterns reach to the end of a command, so that one with further words is left as it is. */
+const REWRITES: readonly (readonly [pcs: RegExp, crm: string])[] = [
+  [/\bpcs status( --full)?(?=$|;| &&)/g, 'crm status'],
+  [/\bpcs (resource|stonith)( status)?(?=$|;| &&)/g, 'crm status'],
   [
-    String.raw`(config|acl|alert|constraint|property|resource (op )?defaults|\w+ config)( --full)?END`,
-    'configure show',
+    /\bpcs (config|acl|alert|constraint|property|resource (op )?defaults|\w+ config)( --full)?(?=$|;| &&)/g,
+    'crm configure show',
   ],
-  [String.raw`(?:resource|stonith) config (?=\w)`, 'configure show '],
-  [String.raw`property set (?=\S+=\S)`, 'configure property '],
-  [String.raw`resource defaults (?:update )?(?=\S+=\S)`, 'configure rsc_defaults '],
-  ['constraint (?:delete|remove) ', 'configure delete '],
-  [String.raw`constraint location (\S+) prefers ([\w.-]+)=(\w+)END`, 'configure location $1-on-$2 $1 $3: $2'],
-  [String.raw`(?:resource|stonith) (?:delete|remove) ([\w.-]+)END`, 'configure delete --force $1'],
-  [String.raw`(?:resource|stonith) (cleanup|refresh|clear|manage|restart)(?=( \w[\w.-]*)?END)`, 'resource $1'],
-  [String.raw`(?:resource|stonith) enable ([\w.-]+)END`, 'resource start $1'],
-  [String.raw`(?:resource|stonith) disable ([\w.-]+)END`, 'resource stop $1'],
-  [String.raw`(?:resource|stonith) update (\S+) ([\w-]+)=END`, 'resource param $1 delete $2'],
-  [String.raw`(?:resource|stonith) update (\S+) ([\w-]+)=([^\s;]+)END`, 'resource param $1 set $2 $3'],
-  [String.raw`(?:resource|stonith) update (\S+) '([\w-]+)=([^']+)'END`, "resource param $1 set $2 '$3'"],
-  [String.raw`(?:resource|stonith) meta (\S+) ([\w-]+)=END`, 'resource meta $1 delete $2'],
-  [String.raw`(?:resource|stonith) meta (\S+) ([\w-]+)=([^\s;]+)END`, 'resource meta $1 set $2 $3'],
-  [String.raw`(?:resource|stonith) op add (\S+) monitor interval=(\w+)END`, 'configure monitor $1 $2'],
-  [String.raw`resource group add (\S+) (\S+) --(before|after) ([\w.-]+)END`, 'configure modgroup $1 add $2 $3 $4'],
-  [String.raw`resource group add (\S+) ([\w.-]+)END`, 'configure modgroup $1 add $2'],
-  [String.raw`node unstandby(?=( \w[\w.-]*)?END)`, 'node online'],
+  [/\bpcs (?:resource|stonith) config (?=\w)/g, 'crm configure show '],
+  [/\bpcs property set (?=\S+=\S)/g, 'crm configure property '],
+  [/\bpcs resource defaults (?:update )?(?=\S+=\S)/g, 'crm configure rsc_defaults '],
+  [/\bpcs constraint (?:delete|remove) /g, 'crm configure delete '],
+  [/\bpcs constraint location (\S+) prefers ([\w.-]+)=(\w+)(?=$|;| &&)/g, 'crm configure location $1-on-$2 $1 $3: $2'],
+  [/\bpcs (?:resource|stonith) (?:delete|remove) ([\w.-]+)(?=$|;| &&)/g, 'crm configure delete --force $1'],
+  [/\bpcs (?:resource|stonith) (cleanup|refresh|clear|manage|restart)(?=( \w[\w.-]*)?(?=$|;| &&))/g, 'crm resource $1'],
+  [/\bpcs (?:resource|stonith) enable ([\w.-]+)(?=$|;| &&)/g, 'crm resource start $1'],
+  [/\bpcs (?:resource|stonith) disable ([\w.-]+)(?=$|;| &&)/g, 'crm resource stop $1'],
+  [/\bpcs (?:resource|stonith) update (\S+) ([\w-]+)=(?=$|;| &&)/g, 'crm resource param $1 delete $2'],
+  [/\bpcs (?:resource|stonith) update (\S+) ([\w-]+)=([^\s;]+)(?=$|;| &&)/g, 'crm resource param $1 set $2 $3'],
+  [/\bpcs (?:resource|stonith) update (\S+) '([\w-]+)=([^']+)'(?=$|;| &&)/g, "crm resource param $1 set $2 '$3'"],
+  [/\bpcs (?:resource|stonith) meta (\S+) ([\w-]+)=(?=$|;| &&)/g, 'crm resource meta $1 delete $2'],
+  [/\bpcs (?:resource|stonith) meta (\S+) ([\w-]+)=([^\s;]+)(?=$|;| &&)/g, 'crm resource meta $1 set $2 $3'],
+  [/\bpcs (?:resource|stonith) op add (\S+) monitor interval=(\w+)(?=$|;| &&)/g, 'crm configure monitor $1 $2'],
+  [
+    /\bpcs resource group add (\S+) (\S+) --(before|after) ([\w.-]+)(?=$|;| &&)/g,
+    'crm configure modgroup $1 add $2 $3 $4',
+  ],
+  [/\bpcs resource group add (\S+) ([\w.-]+)(?=$|;| &&)/g, 'crm configure modgroup $1 add $2'],
+  [/\bpcs node unstandby(?=( \w[\w.-]*)?(?=$|;| &&))/g, 'crm node online'],
+  [/\bpcs cluster (start|enable)(?=$| &&)/g, 'systemctl $1 corosync pacemaker'],
 ];
-
-const END = '(?=$|;| &&)';
-
-const REWRITES = FORMS.map(
-  ([pcs, crm]) => [new RegExp(`\\bpcs ${pcs.replace('END', END)}`, 'g'), `crm ${crm}`] as const,
-);
 
 /** A command without a counterpart stays as it is. */
 export const withCrm = (command: string): string =>
-  REWRITES.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), command).replace(
-    /\bpcs cluster (start|enable)(?=$| &&)/g,
-    'systemctl $1 corosync pacemaker',
-  );
+  REWRITES.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), command);
 
 const OPERATION = /^pcs (?:resource|stonith) update (\S+) op (\w+) ((?:[\w-]+=\S+ ?)+)$/;
 
