@@ -149,7 +149,7 @@ constraint:
 
   - key: constraint other location **|rule (text|reads *)
     ko: 규칙은 조건이 맞는 노드에 점수를 줍니다. 양수 점수는 리소스를 끌어오고, 합계가 음수이면 실행을 금지합니다.
-    en: "A rule gives its score to the nodes where its condition holds: a positive one attracts the resource, a negative total bans it."
+    en: "A rule scores the nodes where its condition holds: a positive score attracts the resource, a negative total bans it."
 
   - key: node attribute *
     ko: 노드 속성은 한 노드에 속합니다. 직접 정의한 속성은 규칙이나 제약 조건이 읽어야 배치에 영향을 줍니다.

@@ -6,7 +6,7 @@ import type { Misconception } from '../lab/misconceptions/read';
 import { misconceptionIn } from '../lab/misconceptions/recognize';
 import type { World } from '../world/world';
 import type { Answer } from './answer';
-import { explanationOf, followedBy } from './card/explanation-of';
+import { asHidden, explanationOf, followedBy } from './card/explanation-of';
 import { explanationBy } from './card/misconception';
 import { withRepairs } from './card/repairs';
 import { breakingLine } from './chain/breaking-line';
@@ -142,8 +142,8 @@ async function withRepair(
   const explanation = { ...repaired, cards: withRepairs(repaired, blames) };
   if (!rest || !next) return explanation;
 
-  const isSeen = ownFailure?.reason.en === rest.failure.reason.en;
-  const second = await explanationOf(rest, next.cause, next.cured, isSeen);
+  const further = await explanationOf(rest, next.cause, next.cured);
+  const second = ownFailure?.reason.en === rest.failure.reason.en ? further : asHidden(further);
   const later = await withRepair(rest, question, next, second, room - second.cards.length, own);
   return later.repair ? followedBy(explanation, later) : explanation;
 }

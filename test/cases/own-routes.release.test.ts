@@ -257,7 +257,7 @@ const CASES: readonly Case[] = [
   {
     name: 'priority-fencing.parameter-for-meta',
     goal: 'priority',
-    says: /update db priority=10.*set it as a parameter.*is a meta attribute/s,
+    says: /update db priority=10.*set this as a parameter.*is a meta attribute/s,
   },
   {
     name: 'fence-levels.separate-and-swapped',

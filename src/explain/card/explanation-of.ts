@@ -33,13 +33,8 @@ function causeOf({ blames, ...cause }: Account, seen: Translated, reasons: reado
   };
 }
 
-/** It has no repair yet. Without `isSeen`, the check says this only after an earlier repair, so the cards don't. */
-export async function explanationOf(
-  inquiry: Inquiry,
-  account: Account | null,
-  cured?: World,
-  isSeen = true,
-): Promise<Explanation> {
+/** It has no repair yet. */
+export async function explanationOf(inquiry: Inquiry, account: Account | null, cured?: World): Promise<Explanation> {
   const { subject, check, failure, standing, world, graded } = inquiry;
   const title = 'goal' in subject ? subject.goal.text : subject.trial.title;
   const seen = seenOf(failure, standing, graded);
@@ -59,7 +54,7 @@ export async function explanationOf(
     isAfterActions: !obstacle && 'behaviour' in check && Boolean(check.after?.check.behaviour),
     look,
   };
-  const cards = cardsOf(inquiry, cured ?? world, blames, isSeen ? observation : { seen: NOTES.furtherCause });
+  const cards = cardsOf(inquiry, cured ?? world, blames, observation);
 
   return {
     subject:
@@ -72,6 +67,12 @@ export async function explanationOf(
     replays: 0,
   };
 }
+
+/** For a failure that an earlier mistake hides, so that the student can't see it yet. */
+export const asHidden = (explanation: Explanation): Explanation => ({
+  ...explanation,
+  cards: explanation.cards.map((card) => ({ ...card, title: NOTES.afterRepair(card.title) })),
+});
 
 /** `later` explains what still fails after the repair of `first`. */
 export function followedBy(first: Explanation, later: Explanation): Explanation {

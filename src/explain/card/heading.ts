@@ -84,7 +84,7 @@ export const withDistinctTitles = (cards: readonly Card[]): Card[] =>
 
     return {
       ...card,
-      title: NOTES.furtherCause,
+      title: NOTES.furtherCause(at + 1),
       seen: card.seen?.en === twin.seen?.en ? undefined : card.seen,
     };
   });

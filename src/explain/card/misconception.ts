@@ -1,6 +1,7 @@
 /** The explanation of a failure by a misconception that the lab's author has foreseen. It needs no search. */
 import type { Misconception } from '../../lab/misconceptions/read';
 import type { Inquiry } from '../chain/inquiry';
+import { observedCause } from '../chain/observed-causes';
 import { openFailures } from '../chain/open-failures';
 import type { Explanation } from '../explanation';
 import { isCommand, isWait, type Line } from '../work/line';
@@ -21,11 +22,13 @@ function lineOf({ isIn, command }: Misconception, { work: { played }, model }: I
 /** Null if the effect may as well be that of a command that has failed. */
 export async function explanationBy(misconception: Misconception, inquiry: Inquiry): Promise<Explanation | null> {
   const { model, subject } = inquiry;
-  const line = lineOf(misconception, inquiry);
+  // The details of a lost order name a line too, and it must be the same.
+  const loss = (await observedCause(inquiry))?.blames[0]?.quotes.find(({ losesData }) => losesData);
+  const line = loss?.line ?? lineOf(misconception, inquiry);
   if (!line && openFailures(model).some(({ played }) => !model.vouchesFor(played.line))) return null;
 
   const { text } = misconception;
-  const quotes = line ? [{ line }] : [];
+  const quotes = line ? [loss ?? { line }] : [];
   const lines = quotes.map((quote) => cardLineOf(inquiry, quote));
   const plain = await explanationOf(inquiry, null);
   return {

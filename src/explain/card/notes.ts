@@ -2,7 +2,11 @@
 import type { Translated } from '../../text/translated';
 
 export const NOTES = {
-  furtherCause: { ko: '원인이 하나 더 있습니다.', en: 'There is a further cause.' },
+  furtherCause: (number: number) => ({
+    ko: `같은 실패의 ${number}번째 원인입니다.`,
+    en: `This is cause ${number} of the same failure.`,
+  }),
+  afterRepair: ({ en, ko }: Translated) => ({ ko: `앞의 원인을 고친 뒤: ${ko}`, en: `After the repair above: ${en}` }),
   inTest: ({ en, ko }: Translated) => ({ ko: `테스트 중에 확인한 상태입니다. ${ko}`, en: `During the test: ${en}` }),
   tryValue: (word: string) => ({ ko: `\`${word}\` 값을 써 보십시오.`, en: `Try \`${word}\`.` }),
   tryAdding: (word: string) => ({ ko: `\`${word}\` 부분을 추가해 보십시오.`, en: `Try adding \`${word}\`.` }),
