@@ -125,6 +125,11 @@ export function functions(present: () => World | null) {
       return cluster ? propertyOf(cluster.cib, name) : '';
     }),
     celFunc('reached', [STRING], BOOL, (goal) => Object.hasOwn(present()?.lab?.reached ?? {}, goal)),
+    celFunc('wasBroken', [STRING], BOOL, (always) =>
+      (present()?.lab?.invariants ?? []).some(
+        ({ condition, brokenAt }) => condition === always && brokenAt !== undefined,
+      ),
+    ),
     celFunc('seconds', [STRING], CelScalar.DYN, (text) => celInput(secondsOf(text) ?? null)),
     celFunc('score', [STRING], CelScalar.INT, (text) => BigInt(parseScore(text))),
     celFunc('sum', [listType(CelScalar.DYN)], CelScalar.DYN, (list) =>
@@ -180,6 +185,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   property: 'property(name)',
   seconds: 'seconds(duration)',
   reached: 'reached(goal)',
+  wasBroken: 'wasBroken(condition)',
   score: 'score(text)',
   sum: 'sum(list)',
   same: 'same(value, value)',
