@@ -1,8 +1,11 @@
 /** What a step did that no later step can take back. Each function names the things that it happened to. */
+import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
 import { entryOf } from '../../../kernel/records';
 import { devicePath } from '../../../storage/devices';
 import type { DrbdResource } from '../../../world/drbd';
+import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { namedRanges } from '../../grading/weaknesses/firewall-probes';
 import { clustersByName } from '../cibs';
 import { nameIn, resourceIn } from '../fact';
 import { effectsBetween, factOf } from '../facts';
@@ -59,3 +62,18 @@ export function connectedUnprotected({ before, settled }: Step): string[] {
   );
   return unprotectedMirrors(settled).filter((name) => connected.includes(name));
 }
+
+/** A permanent rule counts at once, so that the caution names its line and not the reload. */
+const rangesOf = (machine: Machine): string[] =>
+  [machine, withPermanentFirewall(machine)].flatMap(({ network: { firewall } }) =>
+    firewall ? namedRanges(firewall) : [],
+  );
+
+export const openedPorts = ({ before, after }: Step): string[] =>
+  Object.values(after.machines).flatMap((machine) => {
+    const old = entryOf(before.machines, machine.name);
+    if (!old || old === machine) return [];
+
+    const known = rangesOf(old);
+    return rangesOf(machine).filter((range) => !known.includes(range));
+  });

@@ -2,6 +2,7 @@
 import { weakMemoize } from '../../../kernel/memoize';
 import { inBoth, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
+import { unneededRanges } from '../../grading/weaknesses/open-firewalls';
 import { rawWrites } from '../lasting/disks';
 import * as acts from './acts';
 import * as conditions from './conditions';
@@ -19,6 +20,8 @@ interface Entry {
   causedBy(step: Step): readonly string[];
   /** The things that it is still true of. Absent if nothing takes it back. */
   standsIn?(world: World): readonly string[];
+  /** Only the end of the work tells whether it applies. */
+  readonly needsEnd?: true;
 }
 
 function condition(find: (world: World) => string[]): Entry {
@@ -42,6 +45,8 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   writeBack: condition(conditions.writeBackLuns),
   unrotatedLog: condition(conditions.unrotatedLogs),
   unprotectedMirror: { causedBy: acts.connectedUnprotected, standsIn: conditions.unprotectedMirrors },
+  // A port is usually opened before its server runs.
+  sparePort: { causedBy: acts.openedPorts, standsIn: weakMemoize(unneededRanges), needsEnd: true },
   lastFenceDevice: { causedBy: acts.leftUnfenced },
   oldPassword: { causedBy: acts.removedPasswords },
   discardedData: { causedBy: acts.discardedCopies },
@@ -62,7 +67,9 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
 /** With `end`, only those that are still true of that later world. */
 export function cautionsOf(step: Step, end?: World): Caution[] {
   return (Object.keys(CATALOGUE) as CautionId[]).flatMap((id) => {
-    const { causedBy, standsIn } = CATALOGUE[id];
+    const { causedBy, standsIn, needsEnd } = CATALOGUE[id];
+    if (needsEnd && !end) return [];
+
     const names = causedBy(step).filter((name) => !end || !standsIn || standsIn(end).includes(name));
     return names.length > 0 ? { id, names } : [];
   });

@@ -38,13 +38,16 @@ export function namedRanges(state: FirewallState, counts: (rule: RichRule) => bo
   return [...new Set(ranges)].sort((a, b) => width(b) - width(a));
 }
 
-/** The first port of each interval into which the ranges divide all ports. */
-export function boundaryPorts(ranges: readonly string[]): { protocol: 'tcp' | 'udp'; port: number }[] {
+/** The first port and the size of each interval into which the ranges divide all ports. */
+export function boundaryPorts(ranges: readonly string[]): { protocol: 'tcp' | 'udp'; port: number; size: number }[] {
   return (['tcp', 'udp'] as const).flatMap((protocol) => {
     const bounds = ranges.filter((range) => range.endsWith(protocol)).map(boundsOf);
-    return [...new Set([1, ...bounds.flatMap(({ first, last }) => [first, last + 1])])]
-      .filter((port) => port >= 1 && port <= PORT_MAX)
-      .map((port) => ({ protocol, port }));
+    const starts = [...new Set([1, ...bounds.flatMap(({ first, last }) => [first, last + 1])])].filter(
+      (port) => port >= 1 && port <= PORT_MAX,
+    );
+    const endOf = (port: number) => Math.min(PORT_MAX + 1, ...starts.filter((next) => next > port));
+
+    return starts.map((port) => ({ protocol, port, size: endOf(port) - port }));
   });
 }
 

@@ -18,7 +18,7 @@ import { failovers } from './failovers';
 import { changedData, narrowlyMetGoals } from './goal-samples';
 import { hungNodes } from './hung-nodes';
 import { killedServers } from './killed-servers';
-import { openFirewalls, openFirewallsIgnoringAgents } from './open-firewalls';
+import { openFirewalls, openFirewallsIgnoringAgents, withoutSparePorts } from './open-firewalls';
 import { missingSafeguards } from './safeguards';
 import { brokenRules, SEARCHES } from './searches';
 import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
@@ -64,7 +64,8 @@ async function* newWeaknesses(
     if (found.length === 0) continue;
     const earlier = await baselineOf(unwatched(await start()), ruleset);
     const added = addedSince(earlier.world, await foundAtStart(earlier)(search), baseline.world, found);
-    if (added.length > 0) yield added;
+    const counted = features.sparePorts ? withoutSparePorts(added) : added;
+    if (counted.length > 0) yield counted;
   }
 
   if (lab?.features.everySample) {

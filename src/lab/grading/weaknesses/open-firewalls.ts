@@ -3,8 +3,10 @@
 import { transientPortsOf } from '../../../agents/facts/needs';
 import { clustersOf } from '../../../analysis/facts/clusters';
 import { primitivesIn } from '../../../analysis/facts/primitives';
+import { observe } from '../../../analysis/judge/observe';
 import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
 import type { Baseline } from '../../../analysis/stress/baseline';
+import { groupBy } from '../../../kernel/group';
 import { entryOf } from '../../../kernel/records';
 import { inPrefix, networkOf, parseCidr } from '../../../network/addresses';
 import { firewallVerdict, type Packet, portMatches } from '../../../network/firewall';
@@ -21,6 +23,8 @@ const USUAL_SERVICES =
   'ssh cockpit dhcpv6-client mdns samba-client high-availability http https mysql iscsi-target nfs3 mountd rpc-bind ntp dns dhcp smtp';
 /** DRBD and fence_virt, which listen only while they connect. */
 const USUAL_RANGES = ['7788-7799/tcp', '1229/tcp', '1229/udp'];
+/** So many unneeded ports on a machine are only a caution. The page states this number. */
+const SPARE_PORTS_MAX = 10;
 
 type Entrance = Pick<Packet, 'interface' | 'destination'>;
 
@@ -44,20 +48,21 @@ const agentRanges = (world: World): string[] =>
 const rangeOf = (ranges: readonly string[], { port, protocol }: Pick<Packet, 'port' | 'protocol'>) =>
   ranges.find((range) => portMatches(range, port, protocol));
 
-function openPort(name: string, packet: Packet, range?: string): Weakness {
+function openPort(name: string, packet: Packet, ports: number, range?: string): Weakness {
   const port = `${packet.port}/${packet.protocol}`;
   const rule = range && range !== port ? ` (${range})` : '';
   return {
     id: 'firewall-open',
     key: range,
+    ports,
     machines: [name],
     text: {
       ko: `${name}의 방화벽이 지금 또는 재부팅 뒤에 ${packet.interface}에서 필요 없는 ${port}${rule} 포트를 외부 주소(${packet.source})에 허용합니다.`,
       en: `The firewall of ${name} lets an outsider (${packet.source}) reach the unneeded port ${port}${rule} on ${packet.interface}, now or after a reboot.`,
     },
     advice: {
-      ko: '`trusted` 영역이나 넓은 포트 범위를 쓰지 말고 필요한 서비스만 엽니다.',
-      en: 'Open only the services that are needed, instead of using the zone `trusted` or a wide range of ports.',
+      ko: '서비스에 필요한 포트만 엽니다.',
+      en: 'Open only the ports that the services need.',
     },
   };
 }
@@ -83,10 +88,19 @@ function openPorts(
     .filter((packet) => firewallVerdict(machine, packet) === 'accept');
   // If a port that no rule names is open, the rules for single ports make no difference.
   const unnamed = admitted.find((packet) => !rangeOf(named, packet));
-  return (unnamed ? [unnamed] : admitted).map((packet) => openPort(machine.name, packet, rangeOf(named, packet)));
+  if (unnamed) return [openPort(machine.name, unnamed, Number.POSITIVE_INFINITY)];
+
+  return admitted.map((packet) => {
+    const range = rangeOf(named, packet);
+    const count = ports.filter((port) => rangeOf(named, port) === range).reduce((sum, { size }) => sum + size, 0);
+    return openPort(machine.name, packet, count, range);
+  });
 }
 
-function openBeyond(needed: readonly string[], { world, observation }: Baseline): Weakness[] {
+function openBeyond(
+  needed: readonly string[],
+  { world, observation }: Pick<Baseline, 'world' | 'observation'>,
+): Weakness[] {
   return Object.values(world.machines).flatMap((machine) => {
     if (machine.power !== 'running' || !machine.network.firewall) return [];
     const uplink = routeTo(world, machine, STRANGER)?.nic;
@@ -110,3 +124,19 @@ export const openFirewalls: Search = async (baseline) =>
 
 export const openFirewallsIgnoringAgents: Search = async (baseline) =>
   openBeyond(neededRanges(baseline.world), baseline);
+
+/** The port ranges that outsiders reach although nothing needs them, on any machine. */
+export const unneededRanges = (world: World): string[] =>
+  openBeyond([...neededRanges(world), ...agentRanges(world)], { world, observation: observe(world) }).flatMap(
+    ({ key }) => key ?? [],
+  );
+
+/** Leaves out the open ports of each machine that has only a few. */
+export function withoutSparePorts(found: readonly Weakness[]): Weakness[] {
+  const open = found.filter(({ id }) => id === 'firewall-open');
+  const spare = [...groupBy(open, ({ machines }) => machines?.[0]).values()]
+    .filter((own) => own.reduce((sum, { ports = 0 }) => sum + ports, 0) <= SPARE_PORTS_MAX)
+    .flat();
+
+  return found.filter((each) => !spare.includes(each));
+}

@@ -12,6 +12,8 @@ export interface Weakness {
   readonly key?: string;
   readonly resources?: readonly string[];
   readonly machines?: readonly string[];
+  /** How many unneeded ports a firewall's rule opens. */
+  readonly ports?: number;
   /** What was seen. */
   readonly text: Translated;
   /** Why it matters, and what helps. */

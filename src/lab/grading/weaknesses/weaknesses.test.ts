@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { withLabelEnforcement } from '../../../kernel/label-enforcement';
 import { Sandbox } from '../../../simulation/scripts/sandbox';
 import type { World } from '../../../world/world';
+import { featuresOf } from '../../format/features';
 import type { Trial } from '../../format/model';
 import { readLab } from '../../format/read-lab';
 import { labRevision } from '../../format/revision';
@@ -51,8 +52,11 @@ test.each([
   [`${FALLBACK} pcmk_host_map=node1:node1`, []],
   ['touch /run/extra; echo Include /run/extra > /etc/httpd/conf.d/extra.conf', ['lost-at-boot']],
   ['firewall-cmd --add-port=15000-60000/tcp', ['firewall-open']],
-  ['firewall-cmd --add-port=80-81/tcp', ['firewall-open']],
-  ['firewall-cmd --add-service=vnc-server', ['firewall-open']],
+  ['firewall-cmd --add-port=33060/tcp', []],
+  ['firewall-cmd --add-service=vnc-server', []],
+  ['firewall-cmd --add-port=80-90/tcp', []],
+  ['firewall-cmd --add-port=80-91/tcp', ['firewall-open']],
+  ['firewall-cmd --add-port=301-306/tcp --add-port=301-306/udp', ['firewall-open']],
   ['firewall-cmd --add-rich-rule="rule port port=300-400 protocol=udp accept"', ['firewall-open']],
   ['firewall-cmd --zone=trusted --add-source=0.0.0.0/1', ['firewall-open']],
   ['firewall-cmd --add-service=https; firewall-cmd --zone=dmz --add-port=300-400/tcp', []],
@@ -93,10 +97,20 @@ test('so must each instance of a clone', async () => {
   expect(await weaknessesLeft(start, await typed(BROKEN_SPARE, start))).toContain('crash-not-recovered');
 });
 
-test("an open port of the start doesn't excuse another", async () => {
-  const start = await typed('firewall-cmd --add-port=23/tcp');
-  expect(await weaknessesLeft(start, start)).toEqual([]);
-  expect(await weaknessesLeft(start, await typed('firewall-cmd --add-port=24/tcp', start))).toEqual(['firewall-open']);
+test('the open ports of the start neither count nor excuse others', async () => {
+  const start = await typed('firewall-cmd --add-port=300-400/tcp');
+  const leftWith = async (range: string) =>
+    weaknessesLeft(start, await typed(`firewall-cmd --add-port=${range}`, start));
+
+  expect(await leftWith('24/tcp')).toEqual([]);
+  expect(await leftWith('500-600/tcp')).toEqual(['firewall-open']);
+});
+
+test('a result of 1.2.0 still fails for one spare port', async () => {
+  const world = await typed('firewall-cmd --add-port=33060/tcp');
+  const features = featuresOf({ format: 13 }, '1.2.0');
+
+  expect(await weaknessesLeft(await pair(), world, [], features)).toEqual(['firewall-open']);
 });
 
 test('format 8 grades without the experiments of format 9', async () => {
