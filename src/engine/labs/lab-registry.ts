@@ -65,7 +65,7 @@ function displayOf(lab: Lab): LabDisplay {
         ...(isInvariant && { isInvariant }),
       };
     }),
-    trials: lab.exam.flatMap(({ id, weight }) => (weight === null ? [] : { id, weight })),
+    trials: lab.exam.flatMap(({ id, title, weight }) => (weight === null ? [] : { id, title, weight })),
     passMark: lab.passMark,
     topics: lab.topics,
     gradeAfterRestart: lab.gradeAfterRestart,

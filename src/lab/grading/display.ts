@@ -54,7 +54,7 @@ export function shownVerdicts(lab: {
 export interface LabDisplay {
   readonly goals: readonly DisplayedGoal[];
   /** The trials of the exam that count towards points and passing. */
-  readonly trials?: readonly WeightedTrial[];
+  readonly trials?: readonly (WeightedTrial & { readonly title: Translated })[];
   /** The percentage of the points that passes. */
   readonly passMark?: number;
   readonly topics?: readonly Topic[];

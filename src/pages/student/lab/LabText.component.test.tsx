@@ -191,3 +191,16 @@ test.each<[string, Partial<LabView>, string]>([
 
   expect(screen.getByRole('status')).toHaveTextContent(shown);
 });
+
+test("the test's trials and rules are stated at the end of the text, and no earlier", async () => {
+  const trials = ['restart', 'weaknesses'].map((id) => ({ id, title: both(`Trial ${id}.`), weight: 0 }));
+  await openAt(/Test/, labWith(['safe'], { trials }));
+
+  await userEvent.click(await screen.findByText('What the test requires'));
+  expect(screen.getByText('Trial restart.')).toBeVisible();
+  expect(screen.getByText(/Monitor every resource and fence device/)).toBeVisible();
+
+  await press(/^All steps/);
+  await userEvent.click(await screen.findByRole('menuitem', { name: /Build/ }));
+  expect(screen.queryByText('What the test requires')).toBeNull();
+});

@@ -22,6 +22,7 @@ import { withoutTitle } from './without-title';
 
 const TaskHint = lazy(() => import('../tasks/TaskHint'));
 const ExamNote = lazy(() => import('./ExamNote'));
+const TestRules = lazy(() => import('./TestRules'));
 const SittingIntro = lazy(() => import('../classroom/sittings/SittingIntro'));
 
 function useSections(lab: LabView): readonly Section[] | null {
@@ -48,6 +49,10 @@ export function LabText({ lab }: { lab: LabView }) {
   const played = isWhole ? null : plan;
   const skipped = plan && skippedStep(plan.steps, lab, isWhole ? undefined : position.furthest);
 
+  // A trial's title can give away a drill's fault, or the outcome of an earlier step.
+  const isAtEnd = played ? position.open === played.steps.length - 1 : sections !== null;
+  const trials = isAtEnd && !lab.isDrill && !lab.gradeAfterRestart ? (lab.trials ?? []) : [];
+
   const openStep = (step: number) => {
     setWhole(false);
     setStep(step);
@@ -71,6 +76,7 @@ export function LabText({ lab }: { lab: LabView }) {
         {sections && <AttemptNote lab={lab} />}
         {played && <Steps lab={lab} plan={played} position={position} />}
         {!played && (sections ? <WholeText lab={lab} sections={sections} /> : <p className="empty">{t.loading}</p>)}
+        <Suspense>{trials.length > 0 && <TestRules trials={trials} />}</Suspense>
         {lab.downloads && <Handouts paths={lab.downloads} />}
         <Suspense>{!lab.isOver && policy.kind === 'task' && <TaskHint lab={lab} />}</Suspense>
       </LabScroll>
