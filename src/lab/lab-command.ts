@@ -17,6 +17,7 @@ import {
   WITHHELD,
   type Withheld,
 } from './grading/display';
+import { fullPointsReason } from './grading/full-points';
 import type { Verdict } from './grading/goals';
 import type { Hint } from './grading/hint';
 import { isScored, scoreOf, topicScores } from './grading/score';
@@ -195,6 +196,9 @@ function scoreLines(display: LabDisplay, verdicts: readonly Verdict[], language:
   if (passMark !== undefined) lines.push(`${messages.passMark[language]}: ${passMark}%\n`);
   if (trials?.length) lines.push(`${messages.examCounts[language]}: ${scoreOf([], [], trials).of}\n`);
   else if (passMark !== undefined) lines.push(`${messages[passed ? 'passed' : 'failed'][language]}\n`);
+
+  const reason = passMark !== undefined && fullPointsReason({ points, of, passed }, 'goal');
+  if (reason && !trials?.length) lines.push(`${reason[language]}\n`);
   return lines;
 }
 

@@ -1,6 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import type { GradedBy } from '../../engine/class/check';
+import type { ExamResult } from '../../engine/ports';
 import { csvOf } from './csv';
 import { countGradedByEarlierGoals, goalColumnsOf, goalSummaryOf, notesOf, rosterOf } from './roster';
 import { type Submission, submissionsInFile } from './submissions';
@@ -197,4 +198,21 @@ test('the columns of a drawn exam are the tasks that its students had', () => {
 
   expect(goalColumnsOf(goals, roster).map(({ id }) => id)).toEqual(['a', 'home', 'apart', 'fault']);
   expect(goalColumnsOf(goals, rosterOf([submission('C', 1)]))).toEqual(goals);
+});
+
+test('a result with all the points that has not passed says why', () => {
+  const detail = { ko: '', en: 'f1 has no recurring monitor.' };
+  const trial = { id: 'weaknesses', title: text, verdict: 'failed', detail, headline: detail, watchedMs: 0 } as const;
+  const unpassed = (name: string, exam: ExamResult | null): Submission => {
+    const full = submission(name, 2);
+    return { ...full, verified: { ...full.verified!, exam, score: { points: 2, of: 2, passed: false } } };
+  };
+  const results = [unpassed('A', { passed: false, faults: [trial] }), unpassed('B', null)];
+
+  expect(rosterOf([...results, submission('C', 2), submission('D', 1)]).map((row) => notesOf(row, 'en'))).toEqual([
+    expect.stringMatching(/a test that carries none .* f1 has no recurring monitor/),
+    expect.stringContaining('a required goal that carries none'),
+    '',
+    '',
+  ]);
 });

@@ -2,6 +2,8 @@ import type { GradedBy } from '../../engine/class/check';
 import type { Goal } from '../../engine/ports';
 import { groupBy } from '../../kernel/group';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
+import { failureReport } from '../../lab/grading/failure-report';
+import { fullPointsReason } from '../../lab/grading/full-points';
 import type { Score } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import { type Student, studentsOf } from '../gradebook/students';
@@ -161,14 +163,14 @@ export function countGradedByEarlierGoals(roster: readonly Row[]): number {
 }
 
 /** What the instructor should know about a row. */
-export function notesOf(
-  { submission, copies, otherValues, sittings, superseded, hasNamesake, override, lacksRevision, spansUpgrade }: Row,
-  language: Language,
-): string {
+export function notesOf(row: Row, language: Language): string {
+  const { submission, copies, otherValues, sittings, superseded, hasNamesake, override, lacksRevision, spansUpgrade } =
+    row;
   const words = rosterMessages[language];
   const { refused, recorded, verified, pending } = submission;
   const claimed = Object.values(recorded?.verdicts ?? {});
   const notes = [
+    fullPointsNote(row, language),
     override && words.changed(override.reason),
     override && verified && words.replayGives(verified.score.points, verified.score.of),
     sittingText(submission, language),
@@ -189,6 +191,15 @@ export function notesOf(
     hasNamesake && words.namesake,
   ];
   return notes.filter(Boolean).join(' ');
+}
+
+/** Why a result with all the points hasn't passed. Empty for any other, and where the instructor has given the reason. */
+export function fullPointsNote({ grade, override, submission: { verified } }: Row, language: Language): string {
+  const reason = verified && !override && fullPointsReason(grade ?? verified.score, verified.exam ? 'test' : 'goal');
+  if (!reason) return '';
+
+  const failed = verified.exam?.faults.filter(({ verdict }) => verdict === 'failed') ?? [];
+  return [reason[language], ...new Set(failed.map((trial) => failureReport(trial, language).headline))].join(' ');
 }
 
 /** Empty for a result that is no sitting on the class server. */

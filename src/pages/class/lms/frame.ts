@@ -1,5 +1,6 @@
 import '../../shared/downloads/page-setup';
 import { refusalText } from '../../../classroom/roster/refusal-messages';
+import { fullPointsReason } from '../../../lab/grading/full-points';
 import { isLanguage } from '../../../text/translated';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { applySettings, useSettings } from '../../shared/state/settings';
@@ -80,6 +81,7 @@ function showStanding({ best, receipt, refused, exam }: Standing, final: boolean
     ? [words.refused, refusalText(refused, language)]
     : [
         receipt.isConfirmed ? words.reported(grade) : words.sent(grade),
+        best && fullPointsReason({ points: best.percent, of: 100, passed: best.passed })?.[language],
         mayHandIn && words.mayHandIn,
         receipt.needsRelaunch && words.relaunch,
         !receipt.isReported && words.codeTooLong,

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { refusalText } from '../../../classroom/roster/refusal-messages';
 import type { HandedIn } from '../../../engine/class/hand-in';
 import { awaitsGrading } from '../../../lab/grading/display';
+import { fullPointsReason } from '../../../lab/grading/full-points';
 import { isFullMarks } from '../../../lab/grading/grade';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
@@ -116,11 +117,12 @@ function Standing({ made: { file, score, refused, actions } }: { made: Made }) {
       </p>
     );
   }
+
+  const verdict = hasPassMark ? words.mark(score.passed) : score.passed ? words.passed : words.open;
   return (
     <p>
       <span className={score.passed ? 'is-good' : 'is-warn'}>{words.score(score.points, score.of)}</span>{' '}
-      {hasPassMark ? words.mark(score.passed) : score.passed ? words.passed : words.open}{' '}
-      {!isFullMarks(score) && `${grading.handedIn} `}
+      {fullPointsReason(score)?.[language] ?? verdict} {!isFullMarks(score) && `${grading.handedIn} `}
       {!isFullMarks(score) && !refused && <EarlierScore file={file} />}
       {refused ? words.slow : words.replays} {isStale && <span className="is-warn">{words.stale}</span>}
     </p>

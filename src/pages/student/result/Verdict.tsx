@@ -1,9 +1,11 @@
 import type { LabView } from '../../../engine/view';
 import { hasScoreCard } from '../../../lab/grading/display';
+import { fullPointsReason } from '../../../lab/grading/full-points';
 import { scoreOf, topicScores } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { gradeMessages } from '../classroom/grade-messages';
 import { useGrade } from '../classroom/grades';
+import { standingVerdicts } from '../lab/goal-state';
 import { PendingWorkNote } from '../lab/PendingWorkNote';
 import { Fold } from './Fold';
 import { resultMessages } from './messages';
@@ -30,10 +32,14 @@ const MARKS = {
 /** The head of a result: whether the work has passed, and its points. */
 export function Verdict({ lab, outcome }: Props) {
   const t = useMessages(resultMessages);
+  const translate = useTranslate();
   const changed = useChangedGrade(lab);
 
   const verdict = changed ? (changed.passed ? 'passed' : 'failed') : outcome.verdict;
   const { points, of } = changed ?? scoreOf(lab.goals, countedVerdicts(lab, outcome.isRefused), lab.trials, lab.exam);
+  const open = scoreOf(lab.goals, standingVerdicts(lab)).passed ? 'test' : 'goal';
+  // A changed grade comes with the instructor's own reason.
+  const reason = !changed && fullPointsReason({ points, of, passed: verdict !== 'failed' }, open);
   const undecided = outcome.test?.state === 'running' ? t.testing : t.undecided;
 
   return (
@@ -47,6 +53,7 @@ export function Verdict({ lab, outcome }: Props) {
       <div>
         <h2>{verdict ? t.verdicts[verdict] : undecided}</h2>
         {(verdict || hasScoreCard(lab)) && of > 0 && <span>{t.points(points, of)}</span>}
+        {reason && <p>{translate(reason)}</p>}
       </div>
     </div>
   );
@@ -63,12 +70,10 @@ export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Pro
   const { points, of } = scoreOf(lab.goals, verdicts, lab.trials, lab.exam);
   const topics = topicScores(lab, verdicts);
   const hasPassedTest = test?.state === 'done' && test.result.passed;
-  const failsOnlyTest = verdict === 'failed' && test && !isRefused && of > 0 && points === of;
 
   const notes = [
     change && t.withoutChange(points, of),
     verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && lab.isDrill && t.examPassed,
-    failsOnlyTest && t.failedWithoutPoints,
     isRefused && t.examEarly,
     lab.gradeAfterRestart && t.restarted,
     lab.passMark !== undefined && t.passMark(lab.passMark),

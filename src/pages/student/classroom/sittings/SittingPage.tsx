@@ -3,6 +3,7 @@ import { problemMessages } from '../../../../classroom/live/messages';
 import type { Member } from '../../../../classroom/live/protocol';
 import type { StudentExam } from '../../../../classroom/sittings/protocol';
 import { activitiesOf } from '../../../../course/syllabus/model';
+import { fullPointsReason } from '../../../../lab/grading/full-points';
 import { useMessages, useTranslate } from '../../../messages';
 import { showError } from '../../../shared/state/actions';
 import { useRunningExam } from '../../../shared/state/running-exam';
@@ -87,18 +88,21 @@ function Grade({ exam: { lab, sittings, sittingsAllowed } }: { exam: StudentExam
   const t = useMessages(sittingMessages);
   const grading = useMessages(gradeMessages);
   const { passed, failed } = useMessages(resultMessages).verdicts;
+  const translate = useTranslate();
   const grade = useGrade(lab);
   if (!grade) return sittings.some(({ end }) => end) && <p role="status">{t.ungraded}</p>;
 
   const unfixedRule = grade.change?.isMinimum ? t.minimum : t.best;
   const rule = isFixed(grade) ? grading.fixed : unfixedRule;
   const hasRetake = sittings.length > 1 || sittingsAllowed > 1;
+  const reason = !grade.isUnverified && (!grade.change || grade.change.isUndone) && fullPointsReason(grade, 'goal');
 
   return (
     <div role="status">
       <b className={styles.grade}>
         {grading.grade(grade)} {!grade.isUnverified && `· ${grade.passed ? passed : failed}`}
       </b>
+      {reason && <p>{translate(reason)}</p>}
       {grade.change && <p>{grading.change(grade.change)}</p>}
       {(hasRetake || isFixed(grade)) && <p>{rule}</p>}
     </div>
