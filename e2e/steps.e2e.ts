@@ -53,9 +53,9 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   await student.waitForGoals();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.getByRole('button', { name: 'Watch the test again' })).toBeVisible({ timeout: 120_000 });
-  await page.getByText('Other changes and cautions').click();
-  const changes = page.getByRole('region', { name: 'Other changes' });
-  await expect(changes.getByRole('listitem')).toHaveText([/chmod 666 .* is 666/, /While fencing is disabled/], {
+  await page.getByText('Cautions for real machines').click();
+  const changes = page.getByRole('region', { name: 'Cautions for real machines' });
+  await expect(changes.getByRole('listitem')).toHaveText([/While fencing is disabled/], {
     timeout: 120_000,
   });
   await shoot('finished');

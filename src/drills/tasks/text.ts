@@ -12,8 +12,8 @@ const NO_OUTAGE = {
 };
 
 const OTHER_CHANGES = {
-  ko: '- 서비스와 그 데이터를 보존합니다. 과제에 필요 없는 그 밖의 변경은 해가 없으면 감점하지 않고 결과에 표시합니다.',
-  en: '- keep the service and its data (other changes that no task needs are shown in your result, and cost nothing unless they do harm);',
+  ko: '- 서비스와 그 데이터를 보존합니다. 과제에 필요 없는 그 밖의 변경은 해가 없으면 감점하지 않습니다.',
+  en: '- keep the service and its data (other changes that no task needs cost nothing unless they do harm);',
 };
 
 const OTHER_CHANGES_IN_FIRST_EDITION = {

@@ -1,5 +1,6 @@
-import type { ChangeReport } from '../../explain/changes/report';
-import { reportChanges } from '../../explain/changes/report-changes';
+import type { CautionReport } from '../../explain/changes/report';
+import { reportCautions } from '../../explain/changes/report-changes';
+import { Replay } from '../../explain/work/replay';
 import { exactStartOf } from '../../lab/worlds/start-of';
 import { MistakeError } from '../../text/mistake';
 import type { EngineContext } from '../context';
@@ -12,8 +13,8 @@ const job = new BackgroundJob();
 
 export const cancelChanges = (engine: EngineContext): void => job.cancel(engine);
 
-/** The other changes of the work in the open lab. Null if they can't be told. Rejects if it is cancelled. */
-export async function answerChanges(engine: EngineContext): Promise<ChangeReport | null> {
+/** The cautions for the work in the open lab. Null if they can't be told. Rejects if it is cancelled. */
+export async function answerChanges(engine: EngineContext): Promise<CautionReport | null> {
   const { factory, wallClock } = engine.options;
   const pause = job.begin(engine, wallClock);
 
@@ -33,7 +34,7 @@ export async function answerChanges(engine: EngineContext): Promise<ChangeReport
     const work = await workOfSession(moment, stageOf(engine, factory), { pause });
     const [{ origin }] = branchesOf(moment);
     const start = 'start' in origin ? work.start : await exactStartOf(lab, world);
-    return await reportChanges(lab, work, { start, present: world, pause });
+    return await reportCautions(await Replay.of(lab, work, pause), start, pause);
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;

@@ -54,7 +54,7 @@ export interface AttemptPolicy {
   readonly offersErrata: boolean;
   /** The search for the cause of a failed goal or test. */
   readonly offersCauses: boolean;
-  /** The list of changes that the solution doesn't make, which also tells those that it does. */
+  /** The cautions for the work's changes, and for the solution's, which tell what it does. */
   readonly offersChanges: boolean;
   /** Files, links and results made from the work. */
   readonly offersCopies: boolean;

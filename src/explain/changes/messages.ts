@@ -14,7 +14,6 @@ const en = {
   working: 'Comparing the machines with the start…',
   failed: 'The machines could not be compared with the start.',
   show: 'Show other changes',
-  again: 'Compare again',
 };
 
 const ko: typeof en = {
@@ -30,7 +29,6 @@ const ko: typeof en = {
   working: '머신을 시작 상태와 비교하는 중…',
   failed: '머신을 시작 상태와 비교하지 못했습니다.',
   show: '그 밖의 변경 보기',
-  again: '다시 비교',
 };
 
 export const changeMessages: Catalog<typeof en> = { en, ko };

@@ -17,15 +17,15 @@ import { isActive, type TracedChange, tracedChanges, writesOf } from './origins'
 /** UUIDs, MAC addresses and keys differ between any two runs. */
 const RANDOM = /\w{6,8}(-\w{4}){3,5}-\w{6,12}|(\w\w:){5}\w\w|[0-9a-f]{16,}|AAAA[\w+/=]{20,}/g;
 
-export interface Comparison {
-  /** By their command, in the order of the work. Those without one come last. */
-  readonly others: ReadonlyMap<PlayedLine | undefined, readonly Change[]>;
-  /** The lab's first solution, in the student's names. A student edition has none. */
-  readonly model?: Replay;
-}
+/** By their command, in the order of the work. Those without one come last. */
+type Comparison = ReadonlyMap<PlayedLine | undefined, readonly Change[]>;
 
 /** Not the replay's own end, before which an exam restarts every machine. */
 export const restedEnd = (replay: Replay): Promise<World> => aftermath(replay.before(replay.played.length));
+
+/** A solution, played with the names that the student has chosen. */
+export const inOwnNames = (work: Replay, start: World, solution: readonly Line[], pause?: Pause): Promise<Replay> =>
+  Replay.of(work.lab, { start, lines: align(work.played, solution).steps }, pause);
 
 const masked = (value: unknown) => String(value).replace(RANDOM, '*');
 
@@ -81,18 +81,12 @@ export async function compareWithLab(work: Replay, start: World, end: World, pau
   const solutions = lab.solutions.map(({ steps }) => workOfScript(start, steps).lines);
 
   let others = notTaught(lab, start, solutions.flat(), tracedChanges(work, start, end));
-  let model: Replay | undefined;
   for (const solution of solutions) {
-    const replay = await Replay.of(lab, { start, lines: align(work.played, solution).steps }, pause);
-    model ??= replay;
-    others = await notMadeBy(replay, others);
     if (others.length === 0) break;
+    others = await notMadeBy(await inOwnNames(work, start, solution, pause), others);
   }
 
   const byLine = groupBy(others, ({ played }) => played);
   const lines = [...work.played, undefined].filter((played) => byLine.has(played));
-  return {
-    others: new Map(lines.map((played) => [played, byLine.get(played)?.map(({ change }) => change) ?? []])),
-    model,
-  };
+  return new Map(lines.map((played) => [played, byLine.get(played)?.map(({ change }) => change) ?? []]));
 }

@@ -10,16 +10,16 @@ import type { World } from '../../world/world';
 import { asTyped, type Line, promptOf, type Work } from '../work/line';
 import { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
+import { workOfScript } from '../work/script-work';
 import { cautionsByLine } from './cautions';
-import { compareWithLab, restedEnd } from './other-changes';
-import type { CautionRemark, ChangeReport, Remark } from './report';
+import { compareWithLab, inOwnNames, restedEnd } from './other-changes';
+import type { CautionRemark, CautionReport, ChangeReport, Remark } from './report';
 
 interface Options {
   /** The lab's start, if the work doesn't reach back to it. */
   readonly start?: World;
   /** The student's world, which also has what was not typed. */
   readonly present?: World;
-  readonly pause?: Pause;
 }
 
 const commandOf = (line: Line) =>
@@ -38,8 +38,8 @@ const byMachine: Locate = (text, lines) => {
 };
 
 /** One for each kind of caution. */
-function cautionRemarks(replay: Replay, end: World, locate: Locate): CautionRemark[] {
-  const found = [...cautionsByLine(replay, end, 'standing')].flatMap(([{ line }, cautions]) =>
+async function cautionRemarks(replay: Replay, locate: Locate): Promise<CautionRemark[]> {
+  const found = [...cautionsByLine(replay, await restedEnd(replay), 'standing')].flatMap(([{ line }, cautions]) =>
     cautions.map((caution) => ({ ...caution, line })),
   );
 
@@ -50,24 +50,29 @@ function cautionRemarks(replay: Replay, end: World, locate: Locate): CautionRema
   });
 }
 
+/** `start` is the lab's. Throws MistakeError if its solution does too much work. */
+export async function reportCautions(work: Replay, start: World, pause?: Pause): Promise<CautionReport> {
+  const [solution] = work.lab.solutions;
+  const model = solution && (await inOwnNames(work, start, workOfScript(start, solution.steps).lines, pause));
+
+  const cautions = await cautionRemarks(work, byCommand);
+  const ofModel = model ? await cautionRemarks(model, byMachine) : [];
+  return { cautions, solutionCautions: ofModel.filter(({ id }) => !cautions.some((own) => own.id === id)) };
+}
+
 /** The other changes and the cautions of a student's work. Throws MistakeError if the lines do too much work. */
 export async function reportChanges(lab: Lab, work: Work, options: Options = {}): Promise<ChangeReport> {
-  const { start = work.start, present, pause } = options;
-  const replay = await Replay.of(lab, work, pause);
-  const replayed = await restedEnd(replay);
-  const end = present ? await aftermath(present.lab?.handedIn ?? present) : replayed;
-
-  const { others, model } = await compareWithLab(replay, start, end, pause);
-  const cautions = cautionRemarks(replay, replayed, byCommand);
-  const ofModel = model ? cautionRemarks(model, await restedEnd(model), byMachine) : [];
+  const { start = work.start, present } = options;
+  const replay = await Replay.of(lab, work);
+  const end = await (present ? aftermath(present.lab?.handedIn ?? present) : restedEnd(replay));
+  const others = await compareWithLab(replay, start, end);
 
   return {
-    hasSolution: model !== undefined,
+    hasSolution: lab.solutions.length > 0,
     changes: [...others].map(([played, changes]) => ({
       command: played ? commandOf(played.line) : null,
       text: joined(...describeChanges(changes)),
     })),
-    cautions,
-    solutionCautions: ofModel.filter(({ id }) => !cautions.some((own) => own.id === id)),
+    ...(await reportCautions(replay, start)),
   };
 }

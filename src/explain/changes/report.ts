@@ -12,23 +12,16 @@ export interface CautionRemark extends Remark {
   readonly id: CautionId;
 }
 
-/** What a result says besides its grade. */
-export interface ChangeReport {
-  /** Without a solution, the changes include those that the lab asks for. */
-  readonly hasSolution: boolean;
-  readonly changes: readonly Remark[];
+/** What a student's result says besides its grade. */
+export interface CautionReport {
   readonly cautions: readonly CautionRemark[];
   /** The model solution's further cautions. They name machines but no command, since the solution may be withheld. */
   readonly solutionCautions: readonly CautionRemark[];
 }
 
-/** For a page that gives some of the cautions elsewhere. */
-export function withoutCautions(report: ChangeReport, given: readonly CautionId[]): ChangeReport {
-  const isNew = ({ id }: CautionRemark) => !given.includes(id);
-
-  return {
-    ...report,
-    cautions: report.cautions.filter(isNew),
-    solutionCautions: report.solutionCautions.filter(isNew),
-  };
+/** The instructor also gets the other changes. Most of them are only another way to the goal. */
+export interface ChangeReport extends CautionReport {
+  /** Without a solution, the changes include those that the lab asks for. */
+  readonly hasSolution: boolean;
+  readonly changes: readonly Remark[];
 }

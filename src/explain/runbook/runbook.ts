@@ -53,7 +53,7 @@ async function passesTrials(replay: Replay, pause?: Pause): Promise<boolean> {
 
 async function sectionsOf(replay: Replay, steps: readonly GuideStep[], pause?: Pause): Promise<Section[]> {
   const end = await restedEnd(replay);
-  const { others } = await compareWithLab(replay, replay.start, end, pause);
+  const others = await compareWithLab(replay, replay.start, end, pause);
   const lineCautions = cautionsByLine(replay, end, 'all');
   const changes = changesOf(replay);
   const places = placesOf(replay.lines, steps);

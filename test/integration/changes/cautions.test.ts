@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { risksOf } from '../../../src/drills/risks';
-import { withoutCautions } from '../../../src/explain/changes/report';
 import { everydayIf } from '../../../src/kernel/test-runs';
 import { courseLab, reportOn } from './attempt';
 
@@ -23,6 +22,12 @@ const CASES = [
     safe: 'node1# pcs property set stonith-enabled=false; pcs property set stonith-enabled=true',
   },
   { says: 'ACLs protect only the CIB', lab: 'lvm', risky: 'node1# pcs acl enable', safe: 'node1# pcs acl disable' },
+  {
+    says: 'open for 33060/tcp',
+    lab: 'lvm',
+    risky: 'node1# firewall-cmd --permanent --add-port=33060/tcp\nnode1# firewall-cmd --reload',
+    safe: 'node1# firewall-cmd --add-port=33060/tcp --add-service=http\nnode1# firewall-cmd --remove-port=33060/tcp',
+  },
   {
     says: 'direct write to /dev/sdd',
     lab: 'lvm',
@@ -118,5 +123,5 @@ test("a drill's debrief leaves out the cautions that its risky commands have giv
   const given = risksOf([{ machine: 'node1', command }], []).flatMap(({ covers }) => covers);
 
   expect(report.cautions.map(({ id }) => id)).toEqual(['twoNode', 'fencingDisabled']);
-  expect(withoutCautions(report, given).cautions.map(({ id }) => id)).toEqual(['twoNode']);
+  expect(report.cautions.map(({ id }) => given.includes(id))).toEqual([false, true]);
 });

@@ -7,34 +7,39 @@ import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { openSession } from '../explain/session';
 import { courseLab } from './attempt';
 
-test('the student and the instructor see the same changes, with the commands as they were typed', async () => {
+test('the instructor sees the changes as they were typed, and the student only the cautions', async () => {
   const { engine, stage, type } = await openSession('first-cluster');
   onTestFinished(() => engine.close());
   const setup = 'pcs cluster setup hello node{1,2,3}.example.com --enable --start --wait\r';
-  await type('node1', 'ls\r', setup, 'vi /root/note\r', 'ihello\x1b:wq\r', 'useradd amy\r');
+  await type('node1', 'ls\r', setup, 'vi /root/note\r', 'ihello\x1b:wq\r', 'useradd amy\r', 'pcs acl enable\r');
 
   const cancelled = answerChanges(engine);
   cancelChanges(engine);
   await expect(cancelled).rejects.toThrow('aborted');
 
-  const report = await answerChanges(engine);
+  const { file } = await handIn(engine, stage, 'Student A', false);
+  const { lab } = await courseLab('first-cluster');
+  const report = await changesOfResult(stage, lab.files, file);
   expect(report?.changes.map(({ command, text }) => [command, text.en])).toEqual([
     ['node1# vi /root/note', 'node1: /root/note exists.'],
     ['node1# useradd amy', 'node1: the account amy exists.'],
+    ['node1# pcs acl enable', expect.stringContaining('enable-acl')],
   ]);
 
-  const { file } = await handIn(engine, stage, 'Student A', false);
-  const { lab } = await courseLab('first-cluster');
-  expect(await changesOfResult(stage, lab.files, file)).toEqual(report);
+  expect(report?.cautions).toMatchObject([{ command: 'node1# pcs acl enable' }]);
+  expect(await answerChanges(engine)).toEqual({
+    cautions: report?.cautions,
+    solutionCautions: report?.solutionCautions,
+  });
 });
 
-test('an exam shows its changes only once it is over, and none that came later', RELEASE_ONLY, async () => {
+test('an exam shows its cautions only once it is over, and none that came later', RELEASE_ONLY, async () => {
   const { engine, type } = await openSession('mock-exam');
   onTestFinished(() => engine.close());
-  await type('node1', 'chmod 600 /etc/fstab\r');
+  await type('node1', 'pcs acl enable\r');
   expect(await answerChanges(engine)).toBeNull();
 
   await finish(engine);
-  await type('node1', 'chmod 666 /etc/fstab; useradd amy\r');
-  expect((await answerChanges(engine))?.changes.map(({ command }) => command)).toEqual(['node1# chmod 600 /etc/fstab']);
+  await type('node1', 'pcs property set no-quorum-policy=ignore\r');
+  expect((await answerChanges(engine))?.cautions.map(({ command }) => command)).toEqual(['node1# pcs acl enable']);
 });

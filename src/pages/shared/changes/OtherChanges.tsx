@@ -1,19 +1,11 @@
-import type { ReactNode } from 'react';
 import { changeMessages, leadOf } from '../../../explain/changes/messages';
-import type { ChangeReport, Remark } from '../../../explain/changes/report';
-import { useMessages, useTranslate } from '../../messages';
+import type { ChangeReport } from '../../../explain/changes/report';
+import { useMessages } from '../../messages';
 import styles from './other-changes.module.css';
+import { Remarks } from './Remarks';
 
-interface Props {
-  /** Undefined while it is being made, and null if that failed. */
-  readonly report: ChangeReport | null | undefined;
-  /** Those that are known without the report. */
-  readonly cautions?: readonly Remark[];
-  readonly children?: ReactNode;
-}
-
-/** The other changes and the cautions of a result, for students and instructors. */
-export function OtherChanges({ report, cautions = [], children }: Props) {
+/** A result's other changes and cautions, for the instructor. `report` is undefined while it is made, and null if that failed. */
+export function OtherChanges({ report }: { report: ChangeReport | null | undefined }) {
   const t = useMessages(changeMessages);
 
   return (
@@ -26,29 +18,11 @@ export function OtherChanges({ report, cautions = [], children }: Props) {
           </>
         )}
         {report === null && t.failed}
-        {report && t[leadOf(report)]} {children}
+        {report && t[leadOf(report)]}
       </p>
       <Remarks remarks={report?.changes ?? []} noCommand={t.noCommand} />
-      <Remarks remarks={[...cautions, ...(report?.cautions ?? [])]} title={t.cautions} />
+      <Remarks remarks={report?.cautions ?? []} title={t.cautions} />
       <Remarks remarks={report?.solutionCautions ?? []} title={t.solutionCautions} />
     </section>
-  );
-}
-
-function Remarks({ remarks, title, noCommand }: { remarks: readonly Remark[]; title?: string; noCommand?: string }) {
-  const translate = useTranslate();
-  if (remarks.length === 0) return null;
-
-  return (
-    <>
-      {title && <b>{title}</b>}
-      <ul>
-        {[...remarks.entries()].map(([at, { command, text }]) => (
-          <li key={at}>
-            {command === null ? noCommand : <code>{command}</code>} {translate(text)}
-          </li>
-        ))}
-      </ul>
-    </>
   );
 }

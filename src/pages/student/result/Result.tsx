@@ -14,9 +14,9 @@ import { isChecking, isScoreKnown } from '../lab/goal-state';
 import { useIsChallenge } from '../lab/Mode';
 import { announceResult, showText, useResultView } from '../lab/result-view';
 import { NextStep } from '../next/NextStep';
+import { Cautions } from './Cautions';
 import { Closing, Status } from './Closing';
 import { resultMessages } from './messages';
-import { OwnChanges } from './OwnChanges';
 import { mainActionOf, occasionOf, outcomeOf } from './outcome';
 import { RequirementList } from './RequirementList';
 import { ResultFooter } from './ResultFooter';
@@ -130,7 +130,7 @@ export default function Result({ lab }: { lab: LabView }) {
         />
         {test && <TestReport {...help} test={test} startsAtOnce={isHelpFree && started?.state === 'done'} />}
         <Suspense>{isDrillOver && !isRunning && <DrillAnswer hasGivenUp={drill?.outcome === 'gave-up'} />}</Suspense>
-        {isClosed && !lab.isDrill && <OwnChanges isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
+        {isClosed && !lab.isDrill && <Cautions isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
         {!isRunning && <Closing lab={lab} outcome={outcome} />}
         {isClosed && action !== 'next' && <NextStep isAfterResult />}
       </section>

@@ -4,7 +4,7 @@ import { useMessages, useTranslate } from '../../../messages';
 import { showError } from '../../../shared/state/actions';
 import { askDrill } from '../../drills/ask';
 import { reveal } from '../../lab/scrolling';
-import { OwnChanges } from '../OwnChanges';
+import { Cautions } from '../Cautions';
 import { CauseReport } from './CauseReport';
 import { ModelRepair } from './ModelRepair';
 import { answerMessages } from './messages';
@@ -43,7 +43,7 @@ export default function DrillAnswer({ hasGivenUp }: { hasGivenUp: boolean }) {
       ))}
       <ModelRepair debrief={debrief} />
       <RepairReport debrief={debrief} />
-      <OwnChanges startsAtOnce risks={debrief.risks} />
+      <Cautions startsAtOnce risks={debrief.risks} />
     </div>
   );
 }

@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'react';
 import type { Risk } from '../../../drills/risks';
 import { changeMessages } from '../../../explain/changes/messages';
-import { type ChangeReport, withoutCautions } from '../../../explain/changes/report';
+import type { CautionRemark, CautionReport } from '../../../explain/changes/report';
 import { inBoth, joined } from '../../../text/translated';
 import { useMessages } from '../../messages';
-import { OtherChanges } from '../../shared/changes/OtherChanges';
+import styles from '../../shared/changes/other-changes.module.css';
+import { Remarks } from '../../shared/changes/Remarks';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { Fold } from './Fold';
@@ -20,11 +21,11 @@ interface Props {
 
 const NEEDED = inBoth((language) => resultMessages[language].needed);
 
-/** The other changes of the open lab's work. Show it only after the verdict, which it would otherwise delay. */
-export function OwnChanges({ isFinal = false, startsAtOnce = false, risks = [] }: Props) {
-  const t = useMessages(changeMessages);
-  const [report, setReport] = useState<ChangeReport | null>();
-  const { changes: title } = useMessages(resultMessages);
+/** The cautions for the open lab's work. Show it only after the verdict, which it would otherwise delay. */
+export function Cautions({ isFinal = false, startsAtOnce = false, risks = [] }: Props) {
+  const t = useMessages(resultMessages).cautions;
+  const { cautions: title, solutionCautions: solutionTitle } = useMessages(changeMessages);
+  const [report, setReport] = useState<CautionReport | null>();
   const [isStarted, setStarted] = useState(startsAtOnce);
   const isPending = isStarted && report === undefined;
 
@@ -46,26 +47,36 @@ export function OwnChanges({ isFinal = false, startsAtOnce = false, risks = [] }
   }, [isPending]);
 
   const covered = risks.flatMap(({ covers }) => covers);
-  const shown = report && withoutCautions(report, covered);
-  const cautions = risks.map(({ machine, command, why, isNeeded }) => ({
+  const isNew = ({ id }: CautionRemark) => !covered.includes(id);
+  const ofDrill = risks.map(({ machine, command, why, isNeeded }) => ({
     command: `${machine}# ${command}`,
     text: isNeeded ? joined(why, NEEDED) : why,
   }));
-  const count = [cautions, shown?.changes, shown?.cautions, shown?.solutionCautions].flatMap(
-    (list) => list ?? [],
-  ).length;
+
+  const own = [...ofDrill, ...(report?.cautions.filter(isNew) ?? [])];
+  const ofSolution = report?.solutionCautions.filter(isNew) ?? [];
+  const count = own.length + ofSolution.length;
 
   return (
     <Fold title={count > 0 ? `${title} (${count})` : title} onOpen={() => setStarted(true)}>
-      {isStarted && (
-        <OtherChanges report={shown} cautions={cautions}>
-          {!isPending && !isFinal && (
+      <section className={styles.changes} aria-label={title} aria-live="off" aria-busy={isPending}>
+        <Remarks remarks={own} />
+        <Remarks remarks={ofSolution} title={solutionTitle} />
+        <p className={styles.note}>
+          {isPending && (
+            <>
+              <span className="spinner" /> {t.working}
+            </>
+          )}
+          {report === null && t.failed}
+          {report && count === 0 && t.none}{' '}
+          {report !== undefined && !isFinal && (
             <button type="button" className="quiet-button" onClick={() => setReport(undefined)}>
               {t.again}
             </button>
           )}
-        </OtherChanges>
-      )}
+        </p>
+      </section>
     </Fold>
   );
 }
