@@ -109,6 +109,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     customers: async ({ running }) => (await import('./orders/request')).answerCustomers(engine, running),
     visit: async (visit) => (await import('./terminals/page-loads')).answerVisit(engine, visit),
     undo: () => engine.undo(),
+    'loss.find': async ({ blamed }) => (await import('./timeline/data-loss')).lineOfLoss(engine, blamed),
+    'loss.undo': async ({ blamed }) => (await import('./timeline/data-loss')).undoLoss(engine, blamed),
     look: ({ branch, time }) => done(() => engine.look(branch, time))(),
     stage: (request) => done(() => engine.stage.choose(request))(),
     fork: done(() => engine.fork()),

@@ -1,8 +1,8 @@
-import type { Cause } from '../analysis/diagnosis/cause';
+import type { Cause, Command } from '../analysis/diagnosis/cause';
 import type { Scenario } from '../analysis/stress/scenarios';
 import type { PartitionExplanation, QuorumExplanation } from '../corosync/explanation';
 import type { Note } from '../course/errata/erratum';
-import type { ChangeReport } from '../explain/changes/report';
+import type { CautionReport } from '../explain/changes/report';
 import type { Fault, PowerAction } from '../faults/fault';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
@@ -62,6 +62,10 @@ export interface Requests {
   visit: { params: Visit | null; answer: Outcome | null };
   /** Answers with what was undone, or null if nothing was. */
   undo: { params: null; answer: string | null };
+  /** The line that lost data, if undo may go back to before it. `blamed` is the line on a card. */
+  'loss.find': { params: { blamed: Command | null }; answer: Command | null };
+  /** Goes back to before that line, and answers with it. Undo then leads to the later work. */
+  'loss.undo': Requests['loss.find'];
   /** Displays a past moment, or the present if `time` is null. */
   look: { params: { branch: BranchName; time: Millis | null }; answer: null };
   /** Continues from the displayed past moment. The abandoned future becomes the other branch. */
@@ -152,7 +156,7 @@ export interface Requests {
   /** `lab.runbook` then fails. */
   'lab.cancelRunbook': { params: null; answer: null };
   /** The work's other changes and cautions, which takes some replays. Null if they can't be told. */
-  'lab.changes': { params: null; answer: ChangeReport | null };
+  'lab.changes': { params: null; answer: CautionReport | null };
   /** `lab.changes` then fails. */
   'lab.cancelChanges': { params: null; answer: null };
   'lab.exam': { params: null; answer: ExamResult };
@@ -398,6 +402,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'lab.changes',
   'lab.cancelChanges',
   'lab.watch',
+  'loss.find',
   'rehearsal.view',
   'site.read',
   'site.preview',

@@ -5,6 +5,7 @@ import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
 import type { Checkpoint } from '../timeline/checkpoints';
 import type { Change } from '../timeline/command-steps';
+import { leadsTo } from '../timeline/leads-to';
 import { isInterruption, makesFault } from './interruptions';
 
 /** How many of the latest commands may be tried as the one that undid a goal. */
@@ -18,15 +19,6 @@ interface Earned {
   /** The earlier goals that were open then. */
   readonly open?: readonly string[];
   undoneBy?: Change;
-}
-
-/** Whether a run passed through `earlier`. After undo or a fork, it did not. */
-function leadsTo(earlier: World, later: World): boolean {
-  const last = earlier.history.at(-1);
-  if (earlier.now > later.now || earlier.sequence > later.sequence) return false;
-  if (!last || last.id < (later.history[0]?.id ?? 0)) return true;
-  const same = later.history.findLast(({ id }) => id === last.id);
-  return same?.time === last.time && same.kind === last.kind;
 }
 
 /** The goals that hold at a lab's start although an earlier one is open. They are no achievement yet. */

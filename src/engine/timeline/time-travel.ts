@@ -43,12 +43,19 @@ export function fork(engine: EngineContext): Promise<void> {
     if (!shown) return;
     const { world } = shown;
     if (engine.examClock.forbids(world)) return engine.show(null);
-    const left = { branch: timeline.branch, world: engine.world, moment: timeline.leave(engine.world) };
     const from = shown.branch === 'other' && other ? other : { branch: timeline.branch, moment: log.moment };
-    engine.checkpoint('fork');
-    rewind(engine, { world, moment: timeline.momentOf(world, from.moment) }, from.branch.until(world));
-    timeline.keepOther(left, world);
+    forkAt(engine, { world, moment: timeline.momentOf(world, from.moment) }, from.branch);
   });
+}
+
+/** Continues from an earlier world of `branch`. Undo leads back to the present one. Call it between two turns. */
+export function forkAt(engine: EngineContext, to: Pick<Checkpoint, 'world' | 'moment'>, branch: TimelineBranch): void {
+  const { timeline } = engine;
+  const left = { branch: timeline.branch, world: engine.world, moment: timeline.leave(engine.world) };
+
+  engine.checkpoint('fork');
+  rewind(engine, to, branch.until(to.world));
+  timeline.keepOther(left, to.world);
 }
 
 /** Installs an earlier world. Shell histories keep the commands that were typed since. */

@@ -36,10 +36,12 @@ test('the instructor sees the changes as they were typed, and the student only t
 test('an exam shows its cautions only once it is over, and none that came later', RELEASE_ONLY, async () => {
   const { engine, type } = await openSession('mock-exam');
   onTestFinished(() => engine.close());
-  await type('node1', 'pcs acl enable\r');
+  await type('node1', 'firewall-cmd --permanent --add-port=33060/tcp\r');
   expect(await answerChanges(engine)).toBeNull();
 
   await finish(engine);
-  await type('node1', 'pcs property set no-quorum-policy=ignore\r');
-  expect((await answerChanges(engine))?.cautions.map(({ command }) => command)).toEqual(['node1# pcs acl enable']);
+  await type('node1', 'firewall-cmd --permanent --add-port=33061/tcp\r');
+  expect((await answerChanges(engine))?.cautions.map(({ command }) => command)).toEqual([
+    'node1# firewall-cmd --permanent --add-port=33060/tcp',
+  ]);
 });

@@ -6,7 +6,7 @@ import { InlineCode } from '../ui/InlineCode';
 import styles from './cause-card.module.css';
 import { cardMessages } from './messages';
 
-/** One cause: what was seen, the student's line with the wrong word marked, and the rule. The children are its actions. */
+/** One cause: what was seen, the idea behind it, and the student's line with the wrong word marked. The children are its actions. */
 export function CauseCard({ card, children }: { card: Card; children?: ReactNode }) {
   const translate = useTranslate();
   const titleId = useId();
@@ -17,11 +17,11 @@ export function CauseCard({ card, children }: { card: Card; children?: ReactNode
         <InlineCode text={translate(card.title)} />
       </p>
       <Sentence text={card.seen} />
+      <Sentence text={card.rule} />
       {card.lines.map((line) => (
-        <Line key={`${line.number} ${line.machine} ${line.text}`} line={line} />
+        <TypedLine key={`${line.number} ${line.machine} ${line.text}`} line={line} />
       ))}
       <Sentence text={card.note} />
-      <Sentence text={card.rule} />
       {children}
     </article>
   );
@@ -45,7 +45,7 @@ const withWholeOptions = (text: string) =>
     at % 2 === 1 ? <span key={at}>{part}</span> : part,
   );
 
-function Line({ line: { machine, text, mark, file } }: { line: CardLine }) {
+export function TypedLine({ line: { machine, text, mark, file } }: { line: Omit<CardLine, 'number' | 'entered'> }) {
   const t = useMessages(cardMessages);
 
   return (

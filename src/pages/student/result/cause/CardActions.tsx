@@ -13,13 +13,15 @@ import { markLine } from './terminal-mark';
 
 interface Props {
   readonly card: Card;
+  /** What was seen, unless the card shows it. */
+  readonly seen?: Card['seen'];
   /** Absent where repairs are withheld. */
   readonly toggleRepair?: () => void;
   readonly showsRepair: boolean;
 }
 
 /** The last row of a student's card, and what it unfolds. */
-export function CardActions({ card: { look, lines, reading, repair }, toggleRepair, showsRepair }: Props) {
+export function CardActions({ card: { look, lines, reading, repair }, seen, toggleRepair, showsRepair }: Props) {
   const t = useMessages(causeMessages);
   const translate = useTranslate();
   const [showsLook, setShowsLook] = useState(false);
@@ -29,7 +31,7 @@ export function CardActions({ card: { look, lines, reading, repair }, toggleRepa
   return (
     <>
       <div className="result-links">
-        {(look || showLine) && (
+        {(seen || look || showLine) && (
           <button
             type="button"
             className="quiet-button"
@@ -52,6 +54,7 @@ export function CardActions({ card: { look, lines, reading, repair }, toggleRepa
       </div>
       {showsLook && (
         <div ref={reveal}>
+          <Sentence text={seen} />
           {look && <CommandLine {...look} />}
           {showLine && (
             <button type="button" className="quiet-button" onClick={showLine}>

@@ -2,13 +2,12 @@ import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
 import type { LabView } from '../../../../engine/view';
 import { HINT_STEPS } from '../../../../lab/grading/hint';
 import { useMessages, useTranslate } from '../../../messages';
-import { CauseCard } from '../../../shared/cause/CauseCard';
 import { act, showError } from '../../../shared/state/actions';
 import { useIsChallenge } from '../../lab/Mode';
 import { reveal } from '../../lab/scrolling';
-import { CardActions } from './CardActions';
 import { causeMessages } from './messages';
 import { SearchProgress } from './SearchProgress';
+import { StudentCard } from './StudentCard';
 
 const CAUSE_STEP = 1;
 const REPAIR_STEP = 2;
@@ -20,12 +19,14 @@ interface Props {
   /** Otherwise the search waits for a button. */
   readonly startsAtOnce?: boolean;
   readonly countsAsHint?: boolean;
+  /** The failed trial that the cards are about, if it can be watched. */
+  readonly trial?: string;
   /** Shown while there is no card. */
   readonly children?: ReactNode;
 }
 
 /** The search for the causes of one failure, and a card for each. */
-export default function Causes({ lab, subject, startsAtOnce, countsAsHint, children }: Props) {
+export default function Causes({ lab, subject, startsAtOnce, countsAsHint, trial, children }: Props) {
   const t = useMessages(causeMessages);
   const translate = useTranslate();
   const isChallenge = useIsChallenge(lab);
@@ -72,9 +73,14 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, child
       {hasCards && (
         <div ref={reveal}>
           {[...cards.entries()].map(([at, card]) => (
-            <CauseCard key={at} card={card}>
-              <CardActions card={card} showsRepair={showsRepair} toggleRepair={hasRepair ? toggleRepair : undefined} />
-            </CauseCard>
+            <StudentCard
+              key={at}
+              card={card}
+              isFirst={at === 0}
+              trial={at === 0 ? trial : undefined}
+              showsRepair={showsRepair}
+              toggleRepair={hasRepair ? toggleRepair : undefined}
+            />
           ))}
           {isChallenge && hasRepair && !repair && <p className="goal-reason">{t.endsChallenge}</p>}
           {lab.isOver && showsRepair && <p className="goal-reason">{t.afterGrading}</p>}

@@ -7,6 +7,11 @@ const en = {
   cancel: 'Cancel',
   stale: 'You have changed something since this was found.',
   again: 'Look again',
+  watch: 'Watch my cluster fail',
+  lostBy: 'This line lost data:',
+  goBack: 'Go back to before this line',
+  wentBack: (machine: string, line: string) =>
+    `You are back before “${line}” on ${machine}. Undo returns to your later work.`,
   look: 'See it yourself',
   showRepair: 'Show the repair',
   read: (chapter: string) => `Read “${chapter}”`,
@@ -22,6 +27,11 @@ const ko: typeof en = {
   cancel: '취소',
   stale: '원인을 찾은 뒤에 바꾼 내용이 있습니다.',
   again: '다시 살펴보기',
+  watch: '내 클러스터가 실패하는 과정 보기',
+  lostBy: '다음 명령으로 데이터를 잃었습니다.',
+  goBack: '이 명령 전으로 돌아가기',
+  wentBack: (machine, line) =>
+    `${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,
   look: '직접 확인하기',
   showRepair: '고치는 방법 보기',
   read: (chapter) => `“${chapter}” 읽기`,

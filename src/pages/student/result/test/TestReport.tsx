@@ -8,6 +8,7 @@ import { cancelExam } from '../../lab/exam';
 import { labMessages } from '../../lab/messages';
 import { Fold } from '../Fold';
 import { resultMessages } from '../messages';
+import { isReplayable } from './replayable';
 import { FailedTrials, PassedTrials } from './TrialList';
 
 const Causes = lazy(() => import('../cause/Causes'));
@@ -41,12 +42,15 @@ export function TestReport({ lab, test, ...help }: Props) {
   const { passed, faults } = test.result;
   const failed = faults.filter(({ verdict }) => verdict !== 'passed');
   const explained = failed.filter(({ id }) => lab.hints.some(({ trials }) => trials?.includes(id)));
+  const watched = explained.find(isReplayable)?.id;
 
   return (
     <>
       <Suspense>{passed ? <DowntimeCard trials={faults} /> : isBroken && <FaultsBesideExam />}</Suspense>
       {explained[0] && <p className="goal-reason">{t.failedTest(translate(explained[0].title))}</p>}
-      <Suspense>{failed.length > 0 && offersCauses && <Causes lab={lab} subject={TEST_HINTS} {...help} />}</Suspense>
+      <Suspense>
+        {failed.length > 0 && offersCauses && <Causes lab={lab} subject={TEST_HINTS} trial={watched} {...help} />}
+      </Suspense>
       {explained.length > 0 && (
         <Fold title={t.explainedTests(explained.length)}>
           <FailedTrials trials={explained} />

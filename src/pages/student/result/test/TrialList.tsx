@@ -8,6 +8,7 @@ import { useSettings } from '../../../shared/state/settings';
 import { InlineCode } from '../../../shared/ui/InlineCode';
 import { Fold } from '../Fold';
 import { resultMessages } from '../messages';
+import { isReplayable } from './replayable';
 import './trial-list.css';
 
 function Facts({ label, texts }: { label: string; texts: readonly Translated[] }) {
@@ -25,13 +26,12 @@ function Facts({ label, texts }: { label: string; texts: readonly Translated[] }
 }
 
 function FailedTrial({ trial }: { trial: ExamFault }) {
-  const { id, evidence, watchedMs } = trial;
+  const { id, evidence } = trial;
   const t = useMessages(resultMessages);
   const words = useMessages(evidenceMessages);
   const language = useSettings((settings) => settings.language);
   const { headline, rest, test } = failureReport(trial, language);
-  // A finding of the review comes from no fault, so there is nothing to watch.
-  const isInspection = watchedMs === 0 && evidence?.done.length === 0;
+  const isInspection = !isReplayable(trial);
 
   /** Leaves out a single fact that the lines above state already. It may begin with its service's name. */
   const unsaid = (facts: readonly Translated[]) => {

@@ -1,0 +1,89 @@
+import { render, screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { beforeEach, expect, test, vi } from 'vitest';
+import type { Command } from '../../../../analysis/diagnosis/cause';
+import type { Card } from '../../../../explain/card/card';
+import { engine } from '../../../shared/state/engine';
+import { useSession } from '../../../shared/state/session';
+import { useSettings } from '../../../shared/state/settings';
+import { showResult, useResultView } from '../../lab/result-view';
+import { StudentCard } from './StudentCard';
+
+// The engine runs in a worker, and the terminals need a canvas.
+vi.mock('../../../shared/state/engine');
+vi.mock('../../../shared/terminals/pool', () => ({ existingTerminal: () => undefined }));
+
+const both = (text: string) => ({ en: text, ko: text });
+
+const DISCARD = { machine: 'node1', text: 'drbdadm connect --discard-my-data r0' };
+const CARD: Card = {
+  kind: 'line',
+  title: both('An order is missing.'),
+  seen: both('The site lists two orders.'),
+  rule: both('The newer copy need not be the complete one.'),
+  lines: [{ ...DISCARD, number: 7, entered: DISCARD }],
+};
+const UNKNOWN: Card = { kind: 'unknown', title: CARD.title, seen: CARD.seen, lines: [] };
+
+const ask = vi.fn();
+
+async function show(card: Card, { loss = null as Command | null, isFirst = true, trial = '' } = {}) {
+  ask.mockResolvedValue(loss);
+  render(<StudentCard card={card} isFirst={isFirst} trial={trial || undefined} showsRepair={false} />);
+  await userEvent.tab();
+}
+
+const button = (name: string) => screen.queryByRole('button', { name });
+
+beforeEach(() => {
+  useSettings.setState({ language: 'en' });
+  ask.mockReset();
+  vi.mocked(engine, { partial: true }).mockReturnValue({ ask });
+});
+
+test('the idea comes before the line, and what was seen is folded', async () => {
+  await show(CARD);
+  expect(screen.getByRole('article')).toHaveTextContent(/^An order is missing.The newer copy.*node1# drbdadm/);
+  expect(screen.queryByText('The site lists two orders.')).toBeNull();
+
+  await userEvent.click(screen.getByRole('button', { name: 'See it yourself' }));
+  expect(screen.getByText('The site lists two orders.')).toBeVisible();
+});
+
+test('a card without a cause shows what was seen, and offers nothing that it cannot do', async () => {
+  await show(UNKNOWN);
+
+  expect(screen.getByText('The site lists two orders.')).toBeVisible();
+  expect(screen.queryByRole('button')).toBeNull();
+});
+
+test('the failed trial is played from the card', async () => {
+  await show(CARD, { trial: 'stale' });
+  await userEvent.click(screen.getByRole('button', { name: 'Watch my cluster fail' }));
+
+  expect(ask).toHaveBeenCalledWith('lab.watch', { trial: 'stale' });
+});
+
+test('going back leaves the result, and tells the way to the later work', async () => {
+  showResult();
+  await show(CARD, { loss: DISCARD });
+  expect(screen.getAllByText(/drbdadm connect/)).toHaveLength(1);
+
+  await userEvent.click(screen.getByRole('button', { name: 'Go back to before this line' }));
+  expect(ask).toHaveBeenCalledWith('loss.undo', { blamed: DISCARD });
+  expect(useResultView.getState().isWanted).toBe(false);
+  expect(useSession.getState().notice).toContain('Undo returns to your later work');
+});
+
+test('the first card quotes the line that lost data if it has none of its own', async () => {
+  await show(UNKNOWN, { loss: DISCARD });
+
+  expect(screen.getByRole('article')).toHaveTextContent(/This line lost data:node1# drbdadm connect/);
+  expect(button('Go back to before this line')).toBeVisible();
+});
+
+test("a later card doesn't repeat a loss that its own line didn't cause", async () => {
+  await show(CARD, { loss: { machine: 'node2', text: 'rm orders/1002' }, isFirst: false });
+
+  expect(button('Go back to before this line')).toBeNull();
+});

@@ -1,0 +1,36 @@
+import type { Card } from '../../../../explain/card/card';
+import { useMessages } from '../../../messages';
+import { CauseCard } from '../../../shared/cause/CauseCard';
+import { act } from '../../../shared/state/actions';
+import { CardActions } from './CardActions';
+import { GoBack } from './GoBack';
+import { causeMessages } from './messages';
+
+interface Props {
+  readonly card: Card;
+  readonly isFirst: boolean;
+  /** A failed trial that shows this cause. */
+  readonly trial?: string;
+  /** Absent where repairs are withheld. */
+  readonly toggleRepair?: () => void;
+  readonly showsRepair: boolean;
+}
+
+/** A card with what its student can do about it. What was seen is folded away if the card can say why it happened. */
+export function StudentCard({ card, isFirst, trial, ...repair }: Props) {
+  const t = useMessages(causeMessages);
+  const folded = card.kind !== 'unknown' && (card.rule || card.note) ? card.seen : undefined;
+  const blamed = card.lines[0]?.entered;
+
+  return (
+    <CauseCard card={folded ? { ...card, seen: undefined } : card}>
+      {(isFirst || blamed) && <GoBack blamed={blamed} isFirst={isFirst} />}
+      {trial && (
+        <button type="button" className="button" onClick={() => act.watchTrial(trial)}>
+          {t.watch}
+        </button>
+      )}
+      <CardActions card={card} seen={folded} {...repair} />
+    </CauseCard>
+  );
+}
