@@ -289,17 +289,6 @@ shared-initiator-name:
     But the target tells initiators apart by name, and one node's login ends another's session.
     Give each node its own name and ACL.
 
-open-target:
-  review: open-target
-  ko: >-
-    모든 이니시에이터를 허용하면 로그인 거부가 사라집니다.
-    그러나 포털에 닿는 어떤 머신이든 클러스터의 디스크에 접근할 수 있게 됩니다.
-    노드마다 ACL을 만들어 허용하십시오.
-  en: >-
-    Admitting every initiator makes a refused login go away.
-    But any machine that reaches the portal can then get at the cluster's disks.
-    Admit each node by an ACL of its own.
-
 target-not-saved:
   review: target-not-saved
   ko: >-
@@ -400,16 +389,3 @@ watchdog-not-trusted:
     With sbd running, a lost node resets itself, so fencing looks complete.
     But the others get no word of that, and wait for ever unless they are told how long a reset takes.
     Set `stonith-watchdog-timeout`.
-
-watchdog-wait-too-short:
-  when: >-
-    seconds(option('stonith-watchdog-timeout')) > 0
-    && machines.exists(n, machines[n].sbd.timeout >= seconds(option('stonith-watchdog-timeout')))
-  ko: >-
-    `stonith-watchdog-timeout`이 짧으면 페일오버가 빨라질 것 같습니다.
-    그러나 워치독이 노드를 리셋하기도 전에 다른 노드가 그 노드를 죽었다고 여길 수 있습니다.
-    워치독 타임아웃의 두 배로 설정하십시오.
-  en: >-
-    A short `stonith-watchdog-timeout` promises a quick failover.
-    But the others may then take a lost node for dead before its watchdog has reset it.
-    Make it twice the watchdog's own timeout.

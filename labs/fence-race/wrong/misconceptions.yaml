@@ -13,6 +13,11 @@
   attempts:
     - without: kill-node1
 
+- common: device-banned
+  explains: [enabled, head-start]
+  attempts:
+    - append: node1# pcs constraint location kill-node2 avoids node1.example.com
+
 - common: equal-delays
   explains: [head-start]
   attempts:

@@ -1,0 +1,35 @@
+- common: fencing-off
+  explains: [device, fenced, service]
+  attempts:
+    - from: wrong/off.sh
+
+- when: >-
+    resources('stonith').exists(d, parameter(d.id, 'password') == 'centos') && size(resources('stonith')) == 1
+    && !password('host', 'root', 'centos') && runs('web') != '' && !same(option('stonith-enabled'), 'false')
+  command: confirm
+  ko: >-
+    `web`이 다시 실행되니 문제가 끝난 것 같습니다.
+    그러나 펜스 장치는 여전히 로그인하지 못하므로, 다음 장애 때도 똑같이 복구가 막힙니다.
+    수동 복구는 임시방편일 뿐이니 장치를 고치십시오.
+  en: >-
+    `web` runs again, so the trouble seems over.
+    But the device still can't log in, and the next failure will block recovery in the same way.
+    A recovery by hand is only a stopgap: repair the device.
+  explains: [device, fenced, service]
+  attempts:
+    - from: wrong/confirm.sh
+
+- when: >-
+    size(fenceDevices('node3')) > 0 && size(fenceDevices('node1')) == 0 && size(fenceDevices('node2')) == 0
+    && resources('stonith').all(d, d.parameters.all(p, !d.parameters[p].contains('node1')))
+  ko: >-
+    장애가 난 노드는 node3이므로 node3만 펜싱할 수 있으면 될 것 같습니다.
+    그러나 다음 장애는 어느 노드에서든 생기고, 펜싱할 수 없는 노드의 리소스는 복구되지 않습니다.
+    세 노드 모두 펜싱할 수 있게 하십시오.
+  en: >-
+    node3 is the one that failed, so a device for node3 seems enough.
+    But any node can fail next, and nothing is recovered from one that no device can fence.
+    Cover all three.
+  explains: [device]
+  attempts:
+    - from: wrong/only-node3.sh

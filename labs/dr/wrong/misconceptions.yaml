@@ -1,0 +1,25 @@
+- when: machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))
+  ko: >-
+    두 사이트를 한 클러스터로 묶으면 페일오버가 저절로 될 것 같습니다.
+    그러나 한 사이트를 잃으면 남은 쪽은 표가 절반뿐이어서 쿼럼이 없습니다.
+    사이트마다 클러스터를 따로 만드십시오.
+  en: >-
+    One cluster over both sites seems to give failover for free.
+    But when a site is lost, the other has only half of the votes, and no quorum.
+    Make each site a cluster of its own.
+  explains: [clusters]
+  attempts:
+    - from: wrong/one-cluster.sh
+
+- when: machines.node3.site.role == 'PRIMARY' && machines.node1.site.role == 'RECOVERY'
+  ko: >-
+    `set-recovery-site`는 복구 사이트에서 실행하는 명령처럼 보입니다.
+    그러나 명령을 입력한 사이트가 Primary가 되고, 지정한 사이트가 Recovery가 됩니다.
+    역할은 주 사이트에서 지정하십시오.
+  en: >-
+    `set-recovery-site` sounds like a command for the recovery site.
+    But the site where you type it becomes Primary, and the one that you name becomes Recovery.
+    Assign the roles from the primary site.
+  explains: [roles]
+  attempts:
+    - from: wrong/swapped.sh

@@ -1,0 +1,45 @@
+- when: >-
+    follows('mysql_srv', 'mysql_vip') && !waitsFor('mysql_srv', 'mysql_vip') && !waitsFor('mysql_vip', 'mysql_srv')
+  ko: >-
+    MySQL을 주소와 같은 노드에 두면 다 된 것 같습니다.
+    그러나 코로케이션은 위치만 정하고 순서는 정하지 않으므로, 바인드할 주소가 생기기 전에 MySQL이 시작될 수 있습니다.
+    순서 제약 조건도 추가하십시오.
+  en: >-
+    Keeping MySQL with its address seems to cover everything.
+    But a colocation says only where, not when, so MySQL may start before the address that it binds is there.
+    Add an order too.
+  explains: [service, disable]
+  attempts:
+    - from: wrong/colocation-only.sh
+
+- when: >-
+    waitsFor('mysql_srv', 'mysql_vip') && !cib('node3', '//rsc_colocation') && !follows('mysql_srv', 'mysql_vip')
+  ko: >-
+    주소 다음에 MySQL을 시작하면 같은 노드에서 실행될 것 같습니다.
+    그러나 순서 제약 조건은 시점만 정하고 위치는 정하지 않으므로, 주소가 없는 노드에서 MySQL이 시작될 수 있습니다.
+    코로케이션도 추가하십시오.
+  en: >-
+    Starting MySQL after its address seems to put it beside that address.
+    But an order says only when, not where, so MySQL may start on a node without the address.
+    Add a colocation too.
+  explains: [service, second]
+  attempts:
+    - from: wrong/order-only.sh
+
+- common: service-enabled
+  explains: [prepared, second, weaknesses]
+  attempts:
+    - append: node3# systemctl enable mysqld
+
+- when: size(resources('IPaddr2 ip=192.168.90.210')) > 1
+  ko: >-
+    `--force`로 pcs의 경고를 넘기면 문제가 없어 보입니다.
+    그러나 이제 두 리소스가 한 주소를 관리하므로, 주소가 두 노드에 생기거나 한쪽이 다른 쪽의 주소를 내릴 수 있습니다.
+    이전 리소스를 삭제하십시오.
+  en: >-
+    `--force` gets past pcs's objection, so it looks harmless.
+    But two resources now manage one address, and may put it on two nodes or take it from each other.
+    Delete the old one.
+  explains: [address]
+  attempts:
+    - from: wrong/address-twice.sh

@@ -1,0 +1,30 @@
+- when: size(resources('exportfs')) > 0 && waitsFor('exportfs', 'IPaddr2 ip=192.168.90.250')
+  ko: >-
+    주소를 먼저 올리면 클라이언트가 더 빨리 돌아올 것 같습니다.
+    그러나 그러면 아직 export가 없는 서버에 접속하게 되어, 기다리는 대신 오류를 받습니다.
+    주소는 export 뒤에 시작하십시오.
+  en: >-
+    With the address up first, clients seem to get back sooner.
+    But they then reach a server that has no export yet, and get errors instead of waiting.
+    Start the address after the export.
+  explains: [group]
+  attempts:
+    - from: wrong/address-first.sh
+
+- when: file('node4', '/proc/mounts').matches(' /mnt/vdo nfs.*[ ,]addr=192.168.90.1[123]0')
+  ko: >-
+    공유를 제공하는 노드는 자기 주소로도 응답합니다.
+    그러나 그 주소는 페일오버 때 옮겨지지 않으므로, 클라이언트가 이전 노드만 기다리게 됩니다.
+    가상 IP로 마운트하십시오.
+  en: >-
+    The node that serves the share answers at its own address too.
+    But that address doesn't move in a failover, so the client is left waiting for the old node.
+    Mount through the virtual IP.
+  explains: [client]
+  attempts:
+    - from: wrong/node-address.sh
+
+- common: service-enabled
+  explains: [group, reboot, weaknesses]
+  attempts:
+    - append: node1-3# systemctl enable nfs-server

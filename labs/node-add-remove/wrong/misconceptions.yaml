@@ -1,0 +1,20 @@
+- common: not-enabled-at-boot
+  explains: [four-nodes, node4-reboot]
+  attempts:
+    - from: wrong/not-enabled.sh
+
+- when: >-
+    machines.node3.cluster.configured && !machines.node3.cluster.running && machines.node3.running
+    && !reached('node3-removed') && machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))
+  ko: >-
+    중지한 노드는 클러스터에서 빠진 것처럼 보입니다.
+    그러나 그 노드의 표는 여전히 예상 표 수에 들어가므로, 장애를 견딜 여유가 줄어듭니다.
+    설정에서 노드를 제거하십시오.
+  en: >-
+    A stopped node is out of the way, so it looks removed.
+    But its vote is still expected, which leaves the cluster less to spare for a failure.
+    Take it out of the configuration.
+  explains: [node3-removed]
+  attempts:
+    - without: node3.example.com
+      append: node1# pcs cluster stop node3.example.com

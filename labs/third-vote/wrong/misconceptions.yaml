@@ -1,0 +1,35 @@
+- common: tie-breaker-for-two
+  explains: [provider, vote, cut]
+  attempts:
+    - from: wrong/tie-breaker.sh
+
+- common: quorum-ignored
+  explains: [safe, cut]
+  attempts:
+    - append: node1# pcs property set no-quorum-policy=ignore
+
+- when: machines.qdevice.units['corosync-qnetd'].active && !machines.qdevice.units['corosync-qnetd'].enabled
+  ko: >-
+    지금 투표하는 쿼럼 장치는 완성된 것처럼 보입니다.
+    그러나 부팅할 때 시작되지 않으므로, 재부팅하면 세 번째 표가 사라져 노드 하나의 장애도 견디지 못합니다.
+    자동 시작도 설정하십시오.
+  en: >-
+    A quorum device that votes now looks finished.
+    But it isn't started at boot, so after a reboot the cluster lacks its third vote and can't lose a node.
+    Enable it too.
+  explains: [provider, device-reboots]
+  attempts:
+    - from: wrong/not-enabled.sh
+
+- when: file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*algorithm:\s*lms')
+  ko: >-
+    `lms`도 두 노드에 세 번째 표를 주므로 똑같아 보입니다.
+    그러나 `lms`는 마지막 남은 노드가 혼자 계속하게 하는 알고리즘이고, 이 실습은 반으로 나뉜 두 쪽 중 하나를 고르는 알고리즘을 요구합니다.
+    알고리즘을 바꾸십시오.
+  en: >-
+    `lms` also gives a pair its third vote, so it looks the same.
+    But it is made for letting a last node go on alone, and this lab asks for the algorithm that chooses between equal halves.
+    Change the algorithm.
+  explains: [vote]
+  attempts:
+    - from: wrong/lms.sh
