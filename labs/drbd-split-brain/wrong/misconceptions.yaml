@@ -3,6 +3,7 @@
     && !file(runs('fs'), '/var/www/html/orders/1002').contains('ref 58213')
     && !file(runs('fs'), '/var/www/html/orders/1003').contains('ref 90477')
     && file(runs('fs'), '/var/www/html/orders/1001') != ''
+    && ['node1', 'node2'].all(n, ['/root', '/tmp'].all(d, !files(n, d).contains('ref 58213')))
   command: '--discard-my-data'
   ko: >-
     사이트를 서비스 중인 사본을 남겨야 할 것 같습니다.
