@@ -25,6 +25,7 @@ export async function explanationBy(misconception: Misconception, inquiry: Inqui
   // The details of a lost order name a line too, and it must be the same.
   const loss = (await observedCause(inquiry))?.blames[0]?.quotes.find(({ losesData }) => losesData);
   const line = loss?.line ?? lineOf(misconception, inquiry);
+  if (misconception.command && !lineOf(misconception, inquiry)) return null;
   if (!line && openFailures(model).some(({ played }) => !model.vouchesFor(played.line))) return null;
 
   const { text } = misconception;
