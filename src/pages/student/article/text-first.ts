@@ -2,7 +2,9 @@ import { flushSync } from 'react-dom';
 import { messagesLoaded } from '../../messages';
 import { onLookUp } from '../../shared/state/actions';
 import { afterPaint } from '../../shared/state/after-paint';
-import { chaptersSettled } from '../course/route';
+import { useIsOpening } from '../course/opening';
+import { chaptersSettled, useRoute } from '../course/route';
+import { entryState } from '../history-entry';
 import { navigate } from '../pages';
 import { render } from '../root';
 import ArticlePage from './ArticlePage';
@@ -11,7 +13,11 @@ import ArticlePage from './ArticlePage';
 export async function showText(): Promise<void> {
   await Promise.all([messagesLoaded, chaptersSettled()]);
   onLookUp(navigate);
-  flushSync(() => render({ Article: ArticlePage }));
 
+  const beginsAtTop = !entryState().place && !useRoute.getState().term;
+  useIsOpening.setState(beginsAtTop);
+  flushSync(() => render({ Article: ArticlePage }));
   await new Promise<void>(afterPaint);
+
+  useIsOpening.setState(false);
 }

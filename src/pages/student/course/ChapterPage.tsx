@@ -10,6 +10,7 @@ import { navigate } from '../pages';
 import { WithMarks } from '../site/WithMarks';
 import { ChapterText } from './ChapterText';
 import { courseMessages } from './messages';
+import { useIsOpening } from './opening';
 import { useProgress } from './progress';
 import { QuestionCard } from './QuestionCard';
 import { useChapter, useRoute } from './route';
@@ -19,6 +20,7 @@ export function ChapterPage({ entry }: { entry: Entry }) {
   const { chapter } = useChapter(entry);
   const section = useRoute(({ term }) => term);
   const edition = useProgress((progress) => progress.edition);
+  const isOpening = useIsOpening();
   const labs = labsOf(entry, edition);
   const inText = blocksOf(chapter).flatMap((block) =>
     'question' in block ? block.question : 'figure' in block ? block.figure : [],
@@ -42,19 +44,23 @@ export function ChapterPage({ entry }: { entry: Entry }) {
         {t.minutes(entry.minutes)} · {t.difficulty[entry.difficulty]}
       </p>
       <ChapterText entry={entry} section={section} />
-      {atEnd.length > 0 && <h3>{t.questions}</h3>}
-      {atEnd.map((id) => (
-        <div key={id} data-question-id={id}>
-          <QuestionCard entry={entry} id={id} onTerminal={explore} />
-        </div>
-      ))}
-      <WithMarks>
-        <NextStep chapter={{ id: entry.id, showQuestions }} />
-        {labs.length > 0 && <h3>{t.labs}</h3>}
-        {labs.map((id) => (
-          <LabRow key={id} id={id} />
-        ))}
-      </WithMarks>
+      {!isOpening && (
+        <>
+          {atEnd.length > 0 && <h3>{t.questions}</h3>}
+          {atEnd.map((id) => (
+            <div key={id} data-question-id={id}>
+              <QuestionCard entry={entry} id={id} onTerminal={explore} />
+            </div>
+          ))}
+          <WithMarks>
+            <NextStep chapter={{ id: entry.id, showQuestions }} />
+            {labs.length > 0 && <h3>{t.labs}</h3>}
+            {labs.map((id) => (
+              <LabRow key={id} id={id} />
+            ))}
+          </WithMarks>
+        </>
+      )}
     </>
   );
 }

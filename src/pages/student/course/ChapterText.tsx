@@ -18,6 +18,7 @@ import { Comparison } from './Comparison';
 import { DiagramFigure } from './DiagramFigure';
 import { Definition } from './Glossary';
 import { courseMessages } from './messages';
+import { openingOf, useIsOpening } from './opening';
 import { QuestionCard } from './QuestionCard';
 import { useChapter } from './route';
 import { useSection } from './use-section';
@@ -39,6 +40,7 @@ export function ChapterText({ entry, isReference = false, section }: Props) {
   const { after, text, mistakes, summary } = chapter;
   const prose = useMemo(() => linkedProse(chapter, language), [chapter, language]);
   const blocks = blocksOf(chapter);
+  const isOpening = useIsOpening();
   const textRef = useSection(blocks, section);
   const [term, setTerm] = useState<Term>();
   const hasCommands = text.some((block) => 'type' in block || 'show' in block || 'compare' in block);
@@ -120,16 +122,20 @@ export function ChapterText({ entry, isReference = false, section }: Props) {
 
   return (
     <div ref={textRef} className="course-text" onClickCapture={showDefinition}>
-      {blocks.map((block, at) => (
+      {(isOpening ? openingOf(blocks) : blocks).map((block, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a chapter's blocks never change
         <div key={at}>{contentOf(block)}</div>
       ))}
-      <h3>{t.mistakes}</h3>
-      <Markdown text={prose.get(mistakes) ?? ''} />
-      <div className="course-summary">
-        <h3>{t.summary}</h3>
-        <Markdown text={prose.get(summary) ?? ''} />
-      </div>
+      {!isOpening && (
+        <>
+          <h3>{t.mistakes}</h3>
+          <Markdown text={prose.get(mistakes) ?? ''} />
+          <div className="course-summary">
+            <h3>{t.summary}</h3>
+            <Markdown text={prose.get(summary) ?? ''} />
+          </div>
+        </>
+      )}
       {term && (
         <Dialog className="course-definition" title={translate(term.name)} close={() => setTerm(undefined)}>
           <Definition term={term} current={entry} />
