@@ -3,13 +3,13 @@
  * in Chromium.
  */
 import { parseArgs } from 'node:util';
-import { type Figure, printFigures } from '../src/cli/bench/figure';
-import { confirmed } from './confirmed';
+import type { Figure } from '../src/cli/bench/figure';
 import { idleLoad, neighbourTimes } from './course/figures';
 import { memoryWhileReading } from './course/memory';
 import { chapterTime, loadTime } from './page/load-time';
 import { median } from './page/median';
 import { launchBrowser, serve } from './page/site';
+import { runParts } from './parts';
 
 const TEXT_RATIO_MAX = 0.5;
 const NEIGHBOUR_RATIO_MAX = 0.1;
@@ -59,6 +59,7 @@ async function idle(): Promise<Figure[]> {
   return [
     { name: 'the glossary', unit: '% of a core', value: glossary.percent },
     { name: `a chapter with ${name}`, unit: '% of a core', value: chapter.percent },
+    { name: `${name}, at first`, unit: '% of a core', value: chapter.percentAtFirst - glossary.percentAtFirst },
     { name, unit: '% of a core', value: chapter.percent - glossary.percent, limit: IDLE_NOISE_PERCENT },
     { name, unit: 'changes', value: chapter.changes, limit: 0 },
   ];
@@ -77,12 +78,7 @@ async function memory(): Promise<Figure[]> {
 
 try {
   // Loads come last, so that the browser has finished starting before any is timed.
-  const parts = new Map(Object.entries({ memory, idle, waits }));
-  for (const name of options.only?.split(',') ?? parts.keys()) {
-    const measure = parts.get(name);
-    if (!measure) throw new Error(`--only takes ${[...parts.keys()].join(', ')}, not "${name}"`);
-    if (!printFigures(await confirmed(measure))) process.exitCode = 1;
-  }
+  await runParts({ memory, idle, waits }, options.only);
 } finally {
   await browser.close();
 }

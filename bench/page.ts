@@ -3,8 +3,7 @@
  * page in Chromium beside the last release's, or that of `--previous`. The baseline is a built checkout of release 0.1.0.
  */
 import { parseArgs } from 'node:util';
-import { type Figure, printFigures } from '../src/cli/bench/figure';
-import { confirmed } from './confirmed';
+import type { Figure } from '../src/cli/bench/figure';
 import { AS_QUICK, lastRelease } from './last-release';
 import { customerLoad } from './page/customers';
 import { enterToPaint } from './page/enter-to-paint';
@@ -13,6 +12,7 @@ import { loadTime, ticketTime } from './page/load-time';
 import { median } from './page/median';
 import { bootToPrompt, duringEndlessCommands } from './page/responsiveness';
 import { launchBrowser, serve } from './page/site';
+import { runParts } from './parts';
 
 const FIRST_RELEASE_RATIO_MAX = 0.4;
 const FIRST_LAB_KILOBYTES_MAX = 2500;
@@ -133,12 +133,7 @@ async function responding(): Promise<Figure[]> {
 
 try {
   // Typing comes first, so that the browser has finished starting before any load is timed.
-  const parts = new Map(Object.entries({ typing, changing, loading, drawing, customers, responding }));
-  for (const name of options.only?.split(',') ?? parts.keys()) {
-    const measure = parts.get(name);
-    if (!measure) throw new Error(`--only takes ${[...parts.keys()].join(', ')}, not "${name}"`);
-    if (!printFigures(await confirmed(measure))) process.exitCode = 1;
-  }
+  await runParts({ typing, changing, loading, drawing, customers, responding }, options.only);
 } finally {
   await browser.close();
 }
