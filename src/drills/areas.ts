@@ -138,8 +138,8 @@ export const AREAS = {
     en: "Only a standby that receives the primary's log can be promoted. Read the agent's node attributes and exit reasons, and the database's log.",
   }),
   guests: area(REBOOT, {
-    ko: '클러스터는 게스트가 있는지만 압니다. 각 노드에서 libvirt가 보는 게스트의 상태와 게스트의 XML 파일을 비교합니다.',
-    en: "The cluster knows only that a guest exists. Compare what libvirt says of the guest, and the guest's XML file, between the nodes.",
+    ko: '클러스터는 게스트가 켜져 있는지만 확인합니다. 각 노드에서 libvirt가 보는 게스트의 상태와 게스트의 XML 파일을 비교합니다.',
+    en: "The cluster checks only that a guest is powered on. Compare what libvirt says of the guest, and the guest's XML file, between the nodes.",
   }),
   migration: area(MAINTENANCE, {
     ko: '마이그레이션에는 상대 노드로의 로그인과 메모리를 보낼 연결이 필요합니다. 두 가지를 양방향으로 확인합니다.',
