@@ -121,7 +121,12 @@ export class Invitations {
   /** When an assignment is corrected, the invitation that it led to this member no longer does. */
   #takeBack(member: Member, lineKey: string): void {
     const line = this.#invitingLine(member);
-    if (!line || line.key === lineKey || this.#bearsName(member, line)) return;
+    if (!line || line.key === lineKey) return;
+
+    // The ID in a namesake's name decides, if it is that of the new line.
+    const [named, rival] = this.#roster.linesOf(member.name);
+    const namesNewLine = named?.key === lineKey && !rival;
+    if (!namesNewLine && this.#bearsName(member, line)) return;
 
     this.#store.signOut(member.id);
     this.#store.saveEntry(invitedKey(member.id), '');

@@ -151,6 +151,7 @@ test.each([null, 'Student D (s1)'])(
 test.each([
   ['Nickname', ['Student C', 'Student D']],
   ['Kim', ['Kim', 'Kim']],
+  ['Kim (s1)', ['Kim', 'Kim']],
   ['Joanne', ['Ann', 'Student D']],
 ])('correcting the assignment of %s takes the sitting back from the classmate who got it', async (name, names) => {
   const { network, enrol, change, invited, entries } = await listedClass(names);
