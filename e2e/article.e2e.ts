@@ -115,6 +115,11 @@ test('a sandbox with work is replaced only on request, even one that a lab has p
   await article.waitForCommand();
   await expect(article.pane).toContainText('Undo brings it back');
   await page.keyboard.press('Enter');
+  // Work outside the chapter doesn't take away the way back.
+  await page.locator('.site-workspace').click();
+  await student.type('true', 'node1');
+  await page.goto('./#course=quorum');
+  await article.commands.first().click();
   await article.pane.getByRole('button', { name: 'Back to my sandbox' }).click();
   await expect(article.pane).toBeHidden();
   await page.locator('.site-workspace').click();

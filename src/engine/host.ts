@@ -8,7 +8,7 @@ import { answer } from './labs/answer';
 import { showHint, showText } from './labs/attempt';
 import { finish } from './labs/finish';
 import { hasSandboxWork, resumeSandbox, switchLab } from './labs/lab-switching';
-import { bringBackSandbox, replacedMark, replaceSandbox, sandboxContents } from './labs/sandbox';
+import { bringBackSandbox, replacedMarks, replaceSandbox, sandboxContents } from './labs/sandbox';
 import type { Playback } from './playback/playback';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
 
@@ -154,7 +154,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'figure.open': ({ world }) => replaceSandbox(engine, world),
     'sandbox.contents': () => sandboxContents(engine),
     'sandbox.resume': done(() => switchLab(engine, null)),
-    'sandbox.replaced': async () => replacedMark(engine),
+    'sandbox.replaced': async () => replacedMarks(engine),
     'sandbox.bringBack': ({ mark }) => bringBackSandbox(engine, mark),
     'site.read': async ({ text }) => (await ownSite()).siteOfText(text),
     'site.preview': async ({ description }) => (await ownSite()).sitePreview(description),

@@ -109,8 +109,8 @@ export interface Requests {
   'sandbox.contents': { params: null; answer: SandboxContents };
   /** Leaves the open lab for the machines that it put aside. */
   'sandbox.resume': { params: null; answer: null };
-  /** The mark of the sandbox that was replaced last, for `sandbox.bringBack`. */
-  'sandbox.replaced': { params: null; answer: string | null };
+  /** The marks of the replaced sandboxes that `sandbox.bringBack` can still bring back, oldest first. */
+  'sandbox.replaced': { params: null; answer: string[] };
   /** Installs again what `figure.open` replaced. Answers false if the undo steps no longer reach back to it. */
   'sandbox.bringBack': { params: { mark: string }; answer: boolean };
   /** Installs the copy of a real cluster, outside any lab. Answers null, or why it can't run. */

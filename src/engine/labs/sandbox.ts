@@ -28,14 +28,12 @@ export async function sandboxContents(engine: Engine): Promise<SandboxContents> 
 /** Installs `world` outside any lab. Returns the mark of the undo step that holds the sandbox it has replaced. */
 export async function replaceSandbox(engine: Engine, world: World): Promise<string | null> {
   await engine.replace(world, 'reset');
-  return replacedMark(engine);
+  return replacedMarks(engine).at(-1) ?? null;
 }
 
-/** The mark of the sandbox that was replaced last. */
-export function replacedMark({ persistence }: Engine): string | null {
-  const replaced = persistence.checkpoints.all.findLast(({ label }) => label === 'reset');
-  return replaced ? markOf(replaced.world) : null;
-}
+/** The marks of the replaced sandboxes that are still among the undo steps, oldest first. */
+export const replacedMarks = ({ persistence }: Engine): string[] =>
+  persistence.checkpoints.all.flatMap(({ label, world }) => (label === 'reset' ? markOf(world) : []));
 
 /** Brings back a replaced sandbox, and keeps the present one as an undo step. Returns false if its step is gone. */
 export async function bringBackSandbox(engine: Engine, mark: string): Promise<boolean> {

@@ -8,7 +8,7 @@ import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { useChapter } from '../course/route';
 import { closePane, openTerminal, startOver, usePane } from './chapter-terminal';
 import { articleMessages } from './messages';
-import { bringBackOwnSandbox, hasOwnSandbox } from './own-sandbox';
+import { bringBackOwnSandbox, useHasOwnSandbox } from './own-sandbox';
 import { sandboxClaim } from './sandbox-owner';
 import { type TypingRequest, wantedBy } from './typing-request';
 
@@ -27,6 +27,7 @@ export function TerminalPane({ entry, onClose }: { entry: Entry; onClose: () => 
   const isOpen = useSession(({ view }) => pane.state === 'open' && view.labId === null);
   const undoSteps = useSession(({ view }) => view.undo?.count ?? 0);
   const hasWork = useSession(({ view }) => view.hasWork);
+  const hasOwnSandbox = useHasOwnSandbox(isOpen);
   const [hasPicture, setHasPicture] = useState(innerHeight >= PICTURE_HEIGHT_MIN);
 
   const close = () => {
@@ -49,11 +50,11 @@ export function TerminalPane({ entry, onClose }: { entry: Entry; onClose: () => 
           </button>
         )}
         <span className="bar-space" />
-        {isOpen && hasOwnSandbox() && sandboxClaim()?.isOwnWork === false && (
+        {hasOwnSandbox && (
           <button
             type="button"
             className="bar-button"
-            onClick={() => void bringBackOwnSandbox().then(close, showError)}
+            onClick={() => void bringBackOwnSandbox().then((isBack) => isBack && close(), showError)}
           >
             {t.bringBack}
           </button>
@@ -102,12 +103,13 @@ function SandboxQuestion({ request }: { request: TypingRequest }) {
   const claim = sandboxClaim();
   const { chapter, part } = wantedBy(request);
   const isReturn = part === undefined && claim?.chapter === chapter && claim.aside !== undefined;
+  const isOwnWork = claim === null || claim.isOwnWork || claim.aside?.isOwnWork;
 
   return (
     <div className="article-pane-note">
       {/* It has the focus, so that an Enter meant for the command doesn't press a button. */}
       <p className="article-pane-question" ref={takeFocus} tabIndex={-1}>
-        {isReturn ? t.hasAside : t.hasWork}
+        {isReturn ? t.hasAside : isOwnWork ? t.hasWork : t.hasChanges}
       </p>
       <div>
         <button type="button" className="button primary" onClick={() => void openTerminal(request, 'replace')}>

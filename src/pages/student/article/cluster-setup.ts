@@ -8,6 +8,8 @@ import { sessionActions, useSession } from '../../shared/state/session';
 import { worldOfFigure, worldOfQuestion } from '../course/scenario-worker';
 import { noteInEntry } from '../history-entry';
 import { articleMessages } from './messages';
+import { forgetOwnSandbox } from './own-sandbox';
+import { holdsOwnWork } from './sandbox-choice';
 import { type Claim, claimSandbox, sandboxClaim } from './sandbox-owner';
 import { type TypingRequest, wantedBy } from './typing-request';
 
@@ -46,7 +48,9 @@ export async function resumeSandbox(request: TypingRequest, sandbox: SandboxCont
 
   const isChapters = claim?.chapter === chapter && claim.part === undefined;
   const hasAside = claim?.chapter === chapter && claim.aside !== undefined;
-  if (part === undefined && !isChapters && !hasAside) claimSandbox({ chapter, isOwnWork: true });
+  // A figure's cluster must not take the place of the sandbox that it has put aside.
+  const isOwnWork = holdsOwnWork(claim, sandbox) || !claim?.aside?.isOwnWork;
+  if (part === undefined && !isChapters && !hasAside) claimSandbox({ chapter, isOwnWork });
   else if (claim) claimSandbox(claim);
 }
 
@@ -75,6 +79,7 @@ async function openChapter({ chapter, after }: TypingRequest, sandbox: SandboxCo
     return false;
   });
   claimSandbox({ chapter, isOwnWork: isBack && aside?.isOwnWork });
+  if (isBack && aside) forgetOwnSandbox(aside.mark);
 
   if (isBack) sessionActions.showNotice(t.broughtBack);
   else if (sandbox.hasWork) sessionActions.showNotice(t.replaced);

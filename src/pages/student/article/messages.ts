@@ -9,6 +9,7 @@ const en = {
   wayOut: 'Ctrl+F6 leaves the terminal.',
   hasWork:
     'Your sandbox has work in it, and this needs another cluster in its place. If you replace it, a button above the terminal leads back. If you go on in it, the chapter’s commands may not fit.',
+  hasChanges: 'You have changed this cluster, and this needs another in its place. If you replace it, Undo leads back.',
   replace: 'Replace my sandbox',
   goOn: 'Go on in my sandbox',
   hasAside: 'You have changed this cluster. The one that you were typing in before is still kept.',
@@ -33,6 +34,7 @@ const ko: typeof en = {
   wayOut: 'Ctrl+F6을 누르면 터미널에서 나갑니다.',
   hasWork:
     '샌드박스에 작업한 내용이 있습니다. 필요한 클러스터로 바꾸더라도 터미널 위의 버튼으로 돌아올 수 있습니다. 지금 샌드박스에서 계속하면 이 장의 명령이 맞지 않을 수 있습니다.',
+  hasChanges: '이 클러스터에서 작업한 내용이 있습니다. 필요한 클러스터로 바꾸더라도 실행 취소로 돌아올 수 있습니다.',
   replace: '샌드박스 바꾸기',
   goOn: '지금 샌드박스에서 계속하기',
   hasAside: '이 클러스터에서 작업한 내용이 있습니다. 그 전에 작업하던 클러스터도 보관되어 있습니다.',
