@@ -146,15 +146,16 @@ export function reread(site: Site): void {
 }
 
 /**
- * Writes a volume back for its last unmount. A sync leaves the new directories in the log, and they are written in place
- * only later. So a kernel that has written recently overwrites its rival once more.
+ * Writes a volume back for its last unmount. If its recent directories are still only in the log, it overwrites its
+ * rival's once more.
  */
 export function writeBackAtUnmount(site: Site): void {
   const volume = entryOf(site.machine.volumes, site.device);
-  const found = volume?.disk && readContent(placeAt(site), 'filesystem');
-  const lastWrite = found && entryOf(found.contention?.rivals, String(volume.id))?.time;
+  const isDeferring = volume?.disk && filesystemDriver(volume.type)?.defersDirectories;
+  const found = isDeferring ? readContent(placeAt(site), 'filesystem') : undefined;
+  const lastWrite = entryOf(found?.contention?.rivals, String(volume?.id))?.time;
   const isRecent = lastWrite !== undefined && site.world.now - lastWrite < DIRTY_MS;
-  if (isRecent && found && found.generation !== volume?.disk?.generation) volume.dirty = true;
+  if (isRecent && volume && found?.generation !== volume.disk?.generation) volume.dirty = true;
 
   writeBack(site);
 }

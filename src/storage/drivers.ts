@@ -24,6 +24,10 @@ export interface FilesystemDriver {
   readonly commitMs?: number;
   /** Whether a file's data is flushed when it is renamed over another file. */
   readonly flushesOnRename?: boolean;
+  /** Whether a sync leaves changed directories in the log, to be written in place later. */
+  readonly defersDirectories?: boolean;
+  /** Whether two kernels that start from the same state put their new files into different blocks. */
+  readonly scattersFiles?: boolean;
   /**
    * Called before a device is first mounted on a machine, with the options specific to this file system type. Returns
    * the options for the mount table, or an errno: EINVAL for a bad option or superblock, EUCLEAN for corruption.
@@ -76,6 +80,7 @@ const XFS_CORRUPT = [
 
 const xfs: FilesystemDriver = {
   options: XFS_OPTIONS,
+  defersDirectories: true,
   mount(site, { signature, writers, damage, options: own = [] }, options) {
     loadModule(site.world, site.machine, 'xfs');
     if (!checkOptions(site, 'xfs', XFS_OPTIONS, options)) return 'EINVAL';
@@ -118,6 +123,7 @@ const ext: FilesystemDriver = {
   options: EXT_OPTIONS,
   commitMs: 5000,
   flushesOnRename: true,
+  scattersFiles: true,
   mount(site, { writers, damage, options: own = [] }, options) {
     if (!checkOptions(site, 'ext4', EXT_OPTIONS, options)) return 'EINVAL';
     if (damage) {

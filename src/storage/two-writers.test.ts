@@ -1,4 +1,4 @@
-// The expectations are what XFS did on real kernels: see two-writers-xfs in test/recordings/kernels.
+// The expectations are what real kernels did: see two-writers-xfs and two-writers-ext4 in test/recordings/kernels.
 
 import { expect, test } from 'vitest';
 import { MILD_DATA_LOSS, withWaiver } from '../kernel/waivers';
@@ -72,6 +72,21 @@ test('a later write of the first node brings back its names, but not its data', 
 
   expect(storedFiles()).toEqual({ ...MIXED, later: 'later' });
   expect(stored().contention?.overwritten).toEqual(['a of node1', 'b of node1', 'opened node1']);
+});
+
+test('on ext4, the order of the unmounts does not matter', () => {
+  const { unmount, storedFiles } = clashed('ext4');
+  unmount('node2');
+  unmount('node1');
+
+  expect(storedFiles()).toEqual(OF_NODE2);
+});
+
+test('on ext4, a later write of the first node brings back its new files, in place of the other’s', () => {
+  const { save, storedFiles } = clashed('ext4');
+  save('node1', 'later', 'later');
+
+  expect(storedFiles()).toEqual({ ...MIXED, 'node1-a': 'a of node1', 'node1-b': 'b of node1', later: 'later' });
 });
 
 test('a file keeps its length when its block is overwritten', () => {

@@ -9,6 +9,7 @@ import { byteLength, sliceBytes } from '../machine/bytes';
 import type { Directory, FileTree, RegularFile } from '../world/file';
 import type { Contention, Filesystem, Rival } from '../world/filesystem';
 import type { World } from '../world/world';
+import { filesystemDriver } from './drivers';
 
 /** One write-back of a volume. `isStale`: the disk has changed since the volume last read or wrote it. */
 export interface Write {
@@ -54,8 +55,8 @@ function hasLiveRival(world: World, { writers }: Filesystem, id: number): boolea
 export const hasClashed = ({ contention }: Filesystem, id: number): boolean =>
   contention?.overwritten !== undefined && entryOf(contention.rivals, String(id)) !== undefined;
 
-/** The nth new file of each writer gets the same block. A file that both have changed keeps the one it had. */
-function claimBlocks(before: Contention, { id, tree }: Write, time: number): Contention {
+/** The nth new file of each writer gets the nth block of `pool`. A file that was there before keeps its block. */
+function claimBlocks(before: Contention, { id, tree }: Write, pool: string, time: number): Contention {
   const known = entryOf(before.rivals, String(id));
   const blocks = { ...before.blocks };
   const files: Rival['files'] = {};
@@ -63,7 +64,7 @@ function claimBlocks(before: Contention, { id, tree }: Write, time: number): Con
 
   for (const [path, { content, mtime }] of changedFiles(before.base, tree)) {
     const earlier = entryOf(known?.files, path);
-    const block = earlier?.block ?? (indexOf(before.base).paths.has(path) ? path : String(allocated++));
+    const block = earlier?.block ?? (indexOf(before.base).paths.has(path) ? path : `${pool}:${allocated++}`);
     if (earlier?.mtime !== mtime || blocks[block]?.writer === id) blocks[block] = { content, writer: id };
     files[path] = { block, mtime };
   }
@@ -114,7 +115,8 @@ export function afterWrite<Found extends Filesystem>(world: World, found: Found,
 
   // Without a record of what both had read, all that the writer lacks counts as the other's work.
   const before = known ?? { base: isStale ? tree : found.tree, blocks: {}, rivals: {} };
-  const contention = claimBlocks(before, write, world.now);
+  const pool = filesystemDriver(found.signature.type)?.scattersFiles ? String(id) : 'shared';
+  const contention = claimBlocks(before, write, pool, world.now);
   if (!isClash) return { ...found, tree, contention };
 
   const stored = withDiskData({ contention }, id, tree);

@@ -36,7 +36,7 @@ export interface Filesystem extends Signed {
 export interface Contention {
   /** The files before the first of those writes. */
   readonly base: FileTree;
-  /** The data that was written since, by block. A block is known by its number, or by its file's path in `base`. */
+  /** The data that was written since, by block. A block is known by a pool and number, or by its file's path in `base`. */
   readonly blocks: Readonly<Record<string, { readonly content: string; readonly writer: number }>>;
   /** By the id of their volume. */
   readonly rivals: Readonly<Record<string, Rival>>;
