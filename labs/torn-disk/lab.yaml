@@ -142,6 +142,11 @@ hints:
       type: >-
         pcs stonith update fact(resources('stonith').filter(d, d.parameters.password != 'centos')[0].id) password=centos && pcs stonith cleanup
   - goal: service
+    when: "!same(option('stonith-enabled'), 'true')"
+    nudge: {ko: pcs property config를 확인합니다., en: Check pcs property config.}
+    diagnosis: {ko: stonith-enabled가 false이면 클러스터는 펜스 장치를 쓰지 않습니다., en: 'While stonith-enabled is false, the cluster never uses its fence devices.'}
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: service
     each: *nodes
     when: "'sdb' in machines.$node.mounted && runs('Filesystem') != '$node'"
     nudge: {ko: $node에서 findmnt /dev/sdb를 실행합니다., en: Run findmnt /dev/sdb on $node.}
