@@ -106,7 +106,7 @@ const CASES: readonly Case[] = [
     says: /port 81\/tcp to every source.*rich rule/,
     hasNoRepair: true,
   },
-  { name: 'torn-disk.wrong.equal-delays', line: 4, says: /postpones the race.*update kvm/s, never: /kill-node/ },
+  { name: 'torn-disk.wrong.equal-delays', line: 4, says: /equally long.*update kvm/s, never: /kill-node/ },
   {
     name: 'fence-race.wrong.one-device-one-delay',
     line: 1,
