@@ -19,7 +19,7 @@ const SETTLE_SECONDS = 5;
 /** The machines as a question describes them. `after` names the start world of its chapter. */
 export async function prepareQuestion(question: Question, after: string): Promise<Simulation> {
   const world = await startWorld(`after-${question.after ?? after}`, SEED);
-  const simulation = Simulation.ofFork(await withToolSet(world, question.tools));
+  const simulation = Simulation.ofFork(await withToolSet(world, question.tools)).writingThrough();
   await mustPerform(simulation, stepsOf(question.prepare));
   return simulation;
 }

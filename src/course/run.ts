@@ -49,7 +49,7 @@ export async function playScenario(
   { after, prepare, play, customers }: Scenario,
   knob?: string,
 ): Promise<{ moments: Moments; end: World; last?: CommandResult }> {
-  const simulation = Simulation.ofFork(await startWorld(`after-${after}`, SEED));
+  const simulation = Simulation.ofFork(await startWorld(`after-${after}`, SEED)).writingThrough();
   await mustPerform(simulation, [...stepsOf(prepare, knob), SETTLE]);
   if (customers) await takeFirstOrders(simulation);
   const moments: [Moment, ...Moment[]] = [{ world: simulation.world }];

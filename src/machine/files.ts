@@ -1,12 +1,13 @@
 import { peek, plain } from '../kernel/plain';
 import { entryOf, setEntry } from '../kernel/records';
 import type { Directory, FileTree, Inode, RegularFile, Symlink } from '../world/file';
-import type { Volume } from '../world/filesystem';
+import type { UnsyncedChange, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import { byteLength, join, sliceBytes } from './bytes';
 import { profileOf } from './distribution/profile';
 import { FileError } from './errno';
 import { keepTypes, mountType } from './selinux/inode-labels';
+import { noteChange, setUnsynced } from './unsynced';
 import {
   type Actor,
   actorOn,
@@ -63,7 +64,7 @@ export function linkFile(machine: Machine, existing: string, path: string, optio
   if (target.inode) throw new FileError('EEXIST', path);
   if (source.on.tree !== target.on.tree) throw new FileError('EXDEV', path);
   if (source.inode.kind !== 'file') {
-    addEntry(target, { ...source.inode }, path, options);
+    addEntry(machine, target, { ...source.inode }, path, options);
     return;
   }
   source.on.tree.links ??= {};
@@ -75,8 +76,10 @@ export function linkFile(machine: Machine, existing: string, path: string, optio
     setEntry(source.parent.entries, source.name, hardLinkEntry(number, source.inode));
   }
   const file = entryOf(links, number) as RegularFile;
-  addEntry(target, hardLinkEntry(number, file), path, options);
+  addEntry(machine, target, hardLinkEntry(number, file), path, options);
   file.names = (file.names ?? 1) + 1;
+  // A power cut couldn't take the link count back.
+  setUnsynced(machine, target.on.volume?.id);
 }
 
 /** Builds the directory entry for a hard-linked file, whose content is stored once in the tree's `links`. */
@@ -267,7 +270,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
         mtime: options.time,
       };
     }
-    prepareChange(at, path, options);
+    prepareChange(machine, at, path, options);
     at.inode.content = options.append ? join(at.inode.content, content) : content;
     if (!options.append) {
       delete at.inode.size;
@@ -289,7 +292,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
     gid: options.gid ?? as?.gid ?? 0,
     mtime: options.time,
   };
-  addEntry(at, file, path, options);
+  addEntry(machine, at, file, path, options);
   return entryOf(at.parent.entries, at.name) as RegularFile;
 }
 
@@ -325,7 +328,7 @@ export function makeDirectory(machine: Machine, path: string, options: MakeDirec
     gid: options.gid ?? options.as?.gid ?? 0,
     mtime: options.time,
   };
-  addEntry(at, directory, path, options);
+  addEntry(machine, at, directory, path, options);
 }
 
 /** Creates a symbolic link. Throws FileError. */
@@ -341,14 +344,14 @@ export function makeSymlink(machine: Machine, target: string, path: string, opti
     gid: options.as?.gid ?? 0,
     mtime: options.time,
   };
-  addEntry(at, link, path, options);
+  addEntry(machine, at, link, path, options);
 }
 
 /** Adds an existing inode, such as a device node or a copied tree, at an unused path. Throws FileError. */
 export function placeInode(machine: Machine, path: string, inode: Inode, options: ChangeOptions): void {
   const at = resolve(machine, path, { as: options.as ?? null, follow: false });
   if (at.inode) throw new FileError('EEXIST', path);
-  addEntry(at, inode, path, options);
+  addEntry(machine, at, inode, path, options);
 }
 
 /** Removes a file, symlink or special file. Directories: EISDIR. Throws FileError. */
@@ -365,7 +368,10 @@ export function removeFile(machine: Machine, path: string, options: ChangeOption
 export function replaceFile(machine: Machine, path: string, inode: Inode, options: ChangeOptions): void {
   removeFile(machine, path, options);
   placeInode(machine, path, inode, options);
-  noteUnlinked(resolve(machine, path, { follow: false }), 'replaced');
+
+  const at = resolve(machine, path, { follow: false });
+  noteUnlinked(at, 'replaced');
+  noteChange(machine, at, 'replaced', !!options.as);
 }
 
 /** Removes a file if it exists. Returns whether it did. */
@@ -411,7 +417,7 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
     machine.mounts?.some((graft) => graft.target.startsWith(`${sourcePath}/`))
   )
     throw new FileError('EBUSY', from);
-  prepareChange(target, to, options);
+  prepareChange(machine, target, to, options, target.inode ? 'replaced' : 'changed');
   const entry = entryOf(source.parent.entries, source.name) ?? source.inode;
   const left = source.on.tree === target.on.tree ? undefined : source.on.tree;
   const moved = copyInode(entry, left);
@@ -493,7 +499,7 @@ function resolveForRemoval(machine: Machine, path: string, options: ChangeOption
   if (!at.inode) throw new FileError('ENOENT', path);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
   if (at.on.graft?.target === at.path) throw new FileError('EBUSY', path);
-  prepareChange(at, path, options);
+  prepareChange(machine, at, path, options, 'removed');
   const sticky = (at.parent.mode & 0o1000) !== 0;
   if (sticky && as && as.uid !== 0 && as.uid !== at.inode.uid && as.uid !== at.parent.uid) {
     throw new FileError('EPERM', path);
@@ -501,9 +507,9 @@ function resolveForRemoval(machine: Machine, path: string, options: ChangeOption
   return { ...at, inode: at.inode };
 }
 
-function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptions): void {
+function addEntry(machine: Machine, at: Resolved, inode: Inode, path: string, options: ChangeOptions): void {
   const as = actorOn(at.on.volume, options.as);
-  prepareChange(at, path, options);
+  prepareChange(machine, at, path, options);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
   const own = as && as !== options.as ? { ...inode, uid: as.uid, gid: as.gid } : inode;
   // A new file inherits its directory's SELinux type.
@@ -519,7 +525,7 @@ function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptio
 export function inodeToChange(machine: Machine, path: string, options: LookupOptions): Inode {
   const at = resolve(machine, path, options);
   if (!at.inode) throw new FileError('ENOENT', path);
-  prepareChange(at, path, options);
+  prepareChange(machine, at, path, options);
   return at.inode;
 }
 
@@ -527,8 +533,19 @@ export function inodeToChange(machine: Machine, path: string, options: LookupOpt
  * Throws if a program changes a read-only or failed file system, and otherwise marks the volume dirty. Simulated
  * daemons write without an actor and expect no errors, so their writes succeed there but never reach the disk.
  */
-function prepareChange({ on: { graft, volume } }: Resolved, path: string, { as }: LookupOptions): void {
+function prepareChange(
+  machine: Machine,
+  at: Resolved,
+  path: string,
+  { as }: LookupOptions,
+  how: UnsyncedChange['how'] = 'changed',
+): void {
+  const { graft, volume } = at.on;
   if (graft?.readOnly || volume?.failure) {
     if (as) throw new FileError(volume?.failure ?? 'EROFS', path);
-  } else if (volume?.disk || volume?.nfs) volume.dirty = true;
+    return;
+  }
+
+  if (volume?.disk || volume?.nfs) volume.dirty = true;
+  noteChange(machine, at, how, !!as);
 }

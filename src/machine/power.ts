@@ -70,6 +70,12 @@ export function powerOff(world: World, name: string): void {
   cutPower(world, machineOf(world, name), 'off', 'plug');
 }
 
+/** Switches a machine off whose memory is saved or about to be replaced, so that no write counts as lost. */
+export function powerOffKeepingWrites(world: World, name: string): void {
+  delete machineOf(world, name).unsynced;
+  powerOff(world, name);
+}
+
 /** Hard-resets a machine, as its reset button does. */
 export function reset(world: World, name: string): void {
   const machine = machineOf(world, name);
@@ -102,6 +108,7 @@ function cutPower(world: World, machine: Machine, power: 'off' | 'crashed', how:
     if (machine.domainId !== undefined) endDomain(world, machine, 'destroyed');
     return;
   }
+  for (const each of subsystems) each.powerCut?.(world, machine);
   clearRuntimeState(world, machine);
   machine.power = power;
   if (power === 'off' && how === 'plug') endDomain(world, machine, 'destroyed');
@@ -129,6 +136,7 @@ function clearRuntimeState(world: World, machine: Machine): void {
   delete machine.fileLocks;
   delete machine.mounts;
   delete machine.volumes;
+  delete machine.unsynced;
   delete machine.devices;
   delete machine.sbd;
   delete machine.kdump;

@@ -6,7 +6,7 @@ import type { Machine, MachineSnapshot, MachineState } from '../world/machine';
 import type { World } from '../world/world';
 import { hypervisorOf, imagesOf, nextDomainId, nextTap } from './domain';
 import { lookup, peekInode } from './files';
-import { powerOff, thaw } from './power';
+import { powerOffKeepingWrites, thaw } from './power';
 import { markSystemHeld, releaseSystem } from './system';
 
 /** Captures a guest's state: its system disk and, if it is running, its memory and pending events. */
@@ -28,7 +28,7 @@ export function restoreState(world: World, machine: Machine, given: MachineState
   const isOn = state.power !== 'off';
   const stays = ({ pid }: { pid: number }) => !state.processes[pid]?.session;
   if (host) releaseSystem(world, host, machine);
-  powerOff(world, name);
+  powerOffKeepingWrites(world, name);
   cancelMachineEvents(world, name);
   const restored: Machine = {
     ...state,

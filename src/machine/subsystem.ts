@@ -25,6 +25,10 @@ export interface Subsystem {
   readonly shutdown?: Hook;
   /** Called when a clean shutdown has stopped all units. */
   readonly halt?: Hook;
+  /** Called when a machine is about to lose its memory without having shut down. */
+  readonly powerCut?: Hook;
+  /** Called after a process has changed these paths of a cluster file system. */
+  readonly clusterChange?: (world: World, machine: Machine, device: string, paths: readonly string[]) => void;
   /** Called after a kernel panic. `before` is the machine's state just before the panic. */
   readonly crashed?: (world: World, machine: Machine, before: Machine) => void;
   /** The start and stop actions of additional systemd unit types, such as `mount`. */

@@ -6,6 +6,7 @@ import { keepWithinDisk } from '../storage/space';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
+import { changeFilesAs } from './file-changes';
 import type { ProcessGroup } from './group';
 import { mayBeLazy } from './lazy-paths';
 import { holding, TRIFLE } from './memory';
@@ -225,10 +226,14 @@ export class BoundProcess implements Process, Caller {
     return this.running.table.runtime.transact((world) => {
       const machine = world.machines[this.machineName];
       if (!machine) throw new ProcessEndedError(137);
-      const result = change(world, machine);
+      const result = this.writing(world, () => change(world, machine));
       keepWithinDisk(this.running.machine, machine);
       return result;
     });
+  }
+
+  writing<Result>(world: World, change: () => Result): Result {
+    return changeFilesAs(this.running, world, change);
   }
 
   announce(attempt: Attempt): void {
@@ -342,9 +347,16 @@ export class BoundProcess implements Process, Caller {
       const client = { runtime: this.running.table.runtime, machineName: this.machineName };
       await (await import('./sharewait')).awaitOperands(this, client, this.argv, this.cwd);
     }
+    if (this.running.machine?.dlm) await this.lockOperands(this.argv);
     if (mayBeLazy(this.cwd) || this.argv.some(mayBeLazy))
       await (await import('./lazy-files')).refreshLazyFiles(this, this.argv.slice(1));
     return loaded(this);
+  }
+
+  /** Waits for the locks that a command needs on cluster file systems. */
+  async lockOperands(argv: readonly string[]): Promise<void> {
+    const client = { runtime: this.running.table.runtime, machineName: this.machineName };
+    await (await import('./glock-wait')).lockOperands(this, client, argv, this.cwd);
   }
 
   async run(argv: readonly string[], options: SpawnOptions = {}): Promise<number> {

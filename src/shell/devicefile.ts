@@ -1,4 +1,5 @@
 import type { Runtime } from '../kernel/runtime';
+import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
 import { byteLength } from '../machine/bytes';
 import { FileError, volumeAt } from '../machine/files';
 import { isCutOff, reread } from '../storage/cache';
@@ -9,6 +10,7 @@ import { probe } from '../storage/udev';
 import type { OpenPath } from '../world/unit';
 import type { World } from '../world/world';
 import type { BoundProcess } from './bound';
+import { awaitGlocks } from './glock-wait';
 import { type Caller, OpenFile, type ReadLimit, takeLength, Waiters } from './openfile';
 import { awaitShare } from './sharewait';
 
@@ -85,12 +87,20 @@ export class DeviceFile extends OpenFile {
 }
 
 /** Who opens a file of a cluster file system waits for its locks and its disk; of a share, for its server. */
-export async function whileCutOff(caller: BoundProcess, path: string): Promise<void> {
-  await awaitShare(caller, { runtime: caller.running.table.runtime, machineName: caller.machineName }, path, 'open');
+export async function whileCutOff(caller: BoundProcess, path: string, writes: boolean): Promise<void> {
+  const client = { runtime: caller.running.table.runtime, machineName: caller.machineName };
+  await awaitShare(caller, client, path, 'open');
+  if (caller.machine.dlm) await awaitGlocks(caller, client, path, writes ? 'write' : 'read');
+
   const volume = volumeAt(caller.machine, path);
   if (!volume?.coherent) return;
+
   const [device = ''] = Object.entries(caller.machine.volumes ?? {}).find(([, each]) => each === volume) ?? [];
-  while (isCutOff({ world: caller.world, machine: caller.machine, device })) {
+  const isBlocked = ({ world, machine } = caller) =>
+    isWaived(world, MILD_DATA_LOSS)
+      ? isCutOff({ world, machine, device })
+      : !volumeAt(machine, path)?.failure && ioFailure(placeOf(world, machine, device), 'read') === 'blocked';
+  while (isBlocked()) {
     caller.noteBlocked(RETRY_MS);
     await caller.sleep(RETRY_MS);
   }

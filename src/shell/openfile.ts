@@ -3,6 +3,7 @@ import { FileError } from '../machine/files';
 import { PatternLimitError } from '../text/regex/limit';
 import type { Millis } from '../world/time';
 import type { OpenPath } from '../world/unit';
+import type { World } from '../world/world';
 import type { ProcessGroup } from './group';
 import { holding, isExhaustion } from './memory';
 import { BrokenPipeError, type Input, type Output } from './process';
@@ -34,6 +35,8 @@ export interface Caller {
   wait(waiters: Waiters, deadline?: Millis): Promise<boolean>;
   /** Announces a wait of `ms` before I/O that is blocked is tried again. */
   noteBlocked(ms: Millis): void;
+  /** Changes files in a transaction's draft, through the page cache. */
+  writing<Result>(world: World, change: () => Result): Result;
 }
 
 /** Where a read stops early, and how long it waits. */

@@ -50,7 +50,7 @@ export async function openPath(caller: BoundProcess, path: string, mode: OpenMod
   const normal = normalizePath(full);
   const special = openSpecial(caller, normal);
   if (special) return special;
-  if (caller.machine.volumes) await (await import('./devicefile')).whileCutOff(caller, full);
+  if (caller.machine.volumes) await (await import('./devicefile')).whileCutOff(caller, full, mode.write);
   if (mayBeLazy(normal)) await (await import('./lazy-files')).refreshLazyFiles(caller, [normal], mode.write);
   const { machine, credentials: as } = caller;
   const inode = existing(caller, full);
@@ -63,6 +63,7 @@ export async function openPath(caller: BoundProcess, path: string, mode: OpenMod
       as,
       mode: 0o666 & ~caller.running.umask,
       truncate: mode.truncate ?? false,
+      by: caller,
     });
   }
   const real = realPath(mode.write ? caller.machine : machine, full);

@@ -54,6 +54,7 @@ export interface Processes {
   readonly continuesLines: boolean;
   readonly recoversEditors: boolean;
   readonly abandonsLines: boolean;
+  readonly cachesWrites: boolean;
   readonly processes: ReadonlySet<RunningProcess>;
   readonly runtime: Runtime;
   readonly completers: Completers;

@@ -89,6 +89,8 @@ export class ProcessTable implements Processes {
   recoversEditors = true;
   /** False in a replay of work from before 1.2.0, in which the rest of a line ran after Ctrl-C. */
   abandonsLines = true;
+  /** False where no power cut may take a fresh file from the system disk or from GFS2: see `Simulation.writingThrough`. */
+  cachesWrites = true;
   declare onTyped: Processes['onTyped'];
   declare onSubcommand: Processes['onSubcommand'];
   declare onDialogue: Processes['onDialogue'];

@@ -2,9 +2,10 @@ import { schedule } from '../kernel/events';
 import { recover } from '../kernel/expected-errors';
 import type { Runtime } from '../kernel/runtime';
 import { byteLength, join, wholeCharacters } from '../machine/bytes';
-import { FileError, inodeToChange, lookup, OPENER, readFile, volumeAt, writeFile } from '../machine/files';
+import { type Actor, FileError, inodeToChange, lookup, OPENER, readFile, volumeAt, writeFile } from '../machine/files';
 import { charactersLeft, keepWithinDisk } from '../storage/space';
 import type { OpenPath } from '../world/unit';
+import type { World } from '../world/world';
 import { type Caller, OpenFile, type ReadLimit, takeLength, Waiters } from './openfile';
 import { COST } from './work-budget';
 
@@ -45,7 +46,18 @@ export class TreeFile extends OpenFile {
     return recover(FileError, undefined, () => readFile(machine, this.path));
   }
 
+  get #isOnClusterFilesystem(): boolean {
+    const machine = this.runtime.world.machines[this.machineName];
+    return !!machine?.dlm && !!volumeAt(machine, this.path)?.coherent;
+  }
+
+  /** Another node may have taken the file's lock since it was opened. */
+  async #awaitLock(by: Caller, use: 'read' | 'change'): Promise<void> {
+    await (await import('./glock-wait')).awaitGlocks(by, this, this.path, use, true);
+  }
+
   async read(by: Caller, limit?: ReadLimit): Promise<string | null> {
+    if (this.#isOnClusterFilesystem) await this.#awaitLock(by, 'read');
     const content = this.access.read ? this.#content() : undefined;
     if (content === undefined) return null;
     this.#end ??= content.length;
@@ -79,38 +91,41 @@ export class TreeFile extends OpenFile {
     const own = this.runtime.world.machines[this.machineName];
     if (own && volumeAt(own, this.path)?.nfs)
       await (await import('./sharewait')).awaitShare(by, this, this.path, 'open');
+    if (this.#isOnClusterFilesystem) await this.#awaitLock(by, 'change');
     // The simulation keeps every character: a disk is full before the memory is.
     const length = (this.#content()?.length ?? 0) + text.length;
     const present = this.runtime.world.machines[this.machineName];
     if (length > FILE_LENGTH_MAX || (length > SMALL && present && text.length > charactersLeft(present)))
       throw new FileError('ENOSPC', this.path);
     by.spend?.(COST.fileWrite);
-    this.runtime.transact((world) => {
-      const machine = world.machines[this.machineName];
-      const inode = machine && lookup(machine, this.path);
-      const failure = machine && volumeAt(machine, this.path)?.failure;
-      if (failure) throw new FileError(failure, this.path);
-      if (!machine || inode?.kind !== 'file') return;
-      if (inode.control) {
-        schedule(world, 0, 'kernel.told', { machine: machine.name, path: this.path, text }, { machine: machine.name });
-        return;
-      }
-      if (machine.mounts) inodeToChange(machine, this.path, { as: OPENER });
-      const time = world.epoch + world.now;
-      const at = this.access.append ? inode.content.length : this.#offset;
-      this.#offset = at + text.length;
-      if (at === inode.content.length) {
-        inode.content = join(inode.content, text);
-        this.#offset = inode.content.length;
-      } else {
-        const padded = inode.content.padEnd(at, '\0');
-        inode.content = padded.slice(0, at) + text + padded.slice(at + text.length);
-      }
-      delete inode.size;
-      delete inode.program;
-      inode.mtime = time;
-      keepWithinDisk(this.runtime.world.machines[this.machineName], machine);
-    });
+    this.runtime.transact((world) => by.writing(world, () => this.#store(world, text)));
+  }
+
+  #store(world: World, text: string): void {
+    const machine = world.machines[this.machineName];
+    const inode = machine && lookup(machine, this.path);
+    const failure = machine && volumeAt(machine, this.path)?.failure;
+    if (failure) throw new FileError(failure, this.path);
+    if (!machine || inode?.kind !== 'file') return;
+    if (inode.control) {
+      schedule(world, 0, 'kernel.told', { machine: machine.name, path: this.path, text }, { machine: machine.name });
+      return;
+    }
+    if (machine.mounts) inodeToChange(machine, this.path, { as: OPENER });
+    const time = world.epoch + world.now;
+    const at = this.access.append ? inode.content.length : this.#offset;
+    this.#offset = at + text.length;
+    if (at === inode.content.length) {
+      inode.content = join(inode.content, text);
+      this.#offset = inode.content.length;
+    } else {
+      const padded = inode.content.padEnd(at, '\0');
+      inode.content = padded.slice(0, at) + text + padded.slice(at + text.length);
+    }
+    delete inode.size;
+    delete inode.program;
+    inode.mtime = time;
+    keepWithinDisk(this.runtime.world.machines[this.machineName], machine);
   }
 
   /** Size in bytes as it is now. */
@@ -119,17 +134,20 @@ export class TreeFile extends OpenFile {
   }
 }
 
-/** Creates or truncates the file that a redirection names. Throws FileError. */
+/** Creates or truncates the file that a redirection names, through the cache of the process `by`. Throws FileError. */
 export function createForWriting(
   runtime: Runtime,
   machineName: string,
   path: string,
-  options: { as: { uid: number; gid: number; groups: readonly number[] }; mode: number; truncate: boolean },
+  options: { as: Actor; mode: number; truncate: boolean; by?: Caller },
 ): void {
   runtime.transact((world) => {
     const machine = world.machines[machineName];
     if (!machine) return;
     const time = world.epoch + world.now;
-    writeFile(machine, path, '', { as: options.as, time, mode: options.mode, append: !options.truncate });
+    const write = () =>
+      writeFile(machine, path, '', { as: options.as, time, mode: options.mode, append: !options.truncate });
+    if (options.by) options.by.writing(world, write);
+    else write();
   });
 }

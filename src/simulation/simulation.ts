@@ -61,6 +61,20 @@ export class Simulation {
     return this;
   }
 
+  /**
+   * For tests and set-up scripts, whose power cuts must not take a file only because it is fresh. What the system disks
+   * and GFS2 have cached counts as saved, and so does all that is written to them from now on.
+   */
+  writingThrough(): this {
+    const { machines } = this.world;
+    const cached = Object.values(machines).filter(({ unsynced }) => unsynced);
+    const saved = Object.fromEntries(cached.map(({ unsynced, ...machine }) => [machine.name, machine]));
+
+    if (cached.length > 0) this.runtime.kernel.restore({ ...this.world, machines: { ...machines, ...saved } });
+    this.processes.cachesWrites = false;
+    return this;
+  }
+
   get world(): World {
     return this.runtime.world;
   }

@@ -5,6 +5,7 @@ import type { Reaction } from '../kernel/kernel';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
+import { DIRTY_MS, flushIfOvertaken } from '../machine/unsynced';
 import type { FileTree, Inode } from '../world/file';
 import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -26,8 +27,6 @@ declare module '../kernel/events' {
   }
 }
 
-/** How long a change may stay in the page cache before it is written back (`vm.dirty_expire_centisecs`). */
-const DIRTY_MS = 30_000;
 /** Ms between writeback attempts while the disk is unresponsive. */
 const RETRY_MS = 1000;
 
@@ -141,6 +140,7 @@ export function reread(site: Site): void {
     return;
   }
   if (found.generation === volume.disk.generation) return;
+  if (volume.coherent) flushIfOvertaken(site.machine, volume, found.tree);
   Object.assign(volume, copyOfTree(found.tree));
   volume.disk.generation = found.generation;
 }
@@ -192,8 +192,20 @@ export function setVolumeSuspended(site: Site, isHeld: boolean): void {
   reread(site);
 }
 
+/** Writes back what a cluster file system has changed under locks that it holds, for which it needs no DLM. */
+export function writeBackUnderLocks(site: Site): void {
+  const volume = entryOf(site.machine.volumes, site.device) as Volume;
+  const { waiting } = volume;
+
+  delete volume.waiting;
+  writeBack(site);
+  if (waiting) volume.waiting = true;
+}
+
 /** Implements sync(2). Returns false if a disk is unresponsive, in which case the caller must wait and retry. */
 export function syncAll(world: World, machine: Machine): boolean {
+  delete machine.unsynced;
+
   // Sync the most recent mount first, since it may be backed by a file on an earlier one.
   const devices = Object.keys(machine.volumes ?? {}).reverse();
   return !devices.map((device) => writeBack({ world, machine, device })).includes('blocked');
@@ -289,8 +301,9 @@ export const handlers: EventHandlers = {
   'journal.due'(world, { machine, device }) {
     writeBack({ world, machine: entryOf(world.machines, machine) as Machine, device }, () => false);
   },
-  'kernel.told'(world, { machine: name, path }) {
+  'kernel.told'(world, { machine: name, path, text }) {
     const machine = entryOf(world.machines, name) as Machine;
+    if (path === '/proc/sysrq-trigger' && text.startsWith('s')) syncAll(world, machine);
     if (path === '/proc/sys/vm/drop_caches')
       for (const device of Object.keys(machine.volumes ?? {})) reread({ world, machine, device });
   },

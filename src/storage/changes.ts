@@ -18,6 +18,7 @@ const IGNORED_WORLD_FIELDS: readonly (keyof World)[] = [
 ];
 const IGNORED_MACHINE_FIELDS: readonly (keyof Machine)[] = [
   'log',
+  'unsynced',
   'processes',
   'nextPid',
   'units',

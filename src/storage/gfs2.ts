@@ -6,7 +6,15 @@ import type { FileErrorCode } from '../machine/files';
 import { kernelLog } from '../machine/log';
 import { loadModule } from '../machine/modules';
 import { checkOptions, type FilesystemDriver, type Site } from './drivers';
-import { JOURNAL_LOCK, joinLockspace, leaveLockspace, lockspaceOf, setLock, wouldJoinBlock } from './lockspaces';
+import {
+  JOURNAL_LOCK,
+  joinLockspace,
+  leaveLockspace,
+  lockspaceOf,
+  lockspaceOn,
+  setLock,
+  wouldJoinBlock,
+} from './lockspaces';
 
 const OPTIONS =
   /^((no)?(acl|barrier|discard|loccookie|quota|rgrplvb|suiddir)|(commit|(quota|statfs)_quantum|statfs_percent)=\d+|data=(ordered|writeback)|errors=(panic|withdraw)|quota=(off|account|on)|lock(proto|table)=.*|localflocks|norecovery|spectator)$/;
@@ -17,8 +25,7 @@ function logLines({ world, machine }: Site, who: string, ...lines: string[]): vo
   for (const line of lines) kernelLog(world, machine.name, `${who}: ${line}`);
 }
 
-const spaceFor = ({ machine, device }: Site) =>
-  machine.dlm?.lockspaces.find(({ filesystem }) => filesystem?.device === device);
+const spaceFor = ({ machine, device }: Site) => lockspaceOn(machine, device);
 
 function leaveOwnLockspace(site: Site): void {
   const space = spaceFor(site);

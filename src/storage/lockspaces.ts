@@ -21,6 +21,11 @@ export function lockspaceOf(machine: Machine, name: string): Lockspace | undefin
   return machine.dlm?.lockspaces.find((space) => space.name === name);
 }
 
+/** The lockspace of the cluster file system on a device. */
+export function lockspaceOn(machine: Machine, device: string): Lockspace | undefined {
+  return machine.dlm?.lockspaces.find(({ filesystem }) => filesystem?.device === device);
+}
+
 /** Returns whether DLM recovery on this node is waiting for quorum or for fencing, or undefined if for neither. */
 export function recoveryBlocker({ dlm, corosync }: Machine): 'quorum' | 'fencing' | undefined {
   if (dlm?.daemon?.needsQuorum && !corosync?.quorum.quorate) return 'quorum';

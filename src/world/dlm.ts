@@ -48,8 +48,8 @@ export interface Lockspace {
   locks: DlmLock[];
   /** The process that joined it has died, and no other has adopted it. */
   orphaned?: true;
-  /** The GFS2 file system that uses it: its kernel device name, and its name in the log. */
-  filesystem?: { device: string; fsid: string };
+  /** The GFS2 file system that uses it: its kernel device name, its name in the log, and the locks that it holds, by path. */
+  filesystem?: { device: string; fsid: string; glocks?: Record<string, DlmLock['mode']> };
 }
 
 export interface DlmLock {

@@ -88,10 +88,25 @@ export interface Volume extends FileTree {
   missed?: { base: FileTree; generation: number };
   /** For a cluster file system: locks on its files hold on this machine only. */
   localLocks?: true;
-  /** Blocked on cluster locks, which also blocks any open of its files. */
+  /** The DLM grants it no locks, so only the files whose locks it holds can be used. */
   waiting?: true;
   /** The error that every access (or with EROFS, every write) fails with. */
   failure?: 'EIO' | 'ESTALE' | 'EROFS';
+}
+
+/** A recent change of a file, which may not have reached the disk yet. */
+export interface UnsyncedChange {
+  time: Millis;
+  /** The volume's id. Absent for the system disk. */
+  volume?: number;
+  /** Its path in that file system. */
+  path: string;
+  /** `replaced`: another file was renamed to it. */
+  how: 'changed' | 'removed' | 'replaced';
+  /** What the path was before, if anything. Not kept for a volume whose disk still has that. */
+  before?: Inode;
+  /** For a change that a user has made: the path with its mount point. */
+  shownAs?: string;
 }
 
 /** A mount: the tree that is seen in place of a directory. */

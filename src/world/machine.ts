@@ -4,7 +4,7 @@ import type { DlmState } from './dlm';
 import type { DrbdResource } from './drbd';
 import type { PendingEvent } from './event';
 import type { Directory, RegularFile } from './file';
-import type { Graft, Volume } from './filesystem';
+import type { Graft, UnsyncedChange, Volume } from './filesystem';
 import type { Initiator } from './iscsi';
 import type { KdumpState } from './kdump';
 import type { Keepalived } from './keepalived';
@@ -60,6 +60,8 @@ export interface Machine {
   mounts?: Graft[];
   /** The file systems behind those mounts. One on a block device is keyed by the device's name. */
   volumes?: Record<string, Volume>;
+  /** What a power cut may lose. The changes of each file system are in the order of their times. */
+  unsynced?: UnsyncedChange[];
   /** Hard-linked files, by number. */
   links?: Record<string, RegularFile>;
   /** Disks besides the system disk, by device name. */

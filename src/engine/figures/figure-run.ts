@@ -54,7 +54,7 @@ export async function figureWorld({ explainer, value, position }: FigureMoment):
   const { world } = (position > 0 && moments.findLast((moment) => moment.world.now <= now)) || first;
 
   // Nothing happens between two moments, but their timers run down.
-  const simulation = Simulation.ofFork(world);
+  const simulation = Simulation.ofFork(world).writingThrough();
   if (world.now < now) await simulation.runtime.run(now);
 
   return simulation.closed();

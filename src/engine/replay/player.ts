@@ -84,6 +84,7 @@ export class Player {
     if (processes) processes.continuesLines = !isBefore(releaseOf(to.branch), '1.1.0');
     if (processes) processes.recoversEditors = !isBefore(releaseOf(to.branch), '1.2.0');
     if (processes) processes.abandonsLines = !isBefore(releaseOf(to.branch), '1.2.0');
+    if (processes) processes.cachesWrites = !isBefore(releaseOf(to.branch), '1.3.0');
 
     this.log = new InputLog(this.simulation, origin, releaseOf(to.branch));
     this.clock = new ReplayClock(this.simulation.runtime, (seen) => {

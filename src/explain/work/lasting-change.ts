@@ -6,9 +6,9 @@ import type { World } from '../../world/world';
 /** The paths in a world at which merely running a command leaves traces. Anything else counts as a change. */
 const TRACES = [
   /^\/(random|sequence|cause|history|steadyMonitors|queue)$/,
-  /^\/machines\/[^/]+\/(nextPid|log|logins|notices|sudoTimestamps|network\/(sockets|neighbours|connections))$/,
+  /^\/machines\/[^/]+\/(nextPid|log|logins|notices|sudoTimestamps|unsynced|network\/(sockets|neighbours|connections))$/,
   /^\/machines\/[^/]+\/root\/entries\/(proc\/entries\/(?!sys\b)|dev\/entries\/fd\b)/,
-  /\/(pacemaker\/controller\/work|mtime|\.bash_history|sh-np\.[\d.]+)$/,
+  /\/(pacemaker\/controller\/work|filesystem\/glocks|mtime|\.bash_history|sh-np\.[\d.]+)$/,
 ];
 const LOG_TEXT = /\/root\/entries\/var\/entries\/log\/.*\/content$/;
 const MACHINE = /^\/machines\/[^/]+$/;

@@ -12,6 +12,8 @@ const VOLATILE_FIELDS = new Set([
   'nextJob',
   'jobResults',
   'sudoTimestamps',
+  'unsynced',
+  'glocks',
   'neighbours',
   'mtime',
   'work',

@@ -156,7 +156,9 @@ export async function chapterEndWorld(
   const [from, ...commands] = ENDS[chapter];
   // Each chapter has its own seed, which students never get. A shared seed would repeat generated ids.
   const before = await worldOf(from, -1 - Object.keys(ENDS).indexOf(chapter));
-  const simulation = Simulation.ofFork(chapter === 'iscsi-client' ? await withSan(before, NODES) : before);
+  const simulation = Simulation.ofFork(
+    chapter === 'iscsi-client' ? await withSan(before, NODES) : before,
+  ).writingThrough();
   for (const [machine, ...lines] of commands) await mustRun(simulation, machine, ...lines);
   await simulation.runtime.run(simulation.world.now + SETTLE_MS);
   return { ...simulation.world, name: `after-${chapter}` };

@@ -32,7 +32,7 @@ export async function mustRun(simulation: Simulation, machine: string, ...lines:
 
 /** `ready` after the chapters on iSCSI: node4 exports three disks of 2 GiB, which all four nodes have as sdb, sdc and sdd. */
 export async function withSan(ready: World, nodes: readonly string[]): Promise<World> {
-  const simulation = Simulation.ofFork({ ...ready, name: 'san' });
+  const simulation = Simulation.ofFork({ ...ready, name: 'san' }).writingThrough();
   const firewall = 'firewall-cmd --permanent --add-service=iscsi-target; firewall-cmd --reload';
   await mustRun(
     simulation,

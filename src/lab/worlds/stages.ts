@@ -26,7 +26,7 @@ export function stageBuilder(name: string, worldOf: (name: string, seed: number)
   if (script === undefined || from === undefined) return undefined;
   return async (): Promise<World> => {
     const seed = [...name].reduce((sum, letter) => sum - letter.charCodeAt(0), FIRST_SEED);
-    const simulation = Simulation.ofFork(await worldOf(from, seed));
+    const simulation = Simulation.ofFork(await worldOf(from, seed)).writingThrough();
     await mustPerform(simulation, stepsOf(script));
     await simulation.runtime.run(simulation.world.now + SETTLE_MS);
     return { ...simulation.world, name };

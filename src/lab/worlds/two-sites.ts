@@ -17,7 +17,7 @@ pcs booth ticket add webticket expire=120`;
  * runs `app`.
  */
 export async function withBooth(sites: World): Promise<World> {
-  const simulation = Simulation.ofFork({ ...sites, name: 'booth' });
+  const simulation = Simulation.ofFork({ ...sites, name: 'booth' }).writingThrough();
   for (const { name, first, second, address } of SITES) {
     for (const node of [first, second]) await mustRun(simulation, node, `${INSTALL} booth-site`);
     await mustRun(

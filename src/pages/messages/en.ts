@@ -95,6 +95,8 @@ export const en = {
     copy: 'Unsaved copy',
     notSimulated: (what: string, alternative: string) =>
       `${what} is not simulated and has no effect.${alternative && ` Try: ${alternative}`}`,
+    filesLost: (machine: string, path: string, others: number) =>
+      `${machine} went down before ${path}${others > 0 ? ` and ${others} more` : ''} had reached the disk. Repeat your changes, and run sync before a power cut or fencing.`,
     mayPurge: 'The browser may delete your saved work when disk space is low.',
     export: 'Download a backup',
     editorKept: 'Editor text can be recovered',

@@ -204,9 +204,13 @@ async function withAssignments(
   }
 }
 
+/** Builtins that look at a file without opening it. */
+const PATH_BUILTINS = /^(cd|test|\[)$/;
+
 async function runBuiltin(shell: Shell, name: string, invocation: Invocation): Promise<void> {
   const builtin = entryOf(shell.interpreter.builtins, name);
   if (!builtin) return;
+  if (shell.running.machine?.dlm && PATH_BUILTINS.test(name)) await shell.process.lockOperands(invocation.argv);
   try {
     shell.status = await builtin(shell, invocation.argv.slice(1), invocation);
   } catch (error) {

@@ -50,7 +50,7 @@ const lab: Program = async (process) => {
 export class Sandbox extends Simulation {
   constructor(world: World, budget: TurnBudget = { turns: TURNS_MAX }) {
     super(withoutSessions(world), { lab });
-    const { runtime } = this;
+    const { runtime } = this.writingThrough();
     let counted = 0;
     let measured = { world, at: 0 };
     let grown = 0;

@@ -53,7 +53,7 @@ async function helps(fix: string, kind: KindId, { line, machine }: Outcome, worl
   if (fix === line) return false;
   if (!SELF_CONTAINED.test(fix) || entryOf(world.machines, machine)?.power !== 'running') return true;
 
-  const fork = Simulation.ofFork(world);
+  const fork = Simulation.ofFork(world).writingThrough();
   const { status, stdout, stderr } = await fork.command(machine, fix, { limit: TRIAL_LIMIT_MS });
   if (status === 0) return true;
 

@@ -12,7 +12,7 @@ const SETTLE_MS = 10_000;
 
 /** Forms a cluster of `nodes`, with fencing. Throws MistakeError. */
 export async function withCluster(world: World, site: Site, nodes: readonly SiteMachine[]): Promise<World> {
-  const simulation = Simulation.ofFork(world);
+  const simulation = Simulation.ofFork(world).writingThrough();
   const run = async (machine: string, command: string) => {
     const result = await simulation.command(machine, command);
     if (result.status !== 0) throw new MistakeError(SITE.noCluster(firstOutputLine(result)));

@@ -29,7 +29,7 @@ export async function withVolumeGroups(world: World, site: Site): Promise<World>
   const owners = ownersIn(site);
   if (owners.length === 0) return world;
 
-  const simulation = Simulation.ofFork(world);
+  const simulation = Simulation.ofFork(world).writingThrough();
   for (const { name, volumeGroup } of owners) {
     const result = await simulation.command(name, `vgcreate ${volumeGroup} /dev/${diskOf(site, name)}`);
     if (result.status !== 0) throw new MistakeError(SITE.noVolumeGroup(firstOutputLine(result)));

@@ -158,7 +158,9 @@ function applyPendingDiffs(change: Partial<Session> = {}): void {
     const added = diff.history;
     if (!added) continue;
     history = [...(added.restart ? [] : history), ...added.entries].slice(-HISTORY_MAX);
-    if (!added.restart) announceUnsimulated(added.entries);
+    if (added.restart) continue;
+    announceUnsimulated(added.entries);
+    announceLostFiles(added.entries);
   }
   pendingDiffs = [];
   useSession.setState({ ...change, view, ...(history !== before && { history }) });
@@ -177,6 +179,14 @@ function announceUnsimulated(entries: readonly HistoryEntry[]): void {
   useSession.setState({
     notice: getMessages().status.notSimulated(String(facts.what), String(facts.alternative ?? '')),
   });
+}
+
+function announceLostFiles(entries: readonly HistoryEntry[]): void {
+  const loss = entries.findLast(({ kind }) => kind === 'files.lost');
+  if (!loss) return;
+
+  const { path, others } = loss.facts;
+  useSession.setState({ notice: getMessages().status.filesLost(loss.machine ?? '', String(path), Number(others)) });
 }
 
 function receive(notice: EngineNotice): void {

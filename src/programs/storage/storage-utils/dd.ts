@@ -148,7 +148,6 @@ function converted({ size, extents }: Data, conversions: readonly string[], bloc
 /** Waits until a file is on its disk. */
 async function syncFailure(process: Process, file: string): Promise<Outcome | undefined> {
   const id = volumeAt(process.machine, absolute(process, file))?.id;
-  if (id === undefined) return undefined;
   await patiently(process, (world, machine) => fsync(world, machine, absolute(process, file)));
   const hasFailed = Object.values(process.machine.volumes ?? {}).some((volume) => volume.id === id && volume.failure);
   return hasFailed ? { size: 0, error: new FileError('EIO', file) } : undefined;

@@ -3,8 +3,10 @@ import type { ServiceBehaviour } from '../../../machine/service';
 import type { Subsystem } from '../../../machine/subsystem';
 import { handlers as cacheHandlers, flusher, syncAll } from '../../../storage/cache';
 import { detectDisks } from '../../../storage/disks';
+import { noteClusterChanges } from '../../../storage/glocks';
 import { unmountTree } from '../../../storage/mount';
 import { generateUnits, handlers as unitHandlers, unitTypes } from '../../../storage/mount-units';
+import { loseUnsynced } from '../../../storage/unsynced';
 import type { Services } from '../../kit/family';
 
 const subsystem: Subsystem = {
@@ -22,6 +24,8 @@ const subsystem: Subsystem = {
     const targets = (machine.mounts ?? []).map(({ target }) => target);
     for (const target of targets.reverse()) unmountTree(world, machine, target, { lazy: true });
   },
+  powerCut: loseUnsynced,
+  clusterChange: (world, machine, device, paths) => noteClusterChanges({ world, machine, device }, paths),
   unitTypes,
 };
 

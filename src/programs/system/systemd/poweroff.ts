@@ -1,5 +1,7 @@
+import { isWaived, MILD_DATA_LOSS } from '../../../kernel/waivers';
 import { cancelShutdown, powerOff, requestShutdown, reset, scheduleShutdown } from '../../../machine/power';
 import type { Process, Program } from '../../../shell/process';
+import { syncAll } from '../../../storage/cache';
 import { failWith } from '../../kit/errors';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { programName, readCommandLine } from '../../kit/program';
@@ -9,9 +11,13 @@ import { unixTime } from './format';
 
 type Kind = 'reboot' | 'poweroff' | 'halt';
 
-/** Begins a clean shutdown, or with `--force` a sudden one; the caller lives on until its processes are ended. */
-function shutDown(process: Process, kind: Kind, force: number): void {
-  process.transact((world) => {
+/**
+ * Begins a clean shutdown, or with `--force` a sudden one, which still syncs unless told not to. The caller lives on until
+ * its processes are ended.
+ */
+function shutDown(process: Process, kind: Kind, force: number, syncs = true): void {
+  process.transact((world, machine) => {
+    if (force >= 2 && syncs && !isWaived(world, MILD_DATA_LOSS)) syncAll(world, machine);
     if (force < 2) requestShutdown(world, process.machineName, kind);
     else if (kind === 'reboot') reset(world, process.machineName);
     else powerOff(world, process.machineName);
@@ -48,8 +54,9 @@ const OPTIONS = optionList(
   'cancel: -c',
   '-f, --force',
   'pretend: -k, -w, --wtmp-only',
+  '-n, --no-sync',
   '--help',
-  harmless('-h', '-d, --no-wtmp', '-n, --no-sync', '-i', '--no-wall', '-t SECONDS'),
+  harmless('-h', '-d, --no-wtmp', '-i', '--no-wall', '-t SECONDS'),
   unsimulated('--show'),
 );
 
@@ -73,7 +80,7 @@ export const shutdownProgram: Program = async (process) => {
     case 'reboot':
     case 'poweroff':
     case 'halt':
-      shutDown(process, kindOf(given) ?? name, given.has('force') ? 2 : 0);
+      shutDown(process, kindOf(given) ?? name, given.has('force') ? 2 : 0, !given.has('no-sync'));
       return 0;
     case 'init':
     case 'telinit':

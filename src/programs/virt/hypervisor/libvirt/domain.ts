@@ -24,7 +24,7 @@ import {
 } from '../../../../machine/files';
 import { emptyMachine } from '../../../../machine/image';
 import { isNodeView } from '../../../../machine/node-view';
-import { powerOff, powerOn } from '../../../../machine/power';
+import { powerOff, powerOffKeepingWrites, powerOn } from '../../../../machine/power';
 import { restoreState, stateOf } from '../../../../machine/snapshots';
 import { noticeSettings } from '../../../../machine/support-notice';
 import { dropRoutes } from '../../../../network/links';
@@ -293,7 +293,7 @@ export function saveDomain(site: Site): void {
 export function stopWithState({ world, host, guest }: Site): MachineState {
   const savedOs = plain(entryOf(host.qemu, guest.name)?.os);
   const state = Object.freeze({ ...stateOf(world, guest), ...(savedOs && { savedOs }) });
-  powerOff(world, guest.name);
+  powerOffKeepingWrites(world, guest.name);
   guest.offReason = 'saved';
   return state;
 }

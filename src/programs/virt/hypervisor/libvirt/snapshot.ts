@@ -2,7 +2,7 @@ import { schedule } from '../../../../kernel/events';
 import { entryOf } from '../../../../kernel/records';
 import { isLocked, startProblem } from '../../../../machine/domain';
 import { exists } from '../../../../machine/files';
-import { pause, powerOff } from '../../../../machine/power';
+import { pause, powerOffKeepingWrites } from '../../../../machine/power';
 import { revertSnapshot, takeSnapshot } from '../../../../machine/snapshots';
 import { loadSystem, markSystemHeld, releaseSystem } from '../../../../machine/system';
 import type { Machine, MachineSnapshot } from '../../../../world/machine';
@@ -117,7 +117,7 @@ export async function revertTo(
   onDomain(connection, domain, ({ world, host, guest }) => {
     if (wasOff && !isPersistent(guest)) throw invalid("transient domain can't revert to an inactive snapshot");
     // This restarts QEMU, which needs memory and networks as at any start.
-    powerOff(world, guest.name);
+    powerOffKeepingWrites(world, guest.name);
     const problem = !wasOff && !connection.isMock && startProblem(world, host, snapshot.state);
     if (problem) throw new LibvirtError(problem);
     revertSnapshot(world, guest, snapshot);
