@@ -169,11 +169,15 @@ text:
   - ko: |
       ### 노드에 장애가 나면
 
-      멤버십이 바뀌는 즉시 남은 노드는 잠금 발급을 멈춥니다. 장애 노드가 펜싱되면 남은 노드 중 하나가 그 노드의 저널을 재생해 끝나지 않은 변경을 마무리하거나 버립니다. 그런 다음 잠금이 풀리고 작업이 이어집니다. 애플리케이션은 잠시 멈추지만 파일 시스템을 옮길 필요는 없습니다.
+      멤버십이 바뀌는 즉시 DLM은 잠금 발급을 멈춥니다. 새 잠금이 필요한 프로세스는 `D` 상태로 기다리지만, 노드가 이미 잠금을 가진 파일은 계속 쓸 수 있습니다. 고립된 노드도 마찬가지여서 펜싱될 때까지 디스크에 계속 씁니다.
+
+      장애 노드가 펜싱되면 남은 노드 중 하나가 그 노드의 저널을 재생해 끝나지 않은 변경을 마무리하거나 버립니다. 그 노드의 캐시에만 있던 내용은 사라집니다. 그런 다음 잠금이 풀리고 작업이 이어집니다. 애플리케이션은 잠시 멈추지만 파일 시스템을 옮길 필요는 없습니다.
     en: |
       ### What happens when a node fails
 
-      The surviving nodes stop granting locks as soon as the membership changes. Once the failed node has been fenced, one of them replays its journal, which completes or discards its unfinished changes. Then its locks are released and work continues. Applications see a pause, but the file system doesn't have to move.
+      The DLM stops granting locks as soon as the membership changes. A process that needs a new one waits in state `D`, but each node goes on using the files whose locks it holds. So does a node that is cut off: it writes to the disk until it is fenced.
+
+      Once the failed node has been fenced, a survivor replays its journal, which completes or discards its unfinished changes. What was only in its cache is lost. Then its locks are released and work continues. Applications see a pause, but the file system doesn't have to move.
   - figure: locks
   - ko: |
       GFS2가 지켜 주는 것은 파일 시스템의 일관성이지 파일 내용의 일관성이 아닙니다. 여러 노드의 프로그램이 같은 파일에 쓴다면 여전히 파일 잠금으로 조율해야 합니다. 일반적인 데이터베이스를 한 데이터 디렉터리에서 두 개 실행할 수는 없습니다.
@@ -232,14 +236,14 @@ explainers:
         gives: no
         shows: wait fencing
         because:
-          ko: 펜싱이 실패하는 동안 node1의 잠금이 풀리지 않아 정상 노드까지 멈춥니다.
-          en: While fencing fails, node1's locks stay held, and the healthy nodes hang too.
+          ko: 펜싱이 실패하는 동안 node1의 잠금이 풀리지 않아, 그 잠금이 필요한 쓰기는 정상 노드에서도 멈춥니다.
+          en: While fencing fails, node1's locks stay held, so a write that needs one hangs on a healthy node too.
       - value: pcmk_delay_base=50s
         gives: no
         shows: wait fencing
         because:
-          ko: 펜싱이 지연되는 만큼 파일 시스템도 멈춰 있습니다.
-          en: The file system is blocked for as long as fencing is delayed.
+          ko: 펜싱이 지연되는 만큼 쓰기도 잠금을 기다립니다.
+          en: The write waits for its lock for as long as fencing is delayed.
   - id: journals
     title: {ko: 저널과 잠금 테이블, en: Journals and the lock table}
     after: locking
@@ -288,8 +292,8 @@ questions:
       host# virsh destroy node1
       wait# 12
     task:
-      ko: 다른 클러스터에서 node1의 전원이 나간 뒤 모든 노드의 GFS2 쓰기가 멈췄고, `dlm_tool ls`에는 `wait fencing`이 나옵니다. 펜스 장치 `kvm`은 암호가 틀려 로그인하지 못합니다(올바른 암호는 `centos`). node1이 꺼진 것은 직접 확인했습니다. 쓰기가 재개되게 하십시오.
-      en: In another cluster, node1 has lost power. Writes to GFS2 hang on every node, and `dlm_tool ls` says `wait fencing`. The fence device `kvm` has a wrong password (it should be `centos`). You have checked that node1 is off. Get the writes going again.
+      ko: 다른 클러스터에서 node1의 전원이 나간 뒤 어느 노드에서든 GFS2에 파일을 만들면 명령이 멈추고, `dlm_tool ls`에는 `wait fencing`이 나옵니다. 펜스 장치 `kvm`은 암호가 틀려 로그인하지 못합니다(올바른 암호는 `centos`). node1이 꺼진 것은 직접 확인했습니다. 쓰기가 재개되게 하십시오.
+      en: In another cluster, node1 has lost power. Creating a file on GFS2 hangs on every node, and `dlm_tool ls` says `wait fencing`. The fence device `kvm` has a wrong password (it should be `centos`). You have checked that node1 is off. Get the writes going again.
     machine: node2
     solution: pcs stonith update kvm password=centos
     wrong: pcs resource cleanup dlm

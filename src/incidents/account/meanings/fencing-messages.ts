@@ -49,8 +49,8 @@ export const fencingMeanings = [
   },
   {
     pattern: / wait for (?:fencing|quorum)$/,
-    en: 'DLM blocks its locks, and with them GFS2 and shared LVM, until there is quorum and lost nodes are fenced. Check that fencing works.',
-    ko: 'DLM은 쿼럼이 있고 이탈한 노드가 펜싱될 때까지 잠금을 막으므로 GFS2와 공유 LVM도 멈춥니다. 펜싱이 되는지 확인하십시오.',
+    en: 'DLM grants no new locks until there is quorum and lost nodes are fenced, so whatever needs one on GFS2 or shared LVM waits. Check that fencing works.',
+    ko: 'DLM은 쿼럼이 있고 이탈한 노드가 펜싱될 때까지 새 잠금을 내주지 않으므로, GFS2와 공유 LVM에서 새 잠금이 필요한 작업은 기다립니다. 펜싱이 되는지 확인하십시오.',
   },
   {
     pattern: /stateful merge/,
