@@ -2,9 +2,11 @@ import { expect } from 'vitest';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
 
-/** Commands on the machines of a fork of a world. */
-export function machinesOf(world: World) {
+/** Commands on the machines of a fork of a world. Unless it `cachesWrites`, a power cut leaves a test's set-up alone. */
+export function machinesOf(world: World, { cachesWrites = false } = {}) {
   const simulation = Simulation.ofFork(world);
+  if (!cachesWrites) simulation.writingThrough();
+
   const attempt = (machine: string, command: string) => simulation.command(machine, command, { limit: 600_000 });
   /** Expects success, and gives the standard output. */
   const run = async (machine: string, command: string) => {

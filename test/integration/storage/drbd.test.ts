@@ -18,7 +18,7 @@ const writing = (name: string) => `mount /dev/drbd0 /mnt && touch /mnt/${name} &
 const listing = (device: string) => `mount -o ro ${device} /mnt; ls /mnt; umount /mnt`;
 
 function labOf(world: World) {
-  const simulation = Simulation.ofFork(world);
+  const simulation = Simulation.ofFork(world).writingThrough();
   const attempt = (machine: string, command: string) => simulation.command(machine, command, { limit: 600_000 });
   const run = async (machine: string, command: string) => {
     const { status, stdout, stderr } = await attempt(machine, command);

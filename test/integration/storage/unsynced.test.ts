@@ -14,6 +14,7 @@ import { machinesOf } from '../machines';
 
 const SET_UP = 'mkdir /root/d; echo old > /root/old; echo kept > /root/d/kept; sync';
 
+const cachingMachines = (world: World) => machinesOf(world, { cachesWrites: true });
 const powerOff = ({ runtime }: Simulation, machine = 'node1') =>
   runtime.transact((world) => injectFault(world, { kind: 'power', machine, action: 'off' }));
 const fileOn = ({ world }: Simulation, path: string) => readFileIfThere(world.machines.node1 as Machine, path);
@@ -21,13 +22,13 @@ const lossesOf = ({ world }: Simulation) =>
   world.history.flatMap(({ kind, facts }) => (kind === 'files.lost' ? facts : []));
 
 async function prepared(name: string): Promise<World> {
-  const { simulation, run } = machinesOf(await startWorld(name, 1));
+  const { simulation, run } = cachingMachines(await startWorld(name, 1));
   await run('node1', SET_UP);
   return simulation.closed();
 }
 
 async function cutAfter(world: World, command: string): Promise<Simulation> {
-  const { simulation, attempt } = machinesOf(world);
+  const { simulation, attempt } = cachingMachines(world);
   await attempt('node1', command);
   powerOff(simulation);
   return simulation;
@@ -69,7 +70,7 @@ describe('a power cut on the system disk', () => {
   ])('%s', (...row) => expectFiles(world, row));
 
   it('keeps what vi has written', async () => {
-    const { simulation, wait } = machinesOf(world);
+    const { simulation, wait } = cachingMachines(world);
     const terminal = new TerminalSession(simulation.processes, {
       machine: 'node1',
       columns: 80,
@@ -91,7 +92,7 @@ describe('a power cut on the system disk', () => {
   });
 
   it('keeps a fresh disk image whose file system was synced', async () => {
-    const { simulation, run, wait } = machinesOf(world);
+    const { simulation, run, wait } = cachingMachines(world);
     await run(
       'node1',
       'mkdir i; truncate -s 400M i/disk; mkfs.xfs -q i/disk; mount i/disk /mnt; echo a > /mnt/a; sync /mnt/a',
@@ -104,7 +105,7 @@ describe('a power cut on the system disk', () => {
   });
 
   it('is no part of a managed save', async () => {
-    const { simulation, run, wait } = machinesOf(world);
+    const { simulation, run, wait } = cachingMachines(world);
     await run('node1', 'echo a > a');
     await run('host', 'virsh managedsave node1; virsh start node1');
     await wait(10);
@@ -119,7 +120,7 @@ describe('a power cut on the system disk', () => {
   });
 
   it('takes nothing in a test, or in work of an earlier release', async () => {
-    const { simulation, run } = machinesOf(world);
+    const { simulation, run } = cachingMachines(world);
     await run('node1', 'echo a > a');
     const sandbox = new Sandbox(simulation.world);
     await sandbox.type({ machine: 'node1', command: 'echo b > b' });
@@ -130,7 +131,7 @@ describe('a power cut on the system disk', () => {
   });
 
   it('has the same effect after a reload', async () => {
-    const { simulation, run } = machinesOf(world);
+    const { simulation, run } = cachingMachines(world);
     await run('node1', 'echo more >> old');
 
     expect(fileOn(await cutAfter(parseWorld(simulation.save()), 'true'), '/root/old')).toBe('old\n');
@@ -169,7 +170,7 @@ describe('a power cut on ext4, which commits names after five seconds', () => {
 
 describe('a power cut on a mounted volume', () => {
   it('is reported for the files that it took', async () => {
-    const { simulation, run } = machinesOf(await startWorld('san', 1));
+    const { simulation, run } = cachingMachines(await startWorld('san', 1));
     await run('node1', 'mkfs.xfs -q /dev/sdb; mount /dev/sdb /mnt; echo a > /mnt/a; echo b > /mnt/b; sync /mnt/b');
     powerOff(simulation);
 
@@ -189,7 +190,7 @@ describe('GFS2', () => {
   }
 
   beforeAll(async () => {
-    const { simulation, run, wait } = machinesOf(await startWorld('after-locking', 1));
+    const { simulation, run, wait } = cachingMachines(await startWorld('after-locking', 1));
     await run('node1', 'mkfs.gfs2 -q -O -j3 -p lock_dlm -t trio:data /dev/sdb; mount /dev/sdb /mnt');
     await run('node1', 'mkdir /mnt/one; echo mine > /mnt/one/mine; echo both > /mnt/one/both; sync');
     await run('node2', 'mount /dev/sdb /mnt; mkdir /mnt/two; echo old > /mnt/two/theirs; sync; cat /mnt/one/both');
@@ -217,14 +218,14 @@ describe('GFS2', () => {
     ['cp /etc/hosts one', true],
     ['rm one/mine', true],
   ])('until a node is fenced, `%s` waits: %s', async (command, waits) => {
-    const { attempt } = machinesOf(split);
+    const { attempt } = cachingMachines(split);
     const { status } = await attempt('node1', `cd /mnt; timeout 5 bash -c '${command}'`);
 
     expect(status).toBe(waits ? 124 : 0);
   });
 
   it('keeps what both sides have synced under their own locks, and nothing else of the fenced one', async () => {
-    const { simulation, run } = machinesOf(split);
+    const { simulation, run } = cachingMachines(split);
     await run('node2', 'echo synced >> /mnt/two/theirs; sync');
     await run('node1', 'echo more >> /mnt/one/mine; sync');
     await run('node2', 'echo cached >> /mnt/two/theirs');
@@ -239,7 +240,7 @@ describe('GFS2', () => {
     ['cat /mnt/two/theirs', 'old\nnew\n'],
     ['sleep 31', 'old\nnew\n'],
   ])('after `%s` on node1, a power cut of node2 leaves %j', async (command, content) => {
-    const { simulation, run } = machinesOf(mounted);
+    const { simulation, run } = cachingMachines(mounted);
     await run('node2', 'echo new >> /mnt/two/theirs');
     await run('node1', command);
     powerOff(simulation, 'node2');
@@ -249,7 +250,7 @@ describe('GFS2', () => {
   });
 
   it('makes a writer wait whose open file another node has read since', async () => {
-    const { simulation, run, wait } = machinesOf(mounted);
+    const { simulation, run, wait } = cachingMachines(mounted);
     await run('node1', '(exec >> /mnt/one/mine; sleep 30; echo late; touch /run/done) &> /dev/null &');
     await run('node2', 'sleep 1; cat /mnt/one/mine');
     cutOffNode2(simulation);
