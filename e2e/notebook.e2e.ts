@@ -41,6 +41,7 @@ test('an exercise is corrected in place, keeps its corrections, and is proved', 
     }
     await instructor.step(2).getByRole('button', { name: 'Run', exact: true }).click();
     await instructor.step(2).getByRole('button', { name: 'web2' }).click();
+    await instructor.waitForNotebook();
     await instructor.button('Confirm the plan and goals').click();
   });
 
@@ -122,7 +123,8 @@ test('misreadings are corrected in the plan, without rewording', async ({ page }
   await instructor.button(/^Paste an exercise/).click();
   await page.getByLabel('The exercise').fill(MISREAD);
   await instructor.button('Import').click();
-  await expect(plan).toContainText('First choose how step 4 writes its file.', { timeout: 120_000 });
+  await instructor.waitForNotebook();
+  await expect(plan).toContainText('First choose how step 4 writes its file.');
   await expect(instructor.button('Confirm the plan and goals')).toBeDisabled();
   await expect(plan.getByLabel('How the file is written').getByRole('button', { pressed: true })).toHaveCount(0);
   await expectAccessible(page);
@@ -141,6 +143,7 @@ test('misreadings are corrected in the plan, without rewording', async ({ page }
   await instructor.button('Apply').click();
   await expect(instructor.step(10)).toContainText(/lines\)open\s+Floor 2\s+editors:\S+\s+644/);
 
+  await instructor.waitForNotebook();
   await instructor.button('Confirm the plan and goals').click();
   await instructor.saveAs('Link');
   await expect(page.getByRole('group', { name: 'Are the machines named correctly?' })).toBeFocused();
@@ -189,6 +192,9 @@ test('the plan marks guessed machines and unchecked lines, and is confirmed with
   await instructor.button(/^Paste an exercise/).click();
   await page.getByLabel('The exercise').fill(GUESSED);
   await instructor.button('Import').click();
+  await expect(plan).toBeVisible({ timeout: 120_000 });
+  await instructor.button('Stop').click();
+  await plan.getByRole('button', { name: 'Run again' }).click();
   await instructor.waitForNotebook();
   await expect(plan).toContainText('Where it runs is a guess.');
   await expect(plan.locator('pre')).toHaveText(/User=kim\s+Nice=5Not checked\s+ExecStart=\S+ infinity$/);

@@ -5,6 +5,7 @@ import type { LabFiles } from '../../lab/format/files';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import { deadByName } from '../../lab/prover/dead-services';
 import { exemptionOf } from '../../lab/prover/unchecked';
+import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
 import { isGuessed } from '../explicit/checksum';
 import { EXERCISE_FILE, type ExplicitExercise, FAILOVER } from '../explicit/model';
@@ -12,7 +13,6 @@ import { stampOf } from '../explicit/open-questions';
 import { readExplicit } from '../explicit/read';
 import { fieldsOf, goalIds, withItems, yamlText } from '../lab-yaml';
 import { IMPORT, type ImportProgress } from '../messages';
-import { gradableLab } from '../partial-lab';
 import { unique } from '../patterns';
 import { addProposals, idsFor } from '../proposals/add-proposals';
 import type { Proposal, Proposed, Waived } from '../proposals/proposal';
@@ -30,7 +30,6 @@ import { rehearsalOf } from './rehearsal';
 import { solutionText } from './solution-text';
 import { startFields } from './start';
 import { titleOf, titleOfFile } from './title';
-import { uncheckedLines } from './unchecked-lines';
 
 export interface BuiltLab {
   readonly files: LabFiles;
@@ -42,8 +41,8 @@ export interface BuiltLab {
   readonly goalsByStep: readonly (readonly string[])[];
   /** For each step, what it sets and no goal checks directly. */
   readonly uncheckedValues: readonly (Translated | undefined)[];
-  /** For each step, the lines of its file or session that no goal needs. Empty unless they were tried. */
-  readonly uncheckedLines: readonly (readonly number[])[];
+  /** The `line` of each is the number of the exercise's step that it comes from. */
+  readonly solution: readonly ScriptStep[];
   /** What doesn't work at the end, by the names that the setting `broken` takes. */
   readonly broken: readonly string[];
   /** The setting `goals` drops one by its key. */
@@ -57,7 +56,6 @@ interface BuildOptions {
   readonly file: string;
   readonly start: Built;
   readonly player: Player;
-  readonly triesLines?: boolean;
   readonly onProgress?: (progress: ImportProgress) => void;
 }
 
@@ -155,9 +153,6 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
     weaknesses: dead.length > 0 ? [] : proposed.weaknesses,
   };
 
-  const goals = options.triesLines ? gradableLab(files)?.goals : undefined;
-  const onLine = (done: number, of: number) => onProgress?.({ stage: 'lines', done, of });
-
   const unsupplied = [...start.unsupplied].map(([what, why]) => problemIn(file, IMPORT.unsupplied(what, why)));
   const isSetupGuessed = isGuessed(settings, 'before');
 
@@ -178,7 +173,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
     ],
     goalsByStep: steps.map(({ index }) => ids.flatMap(([each, goal]) => (checks(each, index + 1) ? goal : []))),
     uncheckedValues: steps.map(({ index }) => proposed.unchecked.find(({ line }) => line === index + 1)?.values),
-    uncheckedLines: goals ? await uncheckedLines(steps, numbered, start.begun, goals, onLine) : [],
+    solution: numbered,
     broken: unique(broken.map(({ name }) => name)),
     promises: proposals.flatMap(({ key, text, promise }) => (promise ? { key, text } : [])),
     waived: proposed.waived,

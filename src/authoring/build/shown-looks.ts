@@ -1,23 +1,43 @@
 /** Whether a command that only looks is run or shown makes no difference to the lab, so the author needn't be asked. */
-import { weakMemoize } from '../../kernel/memoize';
+import { weakMemoizeBy } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
+import { Sandbox } from '../../simulation/scripts/sandbox';
+import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { isCommandStep } from '../explicit/commands';
 import type { ExerciseStep } from '../explicit/model';
-import { runStep } from '../run-step';
+import { TIMED_OUT } from '../run-step';
+import type { Step } from '../script-text';
 import { editedFile } from './command';
 import { hasEffect } from './play-step';
 import { SETS_UP_SHELL, WATCHES } from './script-form';
 
-/** Each correction plays the text again, mostly in the same worlds. */
-const answersIn = weakMemoize((_world: World) => new Map<string, Promise<boolean>>());
+/** A look is quick. A command that needs more time or work than this keeps its mark. */
+const LOOK_MAX_MS = 10_000;
+const LOOK_MAX_TURNS = 3_000;
 
-async function onlyLooks(world: World, machine: string, command: string): Promise<boolean> {
-  const step = { machine, user: 'root', command };
-  const outcome = await runStep(world, step);
+const WRITES_FILE = />(?![>&]| *\/dev\/null)/;
+const SEVERAL_COMMANDS = /[;\n]|&&|\|\|/;
 
-  // A silent command may have changed nothing only because an earlier step was misread.
-  return outcome.status === 0 && outcome.stdout !== '' && !(await hasEffect(world, step, outcome));
+async function tryLook(world: World, step: Step): Promise<boolean> {
+  const { machine, user, command } = step;
+  if (entryOf(world.machines, machine)?.power !== 'running') return false;
+
+  const copy = new Sandbox(world, { turns: LOOK_MAX_TURNS }).headless();
+  try {
+    const result = await copy.command(machine, command, { user, limit: LOOK_MAX_MS });
+    const hasWorked = result.status === 0 || (result.status === TIMED_OUT && WATCHES.test(command));
+
+    // A silent command may have changed nothing only because an earlier step was misread.
+    return hasWorked && result.stdout !== '' && !(await hasEffect(world, step, { ...result, world: copy.world }));
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return false;
+  }
 }
+
+/** Each correction plays the text again, mostly in the same worlds. */
+const onlyLooks = weakMemoizeBy(tryLook, ({ machine, command }) => `${machine}# ${command}`);
 
 /** For a command that is shown by a guess, tries it in a copy of the world before it. */
 export async function wouldOnlyLook(step: ExerciseStep, world: World): Promise<boolean> {
@@ -25,10 +45,10 @@ export async function wouldOnlyLook(step: ExerciseStep, world: World): Promise<b
   const [machine] = reading.machines;
   const isLeftOut = reading.action === 'show' && reading.doubts.includes('run');
   if (!isLeftOut || !isCommandStep(step) || !machine || editedFile(text) || SETS_UP_SHELL.test(text)) return false;
-  if (WATCHES.test(text)) return true;
 
-  const key = `${machine}# ${text}`;
-  const answer = answersIn(world).get(key) ?? onlyLooks(world, machine, text);
-  answersIn(world).set(key, answer);
-  return answer;
+  if (WATCHES.test(text)) {
+    if (WRITES_FILE.test(text)) return false;
+    if (!SEVERAL_COMMANDS.test(text)) return true;
+  }
+  return onlyLooks(world, { machine, user: 'root', command: text });
 }

@@ -5,6 +5,7 @@ import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import { type BuiltLab, buildLab } from '../build/build-lab';
 import { type Built, builtStart } from '../build/built-start';
+import { type MarkedLines, markLines } from '../build/line-marks';
 import { Player, type PlayOptions } from '../build/player';
 import { reversalsIn } from '../build/reversals';
 import type { StepResult } from '../build/run';
@@ -27,14 +28,14 @@ export interface ImporterOptions extends GuessOptions {
   readonly find: FindLab;
   /** What a guide's reader has chosen. */
   readonly tools?: ToolSetName;
-  /** Also finds the unchecked lines of files and sessions, which takes an attempt for each line. */
-  readonly triesLines?: boolean;
 }
 
 interface Listeners extends Pick<PlayOptions, 'onStep' | 'signal'> {
   /** Receives the explicit Markdown before anything is built or played. */
   readonly onRead?: (markdown: string) => void;
   readonly onProgress?: (progress: ImportProgress) => void;
+  /** Returns to the event loop, which simulating never does, so that a waiting event can abort `signal`. */
+  readonly pause?: () => Promise<void>;
 }
 
 export interface PlayedExercise extends Pick<Guessed, 'markdown' | 'assumptions' | 'renamed'> {
@@ -95,10 +96,15 @@ export class Importer {
     const { markdown, assumptions, renamed } = played;
     const { settings, unused } = frontMatterOf(markdown);
 
-    const { id, triesLines } = this.options;
-    const built = await buildLab(markdown, { ...stage, id, file, triesLines, onProgress });
+    const built = await buildLab(markdown, { ...stage, id: this.options.id, file, onProgress });
     const leftOut = unused.length > 0 ? [problemIn(file, IMPORT.frontMatter(unused.join(', ')))] : [];
     return { ...built, notes: [...built.notes, ...leftOut], world: settings.world, assumptions, renamed };
+  }
+
+  /** Finds the unchecked lines of files and sessions, for the lab of the exercise that was played last. */
+  markLines(lab: Pick<BuiltLab, 'files' | 'solution'>): AsyncGenerator<MarkedLines> {
+    const { played, stage } = this.#played;
+    return markLines(readExplicit(played.markdown).steps, lab, (index) => stage.player.worldBefore(index));
   }
 
   /** Finds, for a line of a step in the explicit Markdown, the line of the text that was played last. */
@@ -130,7 +136,7 @@ export class Importer {
   }
 
   async #play(file: string, guessed: Guessed, listeners: Listeners): Promise<PlayedExercise> {
-    const { onRead, onStep, onProgress, signal } = listeners;
+    const { onRead, onStep, onProgress, pause, signal } = listeners;
     const exercise = readExplicit(guessed.markdown, file);
     if (exercise.problems.length > 0)
       throw new LabError(exercise.problems.map((problem) => ({ ...problem, line: guessed.originOf(problem.line) })));
@@ -154,7 +160,11 @@ export class Importer {
     const unconfirmed = exercise.settings.unconfirmed ? exercise.steps : [];
     const reversals = reversalsIn(unconfirmed, (index) => stage.player.worldBefore(index));
     const looks: boolean[] = [];
-    for (const step of unconfirmed) looks.push(await wouldOnlyLook(step, stage.player.worldBefore(step.index)));
+    for (const step of unconfirmed) {
+      if (step.reading.action === 'show') await pause?.();
+      signal?.throwIfAborted();
+      looks.push(await wouldOnlyLook(step, stage.player.worldBefore(step.index)));
+    }
     signal?.throwIfAborted();
 
     const results = steps.map(

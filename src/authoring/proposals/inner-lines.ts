@@ -46,8 +46,16 @@ export function innerLines(lines: readonly string[], isSession: boolean): InnerL
 /** A setting is spaced and quoted in the style of the file that it goes into. */
 const squeezed = (line = '') => line.replace(/[\s"'\\]/g, '');
 
-/** The command without one of the lines that it writes or types. It is the same if it doesn't have that line. */
-export function withoutLine(command: string, lines: readonly string[], { at, length }: InnerLine): string {
+/**
+ * The command without one of the lines that it writes or types. It is the same if it doesn't have that line.
+ * In a here-document, `former` takes the line's place.
+ */
+export function withoutLine(
+  command: string,
+  lines: readonly string[],
+  { at, length }: InnerLine,
+  former: readonly string[] = [],
+): string {
   const isAlike = (line: string) => squeezed(line) === squeezed(lines[at]);
   const body = hereDocumentOf(command);
   if (body.length === 0) return command.replace(SED_REPLACEMENT, (whole, line) => (isAlike(line) ? '' : whole));
@@ -58,6 +66,6 @@ export function withoutLine(command: string, lines: readonly string[], { at, len
 
   return command
     .split('\n')
-    .toSpliced(place + 1, length)
+    .toSpliced(place + 1, length, ...former)
     .join('\n');
 }

@@ -1,4 +1,6 @@
 import { labs, read } from 'virtual:labs';
+import type { BuiltLab } from '../../authoring/build/build-lab';
+import type { LineMarks } from '../../authoring/build/line-marks';
 import type { StepResult } from '../../authoring/build/run';
 import { EXERCISE_FILE } from '../../authoring/explicit/model';
 import { Importer, type ImporterOptions } from '../../authoring/import/importer';
@@ -20,6 +22,12 @@ export type PlayNews =
   | { readonly progress: Translated }
   | { readonly index: number; readonly result: StepResult };
 
+interface LineNews {
+  readonly lineMarks: readonly LineMarks[];
+  /** Null after the last line. */
+  readonly progress: Translated | null;
+}
+
 const builtIn = new Catalogue({ labs, read });
 
 /** The worker's side of a notebook. It serves one exercise, one call at a time. */
@@ -40,6 +48,7 @@ export class NotebookService {
         { file: EXERCISE_FILE, text },
         {
           signal,
+          pause: () => new Promise((resolve) => setTimeout(resolve)),
           onRead: (markdown) => tell({ markdown }),
           onStep: (index, result) => tell({ index, result }),
           onProgress: (progress) => tell({ progress: progressText(progress) }),
@@ -53,6 +62,14 @@ export class NotebookService {
     return this.#inTurn(subject, async (importer) => {
       await importer.play({ file: EXERCISE_FILE, text });
       return importer.build((progress) => tell?.(progressText(progress)));
+    });
+  }
+
+  /** For the lab that was built last. The first news comes before any line is tried. */
+  markLines(subject: Subject, lab: Pick<BuiltLab, 'files' | 'solution'>, tell: (news: LineNews) => void) {
+    return this.#inTurn(subject, async (importer) => {
+      for await (const { marks, done, of } of importer.markLines(lab))
+        tell({ lineMarks: marks, progress: done < of ? progressText({ stage: 'lines', done, of }) : null });
     });
   }
 
@@ -78,7 +95,7 @@ export class NotebookService {
   }
 
   #inTurn<Value>(subject: Subject, work: (importer: Importer) => Promise<Value>) {
-    const importer = this.#importer ?? new Importer({ ...subject, triesLines: true, find: (id) => builtIn.lab(id) });
+    const importer = this.#importer ?? new Importer({ ...subject, find: (id) => builtIn.lab(id) });
     this.#importer = importer;
 
     const answer = this.#queue.then(() => checked(() => work(importer)));

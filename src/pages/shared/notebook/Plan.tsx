@@ -56,6 +56,11 @@ export function Plan({ goals }: { goals?: ReactNode }) {
             {goals ? t.plan.confirmWithGoals : t.plan.confirm}
           </button>
           {undecided ? t.plan.undecided(undecided.index + 1) : stage !== 'done' && t.stages[stage]}
+          {stage === 'stopped' && (
+            <button type="button" className="button" onClick={() => session.resume()}>
+              {t.resume}
+            </button>
+          )}
         </div>
       )}
     </details>

@@ -6,7 +6,7 @@ import styles from './notebook.module.css';
 import { focusPlan } from './Plan';
 import { needsConfirmation } from './plan-rows';
 import { StepLink } from './StepLink';
-import { failedSteps } from './session';
+import { failedSteps, isTryingLines } from './session';
 
 /** What is running, what failed, and what the author is still asked. */
 export function Status() {
@@ -18,6 +18,7 @@ export function Status() {
 
   const failed = failedSteps(state);
   const isBusy = stage === 'playing' || stage === 'building';
+  const isTrying = isTryingLines(state);
   const outcome = failed.length > 0 ? t.failures(failed.length) : t.noFailure;
 
   return (
@@ -34,13 +35,18 @@ export function Status() {
             {isBusy ? t.stop : t.resume}
           </button>
         )}
+        {isTrying && (
+          <button type="button" className="quiet-button" onClick={() => session.stopTryingLines()}>
+            {t.stop}
+          </button>
+        )}
       </header>
       <p role="status" data-stage={stage}>
         {stage === 'done' ? outcome : t.stages[stage]}
       </p>
       <p className={styles.progress}>
-        {isBusy && <span className="spinner" />}
-        {isBusy && progress && translate(progress)}
+        {(isBusy || isTrying) && <span className="spinner" />}
+        {(isBusy || isTrying) && progress && translate(progress)}
       </p>
       <div role="alert">
         <Notes notes={problems} areErrors />

@@ -14,7 +14,7 @@ import { StepLines } from './StepLines';
 import { focusStep, stepId } from './StepLink';
 import { StepMenu } from './StepMenu';
 import { StepQuestions } from './StepQuestions';
-import { useCurrentLab } from './use-current-lab';
+import { useLineMarks } from './use-line-marks';
 import { usePlanMarks } from './use-plan-marks';
 
 export function Step({ step, children }: { step: ExerciseStep; children?: ReactNode }) {
@@ -23,12 +23,13 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
   const { index, text, input, reading, form } = step;
   const result = useNotebook(({ results }) => results[index]);
   const isCurrent = useNotebook(({ played }) => index < played);
-  const unchecked = useCurrentLab()?.uncheckedLines[index] ?? [];
+  const lineMarks = useLineMarks(index);
   const marks = usePlanMarks().steps[index] ?? [];
   const [openForm, setOpenForm] = useState<FormKind | null>(null);
 
   const state = (isCurrent && result?.state) || 'waiting';
-  const lines = text.split('\n');
+  const lines = text.split('\n').map((line, at) => ({ text: line, mark: lineMarks?.get(at) }));
+  const typed = input.map((line, at) => ({ text: `↳ ${line}`, mark: lineMarks?.get(lines.length + at) }));
   const asks =
     marks.length > 0 || reading.doubts.includes('write') || (form === 'sentence' && reading.doubts.length > 0);
   const repair = lacksEdit(step, result) ? 'change' : 'edit';
@@ -60,12 +61,12 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
           </q>
         ) : (
           <pre>
-            <StepLines lines={lines} unchecked={unchecked} />
+            <StepLines lines={lines} />
           </pre>
         )}
         {input.length > 0 && (
           <pre className={styles.input}>
-            <StepLines lines={input.map((line) => `↳ ${line}`)} unchecked={unchecked.map((at) => at - lines.length)} />
+            <StepLines lines={typed} />
           </pre>
         )}
         {result && <Output result={result} />}

@@ -1,22 +1,26 @@
+import type { LineMark } from '../../../authoring/build/line-marks';
 import { useMessages } from '../../messages';
 import { notebookMessages } from './messages';
 import styles from './notebook.module.css';
 
-interface Props {
-  readonly lines: readonly string[];
-  /** The places of the lines that no goal needs. */
-  readonly unchecked: readonly number[];
+export interface StepLine {
+  readonly text: string;
+  readonly mark?: LineMark;
 }
 
 /** The lines of a file or a session, each with its own mark. */
-export function StepLines({ lines, unchecked }: Props) {
+export function StepLines({ lines }: { lines: readonly StepLine[] }) {
   const t = useMessages(notebookMessages);
 
-  return [...lines.entries()].map(([at, line]) => (
+  return [...lines.entries()].map(([at, { text, mark }]) => (
     <span key={at}>
       {at > 0 && '\n'}
-      {line}
-      {unchecked.includes(at) && <mark className={styles.unchecked}>{t.notChecked}</mark>}
+      {text}
+      {mark && (
+        <mark className={styles.lineMark} data-mark={mark}>
+          {mark === 'unchecked' ? t.notChecked : t.notTried}
+        </mark>
+      )}
     </span>
   ));
 }

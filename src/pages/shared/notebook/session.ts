@@ -1,5 +1,6 @@
 import { createStore } from 'zustand';
 import type { BuiltLab } from '../../../authoring/build/build-lab';
+import type { LineMarks } from '../../../authoring/build/line-marks';
 import type { StepResult } from '../../../authoring/build/run';
 import { corrected } from '../../../authoring/explicit/correct';
 import type { Correction, ExerciseStep, ExplicitExercise } from '../../../authoring/explicit/model';
@@ -30,6 +31,8 @@ export interface NotebookState {
   readonly problems: readonly Problem[];
   /** It is that of an earlier text, unless the stage is `done`. */
   readonly lab: BuiltLab | null;
+  /** By step. They belong to `lab`, and are still filled in once the stage is `done`. */
+  readonly lineMarks: readonly LineMarks[];
   readonly earlierTexts: readonly string[];
 }
 
@@ -41,6 +44,9 @@ interface Options extends Subject {
 
 export const failedSteps = ({ exercise, results, played }: NotebookState): ExerciseStep[] =>
   exercise?.steps.filter(({ index }) => index < played && results[index]?.state === 'failed') ?? [];
+
+/** The lab is ready meanwhile, so nothing waits for this. */
+export const isTryingLines = ({ stage, progress }: NotebookState): boolean => stage === 'done' && progress !== null;
 
 /**
  * An exercise that is being corrected. Its Markdown is the only input. One worker plays it and keeps the forks. Another
@@ -58,6 +64,7 @@ export class NotebookSession {
     assumptions: [],
     problems: [],
     lab: null,
+    lineMarks: [],
     earlierTexts: [],
   }));
 
@@ -142,6 +149,12 @@ export class NotebookSession {
     this.store.setState({ stage: 'stopped', progress: null });
   }
 
+  /** Keeps the lab. The remaining lines stay marked as untried. */
+  stopTryingLines(): void {
+    this.#endBuilder();
+    this.store.setState({ progress: null });
+  }
+
   #endBuilder(): void {
     this.#builder?.end();
     this.#builder = undefined;
@@ -153,7 +166,7 @@ export class NotebookSession {
   }
 
   #start(text: string, exercise: ExplicitExercise | null): void {
-    if (this.state.stage === 'building') this.#endBuilder();
+    if (this.state.stage === 'building' || isTryingLines(this.state)) this.#endBuilder();
     this.#run.abort();
     this.#run = new AbortController();
 
@@ -195,11 +208,23 @@ export class NotebookSession {
     if (signal.aborted) return;
 
     this.#builder ??= this.#options.connect();
-    const answer = await this.#builder.calls.build(this.subject, text, (progress) => this.#show({ progress }));
+    const { calls } = this.#builder;
+    const answer = await calls.build(this.subject, text, (progress) => this.#show({ progress }));
     if ('problems' in answer) return this.store.setState({ stage: 'stopped', problems: answer.problems });
 
-    await this.#options.onBuilt?.(answer.value, signal);
-    if (!signal.aborted) this.store.setState({ stage: 'done', progress: null, lab: answer.value });
+    const lab = answer.value;
+    await this.#options.onBuilt?.(lab, signal);
+    if (signal.aborted) return;
+
+    // The lab appears with its first marks, so that an untried line never looks checked.
+    try {
+      await calls.markLines(this.subject, lab, (news) => this.store.setState({ ...news, stage: 'done', lab }));
+    } catch (error) {
+      if (this.state.stage !== 'done') throw error;
+      this.stopTryingLines();
+      this.#options.onError(error);
+    }
+    if (!signal.aborted) this.store.setState({ progress: null });
   }
 
   #show(news: PlayNews): void {

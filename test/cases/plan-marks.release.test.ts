@@ -1,0 +1,51 @@
+/** What the notebook marks, on exercises whose misreadings and unchecked lines once had no mark. */
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { tryAttempt } from '../../src/authoring/proposals/try-attempt';
+import { checkLab } from '../../src/lab/prover/check';
+import { listFolder } from '../../tools/folders';
+import { find, markedLines, marksIn, opened } from '../integration/authoring/notebook';
+
+const FOLDER = 'test/cases/corrections';
+const SLOW = { timeout: 900_000 };
+const read = (name: string) => readFileSync(`${FOLDER}/${name}`, 'utf8');
+
+test('worker.md has a mark on each misreading, and on nothing else', async () => {
+  expect(await marksIn(read('worker.md'))).toEqual([
+    'machines: useradd -r -s /sbin/nologin invoice',
+    'machines: /etc/systemd/system/invoice.service',
+    'gap: Reload systemd afterwards.',
+    'optional: pcs property set symmetric-cluster=false',
+  ]);
+});
+
+test('clone-crm.md has marks only on the commands in its sentences that change something', async () => {
+  expect(await marksIn(read('clone-crm.md'))).toEqual([
+    'run: crm resource move p_ip birch',
+    'shown: crm resource clear p_ip',
+    'shown: crm configure erase',
+  ]);
+});
+
+test.each([
+  ['worker', ['unchecked: Description=Invoice worker']],
+  ['clone-crm', []],
+])('the corrected %s.md is proved, and passes only its right attempt', SLOW, async (name, lines) => {
+  const notebook = await opened(read(`${name}.corrected.md`));
+  const { importer } = notebook;
+  const lab = await importer.build();
+  expect(lab.problems).toEqual([]);
+  expect.soft(await markedLines(notebook, lab)).toEqual(lines);
+
+  const passed: string[] = [];
+  for (const attempt of listFolder(FOLDER).filter((each) => each.startsWith(`${name}.`) && each.endsWith('.sh'))) {
+    const { passes, misses } = await tryAttempt(lab.files, importer.worldBefore(0), read(attempt));
+    if (passes) passed.push(attempt);
+    if (attempt === 'worker.as-root.sh') expect.soft(JSON.stringify(misses)).toContain('lacks User=invoice');
+    expect.soft(JSON.stringify(misses)).not.toMatch(/p_www prefers|output of pcs/);
+  }
+  expect.soft(passed).toEqual([`${name}.right.sh`]);
+
+  expect(await checkLab(lab.files, { find })).toMatchObject({ holds: true });
+});
