@@ -34,6 +34,7 @@ test("the labels in the students' Korean guide are those of the page", () => {
     ...listFiles('src/pages')
       .filter((path) => /(?<!\.test)\.tsx?$/.test(path))
       .map((path) => `src/pages/${path}`),
+    'src/explain/changes/messages.ts',
     'content/course/contents.yaml',
     'labs/first-cluster/lab.yaml',
     'labs/break-fencing/lab.yaml',
