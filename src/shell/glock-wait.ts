@@ -1,4 +1,5 @@
 /** Where a process waits for the locks of a cluster file system. */
+import { entryOf } from '../kernel/records';
 import type { Runtime } from '../kernel/runtime';
 import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
 import { baseName, normalizePath } from '../machine/files';
@@ -25,13 +26,13 @@ export async function awaitGlocks(
   if (isWaived(runtime.world, MILD_DATA_LOSS)) return;
 
   for (;;) {
-    const machine = runtime.world.machines[machineName];
+    const machine = entryOf(runtime.world.machines, machineName);
     const request = machine && glockRequest(machine, path, use, isOpen);
     if (!request) return;
 
     if (!mustWait(runtime.world, machine, request)) {
       runtime.transact((world) => {
-        const draft = world.machines[machineName];
+        const draft = entryOf(world.machines, machineName);
         if (draft) takeGlocks({ world, machine: draft, device: request.device }, request.glocks);
       });
       return;

@@ -1,5 +1,5 @@
 /** What a journal commit puts on the disk: every name and attribute, but only the data that was asked for. */
-import { entryOf } from '../kernel/records';
+import { entryOf, setEntry } from '../kernel/records';
 import { resolveHardLink } from '../machine/walk';
 import type { Directory, FileTree, Inode, RegularFile } from '../world/file';
 import type { Volume } from '../world/filesystem';
@@ -128,7 +128,7 @@ function mapIfChanged<T>(record: Record<string, T>, change: (value: T, key: stri
     if (changed === value) continue;
 
     if (result === record) result = { ...record };
-    result[key] = changed;
+    setEntry(result, key, changed);
   }
   return result;
 }

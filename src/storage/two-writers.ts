@@ -4,7 +4,7 @@
  */
 import { weakMemoize } from '../kernel/memoize';
 import { plain } from '../kernel/plain';
-import { entryOf } from '../kernel/records';
+import { entryOf, setEntry } from '../kernel/records';
 import { byteLength, sliceBytes } from '../machine/bytes';
 import type { Directory, FileTree, RegularFile } from '../world/file';
 import type { Contention, Filesystem, Rival } from '../world/filesystem';
@@ -65,8 +65,9 @@ function claimBlocks(before: Contention, { id, tree }: Write, pool: string, time
   for (const [path, { content, mtime }] of changedFiles(before.base, tree)) {
     const earlier = entryOf(known?.files, path);
     const block = earlier?.block ?? (indexOf(before.base).paths.has(path) ? path : `${pool}:${allocated++}`);
-    if (earlier?.mtime !== mtime || blocks[block]?.writer === id) blocks[block] = { content, writer: id };
-    files[path] = { block, mtime };
+    if (earlier?.mtime !== mtime || entryOf(blocks, block)?.writer === id)
+      setEntry(blocks, block, { content, writer: id });
+    setEntry(files, path, { block, mtime });
   }
 
   return { ...before, blocks, rivals: { ...before.rivals, [id]: { time, allocated, files } } };
@@ -88,7 +89,7 @@ export function withDiskData({ contention }: Pick<Filesystem, 'contention'>, id:
       if (inode.kind === 'directory') return [name, read(inode, path)];
 
       const claim = entryOf(files, path);
-      const block = claim?.mtime === inode.mtime ? contention?.blocks[claim.block] : undefined;
+      const block = claim?.mtime === inode.mtime ? entryOf(contention?.blocks, claim.block) : undefined;
       const isForeign = inode.kind === 'file' && block && block.writer !== id;
       return [name, isForeign ? { ...inode, content: withLengthOf(inode, block.content) } : inode];
     });

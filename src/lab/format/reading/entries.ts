@@ -1,4 +1,5 @@
 import type * as z from 'zod/mini';
+import { entryOf } from '../../../kernel/records';
 import type { Lab } from '../model';
 import { LabError } from '../problem';
 import { list } from '../schema-fields';
@@ -12,7 +13,7 @@ export function entriesOf<Entry extends object>(
   file: string,
   schema: z.ZodMiniType<Entry>,
 ): (Entry & { readonly line: number })[] {
-  const written = files[file];
+  const written = entryOf(files, file);
   if (written === undefined) return [];
 
   try {
