@@ -243,7 +243,7 @@ function scheduleCommit({ world, machine, device }: Site, before: World): void {
   const key = `journal:${name}:${device}`;
   if (delay === undefined || isWaived(world, MILD_DATA_LOSS) || isPending(world, key)) return;
 
-  if (volume.root !== entryOf(before.machines[name]?.volumes, device)?.root)
+  if (volume.root !== entryOf(entryOf(before.machines, name)?.volumes, device)?.root)
     schedule(world, delay, 'journal.due', { machine: name, device }, { key, machine: name });
 }
 
@@ -303,7 +303,8 @@ export const handlers: EventHandlers = {
   },
   'kernel.told'(world, { machine: name, path, text }) {
     const machine = entryOf(world.machines, name) as Machine;
-    if (path === '/proc/sysrq-trigger' && text.startsWith('s')) syncAll(world, machine);
+    if (path === '/proc/sysrq-trigger' && text.startsWith('s') && !isWaived(world, MILD_DATA_LOSS))
+      syncAll(world, machine);
     if (path === '/proc/sys/vm/drop_caches')
       for (const device of Object.keys(machine.volumes ?? {})) reread({ world, machine, device });
   },
