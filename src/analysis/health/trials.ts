@@ -22,6 +22,7 @@ const INCIDENTAL = new RegExp(
     'machines/[^/]+/(log|logins|nextPid|nextJob|jobResults|booth|iscsi/sessions/[^/]+/attempts|network/(neighbours/.*/at|manager/leases/.*/expires))',
     'machines/[^/]+/units/systemd-tmpfiles-clean\\.(timer/timer|service)',
     'machines/[^/]+/volumes/[^/]+/nfs/call',
+    'machines/[^/]+/(unsynced|dlm/lockspaces/[^/]+/filesystem/glocks)',
     'machines/[^/]+/pacemaker/(executor/running|fenceRuns|inputs|cib/.*/(num_updates|expires)|controller/(state|work|nextTransition))',
     'machines/[^/]+/root/(var/log|var/lib/pacemaker/pengine|.*/\\.bash_history)|.*/[acm]time',
   ].join('|')})$`,

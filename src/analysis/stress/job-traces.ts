@@ -5,6 +5,7 @@ import { matchesKind } from '../../kernel/history-kinds';
 import { entryOf } from '../../kernel/records';
 import { triggeredUnit } from '../../machine/systemd/timers';
 import { TRANSIENT_PATH } from '../../machine/unitload';
+import type { Lockspace } from '../../world/dlm';
 import type { Inode } from '../../world/file';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
@@ -25,13 +26,16 @@ function isEqual(one: unknown, other: unknown): boolean {
   return Object.keys({ ...first, ...second }).every((key) => isEqual(entryOf(first, key), entryOf(second, key)));
 }
 
+const withoutGlocks = (space: Lockspace) => ({ ...space, filesystem: { ...space.filesystem, glocks: null } });
+
 /** A machine without its files, its counters and caches, and the state of daemons, which report what matters in the history. */
 function lastingState({ pacemaker, corosync, processes, ...machine }: Machine) {
   const { root, units, log, notices, logins, fileLocks, nextPid, jobs, nextJob, jobResults, ...rest } = machine;
-  const { sbd, qdevice, qnetd, booth, keepalived, ...others } = rest;
+  const { sbd, qdevice, qnetd, booth, keepalived, unsynced, dlm, ...others } = rest;
   return {
     ...others,
     network: { ...machine.network, neighbours: null },
+    dlm: dlm && { ...dlm, lockspaces: dlm.lockspaces.map(withoutGlocks) },
     cib: pacemaker?.cib,
     corosync: corosync?.settings,
     daemons: Object.values(processes).flatMap(({ pid, state, daemon }) => (daemon ? `${pid} ${state}` : [])),
