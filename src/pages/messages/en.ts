@@ -96,7 +96,8 @@ export const en = {
     notSimulated: (what: string, alternative: string) =>
       `${what} is not simulated and has no effect.${alternative && ` Try: ${alternative}`}`,
     filesLost: (machine: string, path: string, others: number) =>
-      `${machine} went down before ${path}${others > 0 ? ` and ${others} more` : ''} had reached the disk. Repeat your changes, and run sync before a power cut or fencing.`,
+      `${machine} went down before your changes to ${path}${others > 0 ? ` and ${others} more` : ''} had reached the disk.`,
+    repeatChanges: 'Repeat your changes, and run sync before a power cut or fencing.',
     mayPurge: 'The browser may delete your saved work when disk space is low.',
     export: 'Download a backup',
     editorKept: 'Editor text can be recovered',

@@ -97,7 +97,8 @@ export const ko: Messages = {
     notSimulated: (what: string, alternative: string) =>
       `${what}: 시뮬레이션되지 않아 효과가 없습니다.${alternative && ` 대안: ${alternative}`}`,
     filesLost: (machine: string, path: string, others: number) =>
-      `${machine} 머신이 꺼지면서 아직 디스크에 기록되지 않은 내용을 잃었습니다(${path}${others > 0 ? ` 외 ${others}개` : ''}). 다시 작성하고, 전원 차단이나 펜싱 전에는 sync를 실행하십시오.`,
+      `${machine} 머신이 꺼지면서 아직 디스크에 기록되지 않은 변경 사항을 잃었습니다(${path}${others > 0 ? ` 외 ${others}개` : ''}).`,
+    repeatChanges: '같은 작업을 다시 하고, 전원 차단이나 펜싱 전에는 sync를 실행하십시오.',
     mayPurge: '디스크 공간이 부족하면 브라우저가 저장된 작업을 지울 수 있습니다.',
     export: '백업 파일 받기',
     editorKept: '편집 중인 내용 복구 가능',

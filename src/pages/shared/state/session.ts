@@ -160,8 +160,8 @@ function applyPendingDiffs(change: Partial<Session> = {}): void {
     history = [...(added.restart ? [] : history), ...added.entries].slice(-HISTORY_MAX);
     if (added.restart) continue;
     announceUnsimulated(added.entries);
-    announceLostFiles(added.entries);
   }
+  announceLostFiles(pendingDiffs.flatMap(({ history: added }) => (added && !added.restart ? added.entries : [])));
   pendingDiffs = [];
   useSession.setState({ ...change, view, ...(history !== before && { history }) });
 }
@@ -182,11 +182,14 @@ function announceUnsimulated(entries: readonly HistoryEntry[]): void {
 }
 
 function announceLostFiles(entries: readonly HistoryEntry[]): void {
-  const loss = entries.findLast(({ kind }) => kind === 'files.lost');
-  if (!loss) return;
+  const losses = entries.filter(({ kind }) => kind === 'files.lost');
+  if (losses.length === 0) return;
 
-  const { path, others } = loss.facts;
-  useSession.setState({ notice: getMessages().status.filesLost(loss.machine ?? '', String(path), Number(others)) });
+  const { filesLost, repeatChanges } = getMessages().status;
+  const sentences = losses.map(({ machine, facts }) =>
+    filesLost(machine ?? '', String(facts.path), Number(facts.others)),
+  );
+  useSession.setState({ notice: [...sentences, repeatChanges].join(' ') });
 }
 
 function receive(notice: EngineNotice): void {
