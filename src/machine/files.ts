@@ -7,7 +7,7 @@ import { byteLength, join, sliceBytes } from './bytes';
 import { profileOf } from './distribution/profile';
 import { FileError } from './errno';
 import { keepTypes, mountType } from './selinux/inode-labels';
-import { noteChange, setUnsynced } from './unsynced';
+import { noteChange, noteMove, setUnsynced } from './unsynced';
 import {
   type Actor,
   actorOn,
@@ -426,6 +426,7 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
   if (target.inode) unlink(target.on.tree, entryOf(target.parent.entries, target.name));
   if (target.inode) noteUnlinked(target, 'replaced');
   noteUnlinked(source, 'removed');
+  noteMove(machine, target, moved);
   delete source.parent.entries[source.name];
   source.parent.mtime = options.time;
   setEntry(target.parent.entries, target.name, moved);

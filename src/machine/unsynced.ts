@@ -19,7 +19,8 @@ const CHANGES_MAX = 200;
 const WEIGHT_MAX = 2 ** 18;
 const INODE_WEIGHT = 100;
 
-const IN_MEMORY = /^\/(dev|proc|run|sys)(\/|$)/;
+/** Whether a path of the root tree belongs to a file system that has no disk. */
+export const isInMemory = (path: string): boolean => /^\/(dev|proc|run|sys)(\/|$)/.test(path);
 
 /** The process whose system call is changing files. */
 export interface Writer {
@@ -93,6 +94,23 @@ export function flushIfOvertaken(machine: Machine, volume: Volume, found: FileTr
   if (unsyncedOn(machine, volume.id).some(isOvertaken)) setUnsynced(machine, volume.id);
 }
 
+/**
+ * The changes that stay cached when a path is saved. Renames and removals are saved with it, because undoing half of a
+ * rename would lose a synced file.
+ */
+function unaffectedBy(path: string, changes: readonly UnsyncedChange[]): UnsyncedChange[] {
+  // A rename to a new name is noted as a removal and then a change.
+  const mayBeRename = ({ how }: UnsyncedChange, at: number) => how !== 'changed' || changes[at - 1]?.how === 'removed';
+  const saved = [path, ...changes.filter(mayBeRename).map((change) => change.path)];
+
+  return changes.filter((change) => !saved.some((each) => overlap(change.path, each)));
+}
+
+/** The removal of what is too large to put back is saved at once, so its new name must be saved too. */
+export function noteMove(machine: Machine, { on: { volume } }: Resolved, moved: Inode): void {
+  if ((!volume || volume.coherent) && weightOf(moved) > WEIGHT_MAX) setUnsynced(machine, volume?.id);
+}
+
 function collectClusterChange(machine: string, device: string, path: string): void {
   const known = writer?.clusterChanges.find((each) => each.machine === machine && each.device === device);
   if (known) known.paths.push(path);
@@ -111,14 +129,15 @@ export function noteChange(machine: Machine, at: Resolved, how: UnsyncedChange['
   if (!cached && !peek(machine, 'unsynced')) return;
 
   const path = pathInVolume(at);
-  if (volume ? !volume.disk : IN_MEMORY.test(path) || machine.virtualization === 'container') return;
+  if (volume ? !volume.disk : isInMemory(path) || machine.virtualization === 'container') return;
   // Undoing a directory's attributes would take everything in it along.
   if (how === 'changed' && at.inode?.kind === 'directory') return;
 
   const changes = unsyncedOn(machine, volume?.id);
   const hasOwnCache = volume && !volume.coherent;
   if (!cached) {
-    if (!hasOwnCache && changes.some((change) => overlap(change.path, path))) setUnsynced(machine, volume?.id);
+    if (!hasOwnCache && changes.some((change) => overlap(change.path, path)))
+      setUnsynced(machine, volume?.id, volume ? [] : unaffectedBy(path, changes));
     return;
   }
 

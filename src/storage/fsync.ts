@@ -1,6 +1,6 @@
 /** The calls that save single files. */
 import { normalizePath } from '../machine/files';
-import { setUnsynced } from '../machine/unsynced';
+import { isInMemory, setUnsynced } from '../machine/unsynced';
 import { pathInVolume, type Resolved, walk } from '../machine/walk';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -16,8 +16,11 @@ function locate(machine: Machine, path: string): Resolved | undefined {
 }
 
 /** Commits the journal of a file's file system, with the data that `only` names. GFS2 always writes all of it. */
-function commit(world: World, machine: Machine, { on }: Resolved, only?: DataFilter): IoFailure | undefined {
+function commit(world: World, machine: Machine, file: Resolved, only?: DataFilter): IoFailure | undefined {
+  const { on } = file;
   const device = on.graft?.volume;
+  if (!device && isInMemory(pathInVolume(file))) return undefined;
+
   if (!only || on.volume?.coherent) setUnsynced(machine, on.volume?.id);
   else if (!device) commitSystemDisk(world, machine, only);
 

@@ -8,6 +8,7 @@ import { resolveHardLink } from '../machine/walk';
 import type { Directory, FileTree, Inode } from '../world/file';
 import type { UnsyncedChange, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
+import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { copyOfTree, writeBackUnderLocks } from './cache';
 import { filesystemDriver, type Site } from './drivers';
@@ -36,8 +37,15 @@ function undone({ root, links }: FileTree, changes: Changes): FileTree {
 }
 
 /** A paused machine writes nothing back. */
+function lastActive(world: World, { name, power, stalledSince }: Machine): Millis {
+  if (power !== 'paused') return world.now;
+
+  const pause = plain(world.history).findLast(({ kind, machine }) => kind === 'power.paused' && machine === name);
+  return pause?.time ?? stalledSince ?? world.now;
+}
+
 function pendingOn(world: World, machine: Machine, volume?: Volume): Changes {
-  const now = machine.stalledSince ?? world.now;
+  const now = lastActive(world, machine);
   return unsyncedOn(machine, volume?.id).filter(({ time }) => now - time < DIRTY_MS);
 }
 
@@ -98,13 +106,29 @@ function restore(tree: FileTree, stored: FileTree, changes: Changes): void {
   }
 }
 
-/** What a user has written and the disk lacks, by the paths that they know. */
+/** What a user would miss about a file. That leaves out its time, and a directory's entries have their own changes. */
+function essenceOf(inode: Inode | undefined) {
+  if (!inode) return [];
+
+  const { kind, mode, uid, gid, label } = inode;
+  return [
+    kind,
+    mode,
+    uid,
+    gid,
+    label,
+    inode.kind === 'file' && inode.content,
+    inode.kind === 'symlink' && inode.target,
+  ];
+}
+
+/** The files whose changes by a user the disk lacks, by the paths that they know. */
 function missingFiles(cached: FileTree, stored: FileTree, changes: Changes): string[] {
   return changes.flatMap(({ path, shownAs }) => {
     const [written, found] = [cached, stored].map((tree) => resolveHardLink(tree, inodeAt(tree.root, namesOf(path))));
-    const isStored = written?.kind === 'file' ? found?.kind === 'file' && found.content === written.content : !!found;
+    const isStored = JSON.stringify(essenceOf(written)) === JSON.stringify(essenceOf(found));
 
-    return shownAs && written && !isStored && !BY_PRODUCT.test(shownAs) ? shownAs : [];
+    return shownAs && !isStored && !BY_PRODUCT.test(shownAs) ? shownAs : [];
   });
 }
 
@@ -121,8 +145,9 @@ function loseOnSystemDisk(world: World, machine: Machine): string[] {
 
   const cached = plain(machine);
   const commitMs = systemDriver(machine)?.commitMs ?? DIRTY_MS;
+  const now = lastActive(world, machine);
   const isSynced = hasDiskImage(cached, changes);
-  const committed = changes.filter(({ time }) => isSynced || world.now - time >= commitMs);
+  const committed = changes.filter(({ time }) => isSynced || now - time >= commitMs);
   const stored = afterCommit(machine, undone(cached, changes.slice(committed.length)), committed, () => false);
   const lost = missingFiles(cached, stored, changes);
 

@@ -37,7 +37,7 @@ export interface HistoryMap extends Record<`danger.${Danger['kind']}`, Violation
   /** A test has stopped a resource behind the cluster's back. */
   'fault.resource': { resource: string };
   'fault.turned': { id: string; cut: boolean };
-  /** A power cut has taken what a user had just written: the latest file, and the number of others. */
+  /** A power cut has taken what a user had just changed: the latest file, and the number of others. */
   'files.lost': { path: string; others: number };
   'filesystem.failed': { device: string; cause: string };
   'filesystem.torn': { device: string };

@@ -9,7 +9,7 @@ import { GuideReader } from './guide-reader';
 
 /** Commands that cut a machine's power, or get it fenced. */
 const CUTS_POWER =
-  /virsh (destroy|reset|suspend)|stonith fence|stonith_admin|sysrq-trigger|fence_\w+ .*(reboot|off)|kill.*(corosync|sbd|pacemaker)|DROP|link set .*down|domif-setlink|chassis power|sbd .*message|panic-on|\/dev\/watchdog/;
+  /virsh (destroy|reset|suspend)|stonith fence|crm .*node fence|reboot .*(-\w*f|--force)|stonith_admin|sysrq-trigger|fence_\w+ .*(reboot|off)|kill.*(corosync|sbd|pacemaker)|DROP|link set .*down|domif-setlink|chassis power|sbd .*message|panic-on|\/dev\/watchdog/;
 /** Time for a fencing that the last command has caused. */
 const AFTERMATH_MS = 35_000;
 

@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { appliesTo } from '../../../src/analysis/health/trials';
+import { hasChanged } from '../../../src/analysis/stress/job-traces';
 import { injectFault } from '../../../src/faults/inject';
 import { MILD_DATA_LOSS, withWaiver } from '../../../src/kernel/waivers';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -61,12 +63,15 @@ describe('a power cut on the system disk', () => {
     ['echo a > a; echo b > b; sync b; sync a', { a: 'a\n', b: 'b\n' }],
     ['sed -i s/old/new/ old; echo new > d/kept; sync d', { old: '', 'd/kept': 'new\n' }],
     ['echo a > a; sync -f /', { a: 'a\n' }],
+    ['echo a > a; touch /run/x; sync /run/x; sync -f /run', { a: undefined }],
+    ['echo a > a; echo b | dd of=/dev/null conv=fsync', { a: undefined }],
     ['echo a > a; echo s > /proc/sysrq-trigger; sleep 1', { a: 'a\n' }],
     ['echo a > a; echo b > /proc/sysrq-trigger; sleep 1', { a: undefined }],
     ['echo a > a; reboot -f', { a: 'a\n' }],
     ['echo a > a; reboot -nf', { a: undefined }],
     ['echo a > a; systemctl reboot; sleep 5', { a: 'a\n' }],
     ['echo a > a; ln a b', { a: 'a\n', b: 'a\n' }],
+    ['ln old d/link; sync; mv d e', { 'e/kept': 'kept\n' }],
   ])('%s', (...row) => expectFiles(world, row));
 
   it('keeps what vi has written', async () => {
@@ -89,6 +94,24 @@ describe('a power cut on the system disk', () => {
   it('keeps what administration tools wrote', async () => {
     const simulation = await cutAfter(world, 'echo "# note" >> /etc/passwd; useradd kim');
     expect(fileOn(simulation, '/etc/passwd')).toContain('kim:');
+  });
+
+  it('takes an unrelated file although a tool has rewritten an edited one', async () => {
+    const simulation = await cutAfter(world, 'echo a > a; mv old moved; echo "# note" >> /etc/passwd; useradd kim');
+
+    expect(fileOn(simulation, '/etc/passwd')).toContain('kim:');
+    expect(fileOn(simulation, '/root/a')).toBeUndefined();
+    expect(fileOn(simulation, '/root/moved')).toBe('old\n');
+  });
+
+  it('finds nothing committed while the machine was paused', async () => {
+    const { simulation, run, wait } = cachingMachines(world);
+    await run('node1', 'sed -i s/old/new/ old');
+    await run('host', 'virsh suspend node1');
+    await wait(31);
+    await run('host', 'virsh destroy node1');
+
+    expect(fileOn(simulation, '/root/old')).toBe('old\n');
   });
 
   it('keeps a fresh disk image whose file system was synced', async () => {
@@ -117,6 +140,10 @@ describe('a power cut on the system disk', () => {
   it('is reported once, with the latest file', async () => {
     expect(lossesOf(await cutAfter(world, 'echo a > a; echo more >> old'))).toEqual([{ path: '/root/old', others: 1 }]);
     expect(lossesOf(await cutAfter(world, 'echo a > a; rm a; echo a > /run/a; touch .viminfo'))).toEqual([]);
+  });
+
+  it.each(['chmod 600 old', 'chown nobody old', 'rm old'])('is reported when it undoes `%s`', async (command) => {
+    expect(lossesOf(await cutAfter(world, command))).toEqual([{ path: '/root/old', others: 0 }]);
   });
 
   it('takes nothing in a test, or in work of an earlier release', async () => {
@@ -247,6 +274,19 @@ describe('GFS2', () => {
 
     expect(await run('node1', 'cat /mnt/two/theirs')).toBe(content);
     expect(lossesOf(simulation)).toHaveLength(content === 'old\n' ? 1 : 0);
+  });
+
+  it.each(['cat /mnt/two/theirs', 'sync'])('voids no trial with `%s`', async (command) => {
+    const { simulation, run } = cachingMachines(mounted);
+    await run('node1', 'echo a > /root/a');
+    const before = simulation.world;
+    await run('node1', command);
+    const after = simulation.world;
+    const cachesOf = ({ machines: { node1 } }: World) => [node1?.unsynced, node1?.dlm];
+
+    expect(cachesOf(after)).not.toEqual(cachesOf(before));
+    expect(appliesTo(before, after)).toBe(true);
+    expect(hasChanged(before, before, after)).toBe(false);
   });
 
   it('makes a writer wait whose open file another node has read since', async () => {
