@@ -23,7 +23,7 @@ const CASES = [
   },
   { says: 'ACLs protect only the CIB', lab: 'lvm', risky: 'node1# pcs acl enable', safe: 'node1# pcs acl disable' },
   {
-    says: 'open for 33060/tcp',
+    says: '33060/tcp opens a port on which nothing listens',
     lab: 'lvm',
     risky: 'node1# firewall-cmd --permanent --add-port=33060/tcp\nnode1# firewall-cmd --reload',
     safe: 'node1# firewall-cmd --add-port=33060/tcp --add-service=http\nnode1# firewall-cmd --remove-port=33060/tcp',

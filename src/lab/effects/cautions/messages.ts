@@ -19,7 +19,7 @@ const en = {
   unprotectedMirror: (resources: string) =>
     `DRBD has neither a fencing policy nor quorum for ${resources}. If replication is cut, an outdated copy can be promoted, which causes a split brain. Configure one of the two.`,
   sparePort: (ports: string) =>
-    `The firewall is open for ${ports}, which no service needs. Close it, or any program that listens there later can be reached from outside.`,
+    `The firewall’s rule for ${ports} opens a port on which nothing listens. Any program that listens there later can be reached from outside.`,
   lastFenceDevice: () =>
     'The last fence device was deleted, which leaves the cluster unable to fence. Set up and test the replacement first. Newer versions of pcs refuse this step.',
   oldPassword: (resources: string) =>
@@ -61,7 +61,7 @@ const ko: typeof en = {
   unprotectedMirror: (resources) =>
     `DRBD의 ${resources} 리소스에 펜싱 정책도 쿼럼도 없습니다. 복제가 끊기면 오래된 사본이 승격되어 스플릿 브레인이 생길 수 있습니다. 둘 중 하나를 설정하십시오.`,
   sparePort: (ports) =>
-    `어떤 서비스에도 필요 없는 ${ports} 포트가 방화벽에 열려 있습니다. 닫지 않으면 나중에 그 포트를 쓰는 프로그램이 외부에 노출됩니다.`,
+    `방화벽의 ${ports} 규칙으로 열린 포트에서 대기 중인 프로그램이 없습니다. 나중에 그 포트를 쓰는 프로그램은 외부에서 접근할 수 있습니다.`,
   lastFenceDevice: () =>
     '마지막 펜스 장치를 삭제하면 클러스터가 펜싱을 할 수 없습니다. 대체 수단을 먼저 설정하고 시험하십시오. 최신 pcs는 이 작업을 거부합니다.',
   oldPassword: (resources) =>
