@@ -95,7 +95,7 @@ function Grade({ exam: { lab, sittings, sittingsAllowed } }: { exam: StudentExam
   const unfixedRule = grade.change?.isMinimum ? t.minimum : t.best;
   const rule = isFixed(grade) ? grading.fixed : unfixedRule;
   const hasRetake = sittings.length > 1 || sittingsAllowed > 1;
-  const reason = !grade.isUnverified && (!grade.change || grade.change.isUndone) && fullPointsReason(grade, 'goal');
+  const reason = !grade.isUnverified && (!grade.change || grade.change.isUndone) && fullPointsReason(grade);
 
   return (
     <div role="status">
