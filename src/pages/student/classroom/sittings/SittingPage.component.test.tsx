@@ -19,7 +19,7 @@ const FIRST: SittingState = {
 };
 const RETAKE: SittingState = { ...FIRST, id: 'second', number: 2, startedAt: 4_000, deadline: 6_000, end: undefined };
 
-function show(changes: Partial<StudentExam>, change?: ToldGrade['change']): void {
+function show(changes: Partial<StudentExam>, change?: ToldGrade['change'], points = 0): void {
   const exam: StudentExam = {
     lab: 'midterm',
     title: asTranslated('Midterm'),
@@ -30,7 +30,7 @@ function show(changes: Partial<StudentExam>, change?: ToldGrade['change']): void
     areReviewsReleased: false,
     ...changes,
   };
-  const grades = { midterm: { points: 0, of: 50, passed: false, change } };
+  const grades = { midterm: { points, of: 50, passed: false, change } };
 
   setMembership({ id: 'class-a', name: 'Student A', code: 'A', invitation: '', course: 0, exams: [exam], grades });
   render(<SittingPage />);
@@ -44,6 +44,12 @@ test.each([
   show({}, { at: 0, reason: 'Void', ...change });
 
   expect(screen.getByText(/Grade: 0/).parentElement?.lastElementChild).toHaveTextContent(rule);
+});
+
+test('full points without a pass may be due to a goal or to a test', () => {
+  show({}, undefined, 50);
+
+  expect(screen.getByText(/a required goal or a test that carries none/)).toBeVisible();
 });
 
 test('during a retake, an earlier result isn’t said to await its release', () => {
