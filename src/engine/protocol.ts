@@ -64,7 +64,7 @@ export interface Requests {
   undo: { params: null; answer: string | null };
   /** The line that lost data, if undo may go back to before it. `blamed` is the line on a card. */
   'loss.find': { params: { blamed: Command | null }; answer: Command | null };
-  /** Goes back to before that line, and answers with it. Undo then leads to the later work. */
+  /** Goes back to before that line's undo step, and answers with the step's first line. Undo then leads to the later work. */
   'loss.undo': Requests['loss.find'];
   /** Displays a past moment, or the present if `time` is null. */
   look: { params: { branch: BranchName; time: Millis | null }; answer: null };

@@ -1,11 +1,15 @@
-/** Finds the undo step before a line that lost data. Undo steps outlast a reload, unlike the causes in the orders' ledger. */
+/** Finds the undo step before a line that lost data. A line is named only if it is known to be the one. */
 import type { Command } from '../../analysis/diagnosis/cause';
 import { followLabOrders } from '../../analysis/orders/lab-orders';
+import { lossNamedIn } from '../../analysis/orders/named-losses';
 import { cautionsOf } from '../../lab/effects/cautions';
 import type { CautionId } from '../../lab/effects/cautions/messages';
-import type { OrderLedger } from '../../world/orders';
+import { onlyLooks } from '../../views/account/fault-line';
+import type { HistoryEntry } from '../../world/history';
+import type { Order, OrderLedger } from '../../world/orders';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
+import { publicViewOf } from '../feeds/public-view';
 import type { Checkpoint } from './checkpoints';
 import { leadsTo } from './leads-to';
 import { forkAt } from './time-travel';
@@ -18,9 +22,13 @@ interface Step {
   readonly after: World;
 }
 
+type LostOrder = Pick<Order, 'number' | 'item' | 'loss'>;
+
 interface Loss {
   readonly checkpoint: Checkpoint;
   readonly line: Command;
+  /** The first line that is undone. Pasted lines share one step. */
+  readonly first: Command;
 }
 
 /** The steps that led to the present, without those of abandoned branches and of earlier attempts. */
@@ -35,26 +43,30 @@ function stepsOf({ persistence, world }: EngineContext): Step[] {
 /** Undefined for a fault's step. */
 function firstLineOf({ label }: Checkpoint): Command | undefined {
   const [, machine, text] = /^(\S+)# (.*)$/s.exec(label) ?? [];
-  return machine && text ? { machine, text } : undefined;
+  return machine && text ? { machine, text: text.trim() } : undefined;
 }
 
-/** Pasted lines share one step, whose label has only the first. */
-const hasLine = ({ checkpoint, after }: Step, line: Command): boolean =>
-  after.history.some(
-    ({ id, kind, machine, facts }) =>
-      id >= checkpoint.world.sequence &&
-      kind === 'command.typed' &&
-      machine === line.machine &&
-      String(facts.line).trim() === line.text.trim(),
+const isLine = (entry: HistoryEntry | undefined, { machine, text }: Command): boolean =>
+  entry?.kind === 'command.typed' && entry.machine === machine && entry.facts.line.trim() === text.trim();
+
+const entriesOf = ({ checkpoint, after }: Step): HistoryEntry[] =>
+  after.history.filter(({ id }) => id >= checkpoint.world.sequence);
+
+/** A step's worlds can't tell which of several lines did the harm, so it must have only one that does more than look. */
+function destructiveLineOf(step: Step): HistoryEntry | undefined {
+  const { checkpoint, after } = step;
+  const line = firstLineOf(checkpoint);
+  const [only, ...others] = entriesOf(step).filter(
+    (entry) => entry.kind === 'command.typed' && !onlyLooks(entry.facts.line),
   );
+  if (!line || !isLine(only, line) || others.length > 0) return undefined;
 
-function isDestructive({ checkpoint, after }: Step, { machine }: Command): boolean {
-  const cautions = cautionsOf({ machine, before: checkpoint.world, after, settled: after });
-  return cautions.some(({ id }) => DESTRUCTIVE.includes(id));
+  const cautions = cautionsOf({ machine: line.machine, before: checkpoint.world, after, settled: after });
+  return cautions.some(({ id }) => DESTRUCTIVE.includes(id)) ? only : undefined;
 }
 
-/** The steps from which an order that is lost now was doomed, oldest first. DRBD's victim keeps its copy until the peer connects. */
-function stepsLosingOrders(steps: readonly Step[]): Step[] {
+/** An order is lost by the step from which it was doomed: DRBD's victim keeps its copy until the peer connects. */
+function ordersLostIn(steps: readonly Step[]): LostOrder[] {
   const [first, last] = [steps[0]?.checkpoint.world, steps.at(-1)?.after];
   if (!first || !last) return [];
 
@@ -63,34 +75,64 @@ function stepsLosingOrders(steps: readonly Step[]): Step[] {
 
   const doomedIn = (known?: OrderLedger) =>
     known?.orders.flatMap(({ id, loss, pendingLoss }) => (loss || pendingLoss ? id : [])) ?? [];
-  const doomedAt = new Map<string, Step>();
+  const causes = new Map<string, HistoryEntry | undefined>();
   for (const step of steps) {
     const earlier = doomedIn(ledger);
     ledger = followLabOrders(step.after, ledger);
-    for (const id of doomedIn(ledger)) if (!earlier.includes(id)) doomedAt.set(id, step);
+
+    const doomed = doomedIn(ledger).filter((id) => !earlier.includes(id));
+    const cause = doomed.length > 0 ? destructiveLineOf(step) : undefined;
+    for (const id of doomed) causes.set(id, cause);
   }
 
-  const lost = ledger?.orders.filter(({ loss, outcome }) => loss && outcome === 'confirmed') ?? [];
-  return steps.filter((step) => lost.some(({ id }) => doomedAt.get(id) === step));
+  return (ledger?.orders ?? []).flatMap(({ id, number, item, outcome, loss }) =>
+    loss && outcome === 'confirmed' ? { number, item, loss: { ...loss, cause: loss.cause ?? causes.get(id) } } : [],
+  );
 }
 
-function breaksGuard({ labSession: { view } }: EngineContext): boolean {
-  const isUnmet = (id: string) => view?.verdicts.some(({ goal, verdict }) => goal === id && verdict === 'unmet');
-  return view?.goals.some(({ id, guard }) => guard && isUnmet(id)) ?? false;
+/** The displayed ledger knows more causes than the undo steps do, but not after a reload or in a challenge. */
+function lostOrders(engine: EngineContext, steps: readonly Step[]): LostOrder[] {
+  const displayed = publicViewOf(engine).orders?.orders.filter(({ state }) => state === 'lost') ?? [];
+  return displayed.some(({ loss }) => loss?.cause) ? displayed : ordersLostIn(steps);
+}
+
+function reasonsOfBrokenGuards({ labSession: { view } }: EngineContext): string {
+  const isGuard = (goal: string) => view?.goals.some(({ id, guard }) => guard && id === goal);
+  const broken = view?.verdicts.filter(({ goal, verdict }) => verdict === 'unmet' && isGuard(goal)) ?? [];
+
+  return broken.map(({ reason }) => reason?.en ?? '').join('\n');
+}
+
+function lossBy(cause: HistoryEntry | undefined, steps: readonly Step[]): Loss | undefined {
+  if (cause?.kind !== 'command.typed' || !cause.machine) return undefined;
+
+  const line = { machine: cause.machine, text: cause.facts.line.trim() };
+  const step = steps.find((each) => entriesOf(each).some((entry) => entry.id === cause.id && isLine(entry, line)));
+  const first = step && firstLineOf(step.checkpoint);
+  return first && { checkpoint: step.checkpoint, line, first };
+}
+
+function lossByBlamed(blamed: Command, orders: readonly LostOrder[], steps: readonly Step[]): Loss | undefined {
+  const cause =
+    orders.map(({ loss }) => loss?.cause).find((each) => isLine(each, blamed)) ??
+    steps
+      .filter((step) => entriesOf(step).some((entry) => isLine(entry, blamed)))
+      .map(destructiveLineOf)
+      .findLast((each) => isLine(each, blamed));
+
+  const loss = lossBy(cause, steps);
+  return loss && { ...loss, line: blamed };
 }
 
 function findLoss(engine: EngineContext, blamed: Command | null): Loss | undefined {
   const steps = stepsOf(engine);
-  const losing = stepsLosingOrders(steps);
+  const orders = lostOrders(engine, steps);
 
-  const own =
-    blamed && steps.findLast((step) => hasLine(step, blamed) && (losing.includes(step) || isDestructive(step, blamed)));
-  if (own) return { checkpoint: own.checkpoint, line: blamed };
+  const own = blamed && lossByBlamed(blamed, orders, steps);
+  if (own) return own;
 
-  // Some labs have their students lose orders on purpose. No guard objects to that.
-  const checkpoint = breaksGuard(engine) ? losing[0]?.checkpoint : undefined;
-  const line = checkpoint && firstLineOf(checkpoint);
-  return line && { checkpoint, line };
+  // Some labs have their students lose orders on purpose. No guard names those.
+  return lossBy(lossNamedIn(reasonsOfBrokenGuards(engine), orders)?.loss.cause, steps);
 }
 
 function reachableLoss(engine: EngineContext, blamed: Command | null): Loss | undefined {
@@ -102,11 +144,11 @@ function reachableLoss(engine: EngineContext, blamed: Command | null): Loss | un
 export const lineOfLoss = (engine: EngineContext, blamed: Command | null): Promise<Command | null> =>
   engine.act(() => reachableLoss(engine, blamed)?.line ?? null);
 
-/** Goes back to before that line, and returns it. The later work becomes an undo step. */
+/** Goes back to before that line's step, and returns the step's first line. The later work becomes an undo step. */
 export const undoLoss = (engine: EngineContext, blamed: Command | null): Promise<Command | null> =>
   engine.act(() => {
     const loss = reachableLoss(engine, blamed);
     if (loss) forkAt(engine, loss.checkpoint, engine.timeline.branch);
 
-    return loss?.line ?? null;
+    return loss?.first ?? null;
   });

@@ -43,7 +43,10 @@ export function GoBack({ blamed, isFirst }: Props) {
 
     // The result is about the work that was left.
     showText();
-    sessionActions.showNotice(t.wentBack(undone.machine, undone.text));
+
+    const isSameLine = undone.machine === line.machine && undone.text === line.text.trim();
+    const notice = isSameLine ? t.wentBack : t.wentFurtherBack;
+    sessionActions.showNotice(notice(undone.machine, undone.text));
   };
 
   return (

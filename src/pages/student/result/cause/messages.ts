@@ -12,6 +12,8 @@ const en = {
   goBack: 'Go back to before this line',
   wentBack: (machine: string, line: string) =>
     `You are back before “${line}” on ${machine}. Undo returns to your later work.`,
+  wentFurtherBack: (machine: string, line: string) =>
+    `Several lines had to be undone together, so you are back before “${line}” on ${machine}. Undo returns to your later work.`,
   look: 'See it yourself',
   showRepair: 'Show the repair',
   read: (chapter: string) => `Read “${chapter}”`,
@@ -32,6 +34,8 @@ const ko: typeof en = {
   goBack: '이 명령 전으로 돌아가기',
   wentBack: (machine, line) =>
     `${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,
+  wentFurtherBack: (machine, line) =>
+    `여러 명령을 함께 취소해야 하므로 ${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,
   look: '직접 확인하기',
   showRepair: '고치는 방법 보기',
   read: (chapter) => `“${chapter}” 읽기`,
