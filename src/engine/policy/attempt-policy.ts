@@ -50,6 +50,8 @@ export interface AttemptPolicy {
   /** What each typed line has changed. */
   readonly showsEffects: boolean;
   readonly showsOrders: boolean;
+  /** The titles of the lab's own trials before its test has run. They can give an answer away. */
+  readonly showsTrials: boolean;
   /** Notes on a failed command, which give the right one away. */
   readonly offersErrata: boolean;
   /** The search for the cause of a failed goal or test. */
@@ -129,6 +131,7 @@ export function attemptPolicy(attempt: Attempt): AttemptPolicy {
     showsDiagnosis,
     showsEffects: showsDiagnosis && (kind === 'sandbox' || lab?.findsCauses === true),
     showsOrders: showsDiagnosis && (kind === 'sandbox' || isUntimedLab),
+    showsTrials: !isUnaided,
     offersErrata: !isUnaided && !hasLock(attempt, 'hints', 'diagnosis'),
     offersCauses: showsResult && phase !== 'locked' && mayTellCauses(attempt),
     offersChanges: lab?.gradeAfterRestart ? hasResult : showsResult,

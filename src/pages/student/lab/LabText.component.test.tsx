@@ -1,8 +1,10 @@
 import { act, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { attemptPolicy } from '../../../engine/policy/attempt-policy';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
+import type { World } from '../../../world/world';
 import { parseSections } from '../../shared/markdown/blocks';
 import { useActivitiesEnded } from '../../shared/state/activity';
 import { useSession } from '../../shared/state/session';
@@ -11,6 +13,7 @@ import { usePresentedStep } from '../classroom/presenting';
 import { GoalCount } from './GoalCount';
 import { LabText } from './LabText';
 import { showResult, useResultView } from './result-view';
+import TestRules from './TestRules';
 import { useLabText } from './use-lab-text';
 
 // The text comes from the engine's worker.
@@ -203,4 +206,18 @@ test("the test's trials and rules are stated at the end of the text, and no earl
   await press(/^All steps/);
   await userEvent.click(await screen.findByRole('menuitem', { name: /Build/ }));
   expect(screen.queryByText('What the test requires')).toBeNull();
+});
+
+test.each([{ mode: 'challenge' }, { delivery: 'server' }] as const)('%j states only the general rules', (attempt) => {
+  const { view } = useSession.getState();
+  const policy = attemptPolicy({ progress: { id: 'lab' } as World['lab'], ...attempt });
+  useSession.setState({ view: { ...view, policy } });
+  onTestFinished(() => useSession.setState({ view }));
+
+  render(
+    <TestRules trials={['restart', 'weaknesses'].map((id) => ({ id, title: both(`Trial ${id}.`), weight: 0 }))} />,
+  );
+
+  expect(screen.getByText(/Monitor every resource and fence device/)).toBeInTheDocument();
+  expect(screen.queryByText('Trial restart.')).toBeNull();
 });

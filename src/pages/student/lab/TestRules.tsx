@@ -1,21 +1,27 @@
 import type { LabView } from '../../../engine/view';
 import { useMessages, useTranslate } from '../../messages';
+import { usePolicy } from '../../shared/state/policy';
 import styles from './test-rules.module.css';
 import { testRulesMessages } from './test-rules-messages';
+import { WEAKNESS_RULES } from './weakness-rules';
 
 const WEAKNESSES = 'weaknesses';
 
-/** Ends a lab's text with all that its test can fail a student for. */
+/** Ends a lab's text with what its test can fail a student for. */
 export default function TestRules({ trials }: { trials: NonNullable<LabView['trials']> }) {
   const t = useMessages(testRulesMessages);
   const translate = useTranslate();
-  const own = trials.filter(({ id }) => id !== WEAKNESSES);
+  const { showsTrials } = usePolicy();
+
+  const own = showsTrials ? trials.filter(({ id }) => id !== WEAKNESSES) : [];
+  const general = trials.some(({ id }) => id === WEAKNESSES) ? WEAKNESS_RULES : [];
+  if (own.length + general.length === 0) return null;
 
   return (
     <details className={styles.rules}>
       <summary>{t.title}</summary>
       {own.length > 0 && <Rules lead={t.trials} rules={own.map(({ title }) => translate(title))} />}
-      {own.length < trials.length && <Rules lead={t.general} rules={t.rules} />}
+      {general.length > 0 && <Rules lead={t.general} rules={general.map((rule) => t.rules[rule])} />}
     </details>
   );
 }
