@@ -40,13 +40,14 @@ const OPEN_LINK = 'firewall-cmd --add-port=7788/tcp\r';
 
 /** Only node1 has the orders 1002 and 1003, and only node2, which runs the site, has 1004. */
 async function splitBrain() {
-  const { engine, type } = await openSession('drbd-split-brain');
+  // The start is built with seed 1. Using it again would repeat DRBD's generation ids, and so hide the split.
+  const { engine, type } = await openSession('drbd-split-brain', undefined, undefined, 2);
   onTestFinished(() => engine.close());
 
   await expect.poll(() => publicViewOf(engine).orders, PATIENT).toBeTruthy();
   await type('node1', SWITCH_OVER);
   await type('node2', "echo '1 lamp for Park' > /var/www/html/orders/1004; sync\r", OPEN_LINK);
-  await type('node1', OPEN_LINK, 'sleep 20\r');
+  expect(await type('node1', OPEN_LINK, 'sleep 20; drbdadm status\r')).toContain('StandAlone');
 
   const verdictOf = (id: string) => engine.labSession.view?.verdicts.find(({ goal }) => goal === id)?.verdict;
   const breaks = (guard: string) => expect.poll(() => verdictOf(guard), PATIENT).toBe('unmet');

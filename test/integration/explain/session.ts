@@ -14,6 +14,7 @@ export async function openSession(
   lab: string | LabFiles,
   onOrder?: (order: ExplainOrder) => void,
   store = memoryStore(),
+  seed = 1,
 ) {
   const stage = courseStage();
   let screen = '';
@@ -23,7 +24,7 @@ export async function openSession(
     store,
     world: 'bare',
     wallClock: realWallClock(),
-    seed: () => 1,
+    seed: () => seed,
     searchesInPage: onOrder !== undefined,
     emit: (notice) => {
       if (notice.kind === 'explain.order' && notice.order) onOrder?.(structuredClone(notice.order) as ExplainOrder);
