@@ -3,7 +3,6 @@
 import type { Command } from '../analysis/diagnosis/cause';
 import { pcsForm } from '../simulation/scripts/pcs-form';
 import type { Translated } from '../text/translated';
-import { joined } from '../text/translated';
 import { addedStep } from './added-step';
 import type { Account, Blame, Quote } from './card/blame';
 import { adviceFor, correctionBetween } from './card/correction';
@@ -173,7 +172,7 @@ function lackedOf(added: Line[], work: Replay, { played }: Replay): Line[] {
   return lacked.length > 0 ? lacked : added;
 }
 
-function causeOfEdit(found: Edit, work: Replay, { replay, completed }: Finding): Account {
+function causeOfEdit(found: Edit, work: Replay, replay: Replay): Account {
   const effective = effectiveLines(found, replay);
   const added = found.kind === 'add' ? lackedOf(effective, work, replay) : effective;
   const edit = asChange(asHaste(asAddition(found, added), added, work), work, replay);
@@ -188,14 +187,12 @@ function causeOfEdit(found: Edit, work: Replay, { replay, completed }: Finding):
     ...reuseOf(edit),
   ];
 
-  // The edit alone may not have been enough.
-  const needsRest = completed && (kind === 'change' || kind === 'leave-out');
   const blame: Blame = {
     kind: isAddition(edit) ? 'missing' : 'line',
     isEvident: Boolean(word && note) || (kind !== 'add' && kind !== 'change'),
     ...details,
     quotes,
-    note: needsRest && note ? joined(note, NOTES.stepsRemain) : note,
+    note,
   };
   return {
     kind,
@@ -225,27 +222,9 @@ export function undoPoint({ played }: Replay, from: number): Command | undefined
   return from >= 0 && first ? { machine: first.machine, text: first.text.split('\n', 1)[0] as string } : undefined;
 }
 
-/** The first remaining step that does something. */
-export function nextStepOf({ replay, completed }: Finding): Line | undefined {
-  return completed?.played
-    .slice(replay.played.length)
-    .find(({ line, status, hasEffect }) => status === 0 && hasEffect && !isWait(line))?.line;
-}
-
-export function causeOf(finding: Finding, work: Replay): Account | null {
-  const { edit, replay } = finding;
-  if (edit) {
-    const cause = causeOfEdit(asOmission(edit, work, replay), work, finding);
-    const corrected = cause.corrected.filter(({ text }) => text !== '');
-    const parting = work.played.findIndex(({ line }, at) => line !== replay.played[at]?.line);
-    return { ...cause, corrected, undoBefore: undoPoint(work, parting) };
-  }
-
-  const step = nextStepOf(finding);
-  if (!step) return null;
-
-  const machines = isCommand(step) && !isClusterWide(step) ? [step.machine] : [];
-  const label = isCommand(step) ? LABELS.next(stepName(step)) : LABELS.nextFault;
-  const blame: Blame = isCommand(step) ? addedStep(step, work) : { kind: 'missing', quotes: [], note: NOTES.fault };
-  return { kind: 'next', label, blames: [blame], machines, corrected: [commandOf(step)] };
+export function causeOf({ edit, replay }: Finding, work: Replay): Account {
+  const cause = causeOfEdit(asOmission(edit, work, replay), work, replay);
+  const corrected = cause.corrected.filter(({ text }) => text !== '');
+  const parting = work.played.findIndex(({ line }, at) => line !== replay.played[at]?.line);
+  return { ...cause, corrected, undoBefore: undoPoint(work, parting) };
 }

@@ -12,8 +12,6 @@ import { failureIn, holdsEntirely, keepsGoals, type Subject, standingOf } from '
 import type { Replay } from './work/replay';
 
 interface ConfirmOptions {
-  /** The changed world with the rest of the solution, if the check passes only then. */
-  readonly completed?: World;
   /** Leaves out the slow checks of other goals. A repair is never confirmed so. */
   readonly isQuick?: boolean;
 }
@@ -32,13 +30,13 @@ export function confirmationIn(
   const passes = async (trial: Trial, tried: World) => holdsEntirely(await standingOf({ trial }, tried));
   const held = new Map<Trial, boolean>(lab.exam.filter(({ id }) => failed.includes(id)).map((trial) => [trial, false]));
 
-  return async (changed, { completed = changed, isQuick = false } = {}) => {
+  return async (changed, { isQuick = false } = {}) => {
     if (dropsProtection(world, changed, solved)) return false;
-    if (await losesProgress(lab, start, world, completed)) return false;
+    if (await losesProgress(lab, start, world, changed)) return false;
     if (!(await keepsGoals(lab, world, changed, !isQuick))) return false;
     if (!(await isTestable(lab, world, subject))) return true;
     for (const trial of lab.exam) {
-      if (held.get(trial) === false || (await passes(trial, completed))) continue;
+      if (held.get(trial) === false || (await passes(trial, changed))) continue;
       if (!held.has(trial)) held.set(trial, await passes(trial, world));
       if (held.get(trial)) return false;
     }

@@ -25,7 +25,6 @@ export const LABELS = {
   noWait: { ko: '기다리지 않고 진행', en: 'went on without waiting' },
   noFault: { ko: '장애 주입 또는 복구 누락', en: 'a fault not caused or cleared' },
   ownFault: { ko: '직접 일으킨 장애', en: 'a fault of their own' },
-  nextFault: { ko: '진행 중: 다음은 장애 주입', en: 'not finished: a fault is next' },
   extra: (name: string, on: string) => ({ ko: `${at(on).koOf}불필요한 ${name}`, en: `an extra ${name}${at(on).en}` }),
   wrongMachine: (line: Line) => ({
     ko: `${nameOf(line)} 단계를 ${line.machine}에서 실행`,

@@ -6,16 +6,7 @@ import { applyEdit, type Edit, newLinesOf } from './edits/edit';
 import { doubtfulParts, isAddition, withoutBlamed, withoutLines } from './edits/smaller';
 import { editsOfLaterAttempt } from './edits/superseded';
 import { isTypo } from './edits/tokens';
-import {
-  failsSlowly,
-  failureIn,
-  gainsOf,
-  holdsEntirely,
-  keepsGoals,
-  type Standing,
-  type Subject,
-  standingOf,
-} from './subject';
+import { failsSlowly, gainsOf, holdsEntirely, keepsGoals, type Standing, type Subject, standingOf } from './subject';
 import { isWait } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
 
@@ -25,21 +16,15 @@ const REPLAYS_MAX = { goal: 16, trial: 10 } as const;
 /** It also gives up after so many changes that passed the check were tried against all else that held. */
 const CONFIRMATIONS_MAX = 5;
 
-const SKIPPED_MAX = 12;
 /** So many parts of an added step are tried without. */
 const PARTS_MAX = 6;
 
 /** A replay in which a check that failed passes. */
 export interface Finding {
-  /** Absent if the work only has to be continued. */
-  readonly edit?: Edit;
+  readonly edit: Edit;
   /** The student's work with the edit. */
   readonly replay: Replay;
-  /** The same with the rest of the solution, if the check passes only then. */
-  readonly completed?: Replay;
   readonly gains: readonly (Check | Trial)[];
-  /** What the gains are measured against. */
-  readonly before: Standing;
 }
 
 /** Removing or reordering can make a check pass for lack of anything to fail, so it must meet the whole goal. */
@@ -52,11 +37,9 @@ const overrulesChoice = ({ kind, line, word }: Edit, { played }: Replay): boolea
 
 /** Looks for the smallest change to the work after which a failing check passes, and nothing that held breaks. */
 export class Search {
-  replays = 0;
+  #replays = 0;
   readonly #limit: number;
   #confirmations = 0;
-  /** How the subject stands once the rest of the solution has been typed. */
-  #completed: Standing | undefined;
 
   constructor(
     private readonly work: Replay,
@@ -70,15 +53,14 @@ export class Search {
   }
 
   async run(): Promise<Finding | null> {
-    const continued = await this.#continue();
-    if (continued?.completed && this.#completed && holdsEntirely(this.#completed)) return this.#needed(continued);
+    if (await this.#isOnlyUnfinished()) return null;
 
     for (const edit of this.candidates.edits) {
-      if (this.replays >= this.#limit) break;
+      if (this.#replays >= this.#limit) break;
       const proved = await this.#single(edit);
       if (proved) return proved;
     }
-    return continued && this.#needed(continued);
+    return null;
   }
 
   /** Tries one edit, and the other explanations of its success that go before it. */
@@ -99,8 +81,7 @@ export class Search {
       if (this.#confirmations === CONFIRMATIONS_MAX) return null;
       this.#confirmations++;
       await this.progress();
-      const options = { completed: await finding.completed?.end(), isQuick: finding.edit?.isFromSolution };
-      if (await this.confirm(await finding.replay.end(), options)) return finding;
+      if (await this.confirm(await finding.replay.end(), { isQuick: finding.edit.isFromSolution })) return finding;
     }
     return null;
   }
@@ -129,37 +110,11 @@ export class Search {
     return null;
   }
 
-  /** Types the rest of the solution. */
-  async #continue(): Promise<Finding | null> {
-    const { work, standing } = this;
-    const completed = await this.#complete(work);
-    if (!completed) return null;
-    this.replays++;
-    this.#completed = await standingOf(this.subject, await completed.end());
-    const gains = gainsOf(standing, this.#completed);
-    return gains.length > 0 ? { replay: work, completed, gains, before: standing } : null;
-  }
-
-  /** Skips the remaining steps up to the first that the failing check needs. The others may have been done in another way. */
-  async #needed(continued: Finding): Promise<Finding> {
-    const { work } = this;
-    const [check] = continued.gains;
-    let finding = continued;
-    for (let skipped = 0; check && finding.completed && skipped < SKIPPED_MAX; skipped++) {
-      const rest = finding.completed.played.slice(work.played.length);
-      const next = rest.findIndex(({ line, status, hasEffect }) => status === 0 && hasEffect && !isWait(line));
-      const lines = rest.slice(next + 1).map(({ line }) => line);
-      await this.progress();
-      const completed = next >= 0 && lines.length > 0 && (await played(work, [...work.lines, ...lines]));
-      if (!completed || (await failureIn(check, await completed.end()))) break;
-      finding = { ...finding, completed };
-    }
-    return finding;
-  }
-
-  #complete(replay: Replay): Promise<Replay | null> | null {
+  /** Work that the rest of the solution completes has no slip. */
+  async #isOnlyUnfinished(): Promise<boolean> {
     const { remaining } = this.candidates;
-    return remaining.length > 0 ? played(replay, [...replay.lines, ...remaining]) : null;
+    const completed = remaining.length > 0 && (await played(this.work, [...this.work.lines, ...remaining]));
+    return !!completed && holdsEntirely(await standingOf(this.subject, await completed.end()));
   }
 
   async #try(edit: Edit): Promise<Finding | null> {
@@ -172,7 +127,7 @@ export class Search {
     await this.progress();
     const replay = await played(this.work, applyEdit(this.work.lines, edit), rejectsUseless(edit));
     // An edit that is rejected at its own line costs next to nothing.
-    if (replay) this.replays++;
+    if (replay) this.#replays++;
     return replay;
   }
 
@@ -197,34 +152,23 @@ export class Search {
 
   async #gain(edit: Edit, replay: Replay): Promise<Finding | null> {
     const needsAll = !isConstructive(edit);
-    const gainsIn = async (judged: Replay, before: Standing) => {
-      const after = await standingOf(this.subject, await judged.end(), needsAll || failsSlowly(before));
-      return needsAll && !holdsEntirely(after) ? [] : gainsOf(before, after);
-    };
-    const gains = await gainsIn(replay, this.standing);
-    if (gains.length > 0) return { edit, replay, gains, before: this.standing };
-
-    // The rest of the solution may need its own names and ways, which doesn't make the student's wrong.
-    if (overrulesChoice(edit, this.work)) return null;
-
-    const before = this.#completed;
-    const completed = before && (await this.#complete(replay));
-    const later = before && completed ? await gainsIn(completed, before) : [];
-    return before && completed && later.length > 0 ? { edit, replay, completed, gains: later, before } : null;
+    const after = await standingOf(this.subject, await replay.end(), needsAll || failsSlowly(this.standing));
+    const gains = needsAll && !holdsEntirely(after) ? [] : gainsOf(this.standing, after);
+    return gains.length > 0 ? { edit, replay, gains } : null;
   }
 
   /** Takes out of the edit what isn't needed, since the cause would blame that too. */
   async #narrow(found: Finding): Promise<Finding> {
     let finding = found;
     const shrinks = async (smaller: (current: Edit) => Edit | undefined) => {
-      const other = finding.edit && smaller(finding.edit);
+      const other = smaller(finding.edit);
       const next = other && (await this.#try(other));
       if (!next || !(await achievesAsMuch(next, finding))) return false;
       finding = next;
       return true;
     };
 
-    const parts = found.edit && isAddition(found.edit) ? doubtfulParts(found.edit, this.candidates.ownWords) : [];
+    const parts = isAddition(found.edit) ? doubtfulParts(found.edit, this.candidates.ownWords) : [];
     for (const part of parts.slice(0, PARTS_MAX)) await shrinks((current) => withoutLines(current, part));
     while (await shrinks(withoutBlamed));
     return finding;
@@ -232,7 +176,7 @@ export class Search {
 }
 
 async function achievesAsMuch(one: Finding, other: Finding): Promise<boolean> {
-  if (one.before !== other.before || !other.gains.every((check) => one.gains.includes(check))) return false;
+  if (!other.gains.every((check) => one.gains.includes(check))) return false;
   return keepsGoals(one.replay.lab, await other.replay.end(), await one.replay.end(), false);
 }
 

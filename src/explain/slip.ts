@@ -3,8 +3,8 @@
 import { effectsBetween } from '../lab/effects';
 import { failedLine } from './added-step';
 import type { Answer } from './answer';
-import type { Account } from './card/blame';
-import { causeOf, nextStepOf } from './cause';
+import type { Account, Blame } from './card/blame';
+import { causeOf } from './cause';
 import { effectsOf, idOf, mainEffectsOf, telling } from './chain/history';
 import { cluesOf, type Inquiry } from './chain/inquiry';
 import { factText, lacksOnlyName, lookFor } from './chain/statements';
@@ -14,15 +14,12 @@ import { isAddition } from './edits/smaller';
 import { pathsIn } from './edits/tokens';
 import { diagnosisOf } from './observation';
 import { reversed } from './repair/fact-updates';
-import { repairByHints } from './repair/from-cure';
 import { repairOf } from './repair/repair';
-import { typeLines } from './repair/typing';
 import { repartitions } from './repair/volume-updates';
 import { type Finding, Search } from './search';
 import { failureIn, holdsEntirely, isCostly, keepsGoals, standingOf } from './subject';
 import { fileIn } from './work/files';
 import type { Line } from './work/line';
-import { isCommand } from './work/line';
 import type { PlayedLine } from './work/replay';
 
 /** Longer work isn't replayed with changes, since each replay would take too long. The chain has no such limit. */
@@ -69,26 +66,25 @@ async function findSlip(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Findin
 }
 
 /** The slip, with its error and the facts in which the corrected work differs. */
-async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Account | null> {
+async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Account> {
   const { work, graded: world } = inquiry;
-  const { edit, replay, completed = replay } = finding;
+  const { edit, replay } = finding;
   const cause = causeOf(finding, work);
-  const blame = cause?.blames[0];
-  if (!cause || !blame) return null;
+  const [blame] = cause.blames as [Blame];
 
   const failed = work.played.find(({ line, status }) => line === blame.quotes[0]?.line && status !== 0);
   const error = failed && blame.origin !== 'failed' ? { ...failedLine(failed, blame.note), quotes: blame.quotes } : {};
 
-  const corrected = await (edit ? replay : completed).end();
+  const corrected = await replay.end();
   const differences = new Map(effectsBetween(corrected, world).map((each) => [idOf(each), each]));
   const changedBy = (played: PlayedLine) =>
     telling(
       effectsOf(played).flatMap((each) => differences.get(idOf(each)) ?? []),
       played.line,
     );
-  const fresh = edit ? newLinesOf(edit) : [nextStepOf(finding)];
-  const unwanted = work.played.filter(({ line }) => edit?.replaced?.has(line)).flatMap(changedBy);
-  const lacked = completed.played.filter(({ line }) => fresh.includes(line)).flatMap(changedBy);
+  const fresh = newLinesOf(edit);
+  const unwanted = work.played.filter(({ line }) => edit.replaced?.has(line)).flatMap(changedBy);
+  const lacked = replay.played.filter(({ line }) => fresh.includes(line)).flatMap(changedBy);
 
   const facts = [...unwanted.slice(0, 1), ...lacked, ...unwanted].filter(
     (each) => !each.isDetail && !lacksOnlyName(inquiry, each),
@@ -111,45 +107,33 @@ async function isFaithful({ work, graded: world, check }: Inquiry): Promise<bool
   return agree && (await failureIn(check, end)) !== null;
 }
 
-/** With `isSuspect`, only a few edits are tried, and a mere next step is no answer. */
+/** With `isSuspect`, only a few edits are tried. */
 export async function slipAnswer(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Answer | null> {
-  const { work, subject, world, standing, confirm } = inquiry;
+  const { work, subject, world, confirm } = inquiry;
   if (work.played.filter(({ hasEffect }) => hasEffect).length > LINES_MAX) return null;
 
   const finding = await findSlip(inquiry, isSuspect);
-  const cause = finding && (await causeOfSlip(inquiry, finding));
-  if (!finding || !cause || (isSuspect && !finding.edit)) return null;
+  if (!finding) return null;
 
-  // A slip that only a later check will notice doesn't explain what fails now.
-  const { edit, gains, replay, completed = replay } = finding;
-  const check = gains.find((each) => standing.get(each));
-  if (!check) return null;
-
-  // A step that does nothing from here is not the next one.
-  const next = !edit && nextStepOf(finding);
-  if (next && isCommand(next) && (await typeLines(work.lab, world, [next])).length === 0) return null;
+  const { edit, gains, replay } = finding;
+  const cause = await causeOfSlip(inquiry, finding);
 
   // A step is not missing if it would be done over what the student has built.
-  if ((!edit || isAddition(edit)) && cause.corrected.some((each) => repartitions(each, work.played))) return null;
+  if (isAddition(edit) && cause.corrected.some((each) => repartitions(each, work.played))) return null;
 
   const results = work.played
-    .filter(({ line }) => edit?.kind !== 'move' && edit?.replaced?.has(line))
+    .filter(({ line }) => edit.kind !== 'move' && edit.replaced?.has(line))
     .flatMap(mainEffectsOf);
 
   // Releasing a volume only decides where the cluster starts it, so leaving that out helps by chance.
   const isRelease = results.length > 0 && results.every(({ key, now }) => /^volume \S+ active$/.test(key) && !now);
-  if (edit?.kind === 'leave-out' && isRelease) return null;
+  if (edit.kind === 'leave-out' && isRelease) return null;
 
   return {
     cause,
-    check,
-    cured: await ('trial' in subject ? completed : replay).end(),
+    check: gains[0] as Answer['check'],
+    cured: await replay.end(),
     results,
-    async repair() {
-      const repair = await repairOf(finding, work, subject, world, confirm);
-      // The hints would also do what the student hasn't come to yet.
-      const isOnlySlip = !repair && holdsEntirely(await standingOf(subject, await replay.end()));
-      return isOnlySlip ? repairByHints(inquiry) : repair;
-    },
+    repair: () => repairOf(finding, work, subject, world, confirm),
   };
 }

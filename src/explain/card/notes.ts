@@ -27,7 +27,6 @@ export const NOTES = {
     ko: `${given.ko} 자리에 지정한 값을 ${right.ko} 자리로 옮겨 보십시오.`,
     en: `You set this as ${given.en}. Set it as ${right.en}.`,
   }),
-  stepsRemain: { ko: '그 뒤의 단계도 남아 있습니다.', en: 'Later steps remain too.' },
   given: { ko: '작업을 시작하기 전부터 그랬습니다.', en: 'It was like this before you began.' },
 
   failed: (error: string) => ({ ko: `이 명령은 실패했습니다: “${error}”`, en: `This command failed: “${error}”` }),

@@ -1,7 +1,6 @@
 /** A cure passes one check. A repair also removes what the mistake left behind, and catches up on what failed because of it. */
 
 import { factOf } from '../../lab/effects';
-import { hintSteps } from '../chain/comparisons';
 import type { Cure } from '../chain/cure';
 import { isInEffect } from '../chain/history';
 import type { Inquiry } from '../chain/inquiry';
@@ -130,18 +129,6 @@ function joinLines(lines: readonly Line[]): Line[] {
 async function typedIn({ work, world }: Inquiry, lines: readonly Line[]): Promise<Required<Repair>> {
   const typed = await typeLines(work.lab, world, lines);
   return repairFrom(typed, await cameToRest(work.lab, typed.at(-1)?.world ?? world));
-}
-
-/** The author's hints, followed until the whole goal is met. They often delete and build again, so they come last. */
-export async function repairByHints(inquiry: Inquiry): Promise<Repair | null> {
-  const isEnough = async (steps: readonly Step[]) => {
-    const { world } = await typedIn(inquiry, steps.flat());
-    return holdsEntirely(await standingOf(inquiry.subject, world)) && inquiry.confirm(world);
-  };
-
-  const steps = await hintSteps(inquiry);
-  if (steps.length === 0 || !(await isEnough(steps))) return null;
-  return typedIn(inquiry, (await fewest(steps, isEnough)).flat());
 }
 
 export async function repairOfCure(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Promise<Repair | null> {

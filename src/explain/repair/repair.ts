@@ -4,14 +4,13 @@ import type { Command } from '../../analysis/diagnosis/cause';
 import type { Lab } from '../../lab/format/model';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
-import { commandOf, nextStepOf } from '../cause';
+import { commandOf } from '../cause';
 import type { Confirm } from '../confirmation';
 import { renamed } from '../edits/tokens';
 import type { Finding } from '../search';
-import { failsSlowly, holdsEntirely, keepsGoals, losesCheck, type Subject, standingOf } from '../subject';
-import { isCommand, isWait } from '../work/line';
-import { LineSandbox } from '../work/line-sandbox';
-import { cameToRest, Replay } from '../work/replay';
+import { holdsEntirely, keepsGoals, losesCheck, type Subject, standingOf } from '../subject';
+import { isWait } from '../work/line';
+import { cameToRest, type Replay } from '../work/replay';
 import { drafted, type Plan } from './draft';
 import { fewest } from './fewest';
 import { type Step, stepsOf, type Typed, typeLines } from './typing';
@@ -63,7 +62,7 @@ async function shortened(
 const stepsIn = (typed: readonly Typed[]) =>
   new Set(typed.flatMap(({ line }) => (isWait(line) ? [] : renamed(commandOf(line).text, line.machine, '')))).size;
 
-/** Null if no repair was found. One that is returned has made the check pass in a copy of `present`, if need be with the rest of the solution, and broken nothing. */
+/** Null if no repair was found. One that is returned has made the check pass in a copy of `present`, and broken nothing. */
 export async function repairOf(
   finding: Finding,
   work: Replay,
@@ -83,7 +82,6 @@ export async function repairOf(
     return (await isEnough(world)) ? shortened(work.lab, typed, present, isEnough) : null;
   };
   try {
-    if (!edit) return await nextStep(finding, present);
     const drafts: Typed[][] = [];
     for (const plan of PLANS) {
       const typed = await drafted(edit, replay, work, present, plan);
@@ -114,28 +112,19 @@ async function untilMet(typed: readonly Typed[], subject: Subject): Promise<read
   return [];
 }
 
-async function nextStep(finding: Finding, present: World): Promise<Repair | null> {
-  const step = nextStepOf(finding);
-  const isPossible = step && isCommand(step) && (await new LineSandbox(present).run(step)).status === 0;
-  return isPossible ? { commands: [commandOf(step)] } : null;
-}
-
 async function works(
   repaired: World,
-  finding: Finding,
+  { replay, gains }: Finding,
   subject: Subject,
   present: World,
   confirm: Confirm,
 ): Promise<boolean> {
-  const { replay, completed, gains, before } = finding;
-  const { lab } = replay;
-  if (!(await keepsGoals(lab, present, repaired, false))) return false;
-  const lines = completed?.lines.slice(replay.played.length);
-  const judged = lines ? await (await Replay.of(lab, { start: repaired, lines })).end() : repaired;
-  const standing = await standingOf(subject, judged, !completed || failsSlowly(before));
+  if (!(await keepsGoals(replay.lab, present, repaired, false))) return false;
+
+  const standing = await standingOf(subject, repaired);
   if (!gains.every((check) => standing.get(check) === null)) return false;
+
   // Commands that pass fewer checks than the corrected work have adapted the rest to the slip, or repaired only a part of it.
-  const isLess =
-    !holdsEntirely(standing) && losesCheck(await standingOf(subject, await (completed ?? replay).end()), standing);
-  return !isLess && confirm(repaired, { completed: judged });
+  const isLess = !holdsEntirely(standing) && losesCheck(await standingOf(subject, await replay.end()), standing);
+  return !isLess && confirm(repaired);
 }
