@@ -72,7 +72,7 @@ export class Search {
     if (later.length > 0) return this.#firstProved(later);
 
     const other = await this.#eitherSide(edit, finding);
-    return other ?? (await this.#proved(finding)) ?? (await this.#rewrite(edit));
+    return other ?? (await this.#proved(finding));
   }
 
   /** The only way from a replay that passes to a cause. Null if the change breaks something else, or the budget is spent. */
@@ -94,11 +94,6 @@ export class Search {
     if (!opposite || !other || !(await achievesAsMuch(other, found))) return null;
     const { chosen, isOpposite } = agreements.choose(edit, opposite);
     return this.#proved({ ...(isOpposite ? other : found), edit: chosen });
-  }
-
-  /** A change that passed by chance has often hit the right line, with the wrong word. */
-  #rewrite(edit: Edit): Promise<Finding | null> {
-    return this.#firstProved(this.candidates.otherWays.rewritesOf(edit));
   }
 
   async #firstProved(edits: readonly Edit[]): Promise<Finding | null> {

@@ -9,7 +9,7 @@ import { Agreements } from './agreements';
 import { type Edit, newLinesOf, standalone } from './edit';
 import { editsFromSolution, remainingSteps } from './from-solution';
 import { editsFromWork } from './from-work';
-import { OtherWays } from './other-ways';
+import { changesRightLine } from './other-ways';
 import { Task } from './task';
 import { namesIn, overwrittenBy } from './tokens';
 
@@ -22,7 +22,6 @@ export interface Candidates {
   readonly ownWords: readonly Line[];
   /** Whether a world lacks a file that the solution writes, and that the student has made too. */
   readonly losesWork: (world: World) => boolean;
-  readonly otherWays: OtherWays;
   readonly agreements: Agreements;
 }
 
@@ -60,9 +59,8 @@ export async function candidatesOf(replay: Replay, model: Model, clues: string):
   });
 
   const named = new Set(namesIn(clues.toLowerCase()));
-  const otherWays = new OtherWays(alignments);
   const ranked = [...guided, ...agreements.between(guided), ...unguided]
-    .filter((edit) => !otherWays.changesRightLine(edit))
+    .filter((edit) => !changesRightLine(edit, alignments))
     .map((edit) => ({ ...edit, score: edit.score + relevanceOf(edit, named) }))
     .sort((one, other) => other.score - one.score);
   const end = await replay.end();
@@ -78,7 +76,6 @@ export async function candidatesOf(replay: Replay, model: Model, clues: string):
     remaining: remainingSteps(work, best).map(standalone),
     ownWords: suspects.map(({ line }) => line),
     losesWork,
-    otherWays,
     agreements,
   };
 }
