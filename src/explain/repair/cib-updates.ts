@@ -68,16 +68,6 @@ export function levelUpdates({ present, wanted }: Configurations): string[] {
   return [...new Set(deletions), ...additions];
 }
 
-/** A location constraint replaces the one for the same resource and node, which removing it doesn't bring back. */
-export function lostLocations({ present, wanted }: Configurations): string[] {
-  const known = within(present, 'constraints').map(meaningOf);
-  return within(wanted, 'constraints')
-    .filter((each) => each.name === 'rsc_location' && !known.includes(meaningOf(each)))
-    .flatMap(({ attributes: { rsc, node, score } }) =>
-      rsc && node && score ? `pcs constraint location ${rsc} prefers ${node}=${score}` : [],
-    );
-}
-
 function pairsOf(parent: Element | undefined, set: string): Map<string, string> {
   const pairs = parent?.children.filter(({ name }) => name === set).flatMap(({ children }) => children) ?? [];
   return new Map(pairs.flatMap(({ attributes: { name, value = '' } }) => (name === undefined ? [] : [[name, value]])));

@@ -1,7 +1,6 @@
 /** Composes a repair by typing its commands in a copy. */
 
 import type { Lab } from '../../lab/format/model';
-import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { effectiveLines } from '../cause';
 import { effectsOf } from '../chain/history';
@@ -11,31 +10,19 @@ import { fileIn } from '../work/files';
 import { isAnswer, isCommand, isWait, type Line } from '../work/line';
 import type { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
-import {
-  configurationsOf,
-  hasFailures,
-  joinUpdates,
-  levelUpdates,
-  lostLocations,
-  removals,
-  updates,
-} from './cib-updates';
+import { configurationsOf, hasFailures, joinUpdates, levelUpdates, removals, updates } from './cib-updates';
 import { imageRemovals } from './fact-updates';
 import { fileUpdate } from './file-updates';
-import { removalOf, repetitionOf, reversalOf, updateOf, withPrerequisites } from './reversals';
-import { PAUSE_MS, type Typed, typeLines } from './typing';
+import { repetitionOf, reversalOf, updateOf, withPrerequisites } from './reversals';
+import { type Typed, typeLines } from './typing';
 
-const SLEEP_SECONDS_MAX = 60;
+const LATCH_SECONDS = 10;
 
 /** Commands that leave a file the same however often they run. */
 const REWRITES_FILE = /^(echo|printf) [^>]*> *\S+$|^sed -i\S* ['"]?s\W/;
 
-export interface Plan {
-  /** Where the later lines that had succeeded are typed again: nowhere, on the machines of the mistake, or on all. */
-  readonly reach: 'none' | 'machine' | 'all';
-  /** Removes what no command updates, and goes through the later lines as the work did, with its waits and restarts. */
-  readonly isThorough?: true;
-}
+/** Where the later lines that had succeeded are typed again: nowhere, on the machines of the mistake, or on all. */
+export type Reach = 'none' | 'machine' | 'all';
 
 /** Commands that are typed one by one on a copy. Those that fail or change nothing are forgotten, with their world. */
 class Draft {
@@ -50,27 +37,22 @@ class Draft {
     return this.typed.at(-1)?.world ?? this.present;
   }
 
-  /** `wait` is the time that the cluster gets first. It becomes a `sleep` if the command does something. */
-  async type(model: Pick<Line, 'machine'> & Partial<Line>, text: string | undefined, wait: Millis = 0): Promise<void> {
+  async type(model: Pick<Line, 'machine'> & Partial<Line>, text: string | undefined): Promise<void> {
     const { machine } = model;
     const lineOf = (command: string, like = model) =>
       standalone({ user: 'root', source: { number: 0, machine, text: command }, ...like, command });
-    for (const [at, command] of (text === undefined ? [] : withPrerequisites(text)).entries()) {
+    for (const command of text === undefined ? [] : withPrerequisites(text)) {
       const last = this.typed.at(-1)?.line;
       if (last?.machine === machine && last.command === command && command.startsWith('systemctl ')) continue;
-      const seconds = this.#secondsToWait(at === 0 ? wait : 0);
-      const sleep = seconds > 0 ? [lineOf(`sleep ${seconds}`, { machine })] : [];
+      const sleep = this.#hasJustLatched() ? [lineOf(`sleep ${LATCH_SECONDS}`, { machine })] : [];
       const typed = await typeLines(this.lab, this.world, [...sleep, lineOf(command)]);
       if (typed.length > sleep.length) this.typed.push(...typed);
     }
   }
 
   /** A goal that was reached in passing may not be if the next command follows at once, as when both are pasted. */
-  #secondsToWait(wait: Millis): number {
-    if (this.typed.length === 0) return 0;
-    const hasLatched = this.world.lab?.reached !== (this.typed.at(-2)?.world ?? this.present).lab?.reached;
-    const pauses = Math.max(Math.ceil(wait / PAUSE_MS), hasLatched ? 2 : 0);
-    return pauses > 1 ? Math.min((pauses * PAUSE_MS) / 1000, SLEEP_SECONDS_MAX) : 0;
+  #hasJustLatched(): boolean {
+    return this.world.lab?.reached !== (this.typed.at(-2)?.world ?? this.present).lab?.reached;
   }
 
   async onClusters(wanted: World, commandsFor: typeof updates, preferred?: string): Promise<void> {
@@ -80,22 +62,22 @@ class Draft {
 }
 
 /** Takes back the wrong lines, types the right ones and those that failed for lack of them, and updates the cluster. */
-export async function drafted(edit: Edit, replay: Replay, work: Replay, present: World, plan: Plan): Promise<Typed[]> {
-  const { reach, isThorough } = plan;
+export async function drafted(
+  edit: Edit,
+  replay: Replay,
+  work: Replay,
+  present: World,
+  reach: Reach,
+): Promise<Typed[]> {
   const draft = new Draft(work.lab, present);
   const wanted = await replay.end();
   const onClusters = (commandsFor: typeof updates) => draft.onClusters(wanted, commandsFor, edit.line?.machine);
-  const updateClusters = async () => {
-    await onClusters((each) => [...joinUpdates(updates(each)), ...levelUpdates(each)]);
-    if (isThorough) await onClusters(lostLocations);
-    await onClusters(({ machine }) => (hasFailures(draft.world, machine) ? ['pcs resource cleanup'] : []));
-  };
   const outcomeOf = (line: Line) => work.played.find((each) => each.line === line);
   const replaced = new Map(edit.kind === 'move' ? [] : edit.replaced);
   const updated = new Set<Line>();
 
   for (const [old, corrected] of [...replaced].filter(([line]) => isCommand(line) && outcomeOf(line)?.hasEffect)) {
-    if ((await takeBack(draft, old, corrected, wanted, plan)) && corrected) updated.add(corrected);
+    if ((await takeBack(draft, old, corrected, wanted)) && corrected) updated.add(corrected);
     const made = old.command.startsWith('targetcli ') && outcomeOf(old);
     for (const command of made ? imageRemovals(effectsOf(made)) : []) await draft.type(old, command);
   }
@@ -107,34 +89,25 @@ export async function drafted(edit: Edit, replay: Replay, work: Replay, present:
   const machines = new Set([...fresh, ...replaced.keys()].map(({ machine }) => machine));
   const isReached = ({ machine }: Line) => reach === 'all' || (reach === 'machine' && machines.has(machine));
   const first = replay.played.findIndex(({ line }, at) => line !== work.played[at]?.line);
-  const lastFresh = replay.lines.findLast((line) => fresh.has(line));
-  let typedAt = replay.before(first + 1).now;
-  for (const [at, { line, status, after }] of [...replay.played.entries()].slice(first)) {
-    const count = draft.typed.length;
+  for (const { line, status } of replay.played.slice(first)) {
+    if (status !== 0 || !isCommand(line) || isWait(line) || isAnswer(line) || updated.has(line)) continue;
+
     const before = outcomeOf(line);
-    const wait = isThorough ? replay.before(at).now + (line.pause ?? 0) - typedAt : 0;
-    if (status === 0 && isCommand(line) && !isWait(line) && !isAnswer(line) && !updated.has(line)) {
-      const isDue = fresh.has(line) || (before && (before.status !== 0 || commits(line, draft.typed)));
-      if (isDue) await draft.type(line, line.command, wait);
-      else if (before && isReached(line) && !isSaved(line, draft.world)) {
-        if (isThorough && needsStop(line, draft.typed)) await draft.type(line, 'pcs cluster stop --all');
-        await draft.type(line, repetitionOf(line.command), wait);
-      }
-    }
-    // The later lines may need the corrected cluster.
-    if (isThorough && line === lastFresh) await updateClusters();
-    if (draft.typed.length > count) typedAt = after.now;
+    const isDue = fresh.has(line) || (before && (before.status !== 0 || commits(line, draft.typed)));
+    if (isDue) await draft.type(line, line.command);
+    else if (before && isReached(line) && !isSaved(line, draft.world))
+      await draft.type(line, repetitionOf(line.command));
   }
 
-  await updateClusters();
+  await onClusters((each) => [...joinUpdates(updates(each)), ...levelUpdates(each)]);
+  await onClusters(({ machine }) => (hasFailures(draft.world, machine) ? ['pcs resource cleanup'] : []));
   return draft.typed;
 }
 
 /** Undoes a line's effect, or brings it up to date. True if the corrected line needn't be typed any more. */
-async function takeBack(draft: Draft, old: Line, corrected: Line | null, wanted: World, { isThorough }: Plan) {
+async function takeBack(draft: Draft, old: Line, corrected: Line | null, wanted: World) {
   const update = corrected && updateOf(old.command, corrected.command);
-  const reversal = reversalOf(old.command) ?? (isThorough && removalOf(old.command));
-  await draft.type(old, update ?? (corrected && saveOf(old.command) ? undefined : reversal));
+  await draft.type(old, update ?? (corrected && saveOf(old.command) ? undefined : reversalOf(old.command)));
   const isWritten = !corrected || saveOf(old.command) || /\bsed\b|>/.test(old.command);
   const count = draft.typed.length;
   // The student's own line, corrected, is easier to read than an edit by line number.
@@ -164,7 +137,3 @@ function commits({ machine, command }: Line, typed: readonly Typed[]): boolean {
   const [, tool] = /^(firewall|targetcli).*(?:--reload|saveconfig)$/.exec(command) ?? [];
   return tool !== undefined && typed.some(({ line }) => line.machine === machine && line.command.includes(tool));
 }
-
-/** Whether a line starts a cluster that has to take up what the repair has changed since it last started. */
-const needsStop = ({ command }: Line, typed: readonly Typed[]): boolean =>
-  command.startsWith('pcs cluster start --all') && !typed.at(-1)?.line.command.startsWith('pcs cluster start');

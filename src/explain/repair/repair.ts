@@ -11,18 +11,14 @@ import type { Finding } from '../search';
 import { holdsEntirely, keepsGoals, losesCheck, type Subject, standingOf } from '../subject';
 import { isWait } from '../work/line';
 import { cameToRest, type Replay } from '../work/replay';
-import { drafted, type Plan } from './draft';
+import { drafted, type Reach } from './draft';
 import { fewest } from './fewest';
 import { type Step, stepsOf, type Typed, typeLines } from './typing';
 
 /** A longer repair is no help: undoing is quicker. A command that is typed on several machines is one step. */
 const STEPS_MAX = 12;
 
-const PLANS: readonly Plan[] = [{ reach: 'none' }, { reach: 'machine' }, { reach: 'all' }];
-const THOROUGH_PLANS: readonly Plan[] = [
-  { reach: 'machine', isThorough: true },
-  { reach: 'all', isThorough: true },
-];
+const REACHES: readonly Reach[] = ['none', 'machine', 'all'];
 
 export interface Repair {
   readonly commands: Command[];
@@ -83,8 +79,8 @@ export async function repairOf(
   };
   try {
     const drafts: Typed[][] = [];
-    for (const plan of PLANS) {
-      const typed = await drafted(edit, replay, work, present, plan);
+    for (const reach of REACHES) {
+      const typed = await drafted(edit, replay, work, present, reach);
       drafts.push(typed);
       const repair = await proved(typed);
       if (repair) return repair;
@@ -92,11 +88,6 @@ export async function repairOf(
 
     let repair: Repair | null = null;
     for (const typed of drafts) repair ??= await proved(await untilMet(typed, subject));
-    for (const plan of THOROUGH_PLANS) {
-      if (repair) break;
-      const typed = await drafted(edit, replay, work, present, plan);
-      repair = (await proved(typed)) ?? (await proved(await untilMet(typed, subject)));
-    }
     return repair;
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;

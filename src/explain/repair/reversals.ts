@@ -33,16 +33,6 @@ export function reversalOf(command: string, output = ''): string | undefined {
   return uuid ? `nmcli con delete ${uuid}` : first(REVERSALS, command);
 }
 
-const REMOVALS: readonly Rule[] = [
-  [/^pcs cluster link add .*\blinknumber=(\d).*$/, 'pcs cluster link delete $1'],
-  [/^pcs cluster link add .*$/, 'pcs cluster link delete 1'],
-  [/^pcs cluster node add (\S+).*$/, 'pcs cluster node remove $1 --skip-offline'],
-  [/^pcs cluster setup .*$/, 'pcs cluster destroy --all'],
-];
-
-/** A reversal that takes down a part of the cluster, and so is the last resort. */
-export const removalOf = (command: string): string | undefined => first(REMOVALS, command);
-
 /** What names a thing, and the command that renames it. */
 const RENAMINGS: readonly (readonly [RegExp, (from: string[], to: string[]) => string])[] = [
   [/^vgcreate .*?(\S+) \/dev\//, ([from], [to]) => `vgrename ${from} ${to}`],

@@ -13,7 +13,7 @@ import { isWait, type Line, withSetup } from '../work/line';
 import { LineSandbox } from '../work/line-sandbox';
 
 /** The time that a student takes between two commands. */
-export const PAUSE_MS = 5_000;
+const PAUSE_MS = 5_000;
 
 /** A command of a repair. */
 export interface Typed {
