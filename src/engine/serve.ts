@@ -7,6 +7,7 @@ import { labCatalogue } from './labs/catalogue';
 import type { FromEngine } from './protocol';
 import { simulations } from './simulations';
 import { FIRST_WORLD, fetchPreview } from './worlds/prebuilt-worlds';
+import { unusedSeed } from './worlds/unused-seed';
 
 /** Creates the engine that the student page's worker runs. */
 export function serve(
@@ -26,7 +27,7 @@ export function serve(
     searchesInPage: true,
     pool: pagePool((notice, transfer) => send({ notice }, transfer)),
     // The only real randomness in a world. It is recorded, so that a replay can repeat it.
-    seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1,
+    seed: () => unusedSeed(crypto.getRandomValues(new Uint32Array(1))[0] ?? 1),
     emit: (notice) => send({ notice }),
   };
   return new EngineHost(new Engine(options), options, send);

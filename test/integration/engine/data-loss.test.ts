@@ -40,8 +40,7 @@ const OPEN_LINK = 'firewall-cmd --add-port=7788/tcp\r';
 
 /** Only node1 has the orders 1002 and 1003, and only node2, which runs the site, has 1004. */
 async function splitBrain() {
-  // The start is built with seed 1. Using it again would repeat DRBD's generation ids, and so hide the split.
-  const { engine, type } = await openSession('drbd-split-brain', undefined, undefined, 2);
+  const { engine, type } = await openSession('drbd-split-brain');
   onTestFinished(() => engine.close());
 
   await expect.poll(() => publicViewOf(engine).orders, PATIENT).toBeTruthy();

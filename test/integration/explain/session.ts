@@ -7,6 +7,7 @@ import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 import { simulations } from '../../../src/engine/simulations';
+import { unusedSeed } from '../../../src/engine/worlds/unused-seed';
 import type { LabFiles } from '../../../src/lab/format/files';
 
 /** A student in a lab of the course or an imported one, with one terminal. Close its engine afterwards. `onOrder` stands for the page's worker. */
@@ -14,7 +15,6 @@ export async function openSession(
   lab: string | LabFiles,
   onOrder?: (order: ExplainOrder) => void,
   store = memoryStore(),
-  seed = 1,
 ) {
   const stage = courseStage();
   let screen = '';
@@ -24,7 +24,7 @@ export async function openSession(
     store,
     world: 'bare',
     wallClock: realWallClock(),
-    seed: () => seed,
+    seed: () => unusedSeed(1),
     searchesInPage: onOrder !== undefined,
     emit: (notice) => {
       if (notice.kind === 'explain.order' && notice.order) onOrder?.(structuredClone(notice.order) as ExplainOrder);
