@@ -30,6 +30,8 @@ break-startup:
 
 broken-fence:
   nodes: [node1, node2, node3]
+  # Each attempt with the old password hangs for a minute.
+  patience: 180
   faults: [freeze node3]
 
 cluster-lab:
@@ -100,7 +102,7 @@ pg-replication:
   nodes: [node1, node2]
   faults: [power-off node2]
   show: &orders
-    - psql -h 127.0.0.1 -U postgres shop -Atc 'SELECT pg_is_in_recovery()' -c 'SELECT item FROM orders ORDER BY id'
+    - psql -h $(hostname -s) -U postgres shop -Atc 'SELECT pg_is_in_recovery()' -c 'SELECT item FROM orders ORDER BY id'
 
 pg-two-primaries:
   nodes: [node1, node2]

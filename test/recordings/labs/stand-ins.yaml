@@ -61,6 +61,12 @@
   replace:
     '^host# echo root:(\w+) \| chpasswd$': '!all {nodes} echo $1 > /etc/host-password'
 
+- name: wrong password
+  note: With an outdated password, the real `fence_virsh` tries to log in to the node's own sshd, which refuses it.
+  only: containers
+  when: '^host# echo root:\w+ \| chpasswd$'
+  setup: sed -i "s|sleep 5;|exec /usr/libexec/fence_virsh < <(printf '%s\\\\n' ip=127.0.0.1 username=root password=outdated action=monitor);|" /usr/sbin/fence_virsh
+
 - name: Apache
   note: Debian's `apache2` stands in for `httpd`.
   only: containers
@@ -93,6 +99,24 @@
     chmod +x /usr/sbin/crm_attribute /usr/local/bin/postgresql-setup
   replace:
     ocf:heartbeat:pgsql: $& pgctl=/usr/bin/pg_ctl pgdata=/var/lib/pgsql/data config=/var/lib/pgsql/data/postgresql.conf tmpdir=/var/lib/pgsql/tmp socketdir=/var/run/postgresql
+
+- name: slow standby
+  note: Where the lab sleeps until the standby is synchronous, the scenario waits for that.
+  labs: [pg-replication, pg-two-primaries]
+  replace:
+    '(?<=^node\d# |rm db.xml; )sleep [24]0$': timeout 300 sh -c 'until crm_mon -1A | grep -q HS:sync; do sleep 3; done'
+
+- name: sysctl
+  note: A container's `/proc/sys` is read-only, so only the lab's own file is applied, through a second mount.
+  labs: [keepalived]
+  replace:
+    sysctl --system: unshare --mount-proc sysctl -p /etc/sysctl.d/haproxy.conf
+
+- name: HAProxy
+  note: Debian's unit would restart a killed HAProxy, which that of CentOS doesn't.
+  only: containers
+  when: --now haproxy
+  setup: sed -i /^Restart=/d /lib/systemd/system/haproxy.service; systemctl daemon-reload
 
 - name: accounts
   note: "`useradd` and `chpasswd` stand in for `adduser` and `passwd --stdin`."

@@ -33,7 +33,13 @@ export function movesOf(lab: Lab, play: Play): Move[] {
     const name = `${at + 1}-${fault.replace(/\W+/g, '-')}`;
     return [...moves, ...ending(Math.max(seconds, AFTER_FAULT_SECONDS), name)];
   });
-  return [{ checkpoint: 'start' }, ...solutionMoves(lab, play), ...ending(AFTER_SOLUTION_SECONDS, 'solved'), ...faults];
+  const { patience } = play;
+  return [
+    ...(patience ? ending(patience, 'start') : [{ checkpoint: 'start' }]),
+    ...solutionMoves(lab, play),
+    ...ending(patience ?? AFTER_SOLUTION_SECONDS, 'solved'),
+    ...faults,
+  ];
 }
 
 const ending = (wait: number, checkpoint: string): Move[] => [{ action: { wait } }, { rest: true }, { checkpoint }];

@@ -10,6 +10,7 @@ export interface Play {
   readonly kernels?: boolean;
   readonly nodes: readonly string[];
   readonly checkAfter?: readonly string[];
+  readonly patience?: number;
   readonly faults?: readonly string[];
   readonly references?: Readonly<Record<string, string>>;
   readonly show?: readonly string[];

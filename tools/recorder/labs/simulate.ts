@@ -19,15 +19,23 @@ async function stateOf(world: World, before: World, node: string, probe: string)
   return [machine.boot === before.machines[node]?.boot ? 'up' : 'rebooted', ...outputLines(stdout)];
 }
 
+/** Like `!rest`, it gives a cluster that is still busy another minute. */
+async function rest(sandbox: Sandbox, { nodes }: Play): Promise<void> {
+  await sandbox.wait(REST_MS);
+
+  const node = nodes.find((name) => sandbox.world.machines[name]?.power === 'running');
+  if (node) await sandbox.command(node, 'systemctl is-active -q pacemaker && crm_resource --wait --timeout=60');
+}
+
 /** Returns the exit status, if the move is a command. */
-async function perform(sandbox: Sandbox, move: Move, { nodes }: Play): Promise<number | undefined> {
+async function perform(sandbox: Sandbox, move: Move, play: Play): Promise<number | undefined> {
   if ('step' in move) return (await sandbox.step(move.step)).status;
   if ('action' in move) return (await performAction(sandbox, move.action))?.status;
 
-  if ('rest' in move) await sandbox.wait(REST_MS);
+  if ('rest' in move) await rest(sandbox, play);
   if ('repair' in move) {
     await performAction(sandbox, { fault: { kind: 'heal' } });
-    for (const node of nodes)
+    for (const node of play.nodes)
       if (sandbox.world.machines[node]?.power === 'off') await performAction(sandbox, { powerOn: node });
   }
   return undefined;
@@ -39,6 +47,8 @@ export async function simulatedCheckpoints(id: string, play: Play, find: FindLab
   const failed: string[] = [];
   let before = await labWorld(lab, 1, find);
   let sandbox = new Sandbox(before);
+  // The real nodes rest after their set-up too.
+  await rest(sandbox, play);
 
   for (const move of movesOf(lab, play)) {
     if (await perform(sandbox, move, play)) failed.push(moveLine(move, play));
