@@ -3,11 +3,13 @@
 # In containers
 
 acl:
+  obstacle: On a busy computer, `pcs cluster setup` timed out in each attempt.
   nodes: [node1, node2, node3, node4]
   faults: [exam standby, power-off node4]
   show: ["su - cluster-monitor -c 'crm_resource --locate -r web; crm_attribute -n maintenance-mode -v false || echo refused'"]
 
 booth:
+  obstacle: In one attempt on a busy computer, boothd didn't start within its 20 s. The cause wasn't found.
   nodes: [node1, node2, node3, node4]
   faults: [exam site-lost]
   show: [crm_ticket -t webticket -G granted]
@@ -37,6 +39,11 @@ broken-fence:
 cluster-lab:
   nodes: [node1, node2, node3]
   faults: [power-off node2, repair, isolate node1]
+  differs:
+    reason: By chance, the isolated node was the DC in the real run only. A node that is not the DC takes an idle node for cleanly offline when it loses it together with the DC.
+    lines:
+      - '3-isolate-node1: real node1: Node node2.example.com: UNCLEAN (offline)'
+      - '3-isolate-node1: simulated node1: OFFLINE: [ node2.example.com ]'
 
 cluster-logging:
   nodes: [node1, node2]
@@ -50,6 +57,7 @@ debian-crm:
   faults: [split node1]
 
 dr:
+  obstacle: On a busy computer, `pcs cluster setup` timed out in each attempt.
   nodes: [node1, node2, node3, node4]
   faults: [exam site-lost]
   show: [pcs dr config]
@@ -99,6 +107,7 @@ node-add-remove:
   show: ["grep -E 'name|nodeid' /etc/corosync/corosync.conf | tr -d '\\n'; echo"]
 
 pg-replication:
+  obstacle: In one attempt on a busy computer, the solution's 40 s ended before the standby was synchronous, and it was never promoted.
   nodes: [node1, node2]
   faults: [power-off node2]
   show: &orders
@@ -135,6 +144,7 @@ tie-breaker:
   faults: ['split node3,node4', repair, exam wrong-half]
 
 two-node:
+  obstacle: On a busy computer, `pcs cluster setup` timed out in each attempt.
   nodes: [node1, node2]
   faults: [power-off node1]
 

@@ -33,6 +33,13 @@
   replace:
     pcs cluster setup [^;&\n]*--wait=\d+: $& && crm_attribute -t rsc_defaults -s build-resource-defaults -n resource-stickiness -v 1 && crm_attribute -n concurrent-fencing -v true
 
+- name: longer timeouts
+  note: pcs waits longer for the nodes, and repeats a set-up that timed out, because the recording computer was busy.
+  labs: [acl, break-fencing, break-reboot, break-startup, dr, last-man, two-node]
+  replace:
+    pcs cluster setup [^;&\n]*--wait=\d+: '{ $& || $& --force; }'
+    --wait=(90|120)\b: --wait=600
+
 - name: fence agents
   note: >-
     `fence_virsh`, `fence_ipmilan` and `fence_apc` describe their real parameters, but switch the rig's power controller.

@@ -1,13 +1,12 @@
 import { labCatalogue } from '../../../src/cli/labs';
 import { type Play, readPlays, recordedCheckpoints, recordedLabs } from '../../recorder/labs/plays';
 import { labScenario } from '../../recorder/labs/scenario';
-import { readStandIns } from '../../recorder/labs/stand-ins';
+import { readStandIns, type StandIn } from '../../recorder/labs/stand-ins';
 import { code, codes, page, table } from '../markdown';
 
 const catalogue = labCatalogue();
 
-async function playedRow(id: string, play: Play): Promise<string[]> {
-  const { standIns } = await labScenario(id, play, (other) => catalogue.lab(other));
+function playedRow(id: string, play: Play, standIns: readonly StandIn[]): string[] {
   const result = [play.differs ? `Differs. ${play.differs.reason}` : 'Agrees.', play.corrected ?? []].flat();
   return [
     code(id),
@@ -26,7 +25,12 @@ export async function realLabsPage(): Promise<string> {
   const others = Object.entries(readPlays()).filter(([id]) => !played.some(([each]) => each === id));
 
   const rows: string[][] = [];
-  for (const [id, play] of played) rows.push(await playedRow(id, play));
+  const used = new Set<string | undefined>();
+  for (const [id, play] of played) {
+    const { standIns } = await labScenario(id, play, (other) => catalogue.lab(other));
+    rows.push(playedRow(id, play, standIns));
+    for (const { note } of standIns) used.add(note);
+  }
 
   return page('Labs on real software', [
     `${played.length} of the ${played.length + others.length} labs were played on real Pacemaker and Corosync, on Debian 12. ${agreeing.length} agree with the simulator at every checkpoint, and ${uncorrected.length} of them did before any correction.`,
@@ -37,14 +41,17 @@ export async function realLabsPage(): Promise<string> {
     '## Stand-ins',
     table(
       ['stand-in', 'what differs from the lab'],
-      readStandIns().flatMap(({ name, note = '' }) => (name ? [[name, note]] : [])),
+      readStandIns().flatMap(({ name, note }) => (name && note && used.has(note) ? [[name, note]] : [])),
     ),
     '## Not played',
     table(
       ['lab', 'reason'],
       others
         .sort(([one], [other]) => one.localeCompare(other))
-        .map(([id, why]) => [code(id), typeof why === 'string' ? why : 'It has not been recorded yet.']),
+        .map(([id, why]) => [
+          code(id),
+          typeof why === 'string' ? why : (why.obstacle ?? 'It has not been recorded yet.'),
+        ]),
     ),
   ]);
 }

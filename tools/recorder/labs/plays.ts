@@ -14,6 +14,7 @@ export interface Play {
   readonly faults?: readonly string[];
   readonly references?: Readonly<Record<string, string>>;
   readonly show?: readonly string[];
+  readonly obstacle?: string;
   readonly corrected?: string;
   readonly differs?: { readonly reason: string; readonly lines: readonly string[] };
 }
