@@ -9,8 +9,10 @@ const find = (id: string) => catalogue.lab(id);
 
 test.each(recordedLabs())('%s has the outcomes that the real nodes had', async (id, play) => {
   const real = recordedCheckpoints(id);
-  const seenWhenSolved = Object.values(real.solved?.nodes ?? {}).flatMap((lines) => lines.slice(1));
-  expect(seenWhenSolved).not.toEqual([]);
+  // A solution may end by removing what it has built.
+  const duringSolution = Object.entries(real).filter(([name]) => name === 'solved' || name.startsWith('step-'));
+  const seen = duringSolution.flatMap(([, { nodes }]) => Object.values(nodes).flatMap((lines) => lines.slice(1)));
+  expect(seen).not.toEqual([]);
 
   expect(await compareLab(id, play, real, find)).toEqual(play.differs?.lines ?? []);
 });

@@ -167,29 +167,134 @@ wordpress-2025: The nodes have no MariaDB or PHP.
 
 # On real kernels
 
+self-fencing:
+  kernels: true
+  nodes: [node1, node2, node3]
+  faults: [split node3, repair]
+  show: [systemctl is-active sbd]
+
+nfs-2025:
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults:
+    - node4# mount -t nfs 192.168.90.250:/home/nfs_directory/nfs_data /mnt && echo kept > /mnt/note
+    - power-off node1
+  show:
+    - exportfs | xargs -r
+    - grep -rs . /home/nfs_directory/nfs_data /mnt /home/lvm_directory
+
+multipath:
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults:
+    - storage-path node2 internal
+    - node2# echo kept > /var/www/html/note; sync
+    - repair
+  show:
+    - multipath -ll | grep -oE '^mpath[a-z]|(active ready|failed faulty)' | sort
+    - pvs --noheadings -o pv_name,vg_name | grep mpath
+    - curl -sm 20 192.168.90.200/ 192.168.90.200/note | grep -E 'shared disk|kept'
+
+lvm-2025:
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults:
+    - node3# echo kept > /mnt/ha_sdc_lvm/note; sync
+    - power-off node3
+  show:
+    - vgs --noheadings -o vg_name,systemid
+    - ls /dev/mapper | grep ha_lvm
+    - cat /mnt/ha_sdc_lvm/note /home/lvm_directory/notes.txt
+
+lvm:
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults:
+    - node3# echo kept > /ha_sdc/note; sync
+    - power-off node3
+  show:
+    - vgs --noheadings -o vg_name,systemid
+    - ls /dev/mapper | grep ha_lvm
+    - cat /ha_sdc/note
+
+iscsi:
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults: [exam storage-reboot]
+  show:
+    - iscsiadm -m session | cut -d' ' -f3,4
+    - lsblk --scsi -no VENDOR,MODEL,SIZE | grep LIO | sort
+    - for disk in /dev/disk/by-id/wwn-0x6001405*; do dd if=$disk bs=4k count=1 iflag=direct | grep -a kept; done
+
+grow-volume:
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults: [power-off node1]
+  show:
+    - lvs --noheadings -o lv_name,lv_size,lv_active data
+    - findmnt -no TARGET /var/www/html && ls /var/www/html && df -BG --output=size /var/www/html
+
+gfs2:
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults:
+    - node2# echo before > /gfs2-share/note; sync
+    - exam frozen
+  show:
+    - dlm_tool ls | grep -E '^(name|members)' | sort
+    - grep -rs . /gfs2-share | sort
+
+drbd-split-brain:
+  kernels: true
+  nodes: [node1, node2]
+  checkAfter:
+    - node2# cp /var/www/html/orders/1004 /root/
+  faults: [exam stale]
+  references: {runs(fs): node1}
+  show:
+    - drbdadm role r0 | cut -d/ -f1
+    - drbdadm cstate r0
+    - drbdadm dstate r0
+    - grep -rs . /var/www/html/orders | sort
+    - curl -sm 20 192.168.90.200/orders/1001
+
+drbd-by-hand:
+  kernels: true
+  nodes: [node1, node2]
+  checkAfter:
+    - node1# echo hello > /mnt/note
+    - node2# cat /mnt/note
+  show:
+    - drbdadm role resource0 | cut -d/ -f1
+    - drbdadm dstate resource0
+    - findmnt -no SOURCE,FSTYPE /mnt
+    - cat /mnt/note
+
+drbd:
+  kernels: true
+  nodes: [node1, node2]
+  faults:
+    - node1# echo '1 lamp' > /var/www/html/orders/1002; sync
+    - power-off node1
+  show:
+    - drbdadm role r0 | cut -d/ -f1
+    - drbdadm cstate r0
+    - drbdadm dstate r0
+    - grep -rs . /var/www/html/orders | sort
+    - curl -sm 20 192.168.90.200/orders/1001
+
 apache: It needs disks or a watchdog, and has not been recorded on real kernels.
 apache-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
 break-mirror: It needs disks or a watchdog, and has not been recorded on real kernels.
 break-sbd: It needs disks or a watchdog, and has not been recorded on real kernels.
-drbd: It needs disks or a watchdog, and has not been recorded on real kernels.
-drbd-by-hand: It needs disks or a watchdog, and has not been recorded on real kernels.
-drbd-split-brain: It needs disks or a watchdog, and has not been recorded on real kernels.
-gfs2: It needs disks or a watchdog, and has not been recorded on real kernels.
 gfs2-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
-grow-volume: It needs disks or a watchdog, and has not been recorded on real kernels.
 ha-target: It needs disks or a watchdog, and has not been recorded on real kernels.
-iscsi: It needs disks or a watchdog, and has not been recorded on real kernels.
 lone-survivor: It needs disks or a watchdog, and has not been recorded on real kernels.
-lvm: It needs disks or a watchdog, and has not been recorded on real kernels.
-lvm-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
 mock-exam: It needs disks or a watchdog, and has not been recorded on real kernels.
-multipath: It needs disks or a watchdog, and has not been recorded on real kernels.
-nfs-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
 nfs-vdo: It needs disks or a watchdog, and has not been recorded on real kernels.
 pcs-lab: It needs disks or a watchdog, and has not been recorded on real kernels.
 pcs-lab-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
 pgsql-drbd: It needs disks or a watchdog, and has not been recorded on real kernels.
 replace-array: It needs disks or a watchdog, and has not been recorded on real kernels.
 sbd: It needs disks or a watchdog, and has not been recorded on real kernels.
-self-fencing: It needs disks or a watchdog, and has not been recorded on real kernels.
 torn-disk: It needs disks or a watchdog, and has not been recorded on real kernels.

@@ -23,7 +23,7 @@ export class Cluster {
   readonly rack = new Rack(this.#nodes);
   #hardware: PowerSwitch | Rack = this.powerSwitch;
 
-  private constructor(private readonly workspace: Workspace) {}
+  private constructor(readonly workspace: Workspace) {}
 
   static async create(workspace: Workspace): Promise<Cluster> {
     // A private /run keeps the names of the network namespaces apart from those of other recordings.

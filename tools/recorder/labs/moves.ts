@@ -4,7 +4,7 @@ import { injectionsOf } from '../../../src/analysis/stress/injections';
 import type { Fault } from '../../../src/faults/fault';
 import type { Lab } from '../../../src/lab/format/model';
 import type { ActionFile } from '../../../src/lab/format/schema';
-import type { ScriptStep } from '../../../src/simulation/scripts/script';
+import { parseScript, type ScriptStep } from '../../../src/simulation/scripts/script';
 import type { Play } from './plays';
 
 export type Move =
@@ -29,6 +29,8 @@ export function probeOf({ show = [] }: Play): string {
 
 export function movesOf(lab: Lab, play: Play): Move[] {
   const faults = (play.faults ?? []).flatMap((fault, at): Move[] => {
+    if (/^node\d# /.test(fault)) return parseScript(fault).map((step) => ({ step }));
+
     const { moves, seconds } = faultMoves(lab, play, fault);
     const name = `${at + 1}-${fault.replace(/\W+/g, '-')}`;
     return [...moves, ...ending(Math.max(seconds, AFTER_FAULT_SECONDS), name)];

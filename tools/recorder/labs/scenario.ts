@@ -29,10 +29,11 @@ export async function labScenario(id: string, play: Play, find: FindLab) {
     ...standIns.flatMap((row) => row.setup?.trimEnd() ?? []),
     `cat > /root/probe.sh <<'PROBE'\n${rewrite(probe, standIns)}\nPROBE`,
   ];
+  const required = scenarioLines(preparation, booted, play, true);
   const lines = [
     ...scenarioLines([first], booted, play, false),
     ...setup.map((script) => `!all ${booted} ${oneLine(script)}`),
-    ...scenarioLines(preparation, booted, play, true),
+    ...(play.kernels ? inParallel(required) : required),
     ...scenarioLines(rest, booted, play, false),
   ];
   return { text: `${lines.join('\n')}\n`, standIns };
@@ -49,6 +50,19 @@ function scenarioLines(lines: readonly string[], booted: readonly string[], play
     if (isRequired && user === '') return `!require ${node} ${oneLine(command)}`;
     return `${user}${node}[${STEP_LIMIT_SECONDS}]$ ${oneLine(command)}`;
   });
+}
+
+/** Runs a command that several slow nodes need in turn on all of them at once. The next checkpoint notes a failure. */
+function inParallel(lines: readonly string[]): string[] {
+  const merged: string[] = [];
+  for (const line of lines) {
+    const [, node, command] = /^!require (\S+) (.*)/.exec(line) ?? [];
+    const [, nodes, previous] = /^!(?:require|all) (\S+) (.*)/.exec(merged.at(-1) ?? '') ?? [];
+    if (node && command === previous && !nodes?.includes(node))
+      merged.splice(-1, 1, `!all ${nodes},${node} ${command}`);
+    else merged.push(line);
+  }
+  return merged;
 }
 
 /** Fills in `{booted}`, `{nodes}` and, after the first side of a partition, `{others}`. */

@@ -4,10 +4,13 @@ import type { ClusterNode } from '../cluster/node';
 import type { Checkpoint } from '../labs/checkpoint';
 import { outputLines } from '../labs/checkpoint';
 import { waitUntil } from '../processes';
+import { KernelNode } from '../vm/kernel-node';
 import { IS_SETTLED } from './command-directives';
 import type { Recording } from './recording';
 
 const IS_AT_REST = `! systemctl is-active -q pacemaker || { ${IS_SETTLED}; }`;
+/** Each test takes processor time from the node that is being waited for. */
+const SLOW_REST_INTERVAL_SECONDS = 12;
 const REQUIRED_LIMIT_SECONDS = 900;
 const PROBE_LIMIT_SECONDS = 300;
 
@@ -31,7 +34,8 @@ export function labDirectives(cluster: Cluster, recording: Recording) {
     if (node.isFrozen) return;
 
     await node.waitForBoot();
-    const isAtRest = await waitUntil(async () => !node.pid || (await node.succeeds(IS_AT_REST, 60)), seconds, 3);
+    const test = async () => !node.pid || (await node.succeeds(IS_AT_REST, seconds));
+    const isAtRest = await waitUntil(test, seconds, node instanceof KernelNode ? SLOW_REST_INTERVAL_SECONDS : 3);
     if (!isAtRest) recording.progress(`Warning: the cluster of ${node.name} did not settle in time.`);
   }
 

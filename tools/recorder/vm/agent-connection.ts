@@ -7,6 +7,7 @@ import { monotonicNow, secondsSince } from '../processes';
 
 /** The agent takes up to 15 s to end a command that is late. */
 const ANSWER_MARGIN_SECONDS = 60;
+const DEFAULT_LIMIT_SECONDS = 600;
 
 /** The serial line to guest-agent.py, for one boot of a node. Several commands may run at once. */
 export class AgentConnection {
@@ -25,7 +26,10 @@ export class AgentConnection {
     return this.#isReady;
   }
 
-  run(command: string, { user = 'root', stdin = '', limit = 120 }: CommandOptions): Promise<CommandResult> {
+  run(
+    command: string,
+    { user = 'root', stdin = '', limit = DEFAULT_LIMIT_SECONDS }: CommandOptions,
+  ): Promise<CommandResult> {
     if (!this.#isReady) return Promise.resolve({ ...POWERED_OFF, note: 'node is booting' });
 
     const id = ++this.#lastId;

@@ -39,6 +39,7 @@ const KERNEL_OPTIONS = [
 /** A node with a kernel of its own: user-mode Linux, on a copy-on-write view of the shared disk image. */
 export class KernelNode extends ClusterNode {
   #boot: { readonly kernel: ChildProcess; readonly agent: AgentConnection } | undefined;
+  #isFrozen = false;
 
   constructor(name: string, workspace: Workspace) {
     super(name, workspace);
@@ -48,6 +49,15 @@ export class KernelNode extends ClusterNode {
 
   get pid(): number | undefined {
     return this.#boot?.kernel.pid;
+  }
+
+  override get isFrozen(): boolean {
+    return this.#isFrozen;
+  }
+
+  /** The node's processes run only when its kernel lets them. */
+  override setFrozen(isFrozen: boolean): void {
+    this.#isFrozen = this.#boot?.kernel.kill(isFrozen ? 'SIGSTOP' : 'SIGCONT') === true && isFrozen;
   }
 
   async waitForBoot(): Promise<void> {
@@ -71,6 +81,7 @@ export class KernelNode extends ClusterNode {
       if (kernel.pid) kill(-kernel.pid);
       agent.close();
       this.#boot = undefined;
+      this.#isFrozen = false;
 
       const isReset = signal !== 'SIGKILL' && !HAS_STOPPED.test(readFileSync(this.consoleLog, 'utf8'));
       if (isReset) this.powerOnAfter(REBOOT_SECONDS);
