@@ -11,8 +11,15 @@ packages=$(xargs < "$here/../../../src/lab/worlds/debian/storage-packages.txt")
 bash "$here/../cluster/build-root.sh" bookworm "$root" "$packages"
 
 # The kernel is copied too, so that it still fits its modules after the computer's next upgrade.
-cp /usr/bin/linux.uml "$folder/linux"
-cp -a /usr/lib/uml/modules "$root/usr/lib/"
+kernel=${QUORATE_KERNEL_DIR:-}
+cp "$kernel/usr/bin/linux.uml" "$folder/linux"
+cp -a "$kernel/usr/lib/uml/modules" "$root/usr/lib/"
+if [ -n "$kernel" ]; then
+  # A kernel from a later Debian needs that release's C library.
+  libraries=$kernel/usr/lib/x86_64-linux-gnu
+  patchelf --set-interpreter "$libraries/ld-linux-x86-64.so.2" --set-rpath "$libraries" "$folder/linux"
+fi
+
 echo softdog > "$root/etc/modules-load.d/watchdog.conf"
 # The timeout of the watchdog that a simulated guest has.
 echo 'options softdog soft_margin=30' > "$root/etc/modprobe.d/watchdog.conf"
@@ -29,6 +36,7 @@ Before=sysinit.target network.target
 Type=oneshot
 RemainAfterExit=yes
 PassEnvironment=ADDRESS0 ADDRESS1
+ExecStart=sh -c 'ip link set vec0 name eth0 && ip link set vec1 name eth1'
 ExecStart=sh -c 'ip address add ${ADDRESS0} brd + dev eth0 && ip link set eth0 up'
 ExecStart=sh -c 'ip address add ${ADDRESS1} brd + dev eth1 && ip link set eth1 up'
 [Install]

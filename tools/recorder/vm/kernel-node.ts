@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import type { CommandOptions, CommandResult } from '../cluster/command';
@@ -28,6 +29,8 @@ const KERNEL_OPTIONS = [
     'systemd.show_status=error',
   ],
   ...['con=null', 'con0=null,fd:1', 'ssl=null', 'ssl0=fd:3'],
+  // From Linux 6.16, this is much faster than ptrace. Earlier kernels ignore it.
+  'seccomp=auto',
   // udev would otherwise spend much of each boot on 512 terminals.
   'pty.legacy_count=0',
   // With this controller, Corosync and sbd would be refused their real-time priority.
@@ -35,6 +38,9 @@ const KERNEL_OPTIONS = [
   // The built-in watchdog has a fixed timeout, and would take /dev/watchdog from softdog.
   'initcall_blacklist=harddog_miscdev_init',
 ];
+
+/** Each system call switches between two processes, which costs far less on one processor. */
+const processorOf = (node: string) => String(Number(node.at(-1)) % availableParallelism());
 
 /** A node with a kernel of its own: user-mode Linux, on a copy-on-write view of the shared disk image. */
 export class KernelNode extends ClusterNode {
@@ -104,7 +110,8 @@ export class KernelNode extends ClusterNode {
       `ubda=ubda,${root}/disk.img`,
       ...DATA_DISKS.map((disk) => `${disk}=${disk}`),
       ...tapsOf(this.name).flatMap(({ nic, tap, mac, address }) => [
-        `eth${nic}=tuntap,${tap},${mac}`,
+        // Without `gro`, TCP carries 1 MB/s instead of 70.
+        `vec${nic}:transport=tap,ifname=${tap},mac=${mac},gro=1`,
         `ADDRESS${nic}=${address}`,
       ]),
       `systemd.hostname=${this.name}.example.com`,
@@ -113,7 +120,7 @@ export class KernelNode extends ClusterNode {
     ];
 
     const log = openSync(this.consoleLog, 'w');
-    const kernel = spawn(join(root, 'linux'), options, {
+    const kernel = spawn('taskset', ['--cpu-list', processorOf(this.name), join(root, 'linux'), ...options], {
       cwd: this.folder,
       detached: true,
       stdio: ['ignore', log, log, 'pipe'],
