@@ -3,19 +3,19 @@ import type { Block } from '../../../course/schema';
 
 /** More than a screen of English prose, which is the longer language. */
 const OPENING_CHARACTERS = 1200;
-/** What a figure or a command's output is taken for. */
-const OTHER_BLOCK_CHARACTERS = 400;
 
-/** A linked chapter paints its first screen alone, since laying out the rest would keep the reader waiting. */
+/** A linked chapter paints its first paragraphs alone, since laying out the rest would keep the reader waiting. */
 export const useIsOpening = create<boolean>()(() => false);
 
-/** The blocks that fill a chapter's first screen. */
+/** The prose that a chapter begins with, up to a screenful. A figure takes longer to draw than all of it. */
 export function openingOf(blocks: readonly Block[]): readonly Block[] {
   let characters = 0;
 
-  return blocks.filter((block) => {
-    const isOnScreen = characters < OPENING_CHARACTERS;
-    characters += 'en' in block ? block.en.length : OTHER_BLOCK_CHARACTERS;
-    return isOnScreen;
+  const end = blocks.findIndex((block) => {
+    if (!('en' in block) || characters >= OPENING_CHARACTERS) return true;
+
+    characters += block.en.length;
+    return false;
   });
+  return end < 0 ? blocks : blocks.slice(0, end);
 }
