@@ -13,14 +13,16 @@ export default function TestRules({ trials }: { trials: NonNullable<LabView['tri
   const translate = useTranslate();
   const { showsTrials } = usePolicy();
 
-  const own = showsTrials ? trials.filter(({ id }) => id !== WEAKNESSES) : [];
+  const own = trials.filter(({ id }) => id !== WEAKNESSES);
   const general = trials.some(({ id }) => id === WEAKNESSES) ? WEAKNESS_RULES : [];
-  if (own.length + general.length === 0) return null;
+  const listed = showsTrials ? own : [];
+  if (listed.length + general.length === 0) return null;
 
   return (
     <details className={styles.rules}>
       <summary>{t.title}</summary>
-      {own.length > 0 && <Rules lead={t.trials} rules={own.map(({ title }) => translate(title))} />}
+      {listed.length > 0 && <Rules lead={t.trials} rules={listed.map(({ title }) => translate(title))} />}
+      {listed.length < own.length && <p>{t.hiddenTrials}</p>}
       {general.length > 0 && <Rules lead={t.general} rules={general.map((rule) => t.rules[rule])} />}
     </details>
   );

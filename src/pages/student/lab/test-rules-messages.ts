@@ -3,6 +3,7 @@ import type { Catalog } from '../../../text/translated';
 const en = {
   title: 'What the test requires',
   trials: 'Your work has to pass these tests:',
+  hiddenTrials: 'This lab has tests of its own too, which are not listed here.',
   general: 'Unless this lab says otherwise, these rules apply to whatever you build or change:',
   rules: {
     safeguards: 'Don’t weaken fencing, quorum, startup probes, authentication, SELinux or the firewalls.',
@@ -25,6 +26,7 @@ const en = {
 const ko: typeof en = {
   title: '테스트 통과 조건',
   trials: '다음 테스트를 통과해야 합니다.',
+  hiddenTrials: '이 실습에는 여기에 나오지 않는 자체 테스트도 있습니다.',
   general: '실습에 다른 말이 없으면, 새로 만들거나 바꾼 것에는 다음 규칙이 적용됩니다.',
   rules: {
     safeguards: '펜싱, 쿼럼, 시작 시 프로브, 인증, SELinux, 방화벽을 약화하지 않습니다.',
@@ -39,7 +41,7 @@ const ko: typeof en = {
     data: '데이터를 보존하고, 두 노드의 동시 쓰기로부터 보호합니다. 미러는 연결해 두고, 복제와 NFS 내보내기는 동기 방식으로 유지하며, 공유 디스크의 경로는 모두 사용합니다.',
     access: '데이터를 아무 머신에나 공개하지 않습니다. 필요 없는 포트는 머신마다 10개까지만 허용됩니다.',
     finish:
-      '모든 노드가 정상적으로 온라인이고 모든 리소스가 실행되는 상태로 끝냅니다. 시험 삼아 설정한 이동, 금지, 스탠바이, 유지 보수 모드는 되돌리고, 노드의 인계를 막는 실패 기록은 지웁니다.',
+      '모든 노드가 정상적으로 온라인이고 모든 리소스가 실행되는 상태로 끝냅니다. 시험 삼아 설정한 이동, 금지, 스탠바이, 유지보수 모드는 되돌리고, 노드의 인계를 막는 실패 기록은 지웁니다.',
   },
 };
 
