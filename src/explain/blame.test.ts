@@ -55,8 +55,8 @@ describe('two values must be the same', () => {
     };
     const work = script('lemonn', 'lemon');
 
-    expect((await explained(unfinished, work)).text).toMatch(/Try .*Later steps remain/);
-    expect((await explained(unfinished, `${work}node1# mkdir /etc/ready\n`)).text).not.toContain('steps remain');
+    expect((await explained(unfinished, work)).text).not.toContain('Try `key=lemon`');
+    expect((await explained(unfinished, `${work}node1# mkdir /etc/ready\n`)).text).toContain('Try `key=lemon`');
   });
 
   test('the task goes before the solution', async () => {

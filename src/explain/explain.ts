@@ -3,7 +3,7 @@ import { asHandedIn } from '../lab/grading/after-actions';
 import type { Failure } from '../lab/grading/failure';
 import { grade, worldToGrade } from '../lab/grading/goals';
 import type { Misconception } from '../lab/misconceptions/read';
-import { misconceptionIn } from '../lab/misconceptions/recognize';
+import { misconceptionsIn } from '../lab/misconceptions/recognize';
 import type { World } from '../world/world';
 import type { Answer } from './answer';
 import { asHidden, explanationOf, followedBy } from './card/explanation-of';
@@ -177,10 +177,10 @@ export async function explain(
 
   const { subject, standing } = inquiry;
   const isQuestion = 'goal' in subject && subject.goal.question;
-  const misconception =
-    !isQuestion && misconceptionIn(lab, inquiry.world, 'goal' in subject ? subject.goal : subject.trial);
-  const written = misconception && (await explanationBy(misconception, inquiry));
-  if (misconception && written) {
+  const unmet = 'goal' in subject ? subject.goal : subject.trial;
+  for (const misconception of isQuestion ? [] : misconceptionsIn(lab, inquiry.world, unmet)) {
+    const written = await explanationBy(misconception, inquiry);
+    if (!written) continue;
     if (options.withoutRepair) return written;
 
     options.onCause?.(written);

@@ -1,7 +1,7 @@
 - when: cib('node4', '//acl_target/role') && !same(option('enable-acl'), 'true')
   ko: >-
     읽기 전용 역할을 받은 사용자는 제한된 것처럼 보입니다.
-    그러나 역할은 ACL이 켜져 있을 때만 적용되며, 그 전에는 haclient의 모든 구성원이 무엇이든 바꿀 수 있습니다.
+    그러나 역할은 ACL이 켜져 있을 때만 적용되며, 그 전에는 haclient의 모든 사용자가 무엇이든 바꿀 수 있습니다.
     ACL을 켜십시오.
   en: >-
     A user with a read-only role looks restricted.

@@ -8,11 +8,11 @@
   ko: >-
     사이트를 서비스 중인 사본을 남겨야 할 것 같습니다.
     그러나 주문 1002와 1003은 node1의 사본에만 있었고, 버리는 쪽의 변경은 덮어쓰입니다.
-    두 사본을 비교하고, 버릴 쪽의 주문을 먼저 따로 저장하십시오.
+    버릴 쪽의 주문은 미리 저장했다가 나중에 되돌려 놓아야 합니다.
   en: >-
     The copy that is serving the site looks like the one to keep.
     But only node1's had the orders 1002 and 1003, and a victim's own changes are overwritten.
-    Compare both copies, and save the victim's orders before you discard it.
+    The victim's orders must be saved beforehand, and put back afterwards.
   explains: [recover, orders]
   attempts:
     - from: wrong/wrong-victim.sh

@@ -9,7 +9,7 @@
     && !file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
   ko: >-
     `last_man_standing`은 이름만 보면 마지막 한 노드까지 버틸 것 같습니다.
-    그러나 두 표 중 한 표는 과반이 아니라 동률이므로 두 노드에서 멈춥니다.
+    그러나 두 표 중 한 표로는 쿼럼을 얻지 못하므로 두 노드에서 멈춥니다.
     마지막 단계에는 동률을 깨는 옵션도 필요합니다.
   en: >-
     `last_man_standing` sounds as if it went down to the last node by itself.
@@ -24,8 +24,8 @@
     && !file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*last_man_standing:\s*1')
   ko: >-
     동률을 깨는 옵션이 있으면 네 노드 중 둘로도 계속하므로 거의 다 된 것 같습니다.
-    그러나 예상 표 수가 4로 남아 있어 노드 하나로는 쿼럼을 얻지 못합니다.
-    노드가 줄어들 때 예상 표 수도 줄어야 합니다.
+    그러나 기대 표 수가 4로 남아 있어 노드 하나로는 쿼럼을 얻지 못합니다.
+    노드가 줄어들 때 기대 표 수도 줄어야 합니다.
   en: >-
     A tie breaker lets two of four nodes go on, which seems to be most of the way.
     But the expected votes stay at four, so one node alone never has quorum.

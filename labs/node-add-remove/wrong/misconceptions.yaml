@@ -8,7 +8,7 @@
     && !reached('node3-removed') && machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))
   ko: >-
     중지한 노드는 클러스터에서 빠진 것처럼 보입니다.
-    그러나 그 노드의 표는 여전히 예상 표 수에 들어가므로, 장애를 견딜 여유가 줄어듭니다.
+    그러나 그 노드의 표는 여전히 기대 표 수에 들어가므로, 장애를 견딜 여유가 줄어듭니다.
     설정에서 노드를 제거하십시오.
   en: >-
     A stopped node is out of the way, so it looks removed.

@@ -1,23 +1,32 @@
-- when: >-
+- when: &rebuilt >-
     files('node2', '/var/lib/pgsql/data/base/16384').contains('kettle')
     && files('node1', '/var/lib/pgsql/data/base/16384').contains('toothbrush')
     && !files('node1', '/var/lib/pgsql/data/base/16384').contains('piano')
     && !files('node2', '/var/lib/pgsql/data/base/16384').contains('piano')
     && ['node1', 'node2', 'host'].all(n, ['/root', '/tmp', '/var/lib/pgsql'].all(d, !files(n, d).matches('(?s)piano.*camera')))
   command: pg_rewind
-  ko: >-
+  ko: &rebuiltKo >-
     이전 프라이머리부터 다시 만드는 것이 복구의 첫 단계 같습니다.
     그러나 그러면 그 데이터가 node2의 것으로 바뀌는데, 일부 주문은 그곳에만 있었습니다.
-    되감기 전에 그 행들을 먼저 구하십시오.
-  en: >-
+    다시 만들기 전에 그 행들을 먼저 구하십시오.
+  en: &rebuiltEn >-
     Rebuilding the old primary looks like the first step of a recovery.
     But that replaces its data with node2's, and it had the only copy of some orders.
-    Rescue those rows before you rewind it.
+    Rescue those rows before you rebuild it.
   explains: [rescue]
   attempts:
     - without:
         - pg_ctl
         - /tmp/rescued
+
+- when: *rebuilt
+  command: pg_basebackup
+  ko: *rebuiltKo
+  en: *rebuiltEn
+  explains: [rescue]
+  attempts:
+    - from: solution-copy.sh
+      without: INSERT
 
 - when: >-
     files('node2', '/var/lib/pgsql/data/base/16384').contains('piano')

@@ -13,7 +13,7 @@
     && !file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
   ko: >-
     `last_man_standing`을 쓰면 노드의 절반으로도 계속할 수 있을 것 같습니다.
-    그러나 이 옵션은 쿼럼이 남아 있는 파티션에서만 예상 표 수를 낮추는데, 반으로 나뉘면 어느 쪽에도 쿼럼이 없습니다.
+    그러나 이 옵션은 쿼럼이 남아 있는 파티션에서만 기대 표 수를 낮추는데, 반으로 나뉘면 어느 쪽에도 쿼럼이 없습니다.
     동률에는 한쪽을 고르는 옵션이 필요합니다.
   en: >-
     `last_man_standing` sounds like a way to go on with half of the nodes.

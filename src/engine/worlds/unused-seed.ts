@@ -1,4 +1,4 @@
-/** The build sets up named worlds with seed 0, and the course's labs with seed 1. */
+/** The build sets up named worlds with seed 0, the course's labs with seed 1, and chapters' worlds with negative ones. */
 const FIRST_FREE_SEED = 2;
 
 /**

@@ -45,6 +45,7 @@ test.each([
   [{ when: "file('node1', '/root/a') == ''" }, 'the state after before.sh has this effect too'],
   [{ when: "file('node1', '/root/b') != ''" }, 'the state after solution.sh has this effect too'],
   [{ when: `${MISPLACED.when} || file('node1', '/srv/a') != ''` }, 'the state after right/copied.sh has this effect'],
+  [{ command: 'mkdir' }, "no line of an attempt contains this misconception's command"],
   [{ explains: ['g9'] }, 'there is no goal g9'],
   [{ common: 'fencing-of' }, 'there is no value fencing-of'],
   [{ when: undefined }, 'when is missing'],

@@ -7,7 +7,7 @@ import { problemIn } from '../format/problem';
 import type { Variation } from '../format/variation-schema';
 import { grade } from '../grading/goals';
 import { type Misconception, misconceptionsOf } from '../misconceptions/read';
-import { misconceptionIn } from '../misconceptions/recognize';
+import { misconceptionsIn } from '../misconceptions/recognize';
 import { type Finding, findingOf } from './finding';
 import { failedTrial } from './play';
 import { variedScript } from './requirements/attempt';
@@ -17,6 +17,11 @@ const MISTAKES = {
     say({
       ko: ['이 오개념에 따른 오답이 통과합니다.', '검사를 추가하거나 오답을 고칩니다.'],
       en: ['an attempt from this misconception passes', 'add a check, or change the attempt'],
+    }),
+  notTyped: () =>
+    say({
+      ko: ['오답의 어느 줄에도 이 오개념의 command가 없습니다.', 'command나 오답을 고칩니다.'],
+      en: ["no line of an attempt contains this misconception's command", 'correct command, or change the attempt'],
     }),
   noEffect: (id: string) =>
     say({
@@ -63,13 +68,17 @@ export async function proveRecognized(
   };
 
   try {
-    const world = await restOf(variedScript(attempt, lab, { file: MISCONCEPTIONS_FILE, line }));
+    const script = variedScript(attempt, lab, { file: MISCONCEPTIONS_FILE, line });
+    const isTyped = ({ command = '' }: Misconception) => script.steps.some((step) => step.command.includes(command));
+    if (misconception.command && !isTyped(misconception)) throw new MistakeError(MISTAKES.notTyped());
+
+    const world = await restOf(script);
     const failed = await firstFailure(lab, world);
     if (!failed) throw new MistakeError(MISTAKES.passes());
     if (!isIn(world)) throw new MistakeError(MISTAKES.noEffect(failed.id));
     if (!explains.includes(failed.id)) throw new MistakeError(MISTAKES.unlisted(failed.id));
 
-    const shown = misconceptionIn(lab, world, failed) ?? misconception;
+    const shown = misconceptionsIn(lab, world, failed).find(isTyped) ?? misconception;
     if (shown !== misconception) throw new MistakeError(MISTAKES.shadowed(shown.line));
 
     return findingOf('misconception', title, [], { detail: `fails ${failed.id}`, goals: [failed.id] });
