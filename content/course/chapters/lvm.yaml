@@ -176,7 +176,7 @@ text:
       1. **모든** 노드에서 마운트를 해제합니다. 클러스터가 해제하지 않은 곳에서는 `umount`를 씁니다. 공간이 있으면 장치를 복사해 둡니다.
       2. 한 노드에서 그 장치에 `xfs_repair`를 실행합니다. 로그를 재생하라고 하면 한 번 `mount`했다가 해제하고 다시 실행합니다.
       3. 그 마운트마저 실패할 때만 `xfs_repair -L`을 씁니다. 로그를 버리므로 최근 변경을 잃고, 예전 파일까지 손상될 수 있습니다.
-      4. 복구되는 것은 구조뿐입니다. 한 노드에서 마운트해 파일의 이름과 내용을 백업이나 다른 기록과 대조합니다. 이름을 잃은 파일은 `lost+found`에 있을 수 있지만 덮어쓴 파일은 백업에서 가져와야 합니다. 끝나면 마운트를 해제합니다.
+      4. 복구되는 것은 구조뿐입니다. 한 노드에서 마운트해 파일의 이름과 내용을 백업이나 다른 기록과 대조합니다. 이름을 잃은 파일은 `lost+found`에 있을 수 있지만 덮어쓴 파일은 백업에서 가져와야 합니다(예: `tar -xf`). 끝나면 마운트를 해제합니다. 그러면 `sync`를 실행했을 때처럼 파일이 메모리에서 디스크로 기록됩니다.
       5. 펜싱이 동작하게 한 다음 `pcs resource cleanup`으로 서비스를 다시 시작합니다.
     en: |
       After two writers, or if it no longer mounts, proceed in this order:
@@ -184,7 +184,7 @@ text:
       1. Unmount it on **every** node, with `umount` where the cluster hasn't. Copy the device if you have the space.
       2. Run `xfs_repair` on the device, from one node. If it asks for the log to be replayed, `mount` and unmount the device once, and try again.
       3. Only if that mount fails, use `xfs_repair -L`. It discards the log with the latest changes, and can damage older files too.
-      4. A repair restores only the structure. Mount it on one node, and compare the names and contents with a backup or other records. Files that have lost their names may be in `lost+found`, but overwritten ones must come from a backup. Then unmount it.
+      4. A repair restores only the structure. Mount it on one node, and compare the names and contents with a backup or other records. Files that have lost their names may be in `lost+found`, but overwritten ones must come from a backup, for example with `tar -xf`. Then unmount it. Like `sync`, that writes the files from memory to the disk.
       5. Make fencing work, and then restart the service with `pcs resource cleanup`.
   - slides:
       ko: "`vgcreate --shared`와 lvmlockd는 여러 노드가 동시에 쓰는 볼륨을 위한 다른 방식입니다. 시스템 ID와 섞어 쓰지 마십시오."
