@@ -2,7 +2,6 @@ import type { Cluster } from '../cluster/cluster';
 import type { ClusterNode } from '../cluster/node';
 import { monotonicNow, secondsSince, sleep, waitUntil } from '../processes';
 import { KernelNode } from '../vm/kernel-node';
-import { servePcs } from '../vm/outside-pcs';
 import type { Recording } from './recording';
 
 export const IS_SETTLED = [
@@ -26,13 +25,9 @@ export function commandDirectives(cluster: Cluster, recording: Recording) {
   return {
     settle,
     up: (nodes: string) => cluster.reset(nodes.split(',')),
+    kernels: (nodes: string) => cluster.reset(nodes.split(','), KernelNode),
     sleep: (seconds: string) => sleep(Number(seconds)),
     all: (nodes: string, command: string) => onEach(nodes, (node) => recording.step(node, command)),
-
-    async kernels(nodes: string) {
-      await servePcs(cluster.workspace);
-      await cluster.reset(nodes.split(','), KernelNode);
-    },
 
     async cluster(name: string, nodes: string, options: string) {
       const names = nodes.split(',');

@@ -4,13 +4,10 @@ import type { ClusterNode } from '../cluster/node';
 import type { Checkpoint } from '../labs/checkpoint';
 import { outputLines } from '../labs/checkpoint';
 import { waitUntil } from '../processes';
-import { KernelNode } from '../vm/kernel-node';
 import { IS_SETTLED } from './command-directives';
 import type { Recording } from './recording';
 
 const IS_AT_REST = `! systemctl is-active -q pacemaker || { ${IS_SETTLED}; }`;
-/** Each test takes processor time from the node that is being waited for. */
-const SLOW_REST_INTERVAL_SECONDS = 12;
 const REQUIRED_LIMIT_SECONDS = 900;
 const PROBE_LIMIT_SECONDS = 300;
 
@@ -35,7 +32,7 @@ export function labDirectives(cluster: Cluster, recording: Recording) {
 
     await node.waitForBoot();
     const test = async () => !node.pid || (await node.succeeds(IS_AT_REST, seconds));
-    const isAtRest = await waitUntil(test, seconds, node instanceof KernelNode ? SLOW_REST_INTERVAL_SECONDS : 3);
+    const isAtRest = await waitUntil(test, seconds, 3);
     if (!isAtRest) recording.progress(`Warning: the cluster of ${node.name} did not settle in time.`);
   }
 

@@ -20,7 +20,7 @@ export interface Scenario {
 
 const STARTS: readonly DirectiveName[] = ['up', 'kernels', 'nodes'];
 
-/** In user-mode Linux, pcsd's requests time out, a pulled cable goes unnoticed, and the journal has a clock of its own. */
+/** In user-mode Linux, pcsd doesn't start at boot, a pulled cable goes unnoticed, and the journal has a clock of its own. */
 const ONLY_IN_CONTAINERS: readonly DirectiveName[] = ['cluster', 'link', 'journal'];
 
 /** Reads a scenario. Throws one error that names every bad line, so that none is found minutes into a recording. */

@@ -48,14 +48,7 @@ chroot "$root" systemctl --quiet enable addresses
 chroot "$root" systemctl --quiet unmask multipathd
 chroot "$root" systemctl --quiet disable multipathd.service multipathd.socket
 
-# A new process costs much more here than in a container, so a node starts as few as it can.
-chroot "$root" systemctl --quiet disable pcsd pcsd-ruby nfs-client.target
-chroot "$root" systemctl --quiet mask getty.target modprobe@{drm,efi_pstore,fuse,loop} \
-  systemd-{binfmt,logind,pstore,random-seed,sysusers,update-utmp,update-utmp-runlevel} sys-kernel-{debug,tracing}.mount
-mkdir -p "$root/etc/systemd/system-generators"
-for name in cryptsetup debug getty gpt-auto hibernate-resume integritysetup rc-local run system-update veritysetup; do
-  ln -s /dev/null "$root/etc/systemd/system-generators/systemd-$name-generator"
-done
+bash "$here/trim-system.sh" "$root"
 echo DefaultTimeoutStartSec=600 >> "$root/etc/systemd/system.conf"
 
 mkfs.ext4 -qF -d "$root" "$folder/disk.img" 4G
