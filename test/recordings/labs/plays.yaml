@@ -167,6 +167,14 @@ wordpress-2025: The nodes have no MariaDB or PHP.
 
 # On real kernels
 
+torn-disk:
+  kernels: true
+  nodes: [node1, node2, node4]
+  faults: [power-off node1]
+  show:
+    - grep -rsa . /srv/orders | sort
+    - tar -tf /root/backup.tar
+
 self-fencing:
   kernels: true
   nodes: [node1, node2, node3]
@@ -219,6 +227,7 @@ lvm:
 
 iscsi:
   kernels: true
+  corrected: In a first recording on a much slower kernel, the target didn't log in to itself after its reboot. Only the rig has changed since.
   nodes: [node1, node2, node3, node4]
   faults: [exam storage-reboot]
   show:
@@ -272,6 +281,7 @@ drbd-by-hand:
 
 drbd:
   kernels: true
+  corrected: The lab made the clone in a second step. The real agent's probe failed before that, and the resource never started. The lab and the simulator were corrected.
   nodes: [node1, node2]
   faults:
     - node1# echo '1 lamp' > /var/www/html/orders/1002; sync
@@ -297,4 +307,3 @@ pcs-lab-2025: It needs disks or a watchdog, and has not been recorded on real ke
 pgsql-drbd: It needs disks or a watchdog, and has not been recorded on real kernels.
 replace-array: It needs disks or a watchdog, and has not been recorded on real kernels.
 sbd: It needs disks or a watchdog, and has not been recorded on real kernels.
-torn-disk: It needs disks or a watchdog, and has not been recorded on real kernels.

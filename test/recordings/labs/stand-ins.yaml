@@ -18,12 +18,20 @@
     '^\S+# dnf [^;&|\n]*$': ''
 
 - name: replication port
-  note: iptables closes and opens the replication port.
+  note: Routing rules close and open the replication port, in place of firewalld and iptables.
   labs: [drbd-split-brain]
-  setup: ln -s /usr/sbin/iptables-legacy /usr/local/sbin/iptables
   replace:
-    firewall-cmd --permanent --remove-port=7788/tcp: iptables -A INPUT -p tcp --dport 7788 --syn -j REJECT
-    firewall-cmd --permanent --add-port=7788/tcp$: iptables -F
+    firewall-cmd --permanent --remove-port=7788/tcp: ip rule add ipproto tcp dport 7788 prohibit
+    firewall-cmd --permanent --add-port=7788/tcp$: ip rule del ipproto tcp dport 7788 prohibit
+    iptables -I INPUT -p tcp --dport 7788 -j DROP: ip rule add ipproto tcp sport 7788 blackhole
+    iptables -I OUTPUT -p tcp --dport 7788 -j DROP: ip rule add ipproto tcp dport 7788 blackhole
+
+- name: cluster ports
+  note: Closing the cluster's ports cuts the link between the two nodes, and leaves them their storage.
+  labs: [torn-disk]
+  replace:
+    '^(node\d)# firewall-cmd --remove-service=high-availability': "!partition node1|node2\n$1# true"
+    '^(node2# .*); firewall-cmd --reload$': "$1\n!heal"
 
 - name: firewall
   note: There is no firewalld. Closing the cluster's ports cuts the nodes' link, and other rules are left out.
@@ -37,22 +45,13 @@
 
 - name: CentOS defaults
   note: A new cluster is given the stickiness of 1 and the concurrent fencing that CentOS builds into Pacemaker.
-  only: containers
   replace:
     pcs cluster setup [^;&\n]*--wait=\d+: $& && crm_attribute -t rsc_defaults -s build-resource-defaults -n resource-stickiness -v 1 && crm_attribute -n concurrent-fencing -v true
-
-- name: longer timeouts
-  note: pcs waits longer for the nodes, and repeats a set-up that timed out, because the recording computer was busy.
-  labs: [acl, break-fencing, break-reboot, break-startup, dr, last-man, two-node]
-  replace:
-    pcs cluster setup [^;&\n]*--wait=\d+: '{ $& || $& --force; }'
-    --wait=(90|120)\b: --wait=600
 
 - name: fence agents
   note: >-
     `fence_virsh`, `fence_ipmilan` and `fence_apc` describe their real parameters, but switch the rig's power controller.
     Only the password of `fence_virsh` is checked.
-  only: containers
   when: fence_(virsh|ipmilan|apc)
   setup: |
     echo centos > /etc/host-password
@@ -84,7 +83,6 @@
 
 - name: Apache
   note: Debian's `apache2` stands in for `httpd`.
-  only: containers
   when: /etc/httpd|systemd:httpd|--now httpd
   setup: cp /lib/systemd/system/apache2.service /etc/systemd/system/httpd.service; systemctl daemon-reload
   replace:
@@ -232,87 +230,10 @@
     '^fault# process action=kill machine=(node\d) resource=website$': '!fault $1 pkill -KILL -x apache2'
 
 # Real kernels
-#
-# The recordings of iscsi and drbd-by-hand use `iSCSI`, `no ssh` and part of `DRBD 8.4`. The rows for a cluster, disk names and LVM
-# have only run in unfinished recordings of lvm, and the others have never run.
 
-- name: no pcsd
-  note: >-
-    pcsd is too slow in user-mode Linux. Each node has pcs write its `corosync.conf`, with a token of 20 s, and `systemctl` starts and stops
-    the cluster and enables SBD. A new cluster gets the defaults of CentOS, and an operation timeout of 200 s. `crmadmin`, which can hang during an election, gives up after 60 s.
-  only: kernels
-  replace:
-    '^node\d# pcs host auth .*': ''
-    '^(node\d)# pcs cluster setup (\S+ [^-;]+) (--enable )?--start --wait=\d+(?:; )?': |-
-      !all {nodes} [[ "$$(echo $2)" != *$${HOSTNAME%%.*}* ]] || { pcs cluster setup $2 totem token=20000 && printf %0256d 0 > /etc/corosync/authkey && { [ -z "$3" ] || ln -s /lib/systemd/system/{corosync,pacemaker}.service /etc/systemd/system/multi-user.target.wants; }; }
-      $1# pcs cluster start --all
-      $1# crm_attribute -t op_defaults -n timeout -v 200s && crm_attribute -t rsc_defaults -s build-resource-defaults -n resource-stickiness -v 1 && crm_attribute -n concurrent-fencing -v true
-      $1# 
-    '^(node\d)# pcs cluster start --all.*': |-
-      !all {nodes} [ ! -e /etc/corosync/authkey ] || systemctl start --no-block pacemaker
-      !all {nodes} install /dev/stdin /usr/local/sbin/crmadmin <<< 'exec timeout 60 /usr/sbin/crmadmin "$$@"'
-      $1# until sleep 10; crmadmin -q -D; do :; done
-    '^node\d# pcs cluster stop --all$': "!all {nodes} systemctl stop pacemaker\n!all {nodes} systemctl stop corosync"
-    '^(node\d)# pcs cluster enable --all; ': "!all {nodes} [ ! -e /etc/corosync/authkey ] || ln -s /lib/systemd/system/{corosync,pacemaker}.service /etc/systemd/system/multi-user.target.wants\n$1# "
-    '^node\d# pcs stonith sbd enable$': '!all {nodes} systemctl enable sbd'
-
-- name: slow daemons
-  note: pacemakerd runs at idle priority, so that it doesn't kill its daemons for answering slowly.
-  only: kernels
-  when: \bpcs\b
-  setup: |
-    echo PCMK_logfile=none >> /etc/default/pacemaker
-    install -D -m 644 /dev/stdin /etc/systemd/system/pacemaker.service.d/slow.conf <<'UNIT'
-    [Service]
-    ExecStartPost=bash -c 'until [ $$(pgrep -cP $$MAINPID) -ge 6 ]; do sleep 1; done; chrt --idle -p 0 $$MAINPID'
-    UNIT
-  replace:
-    '^rest#$': '!rest {nodes} 1200'
-
-- name: pcs outside
-  note: >-
-    The real pcs 0.11.5 runs outside the slow node, on a copy of its CIB, and the node applies the difference. The agents' timeouts and monitor
-    intervals are ten times as long, and pauses four times.
-  only: kernels
-  when: \bpcs\b
-  setup: |
-    install /dev/stdin /usr/local/sbin/pcs <<'PCS'
-    #!/bin/bash
-    for word; do [[ $word = --wait* ]] && waits=yes || words+=("$word"); done
-    [[ ${words[*]} != node\ *standby ]] || words+=($(crm_node -n))
-    { printf '%s\n' ${#words[@]} "${words[@]}"; [ $1 = cluster ] || cibadmin -Q; } | nc -N 10.0.0.1 7401 | {
-      read -r status messages; echo "$messages"
-      [ $status = 0 ] || exit 1
-      if [ $1 = cluster ]; then cat > /etc/corosync/corosync.conf; else cibadmin --patch --xml-pipe; fi
-    } && { [ -z "$waits" ] || crm_resource --wait; }
-    PCS
-  replace:
-    interval=[13]0: $&0
-    (?<=# |; )sleep (\d+)(?=; crm|$): sleep $$((4 * $1))
-
-- name: shared keys
-  note: The nodes trust each other's SSH keys from the start.
-  only: kernels
-  when: ssh-copy-id
-  setup: |
-    mkdir -p .ssh; cp /etc/ssh/ssh_host_ed25519_key .ssh/id_ed25519; cp /etc/ssh/ssh_host_ed25519_key.pub .ssh/authorized_keys
-    echo StrictHostKeyChecking=no > .ssh/config
-  replace:
-    '^node1# (ssh-keygen -q|for n in \S+; do sshpass -p centos ssh-copy-id) .*': ''
-
-- name: power controller
-  note: The rig's own fence agent is installed as `fence_virsh`.
-  only: kernels
-  setup: cp /usr/sbin/fence_lab /usr/sbin/fence_virsh
-  replace:
-    (?<=fence_virsh )ip=192\.168\.122\.1: ip=10.0.0.1
-
-- name: apache2
-  note: Debian's `apache2` stands in for `httpd`, and `restorecon` is left out.
-  only: kernels
-  replace:
-    /etc/httpd/conf\.d/: /etc/apache2/conf-enabled/
-    '; restorecon -R [^;]+': ''
+- only: kernels
+  when: \bpcs host auth\b
+  setup: systemctl start pcsd
 
 - name: iSCSI
   note: >-
@@ -330,13 +251,6 @@
     '^iscsiadm -m discovery .*': systemctl start iscsid; $&
     (?<=^node\d# echo InitiatorName=\S+:)node\d: $${HOSTNAME%%.*}
     '^node\d# iscsiadm -m (discovery .*--login|session --rescan)$': $&; udevadm settle
-
-- name: no ssh
-  note: Each node runs the commands that the solution sends to it over ssh, and each loop of `targetcli` commands is one call.
-  labs: [iscsi]
-  replace:
-    '^node1# for i in 1 2 3 4; do sshpass .* node\$i "(.*)"; done$': '!all {nodes} i=$${HOSTNAME:4:1}; $1'
-    '^node4# (for .*; do targetcli .*; done)$': 'node4# { targetcli() { echo $$*; }; $1; echo set global auto_save_on_exit=false; echo exit; } | targetcli'
 
 - name: disk names
   note: A LUN is named by its path, because `sdX` doesn't follow the LUNs' order.
@@ -388,7 +302,6 @@
     disk /dev/sdb;: disk /dev/vdb;
     drbdadm wait-sync \w+: until grep -q UpToDate/UpToDate /proc/drbd; do sleep 3; done
     '# (mount /dev/drbd0 .*; umount \S+)$': '# drbdadm primary r0; $1; drbdadm secondary r0'
-    mkfs\.xfs /dev/drbd0: mkfs.xfs -K /dev/drbd0
     drbdadm cstate r0: $& | sed s/WFConnection/Connecting/
     net \{ fencing: disk { fencing
     peer\.9\.sh: peer.sh
@@ -396,12 +309,10 @@
     systemctl disable --now drbd: systemctl stop drbd
 
 - name: SBD
-  note: The watchdog is `softdog`, and its timeouts are eight times as long.
+  note: The watchdog is `softdog`, which pcs is told to accept.
   only: kernels
-  when: \bsbd enable\b
-  setup: sed -i 's/^SBD_WATCHDOG_TIMEOUT=5/SBD_WATCHDOG_TIMEOUT=40/' /etc/default/sbd
   replace:
-    pcs (property set stonith-watchdog-timeout)=10: /usr/sbin/pcs $1=80
+    pcs stonith sbd enable: $& --no-watchdog-validation
 
 - only: kernels
   replace:
