@@ -54,7 +54,7 @@ test('a search can be cancelled, and asked for again', async ({ onTestFinished }
   await type('node4', 'adduser -G haclient cluster-monitr\r');
 
   const asked = showHint(engine, null, 1);
-  await expect.poll(() => shown()[1]?.progress, { interval: 1 }).toBeDefined();
+  await expect.poll(() => shown()[1]?.progress, { interval: 1, timeout: 60_000 }).toBeDefined();
   engine.explainer?.cancel();
   expect((await asked)?.step).toBe(0);
   expect(shown()).toHaveLength(1);

@@ -10,7 +10,7 @@ const labs = (await Promise.all(catalogue.labs.map(({ id }) => catalogue.lab(id)
 const VOCABULARY = new Set(
   `b in on all mount yes size start update exists ssh StrictHostKeyChecking curl umount /mnt /mnt/1002.txt /dev/disk/by-path systemd
   iscsi-initiator-utils nfs-utils corosync-qnetd corosync-qdevice haclient server-status SetHandler datadir /wp/html/wp-config.php
-  resource property stonith order meta dr ocf heartbeat pacemaker INFINITY resource-stickiness no-quorum-policy stonith-watchdog-timeout
+  resource property stonith order meta dr ocf heartbeat pacemaker INFINITY resource-stickiness no-quorum-policy stonith-enabled stonith-watchdog-timeout
   auto_tie_breaker last_man_standing IPaddr2 ip LVM-activate vgname Filesystem directory lvmlockd controld lock_dlm freeze
   nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority priority-fencing-delay xpath mysqld_db_t
   drbd_resource fencing fence-peer unfence-peer wait_for_all SBD_DELAY_START fence_sbd host_list crm_resource
