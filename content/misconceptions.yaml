@@ -389,3 +389,98 @@ watchdog-not-trusted:
     With sbd running, a lost node resets itself, so fencing looks complete.
     But the others get no word of that, and wait for ever unless they are told how long a reset takes.
     Set `stonith-watchdog-timeout`.
+
+address-before-export:
+  ko: >-
+    주소를 먼저 올리면 클라이언트가 더 빨리 돌아올 것 같습니다.
+    그러나 그러면 아직 export가 없는 서버에 접속하게 되어, 기다리는 대신 오류를 받습니다.
+    주소는 export 뒤에 시작하십시오.
+  en: >-
+    With the address up first, clients seem to get back sooner.
+    But they then reach a server that has no export yet, and get errors instead of waiting.
+    Start the address after the export.
+
+gfs2-quorum-ignored:
+  when: same(option('no-quorum-policy'), 'ignore')
+  ko: >-
+    `ignore`도 `freeze`처럼 성공할 수 없는 GFS2 중지를 피하게 해 줍니다.
+    그러나 소수 쪽이 리소스를 시작하고 다수 쪽을 펜싱하는 것까지 허용합니다.
+    쿼럼을 잃은 노드는 모든 것을 그대로 두어야 합니다.
+  en: >-
+    Like `freeze`, `ignore` spares GFS2 a stop that can't succeed.
+    But it also lets a minority start resources and fence the majority.
+    A node without quorum must leave everything as it is.
+
+too-few-journals:
+  ko: >-
+    파일 시스템을 공유하므로 저널도 함께 쓸 수 있을 것 같습니다.
+    그러나 GFS2를 마운트하는 노드마다 저널이 하나씩 필요하고, 남은 저널이 없는 노드는 마운트하지 못합니다.
+    노드 수만큼 저널을 두십시오.
+  en: >-
+    The nodes share one file system, so it seems that they can share its journals.
+    But each node that mounts GFS2 needs one of its own, and a node that finds none can't mount.
+    Provide one for each node.
+
+alert-agent-on-one-node:
+  ko: >-
+    알림은 클러스터에 한 번만 등록하므로 스크립트도 한 곳에만 있으면 될 것 같습니다.
+    그러나 CIB에는 경로만 있고, 각 노드가 자기 스크립트를 실행합니다.
+    모든 노드를 준비하십시오.
+  en: >-
+    An alert is registered once for the whole cluster, so one copy of its script seems enough.
+    But the CIB holds only the path, and each node runs its own copy.
+    Prepare every node.
+
+drbd-any-role:
+  when: >-
+    resources('linbit:drbd').exists(r, r.parents.exists(p, cib('node1', "//rsc_colocation[@with-rsc='" + p + "']")))
+    && ['Promoted', 'Master'].all(role, !cib('node1', "//rsc_colocation[@with-rsc-role='" + role + "']"))
+  review: storage-not-colocated
+  ko: >-
+    DRBD 클론과 코로케이션하면 데이터가 있는 노드에서 실행될 것 같습니다.
+    그러나 클론은 Secondary에서도 실행되고, 그곳에서는 장치를 마운트할 수 없습니다.
+    클론의 `Promoted` 역할과 코로케이션하십시오.
+  en: >-
+    A colocation with the DRBD clone seems to put a resource where its data is.
+    But the clone also runs on a Secondary, where the device can't be mounted.
+    Colocate with the clone's `Promoted` role.
+
+drbd-after-start:
+  when: >-
+    resources('linbit:drbd').exists(r, r.parents.exists(p, cib('node1', "//rsc_order[@first='" + p + "']")))
+    && !cib('node1', "//rsc_order[@first-action='promote']") && !cib('node1', "//resource_set[@action='promote']")
+  review: storage-not-ordered
+  ko: >-
+    DRBD가 시작되면 장치를 쓸 수 있을 것 같습니다.
+    그러나 DRBD는 Secondary로 시작하며, 승격은 그 뒤의 별도 작업입니다.
+    마운트는 클론의 `promote` 뒤에 시작하게 하십시오.
+  en: >-
+    Once DRBD has started, its device seems ready for use.
+    But it starts as a Secondary, and promotion is a separate, later action.
+    Order the mount after the clone's `promote`.
+
+disk-not-in-devices-file:
+  review: disk-not-in-devices-file
+  ko: >-
+    공유 디스크는 한 노드에서 LVM에 추가하면 모든 노드가 쓸 수 있을 것 같습니다.
+    그러나 각 노드의 LVM은 자기 장치 파일에 있는 디스크만 사용하는데, 이 디스크가 빠진 노드가 있습니다.
+    그 노드에서 `lvmdevices --adddev`로 추가하십시오.
+  en: >-
+    A shared disk that LVM uses on one node seems ready on all of them.
+    But each node's LVM uses only the disks in its own devices file, and at least one node's file lacks a disk.
+    Add it there with `lvmdevices --adddev`.
+
+mount-only-colocated:
+  when: >-
+    resources('Filesystem').exists(r, resources('LVM-activate').exists(v,
+    r.parameters.device.contains(v.parameters.vgname) && follows(r.id, v.id)
+    && !waitsFor(r.id, v.id) && !waitsFor(v.id, r.id)))
+  review: storage-not-ordered
+  ko: >-
+    마운트를 볼륨 그룹과 같은 노드에 두면 다 된 것 같습니다.
+    그러나 코로케이션은 위치만 정하고 순서는 정하지 않으므로, 볼륨 그룹이 활성화되기 전에 마운트를 시도할 수 있습니다.
+    필수 순서 제약 조건도 필요합니다.
+  en: >-
+    Keeping a mount with its volume group seems to cover everything.
+    But a colocation says only where, not when, so the mount may be tried before the volume group is active.
+    It needs a mandatory order too.
