@@ -39,6 +39,7 @@ no-delay:
     !same(option('stonith-enabled'), 'false') && size(fenceDevices('node1')) > 0 && size(fenceDevices('node2')) > 0
     && seconds(option('priority-fencing-delay')) == 0
     && resources('stonith').all(d, [d.parameters, d.meta].all(set, set.all(name, !name.contains('delay'))))
+  command: fence_
   ko: >-
     곧바로 펜싱하는 것이 가장 빨라 보입니다.
     그러나 통신이 끊기면 두 노드가 동시에 펜싱하여 둘 다 꺼질 수 있습니다.
@@ -53,6 +54,7 @@ equal-delays:
     size(fenceDevices('node1')) > 0 && size(fenceDevices('node2')) > 0
     && (fenceDevices('node1') + fenceDevices('node2')).all(d, d.minDelay > 0 && d.minDelay == d.maxDelay
     && d.minDelay == fenceDevices('node1')[0].minDelay)
+  command: delay
   ko: >-
     지연이 펜스 레이스를 막으므로 두 노드에 모두 주면 더 안전해 보입니다.
     그러나 두 노드가 똑같이 기다린 뒤 여전히 동시에 펜싱합니다.
@@ -66,6 +68,7 @@ delay-for-node2:
   when: >-
     size(fenceDevices('node1')) > 0 && size(fenceDevices('node2')) > 0
     && fenceDevices('node2').all(b, fenceDevices('node1').all(a, b.minDelay > a.maxDelay))
+  command: delay
   ko: >-
     node2에 지연을 주면 node2가 불리해질 것 같습니다.
     그러나 지연은 펜싱당하는 노드를 보호하므로, node1이 기다리는 동안 node2가 먼저 펜싱합니다.
@@ -79,6 +82,7 @@ two-delays:
   when: >-
     size(fenceDevices('node1')) > 0 && size(fenceDevices('node2')) > 0 && fenceDevices('node2').all(b, b.minDelay > 1
     && fenceDevices('node1').all(a, a.minDelay > b.maxDelay))
+  command: delay
   ko: >-
     지연을 서로 다르게 주어도 승자는 정해집니다.
     그러나 중요한 것은 두 값의 차이뿐이고, 짧은 쪽 지연은 node2의 장애 복구를 늦추기만 합니다.
@@ -92,6 +96,7 @@ random-delay:
   when: >-
     fenceDevices('node1').exists(a, fenceDevices('node2').exists(b, (a.maxDelay > a.minDelay
     || b.maxDelay > b.minDelay) && a.minDelay <= b.maxDelay && b.minDelay <= a.maxDelay))
+  command: delay
   ko: >-
     무작위 지연은 동시 펜싱을 드물게 하므로 펜스 레이스를 해결할 것 같습니다.
     그러나 `pcmk_delay_max`는 상한일 뿐이어서 누가 먼저일지는 우연이 정합니다.

@@ -39,3 +39,18 @@
   attempts:
     - replace:
         meta priority=50: priority=50 --force
+
+- when: >-
+    cib('node4', "//rsc_order[@first='A'][@then='B']") && !cib('node4', '//rsc_colocation')
+  ko: >-
+    순서로 묶은 리소스는 같은 노드에서 실행될 것 같습니다.
+    그러나 순서 제약은 언제 시작할지만 정하고, 어디서 실행할지는 정하지 않습니다.
+    함께 두려면 코로케이션 제약을 추가하십시오.
+  en: >-
+    Resources that start in order seem to belong on one node.
+    But an order only says when they start, and not where.
+    To keep them together, add a colocation.
+  explains: [together]
+  attempts:
+    - replace:
+        colocation add B with A: order A then B

@@ -45,6 +45,12 @@ test('an entry may name an earlier line', async () => {
   expect(await cardsFor(MISPLACED, { command: 'echo' })).toMatchObject([{ rule: TEXT, lines: [1] }]);
 });
 
+test('an effect of two lines shows both', async () => {
+  const work = 'node1# echo 1 > /srv/a\nnode1# echo look\nnode1# echo 2 | cat - /srv/a > /tmp/a\n';
+
+  expect(await cardsFor(work, { command: 'echo' })).toMatchObject([{ rule: TEXT, lines: [1, 3] }]);
+});
+
 test.each([
   ['for another goal', MISPLACED, { goal: 'g1' }],
   ['once the effect is gone', `${MISPLACED}node1# rm -f /tmp/a\n`, {}],

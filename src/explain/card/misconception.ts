@@ -9,27 +9,34 @@ import { cardLineOf, shown } from './card-line';
 import { explanationOf } from './explanation-of';
 import { sentencesOf } from './heading';
 
-/** The first line with the effect, since a later restart of the cluster only brings it back into view. */
-function lineOf({ isIn, command }: Misconception, { work: { played }, model }: Inquiry): Line | undefined {
+const LINES_MAX = 3;
+
+/** Ends at the first line with the effect, since a later restart of the cluster only brings it back into view. */
+function linesOf({ isIn, command }: Misconception, { work: { played }, model }: Inquiry): Line[] {
   const first = played.find(({ after }) => isIn(after));
   const before = first ? played.slice(0, played.indexOf(first) + 1) : played;
-  if (command) return before.findLast(({ line, status }) => status === 0 && line.command.includes(command))?.line;
+  if (command) {
+    const typed = before.filter(({ line, status }) => status === 0 && line.command.includes(command));
+    const effective = typed.filter(({ hasEffect }) => hasEffect);
+    return (effective.length > 0 ? effective.slice(-LINES_MAX) : typed.slice(-1)).map(({ line }) => line);
+  }
 
   const isAtFault = first?.hasEffect && isCommand(first.line) && !isWait(first.line) && !isIn(first.started);
-  return isAtFault && !model.vouchesFor(first.line) ? first.line : undefined;
+  return isAtFault && !model.vouchesFor(first.line) ? [first.line] : [];
 }
 
 /** Null if the effect may as well be that of a command that has failed. */
 export async function explanationBy(misconception: Misconception, inquiry: Inquiry): Promise<Explanation | null> {
   const { model, subject } = inquiry;
+  const blamed = linesOf(misconception, inquiry);
+  if (misconception.command && blamed.length === 0) return null;
+
   // The details of a lost order name a line too, and it must be the same.
   const loss = (await observedCause(inquiry))?.blames[0]?.quotes.find(({ losesData }) => losesData);
-  const line = loss?.line ?? lineOf(misconception, inquiry);
-  if (misconception.command && !lineOf(misconception, inquiry)) return null;
-  if (!line && openFailures(model).some(({ played }) => !model.vouchesFor(played.line))) return null;
+  const quotes = loss ? [loss] : blamed.map((line) => ({ line }));
+  if (quotes.length === 0 && openFailures(model).some(({ played }) => !model.vouchesFor(played.line))) return null;
 
   const { text } = misconception;
-  const quotes = line ? [loss ?? { line }] : [];
   const lines = quotes.map((quote) => cardLineOf(inquiry, quote));
   const plain = await explanationOf(inquiry, null);
   return {
@@ -37,7 +44,7 @@ export async function explanationBy(misconception: Misconception, inquiry: Inqui
     cause: { kind: 'change', label: sentencesOf(text)[0], text, lines: quotes.map(shown), machines: [], corrected: [] },
     cards: plain.cards.map((card) => ({
       ...card,
-      kind: line ? 'line' : 'missing',
+      kind: lines.length > 0 ? 'line' : 'missing',
       lines,
       rule: text,
       reading: undefined,

@@ -26,7 +26,7 @@ export interface Misconception {
   readonly text: Translated;
   /** Whether a world shows its effect. */
   readonly isIn: (world: World) => boolean;
-  /** A part of the line that is to blame, if that isn't the first one with the effect. */
+  /** A part of the lines that are to blame, if that isn't just the first one with the effect. */
   readonly command?: string;
   /** Ids of goals and trials. */
   readonly explains: readonly string[];
@@ -62,12 +62,13 @@ function effectOf(descriptions: readonly Description[]): Misconception['isIn'] {
 }
 
 function compile(written: z.output<typeof entry>, { goals, exam }: Lab): Omit<Misconception, 'line'> {
-  const { command, explains, attempts } = written;
+  const { explains, attempts } = written;
   const ids = [...goals, ...exam].map(({ id }) => id);
   const stranger = explains.find((id) => !ids.includes(id));
   if (stranger !== undefined) throw new MistakeError(unknown('goal', stranger, ids));
 
   const descriptions = written.common === undefined ? [written] : [written, commonDescription(written.common)];
+  const command = descriptions.find((each) => each.command)?.command;
   const { ko, en } = descriptions.find((each) => each.ko ?? each.en) ?? {};
   const either = ko ?? en;
   if (either === undefined) throw missing('en');

@@ -17,6 +17,10 @@ export const description = z.strictObject({
     en: 'A rule of the configuration review that must report something.',
     ko: '문제를 보고해야 하는 구성 검토 규칙입니다.',
   }),
+  command: optional(text, {
+    en: 'A part of the lines to show, where the effect comes later or from several lines.',
+    ko: '결과가 나중에 나타나거나 여러 줄에서 비롯되는 경우, 보여 줄 명령의 일부입니다.',
+  }),
   ko: optional(text, { en: 'The explanation in Korean.', ko: '한국어 설명입니다.' }),
   en: optional(text, { en: 'The explanation in English.', ko: '영어 설명입니다.' }),
 });
@@ -27,10 +31,6 @@ export const entry = z.strictObject({
     ko: '결과와 설명을 가져올 공통 오개념의 id입니다.',
   }),
   ...description.shape,
-  command: optional(text, {
-    en: 'A part of the line to show, where the effect comes only after that line.',
-    ko: '결과가 나중에 나타나는 경우, 보여 줄 명령의 일부입니다.',
-  }),
   explains: field(list(text, 1), {
     en: 'The ids of the goals and trials whose failure it explains.',
     ko: '이 오개념으로 실패를 설명할 수 있는 목표와 시험의 id입니다.',
