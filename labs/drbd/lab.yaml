@@ -120,10 +120,10 @@ hints:
   - goal: mirror
     when: size(resources('drbd')) == 0
     nudge: {ko: 'pcs resource describe ocf:linbit:drbd를 읽어 봅니다.', en: 'Read pcs resource describe ocf:linbit:drbd.'}
-    diagnosis: {ko: 이 에이전트는 클론으로만 동작하므로 비활성화한 상태로 만듭니다., en: 'This agent works only in a clone, so create the resource disabled.'}
+    diagnosis: {ko: 이 에이전트는 승격 가능 클론으로만 동작하므로 클론과 함께 만듭니다., en: 'This agent works only in a promotable clone, so create both at once.'}
     command:
       machine: node1
-      type: pcs resource create data ocf:linbit:drbd drbd_resource=r0 op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted --disabled
+      type: pcs resource create data ocf:linbit:drbd drbd_resource=r0 op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted promotable notify=true
   - goal: mirror
     when: size(resources('drbd drbd_resource=r0')) == 0
     nudge: {ko: drbd_resource의 값을 drbdadm dump와 비교합니다., en: Compare drbd_resource with drbdadm dump.}

@@ -29,5 +29,8 @@ export const EVERY_PLUG = 'fence agents: every plug is switched';
  */
 export const MILD_DATA_LOSS = 'storage: mild data loss';
 
+/** The probe of ocf:linbit:drbd once passed outside a clone, and the labs' guides made the clone in a second step. */
+export const LENIENT_DRBD_PROBE = 'drbd: probe outside a clone';
+
 /** Whether a world has a device whose agent `EVERY_PLUG` concerns. */
 export const hasPduOrVcenter = ({ rack, vcenter }: World): boolean => Boolean(rack?.pdus.length || vcenter);

@@ -3,11 +3,11 @@ text:
   - ko: |
       ### 미러를 클러스터에 맡기기
 
-      클러스터가 DRBD를 관리하려면 두 노드에서 `systemctl disable --now drbd`를 실행하고 `ocf:linbit:drbd` 리소스를 만든 뒤, `pcs resource promotable data meta notify=true`로 승격 가능 클론으로 바꿉니다. 파일 시스템은 `pcs resource group add`로 서비스 그룹의 맨 앞에 넣습니다. 미완성 상태로 시작하지 않도록 리소스는 `--disabled`로 만들고 마지막에 `pcs resource enable`을 실행합니다. 이 장의 클러스터는 그렇게 구성되어 있습니다.
+      클러스터가 DRBD를 관리하려면 두 노드에서 `systemctl disable --now drbd`를 실행하고 `ocf:linbit:drbd` 리소스를 만듭니다. 이 에이전트는 승격 가능 클론 밖에서는 프로브부터 실패하므로, `pcs resource create` 명령 끝에 `promotable notify=true`를 붙여 클론도 함께 만듭니다. 파일 시스템은 `pcs resource group add`로 서비스 그룹의 맨 앞에 넣습니다. 미완성 상태로 시작하지 않도록 리소스는 `--disabled`로 만들고 마지막에 `pcs resource enable`을 실행합니다. 이 장의 클러스터는 그렇게 구성되어 있습니다.
     en: |
       ### Handing the mirror to the cluster
 
-      To let the cluster manage DRBD, run `systemctl disable --now drbd` on both nodes, create an `ocf:linbit:drbd` resource, and make it a promotable clone with `pcs resource promotable data meta notify=true`. Put the file system first in the service's group with `pcs resource group add`. Create resources with `--disabled`, so that they don't start half configured, and run `pcs resource enable` last. This chapter's cluster was built that way.
+      To let the cluster manage DRBD, run `systemctl disable --now drbd` on both nodes, and create an `ocf:linbit:drbd` resource. End that `pcs resource create` with `promotable notify=true`, because outside a promotable clone even the agent's probe fails. Put the file system first in the service's group with `pcs resource group add`. Create resources with `--disabled`, so that they don't start half configured, and run `pcs resource enable` last. This chapter's cluster was built that way.
   - show: node1# pcs constraint
     notes:
       - at: promote data-clone

@@ -1,6 +1,13 @@
 import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { isBefore, RELEASE } from '../../kernel/release';
-import { EVERY_PLUG, hasPduOrVcenter, LOOSE_DIRECTIVES, MILD_DATA_LOSS, withWaiver } from '../../kernel/waivers';
+import {
+  EVERY_PLUG,
+  hasPduOrVcenter,
+  LENIENT_DRBD_PROBE,
+  LOOSE_DIRECTIVES,
+  MILD_DATA_LOSS,
+  withWaiver,
+} from '../../kernel/waivers';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameGoal, hasSameStart, labRevision } from '../../lab/format/revision';
@@ -40,6 +47,7 @@ export function asReleaseBegan(today: World, release: string, factory: Simulatio
   let world = today;
   if (isBefore(release, '1.3.0') && hasPduOrVcenter(world)) world = withWaiver(world, EVERY_PLUG);
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_DATA_LOSS);
+  if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, LENIENT_DRBD_PROBE);
   if (isBefore(release, '1.1.1')) world = withWaiver(world, LOOSE_DIRECTIVES);
   if (/^0\.[1-5]\./.test(release)) world = withLabelEnforcement(world, false);
   return /^0\.[12]\./.test(release) ? factory.withEarlierDefaults(world) : world;

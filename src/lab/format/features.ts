@@ -90,6 +90,8 @@ const FIRST_RELEASE = {
   devicePerOutlet: '1.3.0',
   /** A lab's set-up loses data as real kernels do. */
   realDataLoss: '1.3.0',
+  /** In a lab's set-up, DRBD's probe fails outside a clone. */
+  strictDrbdProbe: '1.3.0',
   /** A few unneeded ports don't fail the trial `weaknesses`. */
   sparePorts: '1.3.0',
 } as const;

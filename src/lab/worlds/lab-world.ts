@@ -4,7 +4,7 @@ import { seedRandom } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import type { Pause } from '../../kernel/runtime';
 import { toolSetOf } from '../../kernel/tool-set';
-import { MILD_DATA_LOSS, withWaiver } from '../../kernel/waivers';
+import { LENIENT_DRBD_PROBE, MILD_DATA_LOSS, withWaiver } from '../../kernel/waivers';
 import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
 import type { CommandResult } from '../../shell/command';
@@ -186,7 +186,10 @@ async function preparedWorld(lab: Lab, today: World, observer: SetupObserver): P
   const { handouts, before, faults } = lab;
   if (handouts.length === 0 && !before && faults.length === 0) return today;
 
-  const base = lab.features.realDataLoss ? today : withWaiver(today, MILD_DATA_LOSS);
+  let base = today;
+  if (!lab.features.realDataLoss) base = withWaiver(base, MILD_DATA_LOSS);
+  if (!lab.features.strictDrbdProbe) base = withWaiver(base, LENIENT_DRBD_PROBE);
+
   const build = () => applySetup(lab, base, observer);
   if (observer.onMoment || observer.onProgress || observer.onStage) return build();
   return storedWorld({ builder: 'lab-world', inputs: { base, handouts, before, faults } }, build);

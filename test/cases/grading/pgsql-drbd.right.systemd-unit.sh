@@ -28,11 +28,10 @@ node1# postgresql-setup --initdb
 node1# echo "listen_addresses = '*'" >> /var/lib/pgsql/data/postgresql.conf
 node1# umount /var/lib/pgsql/data
 node1# for n in node{1..4}; do ssh $n drbdadm down resource1; done
-node1# pcs resource create pgsql-drbd ocf:linbit:drbd drbd_resource=resource1 op monitor interval=15s role=Promoted monitor interval=30s role=Unpromoted --disabled
-node1# pcs resource promotable pgsql-drbd meta notify=true
+node1# pcs resource create pgsql-drbd ocf:linbit:drbd drbd_resource=resource1 op monitor interval=15s role=Promoted monitor interval=30s role=Unpromoted promotable notify=true --disabled
 node1# pcs resource create pgsql-fs Filesystem device=/dev/drbd2 directory=/var/lib/pgsql/data fstype=ext4 --group database --disabled
 node1# pcs constraint colocation add database with Promoted pgsql-drbd-clone
 node1# pcs constraint order promote pgsql-drbd-clone then start database
-node1# pcs resource enable pgsql-drbd pgsql-fs --wait
+node1# pcs resource enable pgsql-drbd-clone pgsql-fs --wait
 node1# pcs resource create pgsql systemd:postgresql --group database
 node1# pcs resource create pgsql-vip IPaddr2 ip=192.168.90.243 --group database --wait

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { sampleSizes } from '../../../src/kernel/test-runs';
+import { LENIENT_DRBD_PROBE, withWaiver } from '../../../src/kernel/waivers';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
 import type { World } from '../../../src/world/world';
@@ -79,6 +80,32 @@ describe('DRBD', { timeout: 60_000 }, () => {
     await run('node1', `${TWO_NODE_CLUSTER}; pcs property set stonith-enabled=false`);
     await run('node1', 'pcs resource create data ocf:linbit:drbd drbd_resource=r0 clone notify=true; sleep 30');
     expect(await run('node1', 'pcs status')).toMatch(/not configured.*meta parameter misconfigured/);
+  });
+
+  // The real agent (drbd-utils 9.22) did this when the lab `drbd` still made the clone in a second step.
+  describe('that is created disabled, and only then made promotable', () => {
+    async function cloneLater(world: World) {
+      const { run, onBoth } = labOf(world);
+      await onBoth('drbdadm down r0');
+      await run('node1', `${TWO_NODE_CLUSTER}; pcs property set stonith-enabled=false`);
+      await run('node1', 'pcs resource create data ocf:linbit:drbd drbd_resource=r0 --disabled; sleep 5');
+      await run('node1', 'pcs resource promotable data meta notify=true; pcs resource enable data; sleep 30');
+      return run;
+    }
+
+    it('fails its probe, and stays stopped until a cleanup', async () => {
+      const run = await cloneLater(mirrored);
+      const status = await run('node1', 'pcs status');
+      expect(status).toMatch(/not configured.*expected clone-max .* but found unset/);
+      expect(status).not.toContain('Promoted:');
+
+      expect(await run('node1', 'pcs resource cleanup; sleep 30; pcs status')).toContain('Promoted:');
+    });
+
+    it('starts in work that an earlier release began', async () => {
+      const run = await cloneLater(withWaiver(mirrored, LENIENT_DRBD_PROBE));
+      expect(await run('node1', 'pcs status')).toContain('Promoted:');
+    });
   });
 
   it('has no timer while nothing happens', () => {

@@ -1,4 +1,5 @@
 import { agentLog } from '../../../agents/ocf/agent-log';
+import { isWaived, LENIENT_DRBD_PROBE } from '../../../kernel/waivers';
 import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
 import type { Outcome } from '../../../storage/drbd/denials';
@@ -151,9 +152,13 @@ class Action {
   }
 
   run(): Answer {
-    const { machine, action, intervalMs, log } = this.call;
+    const { world, machine, action, intervalMs, log, parameters } = this.call;
+    const isProbe = action === 'monitor' && intervalMs === 0 && !log;
+    if (isProbe && !parameters.CRM_meta_clone_max && !isWaived(world, LENIENT_DRBD_PROBE))
+      return { rc: OCF.notConfigured, reason: this.#misconfiguration() };
+
     // The cluster probes every node, also those that are never to have a copy.
-    if (action === 'monitor' && intervalMs === 0 && !log && !this.side) return { rc: OCF.notRunning };
+    if (isProbe && !this.side) return { rc: OCF.notRunning };
     const isChecked = action === 'start' || (action === 'monitor' && (!this.side || !log));
     const reason = this.name === '' ? 'No resource name specified!' : isChecked && this.#misconfiguration();
     if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
