@@ -20,6 +20,7 @@ export function recordingSuites(scratch: string): Suite[] {
     { ...recorded('troubles'), run: 'quick' },
     recorded('operations', 'cluster'),
     recorded('kernels', 'cluster'),
+    { ...recorded('two-writers', 'cluster', 'kernels/two-writers'), run: 'release' },
     { ...recorded('recovery', 'cluster'), run: 'release' },
     { ...recorded('crmsh', 'cluster'), run: 'release' },
     { ...recorded('moments', 'cluster'), run: 'release' },
