@@ -169,6 +169,7 @@ wordpress-2025: The nodes have no MariaDB or PHP.
 
 torn-disk:
   kernels: true
+  corrected: In the set-up, node2 first wrote 70 s after node1. Real XFS refused that write, so other orders were lost than the lab says. It now writes at once.
   nodes: [node1, node2, node4]
   faults: [power-off node1]
   show:

@@ -266,16 +266,18 @@
     \b(partprobe \S+|set 1 lvm on)$: $&; udevadm settle
 
 - name: LVM
-  note: LVM uses a devices file, as it does on CentOS.
+  note: LVM uses a devices file, as it does on CentOS. Debian has `lvmdevices` only as a subcommand of `lvm`.
   only: kernels
   when: \bvgcreate\b
   setup: sed -i 's/# use_devicesfile = 0/use_devicesfile = 1/' /etc/lvm/lvm.conf
+  replace:
+    \blvmdevices\b: lvm $&
 
 - name: NFS
-  note: The socket of rpcbind is unmasked.
+  note: The socket of rpcbind is enabled, as it is on CentOS.
   only: kernels
   when: \bnfsserver\b
-  setup: systemctl unmask rpcbind.socket
+  setup: rm /etc/systemd/system/rpcbind.socket; ln -s /lib/systemd/system/rpcbind.socket /etc/systemd/system/sockets.target.wants; systemctl daemon-reload; systemctl start rpcbind.socket
 
 - name: multipath
   note: >-
