@@ -37,8 +37,12 @@ export class OrdersWatch {
 
     // After a reload the undo steps arrive late, and they know of orders that are gone by now.
     const start = Math.min(timeline.branch.start, world.now);
-    if (start < this.#timelineStart) this.#ledgers = new WeakMap();
+    const isContinuous = start >= this.#timelineStart;
+    if (!isContinuous) this.#ledgers = new WeakMap();
     this.#timelineStart = start;
+
+    // The world can change after its last turn. Following it from a snapshot instead would forget the latest causes.
+    if (world === this.#engine.world && isContinuous) this.#engine.simulation.runtime.onTurn();
 
     const ledger = this.#ledgers.has(world.machines) ? this.#ledgers.get(world.machines) : this.#follow(world);
     if (!ledger) return null;
