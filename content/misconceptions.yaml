@@ -426,6 +426,27 @@ too-few-journals:
     But each node that mounts GFS2 needs one of its own, and a node that finds none can't mount.
     Provide one for each node.
 
+no-ticket-constraint:
+  ko: >-
+    Booth가 티켓을 한 사이트에만 주므로 서비스도 그곳에서만 실행될 것 같습니다.
+    그러나 티켓은 제약 조건으로 묶은 리소스에만 적용되고, 두 사이트는 CIB를 공유하지 않습니다.
+    두 사이트 모두에 티켓 제약 조건을 추가하십시오.
+  en: >-
+    Booth gives the ticket to one site, so the service seems limited to that site.
+    But a ticket binds only the resources that a constraint ties to it, and the sites share no CIB.
+    Add the ticket constraint at both.
+
+sites-swapped:
+  when: machines.node3.site.role == 'PRIMARY' && machines.node1.site.role == 'RECOVERY'
+  ko: >-
+    `set-recovery-site`는 복구 사이트에서 실행하는 명령처럼 보입니다.
+    그러나 명령을 입력한 사이트가 Primary가 되고, 지정한 사이트가 Recovery가 됩니다.
+    역할은 주 사이트에서 지정하십시오.
+  en: >-
+    `set-recovery-site` sounds like a command for the recovery site.
+    But the site where you type it becomes Primary, and the one that you name becomes Recovery.
+    Assign the roles from the primary site.
+
 alert-agent-on-one-node:
   ko: >-
     알림은 클러스터에 한 번만 등록하므로 스크립트도 한 곳에만 있으면 될 것 같습니다.

@@ -1,14 +1,7 @@
-- when: >-
+- common: alert-agent-on-one-node
+  when: >-
     size(machines.node4.alerts.paths) > 0 && 'alert_smtp.sh' in machines.node4.alerts.agents
     && ['node1', 'node2', 'node3'].all(n, size(machines[n].alerts.agents) == 0)
-  ko: >-
-    알림은 클러스터에 한 번만 등록하므로 스크립트도 한 곳에만 있으면 될 것 같습니다.
-    그러나 CIB에는 경로만 있고, 각 노드가 자기 스크립트를 실행합니다.
-    모든 노드를 준비하십시오.
-  en: >-
-    An alert is registered once for the whole cluster, so one copy of its script seems enough.
-    But the CIB holds only the path, and each node runs its own copy.
-    Prepare every node.
   explains: [agent]
   attempts:
     - from: wrong/one-node.sh

@@ -1,14 +1,7 @@
-- when: >-
+- common: no-ticket-constraint
+  when: >-
     ['node1', 'node3'].exists(n, 'app' in machines[n].cluster.resources && !('app' in machines[n].site.needs)
     && !cib(n, '//rsc_ticket') && size(machines[n].cluster.resources.app.running) > 0)
-  ko: >-
-    Booth가 티켓을 한 사이트에만 주므로 서비스도 그곳에서만 실행될 것 같습니다.
-    그러나 티켓은 제약 조건으로 묶은 리소스에만 적용되고, 두 사이트는 CIB를 공유하지 않습니다.
-    두 사이트 모두에 티켓 제약 조건을 추가하십시오.
-  en: >-
-    Booth gives the ticket to one site, so the service seems limited to that site.
-    But a ticket binds only the resources that a constraint ties to it, and the sites share no CIB.
-    Add the ticket constraint at both.
   explains: [ticket]
   attempts:
     - without: node3# pcs constraint ticket

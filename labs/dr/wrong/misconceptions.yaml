@@ -11,15 +11,7 @@
   attempts:
     - from: wrong/one-cluster.sh
 
-- when: machines.node3.site.role == 'PRIMARY' && machines.node1.site.role == 'RECOVERY'
-  ko: >-
-    `set-recovery-site`는 복구 사이트에서 실행하는 명령처럼 보입니다.
-    그러나 명령을 입력한 사이트가 Primary가 되고, 지정한 사이트가 Recovery가 됩니다.
-    역할은 주 사이트에서 지정하십시오.
-  en: >-
-    `set-recovery-site` sounds like a command for the recovery site.
-    But the site where you type it becomes Primary, and the one that you name becomes Recovery.
-    Assign the roles from the primary site.
+- common: sites-swapped
   explains: [roles]
   attempts:
     - from: wrong/swapped.sh

@@ -1,12 +1,5 @@
-- when: size(resources('exportfs')) > 0 && waitsFor('exportfs', 'IPaddr2 ip=192.168.90.250')
-  ko: >-
-    주소를 먼저 올리면 클라이언트가 더 빨리 돌아올 것 같습니다.
-    그러나 그러면 아직 export가 없는 서버에 접속하게 되어, 기다리는 대신 오류를 받습니다.
-    주소는 export 뒤에 시작하십시오.
-  en: >-
-    With the address up first, clients seem to get back sooner.
-    But they then reach a server that has no export yet, and get errors instead of waiting.
-    Start the address after the export.
+- common: address-before-export
+  when: size(resources('exportfs')) > 0 && waitsFor('exportfs', 'IPaddr2 ip=192.168.90.250')
   explains: [group]
   attempts:
     - from: wrong/address-first.sh
