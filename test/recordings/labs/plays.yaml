@@ -183,6 +183,7 @@ self-fencing:
   show: [systemctl is-active sbd]
 
 nfs-2025:
+  obstacle: In two attempts on an overloaded computer, node1 went down during the solution's last step. The one log that was read shows it fenced for a failure of `nfs_daemon`.
   kernels: true
   nodes: [node1, node2, node3, node4]
   faults:
