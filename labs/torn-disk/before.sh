@@ -11,9 +11,10 @@ node1# firewall-cmd --remove-service=high-availability
 node2# firewall-cmd --remove-service=high-availability; sleep 30
 node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
 node1# cd /srv/orders && tar -cf /root/backup.tar *; cd
-# On real XFS, which node's files remain is a race unless the first has long finished writing.
-node1# echo 'order 1004: 1 piano' > /srv/orders/1004.txt; sync; sleep 70
-node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
+node1# echo 'order 1004: 1 piano' > /srv/orders/1004.txt; sync
+# Real XFS would refuse this first write once node1's metadata has reached the disk, which takes about 30 s.
+# Which node's files remain is a race, unless node2 writes again after that.
+node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync; sleep 70
 node2# echo 'order 1005: 2 shelves' > /srv/orders/1005.txt; sync
 node1# pcs cluster stop --force; firewall-cmd --reload
 node2# pcs cluster stop --force; firewall-cmd --reload
