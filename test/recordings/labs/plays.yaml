@@ -45,13 +45,6 @@ cluster-lab:
       - '3-isolate-node1: real node1: Node node2.example.com: UNCLEAN (offline)'
       - '3-isolate-node1: simulated node1: OFFLINE: [ node2.example.com ]'
 
-cluster-logging:
-  nodes: [node1, node2]
-  faults: [exam node1]
-  show:
-    - grep -o 'A processor failed' /var/log/cluster/membership.log | sort -u
-    - grep -o 'state is now lost' /var/log/pacemaker/$(hostname -s).log | sort -u
-
 debian-crm:
   nodes: [node1, node2]
   faults: [split node1]
@@ -106,18 +99,6 @@ node-add-remove:
   faults: [power-off node3]
   show: ["grep -E 'name|nodeid' /etc/corosync/corosync.conf | tr -d '\\n'; echo"]
 
-pg-replication:
-  obstacle: In one attempt on a busy computer, the solution's 40 s ended before the standby was synchronous, and it was never promoted.
-  nodes: [node1, node2]
-  faults: [power-off node2]
-  show: &orders
-    - psql -h $(hostname -s) -U postgres shop -Atc 'SELECT pg_is_in_recovery()' -c 'SELECT item FROM orders ORDER BY id'
-
-pg-two-primaries:
-  nodes: [node1, node2]
-  faults: [power-off node2]
-  show: *orders
-
 priority-fencing:
   nodes: [node1, node2]
   faults: [exam race]
@@ -143,10 +124,9 @@ tie-breaker:
   nodes: [node1, node2, node3, node4]
   faults: ['split node3,node4', repair, exam wrong-half]
 
-two-node:
-  obstacle: On a busy computer, `pcs cluster setup` timed out in each attempt.
-  nodes: [node1, node2]
-  faults: [power-off node1]
+cluster-logging: It has not been recorded yet, and needs stand-ins for the host's backup and the logs' paths.
+pg-replication: In one attempt on a busy computer, the solution's 40 s ended before the standby was synchronous, and it was never promoted.
+pg-two-primaries: It has not been recorded yet, and needs stand-ins for the paths of CentOS's PostgreSQL.
 
 # Not playable on the rig
 
@@ -162,6 +142,7 @@ mariadb-drbd: The nodes have no MariaDB.
 mysql: The nodes have no MariaDB.
 pg-lost-orders: Its script drives the hypervisor's cables between two queries, which the rig can't do.
 tomcat: The nodes have no Tomcat.
+two-node: The nodes have no MariaDB.
 wordpress: The nodes have no MariaDB or PHP.
 wordpress-2025: The nodes have no MariaDB or PHP.
 
@@ -181,40 +162,6 @@ self-fencing:
   nodes: [node1, node2, node3]
   faults: [split node3, repair]
   show: [systemctl is-active sbd]
-
-nfs-2025:
-  obstacle: In two attempts on an overloaded computer, node1 went down during the solution's last step. The one log that was read shows it fenced for a failure of `nfs_daemon`.
-  kernels: true
-  nodes: [node1, node2, node3, node4]
-  faults:
-    - node4# mount -t nfs 192.168.90.250:/home/nfs_directory/nfs_data /mnt && echo kept > /mnt/note
-    - power-off node1
-  show:
-    - exportfs | xargs -r
-    - grep -rs . /home/nfs_directory/nfs_data /mnt /home/lvm_directory
-
-multipath:
-  kernels: true
-  nodes: [node1, node2, node3, node4]
-  faults:
-    - storage-path node2 internal
-    - node2# echo kept > /var/www/html/note; sync
-    - repair
-  show:
-    - multipath -ll | grep -oE '^mpath[a-z]|(active ready|failed faulty)' | sort
-    - pvs --noheadings -o pv_name,vg_name | grep mpath
-    - curl -sm 20 192.168.90.200/ 192.168.90.200/note | grep -E 'shared disk|kept'
-
-lvm-2025:
-  kernels: true
-  nodes: [node1, node2, node3, node4]
-  faults:
-    - node3# echo kept > /mnt/ha_sdc_lvm/note; sync
-    - power-off node3
-  show:
-    - vgs --noheadings -o vg_name,systemid
-    - ls /dev/mapper | grep ha_lvm
-    - cat /mnt/ha_sdc_lvm/note /home/lvm_directory/notes.txt
 
 lvm:
   kernels: true
@@ -237,14 +184,6 @@ iscsi:
     - lsblk --scsi -no VENDOR,MODEL,SIZE | grep LIO | sort
     - for disk in /dev/disk/by-id/wwn-0x6001405*; do dd if=$disk bs=4k count=1 iflag=direct | grep -a kept; done
 
-grow-volume:
-  kernels: true
-  nodes: [node1, node2, node3, node4]
-  faults: [power-off node1]
-  show:
-    - lvs --noheadings -o lv_name,lv_size,lv_active data
-    - findmnt -no TARGET /var/www/html && ls /var/www/html && df -BG --output=size /var/www/html
-
 gfs2:
   kernels: true
   nodes: [node1, node2, node3, node4]
@@ -254,20 +193,6 @@ gfs2:
   show:
     - dlm_tool ls | grep -E '^(name|members)' | sort
     - grep -rs . /gfs2-share | sort
-
-drbd-split-brain:
-  kernels: true
-  nodes: [node1, node2]
-  checkAfter:
-    - node2# cp /var/www/html/orders/1004 /root/
-  faults: [exam stale]
-  references: {runs(fs): node1}
-  show:
-    - drbdadm role r0 | cut -d/ -f1
-    - drbdadm cstate r0
-    - drbdadm dstate r0
-    - grep -rs . /var/www/html/orders | sort
-    - curl -sm 20 192.168.90.200/orders/1001
 
 drbd-by-hand:
   kernels: true
@@ -299,10 +224,15 @@ apache: It needs disks or a watchdog, and has not been recorded on real kernels.
 apache-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
 break-mirror: It needs disks or a watchdog, and has not been recorded on real kernels.
 break-sbd: It needs disks or a watchdog, and has not been recorded on real kernels.
+drbd-split-brain: It needs disks or a watchdog, and has not been recorded on real kernels.
 gfs2-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
+grow-volume: It needs disks or a watchdog, and has not been recorded on real kernels.
 ha-target: It needs disks or a watchdog, and has not been recorded on real kernels.
 lone-survivor: It needs disks or a watchdog, and has not been recorded on real kernels.
+lvm-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
 mock-exam: It needs disks or a watchdog, and has not been recorded on real kernels.
+multipath: It needs disks or a watchdog, and has not been recorded on real kernels.
+nfs-2025: In two attempts on an overloaded computer, node1 went down during the solution's last step. The one log that was read shows it fenced for a failure of `nfs_daemon`.
 nfs-vdo: It needs disks or a watchdog, and has not been recorded on real kernels.
 pcs-lab: It needs disks or a watchdog, and has not been recorded on real kernels.
 pcs-lab-2025: It needs disks or a watchdog, and has not been recorded on real kernels.

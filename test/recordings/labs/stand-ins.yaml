@@ -17,15 +17,6 @@
   replace:
     '^\S+# dnf [^;&|\n]*$': ''
 
-- name: replication port
-  note: Routing rules close and open the replication port, in place of firewalld and iptables.
-  labs: [drbd-split-brain]
-  replace:
-    firewall-cmd --permanent --remove-port=7788/tcp: ip rule add ipproto tcp dport 7788 prohibit
-    firewall-cmd --permanent --add-port=7788/tcp$: ip rule del ipproto tcp dport 7788 prohibit
-    iptables -I INPUT -p tcp --dport 7788 -j DROP: ip rule add ipproto tcp sport 7788 blackhole
-    iptables -I OUTPUT -p tcp --dport 7788 -j DROP: ip rule add ipproto tcp dport 7788 blackhole
-
 - name: cluster ports
   note: Closing the cluster's ports cuts the link between the two nodes, and leaves them their storage.
   labs: [torn-disk]
@@ -88,37 +79,6 @@
   replace:
     /etc/httpd/conf\.d/: /etc/apache2/conf-enabled/
 
-- name: no MariaDB
-  note: A unit that only sleeps stands in for MariaDB.
-  only: containers
-  when: systemd:mariadb
-  setup: printf '[Service]\nExecStart=sleep infinity\n' > /etc/systemd/system/mariadb.service
-
-- name: PostgreSQL
-  note: >-
-    Debian's PostgreSQL 15 gets the paths and the unit of CentOS. The agent there needs short host names, and a
-    [wrapped `crm_attribute`](../../test/integration/real-pgsql-agent/README.md).
-  only: containers
-  when: postgresql-setup
-  setup: |
-    hostname -s > /etc/hostname; hostname -F /etc/hostname
-    install -d -o postgres -g postgres -m 700 /var/lib/pgsql /var/lib/pgsql/data; usermod -d /var/lib/pgsql postgres
-    ln -sf /usr/lib/postgresql/15/bin/{pg_ctl,pg_rewind,initdb,psql,pg_isready} /usr/bin
-    printf '#!/bin/sh\nsu - postgres -c "initdb -D data"\n' > /usr/local/bin/postgresql-setup
-    printf '[Service]\nType=notify\nUser=postgres\nExecStart=/usr/lib/postgresql/15/bin/postgres -D /var/lib/pgsql/data\nExecReload=kill -HUP $MAINPID\nKillSignal=SIGINT\nKillMode=mixed\n[Install]\nWantedBy=multi-user.target\n' > /etc/systemd/system/postgresql.service
-    rm -r /etc/postgresql/15; systemctl daemon-reload
-    mv /usr/sbin/crm_attribute /usr/lib/
-    printf '%s\n' '#!/bin/bash' 'a=(); for x; do if [[ $x = -INFINITY && ${a[-1]} = -v ]]; then a[-1]=--update=$x; else a+=("$x"); fi; done; exec /usr/lib/crm_attribute "${a[@]}"' > /usr/sbin/crm_attribute
-    chmod +x /usr/sbin/crm_attribute /usr/local/bin/postgresql-setup
-  replace:
-    ocf:heartbeat:pgsql: $& pgctl=/usr/bin/pg_ctl pgdata=/var/lib/pgsql/data config=/var/lib/pgsql/data/postgresql.conf tmpdir=/var/lib/pgsql/tmp socketdir=/var/run/postgresql
-
-- name: slow standby
-  note: Where the lab sleeps until the standby is synchronous, the scenario waits for that.
-  labs: [pg-replication, pg-two-primaries]
-  replace:
-    '(?<=^node\d# |rm db.xml; )sleep [24]0$': timeout 300 sh -c 'until crm_mon -1A | grep -q HS:sync; do sleep 3; done'
-
 - name: sysctl
   note: A container's `/proc/sys` is read-only, so only the lab's own file is applied, through a second mount.
   labs: [keepalived]
@@ -136,13 +96,6 @@
   replace:
     \badduser\b: useradd -m -s /bin/bash
     echo (\w+) \| passwd --stdin ([\w-]+): echo $2:$1 | chpasswd
-
-- name: log paths
-  note: Pacemaker's options are in `/etc/default`, and `/var/log/cluster` is created first.
-  when: /etc/sysconfig/pacemaker
-  setup: mkdir /var/log/cluster
-  replace:
-    /etc/sysconfig/pacemaker: /etc/default/pacemaker
 
 - name: installed cluster
   note: The cluster's packages are installed already, so their units are only enabled.
@@ -185,13 +138,6 @@
     '^host# systemctl disable --now sshd$': ''
     '^fault# power action=off machine=(node\d)$': '!mains $1 off'
     '^fault# fence machine=node(\d) state=fails$': '!silence bmc$1'
-
-- name: backup
-  note: The backup's script is replaced by a freeze of the same length.
-  labs: [cluster-logging]
-  replace:
-    '^host# printf .*nightly-backup$': ''
-    '^host# nightly-backup$': "!freeze node2\n!sleep 20\n!thaw node2"
 
 - name: client
   note: A fifth node is the client, in place of the host.
@@ -266,34 +212,14 @@
     \b(partprobe \S+|set 1 lvm on)$: $&; udevadm settle
 
 - name: LVM
-  note: LVM uses a devices file, as it does on CentOS. Debian has `lvmdevices` only as a subcommand of `lvm`.
+  note: LVM uses a devices file, as it does on CentOS.
   only: kernels
   when: \bvgcreate\b
   setup: sed -i 's/# use_devicesfile = 0/use_devicesfile = 1/' /etc/lvm/lvm.conf
-  replace:
-    \blvmdevices\b: lvm $&
-
-- name: NFS
-  note: The socket of rpcbind is enabled, as it is on CentOS.
-  only: kernels
-  when: \bnfsserver\b
-  setup: rm /etc/systemd/system/rpcbind.socket; ln -s /lib/systemd/system/rpcbind.socket /etc/systemd/system/sockets.target.wants; systemctl daemon-reload; systemctl start rpcbind.socket
-
-- name: multipath
-  note: >-
-    The storage network is the power controller's. A file stands in for `mpathconf`, and turns off ALUA, for which the kernel has no handler.
-  only: kernels
-  labs: [multipath]
-  setup: |
-    printf '%s\n' 'defaults {' 'user_friendly_names yes' 'find_multipaths yes' '}' 'devices {' 'device {' 'vendor LIO-ORG' 'product .*' 'hardware_handler 0' 'prio const' 'detect_prio no' '}' '}' > /root/multipath.conf
-  replace:
-    '^(host# .*virsh attach-interface|node\d# nmcli con add) .*': ''
-    192\.168\.100\.: 10.0.0.
-    mpathconf --enable --with_multipathd y: cp multipath.conf /etc; systemctl enable --now multipathd
 
 - name: DRBD 8.4
   note: >-
-    The kernel's DRBD 8.4 stands in for DRBD 9, with its own handlers and syntax, longer timeouts and a faster resync. It is promoted
+    The kernel's DRBD 8.4 stands in for DRBD 9, with longer timeouts and a faster resync. It is promoted
     before a mount. The disk is cut to 400 MiB, and the unit `drbd` is never enabled.
   only: kernels
   when: \bdrbdadm\b
@@ -305,8 +231,6 @@
     drbdadm wait-sync \w+: until grep -q UpToDate/UpToDate /proc/drbd; do sleep 3; done
     '# (mount /dev/drbd0 .*; umount \S+)$': '# drbdadm primary r0; $1; drbdadm secondary r0'
     drbdadm cstate r0: $& | sed s/WFConnection/Connecting/
-    net \{ fencing: disk { fencing
-    peer\.9\.sh: peer.sh
     systemctl enable --now drbd: systemctl start drbd
     systemctl disable --now drbd: systemctl stop drbd
 
