@@ -200,7 +200,7 @@ const withResize = (line: Line): Line[] =>
   /^lvextend (?!.*-r)/.test(line.command) ? [{ ...line, command: line.command.replace(' ', ' -r ') }, line] : [line];
 
 /** The commands of the author's hints, one after the other. */
-async function hintSteps({ subject, world, work: { lab } }: Inquiry): Promise<Step[]> {
+export async function hintSteps({ subject, world, work: { lab } }: Inquiry): Promise<Step[]> {
   const lines: Line[] = [];
   const followed = new Set<string>();
   let current = world;

@@ -4,12 +4,13 @@ import { type Effect, factOf } from '../../lab/effects';
 import type { Check, Trial } from '../../lab/format/model';
 import type { World } from '../../world/world';
 import { standalone } from '../edits/edit';
+import { verbOf } from '../edits/tokens';
 import { fewest } from '../repair/fewest';
 import { cleanupSteps, settingSteps, textOfStep, waitSteps } from '../repair/towards';
 import { type Step, type Typed, typeLines } from '../repair/typing';
 import { failingLike, failureIn, isCostly, keepsGoals, losesCheck, standingOf } from '../subject';
 import { cameToRest } from '../work/replay';
-import { comparisons } from './comparisons';
+import { comparisons, hintSteps } from './comparisons';
 import { isInEffect, mainEffectsOf } from './history';
 import { incidentEnder } from './incident';
 import type { Inquiry } from './inquiry';
@@ -53,7 +54,7 @@ class Narrowing {
         (isCoarse ? null : await this.#narrowed(steps, true));
       if (!cure || !isFair(cure)) continue;
 
-      return (await this.#withOwnValue(cure)) ?? cure;
+      return (await this.#withOwnValue(cure)) ?? (isBarred ? null : await this.#shorterByHints(cure)) ?? cure;
     }
     return null;
   }
@@ -74,6 +75,18 @@ class Narrowing {
         return (await this.#withOwnValue(other)) ?? other;
     }
     return null;
+  }
+
+  /** The solution's values aren't the only right ones. The author's hints go on from the student's own. */
+  async #shorterByHints(cure: Cure): Promise<Cure | null> {
+    const lengthOf = ({ typed }: Cure) => new Set(typed.map(({ line }) => verbOf(line.command))).size;
+    const overwrites = cure.typed.some(
+      ({ line }) => line.reverses ?? /^(sed|echo|pcs \S+ (update|delete)) /.test(line.command),
+    );
+    if (!overwrites || cure.typed.some(({ line }) => line.completes) || lengthOf(cure) === 1) return null;
+
+    const other = await this.#narrowed(await hintSteps(this.inquiry));
+    return other && lengthOf(other) < lengthOf(cure) ? this.#confirmed(other) : null;
   }
 
   /** With `isCareful`, the steps stay too without which something else would break. */

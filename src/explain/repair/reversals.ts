@@ -25,6 +25,8 @@ const REVERSALS: readonly Rule[] = [
   [/^pcs acl (role|user|group) create (\S+).*$/, 'pcs acl $1 delete $2'],
   [/^pcs alert create .*\bid=(\S+).*$/, 'pcs alert delete $1'],
   [/^pcs quorum device add .*$/, 'pcs quorum device remove'],
+  [/^pcs cluster link add .*\blinknumber=(\d).*$/, 'pcs cluster link delete $1'],
+  [/^pcs cluster link add .*$/, 'pcs cluster link delete 1'],
 ];
 
 /** `output` is what the command printed. Two profiles may have one name, and only the UUID tells them apart. */
