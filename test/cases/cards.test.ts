@@ -97,7 +97,7 @@ const CASES: readonly Case[] = [
   {
     name: 'drbd-split-brain.wrong.wrong-victim',
     line: 6,
-    says: /run `ls \S+orders` on node2.*node1# drbdadm connect --discard-my-data.*1002, 1003.*Undo to before/s,
+    says: /run `ls \S+orders` on node2.*node1# drbdadm connect --discard-my-data.*1002 and 1003.*Undo to before/s,
     hasNoRepair: true,
   },
   {

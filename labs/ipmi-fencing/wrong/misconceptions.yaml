@@ -1,13 +1,13 @@
 - when: >-
     fenceDevices('node1').exists(d, d.ip == '10.0.0.12') && fenceDevices('node2').exists(d, d.ip == '10.0.0.11')
   ko: >-
-    장비 목록은 믿을 만해 보이고, 장치는 어느 주소로든 시작됩니다.
+    장치는 어느 주소로든 시작되므로 둘 다 맞아 보입니다.
     그러나 그것은 어떤 BMC가 응답한다는 뜻일 뿐이며, 지금 장치들은 엉뚱한 서버의 전원을 끊습니다.
-    어느 BMC가 어느 노드의 것인지 직접 시험해 보십시오.
+    장치마다 펜싱할 노드와 그 노드의 BMC를 짝지어야 합니다. 어느 BMC가 어느 노드의 것인지는 시험해 보면 알 수 있습니다.
   en: >-
-    The inventory looks reliable, and a device starts with either address.
+    A device starts with either address, so both look right.
     But that only shows that some BMC answers: each of these cuts the power of the wrong server.
-    Find out by experiment which BMC belongs to which node.
+    A device must pair the node to be fenced with that node's own BMC, and an experiment shows which that is.
   explains: [fence, hang-node1, split]
   attempts:
     - from: wrong/inventory.sh

@@ -25,6 +25,9 @@ function linesOf({ isIn, command }: Misconception, { work: { played }, model }: 
   return isAtFault && !model.vouchesFor(first.line) ? [first.line] : [];
 }
 
+const settingIn = (line: Line, { command }: Misconception) =>
+  line.command.split(/\s/).find((word) => command && word.includes(command) && word.includes('='));
+
 /** Null if the effect may as well be that of a command that has failed. */
 export async function explanationBy(misconception: Misconception, inquiry: Inquiry): Promise<Explanation | null> {
   const { model, subject } = inquiry;
@@ -32,16 +35,18 @@ export async function explanationBy(misconception: Misconception, inquiry: Inqui
   if (misconception.command && blamed.length === 0) return null;
 
   // The details of a lost order name a line too, and it must be the same.
-  const loss = (await observedCause(inquiry))?.blames[0]?.quotes.find(({ losesData }) => losesData);
-  const quotes = loss ? [loss] : blamed.map((line) => ({ line }));
+  const observed = await observedCause(inquiry);
+  const loss = observed?.blames[0]?.quotes.find(({ losesData }) => losesData);
+  const quotes = loss ? [loss] : blamed.map((line) => ({ line, word: settingIn(line, misconception) }));
   if (quotes.length === 0 && openFailures(model).some(({ played }) => !model.vouchesFor(played.line))) return null;
 
   const { text } = misconception;
   const lines = quotes.map((quote) => cardLineOf(inquiry, quote));
+  const cause = { label: sentencesOf(text)[0], text, lines: quotes.map(shown), machines: [], corrected: [] };
   const plain = await explanationOf(inquiry, null);
   return {
     ...plain,
-    cause: { kind: 'change', label: sentencesOf(text)[0], text, lines: quotes.map(shown), machines: [], corrected: [] },
+    cause: { ...cause, kind: 'change', undoBefore: observed?.undoBefore },
     cards: plain.cards.map((card) => ({
       ...card,
       kind: lines.length > 0 ? 'line' : 'missing',

@@ -27,6 +27,6 @@ test("a student who saved the victim's orders is not told to save them", RELEASE
   const unsaved = nearMiss('drbd-split-brain', 'wrong-victim');
   const saved = `node1# cp /var/www/html/orders/100[23] /root/\n${unsaved}`;
 
-  expect(await explanationOf('drbd-split-brain', unsaved)).toContain("save the victim's orders");
-  expect(await explanationOf('drbd-split-brain', saved)).not.toContain("save the victim's orders");
+  expect(await explanationOf('drbd-split-brain', unsaved)).toContain('must be saved beforehand');
+  expect(await explanationOf('drbd-split-brain', saved)).not.toContain('must be saved beforehand');
 });
