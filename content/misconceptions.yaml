@@ -145,7 +145,7 @@ one-way-fencing:
     && size(resources('stonith')) == 1
     && resources('stonith').all(d, d.parameters.all(p, !d.parameters[p].contains('node1')))
   ko: >-
-    한 노드가 이기게 하려면 상대만 펜싱할 수 있으면 될 것 같습니다.
+    한 노드가 이기게 하려면 상대만 펜싱할 수 있으면 된다고 생각하기 쉽습니다.
     그러나 이길 노드에도 장애는 생기고, 펜싱할 장치가 없는 노드의 리소스는 복구되지 않습니다.
     모든 노드에 펜스 장치가 필요합니다.
   en: >-
@@ -286,7 +286,7 @@ shared-initiator-name:
     machines.exists(a, machines.exists(b, a != b && machines[a].initiator.name != ''
     && machines[a].initiator.name == machines[b].initiator.name))
   ko: >-
-    노드들이 디스크를 공유하므로 이니시에이터 이름도 하나면 될 것 같습니다.
+    노드들이 디스크를 공유하므로 이니시에이터 이름도 하나면 된다고 생각하기 쉽습니다.
     그러나 타깃은 이름으로 이니시에이터를 구별하므로, 한 노드가 로그인하면 다른 노드의 세션이 끊깁니다.
     노드마다 고유한 이름과 ACL을 주십시오.
   en: >-
@@ -361,7 +361,7 @@ drbd-handlers-alone:
     ['node1', 'node2'].exists(n, [machines[n].drbd.options.r0].exists(o, 'fence-peer' in o && !('fencing' in o
     && o.fencing.startsWith('resource-'))))
   ko: >-
-    실제 일은 핸들러가 하므로 핸들러만 지정하면 될 것 같습니다.
+    실제 일은 핸들러가 하므로 핸들러만 지정하면 된다고 생각하기 쉽습니다.
     그러나 DRBD는 `fencing` 정책이 있어야 핸들러를 호출하며, 기본값은 `dont-care`입니다.
     정책도 설정하십시오.
   en: >-
@@ -449,7 +449,7 @@ sites-swapped:
 
 alert-agent-on-one-node:
   ko: >-
-    알림은 클러스터에 한 번만 등록하므로 스크립트도 한 곳에만 있으면 될 것 같습니다.
+    알림은 클러스터에 한 번만 등록하므로 스크립트도 한 곳에만 있으면 된다고 생각하기 쉽습니다.
     그러나 CIB에는 경로만 있고, 각 노드가 자기 스크립트를 실행합니다.
     모든 노드를 준비하십시오.
   en: >-

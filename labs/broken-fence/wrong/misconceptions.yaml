@@ -23,7 +23,7 @@
     size(fenceDevices('node3')) > 0 && size(fenceDevices('node1')) == 0 && size(fenceDevices('node2')) == 0
     && resources('stonith').all(d, d.parameters.all(p, !d.parameters[p].contains('node1')))
   ko: >-
-    장애가 난 노드는 node3이므로 node3만 펜싱할 수 있으면 될 것 같습니다.
+    장애가 난 노드는 node3이므로 node3만 펜싱할 수 있으면 된다고 생각하기 쉽습니다.
     그러나 다음 장애는 어느 노드에서든 생기고, 펜싱할 수 없는 노드의 리소스는 복구되지 않습니다.
     세 노드 모두 펜싱할 수 있게 하십시오.
   en: >-

@@ -18,7 +18,7 @@
 - when: >-
     ['node1', 'node2'].exists_one(n, size(machines[n].drbd.options) > 0)
   ko: >-
-    미러는 하나이므로 `drbdadm down`도 한 번이면 될 것 같습니다.
+    미러는 하나이므로 `drbdadm down`도 한 번이면 된다고 생각하기 쉽습니다.
     그러나 이 명령은 실행한 노드에만 적용되고, 한 노드에는 DRBD 장치가 아직 남아 있습니다.
     그 노드에서도 미러를 내리십시오.
   en: >-

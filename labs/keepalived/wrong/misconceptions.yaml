@@ -19,7 +19,7 @@
     ['node1', 'node2'].all(n, machines[n].units.keepalived.active)
     && file('node1', '/etc/keepalived/keepalived.conf').matches(r'virtual_router_id\s+51\b') != file('node2', '/etc/keepalived/keepalived.conf').matches(r'virtual_router_id\s+51\b')
   ko: >-
-    ID는 노드마다 달라야 할 것 같습니다.
+    ID는 노드마다 달라야 한다고 생각하기 쉽습니다.
     그러나 `virtual_router_id`는 마스터 하나를 뽑는 그룹의 번호여서, 값이 다르면 두 노드가 모두 마스터가 됩니다.
     두 노드에 같은 값을 쓰십시오.
   en: >-

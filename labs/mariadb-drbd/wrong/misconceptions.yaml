@@ -17,7 +17,7 @@
     size(resources('LVM-activate')) == 0 && resources('Filesystem directory=/var/lib/mysql').exists(r,
     lvm('node1').vgs.exists(vg, r.parameters.device.startsWith('/dev/' + vg + '/')))
   ko: >-
-    논리 볼륨은 만든 노드에서 곧바로 마운트되므로 `Filesystem` 리소스만 있으면 될 것 같습니다.
+    논리 볼륨은 만든 노드에서 곧바로 마운트되므로 `Filesystem` 리소스만 있으면 된다고 생각하기 쉽습니다.
     그러나 이 리소스는 마운트만 할 뿐, 넘겨받는 노드에서 볼륨 그룹을 활성화하지 않습니다.
     그 앞에 `LVM-activate` 리소스를 두십시오.
   en: >-

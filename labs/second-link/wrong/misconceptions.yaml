@@ -26,7 +26,7 @@
 
 - when: size(machines.node1.cluster.links) == 1 && machines.node1.cluster.links[0].startsWith('192.168.110.')
   ko: >-
-    전용 케이블이 공용 네트워크보다 나으니 그쪽으로 옮기면 될 것 같습니다.
+    전용 케이블이 공용 네트워크보다 나으니 그쪽으로 옮기면 된다고 생각하기 쉽습니다.
     그러나 링크가 하나이면 여전히 단일 장애점입니다.
     두 링크를 모두 유지하십시오.
   en: >-

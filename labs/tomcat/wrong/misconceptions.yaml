@@ -19,7 +19,7 @@
     file(n, '/var/lib/tomcat/webapps/ROOT.war') + files(n, '/var/lib/tomcat/webapps/ROOT') != '')
     && !resources('Filesystem').exists(r, r.parameters.directory.contains('tomcat'))
   ko: >-
-    클러스터가 Tomcat을 옮기므로 애플리케이션은 한 노드에만 배포하면 될 것 같습니다.
+    클러스터가 Tomcat을 옮기므로 애플리케이션은 한 노드에만 배포하면 된다고 생각하기 쉽습니다.
     그러나 클러스터는 Tomcat을 중지하고 시작할 뿐 파일을 복사하지 않으며, 각 노드는 자기 `webapps`를 읽습니다.
     모든 노드에 `ROOT.war`를 배포하십시오.
   en: >-
