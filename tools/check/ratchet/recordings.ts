@@ -21,6 +21,7 @@ export function recordingSuites(scratch: string): Suite[] {
     recorded('operations', 'cluster'),
     recorded('kernels', 'cluster'),
     { ...recorded('two-writers', 'cluster', 'kernels/two-writers'), run: 'release' },
+    { ...recorded('storage-faults', 'cluster', 'kernels/storage-faults'), run: 'release' },
     { ...recorded('recovery', 'cluster'), run: 'release' },
     { ...recorded('crmsh', 'cluster'), run: 'release' },
     { ...recorded('moments', 'cluster'), run: 'release' },
