@@ -2,12 +2,10 @@ import type { Check, Lab, Trial } from '../lab/format/model';
 import { asHandedIn } from '../lab/grading/after-actions';
 import type { Failure } from '../lab/grading/failure';
 import { grade, worldToGrade } from '../lab/grading/goals';
-import type { Misconception } from '../lab/misconceptions/read';
-import { misconceptionsIn } from '../lab/misconceptions/recognize';
 import type { World } from '../world/world';
 import type { Answer } from './answer';
 import { asHidden, explanationOf, followedBy } from './card/explanation-of';
-import { explanationBy } from './card/misconception';
+import { explainedBy, type Foreseen, foreseenIn } from './card/misconception';
 import { withRepairs } from './card/repairs';
 import { breakingLine } from './chain/breaking-line';
 import { isContinuation } from './chain/continuation';
@@ -149,10 +147,9 @@ async function withRepair(
 }
 
 /** Half a repair may be about something else, so it is given only if it ends the misconception's effect. */
-async function withAptRepair(inquiry: Inquiry, question: Question, written: Explanation, { isIn }: Misconception) {
-  const answer = await answerTo(inquiry);
+async function withAptRepair(inquiry: Inquiry, question: Question, { idea, written }: Foreseen, answer: Answer | null) {
   const { repair, isRepaired } = answer ? await withRepair(inquiry, question, answer, written, CARDS_MAX - 1) : written;
-  const isApt = answer && (isRepaired || !isIn(answer.cured));
+  const isApt = answer && (isRepaired || !idea.isIn(answer.cured));
 
   const repaired: Explanation = { ...written, repair: isApt ? repair : null, isRepaired };
   return { ...repaired, cards: withRepairs(repaired, []) };
@@ -177,17 +174,17 @@ export async function explain(
 
   const { subject, standing } = inquiry;
   const isQuestion = 'goal' in subject && subject.goal.question;
-  const unmet = 'goal' in subject ? subject.goal : subject.trial;
-  for (const misconception of isQuestion ? [] : misconceptionsIn(lab, inquiry.world, unmet)) {
-    const written = await explanationBy(misconception, inquiry);
-    if (!written) continue;
-    if (options.withoutRepair) return written;
+  const foreseen = isQuestion ? undefined : await foreseenIn(inquiry);
 
-    options.onCause?.(written);
-    return withAptRepair(inquiry, question, written, misconception);
+  // A typed command is evidence enough. An effect alone may not be what fails, so the search goes first.
+  const answer = isQuestion || foreseen?.idea.command ? null : await answerTo(inquiry);
+  if (foreseen && !answer?.cause.blames[0]?.quotes.length) {
+    if (options.withoutRepair) return foreseen.written;
+
+    options.onCause?.(foreseen.written);
+    return withAptRepair(inquiry, question, foreseen, foreseen.idea.command ? await answerTo(inquiry) : answer);
   }
 
-  const answer = isQuestion ? null : await answerTo(inquiry);
   if (!answer) {
     const cause = isQuestion ? null : ((await causeWithoutCure(inquiry)) ?? (await breakingLine(inquiry)));
     const uncured: Explanation = {
@@ -199,7 +196,9 @@ export async function explain(
     return { ...uncured, cards: withRepairs(uncured, []) };
   }
 
-  const { cause, check, cured } = answer;
+  const { check, cured } = answer;
+  const isCause = foreseen && (cured === inquiry.graded || !foreseen.idea.isIn(cured));
+  const cause = isCause ? explainedBy(foreseen.idea, answer.cause) : answer.cause;
   // Those before the subject have passed this time.
   const failed =
     'trials' in question && 'trial' in subject ? question.trials.slice(question.trials.indexOf(subject.trial.id)) : [];

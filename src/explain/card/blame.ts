@@ -19,6 +19,8 @@ export interface Quote {
 export interface Blame {
   readonly kind: Card['kind'];
   readonly quotes: readonly Quote[];
+  /** Takes the place of the general rule. */
+  readonly rule?: Translated;
   /** What the student's world has. */
   readonly fact?: Translated;
   /** The quotes and the note make the fact plain, so the card leaves it out. */

@@ -56,7 +56,7 @@ export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[]
     const notes = [isEvident || isInHead ? undefined : fact, note].filter((each) => each !== undefined);
 
     const lines = quotes.map((quote) => cardLineOf(inquiry, quote));
-    const rule = ruleOf(inquiry, cured, blame, blame === observed);
+    const rule = blame.rule ? undefined : ruleOf(inquiry, cured, blame, blame === observed);
     return {
       kind,
       ...head,
@@ -64,7 +64,9 @@ export function cardsOf(inquiry: Inquiry, cured: World, blames: readonly Blame[]
       note: notes.length > 0 ? joined(...notes) : undefined,
       fact: isInHead ? undefined : fact,
       rule:
-        rule?.text ?? (blames.length === 1 && blame.origin !== 'failed' ? authorsReason(inquiry, cured) : undefined),
+        blame.rule ??
+        rule?.text ??
+        (blames.length === 1 && blame.origin !== 'failed' ? authorsReason(inquiry, cured) : undefined),
       look: rule?.look ?? blame.look ?? observation.look,
       reading: rule?.chapter,
     };

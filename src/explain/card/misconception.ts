@@ -1,10 +1,12 @@
-/** The explanation of a failure by a misconception that the lab's author has foreseen. It needs no search. */
+/** The explanation of a failure by a misconception that the lab's author has foreseen. */
 import type { Misconception } from '../../lab/misconceptions/read';
+import { misconceptionsIn } from '../../lab/misconceptions/recognize';
 import type { Inquiry } from '../chain/inquiry';
 import { observedCause } from '../chain/observed-causes';
 import { openFailures } from '../chain/open-failures';
 import type { Explanation } from '../explanation';
 import { isCommand, isWait, type Line } from '../work/line';
+import type { Account } from './blame';
 import { cardLineOf, shown } from './card-line';
 import { explanationOf } from './explanation-of';
 import { sentencesOf } from './heading';
@@ -29,7 +31,7 @@ const settingIn = (line: Line, { command }: Misconception) =>
   line.command.split(/\s/).find((word) => command && word.includes(command) && word.includes('='));
 
 /** Null if the effect may as well be that of a command that has failed. */
-export async function explanationBy(misconception: Misconception, inquiry: Inquiry): Promise<Explanation | null> {
+async function explanationBy(misconception: Misconception, inquiry: Inquiry): Promise<Explanation | null> {
   const { model, subject } = inquiry;
   const blamed = linesOf(misconception, inquiry);
   if (misconception.command && blamed.length === 0) return null;
@@ -57,3 +59,25 @@ export async function explanationBy(misconception: Misconception, inquiry: Inqui
     trials: 'trial' in subject ? [subject.trial.id] : [],
   };
 }
+
+/** `written` needs no search. */
+export interface Foreseen {
+  readonly idea: Misconception;
+  readonly written: Explanation;
+}
+
+export async function foreseenIn(inquiry: Inquiry): Promise<Foreseen | undefined> {
+  const { work, world, subject } = inquiry;
+  for (const idea of misconceptionsIn(work.lab, world, 'goal' in subject ? subject.goal : subject.trial)) {
+    const written = await explanationBy(idea, inquiry);
+    if (written) return { idea, written };
+  }
+  return undefined;
+}
+
+/** The search has confirmed the lines, and the author knows why they seemed right. */
+export const explainedBy = ({ text }: Misconception, account: Account): Account => ({
+  ...account,
+  label: sentencesOf(text)[0],
+  blames: account.blames.map((blame, at) => (at === 0 ? { ...blame, rule: text } : blame)),
+});

@@ -66,7 +66,7 @@ test('a restart that is missing is not repaired by its second half', RELEASE_ONL
   onTestFinished(() => engine.close());
   await type('node1', 'pcs stonith sbd enable\r', 'pcs property set stonith-watchdog-timeout=10\r');
 
-  expect((await showHint(engine, 'sbd', 1))?.text.en).toContain('it starts only together with the cluster');
+  expect((await showHint(engine, 'sbd', 1))?.text.en).toContain('saved, but not applied');
   const repair = await showHint(engine, 'sbd', 2);
   expect(repair?.text.en).toContain('This meets the goal');
   expect(repair?.type?.text).toContain('pcs cluster stop --all');
