@@ -117,6 +117,7 @@ test('a sandbox with work is replaced only on request, even one that a lab has p
   await page.keyboard.press('Enter');
   // Work outside the chapter doesn't take away the way back.
   await page.locator('.site-workspace').click();
+  await student.focusTerminal('node1');
   await student.type('true', 'node1');
   await page.goto('./#course=quorum');
   await article.commands.first().click();
