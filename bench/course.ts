@@ -59,6 +59,12 @@ async function idle(): Promise<Figure[]> {
   return [
     { name: 'the glossary', unit: '% of a core', value: glossary.percent },
     { name: `a chapter with ${name}`, unit: '% of a core', value: chapter.percent },
+    {
+      name: `${name}, at first`,
+      unit: '% of a core',
+      value: chapter.percentAtFirst - glossary.percentAtFirst,
+      limit: IDLE_NOISE_PERCENT,
+    },
     { name, unit: '% of a core', value: chapter.percent - glossary.percent, limit: IDLE_NOISE_PERCENT },
     { name, unit: 'changes', value: chapter.changes, limit: 0 },
   ];

@@ -1,6 +1,5 @@
 import type { Browser, Page } from '@playwright/test';
 import { CPU_SLOWDOWN } from '../page/load-time';
-import { collectGarbage } from './heaps';
 import { holdKnob, lookAt, newReader, openChapter, playWith } from './reader';
 
 /** A pair that races to fence, a timeout, and a cut through the votes. */
@@ -68,14 +67,19 @@ function countChanges(ms: number): Promise<number> {
   return new Promise((resolve) => setTimeout(() => resolve(changes), ms));
 }
 
-async function loadOf(browser: Browser, page: Page) {
-  await page.waitForTimeout(SETTLE_MS);
-  // The browser would otherwise do this once, at a moment of its own choosing.
-  await collectGarbage(browser, page);
-
+async function loadDuring(browser: Browser, page: Page) {
   const before = await pagesProcessorMs(browser);
   const changes = await page.evaluate(countChanges, IDLE_MS);
   return { changes, percent: (100 * ((await pagesProcessorMs(browser)) - before)) / IDLE_MS };
+}
+
+/** The browser collects a page's garbage once, when it has come to rest. That falls into the first period. */
+async function loadOf(browser: Browser, page: Page) {
+  await page.waitForTimeout(SETTLE_MS);
+
+  const first = await loadDuring(browser, page);
+  const later = await loadDuring(browser, page);
+  return { changes: first.changes + later.changes, percentAtFirst: first.percent, percent: later.percent };
 }
 
 /** What a page does after its figures were left playing and scrolled out of sight, and then in the glossary. */
