@@ -94,6 +94,8 @@ const FIRST_RELEASE = {
   strictDrbdProbe: '1.3.0',
   /** A few unneeded ports don't fail the trial `weaknesses`. */
   sparePorts: '1.3.0',
+  /** An exported world doesn't draw the random numbers again with which it was built. */
+  freshRandomNumbers: '1.3.0',
 } as const;
 
 export type Feature = keyof typeof FIRST_FORMAT;

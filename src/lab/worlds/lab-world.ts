@@ -126,14 +126,24 @@ export async function setupStagesOf(lab: Lab, world: World): Promise<SetupStages
   return withSameTools;
 }
 
-async function namedWorld({ world: name, topology, files, features }: Lab, seed: number): Promise<World> {
+/**
+ * The seed alone may be the one that built the world, and a repeated DRBD UUID hides a split brain. Work that is compared with
+ * its start may have begun in an earlier release, so such a start must stay as it was.
+ */
+function reseeded(exported: World, lab: Lab, seed: number): World {
+  const isFresh = lab.features.freshRandomNumbers && !comparesWithStart(lab);
+  return { ...exported, random: seedRandom(isFresh ? seed ^ exported.random[0] : seed) };
+}
+
+async function namedWorld(lab: Lab, seed: number): Promise<World> {
+  const { world: name, topology, files, features } = lab;
   if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed, features);
   try {
     if (!Object.hasOwn(files, name)) return await startWorld(name, seed);
     const bytes = bytesOf(entryOf(files, name) as string);
     const { gunzip } = await import('../format/pack');
     const text = bytes[0] === 0x1f ? gunzip(bytes, name, LIMITS.world, FILES.world('gzip')) : bytes;
-    const world = { ...parseWorld(new TextDecoder().decode(text)), random: seedRandom(seed) };
+    const world = reseeded(parseWorld(new TextDecoder().decode(text)), lab, seed);
     (await import('../../simulation/validation/validate-world')).validateWorld(world);
     // Run a supplied world briefly, to check that it works.
     await new Sandbox(world).wait(SETTLE_MS);
