@@ -4,7 +4,7 @@ import type { ExamResult, Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
 import { useSettings } from '../../shared/state/settings';
 import { outcomeOf } from './outcome';
-import { Verdict } from './Verdict';
+import { Verdict, VerdictNotes } from './Verdict';
 
 const text = { en: 'Text.', ko: 'Text.' };
 
@@ -40,4 +40,15 @@ test.each([
   ['a pass', ['built', 'safe'], tested('passed'), /^Passed6 \/ 6 points$/],
 ])('the verdict and the points agree after %s', (_, met, exam, expected) => {
   expect(headOf(met, exam)).toHaveTextContent(expected);
+});
+
+test.each([
+  ['unsettled', true],
+  ['unmet', false],
+] as const)('a refusal for a goal that is %s says whether grading goes on', (verdict, isSaid) => {
+  const verdicts = [{ goal: 'built', verdict, reason: text }];
+  const lab: LabView = { id: 'lab', machines: [], goals: GOALS, verdicts, hints: [], exam: REFUSED };
+  render(<VerdictNotes lab={lab} outcome={outcomeOf(lab, null)} />);
+
+  expect(screen.getByText(/Meet all required goals/).textContent?.includes('still being checked')).toBe(isSaid);
 });

@@ -59,6 +59,12 @@ export function Verdict({ lab, outcome }: Props) {
   );
 }
 
+/** The test waits for the goals in a copy, so it may be refused before the page knows which one is open. */
+const hasUnmetGoal = ({ goals, verdicts }: LabView): boolean =>
+  goals.some(
+    ({ id, level }) => level === 'required' && verdicts.some(({ goal, verdict }) => goal === id && verdict === 'unmet'),
+  );
+
 /** How the verdict and the points came about. */
 export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Props) {
   const t = useMessages(resultMessages);
@@ -75,6 +81,7 @@ export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Pro
     change && t.withoutChange(points, of),
     verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && lab.isDrill && t.examPassed,
     isRefused && t.examEarly,
+    isRefused && !hasUnmetGoal(lab) && t.stillGrading,
     lab.gradeAfterRestart && t.restarted,
     lab.passMark !== undefined && t.passMark(lab.passMark),
   ];

@@ -18,10 +18,13 @@ interface Props {
   /** Absent where repairs are withheld. */
   readonly toggleRepair?: () => void;
   readonly showsRepair: boolean;
+  /** The card has the button that undoes a loss of data. */
+  readonly canGoBack: boolean;
 }
 
 /** The last row of a student's card, and what it unfolds. */
-export function CardActions({ card: { look, lines, reading, repair }, seen, toggleRepair, showsRepair }: Props) {
+export function CardActions({ card, seen, toggleRepair, showsRepair, canGoBack }: Props) {
+  const { look, lines, reading, repair } = card;
   const t = useMessages(causeMessages);
   const translate = useTranslate();
   const [showsLook, setShowsLook] = useState(false);
@@ -65,7 +68,7 @@ export function CardActions({ card: { look, lines, reading, repair }, seen, togg
       )}
       {showsRepair && repair && (
         <div data-repair>
-          <Sentence text={repair.text} />
+          {canGoBack && repair.commands.length === 0 ? <p>{t.onlyBack}</p> : <Sentence text={repair.text} />}
           {[...repair.commands.entries()].map(([at, command]) => (
             <CommandLine key={at} {...command} />
           ))}

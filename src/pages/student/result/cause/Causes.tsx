@@ -5,6 +5,7 @@ import { useMessages, useTranslate } from '../../../messages';
 import { act, showError } from '../../../shared/state/actions';
 import { useIsChallenge } from '../../lab/Mode';
 import { reveal } from '../../lab/scrolling';
+import { GoBackWhileSearching } from './GoBack';
 import { causeMessages } from './messages';
 import { SearchProgress } from './SearchProgress';
 import { StudentCard } from './StudentCard';
@@ -70,6 +71,7 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, trial
   return (
     <div ref={box} className="causes" tabIndex={-1} aria-live="polite" data-test-cause={state}>
       {!hasCards && children}
+      {!hasCards && pending && <GoBackWhileSearching />}
       {hasCards && (
         <div ref={reveal}>
           {[...cards.entries()].map(([at, card]) => (

@@ -1,4 +1,3 @@
-import { useEffect, useState } from 'react';
 import type { Command } from '../../../../analysis/diagnosis/cause';
 import { useMessages } from '../../../messages';
 import { TypedLine } from '../../../shared/cause/CauseCard';
@@ -7,38 +6,25 @@ import { engine } from '../../../shared/state/engine';
 import { enterWorld } from '../../../shared/state/entry';
 import { sessionActions } from '../../../shared/state/session';
 import { showText } from '../../lab/result-view';
+import { isSameCommand, useLosingLine } from './losing-line';
 import { causeMessages } from './messages';
 
 interface Props {
+  /** The line that lost data. */
+  readonly line: Command;
   /** The card's own line. */
   readonly blamed?: Command;
-  /** It may offer a line that the card doesn't quote. */
-  readonly isFirst: boolean;
+  readonly onDone: () => void;
 }
 
 /** Where data is gone: the way back to before the line that lost it. */
-export function GoBack({ blamed, isFirst }: Props) {
+export function GoBack({ line, blamed, onDone }: Props) {
   const t = useMessages(causeMessages);
-  const [line, setLine] = useState<Command | null>(null);
-  const { machine, text } = blamed ?? {};
-
-  useEffect(() => {
-    let isWanted = true;
-    engine()
-      .ask('loss.find', { blamed: machine && text ? { machine, text } : null })
-      .then((found) => isWanted && setLine(found), showError);
-
-    return () => {
-      isWanted = false;
-    };
-  }, [machine, text]);
-
-  const isQuoted = line?.machine === machine && line?.text === text;
-  if (!line || !(isQuoted || isFirst)) return null;
+  const isQuoted = isSameCommand(line, blamed);
 
   const goBack = async () => {
     const undone = await enterWorld(() => engine().ask('loss.undo', { blamed: blamed ?? null }));
-    setLine(null);
+    onDone();
     if (!undone) return;
 
     // The result is about the work that was left.
@@ -58,4 +44,10 @@ export function GoBack({ blamed, isFirst }: Props) {
       </button>
     </>
   );
+}
+
+/** A broken guard tells the line long before the search has a card. */
+export function GoBackWhileSearching() {
+  const [line, forget] = useLosingLine();
+  return line && <GoBack line={line} onDone={forget} />;
 }

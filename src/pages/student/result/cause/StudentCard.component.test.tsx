@@ -27,9 +27,12 @@ const UNKNOWN: Card = { kind: 'unknown', title: CARD.title, seen: CARD.seen, lin
 
 const ask = vi.fn();
 
-async function show(card: Card, { loss = null as Command | null, isFirst = true, trial = '' } = {}) {
+async function show(
+  card: Card,
+  { loss = null as Command | null, isFirst = true, trial = '', showsRepair = false } = {},
+) {
   ask.mockResolvedValue(loss);
-  render(<StudentCard card={card} isFirst={isFirst} trial={trial || undefined} showsRepair={false} />);
+  render(<StudentCard card={card} isFirst={isFirst} trial={trial || undefined} showsRepair={showsRepair} />);
   await userEvent.tab();
 }
 
@@ -73,6 +76,15 @@ test('going back leaves the result, and tells the way to the later work', async 
   expect(ask).toHaveBeenCalledWith('loss.undo', { blamed: DISCARD });
   expect(useResultView.getState().isWanted).toBe(false);
   expect(useSession.getState().notice).toContain('Undo returns to your later work');
+});
+
+test.each([
+  ['lost data', DISCARD, /Press “Go back to before this line”/],
+  ['another mistake', null, /No repair was found/],
+])('without a repair for %s, the card says what is left to do', async (_, loss, advice) => {
+  await show({ ...CARD, repair: { text: both('No repair was found.'), commands: [] } }, { loss, showsRepair: true });
+
+  expect(screen.getByRole('article')).toHaveTextContent(advice);
 });
 
 test('going back over a paste names its first line', async () => {

@@ -4,6 +4,7 @@ import { CauseCard } from '../../../shared/cause/CauseCard';
 import { act } from '../../../shared/state/actions';
 import { CardActions } from './CardActions';
 import { GoBack } from './GoBack';
+import { isSameCommand, useLosingLine } from './losing-line';
 import { causeMessages } from './messages';
 
 interface Props {
@@ -22,15 +23,19 @@ export function StudentCard({ card, isFirst, trial, ...repair }: Props) {
   const folded = card.kind !== 'unknown' && (card.rule || card.note) ? card.seen : undefined;
   const blamed = card.lines[0]?.entered;
 
+  // Only the first card offers a line that it doesn't quote.
+  const [losing, forget] = useLosingLine(blamed);
+  const canGoBack = losing !== null && (isFirst || isSameCommand(losing, blamed));
+
   return (
     <CauseCard card={folded ? { ...card, seen: undefined } : card}>
-      {(isFirst || blamed) && <GoBack blamed={blamed} isFirst={isFirst} />}
+      {canGoBack && <GoBack line={losing} blamed={blamed} onDone={forget} />}
       {trial && (
         <button type="button" className="button" onClick={() => act.watchTrial(trial)}>
           {t.watch}
         </button>
       )}
-      <CardActions card={card} seen={folded} {...repair} />
+      <CardActions card={card} seen={folded} canGoBack={canGoBack} {...repair} />
     </CauseCard>
   );
 }

@@ -10,6 +10,7 @@ const en = {
   watch: 'Watch my cluster fail',
   lostBy: 'This line lost data:',
   goBack: 'Go back to before this line',
+  onlyBack: 'No commands were found that bring the data back. Press “Go back to before this line” above.',
   wentBack: (machine: string, line: string) =>
     `You are back before “${line}” on ${machine}. Undo returns to your later work.`,
   wentFurtherBack: (machine: string, line: string) =>
@@ -32,6 +33,7 @@ const ko: typeof en = {
   watch: '내 클러스터가 실패하는 과정 보기',
   lostBy: '다음 명령으로 데이터를 잃었습니다.',
   goBack: '이 명령 전으로 돌아가기',
+  onlyBack: '데이터를 되살리는 명령은 찾지 못했습니다. 위의 “이 명령 전으로 돌아가기”를 누르십시오.',
   wentBack: (machine, line) =>
     `${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,
   wentFurtherBack: (machine, line) =>
