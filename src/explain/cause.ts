@@ -1,19 +1,19 @@
 /** Puts a finding into words. */
 
 import type { Command } from '../analysis/diagnosis/cause';
-import { pcsForm } from '../simulation/scripts/pcs-form';
 import type { Translated } from '../text/translated';
 import { addedStep } from './added-step';
 import type { Account, Blame, Quote } from './card/blame';
 import { adviceFor, correctionBetween } from './card/correction';
 import { NOTES } from './card/notes';
 import { isInEffect, mainEffectsOf } from './chain/history';
+import type { Inquiry } from './chain/inquiry';
 import { differencesOf } from './edits/differences';
 import { type Edit, leaveOut, newLinesOf } from './edits/edit';
 import { isClusterWide, isSamePlace } from './edits/likeness';
 import { isAddition } from './edits/smaller';
 import { verbOf } from './edits/tokens';
-import { fileWrittenBy, nameOf, stepName } from './line-names';
+import { nameOf, stepName } from './line-names';
 import { LABELS } from './messages';
 import type { Finding } from './search';
 import { isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
@@ -81,12 +81,13 @@ function asHaste(edit: Edit, added: readonly Line[], { lines }: Replay): Edit {
 export const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : machinesOf(lines).join(', '));
 
 /** A line that is known to be at fault, although no correction of it is. */
-export const causeAt = (quote: Quote, note: Translated, look?: Command): Account => ({
+export const causeAt = (inquiry: Inquiry, quote: Quote, note: Translated, look?: Command): Account => ({
   kind: 'change',
   label: LABELS.wrongLine(nameOf(quote.line), placeOf([quote.line])),
   blames: [{ kind: 'line', quotes: [quote], note, look }],
   machines: [],
   corrected: [],
+  undoBefore: undoPoint(inquiry, quote.line),
 });
 
 function wordingOfAddition({ kind, line }: Edit, lines: readonly Line[], work: Replay, replay: Replay): Wording {
@@ -97,7 +98,7 @@ function wordingOfAddition({ kind, line }: Edit, lines: readonly Line[], work: R
   const [step] = steps;
   if (!step)
     return lines.every(isWait)
-      ? { label: LABELS.noWait, note: NOTES.noWait }
+      ? { label: LABELS.noWait, note: line && NOTES.noWait }
       : { label: LABELS.noFault, note: NOTES.fault };
 
   const on = placeOf(steps);
@@ -138,7 +139,6 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay, replay: Rep
       const written = saveOf(line.command) && word.to;
       const note = adviceFor({ ...correctionBetween(word.from, word.to), written }, line.command);
       if (word.from === '' || isShortList(word)) return { label: LABELS.lacks(name, on), note };
-      if (isCorrectedLater(edit, line, work)) return { label: LABELS.notInEffect(name, on), note: NOTES.stillInEffect };
       return { label: LABELS.wrongLine(name, on), note };
     }
   }
@@ -147,20 +147,6 @@ function wordingOf(edit: Edit, lines: readonly Line[], work: Replay, replay: Rep
 /** Whether a list such as `a,b` only lacks an item. */
 const isShortList = ({ from, to }: NonNullable<Edit['word']>): boolean =>
   from !== to && from.split(',').every((item) => to.split(',').includes(item));
-
-/** Whether the student has corrected the slip since, in the same file or resource, but not made that take effect. */
-function isCorrectedLater({ word, replaced }: Edit, line: Line, { played, lines }: Replay): boolean {
-  const [, id] = /^pcs \S+ create (\S+)/.exec(pcsForm(line.command)) ?? [];
-  const path = fileWrittenBy(line.command);
-  const last = Math.max(...[...(replaced?.keys() ?? [])].map((each) => lines.indexOf(each)));
-  return played.slice(last + 1).some(({ line: later, hasEffect }) => {
-    const { command } = later;
-    const isUpdate = id !== undefined && command.includes(` update ${id} `);
-    const isSameFile = later.machine === line.machine && path !== undefined && fileWrittenBy(command) === path;
-    const isRight = word && command.includes(word.to) && (word.to.includes(word.from) || !command.includes(word.from));
-    return hasEffect && (isUpdate || isSameFile) && isRight;
-  });
-}
 
 /** A step isn't missing if the student has brought about its effects in another way. */
 function lackedOf(added: Line[], work: Replay, { played }: Replay): Line[] {
@@ -209,22 +195,27 @@ function savedLines(save: Line, own: Line): Command {
   return { machine: save.machine, text: own.command === save.command ? save.command : lines.join('\n') };
 }
 
-/** Another command that has the same wrong word, and had to change too. */
-function reuseOf({ line, word, replaced, disagreesWith }: Edit): Quote[] {
+/** The other lines that had to be left out too, or another command that has the same wrong word. */
+function reuseOf({ kind, line, word, replaced, disagreesWith }: Edit): Quote[] {
+  if (kind === 'leave-out') return [...(replaced?.keys() ?? [])].slice(1).map((other) => ({ line: other }));
   if (disagreesWith || !line || !word?.from) return [];
   const other = [...(replaced?.keys() ?? [])].find((each) => nameOf(each) !== nameOf(line));
   return other ? [quoteOf(other, word)] : [];
 }
 
-/** The first command from a position on that has changed something. Undo knows no others. */
-export function undoPoint({ played }: Replay, from: number): Command | undefined {
-  const first = played.slice(from).find(({ line, hasEffect }) => hasEffect && isCommand(line))?.line.source;
-  return from >= 0 && first ? { machine: first.machine, text: first.text.split('\n', 1)[0] as string } : undefined;
+/** The first command from a line on that has changed something. Undo knows no others, and none once work is handed in. */
+export function undoPoint({ work, world }: Inquiry, from?: Line): Command | undefined {
+  if (!from || work.lab.gradeAfterRestart || world.lab?.handedIn) return undefined;
+
+  const later = work.played.slice(work.lines.indexOf(from));
+  const first = later.find(({ line, hasEffect }) => hasEffect && isCommand(line))?.line.source;
+  return first && { machine: first.machine, text: first.text.split('\n', 1)[0] as string };
 }
 
-export function causeOf({ edit, replay }: Finding, work: Replay): Account {
+export function causeOf({ edit, replay }: Finding, inquiry: Inquiry): Account {
+  const { work } = inquiry;
   const cause = causeOfEdit(asOmission(edit, work, replay), work, replay);
   const corrected = cause.corrected.filter(({ text }) => text !== '');
-  const parting = work.played.findIndex(({ line }, at) => line !== replay.played[at]?.line);
-  return { ...cause, corrected, undoBefore: undoPoint(work, parting) };
+  const parting = work.lines.find((line, at) => line !== replay.played[at]?.line);
+  return { ...cause, corrected, undoBefore: undoPoint(inquiry, parting) };
 }

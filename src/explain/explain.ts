@@ -186,7 +186,7 @@ export async function explain(
   }
 
   if (!answer) {
-    const cause = isQuestion ? null : ((await causeWithoutCure(inquiry)) ?? (await breakingLine(inquiry)));
+    const cause = isQuestion ? null : ((await causeWithoutCure(inquiry)) ?? (await breakingLine(inquiry)) ?? null);
     const uncured: Explanation = {
       ...(await explanationOf(inquiry, cause)),
       ...(cause && { repair: null, isRepaired: false }),
@@ -197,7 +197,9 @@ export async function explain(
   }
 
   const { check, cured } = answer;
-  const isCause = foreseen && (cured === inquiry.graded || !foreseen.idea.isIn(cured));
+  // A command that was refused has not acted on the idea.
+  const isRefused = answer.cause.blames[0]?.origin === 'failed';
+  const isCause = foreseen && !isRefused && (cured === inquiry.graded || !foreseen.idea.isIn(cured));
   const cause = isCause ? explainedBy(foreseen.idea, answer.cause) : answer.cause;
   // Those before the subject have passed this time.
   const failed =

@@ -7,7 +7,7 @@ import { confirmedLinks } from './chain/confirmed-links';
 import { type Cure, cureFor } from './chain/cure';
 import { cureByDiagnosis } from './chain/diagnosed-cure';
 import { isInEffect } from './chain/history';
-import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
+import { type Inquiry, isInvariant, isMeantAsFinished } from './chain/inquiry';
 import { type Link, respectsWork } from './chain/links';
 import { modelStepsFor, skippedSteps } from './chain/model-steps';
 import { observedCause } from './chain/observed-causes';
@@ -131,7 +131,7 @@ function suspectsBehind(inquiry: Inquiry, { links, cure }: Chain): IsSuspect {
 }
 
 async function firstAnswer(inquiry: Inquiry): Promise<Answer | null> {
-  const chain = await chainOf(inquiry);
+  const chain = isInvariant(inquiry) ? null : await chainOf(inquiry);
   const observed = chain?.blamed.length ? undefined : await observedCause(inquiry);
   const uncured = { check: inquiry.check, cured: inquiry.graded, repair: async () => null };
   if (!chain)

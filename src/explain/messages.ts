@@ -36,10 +36,6 @@ export const LABELS = {
     ko: `${names.join(', ')}의 값 불일치`,
     en: `different values in ${names.join(' and ')}`,
   }),
-  notInEffect: (name: string, on: string) => ({
-    ko: `${at(on).koOf}${name} 수정이 적용되지 않음`,
-    en: `a correction of ${name}${at(on).en} not in effect`,
-  }),
 };
 
 export const MESSAGES = {

@@ -69,7 +69,7 @@ async function findSlip(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Findin
 async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Account> {
   const { work, graded: world } = inquiry;
   const { edit, replay } = finding;
-  const cause = causeOf(finding, work);
+  const cause = causeOf(finding, inquiry);
   const [blame] = cause.blames as [Blame];
 
   const failed = work.played.find(({ line, status }) => line === blame.quotes[0]?.line && status !== 0);
@@ -91,10 +91,7 @@ async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Account>
   );
   const [first] = facts;
   const stated = { fact: factText(facts), wanted: facts.map(reversed), look: first && lookFor(world, first) };
-
-  // Such work is explained once it is handed in, when Undo no longer takes back a command.
-  const isFinal = work.lab.gradeAfterRestart || world.lab?.handedIn;
-  return { ...cause, undoBefore: isFinal ? undefined : cause.undoBefore, blames: [{ ...blame, ...stated, ...error }] };
+  return { ...cause, blames: [{ ...blame, ...stated, ...error }] };
 }
 
 /** Lines don't hold all of a session, such as two terminals at work at once. If that mattered, a cause could be false. */

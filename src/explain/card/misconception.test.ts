@@ -12,7 +12,7 @@ const TEXT = 'It seems temporary. But it must last.';
 const GOALS = [{ succeeds: 'node1# test -f /root/a' }, { succeeds: 'node1# test -f /root/b' }];
 const SOLUTION = 'node1# touch /root/a\nnode1# touch /root/b\n';
 
-async function cardsFor(script: string, { goal = 'g0', solution = SOLUTION, ...fields }: Record<string, string> = {}) {
+async function explained(script: string, { goal = 'g0', solution = SOLUTION, ...fields }: Record<string, string> = {}) {
   const entry = { when: "file('node1', '/tmp/a') != ''", en: TEXT, explains: ['g0'], attempts: [{}], ...fields };
   const files = {
     ...tinyLab(GOALS, { world: 'bare' }).files,
@@ -20,8 +20,11 @@ async function cardsFor(script: string, { goal = 'g0', solution = SOLUTION, ...f
     [MISCONCEPTIONS_FILE]: JSON.stringify([entry]),
   };
   const work = await Replay.of(readLab(null, files), workOfScript(await startWorld('bare', 1), parseScript(script)));
+  return explain(work, { goal });
+}
 
-  const { cards = [] } = (await explain(work, { goal })) ?? {};
+async function cardsFor(script: string, options?: Record<string, string>) {
+  const { cards = [] } = (await explained(script, options)) ?? {};
   return cards.map(({ rule, lines, repair }) => ({
     rule: rule?.en,
     lines: lines.map(({ number }) => number),
@@ -39,6 +42,12 @@ test('it needs no repair', async () => {
   expect(await cardsFor('node1# hostname > /tmp/a\n', { solution: 'node1# true\n' })).toEqual([
     { rule: TEXT, lines: [1], hasRepair: false },
   ]);
+});
+
+test('without a repair, the way back is to undo the line', async () => {
+  const explanation = await explained('node1# hostname > /tmp/a\n', { solution: 'node1# true\n' });
+
+  expect(explanation?.cards[0]?.repair?.text.en).toContain('Undo to before `hostname > /tmp/a` on node1');
 });
 
 test('an entry may name an earlier line', async () => {

@@ -1,6 +1,7 @@
 /** The explanation of a failure by a misconception that the lab's author has foreseen. */
 import type { Misconception } from '../../lab/misconceptions/read';
 import { misconceptionsIn } from '../../lab/misconceptions/recognize';
+import { undoPoint } from '../cause';
 import type { Inquiry } from '../chain/inquiry';
 import { observedCause } from '../chain/observed-causes';
 import { openFailures } from '../chain/open-failures';
@@ -48,7 +49,7 @@ async function explanationBy(misconception: Misconception, inquiry: Inquiry): Pr
   const plain = await explanationOf(inquiry, null);
   return {
     ...plain,
-    cause: { ...cause, kind: 'change', undoBefore: observed?.undoBefore },
+    cause: { ...cause, kind: 'change', undoBefore: observed?.undoBefore ?? undoPoint(inquiry, blamed[0]) },
     cards: plain.cards.map((card) => ({
       ...card,
       kind: lines.length > 0 ? 'line' : 'missing',

@@ -36,7 +36,6 @@ export const NOTES = {
   harmful: { ko: '이 단계가 없으면 검사를 통과합니다.', en: 'The check passes without this step.' },
   heldUntil: { ko: '이 단계 전까지는 검사를 통과했습니다.', en: 'The check passed until this step.' },
   disagree: { ko: '이 값들은 서로 같아야 합니다.', en: 'These values must be the same.' },
-  stillInEffect: { ko: '나중에 고쳤지만 그 영향이 남아 있습니다.', en: 'You corrected this, but its effect remains.' },
   overwritten: { ko: '앞서 한 설정을 이 줄이 바꾸었습니다.', en: 'This line undid your earlier setting.' },
   replaced: {
     ko: '둘째 줄로 한 설정을 첫째 줄이 덮어썼습니다.',
@@ -70,7 +69,7 @@ export const NOTES = {
     en: `\`${name}\` came too early.`,
   }),
   wrongOrder: { ko: '둘째 줄을 먼저 실행해야 합니다.', en: 'The second line must come first.' },
-  noWait: { ko: '앞의 작업이 끝나기 전에 진행했습니다.', en: 'You went on before the previous action had finished.' },
+  noWait: { ko: '이 줄 앞에서 기다리면 검사를 통과합니다.', en: 'The check passes if you wait before this line.' },
   ineffective: {
     ko: '이 줄은 효과가 없었지만, 명령을 하나씩 실행하면 적용됩니다.',
     en: "This line didn't take effect, but it does when your commands run one at a time.",

@@ -16,6 +16,7 @@ import { standalone } from '../edits/edit';
 import { isClusterWide } from '../edits/likeness';
 import { namesIn, renamed, verbOf } from '../edits/tokens';
 import { fileWrittenBy } from '../line-names';
+import { withNames } from '../model/alignment';
 import { diagnosisOf } from '../observation';
 import { activationOf } from '../repair/activations';
 import { imageRemovals } from '../repair/fact-updates';
@@ -200,7 +201,7 @@ const withResize = (line: Line): Line[] =>
   /^lvextend (?!.*-r)/.test(line.command) ? [{ ...line, command: line.command.replace(' ', ' -r ') }, line] : [line];
 
 /** The commands of the author's hints, one after the other. */
-export async function hintSteps({ subject, world, work: { lab } }: Inquiry): Promise<Step[]> {
+export async function hintSteps({ subject, world, model, work: { lab } }: Inquiry): Promise<Step[]> {
   const lines: Line[] = [];
   const followed = new Set<string>();
   let current = world;
@@ -210,7 +211,8 @@ export async function hintSteps({ subject, world, work: { lab } }: Inquiry): Pro
     if (!command || followed.has(command.machine + command.text)) break;
     followed.add(command.machine + command.text);
 
-    const typed = await typeLines(lab, current, linesOf(command, world).flatMap(withResize));
+    const own = linesOf(command, world).map((line) => withNames(line, model.freeNames));
+    const typed = await typeLines(lab, current, own.flatMap(withResize));
     lines.push(...typed.map(({ line }) => line));
     current = typed.at(-1)?.world ?? current;
   }

@@ -33,6 +33,9 @@ export function cluesOf({ check, failure }: Inquiry): string {
   return [failure.reason.en, ...read].join(' ');
 }
 
+/** It had to hold at every moment, so nothing cures it, and many edits of the work would avoid the moment by chance. */
+export const isInvariant = ({ check }: Inquiry): boolean => 'behaviour' in check && check.invariant !== undefined;
+
 /** Whether the student was to find a fault, as in a drill, and not to build something. */
 export const hasPlantedFault = ({ work: { lab }, subject }: Inquiry): boolean =>
   lab.exam.some(({ noWorse }) => noWorse) ||

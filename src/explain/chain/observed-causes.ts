@@ -7,11 +7,12 @@ import type { OrderLedger } from '../../world/orders';
 import type { World } from '../../world/world';
 import type { Account } from '../card/blame';
 import { NOTES } from '../card/notes';
-import { causeAt, undoPoint } from '../cause';
+import { causeAt } from '../cause';
 import type { Line } from '../work/line';
 import { LineSandbox } from '../work/line-sandbox';
 import type { Replay } from '../work/replay';
-import { cluesOf, type Inquiry } from './inquiry';
+import { breakingLine } from './breaking-line';
+import { cluesOf, type Inquiry, isInvariant } from './inquiry';
 
 /** A condition that only some sources may reach a port. */
 const RESTRICTION = /admissions\(.*?, (\d+)\).*source ==|!allows\([^)]*, (\d+)\)/s;
@@ -38,12 +39,9 @@ async function ledgerOf(work: Replay): Promise<OrderLedger | undefined> {
   return ledger;
 }
 
-async function lostOrders({ work, world, model }: Inquiry, clues: string): Promise<Account | undefined> {
-  const mayUndo = !work.lab.gradeAfterRestart && !world.lab?.handedIn;
-  const lossBy = (line: Line, note: Translated): Account => ({
-    ...causeAt({ line, losesData: true }, note),
-    undoBefore: mayUndo ? undoPoint(work, work.lines.indexOf(line)) : undefined,
-  });
+async function lostOrders(inquiry: Inquiry, clues: string): Promise<Account | undefined> {
+  const { work, world, model } = inquiry;
+  const lossBy = (line: Line, note: Translated) => causeAt(inquiry, { line, losesData: true }, note);
 
   const ledger = /orders|an order|order \d/i.test(clues) ? await ledgerOf(work) : undefined;
   if (!ledger) {
@@ -61,7 +59,8 @@ async function lostOrders({ work, world, model }: Inquiry, clues: string): Promi
   return line && lossBy(line, NOTES.lost(names.join(', ')));
 }
 
-function openPort({ work, world }: Inquiry, clues: string): Account | undefined {
+function openPort(inquiry: Inquiry, clues: string): Account | undefined {
+  const { work, world } = inquiry;
   const port = RESTRICTION.exec(clues)?.slice(1).find(Boolean);
   const isOpen = (each: World, machine: string) => {
     const { now, boot } = factOf(each, machine, `firewall ${port}/tcp`);
@@ -74,11 +73,12 @@ function openPort({ work, world }: Inquiry, clues: string): Account | undefined 
   );
   const line = openings.findLast((each) => clues.includes(each.line.machine))?.line;
   const look = line && { machine: line.machine, text: 'firewall-cmd --list-all' };
-  return line && causeAt({ line }, NOTES.admitsAll(`${port}/tcp`), look);
+  return line && causeAt(inquiry, { line }, NOTES.admitsAll(`${port}/tcp`), look);
 }
 
 export async function observedCause(inquiry: Inquiry): Promise<Account | undefined> {
   const { check } = inquiry;
   const clues = cluesOf({ ...inquiry, check: ('behaviour' in check && check.after?.check) || check });
-  return openPort(inquiry, clues) ?? lostOrders(inquiry, clues);
+  const named = openPort(inquiry, clues) ?? (await lostOrders(inquiry, clues));
+  return named ?? (isInvariant(inquiry) ? breakingLine(inquiry) : undefined);
 }

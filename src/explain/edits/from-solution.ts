@@ -32,7 +32,6 @@ export function editsFromSolution(work: readonly PlayedLine[], alignment: Alignm
     ...additions(work, alignment),
     ...relocations(work, alignment),
     ...reorderings(work, alignment),
-    ...postponements(work, alignment),
   ].map((edit) => ({ ...edit, isFromSolution: true }));
 }
 
@@ -61,9 +60,6 @@ function corrections(work: readonly PlayedLine[], alignment: Alignment, solvedFi
     const content = path && solvedFile(line.machine, path);
     const match = modelOf(own, alignment);
     const model = path && content ? saveCommand({ path, content }) : match?.step.command;
-    const { via } = match?.step ?? {};
-    if (own.status !== 0 && line.via && via && via.command !== line.via.command)
-      rewrites.push({ own, line: { ...line, via: { ...line.via, command: via.command } }, score: 5 });
     if (model === undefined || match?.fit === 'exact') continue;
 
     const penalty = match?.fit === 'loose' ? LOOSE_PENALTY : 0;
@@ -167,22 +163,6 @@ function relocations(work: readonly PlayedLine[], { matches, missing, likeness }
       const replaced = new Map([[line, { ...line, machine: step.machine, via: undefined }]]);
       return [{ kind: 'machine', score: 7.5 + (status === 0 ? 0 : FAILURE_SCORE), line, replaced }];
     });
-}
-
-/** A line such as a save or a reload is moved after several that the solution has before it. Moving one of those wouldn't do. */
-function postponements(work: readonly PlayedLine[], { steps, matches }: Alignment): Edit[] {
-  const programOf = ({ line }: PlayedLine) => verbOf(line.command).split(' ')[0];
-  const ordered = matches
-    .filter(({ fit, own }) => fit !== 'loose' && own.status === 0 && isCommand(own.line) && !isWait(own.line))
-    .sort((one, other) => work.indexOf(one.own) - work.indexOf(other.own));
-  return ordered.flatMap(({ own, step }, at) => {
-    const overtaken = ordered
-      .slice(at + 1)
-      .filter((other) => steps.indexOf(other.step) < steps.indexOf(step) && isSamePlace(other.own.line, own.line));
-    const last = overtaken.at(-1)?.own;
-    if (!last || overtaken.length < 2) return [];
-    return move(own.line, last.line, programOf(last) === programOf(own) ? 4.5 : 2);
-  });
 }
 
 /** A line is moved before the first related one that the solution has after it. */

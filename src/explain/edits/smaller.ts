@@ -1,7 +1,7 @@
 /** An edit that works may do more than is needed, and then says something false. These are its parts, for a replay to try. */
 import { groupBy } from '../../kernel/group';
 import { isCommand, isWait, type Line } from '../work/line';
-import type { Edit } from './edit';
+import { type Edit, leaveOut } from './edit';
 import { isSamePlace } from './likeness';
 import { isTypo, renamed, verbOf } from './tokens';
 
@@ -27,9 +27,12 @@ export function withoutLines(edit: Edit, part: readonly Line[]): Edit | undefine
   return rest.length > 0 && rest.length < lines.length ? { ...edit, inserted: { lines: rest, after } } : undefined;
 }
 
-/** A word that is changed in several commands may be harmless in the one that is blamed. A typo is wrong in all. */
+/** What is changed or left out in several lines may be harmless in the one that is blamed. A typo is wrong in all. */
 export function withoutBlamed(edit: Edit): Edit | undefined {
   const { kind, line: blamed, word, replaced = [] } = edit;
+  const others = [...replaced].slice(1).map(([line]) => line);
+  if (kind === 'leave-out' && others.length > 0) return leaveOut(others, edit.score);
+
   if (kind !== 'change' || !blamed || !word || edit.disagreesWith || isTypo(word.from, word.to)) return undefined;
   const rest = new Map([...replaced].filter(([{ command }]) => verbOf(command) !== verbOf(blamed.command)));
   const [line] = rest.keys();

@@ -19,6 +19,8 @@ export interface Model {
   readonly nearest: Alignment;
   /** The nearest one's steps, played as far as the question needs. Null if there are none, or they can't be played. */
   readonly replay: Replay | null;
+  /** The student's names by the lab's, for things that anybody may name as they like. */
+  readonly freeNames: ReadonlyMap<string, string>;
   /** Whether a solution or the guide has a line as it is, for that machine. */
   readonly vouchesFor: (line: Line) => boolean;
 }
@@ -63,6 +65,7 @@ export async function modelFor(work: Replay, goal?: Goal): Promise<Model> {
     alignments,
     nearest,
     replay,
+    freeNames: names,
     vouchesFor: weakMemoize((line: Line) =>
       right.some((step) => isSamePlace(line, step) && nearest.likeness.of(line, step) === 1),
     ),

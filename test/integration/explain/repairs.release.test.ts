@@ -70,7 +70,7 @@ test('commands that adapt the rest of the work to a slip are no repair', async (
 
 test('a missing wait names the command that came too soon', async () => {
   expect(await explained('fence-loop', /.*sleep 80\n/, '')).toMatchObject({
-    cause: expect.stringContaining('before the previous action had finished'),
+    cause: expect.stringContaining('if you wait before this line'),
     line: expect.stringContaining('firewall-cmd'),
   });
 });
