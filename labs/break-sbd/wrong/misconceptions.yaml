@@ -19,8 +19,9 @@
         node1# pcs cluster start --all --wait=200
 
 - when: >-
-    seconds(option('stonith-timeout')) > 60 && machines.node1.sbd.timeout == 30
-    && !same(option('stonith-enabled'), 'false')
+    seconds(option('stonith-timeout')) > 60 && !same(option('stonith-enabled'), 'false')
+    && ['node1', 'node2', 'node3'].all(n, machines[n].sbd.timeout == 30 && machines[n].sbd.disks == ['/dev/sdb'])
+    && size(resources('stonith')) == 1 && size(resources('fence_sbd devices=/dev/sdb')) == 1
   ko: >-
     `stonith-timeout`을 늘리면 클러스터가 워치독을 더 오래 기다릴 것 같습니다.
     그러나 이 값은 펜싱에 걸리는 시간의 상한일 뿐이고, SBD는 `msgwait`가 지나면 성공을 보고합니다.
@@ -29,7 +30,6 @@
     A longer `stonith-timeout` seems to make the cluster wait for the watchdog.
     But it only limits how long fencing may take, and SBD reports success as soon as `msgwait` has passed.
     Check that `msgwait`, in the disk's header, is twice the watchdog's timeout.
-  command: stonith-timeout
   explains: [search]
   attempts:
     - from: wrong/stonith-timeout.sh

@@ -5,14 +5,15 @@
 
 - when: >-
     resources('stonith').exists(d, parameter(d.id, 'password') == 'centos') && size(resources('stonith')) == 1
-    && !password('host', 'root', 'centos') && runs('web') != '' && !same(option('stonith-enabled'), 'false')
+    && !password('host', 'root', 'centos') && !same(option('stonith-enabled'), 'false')
+    && (runs('web') != '' || cib('node1', "//node_state[starts-with(@uname, 'node3')][@expected='down']"))
   command: confirm
   ko: >-
-    `web`이 다시 실행되니 문제가 끝난 것 같습니다.
+    펜싱을 수동으로 확인하면 `web`이 복구되므로 문제가 끝난 것 같습니다.
     그러나 펜스 장치는 여전히 로그인하지 못하므로, 다음 장애 때도 똑같이 복구가 막힙니다.
     수동 복구는 임시방편일 뿐이니 장치를 고치십시오.
   en: >-
-    `web` runs again, so the trouble seems over.
+    Confirming the fencing by hand lets `web` recover, so the trouble seems over.
     But the device still can't log in, and the next failure will block recovery in the same way.
     A recovery by hand is only a stopgap: repair the device.
   explains: [device, fenced, service]

@@ -43,3 +43,17 @@
   explains: [address]
   attempts:
     - from: wrong/address-twice.sh
+
+- when: waitsFor('mysql_vip', 'mysql_srv') && !waitsFor('mysql_srv', 'mysql_vip')
+  ko: >-
+    데이터베이스가 준비된 뒤에 주소를 올리는 편이 클라이언트에게 안전해 보입니다.
+    그러나 MySQL은 그 주소에 바인드하므로, 주소가 없으면 시작하지 못합니다.
+    주소를 먼저 시작하십시오.
+  en: >-
+    It seems safer for clients if the address comes up only once the database is ready.
+    But MySQL binds to that address, and can't start without it.
+    Start the address first.
+  explains: [address, service]
+  attempts:
+    - replace:
+        order mysql_vip then mysql_srv: order mysql_srv then mysql_vip

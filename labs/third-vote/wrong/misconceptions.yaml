@@ -33,3 +33,22 @@
   explains: [vote]
   attempts:
     - from: wrong/lms.sh
+
+- when: >-
+    !machines.qdevice.units['corosync-qnetd'].active
+    && ['node1', 'node2'].exists(n, machines[n].units['corosync-qnetd'].active)
+  ko: >-
+    쿼럼 장치는 데몬 하나일 뿐이므로 클러스터 노드에서 실행해도 될 것 같습니다.
+    그러나 그 노드에 장애가 나면 세 표 중 두 표가 함께 사라져, 남은 노드가 쿼럼을 잃습니다.
+    클러스터 밖의 머신인 qdevice에서 실행하십시오.
+  en: >-
+    A quorum device is only a daemon, so a cluster node seems as good a place as any.
+    But if that node fails, two of the three votes go with it, and the other node loses quorum.
+    Run it on qdevice, which is outside the cluster.
+  explains: [provider]
+  attempts:
+    - without: [qdevice# dnf, qdevice# pcs, quorum device add]
+      append: |
+        node1# dnf -y --enablerepo=highavailability install corosync-qnetd
+        node1# pcs qdevice setup model net --enable --start
+        node1# pcs quorum device add model net host=node1.example.com algorithm=ffsplit
