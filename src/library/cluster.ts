@@ -59,7 +59,10 @@ export class Cluster implements Api.Cluster {
     checkArgument('command', command, TEXT);
     checkOptions(options, RUN_OPTIONS);
 
-    return this.#advance((simulation) => runCommand(simulation, machine, command, options), options.signal);
+    return this.#advance(
+      (simulation) => runCommand(simulation, machine, command, options, this.#language),
+      options.signal,
+    );
   }
 
   async wait(seconds: number, options: Api.AbortOptions = {}): Promise<void> {

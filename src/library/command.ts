@@ -1,6 +1,7 @@
 import { listUsers } from '../machine/accounts';
 import { findAccount } from '../shell/login';
 import type { Simulation } from '../simulation/simulation';
+import type { Language } from '../text/translated';
 import type { RunOptions, RunResult } from './api';
 import { ClusterError, noSuchName } from './cluster-error';
 import { machineNamed, notRunning } from './machines';
@@ -16,6 +17,7 @@ export async function runCommand(
   name: string,
   command: string,
   { user = 'root', stdin, timeoutSeconds = DEFAULT_TIMEOUT_SECONDS }: RunOptions,
+  language: Language,
 ): Promise<RunResult> {
   const machine = machineNamed(simulation.world, name);
   if (machine.power !== 'running')
@@ -33,9 +35,10 @@ export async function runCommand(
     limit: timeoutSeconds * 1000,
   });
 
+  const { notices } = simulation.processes;
   return {
     stdout,
-    stderr: stderr + simulation.processes.notices.take(simulation.world),
+    stderr: stderr + notices.take(simulation.world) + notices.takeNotes(language),
     exitCode: status,
     seconds: Math.round(simulation.world.now - start) / 1000,
   };

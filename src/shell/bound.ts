@@ -3,6 +3,7 @@ import type { Attempt } from '../kernel/trace';
 import { joinAll } from '../machine/bytes';
 import { FileError } from '../machine/errno';
 import { keepWithinDisk } from '../storage/space';
+import type { Translated } from '../text/translated';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
@@ -163,6 +164,9 @@ export class BoundProcess implements Process, Caller {
   }
   get isHeadless(): boolean {
     return this.running.table.isHeadless;
+  }
+  addNote(note: Translated): void {
+    this.running.table.notices.addNote(note);
   }
   get machineName(): string {
     return this.running.machineName;

@@ -1,10 +1,12 @@
 import { notSimulated } from '../kernel/support';
+import type { Language, Translated } from '../text/translated';
 import type { World } from '../world/world';
 
 /** Tells a terminal's user of the settings that have been reported as not simulated, and of commands that the simulator stopped. */
 export class Notices {
   #unseenFrom: number;
   readonly #added: string[] = [];
+  readonly #notes: Translated[] = [];
 
   constructor(world: World) {
     this.#unseenFrom = world.sequence;
@@ -12,6 +14,15 @@ export class Notices {
 
   add(message: string): void {
     this.#added.push(`quorate: ${message}\n`);
+  }
+
+  addNote(note: Translated): void {
+    this.#notes.push(note);
+  }
+
+  /** The lines for the notes that programs have left since the last call. A page shows notes of its own instead. */
+  takeNotes(language: Language): string {
+    return [...new Set(this.#notes.splice(0).map((note) => `quorate: ${note[language]}\n`))].join('');
   }
 
   /** The lines for what has been reported since the last call. A setting that several nodes share gets one. */

@@ -1,4 +1,5 @@
 import type { Attempt } from '../kernel/trace';
+import type { Translated } from '../text/translated';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
@@ -131,6 +132,8 @@ export interface Process extends Resident {
 
   /** One atomic change. An exception inside undoes it and passes through. */
   transact<R>(change: (world: World, machine: Machine) => R): R;
+  /** Leaves a note for a caller without a page, which shows it after the command's output. */
+  addNote(note: Translated): void;
   /** Tells whoever watches the user's work what the program is trying now. It has no effect on the simulation. */
   announce(attempt: Attempt): void;
   /** Blocks for simulated milliseconds. */

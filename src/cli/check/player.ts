@@ -158,6 +158,7 @@ export class Player {
     const printed = stripVTControlCharacters(stdout + stderr);
     print(printed);
     print(simulation.processes.notices.take(simulation.world));
+    print(simulation.processes.notices.takeNotes('en'));
 
     if (status === KILLED && ENDS_MACHINE.test(cmd)) return simulation.waitForReboots(before, [node]);
     if (endsRemoteMachine(cmd, printed)) return simulation.waitForReboots(before);

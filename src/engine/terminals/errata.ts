@@ -1,7 +1,7 @@
 import { COURSE_ERRATA, withAdded } from '../../course/errata/course-errata';
 import { type Erratum, isKind, type Note } from '../../course/errata/erratum';
 import { findErratum } from '../../course/errata/find-erratum';
-import { findSyntaxNote } from '../../course/errata/syntax-note';
+import { EARLIER_SYNTAX_NOTE, findSyntaxNote } from '../../course/errata/syntax-note';
 import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
 import { toolSetOf } from '../../kernel/tool-set';
@@ -20,10 +20,12 @@ export async function answerErratum(
 ): Promise<Note | null> {
   const world = await engine.act(() => engine.world);
   const syntaxNote = await findSyntaxNote(outcome, toolSetOf(world), entryOf(world.machines, outcome.machine));
-  if (syntaxNote) return syntaxNote;
-  if (!engine.policy.offersErrata) return null;
+  if (!engine.policy.offersErrata || (syntaxNote && syntaxNote.id !== EARLIER_SYNTAX_NOTE)) return syntaxNote;
 
   const note = await findErratum(errataWith(added), outcome, world);
+  // The slides have such syntax too, and their errata know what else the step needs.
+  if (syntaxNote) return note && note.fix.length > 0 ? note : syntaxNote;
+
   // A lab may have its student try something unsafe or futile, and explains that itself.
   return note && isKind(note) && isShownIn(engine.labSession.text('en', world), outcome) ? null : note;
 }

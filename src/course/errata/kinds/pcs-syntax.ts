@@ -1,6 +1,7 @@
 import { nearName } from '../../../analysis/diagnosis/near-names';
 import { resolveHost } from '../../../network/resolve';
 import { commandsOf, pcsSubcommands } from '../../../programs/cluster/pcs/completion';
+import { EARLIER_SYNTAX } from '../../../programs/cluster/pcs/profile/earlier';
 import { loadProfile } from '../../../programs/cluster/pcs/profile/profile';
 import { matchesIn, rewriteLine, type SyntaxRule } from '../../../programs/cluster/pcs/profile/rewrite';
 import type { Attempt, Finding, Recognisers } from './attempt';
@@ -17,16 +18,6 @@ const rewriting =
     return { subjects: [], fix: fix === line ? undefined : fix };
   };
 
-/** An agent such as DRBD's has failed to start until it is promotable, and stays stopped without the cleanup. */
-function asPromotable(call: string): string {
-  const [, , , , resource] = call.split(' ');
-  const promotable = call
-    .replace(/^pcs resource master (\S+) (\S+)(?: meta)?/, 'pcs resource promotable $2 $1 meta')
-    .replace(/ master-(?=(node-)?max=)/g, ' promoted-')
-    .replace(/ meta$/, '');
-  return `${promotable} && pcs resource cleanup ${resource}`;
-}
-
 /** The one command that ends in the verb and has most of the words of `context`. */
 function commandWith(verb: string, context: readonly string[], commands: readonly string[]): string | undefined {
   const candidates = [...new Set(commands)].filter((command) => command.endsWith(` ${verb}`));
@@ -38,15 +29,6 @@ function commandWith(verb: string, context: readonly string[], commands: readonl
 }
 
 export const PCS_SYNTAX = {
-  'old-pcs': rewriting(
-    /^Usage: pcs|has been replaced with|option '--name' is not supported/m,
-    { pattern: /^pcs cluster auth(?=( -[up] ?\S+)* (?<! -[up] )[^-])/, rewrite: 'pcs host auth' },
-    { pattern: /^pcs cluster setup(.*?) --name[ =](\S+)/, rewrite: 'pcs cluster setup $2$1' },
-    { pattern: /^pcs resource master \S+ [^\s=]+( |$)/, rewrite: asPromotable },
-    { pattern: /^pcs (resource|stonith) show$/, rewrite: 'pcs $1 status' },
-    { pattern: /^pcs (resource|stonith) show(?: --full|(?= \w))/, rewrite: 'pcs $1 config' },
-  ),
-
   'start-stop': rewriting(
     USAGE,
     { pattern: /^pcs (resource|stonith) start /, rewrite: 'pcs $1 enable ' },
@@ -67,6 +49,11 @@ export const PCS_SYNTAX = {
     pattern: /^(?!.* with )(pcs constraint colocation add (?:(?:[Pp]romoted|[Mm]aster) )?\S+) /,
     rewrite: '$1 with ',
   }),
+
+  'old-pcs'(attempt) {
+    const finding = rewriting(/^Usage: pcs|^Error: /m, ...EARLIER_SYNTAX)(attempt);
+    return finding && { ...finding, subjects: matchesIn(attempt.line, EARLIER_SYNTAX).map(({ rule }) => rule.syntax) };
+  },
 
   'operation-order': rewriting(/op settings must be defined on the base resource/, {
     pattern: /( (?:group|clone|promotable)(?: \S+)*?)( op .*)$/,

@@ -31,8 +31,8 @@ export const KINDS = {
   'old-pcs': {
     title: { ko: 'pcs 0.9의 문법', en: 'Syntax of pcs 0.9' },
     why: {
-      ko: 'pcs 0.10부터 없어진 문법입니다. 바뀐 형식: `cluster auth` → `host auth`, `resource master` → `resource promotable`, `show` → `status` 또는 `config`, `cluster setup --name NAME` → `cluster setup NAME`.',
-      en: 'Hosts are now authenticated with `host auth`, `resource master` is `resource promotable`, and `show` is `status` or `config`. `cluster setup` takes the name without `--name`.',
+      ko: 'CentOS 7의 pcs 0.9와 Pacemaker 1.1에서 쓰던 문법으로, 이후 버전에서 제거되었습니다.',
+      en: 'This syntax is from pcs 0.9 and Pacemaker 1.1, as in CentOS 7, and has since been removed.',
     },
   },
   'start-stop': {

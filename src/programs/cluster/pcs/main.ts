@@ -1,5 +1,5 @@
 import { notSimulated } from '../../../kernel/support';
-import type { Program } from '../../../shell/process';
+import type { Process, Program } from '../../../shell/process';
 import { LiveStore } from './cib/live';
 import { type CibStore, FileStore } from './cib/store';
 import { type Installation, Pcs } from './context';
@@ -27,8 +27,15 @@ export function pcsProgram(parts: Installation): Program {
       status = await explain(pcs, failure);
     }
     await pcs.flush();
+    if (status !== 0 && process.isHeadless) await noteRemovedSyntax(process);
     return status;
   };
+}
+
+async function noteRemovedSyntax(process: Process): Promise<void> {
+  const { removedSyntaxNote } = await import('./profile/removed-syntax-note');
+  const note = await removedSyntaxNote(process.argv.slice(1), process.world.tools, process.machine);
+  if (note) process.addNote(note);
 }
 
 async function run(shell: Pcs): Promise<number> {

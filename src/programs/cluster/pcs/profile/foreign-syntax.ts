@@ -3,12 +3,15 @@ import type { Machine } from '../../../../world/machine';
 import type { ToolSetName } from '../../../../world/tool-set';
 import type { ForeignSyntax } from './rewrite';
 
+/** The oldest syntax comes first, since what replaces it may have been removed in turn. */
 export async function foreignSyntaxOf(
   tools: ToolSetName = 'course',
   machine?: Machine,
 ): Promise<readonly ForeignSyntax[]> {
-  if (tools !== 'course') return (await import('./current/removed-syntax')).REMOVED_SYNTAX;
+  const { EARLIER_SYNTAX } = await import('./earlier');
+  if (tools !== 'course') return [...EARLIER_SYNTAX, ...(await import('./current/removed-syntax')).REMOVED_SYNTAX];
 
   const { LATER_SYNTAX } = await import('./course/later-syntax');
-  return hasUpdate(machine, 'pcs') ? LATER_SYNTAX.filter(({ isInUpdate }) => !isInUpdate) : LATER_SYNTAX;
+  const isUpdated = hasUpdate(machine, 'pcs');
+  return [...EARLIER_SYNTAX, ...LATER_SYNTAX.filter(({ isInUpdate }) => !(isUpdated && isInUpdate))];
 }

@@ -3,18 +3,18 @@ import { quoteIfNeeded } from '../../../../shell/bash/quote';
 import type { Machine } from '../../../../world/machine';
 import type { ToolSetName } from '../../../../world/tool-set';
 import { foreignSyntaxOf } from './foreign-syntax';
-import { matchesIn, rewriteCommand } from './rewrite';
+import { isRemoved, matchesIn, rewriteCommand } from './rewrite';
 
 /**
  * The error for a call in a later release's syntax, where no page can put a note beside the real error. That error would
- * read like a typing mistake's. Removed syntax needs no such error, since pcs 0.12 explains it itself.
+ * read like a typing mistake's. Removed syntax keeps its real error, and gets a note.
  */
 export async function laterSyntaxError(
   args: readonly string[],
   tools?: ToolSetName,
   machine?: Machine,
 ): Promise<string | undefined> {
-  const rules = (await foreignSyntaxOf(tools, machine)).filter(({ removedIn }) => removedIn === undefined);
+  const rules = (await foreignSyntaxOf(tools, machine)).filter((rule) => !isRemoved(rule));
   const [match] = matchesIn(['pcs', ...args.map(quoteIfNeeded)].join(' '), rules);
   if (!match) return undefined;
   const { syntax, addedIn, related } = match.rule;

@@ -10,18 +10,21 @@ export interface SyntaxRule {
   readonly pattern: RegExp;
   /**
    * The new call, or a replacement for what `pattern` matched. It must do the same, and fail when the original would.
-   * Absent, or returning null, if the other release has no such equivalent.
+   * Absent, or returning null, if the other release has no such equivalent. `mayChain` is false where a further command
+   * could not reach the running cluster: with `-f` or `sudo`.
    */
-  readonly rewrite?: string | ((call: string) => string | null);
+  readonly rewrite?: string | ((call: string, mayChain: boolean) => string | null);
 }
 
 /** Syntax that another release accepts and the one in use refuses, often in the words for a typing mistake. */
 export interface ForeignSyntax extends SyntaxRule {
   /** As it is typed, so that it needs no translation. */
   readonly syntax: string;
-  /** The release that added it. Without this and `removedIn`, it is newer than both tool sets. */
+  /** The release that added it. Without this, `removedIn` and `lastIn`, it is newer than both tool sets. */
   readonly addedIn?: string;
   readonly removedIn?: string;
+  /** The release that old guides have it from, if neither tool set has it. */
+  readonly lastIn?: string;
   /** It works on a machine that has installed pcs 0.11.7. */
   readonly isInUpdate?: true;
   /** The nearest command where there is no equivalent. It is named, but never offered as a line to type. */
@@ -29,6 +32,8 @@ export interface ForeignSyntax extends SyntaxRule {
   /** The error that identifies the syntax where the call alone can't, as with the id of a fence device. */
   readonly error?: RegExp;
 }
+
+export const isRemoved = ({ removedIn, lastIn }: ForeignSyntax): boolean => (removedIn ?? lastIn) !== undefined;
 
 export const INNER_SPACE = '␣';
 
@@ -44,11 +49,13 @@ export function callOf(words: readonly string[]): string {
 }
 
 /** The command that results from every matching rule in turn. Null if one of them has no equivalent. */
-export function rewriteCommand(words: readonly string[], rules: readonly SyntaxRule[]): string | null {
+export function rewriteCommand(words: readonly string[], rules: readonly SyntaxRule[], hasSudo = false): string | null {
+  const mayChain = !hasSudo && !words.includes('-f');
   let call = callOf(words);
   for (const { pattern, rewrite } of rules) {
     if (!pattern.test(call)) continue;
-    const rewritten = typeof rewrite === 'string' ? call.replace(pattern, rewrite) : (rewrite?.(call) ?? null);
+    const rewritten =
+      typeof rewrite === 'string' ? call.replace(pattern, rewrite) : (rewrite?.(call, mayChain) ?? null);
     if (rewritten === null) return null;
     call = rewritten;
   }
@@ -74,7 +81,7 @@ export function rewriteLine(line: string, rules: readonly SyntaxRule[]): string 
   let result = line;
   // From the right, so that the positions of the remaining commands stay valid.
   for (const { sudo, words, from, to } of matchesIn(line, rules).sort((a, b) => b.from - a.from)) {
-    const command = rewriteCommand(words, rules);
+    const command = rewriteCommand(words, rules, sudo.length > 0);
     const [before, after] = [result.slice(0, from), result.slice(to)];
     // A redirection among the words, or the rest of a nested command, would be lost.
     const isPlain = line.slice(from, to).replace(/\s|\\\n/g, '') === words.join('').replace(/\s|\\\n/g, '');
