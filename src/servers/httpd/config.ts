@@ -23,8 +23,10 @@ export interface Section {
 
 /** What one host of a server serves. */
 export interface Host {
-  /** `*:80`; null for the main server. */
+  /** `*:80`, or several with spaces between them; null for the main server. */
   readonly address: string | null;
+  /** The file and line of its `<VirtualHost>`. */
+  readonly place?: string;
   readonly names: readonly string[];
   readonly documentRoot: string;
   readonly directoryIndex: readonly string[];
@@ -55,6 +57,7 @@ export interface HttpdConfig {
 
 interface HostDraft {
   address: string | null;
+  place?: string;
   names: string[];
   documentRoot: string;
   directoryIndex: string[];
@@ -164,7 +167,7 @@ function apply(draft: Draft, line: ConfigLine, host: HostDraft): void {
       return;
     case 'servername':
       if (host.address === null) draft.serverName = first;
-      host.names.push(first.replace(/:\d+$/, ''));
+      host.names.unshift(first.replace(/:\d+$/, ''));
       return;
     case 'serveralias':
       host.names.push(...words);
@@ -226,7 +229,8 @@ function listenAddress(line: ConfigLine): { address: string; port: number } {
 
 function virtualHost(draft: Draft, line: ConfigLine): void {
   const host: HostDraft = {
-    address: line.words[0] ?? '*:80',
+    address: line.words.join(' ') || '*:80',
+    place: `${line.file}:${line.line}`,
     names: [],
     documentRoot: draft.host.documentRoot,
     directoryIndex: [],

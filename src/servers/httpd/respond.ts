@@ -9,6 +9,7 @@ import { baseName, FileError, peekInode, readFile, stat } from '../../machine/fi
 import { mayAccess, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
 import type { HttpRequest, HttpResponse } from '../../network/http';
+import { resolveHost } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
 import { fnmatch } from '../../shell/fnmatch';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
@@ -22,6 +23,7 @@ import { errorPage, indexPage, statusPage } from './pages';
 import { type Relayed, toFastCgi, toHttp } from './proxy';
 import { targetOf } from './redirects';
 import { configOf } from './server';
+import { chooseHost } from './virtual-hosts';
 
 /** One request on its way through the server. */
 interface Exchange {
@@ -43,25 +45,13 @@ export function respond(world: World, machineName: string, request: HttpRequest)
   if (!machine || !socket || !config) return null;
   // A stopped server takes connections and says nothing.
   if (machine.processes[socket.pid]?.state === 'T') return null;
-  const host = chooseHost(config, request);
+  const host = chooseHost(config, request, (name) => untraced(() => resolveHost(world, machine.name, name)));
   const path = pathOf(request);
   const sections = config.sections.filter(({ virtual }) => virtual === undefined || config.virtual[virtual] === host);
   const exchange: Exchange = { world, machine, config: { ...config, sections }, host, request, pid: socket.pid, path };
   const response = withHeaders(exchange, answer(exchange));
   logAccess(exchange, response);
   return response;
-}
-
-/** The virtual host of the socket whose name is asked for, else the first one there, else the main server. */
-function chooseHost(config: HttpdConfig, request: HttpRequest): Host {
-  const fits = ({ address }: Host) => {
-    const [, where = '*', port = '80'] = /^(.*?)(?::(\d+|\*))?$/.exec(address ?? '*') ?? [];
-    const there = where === '*' || where === '_default_' || where === request.address;
-    return there && (port === '*' || Number(port) === request.port);
-  };
-  const here = config.virtual.filter(fits);
-  const name = request.host.replace(/:\d+$/, '').toLowerCase();
-  return here.find((host) => host.names.some((own) => fnmatch(own.toLowerCase(), name))) ?? here[0] ?? config.host;
 }
 
 function answer(exchange: Exchange): HttpResponse {

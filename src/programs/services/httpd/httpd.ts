@@ -1,6 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import type { HttpdBuild } from '../../../machine/distribution/types';
+import { resolveHost } from '../../../network/resolve';
 import type { HttpdConfig } from '../../../servers/httpd/config';
 import { ConfigInputs } from '../../../servers/httpd/config-inputs';
 import { underRoot } from '../../../servers/httpd/log';
@@ -13,6 +14,7 @@ import {
   stopHttpd,
 } from '../../../servers/httpd/server';
 import { HttpdConfigError, readConfigFile } from '../../../servers/httpd/syntax';
+import { listHosts } from '../../../servers/httpd/virtual-hosts';
 import type { Process, Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
 import { exitWith, failWith } from '../../kit/errors';
@@ -115,9 +117,8 @@ async function tell(process: Process, line: CommandLine, config: HttpdConfig): P
   }
   await process.stderr.write(warning);
   if (line.show === 'modules') return exitWith(process, moduleList(process, line));
-  const hosts = config.virtual.map(
-    ({ address, names }) => `${(address ?? '').padEnd(22)} ${names[0] ?? process.machine.hostname} (${'conf'}:1)\n`,
-  );
+  const resolve = (name: string) => resolveHost(process.world, process.machineName, name);
+  const hosts = listHosts(config, process.machine.hostname, resolve).map((row) => `${row}\n`);
   await process.stdout.write(
     `VirtualHost configuration:\n${hosts.join('')}ServerRoot: "${config.root}"\nMain DocumentRoot: "${config.host.documentRoot}"\nMain ErrorLog: "${underRoot(config, config.host.errorLog)}"\nPidFile: "${underRoot(config, config.pidFile)}"\nUser: name="${config.user}"\n`,
   );
