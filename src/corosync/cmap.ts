@@ -47,7 +47,7 @@ const KEY_TYPES: readonly [RegExp, CmapValue['type']][] = [
 
 /** The cmap keys that clients may not change. */
 const READ_ONLY =
-  /^(internal_configuration|nodelist|runtime\.(config|services|totem)|system|uidgid\.config)\.|^config\.(totemconfig_)?reload_in_progress$|^totem\.(clear_node_high_bit|cluster_name|crypto_(cipher|hash|model)|ip_version|key|keyfile|netmtu|nodeid|rrp_mode|secauth|threads|transport|version)$/;
+  /^(internal_configuration|nodelist|runtime\.(config|services|totem)|system|uidgid\.config)\.|^config\.(totemconfig_)?reload_in_progress$|^totem\.(clear_node_high_bit|cluster_name|crypto_(cipher|hash|model)|ip_version|key|keyfile|netmtu|nodeid|rrp_mode|secauth|threads|transport|version)$|^quorum\.(allow_downscale|auto_tie_breaker(_node)?|expected_votes_tracking|last_man_standing(_window)?|wait_for_all)$/;
 
 /**
  * Caches cmap tables, because fence agents read them at every monitor. `others` holds the inputs that lie outside
@@ -295,7 +295,7 @@ export function setCmapKey(world: World, machine: CorosyncMachine, key: string, 
   if (!/^[a-zA-Z0-9._\-/:]+$/.test(key)) return 'CS_ERR_INVALID_PARAM';
   if (READ_ONLY.test(key)) return 'CS_ERR_ACCESS';
   setEntry(machine.corosync.cmap, key, value);
-  if (/^(logging|totem)\./.test(key))
+  if (/^(logging|totem)\.|^quorum\.(expected_votes$|votes$|two_node$|device\.)/.test(key))
     noticeNotSimulated(world, machine.name, `changing ${key} with corosync-cmapctl`, 'corosync-cfgtool -R');
   if (key === 'quorum.cancel_wait_for_all' && value.value === '1') requestCancelWaiting(world, machine);
   return null;
