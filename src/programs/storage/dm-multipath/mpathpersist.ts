@@ -1,5 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { normalizePath } from '../../../machine/files';
+import { isActive } from '../../../machine/units';
 import { unitAt } from '../../../servers/iscsid/driver';
 import { type ReserveOut, reserveOut } from '../../../servers/lio/reservations';
 import type { Process } from '../../../shell/process';
@@ -10,7 +11,8 @@ import { optionsIn, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
 import { openDrive } from '../scsi/drive';
 import { REPORTS } from '../scsi/reports';
-import { type MapDevice, mapsOf, pathsOf } from './maps';
+import { type StoredKey, storedKey, storeKey } from './key-file';
+import { type MapDevice, mapsOf, pathsOf, UNIT } from './maps';
 import { allowsKeys, configuredKey, digitsOf } from './reservation-key';
 
 const USAGE = `Usage: mpathpersist [OPTIONS] [DEVICE]
@@ -40,6 +42,7 @@ const USAGE = `Usage: mpathpersist [OPTIONS] [DEVICE]
 const CHANGES = ['register', 'register-ignore', 'reserve', 'release', 'clear', 'preempt', 'preempt-abort'] as const;
 const SYNTAX_ERROR = 1;
 const CONFLICT = 9;
+const FILE_ERROR = 13;
 const OTHER_FAILURE = 15;
 
 function requestOf(given: ParsedArgs, action: ReserveOut['action']): ReserveOut {
@@ -54,17 +57,38 @@ function requestOf(given: ParsedArgs, action: ReserveOut['action']): ReserveOut 
   };
 }
 
-/** Registrations go down every path. Anything else needs only one path that the target accepts it from. */
-function change(process: Process, map: MapDevice, request: ReserveOut): void {
-  const paths = pathsOf(process.machine).filter(({ name }) => map.below.includes(name));
-  const registers = request.action.startsWith('register');
-  const configured = configuredKey(process.machine, map);
-  const unregisters = registers && request.actionKey === '0';
-  if (!unregisters && !allowsKeys(configured, [request.key, request.actionKey]))
+/** A key from the file can be replaced by `--register-ignore`, unlike one from multipath.conf. */
+function checkKey({ machine }: Process, map: MapDevice, { action, key, actionKey }: ReserveOut): void {
+  const setting = configuredKey(machine, map);
+  const stored = setting === 'file' && action !== 'register-ignore' ? storedKey(machine, map) : undefined;
+  const configured = stored?.digits ?? setting;
+
+  if (!allowsKeys(configured, [key, actionKey]))
     refuse(
       `${map.mapping}: configured reservation key doesn't match: 0x${configured}\nPR out: command failed`,
       SYNTAX_ERROR,
     );
+}
+
+/** It is multipathd that writes the file of keys. */
+function tellDaemon(process: Process, map: MapDevice, key?: StoredKey): void {
+  const isStored =
+    isActive(process.machine, UNIT) && process.transact((world, machine) => storeKey(world, machine, map, key));
+  if (!isStored && key)
+    refuse(`${map.mapping}: failed to set prkey for multipathd.\nPR out: command failed`, FILE_ERROR);
+}
+
+/** Registrations go down every path. Anything else needs only one path that the target accepts it from. */
+function change(process: Process, map: MapDevice, request: ReserveOut): void {
+  const paths = pathsOf(process.machine).filter(({ name }) => map.below.includes(name));
+  const registers = request.action.startsWith('register');
+  const unregisters = registers && request.actionKey === '0';
+  const isInFile = configuredKey(process.machine, map) === 'file';
+
+  if (!unregisters) checkKey(process, map, request);
+  if (isInFile && registers && !unregisters)
+    tellDaemon(process, map, { digits: request.actionKey, isPersistent: request.persistent === true });
+
   const answers = process.transact((world, machine) => {
     const senses = [];
     for (const device of paths) {
@@ -77,6 +101,8 @@ function change(process: Process, map: MapDevice, request: ReserveOut): void {
     return senses;
   });
   if (answers.every(Boolean)) refuse('PR out: command failed', answers.includes('conflict') ? CONFLICT : OTHER_FAILURE);
+
+  if (isInFile && (unregisters || request.action === 'clear')) tellDaemon(process, map);
 }
 
 /** sg_persist for a multipath device. */

@@ -6,15 +6,17 @@ import { letters } from '../../kit/options';
 import { program } from '../../kit/program';
 import { mapTable, pathTable } from './columns';
 import { drawn } from './draw';
+import { storedKey, storeKey } from './key-file';
 import { UNIT } from './maps';
 import { REPORTS } from './reports';
 import { mapNamed, REQUESTS, switchGroup } from './requests';
+import { configuredKey, digitsOf } from './reservation-key';
 
 const SYNONYMS = new Map(Object.entries({ list: 'show', remove: 'del', multipath: 'map', multipaths: 'maps' }));
 
 /** The other commands of multipathd(8). */
 const UNSIMULATED =
-  /^(show (wildcards|blacklist|path \S+|(paths|maps|map \S+) (stats|status|json|(raw )?format .*))|(suspend|resume|reset|(get|set|unset)(pr(key|status)|marginal)) (maps?|path)\b.*|(force|restore)queueing daemon|(map|path) \S+ (get|set|unset)\w+.*|del maps|paths count|shutdown)$/;
+  /^(show (wildcards|blacklist|path \S+|(paths|maps|map \S+) (stats|status|json|(raw )?format .*))|(suspend|resume|reset|(get|set|unset)(prstatus|marginal)) (maps?|path)\b.*|(force|restore)queueing daemon|(map|path) \S+ (get|set|unset)\w+.*|del maps|paths count|shutdown)$/;
 
 /** multipathd takes any unique beginning of a keyword. */
 const KEYWORDS =
@@ -36,6 +38,23 @@ const REFERENCE = [
 const FAIL = 'fail\n';
 const outcome = (hasWorked: boolean) => (hasWorked ? 'ok\n' : FAIL);
 
+function answerOnKey(process: Process, [verb, , name = '', , given = '']: readonly string[]): string {
+  const map = mapNamed(process.machine, name);
+  if (!map) return FAIL;
+
+  const setting = configuredKey(process.machine, map);
+  if (verb === 'getprkey') {
+    const key = setting === 'file' ? storedKey(process.machine, map) : { digits: setting, isPersistent: false };
+    return key && key.digits !== '0' ? `0x${key.digits}${key.isPersistent ? ':aptpl' : ''}\n` : 'none\n';
+  }
+
+  const digits = digitsOf(given.replace(/:aptpl$/, ''));
+  if (verb === 'setprkey' && digits === undefined) return FAIL;
+
+  const key = digits === undefined ? undefined : { digits, isPersistent: given.endsWith(':aptpl') };
+  return outcome(process.transact((world, machine) => storeKey(world, machine, map, key)));
+}
+
 function answer(process: Process, typed: readonly string[]): string {
   const words = typed.map((word, at) => (at < 2 ? keyword(word) : word));
   const line = words.join(' ').replace(/^reconfigure all$/, 'reconfigure');
@@ -53,6 +72,8 @@ function answer(process: Process, typed: readonly string[]): string {
 
   const group = /^switch(?:group)? map \S+ group (\d+)$/.exec(line)?.[1];
   if (group) return outcome(process.transact((_, machine) => switchGroup(machine, name, Number(group))));
+
+  if (/^(?:(?:get|unset)prkey map \S+|setprkey map \S+ key \S+)$/.test(line)) return answerOnKey(process, words);
 
   const request = REQUESTS.get(words.length === 3 ? `${verb} ${noun} $` : line);
   if (request) return outcome(process.transact((world, machine) => request(world, machine, name)));
