@@ -1,5 +1,5 @@
 /** A line of `quorate stress --json`. Scripts rely on a cause's `look` and `fix`, which the review's rules don't have. */
-import { type Command, on } from '../analysis/diagnosis/cause';
+import { type Command, forRehearsal, on } from '../analysis/diagnosis/cause';
 import { clustersOf } from '../analysis/facts/clusters';
 import { EVIDENCE } from '../analysis/review/evidence';
 import { isCibRule } from '../analysis/review/rule-ids';
@@ -23,7 +23,7 @@ function lookOf({ kind, machines }: Explanation, world: World): Command | undefi
   // The node that a rule about the CIB names may be offline.
   const member = clustersOf(world)[0]?.machine.name;
   const name = isCibRule(kind) ? member : (machines?.[0] ?? member);
-  return text && name ? on(entryOf(world.machines, name) ?? { name }, text) : undefined;
+  return text && name ? on(entryOf(world.machines, name) ?? { name }, forRehearsal(world, text)) : undefined;
 }
 
 /** The part of the cure that is typed on its first machine. */

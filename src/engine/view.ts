@@ -119,6 +119,8 @@ export interface PublicView {
   readonly tools: ToolSetName;
   /** The installed version, which may be later than the tool set's. */
   readonly pcs: string;
+  /** Whether this is the rehearsal of a cluster that is run with the crm shell. */
+  readonly usesCrm: boolean;
   readonly clock: ClockView;
   readonly machines: Readonly<Record<string, MachineView>>;
   readonly networks: Readonly<Record<string, NetworkView>>;
@@ -242,6 +244,7 @@ export function applyDiff(view: PublicView, diff: ViewDiff): PublicView {
 export const EMPTY_VIEW: PublicView = {
   world: '',
   tools: 'course',
+  usesCrm: false,
   pcs: '',
   clock: { now: 0, epoch: 0, speed: 1, fastForwarding: false, waitingFor: null },
   machines: {},

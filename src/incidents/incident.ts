@@ -1,5 +1,6 @@
 /** From a real cluster's files to the story of what happened. See docs/engineers/incidents.md. */
 
+import { crmAdvice } from '../analysis/crm-advice';
 import type { SchedulerResult } from '../pacemaker/scheduler/index';
 import { inBoth, type Translated } from '../text/translated';
 import { type Citation, type CitedSection, citer } from './account/citations';
@@ -71,6 +72,9 @@ export interface Incident {
   resultAt(step: number): SchedulerResult | null;
 }
 
+/** The sections that name commands. Others quote the logs, which must stay as they are. */
+const ADVISING: readonly CitedSection['topic'][] = ['down', 'signs', 'near-misses', 'wrong', 'review'];
+
 /** Throws IncidentError. */
 export async function openIncident(
   given: readonly GivenFile[],
@@ -78,10 +82,12 @@ export async function openIncident(
 ): Promise<Incident> {
   const reading = await read(given, onProgress);
   const { contents, secrets, merged, facts, replayed, corosync, status } = reading;
-  const notices = [...coverageNotices(reading), ...reading.notices];
+  const advised = <Told extends { readonly text: Translated }>(told: Told): Told =>
+    contents.usesCrm ? { ...told, text: crmAdvice(told.text) } : told;
+  const notices = [...coverageNotices(reading), ...reading.notices].map(advised);
   const { inputs, last, narrator } = replayed;
   const { pasted } = contents;
-  const steps = replayed.steps.map((step) => (pasted.cib ? asTextStep(step, pasted.gaps.length === 0) : step));
+  const steps = replayed.steps.map((step) => (pasted.cib ? asTextStep(step, pasted.gaps.length === 0, last) : step));
   const { zone } = merged;
   const findings = findingsOf(reading);
   const { episodes } = findings;
@@ -116,7 +122,7 @@ export async function openIncident(
   const sectionsOf = (found: Findings, say: (event: StoryEvent) => Translated): CitedSection[] =>
     summaryOf(found, { tell: say, clock }).map((section) => ({
       ...section,
-      statements: section.statements.map(cited),
+      statements: section.statements.map((told) => cited(ADVISING.includes(section.topic) ? advised(told) : told)),
     }));
   const option = (name: string) => (last && secrets.mask(clusterOption(last.cluster.cib, name) ?? '')) || null;
   const cluster =

@@ -81,7 +81,7 @@ function shortStatus({ title, status }: ScenarioResult, language: Language): str
   const lines = status?.text.split('\n').filter((line) => TROUBLE.test(line)) ?? [];
   if (!status || lines.length === 0) return [];
   return [
-    `${stressMessages[language].status(status.machine)} (${title[language]}):`,
+    `${stressMessages[language].status(status.machine, status.command)} (${title[language]}):`,
     ...lines.slice(0, SHORT_REPORT_LINES.status).map((line) => `  | ${line.trim()}`),
   ];
 }
@@ -96,7 +96,10 @@ function account({ title, story, status }: ScenarioResult, language: Language): 
     `${words.story(title[language])}:`,
     ...storyLines(story, language),
     ...(status
-      ? [`${words.status(status.machine)}:`, ...status.text.split('\n').map((line) => `  | ${line}`.trimEnd())]
+      ? [
+          `${words.status(status.machine, status.command)}:`,
+          ...status.text.split('\n').map((line) => `  | ${line}`.trimEnd()),
+        ]
       : [words.noStatus]),
   ];
 }

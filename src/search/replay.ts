@@ -1,4 +1,5 @@
 /** Plays a schedule from the very start and to its end, without any shortcut, and takes it down. */
+import { forRehearsal } from '../analysis/diagnosis/cause';
 import type { Baseline } from '../analysis/stress/baseline';
 import { Fork, type MomentListener } from '../analysis/stress/fork';
 import { entryOf } from '../kernel/records';
@@ -26,7 +27,8 @@ export async function replay(baseline: Baseline, schedule: Schedule, since: Mill
   const outcome = await run.play(schedule, true);
   waitFor(run.world.now);
   const node = outcome?.quorate[0];
-  if (node) lines.push({ node, cmd: nativeCommand(entryOf(run.world.machines, node), 'pcs status') });
+  if (node)
+    lines.push({ node, cmd: nativeCommand(entryOf(run.world.machines, node), forRehearsal(run.world, 'pcs status')) });
   return {
     outcome,
     world: run.world,

@@ -12,6 +12,8 @@ export interface Rehearsal {
   tools?: Exclude<ToolSetName, 'course'>;
   /** With the current tools: `cib` as they have it, which changes are compared with. */
   upgradedCib?: string;
+  /** The files came from the crm shell, so the nodes have it and advice is written for it. */
+  usesCrm?: boolean;
   corosyncConf: string;
   /** Whether the cluster had quorum, or has no recorded state. */
   isQuorate: boolean;

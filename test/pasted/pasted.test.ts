@@ -66,12 +66,15 @@ describe('configuration text', () => {
     );
   });
 
-  test('what is unreadable or undefined is listed, and the rest is not reviewed', async () => {
+  test('what is unreadable or undefined is listed, and only explicit settings are reviewed', async () => {
     const text = sample('crmsh').replace('pingd lt 1', 'pingd below 1').replace('prefer site', 'prefer gone');
     expect(pastedOf(text).cib?.text).not.toContain('rsc_location');
     expect(await reportOf(text)).toContain('left out: paste:14-15');
     expect(await reportOf(text)).not.toContain('Configuration review');
     expect(await reportOf(sample('crmsh'))).toContain('Configuration review');
+    expect(await reportOf(text.replace('cluster-name=demo', 'stonith-enabled=false'))).toContain(
+      'no node is ever fenced',
+    );
   });
 
   test('resources alone say what they lack, and a status supplies the nodes and their modes', async () => {

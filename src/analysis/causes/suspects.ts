@@ -4,6 +4,7 @@ import { weakMemoize } from '../../kernel/memoize';
 import type { World } from '../../world/world';
 import { byId } from '../../xml/walk';
 import { type Cause, diagnose, type Symptom } from '../diagnosis';
+import { withNativeCommands } from '../diagnosis/cause';
 import { clustersOf } from '../facts/clusters';
 import type { Baseline } from '../stress/baseline';
 import { fencedMachines, quorateNodes, unfencedMachines } from '../stress/fencing';
@@ -57,7 +58,7 @@ export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Caus
   }
   const direct = diagnosed.filter((cause) => !isIndirect(cause));
   const ofDesign = observer.baseline.topology.isVrrp ? routerCauses(symptom, run) : designCauses(symptom, run);
-  return [
+  const suspects = [
     ...(await jobCauses(run)),
     ...longTimers(run),
     ...losses(run),
@@ -66,6 +67,7 @@ export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Caus
     ...direct,
     ...(await differences(symptom, run, direct)),
   ];
+  return before.rehearsal?.usesCrm ? suspects.map((cause) => withNativeCommands(before, cause)) : suspects;
 }
 
 function fencingTargets(symptom: StressSymptom, { world, observer }: Run): readonly string[] {

@@ -2,7 +2,7 @@
 
 import { weakMemoize } from '../../kernel/memoize';
 import { isPromotable } from '../../pacemaker/scheduler/model/tree';
-import { type Cause, on } from '../diagnosis/cause';
+import { type Cause, forRehearsal, on } from '../diagnosis/cause';
 import { findResources } from '../facts/primitives';
 import { reviewCluster } from '../review';
 import { colocateWith, orderAfter } from '../review/commands';
@@ -25,10 +25,11 @@ function dependencyCause({ world }: Baseline, dependency: UnprotectedDependency)
 
   const commands = dependency.lacks.flatMap((gap) => {
     if (!cluster || !user || !provider) return [];
-    if (gap === 'order') return on(cluster.machine, orderAfter(user, provider));
+    if (gap === 'order') return on(cluster.machine, forRehearsal(world, orderAfter(user, provider)));
     // An address follows the promoted instance. The other way round, every standby would have to stop.
     const isFollowed = dependency.through === 'address' && isPromotable(user);
-    return on(cluster.machine, isFollowed ? colocateWith(provider, user) : colocateWith(user, provider));
+    const colocation = isFollowed ? colocateWith(provider, user) : colocateWith(user, provider);
+    return on(cluster.machine, forRehearsal(world, colocation));
   });
   return { kind, subject: resources.join(':'), resources, text: symptomText({ kind, ...dependency }), commands };
 }

@@ -4,6 +4,7 @@ import { nativeCommand } from '../../machine/packages/native-command';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { crmAdvice, crmCommand } from '../crm-advice';
 import type { RuleId } from '../review/rule-ids';
 
 /** What was observed. Nodes may be given by node name or machine name. */
@@ -123,17 +124,27 @@ export function usesCrm({ machines, history }: World, machine: string): boolean 
   return !pcs || history.some((entry) => entry.kind === 'command.typed' && /\bcrm (conf|res)/.test(entry.facts.line));
 }
 
-/** The same for a command that was made from a machine's name, and with the user's cluster tool. */
-export const nativeIn = (world: World, { machine, text }: Command): Command =>
-  on(entryOf(world.machines, machine) ?? { name: machine }, usesCrm(world, machine) ? withCrm(text) : text);
+/** A command for the cluster tool whose output a rehearsal was made from. */
+export const forRehearsal = (world: World, command: string): string =>
+  world.rehearsal?.usesCrm ? crmCommand(command) : command;
+
+/** As `on`, for a command that was made from a machine's name, and with the user's cluster tool. */
+export function nativeIn(world: World, { machine, text }: Command): Command {
+  const written = forRehearsal(world, text);
+  return on(
+    entryOf(world.machines, machine) ?? { name: machine },
+    usesCrm(world, machine) ? withCrm(written) : written,
+  );
+}
 
 export function withNativeCommands<Found extends Cause>(world: World, cause: Found): Found {
-  const { look, fix, commands } = cause;
+  const { look, fix, commands, text, cure } = cause;
   return {
     ...cause,
     ...(look && { look: nativeIn(world, look) }),
     ...(fix && { fix: nativeIn(world, fix) }),
     ...(commands && { commands: commands.map((command) => nativeIn(world, command)) }),
+    ...(world.rehearsal?.usesCrm && { text: crmAdvice(text), ...(cure && { cure: crmAdvice(cure) }) }),
   };
 }
 

@@ -113,3 +113,22 @@ export type CibRuleId = (typeof CIB_RULE_IDS)[number];
 export type NodeRuleId = (typeof NODE_RULE_IDS)[number];
 export type SanRuleId = (typeof SAN_RULE_IDS)[number];
 export type RuleId = (typeof RULE_IDS)[number];
+
+/** The rules that object to a setting that is written down, and so hold for part of a configuration too. */
+export const EXPLICIT_RULE_IDS: readonly RuleId[] = [
+  'fencing-disabled',
+  'startup-fencing-off',
+  'dlm-fencing-off',
+  'quorum-ignored',
+  'probes-off',
+  'failure-ignored',
+  'maintenance-mode',
+  'node-maintenance',
+  'all-stopped',
+  'standby',
+  'leftover-ban',
+  'leftover-move',
+  'shutdown-lock',
+  'open-export',
+  'async-export',
+];

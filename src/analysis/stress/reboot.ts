@@ -6,6 +6,7 @@ import { entryOf } from '../../kernel/records';
 import { nativeCommand } from '../../machine/packages/native-command';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { forRehearsal } from '../diagnosis/cause';
 import { lockedOut } from '../diagnosis/pgsql';
 import { findNode } from '../facts/clusters';
 import type { Service } from '../judge/services';
@@ -69,7 +70,9 @@ async function startByHand(fork: Fork, machine: string, isBack: () => boolean): 
   const node = entryOf(fork.world.machines, machine);
   if (node?.power !== 'running' || node.corosync) return;
   const isRemote = fork.baseline.topology.nodes.some((each) => each.machine === machine && each.isRemote);
-  const command = isRemote ? 'systemctl start pacemaker_remote' : nativeCommand(node, 'pcs cluster start');
+  const command = isRemote
+    ? 'systemctl start pacemaker_remote'
+    : nativeCommand(node, forRehearsal(fork.world, 'pcs cluster start'));
   fork.tell({ ko: `${machine}에서 ${command} 실행`, en: `${command} is typed on ${machine}` });
   const { status } = await fork.sandbox.type({ machine, command });
   if (status === 0) await fork.settle(() => isBack() && fork.isWell());

@@ -16,7 +16,9 @@ export function incidentText(story: Story, log: readonly LogLine[] | null, langu
   const t = reportMessages[language];
   const { cluster, version, nodes, zone, notices, summary, topics, events } = story;
   const steps = story.steps.filter(({ fromText }) => !fromText);
-  const freshStart = story.steps.flatMap(({ fromText, decisions }) => (fromText ? decisions : []));
+  const freshStart = story.steps.flatMap(({ fromText, decisions, sequel }) =>
+    fromText ? [...decisions, ...(sequel ? [{ text: sequel }] : [])] : [],
+  );
   const clock = clockFor(story.dates, zone);
   const sectionLines = ({ title, episode, statements }: CitedSection, at: number) => {
     const indent = episode ? '    ' : '  ';

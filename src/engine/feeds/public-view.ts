@@ -49,6 +49,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
   const view: PublicView = {
     world: world.name,
     tools: toolSetOf(world),
+    usesCrm: world.rehearsal?.usesCrm === true,
     pcs: installedPcs(toolSetOf(world), Object.values(world.machines)),
     clock: {
       now: world.now,

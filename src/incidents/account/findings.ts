@@ -1,6 +1,7 @@
 /** Draws the conclusions from the evidence: the outages, the episodes, the final state and the review. */
 
 import { reviewCib } from '../../analysis/review/cib';
+import { EXPLICIT_RULE_IDS } from '../../analysis/review/rule-ids';
 import { groupBy } from '../../kernel/group';
 import type { Run } from '../evidence/run';
 import { byTime, NEVER } from '../evidence/source';
@@ -168,6 +169,7 @@ export function findingsOf(
       ...brokenConnections(events),
     ],
     inventory: reading.contents.pasted.inventory.map((text) => statement(({ language }) => mask(text[language]))),
+    drbd: reading.contents.drbd.map((text) => statement(({ language }) => mask(text[language]))),
     review: reviewOf(reading),
   };
 }
@@ -188,13 +190,17 @@ function calmOf({ facts, corosync, replayed }: Reading, hasStatus: boolean): Sta
 }
 
 function reviewOf({ replayed: { last, steps, inputs }, secrets, contents }: Reading): Statement[] {
-  if (!last || contents.pasted.gaps.length > 0) return [];
+  if (!last) return [];
   // The status of a CIB that has none is only assumed.
   const { cib } = last.cluster;
   const given = inputs.at(-1)?.hasStatus
     ? cib
     : { ...cib, children: cib.children.map((each) => (each.name === 'status' ? { ...each, children: [] } : each)) };
-  return reviewCib(given, last.cluster.now * 1000).findings.map(({ kind, text, cure }) =>
+  const isWhole = contents.pasted.gaps.length === 0;
+  const { findings } = reviewCib(given, last.cluster.now * 1000);
+  const certain = findings.filter(({ rule }) => isWhole || EXPLICIT_RULE_IDS.includes(rule));
+
+  return certain.map(({ kind, text, cure }) =>
     causedBy(
       kind,
       statement(({ language }) => secrets.mask(`${text[language]} ${cure[language]}`), [steps.length - 1]),

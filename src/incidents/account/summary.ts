@@ -32,6 +32,7 @@ export interface Findings extends FinalState, LineAccount {
   readonly status?: { readonly down: readonly Statement[]; readonly isPartial: boolean; readonly isAlone: boolean };
   /** What an incomplete configuration text defines. */
   readonly inventory: readonly Statement[];
+  readonly drbd: readonly Statement[];
   readonly review: readonly Statement[];
   /** False if a resource may have been down on a node without a log. */
   readonly showsOutages: boolean;
@@ -283,6 +284,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     ...section('signs', advised(cut([...told(openFaults), ...findings.signs]))),
     ...(isGravestFirst ? [] : gravest),
     ...section('meaning', findings.meaning),
+    ...section('drbd', findings.drbd),
     ...section('lines', findings.lines),
     ...section('unusual', findings.unusual),
     ...unanswered,

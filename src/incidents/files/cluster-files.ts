@@ -16,7 +16,9 @@ export interface ClusterFiles {
 /** `unused` are all the other files, without their contents. Throws IncidentError. */
 export async function readClusterFiles(
   given: readonly GivenFile[],
-): Promise<ClusterFiles & Pick<Contents, 'pasted'> & { unused: Pick<GivenFile, 'path' | 'isFromArchive'>[] }> {
+): Promise<
+  ClusterFiles & Pick<Contents, 'pasted' | 'usesCrm'> & { unused: Pick<GivenFile, 'path' | 'isFromArchive'>[] }
+> {
   const { files, errors } = await unpack(given);
   const contents = contentsOf(files);
   const found = clusterFilesOf(contents);
@@ -31,7 +33,7 @@ export async function readClusterFiles(
   const unused = [...(hasMembers ? files : given), ...errors.map(({ file }) => ({ path: file, isFromArchive: false }))]
     .filter(({ path }) => path !== found.cib.path && path !== found.corosyncConf?.path)
     .map(({ path, isFromArchive }) => ({ path, isFromArchive }));
-  return { ...found, pasted: contents.pasted, unused };
+  return { ...found, pasted: contents.pasted, usesCrm: contents.usesCrm, unused };
 }
 
 /** Null if there is no CIB. */

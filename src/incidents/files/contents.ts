@@ -1,13 +1,16 @@
 /** Sorts unpacked files by what they contain. */
 
 import { baseName } from '../../machine/files';
+import type { Translated } from '../../text/translated';
 import { CIB_BYTES_MAX, MEGABYTE } from '../limits';
 import { type LogFile, textIn } from '../logs/log-file';
 import { readStamp } from '../logs/stamp';
 import { isUntimedLog, mayBeUntimedLog } from '../logs/untimed';
-import { type Pasted, readPasted } from '../pasted';
-import { type Line, placesOf } from '../pasted/lines';
+import { comesFromCrm, type Pasted, readPasted } from '../pasted';
+import { type Line, linesOf, placesOf } from '../pasted/lines';
+import { promptIn } from '../pasted/prompts';
 import { type Output, splitOutputs } from '../pasted/split';
+import { drbdStatesIn, programsIn, unrelatedOutput } from '../pasted/terminal';
 import { IncidentError } from '../problems';
 import type { GivenFile, TextFile } from './unpack';
 
@@ -26,7 +29,13 @@ export interface Contents {
   readonly errors: IncidentError[];
   /** The text of status and configuration commands. Its CIB is among `cibs`. */
   readonly pasted: Pasted;
+  /** What pasted text says of DRBD's state. */
+  readonly drbd: readonly Translated[];
+  /** The user works with the crm shell, and may not have pcs. */
+  readonly usesCrm: boolean;
 }
+
+type SortedFiles = Omit<Contents, 'pasted' | 'drbd' | 'usesCrm'>;
 
 const CIB_START = /(?<=^[ \t]*|>)<cib[\s>]/m;
 const CONFIGURATION_START = /^[ \t]*<configuration>\s*<crm_config/m;
@@ -45,26 +54,65 @@ const COMPANIONS =
   /^(?:(?:events|analysis|cib|crm_mon|crm_verify|members|sysinfo|sysstats|description|permissions|backtraces|time|dlm_dump|drbd_info|ocfs2|sbd|ccm_tool|corosync-blackbox-live)\.txt|corosync\.(?:dump|quorum)|report\.(?:summary|out)|\.env|collector|RUNNING|STOPPED|DC)$/;
 
 export function contentsOf(given: readonly GivenFile[]): Contents {
-  const parts = given.filter(({ chunks }) => !chunks).map(partsOf);
+  const parts = given.filter(({ chunks }) => !chunks).map(terminalPartsOf);
   const contents = sorted(
     parts.flatMap(({ files }) => files),
     // An archive has many other files that mention the cluster.
     (file) => (file.isFromArchive ? isUntimedLog(file) : mayBeUntimedLog(file)),
   );
   contents.logs.push(...given.filter(({ chunks }) => chunks));
+  const outputs = parts.flatMap((part) => part.outputs);
   const pasted = readPasted(
-    parts.flatMap(({ outputs }) => outputs),
+    outputs,
     parts.flatMap(({ prose }) => prose),
     contents.cibs.length > 0,
   );
   if (pasted.cib) contents.cibs.push({ ...pasted.cib, isFromArchive: false });
-  else if (contents.cibs.length + pasted.statuses.length === 0 && pasted.unread[0])
+  else if (contents.cibs.length + pasted.statuses.length === 0 && outputs.length > 0 && pasted.unread[0])
     contents.errors.push(new IncidentError('unreadable-text', pasted.unread[0].file, placesOf(pasted.unread)));
-  return { ...contents, pasted };
+
+  const programs = parts.flatMap((part) => part.programs);
+  return { ...contents, pasted, drbd: parts.flatMap(({ drbd }) => drbd), usesCrm: comesFromCrm(outputs, programs) };
+}
+
+interface Parts {
+  readonly files: GivenFile[];
+  readonly outputs: Output[];
+  readonly prose: Line[];
+}
+
+/** A file that somebody chose may be a copy of a terminal, with the output of any command. */
+function terminalPartsOf(file: GivenFile): Parts & { programs: string[]; drbd: Translated[] } {
+  if (file.isFromArchive || file.bytes.length > PASTED_BYTES_MAX) return { ...partsOf(file), programs: [], drbd: [] };
+
+  const lines = linesOf(file.path, textIn(file.bytes));
+  const { sentences, used } = drbdStatesIn(lines);
+  const found = { programs: programsIn(lines), drbd: sentences };
+  const isOnlyDrbd = used.length > 0 && used.length === lines.filter(({ text }) => text && !promptIn(text)).length;
+  if (isOnlyDrbd) return { ...found, files: [], outputs: [], prose: [] };
+
+  const parts = partsOf(without(file, used));
+  const [log] = sorted(parts.files, () => false).logs;
+  if (!log) return { ...found, ...parts };
+
+  const taken = new Set([...used, ...parts.outputs.flatMap((output) => output.lines)].map(({ number }) => number));
+  const unrelated = unrelatedOutput(lines.filter(({ number }) => !taken.has(number)));
+  return { ...found, ...parts, files: parts.files.map((each) => without(each, unrelated)), prose: unrelated };
+}
+
+/** The other lines keep their numbers. */
+function without(file: GivenFile, lines: readonly Line[]): GivenFile {
+  if (lines.length === 0) return file;
+
+  const numbers = new Set(lines.map(({ number }) => number));
+  const rows = textIn(file.bytes)
+    .split('\n')
+    .map((row, at) => (numbers.has(at + 1) ? '' : row));
+  return { ...file, bytes: new TextEncoder().encode(rows.join('\n')) };
 }
 
 /** Takes the output of commands out of a file. What remains, such as a log, keeps the numbers of its lines. */
-function partsOf(file: GivenFile): { files: GivenFile[]; outputs: Output[]; prose: Line[] } {
+function partsOf(file: GivenFile): Parts {
   const whole = { files: [file], outputs: [], prose: [] };
   const { path, bytes, time, isFromArchive } = file;
   if (bytes.length > PASTED_BYTES_MAX || (isFromArchive && COMPANIONS.test(baseName(path)))) return whole;
@@ -89,8 +137,8 @@ function partsOf(file: GivenFile): { files: GivenFile[]; outputs: Output[]; pros
   };
 }
 
-function sorted(files: readonly GivenFile[], isUntimed: (file: LogFile) => boolean): Omit<Contents, 'pasted'> {
-  const contents: Omit<Contents, 'pasted'> = {
+function sorted(files: readonly GivenFile[], isUntimed: (file: LogFile) => boolean): SortedFiles {
+  const contents: SortedFiles = {
     cibs: [],
     logs: [],
     untimed: [],

@@ -17,7 +17,7 @@ export interface Pasted {
   readonly cib: { readonly path: string; readonly text: string; readonly time: number } | null;
   /** What that CIB is known to lack. */
   readonly gaps: readonly Translated[];
-  /** What it has, if it has gaps. A whole one is reviewed and scheduled instead. */
+  /** What it has, if it has gaps. A whole one is scheduled instead. */
   readonly inventory: readonly Translated[];
   /** What it may lack. */
   readonly caveats: readonly Translated[];
@@ -77,6 +77,14 @@ function gapsOf({ lacking, lost, cut }: PastedConfiguration): Translated[] {
   ];
 }
 
+/** Whether the text comes from the crm shell, with no sign that pcs is installed too. `programs` were typed at its prompts. */
+export function comesFromCrm(outputs: readonly Output[], programs: readonly string[]): boolean {
+  const showsPcs = ({ kind, lines }: Output) => kind === 'pcs' || lines.some(({ text }) => text === 'Daemon Status:');
+  const showsCrm = programs.includes('crm') || outputs.some(({ kind }) => kind === 'crmsh');
+
+  return showsCrm && !programs.includes('pcs') && !outputs.some(showsPcs);
+}
+
 export const unreadNotes = ({ unread }: Pasted): Translated[] =>
   unread.length > 0 ? [say((t) => t.unread(placesOf(unread)))] : [];
 
@@ -98,7 +106,7 @@ export function pastedNotices(pasted: Pasted): Notice[] {
     undated.length > 0 && say((t) => t.undated(placesOf(undated))),
     ...caveats,
     ...gaps,
-    gaps.length > 0 && say((t) => t.notReviewed),
+    gaps.length > 0 && say((t) => t.partlyReviewed),
     ...unreadNotes(pasted),
   ];
   return texts.flatMap((text) => (text ? { kind: 'pasted', text } : []));

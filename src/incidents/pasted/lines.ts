@@ -26,6 +26,15 @@ export function linesOf(file: string, text: string): Line[] {
   });
 }
 
+/** A mark that begins a remark, outside quotation marks. `#uname` is none. */
+const REMARK = /^((?:[^"']|"[^"]*"|'[^']*')+?)\s(?:##|#[^!-~]|\/\/\s|<[-=<]|[-=]+> *[^ -~]|[←⇐◀☜※])/;
+
+/** Runbooks and posts comment on a line at its end. */
+export function withoutRemark(line: Line): Line {
+  const [, text] = REMARK.exec(line.text) ?? [];
+  return text === undefined ? line : { ...line, text: text.trimEnd() };
+}
+
 const widthOf = ({ indent, text }: Line) => indent + text.length;
 
 /** Mail wraps between words, and before column 80. A terminal cuts every long line at the same column. */

@@ -11,7 +11,7 @@ const en = {
   several: (count: number, place: string) => `There are ${count} statuses. The state at the end is that of ${place}.`,
   unread: (places: string) => `These lines were not used: ${places}.`,
   configuration:
-    'The configuration was read from text, which lacks the operation history and the order of the resources. Where nodes tie, the placement may differ. "pcs cluster cib" or "cibadmin --query" prints all of it.',
+    'The configuration was read from text, which lacks the operation history and the order of the resources. Where nodes tie, the placement may differ. "cibadmin --query" prints all of it.',
   lost: (places: string) =>
     `These lines of the configuration could not be read, or name something that the text lacks, and are left out: ${places}.`,
   cut: (places: string) => `These definitions seem to be cut off, so settings may be missing: ${places}.`,
@@ -20,7 +20,12 @@ const en = {
     'The text of pcs lacks the attributes of the nodes, such as standby, so the placement may differ. Add the output of "pcs node attribute".',
   testedAttributes: (names: string) =>
     `The placement may be wrong, since constraints depend on node attributes that the text lacks: ${names}.`,
-  notReviewed: 'An incomplete configuration is not reviewed.',
+  partlyReviewed:
+    'An incomplete configuration is reviewed only for the settings that it shows, not for missing fence devices, constraints or monitors.',
+  drbd: (name: string, role: string, disk: string, connections: string) =>
+    `${name} is ${role}, and its disk is ${disk}.${connections && ` Connection: ${connections}.`}`,
+  beforePromotion: (names: string) =>
+    `This list ends before the promotion of ${names}, which waits until the agent has set its promotion scores. Resources that depend on it start after that.`,
   defined: (part: string, items: string) => `The text has these ${part}: ${items}.`,
   part: {
     nodes: 'nodes',
@@ -58,7 +63,7 @@ const ko: typeof en = {
   several: (count, place) => `상태 출력이 ${count}개 있습니다. 마지막 상태는 ${place}의 출력을 따릅니다.`,
   unread: (places) => `사용하지 않은 줄: ${places}.`,
   configuration:
-    '구성을 텍스트에서 읽었습니다. 텍스트에는 작업 이력과 리소스 순서가 없어, 노드의 점수가 같으면 배치가 다를 수 있습니다. 전체 구성은 "pcs cluster cib"나 "cibadmin --query"로 얻을 수 있습니다.',
+    '구성을 텍스트에서 읽었습니다. 텍스트에는 작업 이력과 리소스 순서가 없어, 노드의 점수가 같으면 배치가 다를 수 있습니다. 전체 구성은 "cibadmin --query"로 얻을 수 있습니다.',
   lost: (places) => `읽을 수 없거나 텍스트에 없는 대상을 가리켜서 구성에서 제외한 줄: ${places}.`,
   cut: (places) => `다음 정의는 중간에 잘린 것으로 보이므로 빠진 설정이 있을 수 있습니다: ${places}.`,
   lacking: (parts) => `텍스트에 나오지 않는 구성: ${parts}.`,
@@ -66,7 +71,12 @@ const ko: typeof en = {
     'pcs의 출력에는 standby 같은 노드 속성이 없어 배치가 다를 수 있습니다. "pcs node attribute"의 출력을 추가하십시오.',
   testedAttributes: (names) =>
     `텍스트에 없는 노드 속성을 제약 조건이 사용하므로 배치가 실제와 다를 수 있습니다: ${names}.`,
-  notReviewed: '불완전한 구성은 검토하지 않습니다.',
+  partlyReviewed:
+    '불완전한 구성은 텍스트에 나온 설정만 검토하며, 펜스 장치, 제약 조건, 모니터가 빠졌는지는 검토하지 않습니다.',
+  drbd: (name, role, disk, connections) =>
+    `${name}의 역할은 ${role}, 디스크 상태는 ${disk}입니다.${connections && ` 연결 상태: ${connections}.`}`,
+  beforePromotion: (names) =>
+    `이 목록은 ${names}의 승격 직전까지입니다. 승격은 에이전트가 승격 점수를 설정한 뒤에 이루어지고, 승격에 의존하는 리소스는 그다음에 시작됩니다.`,
   defined: (part, items) => `텍스트에 나오는 ${part}: ${items}.`,
   part: {
     nodes: '노드',

@@ -2,8 +2,9 @@
 
 import { readStamp } from '../logs/stamp';
 import { isCrmStatement } from './crmsh';
-import { type Line, linesOf } from './lines';
+import { type Line, linesOf, withoutRemark } from './lines';
 import { isPcsHeading } from './pcs';
+import { promptIn } from './prompts';
 import { isStatusHeader, isStatusLine } from './status';
 
 export interface Output {
@@ -13,13 +14,6 @@ export interface Output {
   readonly time: number;
 }
 
-const PROMPTS = [
-  /^\[[^\]@]{1,64}@[^\]]{1,200}\] ?[#$]/,
-  /^(?:[\w.-]{1,64}@)?[\w.-]{1,200}(?::[~/]\S{0,200} ?)?[#$](?: |$)/,
-  /^crm\([^)]{1,200}\)\w*#/,
-  /^(?:[#$%] ?)?(?:sudo )?(?:pcs |crm |crm_mon\b)/,
-  /^(?:[#$] (?:sudo |cat |grep |journalctl|systemctl)|[#$]$|```|~~~)/,
-];
 const XML_START = /^<(?:\?xml|cib\b|configuration>|crm_mon\b|pacemaker-result\b)/;
 const COROSYNC_SECTION = /^(?:totem|nodelist|quorum|logging) ?\{/;
 
@@ -59,13 +53,14 @@ export function splitOutputs(
   let open = null as Output | null;
   let [hasBody, isAfterLog, depth] = [false, false, 0];
   const lines = readsComments ? uncommented(linesOf(file, text)) : linesOf(file, text);
-  for (const [at, line] of lines.entries()) {
-    if (PROMPTS.some((prompt) => prompt.test(line.text))) {
+  for (const [at, given] of lines.entries()) {
+    if (promptIn(given.text)) {
       open = null;
       isAfterLog = false;
       continue;
     }
-    const isLog = isLogLine(line.text);
+    const isLog = isLogLine(given.text);
+    const line: Line = open?.kind === 'corosync' ? given : withoutRemark(given);
     const isHeader = isStatusHeader(line.text);
     let kind: Output['kind'] | null = isLog ? null : kindOf(line.text, lines[at + 1]?.text);
     // Where no node has attributes, "pcs node attribute" prints only its heading.

@@ -12,12 +12,13 @@ const MEMBERS_MAX = 10;
 
 /** Plans the copy of the newest CIB and corosync.conf among the files. Throws IncidentError and RehearsalError. */
 export async function planOfFiles(given: readonly GivenFile[], tools?: ToolSetName): Promise<Rehearsal> {
-  const { cib, corosyncConf, pasted, unused } = await readClusterFiles(given);
+  const { cib, corosyncConf, pasted, usesCrm, unused } = await readClusterFiles(given);
   const chosen = unused.filter(({ isFromArchive }) => !isFromArchive).map(({ path }) => path);
   const members = [...new Set(unused.filter(({ isFromArchive }) => isFromArchive).map(({ path }) => baseName(path)))];
   const more = members.length > MEMBERS_MAX ? [`(+${members.length - MEMBERS_MAX})`] : [];
   const plan = planRehearsal({
     tools,
+    usesCrm,
     cib: cib.text,
     time: cib.time,
     corosyncConf: corosyncConf?.text ?? null,

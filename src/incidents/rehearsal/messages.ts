@@ -100,6 +100,10 @@ export const ASSUMPTIONS = {
     en: 'There is no corosync.conf. The copy has one link, two_node, default timers and no quorum device. Node addresses that the files don’t give are made up.',
     ko: 'corosync.conf가 없습니다. 링크 하나, two_node, 기본 타이머를 사용하고 쿼럼 장치는 없다고 가정합니다. 파일에 없는 노드 주소는 임의로 정합니다.',
   }),
+  crm: () => ({
+    en: 'The nodes have the crm shell, and root’s SSH key between them. They run CentOS and have pcs too, whatever the real ones do.',
+    ko: '노드에는 crm 셸과 노드 간 root SSH 키가 있습니다. 실제 노드와 상관없이 운영체제는 CentOS이며 pcs도 설치되어 있습니다.',
+  }),
   votes: (votes: string) => ({
     en: `The CIB records no quorum although most nodes are there, so the copy has expected_votes: ${votes}.`,
     ko: `노드의 과반수가 있는데도 CIB에 쿼럼이 없다고 기록되어 있어, expected_votes를 다음 값으로 가정합니다: ${votes}`,

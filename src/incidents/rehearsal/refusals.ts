@@ -18,8 +18,8 @@ const REFUSALS = {
     ko: `Pacemaker가 유효하지 않다고 거부할 CIB입니다(${problem}). 편집된 파일일 수 있습니다. 고친 뒤 다시 시도하십시오.`,
   }),
   'no-nodes': () => ({
-    en: 'The CIB names no cluster node, so there is nothing to run. To configuration text, add the output of "pcs status".',
-    ko: 'CIB에 클러스터 노드가 없어 실행할 것이 없습니다. 구성 텍스트라면 "pcs status"의 출력을 추가하십시오.',
+    en: 'The CIB names no cluster node, so there is nothing to run. To configuration text, add the output of "pcs status" or "crm status".',
+    ko: 'CIB에 클러스터 노드가 없어 실행할 것이 없습니다. 구성 텍스트라면 "pcs status"나 "crm status"의 출력을 추가하십시오.',
   }),
   'too-many-nodes': (count: string) => ({
     en: `The cluster has ${count} nodes. A rehearsal can have ${NODES_MAX}, remote nodes included.`,

@@ -49,6 +49,9 @@ const OTHER_HEADING =
 const REDUNDANT =
   /^(?:Last change:|[=-]{3,}$|No (?:(?:in)?active )?resources$|Resources:$|Replica\[\d+\]$|\S+: active\/\w+$|\S+: Online$)/i;
 
+/** The tools print English, so words in Korean are the writer's own. */
+const UNMARKED_REMARK = / [(:-]? ?\p{Script=Hangul}.*/u;
+
 const plain = (text: string) =>
   text
     .replace(/\s+/g, ' ')
@@ -169,7 +172,10 @@ export function readStatusText(lines: readonly Line[]): StatusText {
     return true;
   }
 
-  for (const line of unwrap(lines.flatMap(separated), continues))
-    if (!read({ ...line, text: printable(plain(line.text)) })) status.unread.push(line);
+  for (const line of unwrap(lines.flatMap(separated), continues)) {
+    const text = printable(plain(line.text));
+    const bare = text.replace(UNMARKED_REMARK, '');
+    if (!read({ ...line, text }) && (bare === text || !read({ ...line, text: bare }))) status.unread.push(line);
+  }
   return status;
 }

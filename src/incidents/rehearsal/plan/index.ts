@@ -34,6 +34,7 @@ export interface ClusterFiles {
   readonly unused?: readonly string[];
   /** The copy's tool set. By default, that of the Pacemaker that wrote the CIB. */
   readonly tools?: ToolSetName;
+  readonly usesCrm?: boolean;
 }
 
 /** sbd's default. */
@@ -80,6 +81,7 @@ export function planRehearsal(files: ClusterFiles): Rehearsal {
     time,
     cib: formatXml(cib),
     ...toolsField(tools),
+    ...(files.usesCrm && { usesCrm: true }),
     corosyncConf,
     isQuorate: cluster.hasQuorum || !isRunning,
     ...(watchdogSeconds !== undefined && { watchdogSeconds }),

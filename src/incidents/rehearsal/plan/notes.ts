@@ -107,6 +107,7 @@ function assumptionsOf(plan: Plan, facts: Facts): RehearsalNote[] {
     'quorum-device': plan.machines.flatMap(({ kind, name }) => (kind === 'quorum-device' ? name : [])),
     watchdog: plan.watchdogSeconds === undefined ? [] : [plan.watchdogSeconds],
     database: plan.database ? [plan.database.id] : [],
+    crm: plan.usesCrm === true,
     networks: true,
     boot: true,
     offline: members.flatMap(({ state, node }) => (state === 'online' ? [] : node)),

@@ -31,6 +31,7 @@ import { withDatabase } from './database';
 import { clusterUnits, machineOf } from './machines';
 import { restoreCluster } from './restore';
 import { withSelfCheck } from './self-check';
+import { shareRootKey } from './ssh-keys';
 
 /** When each stage is over: the hypervisor has booted, then the guests, the cluster has formed, and offline nodes have left. */
 const [HOST_UP, GUESTS_UP, FORMED, READY] = [40_000, 70_000, 180_000, 300_000];
@@ -85,6 +86,11 @@ async function formCluster(start: World, plan: Rehearsal, cib: Element): Promise
   const on = (world: World, { name }: RehearsalMachine) => entryOf(world.machines, name) as Machine;
   runtime.transact((world) => {
     for (const member of members) storeCib(world, on(world, member), emptyCib(cib));
+    if (plan.usesCrm)
+      shareRootKey(
+        world,
+        members.map((member) => on(world, member)),
+      );
     adoptGuests(world);
     powerOn(world, 'host');
   });

@@ -32,6 +32,7 @@ function packagesOf(plan: Rehearsal, { kind }: RehearsalMachine): string[] {
   return [
     'pacemaker',
     'fence-agents-all',
+    ...(plan.usesCrm ? ['crmsh'] : []),
     ...(plan.database ? ['postgresql-server'] : []),
     ...(hasQuorumDevice(plan) ? ['corosync-qdevice'] : []),
     ...(plan.watchdogSeconds ? ['sbd'] : []),

@@ -70,7 +70,7 @@ export function StepPanel({ story: { steps, zone } }: { story: Story }) {
 }
 
 function Decisions({ step, resources }: { step: Step; resources: readonly string[] }) {
-  const { fencing, decisions, transition, isSnapshot, fromText } = step;
+  const { fencing, decisions, transition, isSnapshot, fromText, sequel } = step;
   const t = useMessages(incidentMessages);
   const translate = useTranslate();
   if (fromText === 'partial') return <p>{t.undecidable}</p>;
@@ -104,6 +104,7 @@ function Decisions({ step, resources }: { step: Step; resources: readonly string
           </li>
         ))}
       </ul>
+      {sequel && <p>{translate(sequel)}</p>}
       {transition.length > 0 && (
         <details>
           <summary>{t.transition}</summary>

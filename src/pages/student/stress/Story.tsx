@@ -21,7 +21,7 @@ export function Story({ result: { story, status } }: { result: Pick<ScenarioResu
       {status === null && <p>{t.noStatus}</p>}
       {status && (
         <details className="stress-fold">
-          <summary>{t.status(status.machine)}</summary>
+          <summary>{t.status(status.machine, status.command)}</summary>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls sideways, also by keyboard */}
           <pre tabIndex={0}>{status.text}</pre>
         </details>

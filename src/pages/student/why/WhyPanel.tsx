@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { crmCommand, crmSentence } from '../../../analysis/crm-advice';
 import { type WhyMessages, whyMessages } from '../../../analysis/why/messages';
 import { describePlacement, failCountText, failureText, type Remedy, shortNode } from '../../../analysis/why/sentence';
 import type { Decision, ResourceAnswer } from '../../../engine/protocol';
@@ -99,18 +100,21 @@ function useMachine(): string {
 
 function SuggestedFix({ remedy, t }: { remedy: Remedy; t: WhyMessages }) {
   const machine = useMachine();
+  const usesCrm = useSession(({ view }) => view.usesCrm);
   return (
     <div className="why-todo">
       <h3>{t.todo}</h3>
       <p>
-        <WithCode text={remedy.text} />{' '}
+        <WithCode text={usesCrm ? crmSentence(remedy.text) : remedy.text} />{' '}
         {remedy.look !== null && (
           <button type="button" className="quiet-button" onClick={() => selectResource(remedy.look as string)}>
             {t.remedy.look(remedy.look)}
           </button>
         )}
       </p>
-      {remedy.command !== null && <CommandLine machine={machine} text={remedy.command} />}
+      {remedy.command !== null && (
+        <CommandLine machine={machine} text={usesCrm ? crmCommand(remedy.command) : remedy.command} />
+      )}
     </div>
   );
 }
