@@ -1,5 +1,5 @@
 import { COURSE_ERRATA, withAdded } from '../../course/errata/course-errata';
-import { type Erratum, isKind, type Note } from '../../course/errata/erratum';
+import { type Erratum, isErratum, isKind, type Note } from '../../course/errata/erratum';
 import { findErratum } from '../../course/errata/find-erratum';
 import { EARLIER_SYNTAX_NOTE, findSyntaxNote } from '../../course/errata/syntax-note';
 import { recover } from '../../kernel/expected-errors';
@@ -24,7 +24,7 @@ export async function answerErratum(
 
   const note = await findErratum(errataWith(added), outcome, world);
   // The slides have such syntax too, and their errata know what else the step needs.
-  if (syntaxNote) return note && note.fix.length > 0 ? note : syntaxNote;
+  if (syntaxNote) return note && (isErratum(note) || note.fix.length > 0) ? note : syntaxNote;
 
   // A lab may have its student try something unsafe or futile, and explains that itself.
   return note && isKind(note) && isShownIn(engine.labSession.text('en', world), outcome) ? null : note;
