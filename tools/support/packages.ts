@@ -1,4 +1,5 @@
 import { basename } from 'node:path/posix';
+import { GLUE_PLUGINS } from '../../src/agents/stonith/glue-plugins';
 import { isSimulatedFenceAgent } from '../../src/agents/stonith/simulated';
 import { isRefused, namesIn } from '../../src/kernel/support';
 import { catalogue, packagesFor } from '../../src/machine/packages/catalogue';
@@ -42,6 +43,7 @@ export function packageEntries(): Entry[] {
   return [
     ...offered,
     ...lacking,
+    ...GLUE_PLUGINS.map((name) => entry('agent', 'cluster-glue', name, false)),
     ...ABSENT_FENCE_AGENTS.map((name) => entry('agent', 'fence-agents', name, false)),
     ...packages,
   ];

@@ -3,7 +3,8 @@ import { readyEvent } from '../../pacemaker/executor/executor';
 import { STATUS } from '../../pacemaker/executor/history';
 import { actionAttempts, RETRY_PAUSE, retryWindow } from '../../pacemaker/fencer/limits';
 import { WATCHDOG_AGENT } from '../../pacemaker/fencer/registry';
-import { fenceAgent } from './run';
+import { failAsNotSimulated, fenceAgent } from './run';
+import { hasUnsimulatedFenceAgent } from './simulated';
 
 /** The fencer's own work: registering a device, forgetting it. */
 const REGISTER_TIME = 20;
@@ -52,6 +53,12 @@ function askAgain(call: AgentCall): { again: number } {
   return { again: needs === 'asynchronous' ? timeoutOf(call) : needs };
 }
 
+/** cluster-glue's plug-ins are installed, but are no programs. */
+function withoutAgent({ world, machine, resource }: AgentCall) {
+  if (hasUnsimulatedFenceAgent(machine, resource.type)) return failAsNotSimulated(world, machine, resource.type);
+  return { rc: OCF.error, status: STATUS.error, reason: 'No such device', output: '' };
+}
+
 /** Resources of class stonith: devices that are registered with the fencer; starting one and watching it asks its agent. */
 export const fenceDevice: AgentBehaviour = {
   begin(call) {
@@ -74,12 +81,7 @@ export const fenceDevice: AgentBehaviour = {
       return { rc: OCF.ok };
     }
     if (call.scratch.paused) return askAgain(call);
-    const result = fenceAgent(machine, resource.type)?.finish(question(call)) ?? {
-      rc: OCF.error,
-      status: STATUS.error,
-      reason: 'No such device',
-      output: '',
-    };
+    const result = fenceAgent(machine, resource.type)?.finish(question(call)) ?? withoutAgent(call);
     if ('again' in result) return result;
     if (result.rc !== OCF.ok && mayRetry(call)) {
       call.scratch.paused = 'true';

@@ -33,6 +33,12 @@ export function inputOf(call: Pick<AgentCall, 'action' | 'parameters'>): string 
   return [`action=${call.action}`, ...own.map(([name, value]) => `${name}=${value}`), ''].join('\n');
 }
 
+/** The result of an agent that is real but can't fence here. The user is told so too. */
+export function failAsNotSimulated(world: World, machine: Machine, type: string) {
+  noticeNotSimulated(world, machine.name, `the agent ${type}`);
+  return { rc: OCF.error, status: STATUS.error, output: '', reason: notSimulated(`The ${type} agent`) };
+}
+
 /**
  * A fence agent is a program, packaged or the administrator's own: it runs as a process of the fencer's. Its record says
  * what is to be run; the shell runs it beside the world and tells what it prints and how it ends. After a fork or a load
@@ -72,10 +78,8 @@ const fenceProgram: AgentBehaviour = {
     const run = takeRun(machine, scratch);
     if (run) scratch.pid = String(run.pid);
     if (run?.descendants) scratch.descendants = String(run.descendants);
-    if (run?.ended !== '0' && hasUnsimulatedFenceAgent(machine, resource.type)) {
-      noticeNotSimulated(world, machine.name, `the agent ${resource.type}`);
-      return { rc: OCF.error, status: STATUS.error, output: '', reason: notSimulated(`The ${resource.type} agent`) };
-    }
+    if (run?.ended !== '0' && hasUnsimulatedFenceAgent(machine, resource.type))
+      return failAsNotSimulated(world, machine, resource.type);
     return run?.ended === undefined ? { rc: OCF.error, status: STATUS.error, output: '' } : resultOf(run);
   },
   abandon({ machine, scratch }) {

@@ -49,14 +49,15 @@ const corosync: Source = (machine) => {
 const resources: Source = (machine, world) => {
   const { pacemaker } = machine;
   const section = pacemaker?.cib && findSection(pacemaker.cib, 'configuration');
-  return [...(section ? walk(section) : [])].flatMap(({ name, attributes: { id, provider, type }, children }) => {
+  return [...(section ? walk(section) : [])].flatMap(({ name, attributes, children }) => {
+    const { id, provider, type = '' } = attributes;
     const pairs = (kind: string) => children.filter((child) => child.name === kind).flatMap(pairsBelow);
     if (name !== 'primitive') return [];
-    if (type?.startsWith('fence_') && hasUnsimulatedFenceAgent(machine, type)) return `the agent ${type} of ${id}`;
+    if (attributes.class === 'stonith' && hasUnsimulatedFenceAgent(machine, type)) return `the agent ${type} of ${id}`;
 
     return [
       ...among(
-        type?.startsWith('fence_') ? FENCE_PARAMETERS : parameterTable(world, `ocf:${provider}:${type}`),
+        type.startsWith('fence_') ? FENCE_PARAMETERS : parameterTable(world, `ocf:${provider}:${type}`),
         pairs('instance_attributes'),
         `the parameters of ${id}`,
       ),
