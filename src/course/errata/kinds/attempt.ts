@@ -56,7 +56,12 @@ export class Attempt {
 
   /** The resources that the line has created or changed. One that is created disabled is still being put together. */
   configured(type: RegExp): Primitive[] {
-    if (this.status !== 0 || this.line.includes('--disabled')) return [];
+    return this.line.includes('--disabled') ? [] : this.probed(type);
+  }
+
+  /** The resources that the line has created or changed, with disabled ones, which the cluster probes too. */
+  probed(type: RegExp): Primitive[] {
+    if (this.status !== 0) return [];
 
     return this.primitives.filter(
       (primitive) =>

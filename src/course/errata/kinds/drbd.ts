@@ -1,5 +1,6 @@
 import { machineOfNode } from '../../../analysis/facts/clusters';
 import { recover } from '../../../kernel/expected-errors';
+import { isWaived, LENIENT_DRBD_PROBE } from '../../../kernel/waivers';
 import { CommandError } from '../../../programs/kit/errors';
 import { CONFIG_FILE, type ResourceConfig, readConfig } from '../../../programs/storage/drbd/config';
 import { blockDevices, devicePath, findDevice } from '../../../storage/devices';
@@ -133,7 +134,9 @@ export const DRBD = {
   },
 
   'drbd-not-promotable'(attempt) {
-    const resource = attempt.configured(/^drbd$/).find((each) => each.class === 'ocf' && each.parents.length === 0);
+    const isLenient = isWaived(attempt.world, LENIENT_DRBD_PROBE);
+    const resources = isLenient ? attempt.configured(/^drbd$/) : attempt.probed(/^drbd$/);
+    const resource = resources.find((each) => each.class === 'ocf' && each.parents.length === 0);
     return resource && { subjects: [resource.id] };
   },
 

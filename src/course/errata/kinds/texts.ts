@@ -204,7 +204,7 @@ export const KINDS = {
     },
   },
   'drbd-not-promotable': {
-    title: { ko: '클론보다 먼저 시작한 DRBD', en: 'DRBD started before its clone exists' },
+    title: { ko: '클론보다 먼저 만든 DRBD', en: 'DRBD created before its clone exists' },
     why: {
       ko: '이 에이전트는 `notify=true`인 승격 가능 클론에서만 동작하므로 지금은 모든 노드에서 실패합니다. `pcs resource promotable` 명령으로 클론을 만든 뒤 `pcs resource cleanup` 명령을 실행합니다.',
       en: 'This agent works only in a promotable clone with `notify=true`, so it fails on every node for now. Make the clone with `pcs resource promotable`, and then run `pcs resource cleanup`.',
