@@ -1,7 +1,9 @@
 import manualPage from '../../../../content/man/commands/sed.txt?raw';
+import { byteLength } from '../../../machine/bytes';
 import { FileError, lookup, placeInode, realPath, removeFile, rename, replaceFile, stat } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
+import { spaceLeft } from '../../../storage/space';
 import type { RegularFile } from '../../../world/file';
 import { helpFrom } from '../../kit/help';
 import { BufferedWriter, LineReader } from '../../kit/lines';
@@ -232,6 +234,12 @@ async function inPlace(
     },
   });
   const status = await new Stream(process, commands, settings, target).run([name]);
+  const content = parts.join('');
+
+  // The new text is written beside the old, so both need room.
+  if (byteLength(content) > (spaceLeft(process.machine, path) ?? Number.POSITIVE_INFINITY))
+    throw new ScriptError("couldn't flush <unknown>: No space left on device", 4);
+
   const { mode, uid, gid, label } = inode;
   const suffix = given.value('in-place');
   try {
@@ -240,7 +248,7 @@ async function inPlace(
       const place = follows ? realPath(machine, path) : path;
       const file: RegularFile = {
         kind: 'file',
-        content: parts.join(''),
+        content,
         mode,
         uid,
         gid,
