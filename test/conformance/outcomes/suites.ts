@@ -111,6 +111,8 @@ export function readSuites(): Suite[] {
     ...['operations', 'troubles', 'recovery', 'crmsh', 'debian', 'moments', 'host', 'agents', 'virtual-domain'].map(
       (name) => recorded(name),
     ),
+    recorded('kernels'),
+    ...['two-writers', 'storage-faults'].map((name) => suite(name, commandsIn(`${RECORDINGS}/kernels/${name}`))),
     ...['san', 'replication', 'migration'].map((name) => recorded(name, knownDifferences(`${RECORDINGS}/${name}`))),
     walks(),
     calls('shell', 'snippets.jsonl'),
