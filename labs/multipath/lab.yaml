@@ -1,4 +1,4 @@
-# Multipath is added under a running service. It can't take a disk that is in use, and LVM must be told of the new device.
+# Multipath is added under a running service. LVM must be told of the new device, and an active volume stays on its old path.
 id: multipath
 format: 12
 title: {ko: 디스크로 가는 두 번째 경로, en: A second path to the disk}
@@ -41,6 +41,9 @@ goals:
       - each: *nodes
         probe: {machine: $node, run: 'pvs --foreign --noheadings -o pv_name,vg_name', shows: '/dev/mapper/\S+ +data\b'}
         otherwise: {ko: $node의 LVM은 멀티패스 장치에서 볼륨 그룹 data를 찾지 못합니다., en: LVM on $node does not find the volume group data on a multipath device.}
+      - each: *nodes
+        probe: {machine: $node, run: "! pvs 2>&1 | grep -F 'Device mismatch'"}
+        otherwise: {ko: $node의 활성 볼륨은 여전히 경로 하나를 씁니다., en: The active volume on $node still uses one path.}
       - running: Filesystem directory=/var/www/html
       - servedAt: {address: 'http://192.168.90.200/', from: host, shows: Served from the shared disk}
       - takesOver: {resource: apache, on: all}
@@ -59,23 +62,21 @@ hints:
     diagnosis: {ko: 패키지와 /etc/multipath.conf가 있어야 데몬이 시작됩니다., en: The daemon needs its package and /etc/multipath.conf.}
     command: {machine: $node, type: dnf -y install device-mapper-multipath; mpathconf --enable; systemctl enable --now multipathd; sleep 3}
   - goal: unprotected
-    nudge: {ko: multipath -ll이 아무것도 출력하지 않는 노드를 찾습니다., en: Find the node on which multipath -ll prints nothing.}
-    diagnosis: {ko: 멀티패스는 활성 볼륨이 쓰고 있는 디스크를 가져오지 못합니다., en: Multipath can't take a disk that an active volume is using.}
+    nudge: {ko: lsblk에서 볼륨이 멀티패스 장치 아래에 있지 않은 노드를 찾습니다., en: Find the node on which lsblk shows the volume beside the multipath device.}
+    diagnosis: {ko: 활성 볼륨은 활성화될 때의 경로를 계속 씁니다., en: An active volume keeps the path on which it was activated.}
     command: {machine: node1, type: lab answer unprotected node1}
   - goal: volume
     each: *nodes
     when: "!('data' in lvm('$node').vgs)"
     nudge: {ko: $node에서 pvs --foreign과 lvmdevices를 확인합니다., en: Check pvs --foreign and lvmdevices on $node.}
     diagnosis: {ko: LVM의 장치 파일에는 이제 멀티패스가 차지한 경로만 적혀 있습니다., en: "LVM's devices file lists only a path that now belongs to multipath."}
-    command: {machine: $node, type: lvmdevices --adddev /dev/mapper/$(multipath -ll | head -1 | cut -d' ' -f1); pcs resource cleanup}
+    command: {machine: $node, type: lvmdevices --update; pcs resource cleanup}
   - goal: volume
     each: *nodes
-    when: lvm('$node').vgs.data.pvs.exists(pv, pv.startsWith('/dev/sd'))
+    when: lvm('$node').vgs.data.lvs.www.active
     nudge: {ko: $node의 lsblk에서 볼륨이 어느 장치 위에 있는지 봅니다., en: 'In lsblk on $node, see which device the volume is on.'}
-    diagnosis: {ko: 서비스를 다른 노드로 옮겨야 멀티패스 장치를 만들 수 있습니다., en: The service must leave the node before the multipath device can be made.}
-    command:
-      machine: $node
-      type: pcs node standby $node; crm_resource --wait; multipath; lvmdevices --adddev /dev/mapper/$(multipath -ll | head -1 | cut -d' ' -f1); pcs node unstandby $node
+    diagnosis: {ko: 활성 볼륨은 새로 고치거나 다시 활성화해야 멀티패스 장치를 씁니다., en: An active volume uses the multipath device only once it is refreshed or activated again.}
+    command: {machine: $node, type: lvchange --refresh data/www}
 
 promises:
   - id: internal

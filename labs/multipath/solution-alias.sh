@@ -10,5 +10,5 @@ node1-3# iscsiadm -m discovery -t st -p 192.168.100.140
 node1-3# iscsiadm -m node -p 192.168.100.140 -l
 node1-3# systemctl enable --now multipathd
 node1-3# sleep 3
-node1-3# lvmdevices --adddev /dev/mapper/www
+node1-3# lvmdevices -y --adddev /dev/mapper/www
 node1# pcs resource enable web

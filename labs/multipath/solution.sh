@@ -3,9 +3,5 @@ node1-3# dnf -y install device-mapper-multipath
 node1-3# mpathconf --enable --with_multipathd y
 node1-3# sleep 3
 node1# lab answer unprotected node1
-node2-3# lvmdevices --adddev /dev/mapper/mpatha
-node1# pcs node standby node1
-node1# crm_resource --wait
-node1# multipath
-node1# lvmdevices --adddev /dev/mapper/mpatha
-node1# pcs node unstandby node1
+node1-3# lvmdevices --update
+node1# lvchange --refresh data/www

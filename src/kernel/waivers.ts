@@ -32,5 +32,8 @@ export const MILD_DATA_LOSS = 'storage: mild data loss';
 /** The probe of ocf:linbit:drbd once passed outside a clone, and the labs' guides made the clone in a second step. */
 export const LENIENT_DRBD_PROBE = 'drbd: probe outside a clone';
 
+/** multipathd once left the disk of an active volume alone, and `lvmdevices` added a second name of a PV without asking. */
+export const MILD_MULTIPATH = 'multipath: no map over an active volume';
+
 /** Whether a world has a device whose agent `EVERY_PLUG` concerns. */
 export const hasPduOrVcenter = ({ rack, vcenter }: World): boolean => Boolean(rack?.pdus.length || vcenter);

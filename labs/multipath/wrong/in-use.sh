@@ -4,4 +4,4 @@ node1-3# dnf -y install device-mapper-multipath
 node1-3# mpathconf --enable --with_multipathd y
 node1-3# sleep 3
 node1# lab answer unprotected node1
-node2-3# lvmdevices --adddev /dev/mapper/mpatha
+node1-3# lvmdevices --update

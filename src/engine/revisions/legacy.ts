@@ -6,6 +6,7 @@ import {
   LENIENT_DRBD_PROBE,
   LOOSE_DIRECTIVES,
   MILD_DATA_LOSS,
+  MILD_MULTIPATH,
   withWaiver,
 } from '../../kernel/waivers';
 import { type LabFiles, labPrint } from '../../lab/format/files';
@@ -48,6 +49,7 @@ export function asReleaseBegan(today: World, release: string, factory: Simulatio
   if (isBefore(release, '1.3.0') && hasPduOrVcenter(world)) world = withWaiver(world, EVERY_PLUG);
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_DATA_LOSS);
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, LENIENT_DRBD_PROBE);
+  if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_MULTIPATH);
   if (isBefore(release, '1.1.1')) world = withWaiver(world, LOOSE_DIRECTIVES);
   if (/^0\.[1-5]\./.test(release)) world = withLabelEnforcement(world, false);
   return /^0\.[12]\./.test(release) ? factory.withEarlierDefaults(world) : world;

@@ -92,6 +92,8 @@ const FIRST_RELEASE = {
   realDataLoss: '1.3.0',
   /** In a lab's set-up, DRBD's probe fails outside a clone. */
   strictDrbdProbe: '1.3.0',
+  /** In a lab's set-up, multipathd makes a map over the disk of an active volume. */
+  mapOverVolume: '1.3.0',
   /** A few unneeded ports don't fail the trial `weaknesses`. */
   sparePorts: '1.3.0',
   /** An exported world doesn't draw the random numbers again with which it was built. */

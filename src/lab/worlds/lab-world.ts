@@ -4,7 +4,7 @@ import { seedRandom } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import type { Pause } from '../../kernel/runtime';
 import { toolSetOf } from '../../kernel/tool-set';
-import { LENIENT_DRBD_PROBE, MILD_DATA_LOSS, withWaiver } from '../../kernel/waivers';
+import { LENIENT_DRBD_PROBE, MILD_DATA_LOSS, MILD_MULTIPATH, withWaiver } from '../../kernel/waivers';
 import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
 import type { CommandResult } from '../../shell/command';
@@ -65,7 +65,7 @@ export async function labWorld(
   const lab = template.variant(seed);
   const { source, after, minutes, locked } = lab;
   const origin = await placed(source.place([after === null ? 'world' : 'after']), () =>
-    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
+    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents, lab.features),
   );
   const base = await withToolSet(withLabelEnforcement(origin, lab.enforcesLabels), lab.tools);
   if (toolSetOf(base) !== toolSetOf(lab))
@@ -172,13 +172,23 @@ function solutionToFollow(lab: Lab): Script {
   return { ...solution, steps: solution.steps.filter((step) => !isLabelling(step)) };
 }
 
-async function solvedWorld(id: string, seed: number, find: FindLab, dependents: readonly string[]): Promise<World> {
+async function solvedWorld(
+  id: string,
+  seed: number,
+  find: FindLab,
+  dependents: readonly string[],
+  { strictDrbdProbe }: Lab['features'],
+): Promise<World> {
   if (dependents.includes(id)) throw new MistakeError(FIELDS.circle([...dependents, id]));
   try {
     const lab = (await find(id)).variant(seed);
     if (lab.isStudentEdition) throw new MistakeError(FIELDS.studentEdition());
-    const start = await labWorld(lab, seed, find, [...dependents, id]);
+    const today = await labWorld(lab, seed, find, [...dependents, id]);
     const solution = solutionToFollow(lab);
+
+    // An earlier release's result began where this solution ended then.
+    const isLenient = !strictDrbdProbe && solution.steps.some(({ command }) => command.includes('linbit:drbd'));
+    const start = isLenient ? withWaiver(today, LENIENT_DRBD_PROBE) : today;
     return await storedWorld({ builder: 'lab-world', inputs: { start, solution } }, async () => {
       const sandbox = new Sandbox(start);
       await runScript(sandbox, solution);
@@ -199,6 +209,7 @@ async function preparedWorld(lab: Lab, today: World, observer: SetupObserver): P
   let base = today;
   if (!lab.features.realDataLoss) base = withWaiver(base, MILD_DATA_LOSS);
   if (!lab.features.strictDrbdProbe) base = withWaiver(base, LENIENT_DRBD_PROBE);
+  if (!lab.features.mapOverVolume) base = withWaiver(base, MILD_MULTIPATH);
 
   const build = () => applySetup(lab, base, observer);
   if (observer.onMoment || observer.onProgress || observer.onStage) return build();

@@ -8,6 +8,7 @@ import {
   LOOSE_DIRECTIVES,
   MD5_UNDER_SCRAM,
   MILD_DATA_LOSS,
+  MILD_MULTIPATH,
   SBD_SYNC_TIMEOUT,
   SYSTEM_URI_FOR_USERS,
 } from '../../kernel/waivers';
@@ -41,7 +42,7 @@ export function findWaivers(world: World, machine: Machine, release: string): st
     ...(isBefore(release, '0.13.0') && hasLibvirtUsers(machine) ? [SYSTEM_URI_FOR_USERS] : []),
     ...(isBefore(release, '1.1.1') ? directiveWaivers(machine) : []),
     ...(isBefore(release, '1.3.0') && hasPduOrVcenter(world) ? [EVERY_PLUG] : []),
-    ...(isBefore(release, '1.3.0') && world.lab ? [MILD_DATA_LOSS, LENIENT_DRBD_PROBE] : []),
+    ...(isBefore(release, '1.3.0') && world.lab ? [MILD_DATA_LOSS, LENIENT_DRBD_PROBE, MILD_MULTIPATH] : []),
   ];
 }
 

@@ -61,7 +61,7 @@ describe('DRBD', { timeout: 60_000 }, () => {
     expect(stderr).toContain('Device or resource busy');
     await run(
       'node2',
-      'drbdadm primary r0 && lvmdevices --adddev /dev/drbd0 && vgchange -ay top && test -b /dev/top/a',
+      'drbdadm primary r0 && lvmdevices -y --adddev /dev/drbd0 && vgchange -ay top && test -b /dev/top/a',
     );
   });
 

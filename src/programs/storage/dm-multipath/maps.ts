@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { isWaived, MILD_MULTIPATH } from '../../../kernel/waivers';
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import { kernelLog, logTo } from '../../../machine/log';
 import { noticeSettings } from '../../../machine/support-notice';
@@ -100,6 +101,15 @@ function claim(world: World, machine: Machine, config: Config, path: PathDevice)
   });
 }
 
+/** The device mapper shares a disk among its own tables, so a logical volume on the whole disk doesn't keep a map away. */
+function isClaimed(world: World, machine: Machine, path: PathDevice): boolean {
+  if (isWaived(world, MILD_MULTIPATH)) return isBusy(machine, path);
+
+  const above = devicesOn(machine, path.name);
+  const hasOnlyVolumes = above.length > 0 && above.every(({ type }) => type === 'lvm');
+  return !hasOnlyVolumes && isBusy(machine, path);
+}
+
 /** A map takes its smallest path's size when it is resized or made anew from the configuration, but not when it is only reloaded. */
 type Sizing = 'kept' | 'of-paths';
 
@@ -114,7 +124,7 @@ function load(
 ): string | undefined {
   const [disk] = paths;
   const wwid = wwidOf(disk);
-  if (paths.some((path) => !old?.below.includes(path.name) && isBusy(machine, path))) {
+  if (paths.some((path) => !old?.below.includes(path.name) && isClaimed(world, machine, path))) {
     kernelLog(world, machine.name, 'device-mapper: table: multipath: error getting device (-EBUSY)', 3);
     say(world, machine, `${wwid}: ignoring map`);
     return undefined;

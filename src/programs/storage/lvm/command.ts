@@ -19,6 +19,7 @@ import { at } from '../storage-utils/access';
 import { activationAttempts } from './attempts';
 import { reportFindings } from './findings';
 import { LOCKD_SOCKET, lockdProcess, lvmLockspaces, wasLockdKilled } from './lockd';
+import { warnOfMultipath } from './multipath-warnings';
 import { FAILED, LvmError, Session } from './session';
 import { LVM_SETTINGS, realSettings } from './setting-support';
 import { settingProblems } from './settings';
@@ -241,7 +242,10 @@ export async function runCommand(
         `${[name, ...words].join(' ')}: Command not permitted while global/metadata_read_only is set.`,
       );
     if (lvm.isTest) lvm.warn('TEST MODE: Metadata will NOT be updated and volumes will not be (de)activated.');
-    if (!command.offline) await reachDisks(lvm);
+    if (!command.offline) {
+      await reachDisks(lvm);
+      warnOfMultipath(lvm);
+    }
     for (const attempt of activationAttempts(lvm, configOf)) process.announce(attempt);
     await command.run(lvm);
     return await end(lvm.status);
