@@ -29,6 +29,42 @@ break-restart:
 break-startup:
   nodes: [node1, node2]
   checkAfter: [wait# 90]
+  differs:
+    reason: Debian's unit of the quorum device restarted the killed corosync within a second, so node1 came back and nothing ran twice. The simulated unit doesn't, and that of CentOS was not seen.
+    lines:
+      - 'step-4: real node1: Nodes: 2'
+      - 'step-4: real node1: Quorate: Yes'
+      - 'step-4: real node1: Expected votes: 3'
+      - 'step-4: real node1: Total votes: 3'
+      - 'step-4: real node1: Flags: Quorate Qdevice'
+      - 'step-4: real node1: Online: [ node1 node2 ]'
+      - 'step-4: real node1: Resource Group: web:'
+      - 'step-4: real node1: vip (ocf:heartbeat:IPaddr2): Started node1'
+      - 'step-4: real node1: website (ocf:heartbeat:apache): Started node1'
+      - 'step-4: real node1: fence (stonith:fence_virsh): Started node2'
+      - 'step-4: real node2: Nodes: 2'
+      - 'step-4: real node2: Total votes: 3'
+      - 'step-4: real node2: Online: [ node1 node2 ]'
+      - 'step-4: real node2: vip (ocf:heartbeat:IPaddr2): Started node1'
+      - 'step-4: real node2: website (ocf:heartbeat:apache): Started node1'
+      - 'step-4: simulated node2: Nodes: 1'
+      - 'step-4: simulated node2: Total votes: 2'
+      - 'step-4: simulated node2: links down: 1'
+      - 'step-4: simulated node2: Online: [ node2 ]'
+      - 'step-4: simulated node2: OFFLINE: [ node1 ]'
+      - 'step-4: simulated node2: vip (ocf:heartbeat:IPaddr2): Started node2'
+      - 'step-4: simulated node2: website (ocf:heartbeat:apache): Started node2'
+      - 'step-4: simulated node2: 192.168.90.200/24'
+      - 'solved: real node1: vip (ocf:heartbeat:IPaddr2): Started node1'
+      - 'solved: real node1: website (ocf:heartbeat:apache): Started node1'
+      - 'solved: real node1: 192.168.90.200/24'
+      - 'solved: real node2: vip (ocf:heartbeat:IPaddr2): Started node1'
+      - 'solved: real node2: website (ocf:heartbeat:apache): Started node1'
+      - 'solved: simulated node1: vip (ocf:heartbeat:IPaddr2): Started node2'
+      - 'solved: simulated node1: website (ocf:heartbeat:apache): Started node2'
+      - 'solved: simulated node2: vip (ocf:heartbeat:IPaddr2): Started node2'
+      - 'solved: simulated node2: website (ocf:heartbeat:apache): Started node2'
+      - 'solved: simulated node2: 192.168.90.200/24'
 
 broken-fence:
   nodes: [node1, node2, node3]
@@ -44,6 +80,18 @@ cluster-lab:
     lines:
       - '3-isolate-node1: real node1: Node node2.example.com: UNCLEAN (offline)'
       - '3-isolate-node1: simulated node1: OFFLINE: [ node2.example.com ]'
+
+cluster-logging:
+  nodes: [node1, node2]
+  faults: [exam node1]
+  show:
+    - grep -o 'A processor failed' /var/log/cluster/membership.log | sort -u
+    - grep -o 'state is now lost' /var/log/pacemaker/$(hostname -s).log | sort -u
+  differs:
+    reason: After the rolling restart, only the real nodes still list the earlier fencing. Simulated nodes share their history 5 s after a join, and the solution's commands take less time here.
+    lines:
+      - 'solved: real node1: fenced "node2"'
+      - 'solved: real node2: fenced "node2"'
 
 debian-crm:
   nodes: [node1, node2]
@@ -63,6 +111,48 @@ fence-levels:
 fence-loop:
   nodes: [node1, node2]
   faults: [power-off node1]
+  differs:
+    reason: The real nodes were at another point of their loop. node2 was off when the solution's first command came, so that and two later ones failed.
+    lines:
+      - 'start: real node2: off'
+      - 'start: simulated node2: rebooted'
+      - 'start: simulated node2: Nodes: 1'
+      - 'start: simulated node2: Quorate: Yes'
+      - 'start: simulated node2: Expected votes: 2'
+      - 'start: simulated node2: Total votes: 1'
+      - 'start: simulated node2: Flags: 2Node Quorate'
+      - 'start: simulated node2: links down: 1'
+      - 'start: simulated node2: Node node1: UNCLEAN (offline)'
+      - 'start: simulated node2: Node node2: UNCLEAN (offline)'
+      - 'start: simulated node2: Resource Group: web:'
+      - 'start: simulated node2: vip (ocf:heartbeat:IPaddr2): Stopped'
+      - 'start: simulated node2: website (ocf:heartbeat:apache): Stopped'
+      - 'start: simulated node2: fence (stonith:fence_virsh): Stopped'
+      - 'solved: real failed: [255] node2$ pcs cluster disable: '
+      - 'solved: real failed: [1] node1$ pcs cluster stop --all: Error: unable to stop all nodes'
+      - 'solved: real failed: [1] node1$ pcs quorum update wait_for_all=1: Error: Errors have occurred, therefore pcs is unable to continue'
+      - 'solved: real node1: Flags: 2Node Quorate'
+      - 'solved: real node1: vip (ocf:heartbeat:IPaddr2): Started node2'
+      - 'solved: real node1: website (ocf:heartbeat:apache): Started node2'
+      - 'solved: real node1: fenced "node2"'
+      - 'solved: real node2: Flags: 2Node Quorate'
+      - 'solved: real node2: vip (ocf:heartbeat:IPaddr2): Started node2'
+      - 'solved: real node2: website (ocf:heartbeat:apache): Started node2'
+      - 'solved: real node2: fenced "node2"'
+      - 'solved: real node2: 192.168.90.200/24'
+      - 'solved: simulated node1: Flags: 2Node Quorate WaitForAll'
+      - 'solved: simulated node1: vip (ocf:heartbeat:IPaddr2): Started node1'
+      - 'solved: simulated node1: website (ocf:heartbeat:apache): Started node1'
+      - 'solved: simulated node1: 192.168.90.200/24'
+      - 'solved: simulated node2: Flags: 2Node Quorate WaitForAll'
+      - 'solved: simulated node2: vip (ocf:heartbeat:IPaddr2): Started node1'
+      - 'solved: simulated node2: website (ocf:heartbeat:apache): Started node1'
+      - '1-power-off-node1: real node1: Flags: 2Node Quorate'
+      - '1-power-off-node1: real node1: fenced "node2"'
+      - '1-power-off-node1: real node2: Flags: 2Node Quorate'
+      - '1-power-off-node1: real node2: fenced "node2"'
+      - '1-power-off-node1: simulated node1: Flags: 2Node Quorate WaitForAll'
+      - '1-power-off-node1: simulated node2: Flags: 2Node Quorate WaitForAll'
 
 fence-race:
   nodes: [node1, node2]
@@ -124,8 +214,14 @@ tie-breaker:
   nodes: [node1, node2, node3, node4]
   faults: ['split node3,node4', repair, exam wrong-half]
 
-cluster-logging: It has not been recorded yet, and needs stand-ins for the host's backup and the logs' paths.
-pg-replication: In one attempt on a busy computer, the solution's 40 s ended before the standby was synchronous, and it was never promoted.
+two-node:
+  nodes: [node1, node2]
+  faults: [power-off node1]
+
+pg-replication:
+  obstacle: In one attempt on a busy computer, the solution's 40 s ended before the standby was synchronous, and it was never promoted.
+  nodes: [node1, node2]
+
 pg-two-primaries: It has not been recorded yet, and needs stand-ins for the paths of CentOS's PostgreSQL.
 
 # Not playable on the rig
@@ -142,7 +238,6 @@ mariadb-drbd: The nodes have no MariaDB.
 mysql: The nodes have no MariaDB.
 pg-lost-orders: Its script drives the hypervisor's cables between two queries, which the rig can't do.
 tomcat: The nodes have no Tomcat.
-two-node: The nodes have no MariaDB.
 wordpress: The nodes have no MariaDB or PHP.
 wordpress-2025: The nodes have no MariaDB or PHP.
 
@@ -162,6 +257,44 @@ self-fencing:
   nodes: [node1, node2, node3]
   faults: [split node3, repair]
   show: [systemctl is-active sbd]
+
+nfs-2025:
+  corrected: At first the slow node1 was fenced, after the monitor and the stop of `nfs_daemon` had timed out. Only the rig has changed since.
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults:
+    - node4# mount -t nfs 192.168.90.250:/home/nfs_directory/nfs_data /mnt && echo kept > /mnt/note
+    - power-off node1
+  show:
+    - exportfs | xargs -r
+    - grep -rs . /home/nfs_directory/nfs_data /mnt /home/lvm_directory
+
+multipath:
+  kernels: true
+  corrected: The first solution got node1 fenced and left the website stopped. Real multipath made its device under the active volume too, and `lvmdevices --adddev` added nothing. The simulator and the lab were corrected.
+  nodes: [node1, node2, node3, node4]
+  faults:
+    - storage-path node1 internal
+    - node1# echo kept > /var/www/html/note; sync
+    - repair
+  show:
+    - multipath -ll | grep -oE '^mpath[a-z]|(active ready|failed faulty)' | sort
+    - pvs --foreign --noheadings -o pv_name,vg_name | grep mpath
+    - curl -sm 20 192.168.90.200/ 192.168.90.200/note | grep -E 'shared disk|kept'
+
+lvm-2025:
+  kernels: true
+  nodes: [node1, node2, node3, node4]
+  faults:
+    - node3# echo kept > /mnt/ha_sdc_lvm/note; sync
+    - power-off node3
+    # The group returns to node3, so only this shows that another node can take the volume.
+    - node1# pcs node standby node3.example.com --wait=120
+    - repair
+  show:
+    - vgs --noheadings -o vg_name,systemid
+    - ls /dev/mapper | grep ha_lvm
+    - cat /mnt/ha_sdc_lvm/note /home/lvm_directory/notes.txt
 
 lvm:
   kernels: true
@@ -229,10 +362,7 @@ gfs2-2025: It needs disks or a watchdog, and has not been recorded on real kerne
 grow-volume: It needs disks or a watchdog, and has not been recorded on real kernels.
 ha-target: It needs disks or a watchdog, and has not been recorded on real kernels.
 lone-survivor: It needs disks or a watchdog, and has not been recorded on real kernels.
-lvm-2025: It needs disks or a watchdog, and has not been recorded on real kernels.
 mock-exam: It needs disks or a watchdog, and has not been recorded on real kernels.
-multipath: It needs disks or a watchdog, and has not been recorded on real kernels.
-nfs-2025: In two attempts on an overloaded computer, node1 went down during the solution's last step. The one log that was read shows it fenced for a failure of `nfs_daemon`.
 nfs-vdo: It needs disks or a watchdog, and has not been recorded on real kernels.
 pcs-lab: It needs disks or a watchdog, and has not been recorded on real kernels.
 pcs-lab-2025: It needs disks or a watchdog, and has not been recorded on real kernels.

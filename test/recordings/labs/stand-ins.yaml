@@ -79,6 +79,12 @@
   replace:
     /etc/httpd/conf\.d/: /etc/apache2/conf-enabled/
 
+- name: no MariaDB
+  note: A unit that only sleeps stands in for MariaDB.
+  only: containers
+  when: systemd:mariadb
+  setup: printf '[Service]\nExecStart=sleep infinity\n' > /etc/systemd/system/mariadb.service
+
 - name: sysctl
   note: A container's `/proc/sys` is read-only, so only the lab's own file is applied, through a second mount.
   labs: [keepalived]
@@ -96,6 +102,13 @@
   replace:
     \badduser\b: useradd -m -s /bin/bash
     echo (\w+) \| passwd --stdin ([\w-]+): echo $2:$1 | chpasswd
+
+- name: log paths
+  note: Pacemaker's options are in `/etc/default`, and `/var/log/cluster` is created first.
+  when: /etc/sysconfig/pacemaker
+  setup: mkdir /var/log/cluster
+  replace:
+    /etc/sysconfig/pacemaker: /etc/default/pacemaker
 
 - name: installed cluster
   note: The cluster's packages are installed already, so their units are only enabled.
@@ -138,6 +151,13 @@
     '^host# systemctl disable --now sshd$': ''
     '^fault# power action=off machine=(node\d)$': '!mains $1 off'
     '^fault# fence machine=node(\d) state=fails$': '!silence bmc$1'
+
+- name: backup
+  note: The backup's script is replaced by a freeze of the same length.
+  labs: [cluster-logging]
+  replace:
+    '^host# printf .*nightly-backup$': ''
+    '^host# nightly-backup$': "!freeze node2\n!sleep 20\n!thaw node2"
 
 - name: client
   note: A fifth node is the client, in place of the host.
@@ -212,10 +232,32 @@
     \b(partprobe \S+|set 1 lvm on)$: $&; udevadm settle
 
 - name: LVM
-  note: LVM uses a devices file, as it does on CentOS.
+  note: LVM uses a devices file, as it does on CentOS. Debian has `lvmdevices` only as a subcommand of `lvm`.
   only: kernels
   when: \bvgcreate\b
   setup: sed -i 's/# use_devicesfile = 0/use_devicesfile = 1/' /etc/lvm/lvm.conf
+  replace:
+    \blvmdevices\b: lvm $&
+
+- name: NFS
+  note: The socket of rpcbind is enabled, as it is on CentOS. The agents get longer timeouts, since a monitor took over 20 s on these slow nodes.
+  only: kernels
+  when: \bnfsserver\b
+  setup: rm /etc/systemd/system/rpcbind.socket; ln -s /lib/systemd/system/rpcbind.socket /etc/systemd/system/sockets.target.wants; systemctl daemon-reload; systemctl start rpcbind.socket
+  replace:
+    '( (?:nfsserver|exportfs) .*) (--group )': $1 op start timeout=180 stop timeout=180 monitor interval=60 timeout=180 $2
+
+- name: multipath
+  note: >-
+    The storage network is the power controller's. A file stands in for `mpathconf`, and turns off ALUA, for which the kernel has no handler.
+  only: kernels
+  labs: [multipath]
+  setup: |
+    printf '%s\n' 'defaults {' 'user_friendly_names yes' 'find_multipaths yes' '}' 'devices {' 'device {' 'vendor LIO-ORG' 'product .*' 'hardware_handler 0' 'prio const' 'detect_prio no' '}' '}' > /root/multipath.conf
+  replace:
+    '^(host# .*virsh attach-interface|node\d# nmcli con add) .*': ''
+    192\.168\.100\.: 10.0.0.
+    mpathconf --enable --with_multipathd y: cp multipath.conf /etc; systemctl enable --now multipathd
 
 - name: DRBD 8.4
   note: >-

@@ -23,6 +23,8 @@ export async function realLabsPage(): Promise<string> {
   const agreeing = played.filter(([, { differs }]) => !differs);
   const uncorrected = agreeing.filter(([, { corrected }]) => !corrected);
   const others = Object.entries(readPlays()).filter(([id]) => !played.some(([each]) => each === id));
+  const onKernels = agreeing.filter(([, { kernels }]) => kernels);
+  const abandoned = others.filter(([, why]) => typeof why === 'object' && why.obstacle);
 
   const rows: string[][] = [];
   const used = new Set<string | undefined>();
@@ -34,6 +36,7 @@ export async function realLabsPage(): Promise<string> {
 
   return page('Labs on real software', [
     `${played.length} of the ${played.length + others.length} labs were played on real Pacemaker and Corosync, on Debian 12. ${agreeing.length} agree with the simulator at every checkpoint, and ${uncorrected.length} of them did before any correction.`,
+    `${onKernels.length} of those that agree ran on real kernels. Attempts at ${abandoned.length} more labs did not reach their end, for the reasons under *Not played*.`,
     'The real nodes played the commands of the start world, the first solution and the faults below, with stand-ins. The simulator plays the lab as students get it, with none.',
     'A checkpoint compares power, reboots, votes, who was fenced, what runs where, virtual IPs, the number of failed commands, and some outputs and files. It compares no durations. [The recordings](../../test/recordings/labs/README.md) say more.',
     '## Played',

@@ -51,14 +51,10 @@ export abstract class ClusterNode {
     return this.kill();
   }
 
-  get isFrozen(): boolean {
-    return false;
-  }
+  abstract get isFrozen(): boolean;
 
   /** Stops the node without a trace on the network, or lets it go on. A power cut ends this state too. */
-  setFrozen(_isFrozen: boolean): void {
-    throw new Error(`${this.name} can't be frozen.`);
-  }
+  abstract setFrozen(isFrozen: boolean): void;
 
   /** Waits until a scenario can begin on a new node. */
   async waitUntilReady(): Promise<void> {

@@ -82,22 +82,15 @@ function promisedFaults({ nodes }: Play, kind: string, machine: string, detail: 
     case 'power-off':
     case 'freeze':
     case 'isolate':
-    case 'reboot':
-    case 'corosync':
-    case 'panic':
       return injectionsOf({ kind, machine });
     case 'split':
       return injectionsOf({ kind, sides: [side, others] });
     case 'link':
       return injectionsOf({ kind, machine, peers: others, network: detail });
-    case 'uplink':
-      return [{ kind: 'cable', machine, nic: detail, plugged: false }];
     case 'storage-path':
       return [{ kind: 'link', network: detail, from: machine, to: STORAGE_SERVER, cut: true }];
     case 'kill':
       return [{ kind: 'process', machine, name: detail, action: 'kill' }];
-    case 'restart':
-      return nodes.map((node) => ({ kind: 'power', machine: node, action: 'reset' }));
     default:
       throw new Error(`a fault of the kind "${kind}" can't be played`);
   }
