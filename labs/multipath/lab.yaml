@@ -73,7 +73,16 @@ hints:
     command: {machine: $node, type: lvmdevices --update; pcs resource cleanup}
   - goal: volume
     each: *nodes
-    when: lvm('$node').vgs.data.lvs.www.active
+    # Work that 1.2.0 began gets no multipath device under an active volume.
+    when: lvm('$node').vgs.data.pvs.exists(pv, pv.startsWith('/dev/sd'))
+    nudge: {ko: $node에서 multipath -ll을 확인합니다., en: Check multipath -ll on $node.}
+    diagnosis: {ko: $node에는 아직 멀티패스 장치가 없습니다. 서비스를 옮긴 뒤에 만듭니다., en: '$node has no multipath device yet. Move the service, and then make it.'}
+    command:
+      machine: $node
+      type: pcs node standby $node; crm_resource --wait; multipath; lvmdevices --update; pcs node unstandby $node
+  - goal: volume
+    each: *nodes
+    when: lvm('$node').vgs.data.lvs.www.below.exists(name, name.startsWith('sd'))
     nudge: {ko: $node의 lsblk에서 볼륨이 어느 장치 위에 있는지 봅니다., en: 'In lsblk on $node, see which device the volume is on.'}
     diagnosis: {ko: 활성 볼륨은 새로 고치거나 다시 활성화해야 멀티패스 장치를 씁니다., en: An active volume uses the multipath device only once it is refreshed or activated again.}
     command: {machine: $node, type: lvchange --refresh data/www}

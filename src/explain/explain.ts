@@ -197,10 +197,7 @@ export async function explain(
   }
 
   const { check, cured } = answer;
-  // A command that was refused has not acted on the idea.
-  const isRefused = answer.cause.blames[0]?.origin === 'failed';
-  const isCause = foreseen && !isRefused && (cured === inquiry.graded || !foreseen.idea.isIn(cured));
-  const cause = isCause ? explainedBy(foreseen.idea, answer.cause) : answer.cause;
+  const cause = foreseen ? explainedBy(foreseen.idea, answer, inquiry) : answer.cause;
   // Those before the subject have passed this time.
   const failed =
     'trials' in question && 'trial' in subject ? question.trials.slice(question.trials.indexOf(subject.trial.id)) : [];

@@ -82,11 +82,11 @@ text:
   - ko: |
       ### 이미 사용 중인 디스크
 
-      멀티패스는 마운트된 디스크를 가져오지 못합니다. 디스크 전체에 LVM 볼륨이 있으면 장치는 만들어지지만, 활성 볼륨은 여전히 경로 하나를 쓰고 LVM은 볼륨 그룹을 찾지 못합니다. 노드마다 `lvmdevices --update`를 실행하고, 활성 볼륨에는 `lvchange --refresh`를 실행합니다. 이 과정은 HA-LVM 장의 실습에서 해 봅니다.
+      멀티패스는 마운트되었거나 파티션이 사용 중인 디스크를 가져오지 못합니다. 서비스를 다른 노드로 옮긴 뒤 `multipath`를 실행합니다. 디스크 전체에 LVM 볼륨이 있으면 장치는 만들어지지만, 활성 볼륨은 여전히 경로 하나를 쓰고 LVM은 볼륨 그룹을 찾지 못합니다. 노드마다 `lvmdevices --update`를 실행하고, 활성 볼륨에는 `lvchange --refresh`를 실행합니다. 이 과정은 HA-LVM 장의 실습에서 해 봅니다.
     en: |
       ### A disk that is already in use
 
-      Multipath can't take a disk that is mounted. With LVM on the whole disk it makes its device, but an active volume stays on one path, and LVM loses sight of the group. Run `lvmdevices --update` on each node, and `lvchange --refresh` on the active volume. A lab of the chapter on HA-LVM practises this.
+      Multipath can't take a disk that is mounted, or has a partition in use. Move the service to another node, and run `multipath`. With LVM on the whole disk it makes its device, but an active volume stays on one path, and LVM loses sight of the group. Run `lvmdevices --update` on each node, and `lvchange --refresh` on the active volume. A lab of the chapter on HA-LVM practises this.
 mistakes:
   ko: |
     - **`/dev/sdb`를 직접 쓰는 것.** 멀티패스가 그 경로를 쓰고 있으면 사용 중이라며 마운트가 거부되고, 아니면 이중화되지 않습니다.

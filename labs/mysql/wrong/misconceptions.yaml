@@ -44,7 +44,9 @@
   attempts:
     - from: wrong/address-twice.sh
 
-- when: waitsFor('mysql_vip', 'mysql_srv') && !waitsFor('mysql_srv', 'mysql_vip')
+- when: >-
+    waitsFor('mysql_vip', 'mysql_srv') && !waitsFor('mysql_srv', 'mysql_vip')
+    && file('node3', '/etc/my.cnf.d/cluster.cnf').contains('bind-address=192.168.90.210')
   ko: >-
     데이터베이스가 준비된 뒤에 주소를 올리는 편이 클라이언트에게 안전해 보입니다.
     그러나 MySQL은 그 주소에 바인드하므로, 주소가 없으면 시작하지 못합니다.

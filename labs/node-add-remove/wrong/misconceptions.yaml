@@ -20,29 +20,15 @@
       append: node1# pcs cluster stop node3.example.com
 
 - when: machines.node1.cluster.standby.exists(name, name.startsWith('node3')) && !reached('node3-removed')
-  ko: &standby-ko >-
-    스탠바이 상태의 노드는 리소스를 실행하지 않으므로 클러스터에서 빠진 것처럼 보입니다.
-    그러나 그 노드는 여전히 멤버이고, 표도 그대로 가지고 있습니다.
+  ko: >-
+    스탠바이는 노드에서 리소스를 비울 뿐입니다.
+    그 노드는 여전히 멤버이고, 표도 그대로 가지고 있습니다.
     설정에서 노드를 제거하십시오.
-  en: &standby-en >-
-    A node in standby runs no resources, so it looks removed.
-    But it is still a member, and it still votes.
+  en: >-
+    Standby only empties a node.
+    It is still a member, and it still votes.
     Take it out of the configuration.
   explains: [node3-removed]
   attempts:
     - without: node3.example.com
       append: node1# pcs node standby node3.example.com --wait
-
-# A standby that has ended leaves an empty set of attributes.
-- when: >-
-    cib('node1', "//node[starts-with(@uname, 'node3')]/instance_attributes")
-    && !machines.node1.cluster.standby.exists(name, name.startsWith('node3')) && !reached('node3-removed')
-  command: node standby
-  ko: *standby-ko
-  en: *standby-en
-  explains: [node3-removed]
-  attempts:
-    - without: node3.example.com
-      append: |
-        node1# pcs node standby node3.example.com --wait
-        node1# pcs node unstandby node3.example.com --wait

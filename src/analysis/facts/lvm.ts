@@ -30,6 +30,8 @@ interface GroupFacts {
 interface VolumeFacts {
   /** Active on this machine. */
   readonly active: boolean;
+  /** The kernel's names of the devices on which it is active, such as `sdb` or `dm-0`. */
+  readonly below: readonly string[];
   /** The file system type; empty if there is none. */
   readonly filesystem: string;
   /** Its size in MiB. */
@@ -48,6 +50,7 @@ function groupFacts(host: Host, group: Group): GroupFacts {
       lv.name,
       {
         active: !!deviceOf(host.machine, vg, lv),
+        below: [...(deviceOf(host.machine, vg, lv)?.below ?? [])],
         filesystem: found?.signature.type ?? '',
         mib: sizeOf(vg, lv) / 2 ** 20,
         filesystemMib: (found?.size ?? 0) / 2 ** 20,

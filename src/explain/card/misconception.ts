@@ -1,6 +1,7 @@
 /** The explanation of a failure by a misconception that the lab's author has foreseen. */
 import type { Misconception } from '../../lab/misconceptions/read';
 import { misconceptionsIn } from '../../lab/misconceptions/recognize';
+import type { Answer } from '../answer';
 import { undoPoint } from '../cause';
 import type { Inquiry } from '../chain/inquiry';
 import { observedCause } from '../chain/observed-causes';
@@ -38,8 +39,7 @@ async function explanationBy(misconception: Misconception, inquiry: Inquiry): Pr
   if (misconception.command && blamed.length === 0) return null;
 
   // The details of a lost order name a line too, and it must be the same.
-  const observed = await observedCause(inquiry);
-  const loss = observed?.blames[0]?.quotes.find(({ losesData }) => losesData);
+  const loss = (await observedCause(inquiry))?.blames[0]?.quotes.find(({ losesData }) => losesData);
   const quotes = loss ? [loss] : blamed.map((line) => ({ line, word: settingIn(line, misconception) }));
   if (quotes.length === 0 && openFailures(model).some(({ played }) => !model.vouchesFor(played.line))) return null;
 
@@ -49,7 +49,7 @@ async function explanationBy(misconception: Misconception, inquiry: Inquiry): Pr
   const plain = await explanationOf(inquiry, null);
   return {
     ...plain,
-    cause: { ...cause, kind: 'change', undoBefore: observed?.undoBefore ?? undoPoint(inquiry, blamed[0]) },
+    cause: { ...cause, kind: 'change', undoBefore: undoPoint(inquiry, quotes[0]?.line) },
     cards: plain.cards.map((card) => ({
       ...card,
       kind: lines.length > 0 ? 'line' : 'missing',
@@ -76,9 +76,12 @@ export async function foreseenIn(inquiry: Inquiry): Promise<Foreseen | undefined
   return undefined;
 }
 
-/** The search has confirmed the lines, and the author knows why they seemed right. */
-export const explainedBy = ({ text }: Misconception, account: Account): Account => ({
-  ...account,
-  label: sentencesOf(text)[0],
-  blames: account.blames.map((blame, at) => (at === 0 ? { ...blame, rule: text } : blame)),
-});
+/** The search has confirmed the lines, and the author knows why they seemed right, if they had the idea's effect. */
+export function explainedBy({ text, isIn }: Misconception, { cause, cured }: Answer, inquiry: Inquiry): Account {
+  const [first, ...others] = cause.blames;
+  const played = inquiry.work.played.find(({ line }) => line === first?.quotes[0]?.line);
+  const hadEffect = cured === inquiry.graded ? !!played && isIn(played.after) : !isIn(cured);
+  if (!first || first.origin === 'failed' || !hadEffect) return cause;
+
+  return { ...cause, label: sentencesOf(text)[0], blames: [{ ...first, rule: text }, ...others] };
+}

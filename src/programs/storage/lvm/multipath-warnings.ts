@@ -20,7 +20,7 @@ export function listedPaths({ machine, config }: Session, { devices }: Scan): Li
 
   return maps.flatMap((map) => {
     const path = devices.find((each) => map.device.below.includes(each.device.name) && isListed(each));
-    return path ? [{ path, map }] : [];
+    return path?.excluded ? [{ path, map }] : [];
   });
 }
 

@@ -1,4 +1,5 @@
 import manualPage from '../../../../content/man/commands/sed.txt?raw';
+import { isWaived, MILD_DATA_LOSS } from '../../../kernel/waivers';
 import { byteLength } from '../../../machine/bytes';
 import { FileError, lookup, placeInode, realPath, removeFile, rename, replaceFile, stat } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
@@ -237,7 +238,8 @@ async function inPlace(
   const content = parts.join('');
 
   // The new text is written beside the old, so both need room.
-  if (byteLength(content) > (spaceLeft(process.machine, path) ?? Number.POSITIVE_INFINITY))
+  const room = spaceLeft(process.machine, path) ?? Number.POSITIVE_INFINITY;
+  if (byteLength(content) > room && !isWaived(process.world, MILD_DATA_LOSS))
     throw new ScriptError("couldn't flush <unknown>: No space left on device", 4);
 
   const { mode, uid, gid, label } = inode;
