@@ -6,9 +6,9 @@
 import { traceRefused } from '../../kernel/trace';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { commandName } from '../command-name';
 import { baseName, peekInode, realPath } from '../files';
 import { inodeNumber } from '../inode-number';
-import { commandName } from '../systemd/processes';
 import { type Denial, logDenial } from './audit-log';
 import { labelOf } from './labels';
 import { type BooleanName, isOn, modeOf } from './mode';

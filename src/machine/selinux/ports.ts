@@ -1,9 +1,9 @@
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { commandName } from '../command-name';
 import { readFileIfThere } from '../files';
 import { noticeNotSimulated } from '../support-notice';
-import { commandName } from '../systemd/processes';
 import { modeOf } from './mode';
 
 export interface PortLabel {

@@ -4,6 +4,7 @@ import type { Machine } from '../../world/machine';
 import type { ProcessRecord, UnitExecution } from '../../world/unit';
 import type { World } from '../../world/world';
 import { findGroup, findUser } from '../accounts';
+import { commandName } from '../command-name';
 import { gnuDuration } from '../duration';
 import { lookup } from '../files';
 import { logTo } from '../log';
@@ -228,17 +229,6 @@ function streamsOf(setting: (name: string) => string | undefined): Pick<UnitExec
     ...(stdout === 'journal' && stderr === 'journal' ? {} : { streams: { stdout, stderr } }),
     ...(identifier === undefined ? {} : { identifier }),
   };
-}
-
-/** The short name of a process: base name of its program, at most 15 characters. */
-export function commandName(command: string): string {
-  const words = command.split(' ');
-  const interpreted =
-    /\/(python3?|bash|sh)$/.test(words[0] ?? '') && !words.includes('-c') && !words.includes('-m')
-      ? words.slice(1).find((word) => !word.startsWith('-'))
-      : undefined;
-  const program = (interpreted ?? words[0] ?? '').replace(/:$/, '');
-  return program.slice(program.lastIndexOf('/') + 1).slice(0, 15);
 }
 
 function programOf(machine: Machine, path: string): string | undefined {

@@ -1,8 +1,9 @@
 import type { Machine } from '../../world/machine';
 import type { UnitState } from '../../world/unit';
 import type { World } from '../../world/world';
+import { commandName } from '../command-name';
 import type { UnitDefinition } from '../unitfile';
-import { commandName, unitProcesses } from './processes';
+import { unitProcesses } from './processes';
 import { unitLog } from './state';
 
 /** Returns true if another start would exceed `StartLimitBurst=`. Otherwise records this start. */

@@ -1,6 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { credentialsFor, findUser } from '../../machine/accounts';
+import { commandName } from '../../machine/command-name';
 import {
   type Actor,
   exists,
@@ -17,7 +18,6 @@ import {
 import { logTo } from '../../machine/log';
 import { mayAccess } from '../../machine/selinux/access';
 import { noticeNotSimulated } from '../../machine/support-notice';
-import { commandName } from '../../machine/systemd/processes';
 import { closeSocketsOf } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';

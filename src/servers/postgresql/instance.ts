@@ -1,9 +1,10 @@
 import { cancelEvent, isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
+import { commandName } from '../../machine/command-name';
 import { logTo } from '../../machine/log';
 import { processesOf } from '../../machine/process-records';
-import { addProcess, commandName } from '../../machine/systemd/processes';
+import { addProcess } from '../../machine/systemd/processes';
 import { killProcess } from '../../machine/units';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';

@@ -1,6 +1,7 @@
 import { recover } from '../../kernel/expected-errors';
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
+import { commandName } from '../../machine/command-name';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import {
   type Actor,
@@ -16,7 +17,6 @@ import {
 import { holdLogs } from '../../machine/held-files';
 import { processesOf } from '../../machine/process-records';
 import { noticePortLabel } from '../../machine/selinux/ports';
-import { commandName } from '../../machine/systemd/processes';
 import { serviceExited } from '../../machine/units';
 import { isAddress } from '../../network/addresses';
 import { holdsAddress } from '../../network/interfaces';

@@ -7,7 +7,7 @@ import { isUnsimulatedOnDebian } from './unsimulated';
 
 /** Commands and units of Debian's own packages. */
 const UNSIMULATED = `a2query aa-complain aa-disable aa-status add-apt-repository apt-add-repository addgroup debconf-set-selections
-  dhclient gpg ifquery invoke-rc.d locale-gen mkfs.ocfs2 o2cb start-stop-daemon tgt-admin tgtadm update-alternatives
+  dhclient gpg ifquery invoke-rc.d locale-gen mkfs.ocfs2 o2cb tgt-admin tgtadm update-alternatives
   update-grub ha_logger hb_report lrmadmin meatclient stonith`;
 
 /** The message for a real command or unit that no simulated Debian package has. */

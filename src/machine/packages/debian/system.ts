@@ -60,6 +60,8 @@ export const SYSTEM: DebianEntries = {
   tzdata: { from: ['tzdata'] },
   python3: { from: ['python3'] },
   dpkg: {
+    from: ['start-stop-daemon'],
+    summary: 'dpkg',
     files: [program('/usr/bin/dpkg', 'dpkg'), program('/usr/bin/dpkg-query', 'dpkg-query')],
   },
   apt: {

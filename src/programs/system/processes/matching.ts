@@ -1,4 +1,5 @@
 import { findUser } from '../../../machine/accounts';
+import { normalizePath, readFileIfThere } from '../../../machine/files';
 import { processName } from '../../../machine/systemd/processes';
 import type { Process } from '../../../shell/process';
 import { findSignal } from '../../../shell/signals';
@@ -18,6 +19,7 @@ const MATCH_OPTIONS = optionList(
   'user: -u, -U, --euid, --uid=VALUE',
   '-P, --parent=VALUE',
   '-t, --terminal=VALUE',
+  '-F, --pidfile=FILE',
   '-l, --list-name',
   '-a, --list-full',
   '-c, --count',
@@ -26,6 +28,13 @@ const MATCH_OPTIONS = optionList(
   '-e, --echo',
   '--signal=VALUE',
 );
+
+/** The number in the file that `-F` names: NaN if it has none, and undefined without that option. */
+function pidInFile(process: Process, options: ParsedArgs): number | undefined {
+  const path = options.value('pidfile');
+  if (path === undefined) return undefined;
+  return Number.parseInt(readFileIfThere(process.machine, normalizePath(path, process.cwd)) ?? '', 10);
+}
 
 /** Processes that pgrep's criteria choose, by number; never the caller itself. */
 export function matching(process: Process, options: ParsedArgs): ProcessRecord[] {
@@ -38,12 +47,14 @@ export function matching(process: Process, options: ParsedArgs): ProcessRecord[]
     .map((text) => findUser(process.machine, /^\d+$/.test(text) ? Number(text) : text)?.uid);
   const parents = options.value('parent')?.split(',').map(Number);
   const terminals = options.value('terminal')?.split(',');
+  const pid = pidInFile(process, options);
   const chosen = Object.values(process.machine.processes)
     .filter((record) => {
       if (record.pid === process.pid) return false;
       const text = options.has('full') ? record.command : processName(record);
       const matches =
         regExp.test(text) &&
+        (pid === undefined || pid === record.pid) &&
         (users === undefined || users.includes(record.uid)) &&
         (parents === undefined || parents.includes(record.ppid)) &&
         (terminals === undefined || (record.tty !== null && terminals.includes(record.tty)));
@@ -70,9 +81,11 @@ export async function withCriteria(
     argv: [name, ...rest],
   });
   if (typeof options === 'number') return options;
-  const criteria = (['user', 'parent', 'terminal'] as const).some((key) => options.has(key));
+  const criteria = (['user', 'parent', 'terminal', 'pidfile'] as const).some((key) => options.has(key));
   if (options.operands.length === 0 && !criteria)
     return failWith(process, `${name}: no matching criteria specified\nTry \`${name} --help' for more information.`, 2);
+  if (Number.isNaN(pidInFile(process, options)))
+    return failWith(process, `${name}: pidfile not valid\nTry \`${name} --help' for more information.`);
   if (options.operands.length > 1)
     return failWith(
       process,

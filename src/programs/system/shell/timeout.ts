@@ -2,9 +2,10 @@ import { gnuDuration } from '../../../machine/duration';
 import { readQuantity } from '../../../machine/quantity';
 import { boundProcess } from '../../../shell/bound';
 import type { Process, SignalName } from '../../../shell/process';
+import type { RunningProcess } from '../../../shell/running';
 import { findSignal, isSignalName } from '../../../shell/signals';
 import { failWith } from '../../kit/errors';
-import { harmless, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { program, programName } from '../../kit/program';
 import { gnu } from '../../options';
 import { explain } from './run';
@@ -14,7 +15,7 @@ export const timeout = program(
     optionList(
       '-k, --kill-after=VALUE',
       '-s, --signal=VALUE',
-      harmless('--foreground'),
+      '--foreground',
       'preserve: --preserve-status',
       '-v, --verbose',
     ),
@@ -43,9 +44,15 @@ export const timeout = program(
     }
     const problem = await explain(process, argv[0] ?? '');
     if (problem !== null) return problem;
-    return supervise(process, argv, limit, grace, signal.name, options.has('preserve'), options.has('verbose'));
+    return supervise(process, argv, limit, grace, signal.name, options);
   },
 );
+
+/** The real timeout puts its command into a process group of its own, and signals all of that. */
+function familyOf(target: RunningProcess): RunningProcess[] {
+  const descends = (each: RunningProcess | null): boolean => each !== null && (each === target || descends(each.parent));
+  return [...target.table.processes].filter((each) => each.group === target.group && descends(each));
+}
 
 async function supervise(
   process: Process,
@@ -53,8 +60,7 @@ async function supervise(
   limit: number,
   grace: number,
   signal: string,
-  preserve: boolean,
-  verbose: boolean,
+  options: ParsedArgs,
 ): Promise<number> {
   const bound = boundProcess(process);
   const child = bound.running.table.spawn(bound.running, argv);
@@ -70,17 +76,20 @@ async function supervise(
   if (limit === 0) return bound.waitFor(target);
   if (await endsWithin(limit)) return target.status ?? 0;
   const tell = async (sent: string) => {
-    if (verbose) await process.stderr.write(`timeout: sending signal ${sent} to command ‘${argv[0]}’\n`);
+    if (options.has('verbose')) await process.stderr.write(`timeout: sending signal ${sent} to command ‘${argv[0]}’\n`);
+  };
+  const send = (sent: SignalName) => {
+    for (const each of options.has('foreground') ? [target] : familyOf(target)) each.signal(sent);
   };
   await tell(signal);
-  target.signal(name);
-  target.signal('CONT');
+  send(name);
+  send('CONT');
   if (grace > 0 && !(await endsWithin(grace))) {
     await tell('KILL');
-    target.signal('KILL');
+    send('KILL');
     return (await bound.waitFor(target)) && 137;
   }
   const status = await bound.waitFor(target);
   if (name === 'KILL') return 137;
-  return preserve ? status : 124;
+  return options.has('preserve') ? status : 124;
 }

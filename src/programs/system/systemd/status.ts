@@ -1,11 +1,12 @@
 import { entryOf } from '../../../kernel/records';
+import { commandName } from '../../../machine/command-name';
 import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf, presetOf } from '../../../machine/enablement';
 import { readQuantity } from '../../../machine/quantity';
 import { failedAssertion, unmetCondition } from '../../../machine/systemd/conditions';
 import { dependents, graphOf } from '../../../machine/systemd/dependencies';
 import { endInStatus } from '../../../machine/systemd/exits';
-import { commandName, unitProcesses } from '../../../machine/systemd/processes';
+import { unitProcesses } from '../../../machine/systemd/processes';
 import { descriptionOf, loadedUnit, loadStateOf, unitDefinition } from '../../../machine/systemd/state';
 import { templateOf, unitType } from '../../../machine/unitfile';
 import { findUnitFile, GENERATOR_PATH, TRANSIENT_PATH } from '../../../machine/unitload';
