@@ -8,6 +8,8 @@ import type { World } from '../world/world';
 export interface DaemonBehaviour {
   /** Handles a signal sent to one of the server's processes, including the effect on its other processes. */
   signal(world: World, machine: Machine, pid: number, signal: string): void;
+  /** Lets it keep a signal for when it is continued. If absent, the signal is lost. */
+  signalWhileSuspended?(machine: Machine, pid: number, signal: string): void;
   /** Called after one of its processes was stopped or continued. Those signals never reach `signal`. */
   suspended?(world: World, machine: Machine): void;
 }

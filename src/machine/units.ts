@@ -243,7 +243,10 @@ export function killProcess(world: World, machineName: string, pid: number, sign
     return true;
   }
   if (process.daemon) {
-    if (process.state === 'T' && signal !== 'KILL') return true;
+    if (process.state === 'T' && signal !== 'KILL') {
+      daemonOf(process.daemon.kind)?.signalWhileSuspended?.(machine, pid, signal);
+      return true;
+    }
     daemonOf(process.daemon.kind)?.signal(world, machine, pid, signal);
     settle(world, machine);
     return true;

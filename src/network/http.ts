@@ -36,6 +36,8 @@ export interface Responder {
   readonly respond?: HttpResponder;
   /** The server speaks TLS, with a certificate that it signed itself. */
   readonly isTls?: boolean;
+  /** It has no workers, so its clients wait while its process is suspended. */
+  readonly isSingleProcess?: boolean;
 }
 
 /** HTTP servers, keyed by the name of the listening process, such as `httpd` or `nginx`. */

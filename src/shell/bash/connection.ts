@@ -1,6 +1,7 @@
 import { untilArpExpires } from '../../network/arp-expiry';
 import { type Connection, connect } from '../../network/reach';
 import { lookup } from '../../network/resolve';
+import { connectionFile } from '../connection-file';
 import { NullFile, type OpenFile } from '../openfile';
 import type { Process } from '../process';
 
@@ -19,7 +20,7 @@ const REASONS: Readonly<Record<Exclude<Connection['kind'], 'connected'>, string>
 
 /**
  * bash's own paths: who redirects to /dev/tcp/HOST/PORT connects there, which is how scripts ask whether a port is open.
- * Nothing is said over such a connection here. Null: another path; a text: why it failed.
+ * Only web servers answer over such a connection. Null: another path; a text: why it failed.
  */
 export async function connectionAt(process: Process, path: string): Promise<OpenFile | string | null> {
   const [, protocol, host = '', port] = PATH.exec(path) ?? [];
@@ -40,7 +41,7 @@ export async function connectionAt(process: Process, path: string): Promise<Open
     now = state();
     if (now.kind === 'timeout' && wait < GIVES_UP_MS) now = { kind: 'no-route' };
   }
-  if (now.kind === 'connected') return new NullFile();
+  if (now.kind === 'connected') return connectionFile(process, now, address, Number(port));
   await process.stderr.write(`bash: connect: ${REASONS[now.kind]}\n`);
   return REASONS[now.kind];
 }

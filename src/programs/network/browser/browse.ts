@@ -80,6 +80,7 @@ async function request(
     headers: { 'User-Agent': 'Mozilla/5.0 (X11; Linux x86_64)', ...jar.header(target, now) },
     body: form ?? '',
     trusting: recall(process, TRUSTED).split('\n').includes(hostHeader(target)),
+    patience: REQUEST_TIMEOUT_MS,
   });
   if (typeof response === 'string') return response;
   jar.take(target, response, now);

@@ -87,7 +87,7 @@ class TransferError extends Error {
   }
 }
 
-const SILENCES: Readonly<Record<Silence, readonly [number, string]>> = {
+const SILENCES: Readonly<Record<Exclude<Silence, 'timeout'>, readonly [number, string]>> = {
   'not-tls': [35, 'error:0A00010B:SSL routines::wrong version number'],
   'self-signed': [
     60,
@@ -249,7 +249,14 @@ async function request(
     );
   }
   if (options.has('v')) await process.stderr.write(`* Connected to ${host} (${address}) port ${port} (#0)\n`);
-  const response = await exchange(process, connection, address, target, { ...message, trusting: options.has('k') });
+  const patience = seconds(options.value('m')) || undefined;
+  const trusting = options.has('k');
+  const response = await exchange(process, connection, address, target, { ...message, trusting, patience });
+  if (response === 'timeout')
+    throw new TransferError(
+      28,
+      `Operation timed out after ${process.world.now - began} milliseconds with 0 bytes received`,
+    );
   if (typeof response === 'string') throw new TransferError(...SILENCES[response]);
   await process.sleep(2);
   if (options.has('v')) {

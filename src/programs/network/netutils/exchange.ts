@@ -2,11 +2,13 @@ import { notSimulated } from '../../../kernel/support';
 import { type Attempt, isRefused, traceRefused } from '../../../kernel/trace';
 import { dialHost } from '../../../network/dial';
 import type { HttpRequest, HttpResponse } from '../../../network/http';
-import { incomingRequest, type Message } from '../../../network/http-client';
+import { incomingRequest, isStalled, type Message } from '../../../network/http-client';
 import type { Arrival } from '../../../network/reach';
 import { type Target, urlOf } from '../../../network/url';
 import type { Process } from '../../../shell/process';
 import type { Vcenter } from '../../../world/rack';
+import type { Millis } from '../../../world/time';
+import type { World } from '../../../world/world';
 import { outsidePage } from './internet';
 
 declare module '../../../network/http' {
@@ -17,7 +19,7 @@ declare module '../../../network/http' {
 }
 
 /** Why a connection brought no response. */
-export type Silence = 'not-tls' | 'self-signed' | 'empty';
+export type Silence = 'not-tls' | 'self-signed' | 'empty' | 'timeout';
 
 /** Only fence agents can use a vCenter. Other clients get as far as its certificate. */
 function vcenterPage({ isTrusted }: Vcenter, { scheme }: Target, trusting: boolean): HttpResponse | Silence {
@@ -28,13 +30,13 @@ function vcenterPage({ isTrusted }: Vcenter, { scheme }: Target, trusting: boole
   return { status: 501, reason: 'Not Implemented', headers, body };
 }
 
-/** One request and its response on an open connection. `trusting`: any certificate will do. */
+/** One request and its response on an open connection. `trusting`: any certificate will do. `patience`: how long to wait for the response. */
 export async function exchange(
   process: Process,
   way: Arrival,
   called: string,
   target: Target,
-  { trusting, ...message }: Message & { readonly trusting: boolean },
+  { trusting, patience, ...message }: Message & { readonly trusting: boolean; readonly patience?: Millis },
 ): Promise<HttpResponse | Silence> {
   const { vcenter } = process.world;
   if (vcenter?.address === called) return vcenterPage(vcenter, target, trusting);
@@ -43,6 +45,10 @@ export async function exchange(
   const { server, request } = incomingRequest(process.world, way, called, target, message);
   if (request.tls !== (target.scheme === 'https')) return request.tls ? 'empty' : 'not-tls';
   if (request.tls && !trusting) return 'self-signed';
+
+  const isAwake = (world: World) => !isStalled(world, way, server, request.port) || undefined;
+  if (!isAwake(process.world) && !(await process.until(isAwake, patience))) return 'timeout';
+
   const response = server?.serve
     ? await server.serve(process, way.machine, request)
     : process.transact((world) => server?.respond?.(world, way.machine, request));

@@ -15,6 +15,7 @@ export const manifest: Manifest = {
     hostname: { load: async () => (await import('./hostname')).hostname },
     ip: { load: async () => (await import('./ip/ip')).ip },
     ncat: { load: async () => (await import('./ncat')).ncat },
+    netcat: { load: async () => (await import('./netcat')).netcat },
     nmcli: { load: async () => (await import('./nmcli/nmcli')).nmcli },
     ping: { load: async () => live((await import('./ping')).ping) },
     ss: { load: async () => (await import('./ss')).ss },

@@ -52,6 +52,18 @@ export const packages: readonly Package[] = packagesFrom('baseos', [
     files: [...programs('/usr/bin', 'ncat'), symlink('/usr/bin/nc', 'ncat')],
   },
   {
+    name: 'netcat',
+    version: '1.219-2.el9',
+    repository: 'appstream',
+    download: 35,
+    installed: 64,
+    summary: "OpenBSD's netcat",
+    note: 'real CentOS gets netcat from EPEL. It is offered here so that your scripts can use it.',
+    license: 'BSD',
+    conflicts: ['nmap-ncat'],
+    files: [...programs('/usr/bin', 'netcat'), symlink('/usr/bin/nc', 'netcat')],
+  },
+  {
     name: 'tcpdump',
     version: '14:4.99.0-7.el9',
     repository: 'appstream',

@@ -17,6 +17,7 @@ const STATUS = { generic: 1, parse: 2, file: 3, network: 4, certificate: 5, resp
 const REDIRECTS_MAX = 20;
 const DEFAULT_TRIES = '20';
 const LONGEST_WAIT_SECONDS = 10;
+const READ_TIMEOUT_MS = 900_000;
 
 /** One download: where it comes from, and how much is said about it. */
 class Download {
@@ -37,6 +38,11 @@ class Download {
 
   get #message(): Message {
     return { ...WGET, method: this.#options.has('spider') ? 'HEAD' : 'GET' };
+  }
+
+  #patience(phase: 'connect' | 'read'): number | undefined {
+    const seconds = Number(this.#options.value(`${phase}-timeout`) ?? this.#options.value('timeout'));
+    return seconds > 0 ? seconds * 1000 : undefined;
   }
 
   #stamp(): string {
@@ -75,9 +81,8 @@ class Download {
   async #request(target: Target, address: string): Promise<HttpResponse | number> {
     const name = address === target.host ? '' : `${target.host} (${target.host})|${address}|`;
     await this.#say(`Connecting to ${name === '' ? address : name}:${target.port}... `);
-    const patience = Number(this.#options.value('timeout') ?? '0') * 1000;
     noticeProxy(this.#process, 'wget', target.scheme);
-    const way = await openConnection(this.#process, address, target.port, 'tcp', patience > 0 ? patience : undefined);
+    const way = await openConnection(this.#process, address, target.port, 'tcp', this.#patience('connect'));
     if (way.kind !== 'connected') {
       await this.#say(`failed: ${connectError(way)}.\n`);
       return way.kind === 'timeout' ? this.#retry(target, address) : STATUS.network;
@@ -86,6 +91,7 @@ class Download {
     const response = await exchange(this.#process, way, address, target, {
       ...this.#message,
       trusting: this.#options.has('trusting'),
+      patience: this.#patience('read') ?? READ_TIMEOUT_MS,
     });
     await this.#process.sleep(2);
     if (response === 'self-signed') {
@@ -98,6 +104,10 @@ class Download {
       return STATUS.network;
     }
     await this.#say('HTTP request sent, awaiting response... ');
+    if (response === 'timeout') {
+      await this.#say('Read error (Connection timed out) in headers.\n');
+      return this.#retry(target, address);
+    }
     if (response !== 'empty') return response;
     await this.#say('No data received.\n');
     return STATUS.network;
@@ -193,6 +203,8 @@ export const wget = program(
       'server: -S, --server-response',
       '--spider',
       '-T, --timeout=VALUE',
+      '--connect-timeout=VALUE',
+      '--read-timeout=VALUE',
       '-t, --tries=VALUE',
       'trusting: --no-check-certificate',
       'prefix: -P, --directory-prefix=VALUE',
@@ -200,7 +212,7 @@ export const wget = program(
       unsimulated('--no-verbose  wget -q'),
       harmless('-v, --verbose'),
     ),
-    { status: STATUS.parse },
+    { status: STATUS.parse, rewrite: (argv) => argv.map((word) => (word === '-nv' ? '--no-verbose' : word)) },
   ),
   async (process, options) => {
     if (options.operands.length === 0) {
