@@ -214,6 +214,8 @@ ocf_is_ver() {
 }
 
 have_binary() {
+    # ocf-tester sets this to see what an agent does on a node without its programs.
+    [ "\${OCF_TESTER_FAIL_HAVE_BINARY:-}" = 1 ] && return 1
     local command=\${1%% *}
     command -v "$command" >/dev/null 2>&1
 }
@@ -273,20 +275,18 @@ ocf_rm_pid() {
     rm -f "$1"
 }
 
-# Signals processes and waits: ocf_stop_processes SIGNALS SECONDS PIDS.
+# Sends each signal in turn, and KILL at last. The signals share the time: ocf_stop_processes SIGNALS SECONDS PIDS.
 ocf_stop_processes() {
-    local signals=$1 wait=$2 signal left pid
+    local signals=$1 patience=$(($2 / $(echo $1 | wc -w))) signal waited
     shift 2
-    for signal in $signals; do
-        left=
-        for pid in "$@"; do kill -s "$signal" $pid 2>/dev/null && left="$left $pid"; done
-        [ -z "$left" ] && return 0
-        for _ in $(seq "$wait"); do
-            left=
-            for pid in "$@"; do kill -0 $pid 2>/dev/null && left="$left $pid"; done
-            [ -z "$left" ] && return 0
+    for signal in $signals KILL; do
+        kill -s "$signal" "$@" 2>/dev/null
+        waited=0
+        while kill -0 "$@" 2>/dev/null; do
+            [ $((waited++)) -lt $patience ] || continue 2
             sleep 1
         done
+        return 0
     done
     return 1
 }
