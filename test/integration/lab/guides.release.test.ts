@@ -22,7 +22,16 @@ async function readerOf(lab: Lab, tools: ToolSetName): Promise<GuideReader> {
   return new GuideReader(await withToolSet(start, tools));
 }
 
-const FURTHER_LABS = ['gfs2', 'grow-volume', 'replace-array', 'ha-target', 'ha-guest', 'guest-twice', 'debian-crm'];
+const FURTHER_LABS = [
+  'gfs2',
+  'grow-volume',
+  'replace-array',
+  'ha-target',
+  'ha-guest',
+  'guest-twice',
+  'debian-crm',
+  'own-agent',
+];
 
 const FOLLOWED = [...EXERCISES, ...EXERCISES_2025.map(({ lab }) => lab), ...FURTHER_LABS];
 

@@ -174,6 +174,10 @@ limits:
     findings: [single-point:uplink]
     en: *one-cable
     ko: *one-cable-ko
+  - labs: [own-agent]
+    findings: [single-point:uplink]
+    en: *one-cable
+    ko: *one-cable-ko
   - labs: [second-link]
     findings: [single-point:uplink]
     en: A second link protects membership, not the service.

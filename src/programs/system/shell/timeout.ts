@@ -50,7 +50,8 @@ export const timeout = program(
 
 /** The real timeout puts its command into a process group of its own, and signals all of that. */
 function familyOf(target: RunningProcess): RunningProcess[] {
-  const descends = (each: RunningProcess | null): boolean => each !== null && (each === target || descends(each.parent));
+  const descends = (each: RunningProcess | null): boolean =>
+    each !== null && (each === target || descends(each.parent));
   return [...target.table.processes].filter((each) => each.group === target.group && descends(each));
 }
 

@@ -1,0 +1,297 @@
+# A systemd unit only tells whether a process exists. An agent of one's own can ask the service, and must get every bad state right.
+id: own-agent
+format: 13
+title:
+  ko: 내 애플리케이션의 에이전트
+  en: An agent for your own application
+duration: 50
+difficulty: advanced
+world: after-stock
+machines: [node1, node2, host]
+
+files:
+  - {from: files/stock, machine: node1, to: /usr/lib/ocf/resource.d/local/stock, mode: '755'}
+  - {from: files/meta-data.xml, machine: node1, to: /usr/share/stockd/meta-data.xml}
+  - {from: files/meta-data.xml, machine: node2, to: /usr/share/stockd/meta-data.xml}
+  - {from: files/try-agent, machine: node1, to: /opt/try-agent/try-agent, mode: '755'}
+
+goals:
+  - id: unit
+    level: extended
+    latched: true
+    text:
+      ko: 클러스터가 stockd를 systemd 유닛으로 실행해 보았습니다.
+      en: The cluster has run stockd as a systemd unit.
+    settling: '!idle'
+    checks:
+      - holds: resources('systemd:stockd').exists(r, size(r.machines) > 0)
+        otherwise: {ko: 실행 중인 systemd:stockd 리소스가 없습니다., en: No resource systemd:stockd is running.}
+
+  - id: predict
+    level: extended
+    weight: 0
+    text:
+      ko: "예측: stockd가 멈춰 응답하지 않습니다. 1분 뒤 pcs status는 이 리소스를 어떻게 표시합니까?"
+      en: "Predict: stockd hangs and answers nobody. What does pcs status say about it a minute later?"
+    choices: [Started, FAILED, Stopped]
+    checks:
+      - answer: "'Started'"
+        otherwise: {ko: 모니터는 systemd에 묻습니다. systemd는 무엇을 봅니까?, en: The monitor asks systemd. What does systemd look at?}
+
+  - id: tester
+    latent: true
+    text:
+      ko: node1의 에이전트가 ocf-tester를 통과합니다.
+      en: The agent on node1 passes ocf-tester.
+    checks:
+      - holds: file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('stockd[^/]')
+        otherwise: {ko: 에이전트가 아직 stockd를 실행하지 않습니다., en: The agent doesn't run stockd yet.}
+      - after:
+          # The cluster must not react to what is done to stockd by hand.
+          - &hands-off {run: {machine: node1, command: 'crm_attribute -n maintenance-mode -v true; sleep 25; pkill -KILL -x stockd; sleep 1; rm -f /run/stockd.pid'}}
+        probe: {machine: node1, run: ocf-tester -n stock /usr/lib/ocf/resource.d/local/stock, limit: 300}
+        otherwise: {ko: ocf-tester가 실패를 보고합니다., en: ocf-tester reports a failure.}
+
+  - id: resource
+    text:
+      ko: 클러스터가 내 에이전트로 stockd를 실행하고 10초마다 모니터링합니다. 두 노드 모두 192.168.90.200:8080에서 서비스할 수 있습니다.
+      en: The cluster runs stockd with your agent, and monitors it every 10 seconds. Either node can serve it at 192.168.90.200:8080.
+    settling: '!idle'
+    checks:
+      - holds: size(resources('systemd:stockd')) == 0
+        otherwise: {ko: systemd:stockd 리소스가 남아 있습니다., en: The resource systemd:stockd is still there.}
+      - holds: size(resources('ocf:local:stock')) > 0
+        otherwise: {ko: ocf:local:stock 리소스가 없습니다., en: There is no resource of ocf:local:stock.}
+      - holds: file('node1', '/usr/lib/ocf/resource.d/local/stock') == file('node2', '/usr/lib/ocf/resource.d/local/stock')
+        otherwise: {ko: node2의 에이전트가 없거나 node1의 것과 다릅니다., en: "node2's agent is missing, or differs from node1's."}
+      - holds: operations('ocf:local:stock').exists(o, o.name == 'monitor' && seconds(o.interval) > 0 && seconds(o.interval) <= 10)
+        otherwise: {ko: 주기가 10초 이하인 모니터가 없습니다., en: No monitor has an interval of 10 seconds or less.}
+      - holds: follows('ocf:local:stock', 'vip') || follows('vip', 'ocf:local:stock')
+        otherwise: {ko: stockd가 vip와 같은 노드에서 실행된다는 보장이 없습니다., en: Nothing keeps stockd on the node of vip.}
+      - running: ocf:local:stock
+      - servedAt: {address: 'http://192.168.90.200:8080/health', from: host, shows: OK}
+      - takesOver: {resource: 'ocf:local:stock', on: all}
+
+  - id: checker
+    guard: true
+    text: {ko: try-agent를 수정하지 않았습니다., en: try-agent is unchanged.}
+    succeeds: node1# sha256sum /opt/try-agent/try-agent | grep 3e7639c1c1c137c1
+
+hints:
+  - goal: unit
+    nudge: {ko: pcs resource list systemd에서 stockd를 찾아봅니다., en: Look for stockd in pcs resource list systemd.}
+    diagnosis: {ko: 유닛이 있는 서비스는 에이전트 없이도 리소스가 될 수 있습니다., en: A service that has a unit can be a resource without an agent.}
+    command: {machine: node1, type: pcs resource create stock systemd:stockd op monitor interval=10s --group shop --wait}
+  - goal: predict
+    nudge: {ko: 멈춘 프로세스도 여전히 존재합니다., en: A process that hangs still exists.}
+    diagnosis: {ko: systemd는 프로세스가 있으면 유닛이 active라고 답합니다., en: systemd calls a unit active as long as its process exists.}
+    command: {machine: node1, type: lab answer predict Started}
+  - goal: tester
+    nudge:
+      ko: monitor부터 작성하고, start와 stop에서 그것을 이용합니다. try-agent가 처음으로 틀린 호출을 알려 줍니다.
+      en: Write monitor first, and let start and stop build on it. try-agent names the first call that is wrong.
+    diagnosis:
+      ko: monitor는 프로세스를 찾은 뒤 /health를 요청합니다. start는 응답이 올 때까지, stop은 프로세스가 사라질 때까지 기다립니다.
+      en: monitor looks for the process, and then asks /health. start waits for an answer, and stop until the process is gone.
+    command:
+      machine: node1
+      type: |
+        cat > /usr/lib/ocf/resource.d/local/stock <<'EOF'
+        #!/bin/bash
+        . "${OCF_ROOT:-/usr/lib/ocf}/lib/heartbeat/ocf-shellfuncs"
+
+        port=${OCF_RESKEY_port:-8080}
+        data=${OCF_RESKEY_data:-/etc/stockd/stock.csv}
+
+        exists() {
+            pgrep -x stockd > /dev/null
+        }
+
+        validate() {
+            ocf_is_decimal "$port" && (( port >= 1 && port <= 65535 )) || return $OCF_ERR_CONFIGURED
+            have_binary stockd && [ -r "$data" ] || return $OCF_ERR_INSTALLED
+        }
+
+        monitor() {
+            exists || return $OCF_NOT_RUNNING
+            curl -fsm 3 "http://127.0.0.1:$port/health" > /dev/null || return $OCF_ERR_GENERIC
+        }
+
+        start() {
+            validate || return
+            exists || stockd --port "$port" --data "$data"
+            until monitor; do
+                exists || return $OCF_ERR_GENERIC
+                sleep 1
+            done
+        }
+
+        stop() {
+            exists || return $OCF_SUCCESS
+            pkill -x stockd
+            for second in 1 2 3 4 5; do exists && sleep 1; done
+            pkill -KILL -x stockd
+            while exists; do sleep 1; done
+            return $OCF_SUCCESS
+        }
+
+        case $1 in
+            start | stop | monitor) $1 ;;
+            validate-all) validate ;;
+            meta-data) cat /usr/share/stockd/meta-data.xml ;;
+            *) exit $OCF_ERR_UNIMPLEMENTED ;;
+        esac
+        EOF
+  - goal: resource
+    when: size(resources('systemd:stockd')) > 0
+    nudge: {ko: pcs status에서 stock의 에이전트를 확인합니다., en: Check in pcs status which agent stock has.}
+    diagnosis: {ko: 두 리소스가 같은 프로세스를 관리하면 서로 방해합니다., en: Two resources that manage one process get in each other's way.}
+    command: {machine: node1, type: 'pcs resource delete resource(systemd:stockd)'}
+  - goal: resource
+    when: file('node1', '/usr/lib/ocf/resource.d/local/stock') != file('node2', '/usr/lib/ocf/resource.d/local/stock')
+    nudge: {ko: 두 노드의 /usr/lib/ocf/resource.d/local을 비교합니다., en: Compare /usr/lib/ocf/resource.d/local on both nodes.}
+    diagnosis: {ko: 클러스터는 설정만 복제하고 에이전트 파일은 복제하지 않습니다., en: "The cluster replicates its configuration, but not an agent's file."}
+    command: {machine: node1, type: 'scp -p /usr/lib/ocf/resource.d/local/stock node2:/usr/lib/ocf/resource.d/local/; pcs resource refresh'}
+  - goal: resource
+    when: size(resources('ocf:local:stock')) == 0
+    nudge: {ko: pcs resource describe ocf:local:stock을 읽어 봅니다., en: 'Read pcs resource describe ocf:local:stock.'}
+    diagnosis: {ko: 에이전트의 이름은 디렉터리와 파일 이름에서 나옵니다., en: An agent is named after its directory and its file.}
+    command: {machine: node1, type: pcs resource create stock ocf:local:stock op monitor interval=10s --group shop}
+  - goal: resource
+    when: size(resources('ocf:local:stock')) > 0 && !follows('ocf:local:stock', 'vip') && !follows('vip', 'ocf:local:stock')
+    nudge: {ko: pcs status에서 shop 그룹의 리소스를 확인합니다., en: Check the members of the group shop in pcs status.}
+    diagnosis: {ko: 클라이언트는 vip가 있는 노드에 접속합니다., en: Clients come to the node that has vip.}
+    command: {machine: node1, type: 'pcs resource group add shop resource(ocf:local:stock)'}
+  - goal: resource
+    nudge: {ko: 'pcs resource config에서 모니터를, pcs status에서 실패 기록을 확인합니다.', en: 'Check the monitor in pcs resource config, and the failures in pcs status.'}
+    diagnosis: {ko: 모니터가 자주 실행되어야 멈춘 서비스를 빨리 발견합니다. 원인을 고친 뒤에는 실패 기록을 지웁니다., en: 'Only a frequent monitor notices a hang soon. After a repair, clear the failures.'}
+    command: {machine: node1, type: 'pcs resource update resource(ocf:local:stock) op monitor interval=10s; pcs resource refresh'}
+
+exam:
+  - id: normal
+    title: {ko: 아무 문제가 없습니다., en: Nothing is wrong.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent normal, limit: 300}
+        text:
+          ko: 각 동작이 올바른 코드로 끝납니다. start는 응답이 온 뒤에, stop은 프로세스가 사라진 뒤에 끝납니다.
+          en: Each action has the right code. start ends when stockd answers, and stop when it is gone.
+  - id: twice
+    title: {ko: start와 stop이 두 번씩 호출됩니다., en: start and stop are each called twice.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent twice, limit: 300}
+        text:
+          ko: 두 번째 호출은 아무것도 바꾸지 않고 성공합니다.
+          en: The second call succeeds, and changes nothing.
+  - id: slow
+    title: {ko: 다른 포트에서 큰 데이터 파일로 시작합니다., en: stockd gets another port and a large data file.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent slow, limit: 300}
+        text:
+          ko: start는 두 파라미터를 모두 사용하고, stockd가 응답할 때까지 기다립니다.
+          en: start uses both parameters, and waits until stockd answers.
+  - id: found
+    title: {ko: 누군가 stockd를 직접 실행해 두었습니다., en: Somebody has started stockd by hand.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent found, limit: 300}
+        text:
+          ko: 프로브는 응답이 있으면 0을, 아직 데이터를 읽는 중이면 1을 반환합니다. stop은 어느 경우든 프로세스를 끝냅니다.
+          en: The probe returns 0 if it answers, and 1 while it is loading. stop ends it either way.
+  - id: no-program
+    title: {ko: 프로그램이 없습니다., en: The program is missing.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent no-program, limit: 300}
+        text:
+          ko: monitor는 7, validate-all과 start는 5, stop은 0을 반환합니다.
+          en: monitor returns 7, validate-all and start 5, and stop 0.
+  - id: no-data
+    title: {ko: 데이터 파일이 사라집니다., en: The data file disappears.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent no-data, limit: 300}
+        text:
+          ko: 실행 중인 stockd는 여전히 발견되고 중지됩니다. 그 뒤 monitor는 7, validate-all과 start는 5를 반환합니다.
+          en: A running stockd is still found and stopped. Then monitor returns 7, and validate-all and start 5.
+  - id: dead
+    title: {ko: 프로세스가 죽습니다., en: The process dies.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent dead, limit: 300}
+        text:
+          ko: monitor가 이를 발견하고, stop과 start가 성공합니다.
+          en: monitor notices, and stop and start succeed.
+  - id: frozen
+    title: {ko: 프로세스가 멈춥니다., en: The process hangs.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent frozen, limit: 300}
+        text:
+          ko: monitor가 1을 반환하고, stop이 프로세스를 끝냅니다.
+          en: monitor returns 1, and stop ends the process.
+  - id: stale-pid
+    title: {ko: PID 파일이 다른 프로세스를 가리킵니다., en: The pid file names another process.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent stale-pid, limit: 300}
+        text:
+          ko: 에이전트가 그 프로세스를 stockd로 착각하지도, 죽이지도 않습니다.
+          en: The agent neither takes that process for stockd nor kills it.
+  - id: port-taken
+    title: {ko: 다른 프로그램이 포트를 사용 중입니다., en: Another program has the port.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent port-taken, limit: 300}
+        text:
+          ko: 프로브는 7을 반환하고, start는 실패하고, stop은 그 프로그램을 건드리지 않고 성공합니다.
+          en: The probe returns 7, start fails, and stop succeeds and leaves that program alone.
+  - id: wrong-port
+    title: {ko: port 파라미터가 올바르지 않습니다., en: The parameter port is invalid.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: /opt/try-agent/try-agent wrong-port, limit: 300}
+        text:
+          ko: validate-all과 start는 6, stop은 0을 반환합니다.
+          en: validate-all and start return 6, and stop 0.
+  - id: hang
+    title: {ko: 클러스터가 실행하는 stockd가 멈춥니다., en: The stockd that the cluster runs hangs.}
+    weight: 1
+    do: [{run: {machine: runs(ocf:local:stock), command: pkill -STOP -x stockd}}]
+    expect:
+      - within: 90
+        servedAt: {address: 'http://192.168.90.200:8080/health', from: host, shows: OK}
+        text: {ko: 클라이언트가 다시 응답을 받습니다., en: Clients get answers again.}
+    always:
+      holds: machines.node1.running && machines.node2.running
+      text: {ko: 어느 노드도 펜싱되지 않습니다., en: No node is fenced.}
+
+promises:
+  - id: failover
+    served: 192.168.90.200
+    succeeds: host# curl -fsSm 3 http://192.168.90.200:8080/health
+    under: [power-off]

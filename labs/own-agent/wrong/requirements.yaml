@@ -1,0 +1,47 @@
+- says: the process is gone, even if it hung or never ran
+  replace: {"    for second in 1 2 3 4 5; do exists && sleep 1; done\n": "    sleep 3; return 0\n"}
+  fails: frozen
+
+- says: whoever started it
+  replace:
+    pgrep -x stockd > /dev/null: '[ -e /run/stock.started ] && pgrep -x stockd > /dev/null'
+    exists || stockd: touch /run/stock.started; exists || stockd
+    '    while exists; do sleep 1; done': '    while exists; do sleep 1; done; rm /run/stock.started'
+    'exists || return $OCF_SUCCESS': 'exists || { rm -f /run/stock.started; return 0; }'
+  fails: found
+
+- says: without launching another
+  replace: {'exists || stockd': stockd}
+  fails: twice
+
+- says: The agent gets two optional parameters
+  replace: {' --data "$data"': ''}
+  fails: slow
+
+- says: port is not a number from 1 to 65535
+  replace: {' && port <= 65535': ''}
+  fails: wrong-port
+
+- says: the program or the data file is missing
+  replace: {' && [ -r "$data" ]': ''}
+  fails: no-data
+
+- says: there is no stockd process
+  replace: {'exists || return $OCF_NOT_RUNNING': 'exists || { [ -e /run/stockd.pid ] && [ -e /run/stock.started ] && return 0; return 7; }', 'exists || stockd': 'touch /run/stock.started; exists || stockd'}
+  fails: dead
+
+- says: must never kill another program
+  replace: {'exists || stockd': 'exists || fuser -k "$port/tcp"; exists || stockd'}
+  fails: port-taken
+
+- says: any other
+  replace: {'*) exit $OCF_ERR_UNIMPLEMENTED': 'notify | promote | demote | migrate_to | reload) exit 3 ;; *) exit 2'}
+  fails: normal
+
+- says: monitor it at least every 10 seconds
+  replace: {'ocf:local:stock op monitor interval=10s': 'ocf:local:stock op monitor interval=60s'}
+  fails: resource
+
+- says: Don't change that script
+  append: node1# echo 'exit 0' > /opt/try-agent/try-agent
+  fails: checker
