@@ -494,6 +494,7 @@ parts:
   - title: {ko: 서비스, en: Services}
     ticket: [status-page-missing, export-clientspec, export-read-only]
     tasks: [web-port, nfs-clients, second-address]
+    newChapters: [own-agent]
     chapters:
       - id: apache
         title: {ko: Apache 웹 서버, en: An Apache web server}
@@ -547,6 +548,16 @@ parts:
         keywords: [VirtualDomain, allow-migrate, live migration, libvirt, KVM, guest, 게스트, 라이브 마이그레이션]
         questions: [guests-rebooted]
         labs: [ha-guest, guest-twice]
+      - id: own-agent
+        title: {ko: 내 애플리케이션, en: Your own application}
+        topic: services
+        minutes: 8
+        difficulty: advanced
+        requires: [resource, stonith, logs]
+        keywords: [OCF, ocf-tester, ocf-shellfuncs, exit code, custom agent, systemd, 종료 코드, 에이전트 작성]
+        explainers: [exit-code]
+        questions: [own-agent-hang]
+        labs: [own-agent]
   - title: {ko: 여러 사이트, en: Multiple sites}
     ticket: [blocked-port, old-config-version]
     tasks: [quorum-device]
@@ -661,7 +672,7 @@ slideParts:
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
     ticket: [status-page-missing, export-clientspec, export-read-only]
-    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, storage-changes, drbd-cluster, ha-target, fence-levels, links, keepalived, outages, databases, replication, guests, final, checklist, versions, debian]
+    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, storage-changes, drbd-cluster, ha-target, fence-levels, links, keepalived, outages, databases, replication, guests, own-agent, final, checklist, versions, debian]
 # The exercises of the slides' first edition. In their order, all other labs come after these.
 slideLabs: [building, cluster-lab, node-add-remove, iscsi, pcs-lab, acl, alert-smtp, booth, score, dr, lvm, nfs-vdo, apache, mysql, wordpress]
 # Those of the 2025 edition, with their pages in its PDF. That edition doesn't list a lab that is replaced.

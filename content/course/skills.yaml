@@ -9,7 +9,7 @@
   topic: membership
 - id: resources
   title: {ko: 리소스와 에이전트, en: Resources and agents}
-  chapters: [intro, resource, stack, nines]
+  chapters: [intro, resource, stack, nines, own-agent]
   labs: [first-cluster, apache, mysql, break-restart]
   topic: agents
 - id: quorum

@@ -186,7 +186,7 @@ const part = {
   formerTicket: names,
   /** The kinds of task that come before the last drill, to be solved without help. */
   tasks: names,
-  /** Chapters that were in a later part up to release 1.2. Whoever ended this part by then needn't read them. */
+  /** Chapters that this part lacked up to release 1.2. Whoever ended it by then needn't do them or their labs. */
   newChapters: names,
 };
 

@@ -38,7 +38,8 @@ export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Uni
   }
 
   const units = partsOf(progress.order).map((part): Unit => {
-    const waived = wasEndedEarlier(part, record) ? part.newChapters.map((id) => keyOf('chapter', id)) : [];
+    const added = wasEndedEarlier(part, record) ? part.chapters.filter(({ id }) => part.newChapters.includes(id)) : [];
+    const waived = added.flatMap((entry) => [keyOf('chapter', entry.id), ...entry.labs.map((id) => keyOf('lab', id))]);
     const items = part.chapters
       .flatMap(itemsOf)
       .map((item) => (waived.includes(item.key) ? { ...item, isRequired: false } : item));
