@@ -1,7 +1,7 @@
 import type { TestExpression } from 'unbash';
 import { entryOf } from '../../kernel/records';
 import { FileError, fileSize, pathFrom, permitted, stat } from '../../machine/files';
-import { BoundedRegExp } from '../../text/regex/bounded-regexp';
+import { posixRegex, RegexError } from '../posix-regex';
 import type { Inode } from '../../world/file';
 import { ExpansionError } from './errors';
 import { expandPattern, expandRegExp, expandText } from './expand';
@@ -147,31 +147,13 @@ async function evaluateBinary(shell: Shell, node: Extract<TestExpression, { type
   }
 }
 
-const POSIX_CLASSES: Readonly<Record<string, string>> = {
-  alnum: 'A-Za-z0-9',
-  alpha: 'A-Za-z',
-  blank: ' \\t',
-  cntrl: '\\x00-\\x1f',
-  digit: '0-9',
-  graph: '!-~',
-  lower: 'a-z',
-  print: ' -~',
-  punct: '!-\\/:-@\\[-`{-~',
-  space: '\\s',
-  upper: 'A-Z',
-  xdigit: 'A-Fa-f0-9',
-};
-
 /** `=~`: POSIX extended regular expressions, and BASH_REMATCH. */
 async function matchRegExp(shell: Shell, text: string, source: string): Promise<boolean> {
-  const translated = source
-    .replace(/\[:([a-z]+):\]/g, (whole, name: string) => entryOf(POSIX_CLASSES, name) ?? whole)
-    .replace(/\[(\^?)\]/g, '[$1\\]');
   let regExp: RegExp;
   try {
-    regExp = new BoundedRegExp(translated, shell.shopts.has('nocasematch') ? 'is' : 's');
+    regExp = posixRegex(source, { extended: true, regcomp: true, ignoreCase: shell.shopts.has('nocasematch') });
   } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
+    if (!(error instanceof RegexError)) throw error;
     throw new TestError('', 2);
   }
   await trace(shell, `${text} =~ ${source}`);

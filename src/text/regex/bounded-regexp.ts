@@ -2,11 +2,13 @@ import { Program } from './compile';
 import { noteAbandoned, PatternLimitError } from './limit';
 import { NativeMatcher } from './native';
 import { parse, type Syntax } from './parse';
+import { type Agreement, agreementOf } from './posix-agreement';
 import { Search } from './search';
 
 interface Plan {
   readonly syntax: Syntax;
   readonly native: NativeMatcher;
+  readonly agreement: Agreement;
   /** Compiled when a text first needs it. */
   program?: Program;
 }
@@ -23,12 +25,19 @@ let cacheSize = 0;
  */
 export class BoundedRegExp extends RegExp {
   #key: string | undefined;
-  #native: NativeMatcher | undefined;
+  /** Without the plan's program, which only the cache may keep alive. */
+  #shortcut: Pick<Plan, 'native' | 'agreement'> | undefined;
+
+  protected get isPosix(): boolean {
+    return false;
+  }
 
   override test(text: string): boolean {
-    if (!this.#native?.isSafeFor(text)) return this.exec(text) !== null;
+    const shortcut = this.#shortcut;
+    if (!shortcut?.native.isSafeFor(text) || shortcut.agreement === 'nothing') return this.exec(text) !== null;
+    if (shortcut.agreement === 'start' && (this.global || this.sticky)) return this.exec(text) !== null;
 
-    const { regex } = this.#native;
+    const { regex } = shortcut.native;
     regex.lastIndex = this.lastIndex;
     const matches = regex.test(text);
     this.lastIndex = regex.lastIndex;
@@ -36,23 +45,29 @@ export class BoundedRegExp extends RegExp {
   }
 
   override exec(text: string): RegExpExecArray | null {
-    this.#native ??= this.#plan().native;
-    if (this.#native.isSafeFor(text)) return super.exec(text);
+    this.#shortcut ??= { native: this.#plan().native, agreement: this.#plan().agreement };
+    const { native, agreement } = this.#shortcut;
+    if (agreement === 'nothing' || !native.isSafeFor(text))
+      return this.#search(text, this.global || this.sticky ? this.lastIndex : 0, this.sticky);
 
+    const first = super.exec(text);
+    return first && agreement === 'start' ? this.#search(text, first.index, true) : first;
+  }
+
+  #search(text: string, from: number, isSticky: boolean): RegExpExecArray | null {
     const plan = this.#plan();
     if (!plan.program) {
-      plan.program = new Program(plan.syntax, this.unicode);
+      plan.program = new Program(plan.syntax, this.unicode, this.isPosix);
       cacheSize += plan.program.size;
     }
 
-    const usesLastIndex = this.global || this.sticky;
-    const bounds = new Search(plan.program, text).find(usesLastIndex ? this.lastIndex : 0, this.sticky);
-    if (usesLastIndex) this.lastIndex = bounds?.[1] ?? 0;
+    const bounds = new Search(plan.program, text).find(from, isSticky);
+    if (this.global || this.sticky) this.lastIndex = bounds?.[1] ?? 0;
     return bounds && resultOf(text, bounds, plan.syntax, this.hasIndices);
   }
 
   #plan(): Plan {
-    this.#key ??= String(this);
+    this.#key ??= `${this.isPosix ? 'posix' : ''}${String(this)}`;
     const known = plans.get(this.#key);
     if (known) return known;
 
@@ -62,10 +77,18 @@ export class BoundedRegExp extends RegExp {
     }
 
     const syntax = parse(this.source, this.flags);
-    const plan = { syntax, native: new NativeMatcher(new RegExp(this), syntax.root) };
+    const native = new NativeMatcher(new RegExp(this), syntax.root);
+    const plan: Plan = { syntax, native, agreement: this.isPosix ? agreementOf(syntax.root) : 'match' };
     plans.set(this.#key, plan);
     cacheSize += this.#key.length;
     return plan;
+  }
+}
+
+/** RegExp's syntax with POSIX's results: of the matches that begin leftmost, it takes the longest. */
+export class PosixRegExp extends BoundedRegExp {
+  protected override get isPosix(): boolean {
+    return true;
   }
 }
 

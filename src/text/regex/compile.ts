@@ -67,6 +67,8 @@ export class Program {
   constructor(
     { root, names }: Syntax,
     readonly isUnicode: boolean,
+    /** The longest match counts, a group keeps its text from an earlier round, and an unset group matches nothing. */
+    readonly isPosix: boolean,
   ) {
     this.groups = names.length;
     this.isAnchored = isAnchored(root);
@@ -106,7 +108,7 @@ export class Program {
   }
 
   #repeat({ body, min, max, isLazy, groups }: Repeat, exit: Instruction, isBackward: boolean): Instruction {
-    const bounds = groups.flatMap((group) => [2 * group, 2 * group + 1]);
+    const bounds = this.isPosix ? [] : groups.flatMap((group) => [2 * group, 2 * group + 1]);
     const round = (after: Instruction) => {
       this.#grow(groups.length);
       const first = this.#compile(body, after, isBackward);
@@ -115,12 +117,16 @@ export class Program {
     const optionalRound = (next: Instruction) =>
       body.kind === 'character' ? round(next) : instruction('enter', { next: round(instruction('leave', { next })) });
 
+    // As recorded, GNU's tools fill a counted group with as many rounds as they can, even empty ones.
+    const countsFirst = this.isPosix && max < Infinity && groups.length > 0;
     let start = exit;
+    let rounds = exit;
     for (let left = max === Infinity ? 1 : max - min; left > 0; left--) {
       const branch = instruction('branch', { number: this.branches++ });
-      const again = optionalRound(max === Infinity ? branch : start);
-      branch.next = isLazy ? exit : again;
-      branch.other = isLazy ? again : exit;
+      rounds = countsFirst ? round(rounds) : optionalRound(max === Infinity ? branch : start);
+      const fewer = countsFirst ? start : exit;
+      branch.next = isLazy ? fewer : rounds;
+      branch.other = isLazy ? rounds : fewer;
       start = branch;
     }
 

@@ -13,6 +13,8 @@ let visited = new Uint8Array(4096);
 /**
  * Backtracks in RegExp's order, and so finds the same match, but never tries a branch twice at one position. That takes
  * linear time. With backreferences a second try can end differently, so only the limit of steps bounds those.
+ *
+ * For a POSIX program it goes on after a match, and keeps the first of the longest ones.
  */
 export class Search {
   /** The start and end of each group, or -1. */
@@ -69,6 +71,8 @@ export class Search {
     let at = start;
     /** 1 while the current round of a repeat has consumed nothing. It is the lowest bit of a state. */
     let empty = 0;
+    let longest = -1;
+    let longestBounds: readonly number[] = [];
 
     for (;;) {
       if (--this.#stepsLeft < 0) throw new PatternLimitError();
@@ -108,12 +112,22 @@ export class Search {
           break;
         }
         case 'match':
-          return at;
+          if (isLookaround || !this.program.isPosix || at === this.text.length) return at;
+
+          if (at > longest) {
+            longest = at;
+            longestBounds = [...this.#bounds];
+          }
+          at = -1;
+          break;
       }
       step = step.next;
 
       while (at < 0) {
-        if (choices.length === base) return -1;
+        if (choices.length === base) {
+          if (longest >= 0) Object.assign(this.#bounds, longestBounds);
+          return longest;
+        }
 
         const choice = choices.pop() as Instruction;
         const position = this.#positions.pop() as number;
@@ -185,7 +199,7 @@ export class Search {
   #afterBackreference({ number, isBackward, ignoreCase }: Instruction, at: number): number {
     const from = this.#bounds[2 * number] as number;
     const to = this.#bounds[2 * number + 1] as number;
-    if (from < 0 || to < 0) return at;
+    if (from < 0 || to < 0) return this.program.isPosix ? -1 : at;
 
     const length = to - from;
     const start = isBackward ? at - length : at;

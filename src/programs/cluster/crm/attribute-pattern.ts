@@ -1,5 +1,5 @@
 import { recover } from '../../../kernel/expected-errors';
-import { posixRegex, RegexError } from '../../posix-regex';
+import { posixRegex, RegexError } from '../../../shell/posix-regex';
 
 /** Whether an attribute's name matches a `--pattern`. An invalid pattern matches nothing. */
 export function matchesPattern(pattern: string, name: string): boolean {

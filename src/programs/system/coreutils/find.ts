@@ -8,7 +8,7 @@ import { mountOf, mountTable } from '../../../storage/mounts';
 import { BoundedRegExp } from '../../../text/regex/bounded-regexp';
 import type { Inode } from '../../../world/file';
 import { type Admit, ownSyntax } from '../../kit/own-syntax';
-import { posixRegex } from '../../posix-regex';
+import { posixRegex } from '../../../shell/posix-regex';
 import { groupId, groupName, userId, userName } from './accounts';
 import { absolute, changing, complain, quoted, shellQuoted, unixNow } from './common';
 import { parseDate } from './dateparse';

@@ -4,12 +4,12 @@ import { FileError, lookup } from '../../../machine/files';
 import { escapeRegExp } from '../../../shell/bash/pattern';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
-import { BoundedRegExp } from '../../../text/regex/bounded-regexp';
+import { BoundedRegExp, PosixRegExp } from '../../../text/regex/bounded-regexp';
 import { helpFrom } from '../../kit/help';
 import { BufferedWriter, LineReader } from '../../kit/lines';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
-import { matchesIn, posixRegex, RegexError } from '../../posix-regex';
+import { matchesIn, posixRegex, RegexError } from '../../../shell/posix-regex';
 import { absolute, complain, linesOf, openOperand } from './common';
 
 const specs = optionList(
@@ -143,7 +143,8 @@ function compile(defaultSyntax: Syntax, patterns: readonly string[], options: Gr
   const ignores =
     options.given.findLast(({ key }) => key === 'ignoreCase' || key === 'respectCase')?.key === 'ignoreCase';
   try {
-    return new BoundedRegExp(source, `gu${ignores ? 'i' : ''}`);
+    const flags = `gu${ignores ? 'i' : ''}`;
+    return kind === 'perl' ? new BoundedRegExp(source, flags) : new PosixRegExp(source, flags);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     throw new RegexError(kind === 'perl' ? perlProblem(error.message) : 'Invalid regular expression');

@@ -2,7 +2,7 @@ import { entryOf } from '../../../kernel/records';
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { gnu } from '../../options';
-import { posixRegex } from '../../posix-regex';
+import { posixRegex } from '../../../shell/posix-regex';
 import { complain, filterLines, wrongCall } from './common';
 
 const styles: Readonly<Record<string, (line: number, width: number) => string>> = {

@@ -6,7 +6,7 @@ import { getopt } from '../../kit/dialects';
 import { refuse } from '../../kit/errors';
 import { type Dialect, harmless, optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
-import { posixRegex, RegexError } from '../../posix-regex';
+import { posixRegex, RegexError } from '../../../shell/posix-regex';
 
 /** A text that is looked at, with the name of its file; null for standard input. */
 interface Source {

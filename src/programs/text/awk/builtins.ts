@@ -1,7 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { strftime } from '../../../machine/strftime';
 import { ITEM } from '../../../shell/memory';
-import { matchesIn } from '../../posix-regex';
+import { matchesIn } from '../../../shell/posix-regex';
 import type { Expression, Target } from './ast';
 import { AwkFatalError } from './files';
 import { formatValues } from './format';

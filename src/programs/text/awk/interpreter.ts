@@ -1,5 +1,5 @@
 import { Heap, holding, sizeOf } from '../../../shell/memory';
-import { posixRegex, RegexError } from '../../posix-regex';
+import { posixRegex, RegexError } from '../../../shell/posix-regex';
 import { unixNow } from '../../system/coreutils/common';
 import type { AwkFunction, AwkProgram, Expression, Rule, Statement, Target, Variable } from './ast';
 import { callBuiltin } from './builtins';

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { posixRegex, RegexError } from '../../posix-regex';
+import { posixRegex, RegexError } from '../../../shell/posix-regex';
 import type { AwkFunction, AwkProgram, Expression, Rule, Statement, Target, Variable } from './ast';
 import { builtins, Lexer, type Token } from './lexer';
 

@@ -6,7 +6,7 @@ import type { Inode } from '../../../world/file';
 import { helpFrom } from '../../kit/help';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
-import { posixRegex } from '../../posix-regex';
+import { posixRegex } from '../../../shell/posix-regex';
 import { absolute, complain, linesOf, openOperand, unixNow } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { type Change, changesBetween } from './changes';

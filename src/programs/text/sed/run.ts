@@ -3,7 +3,7 @@ import { bytesOf } from '../../../machine/bytes';
 import { holding, ITEM } from '../../../shell/memory';
 import type { Output } from '../../../shell/process';
 import type { LineReader } from '../../kit/lines';
-import { matchesIn, posixRegex } from '../../posix-regex';
+import { matchesIn, posixRegex } from '../../../shell/posix-regex';
 import { ScriptError } from './parse';
 import type { Address, Command, Pattern, Piece, Substitution } from './script';
 

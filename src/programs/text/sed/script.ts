@@ -1,4 +1,4 @@
-import type { RegexOptions } from '../../posix-regex';
+import type { RegexOptions } from '../../../shell/posix-regex';
 
 /** The regular expression of an address or of `s`; an empty one stands for that used last. */
 export interface Pattern {

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../../kernel/records';
-import { BoundedRegExp } from '../../../../text/regex/bounded-regexp';
+import { PosixRegExp } from '../../../../text/regex/bounded-regexp';
 import { PatternLimitError } from '../../../../text/regex/limit';
 import type { Element } from '../../../../world/xml';
 import type { Location } from '../../model/constraints';
@@ -34,7 +34,7 @@ function matching({ reader, tree }: Configuration, { attributes }: Element, patt
     .replace(/\[:(\w+):\]/g, (all, name: string) => entryOf(CLASSES, name) ?? all);
 
   try {
-    const expression = new BoundedRegExp(source);
+    const expression = new PosixRegExp(source);
     return tree.outermost.flatMap((resource) => {
       const matches = expression.exec(resource.id);
       return (matches === null) === isInverted ? [{ resource, role: attributes.role, matches: matches ?? [] }] : [];

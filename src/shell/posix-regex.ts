@@ -1,8 +1,8 @@
 import { entryOf } from '../kernel/records';
 import { decodeRawBytes, rawByte } from '../machine/bytes';
-import { escapeRegExp } from '../shell/bash/pattern';
-import { holdingItems } from '../shell/memory';
-import { BoundedRegExp } from '../text/regex/bounded-regexp';
+import { escapeRegExp } from './bash/pattern';
+import { holdingItems } from './memory';
+import { PosixRegExp } from '../text/regex/bounded-regexp';
 
 /** A regular expression that POSIX tools would refuse; the message is glibc's. */
 export class RegexError extends Error {}
@@ -15,6 +15,8 @@ export interface RegexOptions {
   readonly multiline?: boolean;
   /** `\n`, `\t` and their like: sed knows them, awk also lets a backslash escape within brackets. */
   readonly escapes?: 'sed' | 'awk';
+  /** As regcomp(3) reads them, without the allowances and the extra warnings of grep, sed and awk. */
+  readonly regcomp?: boolean;
 }
 
 /** Members of character classes in a UTF-8 locale, as JavaScript has them within brackets. */
@@ -60,14 +62,14 @@ const KNOWN_LIMIT = 500;
  */
 export function posixRegex(pattern: string, options: RegexOptions = {}, flags = ''): RegExp {
   const all = `us${options.ignoreCase ? 'i' : ''}${options.multiline ? 'm' : ''}${flags}`;
-  const key = `${options.extended ? 'E' : 'B'}${options.escapes ?? ''}/${all}/${pattern}`;
+  const key = `${options.extended ? 'E' : 'B'}${options.regcomp ? 'R' : ''}${options.escapes ?? ''}/${all}/${pattern}`;
   let regex = known.get(key);
   if (regex) {
     regex.lastIndex = 0;
     return regex;
   }
 
-  regex = new BoundedRegExp(new Translator(options.escapes ? withBytes(pattern) : pattern, options).whole(), all);
+  regex = new PosixRegExp(new Translator(options.escapes ? withBytes(pattern) : pattern, options).whole(), all);
   if (known.size > KNOWN_LIMIT) known.clear();
   known.set(key, regex);
   return regex;
@@ -113,15 +115,11 @@ class Translator {
       this.#skip();
       found.push(this.#branch());
     }
-    // POSIX takes the longest alternative, JavaScript the first.
-    const plain = found.every(({ isLiteral }) => isLiteral);
-    if (plain) found.sort((a, b) => b.source.length - a.source.length);
-    return found.map(({ source }) => source).join('|');
+    return found.join('|');
   }
 
-  #branch(): { source: string; isLiteral: boolean } {
+  #branch(): string {
     let source = '';
-    let isLiteral = true;
     let start = true;
     while (this.#at < this.pattern.length) {
       if (this.#is('|')) break;
@@ -131,19 +129,14 @@ class Translator {
       const anchor = this.#anchor(start);
       if (anchor !== null) {
         source += anchor;
-        isLiteral = false;
         continue;
       }
       start = false;
       let atom = quantifier ?? this.#atom();
-      for (let repeat = this.#repeat(); repeat !== null; repeat = this.#repeat()) {
-        atom = `(?:${atom})${repeat}`;
-        isLiteral = false;
-      }
-      if (isLiteral && !/^(\\?[^\\]|\\[^\w])$/u.test(atom)) isLiteral = false;
+      for (let repeat = this.#repeat(); repeat !== null; repeat = this.#repeat()) atom = `(?:${atom})${repeat}`;
       source += atom;
     }
-    return { source, isLiteral };
+    return source;
   }
 
   /** A quantifier with nothing before it: itself in basic expressions, nothing in extended ones. */
@@ -151,6 +144,7 @@ class Translator {
     const rest = this.pattern.slice(this.#at);
     const operator = (this.options.extended ? /^(?:[*+?]|\{\d+(?:,\d*)?\})/ : /^(?:\*|\\[+?])/).exec(rest)?.[0];
     if (operator === undefined) return null;
+    if (this.options.regcomp) throw new RegexError('Invalid preceding regular expression');
     this.#at += operator.length;
     return this.options.extended ? 'skipped' : escapeRegExp(operator.slice(-1));
   }
@@ -185,7 +179,7 @@ class Translator {
     const end = pattern.indexOf(close, from);
     const body = end < 0 ? '' : pattern.slice(from, end);
     const bounds = /^(\d*)(,?)(\d*)$/.exec(body);
-    if (this.options.extended && (end < 0 || !bounds || body === '')) return null;
+    if (this.options.extended && !this.options.regcomp && (end < 0 || !bounds || body === '')) return null;
     if (end < 0) throw new RegexError('Unmatched \\{');
     const [, least = '', comma = '', most = ''] = bounds ?? [];
     if (!bounds || body === '' || (most !== '' && Number(most) < Number(least)))
@@ -274,7 +268,7 @@ class Translator {
       members.push(`${inClass(from)}-${inClass(to)}`);
     }
     const body = pattern.slice(start, this.#at);
-    if (!negated && /^:.*:$/.test(body) && body.length > 1)
+    if (!negated && !this.options.regcomp && /^:.*:$/.test(body) && body.length > 1)
       throw new RegexError(`character class syntax is [[:${body.slice(1, -1)}:]], not [:${body.slice(1, -1)}:]`);
     this.#at++;
     return `[${negated ? '^' : ''}${members.join('')}]`;
