@@ -2,7 +2,7 @@ import { peekInode } from '../machine/files';
 import type { AgentBehaviour, AgentFacts, AgentFinder, Agents } from '../pacemaker/executor/agent';
 import type { Machine } from '../world/machine';
 import { RESTART_PARAMETERS, SECRET_PARAMETERS, WITH_RELOAD_AGENT } from './facts/digest-facts';
-import { isOwnScript } from './installed';
+import { isOwnScript, originOf } from './installed';
 import { hasInitFile, hasInitScript } from './lsb';
 import { absent } from './ocf/absent';
 import { script, scriptPath } from './ocf/script';
@@ -20,15 +20,18 @@ export function fullName(agent: { class: string; provider: string | null; type: 
 
 /**
  * An OCF agent is an executable file in its provider's folder. Behaviours in code stand for the packaged ones; any other
- * file, or a packaged one that was changed, is run as the script that it is.
+ * file, or a packaged script that was changed, is run as the script that it is.
  */
 function ocfAgent(machine: Machine, provider: string, type: string): AgentBehaviour | undefined {
   const file = peekInode(machine, scriptPath(provider, type));
   if (file?.kind !== 'file') return undefined;
   if ((file.mode & 0o111) === 0) return unexecutable;
   if (isOwnScript(machine, provider, type)) return script;
-  const name = `ocf:${provider}:${type}`;
-  return simulatedAgent(name) ?? absent;
+  return packagedAgent(originOf(machine, provider, type));
+}
+
+export function packagedAgent({ provider, type }: { provider: string; type: string }): AgentBehaviour {
+  return simulatedAgent(`ocf:${provider}:${type}`) ?? absent;
 }
 
 export const findAgent: AgentFinder = (machine, agent) => {

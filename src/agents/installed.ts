@@ -1,11 +1,11 @@
 import { entryOf } from '../kernel/records';
-import { peekInode } from '../machine/files';
+import { peekInode, realPath } from '../machine/files';
 import { md5 } from '../machine/md5';
 import { descriptionOf } from '../machine/systemd/state';
 import { unitFileNames } from '../machine/unitload';
 import type { Inode } from '../world/file';
 import type { Machine } from '../world/machine';
-import { AGENT_PROGRAM } from './files/program';
+import { agentOfKey, keyAt } from './files/program';
 import { agentScripts } from './files/scripts';
 import { hasInitScript, INIT_SCRIPTS } from './lsb';
 import { scriptPath } from './ocf/script';
@@ -88,7 +88,17 @@ function isPackagedText(agent: string, text: string): boolean {
 export function isOwnScript(machine: Machine, provider: string, type: string): boolean {
   const file = peekInode(machine, scriptPath(provider, type));
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return false;
-  return file.program !== AGENT_PROGRAM && !isPackagedText(`${provider}/${type}`, file.content);
+  return !agentOfKey(file.program ?? '') && !isPackagedText(`${provider}/${type}`, file.content);
+}
+
+/** The packaged agent that an agent's file is a copy of, or a link to. Any other file stands for its own name. */
+export function originOf(machine: Machine, provider: string, type: string): { provider: string; type: string } {
+  const path = scriptPath(provider, type);
+  const file = peekInode(machine, path);
+  if (file?.kind !== 'file' || file.program === undefined) return { provider, type };
+
+  const isLink = peekInode(machine, path, { follow: false })?.kind === 'symlink';
+  return agentOfKey(keyAt(file.program, isLink ? realPath(machine, path) : path)) ?? { provider, type };
 }
 
 /** A fence agent of the administrator's own. */

@@ -11,6 +11,7 @@ import {
   isOwnScript,
   ocfProviders,
   ocfTypes,
+  originOf,
   unitPurpose,
   unitTypes,
 } from './installed';
@@ -115,12 +116,21 @@ export class AgentSource {
         const said = this.#installed?.scripts.get(`ocf:${provider}:${type}`);
         return isAgent(said) ? said : undefined;
       }
+
+      const origin = originOf(machine, provider, type);
+      const original = this.#packaged(standard, origin.provider, origin.type);
+      return original && { ...original, provider, type };
     }
     if (machine && standard === 'stonith') {
       if (!this.types(standard, null).includes(type)) return undefined;
       const said = this.#installed?.scripts.get(`stonith:${type}`);
       if (said) return isAgent(said) ? said : undefined;
     }
+    return this.#packaged(standard, provider, type);
+  }
+
+  #packaged(standard: string, provider: string | null, type: string): DescribedAgent | undefined {
+    const machine = this.#installed?.machine;
     const packaged = this.#catalogue.agent(standard, provider, type);
     const found = packaged && machine ? asPackagedOn(machine, packaged) : packaged;
     return found && withDescriptions(found, this.#catalogue.descriptions(standard, provider, type));

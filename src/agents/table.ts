@@ -1,6 +1,6 @@
 import type { AgentBehaviour } from '../pacemaker/executor/agent';
-import { withTraces } from './ocf/trace';
 import { withParameterNotices } from './parameter-support';
+import { withTraces } from './trace/behaviour';
 
 /**
  * Agents whose actions are simulated, by `class:provider:type`. A family lists its agents in its services, so that they

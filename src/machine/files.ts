@@ -1,3 +1,4 @@
+import { observerOf } from '../kernel/observer';
 import { peek, plain } from '../kernel/plain';
 import { entryOf, setEntry } from '../kernel/records';
 import type { Directory, FileTree, Inode, RegularFile, Symlink } from '../world/file';
@@ -6,6 +7,7 @@ import type { Machine } from '../world/machine';
 import { byteLength, join, sliceBytes } from './bytes';
 import { profileOf } from './distribution/profile';
 import { FileError } from './errno';
+import { contentOf, portableKey, settleProgram } from './program-files';
 import { keepTypes, mountType } from './selinux/inode-labels';
 import { noteChange, noteMove, setUnsynced } from './unsynced';
 import {
@@ -115,18 +117,32 @@ function resolve(machine: Machine, path: string, options: WalkOptions): Resolved
   return at;
 }
 
+/** Tells a machine's observer what was found at a path. Of a file's content it hears only a PID. */
+function observed<Found extends Readonly<Inode> | undefined>(machine: Machine, path: string, inode: Found): Found {
+  observerOf(machine)?.(`look at ${path}`, findingOf(inode));
+  return inode;
+}
+
+function findingOf(inode: Readonly<Inode> | undefined): string {
+  if (inode?.kind === 'symlink') return `link to ${inode.target}`;
+  if (inode?.kind === 'block' || inode?.kind === 'character') return `${inode.kind} device`;
+
+  const pid = inode?.kind === 'file' && /^\d{1,7}$/.exec(inode.content.slice(0, 8).split('\n')[0] ?? '');
+  return pid ? `file, holds ${pid[0]}` : (inode?.kind ?? 'missing');
+}
+
 /** Returns the inode at an absolute path, or undefined if it is missing or the path cannot be traversed. */
 export function lookup(machine: Machine, path: string, options: LookupOptions = {}): Inode | undefined {
   const at = walk(machine, path, options);
-  return typeof at === 'string' ? undefined : at.inode;
+  return observed(machine, path, typeof at === 'string' ? undefined : at.inode);
 }
 
 /** Like `lookup`, but for an inode that will not be modified, which is much cheaper inside a transaction. */
 export function peekInode(machine: Machine, path: string, options: LookupOptions = {}): Readonly<Inode> | undefined {
   const inode = options.as ? null : plainInode(machine, path);
-  if (inode !== null) return inode;
+  if (inode !== null) return observed(machine, path, inode);
   const at = walk(machine, path, options, true);
-  return typeof at === 'string' ? undefined : at.inode;
+  return observed(machine, path, typeof at === 'string' ? undefined : at.inode);
 }
 
 /** The inode at an absolute path. Throws FileError. */
@@ -158,7 +174,8 @@ export function exists(machine: Machine, path: string): boolean {
 
 /** Content of a regular file. Throws FileError. */
 export function readFile(machine: Machine, path: string, as: Actor | null = null): string {
-  const { inode, on } = resolve(machine, path, { as, look: true });
+  const { inode, on, path: real } = resolve(machine, path, { as, look: true });
+  observed(machine, path, inode);
   if (!inode) throw new FileError('ENOENT', path);
   if (inode.kind === 'directory') throw new FileError('EISDIR', path);
   if (!permitted(inode, actorOn(on.volume, as), 4)) throw new FileError('EACCES', path);
@@ -166,7 +183,13 @@ export function readFile(machine: Machine, path: string, as: Actor | null = null
     if (inode.kind === 'character') return '';
     throw new FileError('ENXIO', path);
   }
-  return inode.content;
+  return contentOf(inode, real);
+}
+
+/** The inode at a path as a copy is to have it: a built-in program stays itself in another place. Throws FileError. */
+export function portableInode(machine: Machine, path: string, inode: Inode): Inode {
+  if (inode.kind !== 'file' || inode.program === undefined) return inode;
+  return { ...inode, program: portableKey(inode.program, realPath(machine, path)) };
 }
 
 /** Content of a regular file, or undefined when it can't be read. */
@@ -254,6 +277,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
     if (peekInode(machine, above, { as })?.kind !== 'directory')
       makeDirectory(machine, above, { ...options, mode: 0o755, parents: true });
   }
+  observerOf(machine)?.(`write ${path}`);
   const at = resolve(machine, path, { as });
   if (at.inode) {
     if (options.exclusive) throw new FileError('EEXIST', path);
@@ -271,15 +295,20 @@ export function writeFile(machine: Machine, path: string, content: string, optio
       };
     }
     prepareChange(machine, at, path, options);
+    if (options.append && at.inode.program !== undefined && content !== '') {
+      at.inode.content = contentOf(at.inode, at.path);
+      delete at.inode.size;
+    }
     at.inode.content = options.append ? join(at.inode.content, content) : content;
     if (!options.append) {
+      delete at.inode.program;
       delete at.inode.size;
       delete at.inode.reserved;
       delete at.inode.extents;
       delete at.inode.image;
       delete at.inode.savedDomain;
     } else if (at.inode.size !== undefined) at.inode.size += byteLength(content);
-    delete at.inode.program;
+    if (content !== '') settleProgram(at.inode, at.path, content);
     at.inode.mtime = options.time;
     return at.inode;
   }
@@ -292,6 +321,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
     gid: options.gid ?? as?.gid ?? 0,
     mtime: options.time,
   };
+  settleProgram(file, at.path, content);
   addEntry(machine, at, file, path, options);
   return entryOf(at.parent.entries, at.name) as RegularFile;
 }
@@ -358,6 +388,7 @@ export function placeInode(machine: Machine, path: string, inode: Inode, options
 export function removeFile(machine: Machine, path: string, options: ChangeOptions): void {
   const at = resolveForRemoval(machine, path, options);
   if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
+  observerOf(machine)?.(`remove ${path}`);
   unlink(at.on.tree, entryOf(at.parent.entries, at.name));
   noteUnlinked(at, 'removed');
   delete at.parent.entries[at.name];
@@ -421,6 +452,7 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
   const entry = entryOf(source.parent.entries, source.name) ?? source.inode;
   const left = source.on.tree === target.on.tree ? undefined : source.on.tree;
   const moved = copyInode(entry, left);
+  if (moved.kind === 'file' && moved.program !== undefined) moved.program = portableKey(moved.program, sourcePath);
   if (profileOf(machine).selinux) keepTypes(moved, source, target);
   if (left) unlink(left, entry);
   if (target.inode) unlink(target.on.tree, entryOf(target.parent.entries, target.name));

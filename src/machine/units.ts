@@ -1,4 +1,5 @@
 import { type EventHandlers, type EventMap, schedule } from '../kernel/events';
+import { observerOf } from '../kernel/observer';
 import { isDraft, plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { closeSocketsOf } from '../network/sockets';
@@ -222,6 +223,7 @@ export function unitProcessTaken(world: World, machineName: string, pid: number,
  * belongs to a terminal session.
  */
 export function killProcess(world: World, machineName: string, pid: number, signal: string): boolean {
+  observerOf(world)?.(`send signal ${signal} to process ${pid}`);
   const machine = machineOf(world, machineName);
   const process = machine.processes[pid];
   if (!process || process.session) return false;

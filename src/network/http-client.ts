@@ -1,3 +1,4 @@
+import { observerOf } from '../kernel/observer';
 import { isListenerSuspended } from '../machine/process-records';
 import type { World } from '../world/world';
 import { type HttpRequest, type HttpResponse, type Responder, responderOf } from './http';
@@ -39,9 +40,17 @@ export const isStalled = (world: World, way: Arrival, server: Responder | undefi
  */
 export function fetchAtOnce(world: World, from: string, target: Target, message = WGET): HttpResponse | null {
   const [address] = resolveHost(world, from, target.host);
-  if (address === undefined) return null;
+  if (address === undefined) {
+    observerOf(world)?.(`resolve ${target.host}`, 'unknown');
+    return null;
+  }
+
   const way = connect(world, from, address, target.port, 'tcp');
+  observerOf(world)?.(`connect to ${address} port ${target.port}`, way.kind);
   if (way.kind !== 'connected') return null;
+
   const { server, request } = incomingRequest(world, way, address, target, message);
-  return server?.respond?.(world, way.machine, request) ?? null;
+  const response = server?.respond?.(world, way.machine, request) ?? null;
+  observerOf(world)?.(`fetch ${target.path}`, response ? `HTTP ${response.status}` : 'no answer');
+  return response;
 }

@@ -1,4 +1,5 @@
 import { record } from '../kernel/history';
+import { observerOf } from '../kernel/observer';
 import { entryOf, setEntry } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { InterfaceAddress, Nic } from '../world/network';
@@ -90,6 +91,7 @@ export function addAddress(
   prefix: number,
   options: AddressOptions = {},
 ): boolean {
+  observerOf(world)?.(`add address ${address}/${prefix} to ${nicName}`);
   const nic = nicOf(machineOf(world, machineName), nicName);
   if (nic.addresses.some((own) => own.address === address && own.prefix === prefix)) return false;
   const secondary =
@@ -128,6 +130,7 @@ export function removeAddress(
   address: string,
   prefix?: number,
 ): boolean {
+  observerOf(world)?.(`remove address ${address} from ${nicName}`);
   const machine = machineOf(world, machineName);
   const nic = nicOf(machine, nicName);
   const found = nic.addresses.find((own) => own.address === address && (prefix === undefined || own.prefix === prefix));

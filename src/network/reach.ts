@@ -1,3 +1,4 @@
+import { observerOf } from '../kernel/observer';
 import { entryOf } from '../kernel/records';
 import { isTracing, tracePassed, traceRefused } from '../kernel/trace';
 import type { Machine } from '../world/machine';
@@ -300,6 +301,12 @@ function isListening(world: World, machine: Machine, address: string, port: numb
 
 /** Follows an ICMP echo there and back. Returns where it arrives, or why it fails. */
 export function ping(world: World, from: string, address: string): Reach {
+  const way = echo(world, from, address);
+  observerOf(world)?.(`ping ${address}`, way.kind === 'connected' ? 'answers' : way.kind);
+  return way;
+}
+
+function echo(world: World, from: string, address: string): Reach {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;
   const stop = findFilterBlock(world, from, way, { destination: address, port: 0, protocol: 'icmp' }, {});

@@ -1,6 +1,8 @@
 import { entryOf } from '../kernel/records';
 import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
+import { collectingEdits } from '../machine/program-files';
 import { subsystems } from '../machine/subsystem';
+import { noticeNotSimulated } from '../machine/support-notice';
 import { type Writer, writingAs } from '../machine/unsynced';
 import type { World } from '../world/world';
 import type { RunningProcess } from './running';
@@ -15,7 +17,11 @@ export function changeFilesAs<Result>(running: RunningProcess, world: World, cha
     isSession: machine?.processes[pid]?.session === true,
     clusterChanges: [],
   };
-  const result = writingAs(writer, change);
+  const edited = new Set<string>();
+  const result = collectingEdits(edited, () => writingAs(writer, change));
+
+  if (machine)
+    for (const path of edited) noticeNotSimulated(world, machine.name, `editing the built-in program ${path}`);
 
   for (const { machine: name, device, paths } of writer.clusterChanges) {
     const changed = entryOf(world.machines, name);

@@ -8,6 +8,7 @@ import {
   permitted,
   stat,
 } from '../machine/files';
+import { launchedKey } from '../machine/program-files';
 import type { RegularFile } from '../world/file';
 import type { Machine } from '../world/machine';
 
@@ -78,6 +79,9 @@ function statIfThere(machine: Machine, path: string, context: LookupContext) {
 }
 
 function executableAt(machine: Machine, path: string, context: LookupContext): Executable {
+  const key = launchedKey(path);
+  if (key !== undefined) return { kind: 'program', path, key };
+
   try {
     const full = pathFrom(context.cwd, path);
     const inode = stat(machine, full, { as: context.as });

@@ -2,6 +2,7 @@ import { entryOf } from '../kernel/records';
 import type { Runtime } from '../kernel/runtime';
 import { notSimulated } from '../kernel/support';
 import { errorText, peekInode } from '../machine/files';
+import { programName } from '../machine/program-files';
 import { killProcess } from '../machine/units';
 import { closeSocketsOf } from '../network/sockets';
 import type { Machine } from '../world/machine';
@@ -193,7 +194,8 @@ export class ProcessTable implements Processes {
       // Each argument has a pointer and a closing zero.
       if (argv.reduce((sum, { length }) => sum + length + 9, 0) > ARG_MAX)
         return { kind: 'failed', status: 126, message: `${found.path}: Argument list too long` };
-      const program = Object.hasOwn(this.programs, found.key) ? this.programs[found.key] : undefined;
+      const key = programName(found.key);
+      const program = Object.hasOwn(this.programs, key) ? this.programs[key] : undefined;
       if (program) return { kind: 'found', program, argv };
       if (this.#more) throw new Error(`${name} is looked up before the process table is ready`);
       // Daemons lie there for their units; by hand they can't be started.

@@ -3,6 +3,7 @@ import { recover } from '../kernel/expected-errors';
 import type { Runtime } from '../kernel/runtime';
 import { byteLength, join, wholeCharacters } from '../machine/bytes';
 import { type Actor, FileError, inodeToChange, lookup, OPENER, readFile, volumeAt, writeFile } from '../machine/files';
+import { settleProgram } from '../machine/program-files';
 import { charactersLeft, keepWithinDisk } from '../storage/space';
 import type { OpenPath } from '../world/unit';
 import type { World } from '../world/world';
@@ -113,6 +114,7 @@ export class TreeFile extends OpenFile {
     }
     if (machine.mounts) inodeToChange(machine, this.path, { as: OPENER });
     const time = world.epoch + world.now;
+    if (inode.program !== undefined) inode.content = readFile(machine, this.path);
     const at = this.access.append ? inode.content.length : this.#offset;
     this.#offset = at + text.length;
     if (at === inode.content.length) {
@@ -123,7 +125,7 @@ export class TreeFile extends OpenFile {
       inode.content = padded.slice(0, at) + text + padded.slice(at + text.length);
     }
     delete inode.size;
-    delete inode.program;
+    settleProgram(inode, this.path, text);
     inode.mtime = time;
     keepWithinDisk(this.runtime.world.machines[this.machineName], machine);
   }

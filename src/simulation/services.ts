@@ -1,3 +1,4 @@
+import { agentNotes } from '../agents/files/notes';
 import { registerAgents } from '../agents/table';
 import { handlers as connectivityHandlers, connectivityReaction } from '../kernel/connectivity';
 import type { EventHandler, EventHandlers, EventType } from '../kernel/events';
@@ -6,6 +7,7 @@ import { setEntry } from '../kernel/records';
 import { registerDaemons } from '../machine/daemon';
 import { handlers as daemonHandlers, services as daemons } from '../machine/daemons';
 import { handlers as powerHandlers } from '../machine/power';
+import { registerProgramNotes } from '../machine/program-files';
 import { registerServices } from '../machine/service';
 import { registerSubsystem } from '../machine/subsystem';
 import { handlers as unitHandlers } from '../machine/units';
@@ -61,6 +63,7 @@ function addHandler(type: string, family: string, handler: AnyHandler): void {
   );
 }
 
+registerProgramNotes(agentNotes);
 registerFamily('', { handlers: { ...connectivityHandlers, ...faultHandlers } });
 registerFamily('', { units: daemons, handlers: { ...powerHandlers, ...unitHandlers, ...daemonHandlers } });
 

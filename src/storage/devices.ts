@@ -1,3 +1,4 @@
+import { observerOf } from '../kernel/observer';
 import { peek, plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
@@ -12,7 +13,9 @@ import { isLazilyMounted, isOpenedByProcess } from './process-files';
  * Returns a machine's block devices in the order in which they appeared. They are read-only here; udev.ts changes them.
  */
 export function blockDevices(machine: Machine): readonly BlockDevice[] {
-  return [...systemDevices(machine), ...Object.values(plain(peek(machine, 'devices')) ?? {})];
+  const devices = [...systemDevices(machine), ...Object.values(plain(peek(machine, 'devices')) ?? {})];
+  observerOf(machine)?.('block devices', devices.map(devicePath).join(', '));
+  return devices;
 }
 
 /** Finds a block device by its kernel name, such as `sdb`. */

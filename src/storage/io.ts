@@ -1,3 +1,4 @@
+import { observerOf } from '../kernel/observer';
 import type { Machine } from '../world/machine';
 import type { Content, ContentOf, Contents, Extent, Signature } from '../world/medium';
 import type { BackingOf, Backings, BlockDevice } from '../world/storage';
@@ -52,7 +53,10 @@ export function placeOf(world: World, machine: Machine, name: string): Place | u
 export function ioFailure(place: Place | undefined, access: Access): IoFailure | undefined {
   if (!place) return 'EIO';
   if (access === 'write' && place.device.readOnly) return 'EROFS';
-  return driverOf(place).failure(place, access);
+
+  const failure = driverOf(place).failure(place, access);
+  observerOf(place.machine)?.(`${access} device ${place.device.name}`, failure ?? 'works');
+  return failure;
 }
 
 /** Reads a range of a device, bypassing all caches. Returns no extents if the device is unreadable. */

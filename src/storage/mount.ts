@@ -1,3 +1,4 @@
+import { observerOf } from '../kernel/observer';
 import { entryOf, setEntry } from '../kernel/records';
 import { type Attempt, tracePassed, traceRefused } from '../kernel/trace';
 import { profileOf } from '../machine/distribution/profile';
@@ -83,6 +84,7 @@ export function isShare({ source, type }: MountRequest): boolean {
 
 /** Mounts a device, image file, share or directory. `machine` must be a mutable draft. */
 export function mountTree(world: World, machine: Machine, asked: MountRequest): MountOutcome {
+  observerOf(world)?.(`mount ${asked.source} on ${asked.target}`);
   const { type, options } = asked;
   const point = peekInode(machine, asked.target);
   if (point?.kind !== 'directory') {
@@ -370,6 +372,7 @@ export function unmountTree(
   target: string,
   options: { lazy?: boolean } = {},
 ): 'unmounted' | 'busy' | 'not-mounted' | 'blocked' {
+  observerOf(world)?.(`unmount ${target}`);
   const table = mountTable(machine);
   const at = table.findLastIndex((mount) => mount.target === target);
   if (at < 0) return 'not-mounted';

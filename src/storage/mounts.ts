@@ -1,5 +1,7 @@
 import { memoize } from '../kernel/memoize';
+import { observerOf } from '../kernel/observer';
 import { readFileIfThere, writeFile } from '../machine/files';
+import { isInMemory } from '../machine/unsynced';
 import type { Graft } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { BlockDevice } from '../world/storage';
@@ -15,7 +17,9 @@ export interface Mount {
 
 /** The kernel's mount table, in the order of mounting. */
 export function mountTable(machine: Machine): Mount[] {
-  return [...parseMounts(readFileIfThere(machine, '/proc/self/mounts') ?? '')];
+  const mounts = [...parseMounts(readFileIfThere(machine, '/proc/self/mounts') ?? '')];
+  observerOf(machine)?.('mount points', mounts.flatMap(({ target }) => (isInMemory(target) ? [] : target)).join(', '));
+  return mounts;
 }
 
 const parseMounts = memoize((text: string): readonly Mount[] => {

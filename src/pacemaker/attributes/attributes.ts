@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { observerOf } from '../../kernel/observer';
 import { peek } from '../../kernel/plain';
 import { entryOf, setEntry } from '../../kernel/records';
 import type { TransientAttribute } from '../../world/pacemaker';
@@ -43,6 +44,7 @@ export function setAttribute(
   value: string | null,
   options: AttributeOptions = {},
 ): void {
+  observerOf(world)?.(`set attribute ${name} of ${nodeName}`, value ?? 'deleted');
   const members = partition(world, machineName);
   const served = hostOf(world, world.machines[machineName]);
   const manager = members.find((member) => member.name === served?.name);

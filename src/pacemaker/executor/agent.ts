@@ -40,6 +40,8 @@ export interface AgentCall {
   log?: (line: string) => void;
   /** Whether the agent is run by hand on a terminal, where its log lines have no timestamp. */
   atTerminal?: boolean;
+  /** Whether `log` also receives a trace of the agent's checks. */
+  showsTrace?: boolean;
   /** For fence agents: the event to schedule when an asynchronous action completes. */
   ready?: AgentReady;
 }

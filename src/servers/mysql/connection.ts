@@ -1,3 +1,4 @@
+import { observerOf } from '../../kernel/observer';
 import { entryOf } from '../../kernel/records';
 import type { MysqlBuild } from '../../machine/distribution/types';
 import { killProcess } from '../../machine/units';
@@ -107,6 +108,7 @@ export class Connection {
 
   /** One statement. `slept`: how long it takes, in ms. */
   query(world: World, sql: string): Result & { slept: number } {
+    observerOf(world)?.(`query ${sql}`);
     return this.#serve(world, sql, (store, idle) => {
       const server = { ...idle, questions: idle.questions + 1 };
       remember(store.machine, 'mysql', server);

@@ -1,4 +1,5 @@
 import { memoize } from '../../kernel/memoize';
+import { observerOf } from '../../kernel/observer';
 import { normalizePath, peekInode, readFileIfThere, realPath, volumeAt } from '../../machine/files';
 import { walk } from '../../machine/walk';
 import { type Cidr, inPrefix, parseCidr, prefixOfNetmask } from '../../network/addresses';
@@ -11,7 +12,11 @@ import type { World } from '../../world/world';
 import { clientKind, type Export, givenFsid, needsMountPoint, optionValue, readExports } from './exports';
 import { ETAB } from './state';
 
-export const exportTable = (server: Machine): Export[] => [...parseTable(readFileIfThere(server, ETAB) ?? '')];
+export function exportTable(server: Machine): Export[] {
+  const table = [...parseTable(readFileIfThere(server, ETAB) ?? '')];
+  observerOf(server)?.('exports', table.map(({ path, client }) => `${path} to ${client}`).join(', ') || 'none');
+  return table;
+}
 
 const parseTable = memoize((text: string) => readExports(text, ETAB).entries);
 

@@ -1,3 +1,4 @@
+import { observerOf } from '../../kernel/observer';
 import { killProcess } from '../../machine/units';
 import type { World } from '../../world/world';
 import { DiskLostError, SqlError } from '../sql/errors';
@@ -38,6 +39,7 @@ export class Connection {
    * be told before `isConfirmed`.
    */
   query(world: World, sql: string): Result & { notices: string; slept: number; awaited?: number | undefined } {
+    observerOf(world)?.(`query ${sql}`);
     const state = { ...this.state };
     try {
       return this.#serve(world, sql, (instance) => {

@@ -247,7 +247,7 @@ describe('operation options', () => {
     const { sh } = await trio();
     await sh(`pcs node standby node2 node3; ${dummy('a', 'trace_ra=1 op monitor interval=2s')}; sleep 40`);
     const folder = '/var/lib/heartbeat/trace_ra/Dummy';
-    expect(await sh(`cat ${folder}/a.start.*`)).toMatch(/OCF_RESOURCE_INSTANCE=a\n.*not simulated\n\+ exit 0\n$/s);
+    expect(await sh(`cat ${folder}/a.start.*`)).toMatch(/INSTANCE=a\n.*write \/run\/Dummy-a.state\n.* exit 0\n$/s);
     expect(await sh(`ls ${folder} | grep -c monitor`)).toBe('10\n');
   });
 

@@ -1,5 +1,7 @@
 /** What has been done to the files that a machine's protection rests on. */
+
 import { entryOf } from '../../../kernel/records';
+import { contentOf } from '../../../machine/program-files';
 import type { Inode } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 
@@ -46,7 +48,7 @@ function gainedRights({ path, old, inode }: Change): string[] {
 function isPatched({ path, old, inode }: Change): boolean {
   if (old?.kind !== 'file' || inode.kind !== 'file' || !PACKAGED_PROGRAM.test(path)) return false;
 
-  return old.content !== inode.content || old.program !== inode.program;
+  return contentOf(old, path) !== contentOf(inode, path);
 }
 
 /** Entries such as `access /etc/shadow readable by all` and `patch /usr/sbin/pcs`. */

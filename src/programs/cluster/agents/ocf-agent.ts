@@ -1,11 +1,18 @@
-import { findAgent } from '../../../agents/agents';
+import { findAgent, packagedAgent } from '../../../agents/agents';
+import { agentOfKey, keyAt } from '../../../agents/files/program';
 import { metadataText } from '../../../agents/metadata-text';
 import { asPackagedOn } from '../../../agents/packaged-metadata';
 import { loadAgentSource } from '../../../agents/source';
+import { hasStandIn } from '../../../agents/stand-ins/choice';
 import { setEntry } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
+import { pathFrom, realPath } from '../../../machine/files';
+import { launchedKey } from '../../../machine/program-files';
 import { type AgentCall, OCF } from '../../../pacemaker/executor/agent';
+import { DEFAULT_PATH, findExecutable } from '../../../shell/lookup';
 import type { Process, Program } from '../../../shell/process';
 import { isScripted, runScripted } from './scripted';
+import { runTraced, showsTrace } from './traced-process';
 
 /** Instance parameters from the environment. */
 export function parametersOf(env: Readonly<Record<string, string>>): Record<string, string> {
@@ -16,22 +23,33 @@ export function parametersOf(env: Readonly<Record<string, string>>): Record<stri
   return parameters;
 }
 
+/** The packaged agent whose file, or a copy of it, the process runs. */
+function agentOf({ argv: [name = ''], machine, env, cwd }: Process): { provider: string; type: string } {
+  const found = findExecutable(machine, name, { path: env.PATH ?? DEFAULT_PATH, cwd, as: null });
+  const key =
+    launchedKey(name) ??
+    (found.kind === 'program' ? keyAt(found.key, realPath(machine, pathFrom(cwd, found.path))) : '');
+  return agentOfKey(key) ?? { provider: '', type: '' };
+}
+
 /**
  * A packaged agent typed at a prompt or called by a script, with its parameters in the environment: does what the executor
  * would have it do, prints its exit reason, and exits with its result.
  */
 export const ocfAgent: Program = async (process) => {
   const path = process.argv[0] ?? '';
-  const [provider = '', type = ''] = path.split('/').slice(-2);
+  const { provider, type } = agentOf(process);
   const action = process.argv[1] ?? '';
   if (action === 'meta-data') return showMetadata(process, provider, type);
-  const agent = findAgent(process.machine, { class: 'ocf', provider, type });
+  const resource = { id: process.env.OCF_RESOURCE_INSTANCE ?? 'default', class: 'ocf', provider, type };
+  const agent = hasStandIn(process.machine, resource) ? findAgent(process.machine, resource) : packagedAgent(resource);
   if (!agent || action === '' || action === 'usage' || action === 'help') {
     await process.stdout.write(`usage: ${path} {start|stop|monitor|validate-all|meta-data}\n`);
     return action === '' ? OCF.unimplemented : OCF.ok;
   }
   const parameters = parametersOf(process.env);
-  if (isScripted(agent)) return runScripted(process, agent, parameters);
+  if (isScripted(agent))
+    return runTraced(process, { resource, action, parameters }, (own, given) => runScripted(own, agent, given));
   const scratch: Record<string, string> = {};
   let said = '';
   const log = (line: string) => {
@@ -42,13 +60,14 @@ export const ocfAgent: Program = async (process) => {
       use({
         world,
         machine,
-        resource: { id: process.env.OCF_RESOURCE_INSTANCE ?? 'default', class: 'ocf', provider, type },
+        resource,
         action,
         callId: 0,
         intervalMs: Number(parameters.CRM_meta_interval ?? '0') || 0,
         parameters,
         scratch,
         log,
+        showsTrace: showsTrace(process),
         atTerminal: process.stdin.isTerminal,
       }),
     );
@@ -72,7 +91,11 @@ export const ocfAgent: Program = async (process) => {
 
 async function showMetadata(process: Process, provider: string, type: string): Promise<number> {
   const agent = (await loadAgentSource()).of(process.world).agent('ocf', provider, type);
-  if (!agent) return OCF.error;
+  if (!agent) {
+    await process.stderr.write(`${notSimulated(`The agent ${process.argv[0]}`)}\n`);
+    return OCF.error;
+  }
+
   await process.stdout.write(metadataText(asPackagedOn(process.machine, agent)));
   return OCF.ok;
 }

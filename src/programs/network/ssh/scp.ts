@@ -8,6 +8,7 @@ import {
   lookup,
   makeDirectory,
   normalizePath,
+  portableInode,
   readFile,
   stat,
   writeFile,
@@ -231,7 +232,7 @@ function readable(process: Process, end: End, path: string): Inode | string {
   try {
     const inode = stat(machineOf(process, end), path, { as: end.actor });
     if (inode.kind === 'file') readFile(machineOf(process, end), path, end.actor);
-    return inode;
+    return portableInode(machineOf(process, end), path, inode);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     return error.text;

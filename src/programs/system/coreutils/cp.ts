@@ -5,6 +5,7 @@ import {
   lookup,
   makeDirectory,
   placeInode,
+  portableInode,
   readFile,
   realPath,
   removeFile,
@@ -88,7 +89,9 @@ async function copyOne(process: Process, from: string, to: string, options: Pars
     const isDevice = [inode, existing].some((each) => each && ['block', 'character', 'fifo'].includes(each.kind));
     if (isDevice && !keepLinks) await pour(process, source, destination);
     else {
-      process.transact((_, machine) => copyFile(process, machine, inode, destination, options));
+      process.transact((_, machine) =>
+        copyFile(process, machine, portableInode(machine, source, inode), destination, options),
+      );
       label(process, source, destination, inode, options);
     }
   } catch (error) {

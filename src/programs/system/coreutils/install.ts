@@ -1,4 +1,13 @@
-import { changeMode, changeOwner, FileError, lookup, makeDirectory, stat, writeFile } from '../../../machine/files';
+import {
+  changeMode,
+  changeOwner,
+  FileError,
+  lookup,
+  makeDirectory,
+  portableInode,
+  stat,
+  writeFile,
+} from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
 import { optionList, unsimulated } from '../../kit/options';
@@ -90,7 +99,8 @@ export const install = program(
         const inode = stat(process.machine, from, { as: process.credentials });
         if (inode.kind === 'directory') throw new FileError('EISDIR', source);
         if (!options.has('parents')) refuseTrailingSlash(process, to);
-        const regular = inode.kind === 'file' ? inode : undefined;
+        const copied = portableInode(process.machine, from, inode);
+        const regular = copied.kind === 'file' ? copied : undefined;
         const isInto = lookup(process.machine, absolute(process, to))?.kind === 'directory';
         const target = absolute(process, isInto ? `${to}/${source.split('/').pop()}` : to);
         process.transact((_, machine) => {

@@ -14,6 +14,7 @@ import {
   stat,
   writeFile,
 } from '../../../machine/files';
+import { contentOf } from '../../../machine/program-files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
@@ -286,7 +287,7 @@ class Tar {
       group: findGroup(process.machine, inode.gid)?.name ?? '',
       time: Math.floor(inode.mtime / 1000),
       target: inode.kind === 'symlink' ? inode.target : '',
-      content: inode.kind === 'file' ? bytesOf(inode.content) : new Uint8Array(),
+      content: inode.kind === 'file' ? bytesOf(contentOf(inode, this.#path(name))) : new Uint8Array(),
     };
     const found = [member];
     if (inode.kind !== 'directory' || given.has('noRecursion')) return found;

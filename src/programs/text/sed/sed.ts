@@ -2,6 +2,7 @@ import manualPage from '../../../../content/man/commands/sed.txt?raw';
 import { isWaived, MILD_DATA_LOSS } from '../../../kernel/waivers';
 import { byteLength } from '../../../machine/bytes';
 import { FileError, lookup, placeInode, realPath, removeFile, rename, replaceFile, stat } from '../../../machine/files';
+import { contentOf, portableKey, settleProgram } from '../../../machine/program-files';
 import { openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import { spaceLeft } from '../../../storage/space';
@@ -257,6 +258,7 @@ async function inPlace(
         mtime: change.time,
         ...(label && { label }),
       };
+      if (inode.kind === 'file') inheritProgram(file, inode, realPath(machine, path));
       if (suffix === undefined) replaceFile(machine, place, file, change);
       else {
         const backup = backupPath(path, suffix);
@@ -274,6 +276,18 @@ async function inPlace(
     );
   }
   return { status, stops: status !== 0 };
+}
+
+/** A built-in program stays what it is, and so does a placeholder, which has a size but no text. */
+function inheritProgram(file: RegularFile, old: RegularFile, path: string): void {
+  const { program, content, size } = old;
+  if (file.content === contentOf(old, path) && content === '') {
+    Object.assign(file, { content }, program !== undefined && { program }, size !== undefined && { size });
+    return;
+  }
+
+  if (program !== undefined) file.program = portableKey(program, path);
+  settleProgram(file, path, file.content);
 }
 
 /** `.bak` is put behind the name; in a suffix with `*` the name stands in its place. */

@@ -2,7 +2,6 @@ import { findAgent } from '../../../../agents/agents';
 import { ocfCodeOf } from '../../../../agents/lsb';
 import { ocfEnvironment, script, scriptCommand } from '../../../../agents/ocf/script';
 import { entryOf, setEntry } from '../../../../kernel/records';
-import { notSimulated } from '../../../../kernel/support';
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import type { AgentCall, AgentResult } from '../../../../pacemaker/executor/agent';
 import { missingAgent } from '../../../../pacemaker/executor/executor';
@@ -12,6 +11,7 @@ import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
 import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { isActive, recordedName } from '../../../../pacemaker/scheduler/model/tree';
 import { parametersOf } from '../../agents/ocf-agent';
+import { SHOW_TRACE } from '../../agents/traced-process';
 import { exitText } from '../exit-codes';
 import { xml, xmlText } from '../output';
 import { EX, type Tool, ToolError } from '../tool';
@@ -131,8 +131,6 @@ async function execute(tool: Tool, command: string, subject: Subject): Promise<n
   };
   // Only OCF agents (and init scripts) can be run by hand: units and fence devices have daemons of their own.
   const isManual = subject.class === 'ocf' || subject.class === 'lsb';
-  if (subject.class === 'ocf' && tool.args.count('verbose') > 1)
-    tool.complain(`crm_resource: warning: ${notSimulated("tracing an agent's commands")}\n`);
   const result: AgentResult = isManual
     ? await runAgent(tool, { ...subject, parameters }, entryOf(ACTIONS, command) ?? 'monitor', level)
     : {
@@ -198,9 +196,21 @@ async function runAgent(tool: Tool, subject: Subject, action: string, level?: st
   const log = (line: string) => {
     said += line;
   };
+  const showsTrace = tool.args.has('verbose');
   const call = <T>(use: (call: AgentCall) => T): T =>
     process.transact((world, machine) =>
-      use({ world, machine, resource: { id, ...about }, action, callId: 0, intervalMs: 0, parameters, scratch, log }),
+      use({
+        world,
+        machine,
+        resource: { id, ...about },
+        action,
+        callId: 0,
+        intervalMs: 0,
+        parameters,
+        scratch,
+        log,
+        showsTrace,
+      }),
     );
   const agent = findAgent(process.machine, about);
   if (!agent) return missingAgent(subject.type);
@@ -225,7 +235,12 @@ const TIMEOUT = 20_000;
 /** An agent that is a script runs as this tool's child. */
 async function runScript(tool: Tool, subject: Subject, action: string, level?: string): Promise<AgentResult> {
   const check: Record<string, string> = level === undefined ? {} : { OCF_CHECK_LEVEL: level };
-  const env = { ...tool.process.env, ...ocfEnvironment(subject, subject.parameters), ...check };
+  const env = {
+    ...tool.process.env,
+    ...ocfEnvironment(subject, subject.parameters),
+    ...check,
+    ...(tool.args.has('verbose') && SHOW_TRACE),
+  };
   const { status, stdout, stderr } = await tool.process.capture(scriptCommand(subject, action), { env });
   const reasons = [...stderr.matchAll(/ocf-exit-reason:(.*)/g)];
   const reason = reasons.at(tool.release.tools.resource.reportsLastReason ? -1 : 0)?.[1];

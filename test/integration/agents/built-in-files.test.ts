@@ -1,0 +1,111 @@
+import { describe, expect, test } from 'vitest';
+import { AGENT_CHECKS } from '../../../src/agents/files/checks';
+import { agentScripts } from '../../../src/agents/files/scripts';
+import { families } from '../../../src/programs/families';
+import { install, trio } from '../trio';
+
+const AGENTS = '/usr/lib/ocf/resource.d';
+const IPADDR2 = `${AGENTS}/heartbeat/IPaddr2`;
+const COPY = `${AGENTS}/local/Address`;
+const ADDRESS = '192.168.90.60';
+
+/** One active node, and the notices that its prompt would show. */
+async function node() {
+  const cluster = await trio();
+  await cluster.sh(`pcs node standby node2 node3; mkdir ${AGENTS}/local`);
+  const { simulation } = cluster;
+  const notices = () => simulation.processes.notices.take(simulation.world);
+  notices();
+  return { ...cluster, notices };
+}
+
+async function expectWorks(sh: (command: string) => Promise<string>, agent: string): Promise<void> {
+  expect(await sh(`pcs resource create vip ${agent} ip=${ADDRESS} --wait; ip -br address`)).toContain(`${ADDRESS}/24`);
+  expect(await sh('pcs resource disable vip --wait; ip -br address')).not.toContain(ADDRESS);
+}
+
+test('exactly the simulated agents that have no script are described', async () => {
+  const loaded = await Promise.all(families.flatMap(({ services = [] }) => services.map(({ load }) => load())));
+  const simulated = loaded.flatMap(({ services }) => Object.keys(services.agents ?? {}));
+  const scripts = Object.keys(agentScripts).map((name) => `ocf:${name.replace('/', ':')}`);
+
+  expect([...Object.keys(AGENT_CHECKS), ...scripts].sort()).toEqual(simulated.sort());
+});
+
+test('a file says whether its program is simulated, and what the actions check', async () => {
+  const { sh } = await node();
+
+  expect(await sh(`cat ${IPADDR2}`)).toMatch(/IPaddr2 is simulated by Quorate.*# monitor +Checks that the interface/s);
+  expect(await sh(`cat ${AGENTS}/heartbeat/oracle`)).toContain('oracle is not simulated');
+  expect(await sh('cat /usr/sbin/fence_virsh')).toMatch(/# off +Switches a plug off/);
+  expect(await sh('cat /usr/sbin/pcs')).toContain('pcs is simulated by Quorate');
+});
+
+describe('an edit leaves an agent working', () => {
+  test.each([
+    [`sed -i 's/no such words/other words/' ${IPADDR2}`, false],
+    [`sed -i.bak '/^#/d' ${IPADDR2}`, false],
+    [`echo '# mine' >> ${IPADDR2}`, false],
+    [`tar -C / -cf a.tar .${IPADDR2}; rm ${IPADDR2}; tar -C / -xf a.tar`, false],
+    [`echo 'exit 0' >> ${IPADDR2}`, true],
+    [`sed -i '2i exit 0' ${IPADDR2}`, true],
+    [`sed -i '$d' ${IPADDR2}`, true],
+    [`sed -i 's/IPaddr2/Other/g' ${IPADDR2}`, true],
+    [`sed '1s/$/ -x/' ${IPADDR2} > new; cat new > ${IPADDR2}`, true],
+  ])('%s', async (edit, isReported) => {
+    const { sh, notices } = await node();
+    await sh(edit);
+
+    expect(notices().includes(`editing the built-in program ${IPADDR2} is not simulated`)).toBe(isReported);
+    await expectWorks(sh, 'IPaddr2');
+  });
+});
+
+test.each([
+  `cp ${IPADDR2} ${COPY}`,
+  `mv ${IPADDR2} ${COPY}`,
+  `ln -s ${IPADDR2} ${COPY}`,
+  `install ${IPADDR2} ${COPY}`,
+  `cat ${IPADDR2} > ${COPY}; chmod +x ${COPY}`,
+  `cp ${IPADDR2} ${COPY}; sed -i 's/heartbeat/local/; s/IPaddr2/Address/' ${COPY}`,
+  `mv ${IPADDR2} /root/original; ${install(COPY, 'exec /root/original "$@"')}`,
+])('another provider gets a working agent by %s', async (command) => {
+  const { sh } = await node();
+  await sh(command);
+
+  await expectWorks(sh, 'ocf:local:Address');
+});
+
+test('a copy of an agent that runs commands works, and so does an agent that is given to a shell', async () => {
+  const { sh } = await node();
+  await sh(`cp ${AGENTS}/heartbeat/symlink ${AGENTS}/local/link`);
+
+  expect(await sh('pcs resource create a ocf:local:link link=/srv/a target=/etc --wait >&2; readlink /srv/a')).toBe(
+    '/etc\n',
+  );
+  expect(await sh(`OCF_RESKEY_ip=${ADDRESS} sh ${IPADDR2} monitor; echo $?`)).toBe('7\n');
+});
+
+test.each([
+  ['/usr/sbin/pcs', 'pcs --version'],
+  ['/usr/sbin/fence_virsh', 'pcs stonith describe fence_virsh'],
+  ['/usr/bin/bash', 'bash -c "echo works"'],
+])('%s outlasts edits', async (path, command) => {
+  const { sh, notices } = await node();
+  const facts = `stat -c %s ${path}; md5sum ${path}; ${command}`;
+  const before = await sh(facts);
+
+  expect(await sh(`sed -i 's/no such words//' ${path}; ${facts}`)).toBe(before);
+  expect(notices()).toBe('');
+
+  expect(before).toContain(await sh(`echo 'exit 1' >> ${path}; ${command}`));
+  expect(await sh(`tail -1 ${path}`)).toBe('exit 1\n');
+  expect(notices()).toContain(`${path} is not simulated`);
+});
+
+test('a script that replaces a program runs in its place', async () => {
+  const { sh, notices } = await node();
+
+  expect(await sh(`${install('/usr/sbin/pcs', 'echo mine')}; pcs`)).toBe('mine\n');
+  expect(notices()).toBe('');
+});
