@@ -35,7 +35,7 @@ export class BoundedRegExp extends RegExp {
   override test(text: string): boolean {
     const shortcut = this.#shortcut;
     if (!shortcut?.native.isSafeFor(text) || shortcut.agreement === 'nothing') return this.exec(text) !== null;
-    if (shortcut.agreement === 'start' && (this.global || this.sticky)) return this.exec(text) !== null;
+    if (shortcut.agreement !== 'match' && (this.global || this.sticky)) return this.exec(text) !== null;
 
     const { regex } = shortcut.native;
     regex.lastIndex = this.lastIndex;
@@ -51,7 +51,10 @@ export class BoundedRegExp extends RegExp {
       return this.#search(text, this.global || this.sticky ? this.lastIndex : 0, this.sticky);
 
     const first = super.exec(text);
-    return first && agreement === 'start' ? this.#search(text, first.index, true) : first;
+    if (!first || agreement === 'match') return first;
+
+    const reachesEnd = first.index + first[0].length === text.length;
+    return reachesEnd && agreement === 'groups' ? first : this.#search(text, first.index, true);
   }
 
   #search(text: string, from: number, isSticky: boolean): RegExpExecArray | null {

@@ -1,7 +1,10 @@
 import type { Node } from './parse';
 
-/** What RegExp's first match is certain to share with POSIX's longest. The rest takes a slower search. */
-export type Agreement = 'match' | 'start' | 'nothing';
+/**
+ * What RegExp's first match is certain to share with POSIX's longest. The rest takes a slower search. `groups` means its
+ * start, and its groups too unless there is a longer match.
+ */
+export type Agreement = 'match' | 'groups' | 'start' | 'nothing';
 
 export function agreementOf(root: Node): Agreement {
   const nodes = nodesOf(root);
@@ -11,7 +14,9 @@ export function agreementOf(root: Node): Agreement {
   // With a single greedy repeat of a fixed length, the first match has the most rounds.
   const choices = nodes.filter((node) => node.kind === 'alternation' || (node.kind === 'repeat' && node.min < node.max));
   const [only] = choices;
-  return !only || (choices.length === 1 && only.kind === 'repeat' && isMadeOnce(only, nodes)) ? 'match' : 'start';
+  if (!only || (choices.length === 1 && only.kind === 'repeat' && isMadeOnce(only, nodes))) return 'match';
+
+  return nodes.some((node) => node.kind === 'repeat' && node.groups.length > 0) ? 'start' : 'groups';
 }
 
 /** A choice within a counted repeat is made in each round. */
