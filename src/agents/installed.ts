@@ -28,7 +28,10 @@ export function ocfProviders(machine: Machine): string[] {
 /** Agents of a provider: the executable files in its folder. */
 export function ocfTypes(machine: Machine, provider: string): string[] {
   return entries(machine, `${FOLDER}/${provider}`)
-    .filter(([name, inode]) => inode.kind === 'file' && !name.startsWith('.') && (inode.mode & 0o111) !== 0)
+    .filter(([name, entry]) => {
+      const inode = entry.kind === 'symlink' ? peekInode(machine, scriptPath(provider, name)) : entry;
+      return inode?.kind === 'file' && !name.startsWith('.') && (inode.mode & 0o111) !== 0;
+    })
     .map(([name]) => name);
 }
 

@@ -13,7 +13,7 @@ const agents = new Map<string, AgentBehaviour>();
 /** Joins a family's agents. Code, not truth: called when the family is loaded, before a world needs it. */
 export function registerAgents(table: AgentTable): void {
   for (const [name, behaviour] of Object.entries(table))
-    agents.set(name, withTraces(withParameterNotices(name, behaviour)));
+    agents.set(name, withParameterNotices(name, withTraces(behaviour)));
 }
 
 export function simulatedAgent(name: string): AgentBehaviour | undefined {

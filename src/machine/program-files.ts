@@ -42,7 +42,7 @@ function standardText(key: string): string {
   const comments = [
     ...description,
     '',
-    'The real source is not here. A copy of this file works, but edits have no effect.',
+    'The real source is not here. Editing this file does not change the program.',
   ];
   return ['#!/bin/sh', ...comments.map((line) => `# ${line}`.trimEnd()), launchLine(key), ''].join('\n');
 }

@@ -1,8 +1,8 @@
 import { entryOf } from '../kernel/records';
 import { decodeRawBytes, rawByte } from '../machine/bytes';
+import { PosixRegExp } from '../text/regex/bounded-regexp';
 import { escapeRegExp } from './bash/pattern';
 import { holdingItems } from './memory';
-import { PosixRegExp } from '../text/regex/bounded-regexp';
 
 /** A regular expression that POSIX tools would refuse; the message is glibc's. */
 export class RegexError extends Error {}

@@ -1,8 +1,8 @@
 import type { TestExpression } from 'unbash';
 import { entryOf } from '../../kernel/records';
 import { FileError, fileSize, pathFrom, permitted, stat } from '../../machine/files';
-import { posixRegex, RegexError } from '../posix-regex';
 import type { Inode } from '../../world/file';
+import { posixRegex, RegexError } from '../posix-regex';
 import { ExpansionError } from './errors';
 import { expandPattern, expandRegExp, expandText } from './expand';
 import { orderOf } from './glob';

@@ -118,7 +118,8 @@ export class Program {
       body.kind === 'character' ? round(next) : instruction('enter', { next: round(instruction('leave', { next })) });
 
     // As recorded, GNU's tools fill a counted group with as many rounds as they can, even empty ones.
-    const countsFirst = this.isPosix && max < Infinity && groups.length > 0;
+    // A single optional round after required ones is the exception.
+    const countsFirst = this.isPosix && max < Infinity && groups.length > 0 && (min === 0 || max - min > 1);
     let start = exit;
     let rounds = exit;
     for (let left = max === Infinity ? 1 : max - min; left > 0; left--) {

@@ -12,7 +12,9 @@ export function agreementOf(root: Node): Agreement {
   if (nodes.some(({ kind }) => kind === 'backreference')) return 'nothing';
 
   // With a single greedy repeat of a fixed length, the first match has the most rounds.
-  const choices = nodes.filter((node) => node.kind === 'alternation' || (node.kind === 'repeat' && node.min < node.max));
+  const choices = nodes.filter(
+    (node) => node.kind === 'alternation' || (node.kind === 'repeat' && node.min < node.max),
+  );
   const [only] = choices;
   if (!only || (choices.length === 1 && only.kind === 'repeat' && isMadeOnce(only, nodes))) return 'match';
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { AGENT_CHECKS } from '../../../src/agents/files/checks';
 import { agentScripts } from '../../../src/agents/files/scripts';
 import { families } from '../../../src/programs/families';
+import { INSTALL } from '../machines';
 import { install, trio } from '../trio';
 
 const AGENTS = '/usr/lib/ocf/resource.d';
@@ -12,7 +13,7 @@ const ADDRESS = '192.168.90.60';
 /** One active node, and the notices that its prompt would show. */
 async function node() {
   const cluster = await trio();
-  await cluster.sh(`pcs node standby node2 node3; mkdir ${AGENTS}/local`);
+  await cluster.sh(`pcs node standby node2 node3; mkdir ${AGENTS}/local; ${INSTALL} fence-agents-virsh`);
   const { simulation } = cluster;
   const notices = () => simulation.processes.notices.take(simulation.world);
   notices();

@@ -16,7 +16,7 @@ test('the trace of IPaddr2 follows the interface, and is shown only when asked f
   const { sh, debug } = await withResource('IPaddr2 ip=192.168.90.60');
 
   const stopped = await debug('monitor');
-  expect(stopped).toMatch(/^\+ \[quorate\] interface \w+: up, addresses 192.168.90.11\/24/m);
+  expect(stopped).toMatch(/^\+ \[quorate\] interface \w+: up, addresses 192.168.90.110\/24/m);
   expect(stopped).not.toContain('192.168.90.60/24');
   expect(stopped).toContain('+ [quorate] exit 7');
 
@@ -43,7 +43,7 @@ test('an agent that runs commands shows them, also when it exits early', async (
   const { sh, debug } = await withResource('symlink link=/srv/a target=/etc');
   expect(await debug('start')).toMatch(/look at \/srv\/a: missing\n.*run ln -sv \/etc \/srv\/a\n.*: 0\n.*exit 0/s);
 
-  await sh('ln -sfn /tmp /srv/a');
+  await sh('rm /srv/a; ln -s /tmp /srv/a');
   expect(await debug('monitor')).toMatch(/look at \/srv\/a: link to \/tmp\n.*exit 5/s);
 });
 

@@ -20,7 +20,14 @@ const ALPHABETS = [
 
 function patterns(atoms: readonly string[], depth: number): fc.Arbitrary<string> {
   const atom = fc.constantFrom(...atoms);
-  const operand = depth === 0 ? atom : fc.oneof(atom, atom, patterns(atoms, depth - 1).map((body) => `(${body})`));
+  const operand =
+    depth === 0
+      ? atom
+      : fc.oneof(
+          atom,
+          atom,
+          patterns(atoms, depth - 1).map((body) => `(${body})`),
+        );
   const term = fc.tuple(operand, fc.constantFrom(...QUANTIFIERS)).map((parts) => parts.join(''));
   const branch = fc.array(term, { minLength: 1, maxLength: 3 }).map((terms) => terms.join(''));
   return fc.array(branch, { minLength: 1, maxLength: 3 }).map((branches) => branches.join('|'));

@@ -1,8 +1,8 @@
+import { posixRegex, RegexError } from '../../../shell/posix-regex';
 import type { Program } from '../../../shell/process';
 import { ownSyntax } from '../../kit/own-syntax';
 import { program } from '../../kit/program';
 import { gnu } from '../../options';
-import { posixRegex, RegexError } from '../../../shell/posix-regex';
 import { complain, quoted, wrongCall } from './common';
 
 /** A mistake in an expression; status 2. */

@@ -3,13 +3,13 @@ import { byteLength } from '../../../machine/bytes';
 import { FileError, lookup } from '../../../machine/files';
 import { escapeRegExp } from '../../../shell/bash/pattern';
 import { fnmatch } from '../../../shell/fnmatch';
+import { matchesIn, posixRegex, RegexError } from '../../../shell/posix-regex';
 import type { Process, Program } from '../../../shell/process';
 import { BoundedRegExp, PosixRegExp } from '../../../text/regex/bounded-regexp';
 import { helpFrom } from '../../kit/help';
 import { BufferedWriter, LineReader } from '../../kit/lines';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
-import { matchesIn, posixRegex, RegexError } from '../../../shell/posix-regex';
 import { absolute, complain, linesOf, openOperand } from './common';
 
 const specs = optionList(

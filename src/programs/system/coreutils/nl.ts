@@ -1,8 +1,8 @@
 import { entryOf } from '../../../kernel/records';
+import { posixRegex } from '../../../shell/posix-regex';
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { gnu } from '../../options';
-import { posixRegex } from '../../../shell/posix-regex';
 import { complain, filterLines, wrongCall } from './common';
 
 const styles: Readonly<Record<string, (line: number, width: number) => string>> = {

@@ -1,12 +1,12 @@
 import { FileError, normalizePath, readFile } from '../../../machine/files';
 import { openInput } from '../../../shell/openpath';
+import { posixRegex, RegexError } from '../../../shell/posix-regex';
 import type { Input, Process } from '../../../shell/process';
 import { characterWidth, visible } from '../../../shell/readline/width';
 import { getopt } from '../../kit/dialects';
 import { refuse } from '../../kit/errors';
 import { type Dialect, harmless, optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
-import { posixRegex, RegexError } from '../../../shell/posix-regex';
 
 /** A text that is looked at, with the name of its file; null for standard input. */
 interface Source {

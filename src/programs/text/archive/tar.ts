@@ -9,6 +9,7 @@ import {
   lookup,
   makeDirectory,
   makeSymlink,
+  normalizePath,
   pathFrom,
   removeFile,
   stat,
@@ -287,7 +288,7 @@ class Tar {
       group: findGroup(process.machine, inode.gid)?.name ?? '',
       time: Math.floor(inode.mtime / 1000),
       target: inode.kind === 'symlink' ? inode.target : '',
-      content: inode.kind === 'file' ? bytesOf(contentOf(inode, this.#path(name))) : new Uint8Array(),
+      content: inode.kind === 'file' ? bytesOf(contentOf(inode, normalizePath(this.#path(name)))) : new Uint8Array(),
     };
     const found = [member];
     if (inode.kind !== 'directory' || given.has('noRecursion')) return found;

@@ -1,6 +1,6 @@
 import { holding, holdingItems } from '../../../shell/memory';
-import type { Input as Stream } from '../../../shell/process';
 import { matchesIn, posixRegex } from '../../../shell/posix-regex';
+import type { Input as Stream } from '../../../shell/process';
 import { Input, type Value } from './value';
 
 /** How a text is taken apart: FS, or the second argument of split(). */

@@ -1,12 +1,12 @@
 import manualPage from '../../../../content/man/commands/diff.txt?raw';
 import { FileError, lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
+import { posixRegex } from '../../../shell/posix-regex';
 import type { Process } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
 import { helpFrom } from '../../kit/help';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
-import { posixRegex } from '../../../shell/posix-regex';
 import { absolute, complain, linesOf, openOperand, unixNow } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { type Change, changesBetween } from './changes';

@@ -1,6 +1,6 @@
 import { entryOf } from '../../../kernel/records';
-import { BoundedRegExp } from '../../../text/regex/bounded-regexp';
 import { posixRegex, RegexError, withBytes } from '../../../shell/posix-regex';
+import { BoundedRegExp } from '../../../text/regex/bounded-regexp';
 import type { Address, Command, Pattern, Piece, Substitution } from './script';
 
 /** A script that sed refuses; the message says where. */

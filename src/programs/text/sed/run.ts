@@ -1,9 +1,9 @@
 import { entryOf } from '../../../kernel/records';
 import { bytesOf } from '../../../machine/bytes';
 import { holding, ITEM } from '../../../shell/memory';
+import { matchesIn, posixRegex } from '../../../shell/posix-regex';
 import type { Output } from '../../../shell/process';
 import type { LineReader } from '../../kit/lines';
-import { matchesIn, posixRegex } from '../../../shell/posix-regex';
 import { ScriptError } from './parse';
 import type { Address, Command, Pattern, Piece, Substitution } from './script';
 
