@@ -87,6 +87,7 @@ test.each([
   ['pcs stonith sbd enable --device=/dev/sdb', 'pcs stonith sbd enable device=/dev/sdb'],
   ['sudo pcs resource master dbs db', 'sudo pcs resource promotable db dbs'],
   ['pcs cluster quorum unblock', 'pcs quorum unblock'],
+  ['pcs constraint colocation add a master b -50 id=c', 'pcs constraint colocation add a with master b -50 id=c'],
 ])('the page offers for %s: %s', async (line, command) => {
   const note = await findSyntaxNote({ line, machine: 'node1', status: 1, output: 'Usage: pcs' }, 'course');
   expect(note).toMatchObject({ why: { en: expect.stringContaining('pcs 0.9') }, fix: [{ command }] });
@@ -106,6 +107,11 @@ test('what only the current tools have lost gets a note only with them', async (
   expect((await clusterOf('course').run('node1', 'pcs property list')).stderr).not.toContain('quorate');
 });
 
+test('the note names the option that was typed', async () => {
+  const { stderr } = await clusterOf('course').run('node1', 'pcs cluster setup shop a b --transport udpu');
+  expect(stderr).toMatch(/`pcs cluster setup --transport`.*: pcs cluster setup shop a b transport udpu$/m);
+});
+
 test('a command without an equivalent names a related one', async () => {
   const { stderr } = await clusterOf('course').run('node1', 'pcs pcsd clear-auth');
   expect(stderr).toMatch(/A related command is `pcs host deauth`/);
@@ -117,6 +123,9 @@ test.each([
   `${DUMMY} nosuch=1 --group master`,
   'pcs constraint colocation add web with nosuch',
   'pcs constraint colocation add web',
+  'pcs constraint colocation add web with',
+  'pcs constraint colocation add web wiht vip',
+  'pcs constraint colocation add web INFINITY',
   'pcs resource failcount show web nosuch=1',
 ])('%s fails for another reason, and gets no note', async (line) => {
   expect(await clusterOf('course').run('node1', line)).toMatchObject({

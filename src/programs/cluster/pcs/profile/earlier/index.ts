@@ -12,9 +12,20 @@ const renamed = (old: string, current: string): ForeignSyntax => ({
   rewrite: `pcs ${current}`,
 });
 
+const setupWith = (option: string): ForeignSyntax => ({
+  syntax: `pcs cluster setup ${option}`,
+  pattern: new RegExp(String.raw`^pcs cluster setup(?: \S+)* ${option}[ =]`),
+  rewrite: currentSetup,
+  related: 'pcs cluster setup NAME NODE [addr=ADDRESS]… [transport knet|udp|udpu]',
+});
+
 const NODE_OPTION = / --node[ =](\S+)/;
 const SBD_OPTION = / --(watchdog|device)[ =](\S+)/g;
 const ROLE = '(?: (?:[Mm]aster|[Ss]lave|[Pp]romoted|[Uu]npromoted))?';
+const SCORE = String.raw`[+-]?(?:\d+|INFINITY)`;
+
+/** Only a score and options follow the target, so a misspelled `with` is not taken for one. */
+const COLOCATION_TARGET = String.raw`${ROLE} (?!(?:with|${SCORE})(?: |$))[^\s=-][^\s=]*(?: ${SCORE})?(?: \S+=\S*| --\S+)*$`;
 
 const withSbdSettings = (call: string) => call.replace(SBD_OPTION, ' $1=$2');
 
@@ -56,12 +67,8 @@ const CLUSTER: readonly ForeignSyntax[] = [
     pattern: /^pcs cluster auth(?:(?: -[up] ?\S+| --\S+)*(?<! -[up]) [^-]|(?: \S+)* --(?:force|local)(?: |$))/,
     rewrite: currentAuth,
   },
-  {
-    syntax: 'pcs cluster setup --name',
-    pattern: /^pcs cluster setup(?: \S+)* --(?:name|transport)[ =]/,
-    rewrite: currentSetup,
-    related: 'pcs cluster setup NAME NODE [addr=ADDRESS]… [transport knet|udp|udpu]',
-  },
+  setupWith('--name'),
+  setupWith('--transport'),
   renamed('cluster standby', 'node standby'),
   renamed('cluster unstandby', 'node unstandby'),
   renamed('cluster quorum', 'quorum'),
@@ -157,8 +164,10 @@ const RESOURCES: readonly ForeignSyntax[] = [
   },
   {
     syntax: 'pcs constraint colocation add SOURCE TARGET',
-    pattern: new RegExp(String.raw`^(?!.* with )(pcs constraint colocation add(?=(${ROLE}))\2 [^\s=]+) (?=[^\s=-]+)`),
-    rewrite: '$1 with ',
+    pattern: new RegExp(
+      String.raw`^(?!.* with )(pcs constraint colocation add(?=(${ROLE}))\2 [^\s=]+)(?=${COLOCATION_TARGET})`,
+    ),
+    rewrite: '$1 with',
   },
   {
     syntax: 'pcs property … --node',
