@@ -235,6 +235,21 @@ test('a password in configuration text is masked everywhere', async () => {
   expect(JSON.stringify([(await openIncident(files)).story, await planOfFiles(files)])).not.toContain('Tulip4');
 });
 
+describe('the status of DRBD', () => {
+  const sentencesOf = (text: string) => contentsOf(given(text)).drbd.map(({ en }) => en);
+
+  test('a healthy first volume does not hide the state of the second', () => {
+    const text =
+      '[root@db1 ~]# drbdadm status\ndata role:Primary\n  volume:0 disk:UpToDate\n  volume:1 disk:Diskless\n';
+    expect(sentencesOf(text)).toEqual(['db1: data is Primary, and its disks are UpToDate, Diskless.']);
+  });
+
+  test('what ssh printed is not the state of the host in the prompt', () => {
+    const text = '[root@db1 ~]# ssh db2 drbdadm status\ndata role:Secondary\n  disk:Outdated\n';
+    expect(sentencesOf(text)).toEqual(['data is Secondary, and its disk is Outdated.']);
+  });
+});
+
 test('damaged text is read, or refused by its lines', async () => {
   const samples = [...CONFIGURATIONS, ...STATUSES].map(sample);
   const pieces = fc.constantFrom(...samples.join('').split(/(?<=\s)/), ...'"\'()[]{}\\\n=:<\0', '__proto__', '');

@@ -15,6 +15,9 @@ interface Block {
 /** Commands whose output may be a log, even without stamps. */
 const SHOWS_LOG = /journalctl|dmesg|systemctl|log|messages/;
 
+/** Commands that show the DRBD of the prompt's own host, unlike `ssh` or a loop. */
+const SHOWS_OWN_DRBD = /^(?:watch (?:-\S+ |\d+ )*)?(?:cat|drbdadm|drbdsetup) [^;&]*$/;
+
 function blocksOf(lines: readonly Line[]): Block[] {
   const blocks: Block[] = [{ lines: [] }];
 
@@ -32,7 +35,9 @@ export const programsIn = (lines: readonly Line[]): string[] =>
   lines.flatMap(({ text }) => promptIn(text)?.command.split(' ')[0] ?? []);
 
 export function drbdStatesIn(lines: readonly Line[]): { sentences: Translated[]; used: Line[] } {
-  const read = blocksOf(lines).map(({ prompt, lines: output }) => readDrbd(output, prompt?.host));
+  const read = blocksOf(lines).map(({ prompt, lines: output }) =>
+    readDrbd(output, SHOWS_OWN_DRBD.test(prompt?.command ?? '') ? prompt?.host : undefined),
+  );
   return { sentences: read.flatMap(({ sentences }) => sentences), used: read.flatMap(({ used }) => used) };
 }
 
