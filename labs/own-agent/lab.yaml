@@ -79,6 +79,11 @@ goals:
 
 hints:
   - goal: unit
+    when: size(resources('ocf:local:stock')) > 0
+    nudge: {ko: pcs status에서 지금 stockd를 실행하는 리소스를 확인합니다., en: Check in pcs status which resource runs stockd now.}
+    diagnosis: {ko: 유닛을 시험하려면 내 에이전트의 리소스를 먼저 삭제합니다. 에이전트 파일은 그대로 남습니다., en: "To try the unit, delete your agent's resource first. The agent's file stays."}
+    command: {machine: node1, type: 'pcs resource delete resource(ocf:local:stock); pcs resource create stock systemd:stockd --group shop --wait'}
+  - goal: unit
     nudge: {ko: pcs resource list systemd에서 stockd를 찾아봅니다., en: Look for stockd in pcs resource list systemd.}
     diagnosis: {ko: 유닛이 있는 서비스는 에이전트 없이도 리소스가 될 수 있습니다., en: A service that has a unit can be a resource without an agent.}
     command: {machine: node1, type: pcs resource create stock systemd:stockd op monitor interval=10s --group shop --wait}
@@ -143,6 +148,22 @@ hints:
         esac
         EOF
   - goal: resource
+    each: [node1, node2]
+    when: '!machines.$node.running'
+    nudge: {ko: host에서 virsh list --all을 확인합니다., en: Check virsh list --all on host.}
+    diagnosis: {ko: $node 노드가 꺼져 있습니다. 에이전트의 stop이 실패하면 노드가 펜싱됩니다., en: "$node is off. A node is fenced when an agent's stop fails."}
+    command: {machine: host, type: virsh start $node; sleep 60}
+  - goal: resource
+    when: >-
+      ['node1', 'node2'].exists(n, !machines[n].cluster.running)
+      && file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('stockd[^/]')
+      && file('node1', '/usr/lib/ocf/resource.d/local/stock') == file('node2', '/usr/lib/ocf/resource.d/local/stock')
+    nudge: {ko: 두 노드에서 pcs status를 확인합니다., en: Check pcs status on both nodes.}
+    diagnosis:
+      ko: 클러스터가 실행되지 않는 노드가 있습니다. stop이 실패하면 노드가 펜싱되고, 이 실습에서는 부팅한 뒤 클러스터가 자동으로 시작되지 않습니다.
+      en: A node isn't running the cluster. A failed stop gets a node fenced, and here the cluster doesn't start at boot.
+    command: {machine: node1, type: pcs cluster start --all --wait=120}
+  - goal: resource
     when: size(resources('systemd:stockd')) > 0
     nudge: {ko: pcs status에서 stock의 에이전트를 확인합니다., en: Check in pcs status which agent stock has.}
     diagnosis: {ko: 두 리소스가 같은 프로세스를 관리하면 서로 방해합니다., en: Two resources that manage one process get in each other's way.}
@@ -167,6 +188,7 @@ hints:
     diagnosis: {ko: 모니터가 자주 실행되어야 멈춘 서비스를 빨리 발견합니다. 원인을 고친 뒤에는 실패 기록을 지웁니다., en: 'Only a frequent monitor notices a hang soon. After a repair, clear the failures.'}
     command: {machine: node1, type: 'pcs resource update resource(ocf:local:stock) op monitor interval=10s; pcs resource refresh'}
 
+# The student is shown a probe's first line, so each keeps only the mistake and the verdict.
 exam:
   - id: normal
     title: {ko: 아무 문제가 없습니다., en: Nothing is wrong.}
@@ -174,7 +196,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent normal, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent normal | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 각 동작이 올바른 코드로 끝납니다. start는 응답이 온 뒤에, stop은 프로세스가 사라진 뒤에 끝납니다.
           en: Each action has the right code. start ends when stockd answers, and stop when it is gone.
@@ -184,7 +206,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent twice, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent twice | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 두 번째 호출은 아무것도 바꾸지 않고 성공합니다.
           en: The second call succeeds, and changes nothing.
@@ -194,7 +216,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent slow, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent slow | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: start는 두 파라미터를 모두 사용하고, stockd가 응답할 때까지 기다립니다.
           en: start uses both parameters, and waits until stockd answers.
@@ -204,7 +226,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent found, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent found | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 프로브는 응답이 있으면 0을, 아직 데이터를 읽는 중이면 1을 반환합니다. stop은 어느 경우든 프로세스를 끝냅니다.
           en: The probe returns 0 if it answers, and 1 while it is loading. stop ends it either way.
@@ -214,7 +236,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent no-program, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent no-program | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: monitor는 7, validate-all과 start는 5, stop은 0을 반환합니다.
           en: monitor returns 7, validate-all and start 5, and stop 0.
@@ -224,7 +246,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent no-data, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent no-data | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 실행 중인 stockd는 여전히 발견되고 중지됩니다. 그 뒤 monitor는 7, validate-all과 start는 5를 반환합니다.
           en: A running stockd is still found and stopped. Then monitor returns 7, and validate-all and start 5.
@@ -234,7 +256,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent dead, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent dead | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: monitor가 이를 발견하고, stop과 start가 성공합니다.
           en: monitor notices, and stop and start succeed.
@@ -244,7 +266,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent frozen, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent frozen | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: monitor가 1을 반환하고, stop이 프로세스를 끝냅니다.
           en: monitor returns 1, and stop ends the process.
@@ -254,7 +276,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent stale-pid, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent stale-pid | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 에이전트가 그 프로세스를 stockd로 착각하지도, 죽이지도 않습니다.
           en: The agent neither takes that process for stockd nor kills it.
@@ -264,7 +286,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent port-taken, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent port-taken | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 프로브는 7을 반환하고, start는 실패하고, stop은 그 프로그램을 건드리지 않고 성공합니다.
           en: The probe returns 7, start fails, and stop succeeds and leaves that program alone.
@@ -274,7 +296,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent wrong-port, limit: 300}
+        probe: {machine: node1, run: /opt/try-agent/try-agent wrong-port | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: validate-all과 start는 6, stop은 0을 반환합니다.
           en: validate-all and start return 6, and stop 0.
