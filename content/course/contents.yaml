@@ -672,6 +672,7 @@ slideParts:
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
     ticket: [status-page-missing, export-clientspec, export-read-only]
+    newChapters: [own-agent]
     chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, storage-changes, drbd-cluster, ha-target, fence-levels, links, keepalived, outages, databases, replication, guests, own-agent, final, checklist, versions, debian]
 # The exercises of the slides' first edition. In their order, all other labs come after these.
 slideLabs: [building, cluster-lab, node-add-remove, iscsi, pcs-lab, acl, alert-smtp, booth, score, dr, lvm, nfs-vdo, apache, mysql, wordpress]

@@ -1,5 +1,6 @@
 import { labs } from 'virtual:labs';
 import { describe, expect, test } from 'vitest';
+import { ORDERS } from '../../src/course/contents';
 import { parseProgress } from '../../src/pages/student/course/progress';
 import { parseAttempts } from '../../src/pages/student/drills/attempts';
 import { chooseStep } from '../../src/pages/student/next/choose-step';
@@ -52,6 +53,19 @@ describe.each(UNITS)('$title', (unit) => {
     expect(doneIn(record)).toEqual(expect.arrayContaining(unit.chapters.map((id) => `chapter:${id}`)));
     expect(done).toBe(of);
   });
+});
+
+test.each(ORDERS)('in the %s order, a new chapter and its lab are optional only once their unit was ended', (order) => {
+  const services = UNITS.find(({ title }) => title === 'Services') ?? expect.unreachable();
+
+  function requiredAfter(release: string): boolean[] {
+    const record = recordAfter(services, services.drill, release);
+    const items = itemsOf({ ...record, progress: { ...record.progress, order } });
+    return items.filter(({ key }) => key.endsWith(':own-agent')).map(({ isRequired }) => isRequired);
+  }
+
+  expect(requiredAfter('1.2.0')).toEqual([false, false]);
+  expect(requiredAfter('1.3.0')).toEqual([true, true]);
 });
 
 test('the chapter that moved to the first unit is still offered before the one that builds on it', () => {

@@ -20,13 +20,13 @@ text:
 
       OCF 에이전트는 서비스에 직접 물어볼 수 있습니다. 모든 노드의 `/usr/lib/ocf/resource.d/local/stock`에 스크립트를 두면 `ocf:local:stock`이 됩니다. 클러스터는 `start`, `stop`, `monitor`를 인수로 주어 호출하고, 파라미터는 `OCF_RESKEY_port` 같은 변수로 넘깁니다.
 
-      복구 방법은 종료 코드가 결정합니다. 0은 성공이고, 7은 중지된 상태입니다. 그 밖의 코드는 문제가 어디까지 미치는지 알려 줍니다.
+      복구 방법은 종료 코드가 결정합니다. 0은 성공이고, 7은 중지된 상태입니다. 그 밖의 코드는 문제가 어디까지 미치는지 알려 줍니다. 예를 들어 `[ -r FILE ]`로 확인한 파일이 그 노드에 없으면 `start`는 5를 반환합니다.
     en: |
       ### An agent is a script
 
       An OCF agent can ask the service itself. A script at `/usr/lib/ocf/resource.d/local/stock` on every node is the agent `ocf:local:stock`. The cluster calls it with `start`, `stop` or `monitor`, and passes parameters in variables such as `OCF_RESKEY_port`.
 
-      Its exit code decides the recovery. 0 is success, and 7 means stopped. The others say how far a problem reaches.
+      Its exit code decides the recovery. 0 is success, and 7 means stopped. The others say how far a problem reaches. For example, `start` returns 5 if `[ -r FILE ]` shows that this node lacks a file.
   - figure: exit-code
   - ko: |
       ### 네 가지 규칙
@@ -72,6 +72,10 @@ explainers:
       ko: node1에서 stock의 모니터가 한 번 실패합니다. 1은 일반 오류, 5는 설치되지 않음, 6은 설정 오류를 뜻합니다.
       en: The monitor of stock fails once on node1. 1 means a generic error, 5 not installed, and 6 not configured.
     knob: {ko: 종료 코드, en: Exit code}
+    stops:
+      - {value: "1", label: "1"}
+      - {value: "5", label: "5"}
+      - {value: "6", label: "6"}
     prepare: |
       node1-2# mkdir -p /usr/lib/ocf/resource.d/local; cd /usr/lib/ocf/resource.d/local; printf '%s\n' '#!/bin/sh' 'case $1 in' 'start) echo 0 > /run/code ;;' 'stop) rm -f /run/code ;;' 'monitor) exit $(cat /run/code || echo 7) ;;' 'meta-data) echo "<resource-agent name=\"stock\"><version>1.1</version><parameters/><actions/></resource-agent>" ;;' 'esac' > stock; chmod 755 stock
       node1# pcs resource create stock ocf:local:stock op monitor interval=5s --group shop --force --wait

@@ -16,6 +16,13 @@ export interface Unit {
   readonly items: readonly Item[];
 }
 
+/** The chapters that a unit has gained since the learner ended it, and their labs. */
+const waivedKeys = (record: LearnerRecord) =>
+  partsOf(record.progress.order)
+    .filter((part) => wasEndedEarlier(part, record))
+    .flatMap(({ chapters, newChapters }) => chapters.filter(({ id }) => newChapters.includes(id)))
+    .flatMap((entry) => [keyOf('chapter', entry.id), ...entry.labs.map((id) => keyOf('lab', id))]);
+
 /** The built-in course in its order, with what a learner has done in it. */
 export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Unit[] {
   const { progress } = record;
@@ -37,17 +44,17 @@ export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Uni
     return [...items, ...challenges];
   }
 
-  const units = partsOf(progress.order).map((part): Unit => {
-    const added = wasEndedEarlier(part, record) ? part.chapters.filter(({ id }) => part.newChapters.includes(id)) : [];
-    const waived = added.flatMap((entry) => [keyOf('chapter', entry.id), ...entry.labs.map((id) => keyOf('lab', id))]);
-    const items = part.chapters
-      .flatMap(itemsOf)
-      .map((item) => (waived.includes(item.key) ? { ...item, isRequired: false } : item));
+  const waived = waivedKeys(record);
+  const waive = (item: Item): Item => (waived.includes(item.key) ? { ...item, isRequired: false } : item);
 
-    return { title: part.title, items: [...items, ...endingOf(part, record)] };
-  });
+  const units = partsOf(progress.order).map(
+    (part): Unit => ({
+      title: part.title,
+      items: [...part.chapters.flatMap(itemsOf).map(waive), ...endingOf(part, record)],
+    }),
+  );
 
-  const further = labItems(furtherLabs(progress));
+  const further = labItems(furtherLabs(progress)).map(waive);
   return further.length > 0 ? [...units, { title: FURTHER_LABS, items: further }] : units;
 }
 
