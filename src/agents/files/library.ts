@@ -275,18 +275,21 @@ ocf_rm_pid() {
     rm -f "$1"
 }
 
-# Sends each signal in turn, and KILL at last. The signals share the time: ocf_stop_processes SIGNALS SECONDS PIDS.
+# Signals processes and waits: ocf_stop_processes SIGNALS SECONDS PIDS. The signals share the time, and KILL follows them.
 ocf_stop_processes() {
-    local signals=$1 patience=$(($2 / $(echo $1 | wc -w))) signal waited
+    local signals=$1 wait=$2 count=0 signal left pid
     shift 2
+    for signal in $signals; do count=$((count + 1)); done
     for signal in $signals KILL; do
-        kill -s "$signal" "$@" 2>/dev/null
-        waited=0
-        while kill -0 "$@" 2>/dev/null; do
-            [ $((waited++)) -lt $patience ] || continue 2
+        left=
+        for pid in "$@"; do kill -s "$signal" $pid 2>/dev/null && left="$left $pid"; done
+        [ -z "$left" ] && return 0
+        for _ in $(seq $((wait / count))); do
+            left=
+            for pid in "$@"; do kill -0 $pid 2>/dev/null && left="$left $pid"; done
+            [ -z "$left" ] && return 0
             sleep 1
         done
-        return 0
     done
     return 1
 }
