@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../kernel/support';
 import { findUser } from '../../../machine/accounts';
 import { exists, normalizePath, readFileIfThere, removeFileIfThere } from '../../../machine/files';
 import { executableOf } from '../../../machine/process-directories';
@@ -142,6 +143,8 @@ class Run {
 
     return (items.length > 0 ? items : [`-${signal}`]).map((item) => {
       if (/^\d+$/.test(item)) return Number(item);
+      if (item === 'forever') refuse(`${NAME}: ${notSimulated("'forever' in a schedule")}`, STATUS.usage);
+
       return (
         findSignal(item.replace(/^-/, ''))?.name ??
         misuse(`invalid schedule item (must be [-]<signal-name>, -<signal-number>, <timeout> or 'forever'`)
