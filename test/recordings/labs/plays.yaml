@@ -236,6 +236,7 @@ guest-twice: It needs guests with an operating system inside the nodes.
 ha-guest: It needs guests with an operating system inside the nodes.
 mariadb-drbd: The nodes have no MariaDB.
 mysql: The nodes have no MariaDB.
+own-agent: Its service exists only in the simulator. Its agents were compared [on a real node](../../test/integration/own-agents).
 pg-lost-orders: Its script drives the hypervisor's cables between two queries, which the rig can't do.
 tomcat: The nodes have no Tomcat.
 wordpress: The nodes have no MariaDB or PHP.
