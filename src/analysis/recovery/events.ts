@@ -123,6 +123,7 @@ const ROLES: Roles = {
   'remoted.exit': 'step',
   'sbd.expired': 'step',
   'sbd.loop': 'routine',
+  'stockd.step': 'step',
   'systemd.dispatch': 'step',
   'udev.added': 'step',
   'unit.down': 'step',
