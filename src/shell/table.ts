@@ -86,6 +86,7 @@ export class ProcessTable implements Processes {
   /** Set by `Simulation.headless`: see `Process.isHeadless`. */
   isHeadless = false;
   continuesLines = true;
+  sparesHereDocuments = true;
   /** False in a replay of work from before 1.2.0, whose keys expect neither recovery files nor a working `vi -r`. */
   recoversEditors = true;
   /** False in a replay of work from before 1.2.0, in which the rest of a line ran after Ctrl-C. */

@@ -192,6 +192,15 @@ describe('a terminal session', () => {
     expect(await terminal.type('^two^three\r')).toContain('echo three');
   });
 
+  it.each([
+    ['typed', 'read -r line <<EOF\r#!/bin/sh\rEOF\r'],
+    ['pasted', "\x1b[200~read -r line <<'EOF'\n#!/bin/sh\nEOF\x1b[201~\r"],
+  ])('expands no history event in a here-document that is %s', async (_, keys) => {
+    const terminal = await ready();
+    await terminal.type(keys);
+    expect(await terminal.type('echo "[$line]"\r')).toContain('[#!/bin/sh]');
+  });
+
   it('searches history backwards', async () => {
     const terminal = await ready();
     await terminal.type('echo alpha\r');

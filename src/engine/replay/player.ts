@@ -85,6 +85,7 @@ export class Player {
     if (processes) processes.recoversEditors = !isBefore(releaseOf(to.branch), '1.2.0');
     if (processes) processes.abandonsLines = !isBefore(releaseOf(to.branch), '1.2.0');
     if (processes) processes.cachesWrites = !isBefore(releaseOf(to.branch), '1.3.0');
+    if (processes) processes.sparesHereDocuments = !isBefore(releaseOf(to.branch), '1.3.0');
 
     this.log = new InputLog(this.simulation, origin, releaseOf(to.branch));
     this.clock = new ReplayClock(this.simulation.runtime, (seen) => {

@@ -7,7 +7,7 @@ import { BoundInput } from '../bound';
 import { isExhaustion } from '../memory';
 import { streamFailure } from '../openfile';
 import { LineEditor } from '../readline/editor';
-import { expandHistory } from '../readline/history';
+import { expandHistory, hereDocumentBodies } from '../readline/history';
 import { deviceOf } from '../tty';
 import { expandAliases } from './aliases';
 import { complete, prepareCompletion } from './complete';
@@ -155,7 +155,7 @@ async function readCommand(shell: Shell): Promise<string | null> {
       shell.status = 2;
       return '';
     }
-    const line = await expandEvents(shell, read.text);
+    const line = await expandEvents(shell, read.text, text);
     if (line === null) return '';
     text += `${line}\n`;
     if (shell.running.table.continuesLines ? needsAnotherLine(text) : parseSource(text).problem?.incomplete) continue;
@@ -165,9 +165,10 @@ async function readCommand(shell: Shell): Promise<string | null> {
 }
 
 /** History expansion. Null: nothing to run. */
-async function expandEvents(shell: Shell, line: string): Promise<string | null> {
+async function expandEvents(shell: Shell, line: string, earlier: string): Promise<string | null> {
   if (!shell.options.has('histexpand')) return line;
-  const expansion = expandHistory(line, shell.history, shell.historyBase);
+  const bodies = shell.running.table.sparesHereDocuments ? hereDocumentBodies(line, earlier) : undefined;
+  const expansion = expandHistory(line, shell.history, shell.historyBase, bodies);
   if (expansion.kind === 'same') return line;
   if (expansion.kind === 'error') {
     await shell.writeError(`${shell.name}: ${expansion.message}\n`);

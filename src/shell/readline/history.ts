@@ -6,29 +6,59 @@ export type HistoryExpansion =
 
 class HistoryExpansionError extends Error {}
 
-/** Expands `!!`, `!$`, `!n`, `!text`, `^a^b` … in a line. `base`: number of the first entry. */
-export function expandHistory(line: string, history: readonly string[], base: number): HistoryExpansion {
+const HERE_DOCUMENT = /(?<!<)<<-?[ \t]*\\?(['"]?)([A-Za-z_]\w*)\1.*\n([\s\S]*?)(?=^\t*\2$|(?![\s\S]))/gm;
+
+/** Maps the place in `line` where a here-document's body begins, or goes on from the earlier lines, to where it ends. */
+export function hereDocumentBodies(line: string, earlier: string): Map<number, number> {
+  const bodies = new Map<number, number>();
+
+  for (const { 0: whole, 3: body = '', index } of `${earlier}${line}`.matchAll(HERE_DOCUMENT)) {
+    const end = index + whole.length - earlier.length;
+    if (end > 0 && body !== '') bodies.set(Math.max(0, end - body.length), end);
+  }
+  return bodies;
+}
+
+/** Expands `!!`, `!$`, `!n`, `!text`, `^a^b` … in a line, apart from its `bodies`. `base`: number of the first entry. */
+export function expandHistory(
+  line: string,
+  history: readonly string[],
+  base: number,
+  bodies: ReadonlyMap<number, number> = new Map(),
+): HistoryExpansion {
   try {
     const quick = /^\^([^^]+)\^([^^]*)\^?([\s\S]*)$/.exec(line);
-    if (quick) {
+    if (quick && !bodies.has(0)) {
       const last = history[history.length - 1];
       const [, from = '', to = '', rest = ''] = quick;
       if (last === undefined || !last.includes(from)) throw new HistoryExpansionError(`:s${line}: substitution failed`);
       return { kind: 'changed', text: last.replace(from, () => to) + rest, print: false };
     }
-    return expandLine(line, history, base);
+    return expandLine(line, history, base, bodies);
   } catch (error) {
     if (error instanceof HistoryExpansionError) return { kind: 'error', message: error.message };
     throw error;
   }
 }
 
-function expandLine(line: string, history: readonly string[], base: number): HistoryExpansion {
+function expandLine(
+  line: string,
+  history: readonly string[],
+  base: number,
+  bodies: ReadonlyMap<number, number>,
+): HistoryExpansion {
   let text = '';
   let changed = false;
   let print = false;
   let quote = '';
   for (let i = 0; i < line.length; i++) {
+    const bodyEnd = bodies.get(i);
+    if (bodyEnd !== undefined) {
+      text += line.slice(i, bodyEnd);
+      i = bodyEnd - 1;
+      continue;
+    }
+
     const c = line[i] as string;
     if (c === '\\') {
       text += c + (line[++i] ?? '');
