@@ -56,7 +56,9 @@ export async function followGuide(lab: Lab, text: string, reader: GuideReader): 
       }
     }
 
-    for (const id of await openGoals(lab, reader, section.goals)) problems.push(`${id} is open after its step`);
+    // Questions are answered in the page, and not by the text's commands.
+    const typed = section.goals.filter((id) => !lab.goals.some((goal) => goal.id === id && goal.question));
+    for (const id of await openGoals(lab, reader, typed)) problems.push(`${id} is open after its step`);
   }
   return problems;
 }

@@ -175,6 +175,10 @@ limits:
     en: *one-cable
     ko: *one-cable-ko
   - labs: [own-agent]
+    findings: [not-rejoined after reboot, not-recovered after cold-restart, not-recovered after second-fault]
+    en: No node starts the cluster at boot
+    ko: 어느 노드도 부팅할 때 클러스터를 시작하지 않습니다
+  - labs: [own-agent]
     findings: [single-point:uplink]
     en: *one-cable
     ko: *one-cable-ko
