@@ -146,8 +146,9 @@ async function withRepair(
   return later.repair ? followedBy(explanation, later) : explanation;
 }
 
-/** Half a repair may be about something else, so it is given only if it ends the misconception's effect. */
-async function withAptRepair(inquiry: Inquiry, question: Question, { idea, written }: Foreseen, answer: Answer | null) {
+/** A next step, or half a repair, may be about something else. A repair must end the misconception's effect. */
+async function withAptRepair(inquiry: Inquiry, question: Question, { idea, written }: Foreseen, found: Answer | null) {
+  const answer = found?.cause.kind === 'next' ? await chainOf(inquiry) : found;
   const { repair, isRepaired } = answer ? await withRepair(inquiry, question, answer, written, CARDS_MAX - 1) : written;
   const isApt = answer && (isRepaired || !idea.isIn(answer.cured));
 

@@ -304,7 +304,7 @@ const CASES: readonly Case[] = [
   {
     name: 'tomcat.order-only',
     goal: 'service',
-    says: /one way.*group add/s,
+    says: /seem to stay together.*This meets the goal.*group add/s,
     never: /Cause: .*tomcat_group/,
   },
   { name: 'lost-uplink.rule-after-push', goal: 'follow', says: /line 4: .*changed only the file `work.xml`/s },
