@@ -6,9 +6,9 @@ import { groupBy } from '../kernel/group';
 import type { Check, Trial } from '../lab/format/model';
 import { afterActions, asHandedIn } from '../lab/grading/after-actions';
 import { unwatched } from '../lab/grading/invariants';
-import { MistakeError } from '../text/mistake';
 import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
+import { experiment } from './work/experiment';
 
 /** `runs('web') == …` or `resource('web').machines`. With `'web' + n`, it is about all whose ids begin so. */
 const PLACE = /\b(?:runs|resource)\('([\w-]+)'( \+ \w+)?\)(?: [!=]=|\.machines)/g;
@@ -37,13 +37,11 @@ export async function placementSeen(check: Check | Trial, world: World): Promise
   if (!check.after) return placesIn(check.expression ?? '', world);
 
   const { actions, check: inner, isBeforeRestart } = check.after;
-  if (!inner.expression?.match(PLACE)) return undefined;
+  const { expression } = inner;
+  if (!expression?.match(PLACE)) return undefined;
 
-  try {
+  return experiment(undefined, async () => {
     const outcome = await afterActions(unwatched(isBeforeRestart ? await asHandedIn(world) : world), actions);
-    return outcome.failure ? undefined : placesIn(inner.expression, outcome.world);
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return undefined;
-  }
+    return outcome.failure ? undefined : placesIn(expression, outcome.world);
+  });
 }

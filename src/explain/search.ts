@@ -1,5 +1,4 @@
 import type { Check, Trial } from '../lab/format/model';
-import { MistakeError } from '../text/mistake';
 import type { Confirm } from './confirmation';
 import type { Candidates } from './edits/candidates';
 import { applyEdit, type Edit, newLinesOf } from './edits/edit';
@@ -7,6 +6,7 @@ import { doubtfulParts, isAddition, withoutBlamed, withoutLines } from './edits/
 import { editsOfLaterAttempt } from './edits/superseded';
 import { isTypo } from './edits/tokens';
 import { failsSlowly, gainsOf, holdsEntirely, keepsGoals, type Standing, type Subject, standingOf } from './subject';
+import { experiment } from './work/experiment';
 import { isWait } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
 
@@ -189,12 +189,9 @@ function rejectsUseless(edit: Edit): (line: PlayedLine) => boolean {
 
 /** Null also if the lines run without end, or a fault has become impossible. */
 async function played(...[replay, ...rest]: [Replay, ...Parameters<Replay['with']>]): Promise<Replay | null> {
-  try {
+  return experiment(null, async () => {
     const other = await replay.with(...rest);
     await other?.end();
     return other;
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return null;
-  }
+  });
 }

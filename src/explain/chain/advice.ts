@@ -1,10 +1,10 @@
 /** A cure is typed after the work, so it doesn't prove that changing a word of the work would do. A replay does. */
 import { distinctBy } from '../../analysis/review/rule';
-import { MistakeError } from '../../text/mistake';
 import { type Correction, withCorrection } from '../card/correction';
 import { standalone } from '../edits/edit';
 import { nameOf } from '../line-names';
 import { lineOn, stepsOf } from '../repair/typing';
+import { experiment } from '../work/experiment';
 import type { Line } from '../work/line';
 import type { Cure } from './cure';
 import { passesAsEdited } from './edited-work';
@@ -84,15 +84,11 @@ export async function confirmedAdvice(
     (otherAdvice.length > 0 && (await passesWith(inquiry, [...edits, ...otherAdvice], retriesFor(inquiry, rest)))) ||
     passesWith(inquiry, edits, otherSteps);
 
-  try {
+  return experiment([], async () => {
     // A cure that retypes a line may also change a word that was fine.
     const firstAlone = advice.filter((each) => changeOf(each) === changeOf(first));
     if (second?.line === first.line && (await isEnough(firstAlone))) return [first];
 
     return (await isEnough(advice)) ? distinctBy(advice, changeOf) : [];
-  } catch (error) {
-    // The changed lines run without end, or a fault has become impossible.
-    if (!(error instanceof MistakeError)) throw error;
-    return [];
-  }
+  });
 }

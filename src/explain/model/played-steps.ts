@@ -1,9 +1,9 @@
 /** Plays a model's steps no further than a question needs, and remembers them for the next one. */
 import { weakMemoize } from '../../kernel/memoize';
 import type { Goal } from '../../lab/format/model';
-import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { isCostly, meets } from '../subject';
+import { experiment } from '../work/experiment';
 import { isWait } from '../work/line';
 import { Replay } from '../work/replay';
 import type { Alignment } from './alignment';
@@ -37,7 +37,7 @@ export async function playedSteps(
     return replay;
   };
 
-  try {
+  return experiment(null, async () => {
     const mayStop = goal && !goal.guard && !lab.gradeAfterRestart && !goal.checks.some(isCostly);
     for (const count of mayStop ? stopsOf(alignment).slice(0, -1) : []) {
       const replay = await upTo(count);
@@ -47,8 +47,5 @@ export async function playedSteps(
     const replay = await upTo(steps.length);
     await replay.end();
     return replay;
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return null;
-  }
+  });
 }

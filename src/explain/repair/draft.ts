@@ -21,8 +21,8 @@ const LATCH_SECONDS = 10;
 /** Commands that leave a file the same however often they run. */
 const REWRITES_FILE = /^(echo|printf) [^>]*> *\S+$|^sed -i\S* ['"]?s\W/;
 
-/** Where the later lines that had succeeded are typed again: nowhere, on the machines of the mistake, or on all. */
-export type Reach = 'none' | 'machine' | 'all';
+/** Where later lines that had succeeded are typed again. `staged` is `all`, but corrects the cluster before them. */
+export type Reach = 'none' | 'machine' | 'all' | 'staged';
 
 /** Commands that are typed one by one on a copy. Those that fail or change nothing are forgotten, with their world. */
 class Draft {
@@ -72,6 +72,10 @@ export async function drafted(
   const draft = new Draft(work.lab, present);
   const wanted = await replay.end();
   const onClusters = (commandsFor: typeof updates) => draft.onClusters(wanted, commandsFor, edit.line?.machine);
+  const updateClusters = async () => {
+    await onClusters((each) => [...joinUpdates(updates(each)), ...levelUpdates(each)]);
+    await onClusters(({ machine }) => (hasFailures(draft.world, machine) ? ['pcs resource cleanup'] : []));
+  };
   const outcomeOf = (line: Line) => work.played.find((each) => each.line === line);
   const replaced = new Map(edit.kind === 'move' ? [] : edit.replaced);
   const updated = new Set<Line>();
@@ -87,7 +91,7 @@ export async function drafted(
   const isDone = ({ line, before }: Edit) => before && line && outcomeOf(line)?.status === 0;
   const fresh = new Set(isDone(edit) ? [] : effectiveLines(edit, replay));
   const machines = new Set([...fresh, ...replaced.keys()].map(({ machine }) => machine));
-  const isReached = ({ machine }: Line) => reach === 'all' || (reach === 'machine' && machines.has(machine));
+  const isReached = ({ machine }: Line) => (reach === 'machine' ? machines.has(machine) : reach !== 'none');
   const first = replay.played.findIndex(({ line }, at) => line !== work.played[at]?.line);
   for (const { line, status } of replay.played.slice(first)) {
     if (status !== 0 || !isCommand(line) || isWait(line) || isAnswer(line) || updated.has(line)) continue;
@@ -97,10 +101,10 @@ export async function drafted(
     if (isDue) await draft.type(line, line.command);
     else if (before && isReached(line) && !isSaved(line, draft.world))
       await draft.type(line, repetitionOf(line.command));
+    if (reach === 'staged' && line === [...fresh].at(-1)) await updateClusters();
   }
 
-  await onClusters((each) => [...joinUpdates(updates(each)), ...levelUpdates(each)]);
-  await onClusters(({ machine }) => (hasFailures(draft.world, machine) ? ['pcs resource cleanup'] : []));
+  await updateClusters();
   return draft.typed;
 }
 

@@ -2,13 +2,13 @@
 
 import type { Command } from '../../analysis/diagnosis/cause';
 import type { Lab } from '../../lab/format/model';
-import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { commandOf } from '../cause';
 import type { Confirm } from '../confirmation';
 import { renamed } from '../edits/tokens';
 import type { Finding } from '../search';
 import { holdsEntirely, keepsGoals, losesCheck, type Subject, standingOf } from '../subject';
+import { experiment } from '../work/experiment';
 import { isWait } from '../work/line';
 import { cameToRest, type Replay } from '../work/replay';
 import { drafted, type Reach } from './draft';
@@ -18,7 +18,7 @@ import { type Step, stepsOf, type Typed, typeLines } from './typing';
 /** A longer repair is no help: undoing is quicker. A command that is typed on several machines is one step. */
 const STEPS_MAX = 12;
 
-const REACHES: readonly Reach[] = ['none', 'machine', 'all'];
+const REACHES: readonly Reach[] = ['none', 'machine', 'all', 'staged'];
 
 export interface Repair {
   readonly commands: Command[];
@@ -77,7 +77,7 @@ export async function repairOf(
     const isEnough = (each: World) => works(each, finding, subject, present, confirm);
     return (await isEnough(world)) ? shortened(work.lab, typed, present, isEnough) : null;
   };
-  try {
+  return experiment(null, async () => {
     const drafts: Typed[][] = [];
     for (const reach of REACHES) {
       const typed = await drafted(edit, replay, work, present, reach);
@@ -89,10 +89,7 @@ export async function repairOf(
     let repair: Repair | null = null;
     for (const typed of drafts) repair ??= await proved(await untilMet(typed, subject));
     return repair;
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return null;
-  }
+  });
 }
 
 /** The first commands of a draft, up to where the goal's quick checks pass. The others belong to later goals. */

@@ -6,9 +6,9 @@ import type { Lab } from '../../lab/format/model';
 import { latchGoals } from '../../lab/grading/settle';
 import { crmForms } from '../../machine/packages/debian/crm-commands';
 import { respell } from '../../programs/cluster/pcs/profile/respell';
-import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { isSamePlace } from '../edits/likeness';
+import { experiment } from '../work/experiment';
 import { isWait, type Line, withSetup } from '../work/line';
 import { LineSandbox } from '../work/line-sandbox';
 
@@ -42,7 +42,7 @@ const outcomes = weakMemoize((_world: World) => new Map<string, Promise<Outcome>
 
 async function run(lab: Lab, world: World, line: Line): Promise<Outcome> {
   const sandbox = new LineSandbox(world);
-  try {
+  return experiment(null, async () => {
     const { status, hasEffect } = await sandbox.run(line);
     if (status !== 0 || !(hasEffect || isWait(line))) return null;
 
@@ -50,10 +50,7 @@ async function run(lab: Lab, world: World, line: Line): Promise<Outcome> {
     await sandbox.wait(PAUSE_MS);
     await latchGoals(lab, sandbox);
     return { ended, world: sandbox.world };
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return null;
-  }
+  });
 }
 
 /** For crm, only the spelling changes, so that the line can still be read as a pcs command. */

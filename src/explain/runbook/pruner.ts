@@ -1,5 +1,5 @@
 import { gradeQuickly } from '../../lab/grading/goals';
-import { MistakeError } from '../../text/mistake';
+import { experiment } from '../work/experiment';
 import type { GuideStep } from '../work/guide-steps';
 import type { Line } from '../work/line';
 import type { PlayedLine, Replay } from '../work/replay';
@@ -68,16 +68,13 @@ export class Pruner {
     const rejects = ({ line, status }: PlayedLine) =>
       ++this.#played > PLAYED_MAX || (status !== 0 && !failedBefore.has(line));
 
-    try {
+    return experiment(false, async () => {
       const replay = await this.best.with(lines, rejects);
       if (!replay || !(await this.#endsAlike(replay))) return false;
 
       this.best = replay;
       return true;
-    } catch (error) {
-      if (!(error instanceof MistakeError)) throw error;
-      return false;
-    }
+    });
   }
 
   /** Keys and UUIDs differ between any two replays, so only the facts that the removed lines touched are compared. */
