@@ -101,6 +101,15 @@ test.each([
   expect(output).toContain(`rc ${status}\n`);
 });
 
+test.each([
+  ['ln -sfn other current', 'other\n'],
+  ['ln -sf other current', 'd\nother\n'],
+  ['ln -sfn other current/', 'd\nother\n'],
+  ['ln -sfn other d', 'd\nother\n'],
+])('only -n replaces a link to a directory: %s', async (command, output) => {
+  expect(await run(`ln -s d current; ${command}; readlink current; ls d`)).toBe(`${output}rc 0\n`);
+});
+
 test('a cluster with fencing enabled and no fence device still stops', async () => {
   const running = 'pcs resource create web ocf:pacemaker:Dummy --wait && pcs property set stonith-enabled=true';
   expect(await run(`${running} && timeout 60 pcs cluster stop --all`)).toMatch(/rc 0\n$/);

@@ -34,6 +34,7 @@ export const copySpecs = optionList(
 export async function destinations(
   process: Process,
   options: ParsedArgs,
+  { followsTarget = true } = {},
 ): Promise<{ from: string; to: string }[] | undefined> {
   const operands = [...options.operands];
   const target = options.value('target') ?? operands.pop();
@@ -46,7 +47,8 @@ export async function destinations(
     await missingOperand(process, target);
     return undefined;
   }
-  const inode = lookup(process.machine, absolute(process, target), { as: process.credentials });
+  const follow = followsTarget || options.has('target') || target.endsWith('/');
+  const inode = lookup(process.machine, absolute(process, target), { as: process.credentials, follow });
   const into = inode?.kind === 'directory' && !options.has('noTarget');
   if (!into && (operands.length > 1 || options.has('target'))) {
     await complain(

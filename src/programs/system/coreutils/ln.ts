@@ -22,7 +22,7 @@ export const ln = program(
     const single = options.operands.length === 1 && !options.has('target');
     const pairs = single
       ? [{ from: options.operands[0] as string, to: (options.operands[0] as string).split('/').pop() as string }]
-      : await destinations(process, options);
+      : await destinations(process, options, { followsTarget: !options.has('noDereference') });
     if (!pairs) return 1;
     let status = 0;
     for (const { from, to } of pairs) if (!(await linkOne(process, from, to, options))) status = 1;
