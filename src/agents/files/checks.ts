@@ -6,7 +6,7 @@ const ADDRESS: Actions = {
   start:
     'Finds the interface and netmask for ip, from the parameters or the local networks. Adds the address and announces it.',
   monitor:
-    'Checks that the interface has the address. It sends no packet, so it does not notice a pulled cable or a duplicate address.',
+    'Checks that the address is configured. It sends no packet, so it does not notice a pulled cable or a duplicate address.',
   stop: 'Removes the address if it is there.',
 };
 
@@ -68,14 +68,13 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
     migrate: 'migrate_to runs a live migration, and migrate_from waits until the monitor passes on the new node.',
   },
   'ocf:heartbeat:anything': {
-    start:
-      'Checks user and binfile, runs the program in the background, and checks that it is still alive a moment later.',
+    start: 'Runs binfile in the background as user, and checks that it is still alive a moment later.',
     monitor: 'Checks that the process in the PID file exists, and runs monitor_hook. A stale PID file is a failure.',
     stop: 'Sends SIGTERM, then SIGKILL after stop_timeout, and removes the PID file.',
   },
   'ocf:heartbeat:apache': {
     start:
-      'Checks that the program and configfile exist, starts the server, and waits for its process and its status page.',
+      'Checks that the program and configfile exist, starts the server, waits for its process, and fetches its status page.',
     monitor:
       'Checks the process in the PID file, and fetches the status page. With statusurl or testregex, the page must also match.',
     stop: 'Ends the process in the PID file, and any workers that are left.',
@@ -83,7 +82,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   'ocf:heartbeat:ethmonitor': {
     start: 'Creates a state file, and does what the monitor does.',
     monitor:
-      'Checks the link and, unless link_status_only is set, listens for a neighbour. A dead link sets the node attribute to 0, but is no failure.',
+      'Checks that the state file exists. Checks the link and, unless link_status_only is set, listens for a neighbour. A dead link sets the node attribute to 0, but is no failure.',
     stop: 'Removes the attribute and the state file.',
   },
   'ocf:heartbeat:exportfs': {
@@ -189,7 +188,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   'ocf:pacemaker:ping': {
     start: 'Creates a state file, and does what the monitor does.',
     monitor:
-      'Pings host_list, and sets the node attribute to the number of answering hosts times multiplier. It fails only below failure_score.',
+      'Checks that the state file exists. Pings host_list, and sets the node attribute to the number of answering hosts times multiplier. Silent hosts are a failure only below failure_score.',
     stop: 'Removes the attribute and the state file.',
   },
   'ocf:pacemaker:remote': {

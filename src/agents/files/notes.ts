@@ -38,16 +38,15 @@ function resourceAgentNotes(provider: string, type: string): string[] {
 }
 
 const POWER_ACTIONS = {
-  monitor: 'Logs in to the device. It does not try to fence.',
-  list: "Prints the device's plugs.",
+  monitor: 'Checks that the device answers. It does not try to fence.',
+  list: 'Prints the plugs, if the device can list them.',
   status: 'Asks whether a plug is on.',
   off: 'Switches a plug off, and waits until the device reports that.',
   on: 'Switches a plug on, and waits until the device reports that.',
-  reboot: 'Switches a plug off, and then on.',
+  reboot: 'Switches a plug off, and then on. It succeeds even if the plug stays off.',
 };
 
 const RESERVATION_ACTIONS = {
-  monitor: 'Checks that the shared disks can be used.',
   status: "Looks for the node's key on the disks.",
   off: "Removes the node's key from the disks, so that its writes fail. The node keeps running.",
   on: "Registers the node's key on the disks. It runs on that node.",
@@ -55,8 +54,14 @@ const RESERVATION_ACTIONS = {
 
 /** The fence agents that don't operate a power switch. */
 const FENCE_CHECKS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  fence_scsi: RESERVATION_ACTIONS,
-  fence_mpath: RESERVATION_ACTIONS,
+  fence_scsi: {
+    monitor: 'Checks that sg_persist and sg_turs run, and that this node has a key. It does not look at the disks.',
+    ...RESERVATION_ACTIONS,
+  },
+  fence_mpath: {
+    monitor: 'Checks that the devices are block devices. It does not look at their keys.',
+    ...RESERVATION_ACTIONS,
+  },
   fence_sbd: {
     monitor: 'Checks that the SBD disks can be read.',
     off: "Writes a message to the node's slot, and waits long enough for the node to act on it.",
