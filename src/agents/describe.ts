@@ -31,7 +31,14 @@ function words(element: Element | undefined): string | null {
   return text === undefined || text === '' ? null : text;
 }
 
-function parameterOf(element: Element): DescribedParameter {
+/** OCF 1.1 names the successors in the old parameter. Fence agents name the old parameter in its successor. */
+function successorsOf(element: Element, parameters: readonly Element[]): string[] {
+  const named = childNamed(element, 'deprecated')?.children ?? [];
+  const obsoleting = parameters.filter(({ attributes }) => attributes.obsoletes === (element.attributes.name ?? ''));
+  return [...named, ...obsoleting].flatMap((each) => each.attributes.name ?? []);
+}
+
+function parameterOf(element: Element, parameters: readonly Element[]): DescribedParameter {
   const content = childNamed(element, 'content');
   const { name = '', unique, required, deprecated, reloadable } = element.attributes;
   const type = content?.attributes.type ?? 'string';
@@ -47,7 +54,7 @@ function parameterOf(element: Element): DescribedParameter {
     required: required === '1',
     advanced: false,
     deprecated: deprecated === '1' || childNamed(element, 'deprecated') !== undefined,
-    deprecatedBy: (childNamed(element, 'deprecated')?.children ?? []).flatMap((each) => each.attributes.name ?? []),
+    deprecatedBy: successorsOf(element, parameters),
     uniqueGroup: group ?? (unique === '1' ? name : null),
     reloadable: reloadable === '1',
     shortdesc: words(childNamed(element, 'shortdesc')),
@@ -102,13 +109,12 @@ export function readMetadata(
   const actions: AgentAction[] = (childNamed(root, 'actions')?.children ?? [])
     .filter((each) => each.name === 'action')
     .map((each) => ({ ...each.attributes }));
+  const parameters = (childNamed(root, 'parameters')?.children ?? []).filter((each) => each.name === 'parameter');
   return {
     ...id,
     shortdesc: words(childNamed(root, 'shortdesc')) ?? root.attributes.shortdesc ?? null,
     longdesc: words(childNamed(root, 'longdesc')),
-    parameters: (childNamed(root, 'parameters')?.children ?? [])
-      .filter((each) => each.name === 'parameter')
-      .map(parameterOf),
+    parameters: parameters.map((each) => parameterOf(each, parameters)),
     actions,
   };
 }

@@ -104,10 +104,10 @@ export function originOf(machine: Machine, provider: string, type: string): { pr
   return agentOfKey(keyAt(file.program, isLink ? realPath(machine, path) : path)) ?? { provider, type };
 }
 
-/** A fence agent of the administrator's own. */
+/** A fence agent of the administrator's own: a script, or a packaged agent under a new name. */
 export function isOwnFenceAgent(machine: Machine, type: string): boolean {
   const file = peekInode(machine, `/usr/sbin/${type}`);
-  return file?.kind === 'file' && (file.mode & 0o111) !== 0 && file.program === undefined;
+  return file?.kind === 'file' && (file.mode & 0o111) !== 0 && file.program !== type;
 }
 
 /** Resource agents of the administrator's own. */

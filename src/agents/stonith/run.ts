@@ -99,7 +99,8 @@ export const fenceAgent: FenceAgentFinder = (machine, type) => {
   if (hasStandIn(machine, agent) && (file || isRecordedAgent(machine, agent)))
     return { ...fenceStandIn, ...fenceActions(type) };
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return undefined;
-  return file.program === undefined ? { ...fenceProgram, isScript: true, isVolatile: () => true } : packagedAgent(type);
+  if (file.program === undefined) return { ...fenceProgram, isScript: true, isVolatile: () => true };
+  return packagedAgent(file.program);
 };
 
 function takeRun(machine: Machine, scratch: Record<string, string>): FenceRun | undefined {

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { AGENT_CHECKS } from '../../../src/agents/files/checks';
 import { agentScripts } from '../../../src/agents/files/scripts';
 import { families } from '../../../src/programs/families';
+import { TerminalSession } from '../../../src/shell/terminal';
 import { INSTALL } from '../machines';
 import { install, trio } from '../trio';
 
@@ -36,7 +37,7 @@ test('exactly the simulated agents that have no script are described', async () 
 test('a file says whether its program is simulated, and what the actions check', async () => {
   const { sh } = await node();
 
-  expect(await sh(`cat ${IPADDR2}`)).toMatch(/IPaddr2 is simulated by Quorate.*# monitor +Checks that the interface/s);
+  expect(await sh(`cat ${IPADDR2}`)).toMatch(/IPaddr2 is simulated by Quorate.*# monitor +Checks that the address/s);
   expect(await sh(`cat ${AGENTS}/heartbeat/oracle`)).toContain('oracle is not simulated');
   expect(await sh('cat /usr/sbin/fence_virsh')).toMatch(/# off +Switches a plug off/);
   expect(await sh('cat /usr/sbin/pcs')).toContain('pcs is simulated by Quorate');
@@ -58,6 +59,32 @@ describe('an edit leaves an agent working', () => {
     await sh(edit);
 
     expect(notices().includes(`editing the built-in program ${IPADDR2} is not simulated`)).toBe(isReported);
+    await expectWorks(sh, 'IPaddr2');
+  });
+});
+
+describe('an agent that is saved from an editor keeps working', () => {
+  test.each([
+    ['vi', ['Go# mine', '\x1b', ':wq\r'], '# mine', false],
+    ['vi', ['oexit 0', '\x1b', ':wq\r'], 'exit 0', true],
+    ['nano', ['exit 0\r', '\x0f', '\r', '\x18'], 'exit 0', true],
+  ])('%s with %j', async (editor, keys, line, isReported) => {
+    const { sh, simulation, notices } = await node();
+    const { runtime, processes } = simulation;
+    await sh(`${INSTALL} nano`);
+
+    let shown = '';
+    const output = (text: string) => {
+      shown += text;
+    };
+    const terminal = new TerminalSession(processes, { machine: 'node1', columns: 200, rows: 40, output });
+    for (const input of ['', `${editor} ${IPADDR2}\r`, ...keys]) {
+      terminal.input(input);
+      await runtime.run(runtime.world.now + 500);
+    }
+
+    expect(await sh(`grep -cx '${line}' ${IPADDR2}`)).toBe('1\n');
+    expect((shown + notices()).includes(`editing the built-in program ${IPADDR2} is not simulated`)).toBe(isReported);
     await expectWorks(sh, 'IPaddr2');
   });
 });
@@ -102,6 +129,34 @@ test.each([
   expect(before).toContain(await sh(`echo 'exit 1' >> ${path}; ${command}`));
   expect(await sh(`tail -1 ${path}`)).toBe('exit 1\n');
   expect(notices()).toContain(`${path} is not simulated`);
+});
+
+describe('a fence agent under a new name', () => {
+  test('runs like the original', async () => {
+    const { sh } = await node();
+    await sh('cp /usr/sbin/fence_virsh /usr/sbin/fence_mine');
+
+    expect(await sh('fence_mine -o metadata')).toBe(await sh('fence_virsh -o metadata'));
+    expect(await sh('fence_mine -a 192.168.122.1 -l root -p centos -n node2 -o status')).toBe('Status: ON\n');
+  });
+
+  test('can be called by a script that has taken its place', async () => {
+    const { sh } = await node();
+    const metadata = await sh('fence_virsh -o metadata');
+    await sh(`mv /usr/sbin/fence_virsh /root/original; ${install('/usr/sbin/fence_virsh', '/root/original "$@"')}`);
+
+    expect(await sh('fence_virsh -o metadata')).toBe(metadata);
+  });
+
+  test('is a device that fences', async () => {
+    const { sh, bootOf } = await node();
+    const boot = bootOf('node3');
+    await sh('cp /usr/sbin/fence_virsh /usr/sbin/fence_mine');
+    await sh('pcs stonith create mine fence_mine ip=192.168.122.1 username=root password=centos --wait');
+
+    expect(await sh('pcs stonith fence node3 2>&1; sleep 60')).toContain('node3 fenced');
+    expect(bootOf('node3')).not.toBe(boot);
+  });
 });
 
 test('a script that replaces a program runs in its place', async () => {

@@ -1,8 +1,10 @@
+import { loadAgents } from '../../../agents/metadata';
 import { FENCE_PARAMETERS } from '../../../agents/stonith/parameter-support';
 import { effectivePlugs } from '../../../agents/stonith/plugs';
 import { isSimulatedFenceAgent } from '../../../agents/stonith/simulated';
 import { isUnsimulated, namesIn, notSimulated } from '../../../kernel/support';
 import { noticeNotSimulated } from '../../../machine/support-notice';
+import { DEFAULT_PATH, findExecutable } from '../../../shell/lookup';
 import type { Process, Program } from '../../../shell/process';
 import { programName } from '../../kit/program';
 import { performAction } from './actions';
@@ -33,7 +35,9 @@ export function fenceAgent(synopses: readonly string[], connect?: Connect): Prog
   const known = new Map<string, FenceFacts>();
   return async (process) => {
     const began = process.world.now;
-    const type = programName(process);
+    const type = await typeOf(process);
+    if (type === undefined) return refuseName(process);
+
     const facts = known.get(type) ?? (await factsOf(type, synopses));
     known.set(type, facts);
     const log = new AgentLog(process, type);
@@ -50,6 +54,22 @@ export function fenceAgent(synopses: readonly string[], connect?: Connect): Prog
       return error.status;
     }
   };
+}
+
+/** Agents that share their code differ by name. A copy under a new name is the agent that it was copied from. */
+async function typeOf(process: Process): Promise<string | undefined> {
+  const catalogue = await loadAgents();
+  const name = programName(process);
+  if (catalogue.agent('stonith', null, name)) return name;
+
+  const { machine, argv, env, cwd, credentials } = process;
+  const found = findExecutable(machine, argv[0] ?? '', { path: env.PATH ?? DEFAULT_PATH, cwd, as: credentials });
+  return found.kind === 'program' && catalogue.agent('stonith', null, found.key) ? found.key : undefined;
+}
+
+async function refuseName(process: Process): Promise<number> {
+  await process.stderr.write(`${notSimulated(`Running a fence agent as ${programName(process)}`)}\n`);
+  return 1;
 }
 
 async function run(
