@@ -83,7 +83,7 @@ stonith:
   - key: parameter (pcmk_delay_base|delay)
     when: equal-delays
     ko: 두 노드의 지연이 같으면 펜스 레이스가 늦게 시작될 뿐입니다. 실제 장애가 났을 때의 복구도 그만큼 늦어집니다. 살아남을 노드의 펜싱만 몇 초 지연시키십시오.
-    en: The same delay for both nodes only postpones the race. It also postpones the recovery from every real failure. Delay only the fencing of the node that should survive, by a few seconds.
+    en: One delay for both nodes only postpones the race, and every recovery. Delay only the survivor's fencing, by a few seconds.
 
   - key: parameter (pcmk_delay_base|delay)
     when: lowered
@@ -157,8 +157,8 @@ fence-levels:
 
   - key: (meta|default) priority
     when: priority-fencing
-    ko: "`priority-fencing-delay`는 리소스의 `priority` 합이 가장 높은 노드를 보호합니다. 숫자가 클수록 우선순위가 높고, 기본값은 0입니다."
-    en: "`priority-fencing-delay` protects the node whose resources' `priority` adds up highest. A larger number is a higher priority, and the default is 0."
+    ko: "`priority-fencing-delay`는 리소스의 `priority` 합이 가장 높은 노드를 보호합니다. 숫자가 클수록 우선순위가 높습니다."
+    en: "`priority-fencing-delay` protects the node whose resources' `priority` adds up highest. A larger number is a higher priority."
 
   - key: parameter pcmk_delay_base
     when: priority-fencing

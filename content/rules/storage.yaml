@@ -82,8 +82,8 @@ iscsi-client:
 
 multipath:
   - key: disk (* paths|/dev/mapper/*)|service multipathd running
-    ko: iSCSI 세션마다 경로가 하나 생기고, 각 노드의 multipathd가 WWID가 같은 경로를 묶습니다. 직접 마운트되었거나 파티션이 사용 중인 경로는 묶지 못합니다.
-    en: Each iSCSI session gives one path, and each node's own multipathd joins those with one WWID. It can't take a path that is itself mounted, or has a partition in use.
+    ko: iSCSI 세션마다 경로가 하나 생깁니다. WWID가 같은 경로를 묶는 multipathd는 노드마다 필요합니다.
+    en: Each iSCSI session gives one path. Every node needs its own multipathd, which joins the paths with one WWID.
 
   - key: setting multipath */path_grouping_policy
     ko: "`failover`는 한 번에 경로 하나를 쓰고, `multibus`는 모든 경로를 함께 씁니다."
