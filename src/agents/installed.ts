@@ -67,20 +67,30 @@ export function unitPurpose(machine: Machine, type: string): string | undefined 
 
 /** MD5 of the scripts that earlier releases installed, which the worlds they saved still hold. */
 const FORMER_SCRIPTS: Readonly<Record<string, readonly string[]>> = {
-  'heartbeat/Dummy': ['f0e13704e820a97e82d0e7c99acfac14', '0b50830bf539ab1046854b30ae03529f'],
+  'heartbeat/Dummy': [
+    'f0e13704e820a97e82d0e7c99acfac14',
+    '0b50830bf539ab1046854b30ae03529f',
+    '574a2e0ebc9d8247ef87807abef3851f',
+  ],
   'heartbeat/Stateful': [
     '50a8e0e45cb07ae7b7c69ba06fe3c991',
     '138cea6646bed1af738e6668aab03de1',
     '492cd45b15e79eabbdb6ae8359b13dd1',
     '7948c94316a980d044c4d53781740cb5',
+    '7fb87fc6e2238be2d690e7fec9f76b27',
   ],
   'pacemaker/Stateful': [
     '058b1e52092f4a7483791cbd87a0204d',
     '138cea6646bed1af738e6668aab03de1',
     '35fd6b8b3ff811f8e0a37bbe1f7a24d4',
     'a88db9a851ade7202c3b086a5c244f4c',
+    '28da0fa8d184b1c9b36d7eea6247b7a2',
   ],
-  'pacemaker/Dummy': ['c39e8594c4ebcb6e6be36b614d48b4f8', 'd6668ee021b464eabf4ddca9f410bff9'],
+  'pacemaker/Dummy': [
+    'c39e8594c4ebcb6e6be36b614d48b4f8',
+    'd6668ee021b464eabf4ddca9f410bff9',
+    '8bb97f4ac9d92e43677888727e39eb66',
+  ],
 };
 
 function isPackagedText(agent: string, text: string): boolean {

@@ -91,6 +91,7 @@ ${metadata({ name: 'Dummy', state, prefix: 'dummy', promotable: false })}
 # Monitor must tell "cleanly stopped" (OCF_NOT_RUNNING) from "failed" (OCF_ERR_GENERIC).
 ${functions}
 dummy_stop() {
+    [ -f "$state_file" ] || return $OCF_SUCCESS
     rm -f "$state_file" || return $OCF_ERR_GENERIC
 }
 ${preamble}
@@ -172,7 +173,7 @@ stateful_monitor() {
         ${unpromoted}) return $OCF_SUCCESS;;
         "") return $OCF_NOT_RUNNING;;
     esac
-    ocf_exit_reason "unexpected role"
+    ocf_log err "The state file names no role"
     return $OCF_ERR_GENERIC
 }
 
@@ -183,6 +184,8 @@ refuse_if() {
 }
 
 stateful_stop() {
+    stateful_monitor 2>/dev/null
+    [ $? -ne $OCF_RUNNING_PROMOTED ] || ocf_log warn "The real agent's refusal to stop while promoted is not simulated"
     ocf_promotion_score -D
     rm -f "\${OCF_RESKEY_state}"
     return $OCF_SUCCESS
@@ -205,16 +208,19 @@ esac
 const pacemakerDummy = dummyScript({
   state: '${HA_VARRUN}/Dummy-${OCF_RESOURCE_INSTANCE}.state',
   functions: `dummy_start() {
-    [ "$OCF_RESKEY_fail_start_on" = "$(uname -n)" ] && return $OCF_ERR_GENERIC
     touch "$state_file" || return $OCF_ERR_GENERIC
+    [ "$OCF_RESKEY_fail_start_on" != "$(uname -n)" ] || return $OCF_ERR_GENERIC
 }
 
 dummy_monitor() {
     [ -f "$state_file" ] || return $OCF_NOT_RUNNING
 }
 
-# Check the parameters here. Any value will do for those of this agent.
+# Check the parameters here.
 dummy_validate() {
+    case "$OCF_RESKEY_op_sleep" in
+        *[!0-9.]*) return $OCF_ERR_CONFIGURED;;
+    esac
     return $OCF_SUCCESS
 }
 `,

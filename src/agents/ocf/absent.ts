@@ -18,9 +18,10 @@ const MISSING: Readonly<Record<string, string>> = {
 export const absent: AgentBehaviour = {
   begin: () => RUN_TIME,
   finish({ world, machine, action, resource }) {
-    if (action === 'monitor' || action === 'status') return { rc: OCF.notRunning };
-    if (action === 'stop' || action === 'demote') return { rc: OCF.ok };
     const missing = entryOf(MISSING, resource.type);
+    const explanation = missing ? { reason: missing } : {};
+    if (action === 'monitor' || action === 'status') return { rc: OCF.notRunning, ...explanation };
+    if (action === 'stop' || action === 'demote') return { rc: OCF.ok, ...explanation };
     if (missing) return { rc: OCF.notInstalled, reason: missing };
     noticeNotSimulated(world, machine.name, `the agent ${resource.type} of ${resource.id}`);
     return { rc: OCF.notInstalled, reason: notSimulated(`The ${resource.type} agent`) };

@@ -3,25 +3,32 @@ import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import { profileOf } from '../../machine/distribution/profile';
 import { lookup } from '../../machine/files';
-import { killProcess } from '../../machine/units';
+import { isListenerSuspended } from '../../machine/process-records';
 import type { HttpResponse } from '../../network/http';
 import { fetchAtOnce } from '../../network/http-client';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import type { HttpdConfig } from '../../servers/httpd/config';
 import { cachedConfig } from '../../servers/httpd/config-cache';
-import { underRoot } from '../../servers/httpd/log';
-import { runningMain, startHttpd, stopHttpd } from '../../servers/httpd/server';
+import { logProblem, underRoot } from '../../servers/httpd/log';
+import { startHttpd, stopHttpd } from '../../servers/httpd/server';
 import { HttpdConfigError } from '../../servers/httpd/syntax';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import { agentLog, agentPrints } from './agent-log';
+import { hasCommand } from './commands';
+import { processIn, signalProcess } from './signals';
 
 /** Times of the agent's runs on an idle node, in ms. The first look at the status page comes some time after the start. */
 const RUN_TIME = 90;
 const START_TIME = 320;
 /** A graceful end waits for the workers. */
 const STOP_TIME = 2150;
+const TERM_TIME = 10_000;
 /** The agent looks again so often while the server doesn't come up. */
 const RETRY = 1000;
+/** The default where the distribution's own configuration is missing. */
+const FALLBACK_CONFIG = '/etc/httpd/conf/httpd.conf';
+
+type Outcome = AgentResult | { again: number };
 
 /** Where the server's files are, as the parameters and the distribution have it. */
 interface Place {
@@ -39,7 +46,7 @@ function placeOf(call: AgentCall): Place {
   const { httpd } = call.parameters;
   return {
     binary: httpd && isProgram(call, httpd) ? httpd : `/usr/sbin/${name}`,
-    config: call.parameters.configfile || config,
+    config: call.parameters.configfile || (lookup(call.machine, config) ? config : FALLBACK_CONFIG),
   };
 }
 
@@ -61,7 +68,10 @@ const configuration = weakMemoize((call: AgentCall): HttpdConfig | null => {
 
 /** Only Debian's default configuration is tested before a start. A syntax error in any other ends in a timeout. */
 function failsConfigTest(call: AgentCall): boolean {
-  return placeOf(call).config === '/etc/apache2/apache2.conf' && configuration(call) === null;
+  if (placeOf(call).config !== '/etc/apache2/apache2.conf') return false;
+
+  const config = configuration(call);
+  return config === null || logProblem(call.machine, config) !== undefined;
 }
 
 /** The PID file: the configuration's own, else one by the resource's name. */
@@ -74,7 +84,7 @@ function pidFile(call: AgentCall): string {
 }
 
 function mainPid(call: AgentCall): number | undefined {
-  return runningMain(call.machine, pidFile(call));
+  return processIn(call.machine, pidFile(call));
 }
 
 /** The page that is to be had while the server works: the configuration's status page, else its index. */
@@ -86,6 +96,17 @@ function statusUrl(call: AgentCall): string {
     call.parameters.statusurl || `http://${/^(\*|0\.0\.0\.0|::)$/.test(address) ? 'localhost' : address}:${port}${page}`
   );
 }
+
+const hasClient = ({ machine }: AgentCall) => hasCommand(machine, 'wget') || hasCommand(machine, 'curl');
+
+const NO_CLIENT: AgentResult = {
+  rc: OCF.notInstalled,
+  reason: 'could not find a http client; make sure that either wget or curl is available',
+};
+
+/** The kernel still accepts connections for a frozen server, so the client waits. */
+const isFrozen = (call: AgentCall) =>
+  isListenerSuspended(call.machine, Number(/:(\d+)/.exec(statusUrl(call))?.[1] ?? 80));
 
 const MOST_REDIRECTS = 20;
 
@@ -140,6 +161,7 @@ function begin(call: AgentCall): number {
   const running = mainPid(call);
   if (running !== undefined) {
     agentLog(call, 'INFO', `apache already running (pid ${running})`);
+    call.scratch.wasRunning = 'yes';
     return RUN_TIME;
   }
   if (failsConfigTest(call)) return RUN_TIME;
@@ -167,13 +189,14 @@ function launch(call: AgentCall): void {
   if (shown !== '') agentLog(call, begun.kind === 'failed' ? 'ERROR' : 'INFO', `${shown} `);
 }
 
-function start(call: AgentCall): AgentResult | { again: number } {
-  const running = mainPid(call);
-  if (running === undefined) {
+function start(call: AgentCall): Outcome {
+  if (call.scratch.wasRunning) return { rc: OCF.ok };
+  if (mainPid(call) === undefined) {
     if (failsConfigTest(call)) return { rc: OCF.notConfigured };
     logWaiting(call);
     return { again: RETRY };
   }
+  if (!hasClient(call)) return NO_CLIENT;
   if (statusPageWorks(call)) return { rc: OCF.ok };
   const failure = giveReason(call, OCF.error, 'Failed to access httpd status page.');
   // A server whose status page can't be had is ended again.
@@ -181,7 +204,13 @@ function start(call: AgentCall): AgentResult | { again: number } {
   return failure;
 }
 
-/** What is left of a server whose main process was killed. */
+/** Whether a process is a server's main process, and reacts to signals. */
+function isServing({ machine }: AgentCall, pid: number): boolean {
+  const process = machine.processes[pid];
+  return process?.daemon?.kind === 'httpd' && process.daemon.role === 'main' && process.state !== 'T';
+}
+
+/** What is left of a server whose main process was killed, or whose PID file is gone. */
 function orphans(call: AgentCall): number[] {
   const { binary, config } = placeOf(call);
   const { processes } = call.machine;
@@ -193,33 +222,56 @@ function orphans(call: AgentCall): number[] {
 /** Workers without a main process only listen to the last of these. */
 const SIGNALS = ['TERM', 'HUP', 'KILL'];
 
-function endOrphans(call: AgentCall): AgentResult | { again: number } {
+function endOrphans(call: AgentCall): Outcome {
   const left = orphans(call);
   const signal = SIGNALS[Number(call.scratch.signals ?? 0)];
   if (left.length === 0 || signal === undefined) return { rc: OCF.ok };
   call.scratch.signals = String(Number(call.scratch.signals ?? 0) + 1);
-  if (signal === 'KILL') for (const pid of left) killProcess(call.world, call.machine.name, pid, signal);
+  for (const pid of left) {
+    if (signal === 'KILL' || (signal === 'TERM' && isServing(call, pid))) signalProcess(call, pid, signal);
+  }
   agentLog(call, 'INFO', `signal SIG${signal} sent to apache children`);
   return { again: RETRY };
 }
 
-function stop(call: AgentCall): AgentResult | { again: number } {
+/** Where the graceful stop has had no effect for half of the action's time, SIGTERM follows, and then SIGKILL. */
+function escalate(call: AgentCall, pid: number): Outcome {
+  const { world, scratch, parameters } = call;
+  const graceful = Number(parameters.CRM_meta_timeout ?? 20_000) / 2;
+  const overdue = world.now - Number(scratch.stoppingSince) - graceful;
+  if (overdue < 0) return { again: RETRY };
+
+  if (!scratch.isKilling) agentLog(call, 'INFO', `Killing apache PID ${pid}`);
+  scratch.isKilling = 'yes';
+  signalProcess(call, pid, overdue < TERM_TIME ? 'TERM' : 'KILL');
+  return { again: RETRY };
+}
+
+function stop(call: AgentCall): Outcome {
+  const { scratch } = call;
   const running = mainPid(call);
   if (running === undefined) {
-    if (call.scratch.signals === undefined) agentLog(call, 'INFO', 'apache is not running.');
+    if (scratch.signals === undefined)
+      agentLog(call, 'INFO', scratch.stoppingSince ? 'apache stopped.' : 'apache is not running.');
     return endOrphans(call);
   }
-  agentLog(call, 'INFO', `Attempting graceful stop of apache PID ${running}`);
+
+  if (!scratch.stoppingSince) agentLog(call, 'INFO', `Attempting graceful stop of apache PID ${running}`);
+  scratch.stoppingSince ??= String(call.world.now);
+  if (!isServing(call, running)) return escalate(call, running);
+
   stopHttpd(call.world, call.machine, running, 'TERM');
   agentLog(call, 'INFO', 'apache stopped.');
   return { rc: OCF.ok };
 }
 
-function monitor(call: AgentCall): AgentResult {
+function monitor(call: AgentCall): Outcome {
   if (mainPid(call) === undefined) {
     agentLog(call, 'INFO', 'apache not running');
     return { rc: OCF.notRunning };
   }
+  if (!hasClient(call)) return NO_CLIENT;
+  if (isFrozen(call)) return { again: RETRY };
   if (statusPageWorks(call)) return { rc: OCF.ok };
   return call.intervalMs > 0 ? { rc: OCF.error, reason: 'Failed to access httpd status page.' } : { rc: OCF.error };
 }
@@ -234,7 +286,7 @@ export const apache: AgentBehaviour = {
       const idle = call.action === 'stop' || (call.action === 'monitor' && call.intervalMs === 0);
       const stopped = giveReason(call, call.action === 'stop' ? OCF.ok : OCF.notRunning, problem);
       const verdict = 'environment is invalid, resource considered stopped';
-      if (!idle) return giveReason(call, OCF.notInstalled, verdict);
+      if (!idle) return giveReason(call, call.action === 'monitor' ? OCF.error : OCF.notInstalled, verdict);
       agentLog(call, 'INFO', verdict);
       return stopped;
     }

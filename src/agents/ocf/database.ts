@@ -1,5 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { peekInode } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { absent } from './absent';
 
@@ -10,16 +9,6 @@ export const DONE: AgentResult = { rc: OCF.ok };
 
 export const isProbe = ({ action, intervalMs }: AgentCall) => action === 'monitor' && intervalMs === 0;
 export const notInstalled = (reason: string): AgentResult => ({ rc: OCF.notInstalled, reason });
-
-/** The first of these commands that can't be found, as a result. */
-export function missingCommand({ machine }: AgentCall, ...commands: string[]): AgentResult | undefined {
-  const isThere = (name: string) =>
-    (name.startsWith('/') ? [name] : [`/usr/bin/${name}`, `/usr/sbin/${name}`]).some(
-      (path) => peekInode(machine, path)?.kind === 'file',
-    );
-  const name = commands.find((each) => !isThere(each));
-  return name === undefined ? undefined : notInstalled(`Setup problem: couldn't find command: ${name}`);
-}
 
 /** The parameters that are set, over the defaults. */
 export function parametersOf<P extends Record<string, string>>(

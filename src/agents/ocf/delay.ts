@@ -23,7 +23,7 @@ function isValid({ parameters }: AgentCall): boolean {
 function delaySeconds(call: AgentCall): number {
   const { action, parameters } = call;
   if (!isValid(call)) return 0;
-  if (action === 'start') return Number(parameters.startdelay || 20);
+  if (action === 'start') return isRunning(call) ? 0 : Number(parameters.startdelay || 20);
   if (action === 'stop') return Number(parameters.stopdelay || 30);
   return action === 'monitor' && isRunning(call) ? Number(parameters.mondelay || 30) : 0;
 }
@@ -33,6 +33,7 @@ export const delay: AgentBehaviour = {
   begin: (call) => RUN_TIME + Math.round(delaySeconds(call) * 1000),
   finish(call) {
     if (call.action === 'stop' && !isRunning(call)) return { rc: OCF.ok };
+    if (call.action === 'start' && isRunning(call)) return { rc: OCF.ok };
     if (!isValid(call)) return INVALID;
 
     switch (call.action) {

@@ -1,7 +1,7 @@
 import { lookup, parentPath } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { agentPrints } from './agent-log';
-import { readState, removeState, writeState } from './state-file';
+import { readState, removeState, touchState } from './state-file';
 
 /** An agent's run takes so long on an idle node, in ms. */
 const RUN_TIME = 40;
@@ -22,11 +22,9 @@ function running(call: AgentCall): AgentResult {
 }
 
 function start(call: AgentCall): AgentResult {
-  const { fail_start_on: failing } = call.parameters;
-  if (failing && failing === call.machine.hostname) return { rc: OCF.error };
-
   const path = statePath(call);
-  if (writeState(call, path, '')) return { rc: OCF.ok };
+  if (touchState(call, path))
+    return { rc: call.parameters.fail_start_on === call.machine.hostname ? OCF.error : OCF.ok };
   if (!lookup(call.machine, parentPath(path)))
     agentPrints(call, `touch: cannot touch '${path}': No such file or directory\n`);
   return { rc: OCF.error };

@@ -1,6 +1,5 @@
 import { findUser } from '../../machine/accounts';
 import { FileError, lookup, makeDirectory, readFileIfThere, realPath, writeFile } from '../../machine/files';
-import { killProcess } from '../../machine/units';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { findDevice, isTag } from '../../storage/devices';
 import { fsync } from '../../storage/fsync';
@@ -9,6 +8,7 @@ import { formatMountFailure, mountTree, unmountTree } from '../../storage/mount'
 import { isUnder, mountsOf, mountTable } from '../../storage/mounts';
 import { processesIn } from '../../storage/process-files';
 import { agentLog, agentPrints } from './agent-log';
+import { signalProcess } from './signals';
 import { unixNow } from './state-file';
 
 /** Times of the agent's runs on an idle node, in ms. */
@@ -203,11 +203,7 @@ function end(call: AgentCall, pid: number, signal: 'TERM' | 'KILL'): void {
     'INFO',
     `sending signal ${signal} to: ${user.padEnd(8)} ${ids}  0 ${since} ${(process.tty ?? '?').padEnd(8)} S      0:00 ${process.command}`,
   );
-  // An interactive shell ignores SIGTERM. A process without a record is dead.
-  const shell = /^-?(bash|sh)$/.test(process.command);
-  if (process.session) {
-    if (signal === 'KILL' || !shell) delete call.machine.processes[pid];
-  } else killProcess(call.world, call.machine.name, pid, signal);
+  signalProcess(call, pid, signal);
 }
 
 /** Only the mount table is looked at, unless the check level asks to read the device (10) or to write a file through to it (20). */

@@ -15,6 +15,7 @@ import { addAddress, removeAddress, setLink } from '../../network/links';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import type { Nic } from '../../world/network';
 import { agentLog } from './agent-log';
+import { missingCommand } from './commands';
 
 /** Times of the agent's runs on an idle node, in ms. */
 const START_TIME = 120;
@@ -32,10 +33,37 @@ interface Link extends Place {
   address: string;
 }
 
+/** Only a start and a validation check the parameters. */
+const checksParameters = ({ action }: AgentCall) => action === 'start' || action === 'validate-all';
+
 /** Why the agent doesn't know where the address belongs: what it logs, and its result at a start. */
 interface Lost {
   rc: number;
   text: string;
+}
+
+const namedNic = ({ machine, parameters }: AgentCall) =>
+  machine.network.nics.find(({ name }) => name === parameters.nic?.replace(/:.*$/, ''));
+
+function invalidParameter(call: AgentCall): string | undefined {
+  const { ip = '', nic: name, cidr_netmask: mask, broadcast } = call.parameters;
+  if (name && !namedNic(call)) return `Invalid interface name [${name}]: Device "${name}" does not exist.`;
+  if (!isAddress(ip)) return `IP address [${ip}] not valid.`;
+
+  const prefix = mask ? prefixOf(mask) : null;
+  if (mask && (prefix === null || prefix < 1 || prefix > (isIpv6(ip) ? 128 : 32)))
+    return `Invalid netmask specification [${mask}].`;
+  if (broadcast && !isIpv6(ip) && broadcast !== '+' && broadcast !== '-' && !isAddress(broadcast))
+    return `Invalid broadcast address [${broadcast}].`;
+  return undefined;
+}
+
+const NO_ROUTE: Lost = { rc: OCF.error, text: 'Unable to find nic or netmask.' };
+
+/** Given both interface and netmask, a monitor and a stop look there, and find no address if either is wrong. */
+function isNowhere(call: AgentCall): boolean {
+  const { nic, cidr_netmask: mask } = call.parameters;
+  return Boolean(nic && nic !== 'lo' && mask && invalidParameter(call));
 }
 
 /**
@@ -44,27 +72,20 @@ interface Lost {
  */
 function findPlace(call: AgentCall): Place | Lost {
   const { ip = '', nic: name, cidr_netmask: mask, broadcast } = call.parameters;
-  const nics = call.machine.network.nics;
-  if (!isAddress(ip)) return { rc: OCF.notConfigured, text: `IP address [${ip}] not valid.` };
-  const named = name ? nics.find((each) => each.name === name.replace(/:.*$/, '')) : undefined;
   if (name === 'lo') return { rc: OCF.notConfigured, text: notSimulated('An address on the loopback interface') };
-  if (name && !named) {
-    const text = `Invalid interface name [${name}]: Device "${name}" does not exist.`;
-    return { rc: OCF.notConfigured, text };
-  }
-  const prefix = mask ? prefixOf(mask) : null;
-  if (mask && (prefix === null || prefix < 1 || prefix > (isIpv6(ip) ? 128 : 32)))
-    return { rc: OCF.notConfigured, text: `Invalid netmask specification [${mask}].` };
-  if (broadcast && !isIpv6(ip) && broadcast !== '+' && broadcast !== '-' && !isAddress(broadcast))
-    return { rc: OCF.notConfigured, text: `Invalid broadcast address [${broadcast}].` };
 
+  const invalid = invalidParameter(call);
+  if (invalid) return checksParameters(call) ? { rc: OCF.notConfigured, text: invalid } : NO_ROUTE;
+
+  const named = namedNic(call);
+  const prefix = mask ? prefixOf(mask) : null;
   // A route counts only if it covers the whole network that the address is to have.
   const [link] = linksOf(call)
     .filter((each) => each.nic.name === (named ?? each.nic).name && inPrefix(ip, each.address, each.prefix))
     .filter((each) => each.prefix <= (prefix ?? each.prefix))
     .sort((a, b) => b.prefix - a.prefix);
   const [nic, length] = [named ?? link?.nic, prefix ?? link?.prefix];
-  if (!nic || length === undefined) return { rc: OCF.error, text: 'Unable to find nic or netmask.' };
+  if (!nic || length === undefined) return NO_ROUTE;
   const asked = broadcast === '+' || broadcast === '-' ? broadcastOf(ip, length) : broadcast;
   return { nic, prefix: length, broadcast: asked || (link?.broadcast ?? null) };
 }
@@ -154,6 +175,11 @@ function start(call: AgentCall): AgentResult {
 }
 
 function stop(call: AgentCall): AgentResult {
+  if (isNowhere(call)) {
+    agentLog(call, 'INFO', 'IP status = no, IP_CIP=');
+    return { rc: OCF.ok };
+  }
+
   const place = findPlace(call);
   if ('rc' in place) {
     agentLog(call, 'ERROR', place.text);
@@ -168,6 +194,8 @@ function stop(call: AgentCall): AgentResult {
 }
 
 function monitor(call: AgentCall): AgentResult {
+  if (isNowhere(call)) return { rc: OCF.notRunning };
+
   const place = findPlace(call);
   if (!('rc' in place)) return rejection(call, place) ?? { rc: isServed(call, place) ? OCF.ok : OCF.notRunning };
   agentLog(call, 'ERROR', place.text);
@@ -203,7 +231,11 @@ export const ipaddr2: AgentBehaviour = {
   begin: (call) => (call.action === 'start' ? START_TIME : OTHER_TIME),
   finish(given) {
     const call = withOwnAddress(given);
-    if (!call.parameters.ip) return { rc: OCF.notConfigured, reason: 'IP address (the ip parameter) is mandatory' };
+    const missing = missingCommand(call, 'ip');
+    if (missing) return missing;
+    if (!call.parameters.ip && call.action !== 'stop')
+      return { rc: OCF.notConfigured, reason: 'IP address (the ip parameter) is mandatory' };
+
     switch (call.action) {
       case 'start':
         return start(call);

@@ -20,7 +20,8 @@ import { flavourOf, isMariadb } from '../../servers/mysql/flavour';
 import { initialise, isInitialised, startMysql } from '../../servers/mysql/server';
 import { obstacleIn, ServerStartError } from '../../servers/sql/server';
 import { agentLog, agentPrints } from './agent-log';
-import { DONE, databaseAgent, isProbe, missingCommand, notInstalled, type Outcome, parametersOf } from './database';
+import { missingCommand } from './commands';
+import { DONE, databaseAgent, isProbe, notInstalled, type Outcome, parametersOf } from './database';
 
 /** The agent looks so often whether the server has come up, and whether it has gone. */
 const START_POLL = 2000;

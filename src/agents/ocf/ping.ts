@@ -2,6 +2,7 @@ import { ping as pingable } from '../../network/reach';
 import { lookup as lookupName } from '../../network/resolve';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { agentLog } from './agent-log';
+import { hasCommand } from './commands';
 import { publish } from './publish';
 import { readState, removeState, writeState } from './state-file';
 
@@ -9,10 +10,17 @@ const RUN_TIME = 60;
 /** Between two pings of one host, in ms. */
 const PING_INTERVAL = 1000;
 
+/** It is named after the attribute. Worlds of earlier releases have one that is named after the resource. */
+function pidFileOf(call: AgentCall): string {
+  const { pidfile, name = 'pingd' } = call.parameters;
+  const former = `/var/run/ping-${call.resource.id}`;
+  return pidfile ?? (readState(call, former) === undefined ? `/var/run/ping-${name}` : former);
+}
+
 function parametersOf(call: AgentCall) {
-  const { parameters, resource } = call;
+  const { parameters } = call;
   return {
-    pidfile: parameters.pidfile ?? `/var/run/ping-${resource.id}`,
+    pidfile: pidFileOf(call),
     name: parameters.name ?? 'pingd',
     dampen: parameters.dampen ?? '5s',
     hosts: (parameters.host_list ?? '').split(/\s+/).filter((host) => host !== ''),
@@ -26,6 +34,8 @@ function parametersOf(call: AgentCall) {
 
 /** Whether a host answers now. */
 function answers(call: AgentCall, host: string): boolean {
+  if (!hasCommand(call.machine, 'ping')) return false;
+
   const found = lookupName(call.world, call.machine.name, host);
   const [address] = found.kind === 'found' ? found.addresses : [];
   return address !== undefined && pingable(call.world, call.machine.name, address).kind === 'connected';
@@ -46,7 +56,7 @@ function update(call: AgentCall): AgentResult {
   if (isVerbose)
     for (const host of hosts) if (!reached.includes(host)) agentLog(call, 'WARNING', `${host} is inactive`);
   const score = reached.length * multiplier;
-  publish(call, name, String(score), dampen);
+  if (!Number.isNaN(score)) publish(call, name, String(score), dampen);
   if (score < failureScore) {
     agentLog(call, 'WARNING', `${name} is less than failure_score(${failureScore})`);
     return { rc: OCF.error };
@@ -63,7 +73,7 @@ export const ping: AgentBehaviour = {
   },
   finish(call) {
     const { pidfile, name, hosts } = parametersOf(call);
-    if (hosts.length === 0 && (call.action === 'start' || call.action === 'validate-all')) {
+    if (hosts.length === 0 && call.action === 'validate-all') {
       agentLog(call, 'ERROR', 'Empty host_list.  Please specify some nodes to ping');
       return { rc: OCF.notConfigured };
     }

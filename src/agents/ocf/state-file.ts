@@ -31,10 +31,17 @@ export function writeState(call: AgentCall, path: string, content: string): bool
   });
 }
 
+const isDirectory = (call: AgentCall, path: string) => lookup(call.machine, path)?.kind === 'directory';
+
+/** As `touch` does, it also succeeds on a directory. */
+export function touchState(call: AgentCall, path: string): boolean {
+  return isDirectory(call, path) || writeState(call, path, '');
+}
+
 export function readState(call: AgentCall, path: string): string | undefined {
   return readFileIfThere(call.machine, path);
 }
 
 export function removeState(call: AgentCall, path: string): void {
-  removeFileIfThere(call.machine, path, unixNow(call));
+  if (!isDirectory(call, path)) removeFileIfThere(call.machine, path, unixNow(call));
 }

@@ -22,6 +22,7 @@ export interface Upstream {
 }
 
 export interface NginxConfig extends Settings {
+  errorLog: string | null;
   http: Directive[];
   sites: { listen: (Endpoint & { isDefault: boolean })[]; directives: Directive[] }[];
   upstreams: Upstream[];
@@ -136,6 +137,7 @@ export function readConfig(world: World, machine: Machine, path: string): NginxC
   }));
   return {
     listen: [...new Map(sockets.map((socket) => [`${socket.address}:${socket.port}`, socket])).values()],
+    errorLog: named(top, 'error_log')[0]?.values[0] ?? null,
     pidFile: named(top, 'pid')[0]?.values[0] ?? '/run/nginx.pid',
     unsimulated,
     http: http.filter(({ block }) => !block),

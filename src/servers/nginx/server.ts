@@ -1,8 +1,7 @@
 import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
-import { readFileIfThere } from '../../machine/files';
+import { exists, parentPath } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
-import type { Machine } from '../../world/machine';
-import { type Frontend, recall } from '../frontend/server';
+import { type Frontend, StartError } from '../frontend/server';
 import { type NginxConfig, readConfig } from './config';
 import { checkSocketOptions } from './socket-options';
 
@@ -14,6 +13,10 @@ export const nginxServer: Frontend<NginxConfig> = {
     const config = readConfig(world, machine, path);
     if (!isWaived(world, LOOSE_DIRECTIVES)) checkSocketOptions(config);
 
+    const log = config.errorLog;
+    if (log?.startsWith('/') && !exists(machine, parentPath(log)))
+      throw new StartError(`nginx: [emerg] open() "${log}" failed (2: No such file or directory)`);
+
     return config;
   },
   started: (world, machine, pid) =>
@@ -21,11 +24,3 @@ export const nginxServer: Frontend<NginxConfig> = {
   bindError: (_config, { address, port }, errno) =>
     `nginx: [emerg] bind() to ${address.includes(':') ? `[${address}]` : address}:${port} failed (${errno}: ${errno === 98 ? 'Address already in use' : 'Cannot assign requested address'})`,
 };
-
-/** The running server that has read a configuration file and still has its PID file. */
-export function runningNginx(machine: Machine, path: string): number | undefined {
-  return Object.values(machine.processes).find(({ pid, daemon }) => {
-    const config = daemon?.kind === 'nginx' ? recall<NginxConfig>(machine, pid) : undefined;
-    return config?.path === path && Number(readFileIfThere(machine, config.pidFile ?? '')) === pid;
-  })?.pid;
-}

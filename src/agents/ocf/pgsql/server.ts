@@ -1,18 +1,28 @@
 import { credentialsFor } from '../../../machine/accounts';
-import { type Actor, exists, makeDirectory, parentPath, peekInode, writeFile } from '../../../machine/files';
+import {
+  type Actor,
+  exists,
+  makeDirectory,
+  parentPath,
+  peekInode,
+  removeFileIfThere,
+  writeFile,
+} from '../../../machine/files';
 import { killProcess } from '../../../machine/units';
-import { type AgentCall, OCF } from '../../../pacemaker/executor/agent';
+import { type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
 import { Connection } from '../../../servers/postgresql/connection';
 import { PostgresError } from '../../../servers/postgresql/error';
 import { SOCKET_DIRECTORY } from '../../../servers/postgresql/paths';
 import { postmasterOf, spawnPostgres } from '../../../servers/postgresql/server';
 import { StalledError } from '../../../servers/sql/errors';
 import { appendLog } from '../../../servers/sql/server';
-import { agentLog } from '../agent-log';
+import { agentLog, agentPrints } from '../agent-log';
 import { DONE, type Outcome } from '../database';
 
 import { settingsOf } from './settings';
 import { AGAIN } from './steps';
+
+const QUERY_FAILED = 'Fatal error (out of memory, file not found, etc.) occurred while executing the psql command.';
 
 export const serverOf = (call: AgentCall) => postmasterOf(call.machine, settingsOf(call).pgdata);
 
@@ -46,7 +56,7 @@ export function querying(call: AgentCall, work: () => Outcome): Outcome {
     if (!(error instanceof PostgresError)) throw error;
     for (const text of [`psql: error: ${error.message.replace(/\s+/g, ' ')}`, `PostgreSQL ${pgdb} isn't running`])
       agentLog(call, call.action === 'start' ? 'WARNING' : 'ERROR', text);
-    return { rc: OCF.error };
+    return /connect/.test(error.message) ? { rc: OCF.error } : { rc: OCF.error, reason: QUERY_FAILED };
   }
 }
 
@@ -84,11 +94,25 @@ function launch(call: AgentCall): Outcome {
   return AGAIN;
 }
 
+/**
+ * The agent takes a server that fails the query for a dead one, and removes its pid file. A second server refuses to run on
+ * the same data, so the start times out.
+ */
+function discardPidFile(call: AgentCall, { reason }: AgentResult): void {
+  const { world, machine } = call;
+  if (reason) agentPrints(call, `ocf-exit-reason:${reason}\n`);
+  removeFileIfThere(machine, `${settingsOf(call).pgdata}/postmaster.pid`, world.epoch + world.now);
+}
+
 /** It waits for an answer until its time is up, also for a server that has long given up. */
 export function start(call: AgentCall, isFirst: boolean): Outcome {
   const server = isFirst && running(call);
   if (isFirst && !server) return launch(call);
-  if (!server && monitor(call) !== DONE) return AGAIN;
+
+  const health = monitor(call);
+  if (server && 'rc' in health && health !== DONE) discardPidFile(call, health);
+  if (health !== DONE) return AGAIN;
+
   agentLog(call, 'INFO', server ? `PostgreSQL is already running. PID=${server.pid}` : 'PostgreSQL is started.');
   return DONE;
 }

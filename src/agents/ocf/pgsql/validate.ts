@@ -3,7 +3,8 @@ import { type Actor, exists, FileError, makeDirectory, readFileIfThere } from '.
 import { type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
 import { obstacleIn } from '../../../servers/sql/server';
 import { agentLog, agentPrints } from '../agent-log';
-import { isProbe, missingCommand, notInstalled } from '../database';
+import { missingCommand } from '../commands';
+import { isProbe, notInstalled } from '../database';
 import { nodesOf } from './attributes';
 import { includeModeFile, includeRecoveryFile } from './files';
 import { isReplicated, settingsOf } from './settings';

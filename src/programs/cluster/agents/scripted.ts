@@ -1,8 +1,8 @@
 /** Packaged agents that do their work by running other commands. They are processes, as scripts are, and are loaded when first run. */
 import { agentLog } from '../../../agents/ocf/agent-log';
+import { hasCommand, setupProblem } from '../../../agents/ocf/commands';
 import { script } from '../../../agents/ocf/script';
 import { entryOf } from '../../../kernel/records';
-import { exists } from '../../../machine/files';
 import { type AgentBehaviour, OCF } from '../../../pacemaker/executor/agent';
 import type { Process } from '../../../shell/process';
 
@@ -35,6 +35,10 @@ export class AgentProcess {
     readonly parameters: Readonly<Record<string, string>>,
   ) {}
 
+  get isProbe(): boolean {
+    return this.action === 'monitor' && !Number(this.parameters.CRM_meta_interval);
+  }
+
   isTrue(parameter: string): boolean {
     return /^(yes|true|1|on)$/i.test(entryOf(this.parameters, parameter) ?? '');
   }
@@ -64,10 +68,10 @@ export class AgentProcess {
     return this.process.exit(status);
   }
 
-  /** Ends the agent unless these programs of /usr/sbin are there. */
+  /** Ends the agent unless these commands are there. */
   async require(...names: string[]): Promise<void> {
-    const missing = names.find((name) => !exists(this.process.machine, `/usr/sbin/${name}`));
-    if (missing) await this.exit(OCF.notInstalled, `Setup problem: couldn't find command: ${missing}`);
+    const missing = names.find((name) => !hasCommand(this.process.machine, name));
+    if (missing) await this.exit(OCF.notInstalled, setupProblem(missing));
   }
 
   /** Runs a command and logs what it prints, as one line. Gives whether it has worked. */

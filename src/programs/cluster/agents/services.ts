@@ -1,6 +1,7 @@
 import { delay } from '../../../agents/ocf/delay';
 import { dummy } from '../../../agents/ocf/dummy';
 import { filesystem } from '../../../agents/ocf/filesystem';
+import { ipaddr } from '../../../agents/ocf/ipaddr';
 import { ipaddr2 } from '../../../agents/ocf/ipaddr2';
 import { attribute, healthCpu, healthIoWait, sysInfo } from '../../../agents/ocf/node-attributes';
 import { ping } from '../../../agents/ocf/ping';
@@ -17,7 +18,7 @@ export const services: Services = {
     'ocf:heartbeat:Stateful': stateful,
     'ocf:heartbeat:Delay': delay,
     'ocf:heartbeat:IPaddr2': ipaddr2,
-    'ocf:heartbeat:IPaddr': ipaddr2,
+    'ocf:heartbeat:IPaddr': ipaddr,
     'ocf:heartbeat:IPsrcaddr': scripted(() => import('./heartbeat/ipsrcaddr')),
     'ocf:heartbeat:MailTo': scripted(() => import('./heartbeat/mail-to')),
     'ocf:heartbeat:Route': scripted(() => import('./heartbeat/route')),

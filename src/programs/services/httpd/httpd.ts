@@ -87,6 +87,15 @@ export const httpd: Program = async (process) => {
   }
   if (line.show === 'compiled') return exitWith(process, 'Compiled in modules:\n  core.c\n  mod_so.c\n  http_core.c\n');
   await process.sleep(30);
+
+  // nginx takes its configuration file after -c, and its resource agent may run this program by mistake.
+  const path = given.values('c').find((directive) => directive.startsWith('/'));
+  if (path)
+    return failWith(
+      process,
+      `AH00526: Syntax error in -C/-c directive:\nInvalid command '${path}', perhaps misspelled or defined by a module not included in the server configuration`,
+    );
+
   let config: HttpdConfig;
   try {
     config = loadCheckedConfig(process.world, process.machine, line.config, line.defines);

@@ -6,6 +6,7 @@ import { SIGNAL_NUMBERS } from '../../../machine/systemd/exits';
 import { killProcess } from '../../../machine/units';
 import { StartError, startAlone } from '../../../servers/frontend/server';
 import { nginxServer } from '../../../servers/nginx/server';
+import { addWorker } from '../../../servers/nginx/workers';
 import { refuse } from '../../kit/errors';
 import { optionList, refused, unsimulated } from '../../kit/options';
 import { program, warn } from '../../kit/program';
@@ -55,7 +56,12 @@ export const nginx = program(
     const verb = given.value('s');
     if (verb === undefined) {
       const command = `nginx: master process ${process.argv.join(' ')}`;
-      const problem = process.transact((world, machine) => startAlone(nginxServer, world, machine, command, path));
+      const problem = process.transact((world, machine) => {
+        const master = machine.nextPid;
+        const failure = startAlone(nginxServer, world, machine, command, path);
+        if (failure === null) addWorker(world, machine, master);
+        return failure;
+      });
       if (problem !== null) refuse(problem);
       return;
     }

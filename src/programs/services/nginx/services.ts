@@ -3,6 +3,7 @@ import { httpClient } from '../../../servers/clients/http';
 import { behavioursOf } from '../../../servers/frontend/server';
 import { respond } from '../../../servers/nginx/respond';
 import { nginxServer } from '../../../servers/nginx/server';
+import { withWorkers } from '../../../servers/nginx/workers';
 import type { Services } from '../../kit/family';
 
 const { unit, daemon } = behavioursOf(nginxServer);
@@ -15,7 +16,7 @@ export const services: Services = {
       children: (machine) => [{ command: 'nginx: worker process', user: profileOf(machine).nginx.user }],
     },
   },
-  daemons: { nginx: daemon },
+  daemons: { nginx: withWorkers(daemon) },
   clients: [httpClient],
   responders: { nginx: { respond } },
 };

@@ -1,6 +1,6 @@
-import { entryOf } from '../../../../kernel/records';
+import { processIn } from '../../../../agents/ocf/signals';
 import { findUser } from '../../../../machine/accounts';
-import { readFileIfThere, writeFile } from '../../../../machine/files';
+import { exists, parentPath, writeFile } from '../../../../machine/files';
 import { addProcess } from '../../../../machine/systemd/processes';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../scripted';
@@ -10,35 +10,48 @@ const SETTLE_MS = 200;
 
 const pidFile = (run: AgentProcess) => run.parameters.pidfile || `/var/run/anything_${instanceOf(run)}.pid`;
 
-function runningPid(run: AgentProcess): string | undefined {
-  const pid = readFileIfThere(run.process.machine, pidFile(run))?.trim() ?? '';
-  return /^\d+$/.test(pid) && entryOf(run.process.machine.processes, pid) ? pid : undefined;
+const runningPid = (run: AgentProcess) => processIn(run.process.machine, pidFile(run))?.toString();
+
+async function fail(run: AgentProcess, status: number, text: string): Promise<number> {
+  await run.log('ERROR', text);
+  return status;
 }
 
 async function validate(run: AgentProcess): Promise<number> {
   const { binfile = '', user = 'root' } = run.parameters;
-  if (!findUser(run.process.machine, user)) return run.exit(OCF.notInstalled, `user ${user} does not exist.`);
-  const { status } = await run.process.capture(['test', '-x', binfile]);
-  return status === 0
-    ? OCF.ok
-    : run.exit(OCF.notInstalled, `binfile ${binfile} does not exist or is not executable by ${user}.`);
+  const isExecutable = binfile === '' || (await run.process.capture(['test', '-x', binfile])).status === 0;
+  if (isExecutable && findUser(run.process.machine, user)) return OCF.ok;
+  return fail(run, OCF.notInstalled, `binfile ${binfile} does not exist or is not executable by ${user}.`);
 }
 
 async function monitor(run: AgentProcess): Promise<number> {
-  if (runningPid(run) === undefined)
-    return readFileIfThere(run.process.machine, pidFile(run)) ? OCF.error : OCF.notRunning;
+  if (runningPid(run) === undefined) return exists(run.process.machine, pidFile(run)) ? OCF.error : OCF.notRunning;
   const hook = run.parameters.monitor_hook;
   return !hook || (await run.logged('sh', '-c', hook)) ? OCF.ok : OCF.error;
+}
+
+async function createDirectories(run: AgentProcess): Promise<void> {
+  const { logfile, errlogfile, user = 'root' } = run.parameters;
+  for (const file of [pidFile(run), logfile, errlogfile]) {
+    const directory = file && parentPath(file);
+    if (!directory || exists(run.process.machine, directory)) continue;
+
+    await run.log('INFO', `Creating directory ${directory}`);
+    await run.logged('mkdir', '-p', directory);
+    await run.logged('chown', user, directory);
+  }
 }
 
 /** ocf:heartbeat:anything: a program that stays in the foreground, watched by its process id. */
 export const actions: Actions = {
   async start(run) {
-    await validate(run);
     if (runningPid(run) !== undefined) return OCF.ok;
-    const { binfile, cmdline_options: options = '', workdir, logfile, errlogfile, user = 'root' } = run.parameters;
-    if (!(await run.logged('touch', pidFile(run))) || !(await run.logged('chown', user, pidFile(run))))
-      return OCF.error;
+    const { binfile = '', cmdline_options: options = '', workdir, logfile, errlogfile, user = 'root' } = run.parameters;
+    const notStarted = () => fail(run, OCF.error, `${instanceOf(run)}: ${binfile} could not be started`);
+    await createDirectories(run);
+    const hasPidFile = (await run.logged('touch', pidFile(run))) && (await run.logged('chown', user, pidFile(run)));
+    if (!hasPidFile || !binfile) return notStarted();
+
     // The process writes its own id, because after a fork of the world it starts again under another one.
     const line = `echo $$ >"$0"; exec ${binfile} ${options} >>${logfile || '/dev/null'} ${errlogfile ? `2>>${errlogfile}` : '2>&1'}`;
     run.process.transact((world, machine) => {
@@ -46,12 +59,12 @@ export const actions: Actions = {
       const record =
         machine.processes[addProcess(world, machine, { command: `${binfile} ${options}`, unit: 'pacemaker.service' })];
       const env = { PATH: run.process.env.PATH ?? '' };
-      const cwd = workdir || (findUser(machine, user)?.home ?? '/');
+      const cwd = workdir && exists(machine, workdir) ? workdir : (findUser(machine, user)?.home ?? '/');
       if (record)
         record.execute = { unit: 'pacemaker.service', argv: ['/bin/sh', '-c', line, pidFile(run)], env, cwd, user };
     });
     await run.process.sleep(SETTLE_MS);
-    return runningPid(run) === undefined ? run.exit(OCF.error, `${binfile} could not be started`) : OCF.ok;
+    return runningPid(run) === undefined ? notStarted() : OCF.ok;
   },
   async stop(run) {
     const timeout = Number(run.parameters.CRM_meta_timeout ?? 20_000) / 1000;

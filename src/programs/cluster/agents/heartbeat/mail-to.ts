@@ -10,11 +10,12 @@ async function validate(run: AgentProcess): Promise<number> {
   return OCF.ok;
 }
 
+/** The action succeeds whether or not the mail is sent. */
 async function send(run: AgentProcess, event: string): Promise<number> {
   const { subject = 'Resource Group', email = '' } = run.parameters;
   const line = `${subject} ${event} at ${await run.output('date')} on ${run.process.machine.hostname}`;
-  const sent = await run.logged('sh', '-c', 'echo "$0" | mail -s "$0" "$@"', line, ...email.split(/[\s,]+/));
-  return sent ? OCF.ok : OCF.error;
+  await run.logged('sh', '-c', 'echo "$0" | mail -s "$0" "$@"', line, ...email.split(/[\s,]+/));
+  return OCF.ok;
 }
 
 const monitor = (run: AgentProcess) => (marker(run, 'MailTo').isSet ? OCF.ok : OCF.notRunning);
@@ -26,7 +27,8 @@ export const actions: Actions = {
     marker(run, 'MailTo').set(true);
     return send(run, 'Takeover in progress');
   },
-  stop(run) {
+  async stop(run) {
+    await validate(run);
     const started = marker(run, 'MailTo');
     started.set(false);
     return started.isSet ? send(run, 'Migrating resource away') : OCF.ok;

@@ -1,20 +1,34 @@
+import { hasCommand } from '../../../../agents/ocf/commands';
+import { noticeNotSimulated } from '../../../../machine/support-notice';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../scripted';
 import { marker } from './marker';
 
+const COMMAND_NOT_FOUND = 127;
+
+async function refuse(run: AgentProcess, text: string): Promise<never> {
+  await run.log('ERROR', text);
+  return run.process.exit(OCF.notConfigured);
+}
+
+async function requireParameters(run: AgentProcess): Promise<void> {
+  const { protocol, portno, action } = run.parameters;
+  for (const [name, value] of Object.entries({ protocol, portno, action }))
+    if (!value) await refuse(run, `Please set OCF_RESKEY_${name}`);
+}
+
+const hasValidAction = ({ parameters: { action } }: AgentProcess) => action === 'block' || action === 'unblock';
+
+/** The other actions leave these checks to iptables. */
 async function validate(run: AgentProcess): Promise<number> {
   const { protocol, portno, action, direction = 'in' } = run.parameters;
-  for (const [name, value] of Object.entries({ protocol, portno, action })) {
-    if (value) continue;
-    await run.log('ERROR', `Please set OCF_RESKEY_${name}`);
-    await run.process.exit(OCF.notConfigured);
-  }
+  await requireParameters(run);
   await run.require('iptables');
-  if (protocol !== 'tcp' && protocol !== 'udp') await run.exit(OCF.notConfigured, `Invalid protocol ${protocol}!`);
-  if (!/^\d+(:\d+)?(,\d+(:\d+)?)*$/.test(portno ?? ''))
-    await run.exit(OCF.notConfigured, `Invalid port number ${portno}!`);
-  if (action !== 'block' && action !== 'unblock') await run.exit(OCF.notConfigured, `Invalid action ${action}!`);
-  if (!['in', 'out', 'both'].includes(direction)) await run.exit(OCF.notConfigured, `Invalid direction ${direction}!`);
+
+  if (protocol !== 'tcp' && protocol !== 'udp') await refuse(run, `Invalid protocol ${protocol}!`);
+  if (!/^\d+(:\d+)?(,\d+(:\d+)?)*$/.test(portno ?? '')) await refuse(run, `Invalid port number ${portno}!`);
+  if (!hasValidAction(run)) await refuse(run, `Invalid action ${action}!`);
+  if (!['in', 'out', 'both'].includes(direction)) await refuse(run, `Invalid direction ${direction}!`);
   return OCF.ok;
 }
 
@@ -42,20 +56,35 @@ function rulesOf({ parameters }: AgentProcess): string[][] {
 const isThere = async ({ process }: AgentProcess, rule: string[]) =>
   (await process.capture(['iptables', '-C', ...rule])).status === 0;
 
-/** Stopping does the opposite of starting, so a stopped `unblock` blocks. */
+/** As recorded, Debian 12's agent never finds its rules: it adds them twice, and removes none. */
+function noticeDebianDefect({ process }: AgentProcess): void {
+  if (process.machine.distribution !== 'debian-12') return;
+
+  const what = "the failure of Debian 12's portblock to remove its rules";
+  process.transact((world, { name }) => noticeNotSimulated(world, name, what));
+}
+
+/** Stopping does the opposite of starting, so a stopped `unblock` blocks. A failure has the status of iptables. */
 const change = (starts: boolean) => async (run: AgentProcess) => {
-  await validate(run);
+  await requireParameters(run);
+  if (!hasValidAction(run)) return OCF.error;
+
   const blocks = (run.parameters.action === 'block') === starts;
-  for (const rule of rulesOf(run)) {
-    if ((await isThere(run, rule)) !== blocks && !(await run.logged('iptables', blocks ? '-I' : '-D', ...rule)))
-      return OCF.error;
-  }
   marker(run, 'portblock').set(starts);
+  if (!hasCommand(run.process.machine, 'iptables')) return blocks ? COMMAND_NOT_FOUND : OCF.ok;
+
+  for (const rule of rulesOf(run)) {
+    if ((await isThere(run, rule)) === blocks) continue;
+
+    const status = await run.process.run(['iptables', blocks ? '-I' : '-D', ...rule]);
+    if (status !== 0) return status;
+    noticeDebianDefect(run);
+  }
   return OCF.ok;
 };
 
 async function monitor(run: AgentProcess): Promise<number> {
-  await validate(run);
+  await requireParameters(run);
   let isBlocked = false;
   for (const rule of rulesOf(run)) isBlocked ||= await isThere(run, rule);
   // A block stays started after its partner has lifted it.

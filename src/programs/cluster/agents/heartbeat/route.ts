@@ -3,8 +3,11 @@ import { findInterface, holdsAddress } from '../../../../network/interfaces';
 import { routeTo } from '../../../../network/routes';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../scripted';
+import { instanceOf } from './marker';
 
 async function validate(run: AgentProcess): Promise<number> {
+  await run.require('ip');
+
   const { destination, device, gateway, table = 'main' } = run.parameters;
   if (!destination) return run.exit(OCF.notConfigured, 'Missing required parameter "destination".');
   if (!device && !gateway) return run.exit(OCF.notConfigured, 'Must specify either "device", or "gateway", or both.');
@@ -27,7 +30,7 @@ async function checkNetwork(run: AgentProcess): Promise<number> {
 }
 
 function wordsOf({ parameters: { destination = '', device, gateway, source } }: AgentProcess): string[] {
-  const optional = Object.entries({ via: gateway, dev: device, src: source }).flatMap(([word, value]) =>
+  const optional = Object.entries({ dev: device, via: gateway, src: source }).flatMap(([word, value]) =>
     value ? [word, value] : [],
   );
   return [destination === '0.0.0.0/0' ? 'default' : destination, ...optional];
@@ -44,20 +47,38 @@ function isRouted(run: AgentProcess): boolean {
   );
 }
 
-const change = (verb: 'add' | 'del') => async (run: AgentProcess) => {
-  if (verb === 'add') await validate(run);
-  if (isRouted(run) === (verb === 'add') || (await run.logged('ip', 'route', verb, ...wordsOf(run)))) return OCF.ok;
-  return run.exit(OCF.error, `Failed to ${verb === 'add' ? 'add' : 'remove'} network route: ${wordsOf(run).join(' ')}`);
-};
+/** Without a destination, or with an interface that is gone, the agent can't ask for the route. */
+async function status(run: AgentProcess): Promise<number> {
+  await run.require('ip');
 
-const monitor = (run: AgentProcess) => (isRouted(run) ? OCF.ok : OCF.notRunning);
+  const { world, machine } = run.process;
+  const { destination, device } = run.parameters;
+  if (!destination) await run.reason('Address family detection requires a numeric destination address.');
+  if (!destination || (device && !findInterface(world, machine, device)))
+    return run.isProbe ? OCF.notRunning : OCF.error;
+  return isRouted(run) ? OCF.ok : OCF.notRunning;
+}
+
+async function change(run: AgentProcess, verb: 'add' | 'del'): Promise<number> {
+  if (await run.logged('ip', 'route', verb, ...wordsOf(run))) return OCF.ok;
+
+  const failure = `Failed to ${verb === 'add' ? 'add' : 'remove'} network route`;
+  return run.exit(OCF.error, `${instanceOf(run)} ${failure}: to ${wordsOf(run).join(' ')}`);
+}
 
 /** ocf:heartbeat:Route */
 export const actions: Actions = {
-  start: change('add'),
-  stop: change('del'),
-  monitor,
-  status: monitor,
+  async start(run) {
+    await validate(run);
+    return isRouted(run) ? OCF.ok : change(run, 'add');
+  },
+  async stop(run) {
+    const rc = await status(run);
+    if (rc === OCF.ok) return change(run, 'del');
+    return rc === OCF.notRunning ? OCF.ok : rc;
+  },
+  monitor: status,
+  status,
   async reload(run) {
     await validate(run);
     return (await run.logged('ip', 'route', 'replace', ...wordsOf(run))) ? OCF.ok : OCF.error;

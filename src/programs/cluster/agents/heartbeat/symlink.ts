@@ -35,10 +35,11 @@ export const actions: Actions = {
     if ((await monitor(run)) === OCF.ok) return OCF.ok;
     const { link = '', target = '', backup_suffix: suffix } = run.parameters;
     if (inodeOf(run) && !(await run.logged('mv', '-v', link, link + suffix))) return OCF.error;
-    return (await run.logged('ln', '-sv', target, link)) ? OCF.ok : OCF.error;
+    await run.logged('ln', '-sv', target, link);
+    return monitor(run);
   },
   async stop(run) {
-    if (!isLinked(run)) return OCF.ok;
+    if ((await monitor(run)) !== OCF.ok) return OCF.ok;
     const { link = '', backup_suffix: suffix } = run.parameters;
     if (!(await run.logged('rm', '-vf', link))) return OCF.error;
     if (!suffix || !exists(run.process.machine, link + suffix)) return OCF.ok;

@@ -1,12 +1,13 @@
 /** ocf:heartbeat:nfsserver: the server and its daemons, by systemd or, where there is one, by an init script. */
 import { exists } from '../../../../machine/files';
+import { holdLogs } from '../../../../machine/held-files';
 import { isSuspended } from '../../../../machine/process-records';
 import { findUnitFile } from '../../../../machine/unitload';
 import { isActive } from '../../../../machine/units';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import { commaList } from '../../../../servers/nfs/exports';
 import { offers } from '../../../../servers/nfs/rpc';
-import { keepLines, SCOPE } from '../../../../servers/nfs/state';
+import { CLIENTS, keepLines, linesOf, SCOPE } from '../../../../servers/nfs/state';
 import type { Actions, AgentProcess } from '../../../cluster/agents/scripted';
 import { bindInfodir, unbindInfodir } from './infodir';
 
@@ -81,9 +82,21 @@ async function startStatdAlone(run: AgentProcess): Promise<void> {
   await run.exit(OCF.error, 'Failed to start NFS server locking daemons');
 }
 
+/**
+ * An nfsdcld that starts with the server opens its database in the shared directory. The init script doesn't stop it, so
+ * that directory stays busy.
+ */
+function openClientDatabase({ process }: AgentProcess): void {
+  process.transact((world, machine) => {
+    keepLines(world, machine, CLIENTS, linesOf(machine, CLIENTS));
+    holdLogs(world, machine, machine.units['nfsdcld.service']?.mainPid ?? 0, [CLIENTS]);
+  });
+}
+
 async function start(run: AgentProcess): Promise<number> {
   if ((await monitor(run)) === OCF.ok) return OCF.ok;
   const { process, parameters } = run;
+  const wasTracking = runs(run, 'nfsdcld');
   await bindInfodir(run);
   await process.run(['modprobe', 'nfsd']);
   process.transact((world, machine) => keepLines(world, machine, SCOPE, [parameters.nfs_server_scope ?? '']));
@@ -91,6 +104,7 @@ async function start(run: AgentProcess): Promise<number> {
   await (initScript(run) ? startStatdAlone(run) : startDaemons(run));
   if (!(await tellServer(run, 'start'))) await run.exit(OCF.error, 'Failed to start NFS server');
   if (!process.machine.nfsd) await run.exit(OCF.error, 'Failed to start NFS server: /proc/fs/nfsd/threads');
+  if (initScript(run) && !wasTracking) openClientDatabase(run);
   if (!run.isTrue('nfs_no_notify') && !run.isTrue('nfsv4_only')) {
     await run.log('INFO', 'executing sm-notify');
     for (const name of commaList(parameters.nfs_ip || process.machine.hostname))
