@@ -7,6 +7,7 @@ import { findingsPage } from './findings';
 import { formatsPage } from './formats';
 import { labYamlPage } from './lab-yaml';
 import { limitsPage } from './limits';
+import { realAgentsPage } from './real-agents';
 import { realLabsPage } from './real-labs';
 import { reviewRulesPage } from './review-rules';
 import { startWorldsPage } from './start-worlds';
@@ -22,6 +23,7 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string | Promise<str
   'docs/reference/formats.md': formatsPage,
   'docs/reference/lab-yaml.md': labYamlPage,
   'docs/reference/limits.md': limitsPage,
+  'docs/reference/real-agents.md': realAgentsPage,
   'docs/reference/real-labs.md': realLabsPage,
   'docs/reference/review-rules.md': reviewRulesPage,
   'docs/reference/start-worlds.md': startWorldsPage,

@@ -1,0 +1,108 @@
+heartbeat:IPaddr2: &address
+  parameters: { ip: 10.9.0.5, cidr_netmask: 24, nic: svc0 }
+  setup: &card ip link add svc0 type bridge; ip addr add 10.9.0.1/24 dev svc0; ip link set svc0 up
+  left: ip -o -4 addr | awk '/10\.[89]\.0\.5/ { print $2, $4 }'
+  reset: &new-card |
+    ip link del svc0; ip link del svc1
+    ip link add svc0 type bridge; ip addr add 10.9.0.1/24 dev svc0; ip link set svc0 up
+  states:
+    stopped: {}
+    running: { started: true }
+    address removed: { started: true, run: ip addr del 10.9.0.5/24 dev svc0 }
+    interface missing: { run: ip link del svc0 }
+    interface removed: { started: true, run: ip link del svc0 }
+    interface removed, no nic: { started: true, parameters: { nic: null }, run: ip link del svc0 }
+    interface removed, no netmask: { started: true, parameters: { cidr_netmask: null }, run: ip link del svc0 }
+    interface down: { run: ip link set svc0 down }
+    interface taken down: { started: true, run: ip link set svc0 down }
+    interface taken down, no nic: { started: true, parameters: { nic: null }, run: ip link set svc0 down }
+    address on another interface: { run: ip link add svc1 type bridge; ip link set svc1 up; ip addr add 10.9.0.5/24 dev svc1 }
+    address with another netmask: { run: ip addr add 10.9.0.5/32 dev svc0 }
+    no route: { parameters: { ip: 10.8.0.5, nic: null, cidr_netmask: null } }
+    program missing: { hide: &ip [/usr/sbin/ip, /usr/bin/ip] }
+    no address: { parameters: { ip: null } }
+    wrong address: { parameters: { ip: 10.9.0.500 } }
+    address with a prefix: { parameters: { ip: 10.9.0.5/24 } }
+    wrong netmask: { parameters: { cidr_netmask: 33 } }
+    long label: { parameters: { iflabel: averylonglabel } }
+
+heartbeat:IPaddr:
+  <<: *address
+  states:
+    stopped: {}
+    running: { started: true }
+    interface removed: { started: true, run: ip link del svc0 }
+    no address: { parameters: { ip: null } }
+
+heartbeat:IPsrcaddr:
+  parameters: { ipaddress: 10.9.0.5, cidr_netmask: 24 }
+  setup: &routed |
+    ip route del default; ip link del svc0
+    ip link add svc0 type bridge; ip addr add 10.9.0.1/24 dev svc0; ip addr add 10.9.0.5/24 dev svc0; ip link set svc0 up
+    ip route add default via 10.9.0.254
+  left: ip route | grep 'src 10.9.0.5' | cut -d' ' -f1
+  reset: *routed
+  states:
+    stopped: {}
+    running: { started: true }
+    address missing: { run: ip addr del 10.9.0.5/24 dev svc0 }
+    address removed: { started: true, run: ip addr del 10.9.0.5/24 dev svc0 }
+    interface removed: { started: true, run: ip link del svc0 }
+    no default route: { run: ip route del default }
+    another source: { run: ip route replace default via 10.9.0.254 src 10.9.0.1 }
+    program missing: { hide: *ip }
+    no address: { parameters: { ipaddress: null } }
+    wrong address: { parameters: { ipaddress: 10.9.0.500 } }
+
+heartbeat:Route:
+  parameters: { destination: 10.7.0.0/24, gateway: 10.9.0.254, device: svc0 }
+  setup: *card
+  left: ip route | grep '^10.7'
+  reset: *new-card
+  states:
+    stopped: {}
+    running: { started: true }
+    route removed: { started: true, run: ip route del 10.7.0.0/24 }
+    interface removed: { started: true, run: ip link del svc0 }
+    interface taken down: { started: true, run: ip link set svc0 down }
+    route through another gateway: { run: ip route add 10.7.0.0/24 via 10.9.0.253 }
+    gateway out of reach: { parameters: { gateway: 10.8.0.254 } }
+    source missing: { parameters: { source: 10.9.0.77 } }
+    program missing: { hide: *ip }
+    no destination: { parameters: { destination: null } }
+    wrong destination: { parameters: { destination: 10.7.0.1/24 } }
+    no gateway or device: { parameters: { gateway: null, device: null } }
+
+heartbeat:portblock:
+  parameters: { protocol: tcp, portno: 3260, action: block }
+  left: iptables -S INPUT | grep -c DROP
+  reset: iptables -F; rm -f /run/resource-agents/*portblock* /run/resource-agents/r
+  states:
+    stopped: {}
+    running: { started: true }
+    rule removed: { started: true, run: iptables -F }
+    unblocking, stopped: { parameters: { action: unblock } }
+    unblocking, running: { started: true, parameters: { action: unblock } }
+    unblocking a blocked port: { started: true, changed: { action: unblock } }
+    program missing: { hide: [/usr/sbin/iptables] }
+    no port: { parameters: { portno: null } }
+    wrong port: { parameters: { portno: 99999 } }
+    wrong protocol: { parameters: { protocol: icmp } }
+    wrong action: { parameters: { action: drop } }
+
+pacemaker:ping:
+  cluster: true
+  parameters: { host_list: 192.168.90.110, attempts: 1, timeout: 1, dampen: 0 }
+  left: attrd_updater -Q -n pingd | grep -o 'value="..*"'; ls /run | grep ping-
+  reset: rm -f /run/ping-*; attrd_updater -D -n pingd
+  states:
+    stopped: {}
+    running: { started: true }
+    pid file removed: { started: true, run: rm /run/ping-pingd }
+    host silent: { started: true, changed: { host_list: 192.168.90.199 } }
+    host silent, with a failure score: { started: true, changed: { host_list: 192.168.90.199, failure_score: 1 } }
+    unknown host: { parameters: { host_list: nosuchhost } }
+    program missing: { started: true, hide: [/usr/bin/ping] }
+    pid file's directory missing: { parameters: { pidfile: /nowhere/ping } }
+    no hosts: { parameters: { host_list: null } }
+    wrong multiplier: { parameters: { multiplier: many } }
