@@ -2,6 +2,7 @@ heartbeat:anything: { cells: 75, exitCode: 66, everything: 62 }
 heartbeat:apache: { cells: 105, exitCode: 87, everything: 78 }
 heartbeat:Delay: { cells: 30, exitCode: 29, everything: 29 }
 heartbeat:Dummy: { cells: 25, exitCode: 24, everything: 24 }
+heartbeat:ethmonitor: { cells: 45, exitCode: 34, everything: 33 }
 heartbeat:IPaddr: { cells: 20, exitCode: 14, everything: 12 }
 heartbeat:IPaddr2: { cells: 95, exitCode: 83, everything: 83 }
 heartbeat:IPsrcaddr: { cells: 50, exitCode: 28, everything: 21 }
@@ -9,10 +10,12 @@ heartbeat:MailTo: { cells: 35, exitCode: 31, everything: 31 }
 heartbeat:mysql: { cells: 5, exitCode: 5, everything: 2 }
 heartbeat:nfsserver: { cells: 10, exitCode: 9, everything: 9 }
 heartbeat:nginx: { cells: 115, exitCode: 78, everything: 68 }
-heartbeat:pgsql: { cells: 95, exitCode: 91, everything: 89 }
+heartbeat:pgsql: { cells: 100, exitCode: 96, everything: 94 }
 heartbeat:portblock: { cells: 55, exitCode: 40, everything: 34 }
 heartbeat:Route: { cells: 60, exitCode: 51, everything: 38 }
 heartbeat:symlink: { cells: 65, exitCode: 58, everything: 58 }
 heartbeat:tomcat: { cells: 5, exitCode: 5, everything: 5 }
 heartbeat:VirtualDomain: { cells: 5, exitCode: 5, everything: 5 }
 pacemaker:Dummy: { cells: 40, exitCode: 38, everything: 37 }
+pacemaker:ping: { cells: 50, exitCode: 47, everything: 26 }
+pacemaker:Stateful: { cells: 49, exitCode: 48, everything: 46 }

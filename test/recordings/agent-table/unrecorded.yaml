@@ -1,5 +1,4 @@
 pacemaker:remote: It has no program to run. The controller makes the connection itself.
-heartbeat:ethmonitor: It can be recorded, beside a running cluster, but has not been yet.
 heartbeat:exportfs: It can be recorded, on a real kernel, but has not been yet.
 heartbeat:Filesystem: It can be recorded, on a real kernel, but has not been yet.
 heartbeat:iscsi: It can be recorded, on a real kernel, but has not been yet.

@@ -90,6 +90,22 @@ heartbeat:portblock:
     wrong protocol: { parameters: { protocol: icmp } }
     wrong action: { parameters: { action: drop } }
 
+heartbeat:ethmonitor:
+  cluster: true
+  parameters: { interface: eth0, name: link, link_status_only: true, repeat_count: 1, repeat_interval: 1 }
+  left: attrd_updater -Q -n link | grep -o 'value="[0-9]\+"'
+  reset: ip link set eth0 up; rm -f /run/resource-agents/*; attrd_updater -D -n link; sleep 1
+  states:
+    stopped: {}
+    running: { started: true }
+    interface missing: { parameters: { interface: eth9 } }
+    interface removed: { started: true, changed: { interface: eth9 } }
+    interface taken down: { started: true, run: ip link set eth0 down }
+    program missing: { hide: [/usr/bin/arping], parameters: { link_status_only: null } }
+    no interface: { parameters: { interface: null } }
+    wrong multiplier: { parameters: { multiplier: many } }
+    wrong count: { parameters: { repeat_count: 0 } }
+
 pacemaker:ping:
   cluster: true
   parameters: { host_list: 192.168.90.110, attempts: 1, timeout: 1, dampen: 0 }

@@ -10,7 +10,9 @@ const NUMBERS = { multiplier: 1, repeat_count: 5, repeat_interval: 10, pktcnt_ti
 
 const number = ({ parameters }: AgentProcess, name: keyof typeof NUMBERS) => Number(parameters[name] || NUMBERS[name]);
 
+/** Every action begins with it, so wrong parameters fail even a stop. */
 async function validate(run: AgentProcess): Promise<number> {
+  await run.require('arping');
   if (!run.parameters.interface)
     await run.exit(OCF.notConfigured, 'Interface name (the interface parameter) is mandatory');
   for (const name of Object.keys(NUMBERS)) {
@@ -51,7 +53,7 @@ async function works(run: AgentProcess): Promise<boolean> {
 /** A dead link is no failure of the resource: only the attribute tells of it. */
 async function check(run: AgentProcess): Promise<number> {
   const name = run.process.env.OCF_RESOURCE_INSTANCE ?? 'default';
-  for (let left = Math.max(1, number(run, 'repeat_count')); left > 0; left--) {
+  for (let left = number(run, 'repeat_count'); left > 0; left--) {
     const began = run.process.world.now;
     if (await works(run)) {
       publish(run, String(number(run, 'multiplier')));
@@ -66,7 +68,10 @@ async function check(run: AgentProcess): Promise<number> {
   return OCF.ok;
 }
 
-const monitor = (run: AgentProcess) => (marker(run, 'ethmonitor').isSet ? check(run) : OCF.notRunning);
+async function monitor(run: AgentProcess): Promise<number> {
+  await validate(run);
+  return marker(run, 'ethmonitor').isSet ? check(run) : OCF.notRunning;
+}
 
 /** ocf:heartbeat:ethmonitor: the state of an interface, as a node attribute. */
 export const actions: Actions = {
@@ -75,7 +80,8 @@ export const actions: Actions = {
     marker(run, 'ethmonitor').set(true);
     return check(run);
   },
-  stop(run) {
+  async stop(run) {
+    await validate(run);
     publish(run, null);
     marker(run, 'ethmonitor').set(false);
     return OCF.ok;
