@@ -37,7 +37,7 @@ const debianZones = packagedFirewallFiles(profileOf({ distribution: 'debian-12' 
 
 export const NETWORK: DebianEntries = {
   iproute2: { from: ['iproute', 'iproute-tc'] },
-  'iputils-ping': { from: ['iputils'] },
+  'iputils-ping': { from: ['iputils'], without: ['arping'] },
   iptables: { from: ['iptables-nft'] },
   nftables: { from: ['nftables'] },
   ethtool: { from: ['ethtool'] },
