@@ -35,5 +35,11 @@ export const LENIENT_DRBD_PROBE = 'drbd: probe outside a clone';
 /** multipathd once left the disk of an active volume alone, and `lvmdevices` added a second name of a PV without asking. */
 export const MILD_MULTIPATH = 'multipath: no map over an active volume';
 
+/**
+ * The nginx agent once ran beside Apache, ethmonitor ran without arping, and a frozen Apache delayed no action. The stops of
+ * nfsserver, Route, symlink, MailTo and ethmonitor succeeded where the real ones fail.
+ */
+export const LENIENT_AGENTS = 'resource agents: lenient in bad states';
+
 /** Whether a world has a device whose agent `EVERY_PLUG` concerns. */
 export const hasPduOrVcenter = ({ rack, vcenter }: World): boolean => Boolean(rack?.pdus.length || vcenter);

@@ -35,7 +35,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
       'Looks for the directory in the mount table. With OCF_CHECK_LEVEL=10 it also reads the device, and with 20 it writes a file.',
     stop: 'Unmounts. While the directory is busy, it sends its users SIGTERM and later SIGKILL, unless force_unmount is false.',
   },
-  'ocf:heartbeat:IPaddr': ADDRESS,
+  'ocf:heartbeat:IPaddr': { ...ADDRESS, monitor: 'Checks that any interface has the address. It sends no packet.' },
   'ocf:heartbeat:IPaddr2': ADDRESS,
   'ocf:heartbeat:IPsrcaddr': {
     start:
@@ -52,12 +52,12 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   'ocf:heartbeat:MailTo': {
     start: 'Checks for email and the mail command, creates a state file, and sends a mail.',
     monitor: 'Checks that the state file exists.',
-    stop: 'Removes the state file, and sends a mail.',
+    stop: 'Makes the checks of start, removes the state file, and sends a mail.',
   },
   'ocf:heartbeat:Route': {
     start: 'Checks that the device, the source address and the gateway are available, and adds the route.',
     monitor: 'Looks for the route in the routing table.',
-    stop: 'Deletes the route if it is there.',
+    stop: 'Deletes the route if it is there. It fails if the device is gone.',
   },
   'ocf:heartbeat:SysInfo': SYSTEM_FACTS,
   'ocf:heartbeat:VirtualDomain': {
@@ -68,7 +68,8 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
     migrate: 'migrate_to runs a live migration, and migrate_from waits until the monitor passes on the new node.',
   },
   'ocf:heartbeat:anything': {
-    start: 'Runs binfile in the background as user, and checks that it is still alive a moment later.',
+    start:
+      'Creates missing directories, runs binfile in the background as user, and checks that it is still alive a moment later.',
     monitor: 'Checks that the process in the PID file exists, and runs monitor_hook. A stale PID file is a failure.',
     stop: 'Sends SIGTERM, then SIGKILL after stop_timeout, and removes the PID file.',
   },
@@ -83,7 +84,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
     start: 'Creates a state file, and does what the monitor does.',
     monitor:
       'Checks that the state file exists. Checks the link and, unless link_status_only is set, listens for a neighbour. A dead link sets the node attribute to 0, but is no failure.',
-    stop: 'Removes the attribute and the state file.',
+    stop: 'Checks the parameters, and removes the attribute and the state file.',
   },
   'ocf:heartbeat:exportfs': {
     start: 'Checks that the directory exists, exports it to clientspec, and restores its list of clients.',
@@ -128,10 +129,11 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
     stop: 'Stops the server and the daemons other than rpcbind, and unmounts /var/lib/nfs.',
   },
   'ocf:heartbeat:nginx': {
-    start: 'Checks that the program and configfile exist, tests the configuration, and starts the server.',
+    start:
+      'Checks that the program and configfile exist, tests the configuration, and starts the server. Without httpd, it runs /usr/sbin/httpd if that exists.',
     monitor:
       'Checks the process in the PID file. At depth 10 it also fetches status10url, and at depth 30 it runs external_monitor30_cmd.',
-    stop: 'Sends SIGTERM to that process.',
+    stop: 'Sends SIGTERM to that process up to ten times, and then ends any master process that names configfile. It succeeds even if workers are left.',
   },
   'ocf:heartbeat:pgsql': {
     start:
@@ -150,7 +152,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   'ocf:heartbeat:symlink': {
     start: 'Creates the link. With backup_suffix it first renames what is in its place.',
     monitor: 'Checks that link points to target. Anything else there is an error, unless backup_suffix is set.',
-    stop: 'Removes the link, and restores the backup.',
+    stop: 'Does what the monitor does, removes the link, and restores the backup.',
   },
   'ocf:heartbeat:tomcat': {
     start: 'Checks java_home and catalina_home, starts the server, and waits until statusurl answers.',

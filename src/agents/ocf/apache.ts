@@ -1,6 +1,7 @@
 import { recover } from '../../kernel/expected-errors';
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
+import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
 import { lookup } from '../../machine/files';
 import { isListenerSuspended } from '../../machine/process-records';
@@ -10,7 +11,7 @@ import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../.
 import type { HttpdConfig } from '../../servers/httpd/config';
 import { cachedConfig } from '../../servers/httpd/config-cache';
 import { logProblem, underRoot } from '../../servers/httpd/log';
-import { startHttpd, stopHttpd } from '../../servers/httpd/server';
+import { runningMain, startHttpd, stopHttpd } from '../../servers/httpd/server';
 import { HttpdConfigError } from '../../servers/httpd/syntax';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import { agentLog, agentPrints } from './agent-log';
@@ -84,7 +85,8 @@ function pidFile(call: AgentCall): string {
 }
 
 function mainPid(call: AgentCall): number | undefined {
-  return processIn(call.machine, pidFile(call));
+  const find = isWaived(call.world, LENIENT_AGENTS) ? runningMain : processIn;
+  return find(call.machine, pidFile(call));
 }
 
 /** The page that is to be had while the server works: the configuration's status page, else its index. */
@@ -258,7 +260,7 @@ function stop(call: AgentCall): Outcome {
 
   if (!scratch.stoppingSince) agentLog(call, 'INFO', `Attempting graceful stop of apache PID ${running}`);
   scratch.stoppingSince ??= String(call.world.now);
-  if (!isServing(call, running)) return escalate(call, running);
+  if (!isServing(call, running) && !isWaived(call.world, LENIENT_AGENTS)) return escalate(call, running);
 
   stopHttpd(call.world, call.machine, running, 'TERM');
   agentLog(call, 'INFO', 'apache stopped.');
@@ -271,7 +273,7 @@ function monitor(call: AgentCall): Outcome {
     return { rc: OCF.notRunning };
   }
   if (!hasClient(call)) return NO_CLIENT;
-  if (isFrozen(call)) return { again: RETRY };
+  if (isFrozen(call) && !isWaived(call.world, LENIENT_AGENTS)) return { again: RETRY };
   if (statusPageWorks(call)) return { rc: OCF.ok };
   return call.intervalMs > 0 ? { rc: OCF.error, reason: 'Failed to access httpd status page.' } : { rc: OCF.error };
 }

@@ -3,6 +3,7 @@ import { isBefore, RELEASE } from '../../kernel/release';
 import {
   EVERY_PLUG,
   hasPduOrVcenter,
+  LENIENT_AGENTS,
   LENIENT_DRBD_PROBE,
   LOOSE_DIRECTIVES,
   MILD_DATA_LOSS,
@@ -50,6 +51,7 @@ export function asReleaseBegan(today: World, release: string, factory: Simulatio
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_DATA_LOSS);
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, LENIENT_DRBD_PROBE);
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_MULTIPATH);
+  if (isBefore(release, '1.3.0')) world = withWaiver(world, LENIENT_AGENTS);
   if (isBefore(release, '1.1.1')) world = withWaiver(world, LOOSE_DIRECTIVES);
   if (/^0\.[1-5]\./.test(release)) world = withLabelEnforcement(world, false);
   return /^0\.[12]\./.test(release) ? factory.withEarlierDefaults(world) : world;

@@ -94,6 +94,8 @@ const FIRST_RELEASE = {
   strictDrbdProbe: '1.3.0',
   /** In a lab's set-up, multipathd makes a map over the disk of an active volume. */
   mapOverVolume: '1.3.0',
+  /** In a lab's set-up, resource agents fail in bad states as the recorded ones do. */
+  strictAgents: '1.3.0',
   /** A few unneeded ports don't fail the trial `weaknesses`. */
   sparePorts: '1.3.0',
   /** An exported world doesn't draw the random numbers again with which it was built. */

@@ -4,7 +4,7 @@ import { seedRandom } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import type { Pause } from '../../kernel/runtime';
 import { toolSetOf } from '../../kernel/tool-set';
-import { LENIENT_DRBD_PROBE, MILD_DATA_LOSS, MILD_MULTIPATH, withWaiver } from '../../kernel/waivers';
+import { LENIENT_AGENTS, LENIENT_DRBD_PROBE, MILD_DATA_LOSS, MILD_MULTIPATH, withWaiver } from '../../kernel/waivers';
 import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
 import type { CommandResult } from '../../shell/command';
@@ -210,6 +210,7 @@ async function preparedWorld(lab: Lab, today: World, observer: SetupObserver): P
   if (!lab.features.realDataLoss) base = withWaiver(base, MILD_DATA_LOSS);
   if (!lab.features.strictDrbdProbe) base = withWaiver(base, LENIENT_DRBD_PROBE);
   if (!lab.features.mapOverVolume) base = withWaiver(base, MILD_MULTIPATH);
+  if (!lab.features.strictAgents) base = withWaiver(base, LENIENT_AGENTS);
 
   const build = () => applySetup(lab, base, observer);
   if (observer.onMoment || observer.onProgress || observer.onStage) return build();

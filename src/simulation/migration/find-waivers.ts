@@ -4,6 +4,7 @@ import { isBefore } from '../../kernel/release';
 import {
   EVERY_PLUG,
   hasPduOrVcenter,
+  LENIENT_AGENTS,
   LENIENT_DRBD_PROBE,
   LOOSE_DIRECTIVES,
   MD5_UNDER_SCRAM,
@@ -43,6 +44,7 @@ export function findWaivers(world: World, machine: Machine, release: string): st
     ...(isBefore(release, '1.1.1') ? directiveWaivers(machine) : []),
     ...(isBefore(release, '1.3.0') && hasPduOrVcenter(world) ? [EVERY_PLUG] : []),
     ...(isBefore(release, '1.3.0') && world.lab ? [MILD_DATA_LOSS, LENIENT_DRBD_PROBE, MILD_MULTIPATH] : []),
+    ...(isBefore(release, '1.3.0') && (world.lab || hasOnceLenientAgent(machine)) ? [LENIENT_AGENTS] : []),
   ];
 }
 
@@ -79,6 +81,11 @@ function directiveWaivers(machine: Machine): string[] {
 }
 
 const hasPostgresql = ({ packages }: Machine) => 'postgresql-server' in packages || 'postgresql-15' in packages;
+
+const ONCE_LENIENT_AGENT = /type="(apache|ethmonitor|MailTo|nfsserver|nginx|Route|symlink)"/;
+
+const hasOnceLenientAgent = (machine: Machine) =>
+  ONCE_LENIENT_AGENT.test(readFileIfThere(machine, '/var/lib/pacemaker/cib/cib.xml') ?? '');
 
 function hasLibvirtUsers(machine: Machine): boolean {
   const [, gid, members] = /^libvirt:[^:]*:(\d+):(.*)/m.exec(readFileIfThere(machine, '/etc/group') ?? '') ?? [];

@@ -9,6 +9,7 @@ import { parseUrl } from '../../../network/url';
 import { OCF } from '../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../../cluster/agents/scripted';
 
+const BINARY = '/usr/sbin/nginx';
 /** The agent checks once a second whether the server has exited, ten times at most. */
 const EXIT_WAIT_MS = 1000;
 const STOP_ATTEMPTS = 10;
@@ -17,8 +18,10 @@ const pathOf = ({ parameters }: AgentProcess) => parameters.configfile || '/etc/
 const configOf = (run: AgentProcess) => readFileIfThere(run.process.machine, pathOf(run)) ?? '';
 
 /** The default of `httpd` is Apache's program, so nginx is found only where Apache isn't installed. */
-const binaryOf = ({ process, parameters }: AgentProcess) =>
-  [parameters.httpd || '/usr/sbin/httpd', '/usr/sbin/nginx'].find((path) => hasCommand(process.machine, path));
+function binaryOf({ process, parameters, isLenient }: AgentProcess): string | undefined {
+  const paths = isLenient ? [BINARY] : [parameters.httpd || '/usr/sbin/httpd', BINARY];
+  return paths.find((path) => hasCommand(process.machine, path));
+}
 
 function pidOf(run: AgentProcess): number | undefined {
   const pidFile = /^[ \t]*pid[ \t]+["']?([^\s;"']+)/m.exec(configOf(run))?.[1] ?? '/run/nginx.pid';
@@ -31,7 +34,7 @@ async function validate(run: AgentProcess): Promise<number> {
   const port = /^[ \t]*listen[ \t]+(?:\S*:)?(\d+)[\s;]/m.exec(configOf(run))?.[1] ?? 80;
   // As recorded, the agent rejects its own default, which has no path.
   const url = run.parameters.status10url || `http://localhost:${port}`;
-  if (!/^http:\/\/.*\//.test(url)) return run.exit(OCF.invalidParameter, `Invalid STATUSURL ${url}`);
+  if (!run.isLenient && !/^http:\/\/.*\//.test(url)) return run.exit(OCF.invalidParameter, `Invalid STATUSURL ${url}`);
   return (await passesTest(run)) ? OCF.ok : OCF.notConfigured;
 }
 

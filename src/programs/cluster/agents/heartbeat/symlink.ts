@@ -39,7 +39,9 @@ export const actions: Actions = {
     return monitor(run);
   },
   async stop(run) {
-    if ((await monitor(run)) !== OCF.ok) return OCF.ok;
+    const isStarted = run.isLenient ? isLinked(run) : (await monitor(run)) === OCF.ok;
+    if (!isStarted) return OCF.ok;
+
     const { link = '', backup_suffix: suffix } = run.parameters;
     if (!(await run.logged('rm', '-vf', link))) return OCF.error;
     if (!suffix || !exists(run.process.machine, link + suffix)) return OCF.ok;

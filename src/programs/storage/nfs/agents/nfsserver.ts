@@ -104,7 +104,7 @@ async function start(run: AgentProcess): Promise<number> {
   await (initScript(run) ? startStatdAlone(run) : startDaemons(run));
   if (!(await tellServer(run, 'start'))) await run.exit(OCF.error, 'Failed to start NFS server');
   if (!process.machine.nfsd) await run.exit(OCF.error, 'Failed to start NFS server: /proc/fs/nfsd/threads');
-  if (initScript(run) && !wasTracking) openClientDatabase(run);
+  if (initScript(run) && !wasTracking && !run.isLenient) openClientDatabase(run);
   if (!run.isTrue('nfs_no_notify') && !run.isTrue('nfsv4_only')) {
     await run.log('INFO', 'executing sm-notify');
     for (const name of commaList(parameters.nfs_ip || process.machine.hostname))
