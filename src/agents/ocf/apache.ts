@@ -4,7 +4,6 @@ import { entryOf } from '../../kernel/records';
 import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
 import { lookup } from '../../machine/files';
-import { isListenerSuspended } from '../../machine/process-records';
 import type { HttpResponse } from '../../network/http';
 import { fetchAtOnce } from '../../network/http-client';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
@@ -17,6 +16,7 @@ import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import { agentLog, agentPrints } from './agent-log';
 import { hasCommand } from './commands';
 import { processIn, signalProcess } from './signals';
+import { statusPageHangs } from './status-page';
 
 /** Times of the agent's runs on an idle node, in ms. The first look at the status page comes some time after the start. */
 const RUN_TIME = 90;
@@ -105,10 +105,6 @@ const NO_CLIENT: AgentResult = {
   rc: OCF.notInstalled,
   reason: 'could not find a http client; make sure that either wget or curl is available',
 };
-
-/** The kernel still accepts connections for a frozen server, so the client waits. */
-const isFrozen = (call: AgentCall) =>
-  isListenerSuspended(call.machine, Number(/:(\d+)/.exec(statusUrl(call))?.[1] ?? 80));
 
 const MOST_REDIRECTS = 20;
 
@@ -273,7 +269,7 @@ function monitor(call: AgentCall): Outcome {
     return { rc: OCF.notRunning };
   }
   if (!hasClient(call)) return NO_CLIENT;
-  if (isFrozen(call) && !isWaived(call.world, LENIENT_AGENTS)) return { again: RETRY };
+  if (statusPageHangs(call.world, call.machine, statusUrl(call))) return { again: RETRY };
   if (statusPageWorks(call)) return { rc: OCF.ok };
   return call.intervalMs > 0 ? { rc: OCF.error, reason: 'Failed to access httpd status page.' } : { rc: OCF.error };
 }
