@@ -200,7 +200,8 @@ test('the plan marks guessed machines and unchecked lines, and is confirmed with
   await expect(plan.locator('pre')).toHaveText(/User=kim\s+Nice=5Not checked\s+ExecStart=\S+ infinity$/);
   await expectAccessible(page);
 
-  await machines.getByRole('button', { name: 'app3' }).click();
+  await machines.getByRole('button', { name: 'Several machines' }).click();
+  await page.getByRole('menuitem', { name: 'Also on app2' }).click();
   await expect(machines.getByRole('button', { pressed: true })).toHaveText(['app1', 'app2']);
   await expect(plan).not.toContainText('Where it runs is a guess.');
   await instructor.waitForNotebook();
