@@ -39,11 +39,7 @@ const launchLine = (key: string) => `exec ${LAUNCHERS}${key} "$@"`;
 
 function standardText(key: string): string {
   const description = notes?.describe(key) ?? [`${key} is simulated by Quorate.`];
-  const comments = [
-    ...description,
-    '',
-    'The real source is not here. Editing this file does not change the program.',
-  ];
+  const comments = [...description, '', 'The real source is not here. Editing this file does not change the program.'];
   return ['#!/bin/sh', ...comments.map((line) => `# ${line}`.trimEnd()), launchLine(key), ''].join('\n');
 }
 

@@ -1,5 +1,4 @@
 import { observerOf } from '../kernel/observer';
-import { isListenerSuspended } from '../machine/process-records';
 import type { World } from '../world/world';
 import { type HttpRequest, type HttpResponse, type Responder, responderOf } from './http';
 import { type Arrival, connect } from './reach';
@@ -29,10 +28,6 @@ export function incomingRequest(
   const tls = server?.isTls ?? false;
   return { server, request: { ...message, host, path: target.path, tls, address, port, client: way.source } };
 }
-
-/** Whether the kernel has accepted the connection for a server that is suspended. */
-export const isStalled = (world: World, way: Arrival, server: Responder | undefined, port: number): boolean =>
-  !!server?.isSingleProcess && isListenerSuspended(world.machines[way.machine], port);
 
 /**
  * Performs an HTTP request without advancing simulated time, for agents and proxies. Returns null if there is no

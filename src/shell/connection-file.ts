@@ -1,6 +1,7 @@
 import { byteLength } from '../machine/bytes';
+import { isStalled } from '../machine/stalled-server';
 import type { HttpResponse } from '../network/http';
-import { incomingRequest, isStalled, type Message, WGET } from '../network/http-client';
+import { incomingRequest, type Message, WGET } from '../network/http-client';
 import type { Arrival } from '../network/reach';
 import type { Target } from '../network/url';
 import { boundProcess } from './bound';

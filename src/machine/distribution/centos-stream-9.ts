@@ -139,6 +139,7 @@ export const CENTOS_STREAM_9: Profile = {
       'agent-manpages cibsecrets corosync-ge-2 default-concurrent-fencing default-resource-stickiness default-sbd-sync generated-manpages monotonic nagios ncurses remote systemd',
     gluePlugins: false,
     allAgents: false,
+    portblockKeepsRules: false,
     stickiness: 1,
     properties: { 'concurrent-fencing': 'true' },
   },

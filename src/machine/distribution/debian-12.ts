@@ -113,6 +113,7 @@ export const DEBIAN_12: Profile = {
     features: 'agent-manpages cibsecrets corosync-ge-2 generated-manpages lha monotonic nagios ncurses remote systemd',
     gluePlugins: true,
     allAgents: true,
+    portblockKeepsRules: true,
     bareSeconds: true,
   },
   sbd: { config: '/etc/default/sbd' },

@@ -181,6 +181,8 @@ interface ClusterFacts {
     gluePlugins: boolean;
     /** Whether the resource-agents package has all of the project's agents. */
     allAgents: boolean;
+    /** Whether its portblock was seen to leave its rules behind. */
+    portblockKeepsRules: boolean;
     /** Whether Pacemaker's metadata for systemd resources gives times without the `s` suffix. */
     bareSeconds?: boolean;
     /** The `resource-stickiness` that the build writes into a new CIB, if any. */

@@ -1,8 +1,9 @@
 import { notSimulated } from '../../../kernel/support';
 import { type Attempt, isRefused, traceRefused } from '../../../kernel/trace';
+import { isStalled } from '../../../machine/stalled-server';
 import { dialHost } from '../../../network/dial';
 import type { HttpRequest, HttpResponse } from '../../../network/http';
-import { incomingRequest, isStalled, type Message } from '../../../network/http-client';
+import { incomingRequest, type Message } from '../../../network/http-client';
 import type { Arrival } from '../../../network/reach';
 import { type Target, urlOf } from '../../../network/url';
 import type { Process } from '../../../shell/process';

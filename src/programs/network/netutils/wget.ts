@@ -40,8 +40,8 @@ class Download {
     return { ...WGET, method: this.#options.has('spider') ? 'HEAD' : 'GET' };
   }
 
-  #patience(phase: 'connect' | 'read'): number | undefined {
-    const seconds = Number(this.#options.value(`${phase}-timeout`) ?? this.#options.value('timeout'));
+  #patience(given: string | undefined): number | undefined {
+    const seconds = Number(given ?? this.#options.value('timeout'));
     return seconds > 0 ? seconds * 1000 : undefined;
   }
 
@@ -82,7 +82,13 @@ class Download {
     const name = address === target.host ? '' : `${target.host} (${target.host})|${address}|`;
     await this.#say(`Connecting to ${name === '' ? address : name}:${target.port}... `);
     noticeProxy(this.#process, 'wget', target.scheme);
-    const way = await openConnection(this.#process, address, target.port, 'tcp', this.#patience('connect'));
+    const way = await openConnection(
+      this.#process,
+      address,
+      target.port,
+      'tcp',
+      this.#patience(this.#options.value('connect-timeout')),
+    );
     if (way.kind !== 'connected') {
       await this.#say(`failed: ${connectError(way)}.\n`);
       return way.kind === 'timeout' ? this.#retry(target, address) : STATUS.network;
@@ -91,7 +97,7 @@ class Download {
     const response = await exchange(this.#process, way, address, target, {
       ...this.#message,
       trusting: this.#options.has('trusting'),
-      patience: this.#patience('read') ?? READ_TIMEOUT_MS,
+      patience: this.#patience(this.#options.value('read-timeout')) ?? READ_TIMEOUT_MS,
     });
     await this.#process.sleep(2);
     if (response === 'self-signed') {

@@ -1,4 +1,5 @@
 import { hasCommand } from '../../../../agents/ocf/commands';
+import { profileOf } from '../../../../machine/distribution/profile';
 import { noticeNotSimulated } from '../../../../machine/support-notice';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../scripted';
@@ -58,7 +59,7 @@ const isThere = async ({ process }: AgentProcess, rule: string[]) =>
 
 /** As recorded, Debian 12's agent never finds its rules: it adds them twice, and removes none. */
 function noticeDebianDefect({ process }: AgentProcess): void {
-  if (process.machine.distribution !== 'debian-12') return;
+  if (!profileOf(process.machine).pacemaker.portblockKeepsRules) return;
 
   const what = "the failure of Debian 12's portblock to remove its rules";
   process.transact((world, { name }) => noticeNotSimulated(world, name, what));

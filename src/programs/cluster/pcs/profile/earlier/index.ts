@@ -1,4 +1,5 @@
 /** What pcs 0.9 and Pacemaker 1.1 accepted, and both tool sets refuse. Guides for CentOS 7 use it. */
+import { BoundedRegExp } from '../../../../../text/regex/bounded-regexp';
 import { CREATE } from '../positions';
 import { type ForeignSyntax, wholeWords } from '../rewrite';
 import { asPromotable, createdAsClone } from './clones';
@@ -8,13 +9,13 @@ import { OLD_PROPERTIES } from './properties';
 /** A command that only has another name now. */
 const renamed = (old: string, current: string): ForeignSyntax => ({
   syntax: `pcs ${old}`,
-  pattern: wholeWords(new RegExp(`^pcs ${old}`)),
+  pattern: wholeWords(new BoundedRegExp(`^pcs ${old}`)),
   rewrite: `pcs ${current}`,
 });
 
 const setupWith = (option: string): ForeignSyntax => ({
   syntax: `pcs cluster setup ${option}`,
-  pattern: new RegExp(String.raw`^pcs cluster setup(?: \S+)* ${option}[ =]`),
+  pattern: new BoundedRegExp(String.raw`^pcs cluster setup(?: \S+)* ${option}[ =]`),
   rewrite: currentSetup,
   related: 'pcs cluster setup NAME NODE [addr=ADDRESS]… [transport knet|udp|udpu]',
 });
@@ -114,27 +115,29 @@ const RESOURCES: readonly ForeignSyntax[] = [
   },
   {
     syntax: 'pcs resource create … --master',
-    pattern: wholeWords(new RegExp(String.raw`${CREATE}(?: \S+)* --master`)),
+    pattern: wholeWords(new BoundedRegExp(String.raw`${CREATE}(?: \S+)* --master`)),
     rewrite: createdAsClone,
     related: 'pcs resource promotable GROUP',
   },
   {
     syntax: 'pcs resource create … master',
     pattern: wholeWords(
-      new RegExp(String.raw`${CREATE}(?: \S+)*(?<! (?:(?:--)?(?:group|before|after)|clone|promotable|bundle)) master`),
+      new BoundedRegExp(
+        String.raw`${CREATE}(?: \S+)*(?<! (?:(?:--)?(?:group|before|after)|clone|promotable|bundle)) master`,
+      ),
     ),
     rewrite: createdAsClone,
   },
   {
     syntax: 'pcs resource create … --clone',
-    pattern: wholeWords(new RegExp(String.raw`${CREATE}(?: \S+)* --clone`)),
+    pattern: wholeWords(new BoundedRegExp(String.raw`${CREATE}(?: \S+)* --clone`)),
     rewrite: createdAsClone,
     related: 'pcs resource clone GROUP',
   },
   { syntax: 'params', pattern: wholeWords(/^(pcs (?:resource|stonith) create \S+ \S+) params/), rewrite: '$1' },
   {
     syntax: 'op … requires=',
-    pattern: new RegExp(String.raw`${CREATE}(?: \S+)* op(?: (?!meta |clone |promotable )\S+)* requires=`),
+    pattern: new BoundedRegExp(String.raw`${CREATE}(?: \S+)* op(?: (?!meta |clone |promotable )\S+)* requires=`),
     rewrite: requiresAsMeta,
   },
   {
@@ -164,7 +167,7 @@ const RESOURCES: readonly ForeignSyntax[] = [
   },
   {
     syntax: 'pcs constraint colocation add SOURCE TARGET',
-    pattern: new RegExp(
+    pattern: new BoundedRegExp(
       String.raw`^(?!.* with )(pcs constraint colocation add(?=(${ROLE}))\2 [^\s=]+)(?=${COLOCATION_TARGET})`,
     ),
     rewrite: '$1 with',

@@ -1,4 +1,5 @@
 /** Rewrites the cluster properties that Pacemaker 2.0 removed or renamed. */
+import { BoundedRegExp } from '../../../../../text/regex/bounded-regexp';
 import type { ForeignSyntax } from '../rewrite';
 
 const SET = 'pcs property set';
@@ -36,7 +37,7 @@ function withSuccessors(call: string): string {
   return [...commands].map(([command, settings]) => [command, ...settings].join(' ')).join(' && ');
 }
 
-const setting = (name: string) => ({ syntax: name, pattern: new RegExp(`^${SET}(?: [^\\s&]+)* ${name}=`) });
+const setting = (name: string) => ({ syntax: name, pattern: new BoundedRegExp(`^${SET}(?: [^\\s&]+)* ${name}=`) });
 
 export const OLD_PROPERTIES: readonly ForeignSyntax[] = [
   ...[...WITHOUT_SUCCESSOR].map(([name, related]) => ({ ...setting(name), related })),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { LENIENT_AGENTS, withWaiver } from '../../../kernel/waivers';
-import { startWorld } from '../../../lab/worlds/worlds';
-import { Simulation } from '../../../simulation/simulation';
-import type { World } from '../../../world/world';
+import { LENIENT_AGENTS, withWaiver } from '../../../src/kernel/waivers';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { Simulation } from '../../../src/simulation/simulation';
+import type { World } from '../../../src/world/world';
 
 const AGENTS = 'OCF_ROOT=/usr/lib/ocf /usr/lib/ocf/resource.d/heartbeat';
 
