@@ -11,6 +11,8 @@ const NOT_INPUTS = ['commands', 'expected.txt', 'note.txt', 'prepare'];
 
 /** What depends on the moment or the machine of a run. */
 const MASKS: readonly [pattern: RegExp, replacement: string][] = [
+  // Quorate's own note follows the real error, and has its own tests.
+  [/^quorate: The syntax .* removed\b.*\n/gm, ''],
   // An agent's own validation depends on the programs that the machine has.
   [/Warning: Validation result from agent:\n( {2}.*\n)*/g, ''],
   [/\[stderr\]\n(?=\[exit)/, ''],

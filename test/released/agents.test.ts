@@ -31,9 +31,9 @@ test('no packaged script changes unnoticed', () => {
     createHash('md5').update(text).digest('hex'),
   ]);
   expect(Object.fromEntries(digests)).toEqual({
-    'heartbeat/Dummy': '574a2e0ebc9d8247ef87807abef3851f',
-    'heartbeat/Stateful': '7fb87fc6e2238be2d690e7fec9f76b27',
-    'pacemaker/Dummy': '8bb97f4ac9d92e43677888727e39eb66',
-    'pacemaker/Stateful': '28da0fa8d184b1c9b36d7eea6247b7a2',
+    'heartbeat/Dummy': '11be4585082768897fbce2b4c45a8df6',
+    'heartbeat/Stateful': '1d0c783a5342a03b061cd147b38942b9',
+    'pacemaker/Dummy': '7c94771885a87e2aba9e114efee30a8e',
+    'pacemaker/Stateful': 'aaf95ce08e49fe5ff04b76778f9b5a8f',
   });
 });
