@@ -1,4 +1,4 @@
-import { writeFile } from '../machine/files';
+import { removeFileIfThere, writeFile } from '../machine/files';
 import { knownPackage, placePackage } from '../machine/packages/install';
 import { offerPackages } from '../programs/families';
 import type { Program, ProgramTable } from '../shell/process';
@@ -36,6 +36,8 @@ const ON_DEBIAN_13 = [
   'fence-agents-virsh',
 ];
 
+const LOCK_DAEMON = '/usr/bin/lvmlockd';
+
 /** The machine of the recordings: `node1`, as root, no cluster daemon running. */
 export function recordingWorld(table: ProgramTable, tools?: ToolSetName): World {
   const world = testWorld(table);
@@ -53,6 +55,8 @@ export function recordingWorld(table: ProgramTable, tools?: ToolSetName): World 
     const entry = knownPackage(node1, name);
     if (entry) placePackage(node1, entry, { time });
   }
+  // The test world has every program, but an agent found this one missing there.
+  removeFileIfThere(node1, LOCK_DAEMON, time);
   const noHosts = JSON.stringify({ format_version: 1, data_version: 0, known_hosts: {} });
   writeFile(node1, '/var/lib/pcsd/known-hosts', noHosts, { time, mode: 0o600, makeParents: true });
   return world;
