@@ -69,7 +69,7 @@ function cellCommand(agent: Agent, { parameters, changed, hide = [] }: State, ac
   ]);
 }
 
-/** The actions that only look share a trial with the start. Each of the others needs the state anew. */
+/** `validate-all`, a probe and `monitor` change nothing, so they share a trial with `start`. Other actions get a fresh state. */
 export function trialsOf(usual: Agent, state: State): Trial[] {
   const agent = state.timeout ? { ...usual, timeout: state.timeout } : usual;
   const start = state.started && agentCommand(agent, 'start', state.parameters ?? {});
