@@ -25,14 +25,21 @@ export function ocfProviders(machine: Machine): string[] {
     .map(([name]) => name);
 }
 
-/** Agents of a provider: the executable files in its folder. */
-export function ocfTypes(machine: Machine, provider: string): string[] {
-  return entries(machine, `${FOLDER}/${provider}`)
+/** The executable files in a folder whose names fit, and the links to such files. */
+function programsIn(machine: Machine, folder: string, names: RegExp): string[] {
+  return entries(machine, folder)
     .filter(([name, entry]) => {
-      const inode = entry.kind === 'symlink' ? peekInode(machine, scriptPath(provider, name)) : entry;
-      return inode?.kind === 'file' && !name.startsWith('.') && (inode.mode & 0o111) !== 0;
+      if (!names.test(name)) return false;
+
+      const inode = entry.kind === 'symlink' ? peekInode(machine, `${folder}/${name}`) : entry;
+      return inode?.kind === 'file' && (inode.mode & 0o111) !== 0;
     })
     .map(([name]) => name);
+}
+
+/** Agents of a provider: the programs in its folder that aren't hidden. */
+export function ocfTypes(machine: Machine, provider: string): string[] {
+  return programsIn(machine, `${FOLDER}/${provider}`, /^[^.]/);
 }
 
 export function initScripts(machine: Machine): string[] {
@@ -43,9 +50,7 @@ export function initScripts(machine: Machine): string[] {
 
 /** Fence agents: programs of that name. */
 export function fenceTypes(machine: Machine): string[] {
-  return entries(machine, '/usr/sbin')
-    .filter(([name, inode]) => name.startsWith('fence_') && inode.kind === 'file' && (inode.mode & 0o111) !== 0)
-    .map(([name]) => name);
+  return programsIn(machine, '/usr/sbin', /^fence_/);
 }
 
 /** Units that can be resources, as pacemaker lists them: services without their suffix, others with it. */

@@ -6,8 +6,8 @@ const ADDRESS: Actions = {
   start:
     'Finds the interface and netmask for ip, from the parameters or the local networks. Adds the address and announces it.',
   monitor:
-    'Checks that the address is configured. It sends no packet, so it does not notice a pulled cable or a duplicate address.',
-  stop: 'Removes the address if it is there.',
+    'Checks that the address is on that interface, with that netmask. It sends no packet, so it does not notice a pulled cable or a duplicate address.',
+  stop: 'Removes the address if it is on that interface, with that netmask.',
 };
 
 /** An agent whose work is to keep node attributes up to date. */
@@ -40,8 +40,8 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   'ocf:heartbeat:IPsrcaddr': {
     start:
       'Checks that the node has ipaddress and a route to destination, and makes the address the source of that route.',
-    monitor: 'Looks for a route with that source address.',
-    stop: 'Removes the source address from the routes.',
+    monitor: 'Makes the checks of start, and looks for a route with that source address.',
+    stop: 'Removes the source address from the routes. It fails if the route has another source instead.',
   },
   'ocf:heartbeat:LVM-activate': {
     start:
@@ -52,11 +52,11 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   'ocf:heartbeat:MailTo': {
     start: 'Checks for email and the mail command, creates a state file, and sends a mail.',
     monitor: 'Checks that the state file exists.',
-    stop: 'Makes the checks of start, removes the state file, and sends a mail.',
+    stop: 'Makes the checks of start. If the state file exists, it removes it and sends a mail.',
   },
   'ocf:heartbeat:Route': {
     start: 'Checks that the device, the source address and the gateway are available, and adds the route.',
-    monitor: 'Looks for the route in the routing table.',
+    monitor: 'Looks for the route in the routing table. Except in a probe, it fails if the device is gone.',
     stop: 'Deletes the route if it is there. It fails if the device is gone.',
   },
   'ocf:heartbeat:SysInfo': SYSTEM_FACTS,
@@ -69,7 +69,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:heartbeat:anything': {
     start:
-      'Creates missing directories, runs binfile in the background as user, and checks that it is still alive a moment later.',
+      'Creates missing directories for pidfile and the logs, runs binfile in the background as user, and checks that it is still alive a moment later.',
     monitor: 'Checks that the process in the PID file exists, and runs monitor_hook. A stale PID file is a failure.',
     stop: 'Sends SIGTERM, then SIGKILL after stop_timeout, and removes the PID file.',
   },
@@ -77,14 +77,14 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
     start:
       'Checks that the program and configfile exist, starts the server, waits for its process, and fetches its status page.',
     monitor:
-      'Checks the process in the PID file, and fetches the status page. With statusurl or testregex, the page must also match.',
-    stop: 'Ends the process in the PID file, and any workers that are left.',
+      'Checks the program, configfile and the process in the PID file, and fetches the status page. Any answer will do, unless statusurl or testregex is set: then the status must be 200, and the page must match.',
+    stop: 'Ends the process in the PID file, and any workers that are left. Without the program or configfile, it succeeds and ends nothing.',
   },
   'ocf:heartbeat:ethmonitor': {
-    start: 'Creates a state file, and does what the monitor does.',
+    start: 'Checks for arping and the parameters, creates a state file, and does what the monitor does.',
     monitor:
-      'Checks that the state file exists. Checks the link and, unless link_status_only is set, listens for a neighbour. A dead link sets the node attribute to 0, but is no failure.',
-    stop: 'Checks the parameters, and removes the attribute and the state file.',
+      'Makes the checks of start, and looks for the state file. Checks the link and, unless link_status_only is set, listens for a neighbour. A dead link sets the node attribute to 0, but is no failure.',
+    stop: 'Makes the checks of start, and removes the attribute and the state file.',
   },
   'ocf:heartbeat:exportfs': {
     start: 'Checks that the directory exists, exports it to clientspec, and restores its list of clients.',
@@ -113,8 +113,9 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:heartbeat:mysql': {
     start:
-      'Checks the programs, config, datadir, the user and its right to write. Starts the server, and checks that it stays up.',
-    monitor: 'Checks the process in the PID file. With an OCF_CHECK_LEVEL above 0 it also reads test_table.',
+      'Checks the programs, config, datadir, the user and its right to write. Starts the server, and checks that it is still alive a moment later. With test_passwd it also reads test_table.',
+    monitor:
+      'Checks the process in the PID file, and that the programs, config, datadir and the user still exist. With an OCF_CHECK_LEVEL above 0 it also reads test_table.',
     stop: 'Sends SIGTERM, and SIGKILL shortly before the timeout.',
   },
   'ocf:heartbeat:nfsnotify': {
@@ -130,23 +131,24 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:heartbeat:nginx': {
     start:
-      'Checks that the program and configfile exist, tests the configuration, and starts the server. Without httpd, it runs /usr/sbin/httpd if that exists.',
+      'Checks that the program and configfile exist, tests the configuration, and starts the server. Unless the parameter httpd is set, it runs /usr/sbin/httpd if that exists.',
     monitor:
-      'Checks the process in the PID file. At depth 10 it also fetches status10url, and at depth 30 it runs external_monitor30_cmd.',
-    stop: 'Sends SIGTERM to that process up to ten times, and then ends any master process that names configfile. It succeeds even if workers are left.',
+      'Checks the process in the PID file. At depth 10 it also fetches status10url, which must match status10regex. At depth 30 it runs external_monitor30_cmd. Without the program or configfile, it reports the server as stopped.',
+    stop: 'Sends SIGTERM to that process up to ten times, and then ends any master process that names configfile. It succeeds even if workers are left. Without the program or configfile, it succeeds and ends nothing.',
   },
   'ocf:heartbeat:pgsql': {
     start:
       'Checks the programs, the configuration and pgdata, starts the server, and waits until it answers. With replication it starts a standby, and refuses while PGSQL.lock exists.',
     monitor:
-      'Checks the process in postmaster.pid, and runs a query. With replication the primary scores its standbys. Standbys without a primary compare their log positions.',
-    stop: 'Asks for a fast shutdown, and waits for the server to end.',
+      'Reports the server as stopped if a check of start fails. Otherwise it checks the process in postmaster.pid, and runs a query. With replication the primary scores its standbys. Standbys without a primary compare their log positions.',
+    stop: 'Asks for a fast shutdown, and waits for the server to end. If a check of start fails, it succeeds and ends nothing.',
     promote: 'Creates PGSQL.lock, and makes the standby the primary.',
     demote: 'Stops the server. PGSQL.lock stays, unless no standby runs.',
   },
   'ocf:heartbeat:portblock': {
     start: 'Adds the iptables rule that drops the port for action=block, or deletes it for action=unblock.',
-    monitor: 'Looks for the rule, and for the state file that start has created.',
+    monitor:
+      'With the rule in place, action=block counts as running and action=unblock as stopped. Without the rule, it only looks for the state file that start has created.',
     stop: 'Does the opposite of start.',
   },
   'ocf:heartbeat:symlink': {
@@ -156,8 +158,9 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:heartbeat:tomcat': {
     start: 'Checks java_home and catalina_home, starts the server, and waits until statusurl answers.',
-    monitor: 'Looks for a Java process with tomcat_name, and fetches statusurl.',
-    stop: 'Ends that process.',
+    monitor:
+      'Looks for a Java process with tomcat_name, and fetches statusurl. If a check of start fails, it reports the server as stopped.',
+    stop: 'Kills that process. If a check of start fails, it succeeds and ends nothing.',
   },
   'ocf:linbit:drbd': {
     start:

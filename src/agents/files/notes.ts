@@ -8,6 +8,8 @@ import { agentOfKey, keyAt } from './program';
 const ACTION_WIDTH = 10;
 /** Named like fence agents. */
 const FENCE_TOOLS = /^fence_(virtd|kdump_send|scsi_check)/;
+/** The controller does this agent's work, so it can't be run by hand. */
+const REMOTE_AGENT = 'ocf:pacemaker:remote';
 
 /** Breaks a text into lines that fit a terminal beside an action's name. */
 const linesOf = (text: string) => text.match(/\S.{0,65}(?=\s|$)/g) ?? [];
@@ -32,7 +34,7 @@ function resourceAgentNotes(provider: string, type: string): string[] {
     '',
     ...actionLines(actions),
     '',
-    'To see the checks of one run: pcs resource debug-monitor RESOURCE --full',
+    ...(name === REMOTE_AGENT ? [] : ['To see the checks of one run: pcs resource debug-monitor RESOURCE --full']),
     'For a script to start your own agent from, see ocf:heartbeat:Dummy.',
   ];
 }

@@ -43,6 +43,27 @@ test('a file says whether its program is simulated, and what the actions check',
   expect(await sh('cat /usr/sbin/pcs')).toContain('pcs is simulated by Quorate');
 });
 
+test('a file suggests debug-monitor only if its agent can be run by hand', async () => {
+  const { sh } = await node();
+
+  expect(await sh(`cat ${IPADDR2}`)).toContain('debug-monitor');
+  expect(await sh(`cat ${AGENTS}/pacemaker/remote`)).not.toContain('debug-monitor');
+});
+
+test('a stop without the configuration leaves the server running, as the file says', async () => {
+  const { sh } = await node();
+  await sh(`${INSTALL} nginx`);
+
+  const agent = `${AGENTS}/heartbeat/nginx`;
+  const run = (action: string) => sh(`OCF_RESKEY_httpd=/usr/sbin/nginx ${agent} ${action} >&2; echo $?`);
+  expect(await run('start')).toBe('0\n');
+
+  await sh('mv /etc/nginx/nginx.conf /root');
+  expect([await run('monitor'), await run('stop')]).toEqual(['7\n', '0\n']);
+  expect(await sh('pgrep -a nginx')).toContain('master');
+  expect(await sh(`tr -d '#' < ${agent} | tr -s ' \\n' ' '`)).toContain('it succeeds and ends nothing');
+});
+
 describe('an edit leaves an agent working', () => {
   test.each([
     [`sed -i 's/no such words/other words/' ${IPADDR2}`, false],
@@ -148,10 +169,11 @@ describe('a fence agent under a new name', () => {
     expect(await sh('fence_virsh -o metadata')).toBe(metadata);
   });
 
-  test('is a device that fences', async () => {
+  test.each(['cp', 'ln -s'])('is a device that fences after %s', async (copy) => {
     const { sh, bootOf } = await node();
     const boot = bootOf('node3');
-    await sh('cp /usr/sbin/fence_virsh /usr/sbin/fence_mine');
+    await sh(`${copy} /usr/sbin/fence_virsh /usr/sbin/fence_mine`);
+    expect(await sh('pcs stonith list')).toContain('fence_mine');
     await sh('pcs stonith create mine fence_mine ip=192.168.122.1 username=root password=centos --wait');
 
     expect(await sh('pcs stonith fence node3 2>&1; sleep 60')).toContain('node3 fenced');
