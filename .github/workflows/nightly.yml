@@ -19,7 +19,7 @@ jobs:
     runs-on: ubuntu-latest
     # The browsers are Debian's packages.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=1g
     timeout-minutes: 120
     steps:

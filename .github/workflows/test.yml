@@ -23,7 +23,7 @@ jobs:
       fail-fast: false
       matrix:
         os: ${{ fromJSON(inputs.systems || '["ubuntu-latest", "macos-latest", "windows-latest"]') }}
-        node: [20, 22, 24]
+        node: [20, 22, 24, 26]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -34,6 +34,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      # npm 12 has stricter defaults than the npm that comes with Node.
+      - if: matrix.node == 26
+        run: npm install --global npm@12
       - run: npm ci
       # The browser tests use the Chrome that the runners come with.
       - run: npm run test:ci

@@ -25,7 +25,7 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
       run: 'release',
     },
     { name: 'checkout with CRLF', command: node('tools/run.mjs', 'tools/smoke/checkout.ts', '--crlf'), run: 'sweep' },
-    checkoutOnNode(24),
+    checkoutOnNode(26),
     {
       name: 'page in one file',
       command: npm('run', '-s', 'build:file', '--', '--logLevel', 'error'),

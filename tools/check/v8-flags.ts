@@ -9,8 +9,9 @@ const BY_MAJOR_VERSION = new Map([
       '--no-turbo-loop-peeling',
     ],
   ],
-  // Node 24 has one, which is good enough for all but the hottest functions.
+  // Node 24 and 26 have one, which is good enough for all but the hottest functions.
   [13, ['--invocation-count-for-turbofan=60000']],
+  [14, ['--invocation-count-for-turbofan=60000']],
 ]);
 
 /**

@@ -21,7 +21,10 @@ if (process.argv.includes('--reuse-build')) process.env.QUORATE_DIST = join(ROOT
 const folder = mkdtempSync(join(tmpdir(), 'quorate-installed-'));
 
 function tarball(): string {
-  const [{ filename, size }] = JSON.parse(run(npm('pack', '--json', '--pack-destination', folder), ROOT));
+  // npm 11 prints an array here, and npm 12 an object.
+  const packed = JSON.parse(run(npm('pack', '--json', '--pack-destination', folder), ROOT));
+  const [{ filename, size }] = Object.values(packed) as [{ filename: string; size: number }];
+
   verify(
     `the package fits in ${PACKAGE_BYTES_MAX / 1e6} MB (${(size / 1e6).toFixed(2)} MB)`,
     size <= PACKAGE_BYTES_MAX,
@@ -29,13 +32,13 @@ function tarball(): string {
   return join(folder, filename);
 }
 
-async function tryOut(name: string, source: string): Promise<void> {
+async function tryOut(name: string, source: string, ...settings: string[]): Promise<void> {
   console.log(`from ${name}`);
   const cwd = join(folder, `${name} 설치`);
   const installed = join(cwd, 'node_modules/quorate');
   mkdirSync(cwd);
   writeFileSync(join(cwd, 'package.json'), '{}');
-  run(npm('install', '--prefer-offline', '--no-audit', '--no-fund', source), cwd);
+  run(npm('install', '--prefer-offline', '--no-audit', '--no-fund', ...settings, source), cwd);
   const quorate = (...args: string[]) => run(npm('exec', '--offline', '--', 'quorate', ...args), cwd);
   verify('it lists labs', quorate('lab', 'list').includes('cluster-lab'));
   verify('it explains itself', quorate('serve', '--help').includes('--host'));
@@ -79,7 +82,7 @@ try {
   const packed = tarball();
   lintPackage(packed);
   await tryOut('tarball', packed);
-  await tryOut('git', `git+${pathToFileURL(snapshotRepository(folder))}`);
+  await tryOut('git', `git+${pathToFileURL(snapshotRepository(folder))}`, '--allow-git=root');
 } finally {
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 }
