@@ -42,7 +42,7 @@ export default defineConfig({
     isolate: false,
     maxWorkers: '100%',
     tags: [{ name: 'release', description: 'Repeats what another test covers: see src/kernel/test-runs.ts.' }],
-    setupFiles: process.env.QUORATE_TEST_PART ? ['tools/check/test-part.ts'] : [],
+    setupFiles: ['test/settle-imports.ts', ...(process.env.QUORATE_TEST_PART ? ['tools/check/test-part.ts'] : [])],
     execArgv: [...V8_FLAGS],
     coverage: {
       include: ['src/**/*.ts'],
