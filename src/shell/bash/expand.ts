@@ -8,6 +8,7 @@ import { type Field, FieldBuilder, fieldSize } from './fields';
 import { expandPathname } from './glob';
 import { expandParameter, type Parameter } from './parameter';
 import { hasPattern } from './pattern';
+import { joinRegExp, literalPieces, type RegExpPiece } from './regexp-quoting';
 import type { Shell } from './shell';
 import { parseWord, type WordContext } from './words';
 
@@ -98,39 +99,28 @@ async function expandSingle(shell: Shell, word: Word, context: Partial<WordConte
 
 /** The right side of `=~`: quoted parts match themselves. */
 export async function expandRegExp(shell: Shell, word: Word): Promise<string> {
-  const parts = word.parts;
-  if (parts === undefined) return unquoteRegExp(word.text);
-  let source = '';
-  let at = word.pos;
-  for (const part of parts) {
-    at = part.end;
-    if (part.type === 'Literal') source += unquoteRegExp(part.text);
-    else if (part.type === 'Glob' && part.parts === undefined) source += part.text;
-    else if (part.type === 'Glob') {
-      source += '[';
-      for (const inner of part.parts) source += await regExpOfPart(shell, inner);
-      source += ']';
-    } else source += await regExpOfPart(shell, part);
-  }
-  return at < word.end ? source + word.text.slice(at - word.pos) : source;
+  const pieces: RegExpPiece[] = [];
+  for (const part of word.parts ?? []) pieces.push(...(await regExpPieces(shell, part)));
+
+  const rest = word.text.slice((word.parts?.at(-1)?.end ?? word.pos) - word.pos);
+  return joinRegExp([...pieces, ...literalPieces(rest)]);
 }
 
-async function regExpOfPart(shell: Shell, part: WordPart): Promise<string> {
-  if (part.type === 'Literal') return unquoteRegExp(part.text);
-  if (part.type === 'Glob' || part.type === 'ExtendedGlob' || part.type === 'BraceExpansion') return part.text;
+async function regExpPieces(shell: Shell, part: WordPart): Promise<RegExpPiece[]> {
+  if (part.type === 'Glob' && part.parts !== undefined) {
+    const members: RegExpPiece[] = [];
+    for (const inner of part.parts) members.push(...(await regExpPieces(shell, inner)));
+    return [...literalPieces('['), ...members, ...literalPieces(']')];
+  }
+  if (['Literal', 'Glob', 'ExtendedGlob', 'BraceExpansion'].includes(part.type)) return literalPieces(part.text);
+
   const builder = new FieldBuilder(null);
   await addPart(shell, builder, part, { split: false });
   const text = builder
     .finish()
     .map((field) => field.text)
     .join(' ');
-  const isQuoted = part.type === 'DoubleQuoted' || part.type === 'SingleQuoted' || part.type === 'AnsiCQuoted';
-  return isQuoted ? text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : text;
-}
-
-/** Unquoted text of a regular expression: `\x` quotes what is special, else it is `x`. */
-function unquoteRegExp(text: string): string {
-  return text.replace(/\\([\s\S])/g, (_, c: string) => (/[\\^$.*+?()[\]{}|]/.test(c) ? `\\${c}` : c));
+  return [{ text, isQuoted: ['DoubleQuoted', 'SingleQuoted', 'AnsiCQuoted'].includes(part.type) }];
 }
 
 /** Adds what a word expands to. */
