@@ -22,6 +22,13 @@ function nodeSetting(level: string, node: string, setting: string): string {
   return `crm node ${level} ${node} ${value ? `set ${name} ${value}` : `delete ${name}`}`;
 }
 
+/** Advice moves a member within its group. That takes one commit, or the cluster would act on the group without it. */
+export const withCrmReordering = (line: string): string =>
+  line.replace(
+    /\bpcs resource group add (\S+) (\S+) --(before|after) ([\w.-]+)/g,
+    String.raw`printf '%s\n' 'modgroup $1 remove $2' 'modgroup $1 add $2 $3 $4' commit | crm configure`,
+  );
+
 const NODES: readonly Rewrite[] = [
   [/^node unstandby((?: [\w.-]+)*)$/, (nodes) => forEach(nodes, (node) => `crm node online ${node}`)],
   [/^node unmaintenance((?: [\w.-]+)*)$/, (nodes) => forEach(nodes, (node) => `crm node ready ${node}`)],
@@ -54,10 +61,6 @@ const RESOURCES: readonly Rewrite[] = [
   [/^resource manage (\S+) --monitor$/, 'crm configure edit $1'],
   [/^resource update (\S+) op monitor interval=(\w+)$/, 'crm configure monitor $1 $2'],
   [/^resource op add (\S+) monitor interval=(\w+) role=(\w+)$/, 'crm configure monitor $1:$3 $2'],
-  [
-    /^resource group add (\S+) (\S+) --(before|after) (\S+)$/,
-    'crm configure modgroup $1 remove $2 && crm configure modgroup $1 add $2 $3 $4',
-  ],
   [/^(?:resource|stonith) enable$/, 'crm resource start'],
   [/^resource move$/, 'crm resource move'],
   [/^resource describe$/, 'crm ra info'],
@@ -91,7 +94,7 @@ const REWRITES = [...NODES, ...CLUSTER, ...RESOURCES, ...CONSTRAINTS];
 function rewritten(call: string): string {
   const words = call.slice('pcs '.length);
   const [pattern, crm] = REWRITES.find(([each]) => each.test(words)) ?? [];
-  if (!pattern || !crm) return withCrm(call);
+  if (!pattern || !crm) return withCrm(withCrmReordering(call));
 
   return typeof crm === 'string' ? words.replace(pattern, crm) : crm(...(pattern.exec(words) ?? []).slice(1));
 }

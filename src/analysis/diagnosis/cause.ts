@@ -4,7 +4,7 @@ import { nativeCommand } from '../../machine/packages/native-command';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { crmAdvice, crmCommand } from '../crm-advice';
+import { crmAdvice, crmCommand, withCrmReordering } from '../crm-advice';
 import type { RuleId } from '../review/rule-ids';
 
 /** What was observed. Nodes may be given by node name or machine name. */
@@ -133,7 +133,7 @@ export function nativeIn(world: World, { machine, text }: Command): Command {
   const written = forRehearsal(world, text);
   return on(
     entryOf(world.machines, machine) ?? { name: machine },
-    usesCrm(world, machine) ? withCrm(written) : written,
+    usesCrm(world, machine) ? withCrm(withCrmReordering(written)) : written,
   );
 }
 

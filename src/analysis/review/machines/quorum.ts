@@ -12,7 +12,7 @@ import { machineOfNode } from '../../facts/clusters';
 import { differences, sharedPartsOf } from '../../facts/corosync';
 import { namesOf } from '../cib/configuration';
 import { whileStopped } from '../commands';
-import { aboutNodes, bySubject, listed, type Rule, run } from '../rule';
+import { aboutNodes, bySubject, listed, type Rule } from '../rule';
 import { joinsAtBoot, type Site } from './site';
 
 /** What each member would start with. */
@@ -151,8 +151,8 @@ export const QUORUM_RULES = {
     },
     source: 'votequorum(5), two_node and expected_votes',
     cure: {
-      ko: '노드마다 한 표를 줍니다. 노드가 두 대이면 `two_node: 1`을 설정하거나 쿼럼 장치를 추가합니다.',
-      en: 'Give each node one vote. With two nodes, set `two_node: 1` or add a quorum device.',
+      ko: '클러스터를 중지한 상태에서 노드마다 한 표를 줍니다. 노드가 두 대이면 `two_node: 1`을 설정하거나 쿼럼 장치를 추가합니다.',
+      en: 'With the cluster stopped, give each node one vote. With two nodes, set `two_node: 1` or add a quorum device.',
     },
     check(site) {
       if (site.configuration.cluster.options.noQuorumPolicy === 'ignore') return [];
@@ -186,8 +186,8 @@ export const QUORUM_RULES = {
     },
     source: 'votequorum(5), expected_votes',
     cure: {
-      ko: '`corosync.conf`에서 `expected_votes`를 지워 노드 목록으로 계산하게 합니다.',
-      en: 'Remove `expected_votes` from `corosync.conf`, so that it is counted from the node list.',
+      ko: '클러스터를 중지한 상태에서 `corosync.conf`의 `expected_votes`를 지워 노드 목록으로 계산하게 합니다.',
+      en: 'With the cluster stopped, remove `expected_votes` from `corosync.conf`, so that it is counted from the node list.',
     },
     fix: () => editConfig('/expected_votes/d'),
     check: (site) =>
@@ -205,7 +205,10 @@ export const QUORUM_RULES = {
       en: 'Nodes that boot behind a broken network can gain quorum of their own, and then fence the survivors or run their services a second time.',
     },
     source: 'votequorum(5), wait_for_all and last_man_standing',
-    cure: run('pcs quorum update wait_for_all=1'),
+    cure: {
+      ko: '모든 노드에서 클러스터를 중지하고 `pcs quorum update wait_for_all=1` 명령을 실행한 뒤 다시 시작합니다.',
+      en: 'Stop the cluster on all nodes, run `pcs quorum update wait_for_all=1`, and start it again.',
+    },
     fix: () => whileStopped('pcs quorum update wait_for_all=1'),
     check(site) {
       // A node that stays off, or is started by hand, can't come back to fence.

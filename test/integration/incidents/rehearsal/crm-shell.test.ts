@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { crmCommand, crmSentence } from '../../../../src/analysis/crm-advice';
+import { nativeIn } from '../../../../src/analysis/diagnosis/cause';
 import { CIB_RULES } from '../../../../src/analysis/review/cib';
 import { NODE_RULES } from '../../../../src/analysis/review/machines';
+import { startWorld } from '../../../../src/lab/worlds/worlds';
 import { Cluster } from '../../../../src/library';
+import { machinesOf } from '../../machines';
 
 const CONFIGURATION = `root@web1:~# crm configure show
 node 1: web1
@@ -58,6 +61,34 @@ test.each<[string, string, RegExp]>([
   expect(exitCode, stderr).toBe(0);
   expect(await isShown()).toBe(!before);
 });
+
+test('a group is reordered in one commit', async () => {
+  const cluster = await copy.fork();
+  const epoch = async () => Number(/ epoch="(\d+)"/.exec((await cluster.run('web1', 'cibadmin --query')).stdout)?.[1]);
+  const before = await epoch();
+
+  await cluster.run('web1', crmCommand('pcs resource group add site web --after vip'));
+  expect((await cluster.run('web1', 'crm configure show site')).stdout).toContain('group site vip web');
+  expect(await epoch()).toBe(before + 1);
+});
+
+test('a lab with only crm gets the same reordering as a rehearsal', async () => {
+  const { run, simulation } = machinesOf(await startWorld('after-debian', 1));
+  await run('node1', 'apt-get install -y crmsh');
+
+  const text = 'pcs resource group add site web --after vip && pcs resource cleanup web';
+  expect(nativeIn(simulation.world, { machine: 'node1', text }).text).toBe(crmCommand(text));
+});
+
+test.each(['no-wait-for-all', 'quorum-too-low', 'node-holds-quorum'] as const)(
+  'the advice for %s says to stop the cluster',
+  (id) => {
+    const { en, ko } = NODE_RULES[id].cure;
+
+    expect(crmSentence(en)).toMatch(/Stop the cluster|With the cluster stopped/);
+    expect(crmSentence(ko)).toContain('클러스터를 중지');
+  },
+);
 
 test('no rule of the review names pcs to a user of crm', () => {
   const advice = Object.values({ ...CIB_RULES, ...NODE_RULES }).flatMap(({ cure }) => [cure.en, cure.ko]);
