@@ -244,6 +244,31 @@ describe('the status of DRBD', () => {
     expect(sentencesOf(text)).toEqual(['db1: data is Primary, and its disks are UpToDate, Diskless.']);
   });
 
+  test.each([
+    ['data role:Primary\n  disk:UpToDate\n  db2 role:Secondary\n    peer-disk:Diskless', 'Diskless'],
+    [
+      'data role:Primary\n  disk:UpToDate\n  peer role:Secondary\n    replication:SyncSource peer-disk:Inconsistent done:4.20',
+      'Inconsistent',
+    ],
+    [
+      'data role:Primary\nvolume:0 disk:UpToDate\nvolume:1 disk:UpToDate\ndb2 role:Secondary\nvolume:0 peer-disk:UpToDate\nvolume:1 peer-disk:Outdated',
+      'UpToDate, Outdated',
+    ],
+  ])('the disk of the peer is reported: %j', (status, disks) => {
+    expect(sentencesOf(`[root@db1 ~]# drbdadm status\n${status}\n`)).toEqual([
+      `db1: data is Primary, and its disk is UpToDate. Connection: Connected. Peer disk: ${disks}.`,
+    ]);
+  });
+
+  test.each([
+    ['cs:Connected ro:Primary/Secondary ds:UpToDate/Diskless', 'Connection: Connected. Peer disk: Diskless.'],
+    ['cs:StandAlone ro:Primary/Unknown ds:UpToDate/DUnknown', 'Connection: StandAlone.'],
+  ])('/proc/drbd with %s names the disk of the peer if it is known', (fields, ending) => {
+    expect(sentencesOf(`[root@db1 ~]# cat /proc/drbd\n 0: ${fields} C r-----\n`)).toEqual([
+      `db1: drbd0 is Primary, and its disk is UpToDate. ${ending}`,
+    ]);
+  });
+
   test('what ssh printed is not the state of the host in the prompt', () => {
     const text = '[root@db1 ~]# ssh db2 drbdadm status\ndata role:Secondary\n  disk:Outdated\n';
     expect(sentencesOf(text)).toEqual(['data is Secondary, and its disk is Outdated.']);

@@ -22,8 +22,8 @@ const en = {
     `The placement may be wrong, since constraints depend on node attributes that the text lacks: ${names}.`,
   partlyReviewed:
     'An incomplete configuration is reviewed only for the settings that it shows, not for missing fence devices, constraints or monitors.',
-  drbd: (name: string, role: string, disks: readonly string[], connections: string) =>
-    `${name} is ${role}, and its ${disks.length > 1 ? 'disks are' : 'disk is'} ${disks.join(', ')}.${connections && ` Connection: ${connections}.`}`,
+  drbd: (name: string, role: string, disks: readonly string[], connections: string, peerDisks: string) =>
+    `${name} is ${role}, and its ${disks.length > 1 ? 'disks are' : 'disk is'} ${disks.join(', ')}.${connections && ` Connection: ${connections}.`}${peerDisks && ` Peer disk: ${peerDisks}.`}`,
   beforePromotion: (names: string) =>
     `This list ends before the promotion of ${names}, which waits until the agent has set its promotion scores. Resources that depend on it start after that.`,
   defined: (part: string, items: string) => `The text has these ${part}: ${items}.`,
@@ -73,8 +73,8 @@ const ko: typeof en = {
     `텍스트에 없는 노드 속성을 제약 조건이 사용하므로 배치가 실제와 다를 수 있습니다: ${names}.`,
   partlyReviewed:
     '불완전한 구성은 텍스트에 나온 설정만 검토하며, 펜스 장치, 제약 조건, 모니터가 빠졌는지는 검토하지 않습니다.',
-  drbd: (name, role, disks, connections) =>
-    `${name}의 역할은 ${role}, 디스크 상태는 ${disks.join(', ')}입니다.${connections && ` 연결 상태: ${connections}.`}`,
+  drbd: (name, role, disks, connections, peerDisks) =>
+    `${name}의 역할은 ${role}, 디스크 상태는 ${disks.join(', ')}입니다.${connections && ` 연결 상태: ${connections}.`}${peerDisks && ` 상대 노드의 디스크 상태: ${peerDisks}.`}`,
   beforePromotion: (names) =>
     `이 목록은 ${names}의 승격 직전까지입니다. 승격은 에이전트가 승격 점수를 설정한 뒤에 이루어지고, 승격에 의존하는 리소스는 그다음에 시작됩니다.`,
   defined: (part, items) => `텍스트에 나오는 ${part}: ${items}.`,
