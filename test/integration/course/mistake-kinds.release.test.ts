@@ -38,6 +38,18 @@ test('a correction that would fail is withheld, unless its failure gets a note t
   expect((await noteOn('vgcreate --shared /dev/sdc pool'))?.fix).toHaveLength(1);
 });
 
+test('“with” is suggested only between two resources', async () => {
+  const reader = new Reader(Simulation.ofFork(await startWorld('after-shared', 1)));
+  const noteOn = async (words: string) =>
+    (await reader.examine({ machine: 'node1', command: `pcs constraint colocation add ${words}` })).note?.id;
+
+  for (const words of ['a b', 'Unpromoted a promoted b -INFINITY', 'a b INFINITY with-rsc-role=promote --force'])
+    expect.soft(await noteOn(words), words).toBe('colocation-with');
+
+  for (const words of ['a INFINITY', 'a 100', 'a with', 'Promoted a', 'a --force', 'a score=5', 'a wiht b', 'a WITH b'])
+    expect.soft(await noteOn(words), words).not.toBe('colocation-with');
+});
+
 test('every kind has a case', () => {
   expect(Object.keys(KINDS).filter((id) => !CASES.includes(`\n# ${id}`))).toEqual([]);
 });

@@ -8,6 +8,12 @@ import type { Attempt, Finding, Recognisers } from './attempt';
 
 const USAGE = /^Usage: pcs/m;
 
+const ROLE = '(?:Promoted|Unpromoted|Master|Slave|Started|Stopped)';
+const SCORE = String.raw`[+-]?(?:\d+|INFINITY)`;
+/** One side of a colocation: a resource, with or without a role. */
+const SIDE = String.raw`(?:${ROLE} )?(?!(?:with|${ROLE}|${SCORE})(?: |$))[a-z_][\w.-]*`;
+const COLOCATION_OPTIONS = String.raw`(?: ${SCORE})?(?: [\w-]+=\S+| --\S+)*`;
+
 /** Recognises a line that got the error and has the form of one of the rules. */
 const rewriting =
   (error: RegExp, ...rules: SyntaxRule[]) =>
@@ -45,9 +51,9 @@ export const PCS_SYNTAX = {
     rewrite: 'pcs constraint ticket add $2 $1',
   }),
 
-  'colocation-with': rewriting(/^Usage: pcs|^Error: /m, {
-    pattern: /^(?!.* with )(pcs constraint colocation add (?:(?:[Pp]romoted|[Mm]aster) )?\S+) /,
-    rewrite: '$1 with ',
+  'colocation-with': rewriting(USAGE, {
+    pattern: new RegExp(`^(pcs constraint colocation add ${SIDE}) (${SIDE}${COLOCATION_OPTIONS})$`, 'i'),
+    rewrite: '$1 with $2',
   }),
 
   'old-pcs'(attempt) {
