@@ -187,6 +187,7 @@ export const fakeFactory: SimulationFactory = {
   run: (world) => new FakeSimulation(world),
   without: (world) => world,
   withEarlierDefaults: async (world) => world,
+  withEarlierPrograms: async (world) => world,
   tryOut: async () => {},
   parse: (saved, update = (stored) => stored) => {
     const world = update(JSON.parse(saved)) as World;

@@ -41,5 +41,8 @@ export const MILD_MULTIPATH = 'multipath: no map over an active volume';
  */
 export const LENIENT_AGENTS = 'resource agents: lenient in bad states';
 
+/** Apache once took the first virtual host that fitted, even if a later one had the very address. */
+export const FIRST_VIRTUAL_HOST = 'httpd: first virtual host that fits';
+
 /** Whether a world has a device whose agent `EVERY_PLUG` concerns. */
 export const hasPduOrVcenter = ({ rack, vcenter }: World): boolean => Boolean(rack?.pdus.length || vcenter);

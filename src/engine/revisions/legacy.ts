@@ -2,6 +2,7 @@ import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { isBefore, RELEASE } from '../../kernel/release';
 import {
   EVERY_PLUG,
+  FIRST_VIRTUAL_HOST,
   hasPduOrVcenter,
   LENIENT_AGENTS,
   LENIENT_DRBD_PROBE,
@@ -45,12 +46,13 @@ export async function releasedLabOf({ start: { lab }, legs: [first] }: Run): Pro
 }
 
 /** A start world with the defaults that `release` had, in which the directives that it accepted still pass. */
-export function asReleaseBegan(today: World, release: string, factory: SimulationFactory) {
-  let world = today;
+export async function asReleaseBegan(today: World, release: string, factory: SimulationFactory) {
+  let world = isBefore(release, '1.3.0') ? await factory.withEarlierPrograms(today) : today;
   if (isBefore(release, '1.3.0') && hasPduOrVcenter(world)) world = withWaiver(world, EVERY_PLUG);
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_DATA_LOSS);
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, LENIENT_DRBD_PROBE);
   if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_MULTIPATH);
+  if (isBefore(release, '1.3.0')) world = withWaiver(world, FIRST_VIRTUAL_HOST);
   if (isBefore(release, '1.3.0')) world = withWaiver(world, LENIENT_AGENTS);
   if (isBefore(release, '1.1.1')) world = withWaiver(world, LOOSE_DIRECTIVES);
   if (/^0\.[1-5]\./.test(release)) world = withLabelEnforcement(world, false);

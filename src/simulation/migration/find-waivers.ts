@@ -3,6 +3,7 @@ import { loadConfig } from '../../corosync/problems';
 import { isBefore } from '../../kernel/release';
 import {
   EVERY_PLUG,
+  FIRST_VIRTUAL_HOST,
   hasPduOrVcenter,
   LENIENT_AGENTS,
   LENIENT_DRBD_PROBE,
@@ -44,6 +45,7 @@ export function findWaivers(world: World, machine: Machine, release: string): st
     ...(isBefore(release, '1.1.1') ? directiveWaivers(machine) : []),
     ...(isBefore(release, '1.3.0') && hasPduOrVcenter(world) ? [EVERY_PLUG] : []),
     ...(isBefore(release, '1.3.0') && world.lab ? [MILD_DATA_LOSS, LENIENT_DRBD_PROBE, MILD_MULTIPATH] : []),
+    ...(isBefore(release, '1.3.0') && world.lab ? [FIRST_VIRTUAL_HOST] : []),
     ...(isBefore(release, '1.3.0') && (world.lab || hasOnceLenientAgent(machine)) ? [LENIENT_AGENTS] : []),
   ];
 }
