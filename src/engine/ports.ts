@@ -113,6 +113,8 @@ export interface LabSummary {
   readonly enforcesLabels?: boolean;
   /** The lab's own tool set, if it leaves no choice. */
   readonly tools?: ToolSetName;
+  /** Whether an imported lab is a drawn task or exam. Absent if a release before 1.3.0 imported it. */
+  readonly hasTasks?: boolean;
   /** The hashes that work in an imported lab records in its `Start`, and a sitting's seed. */
   readonly origin?: { readonly revision: string; readonly setup: string; readonly seed?: number };
 }

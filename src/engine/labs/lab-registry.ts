@@ -35,7 +35,8 @@ export class LabRegistry implements LabRegistryPort {
     const { id, title, duration, difficulty, subject, world, tools = sitting?.tools } = lab;
     const { labRevision, startPrint } = await import('../../lab/format/revision');
     const origin = { revision: labRevision(files), setup: startPrint(files), ...(sitting && { seed: sitting.seed }) };
-    const summary = { id, title, duration, difficulty, subject, world, prepared: true, tools, origin };
+    const hasTasks = TASK_KEY in files;
+    const summary = { id, title, duration, difficulty, subject, world, prepared: true, tools, hasTasks, origin };
     this.list(summary, async () => files);
     return summary;
   }

@@ -91,7 +91,7 @@ export function LabRow({ lab, mark, page, ...common }: LabRowProps) {
   return (
     <Row
       {...common}
-      kind={kindOfLab(lab.id)}
+      kind={kindOfLab(lab)}
       target={`#lab=${encodeURIComponent(lab.id)}`}
       label={page ? t.page(page) : undefined}
       title={lab.title[common.language] || lab.title.en}

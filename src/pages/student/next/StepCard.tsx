@@ -30,7 +30,7 @@ function kindOf(target: Target) {
   if (target.kind === 'activity') return kindOfActivity(target.activity);
   if (target.kind === 'questions') return undefined;
 
-  return target.kind === 'lab' ? kindOfLab(target.lab.id) : target.kind;
+  return target.kind === 'lab' ? kindOfLab(target.lab) : target.kind;
 }
 
 function isWorkIn(target: Target, lab: string): boolean {
