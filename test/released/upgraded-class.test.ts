@@ -1,8 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { courseChanges } from '../../src/classroom/gradebook/course-changes';
+import { gradebookOf, studentNotes } from '../../src/classroom/gradebook/gradebook';
+import { HELD_FOR } from '../../src/classroom/grades/keys';
 import { randomId } from '../../src/classroom/live/joining';
 import { localGrader } from '../../src/cli/grade/graders';
+import { syllabusFiles } from '../../src/course/syllabus/files';
+import { readSyllabus } from '../../src/course/syllabus/read';
 import { servedClass } from '../integration/grades/served-class';
 
 const EXAM = 'two-notes';
@@ -55,7 +60,7 @@ test("the gradebook notes a held result until it is accepted, in place of 'Nothi
   const notes = async () => Object.fromEntries((await exports()).csv.map((row) => [row.Name, row.Notes]));
   expect(await notes()).toMatchObject({
     'Student A': 'Two notes: Not timed by the class server.',
-    'Student B': 'An exam result without a sitting is not counted',
+    'Student B': 'Two notes: A result without a sitting is not counted',
   });
 
   const action = { kind: 'accept-results', student: STUDENT_B } as const;
@@ -68,6 +73,40 @@ test('a further result without a sitting is noted beside an accepted one', async
   const held = store.heldResults.all()[0]!;
   store.heldResults.hold({ ...held, student: STUDENT_A, text: held.text.replace(STUDENT_B, STUDENT_A) });
 
-  const noted = (await gradebook()).rows.filter(({ flags }) => flags.includes('held'));
+  const noted = (await gradebook()).rows.filter(({ heldExams }) => heldExams.some(({ id }) => id === EXAM));
   expect(noted.map(({ student }) => student[0].name)).toEqual(['Student A', 'Student B']);
+});
+
+test('the note on a held result goes when its exam leaves the course, and returns with it', async () => {
+  const { store, entries, gradebook } = await openClass();
+  const flags = async () => (await gradebook()).rows.find(({ student }) => student[0].name === 'Student B')?.flags;
+  const withExam = [...entries()];
+  const course = JSON.stringify({ title: 'Course', days: [{ activities: [{ chapter: 'quorum' }] }] });
+
+  store.saveEntries(courseChanges(entries(), null, readSyllabus(syllabusFiles(course, new Map()), [])));
+  expect(await flags()).not.toContain('held');
+
+  store.saveEntries(withExam);
+  expect(await flags()).toContain('held');
+});
+
+test('a backup that is restored into a new class tells who began before the upgrade', async () => {
+  const old = await openClass();
+  const backup = [...old.entries(), ...(await old.client(old.store.secret).examArchive())];
+
+  const { client, store } = await servedClass(localGrader());
+  const instructor = client(store.secret);
+  expect((await instructor.examsOverview()).exams).toEqual([]);
+
+  for (const [key, value] of backup) await instructor.saveEntry(key, value);
+
+  expect((await instructor.examsOverview()).exams).toMatchObject([{ lab: EXAM, begunEarlier: [STUDENT_56] }]);
+});
+
+test('a held result that a backup of 1.2.0 lists without its exam is still noted', async () => {
+  const { entries } = await openClass();
+  const saved = new Map([...entries()].filter(([key]) => !key.startsWith(HELD_FOR)));
+
+  const notes = gradebookOf([], saved, null, []).rows.flatMap((row) => studentNotes(row, 'en'));
+  expect(notes).toContain('An exam result without a sitting is not counted');
 });

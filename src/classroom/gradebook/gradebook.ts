@@ -4,7 +4,7 @@ import { groupBy } from '../../kernel/group';
 import type { Score } from '../../lab/grading/score';
 import { asTranslated, type Language } from '../../text/translated';
 import { classResults } from '../grades/class-results';
-import { sendersOfHeldResults } from '../grades/held';
+import { heldResultsIn } from '../grades/held';
 import { type Override, overridesIn, overridesOf } from '../grades/overrides';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
@@ -47,6 +47,8 @@ export interface GradebookRow {
   readonly comment: string;
   /** Every change of this student's grades, oldest first. */
   readonly overrides: readonly Override[];
+  /** The exams for which this student has sent a result without a sitting, as far as they are known. */
+  readonly heldExams: readonly Column[];
   readonly flags: readonly ('absent' | 'nothing' | 'held' | 'unlisted' | 'namesake' | Gap)[];
 }
 
@@ -78,7 +80,9 @@ export function gradebookOf(
     ({ id, isUnknown }) => !(course && isUnknown && isPracticeLab?.(id)),
   );
   const overrides = overridesIn(entries);
-  const heldSenders = sendersOfHeldResults(entries);
+  const planned = columns.filter(({ day }) => day !== undefined);
+  // Once its exam has left the course, a held result is missing from no total.
+  const allHeld = heldResultsIn(entries).filter(({ lab }) => !lab || planned.some(({ id }) => id === lab));
   const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
   const names = groupBy(students, ([{ name }]) => nameKey(name));
   const hasRoster = students.some(([{ listed }]) => listed);
@@ -91,8 +95,9 @@ export function gradebookOf(
     const isGraded =
       gap !== 'unread' && counted.every((cell) => !cell || isSettled(cell) || columns[cells.indexOf(cell)]?.isUnknown);
     const hasNamesake = names.get(nameKey(name))?.length !== 1;
+    const held = allHeld.filter(({ sender }) => student.some((person) => person.sender === sender));
     const flags: GradebookRow['flags'][number][] = gap ? [gap] : [];
-    if (student.some(({ sender }) => sender && heldSenders.has(sender))) flags.push('held');
+    if (held.length > 0) flags.push('held');
     else if (own.length === 0 && gap !== 'unread')
       flags.push(listed && student.length === 1 && !hasNamesake ? 'absent' : 'nothing');
     if (hasNamesake) flags.push('namesake');
@@ -104,6 +109,7 @@ export function gradebookOf(
       points: isGraded ? Math.round(scores.reduce((sum, { points }) => sum + points, 0) * 100) / 100 : null,
       comment: student.flatMap(({ key }) => entries.get(commentKey(key)) || []).join(' '),
       overrides: overridesOf(student, overrides),
+      heldExams: planned.filter(({ id }) => held.some(({ lab }) => lab === id)),
       flags,
     };
   });
@@ -170,13 +176,14 @@ export function cellNotes({ best, latest, earned, sittings }: Cell, column: Colu
   return notes.filter(Boolean).join(' ');
 }
 
-export function studentNotes({ flags, student }: GradebookRow, language: Language): string[] {
+export function studentNotes({ flags, heldExams, student }: GradebookRow, language: Language): string[] {
   const words = gradebookMessages[language];
   const senders = student.filter(({ sender }) => sender).length;
   const formerNames = student[0].listed?.formerNames;
+  const onHeld = heldExams.map(({ title }) => words.heldFor(title[language]));
 
   return [
-    ...flags.map((flag) => words[flag]),
+    ...flags.flatMap((flag) => (flag === 'held' && onHeld.length > 0 ? onHeld : words[flag])),
     ...(senders > 1 ? [words.merged(senders)] : []),
     ...(formerNames ? [words.formerly(formerNames.join(', '))] : []),
   ];

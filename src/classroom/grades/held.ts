@@ -1,12 +1,23 @@
 import type { Entries } from '../gradebook/entries';
-import { HELD, RECEIVED } from './keys';
+import { HELD, HELD_FOR, RECEIVED } from './keys';
 
-/** The members with a result that waits for the instructor. Accepting one records its receipt, which no older backup undoes. */
-export function sendersOfHeldResults(entries: Entries): Set<string> {
-  const senders = new Set<string>();
-  for (const [key, value] of entries)
-    if (value && key.startsWith(HELD) && !entries.has(RECEIVED + key.slice(HELD.length)))
-      senders.add(JSON.parse(value));
+export interface HeldEntry {
+  readonly sender: string;
+  /** Unknown in a backup of 1.2.0, until a class server has restored it. */
+  readonly lab?: string;
+}
 
-  return senders;
+/** The results that wait for the instructor. Accepting one records its receipt, which no older backup undoes. */
+export function heldResultsIn(entries: Entries): HeldEntry[] {
+  const held: HeldEntry[] = [];
+  for (const [key, value] of entries) {
+    if (!value || !key.startsWith(HELD)) continue;
+
+    const digest = key.slice(HELD.length);
+    if (entries.has(RECEIVED + digest)) continue;
+
+    const lab = entries.get(HELD_FOR + digest);
+    held.push({ sender: JSON.parse(value), lab: lab ? JSON.parse(lab) : undefined });
+  }
+  return held;
 }

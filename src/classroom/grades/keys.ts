@@ -9,6 +9,8 @@ export const INHERITED = 'inherited/';
 export const RECEIVED = 'received/';
 /** Followed by the digest of a result that came without a sitting. The value is its sender's id as JSON. */
 export const HELD = 'held/';
+/** Followed by the same digest. The value is the id of that result's exam as JSON. A backup of 1.2.0 lacks it. */
+export const HELD_FOR = 'held-for/';
 /** The value lists the digests of results that need no sitting. */
 export const ADMITTED = 'admitted/';
 

@@ -1,6 +1,17 @@
 import * as z from 'zod/mini';
 import { type Entries, gradesKey } from '../gradebook/entries';
-import { ADMITTED, HELD, INHERITED, OVERRIDE, RECEIVED, RECORD, SERVED_EXAMS, SITTING, valuesUnder } from './keys';
+import {
+  ADMITTED,
+  HELD,
+  HELD_FOR,
+  INHERITED,
+  OVERRIDE,
+  RECEIVED,
+  RECORD,
+  SERVED_EXAMS,
+  SITTING,
+  valuesUnder,
+} from './keys';
 
 const text = z.string();
 const time = z.int().check(z.minimum(0), z.maximum(8.64e15));
@@ -33,6 +44,7 @@ const SCHEMAS = {
   [INHERITED]: z.object({ student: text, lab: text, grade: score, withdrawn: z.array(text) }),
   [RECEIVED]: time,
   [HELD]: text,
+  [HELD_FOR]: text,
   [ADMITTED]: z.array(text),
   [SERVED_EXAMS]: z.array(text),
   [gradesKey('')]: z.record(text, score),

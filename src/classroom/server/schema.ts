@@ -1,3 +1,4 @@
+import { HELD_FOR } from '../grades/keys';
 import { type Statement, StorageError } from './atomic-database';
 import { ClassFileError } from './class-file-error';
 import { newInvitation, newSecret } from './codes';
@@ -54,6 +55,10 @@ const FROM_FORMAT_2 = `
     SELECT substr(lab, 1, instr(lab || '@', '@') - 1), student FROM parts WHERE kind = 'run'
     UNION SELECT substr(lab, 1, instr(lab || ' ', ' ') - 1), student FROM results;`;
 
+// The gradebook reads only entries, and those of format 3 don't name a held result's exam.
+const FROM_FORMAT_3 = `
+  REPLACE INTO entries (key, value) SELECT '${HELD_FOR}' || lower(hex(digest)), json_quote(lab) FROM held_results;`;
+
 export function createClass(database: ClassDatabase): void {
   database.write([
     [SINCE_FORMAT_1],
@@ -72,7 +77,7 @@ export function upgradeClass(database: ClassDatabase): void {
   const toFormat2: Statement[] = format === 1 ? [[SINCE_FORMAT_2], [FROM_FORMAT_1]] : [];
   const toFormat3: Statement[] = format <= 2 ? [[SINCE_FORMAT_3], [FROM_FORMAT_2]] : [];
   try {
-    database.write([...toFormat2, ...toFormat3, [SINCE_FORMAT_4]]);
+    database.write([...toFormat2, ...toFormat3, [SINCE_FORMAT_4], [FROM_FORMAT_3]]);
   } catch (error) {
     throw error instanceof StorageError ? new ClassFileError(`can't upgrade the class file: ${error.message}`) : error;
   }

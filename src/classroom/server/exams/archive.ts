@@ -16,6 +16,7 @@ const UNPACKED_BYTES_MAX = 4 * EXAM_LIMITS.inputBytes;
 
 const itemSchema = z.union([
   z.object({ changes: z.array(loggedChangeSchema) }),
+  z.object({ earlierWork: z.array(z.object({ lab: z.string(), student: z.string() })) }),
   z.object({ held: z.object({ student: z.string(), lab: z.string(), text: z.string(), at: whole }) }),
   z.object({
     sitting: sittingSchema,
@@ -26,7 +27,8 @@ const itemSchema = z.union([
 type Item = z.infer<typeof itemSchema>;
 
 /** The exams of a class as entries for a backup. A key names its content, so a later backup adds to an earlier one. */
-export async function archiveOf({ sittings, examLog, heldResults }: ClassStore): Promise<[string, string][]> {
+export async function archiveOf(store: ClassStore, examIds: readonly string[]): Promise<[string, string][]> {
+  const { sittings, examLog, heldResults } = store;
   const entries: [string, string][] = [];
   const add = async (item: Item) => {
     const text = JSON.stringify(item);
@@ -40,6 +42,10 @@ export async function archiveOf({ sittings, examLog, heldResults }: ClassStore):
   }
   for (const held of heldResults.all()) await add({ held });
   if (examLog.all().length > 0) await add({ changes: [...examLog.all()] });
+
+  // Other labs are left out, so that 1.2.0 can still read the backup of a class without exams.
+  const earlierWork = examLog.earlierWork().filter(({ lab }) => examIds.includes(lab));
+  if (earlierWork.length > 0) await add({ earlierWork });
   return entries;
 }
 
@@ -55,6 +61,7 @@ export async function restoreArchived({ sittings, examLog, heldResults }: ClassS
       item.changes.map((change) => examLog.addition(change)),
     );
   if ('held' in item) return heldResults.hold(item.held);
+  if ('earlierWork' in item) return examLog.restoreEarlierWork(item.earlierWork);
 
   const { sitting, paper, input } = item;
   const own = sittings.all().filter(({ student, lab }) => student === sitting.student && lab === sitting.lab);

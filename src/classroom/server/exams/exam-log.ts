@@ -3,13 +3,19 @@ import type { LoggedChange } from '../../sittings/changes';
 import type { Statement } from '../atomic-database';
 import type { Tables } from '../tables';
 
+/** A student had work in a lab when the class file was upgraded to sittings. */
+interface EarlierWork {
+  readonly lab: string;
+  readonly student: string;
+}
+
 /** What has happened to the exams of a class, apart from their sittings. */
 export class ExamLog {
   readonly #tables: Tables;
   readonly #entry: (key: string) => string;
   /** Every report asks for the rules. */
   #cache: LoggedChange[] | undefined;
-  #earlierWork: { lab: string; student: string }[] | undefined;
+  #earlierWork: EarlierWork[] | undefined;
 
   constructor(tables: Tables, entry: (key: string) => string) {
     this.#tables = tables;
@@ -39,9 +45,20 @@ export class ExamLog {
     return ['INSERT OR IGNORE INTO exam_changes VALUES (?, ?, ?)', change.id, change.at, JSON.stringify(change)];
   }
 
-  /** The students who had work in this lab when the class file was upgraded to sittings. */
-  begunEarlier(lab: string): string[] {
+  earlierWork(): readonly EarlierWork[] {
     this.#earlierWork ??= this.#tables.rows('SELECT lab, student FROM earlier_work');
-    return this.#earlierWork.filter((row) => row.lab === lab).map(({ student }) => student);
+    return this.#earlierWork;
+  }
+
+  /** The students who have earlier work in this lab. */
+  begunEarlier(lab: string): string[] {
+    return this.earlierWork().flatMap((work) => (work.lab === lab ? work.student : []));
+  }
+
+  /** Throws ClassError. */
+  restoreEarlierWork(works: readonly EarlierWork[]): void {
+    const insert = 'INSERT OR IGNORE INTO earlier_work VALUES (?, ?)';
+    this.#tables.write(...works.map(({ lab, student }): Statement => [insert, lab, student]));
+    this.#earlierWork = undefined;
   }
 }

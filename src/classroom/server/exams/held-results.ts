@@ -1,4 +1,4 @@
-import { HELD, RECEIVED } from '../../grades/keys';
+import { HELD, HELD_FOR, RECEIVED } from '../../grades/keys';
 import { ClassError, LIMITS } from '../../live/protocol';
 import type { HeldResults } from '../../sittings/overview';
 import type { Statement } from '../atomic-database';
@@ -36,9 +36,11 @@ export class HeldResultStore {
     )
       throw new ClassError('quota');
 
+    const saveEntry = 'REPLACE INTO entries (key, value) VALUES (?, ?)';
     tables.write(
       ['INSERT INTO held_results VALUES (?, ?, ?, ?, ?, ?)', student, lab, at, digest, size, text],
-      ['REPLACE INTO entries (key, value) VALUES (?, ?)', HELD + digest.toString('hex'), JSON.stringify(student)],
+      [saveEntry, HELD + digest.toString('hex'), JSON.stringify(student)],
+      [saveEntry, HELD_FOR + digest.toString('hex'), JSON.stringify(lab)],
     );
   }
 

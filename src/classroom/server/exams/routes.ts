@@ -44,7 +44,7 @@ export function studentExamRoutes({ store, exams, allowances }: Services) {
 export function instructorExamRoutes({ store, exams, allowances }: Services) {
   return new Hono()
     .get('/exams', async (context) => context.json(await exams.overview()))
-    .get('/exams/archive', async (context) => context.json(await archiveOf(store)))
+    .get('/exams/archive', async (context) => context.json(await archiveOf(store, await exams.ids())))
     .post('/exams/changes', async (context) => {
       await exams.change(parse(changeSchema, await allowances.body(context, LIMITS.statusBytes)));
       return context.json(null);
