@@ -36,7 +36,8 @@ export class OrdersWatch {
     if (labSession.playback) return null;
 
     // After a reload the undo steps arrive late, and they know of orders that are gone by now.
-    const start = Math.min(timeline.branch.start, world.now);
+    // The displayed time says nothing about that: the other branch may end before this one begins.
+    const start = Math.min(timeline.branch.start, this.#engine.world.now);
     const isContinuous = start >= this.#timelineStart;
     if (!isContinuous) this.#ledgers = new WeakMap();
     this.#timelineStart = start;
