@@ -79,7 +79,7 @@ const OF_PROOF = {
 export const FIRST_FORMAT = { ...OF_GRADING, ...OF_PROOF };
 
 /** The first release that has each correction. It applies to labs of every format, but not to earlier results. */
-const FIRST_RELEASE = {
+export const FIRST_RELEASE = {
   /** fence_kdump's port is not taken for an unneeded one. */
   agentPorts: '0.13.0',
   /** `survives` fails while the cluster is still reacting. */
@@ -103,7 +103,8 @@ const FIRST_RELEASE = {
 } as const;
 
 export type Feature = keyof typeof FIRST_FORMAT;
-export type Features = Readonly<Record<Feature | keyof typeof FIRST_RELEASE, boolean>>;
+export type Correction = keyof typeof FIRST_RELEASE;
+export type Features = Readonly<Record<Feature | Correction, boolean>>;
 
 /** The newest lab format. */
 export const LAB_FORMAT = Math.max(...Object.values(FIRST_FORMAT));

@@ -1,4 +1,11 @@
-import { type Feature, FIRST_FORMAT, featuresOf, LAB_FORMAT } from '../../../src/lab/format/features';
+import {
+  type Correction,
+  type Feature,
+  FIRST_FORMAT,
+  FIRST_RELEASE,
+  featuresOf,
+  LAB_FORMAT,
+} from '../../../src/lab/format/features';
 import { allStressKinds } from '../../../src/lab/format/stress-kinds';
 import { codes, page, table } from '../markdown';
 
@@ -6,26 +13,27 @@ import { codes, page, table } from '../markdown';
 const WITHOUT: Readonly<Record<Feature, string>> = {
   distributions: 'A [`topology`](sites.md) has no `distribution`: its machines run CentOS.',
   siteEquipment:
-    'A `topology` has no `pdus`, `vcenter`, `virtualbox`, `installer` or `volumeGroup`, a machine no `uuid`, and a BMC no `lan`.',
+    'A `topology` has no `pdus`, `vcenter`, `virtualbox`, `installer` or `volumeGroup`. A machine has no `uuid`, and a BMC has no `lan`.',
   provenHarm:
     '`unharmed` also fails for [certain changes and additions](checks.md#unharmed-in-format-12), even if they do no harm.',
   boundaryChecks:
-    'There is no check `reachable` or `exports`. `admits` takes no network, `takesOver` no list, and neither has `only`.',
-  separatePoints: 'Checks have no `part`, and goals neither `repair` nor `minimumLoss`.',
+    'The checks `reachable` and `exports` don’t exist. `admits` can’t be given a whole network, and `takesOver` can’t be given a list. Neither has the field `only`.',
+  separatePoints:
+    'The fields for [one mistake, one loss](grading.md#one-mistake-one-loss) don’t exist: `part`, `repair` and `minimumLoss`.',
   taskChecks: 'Checks have neither `after` nor `unharmed`.',
   feasibleChecks:
-    'Two mistakes are accepted: `servedAt.shows` without a URL, which is ignored, and a `withstands` that begins with `fence-outage`, which fails.',
+    'Two mistakes in lab.yaml aren’t reported. `servedAt.shows` without a URL is ignored, and a `withstands` that begins with `fence-outage` just fails.',
   sites:
     'A [`topology`](sites.md) has only `clock`, subnets, disks without names, and the `name`, `networks` and `number` of machines.',
   everySample:
-    'A check is tried only where it says, and a takeover with one page and one client: the judge takes no [samples](judge.md#samples) of its own. A trial’s `always` is evaluated only during waits. Goals have no `keeps`.',
+    'The judge takes no [samples](judge.md#samples) of its own. It tries a check only on the machines that the check names, and a takeover with only one page and one client. A trial’s `always` is evaluated only during waits. Goals have no `keeps`.',
   widerState:
-    "`state` has no comparisons such as `'> 0'`, and fewer keys for machines. It takes host names and firewall entries literally. The fault `kill` may remove storage that is in use. A selector has no alternatives such as `apache|httpd`.",
+    "`state` has no comparisons such as `'> 0'`, and has fewer keys for machines. It takes host names and firewall entries literally. The fault `kill` may remove storage that is in use. A selector has no alternatives such as `apache|httpd`.",
   oneJudge:
-    "The [judge](judge.md) follows fewer timers and tries no scheduled jobs, and a student's own mounts and iSCSI logins are no clients. " +
+    "The [judge](judge.md) follows fewer timers and tries no scheduled jobs, and it doesn't count a student's own mounts and iSCSI logins as clients. " +
     "Promises aren't repeated at later times. `served` passes for an error page, and for a server whose protocol no client speaks. " +
     '`servedAt` runs a `curl` that the student has replaced. ' +
-    'What is not judged passes, unless the cluster is still reacting.',
+    'A scenario that the judge can’t decide passes, unless the cluster is still reacting.',
   promises:
     'A lab has no [promises](promises.md). Unless it is `unaided`, it must have the [hints](hints.md) that its goals need.',
   packagedPrograms: 'Checks and trials run a program that the student has overwritten or shadowed.',
@@ -54,6 +62,33 @@ const WITHOUT: Readonly<Record<Feature, string>> = {
   allSolutionsExamined: 'Solutions other than `solution.sh` may fail the test.',
 };
 
+/** What has changed with each correction. The type demands a text for each new one. */
+const CORRECTIONS: Readonly<Record<Correction, string>> = {
+  agentPorts: 'The open port of a configured `fence_kdump` device is no weakness.',
+  survivalIsFinal: '`survives` fails while the cluster is still reacting.',
+  flushedWrites:
+    "The student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost.",
+  devicePerOutlet:
+    '`fence_apc_snmp` switches only the first of several outlets, so a prepared cluster has a fence device for each outlet.',
+  realDataLoss:
+    'An fsync saves only its own file, and no repair brings back what [two writers](simulated/storage.md#two-writers) have overwritten.',
+  strictDrbdProbe: "The probe of DRBD's resource agent fails outside a clone.",
+  mapOverVolume: 'multipathd also makes a map over the disk of an active volume.',
+  strictAgents: 'Resource agents [fail in bad states](real-agents.md) as the real ones do.',
+  sparePorts: "Up to ten unneeded ports on a machine don't fail the trial `weaknesses`.",
+  freshRandomNumbers: "A lab that starts in an exported world doesn't repeat that world's random numbers.",
+};
+
+const NEEDED_RELEASES = [
+  ['13', '1.2.0'],
+  ['12', '1.1.0'],
+  ['11', '1.0.0'],
+  ['10', '0.13.0'],
+  ['9', '0.10.0'],
+  ['8', '0.9.0'],
+  ['N, below 8', '0.N.0'],
+];
+
 const decidesGrades = (feature: Feature) => featuresOf({ format: 1, grading: LAB_FORMAT })[feature];
 
 function kindsAddedBy(feature: Feature): string[] {
@@ -71,12 +106,24 @@ function rowOf(feature: Feature): string[] {
 export function formatsPage(): string {
   const features = (Object.keys(FIRST_FORMAT) as Feature[]).sort((a, b) => FIRST_FORMAT[b] - FIRST_FORMAT[a]);
   return page('Older lab formats', [
-    `The manual describes format ${LAB_FORMAT}. A lab keeps the rules of the \`format\` in its lab.yaml, or of format 1 if it names none. Every row with a higher number than that applies to it.`,
+    `The manual describes format ${LAB_FORMAT}. An older lab keeps the rules of the \`format\` in its lab.yaml, so an upgrade doesn't change what it asks of students. A lab that names no format has format 1.`,
+    "To see how your lab differs from the manual, read the rows whose number is higher than its format. For example, the rows with 12 and 13 apply to a lab with `format: 11`. The second column says whether a row affects students' grades, or only the [proof](proof.md) that `quorate lab check` runs.",
     table(['before format', 'affects', 'difference'], features.map(rowOf)),
-    'What a row about the proof allows is still a warning (`warnings` in `--json`), and fails with `--strict`. The studio always enforces the demands of format 2.',
-    `\`grading: ${LAB_FORMAT}\` grades a lab by that format's rules, and leaves the demands of the proof at those of \`format\`.`,
+    '## Warnings in older formats',
+    'A row about the proof describes a flaw that an older lab may have. `quorate lab check` still finds the flaw, but reports it as a warning instead of an error.',
+    'For example, suppose that a solution runs `a && b`, and no goal needs `b`. In format 13 the check fails. In format 12 it passes with a warning, which `--json` lists under `warnings`. With `--strict`, every warning fails the check.',
+    "The studio always applies the rules of format 2 to the proof, even if the lab's format is 1.",
+    '## Newer grading for an older lab',
+    `To grade an older lab by today's rules without meeting all of today's demands on its proof, add \`grading: ${LAB_FORMAT}\` and leave \`format\` as it is. Only the rows about the proof then apply to it.`,
     '## Releases',
-    "Formats 13, 12, 11, 10, 9 and 8 need at least Quorate 1.2.0, 1.1.0, 1.0.0, 0.13.0, 0.10.0 and 0.9.0 respectively. An earlier format N needs 0.N.0, but 0.1.0 doesn't know the field `format`.",
-    "Seven corrections apply to labs of every format, but not to earlier results, which keep their grades. Since 0.13.0, the port of a configured `fence_kdump` device is no weakness. Since 1.0.0, `survives` fails while the cluster is still reacting. Since 1.2.0, the student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost. Since 1.3.0, `fence_apc_snmp` switches only the first of several outlets, and a prepared cluster has a device for each. Also since 1.3.0, an fsync saves only its file, and no repair brings back what [two writers](simulated/storage.md#two-writers) have overwritten. DRBD's probe fails outside a clone since then too. From the same release on, up to ten unneeded ports on a machine don't fail the trial `weaknesses`.",
+    'Each format needs at least the release of Quorate that introduced it.',
+    table(['format', 'first release'], NEEDED_RELEASES),
+    "Release 0.1.0 doesn't know the field `format`, so a lab for it must leave that field out.",
+    '## Corrections in every format',
+    'These corrections apply to every lab, whatever its format. Results that were made with an earlier release keep their grades.',
+    table(
+      ['since', 'correction'],
+      (Object.keys(FIRST_RELEASE) as Correction[]).map((each) => [FIRST_RELEASE[each], CORRECTIONS[each]]),
+    ),
   ]);
 }
