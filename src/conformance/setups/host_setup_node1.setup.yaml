@@ -2,7 +2,7 @@
 # keeps the earlier boot out of its journal.
 start:
   - on: node1
-    run: echo localhost > /etc/hostname; nmcli con delete lab; systemctl disable pcsd; systemctl set-default graphical.target
+    run: echo localhost > /etc/hostname; nmcli con delete lab; systemctl disable pcsd; systemctl set-default graphical.target; sync
   - on: kvmhost
     run: virsh destroy node1; cd /var/lib/libvirt/images; cp node1.qcow2 new; mv new node1.qcow2; virsh start node1; sleep 180
   - on: node1

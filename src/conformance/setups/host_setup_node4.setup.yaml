@@ -2,7 +2,7 @@
 # keeps the earlier boot out of its journal.
 start:
   - on: node4
-    run: echo localhost > /etc/hostname; nmcli con delete lab; systemctl disable pcsd; systemctl set-default graphical.target
+    run: echo localhost > /etc/hostname; nmcli con delete lab; systemctl disable pcsd; systemctl set-default graphical.target; sync
   - on: kvmhost
     run: virsh destroy node4; cd /var/lib/libvirt/images; cp node4.qcow2 new; mv new node4.qcow2; virsh start node4; sleep 180
   - on: node4

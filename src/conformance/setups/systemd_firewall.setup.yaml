@@ -1,7 +1,7 @@
 # The guest after its first set-up, with the demo units that the recording uses.
 start:
   - on: node2
-    run: echo localhost > /etc/hostname; nmcli con delete lab; systemctl disable pcsd; systemctl set-default graphical.target
+    run: echo localhost > /etc/hostname; nmcli con delete lab; systemctl disable pcsd; systemctl set-default graphical.target; sync
   - on: kvmhost
     run: virsh destroy node2; cd /var/lib/libvirt/images; cp node2.qcow2 new; mv new node2.qcow2; virsh start node2; sleep 180
   - on: node2
