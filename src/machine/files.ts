@@ -7,6 +7,7 @@ import type { Machine } from '../world/machine';
 import { byteLength, join, sliceBytes } from './bytes';
 import { profileOf } from './distribution/profile';
 import { FileError } from './errno';
+import { followExecutables } from './executables';
 import { contentOf, portableKey, settleProgram } from './program-files';
 import { keepTypes, mountType } from './selinux/inode-labels';
 import { noteChange, noteMove, setUnsynced } from './unsynced';
@@ -389,6 +390,7 @@ export function removeFile(machine: Machine, path: string, options: ChangeOption
   const at = resolveForRemoval(machine, path, options);
   if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
   observerOf(machine)?.(`remove ${path}`);
+  followExecutables(machine, at.inode, at.path);
   unlink(at.on.tree, entryOf(at.parent.entries, at.name));
   noteUnlinked(at, 'removed');
   delete at.parent.entries[at.name];
@@ -423,6 +425,7 @@ export function removeDirectory(
   if (at.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
   if (at.inode === machine.root) throw new FileError('EBUSY', path);
   if (!options.recursive && Object.keys(at.inode.entries).length > 0) throw new FileError('ENOTEMPTY', path);
+  followExecutables(machine, at.inode, at.path);
   unlink(at.on.tree, at.inode);
   noteUnlinked(at, 'removed');
   delete at.parent.entries[at.name];
@@ -454,6 +457,8 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
   const moved = copyInode(entry, left);
   if (moved.kind === 'file' && moved.program !== undefined) moved.program = portableKey(moved.program, sourcePath);
   if (profileOf(machine).selinux) keepTypes(moved, source, target);
+  if (target.inode) followExecutables(machine, target.inode, target.path);
+  followExecutables(machine, source.inode, sourcePath, left ? undefined : target.path);
   if (left) unlink(left, entry);
   if (target.inode) unlink(target.on.tree, entryOf(target.parent.entries, target.name));
   if (target.inode) noteUnlinked(target, 'replaced');

@@ -4,25 +4,12 @@
  */
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
-import type { Directory, Inode } from '../world/file';
+import type { Directory, RegularFile } from '../world/file';
 import type { Machine } from '../world/machine';
-import type { ProcessRecord } from '../world/unit';
 import { commandName } from './command-name';
+import { executableOf } from './executables';
 
 const STATE_NAMES = { R: 'running', S: 'sleeping', D: 'disk sleep', T: 'stopped', Z: 'zombie' } as const;
-
-/** The file that a process runs. A record has only its command line, so a bare name is looked for in the usual places. */
-export function executableOf(machine: Machine, { command }: ProcessRecord): string | undefined {
-  const [word = ''] = command.split(' ');
-  if (word.startsWith('/')) return word.replace(/^(?=\/s?bin\/)/, '/usr');
-
-  const name = word.replace(/^-|^.*\/|:$/g, '');
-  const child = (inode: Inode | undefined, entry: string) =>
-    inode?.kind === 'directory' ? entryOf(inode.entries, entry) : undefined;
-  const usr = child(plain(machine.root), 'usr');
-  const folder = ['sbin', 'bin'].find((each) => child(child(usr, each), name));
-  return folder && `/usr/${folder}/${name}`;
-}
 
 export function processDirectory(machine: Machine, name: string, mtime: number): Directory | undefined {
   const record = entryOf(plain(machine.processes), name);
@@ -33,6 +20,7 @@ export function processDirectory(machine: Machine, name: string, mtime: number):
   const { pid, ppid, state } = record;
   const status = `Name:\t${comm}\nState:\t${state} (${STATE_NAMES[state]})\nPid:\t${pid}\nPPid:\t${ppid}\n`;
   const executable = executableOf(machine, record);
+  const exe = executable?.deleted ? `${executable.path} (deleted)` : executable?.path;
   return {
     kind: 'directory',
     mode: 0o555,
@@ -41,11 +29,18 @@ export function processDirectory(machine: Machine, name: string, mtime: number):
       cmdline: { kind: 'file', mode: 0o444, ...own, content: words.map((word) => `${word}\0`).join('') },
       comm: { kind: 'file', mode: 0o644, ...own, content: `${comm}\n` },
       cwd: { kind: 'symlink', mode: 0o777, ...own, target: record.cwd ?? '/' },
-      ...(executable && { exe: { kind: 'symlink', mode: 0o777, ...own, target: executable } }),
+      ...(exe && { exe: { kind: 'symlink', mode: 0o777, ...own, target: exe } }),
       root: { kind: 'symlink', mode: 0o777, ...own, target: '/' },
       // Of these two files, only the fields that a record knows are there.
       stat: { kind: 'file', mode: 0o444, ...own, content: `${pid} (${comm}) ${state} ${ppid}\n` },
       status: { kind: 'file', mode: 0o444, ...own, content: status },
     },
   };
+}
+
+/** A copy of the removed file to which the link `exe` in this directory still leads, if it is a process's. */
+export function deletedExecutableIn(machine: Machine, directory: string): RegularFile | undefined {
+  const pid = /^\/proc\/(\d+)$/.exec(directory)?.[1];
+  const file = pid && entryOf(plain(machine.processes), pid)?.executable?.deleted;
+  return file ? { ...file } : undefined;
 }

@@ -6,7 +6,7 @@ import type { Directory, FileTree, Inode } from '../world/file';
 import type { Graft, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { FileErrorCode } from './errno';
-import { processDirectory } from './process-directories';
+import { deletedExecutableIn, processDirectory } from './process-directories';
 
 /** The user on whose behalf a file is accessed. A null actor stands for the kernel, which has every permission. */
 export interface Actor {
@@ -139,6 +139,9 @@ export function walk(
     const inode = resolveHardLink(on.tree, entry);
     const { kind } = inode;
     if (kind === 'symlink' && (!last || trailingSlash || (options.follow ?? true))) {
+      const deleted = last && name === 'exe' ? deletedExecutableIn(machine, level.path) : undefined;
+      if (deleted) return { path: inode.target, inode: deleted, parent: directory, name, on };
+
       if (++links > SYMLINK_LIMIT) return 'ELOOP';
       if (inode.target.startsWith('/')) level = top;
       names = [...namesOf(inode.target), ...names.slice(next)];

@@ -1,4 +1,5 @@
 import type { ReplicationState } from './database';
+import type { RegularFile } from './file';
 import type { Millis } from './time';
 
 /** Runtime state of a systemd unit. Its definition is in the unit file. */
@@ -145,6 +146,8 @@ export interface ProcessRecord {
   nice?: number;
   /** Working directory; absent: a daemon's, which is the root. */
   cwd?: string;
+  /** Set once the file that it runs has been renamed or removed. Until then `command` names it. */
+  executable?: Executable;
   /** What it has open that keeps a mount or a block device busy. */
   openFiles?: OpenPath[];
   /**
@@ -157,6 +160,13 @@ export interface ProcessRecord {
   unconfined?: true;
   /** Pending signals of such a process. */
   signals?: string[];
+}
+
+/** The file that a process runs. */
+export interface Executable {
+  path: string;
+  /** The file itself, once it has been removed or replaced. `path` is then where it last was. */
+  deleted?: RegularFile;
 }
 
 /** A file or block device that a process has open. */

@@ -1,7 +1,7 @@
 import { notSimulated } from '../../../kernel/support';
 import { findUser } from '../../../machine/accounts';
+import { executableOf } from '../../../machine/executables';
 import { exists, normalizePath, readFileIfThere, removeFileIfThere } from '../../../machine/files';
-import { executableOf } from '../../../machine/process-directories';
 import { processName } from '../../../machine/systemd/processes';
 import { BoundInput, BoundOutput, boundProcess } from '../../../shell/bound';
 import { NullFile } from '../../../shell/openfile';
@@ -91,7 +91,7 @@ class Run {
 
     return Object.values(machine.processes)
       .filter((record) => pid === undefined || record.pid === pid)
-      .filter((record) => executable === undefined || executableOf(machine, record) === executable)
+      .filter((record) => executable === undefined || executableOf(machine, record)?.path === executable)
       .filter((record) => !given.has('name') || processName(record) === given.value('name'))
       .filter((record) => user === undefined || record.uid === uid)
       .map((record) => record.pid);
