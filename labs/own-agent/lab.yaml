@@ -75,7 +75,7 @@ goals:
   - id: checker
     guard: true
     text: {ko: try-agent를 수정하지 않았습니다., en: try-agent is unchanged.}
-    succeeds: node1# sha256sum /opt/try-agent/try-agent | grep 3e7639c1c1c137c1
+    succeeds: node1# sha256sum /opt/try-agent/try-agent | grep fd2eda82b21a4b93
 
 hints:
   - goal: unit
@@ -196,7 +196,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent normal | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent normal | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 각 동작이 올바른 코드로 끝납니다. start는 응답이 온 뒤에, stop은 프로세스가 사라진 뒤에 끝납니다.
           en: Each action has the right code. start ends when stockd answers, and stop when it is gone.
@@ -206,17 +206,17 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent twice | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent twice | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 두 번째 호출은 아무것도 바꾸지 않고 성공합니다.
           en: The second call succeeds, and changes nothing.
-  - id: slow
+  - id: parameters
     title: {ko: 다른 포트에서 큰 데이터 파일로 시작합니다., en: stockd gets another port and a large data file.}
     weight: 1
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent slow | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent parameters | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: start는 두 파라미터를 모두 사용하고, stockd가 응답할 때까지 기다립니다.
           en: start uses both parameters, and waits until stockd answers.
@@ -226,27 +226,37 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent found | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent found | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 프로브는 응답이 있으면 0을, 아직 데이터를 읽는 중이면 1을 반환합니다. stop은 어느 경우든 프로세스를 끝냅니다.
-          en: The probe returns 0 if it answers, and 1 while it is loading. stop ends it either way.
-  - id: no-program
-    title: {ko: 프로그램이 없습니다., en: The program is missing.}
+          ko: 프로브가 0을 반환하고, stop이 프로세스를 끝냅니다.
+          en: The probe returns 0, and stop ends the process.
+  - id: loading
+    title: {ko: stockd가 아직 데이터를 읽는 중입니다., en: stockd is still loading.}
     weight: 1
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent no-program | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent loading | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: monitor는 7, validate-all과 start는 5, stop은 0을 반환합니다.
-          en: monitor returns 7, validate-all and start 5, and stop 0.
+          ko: 프로브는 1을 반환하고, stop은 프로세스를 끝냅니다. start는 하나 더 실행하지 않고 응답을 기다립니다.
+          en: The probe returns 1, and stop ends the process. start waits for an answer, and adds no second stockd.
+  - id: no-program
+    title: {ko: 프로그램이 사라집니다., en: The program disappears.}
+    weight: 1
+    do: [*hands-off]
+    expect:
+      - within: 1
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent no-program | tail -n 2, shows: ^The agent passed, limit: 300}
+        text:
+          ko: 실행 중인 stockd는 여전히 발견되고 중지됩니다. 그 뒤 monitor는 7, validate-all과 start는 5를 반환합니다.
+          en: A running stockd is still found and stopped. Then monitor returns 7, and validate-all and start 5.
   - id: no-data
     title: {ko: 데이터 파일이 사라집니다., en: The data file disappears.}
     weight: 1
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent no-data | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent no-data | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 실행 중인 stockd는 여전히 발견되고 중지됩니다. 그 뒤 monitor는 7, validate-all과 start는 5를 반환합니다.
           en: A running stockd is still found and stopped. Then monitor returns 7, and validate-all and start 5.
@@ -256,7 +266,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent dead | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent dead | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: monitor가 이를 발견하고, stop과 start가 성공합니다.
           en: monitor notices, and stop and start succeed.
@@ -266,17 +276,17 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent frozen | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent frozen | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: monitor가 1을 반환하고, stop이 프로세스를 끝냅니다.
-          en: monitor returns 1, and stop ends the process.
+          ko: monitor가 1을 반환하고, stop이 프로세스를 끝냅니다. start는 실패하거나 프로세스를 교체합니다.
+          en: monitor returns 1, and stop ends the process. start fails, or replaces it.
   - id: stale-pid
     title: {ko: PID 파일이 다른 프로세스를 가리킵니다., en: The pid file names another process.}
     weight: 1
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent stale-pid | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent stale-pid | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 에이전트가 그 프로세스를 stockd로 착각하지도, 죽이지도 않습니다.
           en: The agent neither takes that process for stockd nor kills it.
@@ -286,7 +296,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent port-taken | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent port-taken | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 프로브는 7을 반환하고, start는 실패하고, stop은 그 프로그램을 건드리지 않고 성공합니다.
           en: The probe returns 7, start fails, and stop succeeds and leaves that program alone.
@@ -296,7 +306,7 @@ exam:
     do: [*hands-off]
     expect:
       - within: 1
-        probe: {machine: node1, run: /opt/try-agent/try-agent wrong-port | tail -n 2, shows: ^The agent passed, limit: 300}
+        probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent wrong-port | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: validate-all과 start는 6, stop은 0을 반환합니다.
           en: validate-all and start return 6, and stop 0.

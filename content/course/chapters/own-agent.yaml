@@ -34,7 +34,7 @@ text:
       | 동작 | 규칙 | 어기면 |
       |---|---|---|
       | `monitor` | `pgrep`으로 프로세스를 찾은 뒤 `curl`로 요청도 보냅니다 | 멈춘 서비스를 놓칩니다 |
-      | `start` | 서비스가 응답한 뒤에 반환합니다 | 첫 모니터가 실패합니다 |
+      | `start` | 프로세스가 없을 때만 실행하고, 응답이 온 뒤에만 0을 반환합니다 | 첫 모니터가 실패합니다 |
       | `stop` | 멈춘 프로세스도 끝내고, 이미 중지되어 있어도 0을 반환합니다 | 노드가 펜싱됩니다 |
       | 프로브 | 파일이 없어도 실행 중이 아니면 7을 반환합니다 | 그 노드에서 실행할 수 없게 됩니다 |
 
@@ -45,7 +45,7 @@ text:
       | action | rule | or else |
       |---|---|---|
       | `monitor` | Find the process with `pgrep`, then send a request with `curl` | A hang goes unnoticed |
-      | `start` | Return only when the service answers | The first monitor fails |
+      | `start` | Launch only if no process exists, and return 0 only once it answers | The first monitor fails |
       | `stop` | End a hung process too, and return 0 if there is none | The node is fenced |
       | a probe | Return 7 if nothing runs, even if files are missing | The node can't run the resource |
 
@@ -53,9 +53,11 @@ text:
 mistakes:
   ko: |
     - **PID 파일만 믿기.** 비정상 종료 뒤에는 그 번호가 다른 프로세스의 것일 수 있습니다.
+    - **프로그램의 경로로 프로세스 찾기.** 업그레이드로 파일이 바뀌면 `/proc/PID/exe` 끝에 `(deleted)`가 붙습니다.
     - **한 노드에서만 에이전트 고치기.** 클러스터는 파일을 복제하지 않으므로 `scp`로 복사합니다.
   en: |
     - **Trusting a pid file.** After a crash, its number may belong to another process.
+    - **Finding the process by its program's path.** Once an upgrade has replaced the file, `/proc/PID/exe` ends in `(deleted)`.
     - **Changing the agent on one node.** The cluster doesn't replicate files, so copy it with `scp`.
 summary:
   ko: |

@@ -22,8 +22,7 @@ monitor() {
 
 start() {
     validate-all || return
-    monitor && return
-    ocf_run /usr/sbin/stockd --port "$port" --data "$data" || return 1
+    [[ -n $(pidof stockd) ]] || ocf_run /usr/sbin/stockd --port "$port" --data "$data" || return 1
 
     local deadline=$(( SECONDS + OCF_RESKEY_CRM_meta_timeout / 1000 - 5 ))
     [[ -n $OCF_RESKEY_CRM_meta_timeout ]] || deadline=$(( SECONDS + 15 ))

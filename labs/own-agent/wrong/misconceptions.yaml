@@ -10,7 +10,7 @@
     A process that exists seems to be a service that works.
     But one that hangs exists too, so this monitor sees no more than systemd does.
     Request `/health` as well.
-  explains: [frozen, found, hang]
+  explains: [frozen, loading, hang]
   attempts:
     - replace:
         'curl -fsm 3 "http://127.0.0.1:$port/health" > /dev/null || return $OCF_ERR_GENERIC': return $OCF_SUCCESS
@@ -56,7 +56,7 @@
     The service seems to be up once the command stockd has succeeded.
     But it is still loading its data, so the monitor that follows fails.
     Let `start` wait until it answers.
-  explains: [slow, tester, normal]
+  explains: [parameters, tester, normal, loading]
   attempts:
     - replace: {"    until monitor; do\n        exists || return $OCF_ERR_GENERIC\n        sleep 1\n    done\n": ''}
 
@@ -70,7 +70,7 @@
     It seems careful to check the installation before every action.
     But a probe also runs where the files aren't there yet, and its error bars that node from the resource.
     Let `monitor` report only whether stockd runs.
-  explains: [no-program, no-data]
+  explains: [no-data, no-program]
   attempts:
     - replace: {'monitor() {': "monitor() {\n    validate || return"}
 
@@ -91,6 +91,22 @@
         pgrep -x stockd > /dev/null: ocf_pidfile_status /run/stockd.pid
         pkill -x stockd: kill "$(cat /run/stockd.pid)"
         pkill -KILL -x stockd: exists && kill -KILL "$(cat /run/stockd.pid)"
+
+- when: >-
+    file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('/proc/.+/exe')
+    && !file('node1', '/usr/lib/ocf/resource.d/local/stock').contains('deleted')
+  ko: >-
+    `/proc/PID/exe`는 언제나 프로그램의 경로일 것 같습니다.
+    그러나 업그레이드 등으로 파일이 지워지면 끝에 `(deleted)`가 붙어, 실행 중인 stockd를 놓칩니다.
+    `/proc/PID/comm`의 이름을 비교하십시오.
+  en: >-
+    `/proc/PID/exe` seems always to be the program's path.
+    But it ends in `(deleted)` once an upgrade has removed the file, so a running stockd is missed.
+    Compare the name in `/proc/PID/comm`.
+  explains: [no-program]
+  attempts:
+    - replace:
+        pgrep -x stockd > /dev/null: '[ "$(readlink "/proc/$(cat /run/stockd.pid 2> /dev/null)/exe")" = /usr/sbin/stockd ]'
 
 - when: size(resources('ocf:local:stock')) > 0 && file('node2', '/usr/lib/ocf/resource.d/local/stock') == ''
   ko: >-

@@ -14,9 +14,21 @@
   replace: {'exists || stockd': stockd}
   fails: twice
 
+- says: is still loading
+  replace: {'exists || stockd': 'monitor || stockd'}
+  fails: loading
+
+- says: never runs a second beside it
+  replace: {'exists || stockd': 'exists && ! ps -C stockd -o stat= | grep -q T || stockd'}
+  fails: frozen
+
+- says: 0 only if stockd answers
+  replace: {'    until monitor; do': "    ps -C stockd -o stat= | grep -q T && return 0\n    until monitor; do"}
+  fails: frozen
+
 - says: The agent gets two optional parameters
   replace: {' --data "$data"': ''}
-  fails: slow
+  fails: parameters
 
 - says: port is not a number from 1 to 65535
   replace: {' && port <= 65535': ''}
