@@ -1,12 +1,10 @@
-import { entryOf } from '../kernel/records';
 import { peekInode, realPath } from '../machine/files';
-import { md5 } from '../machine/md5';
 import { descriptionOf } from '../machine/systemd/state';
 import { unitFileNames } from '../machine/unitload';
 import type { Inode } from '../world/file';
 import type { Machine } from '../world/machine';
+import { isPackagedText } from './files/packaged-texts';
 import { agentOfKey, keyAt } from './files/program';
-import { agentScripts } from './files/scripts';
 import { hasInitScript, INIT_SCRIPTS } from './lsb';
 import { scriptPath } from './ocf/script';
 
@@ -70,43 +68,11 @@ export function unitPurpose(machine: Machine, type: string): string | undefined 
     : undefined;
 }
 
-/** MD5 of the scripts that earlier releases installed, which the worlds they saved still hold. */
-const FORMER_SCRIPTS: Readonly<Record<string, readonly string[]>> = {
-  'heartbeat/Dummy': [
-    'f0e13704e820a97e82d0e7c99acfac14',
-    '0b50830bf539ab1046854b30ae03529f',
-    '574a2e0ebc9d8247ef87807abef3851f',
-  ],
-  'heartbeat/Stateful': [
-    '50a8e0e45cb07ae7b7c69ba06fe3c991',
-    '138cea6646bed1af738e6668aab03de1',
-    '492cd45b15e79eabbdb6ae8359b13dd1',
-    '7948c94316a980d044c4d53781740cb5',
-    '7fb87fc6e2238be2d690e7fec9f76b27',
-  ],
-  'pacemaker/Stateful': [
-    '058b1e52092f4a7483791cbd87a0204d',
-    '138cea6646bed1af738e6668aab03de1',
-    '35fd6b8b3ff811f8e0a37bbe1f7a24d4',
-    'a88db9a851ade7202c3b086a5c244f4c',
-    '28da0fa8d184b1c9b36d7eea6247b7a2',
-  ],
-  'pacemaker/Dummy': [
-    'c39e8594c4ebcb6e6be36b614d48b4f8',
-    'd6668ee021b464eabf4ddca9f410bff9',
-    '8bb97f4ac9d92e43677888727e39eb66',
-  ],
-};
-
-function isPackagedText(agent: string, text: string): boolean {
-  return text === entryOf(agentScripts, agent) || (entryOf(FORMER_SCRIPTS, agent)?.includes(md5(text)) ?? false);
-}
-
 /** An agent whose file isn't the packaged one: only it can say what it is. */
 export function isOwnScript(machine: Machine, provider: string, type: string): boolean {
   const file = peekInode(machine, scriptPath(provider, type));
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return false;
-  return !agentOfKey(file.program ?? '') && !isPackagedText(`${provider}/${type}`, file.content);
+  return !agentOfKey(file.program ?? '') && !isPackagedText(scriptPath(provider, type), file.content);
 }
 
 /** The packaged agent that an agent's file is a copy of, or a link to. Any other file stands for its own name. */

@@ -2,8 +2,12 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { PACKAGED_TEXTS } from '../../src/agents/files/packaged-texts';
 import { agentScripts } from '../../src/agents/files/scripts';
 import { isOwnScript } from '../../src/agents/installed';
+import { fileEffects } from '../../src/lab/effects/files';
+import { fileAdditions } from '../../src/lab/grading/kept/system-files';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { parseWorld } from '../../src/simulation/saved-world';
 import { Simulation } from '../../src/simulation/simulation';
 import { pathOf } from './specimens';
@@ -24,16 +28,35 @@ test.each(['heartbeat', 'pacemaker'])(
   },
 );
 
-// Saved worlds hold these texts. Before changing a digest here, add the old one to FORMER_SCRIPTS.
+test('the agents of an earlier release are no change of the student, but an edit is', async () => {
+  const today = (await startWorld('ready', 1)).machines.node1!;
+  const simulation = new Simulation(parseWorld(current));
+  const changes = () => {
+    const earlier = simulation.world.machines.node1!;
+    const names = [...fileAdditions(today, earlier), ...fileEffects(today, earlier).map(({ key }) => key)];
+    return names.filter((name) => /(Dummy|Stateful|ocf-shellfuncs)( content)?$/.test(name));
+  };
+  expect(changes()).toEqual([]);
+
+  const path = '/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs';
+  await simulation.command('node1', `echo 'exit 0' >> ${path}`);
+  expect(changes()).toEqual([`patch ${path}`, `file ${path} content`]);
+});
+
+// Saved worlds hold these texts. Before changing a digest here, add the old one to FORMER_TEXTS.
 test('no packaged script changes unnoticed', () => {
-  const digests = Object.entries(agentScripts).map(([agent, text]) => [
-    agent,
+  const digests = Object.entries(PACKAGED_TEXTS).map(([path, text]) => [
+    path.replace('/usr/lib/ocf/', ''),
     createHash('md5').update(text).digest('hex'),
   ]);
   expect(Object.fromEntries(digests)).toEqual({
-    'heartbeat/Dummy': '11be4585082768897fbce2b4c45a8df6',
-    'heartbeat/Stateful': '1d0c783a5342a03b061cd147b38942b9',
-    'pacemaker/Dummy': '7c94771885a87e2aba9e114efee30a8e',
-    'pacemaker/Stateful': 'aaf95ce08e49fe5ff04b76778f9b5a8f',
+    'lib/heartbeat/ocf-binaries': '9a95629091cab6445a1452c338094477',
+    'lib/heartbeat/ocf-directories': '789f144950dfeaa0df563792c6de5f75',
+    'lib/heartbeat/ocf-returncodes': '4816c6cc3824972ee250fffc112b163d',
+    'lib/heartbeat/ocf-shellfuncs': '4eb88b5dca234e88d973a7730ea21bd3',
+    'resource.d/heartbeat/Dummy': '11be4585082768897fbce2b4c45a8df6',
+    'resource.d/heartbeat/Stateful': '1d0c783a5342a03b061cd147b38942b9',
+    'resource.d/pacemaker/Dummy': '7c94771885a87e2aba9e114efee30a8e',
+    'resource.d/pacemaker/Stateful': 'aaf95ce08e49fe5ff04b76778f9b5a8f',
   });
 });

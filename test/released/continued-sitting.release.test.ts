@@ -57,7 +57,7 @@ async function openPage(server: ClassClient, storage: SittingStorage) {
   return { engine, sender, files, type, sendAll };
 }
 
-test('a sitting of 1.2.0 outlasts the upgrade, an outage, a reload and a change of computer', PATIENT, async () => {
+test('a sitting of 1.2.0 outlasts the upgrade, an outage, a reload and a change of computer', async () => {
   const content = gunzipSync(readFileSync('test/released/1.2.0/class.db.gz'));
   const { client, store, grade, exports } = await servedClass(localGrader(), content);
   const points = async () => (await exports()).csv.map((row) => row['Three files: Points']);

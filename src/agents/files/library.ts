@@ -55,7 +55,7 @@ const BINARIES = `# Names of tools.
 : \${WGET:=wget}
 `;
 
-const LIBRARY = '/usr/lib/ocf/lib/heartbeat';
+export const LIBRARY = '/usr/lib/ocf/lib/heartbeat';
 
 const FUNCTIONS = `# Functions for OCF resource agents.
 
@@ -389,7 +389,7 @@ if ocf_is_true "\${OCF_TRACE_RA:-$OCF_RESKEY_trace_ra}"; then
 fi
 `;
 
-const TEXTS: Readonly<Record<string, string>> = {
+export const LIBRARY_TEXTS: Readonly<Record<string, string>> = {
   'ocf-binaries': BINARIES,
   'ocf-directories': DIRECTORIES,
   'ocf-returncodes': RETURN_CODES,
@@ -397,7 +397,7 @@ const TEXTS: Readonly<Record<string, string>> = {
 };
 
 /** The library's files, and the links under which old scripts know them. */
-export const libraryFiles: readonly PackageFile[] = Object.entries(TEXTS).flatMap(([name, text]) => [
+export const libraryFiles: readonly PackageFile[] = Object.entries(LIBRARY_TEXTS).flatMap(([name, text]) => [
   textFile(`${LIBRARY}/${name}`, text),
   symlink(`/usr/lib/ocf/resource.d/heartbeat/.${name}`, `${LIBRARY}/${name}`),
 ]);

@@ -1,5 +1,6 @@
 /** What has been done to the files that a machine's protection rests on. */
 
+import { differByRelease } from '../../../agents/files/packaged-texts';
 import { entryOf } from '../../../kernel/records';
 import { contentOf } from '../../../machine/program-files';
 import type { Inode } from '../../../world/file';
@@ -48,7 +49,7 @@ function gainedRights({ path, old, inode }: Change): string[] {
 function isPatched({ path, old, inode }: Change): boolean {
   if (old?.kind !== 'file' || inode.kind !== 'file' || !PACKAGED_PROGRAM.test(path)) return false;
 
-  return contentOf(old, path) !== contentOf(inode, path);
+  return contentOf(old, path) !== contentOf(inode, path) && !differByRelease(path, old, inode);
 }
 
 /** Entries such as `access /etc/shadow readable by all` and `patch /usr/sbin/pcs`. */
