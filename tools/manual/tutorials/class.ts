@@ -4,15 +4,15 @@ import { expect, type Page } from '@playwright/test';
 import { checkResults, downloaded, handIn } from '../../../e2e/class';
 import { LabColumn } from '../../../e2e/lab-column';
 import { type Language, Student } from '../../../e2e/student';
-import { writeOutput, writePicture } from './write';
+import { localised, writeOutput, writePicture } from './write';
 
 const LAB_LINK = './#lab=first-cluster&class';
-const SETUP =
+export const SETUP =
   'pcs cluster setup hello node1.example.com node2.example.com node3.example.com --enable --start --wait=90';
+export const ADDRESS = 'pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200';
 
 const WORDS = {
   en: {
-    suffix: '',
     power: 'Power of node1',
     off: 'Cut the power',
     on: 'Power on',
@@ -20,7 +20,6 @@ const WORDS = {
     beginner: 'Jun Lee',
   },
   ko: {
-    suffix: '.ko',
     power: 'node1 전원',
     off: '전원 끊기',
     on: '전원 켜기',
@@ -30,19 +29,18 @@ const WORDS = {
 };
 
 export async function playClass(page: Page, language: Language): Promise<void> {
-  const { suffix } = WORDS[language];
   const complete = await solveLab(page, language);
   const incomplete = await beginLab(page, language);
 
   await checkResults(page, new URL(LAB_LINK, page.url()).href, { 'mina.json': complete, 'jun.json': incomplete });
-  await writePicture(`class${suffix}`, page);
+  await writePicture(localised('class', language), page);
   const csv = await downloaded(page.getByRole('button', { name: 'CSV' }));
-  writeOutput(`docs/instructors/tutorial${suffix}.md`, 'csv', csv.toString());
+  writeOutput(`docs/instructors/${localised('tutorial', language)}.md`, 'csv', csv.toString());
 }
 
 /** Returns the result that the student hands in. */
 async function solveLab(page: Page, language: Language): Promise<string> {
-  const { suffix, power, off, on, finisher } = WORDS[language];
+  const { power, off, on, finisher } = WORDS[language];
   const student = new Student(page);
   const column = new LabColumn(page);
   const reach = (goal: string) =>
@@ -56,7 +54,7 @@ async function solveLab(page: Page, language: Language): Promise<string> {
     await student.focusTerminal(machine);
     await student.type('pcs resource status', machine);
     const commandAndAnswer = (await student.screen(machine)).split('\n').slice(-3, -1);
-    writeOutput(`docs/students/tutorial${suffix}.md`, block, commandAndAnswer.join('\n'));
+    writeOutput(`docs/students/${localised('tutorial', language)}.md`, block, commandAndAnswer.join('\n'));
   };
 
   await student.open(language, { address: `${LAB_LINK}&student=${finisher}` });
@@ -66,24 +64,24 @@ async function solveLab(page: Page, language: Language): Promise<string> {
   await column.nextButton.click();
   await student.focusTerminal('node1');
   await student.type('pcs property set stonith-enabled=false', 'node1');
-  await student.type('pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200', 'node1');
+  await student.type(ADDRESS, 'node1');
   await reach('address');
   await showResources('node1', 'before');
-  await writePicture(`workspace${suffix}`, page);
+  await writePicture(localised('workspace', language), page);
 
   await column.nextButton.click();
   await column.skipQuestion();
   await switchPower(off);
   await reach('survived');
   await showResources('node2', 'after');
-  await writePicture(`failover${suffix}`, page.locator('.topology-panel'));
+  await writePicture(localised('failover', language), page.locator('.topology-panel'));
 
   await column.openStep(5);
   await switchPower(on);
   await reach('back');
   await column.runTest('passed');
   const { file } = await handIn(page, finisher);
-  await writePicture(`hand-in${suffix}`, page.locator('.hand-in'));
+  await writePicture(localised('hand-in', language), page.locator('.hand-in'));
   return file;
 }
 
@@ -96,7 +94,7 @@ async function beginLab(page: Page, language: Language): Promise<string> {
 
   await student.focusTerminal('node1');
   await student.type(SETUP, 'node1');
-  await student.type('pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200', 'node1');
+  await student.type(ADDRESS, 'node1');
   expect(await student.type('pcs resource status', 'node1')).toContain('Stopped');
   return (await handIn(page, beginner)).file;
 }

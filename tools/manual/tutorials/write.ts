@@ -3,6 +3,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import UPNG from 'upng-js';
+import type { Language } from '../../../e2e/student';
+
+/** The name of a page or a picture in a language. */
+export const localised = (name: string, language: Language): string =>
+  language === 'en' ? name : `${name}.${language}`;
 
 /** A palette keeps the pictures small, which matters because the offline copy includes them. */
 const COLOURS = 64;

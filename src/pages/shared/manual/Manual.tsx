@@ -66,7 +66,7 @@ export default function Manual({ tutorial, page = tutorial && tutorialFor(tutori
           <PageList title={t.tutorials} paths={TUTORIALS.map((each) => inLanguage(each, language))} current={path} />
           <PageList title={t.students} paths={STUDENT_PAGES.map((each) => inLanguage(each, language))} current={path} />
           <PageList title={t.guides} paths={GUIDES} current={path} />
-          <PageList title={t.reference} paths={REFERENCE} current={path} />
+          <PageList title={t.reference} paths={REFERENCE.map((each) => inLanguage(each, language))} current={path} />
         </nav>
         {/* biome-ignore lint/a11y/useKeyWithClickEvents: links make a click of Enter */}
         <article

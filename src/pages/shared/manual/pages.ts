@@ -8,13 +8,15 @@ const FILES = import.meta.glob<string>(
     '../../../../docs/instructors/*.md',
     '../../../../docs/reference/{lab-yaml,lab-start,start-worlds,faults,guarantees,proof,drill-parts,limits,cli,formats}.md',
     '../../../../docs/reference/{grading,checks,conditions,facts,promises,weaknesses,hints,causes,judge,review-rules}.md',
+    '../../../../docs/reference/{import,proposed-goals,gradebook,class-server,sittings,drawn-exams,lms}.md',
+    '../../../../docs/reference/{progress,sandbox}{,.ko}.md',
     '../../../../docs/reference/simulated/README.md',
     '../../../../docs/engineers/stress.md',
   ],
   { query: '?raw', import: 'default', eager: true },
 );
 
-const PICTURE_FILES = import.meta.glob<string>('../../../../docs/pictures/{workspace,failover,hand-in,class}*.png', {
+const PICTURE_FILES = import.meta.glob<string>(['../../../../docs/pictures/*.png', '!**/{incident,rehearsal}.png'], {
   query: '?url',
   import: 'default',
   eager: true,

@@ -1,0 +1,38 @@
+/** The examples of the guides on making material: a lab in the studio, and a cluster in one's own page. */
+
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { Instructor } from '../../../e2e/instructor';
+import { parsePage } from '../pages';
+import { button, expect } from './steps';
+import { writePicture } from './write';
+
+/** The guide's own example, so that the picture belongs to it. */
+function firstBlockOf(guide: string): string {
+  const [block] = parsePage(guide, readFileSync(guide, 'utf8')).fences;
+  if (!block) throw new Error(`${guide} has no example`);
+  return block.text;
+}
+
+export async function playStudio(page: Page): Promise<void> {
+  await page.goto('./studio.html');
+  await page.getByRole('button', { name: /^Paste an exercise/ }).click();
+  await page.getByLabel('The exercise').fill(firstBlockOf('docs/instructors/studio.md'));
+  await button(page, 'Import').click();
+
+  await new Instructor(page).waitForNotebook();
+  await writePicture('notebook', page);
+}
+
+export async function playEmbedding(page: Page): Promise<void> {
+  const example = firstBlockOf('docs/instructors/embedding.md').replace('http://localhost:4173/', './');
+  await page.setViewportSize({ width: 1000, height: 640 });
+  await page.route('**/notes.html', (route) =>
+    route.fulfill({ contentType: 'text/html', body: `<!doctype html>${example}` }),
+  );
+  await page.goto('./notes.html');
+
+  await button(page, 'Run').click();
+  await expect(page.frameLocator('iframe').locator('.card[data-machine="node2"]')).toContainText('web');
+  await writePicture('embedded', page);
+}
