@@ -32,6 +32,8 @@ export async function playClass(page: Page, language: Language): Promise<void> {
   const complete = await solveLab(page, language);
   const incomplete = await beginLab(page, language);
 
+  // The buttons for packages come into view.
+  await page.setViewportSize({ width: 1366, height: 820 });
   await checkResults(page, new URL(LAB_LINK, page.url()).href, { 'mina.json': complete, 'jun.json': incomplete });
   await writePicture(localised('class', language), page);
   const csv = await downloaded(page.getByRole('button', { name: 'CSV' }));

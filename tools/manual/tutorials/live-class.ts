@@ -73,7 +73,7 @@ async function changeGrade(page: Page, name: string): Promise<void> {
   await button(page, 'Change grade…').click();
 
   await page.getByRole('spinbutton').fill('6');
-  await page.getByLabel('Complete').check();
+  await page.getByRole('checkbox', { name: 'Complete' }).check();
   await page.getByLabel('Reason').fill('Showed me the finished lab in class');
   await writePicture('change-grade', page.getByRole('dialog').last());
 }
@@ -81,7 +81,7 @@ async function changeGrade(page: Page, name: string): Promise<void> {
 export function playLiveClass(page: Page, _language: Language, openPage: OpenPage): Promise<void> {
   return withClass(page, ['Mina Kim', 'Jun Lee', 'Sora Park'], async (link) => {
     await planCourse(page);
-    await page.setViewportSize({ width: 1366, height: 480 });
+    await page.setViewportSize({ width: 1366, height: 620 });
     await show(page, 'Live');
 
     await joinAndType(await openPage(), link, 'Mina Kim', [SETUP, 'pcs property set stonith-enabled=false', ADDRESS]);
@@ -94,8 +94,9 @@ export function playLiveClass(page: Page, _language: Language, openPage: OpenPag
     await expect(rowOf(page, 'Mina Kim')).toContainText('2 / 6');
     await writePicture('live', page);
 
+    await page.setViewportSize({ width: 1366, height: 440 });
     await show(page, 'Gradebook');
-    await expect(rowOf(page, 'Mina Kim')).toContainText('2 / 6');
+    await expect(rowOf(page, 'Mina Kim').locator('[data-lab="first-cluster"]')).toContainText('2 / 6');
     await writePicture('gradebook', page);
 
     await page.setViewportSize({ width: 1366, height: 768 });

@@ -14,6 +14,11 @@ import { localised, writePicture } from './write';
 
 const MESSAGES = { en, ko };
 
+const QUORATE_AFTER: Record<string, string[]> = {
+  '3:1': ['node1', 'node2', 'node3'],
+  '1:3': ['node2', 'node3', 'node4'],
+};
+
 export async function playFigure(page: Page, language: Language): Promise<void> {
   const words = figureMessages[language];
   const experiment = page.locator('[data-question-id="votes"]');
@@ -22,14 +27,16 @@ export async function playFigure(page: Page, language: Language): Promise<void> 
 
   await experiment.scrollIntoViewIfNeeded();
   await experiment.locator('[data-figure][aria-busy="false"] .drawing').waitFor();
-  for (const node of ['node1', 'node2', 'node3']) await button(experiment, node).click();
+  // The right answer depends on the cut that is asked about.
+  const cut = await experiment.getByRole('slider').first().getAttribute('aria-valuetext');
+  for (const node of QUORATE_AFTER[cut ?? ''] ?? []) await button(experiment, node).click();
   await button(experiment, words.check).click();
 
   const time = experiment.getByRole('slider', { name: words.time, exact: true });
   await time.press('End');
   await time.blur();
   await experiment.locator('[data-result]').getByText(words.right).waitFor();
-  await writePicture(localised('figure', language), experiment);
+  await writePicture(localised('figure', language), experiment.locator('[data-figure]'));
 }
 
 export async function playHint(page: Page, language: Language): Promise<void> {
@@ -65,9 +72,10 @@ export async function playTask(page: Page, language: Language): Promise<void> {
 
 export async function playDrill(page: Page, language: Language): Promise<void> {
   const student = new Student(page);
+  await student.chooseSettings(language);
   // A set draws its drill by the student's name.
-  const address = './#drill=set-1-34-constraints-beginner&student=김민준';
-  await student.open(language, { address, machine: 'ulsan1' });
+  await page.goto('./#drill=set-1-34-constraints-beginner&student=김민준');
+  await page.locator('.terminal-panel[data-machine^="ulsan"]').first().waitFor();
 
   await student.focusTerminal('ulsan1');
   expect(await student.type('pcs status', 'ulsan1')).toMatch(/licence.*Stopped \(disabled\)/);
@@ -89,6 +97,7 @@ export async function playTimeline(page: Page, language: Language): Promise<void
   await student.focusTerminal('node2');
   await student.type('sleep 20; pcs resource status', 'node2');
   await student.showTime();
+  await page.locator('.timeline-panel .phases').waitFor();
   await writePicture(localised('timeline', language), page);
 
   await student.focusTerminal('node2');
