@@ -23,7 +23,7 @@ export function renderPage(path: string): string {
     token.attrs = [['title', target]];
     if (!PAGES.has(target)) continue;
     token.attrSet('href', '#');
-    token.attrSet('data-place', target + hash);
+    token.attrSet('data-place', target + decodeURIComponent(hash));
   }
   return markdown.renderer.render(tokens, markdown.options, {});
 }
