@@ -37,7 +37,8 @@ export const MILD_MULTIPATH = 'multipath: no map over an active volume';
 
 /**
  * The nginx agent once ran beside Apache, ethmonitor ran without arping, and a frozen Apache delayed no action. The stops of
- * nfsserver, Route, symlink, MailTo and ethmonitor succeeded where the real ones fail.
+ * nfsserver, Route, symlink, MailTo and ethmonitor succeeded where the real ones fail. Filesystem mounted over
+ * other mounts, drbd demoted what was down, and attribute overlooked a changed value. Other agents of storage had other codes.
  */
 export const LENIENT_AGENTS = 'resource agents: lenient in bad states';
 

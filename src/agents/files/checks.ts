@@ -30,7 +30,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:heartbeat:Filesystem': {
     start:
-      'Checks the type and the device, creates the directory, and mounts. It refuses to run a local file system as a clone.',
+      'Checks the type and the device, creates the directory, and mounts. It refuses to mount over other mounts, or a local file system as a clone.',
     monitor:
       'Looks for the directory in the mount table. With OCF_CHECK_LEVEL=10 it also reads the device, and with 20 it writes a file.',
     stop: 'Unmounts. While the directory is busy, it sends its users SIGTERM and later SIGKILL, unless force_unmount is false.',
@@ -88,7 +88,8 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:heartbeat:exportfs': {
     start: 'Checks that the directory exists, exports it to clientspec, and restores its list of clients.',
-    monitor: 'Looks for the directory and clientspec in the export table. It does not check that an NFS server runs.',
+    monitor:
+      'Checks that the directory exists, and looks for it and clientspec in the export table. It does not check that an NFS server runs.',
     stop: 'Removes the export. With wait_for_leasetime_on_stop it then waits for the NFSv4 leases to expire.',
   },
   'ocf:heartbeat:iSCSILogicalUnit': {
@@ -97,7 +98,8 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
     stop: 'Deletes the LUN and the backstore.',
   },
   'ocf:heartbeat:iSCSITarget': {
-    start: 'Creates the target with its portals, allowed initiators and CHAP credentials.',
+    start:
+      'Creates the target with its portals, allowed initiators and CHAP credentials. It fails on a disabled target.',
     monitor: 'Checks that the target exists and is enabled. It does not log in.',
     stop: 'Deletes the target.',
   },
@@ -108,7 +110,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:heartbeat:lvmlockd': {
     start: 'Sets use_lvmlockd in lvm.conf, and starts the daemon.',
-    monitor: "Looks for the daemon's process.",
+    monitor: 'Checks that the programs exist, and looks for the process in the PID file.',
     stop: 'Stops the lockspaces, fails if one stays open, and ends the daemon.',
   },
   'ocf:heartbeat:mysql': {
@@ -126,7 +128,8 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   'ocf:heartbeat:nfsserver': {
     start:
       'Mounts nfs_shared_infodir on /var/lib/nfs, starts the server and its helper daemons, and notifies the clients.',
-    monitor: "Checks that the kernel's server and the helper daemons run. It does not look at any export.",
+    monitor:
+      "Checks that the kernel's server and the helper daemons run. Beside an init script it checks only the unit and rpc.statd. It does not look at any export.",
     stop: 'Stops the server and the daemons other than rpcbind, and unmounts /var/lib/nfs.',
   },
   'ocf:heartbeat:nginx': {
@@ -164,23 +167,24 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:linbit:drbd': {
     start:
-      "Checks the clone's options and DRBD's configuration, brings the resource up, and waits briefly for the peer.",
+      "Checks the clone's options and DRBD's configuration, brings the resource up as secondary, and waits briefly for the peer.",
     monitor: 'Reports the role, and sets the promotion score by how current the data is. A lost peer is no failure.',
     stop: 'Takes the resource down, and tries again until the timeout.',
     promote: 'Makes the node primary. DRBD refuses that without current data.',
-    demote: 'Makes the node secondary, and tries again while the device is open.',
+    demote: 'Makes the node secondary, and tries again while the device is open. It fails if the resource is down.',
   },
   'ocf:pacemaker:HealthCPU': publishing("#health-cpu to green, yellow or red by the processors' idle time"),
   'ocf:pacemaker:HealthIOWait': publishing(
     '#health-iowait to green, yellow or red by the time spent waiting for disks',
   ),
   'ocf:pacemaker:SysInfo': SYSTEM_FACTS,
-  'ocf:pacemaker:attribute': publishing(
-    'the node attribute to active_value',
-    'Removes the state file, and sets the attribute to inactive_value.',
-  ),
+  'ocf:pacemaker:attribute': {
+    start: 'Creates a state file, and sets the node attribute to active_value.',
+    monitor: 'Looks for the state file, and fails if the value of the attribute does not fit it.',
+    stop: 'If the resource runs, removes the state file, and sets the attribute to inactive_value.',
+  },
   'ocf:pacemaker:booth-site': {
-    start: 'Checks that the configuration exists, and starts boothd.',
+    start: 'Checks that the program exists, and starts boothd, which fails without its configuration.',
     monitor: 'Looks for a boothd with that configuration.',
     stop: 'Ends that daemon.',
   },

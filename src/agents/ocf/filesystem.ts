@@ -1,3 +1,4 @@
+import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { findUser } from '../../machine/accounts';
 import { FileError, lookup, makeDirectory, readFileIfThere, realPath, writeFile } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
@@ -8,6 +9,7 @@ import { formatMountFailure, mountTree, unmountTree } from '../../storage/mount'
 import { isUnder, mountsOf, mountTable } from '../../storage/mounts';
 import { processesIn } from '../../storage/process-files';
 import { agentLog, agentPrints } from './agent-log';
+import { missingCommand } from './commands';
 import { signalProcess } from './signals';
 import { unixNow } from './state-file';
 
@@ -94,6 +96,10 @@ function introduce(call: AgentCall, parameters: Parameters): AgentResult | undef
   const { device, directory, fstype, options } = parameters;
   const isLooking = call.action === 'monitor' || call.action === 'status';
   if (device === '') return fail(call, 'Please set OCF_RESKEY_device to the device to be managed', OCF.notConfigured);
+
+  const missingMount = !isWaived(call.world, LENIENT_AGENTS) && missingCommand(call, 'mount');
+  if (missingMount) return missingMount;
+
   if (call.action !== 'start' && !deviceThere(call, parameters)) agentLog(call, 'WARNING', missing(parameters));
   if (directory === '' && (call.action === 'start' || !needsDevice(parameters)))
     return fail(call, 'Please specify the directory', OCF.notConfigured);
@@ -114,8 +120,16 @@ function introduce(call: AgentCall, parameters: Parameters): AgentResult | undef
   return refusal;
 }
 
+function hasMountBelow(call: AgentCall, { directory }: Parameters): boolean {
+  return mountTable(call.machine).some(({ target }) => target !== directory && isUnder(target, directory));
+}
+
 function start(call: AgentCall, parameters: Parameters): Outcome {
   const { device, directory, fstype, options } = parameters;
+  if (hasMountBelow(call, parameters) && !isWaived(call.world, LENIENT_AGENTS)) {
+    agentLog(call, 'ERROR', `There is one or more mounts mounted under ${directory}.`);
+    return { rc: OCF.notConfigured };
+  }
   if (isMounted(call, parameters)) {
     agentLog(call, 'INFO', `Filesystem ${directory} is already mounted.`);
     return DONE;

@@ -1,11 +1,13 @@
 import { entryOf } from '../../kernel/records';
+import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
+import { releaseOf } from '../../pacemaker/release/profile';
 import { mountOf, mountTable } from '../../storage/mounts';
 import { usage } from '../../storage/space';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import { publish } from './publish';
-import { readState, removeState, writeState } from './state-file';
+import { readState, removeState, touchState } from './state-file';
 
 const RUN_TIME = 50;
 
@@ -17,6 +19,10 @@ interface AttributeKeeper {
   /** Attributes after a stop. Health attributes stay, or a node would turn healthy by banning its own health agent. */
   inactive?(call: AgentCall): Readonly<Record<string, string | null>>;
   dampening?(call: AgentCall): string | undefined;
+  /** Whether a start succeeds without its state file, so that only the next monitor fails. */
+  readonly ignoresFailedWrite?: boolean;
+  /** Whether `validate-all` passes. The other actions don't ask. */
+  isValid(call: AgentCall): boolean;
 }
 
 function publishAll(call: AgentCall, attributes: Readonly<Record<string, string | null>>, dampening?: string): void {
@@ -31,7 +37,7 @@ function keeping(keeper: AttributeKeeper): AgentBehaviour {
       switch (call.action) {
         case 'start':
         case 'migrate_from':
-          if (!writeState(call, file, '')) return { rc: OCF.error };
+          if (!touchState(call, file) && !keeper.ignoresFailedWrite) return { rc: OCF.error };
           publishAll(call, keeper.active(call), keeper.dampening?.(call));
           return { rc: OCF.ok };
         case 'stop':
@@ -46,8 +52,9 @@ function keeping(keeper: AttributeKeeper): AgentBehaviour {
           return { rc: OCF.ok };
         case 'reload':
         case 'reload-agent':
-        case 'validate-all':
           return { rc: OCF.ok };
+        case 'validate-all':
+          return { rc: keeper.isValid(call) || isWaived(call.world, LENIENT_AGENTS) ? OCF.ok : OCF.notConfigured };
         default:
           return { rc: OCF.unimplemented };
       }
@@ -55,14 +62,8 @@ function keeping(keeper: AttributeKeeper): AgentBehaviour {
   };
 }
 
-const attributeName = (call: AgentCall) => call.parameters.name ?? `opa-${call.resource.id}`;
-
-/** ocf:pacemaker:attribute: a value while it runs, another while it doesn't. */
-export const attribute = keeping({
-  stateFile: (call) => call.parameters.state ?? `/var/run/opa-${call.resource.id}.state`,
-  active: (call) => ({ [attributeName(call)]: call.parameters.active_value ?? '1' }),
-  inactive: (call) => ({ [attributeName(call)]: call.parameters.inactive_value ?? '0' }),
-});
+const hasNumericLimits = ({ parameters: { red_limit = '', yellow_limit = '' } }: AgentCall) =>
+  [red_limit, yellow_limit].every((limit) => /^\d*$/.test(limit));
 
 /** A machine that nothing loads is idle to this percentage. */
 const IDLE_PERCENT = 97;
@@ -70,6 +71,7 @@ const IDLE_PERCENT = 97;
 /** ocf:pacemaker:HealthCPU: green, yellow or red by the idle time of the processors. */
 export const healthCpu = keeping({
   stateFile: (call) => call.parameters.state ?? `/var/run/health-cpu-${call.resource.id}.state`,
+  isValid: hasNumericLimits,
   active(call) {
     const limit = (name: string, usual: number) => Number(entryOf(call.parameters, name) ?? usual);
     const idle = Math.max(0, IDLE_PERCENT - (100 * (call.machine.load ?? 0)) / call.machine.cpus);
@@ -85,6 +87,7 @@ const SLOW_DISK_WAIT = 40;
 /** ocf:pacemaker:HealthIOWait: green, yellow or red by the time that the processors wait for disks. */
 export const healthIoWait = keeping({
   stateFile: (call) => call.parameters.state ?? `/var/run/health-iowait-${call.resource.id}.state`,
+  isValid: hasNumericLimits,
   active({ machine, parameters }) {
     const wait = machine.diskDelayMs ? SLOW_DISK_WAIT : 0;
     const red = wait > Number(parameters.red_limit ?? 15);
@@ -98,6 +101,10 @@ export const sysInfo = keeping({
   stateFile: (call) => call.parameters.pidfile ?? `/var/run/SysInfo-${call.resource.id}`,
   active: (call) => ({ ...systemFacts(call), ...diskHealth(call) }),
   dampening: (call) => call.parameters.delay,
+  ignoresFailedWrite: true,
+  // As recorded, Pacemaker 2.1's agent takes a missing limit for a wrong one.
+  isValid: ({ world, resource, parameters }) =>
+    resource.provider !== 'pacemaker' || releaseOf(world).agents !== undefined || Boolean(parameters.min_disk_free),
   inactive: (call) => Object.fromEntries(Object.keys(systemFacts(call)).map((name) => [name, null])),
 });
 

@@ -84,10 +84,15 @@ function directiveWaivers(machine: Machine): string[] {
 
 const hasPostgresql = ({ packages }: Machine) => 'postgresql-server' in packages || 'postgresql-15' in packages;
 
-const ONCE_LENIENT_AGENT = /type="(apache|ethmonitor|MailTo|nfsserver|nginx|Route|symlink)"/;
+const ONCE_LENIENT_AGENTS = [
+  ...['apache', 'ethmonitor', 'MailTo', 'nginx', 'Route', 'symlink', 'attribute', 'controld', 'lvmlockd'],
+  ...['Filesystem', 'drbd', 'exportfs', 'nfsserver', 'iscsi', 'iSCSILogicalUnit', 'iSCSITarget', 'booth-site'],
+];
 
-const hasOnceLenientAgent = (machine: Machine) =>
-  ONCE_LENIENT_AGENT.test(readFileIfThere(machine, '/var/lib/pacemaker/cib/cib.xml') ?? '');
+function hasOnceLenientAgent(machine: Machine): boolean {
+  const cib = readFileIfThere(machine, '/var/lib/pacemaker/cib/cib.xml') ?? '';
+  return ONCE_LENIENT_AGENTS.some((type) => cib.includes(`type="${type}"`));
+}
 
 function hasLibvirtUsers(machine: Machine): boolean {
   const [, gid, members] = /^libvirt:[^:]*:(\d+):(.*)/m.exec(readFileIfThere(machine, '/etc/group') ?? '') ?? [];

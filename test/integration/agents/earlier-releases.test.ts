@@ -19,6 +19,12 @@ export OCF_RESKEY_nfs_shared_infodir=/srv/info; ${AGENTS}/nfsserver start && ${A
     'after-pair',
     `OCF_RESKEY_destination=10.0.0.0/24 OCF_RESKEY_device=eth9 ${AGENTS}/Route stop`,
   ],
+  [
+    'Filesystem mounts over another mount',
+    'after-pair',
+    `mkdir -p /data/sub; mount -t tmpfs none /data/sub
+OCF_RESKEY_device=none OCF_RESKEY_fstype=tmpfs OCF_RESKEY_directory=/data ${AGENTS}/Filesystem start`,
+  ],
   ['ethmonitor stops without an interface', 'after-pair', `${AGENTS}/ethmonitor stop`],
 ])('%s only in work that an earlier release began', { timeout: 120_000 }, async (_, name, command) => {
   const today = await startWorld(name, 1);

@@ -57,3 +57,4 @@
 - reason: "Not simulated, and the exit code differs: the real agent refuses to stop while it is promoted."
   cases:
     - pacemaker:Stateful:promoted/stop
+    - heartbeat:Stateful:promoted/stop

@@ -37,7 +37,7 @@ const noticesOf = ({ machines }: World): readonly string[] => machines[NODE]?.no
 /** The last one is what Pacemaker shows. Process ids differ from run to run. */
 function exitReason({ output }: Cell): string | undefined {
   const reason = [...output.matchAll(/ocf-exit-reason:(.*)/g)].at(-1)?.[1];
-  return reason?.replace(/(pid\W{0,2}|\[)\d+(?![.\d])/gi, '$1PID').trim();
+  return reason?.replace(/(pid\W{0,2}|\[|^(?=\d+ for ))\d+(?![.\d])/gi, '$1PID').trim();
 }
 
 function differences(real: Cell, simulated: Cell): Aspect[] {

@@ -33,6 +33,8 @@ export interface Agent {
   /** The node runs Pacemaker, because the agent sets attributes. */
   readonly cluster?: boolean;
   readonly promotable?: boolean;
+  /** The agent may try until its time is up, so it gets no extra time on a real kernel. */
+  readonly retries?: boolean;
   /** Of each action, in seconds. */
   readonly timeout?: number;
   readonly parameters?: Parameters;

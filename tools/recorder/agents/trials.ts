@@ -8,7 +8,7 @@ export interface Trial {
 }
 
 const DEFAULT_TIMEOUT_SECONDS = 12;
-/** User-mode Linux is slow, and none of its states makes an agent hang. */
+/** User-mode Linux is slow. */
 const KERNEL_LIMIT_SECONDS = 200;
 const OUTPUT = '/run/agent.out';
 
@@ -36,7 +36,7 @@ export const resetOf = (agent: Agent, state: State): string => sequence([state.u
 function agentCommand(agent: Agent, action: string, parameters: Parameters): string {
   const [provider, type] = agent.name.split(':');
   const seconds = agent.timeout ?? DEFAULT_TIMEOUT_SECONDS;
-  const limit = agent.kernel ? KERNEL_LIMIT_SECONDS : seconds;
+  const limit = agent.kernel && !agent.retries ? KERNEL_LIMIT_SECONDS : seconds;
   const operation = action === 'probe' ? 'monitor' : action;
   const meta = {
     CRM_meta_name: operation,

@@ -1,9 +1,10 @@
+import { attribute } from '../../../agents/ocf/attribute';
 import { delay } from '../../../agents/ocf/delay';
 import { dummy } from '../../../agents/ocf/dummy';
 import { filesystem } from '../../../agents/ocf/filesystem';
 import { ipaddr } from '../../../agents/ocf/ipaddr';
 import { ipaddr2 } from '../../../agents/ocf/ipaddr2';
-import { attribute, healthCpu, healthIoWait, sysInfo } from '../../../agents/ocf/node-attributes';
+import { healthCpu, healthIoWait, sysInfo } from '../../../agents/ocf/node-attributes';
 import { ping } from '../../../agents/ocf/ping';
 import { remoteConnection } from '../../../agents/ocf/remote';
 import { stateful } from '../../../agents/ocf/stateful';

@@ -1,5 +1,6 @@
 import { absent } from '../../../agents/ocf/absent';
 import { agentLog } from '../../../agents/ocf/agent-log';
+import { isWaived, LENIENT_AGENTS } from '../../../kernel/waivers';
 import type { DaemonBehaviour } from '../../../machine/daemon';
 import { exists } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
@@ -60,11 +61,25 @@ function validate(call: AgentCall, path: string): AgentResult | undefined {
 
 const hasBooth = ({ machine }: AgentCall) => exists(machine, '/usr/sbin/boothd');
 
+const NO_PROGRAM = 'boothd: required binary not installed';
+
+/** The package is installed, but its daemon's file is gone. */
+function withoutProgram(call: AgentCall): AgentResult {
+  if (call.action === 'start' || call.action === 'validate-all') return { rc: OCF.notInstalled, reason: NO_PROGRAM };
+  if (call.action === 'monitor' && call.intervalMs > 0) return { rc: OCF.error, reason: NO_PROGRAM };
+
+  agentLog(call, 'INFO', NO_PROGRAM);
+  return { rc: call.action === 'stop' ? OCF.ok : OCF.notRunning };
+}
+
+const hasPackage = ({ machine }: AgentCall) => Object.keys(machine.packages).some((name) => name.startsWith('booth'));
+
 /** ocf:pacemaker:booth-site. Without booth it does what it does in a world that hasn't loaded this. */
 const site: AgentBehaviour = {
   begin: (call) => (hasBooth(call) && call.action !== 'monitor' ? 1050 : absent.begin(call)),
   finish(call) {
-    if (!hasBooth(call)) return absent.finish(call);
+    const isLenient = isWaived(call.world, LENIENT_AGENTS);
+    if (!hasBooth(call)) return hasPackage(call) && !isLenient ? withoutProgram(call) : absent.finish(call);
     const { world, machine, action, parameters } = call;
     const path = configPath(parameters.config);
     const running = daemonFor(machine, path);
@@ -75,7 +90,8 @@ const site: AgentBehaviour = {
     if (action === 'stop' || daemonFor(machine, path)) return { rc: OCF.ok };
     const command = `boothd daemon -c ${path}`;
     const spawn = () => spawnDaemon(world, machine, command, readConfig(world, machine, path));
-    return validate(call, path) ?? { rc: starts(world, machine, machine.nextPid, spawn) ? OCF.ok : OCF.error };
+    const refusal = isLenient ? validate(call, path) : undefined;
+    return refusal ?? { rc: starts(world, machine, machine.nextPid, spawn) ? OCF.ok : OCF.error };
   },
 };
 

@@ -20,8 +20,10 @@ function programOf({ process, parameters }: AgentProcess): string {
 }
 
 async function validate(run: AgentProcess): Promise<number> {
-  const { argv, env } = run.process;
-  if (argv[1] === 'start' || env.OCF_CHECK_LEVEL === '10') await run.require(programOf(run));
+  const { env, world } = run.process;
+  // The start of the course's agent doesn't look for its daemon, and ends as "not running" without it.
+  const looksFirst = run.action === 'start' && (run.isLenient || releaseOf(world).agents !== undefined);
+  if (looksFirst || env.OCF_CHECK_LEVEL === '10') await run.require(programOf(run));
   if (!run.isTrue('CRM_meta_globally_unique')) return OCF.ok;
   await run.log(
     'ERROR',

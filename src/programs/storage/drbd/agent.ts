@@ -1,5 +1,6 @@
 import { agentLog } from '../../../agents/ocf/agent-log';
-import { isWaived, LENIENT_DRBD_PROBE } from '../../../kernel/waivers';
+import { missingCommand } from '../../../agents/ocf/commands';
+import { isWaived, LENIENT_AGENTS, LENIENT_DRBD_PROBE } from '../../../kernel/waivers';
 import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
 import type { Outcome } from '../../../storage/drbd/denials';
@@ -48,6 +49,10 @@ class Action {
 
   get side(): Side | undefined {
     return sidesOn(this.call.world, this.call.machine).find(({ resource }) => resource.name === this.name);
+  }
+
+  get #isLenient(): boolean {
+    return isWaived(this.call.world, LENIENT_AGENTS);
   }
 
   /** It has a logger of its own, which names it also when it is run by hand. */
@@ -106,12 +111,14 @@ class Action {
     const wrong = limits.find(([name, , most]) => !(Number(meta(name)) <= most));
     if (wrong)
       return `meta parameter misconfigured, expected ${wrong.join(' ')}, but found ${meta(wrong[0]) ?? 'unset'}.`;
-    const isNotified = [meta('notify'), parameters.ignore_missing_notifications].some((value) =>
-      /^(true|yes|on|1)$/i.test(value ?? ''),
-    );
-    return action === 'start' && !isNotified
-      ? 'you really should enable notify when using this RA (or set ignore_missing_notifications=true)'
-      : undefined;
+    return action === 'start' ? this.#missingNotifications() : undefined;
+  }
+
+  #missingNotifications(): string | undefined {
+    const { CRM_meta_notify, ignore_missing_notifications } = this.call.parameters;
+    return [CRM_meta_notify, ignore_missing_notifications].some((value) => /^(true|yes|on|1)$/i.test(value ?? ''))
+      ? undefined
+      : 'you really should enable notify when using this RA (or set ignore_missing_notifications=true)';
   }
 
   #start(plans: readonly Plan[]): Answer {
@@ -123,7 +130,10 @@ class Action {
     if (result === 'blocked') return RETRY_IN_A_SECOND;
     if (result) {
       this.#report('adjust', result);
-      return { rc: OCF.error };
+      if (this.#isLenient || !result.message.includes("'drbdmeta ")) return { rc: OCF.error };
+
+      this.#ask('down', down);
+      return { rc: OCF.error, reason: 'failed to attach' };
     }
     // The peer may have newer data: give it a moment before asking to be promoted.
     scratch.since ??= String(world.now);
@@ -131,6 +141,31 @@ class Action {
     return isPatient && !(this.side && connectionsOf(this.side.resource).every(({ peer }) => peer))
       ? RETRY_IN_A_SECOND
       : this.#score();
+  }
+
+  /** A start ends as secondary, also where it finds a primary. */
+  #startAsSecondary(plans: readonly Plan[]): Answer {
+    if (this.side?.resource.role === 'Primary' && !this.#isLenient) {
+      this.log('WARNING', `${this.name} already Primary, demoting.`);
+      if (this.#ask('secondary', demote)) return RETRY_IN_A_SECOND;
+    }
+    return this.#start(plans);
+  }
+
+  #promote(): Answer {
+    if (!this.side) return { rc: OCF.error, reason: 'cannot promote a resource that was not started' };
+
+    const result = this.#ask('primary', (side) => promote(side));
+    if (result instanceof CommandError && result.status === 17) return { rc: OCF.error };
+    return result ? RETRY_IN_A_SECOND : this.#score();
+  }
+
+  #demote(): Answer {
+    if (this.side || this.#isLenient) return this.#ask('secondary', demote) ? RETRY_IN_A_SECOND : this.#score();
+
+    // The real agent says "promote" here too.
+    this.log('ERROR', 'Trying to promote a resource that was not started');
+    return { rc: OCF.error };
   }
 
   #stop(): Answer {
@@ -153,7 +188,10 @@ class Action {
 
   run(): Answer {
     const { world, machine, action, intervalMs, log, parameters } = this.call;
-    const isProbe = action === 'monitor' && intervalMs === 0 && !log;
+    const missingTool = !this.#isLenient && missingCommand(this.call, 'drbdadm');
+    if (missingTool) return missingTool;
+
+    const isProbe = action === 'monitor' && (log ? parameters.CRM_meta_interval === '0' : intervalMs === 0);
     if (isProbe && !parameters.CRM_meta_clone_max && !isWaived(world, LENIENT_DRBD_PROBE))
       return { rc: OCF.notConfigured, reason: this.#misconfiguration() };
 
@@ -164,19 +202,22 @@ class Action {
     if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
     const plans = caught(() => plansFor(machine, readConfig(machine, this.file), this.name));
     if (plans instanceof CommandError) return this.#withoutConfiguration(plans);
+
+    const changesRole = action === 'promote' || action === 'demote';
+    const refusal = changesRole && !this.#isLenient && this.#missingNotifications();
+    if (refusal) return { rc: OCF.notConfigured, reason: refusal };
+
     switch (action) {
       case 'start':
+        return this.#startAsSecondary(plans);
       case 'reload':
         return this.#start(plans);
       case 'stop':
         return this.#stop();
-      case 'promote': {
-        const result = this.#ask('primary', (side) => promote(side));
-        if (!this.side || (result instanceof CommandError && result.status === 17)) return { rc: OCF.error };
-        return result ? RETRY_IN_A_SECOND : this.#score();
-      }
+      case 'promote':
+        return this.#promote();
       case 'demote':
-        return this.#ask('secondary', demote) ? RETRY_IN_A_SECOND : this.#score();
+        return this.#demote();
       case 'monitor':
         this.#score();
         return { rc: this.side ? (this.side.resource.role === 'Primary' ? OCF.promoted : OCF.ok) : OCF.notRunning };

@@ -1,7 +1,7 @@
 /** ocf:heartbeat:iscsi, from its manual page and the recording test/recordings/san/iscsi-agent.jsonl. */
 import { resolveHost } from '../../../network/resolve';
 import { OCF } from '../../../pacemaker/executor/agent';
-import { sessionsOf } from '../../../servers/iscsid/state';
+import { Status, sessionsOf } from '../../../servers/iscsid/state';
 import { blockDevices } from '../../../storage/devices';
 import type { Session } from '../../../world/iscsi';
 import type { Actions, AgentProcess } from '../../cluster/agents/scripted';
@@ -30,7 +30,10 @@ async function iscsiadm(run: AgentProcess, ...words: string[]): Promise<string> 
   if (status === 0) return stdout;
 
   await run.process.stdout.write(stdout);
-  return run.process.exit(OCF.error);
+  if (status !== Status.noDaemon || run.action !== 'start' || run.isLenient) return run.process.exit(OCF.error);
+
+  await run.log('WARNING', 'iscsid.startup probably not correctly set in /etc/iscsi/iscsid.conf');
+  return run.process.exit(OCF.notInstalled);
 }
 
 async function changeSession(run: AgentProcess, option: '--login' | '--logout'): Promise<void> {

@@ -1,8 +1,8 @@
 heartbeat:Dummy: &dummy
   parameters: { state: /run/app/r.state }
   setup: mkdir /run/app
-  left: ls /run/app
-  reset: rm -rf /run/app; mkdir /run/app
+  left: &state ls /run/app
+  reset: &no-state rm -rf /run/app; mkdir /run/app
   states: &state-file
     stopped: {}
     running: { started: true }
@@ -18,7 +18,7 @@ pacemaker:Dummy:
     wrong sleep: { parameters: { op_sleep: long } }
     start fails here: { parameters: { fail_start_on: node1.example.com } }
 
-pacemaker:Stateful:
+pacemaker:Stateful: &stateful
   <<: *dummy
   cluster: true
   promotable: true
@@ -27,6 +27,47 @@ pacemaker:Stateful:
     <<: *state-file
     promoted: { started: true, run: sed -i 's/Unpromoted/Promoted/; s/slave/master/' /run/app/r.state }
     state file garbled: { started: true, run: echo nonsense > /run/app/r.state }
+
+heartbeat:Stateful: *stateful
+
+pacemaker:attribute:
+  <<: *dummy
+  cluster: true
+  left: ls /run/app; attrd_updater -Q -n opa-r | grep -o 'value="[0-9]"'
+  reset: rm -rf /run/app; mkdir /run/app; attrd_updater -D -n opa-r
+  states:
+    <<: *state-file
+    attribute changed: { started: true, run: attrd_updater -n opa-r -U 5 }
+    attribute removed: { started: true, run: attrd_updater -D -n opa-r }
+    equal values: { parameters: { active_value: 1, inactive_value: 1 } }
+
+pacemaker:HealthCPU: &health
+  <<: *dummy
+  cluster: true
+  states:
+    <<: *state-file
+    wrong limit: { parameters: { red_limit: low } }
+
+pacemaker:HealthIOWait: *health
+
+pacemaker:SysInfo: &system
+  cluster: true
+  timeout: 30
+  parameters: { pidfile: /run/app/r.state }
+  setup: mkdir /run/app
+  left: *state
+  reset: *no-state
+  states:
+    stopped: {}
+    running: { started: true }
+    directory missing: { run: rmdir /run/app }
+    disk missing: { parameters: { disks: /nowhere } }
+    with a delay: { parameters: { delay: 5s } }
+    with a delay in seconds: { parameters: { delay: 5 } }
+    with a unit: { parameters: { disk_unit: G } }
+    with a limit: { parameters: { min_disk_free: 1G, disk_unit: G } }
+
+heartbeat:SysInfo: *system
 
 heartbeat:Delay:
   parameters: { startdelay: 0, stopdelay: 0, mondelay: 0 }
@@ -101,3 +142,23 @@ heartbeat:VirtualDomain:
   parameters: { config: /etc/guest.xml }
   states:
     program missing: { run: "echo '<domain><name>guest</name></domain>' > /etc/guest.xml", undo: rm /etc/guest.xml }
+
+# boothd hangs as it starts on Linux 7, so record this on Debian 12's own kernel, without QUORATE_KERNEL_DIR.
+pacemaker:booth-site:
+  kernel: true
+  retries: true
+  timeout: 30
+  cluster: true
+  setup: >-
+    printf '%s\n' 'transport = UDP' 'port = 9929' 'site = 192.168.90.110' 'site = 192.168.90.120'
+    'arbitrator = 192.168.90.130' 'ticket = "web"' > /etc/booth/booth.conf
+  left: pgrep -x boothd > /dev/null && echo server
+  reset: pkill -9 -x boothd; rm -f /run/booth/*; sleep 0.3
+  states:
+    stopped: {}
+    running: { started: true }
+    dead: { started: true, run: pkill -9 -x boothd; sleep 1 }
+    frozen: { started: true, run: pkill -STOP -x boothd }
+    program missing: { hide: [/usr/sbin/boothd] }
+    configuration missing: { hide: [/etc/booth/booth.conf] }
+    address missing: { run: sed -i s/90.110/90.150/ /etc/booth/booth.conf, undo: sed -i s/90.150/90.110/ /etc/booth/booth.conf }

@@ -27,7 +27,7 @@ const tagOf = ({ parameters }: AgentProcess) => parameters.tag || 'pacemaker';
 const systemId: AccessMode = {
   mark: 'systemid',
   async check(run) {
-    if (/^("none")?$/.test(await setting(run, 'global/system_id_source')))
+    if ((await setting(run, 'global/system_id_source')) === '')
       await run.exit(OCF.invalidParameter, 'system_id_source in lvm.conf is not set correctly!');
     if ((await ownId(run)) === '') await run.exit(OCF.invalidParameter, 'local/system_id is not set!');
   },

@@ -1,6 +1,8 @@
 /** ocf:heartbeat:lvmlockd */
+import { readFileIfThere } from '../../../../machine/files';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import { LVM_CONF } from '../../../../storage/lvm/config';
+import type { ProcessRecord } from '../../../../world/unit';
 import type { Actions, AgentProcess } from '../../../cluster/agents/scripted';
 import { LOCKD_PID_FILE, LOCKD_SOCKET, lockdProcess, lvmLockspaces } from '../lockd';
 
@@ -9,6 +11,16 @@ const CLOSING_MS = 10_000;
 async function validate(run: AgentProcess): Promise<number> {
   await run.require('lvmlockd', 'lvm', 'dlm_tool');
   return OCF.ok;
+}
+
+/** The agent knows the daemon only by its PID file. */
+function knownDaemon(run: AgentProcess): ProcessRecord | undefined {
+  const { machine } = run.process;
+  const daemon = lockdProcess(machine);
+  if (run.isLenient || daemon?.unit) return daemon;
+
+  const noted = readFileIfThere(machine, run.parameters.pidfile ?? LOCKD_PID_FILE);
+  return Number(noted) === daemon?.pid ? daemon : undefined;
 }
 
 /** The setting stays when the resource stops. */
@@ -34,10 +46,11 @@ async function start(run: AgentProcess): Promise<number> {
   await switchOn(run);
   // The real agent goes on whatever it finds.
   await run.log('INFO', 'checking if DLM is started first...');
-  const running = lockdProcess(run.process.machine);
+  const running = knownDaemon(run);
   await run.log('INFO', running ? `lvmlockd already started (pid=${running.pid})` : 'starting lvmlockd...');
+  // The real agent starts a second daemon beside one without a PID file. Here the first one goes on alone.
   if (
-    running ||
+    lockdProcess(run.process.machine) ||
     (await run.logged('lvmlockd', '-p', pidfile, '-s', socket_path, '-S', syslog_priority, '-A', adopt, '-g', 'dlm'))
   )
     return OCF.ok;
@@ -46,7 +59,9 @@ async function start(run: AgentProcess): Promise<number> {
 
 async function stop(run: AgentProcess): Promise<number> {
   const { process } = run;
-  const running = lockdProcess(process.machine);
+  if (!run.isLenient) await validate(run);
+
+  const running = knownDaemon(run);
   if (!running) {
     await run.log('INFO', 'lvmlockd is not running');
     return OCF.ok;
@@ -64,7 +79,8 @@ async function stop(run: AgentProcess): Promise<number> {
 }
 
 async function monitor(run: AgentProcess): Promise<number> {
-  if (lockdProcess(run.process.machine)) return OCF.ok;
+  if (!run.isLenient) await validate(run);
+  if (knownDaemon(run)) return OCF.ok;
   await run.log('INFO', 'lvmlockd not running');
   return OCF.notRunning;
 }

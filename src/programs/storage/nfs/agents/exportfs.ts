@@ -29,23 +29,35 @@ function fsidProblem(run: AgentProcess): string | undefined {
   return undefined;
 }
 
-/** `whenAbsent`: the result where a directory or the tool is missing, for actions that then have what they want. */
-function checked(action: Action, whenAbsent?: number) {
+const INVALID_ENVIRONMENT = 'environment is invalid, resource considered stopped';
+const NO_PROGRAM = 'exportfs: required binary not installed';
+
+/** What a node that can't export answers. A stop and a probe have what they want, and a monitor fails. */
+async function withoutEnvironment(run: AgentProcess, missingDirectory: string | undefined): Promise<number> {
+  if (run.action === 'start' || run.action === 'validate-all')
+    return missingDirectory
+      ? run.exit(OCF.notConfigured, `${missingDirectory} does not exist`)
+      : run.exit(OCF.notInstalled, NO_PROGRAM);
+
+  const isRecurring = run.action === 'monitor' && !run.isProbe;
+  const problem = missingDirectory ? INVALID_ENVIRONMENT : NO_PROGRAM;
+  if (missingDirectory && (isRecurring || run.action === 'stop'))
+    await run.log('ERROR', `${missingDirectory} does not exist or is not a directory`);
+  if (isRecurring) return run.exit(run.isLenient ? OCF.notInstalled : OCF.error, problem);
+
+  await run.log('INFO', problem);
+  return run.action === 'stop' ? OCF.ok : OCF.notRunning;
+}
+
+function checked(action: Action) {
   return async (run: AgentProcess) => {
-    const { parameters, process } = run;
-    const { machine } = process;
+    const { machine } = run.process;
     await requireParameters(run);
-    const { CRM_meta_interval: interval } = parameters;
+
     const directories = directoriesOf(run);
     const missing = directories.find((path) => peekInode(machine, path)?.kind !== 'directory');
-    if (whenAbsent !== undefined && !Number(interval) && (missing || !exists(machine, '/usr/sbin/exportfs'))) {
-      if (missing && whenAbsent === OCF.ok) await run.log('ERROR', `${missing} does not exist or is not a directory`);
-      await run.log('INFO', 'environment is invalid, resource considered stopped');
-      return whenAbsent;
-    }
-    if (missing)
-      await run.exit(whenAbsent === undefined ? OCF.notConfigured : OCF.notInstalled, `${missing} does not exist`);
-    await run.require('exportfs');
+    if (missing || !exists(machine, '/usr/sbin/exportfs')) return withoutEnvironment(run, missing);
+
     const problem = fsidProblem(run);
     if (problem) await run.exit(OCF.notConfigured, problem);
     return action(
@@ -152,13 +164,13 @@ async function validate(run: AgentProcess): Promise<number> {
   const problem = fsidProblem(run);
   if (!problem) return OCF.ok;
   await run.reason(problem);
-  return run.exit(OCF.notConfigured, 'environment is invalid, resource considered stopped');
+  return run.exit(OCF.notConfigured, INVALID_ENVIRONMENT);
 }
 
 export const actions: Actions = {
   start: checked(start),
-  stop: checked(stop, OCF.ok),
-  monitor: checked(monitor, OCF.notRunning),
-  status: checked(monitor, OCF.notRunning),
+  stop: checked(stop),
+  monitor: checked(monitor),
+  status: checked(monitor),
   'validate-all': validate,
 };

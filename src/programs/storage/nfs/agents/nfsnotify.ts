@@ -14,7 +14,7 @@ function filesOf({ process }: AgentProcess) {
 const statd = ({ process }: AgentProcess) => String(process.machine.units['rpc-statd.service']?.mainPid || '');
 
 async function validate(run: AgentProcess): Promise<number> {
-  await run.require('sm-notify');
+  await run.require('/usr/sbin/sm-notify');
   return OCF.ok;
 }
 
@@ -27,7 +27,6 @@ async function monitor(run: AgentProcess): Promise<number> {
 }
 
 async function start(run: AgentProcess): Promise<number> {
-  await validate(run);
   if ((await monitor(run)) === OCF.ok) return OCF.ok;
   const { process, parameters } = run;
   const { current, previous } = filesOf(run);

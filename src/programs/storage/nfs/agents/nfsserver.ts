@@ -48,8 +48,20 @@ async function validate(run: AgentProcess): Promise<number> {
 const isStatdFrozen = ({ process: { machine } }: AgentProcess) =>
   isSuspended(machine, machine.units['rpc-statd.service']?.mainPid ?? 0);
 
+/** An init script knows only whether the unit is active, so a server without threads or rpc.mountd passes. */
+async function monitorByInitScript(run: AgentProcess): Promise<number> {
+  if (!runs(run, 'nfs-server')) return OCF.notRunning;
+  if (run.isTrue('nfsv4_only')) return OCF.ok;
+  if (isStatdFrozen(run)) return OCF.notRunning;
+  if (runs(run, 'rpc-statd')) return OCF.ok;
+
+  await run.reason('NFS server is up, but the locking daemons are down');
+  return OCF.error;
+}
+
 async function monitor(run: AgentProcess): Promise<number> {
   await validate(run);
+  if (initScript(run) && !run.isLenient) return monitorByInitScript(run);
   if (!run.process.machine.nfsd || !runs(run, 'nfs-server')) return OCF.notRunning;
   // As recorded, a frozen rpc.statd fails the monitor without a reason, although its unit is active.
   if (!run.isTrue('nfsv4_only') && isStatdFrozen(run)) return OCF.notRunning;

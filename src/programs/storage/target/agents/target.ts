@@ -5,7 +5,7 @@ import type { AgentProcess } from '../../../cluster/agents/scripted';
 import { actionsOf, firstGroup, targetcli } from './common';
 
 const groupOf = (run: AgentProcess) => firstGroup(run, run.parameters.iqn);
-const pathOf = (run: AgentProcess) => `/iscsi/${run.parameters.iqn}/tpg1`;
+const pathOf = (run: AgentProcess) => `/iscsi/${run.parameters.iqn ?? ''}/tpg1`;
 
 async function addPortals(run: AgentProcess): Promise<void> {
   const present = groupOf(run)?.portals.flatMap(({ address, port }) => [address, `${address}:${port}`]) ?? [];
@@ -47,7 +47,7 @@ async function admitInitiators(run: AgentProcess): Promise<void> {
 async function start(run: AgentProcess): Promise<void> {
   if (!groupOf(run)) {
     await targetcli(run, '/iscsi set global auto_add_default_portal=false');
-    await targetcli(run, `/iscsi create ${run.parameters.iqn}`);
+    if (run.parameters.iqn) await targetcli(run, `/iscsi create ${run.parameters.iqn}`);
   }
   await addPortals(run);
   await setParameters(run);
@@ -56,7 +56,8 @@ async function start(run: AgentProcess): Promise<void> {
 
 /** ocf:heartbeat:iSCSITarget */
 export const actions = actionsOf({
-  required: (implementation) => (implementation === 'tgt' ? ['iqn', 'tid'] : ['iqn']),
+  // As recorded, a missing iqn is noticed only when a start fails.
+  required: (implementation) => (implementation === 'tgt' ? ['tid'] : []),
   ignored: ['tid', 'iser_portals'],
   monitor: (run) => (groupOf(run)?.enabled ? OCF.ok : OCF.notRunning),
   start,
