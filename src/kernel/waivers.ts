@@ -37,8 +37,10 @@ export const MILD_MULTIPATH = 'multipath: no map over an active volume';
 
 /**
  * The nginx agent once ran beside Apache, ethmonitor ran without arping, and a frozen Apache delayed no action. The stops of
- * nfsserver, Route, symlink, MailTo and ethmonitor succeeded where the real ones fail. Filesystem mounted over
+ * nfsserver, Route, symlink, MailTo, ethmonitor and IPsrcaddr succeeded where the real ones fail. Filesystem mounted over
  * other mounts, drbd demoted what was down, and attribute overlooked a changed value. Other agents of storage had other codes.
+ * nginx left no worker behind and needed no log directory, IPsrcaddr's monitor only looked for its route, and each ping
+ * resource had its own pid file.
  */
 export const LENIENT_AGENTS = 'resource agents: lenient in bad states';
 

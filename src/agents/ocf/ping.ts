@@ -1,3 +1,4 @@
+import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { ping as pingable } from '../../network/reach';
 import { lookup as lookupName } from '../../network/resolve';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
@@ -14,7 +15,9 @@ const PING_INTERVAL = 1000;
 function pidFileOf(call: AgentCall): string {
   const { pidfile, name = 'pingd' } = call.parameters;
   const former = `/var/run/ping-${call.resource.id}`;
-  return pidfile ?? (readState(call, former) === undefined ? `/var/run/ping-${name}` : former);
+  const isFormer = isWaived(call.world, LENIENT_AGENTS) || readState(call, former) !== undefined;
+
+  return pidfile ?? (isFormer ? former : `/var/run/ping-${name}`);
 }
 
 function parametersOf(call: AgentCall) {

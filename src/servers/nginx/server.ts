@@ -1,4 +1,4 @@
-import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
+import { isWaived, LENIENT_AGENTS, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { exists, parentPath } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
 import { type Frontend, StartError } from '../frontend/server';
@@ -14,7 +14,7 @@ export const nginxServer: Frontend<NginxConfig> = {
     if (!isWaived(world, LOOSE_DIRECTIVES)) checkSocketOptions(config);
 
     const log = config.errorLog;
-    if (log?.startsWith('/') && !exists(machine, parentPath(log)))
+    if (log?.startsWith('/') && !exists(machine, parentPath(log)) && !isWaived(world, LENIENT_AGENTS))
       throw new StartError(`nginx: [emerg] open() "${log}" failed (2: No such file or directory)`);
 
     return config;

@@ -86,6 +86,7 @@ const hasPostgresql = ({ packages }: Machine) => 'postgresql-server' in packages
 
 const ONCE_LENIENT_AGENTS = [
   ...['apache', 'ethmonitor', 'MailTo', 'nginx', 'Route', 'symlink', 'attribute', 'controld', 'lvmlockd'],
+  ...['IPsrcaddr', 'ping'],
   ...['Filesystem', 'drbd', 'exportfs', 'nfsserver', 'iscsi', 'iSCSILogicalUnit', 'iSCSITarget', 'booth-site'],
 ];
 

@@ -125,11 +125,14 @@ async function reload(run: AgentProcess): Promise<number> {
 /** `whenAbsent` is the action's result without the program or its configuration, even if a server still runs. */
 function checked(action: Actions[string], whenAbsent?: number): Actions[string] {
   return (run) => {
+    if (run.isLenient && whenAbsent !== undefined) return action(run);
+
     if (!binaryOf(run))
       return whenAbsent ?? run.exit(OCF.notInstalled, "nginx binary not found! Please verify you've installed it");
-    if (!exists(run.process.machine, pathOf(run)))
-      return whenAbsent ?? run.exit(OCF.notConfigured, `Cannot parse config file [${pathOf(run)}]`);
-    return action(run);
+    if (exists(run.process.machine, pathOf(run))) return action(run);
+
+    const status = run.isLenient ? OCF.notInstalled : OCF.notConfigured;
+    return whenAbsent ?? run.exit(status, `Cannot parse config file [${pathOf(run)}]`);
   };
 }
 

@@ -1,5 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
+import { isWaived, LENIENT_AGENTS } from '../../../kernel/waivers';
 import { profileOf } from '../../../machine/distribution/profile';
 import { normalizePath, readFileIfThere } from '../../../machine/files';
 import { SIGNAL_NUMBERS } from '../../../machine/systemd/exits';
@@ -59,7 +60,7 @@ export const nginx = program(
       const problem = process.transact((world, machine) => {
         const master = machine.nextPid;
         const failure = startAlone(nginxServer, world, machine, command, path);
-        if (failure === null) addWorker(world, machine, master);
+        if (failure === null && !isWaived(world, LENIENT_AGENTS)) addWorker(world, machine, master);
         return failure;
       });
       if (problem !== null) refuse(problem);
