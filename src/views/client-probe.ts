@@ -31,6 +31,8 @@ export function clientsOf(
       const cachedBy = cacheServerOf(state);
       const answer = answers.find((each) => each.problem) ?? answers[0];
       if (!answer) return [];
+
+      const outage = outages.at(-1);
       return {
         address,
         port: answer.port,
@@ -38,13 +40,14 @@ export function clientsOf(
         servedBy: problem ? null : answer.machine,
         ...(cachedBy && { cachedBy }),
         ...(!problem && answer.port !== null && !answer.seen && { onlyConnects: true }),
+        ...(state.isUnverified && { isUnverified: true }),
         holders,
         problem: problem && {
           kind: problem.kind === 'storage' && problem.awaitsLocks ? 'locks' : problem.kind,
           text: problemText(problem),
         },
         downSince,
-        lastOutage: outages.at(-1) ?? null,
+        lastOutage: outage && !outage.isUnresolved ? outage : null,
         ...(planned.includes(address) && { wasPlanned: true }),
       };
     }),

@@ -131,6 +131,8 @@ export interface ClientView {
   readonly cachedBy?: string;
   /** The client only opened a connection, and sent no request. */
   readonly onlyConnects?: boolean;
+  /** The client only pings, because no port is known of a server that the administrator's own agent may run. */
+  readonly isUnverified?: boolean;
   /** The running machines that have the address. More than one is an address conflict. */
   readonly holders: readonly string[];
   /** What is wrong, if nothing is served. */

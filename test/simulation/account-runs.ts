@@ -9,8 +9,10 @@ import { accountsOf } from '../../src/views/account/accounts';
 
 export type Mishap = Fault | { readonly machine: string; readonly command: string };
 
-export async function practiceRun(cluster: string) {
-  const sandbox = new LineSandbox(await startWorld(`after-practice-${cluster}`, 1));
+export const practiceRun = (cluster: string) => recordedRun(`after-practice-${cluster}`);
+
+export async function recordedRun(start: string) {
+  const sandbox = new LineSandbox(await startWorld(start, 1));
   const { runtime } = sandbox;
   const branch = new TimelineBranch();
   const wait = (seconds: number) => runtime.run(runtime.world.now + seconds * 1000);

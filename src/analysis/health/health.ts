@@ -66,7 +66,7 @@ export function healthOf(observation: Observation, trials?: Trials | 'pending'):
     if (down.length > 0 || (!isRunning && up.length === 0)) return 'down';
     if (issues.length > 0) return 'degraded';
     if (!isIdle(world) || trials === 'pending') return 'checking';
-    return tried?.isProved ? 'healthy' : 'unknown';
+    return tried?.isProved && !services.some(({ isUnverified }) => isUnverified) ? 'healthy' : 'unknown';
   };
   return { state: stateOf(), violations, up, down, issues, ...(tried?.cause && { cause: tried.cause }) };
 }

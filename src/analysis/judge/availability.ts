@@ -3,11 +3,15 @@ import type { Millis } from '../../world/time';
 export interface Outage {
   readonly from: Millis;
   readonly to: Millis;
+  /** It ended although the service wasn't seen to answer again. Set only for display. */
+  readonly isUnresolved?: true;
 }
 
 /** When something was down. An outage lasts from the first instant at which it is down to the first at which it is up. */
 export interface Availability {
   readonly isUp: boolean;
+  /** Clients can only ping, but one of the administrator's own agents may run a server. Set only for display. */
+  readonly isUnverified?: true;
   /** When the present outage began. Null if there is none: what has never been up has had no outage. */
   readonly downSince: Millis | null;
   /** Those that are over, oldest first. */

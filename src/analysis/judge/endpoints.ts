@@ -74,6 +74,7 @@ export function endpointsAt(
   { address, owner, services, bound }: Entrance,
   nodes: ReadonlySet<string>,
   before: readonly (Answer & KnownEndpoint)[],
+  socketsOn = socketsOf,
 ): KnownEndpoint[] {
   const clients = clientsFor(world, address, nodes);
   const [first] = clients;
@@ -82,7 +83,7 @@ export function endpointsAt(
   const portsOf = (service: Service) => [
     ...new Set(
       holders
-        .flatMap((machine) => guestAt(machine, address)?.sockets ?? socketsOf(machine, service))
+        .flatMap((machine) => guestAt(machine, address)?.sockets ?? socketsOn(machine, service))
         .map(({ port }) => port),
     ),
   ];

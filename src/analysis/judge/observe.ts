@@ -14,15 +14,18 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { childNamed } from '../../xml/walk';
 import { type Ledger, nextLedgers } from '../clients/ledger';
+import type { Primitive } from '../facts/primitives';
 import { type Availability, nextAvailability } from './availability';
 import { type KnownCluster, nextClusters, serversIn } from './clusters';
 import { type Entrance, endpointsAt, entrancesOf, type KnownEndpoint, machinesWith } from './endpoints';
 import { guestEntrances, guestProblem, type KnownGuest, nextGuests } from './guests';
 import { type Kill, nextKills } from './kills';
+import { socketsOf } from './listeners';
 import type { Problem } from './problem';
-import { isRedefined } from './redefinition';
+import { isContentRedefined, isRedefined } from './redefinition';
 import { type Answer, ask } from './request';
-import { haveSameRoles, roleOn } from './roles';
+import { awaitsProbe, haveSameRoles, roleOn } from './roles';
+import { scriptOf, scriptSocketsOf } from './scripts';
 import { directoriesOf, type Service } from './services';
 import { provides, VRRP } from './virtual-routers';
 
@@ -65,10 +68,16 @@ export interface Observation {
 }
 
 /**
- * Looks at a world, which it doesn't change. `before` is the observation of an earlier world of the same run: it tells
- * what clients have come to expect, and since when something is down. `forgets` says which changes void an expectation.
+ * Stored results keep their grades, so only `display` asks the servers of the administrator's own agents, waits for the
+ * probe after a cleanup, and remembers a page while other members change.
  */
-export function observe(world: World, before?: Observation, forgets = isRedefined): Observation {
+type Purpose = 'grading' | 'display';
+
+/**
+ * Looks at a world, which it doesn't change. `before` is the observation of an earlier world of the same run: it tells
+ * what clients have come to expect, and since when something is down.
+ */
+export function observe(world: World, before?: Observation, purpose: Purpose = 'grading'): Observation {
   const kills = before ? nextKills(before.kills, before.world, world) : [];
   const isSameOutside = before !== undefined && looksSameOutside(before.world, world);
   if (isSameOutside && kills === before.kills && isClusterSame(before.world, world))
@@ -92,13 +101,19 @@ export function observe(world: World, before?: Observation, forgets = isRedefine
     .filter(({ owner }) => services.includes(owner))
     .concat(guests.flatMap(guestEntrances));
   const names = new Set(nodes.map(({ name }) => name));
+  const isDisplay = purpose === 'display';
+  const isScript = (member: Primitive) => nodes.some((machine) => scriptOf(machine, member));
+  const socketsOn = (machine: Machine, service: Service) => [
+    ...socketsOf(machine, service),
+    ...(isDisplay ? scriptSocketsOf(machine, service, services) : []),
+  ];
   const isRemembered = (answer: Answer) => {
     const then = before?.services.find(({ service }) => service.id === answer.service)?.service;
     const now = services.find(({ id }) => id === answer.service);
-    return !(answer.expected ? forgets : isRedefined)(then, now);
+    return !(isDisplay && answer.expected ? isContentRedefined(then, now, isScript) : isRedefined(then, now));
   };
   const askAt = (entrance: Entrance, earlier: AddressState['answers']): AddressState['answers'] =>
-    endpointsAt(world, entrance, names, earlier).map((endpoint) => {
+    endpointsAt(world, entrance, names, earlier, socketsOn).map((endpoint) => {
       const last = earlier.find(({ service, port }) => service === endpoint.service && port === endpoint.port);
       const answer = ask(world, endpoint, services, last);
       return { ...answer, provenOn: answer.machine ?? endpoint.provenOn };
@@ -109,6 +124,11 @@ export function observe(world: World, before?: Observation, forgets = isRedefine
     if (isSameOutside && isSameConfiguration) return { entrance, earlier, answers: known };
     return { entrance, earlier, answers: askAt(entrance, known.filter(isRemembered)) };
   });
+  const unverified = asked.flatMap(({ entrance: { bound }, answers }) => {
+    const onlyPings = answers.length > 0 && answers.every(({ port }) => port === null);
+    return isDisplay && onlyPings && bound.some(({ primitives }) => primitives.some(isScript)) ? bound : [];
+  });
+  const doubtOf = (service: Service) => unverified.includes(service) && ({ isUnverified: true } as const);
   const reachable = nodes.filter((machine) => isWithinReach(world, machine, names));
   const states = services.map((service) => {
     const used = asked.flatMap(({ entrance, answers }) =>
@@ -117,7 +137,7 @@ export function observe(world: World, before?: Observation, forgets = isRedefine
         : answers.filter((answer) => answer.service === service.id),
     );
     const earlier = before?.services.find((state) => state.service.id === service.id);
-    return stateOf(world, service, used, reachable, { guests, kills }, earlier);
+    return { ...stateOf(world, service, used, reachable, { guests, kills }, earlier, purpose), ...doubtOf(service) };
   });
   const addresses = asked.flatMap(({ entrance: { address, owner }, earlier, answers }): AddressState[] => {
     if (answers.length === 0) return [];
@@ -126,7 +146,8 @@ export function observe(world: World, before?: Observation, forgets = isRedefine
     );
     const [problem = null] = [...used, ...answers].flatMap((each) => each.problem ?? []);
     const holders = machinesWith(world, address).map(({ name }) => name);
-    return [{ address, owner: owner.id, holders, answers, problem, ...nextAvailability(earlier, !problem, world.now) }];
+    const availability = { ...nextAvailability(earlier, !problem, world.now), ...doubtOf(owner) };
+    return [{ address, owner: owner.id, holders, answers, problem, ...availability }];
   });
   return { world, services: states, addresses, clusters, guests, kills };
 }
@@ -150,13 +171,21 @@ function stateOf(
   reachable: readonly Machine[],
   { guests, kills }: Pick<Observation, 'guests' | 'kills'>,
   before: ServiceState | undefined,
+  purpose: Purpose,
 ): ServiceState {
   const missingOn = (machine: Machine) => {
+    // A cleanup erases what the cluster knows of a resource, and leaves the resource alone.
+    const isForgotten = (id: string) =>
+      purpose === 'display' &&
+      before?.holders.includes(machine.name) &&
+      before.service.primitives.some((each) => each.id === id) &&
+      awaitsProbe(machine, id);
+    const runs = (id: string) => roleOn(machine, id) || isForgotten(id);
     const isDead = (id: string) => kills.some((kill) => kill.machine === machine.name && kill.resource === id);
     const at = service.primitives.findIndex((each) =>
-      each.class === VRRP ? !provides(machine, each) : !roleOn(machine, each.id) || isDead(each.id),
+      each.class === VRRP ? !provides(machine, each) : !runs(each.id) || isDead(each.id),
     );
-    const isPromoted = service.primitives.some(({ id }) => roleOn(machine, id) === 'promoted');
+    const isPromoted = service.primitives.some(({ id }) => roleOn(machine, id) === 'promoted' || isForgotten(id));
     return at < 0 && service.kind === 'promotable' && !isPromoted ? 0 : at;
   };
   const running = reachable.filter((machine) => missingOn(machine) < 0);

@@ -12,9 +12,16 @@ function differ(before: Service | undefined, now: Service | undefined, counts: (
 /** Any member has changed. Grading goes by this, so that earlier results keep their grades. */
 export const isRedefined = (before?: Service, now?: Service): boolean => differ(before, now, () => true);
 
-/** A server, a mount or an export has changed. A unit that was there before may be a server under another name. */
-export const isContentRedefined = (before?: Service, now?: Service): boolean =>
-  differ(before, now, ({ id, type, parameters }) => {
+/** A server, a script, a mount or an export has changed. A unit that was there before may be a server under another name. */
+export const isContentRedefined = (
+  before?: Service,
+  now?: Service,
+  isScript?: (member: Primitive) => boolean,
+): boolean =>
+  differ(before, now, (member) => {
+    if (isScript?.(member)) return true;
+
+    const { id, type, parameters } = member;
     const wasUnit = before?.primitives.some((each) => each.id === id && each.class !== 'ocf');
     return wasUnit || defaultPort(type) !== undefined || parameters.directory !== undefined;
   });

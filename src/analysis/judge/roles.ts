@@ -46,6 +46,15 @@ export function roleOn({ power, pacemaker }: Machine, id: string): Role | null {
   return power === 'running' && pacemaker ? (rolesOf(pacemaker.executor).get(id) ?? null) : null;
 }
 
+/** Whether a node's executor has no result for a primitive, as between a cleanup and the probe that follows it. */
+export function awaitsProbe({ power, pacemaker }: Machine, id: string): boolean {
+  if (power !== 'running' || !pacemaker) return false;
+
+  return Object.entries(pacemaker.executor.history).every(
+    ([key, { operations }]) => primitiveId(key) !== id || Object.keys(operations).length === 0,
+  );
+}
+
 export const promotedOn = ({ machines }: World, id: string): string[] =>
   Object.values(machines).flatMap((each) => (roleOn(each, id) === 'promoted' ? each.name : []));
 

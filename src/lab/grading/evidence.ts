@@ -1,9 +1,10 @@
 import type { ServiceState } from '../../analysis/judge/observe';
 import { statusText } from '../../analysis/judge/status';
+import { watch } from '../../analysis/judge/watch';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { actionText } from './action-text';
-import { complaintOf, observeRun } from './client';
+import { complaintOf } from './client';
 import type { Attempt } from './trial';
 
 /** What happened in a trial that failed. */
@@ -36,6 +37,20 @@ function experienceOf(state: ServiceState): Translated[] {
         en: `${service.id} answers its clients, but ${missing} doesn't count as running.`,
       },
     ];
+  if (state.isUnverified)
+    return [
+      {
+        ko: `${service.id} 서비스는 ping으로만 확인할 수 있어서, 클라이언트에 응답했는지는 알 수 없습니다.`,
+        en: `${service.id} could only be pinged, so whether it answered its clients is unknown.`,
+      },
+    ];
+  if (outages.some(({ isUnresolved }) => isUnresolved))
+    return [
+      {
+        ko: `${service.id} 서비스가 중단되었고, 복구는 확인되지 않았습니다.`,
+        en: `${service.id} went down, and wasn't seen to recover.`,
+      },
+    ];
   if (outages.length === 0) return [];
   const duration = durationText(outages.reduce((sum, { from, to }) => sum + to - from, 0));
   return [
@@ -47,7 +62,8 @@ function experienceOf(state: ServiceState): Translated[] {
 }
 
 export async function evidenceOf({ actions, scenario, moments }: Omit<Attempt, 'result'>): Promise<Evidence> {
-  const { services } = observeRun(moments);
+  const [first, ...later] = moments;
+  const { services } = later.reduce((before, world) => watch(world, before), watch(first));
   const client = services.filter(({ service }) => !service.isDisabled).flatMap(experienceOf);
   // The judge doesn't follow a disabled service, so it can't vouch for one.
   const wereAllWatched = services.length > 0 && services.every(({ service }) => !service.isDisabled);

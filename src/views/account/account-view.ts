@@ -63,7 +63,7 @@ export interface Harm extends Stretch {
   readonly count?: number;
 }
 
-/** The worst first. `unprotected`: a node that had to be fenced was not. `unknown`: no client was watching. */
+/** The worst first. `unprotected`: a node that had to be fenced was not. `unknown`: no client saw how it ended. */
 const OUTCOMES = ['harmed', 'down', 'unprotected', 'pending', 'unknown', 'recovered', 'unaffected'] as const;
 
 export type Outcome = (typeof OUTCOMES)[number];
@@ -80,7 +80,7 @@ export interface Account extends Stretch {
   /** The machines that went down or left their cluster, even if they are back. */
   readonly departed: readonly string[];
   readonly failovers: readonly Failover[];
-  /** When clients missed at least one service. Null if no working service was being watched. */
+  /** When clients missed at least one service. Null if no working service was being watched, or one wasn't seen to return. */
   readonly outages: readonly Stretch[] | null;
   /** The services that are not back. */
   readonly down: readonly string[];

@@ -63,6 +63,9 @@ function accountOf(
   );
   const fencings = new Map(spans.flatMap(({ fencing }) => (fencing ? [[fencing.target, fencing]] : [])));
   const harms = new Map(spans.flatMap(({ harm }) => (harm ? [[`${harm.kind} ${harm.subject}`, harm]] : [])));
+  const down = outages.flatMap(({ service, to }) => (to === null && service) || []);
+  // Nobody knows how long clients waited for a service that wasn't seen to come back.
+  const isLengthUnknown = outages.some(({ isUnresolved }) => isUnresolved) && down.length + harms.size === 0;
 
   const account = {
     fault,
@@ -73,8 +76,8 @@ function accountOf(
     misses: spans.flatMap(({ miss }) => miss ?? []),
     departed: departedBetween(observation.world, from, until),
     failovers: failoversOf(incident, Math.min(until, end + 1), observation),
-    outages: wasWatched || outages.length > 0 ? merged(outages) : null,
-    down: outages.flatMap(({ service, to }) => (to === null && service) || []),
+    outages: !isLengthUnknown && (wasWatched || outages.length > 0) ? merged(outages) : null,
+    down,
     harms: worstFirst([...harms.values()]),
     isSuperseded: changes.some((time) => time > end),
   };

@@ -1,10 +1,11 @@
 /** What the judge has seen of a run. It is kept beside the worlds, so it changes neither a run nor its replay. */
 
 import { violationsOf } from '../../analysis/health/violations';
-import { type Observation, observe } from '../../analysis/judge/observe';
-import { isContentRedefined, isRedefined } from '../../analysis/judge/redefinition';
+import type { Observation } from '../../analysis/judge/observe';
+import { isRedefined } from '../../analysis/judge/redefinition';
 import { directoriesOf, type Service } from '../../analysis/judge/services';
 import { VRRP } from '../../analysis/judge/virtual-routers';
+import { watch } from '../../analysis/judge/watch';
 import { changedMachines } from '../../kernel/changed-machines';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -17,6 +18,8 @@ interface Condition {
   readonly count?: number;
   /** An outage began while the cluster itself was stopping or moving resources, or as the service was reconfigured. */
   readonly isPlanned?: boolean;
+  /** An outage ended without a recovery, as when its service was removed. */
+  readonly isUnresolved?: boolean;
 }
 
 export type Sighting = Condition & Stretch;
@@ -51,9 +54,9 @@ function* conditionsOf(
 ): Iterable<Condition> {
   const running = Object.values(world.machines).filter(({ power }) => power === 'running' || power === 'stopping');
   const isBusy = running.some(({ pacemaker }) => pacemaker?.controller.transition);
-  for (const { service, isUp, downSince, lostFiles } of services) {
+  for (const { service, isUp, isUnverified, downSince, lostFiles } of services) {
     if (service.isDisabled || isSupporting(service, addresses)) continue;
-    if (isUp) yield { kind: 'served', subject: service.id };
+    if (isUp && !isUnverified) yield { kind: 'served', subject: service.id };
     if (downSince !== null) {
       const earlier = before?.services.find((each) => each.service.id === service.id)?.service;
       // A service that has just been enabled was down before.
@@ -77,6 +80,13 @@ function* conditionsOf(
     if (holders.length > 1) yield { kind: 'active-twice', subject: address };
 }
 
+function closed(sighting: Sighting, { world, services }: Observation): Sighting {
+  const outage = services.find(({ service }) => service.id === sighting.subject)?.outages.at(-1);
+  const isUnresolved = sighting.kind === 'outage' && (outage?.to !== world.now || outage.isUnresolved);
+
+  return { ...sighting, to: world.now, ...(isUnresolved && { isUnresolved }) };
+}
+
 function nextConditions(
   known: readonly Sighting[],
   observation: Observation,
@@ -94,7 +104,7 @@ function nextConditions(
 
   const kept = known.filter(({ to }, at) => to === null || at >= known.length - KEPT_MAX);
   return [
-    ...kept.map((each) => (ended.includes(each) ? { ...each, to: now } : each)),
+    ...kept.map((each) => (ended.includes(each) ? closed(each, observation) : each)),
     ...begun.map((each) => ({ ...each, from: now, to: null })),
   ];
 }
@@ -105,7 +115,7 @@ const hasFilterChanged = (before: World, after: World): boolean =>
   );
 
 function nextSightings(before: Sightings | undefined, world: World): Sightings {
-  const observation = withoutFirstStarts(before?.observation, observe(world, before?.observation, isContentRedefined));
+  const observation = withoutFirstStarts(before?.observation, watch(world, before?.observation));
   const { conditions = [], filterChanges = [] } = before ?? {};
   const isChanged = before && hasFilterChanged(before.observation.world, world);
   return {

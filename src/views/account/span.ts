@@ -13,6 +13,8 @@ export interface Span extends Stretch {
   readonly isRoutine?: boolean;
   /** Of an outage. */
   readonly service?: string;
+  /** The outage ended without a recovery. */
+  readonly isUnresolved?: boolean;
   readonly fencing?: FencingResult;
   readonly miss?: Miss;
   /** A fencing was needed, and its target has been neither stopped nor seen again. */

@@ -58,13 +58,13 @@ function serviceSpans({ observation: { world, services } }: Sightings): Span[] {
   return spans;
 }
 
-function spansOfSighting({ kind, subject, count, isPlanned, from, to }: Sighting): Span[] {
+function spansOfSighting({ kind, subject, count, isPlanned, isUnresolved, from, to }: Sighting): Span[] {
   switch (kind) {
     case 'served':
     case 'cached':
       return [];
     case 'outage':
-      return [{ name: 'down', from, to, service: subject, isRoutine: isPlanned }];
+      return [{ name: 'down', from, to, service: subject, isRoutine: isPlanned, isUnresolved }];
     case 'quorum':
       return [{ name: 'quorum', from, to, isRoutine: true }];
     case 'lost-writes':

@@ -5,6 +5,8 @@ const en = {
   about: (machine: string) => `A client on ${machine} that keeps trying this address`,
   answers: (machine: string) => `${machine} answers.`,
   connects: (machine: string) => `${machine} accepts connections.`,
+  pings: (machine: string) => `${machine} answers a ping.`,
+  unverified: 'Whether the service answers is unknown.',
   stalled: 'Commits would have to wait.',
   failures: {
     'no-answer': 'Nobody answers.',
@@ -27,6 +29,8 @@ const ko: typeof en = {
   about: (machine) => `${machine}에서 이 주소로 계속 접속을 시도하는 클라이언트`,
   answers: (machine) => `${machine}에서 응답합니다.`,
   connects: (machine) => `${machine}에 연결됩니다.`,
+  pings: (machine) => `${machine}에서 ping에 응답합니다.`,
+  unverified: '서비스가 응답하는지는 알 수 없습니다.',
   stalled: '지금 커밋하면 대기하게 됩니다.',
   failures: {
     'no-answer': '응답이 없습니다.',

@@ -18,7 +18,9 @@ export function clientText(client: ClientView, view: PublicView, language: Langu
     downSince === null || now - downSince < 1000 ? '' : t.downFor(preciseDuration(now - downSince, language, 0));
   const isStalled = roles.stalled.some((server) => server.machine === servedBy && server.port === port);
   const hindrance = cachedBy ? t.failures.storage : isStalled ? t.stalled : '';
-  const warning = isConflict ? t.conflict(holders.length) : hindrance;
+  const doubt = client.isUnverified && servedBy !== null ? t.unverified : '';
+  const warning = isConflict ? t.conflict(holders.length) : hindrance || doubt;
+  const success = port === null ? t.pings : client.onlyConnects ? t.connects : t.answers;
   const outageText = client.wasPlanned ? t.plannedStop : t.lastOutage;
   const outage =
     isDetailed && lastOutage && servedBy !== null
@@ -27,7 +29,7 @@ export function clientText(client: ClientView, view: PublicView, language: Langu
   return {
     target: port === null ? `ping ${address}` : `${address.includes(':') ? `[${address}]` : address}:${port}`,
     mark: servedBy === null ? 'cross' : warning ? 'warning' : 'check',
-    status: servedBy === null ? failure : client.onlyConnects ? t.connects(servedBy) : t.answers(servedBy),
+    status: servedBy === null ? failure : success(servedBy),
     reason: problem?.text[language],
     note: warning || (servedBy === null ? down : outage),
   } as const;

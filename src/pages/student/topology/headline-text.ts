@@ -84,7 +84,8 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
       };
     }
     case 'degraded': {
-      const isServing = up.length > 0 && !issues.some((issue) => issue.kind === 'unanswered');
+      const isVerified = !view.clients.some(({ isUnverified }) => isUnverified);
+      const isServing = isVerified && up.length > 0 && !issues.some((issue) => issue.kind === 'unanswered');
       const [failover] = standingFailovers(view);
       const move = failover && t.failedOver(failover.service, failover.to);
       if (isServing && isUnfencedByDesign(view))

@@ -1,0 +1,68 @@
+/** What people are told of a run. No grade rests on it, so it can be more exact than the judge of earlier releases. */
+import type { World } from '../../world/world';
+import { type Availability, nextAvailability } from './availability';
+import { type AddressState, type Observation, observe } from './observe';
+
+/** What clients are tried on: some services' members, and whether any port is asked. */
+interface Scope {
+  readonly members: readonly string[];
+  readonly hasPort: boolean;
+}
+
+function scopeOf({ services }: Observation, ids: readonly string[], answers: AddressState['answers']): Scope {
+  const meant = services.filter(({ service }) => ids.includes(service.id) && !service.isDisabled);
+  return {
+    members: meant.flatMap(({ service }) => service.primitives.map(({ id }) => id)),
+    hasPort: answers.some(({ port }) => port !== null),
+  };
+}
+
+function scopeOfService(observation: Observation, id: string): Scope {
+  const answers = observation.addresses.flatMap((each) => each.answers.filter(({ service }) => service === id));
+  return scopeOf(observation, [id], answers);
+}
+
+const scopeOfAddress = (observation: Observation, { owner, answers }: AddressState): Scope =>
+  scopeOf(observation, [owner, ...answers.map(({ service }) => service)], answers);
+
+/** An outage is no recovery if it ends because the failing part is no longer asked for, or can't be asked. */
+function withoutFalseRecovery<State extends Availability>(
+  state: State,
+  earlier: State,
+  [was, is]: readonly [Scope, Scope],
+  { now }: World,
+): State {
+  const hasShrunk = was.members.some((id) => !is.members.includes(id));
+  const isUnresolved = (was.hasPort && !is.hasPort) || (state.isUp && (hasShrunk || state.isUnverified));
+  if (!isUnresolved) return state;
+
+  const { outages } = nextAvailability(earlier, true, now);
+  return {
+    ...state,
+    downSince: null,
+    outages: outages.map((outage) => (outage === outages.at(-1) ? { ...outage, isUnresolved } : outage)),
+  };
+}
+
+const hasOutage = ({ downSince }: Availability) => downSince !== null;
+
+/** Like `observe`, but for display. */
+export function watch(world: World, before?: Observation): Observation {
+  const after = observe(world, before, 'display');
+  if (!before || after.services === before.services) return after;
+
+  const services = after.services.map((state) => {
+    const { id } = state.service;
+    const earlier = before.services.find((each) => each.service.id === id && hasOutage(each));
+    if (!earlier) return state;
+
+    return withoutFalseRecovery(state, earlier, [scopeOfService(before, id), scopeOfService(after, id)], world);
+  });
+  const addresses = after.addresses.map((state) => {
+    const earlier = before.addresses.find((each) => each.address === state.address && hasOutage(each));
+    if (!earlier) return state;
+
+    return withoutFalseRecovery(state, earlier, [scopeOfAddress(before, earlier), scopeOfAddress(after, state)], world);
+  });
+  return { ...after, services, addresses };
+}

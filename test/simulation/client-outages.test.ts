@@ -1,0 +1,133 @@
+/** The page says that a service answers, went down or recovered only if a client has seen that. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { observe } from '../../src/analysis/judge/observe';
+import { downtimeIn } from '../../src/engine/playback/trial-downtime';
+import { evidenceOf } from '../../src/lab/grading/evidence';
+import { attemptTrial } from '../../src/lab/grading/trial';
+import { clientText } from '../../src/pages/student/topology/client-text';
+import { sentenceOf } from '../../src/pages/student/topology/sentence';
+import type { ClientView } from '../../src/views/cluster-view';
+import type { World } from '../../src/world/world';
+import { recordedRun } from './account-runs';
+
+const AGENT = '/usr/lib/ocf/resource.d/local/stock';
+const SCRIPT = /<<'EOF'\n(.*)\nEOF/s.exec(readFileSync('labs/own-agent/solution.sh', 'utf8'))?.[1];
+const META_DATA = readFileSync('labs/own-agent/files/meta-data.xml', 'utf8');
+const FREEZE = 'pkill -STOP -x stockd';
+const KILL_UNMANAGED = 'crm_attribute -n maintenance-mode -v true; sleep 5; pkill -KILL -x stockd';
+
+/** The group `shop`, with an address and a resource of `agent`. */
+async function shop(agent: string, script = SCRIPT) {
+  const run = await recordedRun('after-stock');
+  const type = async (command: string, seconds = 1, machine = 'node1') => {
+    await run.cause({ machine, command });
+    await run.wait(seconds);
+  };
+  const seen = () => {
+    const view = run.view();
+    const client = view.clients[0] as ClientView;
+    return { view, client, caption: clientText(client, view, 'en'), title: sentenceOf(view, 'en').title };
+  };
+
+  for (const machine of ['node1', 'node2']) {
+    await type(`mkdir -p /usr/share/stockd $(dirname ${AGENT})`, 0, machine);
+    await type(`cat > /usr/share/stockd/meta-data.xml <<'EOF'\n${META_DATA}EOF`, 0, machine);
+    await type(`cat > ${AGENT} <<'EOF'\n${script}\nEOF`, 0, machine);
+    await type(`chmod +x ${AGENT}`, 0, machine);
+  }
+  await type(`pcs resource create stock ${agent} op monitor interval=10s --group shop`, 30);
+  return { ...run, type, seen };
+}
+
+async function tested(world: World, command: string, seconds: number) {
+  const title = { ko: '', en: '' };
+  const actions = [{ run: { machine: 'node1', command } }, { wait: seconds }];
+  const attempt = await attemptTrial({ id: 'trial', title, weight: 1, actions, expect: [], always: null }, world);
+  const { client } = await evidenceOf(attempt);
+
+  return { downtime: downtimeIn(attempt.moments), told: client.map(({ en }) => en).join() };
+}
+
+test("an own agent's server is down from its hang until it answers again, by hand and in a test", async () => {
+  const { type, seen, wait, runtime } = await shop('ocf:local:stock');
+  const healthy = runtime.world;
+  expect(seen().client).toMatchObject({ port: 8080, servedBy: 'node1', lastOutage: null });
+
+  await type(FREEZE);
+  expect(seen().view.health.down).toEqual(['shop']);
+  // Stored grades rest on a judge that only pings here.
+  expect(observe(runtime.world).services).toMatchObject([{ isUp: true }]);
+
+  await wait(60);
+  const { from = 0, to = 0 } = seen().client.lastOutage ?? {};
+  expect(from - healthy.now).toBeLessThan(500);
+  expect(to - from).toBeGreaterThan(10_000);
+
+  const { downtime } = await tested(healthy, FREEZE, 60);
+  expect(Math.abs((downtime?.ms ?? 0) - (to - from))).toBeLessThan(500);
+});
+
+test("an own agent's server that is killed in maintenance mode is down, until its resource is deleted", async () => {
+  const { type, seen, runtime } = await shop('ocf:local:stock');
+  const { downtime, told } = await tested(runtime.world, KILL_UNMANAGED, 5);
+  expect(downtime?.isDown).toBe(true);
+  expect(told).toContain('8080');
+
+  await type(KILL_UNMANAGED);
+  expect(seen().client).toMatchObject({ port: 8080, servedBy: null });
+
+  await type('crm_attribute -n maintenance-mode -D; pcs resource delete stock', 10);
+  expect(seen().client).toMatchObject({ port: null, servedBy: 'node1', lastOutage: null });
+});
+
+test('a server whose port is unknown is not said to answer, or to have recovered', async () => {
+  // The agent works, but never spells out its program's name.
+  const { type, seen, runtime } = await shop('ocf:local:stock', SCRIPT?.replaceAll('stockd', "stock''d"));
+  expect(seen().caption).toMatchObject({ mark: 'warning', status: 'node1 answers a ping.' });
+  expect(await tested(runtime.world, KILL_UNMANAGED, 5)).toEqual({
+    downtime: null,
+    told: expect.stringContaining('unknown'),
+  });
+
+  await type(FREEZE, 60);
+  const { view, client, title } = seen();
+  expect([view.health.up, view.account?.outcome, client.lastOutage]).toEqual([['shop'], 'unknown', null]);
+  expect(title).not.toMatch(/service is up|\d\ss/);
+});
+
+test.each(['ocf:local:stock', 'ocf:heartbeat:Dummy'])(
+  'a refresh of %s is no outage, and the last real one is still recalled',
+  async (agent) => {
+    const { type, seen } = await shop(agent);
+    await type('pcs resource create state ocf:pacemaker:Stateful promotable', 10);
+    await type('ip address del 192.168.90.200/24 dev eth1', 90);
+    const before = seen();
+    expect(before.client.lastOutage).not.toBeNull();
+
+    await type('pcs resource cleanup', 10);
+    await type('pcs resource refresh', 10);
+    expect(seen().client.lastOutage).toEqual(before.client.lastOutage);
+    expect(seen().view.services).toEqual(before.view.services);
+  },
+);
+
+test('a refresh that finds a resource stopped begins its outage', async () => {
+  const { type, seen } = await shop('ocf:heartbeat:Dummy');
+  await type('pcs resource unmanage stock --monitor; sleep 2; crm_resource -r stock --force-stop');
+  expect(seen().view.health.down).toEqual([]);
+
+  await type('pcs resource refresh', 5);
+  expect(seen().view.health.down).toEqual(['shop']);
+});
+
+test.each(['delete stock', 'disable stock'])('pcs resource %s is no recovery from a hang', async (action) => {
+  const { type, seen } = await shop('systemd:stockd');
+  await type(FREEZE, 60);
+  expect(seen().view.account?.outcome).toBe('down');
+
+  await type(`pcs resource ${action}`, 120);
+  const { view, client, caption } = seen();
+  expect([view.account?.outcome, view.account?.outages, client.lastOutage]).toEqual(['unknown', null, null]);
+  expect(caption.status).toBe('node1 answers a ping.');
+});
