@@ -131,3 +131,18 @@ test.each(['delete stock', 'disable stock'])('pcs resource %s is no recovery fro
   expect([view.account?.outcome, view.account?.outages, client.lastOutage]).toEqual(['unknown', null, null]);
   expect(caption.status).toBe('node1 answers a ping.');
 });
+
+test('a refresh of a web server beside its address is no outage', async () => {
+  const run = await recordedRun('after-practice-pair');
+  const type = async (command: string) => {
+    await run.cause({ machine: 'node1', command });
+    await run.wait(10);
+  };
+  const address = observe(run.runtime.world).services[0]?.service.primitives.find((each) => each.address)?.id;
+  await type(`pcs resource group remove web ${address}; pcs constraint colocation add web with ${address}`);
+  const { services } = run.view();
+  expect(services).toHaveLength(2);
+
+  await type('pcs resource refresh');
+  expect(run.view().services).toEqual(services);
+});
