@@ -117,6 +117,7 @@ export const NOTES = {
     ko: `입력한 줄은 \`${name}\` 섹션에 있습니다.`,
     en: `Your line is in the section \`${name}\`.`,
   }),
+  wrongFile: (path: string) => ({ ko: `${path} 파일을 고쳐야 합니다.`, en: `The file ${path} needs a change.` }),
   hasLine: (machine: string, path: string, line: string) => ({
     ko: `${machine}의 ${path} 파일에 \`${line}\` 줄이 있습니다.`,
     en: `On ${machine}, ${path} has the line \`${line}\`.`,

@@ -24,9 +24,10 @@ function statementOf(difference: Effect): Translated {
   const isUnsaved = difference.boot === false && was.boot === false;
   if (path === undefined) return describeFact(isUnsaved ? { ...difference, boot: undefined } : difference);
 
-  const line = hunksBetween(now, was.now)
-    .flatMap(({ old }) => old)
-    .findLast((each) => each.trim() !== '');
+  const [hunk, another] = hunksBetween(now, was.now);
+  const [line, second] = hunk?.old.filter((each) => /^\s*[^#\s]/.test(each)) ?? [];
+  // Of several differences, the cure doesn't show which one matters.
+  if (another || second) return NOTES.wrongFile(path);
   return line === undefined ? NOTES.lacksLine(subject, path) : NOTES.hasLine(subject, path, shortened(line.trim()));
 }
 

@@ -53,6 +53,13 @@ test('the idea comes before the line, and what was seen is folded', async () => 
   expect(screen.getByText('The site lists two orders.')).toBeVisible();
 });
 
+test('what a checker has printed is not folded', async () => {
+  const seen = both("At that moment: The test's command on node1 printed “WRONG: stop must exit with 0, not 1”.");
+  await show({ ...CARD, seen });
+
+  expect(screen.getByText(/WRONG: stop must exit/)).toBeVisible();
+});
+
 test('a card without a cause shows what was seen, and offers nothing that it cannot do', async () => {
   await show(UNKNOWN);
 

@@ -17,10 +17,14 @@ interface Props {
   readonly showsRepair: boolean;
 }
 
+/** A checker's own words name the mistake, which a note about its file can't. */
+const CHECKER_OUTPUT = /The test's command on \S+ printed “/;
+
 /** A card with what its student can do about it. What was seen is folded away if the card can say why it happened. */
 export function StudentCard({ card, isFirst, trial, ...repair }: Props) {
   const t = useMessages(causeMessages);
-  const folded = card.kind !== 'unknown' && (card.rule || card.note) ? card.seen : undefined;
+  const isExplained = card.kind !== 'unknown' && (card.rule || card.note);
+  const folded = isExplained && !CHECKER_OUTPUT.test(card.seen?.en ?? '') ? card.seen : undefined;
   const blamed = card.lines[0]?.entered;
 
   // Only the first card offers a line that it doesn't quote.
