@@ -392,3 +392,26 @@ describe('ocf:heartbeat:IPaddr2', () => {
     expect((await simulation.command('node1', 'ip -br addr show eth1')).stdout).toContain('10.9.9.9/24');
   });
 });
+
+describe('an action that is forced', () => {
+  const MINE = 'touch /tmp/slow; pcs resource create it ocf:student:Mine color=red op start timeout=30s --disabled';
+  const APACHE = 'systemctl start httpd; pcs resource create it apache op start timeout=30s --disabled';
+
+  it.each([
+    [MINE, 'pcs resource debug-start it', 30],
+    [MINE, 'crm_resource -r it --force-start --timeout=5s', 5],
+    [APACHE, 'pcs resource debug-start it', 30],
+    [APACHE, 'crm_resource -r it --force-start --timeout=5s', 5],
+  ])('ends at its timeout: %s; %s', async (before, command, seconds) => {
+    const simulation = Simulation.ofFork(cluster);
+    await simulation.command('node1', before);
+    const began = simulation.world.now;
+    const { status, stdout } = await simulation.command('node1', `${command} 2>&1`);
+
+    expect(stdout).toContain(`could not be executed (Timed Out: Resource agent did not complete within ${seconds}s)`);
+    expect(status).toBe(1);
+    expect(simulation.world.now - began).toBeGreaterThanOrEqual(seconds * 1000);
+    expect(simulation.world.now - began).toBeLessThan((seconds + 3) * 1000);
+    expect((await simulation.command('node1', 'pgrep -x sleep')).stdout).toBe('');
+  });
+});

@@ -2,8 +2,8 @@ import { gnuDuration } from '../../../machine/duration';
 import { readQuantity } from '../../../machine/quantity';
 import { boundProcess } from '../../../shell/bound';
 import type { Process, SignalName } from '../../../shell/process';
-import type { RunningProcess } from '../../../shell/running';
 import { findSignal, isSignalName } from '../../../shell/signals';
+import { endsWithin, familyOf } from '../../../shell/time-limit';
 import { failWith } from '../../kit/errors';
 import { optionList, type ParsedArgs } from '../../kit/options';
 import { program, programName } from '../../kit/program';
@@ -48,13 +48,6 @@ export const timeout = program(
   },
 );
 
-/** The real timeout puts its command into a process group of its own, and signals all of that. */
-function familyOf(target: RunningProcess): RunningProcess[] {
-  const descends = (each: RunningProcess | null): boolean =>
-    each !== null && (each === target || descends(each.parent));
-  return [...target.table.processes].filter((each) => each.group === target.group && descends(each));
-}
-
 async function supervise(
   process: Process,
   argv: readonly string[],
@@ -68,14 +61,9 @@ async function supervise(
   if (child.kind === 'failed') return failWith(process, `timeout: ${child.message}`, child.status);
   const { process: target } = child;
   const name: SignalName = isSignalName(signal) ? signal : 'TERM';
-  const endsWithin = async (ms: number) => {
-    const deadline = Number.isFinite(ms) ? bound.world.now + Math.round(ms) : undefined;
-    while (target.status === null) if (!(await bound.wait(target.changed, deadline))) return false;
-    return true;
-  };
   // A limit of 0 is none.
   if (limit === 0) return bound.waitFor(target);
-  if (await endsWithin(limit)) return target.status ?? 0;
+  if (await endsWithin(process, target, limit)) return target.status ?? 0;
   const tell = async (sent: string) => {
     if (options.has('verbose')) await process.stderr.write(`timeout: sending signal ${sent} to command ‘${argv[0]}’\n`);
   };
@@ -85,7 +73,7 @@ async function supervise(
   await tell(signal);
   send(name);
   send('CONT');
-  if (grace > 0 && !(await endsWithin(grace))) {
+  if (grace > 0 && !(await endsWithin(process, target, grace))) {
     await tell('KILL');
     send('KILL');
     return (await bound.waitFor(target)) && 137;

@@ -6,10 +6,12 @@ import { agentName } from '../../../../pacemaker/display/agent-name';
 import type { AgentCall, AgentResult } from '../../../../pacemaker/executor/agent';
 import { missingAgent } from '../../../../pacemaker/executor/executor';
 import { STATUS } from '../../../../pacemaker/executor/history';
-import { rcText } from '../../../../pacemaker/exit-status';
+import { opStatusText, rcText } from '../../../../pacemaker/exit-status';
 import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
 import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { isActive, recordedName } from '../../../../pacemaker/scheduler/model/tree';
+import { readableDuration } from '../../../../pacemaker/time';
+import { captureWithin } from '../../../../shell/time-limit';
 import { parametersOf } from '../../agents/ocf-agent';
 import { SHOW_TRACE } from '../../agents/traced-process';
 import { exitText } from '../exit-codes';
@@ -17,6 +19,7 @@ import { xml, xmlText } from '../output';
 import { EX, type Tool, ToolError } from '../tool';
 import { isKnownAgent } from './agents';
 import type { Context } from './context';
+import { timeoutOf } from './timeout';
 
 const ACTIONS: Readonly<Record<string, string>> = {
   'force-start': 'start',
@@ -42,6 +45,7 @@ interface Subject {
   provider: string | null;
   type: string;
   parameters: Record<string, string>;
+  timeoutMs: number;
 }
 
 /** Parameters as an agent gets them, meta attributes among them. */
@@ -79,6 +83,7 @@ export async function force(context: Context, command: string): Promise<number> 
     return UNIMPLEMENTED;
   }
   const { class: standard, provider, type } = resource.agent;
+  const operation = cluster.operation(resource, entryOf(ACTIONS, command) ?? 'monitor', 0, null);
   return execute(tool, command, {
     named: context.id,
     id: recordedName(resource),
@@ -86,6 +91,7 @@ export async function force(context: Context, command: string): Promise<number> 
     provider,
     type,
     parameters: environmentOf(cluster, resource),
+    timeoutMs: timeoutOf(tool) ?? (operation.timeoutMs || TIMEOUT),
   });
 }
 
@@ -108,7 +114,8 @@ export async function forceAgent(tool: Tool, command: string): Promise<number> {
         : `${standard}:${provider ?? ''}:${type} is not a known resource`;
     throw new ToolError(unknown, EX.usage);
   }
-  return execute(tool, command, { named: null, id: 'test', class: standard, provider, type, parameters });
+  const timeoutMs = timeoutOf(tool) ?? TIMEOUT;
+  return execute(tool, command, { named: null, id: 'test', class: standard, provider, type, parameters, timeoutMs });
 }
 
 /** Unimplemented, as exit status and as OCF code. */
@@ -127,7 +134,7 @@ async function execute(tool: Tool, command: string, subject: Subject): Promise<n
     ...parametersOf(tool.process.env),
     ...subject.parameters,
     ...Object.fromEntries(overrides),
-    CRM_meta_timeout: String(TIMEOUT),
+    CRM_meta_timeout: String(subject.timeoutMs),
   };
   // Only OCF agents (and init scripts) can be run by hand: units and fence devices have daemons of their own.
   const isManual = subject.class === 'ocf' || subject.class === 'lsb';
@@ -144,8 +151,9 @@ async function execute(tool: Tool, command: string, subject: Subject): Promise<n
   return result.rc;
 }
 
-/** Why an agent was not run at all; null if it was. */
-function obstacleOf({ status }: AgentResult): string | null {
+/** Why an agent was not run to its end; null if it was. */
+function obstacleOf({ release }: Tool, { status }: AgentResult): string | null {
+  if (status === STATUS.timeout) return opStatusText(String(status), release);
   if (status === STATUS.notInstalled) return 'Not installed';
   return status === STATUS.error ? 'Error' : null;
 }
@@ -153,7 +161,7 @@ function obstacleOf({ status }: AgentResult): string | null {
 function printResult(tool: Tool, command: string, subject: Subject, result: AgentResult): void {
   const whose = subject.named === null ? '' : ` for ${subject.named}`;
   const operation = `Operation ${command}${whose} (${agentName(subject)})`;
-  const obstacle = obstacleOf(result);
+  const obstacle = obstacleOf(tool, result);
   if (obstacle !== null) {
     tool.complain(`${operation} could not be executed (${obstacle}: ${result.reason})\n`);
     return;
@@ -175,7 +183,7 @@ function addElement(
     code: String(result.rc),
     message: rcText(result.rc, tool.release),
     execution_code: String(result.status ?? STATUS.done),
-    execution_message: obstacleOf(result) ?? 'complete',
+    execution_message: obstacleOf(tool, result) ?? 'complete',
     reason: result.reason,
   });
   const replaced = overrides.map(([name, value]) => xml('override', { name, value, rsc }));
@@ -216,10 +224,17 @@ async function runAgent(tool: Tool, subject: Subject, action: string, level?: st
   if (!agent) return missingAgent(subject.type);
   // Begun as the executor does it, a script would run a second time beside this one.
   if (agent.begin === script.begin) return runScript(tool, subject, action, level);
+  const deadline = process.world.now + subject.timeoutMs;
   let wait = call((each) => agent.begin(each));
   for (;;) {
     if (wait === 'asynchronous') return runScript(tool, subject, action, level);
-    await process.sleep(wait);
+    const left = deadline - process.world.now;
+    await process.sleep(Math.min(wait, left));
+    if (wait > left) {
+      const reason = call((each) => agent.abandon?.(each));
+      return lateResult(subject, said, reason);
+    }
+
     const result = call((each) => agent.finish(each));
     if ('rc' in result) {
       const reason = result.reason ? `ocf-exit-reason:${result.reason}\n` : '';
@@ -227,6 +242,13 @@ async function runAgent(tool: Tool, subject: Subject, action: string, level?: st
     }
     wait = result.again;
   }
+}
+
+/** As in the executor, an exit reason that the agent has written by then is kept. */
+function lateResult({ class: standard, timeoutMs }: Subject, output: string, reason?: string): AgentResult {
+  const kind = standard === 'ocf' ? 'Resource agent' : 'Process';
+  const late = `${kind} did not complete within ${readableDuration(timeoutMs)}`;
+  return { rc: 1, status: STATUS.timeout, reason: reason ?? late, output };
 }
 
 /** What an operation without a timeout of its own may take. */
@@ -241,9 +263,12 @@ async function runScript(tool: Tool, subject: Subject, action: string, level?: s
     ...check,
     ...(tool.args.has('verbose') && SHOW_TRACE),
   };
-  const { status, stdout, stderr } = await tool.process.capture(scriptCommand(subject, action), { env });
+  const argv = scriptCommand(subject, action);
+  const { status, isLate, stdout, stderr } = await captureWithin(tool.process, argv, subject.timeoutMs, { env });
   const reasons = [...stderr.matchAll(/ocf-exit-reason:(.*)/g)];
   const reason = reasons.at(tool.release.tools.resource.reportsLastReason ? -1 : 0)?.[1];
+  if (isLate) return lateResult(subject, `${stdout}${stderr}`, reason);
+
   return {
     rc: subject.class === 'ocf' ? status : ocfCodeOf(action, status),
     output: `${stdout}${stderr}`,
