@@ -195,7 +195,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent normal | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 각 동작이 올바른 코드로 끝납니다. start는 응답이 온 뒤에, stop은 프로세스가 사라진 뒤에 끝납니다.
@@ -205,7 +205,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent twice | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 두 번째 호출은 아무것도 바꾸지 않고 성공합니다.
@@ -215,7 +215,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent parameters | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: start는 두 파라미터를 모두 사용하고, stockd가 응답할 때까지 기다립니다.
@@ -225,7 +225,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent found | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 프로브가 0을 반환하고, stop이 프로세스를 끝냅니다.
@@ -235,7 +235,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent loading | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 프로브는 1을 반환하고, stop은 프로세스를 끝냅니다. start는 하나 더 실행하지 않고 응답을 기다립니다.
@@ -245,7 +245,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent no-program | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 실행 중인 stockd는 여전히 발견되고 중지됩니다. 그 뒤 monitor는 7, validate-all과 start는 5를 반환합니다.
@@ -255,7 +255,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent no-data | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 실행 중인 stockd는 여전히 발견되고 중지됩니다. 그 뒤 monitor는 7, validate-all과 start는 5를 반환합니다.
@@ -265,7 +265,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent dead | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: monitor가 이를 발견하고, stop과 start가 성공합니다.
@@ -275,7 +275,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent frozen | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: monitor가 1을 반환하고, stop이 프로세스를 끝냅니다. start는 실패하거나 프로세스를 교체합니다.
@@ -285,7 +285,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent stale-pid | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 에이전트가 그 프로세스를 stockd로 착각하지도, 죽이지도 않습니다.
@@ -295,7 +295,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent port-taken | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: 프로브는 7을 반환하고, start는 실패하고, stop은 그 프로그램을 건드리지 않고 성공합니다.
@@ -305,7 +305,7 @@ exam:
     weight: 1
     do: [*hands-off]
     expect:
-      - within: 1
+      - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent wrong-port | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
           ko: validate-all과 start는 6, stop은 0을 반환합니다.

@@ -29,3 +29,7 @@ test.each([
 ])('%s is recalled from %s', (command, shown) => {
   expect(withBlanks(command)).toBe(shown);
 });
+
+test('a solution that only writes a file has no outline', () => {
+  expect(outlineOf(["cat > /root/agent <<'EOF'\npgrep stockd\nEOF"])).toEqual([]);
+});

@@ -55,11 +55,12 @@ export function withBlanks(text: string): string {
   }, text);
 }
 
-/** The commands that a solution uses, without their arguments. */
+/** The commands that a solution uses, without their arguments. None if it only writes a file, whose text is the task. */
 export function outlineOf(texts: readonly string[]): string[] {
   const withoutInput = texts.join('\n').replace(/<<-?\s*'?(\w+)'?(.*)\n[\s\S]*?\n\1$/gm, '$2');
   const names = simpleCommands(withoutInput).map((command) =>
     nameOf(command.replace(/^ssh \S+ ['"]|^sshpass -p \S+ |^\S*\/\S* (?=create)/, '')),
   );
-  return [...new Set(names)].filter((name) => /^[a-z][\w .-]*$/.test(name) && !/^(for|cd|exit)$/.test(name));
+  const outline = [...new Set(names)].filter((name) => /^[a-z][\w .-]*$/.test(name) && !/^(for|cd|exit)$/.test(name));
+  return outline.every((name) => /^(cat|echo|printf)$/.test(name)) ? [] : outline;
 }
