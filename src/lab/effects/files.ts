@@ -20,7 +20,8 @@ export const BOOKKEEPING = [
 ];
 
 /** What programs write while they are used. */
-const BY_PRODUCT = /^\/var\/(log\/[^/]+|lib\/(mysql|pgsql\/data))\/|\/\.ssh(\/known_hosts(\.old)?)?$/;
+const BY_PRODUCT =
+  /^\/var\/(log\/[^/]+|lib\/(mysql|pgsql\/data))\/|^\/var\/lib\/heartbeat(\/trace_ra(\/|$)|$)|\/\.ssh(\/known_hosts(\.old)?)?$/;
 
 /** Packages bring hundreds of these, and nobody edits them. */
 const PACKAGED = /^\/usr\/(s?bin|libexec|share(?!\/nginx)|lib\/(firewalld|ocf\/resource\.d\/(heartbeat|pacemaker)))\//;

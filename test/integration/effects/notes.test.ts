@@ -103,3 +103,11 @@ test.each([
 
   expect(notes).toEqual([[], [`node1, node2: ${note}`]]);
 });
+
+test('the traces that an agent writes meanwhile are no change of the line', async () => {
+  const traced = 'pcs resource create traced ocf:heartbeat:Dummy trace_ra=1 op monitor interval=5s';
+  const pinned = 'pcs constraint location traced prefers node1';
+  const notes = await inPair(`${traced}; sleep 10`, pinned, 'sleep 20', 'ls /var/lib/heartbeat/trace_ra/Dummy/*');
+
+  expect([notes[0], notes[2]]).toEqual([[], []]);
+});
