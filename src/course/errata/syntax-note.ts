@@ -39,6 +39,7 @@ export async function findSyntaxNote(
     why: joined(
       when,
       { ko: `이 머신의 버전은 ${pcs}, ${pacemaker}입니다.`, en: `This machine has ${pcs} and ${pacemaker}.` },
+      ...matches.flatMap(({ rule }) => (hasFix && rule.caveat) || []),
       ...(related ? [relatedCommand(related)] : []),
     ),
     fix: hasFix ? [{ machine, command: await respellTyped(fixed, tools) }] : [],

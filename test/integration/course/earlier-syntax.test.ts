@@ -112,6 +112,20 @@ test('the note names the option that was typed', async () => {
   expect(stderr).toMatch(/`pcs cluster setup --transport`.*: pcs cluster setup shop a b transport udpu$/m);
 });
 
+test.each([
+  ['a b --transport udpu', 'a b transport udpu', false],
+  ['a,a2 b,b2', 'a addr=a addr=a2 b addr=b addr=b2', false],
+  ['a,a2 b,b2 --transport udpu', 'a addr=a addr=a2 b addr=b addr=b2', true],
+  ['a b --transport=udp --encryption 1', 'a b', true],
+])('a transport is translated, or said to be left out: %s', async (old, current, isLeftOut) => {
+  const line = `pcs cluster setup --name x ${old} --token 5000`;
+  const note = await findSyntaxNote({ line, machine: 'node1', status: 1, output: 'Usage: pcs' }, 'course');
+  const { stderr } = await clusterOf('course').run('node1', line);
+
+  expect(note?.fix[0]?.command).toBe(`pcs cluster setup x ${current} totem token=5000`);
+  for (const text of [note?.why.en, stderr]) expect(text?.includes('transport is left out')).toBe(isLeftOut);
+});
+
 test('a command without an equivalent names a related one', async () => {
   const { stderr } = await clusterOf('course').run('node1', 'pcs pcsd clear-auth');
   expect(stderr).toMatch(/A related command is `pcs host deauth`/);

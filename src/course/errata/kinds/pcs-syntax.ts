@@ -58,7 +58,12 @@ export const PCS_SYNTAX = {
 
   'old-pcs'(attempt) {
     const finding = rewriting(/^Usage: pcs|^Error: /m, ...EARLIER_SYNTAX)(attempt);
-    return finding && { ...finding, subjects: matchesIn(attempt.line, EARLIER_SYNTAX).map(({ rule }) => rule.syntax) };
+    if (!finding) return;
+
+    // A correction with a caveat is left to the syntax note, which can tell it.
+    const rules = matchesIn(attempt.line, EARLIER_SYNTAX).map(({ rule }) => rule);
+    const fix = rules.some(({ caveat }) => caveat) ? undefined : finding.fix;
+    return { subjects: rules.map(({ syntax }) => syntax), fix };
   },
 
   'operation-order': rewriting(/op settings must be defined on the base resource/, {

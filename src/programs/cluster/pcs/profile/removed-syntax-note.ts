@@ -23,5 +23,6 @@ export async function removedSyntaxNote(
   if (equivalent === null) return joined(syntaxHistory(rule), ...(rule.related ? [relatedCommand(rule.related)] : []));
 
   const command = await respellTyped(equivalent, tools);
-  return joined(syntaxHistory(rule), { ko: `대신 실행할 명령: ${command}`, en: `Use instead: ${command}` });
+  const caveats = rule.caveat ? [rule.caveat] : [];
+  return joined(syntaxHistory(rule), ...caveats, { ko: `대신 실행할 명령: ${command}`, en: `Use instead: ${command}` });
 }

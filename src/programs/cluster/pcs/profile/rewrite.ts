@@ -1,6 +1,7 @@
 /** Finds the pcs commands in a command line, and rewrites them from one release's syntax to another's. */
 import { readCommandLine } from '../../../../shell/bash/command-line';
 import { BoundedRegExp } from '../../../../text/regex/bounded-regexp';
+import type { Translated } from '../../../../text/translated';
 
 /**
  * Rules work on a *call*: `pcs` and its arguments as they were typed, with single spaces between them and without `-f FILE`.
@@ -29,6 +30,8 @@ export interface ForeignSyntax extends SyntaxRule {
   readonly isInUpdate?: true;
   /** The nearest command where there is no equivalent. It is named, but never offered as a line to type. */
   readonly related?: string;
+  /** What the rewritten call has to leave out. */
+  readonly caveat?: Translated;
   /** The error that identifies the syntax where the call alone can't, as with the id of a fence device. */
   readonly error?: RegExp;
 }

@@ -20,6 +20,17 @@ const setupWith = (option: string): ForeignSyntax => ({
   related: 'pcs cluster setup NAME NODE [addr=ADDRESS]… [transport knet|udp|udpu]',
 });
 
+const SETUP_NEEDING_KNET: ForeignSyntax = {
+  ...setupWith('--transport'),
+  pattern: new BoundedRegExp(
+    String.raw`^pcs cluster setup(?=.* --transport[ =]udp)(?: \S+)* (?:[^\s,-][^\s,]*,|--encryption[ =]1)`,
+  ),
+  caveat: {
+    ko: '지금은 링크 여러 개와 암호화를 기본 전송 방식인 knet에서만 쓸 수 있으므로 udp나 udpu 지정은 뺐습니다.',
+    en: 'Your udp or udpu transport is left out: only knet, the default, now has several links or encryption.',
+  },
+};
+
 const NODE_OPTION = / --node[ =](\S+)/;
 const SBD_OPTION = / --(watchdog|device)[ =](\S+)/g;
 const ROLE = '(?: (?:[Mm]aster|[Ss]lave|[Pp]romoted|[Uu]npromoted))?';
@@ -68,6 +79,7 @@ const CLUSTER: readonly ForeignSyntax[] = [
     pattern: /^pcs cluster auth(?:(?: -[up] ?\S+| --\S+)*(?<! -[up]) [^-]|(?: \S+)* --(?:force|local)(?: |$))/,
     rewrite: currentAuth,
   },
+  SETUP_NEEDING_KNET,
   setupWith('--name'),
   setupWith('--transport'),
   renamed('cluster standby', 'node standby'),
