@@ -52,3 +52,14 @@ test.each([
 
   expect(screen.getByText(/Meet all required goals/).textContent?.includes('still being checked')).toBe(isSaid);
 });
+
+test.each([
+  ['not graded yet', []],
+  ['still being checked', [{ goal: 'built', verdict: 'unsettled', reason: text, isChecking: true }]],
+] as const)('a stored result has no score while its goals are %s', (_, verdicts) => {
+  const exam = tested('failed');
+  const lab: LabView = { id: 'lab', machines: [], goals: GOALS, verdicts: [...verdicts], hints: [], exam };
+  render(<Verdict lab={lab} outcome={outcomeOf(lab, null)} />);
+
+  expect(screen.getByRole('status')).toHaveTextContent(/^Not passed$/);
+});

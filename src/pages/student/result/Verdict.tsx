@@ -5,7 +5,7 @@ import { scoreOf, topicScores } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { gradeMessages } from '../classroom/grade-messages';
 import { useGrade } from '../classroom/grades';
-import { standingVerdicts } from '../lab/goal-state';
+import { isScoreKnown, standingVerdicts } from '../lab/goal-state';
 import { PendingWorkNote } from '../lab/PendingWorkNote';
 import { Fold } from './Fold';
 import { resultMessages } from './messages';
@@ -38,8 +38,10 @@ export function Verdict({ lab, outcome }: Props) {
   const verdict = changed ? (changed.passed ? 'passed' : 'failed') : outcome.verdict;
   const { points, of } = changed ?? scoreOf(lab.goals, countedVerdicts(lab, outcome.isRefused), lab.trials, lab.exam);
   const open = scoreOf(lab.goals, standingVerdicts(lab)).passed ? 'test' : 'goal';
+  // After a reload, the test's result is there before the goals are graded.
+  const isKnown = changed !== undefined || isScoreKnown(lab);
   // A changed grade comes with the instructor's own reason.
-  const reason = !changed && fullPointsReason({ points, of, passed: verdict !== 'failed' }, open);
+  const reason = !changed && isKnown && fullPointsReason({ points, of, passed: verdict !== 'failed' }, open);
   const undecided = outcome.test?.state === 'running' ? t.testing : t.undecided;
 
   return (
@@ -52,7 +54,7 @@ export function Verdict({ lab, outcome }: Props) {
       )}
       <div>
         <h2>{verdict ? t.verdicts[verdict] : undecided}</h2>
-        {(verdict || hasScoreCard(lab)) && of > 0 && <span>{t.points(points, of)}</span>}
+        {isKnown && (verdict || hasScoreCard(lab)) && of > 0 && <span>{t.points(points, of)}</span>}
         {reason && <p>{translate(reason)}</p>}
       </div>
     </div>
@@ -74,7 +76,7 @@ export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Pro
 
   const verdicts = countedVerdicts(lab, isRefused);
   const { points, of } = scoreOf(lab.goals, verdicts, lab.trials, lab.exam);
-  const topics = topicScores(lab, verdicts);
+  const topics = isScoreKnown(lab) ? topicScores(lab, verdicts) : [];
   const hasPassedTest = test?.state === 'done' && test.result.passed;
 
   const notes = [
