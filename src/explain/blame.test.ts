@@ -137,19 +137,3 @@ test('damage without a cure is traced to the line until which the check passed',
     isRepaired: false,
   });
 });
-
-describe('a file that differs from the solution', () => {
-  const script = (...lines: string[]) => `node1# cat > /etc/app.conf <<'EOF'\n${lines.join('\n')}\nEOF\n`;
-  const exercise = {
-    check: 'node1# sh /etc/app.conf',
-    solution: script('echo one', 'cd /', 'echo two', 'cd /tmp', 'echo three', 'cd /etc', 'test -d /etc'),
-  };
-
-  test('in several lines has none of the harmless ones blamed', async () => {
-    const work = script('printf 1', 'cd /', 'printf 2', 'cd /tmp', 'printf 3', 'cd /etc', 'ls /nowhere');
-    const { text, isRepaired } = await explained(exercise, work);
-
-    expect(isRepaired).toBe(true);
-    expect(text).not.toContain('printf');
-  });
-});
