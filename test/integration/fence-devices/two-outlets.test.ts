@@ -11,6 +11,9 @@ import { simulations } from '../../../src/engine/simulations';
 import { RELEASE } from '../../../src/kernel/release';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { featuresOf, rulesetsOf } from '../../../src/lab/format/features';
+import { readLab } from '../../../src/lab/format/read-lab';
+import { keptFailure } from '../../../src/lab/grading/kept';
+import { exactStartOf } from '../../../src/lab/worlds/start-of';
 import { Cluster } from '../../../src/library/cluster';
 import { parseWorld } from '../../../src/simulation/saved-world';
 import type { World } from '../../../src/world/world';
@@ -84,6 +87,21 @@ describe('one device for both outlets', async () => {
   test('still fences in the results and saved worlds of 1.2.0', async () => {
     expect(await fenceZ2(earlier)).toMatchObject({ is: 'fenced' });
     expect(await fenceZ2(savedBy('1.2.0'))).toMatchObject({ is: 'fenced' });
+  });
+
+  test('is what continued work of 1.2.0 is compared with, and new work is not', { timeout: 120_000 }, async () => {
+    const lab = readLab('outlets', LAB);
+    const keeps = { subject: 'fence-z1', lab: () => lab };
+    const continued = savedBy('1.2.0');
+
+    expect(await keptFailure(keeps, continued)).toBeNull();
+    expect(await keptFailure(keeps, savedBy(RELEASE))).toMatchObject({
+      reason: { en: expect.stringContaining('pcmk_host_map') },
+    });
+
+    const otherAttempt = { ...continued, lab: { id: 'outlets', reached: {}, setupSeed: 2 } };
+    const { run } = machinesOf(await exactStartOf(lab, otherAttempt));
+    expect(await run('z1', 'pcs stonith config fence-z1')).toContain('z1:1,2');
   });
 
   test('is reported in such a world too, but not by the review that grades a lab', () => {

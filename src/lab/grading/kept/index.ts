@@ -9,7 +9,7 @@ import { clusterEffects } from '../../effects/cluster';
 import { type Effect, resourceIn, topicOf } from '../../effects/fact';
 import { machineEffects } from '../../effects/facts';
 import type { Behaviour } from '../../format/model';
-import { startOf } from '../../worlds/start-of';
+import { originOf, startOf } from '../../worlds/start-of';
 import type { Failure } from '../failure';
 import { lossText, lostFiles } from './files';
 import { isConstraint } from './settings';
@@ -65,7 +65,7 @@ export async function keptFailure(
   { subject, lab }: NonNullable<Behaviour['keeps']>,
   world: World,
 ): Promise<Failure | null> {
-  const start = await startOf(lab(), { seed: world.lab?.seed, tools: world.tools });
+  const start = await startOf(lab(), originOf(world));
   const reason = changeOf(subject, start, world);
   return reason ? { reason } : null;
 }

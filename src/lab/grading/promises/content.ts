@@ -5,7 +5,7 @@ import { type Answer, ask } from '../../../analysis/judge/request';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { joined } from '../../../text/translated';
 import type { LabPromise } from '../../format/model';
-import { startOf } from '../../worlds/start-of';
+import { originOf, startOf } from '../../worlds/start-of';
 import type { Failure } from '../failure';
 import { MESSAGES } from './messages';
 import { servicesNamed } from './services';
@@ -41,8 +41,7 @@ export async function missingContent(promise: LabPromise, baseline: Baseline): P
   const doubtful = answers.filter(({ port, expected }) => port === null || (expected && expected.path !== '/'));
   if (error || doubtful.length === 0) return error ?? null;
 
-  const { lab, tools } = baseline.world;
-  const start = observe(await startOf(promise.lab(), { seed: lab?.seed, tools }));
+  const start = observe(await startOf(promise.lab(), originOf(baseline.world)));
   const earlier = start.addresses.flatMap((each) => each.answers);
   return doubtful.flatMap((now) => earlier.flatMap((then) => lostSince(then, now, baseline) ?? []))[0] ?? null;
 }

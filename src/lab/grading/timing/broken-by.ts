@@ -16,7 +16,7 @@ import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 import { rulesetsOf } from '../../format/features';
 import type { Behaviour } from '../../format/model';
-import { startOf } from '../../worlds/start-of';
+import { originOf, startOf } from '../../worlds/start-of';
 import type { Failure } from '../failure';
 import { isAmong, kindsText } from './kinds';
 import { type Injection, isRepair, stepsOf, withBriefOutages } from './student-schedule';
@@ -96,12 +96,12 @@ function waitText({ harm, shownAt }: Win, now: Millis): Translated {
 }
 
 /** How the first `count` of the student's injections win, or why they don't. */
-export async function winIn(challenge: Challenge, { lab, tools }: World, count?: number): Promise<Win | Translated> {
+export async function winIn(challenge: Challenge, world: World, count?: number): Promise<Win | Translated> {
   // An imported world can hold anything here.
-  const all = (lab?.injected ?? []).slice(0, count).filter(({ fault }) => faultProblem(fault) === null);
+  const all = (world.lab?.injected ?? []).slice(0, count).filter(({ fault }) => faultProblem(fault) === null);
   const first = all.findIndex(({ fault }) => !isRepair(fault as Fault));
   if (first < 0) return NO_FAULT;
-  return judgeOf(challenge)(JSON.stringify({ injections: all.slice(first), tools, seed: lab?.seed }));
+  return judgeOf(challenge)(JSON.stringify({ injections: all.slice(first), ...originOf(world) }));
 }
 
 async function judge(challenge: Challenge, injections: Injection[], start: World): Promise<Win | Translated> {

@@ -10,7 +10,7 @@ import type { World } from '../../../world/world';
 import { type Features, featuresOf, LAB_FORMAT, rulesetsOf } from '../../format/features';
 import type { Lab, Tolerance, Trial } from '../../format/model';
 import type { WeaknessId } from '../../format/weakness-ids';
-import { startOf } from '../../worlds/start-of';
+import { originOf, startOf } from '../../worlds/start-of';
 import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
 import { lostAtBoot } from './cold-start';
@@ -108,7 +108,7 @@ export async function compareWithStart(
   explains: boolean,
 ): Promise<Comparison> {
   for await (const found of newWeaknesses(
-    () => startOf(lab(), { seed: world.lab?.seed, tools: world.tools }),
+    () => startOf(lab(), originOf(world)),
     world,
     tolerated,
     lab().features,
