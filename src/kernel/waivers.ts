@@ -40,7 +40,8 @@ export const MILD_MULTIPATH = 'multipath: no map over an active volume';
  * nfsserver, Route, symlink, MailTo, ethmonitor and IPsrcaddr succeeded where the real ones fail. Filesystem mounted over
  * other mounts, drbd demoted what was down, and attribute overlooked a changed value. Other agents of storage had other codes.
  * nginx left no worker behind and needed no log directory, IPsrcaddr's monitor only looked for its route, and each ping
- * resource had its own pid file.
+ * resource had its own pid file. apache needed no HTTP client, pgsql's start trusted a running server, and SysInfo gave memory
+ * in GiB. apache, IPaddr2, nginx and ping had other codes for wrong settings.
  */
 export const LENIENT_AGENTS = 'resource agents: lenient in bad states';
 

@@ -31,6 +31,8 @@ const FALLBACK_CONFIG = '/etc/httpd/conf/httpd.conf';
 
 type Outcome = AgentResult | { again: number };
 
+const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
+
 /** Where the server's files are, as the parameters and the distribution have it. */
 interface Place {
   readonly binary: string;
@@ -72,7 +74,7 @@ function failsConfigTest(call: AgentCall): boolean {
   if (placeOf(call).config !== '/etc/apache2/apache2.conf') return false;
 
   const config = configuration(call);
-  return config === null || logProblem(call.machine, config) !== undefined;
+  return config === null || (!isLenient(call) && logProblem(call.machine, config) !== undefined);
 }
 
 /** The PID file: the configuration's own, else one by the resource's name. */
@@ -85,7 +87,7 @@ function pidFile(call: AgentCall): string {
 }
 
 function mainPid(call: AgentCall): number | undefined {
-  const find = isWaived(call.world, LENIENT_AGENTS) ? runningMain : processIn;
+  const find = isLenient(call) ? runningMain : processIn;
   return find(call.machine, pidFile(call));
 }
 
@@ -99,7 +101,8 @@ function statusUrl(call: AgentCall): string {
   );
 }
 
-const hasClient = ({ machine }: AgentCall) => hasCommand(machine, 'wget') || hasCommand(machine, 'curl');
+const hasClient = (call: AgentCall) =>
+  isLenient(call) || ['wget', 'curl'].some((name) => hasCommand(call.machine, name));
 
 const NO_CLIENT: AgentResult = {
   rc: OCF.notInstalled,
@@ -188,7 +191,7 @@ function launch(call: AgentCall): void {
 }
 
 function start(call: AgentCall): Outcome {
-  if (call.scratch.wasRunning) return { rc: OCF.ok };
+  if (call.scratch.wasRunning && !isLenient(call)) return { rc: OCF.ok };
   if (mainPid(call) === undefined) {
     if (failsConfigTest(call)) return { rc: OCF.notConfigured };
     logWaiting(call);
@@ -256,7 +259,7 @@ function stop(call: AgentCall): Outcome {
 
   if (!scratch.stoppingSince) agentLog(call, 'INFO', `Attempting graceful stop of apache PID ${running}`);
   scratch.stoppingSince ??= String(call.world.now);
-  if (!isServing(call, running) && !isWaived(call.world, LENIENT_AGENTS)) return escalate(call, running);
+  if (!isServing(call, running) && !isLenient(call)) return escalate(call, running);
 
   stopHttpd(call.world, call.machine, running, 'TERM');
   agentLog(call, 'INFO', 'apache stopped.');
@@ -284,7 +287,8 @@ export const apache: AgentBehaviour = {
       const idle = call.action === 'stop' || (call.action === 'monitor' && call.intervalMs === 0);
       const stopped = giveReason(call, call.action === 'stop' ? OCF.ok : OCF.notRunning, problem);
       const verdict = 'environment is invalid, resource considered stopped';
-      if (!idle) return giveReason(call, call.action === 'monitor' ? OCF.error : OCF.notInstalled, verdict);
+      const failure = call.action === 'monitor' && !isLenient(call) ? OCF.error : OCF.notInstalled;
+      if (!idle) return giveReason(call, failure, verdict);
       agentLog(call, 'INFO', verdict);
       return stopped;
     }

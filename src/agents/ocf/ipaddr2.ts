@@ -1,5 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import { notSimulated } from '../../kernel/support';
+import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { noticeNotSimulated } from '../../machine/support-notice';
 import {
   broadcastOf,
@@ -33,8 +34,10 @@ interface Link extends Place {
   address: string;
 }
 
-/** Only a start and a validation check the parameters. */
-const checksParameters = ({ action }: AgentCall) => action === 'start' || action === 'validate-all';
+const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
+
+/** Only a start and a validation check the parameters. In earlier releases every action did. */
+const checksParameters = (call: AgentCall) => ['start', 'validate-all'].includes(call.action) || isLenient(call);
 
 /** Why the agent doesn't know where the address belongs: what it logs, and its result at a start. */
 interface Lost {
@@ -63,7 +66,7 @@ const NO_ROUTE: Lost = { rc: OCF.error, text: 'Unable to find nic or netmask.' }
 /** Given both interface and netmask, a monitor and a stop look there, and find no address if either is wrong. */
 function isNowhere(call: AgentCall): boolean {
   const { nic, cidr_netmask: mask } = call.parameters;
-  return Boolean(nic && nic !== 'lo' && mask && invalidParameter(call));
+  return Boolean(nic && nic !== 'lo' && mask && !isLenient(call) && invalidParameter(call));
 }
 
 /**
@@ -231,9 +234,9 @@ export const ipaddr2: AgentBehaviour = {
   begin: (call) => (call.action === 'start' ? START_TIME : OTHER_TIME),
   finish(given) {
     const call = withOwnAddress(given);
-    const missing = missingCommand(call, 'ip');
+    const missing = !isLenient(call) && missingCommand(call, 'ip');
     if (missing) return missing;
-    if (!call.parameters.ip && call.action !== 'stop')
+    if (!call.parameters.ip && (call.action !== 'stop' || isLenient(call)))
       return { rc: OCF.notConfigured, reason: 'IP address (the ip parameter) is mandatory' };
 
     switch (call.action) {

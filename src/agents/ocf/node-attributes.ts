@@ -11,6 +11,8 @@ import { readState, removeState, touchState } from './state-file';
 
 const RUN_TIME = 50;
 
+const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
+
 /** An agent whose resource is a state file, and whose work is to keep node attributes while the file is there. */
 interface AttributeKeeper {
   stateFile(call: AgentCall): string;
@@ -37,7 +39,7 @@ function keeping(keeper: AttributeKeeper): AgentBehaviour {
       switch (call.action) {
         case 'start':
         case 'migrate_from':
-          if (!touchState(call, file) && !keeper.ignoresFailedWrite) return { rc: OCF.error };
+          if (!touchState(call, file) && (!keeper.ignoresFailedWrite || isLenient(call))) return { rc: OCF.error };
           publishAll(call, keeper.active(call), keeper.dampening?.(call));
           return { rc: OCF.ok };
         case 'stop':
@@ -54,7 +56,7 @@ function keeping(keeper: AttributeKeeper): AgentBehaviour {
         case 'reload-agent':
           return { rc: OCF.ok };
         case 'validate-all':
-          return { rc: keeper.isValid(call) || isWaived(call.world, LENIENT_AGENTS) ? OCF.ok : OCF.notConfigured };
+          return { rc: keeper.isValid(call) || isLenient(call) ? OCF.ok : OCF.notConfigured };
         default:
           return { rc: OCF.unimplemented };
       }
@@ -108,16 +110,21 @@ export const sysInfo = keeping({
   inactive: (call) => Object.fromEntries(Object.keys(systemFacts(call)).map((name) => [name, null])),
 });
 
-const GIB = 2 ** 30;
+/** The recorded agents give memory in MiB, rounded up to a multiple of this. */
+const MEMORY_STEP = 50;
+
+/** A field of /proc/meminfo. Earlier releases gave it in GiB, and a stored rule may compare with that. */
+function memoryOf(call: AgentCall, field: string): string {
+  const memory = readFileIfThere(call.machine, '/proc/meminfo') ?? '';
+  const mebibytes = Number(new LenientRegExp(`^${field}:\\s+(\\d+)`, 'm').exec(memory)?.[1] ?? 0) / 1024;
+  if (isLenient(call)) return (Math.round((mebibytes * 100) / 1024) / 100).toFixed(2);
+
+  return String(Math.ceil(mebibytes / MEMORY_STEP) * MEMORY_STEP);
+}
 
 function systemFacts(call: AgentCall): Record<string, string> {
   const { machine } = call;
   const cpu = readFileIfThere(machine, '/proc/cpuinfo') ?? '';
-  const memory = readFileIfThere(machine, '/proc/meminfo') ?? '';
-  const gibibytes = (name: string) => {
-    const kib = Number(new LenientRegExp(`^${name}:\\s+(\\d+)`, 'm').exec(memory)?.[1] ?? 0);
-    return (Math.round((kib * 1024 * 100) / GIB) / 100).toFixed(2);
-  };
   const facts: Record<string, string> = {
     arch: 'x86_64',
     cpu_cores: String(machine.cpus),
@@ -126,8 +133,8 @@ function systemFacts(call: AgentCall): Record<string, string> {
     cpu_speed: String(Math.round(Number(/^cpu MHz\s*: (.*)$/m.exec(cpu)?.[1] ?? 0) * 2)),
     free_swap: '0',
     os: `Linux-${machine.kernel}`,
-    ram_free: gibibytes('MemFree'),
-    ram_total: gibibytes('MemTotal'),
+    ram_free: memoryOf(call, 'MemFree'),
+    ram_total: memoryOf(call, 'MemTotal'),
   };
   for (const [path, free] of freeSpace(call))
     facts[`${path === '/' ? 'root' : path.slice(1).replaceAll('/', '_')}_free`] = String(

@@ -11,11 +11,13 @@ const RUN_TIME = 60;
 /** Between two pings of one host, in ms. */
 const PING_INTERVAL = 1000;
 
+const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
+
 /** It is named after the attribute. Worlds of earlier releases have one that is named after the resource. */
 function pidFileOf(call: AgentCall): string {
   const { pidfile, name = 'pingd' } = call.parameters;
   const former = `/var/run/ping-${call.resource.id}`;
-  const isFormer = isWaived(call.world, LENIENT_AGENTS) || readState(call, former) !== undefined;
+  const isFormer = isLenient(call) || readState(call, former) !== undefined;
 
   return pidfile ?? (isFormer ? former : `/var/run/ping-${name}`);
 }
@@ -37,7 +39,7 @@ function parametersOf(call: AgentCall) {
 
 /** Whether a host answers now. */
 function answers(call: AgentCall, host: string): boolean {
-  if (!hasCommand(call.machine, 'ping')) return false;
+  if (!hasCommand(call.machine, 'ping') && !isLenient(call)) return false;
 
   const found = lookupName(call.world, call.machine.name, host);
   const [address] = found.kind === 'found' ? found.addresses : [];
@@ -76,7 +78,8 @@ export const ping: AgentBehaviour = {
   },
   finish(call) {
     const { pidfile, name, hosts } = parametersOf(call);
-    if (hosts.length === 0 && call.action === 'validate-all') {
+    const checksHosts = call.action === 'validate-all' || (call.action === 'start' && isLenient(call));
+    if (hosts.length === 0 && checksHosts) {
       agentLog(call, 'ERROR', 'Empty host_list.  Please specify some nodes to ping');
       return { rc: OCF.notConfigured };
     }

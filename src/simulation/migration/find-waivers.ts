@@ -86,7 +86,7 @@ const hasPostgresql = ({ packages }: Machine) => 'postgresql-server' in packages
 
 const ONCE_LENIENT_AGENTS = [
   ...['apache', 'ethmonitor', 'MailTo', 'nginx', 'Route', 'symlink', 'attribute', 'controld', 'lvmlockd'],
-  ...['IPsrcaddr', 'ping'],
+  ...['IPaddr2', 'IPsrcaddr', 'ping', 'pgsql', 'nfsnotify', 'SysInfo', 'HealthCPU', 'HealthIOWait'],
   ...['Filesystem', 'drbd', 'exportfs', 'nfsserver', 'iscsi', 'iSCSILogicalUnit', 'iSCSITarget', 'booth-site'],
 ];
 

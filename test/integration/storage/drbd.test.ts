@@ -108,6 +108,23 @@ describe('DRBD', { timeout: 60_000 }, () => {
     });
   });
 
+  it('recovers from a primary that was taken down outside the cluster', async () => {
+    const { run, onBoth } = labOf(mirrored);
+    await onBoth('drbdadm down r0');
+    await run('node1', `${TWO_NODE_CLUSTER}; pcs property set stonith-enabled=false`);
+    await run(
+      'node1',
+      'pcs resource create data ocf:linbit:drbd drbd_resource=r0 op monitor interval=9s role=Promoted promotable notify=true; sleep 60',
+    );
+
+    await onBoth('if drbdadm role r0 | grep -q ^Primary; then drbdadm down r0; fi');
+    const status = await run('node1', 'sleep 90; pcs status');
+
+    expect(status).toContain('Failed Resource Actions');
+    expect(status).not.toContain('FAILED');
+    expect((await onBoth('drbdadm role r0')).sort()).toEqual(['Primary\n', 'Secondary\n']);
+  });
+
   it('has no timer while nothing happens', () => {
     expect(mirrored.queue.filter(({ type }) => type.startsWith('drbd'))).toEqual([]);
   });

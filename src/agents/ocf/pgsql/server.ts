@@ -1,3 +1,4 @@
+import { isWaived, LENIENT_AGENTS } from '../../../kernel/waivers';
 import { credentialsFor } from '../../../machine/accounts';
 import {
   type Actor,
@@ -109,7 +110,7 @@ export function start(call: AgentCall, isFirst: boolean): Outcome {
   const server = isFirst && running(call);
   if (isFirst && !server) return launch(call);
 
-  const health = monitor(call);
+  const health = server && isWaived(call.world, LENIENT_AGENTS) ? DONE : monitor(call);
   if (server && 'rc' in health && health !== DONE) discardPidFile(call, health);
   if (health !== DONE) return AGAIN;
 

@@ -80,7 +80,7 @@ async function start(run: AgentProcess): Promise<number> {
     return OCF.ok;
   }
 
-  if (!(await passesTest(run))) return OCF.notInstalled;
+  if (!(await passesTest(run))) return run.isLenient ? OCF.notConfigured : OCF.notInstalled;
 
   const options = run.parameters.options?.match(/\S+/g) ?? [];
   return (await run.logged(binaryOf(run) ?? '', ...options, '-c', pathOf(run))) ? OCF.ok : OCF.error;

@@ -191,7 +191,8 @@ class Action {
     const missingTool = !this.#isLenient && missingCommand(this.call, 'drbdadm');
     if (missingTool) return missingTool;
 
-    const isProbe = action === 'monitor' && (log ? parameters.CRM_meta_interval === '0' : intervalMs === 0);
+    const isProbeByHand = parameters.CRM_meta_interval === '0' && !this.#isLenient;
+    const isProbe = action === 'monitor' && (log ? isProbeByHand : intervalMs === 0);
     if (isProbe && !parameters.CRM_meta_clone_max && !isWaived(world, LENIENT_DRBD_PROBE))
       return { rc: OCF.notConfigured, reason: this.#misconfiguration() };
 

@@ -23,7 +23,7 @@ export async function targetcli(run: AgentProcess, line: string): Promise<void> 
 export const mayResume = ({ process }: AgentProcess): boolean => process.env.PCMK_service === 'pacemaker-execd';
 
 interface Agent {
-  required(implementation?: string): readonly string[];
+  required(run: AgentProcess): readonly string[];
   /** Parameters that mean nothing to this target. */
   readonly ignored: readonly string[];
   monitor(run: AgentProcess): Promise<number> | number;
@@ -34,7 +34,7 @@ interface Agent {
 
 async function validate(run: AgentProcess, { required, ignored }: Agent): Promise<void> {
   const { parameters, process } = run;
-  const missing = required(parameters.implementation).find((name) => !entryOf(parameters, name));
+  const missing = required(run).find((name) => !entryOf(parameters, name));
   if (missing) await run.exit(OCF.notConfigured, `Missing resource parameter "${missing}"!`);
   const isInstalled = exists(process.machine, '/usr/bin/targetcli');
   const implementation =

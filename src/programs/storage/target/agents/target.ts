@@ -54,10 +54,15 @@ async function start(run: AgentProcess): Promise<void> {
   await admitInitiators(run);
 }
 
+/** As recorded, a missing iqn is noticed only when a start fails. */
+function required({ parameters, isLenient }: AgentProcess): string[] {
+  const names = isLenient ? ['iqn'] : [];
+  return parameters.implementation === 'tgt' ? [...names, 'tid'] : names;
+}
+
 /** ocf:heartbeat:iSCSITarget */
 export const actions = actionsOf({
-  // As recorded, a missing iqn is noticed only when a start fails.
-  required: (implementation) => (implementation === 'tgt' ? ['tid'] : []),
+  required,
   ignored: ['tid', 'iser_portals'],
   monitor: (run) => (groupOf(run)?.enabled ? OCF.ok : OCF.notRunning),
   start,
