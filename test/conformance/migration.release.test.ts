@@ -31,7 +31,12 @@ function stepsOf(line: string): { node?: string; cmd?: string; wait?: number; is
   if (node && cmd) return [{ node, cmd, isRecorded: !quiet }];
 
   const [directive, operand] = line.split(' ');
-  if (directive === '!poweroff') return [{ node: 'host', cmd: `virsh destroy ${operand}` }];
+  // The recorded nodes were containers, whose power cut loses no cached write.
+  if (directive === '!poweroff')
+    return [
+      { node: operand, cmd: 'sync' },
+      { node: 'host', cmd: `virsh destroy ${operand}` },
+    ];
   if (directive === '!boot') return [{ node: 'host', cmd: `virsh start ${operand}` }];
   return directive === '!sleep' ? [{ wait: Number(operand) }] : [];
 }
