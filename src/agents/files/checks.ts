@@ -30,7 +30,7 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
   },
   'ocf:heartbeat:Filesystem': {
     start:
-      'Checks the type and the device, creates the directory, and mounts. It refuses to mount over other mounts, or a local file system as a clone.',
+      'Checks the type and the device, creates the directory, and mounts. Any mount on the directory itself counts as started. It refuses a directory with a mount below it, and a local file system as a clone.',
     monitor:
       'Looks for the directory in the mount table. With OCF_CHECK_LEVEL=10 it also reads the device, and with 20 it writes a file.',
     stop: 'Unmounts. While the directory is busy, it sends its users SIGTERM and later SIGKILL, unless force_unmount is false.',

@@ -1,3 +1,4 @@
+import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
 import { killProcess } from '../../machine/units';
 import type { AgentCall } from '../../pacemaker/executor/agent';
@@ -14,6 +15,12 @@ export function signalProcess({ world, machine }: AgentCall, pid: number, signal
   const process = machine.processes[pid];
   if (!process?.session) {
     killProcess(world, machine.name, pid, signal);
+    return;
+  }
+
+  // The program itself decides what SIGTERM does: it may have a trap, or be suspended.
+  if (signal === 'TERM' && !isWaived(world, LENIENT_AGENTS)) {
+    process.signals = [...(process.signals ?? []), signal];
     return;
   }
 

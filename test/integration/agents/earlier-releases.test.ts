@@ -24,7 +24,7 @@ export OCF_RESKEY_nfs_shared_infodir=/srv/info; ${AGENTS}/nfsserver start && ${A
     `OCF_RESKEY_destination=10.0.0.0/24 OCF_RESKEY_device=eth9 ${AGENTS}/Route stop`,
   ],
   [
-    'Filesystem mounts over another mount',
+    'Filesystem mounts on a directory with a mount below it',
     'after-pair',
     `mkdir -p /data/sub; mount -t tmpfs none /data/sub
 OCF_RESKEY_device=none OCF_RESKEY_fstype=tmpfs OCF_RESKEY_directory=/data ${AGENTS}/Filesystem start`,
