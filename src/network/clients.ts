@@ -46,10 +46,13 @@ export interface Probe {
   readonly paths: readonly string[];
   /** Everything that a client might ask the server for. */
   pages?(listener: Pick<Target, 'server' | 'socket'>): readonly string[];
-  /** Null if the server says nothing. `source` is the client's address. */
-  request(world: World, target: Required<Target>, source: string, expected?: Content): Content | null;
+  /** `source` is the client's address. */
+  request(world: World, target: Required<Target>, source: string, expected?: Content): Content | NoReply;
   check(content: Content, expected: Content | undefined, address: string, port: number): WrongAnswer | null;
 }
+
+/** `silent`: the server keeps its client waiting. `closed`: it ends the connection. */
+export type NoReply = 'silent' | 'closed';
 
 /** What a server gave its client: a web page, or the list of an NFS server's exports. */
 export interface Content {

@@ -11,7 +11,8 @@ const SILENCE = {
   'no-route': 'No route to host',
   prohibited: 'No route to host',
   'network-unreachable': 'Network is unreachable',
-  silent: 'Empty reply from server',
+  silent: 'Operation timed out',
+  closed: 'Empty reply from server',
 };
 
 const GUEST_STATES = {

@@ -154,7 +154,7 @@ export function observe(world: World, before?: Observation, purpose: Purpose = '
 
 /** An address that serves for another resource has done its part if packets arrive. */
 const isReached = ({ problem }: Answer): boolean =>
-  problem?.kind !== 'no-answer' || ['refused', 'prohibited', 'silent'].includes(problem.how);
+  problem?.kind !== 'no-answer' || ['refused', 'prohibited', 'silent', 'closed'].includes(problem.how);
 
 /** Sites that configure the same id share one service, which is disabled only if it is so at all of them. */
 function servicesIn(clusters: readonly KnownCluster[]): Service[] {

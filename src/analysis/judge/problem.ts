@@ -1,5 +1,5 @@
 import type { GuestState } from '../../agents/facts/virtual-domain';
-import type { WrongAnswer } from '../../network/clients';
+import type { NoReply, WrongAnswer } from '../../network/clients';
 
 /** Why a service doesn't work for its clients. */
 export type Problem =
@@ -10,8 +10,8 @@ export type Problem =
       readonly address: string;
       /** Null for a ping. */
       readonly port: number | null;
-      /** `silent`: the connection is accepted, and nothing comes back. */
-      readonly how: 'refused' | 'timeout' | 'no-route' | 'prohibited' | 'network-unreachable' | 'silent';
+      /** With `NoReply`, the connection is accepted, and nothing comes back. */
+      readonly how: 'refused' | 'timeout' | 'no-route' | 'prohibited' | 'network-unreachable' | NoReply;
     }
   | (WrongAnswer & { readonly machine: string })
   /** A guest's process exists, but its system doesn't work. */

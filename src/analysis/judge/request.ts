@@ -47,7 +47,7 @@ export function ask(world: World, endpoint: Endpoint, services: readonly Service
   if (!socket || !probe || port === null) return { ...known, machine: machine.name, problem: null };
   const target = { server: machine, socket, address: arrival.address, clients: [client] };
   const content = probe.request(world, { ...target, ...storageAt(address, services) }, way.source, known.expected);
-  if (!content) return silence('silent', machine.name);
+  if (typeof content === 'string') return silence(content, machine.name);
 
   const seen = { content, machine: machine.name, mounts: machine.mounts };
   // Whoever changes a page where it is being served means that change.

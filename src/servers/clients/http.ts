@@ -5,7 +5,7 @@ import { Kernel } from '../../kernel/kernel';
 import { entryOf } from '../../kernel/records';
 import { peekInode, readFileIfThere } from '../../machine/files';
 import { AUDIT_LOG } from '../../machine/selinux/audit-log';
-import type { Content, Probe, ServiceClient, Target } from '../../network/clients';
+import type { Content, NoReply, Probe, ServiceClient, Target } from '../../network/clients';
 import { responderOf } from '../../network/http';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -22,12 +22,13 @@ const probe: Probe = {
   request(world, target, source, expected) {
     if (expected && expected.status < 400) return get(world, target, source, expected.path);
     const start = get(world, target, source, '/');
-    if (!start || start.status < 400 || start.status >= 500 || start.isDenied) return start;
+    if (typeof start === 'string' || start.status < 400 || start.status >= 500 || start.isDenied) return start;
     let forbidden: string | undefined;
     for (const path of pagesOf(target)) {
       const page = get(world, target, source, path);
-      if (page?.status === 200 || page?.isDenied) return page;
-      if (page?.status === 403) forbidden ??= path;
+      if (typeof page === 'string') continue;
+      if (page.status === 200 || page.isDenied) return page;
+      if (page.status === 403) forbidden ??= path;
     }
     return { ...start, ...(forbidden && { forbidden }) };
   },
@@ -54,7 +55,7 @@ function get(
   { server, socket, address }: Required<Target>,
   client: string,
   path: string,
-): Content | null {
+): Content | NoReply {
   const { respond, isTls: tls = false } = responderOf(socket.process) ?? {};
   const request = {
     method: 'GET',
@@ -68,10 +69,10 @@ function get(
     tls,
   };
   const auditLog = (machine: Machine | undefined) => machine && readFileIfThere(machine, AUDIT_LOG);
-  return recover(StalledError, null, () =>
-    new Kernel(world, {}).transact((draft) => {
+  return recover<Content | NoReply>(StalledError, 'silent', () =>
+    new Kernel(world, {}).transact((draft): Content | NoReply => {
       const response = respond?.(draft, server.name, request);
-      if (!response) return null;
+      if (!response) return 'closed';
       const { status, body } = response;
       const isDenied = status === 403 && auditLog(entryOf(draft.machines, server.name)) !== auditLog(server);
       return { path, status, text: withoutNames(world, body), ...(isDenied && { isDenied }) };

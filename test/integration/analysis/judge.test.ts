@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { healthOf } from '../../../src/analysis/health/health';
+import { problemText } from '../../../src/analysis/judge/messages';
 import { type Observation, observe } from '../../../src/analysis/judge/observe';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { runScenario } from '../../../src/analysis/stress/run';
@@ -71,6 +72,7 @@ test('a server that accepts connections and says nothing is down', async () => {
   const { run, web } = await judged('trio');
   await run('node1', 'pkill -STOP httpd; sleep 1');
   expect(web()?.problem).toMatchObject({ kind: 'no-answer', how: 'silent' });
+  expect(problemText(web()!.problem!).en).toMatch(/\(Operation timed out\)\.$/);
 });
 
 test('a service that still answers is up without Pacemaker', async () => {
