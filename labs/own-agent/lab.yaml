@@ -189,127 +189,152 @@ hints:
     command: {machine: node1, type: 'pcs resource update resource(ocf:local:stock) op monitor interval=10s; pcs resource refresh'}
 
 # The student is shown a probe's first line, so each keeps only the mistake and the verdict.
+# A state can fail at any step, even at its first start, so the texts name the command and no single rule.
 exam:
   - id: normal
-    title: {ko: 아무 문제가 없습니다., en: Nothing is wrong.}
+    title:
+      ko: try-agent normal 명령으로 평소의 시작과 중지를 시험합니다.
+      en: try-agent normal tests an ordinary start and stop.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent normal | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 각 동작이 올바른 코드로 끝납니다. start는 응답이 온 뒤에, stop은 프로세스가 사라진 뒤에 끝납니다.
-          en: Each action has the right code. start ends when stockd answers, and stop when it is gone.
+          ko: 에이전트가 try-agent normal의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent normal.
   - id: twice
-    title: {ko: start와 stop이 두 번씩 호출됩니다., en: start and stop are each called twice.}
+    title:
+      ko: try-agent twice 명령으로 start와 stop의 반복 호출을 시험합니다.
+      en: try-agent twice tests a repeated start and stop.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent twice | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 두 번째 호출은 아무것도 바꾸지 않고 성공합니다.
-          en: The second call succeeds, and changes nothing.
+          ko: 에이전트가 try-agent twice의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent twice.
   - id: parameters
-    title: {ko: 다른 포트에서 큰 데이터 파일로 시작합니다., en: stockd gets another port and a large data file.}
+    title:
+      ko: try-agent parameters 명령으로 다른 포트와 큰 데이터 파일을 시험합니다.
+      en: try-agent parameters tests another port and a large data file.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent parameters | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: start는 두 파라미터를 모두 사용하고, stockd가 응답할 때까지 기다립니다.
-          en: start uses both parameters, and waits until stockd answers.
+          ko: 에이전트가 try-agent parameters의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent parameters.
   - id: found
-    title: {ko: 누군가 stockd를 직접 실행해 두었습니다., en: Somebody has started stockd by hand.}
+    title:
+      ko: try-agent found 명령으로 누군가 직접 실행한 stockd를 시험합니다.
+      en: try-agent found tests a stockd that was started by hand.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent found | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 프로브가 0을 반환하고, stop이 프로세스를 끝냅니다.
-          en: The probe returns 0, and stop ends the process.
+          ko: 에이전트가 try-agent found의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent found.
   - id: loading
-    title: {ko: stockd가 아직 데이터를 읽는 중입니다., en: stockd is still loading.}
+    title:
+      ko: try-agent loading 명령으로 아직 데이터를 읽는 stockd를 시험합니다.
+      en: try-agent loading tests a stockd that is still loading.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent loading | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 프로브는 1을 반환하고, stop은 프로세스를 끝냅니다. start는 하나 더 실행하지 않고 응답을 기다립니다.
-          en: The probe returns 1, and stop ends the process. start waits for an answer, and adds no second stockd.
+          ko: 에이전트가 try-agent loading의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent loading.
   - id: no-program
-    title: {ko: 프로그램이 사라집니다., en: The program disappears.}
+    title:
+      ko: try-agent no-program 명령으로 프로그램이 사라진 경우를 시험합니다.
+      en: try-agent no-program tests a missing program.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent no-program | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 실행 중인 stockd는 여전히 발견되고 중지됩니다. 그 뒤 monitor는 7, validate-all과 start는 5를 반환합니다.
-          en: A running stockd is still found and stopped. Then monitor returns 7, and validate-all and start 5.
+          ko: 에이전트가 try-agent no-program의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent no-program.
   - id: no-data
-    title: {ko: 데이터 파일이 사라집니다., en: The data file disappears.}
+    title:
+      ko: try-agent no-data 명령으로 데이터 파일이 사라진 경우를 시험합니다.
+      en: try-agent no-data tests a missing data file.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent no-data | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 실행 중인 stockd는 여전히 발견되고 중지됩니다. 그 뒤 monitor는 7, validate-all과 start는 5를 반환합니다.
-          en: A running stockd is still found and stopped. Then monitor returns 7, and validate-all and start 5.
+          ko: 에이전트가 try-agent no-data의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent no-data.
   - id: dead
-    title: {ko: 프로세스가 죽습니다., en: The process dies.}
+    title:
+      ko: try-agent dead 명령으로 프로세스가 죽은 경우를 시험합니다.
+      en: try-agent dead tests a process that dies.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent dead | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: monitor가 이를 발견하고, stop과 start가 성공합니다.
-          en: monitor notices, and stop and start succeed.
+          ko: 에이전트가 try-agent dead의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent dead.
   - id: frozen
-    title: {ko: 프로세스가 멈춥니다., en: The process hangs.}
+    title:
+      ko: try-agent frozen 명령으로 프로세스가 멈춘 경우를 시험합니다.
+      en: try-agent frozen tests a process that hangs.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent frozen | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: monitor가 1을 반환하고, stop이 프로세스를 끝냅니다. start는 실패하거나 프로세스를 교체합니다.
-          en: monitor returns 1, and stop ends the process. start fails, or replaces it.
+          ko: 에이전트가 try-agent frozen의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent frozen.
   - id: stale-pid
-    title: {ko: PID 파일이 다른 프로세스를 가리킵니다., en: The pid file names another process.}
+    title:
+      ko: try-agent stale-pid 명령으로 PID 파일이 다른 프로세스를 가리키는 경우를 시험합니다.
+      en: try-agent stale-pid tests a pid file that names another process.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent stale-pid | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 에이전트가 그 프로세스를 stockd로 착각하지도, 죽이지도 않습니다.
-          en: The agent neither takes that process for stockd nor kills it.
+          ko: 에이전트가 try-agent stale-pid의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent stale-pid.
   - id: port-taken
-    title: {ko: 다른 프로그램이 포트를 사용 중입니다., en: Another program has the port.}
+    title:
+      ko: try-agent port-taken 명령으로 다른 프로그램이 포트를 사용 중인 경우를 시험합니다.
+      en: try-agent port-taken tests a port that another program has.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent port-taken | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: 프로브는 7을 반환하고, start는 실패하고, stop은 그 프로그램을 건드리지 않고 성공합니다.
-          en: The probe returns 7, start fails, and stop succeeds and leaves that program alone.
+          ko: 에이전트가 try-agent port-taken의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent port-taken.
   - id: wrong-port
-    title: {ko: port 파라미터가 올바르지 않습니다., en: The parameter port is invalid.}
+    title:
+      ko: try-agent wrong-port 명령으로 port 파라미터가 올바르지 않은 경우를 시험합니다.
+      en: try-agent wrong-port tests an invalid parameter port.
     weight: 1
     do: [*hands-off]
     expect:
       - within: 0
         probe: {machine: node1, run: set -o pipefail; /opt/try-agent/try-agent wrong-port | tail -n 2, shows: ^The agent passed, limit: 300}
         text:
-          ko: validate-all과 start는 6, stop은 0을 반환합니다.
-          en: validate-all and start return 6, and stop 0.
+          ko: 에이전트가 try-agent wrong-port의 모든 단계를 통과합니다.
+          en: The agent passes every step of try-agent wrong-port.
   - id: hang
     title: {ko: 클러스터가 실행하는 stockd가 멈춥니다., en: The stockd that the cluster runs hangs.}
     weight: 1
