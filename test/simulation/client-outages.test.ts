@@ -4,6 +4,8 @@ import { expect, test } from 'vitest';
 import { observe } from '../../src/analysis/judge/observe';
 import { downtimeIn } from '../../src/engine/playback/trial-downtime';
 import { evidenceOf } from '../../src/lab/grading/evidence';
+import { judgePromise } from '../../src/lab/grading/promises';
+import { promiseOf } from '../../src/lab/grading/testing';
 import { attemptTrial } from '../../src/lab/grading/trial';
 import { clientText } from '../../src/pages/student/topology/client-text';
 import { sentenceOf } from '../../src/pages/student/topology/sentence';
@@ -145,4 +147,79 @@ test('a refresh of a web server beside its address is no outage', async () => {
 
   await type('pcs resource refresh');
   expect(run.view().services).toEqual(services);
+});
+
+test.each([
+  ['san', 'fs', 'device=/dev/data/wwww'],
+  ['pair', 'website', 'configfile=/etc/httpd/none.conf'],
+])('in %s, the outage lasts from disabling %s through its failed starts', async (cluster, member, mistake) => {
+  const run = await recordedRun(`after-practice-${cluster}`);
+  await run.cause({ machine: 'node1', command: `pcs resource disable ${member} --wait` });
+  await run.wait(10);
+  const disabled = run.view();
+  expect(sentenceOf(disabled, 'en').title).not.toContain('service is up');
+  expect(disabled.services).toMatchObject([{ id: 'web', downSince: expect.any(Number) }]);
+  // Stored grades rest on a judge that excuses what is disabled.
+  expect(observe(run.runtime.world).services).toMatchObject([{ isUp: true }]);
+
+  await run.cause({
+    machine: 'node1',
+    command: `pcs resource update ${member} ${mistake} --force; pcs resource enable ${member}`,
+  });
+  await run.wait(60);
+  const { account } = run.view();
+  expect(account).toMatchObject({ outcome: 'down', outages: [{ from: disabled.services[0]?.downSince, to: null }] });
+  expect(account?.phases.map(({ name }) => name)).not.toContain('recovery');
+});
+
+test('a new member that starts nowhere leads to no recovery', async () => {
+  const run = await recordedRun('after-practice-san');
+  const command =
+    'pcs resource create logs Filesystem device=/dev/data/none directory=/mnt fstype=xfs --group web --before vip';
+  await run.cause({ machine: 'node1', command });
+  await run.wait(60);
+
+  const { health, account } = run.view();
+  expect(health.down).toEqual(['web']);
+  expect(account?.phases.map(({ name }) => name)).not.toContain('recovery');
+});
+
+test('a disabled server whose port is no longer asked is not said to be up', async () => {
+  const { type, seen } = await shop('systemd:stockd');
+  await type('pcs resource disable stock', 10);
+
+  expect(seen().title).toBe('stock is disabled');
+});
+
+/** Its start returns before the server listens. */
+const HASTY = `#!/bin/bash
+runs() { [ -f /run/stockd.pid ] && kill -0 $(cat /run/stockd.pid); }
+case $1 in
+start) runs || /usr/sbin/stockd --port 8080 --data /etc/stockd/stock.csv ;;
+stop) runs && kill $(cat /run/stockd.pid); while runs; do sleep 1; done ;;
+monitor) runs || exit 7 ;;
+meta-data) cat /usr/share/stockd/meta-data.xml ;;
+esac
+exit 0`;
+
+async function passedTest(script: string) {
+  const { runtime } = await shop('ocf:local:stock', script);
+  const promise = promiseOf({ served: '192.168.90.200', under: ['power-off'], within: 120 });
+  const ruleset = { ...promise.ruleset, onlyKeptPasses: false };
+  const { isWorse, detail, moments } = await judgePromise({ ...promise, ruleset }, runtime.world, false);
+  expect(isWorse, detail.en).toBe(false);
+
+  return { told: detail.en, replayed: downtimeIn(moments) };
+}
+
+test("a passed test quotes the outage of its replay, although an own agent's start returns early", async () => {
+  const { told, replayed } = await passedTest(HASTY);
+
+  expect(told).toContain(`outage after a fault was ${((replayed?.ms ?? 0) / 1000).toFixed(1)} s`);
+});
+
+test('a passed test quotes no outage of a server whose port is unknown', async () => {
+  const { told } = await passedTest(HASTY.replaceAll('stockd', "stock''d"));
+
+  expect(told).not.toContain('outage after a fault');
 });

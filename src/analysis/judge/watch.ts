@@ -1,11 +1,14 @@
 /** What people are told of a run. No grade rests on it, so it can be more exact than the judge of earlier releases. */
 import type { World } from '../../world/world';
 import { type Availability, nextAvailability } from './availability';
-import { type AddressState, type Observation, observe } from './observe';
+import { defaultPort } from './listeners';
+import { type AddressState, type Observation, observe, type ServiceState } from './observe';
 
 /** What clients are tried on: some services' members, and whether any port is asked. */
 interface Scope {
   readonly members: readonly string[];
+  /** The members, and the disabled ends of their groups. */
+  readonly configured: readonly string[];
   readonly hasPort: boolean;
 }
 
@@ -13,6 +16,7 @@ function scopeOf({ services }: Observation, ids: readonly string[], answers: Add
   const meant = services.filter(({ service }) => ids.includes(service.id) && !service.isDisabled);
   return {
     members: meant.flatMap(({ service }) => service.primitives.map(({ id }) => id)),
+    configured: meant.flatMap(({ service }) => [...service.primitives, ...service.disabled].map(({ id }) => id)),
     hasPort: answers.some(({ port }) => port !== null),
   };
 }
@@ -32,7 +36,8 @@ function withoutFalseRecovery<State extends Availability>(
   [was, is]: readonly [Scope, Scope],
   { now }: World,
 ): State {
-  const hasShrunk = was.members.some((id) => !is.members.includes(id));
+  const hasShrunk =
+    was.members.some((id) => !is.members.includes(id)) || was.configured.some((id) => !is.configured.includes(id));
   const isUnresolved = (was.hasPort && !is.hasPort) || (state.isUp && (hasShrunk || state.isUnverified));
   if (!isUnresolved) return state;
 
@@ -44,23 +49,36 @@ function withoutFalseRecovery<State extends Availability>(
   };
 }
 
+/** The judge excuses the disabled end of a group. Clients don't, if it has the address or the server that they need. */
+function cutOffMember({ service }: ServiceState, { addresses }: Observation): string | undefined {
+  const isAnswered = addresses.some(
+    ({ isUp, owner, answers }) => isUp && (owner === service.id || answers.some((each) => each.service === service.id)),
+  );
+  return isAnswered ? undefined : service.disabled.find(({ type, address }) => address || defaultPort(type))?.id;
+}
+
 const hasOutage = ({ downSince }: Availability) => downSince !== null;
 
 /** Like `observe`, but for display. */
 export function watch(world: World, before?: Observation): Observation {
   const after = observe(world, before, 'display');
-  if (!before || after.services === before.services) return after;
+  if (after.services === before?.services) return after;
 
-  const services = after.services.map((state) => {
+  const services = after.services.map((state): ServiceState => {
     const { id } = state.service;
-    const earlier = before.services.find((each) => each.service.id === id && hasOutage(each));
-    if (!earlier) return state;
+    const earlier = before?.services.find((each) => each.service.id === id);
+    const resource = cutOffMember(state, after);
+    if (resource !== undefined) {
+      const problem = state.problem ?? ({ kind: 'not-running', resource } as const);
+      return { ...state, problem, ...nextAvailability(earlier, false, world.now) };
+    }
+    if (!before || !earlier || !hasOutage(earlier)) return state;
 
     return withoutFalseRecovery(state, earlier, [scopeOfService(before, id), scopeOfService(after, id)], world);
   });
   const addresses = after.addresses.map((state) => {
-    const earlier = before.addresses.find((each) => each.address === state.address && hasOutage(each));
-    if (!earlier) return state;
+    const earlier = before?.addresses.find((each) => each.address === state.address && hasOutage(each));
+    if (!before || !earlier) return state;
 
     return withoutFalseRecovery(state, earlier, [scopeOfAddress(before, earlier), scopeOfAddress(after, state)], world);
   });

@@ -11,9 +11,14 @@ function hasGrown(id: string, before: Observation, after: Observation): boolean 
     ...services.flatMap(({ service }) => (service.id === id ? service.primitives.map((each) => each.id) : [])),
     ...addresses.flatMap(({ answers }) => answers.flatMap(({ service, port }) => (service === id && port) || [])),
   ];
+  const disabledIn = ({ services }: Observation) =>
+    services.flatMap(({ service }) => (service.id === id ? service.disabled.map((each) => each.id) : []));
   const known = partsIn(before);
+  const configured = [...known, ...disabledIn(before)];
 
-  return partsIn(after).some((part) => !known.includes(part));
+  return (
+    partsIn(after).some((part) => !known.includes(part)) || disabledIn(after).some((part) => !configured.includes(part))
+  );
 }
 
 export function withoutFirstStarts(before: Observation | undefined, after: Observation): Observation {

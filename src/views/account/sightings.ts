@@ -13,7 +13,8 @@ import type { Stretch } from './account-view';
 import { withoutFirstStarts } from './first-starts';
 
 interface Condition {
-  readonly kind: 'served' | 'outage' | 'cached' | 'quorum' | 'lost-writes' | 'diverged' | 'active-twice';
+  /** `unstarted`: a service is down, and hasn't been seen to work with its present members. */
+  readonly kind: 'served' | 'unstarted' | 'outage' | 'cached' | 'quorum' | 'lost-writes' | 'diverged' | 'active-twice';
   readonly subject: string;
   readonly count?: number;
   /** An outage began while the cluster itself was stopping or moving resources, or as the service was reconfigured. */
@@ -57,6 +58,7 @@ function* conditionsOf(
   for (const { service, isUp, isUnverified, downSince, lostFiles } of services) {
     if (service.isDisabled || isSupporting(service, addresses)) continue;
     if (isUp && !isUnverified) yield { kind: 'served', subject: service.id };
+    if (!isUp && downSince === null) yield { kind: 'unstarted', subject: service.id };
     if (downSince !== null) {
       const earlier = before?.services.find((each) => each.service.id === service.id)?.service;
       // A service that has just been enabled was down before.

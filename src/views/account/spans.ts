@@ -6,8 +6,9 @@ import type { Millis } from '../../world/time';
 import type { Fencing } from '../fencings';
 import type { Harm } from './account-view';
 import { fencingSpans } from './fencing-spans';
+import { FOLLOWS_MS } from './incidents';
 import type { Sighting, Sightings } from './sightings';
-import type { Span } from './span';
+import { endOf, type Span } from './span';
 
 /** Two masters of one address settle it within this time, as they do at every handover. */
 const HANDOVER_MS = 100;
@@ -41,18 +42,28 @@ function spansFrom(entry: HistoryEntry, until: (isEnd: (later: HistoryEntry) => 
 }
 
 /** The failures of services, and their starts from the scheduler's decision on. A fence device serves no client. */
-function serviceSpans({ observation: { world, services } }: Sightings): Span[] {
-  const primitives = new Set(services.flatMap(({ service }) => service.primitives.map(({ id }) => id)));
+function serviceSpans({ observation: { world, services }, conditions }: Sightings): Span[] {
+  const owners = new Map(
+    services.flatMap(({ service }) => service.primitives.map(({ id }) => [id, service.id] as const)),
+  );
+  const unstarted = conditions.filter(({ kind }) => kind === 'unstarted');
+  // The start of one member recovers nothing if its service doesn't come up.
+  const isInVain = (resource: string, time: Millis) =>
+    unstarted.some(
+      (each) => each.subject === owners.get(resource) && each.from < time && endOf(each) > time + FOLLOWS_MS,
+    );
+
   const planned = new Map<string, Millis>();
   const spans: Span[] = [];
   for (const entry of world.history) {
     const { kind, time, facts } = entry;
     if (kind === 'pacemaker.transition')
       for (const change of facts.changes ?? []) planned.set(primitiveId(change.split(' ')[1] ?? ''), time);
-    if (facts.resource === undefined || !primitives.has(resourceOf(entry))) continue;
+    if (facts.resource === undefined || !owners.has(resourceOf(entry))) continue;
 
     if (kind === 'resource.failed') spans.push({ name: 'failure', from: time, to: time, entry });
-    if (matchesKind(kind, ['resource.migrated', 'resource.promoted', 'resource.started']))
+    const isStart = matchesKind(kind, ['resource.migrated', 'resource.promoted', 'resource.started']);
+    if (isStart && !isInVain(resourceOf(entry), time))
       spans.push({ name: 'recovery', from: planned.get(resourceOf(entry)) ?? time, to: time, isRoutine: true });
   }
   return spans;
@@ -61,6 +72,7 @@ function serviceSpans({ observation: { world, services } }: Sightings): Span[] {
 function spansOfSighting({ kind, subject, count, isPlanned, isUnresolved, from, to }: Sighting): Span[] {
   switch (kind) {
     case 'served':
+    case 'unstarted':
     case 'cached':
       return [];
     case 'outage':

@@ -82,6 +82,7 @@ export async function judgePromise(
   const caveats: Translated[] = [];
   let shown: DerivedTrial | undefined;
   let outageSeconds = 0;
+  let isOutageKnown = true;
   try {
     const baseline = await baselineOf(unwatched(world), promise.ruleset);
     const obstacle = untestable(promise, baseline) ?? (await missingContent(promise, baseline));
@@ -93,6 +94,7 @@ export async function judgePromise(
       // The replay and the downtime are those of the worst trial.
       if (!shown || (trial.downtimeMs ?? 0) > (shown.downtimeMs ?? 0)) shown = trial;
       outageSeconds = Math.max(outageSeconds, trial.outageSeconds ?? 0);
+      isOutageKnown &&= trial.outageSeconds !== null;
       const title = MESSAGES.sequence(trial.steps);
       tried.push(title);
       await progress?.({ title, moments: trial.moments });
@@ -120,7 +122,7 @@ export async function judgePromise(
     isWorse: false,
     detail: joined(
       MESSAGES.kept(tried),
-      ...(outageSeconds > 0 ? [MESSAGES.longestOutage(outageSeconds)] : []),
+      ...(isOutageKnown && outageSeconds > 0 ? [MESSAGES.longestOutage(outageSeconds)] : []),
       ...caveats,
     ),
     tried,

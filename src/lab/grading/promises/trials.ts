@@ -1,6 +1,5 @@
 /** Derives the trials of a promise from the student's cluster, and runs them one by one. */
 import { unitFacts } from '../../../analysis/facts/units';
-import { downtimeSince } from '../../../analysis/judge/downtime';
 import type { Service } from '../../../analysis/judge/services';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { timesToTry } from '../../../analysis/stress/later-times';
@@ -15,25 +14,23 @@ import type { LabPromise } from '../../format/model';
 import { FAULT_NAMES } from '../../format/promise-title';
 import type { Failure } from '../failure';
 import { harmfulPair, sweepsOf } from '../timing/withstands';
-import { brokenAtRest, brokenByMove, longestOutage, lostGoal, lostWrites, secondHolder, unserved } from './claims';
+import { brokenAtRest, brokenByMove, lostGoal, lostWrites, secondHolder, unserved } from './claims';
 import { Copy } from './copy';
 import { type DerivedFault, faultKey, faultsOfKind, machinesHitBy, type SingleKind } from './faults';
 import { MESSAGES } from './messages';
+import { outagesOf, type TrialOutages } from './outages';
 import { overdue, playFault } from './play';
 import { recoverFrom } from './recovery';
 import { holdersOf, leaderOf, servicesOf } from './services';
 import { afterMove, afterRestart, atLaterTime, possibleHolders, type Situation } from './situations';
 
-export interface DerivedTrial {
+export interface DerivedTrial extends TrialOutages {
   /** What was done to the student's cluster, in order. */
   readonly steps: readonly Translated[];
   readonly failure: Failure | null;
   /** Those of the last step. */
   readonly moments: readonly [World, ...World[]];
   readonly injections?: readonly Fault[];
-  readonly outageSeconds?: number;
-  /** Of all services, whether promised or not. */
-  readonly downtimeMs?: number;
 }
 
 /** A state of the cluster, and the steps that have led to it. */
@@ -160,9 +157,7 @@ export class Derivation {
 
     const steps = [...start.steps, fault.title];
     const failure = await playFault(promise, kind, fault, copy);
-    const outageSeconds = longestOutage(promise, fork);
-    const downtimeMs = downtimeSince(start.baseline.world.now, fork.observer.latest)?.ms;
-    yield { steps, failure, moments: copy.moments, injections: fault.injections, outageSeconds, downtimeMs };
+    yield { steps, failure, moments: copy.moments, injections: fault.injections, ...outagesOf(promise, copy) };
     if (!recovers && !promise.keepsGoals) return { steps, baseline: fork.asBaseline() };
 
     const stuck = await recoverFrom(fault, copy);

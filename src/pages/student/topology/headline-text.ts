@@ -51,7 +51,7 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
   if (isWorking && up.length > 0 && account?.outages && leavesHarm(account) && !isUrgent)
     return {
       tone: 'bad',
-      title: t.servingBut(accountMessages[language].checkData),
+      title: (isServing(view) ? t.servingBut : t.alone)(accountMessages[language].checkData),
       detail: harmText(account, language),
     };
   // A recording moves on before any check could finish.
@@ -84,13 +84,11 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
       };
     }
     case 'degraded': {
-      const isVerified = !view.clients.some(({ isUnverified }) => isUnverified);
-      const isServing = isVerified && up.length > 0 && !issues.some((issue) => issue.kind === 'unanswered');
       const [failover] = standingFailovers(view);
       const move = failover && t.failedOver(failover.service, failover.to);
-      if (isServing && isUnfencedByDesign(view))
+      if (isServing(view) && isUnfencedByDesign(view))
         return { tone: 'good', title: t.serving, detail: line(move, counts, t.noFencingHere) };
-      const title = isServing ? t.servingBut(first) : t.alone(first);
+      const title = isServing(view) ? t.servingBut(first) : t.alone(first);
       // What a broken device means for fencing matters more than the device's other issues.
       const fencing = fencingText(view, t);
       const rest = new Set([fencing === first ? '' : fencing, ...others]);
@@ -101,6 +99,14 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
 
       return { tone: state === 'healthy' ? 'good' : 'plain', title: t[state], detail: counts };
   }
+}
+
+/** Whether clients are known to be served. What is disabled isn't tried, and may be what they came for. */
+function isServing({ health: { up, issues }, clients, resources }: PublicView): boolean {
+  const isDoubtful = ({ kind, subject = '' }: Issue) =>
+    kind === 'unanswered' || (kind === 'disabled' && !entryOf(resources, subject)?.isFenceDevice);
+
+  return up.length > 0 && !issues.some(isDoubtful) && !clients.some(({ isUnverified }) => isUnverified);
 }
 
 /** Which nodes can't be fenced. That is tried only in an idle cluster, so it is unknown while a failed device restarts. */
