@@ -172,6 +172,14 @@ test.each([
   expect(account?.phases.map(({ name }) => name)).not.toContain('recovery');
 });
 
+test('a disabled member that maintenance mode keeps running is no outage', async () => {
+  const run = await recordedRun('after-practice-san');
+  await run.cause({ machine: 'node1', command: 'pcs property set maintenance-mode=true; pcs resource disable fs' });
+  await run.wait(10);
+
+  expect(run.view().services).toMatchObject([{ id: 'web', downSince: null }]);
+});
+
 test('a new member that starts nowhere leads to no recovery', async () => {
   const run = await recordedRun('after-practice-san');
   const command =

@@ -3,6 +3,7 @@ import type { World } from '../../world/world';
 import { type Availability, nextAvailability } from './availability';
 import { defaultPort } from './listeners';
 import { type AddressState, type Observation, observe, type ServiceState } from './observe';
+import { roleOn } from './roles';
 
 /** What clients are tried on: some services' members, and whether any port is asked. */
 interface Scope {
@@ -50,11 +51,15 @@ function withoutFalseRecovery<State extends Availability>(
 }
 
 /** The judge excuses the disabled end of a group. Clients don't, if it has the address or the server that they need. */
-function cutOffMember({ service }: ServiceState, { addresses }: Observation): string | undefined {
+function cutOffMember({ service }: ServiceState, { addresses }: Observation, world: World): string | undefined {
   const isAnswered = addresses.some(
     ({ isUp, owner, answers }) => isUp && (owner === service.id || answers.some((each) => each.service === service.id)),
   );
-  return isAnswered ? undefined : service.disabled.find(({ type, address }) => address || defaultPort(type))?.id;
+  if (isAnswered) return undefined;
+
+  // In maintenance mode, a disabled member goes on running.
+  const isRunning = (id: string) => Object.values(world.machines).some((machine) => roleOn(machine, id));
+  return service.disabled.find(({ id, type, address }) => (address || defaultPort(type)) && !isRunning(id))?.id;
 }
 
 const hasOutage = ({ downSince }: Availability) => downSince !== null;
@@ -67,7 +72,7 @@ export function watch(world: World, before?: Observation): Observation {
   const services = after.services.map((state): ServiceState => {
     const { id } = state.service;
     const earlier = before?.services.find((each) => each.service.id === id);
-    const resource = cutOffMember(state, after);
+    const resource = cutOffMember(state, after, world);
     if (resource !== undefined) {
       const problem = state.problem ?? ({ kind: 'not-running', resource } as const);
       return { ...state, problem, ...nextAvailability(earlier, false, world.now) };
