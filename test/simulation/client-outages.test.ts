@@ -8,6 +8,7 @@ import { judgePromise } from '../../src/lab/grading/promises';
 import { promiseOf } from '../../src/lab/grading/testing';
 import { attemptTrial } from '../../src/lab/grading/trial';
 import { clientText } from '../../src/pages/student/topology/client-text';
+import { clientsOf } from '../../src/pages/student/topology/scene/clients';
 import { sentenceOf } from '../../src/pages/student/topology/sentence';
 import type { ClientView } from '../../src/views/cluster-view';
 import type { World } from '../../src/world/world';
@@ -96,6 +97,16 @@ test('a server whose port is unknown is not said to answer, or to have recovered
   const { view, client, title } = seen();
   expect([view.health.up, view.account?.outcome, client.lastOutage]).toEqual([['shop'], 'unknown', null]);
   expect(title).not.toMatch(/service is up|\d\ss/);
+});
+
+test('an agent that only exits with 0 is not taken at its word', async () => {
+  const liar = '#!/bin/sh\n[ "$1" = meta-data ] && cat /usr/share/stockd/meta-data.xml\nexit 0';
+  const { seen, type } = await shop('ocf:local:stock', liar);
+  await type('true', 60);
+
+  const { view, title } = seen();
+  expect(title).toBe('Whether the service answers is unknown');
+  expect(clientsOf(view, [])).toMatchObject([{ isDoubtful: true }]);
 });
 
 test.each(['ocf:local:stock', 'ocf:heartbeat:Dummy'])(

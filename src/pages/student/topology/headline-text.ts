@@ -55,7 +55,8 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
       detail: harmText(account, language),
     };
   // A recording moves on before any check could finish.
-  if (state === 'checking' && (view.playback || view.past)) return { tone: 'plain', title: t.running, detail: counts };
+  if (state === 'checking' && (view.playback || view.past) && !isUnverified(view))
+    return { tone: 'plain', title: t.running, detail: counts };
   switch (state) {
     case 'no-cluster':
       return withoutCluster(view, language);
@@ -96,17 +97,22 @@ export function headlineOf(view: PublicView, language: Language): HeadlineText {
     }
     default:
       if (state === 'healthy' && view.orders?.costs.lost) return { tone: 'plain', title: t.dataLost, detail: counts };
+      if (isUnverified(view)) return { tone: 'warn', title: t.unverified, detail: counts };
 
       return { tone: state === 'healthy' ? 'good' : 'plain', title: t[state], detail: counts };
   }
 }
 
+/** An agent's word that its service runs counts for nothing if a client can only ping the address. */
+const isUnverified = ({ clients }: PublicView): boolean => clients.some((client) => client.isUnverified);
+
 /** Whether clients are known to be served. What is disabled isn't tried, and may be what they came for. */
-function isServing({ health: { up, issues }, clients, resources }: PublicView): boolean {
+function isServing(view: PublicView): boolean {
+  const { health, resources } = view;
   const isDoubtful = ({ kind, subject = '' }: Issue) =>
     kind === 'unanswered' || (kind === 'disabled' && !entryOf(resources, subject)?.isFenceDevice);
 
-  return up.length > 0 && !issues.some(isDoubtful) && !clients.some(({ isUnverified }) => isUnverified);
+  return health.up.length > 0 && !health.issues.some(isDoubtful) && !isUnverified(view);
 }
 
 /** Which nodes can't be fenced. That is tried only in an idle cluster, so it is unknown while a failed device restarts. */

@@ -22,7 +22,7 @@ export function Clients() {
   return layout.clients.map((client) => (
     <div key={client.key} data-side={scene.sides.get(client.targets[0] ?? '')}>
       <svg
-        className={classes('person', !client.isServed && 'is-down')}
+        className={classes('person', client.isServed ? client.isDoubtful && 'is-doubtful' : 'is-down')}
         style={client.box}
         viewBox="0 0 34 34"
         aria-hidden="true"
@@ -45,13 +45,13 @@ function ClientLine({ client, target }: { client: PlacedClient; target?: string 
   const { view, layout, scene } = useDrawing();
   const unit = unitOf(layout, target);
   const route = clientRoute(layout, scene, client, unit);
-  const isStalled = view.roles.stalled.some(({ machine }) => machine === target) || Boolean(client.isCached);
+  const isDoubtful = view.roles.stalled.some(({ machine }) => machine === target) || Boolean(client.isDoubtful);
 
   if (!client.isServed)
     return <Wire points={partOf(route, 1 - SHORTFALL / lengthOf(route))} tone="bad" end="cross" isDashed />;
   return (
     <g data-side={scene.sides.get(target ?? '')} data-serves={target}>
-      <Wire points={route} tone={isStalled ? 'warn' : 'service'} isDashed={isStalled} />
+      <Wire points={route} tone={isDoubtful ? 'warn' : 'service'} isDashed={isDoubtful} />
       {view.orders?.customers === 'running' && target && (client.home ?? target) === target && (
         <Parcel route={route} server={target} />
       )}

@@ -15,8 +15,8 @@ export interface Client {
   /** The machines that its line leads to. */
   readonly targets: readonly string[];
   readonly isServed: boolean;
-  /** It gets answers, but nothing can be written. */
-  readonly isCached?: boolean;
+  /** It gets answers, but nothing can be written, or only a ping is tried. */
+  readonly isDoubtful?: boolean;
   /** The machine that it stands above, in a row. */
   readonly home?: string;
 }
@@ -40,7 +40,8 @@ function clientOf(view: PublicView, probe: ClientView): Client {
   const served = rivals.length > 1 ? rivals : [servedBy ?? ''];
   const targets = servedBy === null ? holders : served;
   const network = networkOfAddress(view, address);
-  return { key: address, probe, network, targets, isServed: servedBy !== null, isCached: probe.cachedBy !== undefined };
+  const isDoubtful = probe.cachedBy !== undefined || probe.isUnverified;
+  return { key: address, probe, network, targets, isServed: servedBy !== null, isDoubtful };
 }
 
 /** Customers write to the disk, so they need no virtual IP. */
