@@ -19,11 +19,16 @@ export function Labelled({ label, text, isNote }: { label: string; text?: Transl
   );
 }
 
-/** A finding within its scenario. The cure is told once, in the list of findings. */
-export function FindingText({ finding }: { finding: Finding }) {
+const causesOf = (finding: Finding) => finding.causes.filter((cause) => keyOf(cause) !== symptomKey(finding));
+
+const wordsOf = (finding: Finding) =>
+  JSON.stringify(causesOf(finding).map(({ text, proof }) => [text.en, Boolean(proof)]));
+
+/** A finding within its scenario. Causes that the next one shares are told there, and the cure in the list of findings. */
+export function FindingText({ finding, next }: { finding: Finding; next?: Finding }) {
   const t = useMessages(stressMessages);
   const translate = useTranslate();
-  const causes = finding.causes.filter((cause) => keyOf(cause) !== symptomKey(finding));
+  const causes = next && wordsOf(next) === wordsOf(finding) ? [] : causesOf(finding);
   return (
     <>
       <p className="stress-finding">{translate(finding.text)}</p>

@@ -35,8 +35,8 @@ export function ScenarioDetails({ world, result }: { world: World; result: Scena
           {result.bmcAssumption && ` (${translate(result.bmcAssumption)})`}
         </p>
       )}
-      {findings.map((finding) => (
-        <FindingText key={finding.text.en} finding={finding} />
+      {findings.map((finding, at) => (
+        <FindingText key={finding.text.en} finding={finding} next={findings[at + 1]} />
       ))}
       {singlePoints.map(({ text }) => (
         <p key={text.en}>{translate(text)}</p>
