@@ -76,7 +76,7 @@ test('a live class gives the same gradebook as its students’ files', async ({ 
         Date.now = () => now() + 6 * 60_000;
       });
       await expect(row).toHaveAttribute('data-state', 'stuck');
-      await expect(page.locator('.bottlenecks')).toContainText('1 stuckCreate the file two');
+      await expect(page.locator('.bottlenecks')).toContainText('1 may need helpCreate the file two');
       await button(ann.page, 'Raise hand').click();
       await expect(row).toHaveAttribute('data-state', 'hand');
       expect(await accessibilityProblems(page)).toEqual([]);

@@ -94,7 +94,7 @@ export function playLiveClass(page: Page, _language: Language, openPage: OpenPag
     await expect(rowOf(page, 'Mina Kim')).toContainText('2 / 6');
     await writePicture('live', page);
 
-    await page.setViewportSize({ width: 1366, height: 440 });
+    await page.setViewportSize({ width: 1366, height: 500 });
     await show(page, 'Gradebook');
     await expect(rowOf(page, 'Mina Kim').locator('[data-lab="first-cluster"]')).toContainText('2 / 6');
     await writePicture('gradebook', page);

@@ -70,8 +70,10 @@ export function LiveRow({
         {exams && <TimeLeft overview={exams} student={id} />}
         {progress && (
           <small>
-            <progress aria-hidden="true" value={progress.met} max={progress.of || 1} /> {words.now} {progress.met} /{' '}
-            {progress.of}
+            <progress aria-hidden="true" value={progress.met} max={progress.of || 1} /> {words.now}{' '}
+            <span className="live-fraction">
+              {progress.met} / {progress.of}
+            </span>
           </small>
         )}
       </td>
