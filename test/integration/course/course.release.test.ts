@@ -53,7 +53,11 @@ async function compare(simulation: Simulation, script: string): Promise<Compared
   ];
 }
 
-describe.each(chapters)('$entry.id', { timeout: 240_000 }, ({ entry, after, text, explainers, questions }) => {
+/** `npm run check:changed` names the chapters that were edited. */
+const edited = process.env.QUORATE_CHAPTERS?.split(',');
+const chosen = chapters.filter(({ entry }) => edited?.includes(entry.id) ?? true);
+
+describe.each(chosen)('$entry.id', { timeout: 240_000 }, ({ entry, after, text, explainers, questions }) => {
   test('its commands work, one after the other, and print what readers are shown', async () => {
     const simulation = Simulation.ofFork(await startWorld(`after-${after}`, 7));
     const outputs: Outputs = { text: [], questions: {} };

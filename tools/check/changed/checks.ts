@@ -13,12 +13,13 @@ const INCREMENTAL = ['--singleThreaded', '--incremental', '--tsBuildInfoFile', '
 const asOperands = (paths: readonly string[]) => (paths.length <= PATHS_MAX ? paths : []);
 
 export function checksFor(changed: readonly string[], selection: Selection, scratch: string): Check[] {
-  const { tests, transcripts, labs } = selection;
+  const { tests, transcripts, labs, chapters } = selection;
   const existing = changed.filter((path) => existsSync(path));
   const sources = existing.filter((path) => /\.tsx?$/.test(path));
   const checks: Check[] = [];
 
   if (tests.length + transcripts.length > 0) checks.push(nearestTests(selection, join(scratch, 'vitest.json')));
+  if (chapters.length > 0) checks.push(chapterTests(chapters, join(scratch, 'chapters.json')));
   if (labs.length > 0)
     checks.push({
       name: 'lab solutions',
@@ -40,11 +41,21 @@ export function checksFor(changed: readonly string[], selection: Selection, scra
 
 function nearestTests({ tests, transcripts }: Selection, report: string): Check {
   const files = transcripts.length > 0 ? [...tests, 'test/examples/examples.test.ts'] : tests;
+  return vitestCheck('nearest tests', files, report, { QUORATE_TRANSCRIPTS: transcripts.join() });
+}
+
+/** Plays the chapters' commands, questions and figures. */
+function chapterTests(ids: readonly string[], report: string): Check {
+  const files = ['test/integration/course/course.release.test.ts'];
+  return vitestCheck('chapters', files, report, { QUORATE_CHAPTERS: ids.join() });
+}
+
+function vitestCheck(name: string, files: readonly string[], report: string, variables: Record<string, string>): Check {
   return {
-    name: 'nearest tests',
+    name,
     command: tool('vitest', 'run', ...files, '--reporter=default', '--reporter=./tools/check/vitest-reporter.ts'),
     // Each further worker would import the whole simulator again.
-    setUp: async () => ({ VITEST_MAX_WORKERS: '1', QUORATE_REPORT: report, QUORATE_TRANSCRIPTS: transcripts.join() }),
+    setUp: async () => ({ VITEST_MAX_WORKERS: '1', QUORATE_REPORT: report, ...variables }),
     judge: byVitestReport(report),
   };
 }

@@ -15,8 +15,9 @@ function filesAt(path: string): string[] {
   return files;
 }
 
-const describe = ({ tests, transcripts, labs, untested }: Selection): string[] => [
+const describe = ({ tests, transcripts, labs, chapters, untested }: Selection): string[] => [
   ...[...tests, ...transcripts, ...labs.map((id) => `labs/${id}`)].map((path) => `chosen: ${path}`),
+  ...chapters.map((id) => `chosen: the chapter ${id}`),
   ...untested.map((path) => `NO TEST CHOSEN for ${path}`),
   'Left to npm run test:ci: all other tests and labs, recordings, builds, the browser, generated files, import cycles and unused code.',
 ];

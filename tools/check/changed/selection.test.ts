@@ -15,6 +15,8 @@ const FILES = new Map([
   ['src/pages/page.css', ''],
   ['labs/acl/lab.yaml', ''],
   ['tools/manual/links.test.ts', ''],
+  ['content/course/chapters/move.yaml', ''],
+  ['src/course/content.test.ts', ''],
 ]);
 const project = { files: [...FILES.keys()], read: (path: string) => FILES.get(path) ?? '' };
 
@@ -28,8 +30,11 @@ test.each<[string, Partial<Selection>]>([
   ['src/programs/system/util-linux/col.ts', { transcripts: [`${CRM}/examples/verify.txt`] }],
   ['labs/acl/wrong/sudo.sh', { labs: ['acl'] }],
   ['labs/deleted/lab.yaml', {}],
+  ['content/course/chapters/move.yaml', { tests: ['src/course/content.test.ts'], chapters: ['move'] }],
+  ['content/course/chapters/deleted.yaml', { tests: ['src/course/content.test.ts'] }],
   ['src/pages/README.md', { tests: ['tools/manual/links.test.ts'] }],
   ['src/pages/page.css', { untested: ['src/pages/page.css'] }],
 ])('a change to %s selects %j', (path, expected) => {
-  expect(select([path], project)).toEqual({ tests: [], transcripts: [], labs: [], untested: [], ...expected });
+  const nothing = { tests: [], transcripts: [], labs: [], chapters: [], untested: [] };
+  expect(select([path], project)).toEqual({ ...nothing, ...expected });
 });

@@ -10,6 +10,7 @@ export interface Selection {
   readonly tests: string[];
   readonly transcripts: string[];
   readonly labs: string[];
+  readonly chapters: string[];
   /** Changed files for which no test was found. */
   readonly untested: string[];
 }
@@ -17,8 +18,10 @@ export interface Selection {
 const TRANSCRIPT = /^src\/programs\/.+\/examples\/[^/]+\.txt$/;
 const TEST = /\.test\.tsx?$/;
 const LAB = /^labs\/([^/]+)\/lab\.yaml$/;
+const CHAPTER = /^content\/course\/(?:chapters|outputs)\/([^/]+)\.yaml$/;
 const RELATIVE_IMPORT = /(?<=(?:from |import\()')\.[^'?]*/g;
 const LINKS_TEST = 'tools/manual/links.test.ts';
+const COURSE_TEST = 'src/course/content.test.ts';
 /** A module that more tests import is part of their set-up rather than their subject. */
 const IMPORTERS_MAX = 8;
 const OTHER_TRANSCRIPTS_MAX = 3;
@@ -35,6 +38,7 @@ export function select(changed: readonly string[], project: Project): Selection 
   function nearest(path: string): string[] {
     if (TEST.test(path) || TRANSCRIPT.test(path)) return [path];
     if (path.startsWith('labs/')) return [`labs/${path.split('/')[1]}/lab.yaml`];
+    if (path.startsWith('content/course/')) return [COURSE_TEST];
     if (path.endsWith('.md') && !path.startsWith('content/')) return [LINKS_TEST];
 
     const importers = tests.filter((test) => imports.get(test)?.includes(moduleName(path)));
@@ -53,6 +57,7 @@ export function select(changed: readonly string[], project: Project): Selection 
     tests: chosen.filter((path) => TEST.test(path)),
     transcripts: chosen.filter((path) => TRANSCRIPT.test(path)),
     labs: chosen.flatMap((path) => LAB.exec(path)?.[1] ?? []),
+    chapters: [...new Set(changed.flatMap((path) => (existing.has(path) && CHAPTER.exec(path)?.[1]) || []))],
     untested: changed.filter((path) => existing.has(path) && found.get(path)?.length === 0),
   };
 }
