@@ -57,8 +57,10 @@ requirements:
         others# sync # Precaution: the tests reset these nodes.
         a# pcs stonith fence {{b}} # Precaution: tests the new device.
         wait# 90
+        a# pcs cluster start {{b}} --wait=120 # Precaution: a node that boots within the token timeout stays offline.
         a# pcs stonith fence {{c}} # Precaution: tests the new device.
         wait# 90
+        a# pcs cluster start {{c}} --wait=120 # Precaution: a node that boots within the token timeout stays offline.
       - |
         a# pcs stonith create rest fence_virsh {{login}} pcmk_host_list={{b}},{{c}}
         a# pcs property set stonith-action=
@@ -82,8 +84,10 @@ requirements:
         others# sync # Precaution: the tests reset these nodes.
         a# pcs stonith fence {{b}} # Precaution: tests the new device.
         wait# 90
+        a# pcs cluster start {{b}} --wait=120 # Precaution: a node that boots within the token timeout stays offline.
         a# pcs stonith fence {{c}} # Precaution: tests the new device.
         wait# 90
+        a# pcs cluster start {{c}} --wait=120 # Precaution: a node that boots within the token timeout stays offline.
         a# pcs property set stonith-action=off
       - a# pcs stonith update fence-{{a}} 'pcmk_host_map={{a}}:{{a}};{{b}}:{{b}};{{c}}:{{c}}' pcmk_reboot_action=off
     mistake: a# pcs stonith create rest fence_virsh {{login}} pcmk_host_list={{b}},{{c}} pcmk_reboot_action=off
