@@ -165,7 +165,8 @@ export class RandomExam {
   async #killServerDuring(computer: Computer): Promise<void> {
     await this.#type(computer);
     const killed = new Promise(setImmediate).then(() => this.#network.restart());
-    await Promise.all([this.#send(computer), killed]);
+    // If the sending fails at once, the kill must not strike a later step.
+    await this.#send(computer).finally(() => killed);
   }
 
   #change(action: ExamAction): Promise<null> {
