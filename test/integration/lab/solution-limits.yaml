@@ -132,7 +132,7 @@ limits:
     en: if node1 hangs and resumes during it, every node can be fenced, or the web site stay down
     ko: 멈췄던 node1이 지연 중에 재개되면 모든 노드가 펜싱되거나 웹 사이트가 복구되지 않을 수 있습니다
 
-  - labs: [lvm, torn-disk, grow-volume, replace-array, apache, wordpress]
+  - labs: [lvm, torn-disk, grow-volume, replace-array, apache, wordpress, nfs-vdo]
     findings: [single-point:storage-server, single-point:storage-path]
     en: &one-server the disks come from one storage server over one path
     ko: &one-server-ko 스토리지 서버도 경로도 하나뿐이어서
@@ -141,7 +141,7 @@ limits:
     en: *one-server
     ko: *one-server-ko
   # These ride out the loss of a path.
-  - labs: [lvm, multipath, gfs2, nfs-vdo]
+  - labs: [lvm, multipath, gfs2]
     findings: [single-point:storage-server]
     en: *one-server
     ko: *one-server-ko
