@@ -28,7 +28,9 @@ node1# chown postgres:postgres /var/lib/pgsql/data
 node1# restorecon -R /var/lib/pgsql/data
 node1# postgresql-setup --initdb
 node1# echo "listen_addresses = '*'" >> /var/lib/pgsql/data/postgresql.conf
+# Precaution: the cluster cannot demote a mirror that is mounted by hand.
 node1# umount /var/lib/pgsql/data
+# Precaution: from here on, only the cluster should bring the mirror up.
 node1# for n in node{1..4}; do ssh $n drbdadm down resource1; done
 
 # Promotion and mount
