@@ -11,9 +11,11 @@ explanation:
   ko: >-
     노드마다 그 노드를 올바른 가상 머신에 대응시키는 장치가 있어야 합니다. 펜싱된 노드가 재부팅될지 꺼져 있을지는 stonith-action이나 장치의
     pcmk_reboot_action이 정합니다. 새 장치는 노드를 실제로 펜싱해서 시험합니다.
+    토큰 타임아웃이 지나기 전에 부팅을 마친 노드는 오프라인으로 남을 수 있으므로, 다음 노드를 시험하기 전에 그 노드의 클러스터를 시작합니다.
   en: >-
     Every node needs a device that maps it to the right virtual machine. Whether a fenced node reboots or stays off is set by
     stonith-action, or by a device's pcmk_reboot_action. Test each new device by fencing its node.
+    A node that boots within the token timeout can stay offline, so start its cluster before you test the next one.
 source: Pacemaker Explained, Configuring Fencing
 touches: [fence-devices, fenced-nodes]
 values:

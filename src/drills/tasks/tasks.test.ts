@@ -43,7 +43,9 @@ test("a review's solution waits between two fencings, and not at its end", () =>
   const kind = LIBRARY.find(({ id }) => id === 'fence-devices')!;
   const commands = answerOf(drawTask(kind, 1)).solution.map(({ command }) => command);
 
-  expect(commands.join('\n')).toMatch(/stonith fence \S+\nsleep 90\npcs stonith fence/);
+  expect(commands.join('\n')).toMatch(
+    /stonith fence (\S+)\nsleep 90\npcs cluster start \1 --wait=120\npcs stonith fence/,
+  );
   expect(commands.at(-1)).toMatch(/^pcs /);
 });
 
