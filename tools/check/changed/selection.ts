@@ -19,6 +19,7 @@ const TRANSCRIPT = /^src\/programs\/.+\/examples\/[^/]+\.txt$/;
 const TEST = /\.test\.tsx?$/;
 const LAB = /^labs\/([^/]+)\/lab\.yaml$/;
 const CHAPTER = /^content\/course\/(?:chapters|outputs)\/([^/]+)\.yaml$/;
+const COURSE_LIST = /^content\/course\/(contents|glossary)\.yaml$/;
 const RELATIVE_IMPORT = /(?<=(?:from |import\()')\.[^'?]*/g;
 const LINKS_TEST = 'tools/manual/links.test.ts';
 const COURSE_TEST = 'src/course/content.test.ts';
@@ -38,7 +39,7 @@ export function select(changed: readonly string[], project: Project): Selection 
   function nearest(path: string): string[] {
     if (TEST.test(path) || TRANSCRIPT.test(path)) return [path];
     if (path.startsWith('labs/')) return [`labs/${path.split('/')[1]}/lab.yaml`];
-    if (path.startsWith('content/course/')) return [COURSE_TEST];
+    if (CHAPTER.test(path) || COURSE_LIST.test(path)) return [COURSE_TEST];
     if (path.endsWith('.md') && !path.startsWith('content/')) return [LINKS_TEST];
 
     const importers = tests.filter((test) => imports.get(test)?.includes(moduleName(path)));
