@@ -5,6 +5,7 @@ import { courseChanges } from '../../src/classroom/gradebook/course-changes';
 import { gradebookOf, studentNotes } from '../../src/classroom/gradebook/gradebook';
 import { HELD_FOR } from '../../src/classroom/grades/keys';
 import { randomId } from '../../src/classroom/live/joining';
+import { newExamKeys, secretExam } from '../../src/classroom/sittings/new-exam';
 import { localGrader } from '../../src/cli/grade/graders';
 import { syllabusFiles } from '../../src/course/syllabus/files';
 import { readSyllabus } from '../../src/course/syllabus/read';
@@ -88,6 +89,18 @@ test('the note on a held result goes when its exam leaves the course, and return
 
   store.saveEntries(withExam);
   expect(await flags()).toContain('held');
+});
+
+test('the note on a held result stays while its exam counts beside a course of new exams', async () => {
+  const { store, entries, gradebook } = await openClass();
+  const course = JSON.stringify({ title: 'Course', days: [{ activities: [{ lab: 'midterm' }] }] });
+  const exam = secretExam({ ...newExamKeys(), id: 'midterm' }, { minutes: 30, skills: [] });
+  const files = syllabusFiles(course, new Map([['midterm', exam]]));
+
+  store.saveEntries(courseChanges(entries(), null, readSyllabus(files, [])));
+
+  const { rows } = await gradebook();
+  expect(rows.find(({ student }) => student[0].name === 'Student B')?.flags).toContain('held');
 });
 
 test('a backup that is restored into a new class tells who began before the upgrade', async () => {

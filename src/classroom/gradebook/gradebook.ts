@@ -80,9 +80,9 @@ export function gradebookOf(
     ({ id, isUnknown }) => !(course && isUnknown && isPracticeLab?.(id)),
   );
   const overrides = overridesIn(entries);
-  const planned = columns.filter(({ day }) => day !== undefined);
+  const summed = columns.filter(({ isOutside }) => !isOutside);
   // Once its exam has left the course, a held result is missing from no total.
-  const allHeld = heldResultsIn(entries).filter(({ lab }) => !lab || planned.some(({ id }) => id === lab));
+  const allHeld = heldResultsIn(entries).filter(({ lab }) => !lab || summed.some(({ id }) => id === lab));
   const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
   const names = groupBy(students, ([{ name }]) => nameKey(name));
   const hasRoster = students.some(([{ listed }]) => listed);
@@ -109,7 +109,7 @@ export function gradebookOf(
       points: isGraded ? Math.round(scores.reduce((sum, { points }) => sum + points, 0) * 100) / 100 : null,
       comment: student.flatMap(({ key }) => entries.get(commentKey(key)) || []).join(' '),
       overrides: overridesOf(student, overrides),
-      heldExams: planned.filter(({ id }) => held.some(({ lab }) => lab === id)),
+      heldExams: summed.filter(({ id }) => held.some(({ lab }) => lab === id)),
       flags,
     };
   });
