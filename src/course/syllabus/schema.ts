@@ -60,7 +60,10 @@ const day = z.strictObject({
 
 /** The schema of `course.yaml`. */
 export const syllabusSchema = z.strictObject({
-  format: optional(z.literal(1), { en: 'The version of this file format.', ko: '파일 형식의 버전입니다.' }),
+  format: optional(z.literal([1, 2]), {
+    en: 'The version of this file format. A course with an exam from "New exam" has format 2.',
+    ko: '파일 형식의 버전입니다. ‘새 시험’으로 만든 시험이 있는 과정은 형식 2입니다.',
+  }),
   title: field(title, { en: 'The name of the course.', ko: '과정의 이름입니다.' }),
   tools: optional(z.enum(TOOL_SETS), { en: 'The versions of pcs and Pacemaker.', ko: 'pcs와 Pacemaker의 버전입니다.' }),
   slides: optional(z.literal(COURSE_EDITIONS), {

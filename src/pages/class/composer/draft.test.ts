@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { activitiesOf } from '../../../course/syllabus/model';
-import { readSyllabus } from '../../../course/syllabus/read';
+import { parseSyllabus, readSyllabus } from '../../../course/syllabus/read';
 import { syllabusForStudents } from '../../../course/syllabus/student-edition';
 import { EDITION } from '../../../drills/edition';
+import { SET_FILE } from '../../../drills/lab-files';
 import { addActivity, addOwnLab, appendCourse, edited, withSeparateLabs } from './draft';
 import { findSimilarLab, labsOf, separateId } from './lab-identity';
 
@@ -15,6 +16,16 @@ test("a new drill set has the newest causes, and an older course's sets stay the
     'drill-set-3-1-fencing-beginner',
     `drill-set-${EDITION}-1-quorum-beginner`,
   ]);
+});
+
+test('only a course with a secret exam gets format 2, which 1.2.0 refuses', () => {
+  const withExam = (set: object) =>
+    edited(courseWith('{chapter: quorum}'), (draft) =>
+      addOwnLab(draft, 0, 'midterm', { 'lab.yaml': 'id: midterm', [SET_FILE]: JSON.stringify(set) }),
+    );
+
+  expect(parseSyllabus(withExam({ secret: '0'.repeat(32) })).file.format).toBe(2);
+  expect(parseSyllabus(withExam({})).file.format).toBeUndefined();
 });
 
 test('an edition that this release lacks is refused with its line', () => {

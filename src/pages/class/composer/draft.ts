@@ -4,6 +4,7 @@ import { ownLabsOf, syllabusFiles } from '../../../course/syllabus/files';
 import { activitiesOf, type Summary, type Syllabus } from '../../../course/syllabus/model';
 import { parseSyllabus } from '../../../course/syllabus/read';
 import type { ActivityEntry, SyllabusFile } from '../../../course/syllabus/schema';
+import { isSecretExam } from '../../../course/syllabus/secret-exam';
 import { EDITION } from '../../../drills/edition';
 import type { LabFiles } from '../../../lab/format/files';
 import { separateId, withLabId } from './lab-identity';
@@ -22,8 +23,11 @@ const entriesOf = ({ days }: SyllabusFile) => days.flatMap(({ activities }) => a
 const lists = (file: SyllabusFile, lab: string) => entriesOf(file).some((entry) => 'lab' in entry && entry.lab === lab);
 
 function filesOf({ file, labs }: Draft): LabFiles {
-  const text = `# yaml-language-server: $schema=${SCHEMA_FILE}\n${stringify(file)}`;
-  return syllabusFiles(text, new Map([...labs].filter(([name]) => lists(file, name))));
+  const listed = new Map([...labs].filter(([name]) => lists(file, name)));
+
+  // Release 1.2.0 would hand an exam's secret to the students, so it must refuse such a course.
+  const saved = [...listed.values()].some(isSecretExam) ? { ...file, format: 2 } : file;
+  return syllabusFiles(`# yaml-language-server: $schema=${SCHEMA_FILE}\n${stringify(saved)}`, listed);
 }
 
 export const newCourse = (title: string): LabFiles =>
