@@ -89,18 +89,24 @@ test('the costs of a split mirror are compared under new settings, and survive a
   await expect(orders.getByRole('button', { name: 'Start customers' })).toBeVisible();
 });
 
-for (const lab of ['torn-disk', 'drbd-split-brain'])
-  test(`the lab ${lab} shows its own orders, and has no customers`, async ({ page }) => {
-    await new Student(page).open('en', { lab });
+test('a lab shows its own orders, and has no customers', async ({ page }) => {
+  await new Student(page).open('en', { lab: 'drbd-split-brain' });
 
-    await expect(ordersOn(page)).toContainText('1003');
-    await expect(page.getByRole('button', { name: /customers/ })).toHaveCount(0);
-  });
+  await expect(ordersOn(page)).toContainText('1003');
+  await expect(page.getByRole('button', { name: /customers/ })).toHaveCount(0);
+});
 
-test('a lab’s orders stay in sight under a long storage table', async ({ page }) => {
-  await new Student(page).open('en', { lab: 'torn-disk', details: true });
+test('a lab’s orders appear with the answer, and stay in sight under a long storage table', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'torn-disk', details: true });
+  await student.focusTerminal('node1');
+  await student.type('sleep 5', 'node1');
+  await expect(ordersOn(page)).toHaveCount(0);
+
+  await student.type('lab answer gone 1004', 'node1');
+  await expect(ordersOn(page)).toContainText('1003');
+
   await page.locator('button[data-subject=storage]').click();
-
   await expect(page.getByRole('table', { name: 'Storage' })).toBeInViewport();
   await expect(page.getByRole('group', { name: 'Orders', exact: true })).toBeInViewport({ ratio: 0.95 });
 });
