@@ -21,7 +21,7 @@ test('a machine that is built gets a terminal at once, and its text outlasts its
   await student.type(`virt-builder -q --format qcow2 -o ${IMAGE} --hostname node5 centosstream-9; ${INSTALL}`, 'host');
   await tab('node5').click();
   await student.waitForPrompt('node5');
-  expect(await student.type('echo $((6 * 7)) on $(hostname) | tee note', 'node5')).toContain('42 on node5');
+  expect(await student.type('echo $((6 * 7)) on $(hostname) | tee note; sync', 'node5')).toContain('42 on node5');
   const card = page.locator('.card[data-machine="node5"]');
   await expect(card).toBeVisible();
   await page.screenshot({ path: info.outputPath('five.png') });
