@@ -9,7 +9,6 @@ const CANCELLED = new Error('the scenario was cancelled');
 
 /** Scenarios run in a second worker, so they cannot affect the student's world or block the terminals. */
 let worker: Connection<typeof scenarios> | null = null;
-let unanswered = 0;
 
 function stopWorker(reason: Error): void {
   worker?.end(reason);
@@ -18,11 +17,6 @@ function stopWorker(reason: Error): void {
 
 /** Cancels all running scenarios and frees their worlds. */
 export const cancelScenarios = () => stopWorker(CANCELLED);
-
-/** Frees the worker and its worlds, unless a scenario is running. */
-export function freeIdleWorker(): void {
-  if (unanswered === 0) cancelScenarios();
-}
 
 export const runFigure = (request: FigureRequest) => ask((calls) => calls.recordFigure(request));
 export const worldOfFigure = (moment: FigureMoment) => ask((calls) => calls.figureWorld(moment));
@@ -33,7 +27,6 @@ export const runAttempt = (request: AttemptRequest) => ask((calls) => calls.atte
 /** Resolves to null if it was cancelled. After a failure, the next try gets a new worker. */
 async function ask<Result>(call: (calls: Calls<typeof scenarios>) => Promise<Result>): Promise<Result | null> {
   worker ??= remote(startWorker('films'));
-  unanswered++;
 
   try {
     return await call(worker.calls);
@@ -42,7 +35,5 @@ async function ask<Result>(call: (calls: Calls<typeof scenarios>) => Promise<Res
 
     stopWorker(error as Error);
     throw error;
-  } finally {
-    unanswered--;
   }
 }

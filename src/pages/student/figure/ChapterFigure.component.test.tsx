@@ -7,7 +7,7 @@ import type { FigureRequest, FigureRun } from '../../../engine/figures/figure-ru
 import { asTranslated } from '../../../text/translated';
 import { useSettings } from '../../shared/state/settings';
 import { clearProgress, recordAnswer, useProgress } from '../course/progress';
-import { cancelScenarios, freeIdleWorker, runFigure } from '../course/scenario-worker';
+import { cancelScenarios, runFigure } from '../course/scenario-worker';
 import { ChapterFigure } from './ChapterFigure';
 
 // The runs come from a worker.
@@ -110,23 +110,6 @@ test('drops its waiting runs when it is scrolled away, and frees the worker when
 
   unmount();
   expect(cancelScenarios).toHaveBeenCalledOnce();
-});
-
-test('frees the worker once the reader has passed every figure', async () => {
-  show();
-  await waitFor(() => expect(simulated()).toHaveLength(4));
-  expect(freeIdleWorker).not.toHaveBeenCalled();
-
-  render(<ChapterFigure explainer={{ ...EXPLAINER, id: 'ahead' }} />);
-  scroll(false);
-  expect(freeIdleWorker).not.toHaveBeenCalled();
-
-  scroll(true);
-  await waitFor(() => expect(simulated()).toHaveLength(8));
-  expect(freeIdleWorker).not.toHaveBeenCalled();
-
-  scroll(false);
-  await waitFor(() => expect(freeIdleWorker).toHaveBeenCalled());
 });
 
 test('one click predicts, and then every stop plays without counting again', async () => {

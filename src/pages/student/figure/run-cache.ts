@@ -39,10 +39,6 @@ export class RunCache implements RunClient {
     this.#onChange(new Map(this.#results));
   }
 
-  isPassed(): boolean {
-    return this.#wanted.length === 0 && this.#results.size > 0;
-  }
-
   forgetFailures(): void {
     for (const [value, result] of this.#results) if (result instanceof Error) this.#results.delete(value);
 

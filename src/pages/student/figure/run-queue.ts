@@ -1,14 +1,12 @@
 /** The figures of a page share one worker, which gets one run at a time so that the others can still be dropped. */
 import type { FigureRequest, FigureRun } from '../../../engine/figures/figure-run';
-import { cancelScenarios, freeIdleWorker, runFigure } from '../course/scenario-worker';
+import { cancelScenarios, runFigure } from '../course/scenario-worker';
 
 /** A figure, as the queue sees it. */
 export interface RunClient {
   /** What it needs next. `isShown` runs go before any that are computed ahead. */
   next(): { readonly request: FigureRequest; readonly isShown: boolean } | null;
   receive(request: FigureRequest, result: FigureRun | Error): void;
-  /** Whether it has been simulated, and the reader has moved on. */
-  isPassed(): boolean;
 }
 
 const clients = new Set<RunClient>();
@@ -45,7 +43,4 @@ export async function serveQueue(): Promise<void> {
   }
 
   isBusy = false;
-
-  // While a figure is still ahead, a new worker would make the reader wait for it.
-  if ([...clients].every((client) => client.isPassed())) freeIdleWorker();
 }
