@@ -1,4 +1,4 @@
-import { baselineOf } from '../analysis/stress/baseline';
+import { stressBaselineOf } from '../analysis/stress/baseline';
 import { invariant } from '../kernel/invariant';
 import { offerPackages } from '../programs/families';
 import { type CureTrial, type CureVerdict, tryCure } from './cure';
@@ -28,7 +28,7 @@ export function searchWorker(): SearchWorker {
   return async (request) => {
     if ('world' in request) {
       await offerPackages();
-      const baseline = await baselineOf(request.world);
+      const baseline = await stressBaselineOf(request.world);
       subject = { baseline, explorer: new Explorer(baseline), since: request.world.now };
       return {};
     }

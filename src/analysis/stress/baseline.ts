@@ -2,6 +2,7 @@ import { isReplicationSettling } from '../../agents/ocf/pgsql/settling';
 import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import type { Pause } from '../../kernel/runtime';
 import { Sandbox } from '../../simulation/scripts/sandbox';
+import { writtenBack } from '../../simulation/scripts/write-back';
 import type { World } from '../../world/world';
 import { worldFacts } from '../facts/world-facts';
 import { type Observation, observe } from '../judge/observe';
@@ -42,6 +43,9 @@ const described = weakMemoizeBy(
 /** Lets a copy of the world finish what it is doing, and reads what there is to test. */
 export const baselineOf = (start: World, ruleset: Ruleset = RULESETS.current): Promise<Baseline> =>
   described(start, ruleset);
+
+/** For the stress test and the search. A file that was written a moment ago and is still cached is no weakness of the cluster. */
+export const stressBaselineOf = async (start: World): Promise<Baseline> => baselineOf(await writtenBack(start));
 
 async function settle(start: World): Promise<Observation> {
   const sandbox = forkOf(start);

@@ -1,4 +1,4 @@
-import { baselineOf } from '../../analysis/stress/baseline';
+import { stressBaselineOf } from '../../analysis/stress/baseline';
 import { runScenario } from '../../analysis/stress/run';
 import type { Scenario } from '../../analysis/stress/scenarios';
 import type { Counterexample } from '../../search/finding';
@@ -12,7 +12,7 @@ export async function recordScenario(
   world: World,
   scenario: Scenario | Counterexample,
 ): Promise<{ title: Translated; moments: [World, ...World[]] }> {
-  const baseline = await baselineOf(world);
+  const baseline = await stressBaselineOf(world);
   const moments: [World, ...World[]] = [baseline.world];
   let last = baseline.world;
   // The topology's client must see every instant at which the test's client saw something change.

@@ -1,6 +1,6 @@
 import { attribute } from '../../analysis/causes/attribution';
 import { recheck } from '../../analysis/causes/recheck';
-import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
+import { type Baseline, stressBaselineOf } from '../../analysis/stress/baseline';
 import { runScenario } from '../../analysis/stress/run';
 import { scenariosOf } from '../../analysis/stress/scenarios';
 import type { Pause } from '../../kernel/runtime';
@@ -17,7 +17,7 @@ export function stressWorker(pause?: Pause): StressWorker {
     if ('search' in request) return { searched: await searcher(request.search) };
     if ('world' in request) {
       await offerPackages();
-      baseline = { ...(await baselineOf(request.world)), pause };
+      baseline = { ...(await stressBaselineOf(request.world)), pause };
       return { scenarios: scenariosOf(baseline, request.options) };
     }
     if (!baseline) throw new Error('a scenario came before its world');

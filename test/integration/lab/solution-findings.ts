@@ -1,4 +1,4 @@
-import { type Baseline, baselineOf } from '../../../src/analysis/stress/baseline';
+import { type Baseline, stressBaselineOf } from '../../../src/analysis/stress/baseline';
 import { runScenario, type ScenarioResult } from '../../../src/analysis/stress/run';
 import { scenariosOf } from '../../../src/analysis/stress/scenarios';
 import type { SearchFinding } from '../../../src/search/finding';
@@ -20,7 +20,7 @@ export interface Found {
 
 /** What the stress test and the search report. Causes and cures would cost several times as much, and add no finding. */
 export async function findingsIn(world: World): Promise<Found[]> {
-  const results = await stressResults(await baselineOf(world));
+  const results = await stressResults(await stressBaselineOf(world));
   const { findings } = await search([searchWorker()], world, { budget: SCHEDULES, findsCures: false });
   return [...results.flatMap(ofScenario), ...findings.map(ofSearch)];
 }
