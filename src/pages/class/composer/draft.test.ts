@@ -24,7 +24,11 @@ test('only a course with a secret exam gets format 2, which 1.2.0 refuses', () =
       addOwnLab(draft, 0, 'midterm', { 'lab.yaml': 'id: midterm', [SET_FILE]: JSON.stringify(set) }),
     );
 
-  expect(parseSyllabus(withExam({ secret: '0'.repeat(32) })).file.format).toBe(2);
+  const secret = withExam({ secret: '0'.repeat(32) });
+  const removed = edited(secret, ({ file }) => file.days[0]?.activities.pop());
+
+  expect(parseSyllabus(secret).file.format).toBe(2);
+  expect(parseSyllabus(removed).file.format).toBeUndefined();
   expect(parseSyllabus(withExam({})).file.format).toBeUndefined();
 });
 

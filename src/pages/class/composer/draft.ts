@@ -26,7 +26,7 @@ function filesOf({ file, labs }: Draft): LabFiles {
   const listed = new Map([...labs].filter(([name]) => lists(file, name)));
 
   // Release 1.2.0 would hand an exam's secret to the students, so it must refuse such a course.
-  const saved = [...listed.values()].some(isSecretExam) ? { ...file, format: 2 } : file;
+  const saved = { ...file, format: [...listed.values()].some(isSecretExam) ? 2 : undefined };
   return syllabusFiles(`# yaml-language-server: $schema=${SCHEMA_FILE}\n${stringify(saved)}`, listed);
 }
 
