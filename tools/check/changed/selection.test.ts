@@ -16,6 +16,7 @@ const FILES = new Map([
   ['labs/acl/lab.yaml', ''],
   ['tools/manual/links.test.ts', ''],
   ['content/course/chapters/move.yaml', ''],
+  ['content/course/stages/locking.sh', ''],
   ['src/course/content.test.ts', ''],
 ]);
 const project = { files: [...FILES.keys()], read: (path: string) => FILES.get(path) ?? '' };
@@ -32,6 +33,8 @@ test.each<[string, Partial<Selection>]>([
   ['labs/deleted/lab.yaml', {}],
   ['content/course/chapters/move.yaml', { tests: ['src/course/content.test.ts'], chapters: ['move'] }],
   ['content/course/chapters/deleted.yaml', { tests: ['src/course/content.test.ts'] }],
+  ['content/course/glossary.yaml', { tests: ['src/course/content.test.ts'] }],
+  ['content/course/stages/locking.sh', { untested: ['content/course/stages/locking.sh'] }],
   ['src/pages/README.md', { tests: ['tools/manual/links.test.ts'] }],
   ['src/pages/page.css', { untested: ['src/pages/page.css'] }],
 ])('a change to %s selects %j', (path, expected) => {
