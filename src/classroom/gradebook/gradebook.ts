@@ -81,7 +81,7 @@ export function gradebookOf(
   );
   const overrides = overridesIn(entries);
   const summed = columns.filter(({ isOutside }) => !isOutside);
-  // Once its exam has left the course, a held result is missing from no total.
+  // Once its exam is no longer summed, a held result is missing from no total.
   const allHeld = heldResultsIn(entries).filter(({ lab }) => !lab || summed.some(({ id }) => id === lab));
   const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
   const names = groupBy(students, ([{ name }]) => nameKey(name));
