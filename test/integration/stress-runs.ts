@@ -1,6 +1,6 @@
 import { attribute } from '../../src/analysis/causes/attribution';
 import { withCauses } from '../../src/analysis/causes/cases';
-import { baselineOf } from '../../src/analysis/stress/baseline';
+import { stressBaselineOf } from '../../src/analysis/stress/baseline';
 import { runScenario, type ScenarioResult } from '../../src/analysis/stress/run';
 import { scenariosOf } from '../../src/analysis/stress/scenarios';
 import { mustRun } from '../../src/lab/worlds/san';
@@ -19,7 +19,7 @@ export async function after(world: World | Promise<World>, ...lines: string[]): 
 
 /** Without the search for causes, which plays the scenario again for each cure. */
 export async function observedResultOf(world: World, id: string): Promise<ScenarioResult> {
-  const baseline = await baselineOf(world);
+  const baseline = await stressBaselineOf(world);
   const scenario = scenariosOf(baseline, { pairs: id.includes('+') }).find((each) => each.id === id);
   if (!scenario) throw new Error(`no scenario ${id}`);
   return runScenario(baseline, scenario);
@@ -27,7 +27,7 @@ export async function observedResultOf(world: World, id: string): Promise<Scenar
 
 export async function resultOf(world: World, id: string): Promise<ScenarioResult> {
   const result = await observedResultOf(world, id);
-  return withCauses(result, await attribute(await baselineOf(world), result));
+  return withCauses(result, await attribute(await stressBaselineOf(world), result));
 }
 
 export async function resultsOf(world: World, ...ids: string[]): Promise<Map<string, ScenarioResult>> {

@@ -5,7 +5,7 @@ import { entryOf } from '../../kernel/records';
 import { MistakeError } from '../../text/mistake';
 import type { Cause, Command } from '../diagnosis/cause';
 import { type Observation, observe } from '../judge/observe';
-import { type Baseline, baselineOf, forkOf } from '../stress/baseline';
+import { type Baseline, forkOf, stressBaselineOf } from '../stress/baseline';
 
 export const commandsOf = ({ fix, commands = fix ? [fix] : [] }: Cause): readonly Command[] => commands;
 
@@ -25,7 +25,7 @@ async function apply(baseline: Baseline, commands: readonly Command[]): Promise<
       if (entryOf(sandbox.world.machines, machine)?.power !== 'running') return null;
       if ((await sandbox.type({ machine, command: text })).status !== 0) return null;
     }
-    const cured = { ...(await baselineOf(sandbox.world, baseline.ruleset)), pause: baseline.pause };
+    const cured = { ...(await stressBaselineOf(sandbox.world, baseline.ruleset)), pause: baseline.pause };
     // Judged against what clients got before: a cure may have moved the service to a node with other content.
     const after = served(observe(cured.world, baseline.observation));
     return served(baseline.observation).every((id) => after.includes(id)) ? cured : null;

@@ -44,8 +44,9 @@ const described = weakMemoizeBy(
 export const baselineOf = (start: World, ruleset: Ruleset = RULESETS.current): Promise<Baseline> =>
   described(start, ruleset);
 
-/** For the stress test and the search. A file that was written a moment ago and is still cached is no weakness of the cluster. */
-export const stressBaselineOf = async (start: World): Promise<Baseline> => baselineOf(await writtenBack(start));
+/** For the stress test, the search and their cures. A file that was written a moment ago and is still cached is no weakness. */
+export const stressBaselineOf = async (start: World, ruleset?: Ruleset): Promise<Baseline> =>
+  baselineOf(await writtenBack(start), ruleset);
 
 async function settle(start: World): Promise<Observation> {
   const sandbox = forkOf(start);
