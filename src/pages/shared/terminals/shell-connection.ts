@@ -6,6 +6,7 @@ import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
 import { isFromFile, isNewWorld, undoneStep } from '../state/entry';
 import { useSession } from '../state/session';
+import { OutputPacer } from './output-pacer';
 import { noteLine, SavedScreen } from './saved-screen';
 
 /** A shell that shows no prompt, such as one whose profile asks a question, gets the waiting keys after this long. */
@@ -41,6 +42,7 @@ export class ShellConnection {
   readonly #machine: string;
   readonly #xterm: Terminal;
   readonly #events: ShellEvents;
+  readonly #output = new OutputPacer((data) => this.#write(data));
   #state: 'none' | 'opening' | 'starting' | 'ready' | 'ended' = 'none';
   /** Keys that wait for the prompt. */
   #typedAhead: string[] = [];
@@ -145,7 +147,7 @@ export class ShellConnection {
 
   #receive(notice: EngineNotice): void {
     if (notice.kind === 'terminal.offer') this.#events.offer(notice.offer);
-    else if (notice.kind === 'terminal.output') this.#write(notice.data);
+    else if (notice.kind === 'terminal.output') this.#output.write(notice.data);
     else if (notice.kind === 'terminal.closed') this.#close(notice.why);
     else if (notice.kind === 'terminal.unread' && this.#state === 'none') this.#typedAhead.push(notice.data);
   }
@@ -159,6 +161,7 @@ export class ShellConnection {
   }
 
   #close(why: CloseReason): void {
+    this.#output.flush();
     this.#events.offer(null);
     clearTimeout(this.#promptTimeout);
     // If it is still unclaimed, the shell from the launch is the one that has ended.
