@@ -183,6 +183,10 @@ export class RunLoop {
     return this.#options.simulation().runtime.world.now;
   }
 
+  get #isLoggingIn(): boolean {
+    return this.#options.terminals.isLoggingIn && this.#now < this.#loginEnd;
+  }
+
   async #run(): Promise<void> {
     const { wallClock, afterSlice, onIdle, housekeeping, onError } = this.#options;
     while (!this.#stopped) {
@@ -207,6 +211,9 @@ export class RunLoop {
 
   /** The user is waiting for the prompt, so housekeeping runs after the command, or once its deadline has passed. */
   #isHousekeepingDue(busy: boolean, awaitsWrite: boolean): boolean {
+    // A world's first view asks every service, which takes far longer than the rest of a login.
+    if (busy && this.#isLoggingIn) return false;
+
     const now = this.#options.wallClock.now();
     this.#housekeepingDue ??= now + HOUSEKEEPING_DELAY_MS_MAX;
     const deadline = this.#housekeepingDue + (awaitsWrite ? WRITE_DELAY_MS_MAX : 0);
@@ -227,7 +234,7 @@ export class RunLoop {
       if (isEndOfSecond(runtime)) this.#options.onSecond?.();
       return wallClock.now() >= end || isFrozen();
     };
-    if (this.speed === 0 && terminals.isLoggingIn && runtime.world.now < this.#loginEnd) {
+    if (this.speed === 0 && this.#isLoggingIn) {
       await this.#gate.run(runtime, this.#loginEnd, () => isOver() || !terminals.isLoggingIn);
       return true;
     }
