@@ -12,7 +12,12 @@ const POWER_OFF = 'power-off:node1';
 
 /** A website on node1's XFS volume, in a cluster that has been quiet for so long that it needs no time to settle. */
 const quietSite = (...lines: string[]) =>
-  after(startWorld('after-apache', 1), 'node1# pcs resource move ha_httpd node1.example.com --wait', 'node1# mountpoint /var/www/html && sleep 60', ...lines);
+  after(
+    startWorld('after-apache', 1),
+    'node1# pcs resource move ha_httpd node1.example.com --wait',
+    'node1# mountpoint /var/www/html && sleep 60',
+    ...lines,
+  );
 
 test('a page that was written just before the stress test outlives a power cut', async () => {
   const world = await quietSite(`node1# rm ${PAGE}; echo 'New page' > ${PAGE}`);
@@ -25,7 +30,7 @@ test('a page that was written just before the stress test outlives a power cut',
   expect(await worker({ scenario })).toMatchObject({ result: { verdict: 'passed', findings: [] } });
 });
 
-test("a file that a cure writes outlives a power cut", async () => {
+test('a file that a cure writes outlives a power cut', async () => {
   const withoutPage = await stressBaselineOf(await quietSite(`node1# rm ${PAGE}; sleep 120`));
 
   const cured = await afterCommands(withoutPage, [{ machine: 'node1', text: `echo 'New page' > ${PAGE}` }]);
