@@ -11,3 +11,13 @@ test('the time an order was sent is not given as that of its confirmation', () =
     { name: 'Sent at', text: '00:03:22' },
   ]);
 });
+
+test('an order that was only found to be gone names no machine, and no time of its loss', () => {
+  const orders = numbered(1, 1, { state: 'lost', loss: { how: 'removed', machine: 'node4', time: 370_000 } });
+  const facts = orders.flatMap((order) => factsOf(ordersView(orders, []), order, 0, 'en'));
+
+  expect(facts.slice(-2)).toEqual([
+    { name: 'Lost', text: 'first noticed, 00:06:10' },
+    { name: 'Cause', text: 'unknown' },
+  ]);
+});

@@ -2,6 +2,7 @@ import type { Language } from '../../../../text/translated';
 import type { CopyView, OrdersView, OrderView } from '../../../../views/orders/order-view';
 import { clockText } from '../../../shared/time-text';
 import { entryText } from '../../timeline/entry-text';
+import { lossText } from './loss-text';
 import { orderMessages } from './messages';
 import { isConfirmed } from './order-text';
 
@@ -45,7 +46,7 @@ export function factsOf(view: OrdersView, order: OrderView, epoch: number, langu
     const { loss } = order;
     const cause = loss?.cause;
     const isOverwritten = loss?.how === 'overwritten';
-    if (loss) facts.push({ name: t.row.lost, text: timed(t.loss[loss.how](loss.machine), loss.time) });
+    if (loss) facts.push({ name: t.row.lost, text: timed(lossText(loss, t) ?? t.card.noticed, loss.time) });
 
     if (cause?.kind === 'command.typed') {
       facts.push({ name: t.card.cause, text: `${cause.machine}# ${cause.facts.line}`, isCommand: true });

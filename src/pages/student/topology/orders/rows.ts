@@ -1,6 +1,7 @@
 /** Sorts the orders into rows by where they are. The drawing and the list both show these rows. */
 import { groupBy } from '../../../../kernel/group';
 import type { CopyView, OrdersView, OrderView } from '../../../../views/orders/order-view';
+import { lossText } from './loss-text';
 import type { OrderMessages } from './messages';
 
 /** Orders of a row that are in the same places. `common`: on every readable disk. `apart`: missing from one. */
@@ -107,7 +108,7 @@ function missingRows(view: OrdersView, kind: 'lost' | 'unknown', t: OrderMessage
   const missing = view.orders.filter(({ state }) => state === kind);
   if (missing.length === 0) return [];
 
-  const byLoss = groupBy(missing, ({ loss }) => (loss ? t.loss[loss.how](loss.machine) : t.batch[kind]));
+  const byLoss = groupBy(missing, ({ loss }) => (loss && lossText(loss, t)) ?? t.batch[kind]);
   const groups = kind === 'lost' && byLoss.size <= LOSSES_MAX ? [...byLoss] : [[t.batch[kind], missing] as const];
   const batches = groups.map(([caption, orders]) => ({ key: caption, kind, caption, orders }));
   return [{ key: kind, name: t.row[kind], subtitle: t.row.count(view.costs[kind]), batches }];
