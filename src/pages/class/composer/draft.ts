@@ -11,6 +11,12 @@ import { separateId, withLabId } from './lab-identity';
 
 export const SCHEMA_FILE = '.course.schema.json';
 
+/** Makes release 1.2.0 refuse the course. Its message advises writing 1, so the line carries a warning. */
+const SECRET_FORMAT = `# Don't lower the format: Quorate 1.2.0 would give the exam's secret to the students.
+# format 값을 낮추지 마십시오. Quorate 1.2.0은 시험의 비밀 값을 학생에게 그대로 전달합니다.
+format: 2
+`;
+
 /** A copy of a course that an edit may change. */
 export interface Draft {
   readonly file: SyllabusFile;
@@ -25,9 +31,10 @@ const lists = (file: SyllabusFile, lab: string) => entriesOf(file).some((entry) 
 function filesOf({ file, labs }: Draft): LabFiles {
   const listed = new Map([...labs].filter(([name]) => lists(file, name)));
 
-  // Release 1.2.0 would hand an exam's secret to the students, so it must refuse such a course.
-  const saved = { ...file, format: [...listed.values()].some(isSecretExam) ? 2 : undefined };
-  return syllabusFiles(`# yaml-language-server: $schema=${SCHEMA_FILE}\n${stringify(saved)}`, listed);
+  const format = [...listed.values()].some(isSecretExam) ? SECRET_FORMAT : '';
+  const text = format + stringify({ ...file, format: undefined });
+
+  return syllabusFiles(`# yaml-language-server: $schema=${SCHEMA_FILE}\n${text}`, listed);
 }
 
 export const newCourse = (title: string): LabFiles =>
