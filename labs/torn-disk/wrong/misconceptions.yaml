@@ -1,5 +1,6 @@
 - when: >-
-    ['node1', 'node2'].exists(n, file(n, '/srv/orders/1002.txt') != '' && file(n, '/srv/orders/1003.txt') == '')
+    ['node1', 'node2'].exists(n, file(n, '/srv/orders/1002.txt') != '' &&
+    file(n, '/srv/orders/1003.txt') == '' && file(n, '/srv/orders/1005.txt') == '')
   ko: >-
     손상된 디스크보다 백업이 믿을 만해 보이므로 통째로 바꾸는 것이 가장 깔끔해 보입니다.
     그러나 백업에는 node2가 받은 주문이 없어서 이제 그 주문마저 사라졌습니다.
