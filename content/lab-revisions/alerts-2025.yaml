@@ -3,6 +3,7 @@
 - revision: a619deebfefa548b
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: alerts-2025
     format: 12

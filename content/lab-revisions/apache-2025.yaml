@@ -3,6 +3,7 @@
 - revision: 1eef4e79d86c1ee0
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: apache-2025
     format: 13

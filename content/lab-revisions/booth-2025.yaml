@@ -3,6 +3,7 @@
 - revision: 16a84171cbf6525a
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: booth-2025
     format: 12

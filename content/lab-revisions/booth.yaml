@@ -3,6 +3,7 @@
 - revision: 7fb4895e311abdfe
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: booth
     format: 12

@@ -3,6 +3,7 @@
 - revision: d24a5b2918c8c04e
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: building
     format: 12

@@ -3,6 +3,7 @@
 - revision: 92df69e94326e743
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: debian-crm
     format: 13

@@ -3,6 +3,7 @@
 - revision: 13880190efa59748
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: dr-2025
     format: 12

@@ -3,6 +3,7 @@
 - revision: 139f41a6482bb0f9
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: drbd-by-hand
     format: 12

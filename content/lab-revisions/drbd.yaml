@@ -3,6 +3,7 @@
 - revision: d46d17cc0e84bc9f
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: drbd
     format: 12

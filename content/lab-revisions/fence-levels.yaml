@@ -3,6 +3,7 @@
 - revision: be0d0b3f3b54a547
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: fence-levels
     format: 12

@@ -3,6 +3,7 @@
 - revision: dad52bff6df90c7e
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: fence-race
     format: 12

@@ -4,6 +4,7 @@
   releases:
     - 1.1.0
     - 1.2.0
+    - 1.3.0
   lab:
     id: gfs2-2025
     format: 12

@@ -3,6 +3,7 @@
 - revision: 35a523532e0a2dc8
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: ha-guest
     format: 12

@@ -3,6 +3,7 @@
 - revision: 2521d8abc8df888a
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: iscsi
     format: 12

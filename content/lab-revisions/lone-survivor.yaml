@@ -11,6 +11,7 @@
     - 1.0.0
     - 1.1.0
     - 1.2.0
+    - 1.3.0
   lab:
     id: lone-survivor
     format: 9

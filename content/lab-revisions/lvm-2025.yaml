@@ -3,6 +3,7 @@
 - revision: ac46005f88f38ca5
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: lvm-2025
     format: 12

@@ -3,6 +3,7 @@
 - revision: d854d804652d85aa
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: mariadb-drbd
     format: 13

@@ -3,6 +3,7 @@
 - revision: 35b4aae574336adf
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: mock-exam
     format: 12

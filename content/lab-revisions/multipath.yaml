@@ -1,9 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: b2abfd325f0b3b24
+- revision: 268680adc73f6f92
   releases:
-    - 1.1.0
-    - 1.2.0
+    - 1.3.0
   lab:
     id: multipath
     format: 12
@@ -77,6 +76,16 @@
             otherwise:
               ko: $node의 LVM은 멀티패스 장치에서 볼륨 그룹 data를 찾지 못합니다.
               en: LVM on $node does not find the volume group data on a multipath device.
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              run: "! pvs 2>&1 | grep -F 'Device mismatch'"
+            otherwise:
+              ko: $node의 활성 볼륨은 여전히 경로 하나를 씁니다.
+              en: The active volume on $node still uses one path.
           - running: Filesystem directory=/var/www/html
           - servedAt:
               address: http://192.168.90.200/
@@ -112,6 +121,12 @@
       # A second network to the storage server, which no session uses yet.
       host# for n in node1 node2 node3 node4; do virsh attach-interface $n network storage --model virtio --live --config; done
       node1-4# nmcli con add type ethernet ifname eth2 con-name storage ipv4.method manual ipv4.addresses 192.168.100.1$(hostname -s | cut -c5)0/24
+- revision: b2abfd325f0b3b24
+  releases:
+    - 1.1.0
+    - 1.2.0
+  changes:
+    lab/goals/volume/checks/1..2: []
 - revision: 65b07d3dd9b230f7
   releases:
     - 1.0.0

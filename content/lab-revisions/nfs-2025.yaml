@@ -3,6 +3,7 @@
 - revision: 0fcb39de5d24030c
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: nfs-2025
     format: 13

@@ -3,6 +3,7 @@
 - revision: db04b02e6a331bd7
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: nfs-vdo
     format: 13

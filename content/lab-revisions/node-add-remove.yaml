@@ -4,6 +4,7 @@
   releases:
     - 1.1.0
     - 1.2.0
+    - 1.3.0
   lab:
     id: node-add-remove
     format: 12

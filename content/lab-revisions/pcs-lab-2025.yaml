@@ -3,6 +3,7 @@
 - revision: 9ffca23f2e9ddfd1
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: pcs-lab-2025
     format: 12

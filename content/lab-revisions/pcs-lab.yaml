@@ -3,6 +3,7 @@
 - revision: 541759a0f3d33df1
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: pcs-lab
     format: 12

@@ -3,6 +3,7 @@
 - revision: 8609fb2a802ec1cc
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: pg-replication
     format: 12

@@ -3,6 +3,7 @@
 - revision: 95c11a1f25e0a184
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: pgsql-drbd
     format: 13

@@ -3,6 +3,7 @@
 - revision: f095e245ed64bb38
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: priority-fencing
     format: 12

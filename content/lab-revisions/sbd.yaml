@@ -3,6 +3,7 @@
 - revision: e5c998a8804b8cee
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: sbd
     format: 12

@@ -1,9 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 351ec30db297fca7
+- revision: 1a9d52aab1eb7843
   releases:
-    - 1.1.0
-    - 1.2.0
+    - 1.3.0
   lab:
     id: torn-disk
     format: 12
@@ -16,34 +15,36 @@
       - node1
       - node2
     goals:
-      - id: mended
-        text:
-          ko: /dev/sdb의 XFS를 다시 마운트할 수 있고, 주문 1001과 1003이 남아 있습니다.
-          en: The XFS on /dev/sdb mounts again, and still holds orders 1001 and 1003.
-        checks:
-          - probe:
-              machine: node3
-              run: mount -o ro /dev/sdb /mnt && umount /mnt
-            otherwise:
-              ko: 파일 시스템을 마운트할 수 없습니다.
-              en: The file system cannot be mounted.
-          - probe:
-              machine: node3
-              run: mount -o ro /dev/sdb /mnt; grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt
-            otherwise:
-              ko: 주문이 사라졌습니다. 실행 취소나 lab reset으로 되돌리십시오.
-              en: Orders have been lost. Go back with Undo or lab reset.
       - id: found
         text:
-          ko: 주문 1002를 1002.txt로 복구했습니다.
-          en: Order 1002 is restored as 1002.txt.
+          ko: 살릴 수 있는 주문이 모두 원래 이름으로 디스크에 있습니다.
+          en: Every order that can be saved is on the disk, under its own name.
         checks:
           - probe:
               machine: node3
-              run: sleep 31; mount -o ro /dev/sdb /mnt; grep -q '12 chairs' /mnt/1002.txt
+              run: |
+                sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt
+                grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt || exit
+                # The start of 1.2.0 has no order 1005, and its repair makes lost+found.
+                grep -q '2 shelves' /mnt/1005.txt || test -d /mnt/lost+found
             otherwise:
-              ko: 디스크에 그 주문이 담긴 1002.txt가 없습니다.
-              en: The disk has no 1002.txt with that order.
+              ko: 살아남았던 주문을 디스크에서 읽을 수 없습니다. 실행 취소나 lab reset으로 되돌리십시오.
+              en: Orders that had survived can't be read from the disk. Go back with Undo or lab reset.
+          - probe:
+              machine: node3
+              run: sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt; grep -q '12 chairs' /mnt/1002.txt
+            otherwise:
+              ko: 아직 되살릴 수 있는 주문이 디스크에 없습니다.
+              en: The disk lacks an order that can still be restored.
+      - id: gone
+        text:
+          ko: 확정된 주문 중 영영 사라진 것은 몇 번입니까?
+          en: Which confirmed order is gone for good? Give its number.
+        checks:
+          - answer: "file('node1', '/root/receipts') + file('node1', '/root/backup.tar') != '' ? [1004] : []"
+            otherwise:
+              ko: 영수증에는 있지만 디스크에도 백업에도 없는 주문을 찾습니다.
+              en: Look for an order that has a receipt, but is neither on the disk nor in the backup.
       - id: fencing
         text:
           ko: 펜싱이 켜져 있고, 두 노드 모두 펜싱할 수 있습니다.
@@ -61,6 +62,10 @@
           en: orders runs on exactly one node, and the other can take it over safely.
         settling: "!idle"
         checks:
+          - holds: same(option('stonith-enabled'), 'true')
+            otherwise:
+              ko: 펜싱 없이는 안전하게 넘겨받을 수 없습니다.
+              en: No takeover is safe without fencing.
           - running: Filesystem directory=/srv/orders
           - holds: machines.exists_one(n, 'sdb' in machines[n].mounted)
             otherwise:
@@ -100,6 +105,63 @@
           - power-off
   files:
     before.sh: |
+      # Two nodes without fencing lost sight of each other. Each mounted the one XFS and wrote to it. In the morning the cluster was restarted.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
+      node1# pcs cluster setup duo node1.example.com node2.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# dnf install -y fence-agents-virsh
+      node2# dnf install -y fence-agents-virsh
+      node1# mkfs.xfs -q /dev/disk/by-path/*-lun-0
+      node1# pcs resource create orders ocf:heartbeat:Filesystem device=$(echo /dev/disk/by-path/*-lun-0) directory=/srv/orders fstype=xfs --wait=30
+      node1# echo 'order 1001: 3 lamps' > /srv/orders/1001.txt; sync
+      node1# firewall-cmd --remove-service=high-availability
+      node2# firewall-cmd --remove-service=high-availability; sleep 30
+      node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
+      node1# cd /srv/orders && tar -cf /root/backup.tar *; cd
+      node1# echo 'order 1004: 1 piano' > /srv/orders/1004.txt; sync
+      # Real XFS would refuse this first write once node1's metadata has reached the disk, which takes about 30 s.
+      # Which node's files remain is a race, unless node2 writes again after that.
+      node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync; sleep 70
+      node2# echo 'order 1005: 2 shelves' > /srv/orders/1005.txt; sync
+      node1# pcs cluster stop --force; firewall-cmd --reload
+      node2# pcs cluster stop --force; firewall-cmd --reload
+      node1# printf '%s paid\n' 1001 1002 1003 1004 1005 > /root/receipts
+      node1# pcs cluster start --all --wait=120; sleep 30
+- revision: 351ec30db297fca7
+  releases:
+    - 1.1.0
+    - 1.2.0
+  changes:
+    lab/goals/0..0:
+      - id: mended
+        text:
+          ko: /dev/sdb의 XFS를 다시 마운트할 수 있고, 주문 1001과 1003이 남아 있습니다.
+          en: The XFS on /dev/sdb mounts again, and still holds orders 1001 and 1003.
+        checks:
+          - probe:
+              machine: node3
+              run: mount -o ro /dev/sdb /mnt && umount /mnt
+            otherwise:
+              ko: 파일 시스템을 마운트할 수 없습니다.
+              en: The file system cannot be mounted.
+          - probe:
+              machine: node3
+              run: mount -o ro /dev/sdb /mnt; grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt
+            otherwise:
+              ko: 주문이 사라졌습니다. 실행 취소나 lab reset으로 되돌리십시오.
+              en: Orders have been lost. Go back with Undo or lab reset.
+    lab/goals/found/text/ko: 주문 1002를 1002.txt로 복구했습니다.
+    lab/goals/found/text/en: Order 1002 is restored as 1002.txt.
+    lab/goals/found/checks/0..2:
+      - probe:
+          machine: node3
+          run: sleep 31; mount -o ro /dev/sdb /mnt; grep -q '12 chairs' /mnt/1002.txt
+        otherwise:
+          ko: 디스크에 그 주문이 담긴 1002.txt가 없습니다.
+          en: The disk has no 1002.txt with that order.
+    lab/goals/1..2: []
+    lab/goals/service/checks/0..1: []
+    files/before.sh: |
       # Two nodes without fencing lost sight of each other. Each mounted the one XFS, wrote to it, and was reset in the morning.
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
       node1# pcs cluster setup duo node1.example.com node2.example.com --enable --start --wait=120

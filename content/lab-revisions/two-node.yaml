@@ -3,6 +3,7 @@
 - revision: 950193986d5ed47b
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: two-node
     format: 13

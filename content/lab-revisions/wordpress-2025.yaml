@@ -3,6 +3,7 @@
 - revision: 2360f15ce5f44973
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: wordpress-2025
     format: 12

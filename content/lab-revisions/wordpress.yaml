@@ -3,6 +3,7 @@
 - revision: 1dce6203104f6059
   releases:
     - 1.2.0
+    - 1.3.0
   lab:
     id: wordpress
     format: 12
