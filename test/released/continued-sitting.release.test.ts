@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import type { ClassClient } from '../../src/classroom/live/client';
+import { type ClassClient, classClient } from '../../src/classroom/live/client';
 import { randomId } from '../../src/classroom/live/joining';
 import { ClassError } from '../../src/classroom/live/protocol';
+import { classRoutes } from '../../src/classroom/server/routes';
 import { SittingSender } from '../../src/classroom/sittings/sender';
 import type { SittingStorage } from '../../src/classroom/sittings/storage';
 import { localGrader } from '../../src/cli/grade/graders';
@@ -19,16 +20,19 @@ import { answerSitting } from '../../src/engine/sittings/requests';
 import { readFileIfThere } from '../../src/machine/files';
 import { memoryStorage } from '../integration/classroom/exams/exam-class';
 import { servedClass } from '../integration/grades/served-class';
+import { fromClassFile, MIDTERM, STUDENT_H, storedSitting } from './midterm-class';
 
 const EXAM = 'three-files';
 const STUDENT_B = 'class-URRYD8SV3PX5';
 const PATIENT = { timeout: 60_000 };
 
+const fail = () => Promise.reject(new ClassError('unreachable'));
+
 /** Opens the student's sitting in a real engine, as a page does. Without the server, it continues from `storage`. */
-async function openPage(server: ClassClient, storage: SittingStorage) {
-  const options = { server, student: STUDENT_B, storage };
-  const { sender, work } = await SittingSender.open(options, { lab: EXAM, number: 1 }).catch(
-    async (error) => (await SittingSender.resume(options, EXAM)) ?? Promise.reject(error),
+async function openPage(server: ClassClient, storage: SittingStorage, student = STUDENT_B, lab = EXAM) {
+  const options = { server, student, storage };
+  const { sender, work } = await SittingSender.open(options, { lab, number: 1 }).catch(
+    async (error) => (await SittingSender.resume(options, lab)) ?? Promise.reject(error),
   );
   const emit = (notice: EngineNotice) => {
     if (notice.kind === 'sitting.input') void sender.add(JSON.parse(JSON.stringify(notice.entries)), notice.isFinal);
@@ -67,7 +71,6 @@ test('a sitting of 1.2.0 outlasts the upgrade, an outage, a reload and a change 
   await client(store.secret).changeExam({ id: randomId(), lab: EXAM, action });
 
   const online = client(store.members().find(({ id }) => id === STUDENT_B)!.code);
-  const fail = () => Promise.reject(new ClassError('unreachable'));
   const offline = { ...online, openSitting: fail, sendInput: fail };
   const server = { ...online };
   const storage = memoryStorage();
@@ -92,4 +95,38 @@ test('a sitting of 1.2.0 outlasts the upgrade, an outage, a reload and a change 
 
   await grade();
   expect(await points()).toEqual(['2', '3']);
+});
+
+test('a sealed paper of 1.3.0 goes on without the server, and at another computer once it is drawn again', async () => {
+  const { client, store, grade, exports } = await fromClassFile();
+  const action = { kind: 'reopen', student: STUDENT_H.id, number: 1, minutes: 10 } as const;
+  await client(store.secret).changeExam({ id: randomId(), lab: MIDTERM, action });
+
+  // Unlike those of `servedClass`, these routes draw real papers.
+  const routes = classRoutes(store, () => []);
+  const online = classClient('http://127.0.0.1/', STUDENT_H.code, async (request) => routes.fetch(request));
+  const server = { ...online, openSitting: fail, sendInput: fail };
+
+  const expectBothCommands = ({ world }: Engine) => {
+    const cib = readFileIfThere(world.machines.prod1!, '/var/lib/pacemaker/cib/cib.xml');
+    expect(cib).toContain('timeout="6min"');
+    expect(cib).toContain('order-spooler-dispatcher');
+  };
+
+  const reloaded = await openPage(server, await storedSitting(), STUDENT_H.id, MIDTERM);
+  expect(reloaded.sender.problem).toBe('unreachable');
+  expectBothCommands(reloaded.engine);
+
+  Object.assign(server, online);
+  await reloaded.sendAll();
+
+  const other = await openPage(online, memoryStorage(), STUDENT_H.id, MIDTERM);
+  expectBothCommands(other.engine);
+
+  await finish(other.engine);
+  await expect.poll(() => other.sender.timeLeft, PATIENT).toBe(0);
+  await other.sendAll();
+
+  await grade();
+  expect((await exports()).csv).toContainEqual(expect.objectContaining({ Name: 'Student H', 'Midterm: Points': '20' }));
 });
