@@ -1,16 +1,24 @@
 import type { PublicView } from '../../../engine/view';
-import type { DiskView, KeyView } from '../../../views/disk-view';
+import type { DiskAccess, DiskView, KeyView, LayerView } from '../../../views/disk-view';
 import type { diskMessages } from './messages';
 
 type DiskMessages = typeof diskMessages.en;
 
-const RIVAL_USES = { 'mounted-twice': 'mounted', 'active-twice': 'guest' } as const;
+const hasDevice = (layers: readonly LayerView[], path: string): boolean =>
+  layers.some((layer) => path.endsWith(`/${layer.name}`) || hasDevice(layer.layers, path));
 
 /** The machines that write to one file system on this disk without coordination: by mounting it, or through a guest. */
 export function rivalWriters({ health }: PublicView, { users }: DiskView): readonly string[] {
-  const isRivalry = ({ kind, machines }: PublicView['health']['violations'][number]) =>
-    (kind === 'mounted-twice' || kind === 'active-twice') &&
-    machines.every((name) => users.some(({ machine, access }) => machine === name && access === RIVAL_USES[kind]));
+  const allUse = (machines: readonly string[], use: DiskAccess) =>
+    machines.every((name) => users.some(({ machine, access }) => machine === name && access === use));
+
+  const isRivalry = ({ kind, what, machines }: PublicView['health']['violations'][number]) => {
+    if (kind === 'active-twice') return allUse(machines, 'guest');
+
+    // The same machines may share another disk safely.
+    const isThisDisk = users.some(({ machine, layers }) => machines.includes(machine) && hasDevice(layers, what));
+    return kind === 'mounted-twice' && isThisDisk && allUse(machines, 'mounted');
+  };
   return health.violations.find(isRivalry)?.machines ?? [];
 }
 
