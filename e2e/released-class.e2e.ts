@@ -9,13 +9,18 @@ import { versionsOf } from '../src/classroom/sittings/sitting';
 import { TestLms } from '../test/integration/lms/test-lms';
 import { textOf } from '../test/released/stored';
 import { downloaded } from './class';
-import { COMMAND, startClassServer } from './class-server';
+import { COMMAND, clientOf, startClassServer } from './class-server';
 import { button, saved, show } from './live-class';
 import { LmsPlayer } from './lms-player';
 import { expect, expectTexts, PATIENCE_MS, restoreStorage } from './released';
+import { API } from './sitting-page';
+import { storedText } from './stored-text';
+import { Student } from './student';
 
 const FOLDER = 'test/released/1.2.0';
 const AFTER_LMS_DEADLINE = '2027-01-02T06:00:00Z';
+const DURING_MIDTERM = '2027-01-04T06:15:00Z';
+const STUDENT_A = 'class-HPYLU3D42Z53';
 
 test.use({ locale: 'en-US' });
 test.describe.configure({ timeout: 3 * PATIENCE_MS });
@@ -67,6 +72,46 @@ test('1.2.0 unsent work: a lab’s result and an exam’s last command reach the
     await page.goto(server.instructor);
     await show(page, 'Gradebook');
     await expect(page.locator('[data-student="Student B"] [data-lab="two-files"]')).toContainText('2 / 2');
+  } finally {
+    await page.close();
+    await server.kill();
+  }
+});
+
+test('1.3.0 shared computer: a sealed exam goes on offline, then makes way for the last student', async ({
+  browser,
+}) => {
+  const folder = 'test/released/1.3.0';
+  const server = await startClassServer(saved('class.db', gunzipSync(readFileSync(`${folder}/class.db.gz`))));
+  const instructor = clientOf(server.instructor);
+  const page = await browser.newPage({ baseURL: server.students });
+
+  try {
+    await restoreStorage(page, textOf(folder, 'sitting.storage.json.br'));
+    await page.clock.setSystemTime(DURING_MIDTERM);
+    await page.route(API, (route) => route.abort());
+    await page.goto('./');
+    await expect(button(page, 'Finish and grade')).toBeVisible();
+
+    const student = new Student(page);
+    await student.focusTerminal('prod1');
+    expect(await student.type('pcs constraint order', 'prod1')).toMatch(/spooler.* then .*dispatcher/);
+
+    await page.unroute(API);
+    await expectTexts(page, ['Grade: 10 / 40', 'counts only if your instructor accepts it', 'All lab work sent']);
+
+    await button(page, 'What is shared').click();
+    await button(page, 'Sign out on this computer').click();
+    await expect(page.locator('.class-bar')).toHaveCount(0);
+
+    // Otherwise the server's record would bring the same progress.
+    await instructor.remove(STUDENT_A);
+    const invitation = (await instructor.invitations()).find(({ name }) => name === 'Student A');
+    await page.goto(`./#join=${invitation?.code}`);
+    await button(page, 'Join').click();
+
+    await expect(page.locator('[data-activity$=" two-files"] .is-good')).toBeVisible();
+    await expect.poll(() => storedText(page)).not.toMatch(/sealed-start|spooler/);
   } finally {
     await page.close();
     await server.kill();
