@@ -8,12 +8,13 @@ import { isSecretExam } from '../../../course/syllabus/secret-exam';
 import { EDITION } from '../../../drills/edition';
 import type { LabFiles } from '../../../lab/format/files';
 import { separateId, withLabId } from './lab-identity';
+import { composerMessages } from './messages';
 
 export const SCHEMA_FILE = '.course.schema.json';
 
 /** Makes release 1.2.0 refuse the course. Its message advises writing 1, so the line carries a warning. */
-const SECRET_FORMAT = `# Don't lower the format: Quorate 1.2.0 would give the exam's secret to the students.
-# format 값을 낮추지 마십시오. Quorate 1.2.0은 시험의 비밀 값을 학생에게 그대로 전달합니다.
+const SECRET_FORMAT = `# ${composerMessages.en.keepFormat}
+# ${composerMessages.ko.keepFormat}
 format: 2
 `;
 
