@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { EMPTY_VIEW, type PublicView } from '../../../engine/view';
+import type { MachineView } from '../../../views/cluster-view';
 import type { DiskView, LayerView } from '../../../views/disk-view';
 import { rivalWriters } from './disk-state';
 
@@ -7,14 +8,18 @@ const NODES = ['node1', 'node2'];
 
 const layer = (name: string, ...layers: LayerView[]): LayerView => ({ name, size: 1, content: '', layers });
 
-function mountedByBoth(device: LayerView): DiskView {
-  const users = NODES.map((machine) => ({ machine, access: 'mounted', isStale: false, layers: [device] }) as const);
+function mountedByBoth(device: LayerView, onNode2 = device): DiskView {
+  const users = NODES.map((machine) => {
+    const layers = [machine === 'node2' ? onNode2 : device];
+    return { machine, access: 'mounted', isStale: false, layers } as const;
+  });
   return { id: device.name, name: device.name, server: 'node4', network: null, size: 1, layers: [], users, keys: [] };
 }
 
 function mountedTwice(what: string): PublicView {
   const violations = [{ kind: 'mounted-twice', what, machines: NODES, isSplitBrain: false }] as const;
-  return { ...EMPTY_VIEW, health: { ...EMPTY_VIEW.health, violations } };
+  const machines = Object.fromEntries(NODES.map((name) => [name, { name } as MachineView]));
+  return { ...EMPTY_VIEW, machines, health: { ...EMPTY_VIEW.health, violations } };
 }
 
 test.each([
@@ -25,4 +30,11 @@ test.each([
 
   expect(rivalWriters(view, mountedByBoth(device))).toEqual(NODES);
   expect(rivalWriters(view, mountedByBoth(layer('sdc')))).toEqual([]);
+});
+
+test('a disk that the second writer knows by the first one’s path has no rivals', () => {
+  const view = mountedTwice('/dev/sdd');
+
+  expect(rivalWriters(view, mountedByBoth(layer('sdd'), layer('sdc')))).toEqual(NODES);
+  expect(rivalWriters(view, mountedByBoth(layer('sdc'), layer('sdd')))).toEqual([]);
 });
