@@ -148,7 +148,7 @@ export class MachineTerminal {
 
   /** Wipes the screen without saving it, if it is that of `lab`. */
   discardScreen(isDiscarded: (lab: string | null) => boolean): void {
-    this.#shell.screen.discard(isDiscarded);
+    this.#shell.discardScreen(isDiscarded);
   }
 
   /** Focuses the terminal. If it is detached or hidden, it takes focus as soon as it becomes visible. */

@@ -101,6 +101,12 @@ export class ShellConnection {
     else if (this.#state !== 'ended' && this.isRunning) this.#typedAhead.push(data);
   }
 
+  discardScreen(isDiscarded: (lab: string | null) => boolean): void {
+    // Held output would otherwise be painted on the wiped screen.
+    this.#output.flush();
+    this.screen.discard(isDiscarded);
+  }
+
   #showScreen(): void {
     const note = this.#isReplaced ? replacementNote() : null;
     this.#isReplaced = false;
