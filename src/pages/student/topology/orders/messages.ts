@@ -167,7 +167,7 @@ const ko: typeof en = {
     diskOf: (machine) => `${machine} 디스크`,
     sharedDisk: '공유 디스크',
     memoryOf: (machine) => `${machine} 메모리`,
-    noticed: '처음 발견됨',
+    noticed: '사라진 것을 처음 확인함',
     cause: '원인',
     twoWriters: '두 머신이 디스크를 동시에 마운트함',
     recovery: '복구',
