@@ -60,6 +60,11 @@ export class LmsPlayer {
     return expect(this.frame.locator('output')).toContainText(text, { timeout: 90_000 });
   }
 
+  async expectError(text: string): Promise<void> {
+    await this.expectStatus(text);
+    await expect(this.frame.locator('output')).toHaveClass(/is-bad/);
+  }
+
   async finishExam(): Promise<void> {
     await this.lab.getByRole('button', { name: 'Finish and grade' }).click();
     await this.lab.getByRole('button', { name: 'Grade now' }).click();

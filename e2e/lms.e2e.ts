@@ -115,7 +115,7 @@ test('a score that was lost, or sent from a hidden tab, is not called reported u
   await test.step('the server is down for a while', async () => {
     lms.isDown = true;
     await player.type('touch one');
-    await player.expectStatus('has not accepted');
+    await player.expectError('has not accepted');
     await player.leave();
     await player.expectStatus('has not accepted');
     expect(score()).not.toBe('50');

@@ -1,16 +1,16 @@
 import '../../shared/downloads/page-setup';
 import { refusalText } from '../../../classroom/roster/refusal-messages';
-import { fullPointsReason } from '../../../lab/grading/full-points';
 import { isLanguage } from '../../../text/translated';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { applySettings, useSettings } from '../../shared/state/settings';
 import type { LmsFrame, LmsPage } from '../../student/classroom/lms-link';
 import { cmi5Session, isCmi5 } from './cmi5';
 import { deliveryCheckFor } from './delivery';
-import { isSettled, type Lms, LmsError } from './lms';
+import { type Lms, LmsError } from './lms';
 import { lmsMessages } from './messages';
 import { Reporter, type Standing } from './reporter';
 import { findScormHost, scormSession } from './scorm';
+import { type Status, statusOf } from './status';
 import '../../shared/styles/tokens.css';
 import '../../shared/styles/page.css';
 import './lms-page.css';
@@ -31,7 +31,7 @@ function showButton(name: 'finish' | 'fullScreen' | 'takeOver' | 'keep', press: 
   return Object.assign(button, { textContent: words[name], onclick: press, hidden: false });
 }
 
-let status = { text: '', isError: false };
+let status: Status = { text: '', isError: false };
 let isLabOpen = true;
 
 function showStatus(text: string, isError = false): void {
@@ -68,25 +68,9 @@ function offerFullScreen(): void {
   });
 }
 
-function showStanding({ best, receipt, refused, exam }: Standing, final: boolean): void {
-  if (exam === 'running' && !refused) {
-    showStatus(receipt.isResumable ? words.examRunning : words.examTooLong, !receipt.isResumable);
-    return;
-  }
-
-  const mayHandIn = best?.passed && !exam && !isSettled(best, final);
-  const unpassed = exam ? words.notPassed : words.incomplete;
-  const grade = `${best?.percent ?? 0}%, ${best?.passed && !mayHandIn ? words.complete : unpassed}`;
-  const sentences = refused
-    ? [words.refused, refusalText(refused, language)]
-    : [
-        receipt.isConfirmed ? words.reported(grade) : words.sent(grade),
-        best && fullPointsReason({ points: best.percent, of: 100, passed: best.passed })?.[language],
-        mayHandIn && words.mayHandIn,
-        receipt.needsRelaunch && words.relaunch,
-        !receipt.isReported && words.codeTooLong,
-      ];
-  showStatus(sentences.filter(Boolean).join(' '), Boolean(refused) || !receipt.isReported);
+function showStanding(standing: Standing, final: boolean): void {
+  const { text, isError } = statusOf(standing, final, language);
+  showStatus(text, isError);
 }
 
 /** Asks whether to open the work that the LMS has. */
