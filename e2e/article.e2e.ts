@@ -32,6 +32,19 @@ test('a chapter can be read before the simulator has arrived, and a click on a c
   await article.waitForCommand();
 });
 
+test('a command is typed even if the shell is ready before its terminal has arrived', async ({ page, context }) => {
+  const [student, article] = [new Student(page), new Article(page)];
+  await context.route(/\/ChapterCluster-/, async (route) => {
+    await student.waitForPrompt('node1');
+    await route.continue();
+  });
+
+  await page.goto('./#course=drbd-cluster');
+  await article.commands.first().click();
+
+  expect(await article.waitForCommand()).toBe('node1');
+});
+
 test('the terminal opens beside the command, and the place outlasts a reload, Back and Forward', {
   tag: '@everyday',
 }, async ({ page }) => {

@@ -169,7 +169,8 @@ export class MachineTerminal {
 
   #typePendingText(): void {
     const text = this.#pendingText;
-    if (text === null || !this.#shell.isReady) return;
+    // The first terminal's shell can be ready before its panel, and xterm can't paste until it is opened.
+    if (text === null || !this.#shell.isReady || !this.#opened) return;
     const keys = this.#keysAfterText;
     [this.#pendingText, this.#keysAfterText] = [null, ''];
     this.xterm.paste(text);
