@@ -1,4 +1,4 @@
-import { lazy, Suspense, useState } from 'react';
+import { lazy, Suspense, useDeferredValue, useState } from 'react';
 import type { Entry } from '../../../course/schema';
 import { useMessages } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
@@ -25,6 +25,8 @@ export function TerminalPane({ entry, onClose }: { entry: Entry; onClose: () => 
   const { undo } = useMessages();
   const pane = usePane();
   const isOpen = useSession(({ view }) => pane.state === 'open' && view.labId === null);
+  // React keeps a fallback for at least 300 ms. A deferred render waits for the download without showing one.
+  const isClusterReady = useDeferredValue(isOpen, false);
   const undoSteps = useSession(({ view }) => view.undo?.count ?? 0);
   const hasWork = useSession(({ view }) => view.hasWork);
   const hasOwnSandbox = useHasOwnSandbox(isOpen);
@@ -35,11 +37,7 @@ export function TerminalPane({ entry, onClose }: { entry: Entry; onClose: () => 
     onClose();
   };
 
-  const waiting = (
-    <p className="article-pane-note" role="status">
-      <span className="spinner" aria-hidden="true" /> {t.preparing}
-    </p>
-  );
+  const isWaiting = pane.state === 'preparing' || pane.state === 'installing' || (isOpen && !isClusterReady);
 
   return (
     <aside className="article-pane" aria-label={t.terminal}>
@@ -78,10 +76,14 @@ export function TerminalPane({ entry, onClose }: { entry: Entry; onClose: () => 
           </Icon>
         </button>
       </div>
-      {(pane.state === 'preparing' || pane.state === 'installing') && waiting}
+      {isWaiting && (
+        <p className="article-pane-note" role="status">
+          <span className="spinner" aria-hidden="true" /> {t.preparing}
+        </p>
+      )}
       {pane.state === 'asking' && <SandboxQuestion request={pane.request} />}
       <PanelBoundary>
-        <Suspense fallback={waiting}>{isOpen && <ChapterCluster hasPicture={hasPicture} />}</Suspense>
+        <Suspense>{isOpen && isClusterReady && <ChapterCluster hasPicture={hasPicture} />}</Suspense>
       </PanelBoundary>
     </aside>
   );
