@@ -27,7 +27,11 @@ function mountedTwice(world: World): Found[] {
   return writers.flatMap((one): Found[] => {
     // A copied disk lists the original's writer too, so two mounts share a disk only if each lists the other.
     const same = writers.filter((other) => one.noted.includes(other.id) && other.noted.includes(one.id));
-    if (same.length < 2 || same[0] !== one || same.every(({ coherent }) => coherent)) return [];
-    return [{ kind: 'mounted-twice', what: one.what, machines: same.map(({ name }) => name).sort() }];
+    if (same.length < 2 || same.every(({ coherent }) => coherent)) return [];
+
+    // Machines can name one disk differently. The path is that of the first one listed.
+    const machines = same.map(({ name }) => name).sort();
+    const first = same.find(({ name }) => name === machines[0]);
+    return one === first ? [{ kind: 'mounted-twice', what: one.what, machines }] : [];
   });
 }

@@ -117,4 +117,19 @@ describe('the watchers', () => {
     await type('node1', 'umount /mnt');
     expect(dangers(simulation.world)).toEqual(['danger.mounted-twice', 'danger.over']);
   });
+
+  it('name a disk that is mounted twice as the first listed machine does, in any order of the machines', async () => {
+    const machines = Object.fromEntries(Object.entries(world.machines).reverse());
+    const simulation = Simulation.ofFork({ ...world, machines });
+    const type = (machine: string, command: string) => simulation.command(machine, command, { limit: 100_000 });
+    await type('host', 'qemu-img create -f raw /srv/data.img 1G; qemu-img create -f raw /srv/own.img 1G');
+    await type('host', 'virsh attach-disk node1 /srv/own.img vdb');
+    await type('host', 'virsh attach-disk node1 /srv/data.img vdc --mode shareable');
+    await type('host', 'virsh attach-disk node2 /srv/data.img vdb --mode shareable');
+
+    await type('node1', 'mkfs.xfs /dev/vdc; mount /dev/vdc /mnt');
+    await type('node2', 'mount /dev/vdb /mnt');
+
+    expect(simulation.world.watch?.standing).toMatchObject([{ what: '/dev/vdc', machines: ['node1', 'node2'] }]);
+  });
 });

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { EMPTY_VIEW, type PublicView } from '../../../engine/view';
-import type { MachineView } from '../../../views/cluster-view';
 import type { DiskView, LayerView } from '../../../views/disk-view';
 import { rivalWriters } from './disk-state';
 
@@ -18,8 +17,7 @@ function mountedByBoth(device: LayerView, onNode2 = device): DiskView {
 
 function mountedTwice(what: string): PublicView {
   const violations = [{ kind: 'mounted-twice', what, machines: NODES, isSplitBrain: false }] as const;
-  const machines = Object.fromEntries(NODES.map((name) => [name, { name } as MachineView]));
-  return { ...EMPTY_VIEW, machines, health: { ...EMPTY_VIEW.health, violations } };
+  return { ...EMPTY_VIEW, health: { ...EMPTY_VIEW.health, violations } };
 }
 
 test.each([

@@ -8,7 +8,7 @@ const hasDevice = (layers: readonly LayerView[], path: string): boolean =>
   layers.some((layer) => path.endsWith(`/${layer.name}`) || hasDevice(layer.layers, path));
 
 /** The machines that write to one file system on this disk without coordination: by mounting it, or through a guest. */
-export function rivalWriters({ health, machines: all }: PublicView, { users }: DiskView): readonly string[] {
+export function rivalWriters({ health }: PublicView, { users }: DiskView): readonly string[] {
   const allUse = (machines: readonly string[], use: DiskAccess) =>
     machines.every((name) => users.some(({ machine, access }) => machine === name && access === use));
 
@@ -16,8 +16,7 @@ export function rivalWriters({ health, machines: all }: PublicView, { users }: D
     if (kind === 'active-twice') return allUse(machines, 'guest');
 
     // The same machines may share another disk safely, and name their disks differently. The path is the first writer's.
-    const firstWriter = Object.keys(all).find((name) => machines.includes(name));
-    const isThisDisk = users.some(({ machine, layers }) => machine === firstWriter && hasDevice(layers, what));
+    const isThisDisk = users.some(({ machine, layers }) => machine === machines[0] && hasDevice(layers, what));
     return kind === 'mounted-twice' && isThisDisk && allUse(machines, 'mounted');
   };
   return health.violations.find(isRivalry)?.machines ?? [];
