@@ -85,8 +85,11 @@ export class SavedScreen {
   }
 
   /** Wipes the screen without saving it, if it is that of such a lab. */
-  discard(isDiscarded: (lab: string | null) => boolean): void {
-    if (this.#lab !== undefined && isDiscarded(this.#lab)) this.#xterm.write(FULL_RESET);
+  discard(isDiscarded: (lab: string | null) => boolean): boolean {
+    if (this.#lab === undefined || !isDiscarded(this.#lab)) return false;
+
+    this.#xterm.write(FULL_RESET);
+    return true;
   }
 
   #save(lab: string | null | undefined, note = ''): void {

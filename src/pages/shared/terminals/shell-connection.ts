@@ -104,7 +104,10 @@ export class ShellConnection {
   discardScreen(isDiscarded: (lab: string | null) => boolean): void {
     // Held output would otherwise be painted on the wiped screen.
     this.#output.flush();
-    this.screen.discard(isDiscarded);
+    if (!this.screen.discard(isDiscarded)) return;
+
+    const lastClose = this.#held.findLastIndex(({ kind }) => kind === 'terminal.closed');
+    this.#held = this.#held.filter(({ kind }, at) => at > lastClose || kind !== 'terminal.output');
   }
 
   #showScreen(): void {
