@@ -45,6 +45,21 @@ test('a command is typed even if the shell is ready before its terminal has arri
   expect(await article.waitForCommand()).toBe('node1');
 });
 
+test('a command that still waits for its terminal is not typed into the next lab', async ({ page, context }) => {
+  const [student, article] = [new Student(page), new Article(page)];
+  await context.route(/\/ChapterCluster-/, () => {});
+  await student.chooseSettings('en');
+  await page.goto('./#course=drbd-cluster');
+  await article.commands.first().click();
+  await student.waitForPrompt('node1');
+
+  await page.goto('./#lab=first-cluster');
+  await expect(page.locator('.lab-title')).toContainText('first cluster');
+  await student.focusTerminal('node1');
+
+  expect(await student.type('hostname', 'node1')).toContain('node1.example.com');
+});
+
 test('the terminal opens beside the command, and the place outlasts a reload, Back and Forward', {
   tag: '@everyday',
 }, async ({ page }) => {

@@ -167,6 +167,12 @@ export class MachineTerminal {
     if (this.#focusWanted && this.#shell.isRunning) keepKeysForCommand();
   }
 
+  /** Drops the text that waits for the prompt, and the keys behind it. */
+  cancelTyping(): void {
+    this.#pendingText = null;
+    this.#keysAfterText = '';
+  }
+
   #typePendingText(): void {
     const text = this.#pendingText;
     // The first terminal's shell can be ready before its panel, and xterm can't paste until it is opened.

@@ -58,6 +58,8 @@ export function syncTerminals(): void {
     }
   });
   useSession.subscribe((now, before) => {
+    // A command that is still waiting was meant for the world that is being left.
+    if (now.entering && !before.entering) for (const terminal of terminals.values()) terminal.cancelTyping();
     if (now.entering) return;
     if (before.entering) prepareScreens(now.view, before.view);
     else if (now.view.machines === before.view.machines) return;
