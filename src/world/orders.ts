@@ -63,10 +63,17 @@ export interface Order {
   readonly connection?: string;
   /** The customers are deleting it, so its disappearance is no loss. */
   readonly isArchived?: boolean;
-  readonly lastSeen?: { readonly machine: string; readonly isWritten: boolean };
+  readonly lastSeen?: Sighting;
   /** A deletion or a resync that has yet to reach the disk. By then, its cause could no longer be told. */
   readonly pendingLoss?: OrderLoss;
   readonly loss?: OrderLoss;
+}
+
+export interface Sighting {
+  readonly machine: string;
+  readonly isWritten: boolean;
+  /** On a torn disk, the machines that had the order in memory. Only they can have deleted it since. */
+  readonly staleCaches?: readonly string[];
 }
 
 /** How an order left its last copy. */

@@ -3,7 +3,7 @@ import { causesOf } from '../../kernel/history';
 import { matchesKind } from '../../kernel/history-kinds';
 import { weakMemoizeBy } from '../../kernel/memoize';
 import type { HistoryEntry } from '../../world/history';
-import type { Order, OrderLoss } from '../../world/orders';
+import type { Order, OrderLoss, Sighting } from '../../world/orders';
 import type { World } from '../../world/world';
 import { cacheWith, type Holding } from './holdings';
 
@@ -38,34 +38,70 @@ export function lastOverwrite(world: World): OrderLoss | undefined {
   return { time: tear.time, how: 'overwritten', machine: tear.machine, cause: originOf(world, mount?.id ?? null) };
 }
 
-function pendingLossOf({ id, pendingLoss }: Order, holders: readonly Holding[], change: Change): OrderLoss | undefined {
-  const deleter = holders.flatMap(({ caches }) => caches).find((cache) => cache.isCurrent && !cache.contents.has(id));
-  if (deleter) return pendingLoss ?? lossIn(change, 'removed', deleter.machine);
+/** The machine that has deleted an order in its cache. A stale cache may never have had it. */
+function deleterOf({ id, lastSeen, pendingLoss }: Order, holders: readonly Holding[]): string | undefined {
+  const hadIt = (machine: string) =>
+    lastSeen?.staleCaches?.includes(machine) || (pendingLoss?.how === 'removed' && pendingLoss.machine === machine);
 
-  const victim = holders.every(({ isDiscarding }) => isDiscarding) ? holders[0] : undefined;
-  return victim && (pendingLoss ?? lossIn(change, 'discarded', victim.copy.machine));
+  return holders
+    .flatMap(({ caches }) => caches)
+    .find(({ contents, isCurrent, machine }) => !contents.has(id) && (isCurrent || hadIt(machine)))?.machine;
 }
 
-function seenOn(order: Order, machine: string, isWritten: boolean, pendingLoss?: OrderLoss): Order {
-  const isSameSighting = order.lastSeen?.machine === machine && order.lastSeen.isWritten === isWritten;
+function pendingLossOf(order: Order, holders: readonly Holding[], change: Change): OrderLoss | undefined {
+  const deleter = deleterOf(order, holders);
+  if (deleter) return order.pendingLoss ?? lossIn(change, 'removed', deleter);
+
+  const victim = holders.every(({ isDiscarding }) => isDiscarding) ? holders[0] : undefined;
+  return victim && (order.pendingLoss ?? lossIn(change, 'discarded', victim.copy.machine));
+}
+
+function sightingOf(id: string, machine: string, isWritten: boolean, holdings: readonly Holding[]): Sighting {
+  const staleCaches = holdings
+    .filter(({ isOverwritten }) => isOverwritten)
+    .flatMap(({ caches }) => caches.filter(({ contents }) => contents.has(id)).map((cache) => cache.machine));
+
+  return { machine, isWritten, ...(staleCaches.length > 0 && { staleCaches }) };
+}
+
+function seen(order: Order, sighting: Sighting, pendingLoss?: OrderLoss): Order {
+  const { lastSeen } = order;
+  const isSameSighting =
+    lastSeen?.machine === sighting.machine &&
+    lastSeen.isWritten === sighting.isWritten &&
+    lastSeen.staleCaches?.join() === sighting.staleCaches?.join();
+
   if (isSameSighting && order.pendingLoss === pendingLoss) return order;
-  return { ...order, lastSeen: { machine, isWritten }, pendingLoss, loss: undefined };
+  return { ...order, lastSeen: sighting, pendingLoss, loss: undefined };
+}
+
+function lossOf(order: Order, lastSeen: Sighting, change: Change): OrderLoss {
+  const { world, holdings } = change;
+  if (order.pendingLoss) return order.pendingLoss;
+
+  const torn = holdings.filter(({ isOverwritten }) => isOverwritten);
+  const deleter = deleterOf(order, torn);
+  if (deleter) return lossIn(change, 'removed', deleter);
+
+  const overwrite = torn.length > 0 ? lastOverwrite(world) : undefined;
+  return overwrite ?? lossIn(change, 'removed', lastSeen.machine);
 }
 
 /** Returns the same order if nothing has happened to it. */
 export function trackOrder(order: Order, change: Change): Order {
-  const { world, holdings } = change;
-  const { id, lastSeen, pendingLoss } = order;
+  const { holdings } = change;
+  const { id, lastSeen } = order;
 
   const holders = holdings.filter(({ written }) => written?.has(id));
-  if (holders[0]) return seenOn(order, holders[0].copy.machine, true, pendingLossOf(order, holders, change));
-  if (order.loss || holdings.some(({ written }) => !written)) return order;
+  if (holders[0])
+    return seen(order, sightingOf(id, holders[0].copy.machine, true, holdings), pendingLossOf(order, holders, change));
+  if (holdings.some(({ written }) => !written)) return order;
 
+  // A lost order can linger in a stale cache. In a current one, someone has put it back.
   const cache = cacheWith(holdings, id);
-  if (cache && !lastSeen?.isWritten) return seenOn(order, cache.machine, false);
+  if (order.loss && !cache?.isCurrent) return order;
+  if (cache && !lastSeen?.isWritten) return seen(order, sightingOf(id, cache.machine, false, holdings));
   if (!lastSeen) return order;
 
-  const overwrite = holdings.some(({ isOverwritten }) => isOverwritten) ? lastOverwrite(world) : undefined;
-  const loss = pendingLoss ?? overwrite ?? lossIn(change, 'removed', lastSeen.machine);
-  return { ...order, lastSeen: undefined, pendingLoss: undefined, loss };
+  return { ...order, lastSeen: undefined, pendingLoss: undefined, loss: lossOf(order, lastSeen, change) };
 }

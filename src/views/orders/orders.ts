@@ -74,7 +74,8 @@ function costsOf(ledger: OrderLedger, customers: Customers | undefined, orders: 
 
 function commandFor({ place, orders }: OrderLedger): string {
   // The name of an overwritten order can remain, with another order's data.
-  const isOverwritten = orders.some(({ loss }) => loss?.how === 'overwritten');
+  const kept = new Set(orders.flatMap(({ loss, number }) => (loss ? [] : number)));
+  const isOverwritten = orders.some(({ loss, number }) => loss && (loss.how === 'overwritten' || kept.has(number)));
   if (place.kind === 'files') return `${isOverwritten ? 'grep -ra order' : 'ls'} ${place.directory}`;
 
   const select = `'SELECT * FROM ${ORDERS}'`;

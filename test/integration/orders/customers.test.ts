@@ -55,12 +55,33 @@ node1# drbdadm connect r0; sleep 10`,
     const shop = await openShop(await clusterOf('drbd'), script);
 
     expect(idsIn(viewOf(shop), 'lost')).toEqual(['1002', '1003']);
+    expect(viewOf(shop).command).toBe(`grep -ra order ${DIRECTORY}`);
   });
 
   test('a second writer overwrites an order because of the cut', async () => {
     const shop = await openShop(await clusterOf('lun'), SPLIT);
     const [lost] = idsIn(viewOf(shop), 'lost');
     expect(orderOf(shop, lost)?.loss).toMatchObject({ how: 'overwritten', cause: { kind: 'fault.injected' } });
+  });
+
+  test('a deletion is blamed on rm on a disk that two writers have torn', async () => {
+    const shop = await openShop(await clusterOf('lun'), SPLIT);
+    const line = 'rm /srv/shop/orders/1002';
+    expect(orderOf(shop, '1002')?.state).toBe('safe');
+
+    await type(shop, `node2# ${line}\nnode2# sync\nhost# virsh destroy node1\nnode2# sync`);
+    expect(orderOf(shop, '1002')?.loss).toMatchObject({ how: 'removed', machine: 'node2', cause: { facts: { line } } });
+  });
+
+  test('an order that was put back is blamed on its second deletion', async () => {
+    const line = `rm ${DIRECTORY}/1002`;
+    const script = `wait# 10
+node1# mv ${DIRECTORY}/1002 /root; sync
+node1# cp /root/1002 ${DIRECTORY}
+node1# ${line}`;
+    const shop = await openShop(await clusterOf('drbd'), script);
+
+    expect(orderOf(shop, '1002')).toMatchObject({ state: 'lost', loss: { cause: { facts: { line } } } });
   });
 
   test('an outage costs time and refusals, but no order', async () => {

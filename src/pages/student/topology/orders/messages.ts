@@ -56,7 +56,7 @@ const en = {
   loss: {
     discarded: (machine: string) => `Discarded with ${machine}’s copy`,
     overwritten: (machine: string) => `Overwritten by ${machine}`,
-    removed: (machine: string) => `Removed from ${machine}`,
+    removed: (machine: string) => `Gone from ${machine}`,
   },
   state: {
     waiting: 'waiting for an answer',
@@ -144,7 +144,7 @@ const ko: typeof en = {
   loss: {
     discarded: (machine) => plain`${machine} 노드의 사본과 함께 버려짐`,
     overwritten: (machine) => plain`${machine} 노드가 덮어써서 사라짐`,
-    removed: (machine) => `${machine}에서 삭제됨`,
+    removed: (machine) => `${machine}에서 사라짐`,
   },
   state: {
     waiting: '응답 대기 중',
