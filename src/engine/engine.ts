@@ -116,7 +116,7 @@ export class Engine implements EngineContext {
   explainer: ExplainerPort | undefined;
   readonly handOver: HandOver;
   readonly #publisher: Publisher;
-  readonly #outputGate: OutputGate;
+  readonly outputGate: OutputGate;
   readonly #taskRecorder: TaskRecorder;
   readonly #examiner: Examiner | undefined;
   readonly #savePoint = new SavePoint({
@@ -155,12 +155,12 @@ export class Engine implements EngineContext {
     };
     this.projector = new Projector(() => this.wake(), trialHost);
     this.stage = new StageFeed(() => this.wake(), trialHost);
-    this.#outputGate = new OutputGate(
+    this.outputGate = new OutputGate(
       emit,
       () => (this.#hasInput ? this.persistence.autosave.secure() : null),
       () => this.wake(),
     );
-    this.terminals = new Terminals((notice) => this.#outputGate.send(notice));
+    this.terminals = new Terminals((notice) => this.outputGate.send(notice));
     this.labSession = new LabSession(
       labs,
       wallClock,
@@ -183,7 +183,7 @@ export class Engine implements EngineContext {
         this.timeline.shown !== null ||
         this.#latchWatcher?.isBehind === true,
       hasPendingView: () => this.#publisher.pending || this.labSession.isPlaying,
-      isOutputHeld: () => this.#outputGate.isHolding,
+      isOutputHeld: () => this.outputGate.isHolding,
       beforeRun: () => this.#savePoint.mark(),
       afterSlice: () => this.#afterSlice(),
       onSecond: () => this.#latchWatcher?.observe(this.world),
@@ -519,9 +519,9 @@ export class Engine implements EngineContext {
   #savingChanged(): void {
     const saving = this.persistence.view;
     this.options.emit({ kind: 'saving', saving });
-    if (saving.reason !== null) this.#outputGate.release();
+    if (saving.reason !== null) this.outputGate.release();
     // Another slice would run ahead of the held output.
-    if (!this.#outputGate.isHolding) this.wake();
+    if (!this.outputGate.isHolding) this.wake();
   }
 
   #input(terminal: number, data: string): void {
@@ -584,7 +584,7 @@ export class Engine implements EngineContext {
     this.labSession.observe(this.world);
     this.#latchWatcher?.observe(this.world);
     // The write that a prompt waits for can neither begin nor end during a check.
-    if (this.#outputGate.isHolding && this.terminals.working.length === 0) return;
+    if (this.outputGate.isHolding && this.terminals.working.length === 0) return;
 
     const { lab } = this.labSession;
     if (lab?.id === this.lab) this.#latchWatcher?.check(lab)?.catch((error: unknown) => this.reportFailure(error));

@@ -52,6 +52,7 @@ export async function openSession(
       await waiting();
     }
     engine.terminals.flush(() => true);
+    await expect.poll(() => engine.outputGate.isHolding, { timeout: 120_000, interval: 5 }).toBe(false);
     return screen;
   };
   return { engine, stage, type };
