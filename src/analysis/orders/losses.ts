@@ -49,8 +49,12 @@ function deleterOf({ id, lastSeen, pendingLoss }: Order, holders: readonly Holdi
 }
 
 function pendingLossOf(order: Order, holders: readonly Holding[], change: Change): OrderLoss | undefined {
-  const deleter = deleterOf(order, holders);
-  if (deleter) return order.pendingLoss ?? lossIn(change, 'removed', deleter);
+  // A second writer can put a deleted order back on the disk, until the deleter's next write.
+  const isTorn = holders.some(({ isOverwritten }) => isOverwritten);
+  const pendingLoss = isTorn && order.loss?.how === 'removed' ? order.loss : order.pendingLoss;
+
+  const deleter = deleterOf({ ...order, pendingLoss }, holders);
+  if (deleter) return pendingLoss ?? lossIn(change, 'removed', deleter);
 
   const victim = holders.every(({ isDiscarding }) => isDiscarding) ? holders[0] : undefined;
   return victim && (order.pendingLoss ?? lossIn(change, 'discarded', victim.copy.machine));

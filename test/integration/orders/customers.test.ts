@@ -64,12 +64,12 @@ node1# drbdadm connect r0; sleep 10`,
     expect(orderOf(shop, lost)?.loss).toMatchObject({ how: 'overwritten', cause: { kind: 'fault.injected' } });
   });
 
-  test('a deletion is blamed on rm on a disk that two writers have torn', async () => {
+  test.each([0, 1, 2, 5])('on a torn disk, rm is blamed though the other writer goes on for %i s', async (seconds) => {
     const shop = await openShop(await clusterOf('lun'), SPLIT);
-    const line = 'rm /srv/shop/orders/1002';
+    const line = 'rm /srv/shop/orders/1002; sync';
     expect(orderOf(shop, '1002')?.state).toBe('safe');
 
-    await type(shop, `node2# ${line}\nnode2# sync\nhost# virsh destroy node1\nnode2# sync`);
+    await type(shop, `node2# ${line}\nhost# sleep ${seconds}; virsh destroy node1; sleep 10`);
     expect(orderOf(shop, '1002')?.loss).toMatchObject({ how: 'removed', machine: 'node2', cause: { facts: { line } } });
   });
 
