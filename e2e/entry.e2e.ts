@@ -72,6 +72,17 @@ test('a lab that begins on another machine gets the keys there', async ({ page }
   await expectKeysKept(page, 'node3');
 });
 
+test('keys wait for a lab that arrives after its machines', async ({ page, context }) => {
+  await context.route(/\/lvm-2025-[^/]*\.js$/, async (route) => {
+    await new Student(page).waitForPrompt('node1');
+    await page.locator('.xterm-rows').first().waitFor({ state: 'attached' });
+    await route.continue();
+  });
+
+  await arrive(page, '#lab=lvm-2025');
+  await expectKeysKept(page, 'node3');
+});
+
 test("a student's link to the mock exam shows only their own values", async ({ page }) => {
   const { variables } = parse(readFileSync('labs/mock-exam/lab.yaml', 'utf8'));
   const clusterOf = (student: string) => valuesOf(variables, studentSeed(student)).get('name');

@@ -1,4 +1,5 @@
 import { useSession } from '../state/session';
+import { isRecipientKnown } from './key-recipient';
 
 declare global {
   interface Window {
@@ -57,7 +58,7 @@ export function keepStrayKeys(onKept: () => void): void {
   for (const event of window.quorateKeys?.pressed ?? []) keepPressedKey(event);
   addEventListener('keydown', (event) => {
     keepPressedKey(event);
-    if (hasKeptKeys() && !isCommandWaiting) onKept();
+    if (hasKeptKeys() && !isCommandWaiting && isRecipientKnown(useSession.getState())) onKept();
   });
   // The user has turned to something else, and would not expect the keys to run later.
   const drop = ({ target }: Event) => {
@@ -66,8 +67,8 @@ export function keepStrayKeys(onKept: () => void): void {
   };
   addEventListener('pointerdown', drop);
   addEventListener('keyup', (event) => event.key === 'Tab' && drop(event));
-  useSession.subscribe(({ entering }, before) => {
-    if (entering) isListening = true;
-    else if (before.entering && hasKeptKeys()) onKept();
+  useSession.subscribe((now, before) => {
+    if (now.entering) isListening = true;
+    else if (hasKeptKeys() && isRecipientKnown(now) && !isRecipientKnown(before)) onKept();
   });
 }
