@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, type Frame, type Page, test } from '@playwright/test';
+import { expect, type Frame, type Page, type Route, test } from '@playwright/test';
 import { parse } from 'yaml';
 import { packLink } from '../src/lab/format/pack';
 import { studentSeed, valuesOf } from '../src/lab/format/variables';
@@ -72,13 +72,51 @@ test('a lab that begins on another machine gets the keys there', async ({ page }
   await expectKeysKept(page, 'node3');
 });
 
-test('keys wait for a lab that arrives after its machines', async ({ page, context }) => {
-  await context.route(/\/lvm-2025-[^/]*\.js$/, async (route) => {
-    await new Student(page).waitForPrompt('node1');
-    await page.locator('.xterm-rows').first().waitFor({ state: 'attached' });
-    await route.continue();
-  });
+/** Opens a lab that begins on node3. Returns when node1 has its prompt, with the request for the lab unanswered. */
+async function arriveBeforeLab(page: Page): Promise<Route> {
+  // A preview would name the machine. A lab with a student's own values has an empty one.
+  await page.context().route(/preview-lvm-2025-/, (route) => route.fulfill({ json: {} }));
+  const request = new Promise<Route>((resolve) => void page.context().route(/\/lvm-2025-[^/]*\.js$/, resolve));
+  await arrive(page, '#lab=lvm-2025');
+  await new Student(page).waitForPrompt('node1');
+  await page.locator('.xterm-rows').first().waitFor({ state: 'attached' });
+  return request;
+}
 
+test('keys wait for a lab that arrives after its machines, through a click and Ctrl+C', async ({ page }) => {
+  const request = await arriveBeforeLab(page);
+  await page.keyboard.type('reboot');
+  await page.keyboard.press('Control+c');
+  await page.keyboard.type('echo $((6*');
+  await page.locator('.status-line').click({ position: { x: 2, y: 2 } });
+  await page.keyboard.type('7))\n');
+  await request.continue();
+
+  const student = new Student(page);
+  await expect.poll(() => student.screen('node3'), SLOW).toMatch(/# reboot\^C\n.*# echo \S+\n42\n/);
+  expect(await student.screen('node1')).not.toContain('echo');
+});
+
+test('keys for a lab that fails to load run nowhere', async ({ page }) => {
+  const request = await arriveBeforeLab(page);
+  await page.keyboard.type('echo early\n');
+  await request.fulfill({ contentType: 'text/javascript', body: 'export default {};' });
+  await page.getByRole('dialog').waitFor();
+  await page.keyboard.press('Escape');
+
+  const student = new Student(page);
+  await page.locator('.terminal-panel[data-machine="node1"]').click();
+  await page.keyboard.type('echo $((6*7))\n');
+  await expect.poll(() => student.screen('node1')).toContain('\n42\n');
+  expect(await student.screen('node1')).not.toContain('early');
+});
+
+test("a returning student's link to a new lab opens on its first machine", async ({ page }) => {
+  await arrive(page, '#lab=first-cluster');
+  await expectKeysKept(page, 'node1');
+  await expect(page.locator('.status-line')).toContainText('Saved');
+
+  await page.goto('about:blank');
   await arrive(page, '#lab=lvm-2025');
   await expectKeysKept(page, 'node3');
 });

@@ -1,5 +1,5 @@
 import { useSession } from '../state/session';
-import { isRecipientKnown } from './key-recipient';
+import { hasLabFailed, isRecipientKnown } from './key-recipient';
 
 declare global {
   interface Window {
@@ -12,6 +12,7 @@ const EDITING_KEYS = new Map([
   ['Enter', '\r'],
   ['Backspace', '\x7f'],
 ]);
+const INTERRUPT = '\x03';
 const TAKES_KEYS = 'input, textarea, select, [contenteditable], [role="menu"], dialog';
 
 /** What was typed during an entry, or after it but before any terminal had the focus. */
@@ -41,12 +42,16 @@ export function takeKeptKeys(): string {
   return taken;
 }
 
+const dataOf = (key: string) => (key.length === 1 ? key : EDITING_KEYS.get(key));
+
 /** Space and Enter operate the focused control, unless they continue a command. */
 function keepPressedKey(event: KeyboardEvent): void {
   const { key, target, ctrlKey, altKey, metaKey, defaultPrevented } = event;
-  if (!isListening || ctrlKey || altKey || metaKey || defaultPrevented) return;
+  const isInterrupt = ctrlKey && key === 'c' && hasKeptKeys();
+  if (!isListening || (ctrlKey && !isInterrupt) || altKey || metaKey || defaultPrevented) return;
   if (target instanceof Element && target.closest(TAKES_KEYS)) return;
-  const data = key.length === 1 ? key : EDITING_KEYS.get(key);
+
+  const data = isInterrupt ? INTERRUPT : dataOf(key);
   if (data === undefined || (!hasKeptKeys() && !isCommandWaiting && !/^[!-~]$/.test(data))) return;
   event.preventDefault();
   keepKey(data);
@@ -63,12 +68,13 @@ export function keepStrayKeys(onKept: () => void): void {
   // The user has turned to something else, and would not expect the keys to run later.
   const drop = ({ target }: Event) => {
     const isInTerminal = target instanceof Element && target.closest('.terminal-panel');
-    if (!useSession.getState().entering && !isInTerminal) takeKeptKeys();
+    if (isRecipientKnown(useSession.getState()) && !isInTerminal) takeKeptKeys();
   };
   addEventListener('pointerdown', drop);
   addEventListener('keyup', (event) => event.key === 'Tab' && drop(event));
   useSession.subscribe((now, before) => {
     if (now.entering) isListening = true;
+    else if (hasLabFailed(now)) takeKeptKeys();
     else if (hasKeptKeys() && isRecipientKnown(now) && !isRecipientKnown(before)) onKept();
   });
 }

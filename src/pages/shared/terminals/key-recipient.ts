@@ -7,6 +7,10 @@ export function isRecipientKnown({ entering, start, view }: Session): boolean {
   return !entering && (start?.outcome === 'resumed' || !isLabLoading);
 }
 
+/** A lab that failed to load will never name its machine. Ask only outside an entry. */
+export const hasLabFailed = (session: Session): boolean =>
+  session.trouble?.kind === 'failure' && !isRecipientKnown(session);
+
 /**
  * Whether a terminal that has just come into view may take the keys that were typed before any had the focus. The default
  * terminal can be in view for a moment before the dock has turned to a new lab's first machine.
