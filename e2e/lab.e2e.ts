@@ -55,6 +55,29 @@ test('a command typed for me arrives in a terminal that has yet to be opened', a
   await expect.poll(() => student.screen('node2')).toMatch(/# nmcli con add [\s\S]*nmcli con up eth1$/);
 });
 
+test('a command typed for me replaces the last one, unless I have changed it', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en');
+  await new LabColumn(page).openStep(1);
+  const block = page.locator('.lab-panel .command').first();
+  const copies = async () => (await student.screen('node2')).match(/nmcli con add/g)?.length;
+  const typeForMe = async () => {
+    await block.getByRole('button', { name: 'node2', exact: true }).click();
+    await block.getByRole('button', { name: 'Type it for me' }).click();
+  };
+
+  await typeForMe();
+  await expect.poll(copies).toBe(1);
+  await typeForMe();
+  await page.keyboard.type(' #mine');
+  await expect.poll(() => student.screen('node2')).toMatch(/#mine$/);
+  expect(await copies()).toBe(1);
+
+  await typeForMe();
+  await expect.poll(copies).toBe(2);
+  expect(await student.screen('node2')).toContain('#mine');
+});
+
 test('the first lab leads a newcomer to a shorter one, and back', async ({ page }) => {
   const student = new Student(page);
   await student.open('en');

@@ -18,6 +18,7 @@ import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
 import { hasHardwareWebgl } from './webgl-support';
 
 const SCROLLBACK_LINES = 2_000;
+const BACKSPACE = '\x7f';
 /** Added to the font size because the WebGL renderer rounds the cell width down, and 6.999 px would become 6. */
 const SIZE_MARGIN = 0.02;
 /** Creating a WebGL context is slow, so it is postponed until well after the first prompt. */
@@ -40,6 +41,8 @@ export class MachineTerminal {
   #pendingText: string | null = null;
   /** Keys that were pressed after that text, and must not overtake it. */
   #keysAfterText = '';
+  /** The text that was last typed for the user, until the user presses a key. */
+  #untouchedText = '';
   #visible = false;
   #isRendered = true;
   #webgl: { dispose(): void } | null = null;
@@ -179,7 +182,12 @@ export class MachineTerminal {
     if (text === null || !this.#shell.isReady || !this.#opened) return;
     const keys = this.#keysAfterText;
     [this.#pendingText, this.#keysAfterText] = [null, ''];
+
+    // After a second click, the two commands would otherwise run as one.
+    if (this.#untouchedText !== '') this.#send(BACKSPACE.repeat([...this.#untouchedText].length));
     this.xterm.paste(text);
+    this.#untouchedText = text;
+
     if (keys !== '') this.#send(keys);
   }
 
@@ -220,6 +228,7 @@ export class MachineTerminal {
 
   #send(data: string): void {
     this.hasUserInput = true;
+    this.#untouchedText = '';
     this.#awaitingOutput = data === '\r';
     if (this.#pendingText !== null && this.#shell.isRunning) this.#keysAfterText += data;
     else this.#shell.send(data);
