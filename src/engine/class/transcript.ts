@@ -1,10 +1,10 @@
-import { entryOf } from '../../kernel/records';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { InputAction } from '../replay/input-log';
 import type { ReplayObserver } from '../replay/player';
 import { faultLabel } from '../timeline/fault-label';
 import { type Run, timelineOf } from './run';
+import { TypedLine } from './typed-line';
 
 /** A command line or a fault. */
 export interface Step {
@@ -56,31 +56,19 @@ export class Transcript implements ReplayObserver {
   }
 }
 
-const KEY_SYMBOLS: Readonly<Record<string, string>> = { A: '↑', B: '↓', C: '→', D: '←', '\t': '⇥', '\x1b': '⎋' };
-const KEYS = /\x1b(?:\[[\d;]*|O)([A-Za-z~])|./gsu;
-
 /** The lines of a run as they were typed, read from the log alone. Keys whose effect needs the simulator appear as symbols. */
 export function typedSteps(run: Run): Step[] {
   const steps: Step[] = [];
-  const terminals = new Map<number, { readonly machine: string; line: string[] }>();
+  const terminals = new Map<number, { readonly machine: string; readonly line: TypedLine }>();
   for (const { time, deed } of timelineOf(run)) {
-    if (deed.kind === 'open') terminals.set(deed.terminal, { machine: deed.machine, line: [] });
+    if (deed.kind === 'open') terminals.set(deed.terminal, { machine: deed.machine, line: new TypedLine() });
     if (deed.kind === 'fault') steps.push({ time, machine: null, text: faultLabel(deed.request) });
     if (deed.kind === 'answer') steps.push({ time, machine: 'lab', text: `answer ${deed.goal} ${deed.text}` });
     if (deed.kind === 'upload')
       steps.push({ time, machine: terminals.get(deed.terminal)?.machine ?? null, text: uploadText(deed) });
     const terminal = deed.kind === 'keys' && terminals.get(deed.terminal);
     if (!terminal) continue;
-    for (const [key, sequence] of deed.data.matchAll(KEYS)) {
-      if (key === '\x7f') terminal.line.pop();
-      else if (key === '\x15') terminal.line = [];
-      else if (sequence || key < ' ')
-        terminal.line.push(entryOf(KEY_SYMBOLS, sequence ?? key) ?? (key === '\x03' ? '^C' : ''));
-      else terminal.line.push(key);
-      if (!'\r\n\x03'.includes(key)) continue;
-      const text = terminal.line.splice(0).join('');
-      if (text !== '') steps.push({ time, machine: terminal.machine, text });
-    }
+    for (const text of terminal.line.read(deed.data)) steps.push({ time, machine: terminal.machine, text });
   }
   return steps.slice(0, STEPS_MAX);
 }
