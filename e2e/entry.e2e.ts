@@ -111,6 +111,16 @@ test('keys for a lab that fails to load run nowhere', async ({ page }) => {
   expect(await student.screen('node1')).not.toContain('early');
 });
 
+test('keys for a lab that is still loading do not follow me to another', async ({ page }) => {
+  await arriveBeforeLab(page);
+  await page.keyboard.type('echo early\n');
+  await page.goto('./#lab=first-cluster');
+  await page.locator('[data-goal="together"]').waitFor({ state: 'attached' });
+
+  await page.locator('.terminal-panel[data-machine="node1"]').click();
+  await expectKeysKept(page, 'node1');
+});
+
 test("a returning student's link to a new lab opens on its first machine", async ({ page }) => {
   await arrive(page, '#lab=first-cluster');
   await expectKeysKept(page, 'node1');

@@ -47,7 +47,7 @@ const dataOf = (key: string) => (key.length === 1 ? key : EDITING_KEYS.get(key))
 /** Space and Enter operate the focused control, unless they continue a command. */
 function keepPressedKey(event: KeyboardEvent): void {
   const { key, target, ctrlKey, altKey, metaKey, defaultPrevented } = event;
-  const isInterrupt = ctrlKey && key === 'c' && hasKeptKeys();
+  const isInterrupt = ctrlKey && key.toLowerCase() === 'c' && hasKeptKeys();
   if (!isListening || (ctrlKey && !isInterrupt) || altKey || metaKey || defaultPrevented) return;
   if (target instanceof Element && target.closest(TAKES_KEYS)) return;
 
@@ -73,6 +73,9 @@ export function keepStrayKeys(onKept: () => void): void {
   addEventListener('pointerdown', drop);
   addEventListener('keyup', (event) => event.key === 'Tab' && drop(event));
   useSession.subscribe((now, before) => {
+    // Keys that waited for a lab aren't meant for the world that the user has chosen instead.
+    if (now.entering && !before.entering && !isRecipientKnown(before)) takeKeptKeys();
+
     if (now.entering) isListening = true;
     else if (hasLabFailed(now)) takeKeptKeys();
     else if (hasKeptKeys() && isRecipientKnown(now) && !isRecipientKnown(before)) onKept();
