@@ -15,10 +15,10 @@ import { renderEarly } from './render-early';
 import { ShellConnection } from './shell-connection';
 import { StickyControl } from './sticky-control';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
+import { Typist } from './typist';
 import { hasHardwareWebgl } from './webgl-support';
 
 const SCROLLBACK_LINES = 2_000;
-const BACKSPACE = '\x7f';
 /** Added to the font size because the WebGL renderer rounds the cell width down, and 6.999 px would become 6. */
 const SIZE_MARGIN = 0.02;
 /** Creating a WebGL context is slow, so it is postponed until well after the first prompt. */
@@ -41,8 +41,7 @@ export class MachineTerminal {
   #pendingText: string | null = null;
   /** Keys that were pressed after that text, and must not overtake it. */
   #keysAfterText = '';
-  /** The text that was last typed for the user, until the user presses a key. */
-  #untouchedText = '';
+  readonly #typist = new Typist();
   #visible = false;
   #isRendered = true;
   #webgl: { dispose(): void } | null = null;
@@ -182,12 +181,7 @@ export class MachineTerminal {
     if (text === null || !this.#shell.isReady || !this.#opened) return;
     const keys = this.#keysAfterText;
     [this.#pendingText, this.#keysAfterText] = [null, ''];
-
-    // After a second click, the two commands would otherwise run as one.
-    if (this.#untouchedText !== '') this.#send(BACKSPACE.repeat([...this.#untouchedText].length));
-    this.xterm.paste(text);
-    this.#untouchedText = text;
-
+    this.#typist.type(this.xterm, text);
     if (keys !== '') this.#send(keys);
   }
 
@@ -228,7 +222,7 @@ export class MachineTerminal {
 
   #send(data: string): void {
     this.hasUserInput = true;
-    this.#untouchedText = '';
+    this.#typist.forget();
     this.#awaitingOutput = data === '\r';
     if (this.#pendingText !== null && this.#shell.isRunning) this.#keysAfterText += data;
     else this.#shell.send(data);
@@ -241,6 +235,7 @@ export class MachineTerminal {
   }
 
   #handlePrompt(): void {
+    this.#typist.forget();
     this.#typePendingText();
     endFirstScreen();
   }

@@ -7,6 +7,7 @@ import { engine } from '../../shared/state/engine';
 import { useSettings } from '../../shared/state/settings';
 import { StickyControl } from '../../shared/terminals/sticky-control';
 import { TERMINAL_FONT, TERMINAL_THEME } from '../../shared/terminals/theme';
+import { Typist } from '../../shared/terminals/typist';
 import { askPlayback } from './ask';
 import { finaleMessages } from './messages';
 
@@ -21,6 +22,7 @@ export class CopyShell {
   readonly #xterm: Terminal;
   readonly #observer: ResizeObserver;
   readonly #stopListening: () => void;
+  readonly #typist = new Typist();
   #hasOutput = false;
   /** Before the first prompt, a paste isn't bracketed, and its lines would run. */
   #pendingText = '';
@@ -57,13 +59,14 @@ export class CopyShell {
   }
 
   press(data: string): void {
+    this.#typist.forget();
     void askPlayback('input', this.id, data);
   }
 
   /** Types text without running it. */
   type(text: string): void {
     this.#pendingText = this.#hasOutput ? '' : text;
-    if (this.#hasOutput) this.#xterm.paste(text.trimEnd());
+    if (this.#hasOutput) this.#typist.type(this.#xterm, text.trimEnd());
     this.focus();
   }
 
@@ -79,6 +82,7 @@ export class CopyShell {
   }
 
   #open(): void {
+    this.#typist.forget();
     void askPlayback('open', this.id, this.#machine, this.#xterm.cols, this.#xterm.rows);
   }
 
