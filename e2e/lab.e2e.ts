@@ -78,6 +78,23 @@ test('a command typed for me replaces the last one, unless I have changed it', a
   expect(await student.screen('node2')).toContain('#mine');
 });
 
+test('several lines are not typed for me unasked while a command runs, since they would run too', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en');
+  await new LabColumn(page).openStep(1);
+  await student.focusTerminal('node1');
+  await page.keyboard.type('echo $((6*7)); cat\n');
+  await expect.poll(() => student.screen('node1')).toContain('\n42');
+
+  await page.locator('.lab-panel .command').first().getByRole('button', { name: 'Type it for me' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Paste multiple lines?' });
+  await expect(dialog).toContainText('2 lines');
+  expect(await student.screen('node1')).not.toContain('nmcli');
+
+  await dialog.getByRole('button', { name: 'Paste' }).click();
+  await expect.poll(() => student.screen('node1')).toContain('nmcli con up eth1');
+});
+
 test('the first lab leads a newcomer to a shorter one, and back', async ({ page }) => {
   const student = new Student(page);
   await student.open('en');

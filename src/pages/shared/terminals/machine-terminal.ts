@@ -181,14 +181,21 @@ export class MachineTerminal {
     if (text === null || !this.#shell.isReady || !this.#opened) return;
     const keys = this.#keysAfterText;
     [this.#pendingText, this.#keysAfterText] = [null, ''];
-    this.#typist.type(this.xterm, text);
+
+    if (this.#wouldRun(text)) this.confirmPaste(text);
+    else this.#typist.type(this.xterm, text);
+
     if (keys !== '') this.#send(keys);
   }
 
-  /** Multi-line pastes need confirmation unless bracketed paste is on, in which case nothing runs before Enter. */
   paste(text: string): void {
-    if (!this.xterm.modes.bracketedPasteMode && /[\r\n]/.test(text.replace(/[\r\n]+$/, ''))) this.confirmPaste(text);
+    if (this.#wouldRun(text)) this.confirmPaste(text);
     else this.xterm.paste(text);
+  }
+
+  /** Several lines run without Enter unless bracketed paste is on. It is off while a command runs. */
+  #wouldRun(text: string): boolean {
+    return !this.xterm.modes.bracketedPasteMode && /[\r\n]/.test(text.replace(/[\r\n]+$/, ''));
   }
 
   setFontSize(size: number): void {
