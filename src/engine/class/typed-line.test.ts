@@ -12,8 +12,17 @@ test.each([
   ['pasted lines', `${pasted('sync\rreboot')}\r`, ['sync', 'reboot']],
   ['a paste that replaces another', `${erased('pcs status')}${pasted('crm_mon -1')}\r`, ['crm_mon -1']],
   ['pasted lines that were erased', `${erased('reboot\recho 안녕')}ls\r`, ['ls']],
+  ['pasted lines that were cancelled', `${pasted('reboot\rls')}\x03`, ['reboot↵ls^C']],
+  ['a pasted line without its newline', `${pasted('reboot\r')}${'\x7f'.repeat(6)}ls\r`, ['ls']],
 ])('reads %s', (_, keys, lines) => {
   expect(new TypedLine().read(keys)).toEqual(lines);
+});
+
+test('goes on reading after a paste that was never closed', () => {
+  const line = new TypedLine();
+  line.read('\x1b[200~');
+
+  expect(line.read('reboot\r')).toEqual(['reboot']);
 });
 
 test('keeps a line until its Enter arrives', () => {
