@@ -78,21 +78,21 @@ test('a command typed for me replaces the last one, unless I have changed it', a
   expect(await student.screen('node2')).toContain('#mine');
 });
 
-test('several lines are not typed for me unasked while a command runs, since they would run too', async ({ page }) => {
+test('several lines typed for me wait until a running command has ended, and then for Enter', async ({ page }) => {
   const student = new Student(page);
   await student.open('en');
   await new LabColumn(page).openStep(1);
   await student.focusTerminal('node1');
-  await page.keyboard.type('echo $((6*7)); cat\n');
+  await page.keyboard.type('echo $((6*7)); read name; echo "hello $name"\n');
   await expect.poll(() => student.screen('node1')).toContain('\n42');
 
   await page.locator('.lab-panel .command').first().getByRole('button', { name: 'Type it for me' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Paste multiple lines?' });
-  await expect(dialog).toContainText('2 lines');
-  expect(await student.screen('node1')).not.toContain('nmcli');
+  await page.keyboard.type('world\n');
+  await expect.poll(() => student.screen('node1')).toMatch(/hello world\n.*# nmcli con add [\s\S]*con up eth1$/);
+  expect(await student.screen('node1')).not.toContain('successfully added');
 
-  await dialog.getByRole('button', { name: 'Paste' }).click();
-  await expect.poll(() => student.screen('node1')).toContain('nmcli con up eth1');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => student.screen('node1')).toContain('successfully activated');
 });
 
 test('the first lab leads a newcomer to a shorter one, and back', async ({ page }) => {

@@ -3,7 +3,7 @@ import type { Speed } from '../../../engine/view';
 import { SITTING_NOT_COPIED } from '../../../lab/format/sitting-key';
 import { getMessages } from '../../messages';
 import { InaccessibleFileError } from '../files/read-file';
-import type { MachineTerminal } from '../terminals/machine-terminal';
+import type { MachineTerminal, TypingOptions } from '../terminals/machine-terminal';
 import { engine } from './engine';
 import { prepareWorld, undoStep } from './entry';
 import { requestPrediction } from './predictions';
@@ -96,10 +96,10 @@ export const act = {
     void engine().ask('lab.watch', { trial }).catch(showError);
   },
   /** Types text into a machine's terminal without running it. */
-  type: (machine: string, text: string) => {
+  type: (machine: string, text: string, options?: TypingOptions) => {
     showTerminal(machine);
     if (useSession.getState().view.playback?.isDebugging) sessionActions.queueForCopy(text);
-    else terminalOf?.(machine).type(text);
+    else terminalOf?.(machine).type(text, options);
   },
   showTerminal: (machine: string) => showTerminal(machine),
   showTopology: () => revealTopology(),

@@ -24,6 +24,11 @@ const SIZE_MARGIN = 0.02;
 /** Creating a WebGL context is slow, so it is postponed until well after the first prompt. */
 const WEBGL_AFTER_MS = 3_000;
 
+export interface TypingOptions {
+  /** Several lines don't wait for a running command to end. A lecturer's remote control sends their Enter right behind. */
+  readonly mayRun?: boolean;
+}
+
 /**
  * The terminal of one machine. It lives outside React for the lifetime of the page. Panels adopt its DOM node, so the
  * screen and scrollback survive layout changes.
@@ -41,6 +46,7 @@ export class MachineTerminal {
   #pendingText: string | null = null;
   /** Keys that were pressed after that text, and must not overtake it. */
   #keysAfterText = '';
+  #mayRun = false;
   readonly #typist = new Typist();
   #visible = false;
   #isRendered = true;
@@ -160,8 +166,9 @@ export class MachineTerminal {
   }
 
   /** Puts text on the command line without running it, waiting for the prompt if necessary. */
-  type(text: string): void {
+  type(text: string, { mayRun = false }: TypingOptions = {}): void {
     this.#shell.reopen();
+    this.#mayRun = mayRun;
     this.#pendingText = text.replace(/\n+$/, '');
     this.#keysAfterText = '';
     this.#typePendingText();
@@ -175,16 +182,20 @@ export class MachineTerminal {
     this.#keysAfterText = '';
   }
 
+  /** The first terminal's shell can be ready before its panel, and xterm can't paste until it is opened. */
+  get #canPaste(): boolean {
+    return this.#shell.isReady && this.#opened;
+  }
+
   #typePendingText(): void {
     const text = this.#pendingText;
-    // The first terminal's shell can be ready before its panel, and xterm can't paste until it is opened.
-    if (text === null || !this.#shell.isReady || !this.#opened) return;
+    if (text === null || !this.#canPaste) return;
+
     const keys = this.#keysAfterText;
+    if (this.#wouldRun(text) && !this.#mayRun && keys === '') return;
+
     [this.#pendingText, this.#keysAfterText] = [null, ''];
-
-    if (this.#wouldRun(text)) this.confirmPaste(text);
-    else this.#typist.type(this.xterm, text);
-
+    this.#typist.type(this.xterm, text);
     if (keys !== '') this.#send(keys);
   }
 
@@ -231,7 +242,7 @@ export class MachineTerminal {
     this.hasUserInput = true;
     this.#typist.forget();
     this.#awaitingOutput = data === '\r';
-    if (this.#pendingText !== null && this.#shell.isRunning) this.#keysAfterText += data;
+    if (this.#pendingText !== null && this.#shell.isRunning && !this.#canPaste) this.#keysAfterText += data;
     else this.#shell.send(data);
   }
 
@@ -250,6 +261,8 @@ export class MachineTerminal {
   #handleOutput(): void {
     if (this.#awaitingOutput && !this.#webgl) renderEarly(this.xterm);
     this.#awaitingOutput = false;
+    this.#typePendingText();
+
     const { unseen } = useSession.getState();
     // The first prompt of a terminal that was never used is no news.
     if (this.hasUserInput && !this.#visible && !unseen.has(this.#machine))

@@ -70,7 +70,7 @@ export function useRemote() {
     if (!command) return;
     if (typed) return terminalOf(command.machine).xterm.input('\r');
     showInText(command);
-    act.type(command.machine, command.text);
+    act.type(command.machine, command.text, { mayRun: true });
     setPlace({ at, typed: true });
   };
   const back = () => {

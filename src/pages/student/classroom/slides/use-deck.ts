@@ -60,7 +60,8 @@ export function useDeck() {
     if (next.kind !== 'command') return go(to, 'shown');
     const { machine, text, isLiteral } = next;
     // The command works as it is written too, so a failed download needs no report.
-    act.type(machine, isLiteral ? text : await respell(text, useSession.getState().view.tools).catch(() => text));
+    const command = isLiteral ? text : await respell(text, useSession.getState().view.tools).catch(() => text);
+    act.type(machine, command, { mayRun: true });
     go(to, 'typed');
   };
   const forward = () => {
