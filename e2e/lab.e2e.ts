@@ -95,6 +95,23 @@ test('several lines typed for me wait until a running command has ended, and the
   await expect.poll(() => student.screen('node1')).toContain('successfully activated');
 });
 
+test('lines that wait for a command are dropped if it ends the shell', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en');
+  await new LabColumn(page).openStep(1);
+  await student.focusTerminal('node1');
+  await page.keyboard.type('echo $((6*7)); read name; exit\n');
+  await expect.poll(() => student.screen('node1')).toContain('\n42');
+
+  await page.locator('.lab-panel .command').first().getByRole('button', { name: 'Type it for me' }).click();
+  await page.keyboard.press('Enter');
+  await expect.poll(() => student.screen('node1')).toContain('Enter');
+  await page.keyboard.press('Enter');
+  await student.waitForPrompt('node1');
+
+  expect(await student.screen('node1')).not.toContain('nmcli');
+});
+
 test('the first lab leads a newcomer to a shorter one, and back', async ({ page }) => {
   const student = new Student(page);
   await student.open('en');
@@ -122,6 +139,7 @@ test("a guide types into targetcli's shell, and hides a solution until it is ask
     await buttons.nth(at).click();
     await page.keyboard.press('Enter');
     await expect.poll(() => student.screen('node4')).toContain(printed);
+    await expect.poll(() => student.screen('node4')).toMatch(/[>#]$/);
   }
   await page.screenshot({ path: info.outputPath('solution.png') });
   await expect(step).toHaveAttribute('data-done', 'true');

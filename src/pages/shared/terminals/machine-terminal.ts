@@ -89,6 +89,7 @@ export class MachineTerminal {
     this.#shell = new ShellConnection(id, machine, this.xterm, {
       written: () => this.#handleOutput(),
       prompted: () => this.#handlePrompt(),
+      closing: () => this.#handleClosing(),
       offer: (offer) => this.offer(offer),
     });
   }
@@ -256,6 +257,11 @@ export class MachineTerminal {
     this.#typist.forget();
     this.#typePendingText();
     endFirstScreen();
+  }
+
+  /** Lines that waited for a command to end aren't meant for the next shell. */
+  #handleClosing(): void {
+    if (this.#canPaste) this.cancelTyping();
   }
 
   #handleOutput(): void {

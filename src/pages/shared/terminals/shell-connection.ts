@@ -32,6 +32,7 @@ interface ShellEvents {
   written(): void;
   /** The shell is ready for input. */
   prompted(): void;
+  closing(): void;
   offer(offer: Offer | null): void;
 }
 
@@ -170,6 +171,7 @@ export class ShellConnection {
   }
 
   #close(why: CloseReason): void {
+    this.#events.closing();
     this.#output.flush();
     this.#events.offer(null);
     clearTimeout(this.#promptTimeout);
