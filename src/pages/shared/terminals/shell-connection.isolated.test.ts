@@ -29,7 +29,12 @@ const print = (data: string) => notify({ kind: 'terminal.output', terminal, data
 /** The screen's words after an entry, before and during which the last shell went on printing. */
 async function screenAfterEntry(isDiscarded: boolean): Promise<string[]> {
   const xterm = new Terminal();
-  const shell = new ShellConnection(terminal, 'node2', xterm, { written() {}, prompted() {}, offer() {} });
+  const shell = new ShellConnection(terminal, 'node2', xterm, {
+    written() {},
+    prompted() {},
+    closing() {},
+    offer() {},
+  });
   shell.connect();
   print('\r\n'.repeat(200));
   print('paced ');
