@@ -108,6 +108,7 @@ test('lines that wait for a command are dropped if it ends the shell', async ({ 
   await expect.poll(() => student.screen('node1')).toContain('Enter');
   await page.keyboard.press('Enter');
   await student.waitForPrompt('node1');
+  await student.type('echo done', 'node1');
 
   expect(await student.screen('node1')).not.toContain('nmcli');
 });

@@ -60,3 +60,18 @@ test('a screen that is kept gets all output that was waiting', async () => {
 test('a wiped screen gets nothing that the last shell printed', async () => {
   expect(await screenAfterEntry(true)).toEqual(['next']);
 });
+
+// Text that is asked for during an undo is meant for the next shell, and must outlive this one.
+test.each([
+  ['exit', 1],
+  ['power', 1],
+  ['replaced', 0],
+  ['lab', 0],
+] as const)('a shell that closes for "%s" reports its end %i times', (why, times) => {
+  const closing = vi.fn();
+  new ShellConnection(terminal, 'node2', new Terminal(), { written() {}, prompted() {}, closing, offer() {} });
+
+  notify({ kind: 'terminal.closed', terminal, why });
+
+  expect(closing).toHaveBeenCalledTimes(times);
+});

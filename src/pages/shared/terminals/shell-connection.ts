@@ -32,6 +32,7 @@ interface ShellEvents {
   written(): void;
   /** The shell is ready for input. */
   prompted(): void;
+  /** The shell is ending while its world goes on. */
   closing(): void;
   offer(offer: Offer | null): void;
 }
@@ -171,7 +172,7 @@ export class ShellConnection {
   }
 
   #close(why: CloseReason): void {
-    this.#events.closing();
+    if (why === 'exit' || why === 'power') this.#events.closing();
     this.#output.flush();
     this.#events.offer(null);
     clearTimeout(this.#promptTimeout);
