@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { parseScript } from '../src/simulation/scripts/script';
 import { LabColumn } from './lab-column';
 import { type Language, Student } from './student';
@@ -78,15 +78,22 @@ test('a command typed for me replaces the last one, unless I have changed it', a
   expect(await student.screen('node2')).toContain('#mine');
 });
 
-test('several lines typed for me wait until a running command has ended, and then for Enter', async ({ page }) => {
+/** Clicks a block of two lines while `command` runs on node1. */
+async function askForLinesDuring(page: Page, command: string): Promise<Student> {
   const student = new Student(page);
   await student.open('en');
   await new LabColumn(page).openStep(1);
   await student.focusTerminal('node1');
-  await page.keyboard.type('echo $((6*7)); read name; echo "hello $name"\n');
+  await page.keyboard.type(`echo $((6*7)); ${command}\n`);
   await expect.poll(() => student.screen('node1')).toContain('\n42');
 
   await page.locator('.lab-panel .command').first().getByRole('button', { name: 'Type it for me' }).click();
+  return student;
+}
+
+test('several lines typed for me wait until a running command has ended, and then for Enter', async ({ page }) => {
+  const student = await askForLinesDuring(page, 'read name; echo "hello $name"');
+
   await page.keyboard.type('world\n');
   await expect.poll(() => student.screen('node1')).toMatch(/hello world\n.*# nmcli con add [\s\S]*con up eth1$/);
   expect(await student.screen('node1')).not.toContain('successfully added');
@@ -96,14 +103,8 @@ test('several lines typed for me wait until a running command has ended, and the
 });
 
 test('lines that wait for a command are dropped if it ends the shell', async ({ page }) => {
-  const student = new Student(page);
-  await student.open('en');
-  await new LabColumn(page).openStep(1);
-  await student.focusTerminal('node1');
-  await page.keyboard.type('echo $((6*7)); read name; exit\n');
-  await expect.poll(() => student.screen('node1')).toContain('\n42');
+  const student = await askForLinesDuring(page, 'read name; exit');
 
-  await page.locator('.lab-panel .command').first().getByRole('button', { name: 'Type it for me' }).click();
   await page.keyboard.press('Enter');
   await expect.poll(() => student.screen('node1')).toContain('Enter');
   await page.keyboard.press('Enter');
