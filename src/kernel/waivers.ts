@@ -1,3 +1,4 @@
+/** Worlds store these texts, so they never change. `simulation/migration/earlier-behaviours.ts` decides which worlds get them. */
 import type { World } from '../world/world';
 
 /** sbd's refusal has no fixed message, so its waiver has a name. */
@@ -47,6 +48,3 @@ export const LENIENT_AGENTS = 'resource agents: lenient in bad states';
 
 /** Apache once took the first virtual host that fitted, even if a later one had the very address. */
 export const FIRST_VIRTUAL_HOST = 'httpd: first virtual host that fits';
-
-/** Whether a world has a device whose agent `EVERY_PLUG` concerns. */
-export const hasPduOrVcenter = ({ rack, vcenter }: World): boolean => Boolean(rack?.pdus.length || vcenter);

@@ -1,9 +1,10 @@
 import { seedRandom } from '../../kernel/random';
+import { RELEASE } from '../../kernel/release';
 import { type Catalogue, LoadedLab } from '../../lab/catalogue';
-import { featuresOf } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameStart } from '../../lab/format/revision';
+import { hasSameSetUp } from '../../simulation/migration/waivers-of-release';
 import { withToolSet } from '../../simulation/tool-set';
 import { portOf } from '../labs/lab-registry';
 import type { LabPort } from '../ports';
@@ -36,7 +37,7 @@ export async function stageWithLab(
     async start(start, begunIn = release) {
       if (course && hasSameStart(course, files)) return stage.start(start);
       // A site's prepared fencing, and what a set-up loses, are those of the release in which the run began.
-      const losesOtherwise = featuresOf({}, begunIn).realDataLoss !== loaded.lab.features.realDataLoss;
+      const losesOtherwise = !hasSameSetUp(begunIn ?? RELEASE, loaded.lab.release);
       if (begunIn !== release && (loaded.lab.topology?.pdus || losesOtherwise))
         return (await stageWithLab(stage, name, files, begunIn)).start(start);
       if (!course || loaded.lab.values.size > 0) return withToolSet(await lab.start(start.seed), start.tools);

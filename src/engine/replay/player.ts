@@ -1,10 +1,10 @@
 import { entryOf } from '../../kernel/records';
-import { isBefore } from '../../kernel/release';
 import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
 import { recordAnswer } from '../../simulation/answers';
 import { finishWork } from '../../simulation/deadline';
 import { isTerminalLocked, LockedError, requireUnlocked } from '../../simulation/locks';
+import { inputRulesOf } from '../../simulation/migration/waivers-of-release';
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -81,11 +81,7 @@ export class Player {
     this.#options = options;
     this.simulation = stage.factory.run(world, this.#labHost());
     const { processes } = this.simulation;
-    if (processes) processes.continuesLines = !isBefore(releaseOf(to.branch), '1.1.0');
-    if (processes) processes.recoversEditors = !isBefore(releaseOf(to.branch), '1.2.0');
-    if (processes) processes.abandonsLines = !isBefore(releaseOf(to.branch), '1.2.0');
-    if (processes) processes.cachesWrites = !isBefore(releaseOf(to.branch), '1.3.0');
-    if (processes) processes.sparesHereDocuments = !isBefore(releaseOf(to.branch), '1.3.0');
+    if (processes) Object.assign(processes, inputRulesOf(releaseOf(to.branch)));
 
     this.log = new InputLog(this.simulation, origin, releaseOf(to.branch));
     this.clock = new ReplayClock(this.simulation.runtime, (seen) => {

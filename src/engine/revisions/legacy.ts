@@ -1,19 +1,8 @@
-import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { isBefore, RELEASE } from '../../kernel/release';
-import {
-  EVERY_PLUG,
-  FIRST_VIRTUAL_HOST,
-  hasPduOrVcenter,
-  LENIENT_AGENTS,
-  LENIENT_DRBD_PROBE,
-  LOOSE_DIRECTIVES,
-  MILD_DATA_LOSS,
-  MILD_MULTIPATH,
-  withWaiver,
-} from '../../kernel/waivers';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameGoal, hasSameStart, labRevision } from '../../lab/format/revision';
+import { behavioursFor, withWaiversOf } from '../../simulation/migration/waivers-of-release';
 import type { World } from '../../world/world';
 import type { Result } from '../class/result';
 import { entriesOf, type Run } from '../class/run';
@@ -47,16 +36,11 @@ export async function releasedLabOf({ start: { lab }, legs: [first] }: Run): Pro
 
 /** A start world with the defaults that `release` had, in which the directives that it accepted still pass. */
 export async function asReleaseBegan(today: World, release: string, factory: SimulationFactory) {
-  let world = isBefore(release, '1.3.0') ? await factory.withEarlierPrograms(today) : today;
-  if (isBefore(release, '1.3.0') && hasPduOrVcenter(world)) world = withWaiver(world, EVERY_PLUG);
-  if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_DATA_LOSS);
-  if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, LENIENT_DRBD_PROBE);
-  if (isBefore(release, '1.3.0') && world.lab) world = withWaiver(world, MILD_MULTIPATH);
-  if (isBefore(release, '1.3.0')) world = withWaiver(world, FIRST_VIRTUAL_HOST);
-  if (isBefore(release, '1.3.0')) world = withWaiver(world, LENIENT_AGENTS);
-  if (isBefore(release, '1.1.1')) world = withWaiver(world, LOOSE_DIRECTIVES);
-  if (/^0\.[1-5]\./.test(release)) world = withLabelEnforcement(world, false);
-  return /^0\.[12]\./.test(release) ? factory.withEarlierDefaults(world) : world;
+  let world = withWaiversOf(today, release, 'replayed');
+  for (const { rebuild } of behavioursFor(today, release, 'replayed'))
+    if (rebuild) world = await rebuild(world, factory);
+
+  return world;
 }
 
 /** Results from before 0.2.0 name no revision, only the fingerprint of their lab's folder. */

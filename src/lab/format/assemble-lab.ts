@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { RELEASE } from '../../kernel/release';
 import { expandRanges, parseScript, ScriptError } from '../../simulation/scripts/script';
 import type { Mistake } from '../../text/mistake';
 import { inBoth } from '../../text/translated';
@@ -76,6 +77,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
   const lab: Lab = {
     id: name ?? file.id,
     features,
+    release: parts.release ?? RELEASE,
     exercise: file.exercise ?? null,
     title: shownTitle(file.title),
     duration: file.duration,

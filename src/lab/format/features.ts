@@ -86,16 +86,6 @@ export const FIRST_RELEASE = {
   survivalIsFinal: '1.0.0',
   /** The student's cached writes reach the disks before a trial begins. */
   flushedWrites: '1.2.0',
-  /** A prepared cluster has a fence device for each outlet of a PDU. */
-  devicePerOutlet: '1.3.0',
-  /** A lab's set-up loses data as real kernels do. */
-  realDataLoss: '1.3.0',
-  /** In a lab's set-up, DRBD's probe fails outside a clone. */
-  strictDrbdProbe: '1.3.0',
-  /** In a lab's set-up, multipathd makes a map over the disk of an active volume. */
-  mapOverVolume: '1.3.0',
-  /** In a lab's set-up, resource agents fail in bad states as the recorded ones do. */
-  strictAgents: '1.3.0',
   /** A few unneeded ports don't fail the trial `weaknesses`. */
   sparePorts: '1.3.0',
   /** An exported world doesn't draw the random numbers again with which it was built. */

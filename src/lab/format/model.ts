@@ -183,6 +183,8 @@ export interface Lab {
   readonly id: string;
   /** What its format stands for. */
   readonly features: Features;
+  /** The release whose start and grading it has. An earlier one only for that release's stored work. */
+  readonly release: string;
   readonly exercise: string | null;
   readonly title: Translated;
   /** Expected minutes of work. */

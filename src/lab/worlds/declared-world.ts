@@ -1,11 +1,11 @@
 import { seedRandom } from '../../kernel/random';
-import { EVERY_PLUG, withWaiver } from '../../kernel/waivers';
+import { RELEASE } from '../../kernel/release';
 import { writeFile } from '../../machine/files';
 import { installVirtualBox } from '../../programs/virt/virtualbox/installation';
+import { withWaiversOf } from '../../simulation/migration/waivers-of-release';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
 import type { World } from '../../world/world';
-import { featuresOf } from '../format/features';
 import type { TopologyFile } from '../format/schema';
 import type { SiteDisk } from '../format/site/disks';
 import { DEFAULT_NETWORK } from '../format/site/networks';
@@ -26,7 +26,7 @@ export async function declaredWorld(
   base: string,
   topology: TopologyFile,
   seed: number,
-  { devicePerOutlet } = featuresOf({}),
+  release = RELEASE,
 ): Promise<World> {
   const site = planSite(topology, base === 'bare' ? 'bare' : 'ready');
   await SITE_SYSTEMS[site.system].offerPackages();
@@ -43,7 +43,7 @@ export async function declaredWorld(
   if (bmcs.length > 0 || pdus.length > 0) world.rack = { bmcs, pdus: [...pdus], unpowered: [] };
   if (vcenter) world.vcenter = vcenter;
 
-  const equipped = pdus.length > 0 && !devicePerOutlet ? withWaiver(world, EVERY_PLUG) : world;
+  const equipped = withWaiversOf(world, release, 'site');
   const running = await withVolumeGroups(await booted(equipped, Object.keys(world.machines)), site);
   const nodes = site.machines.filter(({ prepared }) => prepared === 'cluster');
   const prepared = nodes.length > 0 ? await withCluster(running, site, nodes) : running;

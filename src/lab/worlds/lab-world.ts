@@ -4,11 +4,11 @@ import { seedRandom } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import type { Pause } from '../../kernel/runtime';
 import { toolSetOf } from '../../kernel/tool-set';
-import { LENIENT_AGENTS, LENIENT_DRBD_PROBE, MILD_DATA_LOSS, MILD_MULTIPATH, withWaiver } from '../../kernel/waivers';
 import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
 import type { CommandResult } from '../../shell/command';
 import { approachDeadline } from '../../simulation/deadline';
+import { withWaiversOf } from '../../simulation/migration/waivers-of-release';
 import { parseWorld, SavedWorldError } from '../../simulation/saved-world';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { firstOutputLine, Sandbox } from '../../simulation/scripts/sandbox';
@@ -65,7 +65,7 @@ export async function labWorld(
   const lab = template.variant(seed);
   const { source, after, minutes, locked } = lab;
   const origin = await placed(source.place([after === null ? 'world' : 'after']), () =>
-    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents, lab.features),
+    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents, lab.release),
   );
   const base = await withToolSet(withLabelEnforcement(origin, lab.enforcesLabels), lab.tools);
   if (toolSetOf(base) !== toolSetOf(lab))
@@ -136,8 +136,8 @@ function reseeded(exported: World, lab: Lab, seed: number): World {
 }
 
 async function namedWorld(lab: Lab, seed: number): Promise<World> {
-  const { world: name, topology, files, features } = lab;
-  if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed, features);
+  const { world: name, topology, files, release } = lab;
+  if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed, release);
   try {
     if (!Object.hasOwn(files, name)) return await startWorld(name, seed);
     const bytes = bytesOf(entryOf(files, name) as string);
@@ -177,7 +177,7 @@ async function solvedWorld(
   seed: number,
   find: FindLab,
   dependents: readonly string[],
-  { strictDrbdProbe }: Lab['features'],
+  release: string,
 ): Promise<World> {
   if (dependents.includes(id)) throw new MistakeError(FIELDS.circle([...dependents, id]));
   try {
@@ -187,8 +187,8 @@ async function solvedWorld(
     const solution = solutionToFollow(lab);
 
     // An earlier release's result began where this solution ended then.
-    const isLenient = !strictDrbdProbe && solution.steps.some(({ command }) => command.includes('linbit:drbd'));
-    const start = isLenient ? withWaiver(today, LENIENT_DRBD_PROBE) : today;
+    const commands = solution.steps.map(({ command }) => command);
+    const start = withWaiversOf(today, release, 'solution', commands);
     return await storedWorld({ builder: 'lab-world', inputs: { start, solution } }, async () => {
       const sandbox = new Sandbox(start);
       await runScript(sandbox, solution);
@@ -206,12 +206,7 @@ async function preparedWorld(lab: Lab, today: World, observer: SetupObserver): P
   const { handouts, before, faults } = lab;
   if (handouts.length === 0 && !before && faults.length === 0) return today;
 
-  let base = today;
-  if (!lab.features.realDataLoss) base = withWaiver(base, MILD_DATA_LOSS);
-  if (!lab.features.strictDrbdProbe) base = withWaiver(base, LENIENT_DRBD_PROBE);
-  if (!lab.features.mapOverVolume) base = withWaiver(base, MILD_MULTIPATH);
-  if (!lab.features.strictAgents) base = withWaiver(base, LENIENT_AGENTS);
-
+  const base = withWaiversOf(today, lab.release, 'setUp');
   const build = () => applySetup(lab, base, observer);
   if (observer.onMoment || observer.onProgress || observer.onStage) return build();
   return storedWorld({ builder: 'lab-world', inputs: { base, handouts, before, faults } }, build);

@@ -5,10 +5,10 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { migrateFencingOffers } from './fencing-offers';
 import { migrateFencingRequests } from './fencing-requests';
-import { findWaivers } from './find-waivers';
 import { addPostgresqlPrograms } from './postgresql-programs';
 import { migrateReplication } from './postgresql-replication';
 import { changeDirectory, type DirectoryChange, machineStates, mapEntries, mapSystems, withFields } from './systems';
+import { waiversOfSaved } from './waivers-of-release';
 
 /**
  * Lets what ran in the release that saved a world start again, although daemons check more now. Files are repaired where no
@@ -25,10 +25,7 @@ export function migrateWorld(saved: World, release: string): World {
   if (lab?.handedIn)
     world = withFields(world, { lab: withFields(lab, { handedIn: migrateWorld(lab.handedIn, release) }) });
   const known = saved.migration?.waivers ?? [];
-  const waivers = new Set([
-    ...known,
-    ...machineStates(world).flatMap((machine) => findWaivers(world, machine, release)),
-  ]);
+  const waivers = new Set([...known, ...waiversOfSaved(world, release)]);
   const isUnchanged = world === saved && waivers.size === known.length;
   const repaired = isUnchanged ? saved : { ...world, migration: { waivers: [...waivers] } };
   return migrateReplication(migrateFencingOffers(migrateFencingRequests(repaired)));

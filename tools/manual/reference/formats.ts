@@ -68,13 +68,6 @@ const CORRECTIONS: Readonly<Record<Correction, string>> = {
   survivalIsFinal: '`survives` fails while the cluster is still reacting.',
   flushedWrites:
     "The student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost.",
-  devicePerOutlet:
-    '`fence_apc_snmp` switches only the first of several outlets, so a prepared cluster has a fence device for each outlet.',
-  realDataLoss:
-    'An fsync saves only its own file, and no repair brings back what [two writers](simulated/storage.md#two-writers) have overwritten.',
-  strictDrbdProbe: "The probe of DRBD's resource agent fails outside a clone.",
-  mapOverVolume: 'multipathd also makes a map over the disk of an active volume.',
-  strictAgents: 'Resource agents [fail in bad states](real-agents.md) as the real ones do.',
   sparePorts: "Up to ten unneeded ports on a machine don't fail the trial `weaknesses`.",
   freshRandomNumbers: "A lab that starts in an exported world doesn't repeat that world's random numbers.",
 };
@@ -120,7 +113,7 @@ export function formatsPage(): string {
     table(['format', 'first release'], NEEDED_RELEASES),
     "Release 0.1.0 doesn't know the field `format`, so a lab for it must leave that field out.",
     '## Corrections in every format',
-    'These corrections apply to every lab, whatever its format. Results that were made with an earlier release keep their grades.',
+    'These corrections apply to every lab, whatever its format. Results that were made with an earlier release keep their grades. What the simulator itself has corrected is listed under [earlier behaviour](earlier-behaviour.md).',
     table(
       ['since', 'correction'],
       (Object.keys(FIRST_RELEASE) as Correction[]).map((each) => [FIRST_RELEASE[each], CORRECTIONS[each]]),

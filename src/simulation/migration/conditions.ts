@@ -1,0 +1,88 @@
+import { COROSYNC_CONF } from '../../corosync/config';
+import { readFileIfThere } from '../../machine/files';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { machineStates } from './systems';
+
+/** Which worlds get an earlier behaviour. */
+export interface Condition {
+  /** For the manual. */
+  readonly text: string;
+  /** `commands` are about to run in the world. */
+  holds(world: World, commands: readonly string[]): boolean;
+}
+
+const onAnyMachine = (test: (machine: Machine) => boolean) => (world: World) => machineStates(world).some(test);
+
+export const ALL: Condition = { text: 'all', holds: () => true };
+
+export const LABS: Condition = { text: 'labs', holds: ({ lab }) => Boolean(lab) };
+
+export const WITH_PDU: Condition = { text: 'with a PDU', holds: ({ rack }) => Boolean(rack?.pdus.length) };
+
+export const WITH_PDU_OR_VCENTER: Condition = {
+  text: 'with a PDU or a vCenter',
+  holds: ({ rack, vcenter }) => Boolean(rack?.pdus.length || vcenter),
+};
+
+export const WITH_DRBD_RESOURCE: Condition = {
+  text: 'if it creates a DRBD resource',
+  holds: (_world, commands) => commands.some((command) => command.includes('linbit:drbd')),
+};
+
+// These two leave the search to the row's `errors`, which may find none.
+export const WITH_THE_ERROR: Condition = { ...ALL, text: 'with an error that their release overlooked' };
+export const RUNNING_SHORT_KEY: Condition = { ...ALL, text: 'if corosync still runs with a key that is too short' };
+
+const ONCE_LENIENT_AGENTS = [
+  ...['apache', 'ethmonitor', 'MailTo', 'nginx', 'Route', 'symlink', 'attribute', 'controld', 'lvmlockd'],
+  ...['IPaddr2', 'IPsrcaddr', 'ping', 'pgsql', 'nfsnotify', 'SysInfo', 'HealthCPU', 'HealthIOWait'],
+  ...['Filesystem', 'drbd', 'exportfs', 'nfsserver', 'iscsi', 'iSCSILogicalUnit', 'iSCSITarget', 'booth-site'],
+];
+
+function hasOnceLenientAgent(machine: Machine): boolean {
+  const cib = readFileIfThere(machine, '/var/lib/pacemaker/cib/cib.xml') ?? '';
+  return ONCE_LENIENT_AGENTS.some((type) => cib.includes(`type="${type}"`));
+}
+
+export const LABS_OR_LENIENT_AGENTS: Condition = {
+  text: 'labs, and clusters that use such an agent',
+  holds: (world) => Boolean(world.lab) || machineStates(world).some(hasOnceLenientAgent),
+};
+
+const hasPostgresql = ({ packages }: Machine) => 'postgresql-server' in packages || 'postgresql-15' in packages;
+
+export const WITH_POSTGRESQL: Condition = { text: 'with PostgreSQL', holds: onAnyMachine(hasPostgresql) };
+
+const SERVER = /^(apache2|haproxy|httpd|nginx|postfix|(mariadb|mysql)-server)$/;
+
+/** The servers' parsers load on demand, so their packages decide. */
+export const WITH_SERVER: Condition = {
+  text: 'with such a server',
+  holds: onAnyMachine(
+    (machine) => hasPostgresql(machine) || Object.keys(machine.packages).some((name) => SERVER.test(name)),
+  ),
+};
+
+function hasLibvirtUsers(machine: Machine): boolean {
+  const [, gid, members] = /^libvirt:[^:]*:(\d+):(.*)/m.exec(readFileIfThere(machine, '/etc/group') ?? '') ?? [];
+  const accounts = (readFileIfThere(machine, '/etc/passwd') ?? '').split('\n');
+  return gid !== undefined && (members !== '' || accounts.some((line) => line.split(':')[3] === gid));
+}
+
+export const WITH_LIBVIRT_USERS: Condition = {
+  text: 'with a user in the group `libvirt`',
+  holds: onAnyMachine(hasLibvirtUsers),
+};
+
+const hasQuorumDevice = (machine: Machine) => /^\s*device\s*\{/m.test(readFileIfThere(machine, COROSYNC_CONF) ?? '');
+
+export const STOPPED_SBD: Condition = {
+  text: 'with sbd and a quorum device',
+  holds: onAnyMachine((machine) => !machine.sbd && machine.packages.sbd !== undefined && hasQuorumDevice(machine)),
+};
+
+export const RUNNING_SBD: Condition = {
+  text: 'if such an sbd still runs',
+  holds: onAnyMachine((machine) => Boolean(machine.sbd && !machine.sbd.checksQuorumDevice) && hasQuorumDevice(machine)),
+};
