@@ -14,6 +14,7 @@ import { Outbox } from '../src/classroom/record/outbox';
 import type { Part } from '../src/classroom/record/parts';
 import { readClass } from '../src/cli/grade/class-inputs';
 import { asTranslated } from '../src/text/translated';
+import { report } from './report';
 
 const STUDENTS = 200;
 const DELAY_MS_MAX = 2_000;
@@ -32,11 +33,6 @@ const clientOf = (link: string) => classClient(link, link.replace(/.*=/, ''));
 const filler = (bytes: number) => randomBytes(bytes / 2).toString('hex');
 const resultOf = ({ id, name }: Member) =>
   JSON.stringify({ quorate: 'result', name, sender: id, lab: randomUUID(), run: filler(30_000) });
-
-function report(line: string, isMet: boolean): void {
-  process.stdout.write(`${isMet ? 'ok    ' : 'FAILED'} ${line}\n`);
-  if (!isMet) process.exitCode = 1;
-}
 
 /**
  * A delay runs from a changed verdict until the instructor's poll has it both in their status and in their record.
@@ -122,15 +118,15 @@ async function load(minutes: number): Promise<void> {
     const at = (share: number) => Number(delays[Math.ceil(share * delays.length) - 1]);
     const missed = [...unseen.values()].flat().length;
     const peak = (Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${server.pid}/status`, 'utf8'))?.[1]) * 1024) / 1e6;
-    report(
-      `${STUDENTS} students, ${minutes} min: ${received} results, ${failures} failed requests, ${missed} changes never seen`,
-      failures + missed === 0,
-    );
-    report(
-      `${delays.length} changes seen after: median ${at(0.5)} ms, 99 % ${at(0.99)} ms, slowest ${at(1)} ms`,
-      at(1) <= DELAY_MS_MAX,
-    );
-    report(`peak memory of the server: ${Math.round(peak)} MB`, peak <= MEMORY_MB_MAX);
+    console.log(`${STUDENTS} students, ${minutes} min: ${received} results, ${delays.length} changes`);
+    report([
+      { name: 'failed', unit: 'requests', value: failures, limit: 0 },
+      { name: 'never seen', unit: 'changes', value: missed, limit: 0 },
+      { name: 'until the median change is seen', unit: 'ms', value: at(0.5) },
+      { name: 'until 99 % are seen', unit: 'ms', value: at(0.99) },
+      { name: 'until the slowest is seen', unit: 'ms', value: at(1), goal: DELAY_MS_MAX },
+      { name: 'peak memory of the server', unit: 'MB', value: peak, goal: MEMORY_MB_MAX },
+    ]);
   } finally {
     await server.kill();
   }
@@ -156,7 +152,10 @@ async function crashes(kills: number): Promise<void> {
   }
   const kept = new Set((await readClass(file)).results.map(({ text }) => text));
   const lost = confirmed.filter((text) => !kept.has(text)).length;
-  report(`${kills} kills: ${lost} of ${confirmed.length} confirmed results lost`, lost === 0 && confirmed.length > 0);
+  report([
+    { name: `confirmed between ${kills} kills`, unit: 'results', value: confirmed.length, limit: 1, atLeast: true },
+    { name: 'of those, lost', unit: 'results', value: lost, limit: 0 },
+  ]);
 }
 
 try {

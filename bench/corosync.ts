@@ -1,9 +1,10 @@
 /** What simulating corosync costs: `node tools/run.mjs bench/corosync.ts`. Simulated seconds per second of the wall. */
 import { performance } from 'node:perf_hooks';
 import { clusterWorld, TestCluster } from '../src/corosync/testcluster';
+import { report } from './report';
 
 /** Least simulated seconds per second of an idle cluster of four nodes. */
-const IDLE_LIMIT = 10_000;
+const IDLE_GOAL = 10_000;
 
 function ratePerSecond(simulatedMs: number, act: () => void): number {
   const begin = performance.now();
@@ -33,7 +34,8 @@ const rates = {
     test.run(600_000);
   }),
 };
-for (const [name, rate] of Object.entries(rates)) console.log(`${name}: ${Math.round(rate)}`);
+for (const [name, value] of Object.entries(rates))
+  report([{ name, unit: 'simulated s/s', value, goal: name === 'idle' ? IDLE_GOAL : undefined, atLeast: true }]);
 
 /** Nodes that start at once, then break into halves and heal: ms of the processor for each. */
 for (const count of [4, 16, 32]) {
@@ -50,8 +52,4 @@ for (const count of [4, 16, 32]) {
     return Math.round(process.cpuUsage(begin).user / 1000);
   });
   console.log(`${count} nodes: ${spent[0]} ms to join, ${spent[1]} to split, ${spent[2]} to heal`);
-}
-if (rates.idle < IDLE_LIMIT) {
-  console.error(`an idle cluster must reach ${IDLE_LIMIT}`);
-  process.exitCode = 1;
 }

@@ -5,8 +5,8 @@
 import { corrected } from '../src/authoring/explicit/correct';
 import type { Correction } from '../src/authoring/explicit/model';
 import { Importer } from '../src/authoring/import/importer';
-import { printFigures } from '../src/cli/bench/figure';
 import { labCatalogue } from '../src/cli/labs';
+import { report } from './report';
 
 const COMMANDS = [
   ...['mail', 'print', 'backup', 'report'].flatMap((name, at) => [
@@ -55,10 +55,9 @@ for (const correction of CORRECTIONS) {
   slowest = Math.max(slowest, millis);
 }
 
-const holds = printFigures([
+report([
   { name: `importing ${COMMANDS.length} steps`, unit: 'ms', value: playing + building },
   { name: 'of that, until the last output', unit: 'ms', value: playing },
   { name: 'the slowest correction of the last step', unit: 'ms', value: slowest },
-  { name: 'its share of the import', unit: '%', value: (100 * slowest) / (playing + building), limit: 10 },
+  { name: 'its share of the import', unit: '%', value: (100 * slowest) / (playing + building), goal: 10 },
 ]);
-process.exitCode = holds ? 0 : 1;

@@ -36,9 +36,9 @@ async function waits(): Promise<Figure[]> {
   }
 
   const prompt = median(prompts);
-  const compared = (name: string, value: number, limit: number): Figure[] => [
+  const compared = (name: string, value: number, goal: number): Figure[] => [
     { name, unit: 'ms', value },
-    { name, unit: "× a lab's prompt", value: value / prompt, limit },
+    { name, unit: "× a lab's prompt", value: value / prompt, goal },
   ];
   const neighbours = await neighbourTimes(browser, url);
 
@@ -63,9 +63,9 @@ async function idle(): Promise<Figure[]> {
       name: `${name}, at first`,
       unit: '% of a core',
       value: chapter.percentAtFirst - glossary.percentAtFirst,
-      limit: IDLE_NOISE_PERCENT,
+      goal: IDLE_NOISE_PERCENT,
     },
-    { name, unit: '% of a core', value: chapter.percent - glossary.percent, limit: IDLE_NOISE_PERCENT },
+    { name, unit: '% of a core', value: chapter.percent - glossary.percent, goal: IDLE_NOISE_PERCENT },
     { name, unit: 'changes', value: chapter.changes, limit: 0 },
   ];
 }
@@ -77,7 +77,7 @@ async function memory(): Promise<Figure[]> {
     { name: 'page and workers after 2 chapters', unit: 'MB', value: afterTwo },
     { name: 'page and workers in the 20th chapter', unit: 'MB', value: inTwentieth },
     { name: 'page and workers after 20 chapters, back in the second', unit: 'MB', value: afterTwenty },
-    { name: 'memory after 20 chapters', unit: '× after 2', value: afterTwenty / afterTwo, limit: MEMORY_RATIO_MAX },
+    { name: 'memory after 20 chapters', unit: '× after 2', value: afterTwenty / afterTwo, goal: MEMORY_RATIO_MAX },
   ];
 }
 

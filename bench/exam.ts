@@ -23,6 +23,7 @@ import { peakMegabytes } from './exam/memory';
 import { lastRelease } from './last-release';
 import { median } from './page/median';
 import { launchBrowser } from './page/site';
+import { report } from './report';
 
 const EXAM = newExamKeys();
 const LINE = 'pcs resource update web op monitor interval=20s\r';
@@ -58,11 +59,6 @@ let peak = 0;
 interface Key {
   readonly pressedAt: number;
   acknowledgedAt?: number;
-}
-
-function report(line: string, isMet: boolean): void {
-  process.stdout.write(`${isMet ? 'ok    ' : 'FAILED'} ${line}\n`);
-  if (!isMet) process.exitCode = 1;
 }
 
 async function every(ms: number, step: () => Promise<unknown>): Promise<void> {
@@ -113,13 +109,14 @@ function reportDelays(phase: string, students: readonly Student[], from: number,
     .map(({ pressedAt, acknowledgedAt = Infinity }) => Math.round(acknowledgedAt - pressedAt))
     .sort((a, b) => a - b);
   const pace = (1000 * delays.length) / (to - from) / students.length;
-  report(`${phase}: ${pace.toFixed(1)} keys a second from each student`, pace >= KEYS_PER_SECOND_MIN);
-
   const at = (share: number) => Number(delays[Math.ceil(share * delays.length) - 1]);
-  report(
-    `${phase}: ${delays.length} keys acknowledged after: median ${at(0.5)} ms, 95 % ${at(0.95)} ms, slowest ${at(1)} ms`,
-    at(0.95) <= DELAY_MS_MAX,
-  );
+
+  report([
+    { name: `${phase}: each student's pace`, unit: 'keys/s', value: pace, goal: KEYS_PER_SECOND_MIN, atLeast: true },
+    { name: `${phase}: until the median key is acknowledged`, unit: 'ms', value: at(0.5) },
+    { name: `${phase}: until 95 % of ${delays.length} keys are`, unit: 'ms', value: at(0.95), goal: DELAY_MS_MAX },
+    { name: `${phase}: until the slowest is`, unit: 'ms', value: at(1) },
+  ]);
 }
 
 function noteMemory(): void {
@@ -154,10 +151,12 @@ function reportWaits(students: readonly Student[], inBrowsers: number[], before:
   const requests = students.map(({ waitedMs }) => waitedMs).sort((a, b) => a - b);
   const request = Number(requests[Math.ceil(0.95 * requests.length) - 1]);
   const wait = request + median(inBrowsers);
-  report(
-    `95 % of ${students.length} students wait ${wait} ms for their paper (request ${request}; browsers ${inBrowsers.join(', ')}); alone in the last release: ${median(before)} ms`,
-    wait <= median(before),
-  );
+
+  console.log(`request: ${request} ms; browsers: ${inBrowsers.join(', ')} ms`);
+  report([
+    { name: 'until a student has their paper, alone in the last release', unit: 'ms', value: median(before) },
+    { name: `until 95 % of ${students.length} students have theirs`, unit: 'ms', value: wait, goal: median(before) },
+  ]);
 }
 
 async function reportClassFile(students: readonly Student[]): Promise<void> {
@@ -170,8 +169,10 @@ async function reportClassFile(students: readonly Student[]): Promise<void> {
   const graded = store.entriesAfter(0).filter(({ key }) => key.startsWith(RECORD) && key.endsWith('/confirmed')).length;
   file.close();
 
-  report(`${graded} of ${finisherCount} ended sittings graded meanwhile`, graded > 0);
-  report(`after a kill, ${short.length} of ${students.length} sittings lack acknowledged input`, short.length === 0);
+  report([
+    { name: `of ${finisherCount} ended, graded meanwhile`, unit: 'sittings', value: graded, goal: 1, atLeast: true },
+    { name: 'lacking acknowledged input after a kill', unit: 'sittings', value: short.length, limit: 0 },
+  ]);
 }
 
 try {
@@ -222,7 +223,7 @@ try {
 
   reportDelays('typing', students, start, half);
   reportDelays('typing and grading', students, half, end);
-  report(`peak memory of the server and its child processes: ${Math.round(peak)} MB`, peak <= MEMORY_MB_MAX);
+  report([{ name: 'peak memory of the server and its child processes', unit: 'MB', value: peak, goal: MEMORY_MB_MAX }]);
   await reportClassFile(students);
   process.stdout.write(`load average: ${loadavg()[0]}\n`);
 } finally {

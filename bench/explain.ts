@@ -19,6 +19,7 @@ import { aftermath, play } from '../src/lab/prover/play';
 import { hashText } from '../src/network/addresses';
 import { MistakeError } from '../src/text/mistake';
 import type { World } from '../src/world/world';
+import { report } from './report';
 import { SLIP_KINDS, type Slip, slipsOf } from './slips';
 
 const NAMED_MIN = 0.9;
@@ -209,6 +210,9 @@ else {
         `${subject} (${own.length}): median ${cause?.toFixed(1)} processor s to the cause (${searching?.toFixed(1)} without replaying the work and the solution), ${repair?.toFixed(1)} to the repair`,
       );
   }
-  const isGood = count(({ verdict }) => verdict === 'named') >= NAMED_MIN * outcomes.length;
-  process.exitCode = isGood && count(({ repair }) => repair === 'fails') === 0 ? 0 : 1;
+  const named = count(({ verdict }) => verdict === 'named');
+  report([
+    { name: 'the line is named', unit: 'of the slips', value: named / outcomes.length, goal: NAMED_MIN, atLeast: true },
+    { name: 'offered and failing', unit: 'repairs', value: count(({ repair }) => repair === 'fails'), limit: 0 },
+  ]);
 }

@@ -6,9 +6,10 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type Figure, printFigures } from '../src/cli/bench/figure';
+import type { Figure } from '../src/cli/bench/figure';
 import { openingFigures } from './grading/opening';
 import { AS_QUICK } from './last-release';
+import { report } from './report';
 
 function testTimes(checkout: string, labs: readonly string[]): number[] {
   const folder = mkdtempSync(resolve(checkout, 'bench/times-'));
@@ -44,4 +45,4 @@ function testFigure(baseline: string, only?: string): Figure {
 const { values } = parseArgs({ options: { baseline: { type: 'string' }, only: { type: 'string' } } });
 if (values.baseline === undefined) throw new Error('Give --baseline.');
 
-process.exitCode = printFigures([testFigure(values.baseline, values.only), ...(await openingFigures())]) ? 0 : 1;
+report([testFigure(values.baseline, values.only), ...(await openingFigures())]);

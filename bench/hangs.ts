@@ -4,7 +4,8 @@
  */
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { type Figure, printFigures } from '../src/cli/bench/figure';
+import type { Figure } from '../src/cli/bench/figure';
+import { report } from './report';
 
 const { values } = parseArgs({ options: { baseline: { type: 'string', default: '.' }, only: { type: 'string' } } });
 
@@ -91,8 +92,8 @@ function patterns(): Figure[] {
 function loops(): Figure[] {
   const costs = measure('.', 'true', LOOPS);
   return [
-    ...costs.map(({ seconds }, index) => ({ name: LOOPS[index] as string, unit: 's', value: seconds, limit: 30 })),
-    { name: 'peak memory', unit: 'MB', value: Math.max(...costs.map(({ megabytes }) => megabytes)), limit: 1024 },
+    ...costs.map(({ seconds }, index) => ({ name: LOOPS[index] as string, unit: 's', value: seconds, goal: 30 })),
+    { name: 'peak memory', unit: 'MB', value: Math.max(...costs.map(({ megabytes }) => megabytes)), goal: 1024 },
   ];
 }
 
@@ -106,11 +107,11 @@ function directories(): Figure[] {
 
   return [
     { name: 'writing, packing and searching 10,000 files', unit: 's', value: large },
-    { name: 'the same', unit: '× 2,500 files', value: large / small, limit: 5 },
+    { name: 'the same', unit: '× 2,500 files', value: large / small, goal: 5 },
     { name: 'making and removing 10,000 files, one process each', unit: 's', value: churned },
   ];
 }
 
 const parts = Object.entries({ patterns, loops, directories });
 const chosen = parts.filter(([name]) => values.only?.split(',').includes(name) ?? true);
-process.exitCode = printFigures(chosen.flatMap(([, figures]) => figures())) ? 0 : 1;
+report(chosen.flatMap(([, figures]) => figures()));

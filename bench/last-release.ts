@@ -2,11 +2,21 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Figure } from '../src/cli/bench/figure';
 import { RELEASE } from '../src/kernel/release';
 import { npm } from '../tools/check/commands';
 
 /** The limit for "no slower than the last release". A tighter one would measure noise. */
 export const AS_QUICK = 1.25;
+
+/** A time here and in the last release, and their ratio. No time counts as less than `shortest`. */
+export function compared(name: string, own: number, earlier: number, limit: number, shortest = 0): Figure[] {
+  return [
+    { name, unit: 'ms', value: own },
+    { name: `${name}, in the last release`, unit: 'ms', value: earlier },
+    { name, unit: '× the last release', value: Math.max(own, shortest) / Math.max(earlier, shortest), limit },
+  ];
+}
 
 /** The last row of the table of past releases. A release itself is compared with the one before it. */
 function lastReleaseCommit(): string {

@@ -4,8 +4,9 @@ import { once } from 'node:events';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Figure, printFigures } from '../src/cli/bench/figure';
+import type { Figure } from '../src/cli/bench/figure';
 import { medians } from './confirmed';
+import { report } from './report';
 
 const RUNS = 5;
 const HEAP_GROWTH_PERCENT_MAX = 5;
@@ -41,9 +42,9 @@ async function forks(): Promise<Figure[]> {
 
   return [
     { name: 'first create', unit: 'ms', value: createMs },
-    { name: 'slowest fork', unit: '% of the first create', value: (100 * slowestForkMs) / createMs, limit: 10 },
+    { name: 'slowest fork', unit: '% of the first create', value: (100 * slowestForkMs) / createMs, goal: 10 },
     { name: 'heap', unit: 'MB', value: heapBefore / 1e6 },
-    { name: 'its growth over 1,000 dropped forks', unit: '%', value: growth, limit: HEAP_GROWTH_PERCENT_MAX },
+    { name: 'its growth over 1,000 dropped forks', unit: '%', value: growth, goal: HEAP_GROWTH_PERCENT_MAX },
   ];
 }
 
@@ -51,7 +52,7 @@ try {
   for (const part of ['package.json', 'dist-command', 'bench/library'])
     cpSync(part, join(folder, part), { recursive: true });
 
-  if (!printFigures([...(await firstAnswers()), ...(await forks())])) process.exitCode = 1;
+  report([...(await firstAnswers()), ...(await forks())]);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -1,12 +1,13 @@
 /*
  * `npm run bench [-- NAME…] [--baseline CHECKOUT] [--only ID,…]`: runs each benchmark on this checkout and on the last
  * release, one right after the other. A machine's speed varies more than the code's does, so only their ratio has a limit.
+ * A run fails for a missed limit, which is a regression. Goals are only printed.
  */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { BENCH_NAMES, RECORDINGS } from '../src/cli/bench';
-import { type Figure, printFigures, slowdownOf } from '../src/cli/bench/figure';
+import { againstBaseline, type Figure, printFigures } from '../src/cli/bench/figure';
 import { confirmed, medians } from './confirmed';
 import { lastRelease } from './last-release';
 
@@ -62,11 +63,7 @@ function compareWait(name: string): boolean {
   );
 }
 
-function engineFigures(name: string): Figure[] {
-  const own = figuresOf('.', name);
-  const earlier = own.some(({ isCompared }) => isCompared) ? figuresOf(baseline, name) : [];
-  return own.flatMap((figure) => [figure, ...slowdownOf(figure, earlier)]);
-}
+const engineFigures = (name: string) => againstBaseline(figuresOf('.', name), () => figuresOf(baseline, name));
 
 async function compare(name: string): Promise<boolean> {
   if (name === 'page') return comparePage();
@@ -85,5 +82,5 @@ for (const name of names) {
   if (!(await compare(name))) failed.push(name);
   console.log(`${name} took ${Math.round((performance.now() - began) / 1000)} s`);
 }
-console.log(failed.length > 0 ? `Failed: ${failed.join(', ')}` : 'All figures are within their limits.');
+console.log(failed.length > 0 ? `Failed: ${failed.join(', ')}` : 'No regression against the last release.');
 process.exitCode = failed.length > 0 ? 1 : 0;

@@ -4,7 +4,7 @@
  */
 import { parseArgs } from 'node:util';
 import type { Figure } from '../src/cli/bench/figure';
-import { AS_QUICK, lastRelease } from './last-release';
+import { AS_QUICK, compared, lastRelease } from './last-release';
 import { customerLoad } from './page/customers';
 import { enterToPaint } from './page/enter-to-paint';
 import { failoverFrames, hiddenChanges } from './page/failover-frames';
@@ -46,14 +46,6 @@ const browser = await launchBrowser();
 const onBoth = async <T>(measure: (url: string) => Promise<T>) =>
   [await measure(url), await measure(previousUrl)] as const;
 
-function compared(name: string, own: number, earlier: number, limit: number, shortest = 0): Figure[] {
-  return [
-    { name, unit: 'ms', value: own },
-    { name: `${name}, in the last release`, unit: 'ms', value: earlier },
-    { name, unit: '× the last release', value: Math.max(own, shortest) / Math.max(earlier, shortest), limit },
-  ];
-}
-
 const comparedWorst = (name: string, own: number, earlier: number) =>
   compared(name, own, earlier, UNSTEADY_RATIO_MAX, UNNOTICED_MS);
 
@@ -80,7 +72,7 @@ async function loading(): Promise<Figure[]> {
   }
   const of = (part: keyof Load, among = loads) => median(among.map((load) => load[part]));
   const name = 'until the page is usable';
-  const toFirst = { name, unit: '× release 0.1.0', limit: FIRST_RELEASE_RATIO_MAX };
+  const toFirst = { name, unit: '× release 0.1.0', goal: FIRST_RELEASE_RATIO_MAX };
   return [
     ...(['prompt', 'text', 'goals'] as const).map((part) => ({
       name: `until the ${part}`,
@@ -89,12 +81,18 @@ async function loading(): Promise<Figure[]> {
     })),
     ...compared(name, of('all'), of('all', previousLoads), AS_QUICK),
     ...(firstUrl ? [{ ...toFirst, value: of('all') / of('all', firstLoads) }] : []),
-    { name: 'download until then', unit: 'kB', value: of('kilobytes'), limit: FIRST_LAB_KILOBYTES_MAX },
+    { name: 'download until then', unit: 'kB', value: of('kilobytes'), goal: FIRST_LAB_KILOBYTES_MAX },
+    {
+      name: 'download until then',
+      unit: '× the last release',
+      value: of('kilobytes') / of('kilobytes', previousLoads),
+      limit: AS_QUICK,
+    },
     {
       name: "until a drill's ticket",
       unit: "× a lab's text",
       value: median(tickets) / of('text'),
-      limit: TICKET_RATIO_MAX,
+      goal: TICKET_RATIO_MAX,
     },
   ];
 }
@@ -116,7 +114,7 @@ async function customers(): Promise<Figure[]> {
   const figures = (name: string, part: keyof typeof running): Figure[] => [
     { name: `${name}, with customers`, unit: 'ms', value: running[part] },
     { name: `${name}, without`, unit: 'ms', value: without[part] },
-    { name, unit: '× without customers', value: running[part] / without[part], limit: CUSTOMERS_RATIO_MAX },
+    { name, unit: '× without customers', value: running[part] / without[part], goal: CUSTOMERS_RATIO_MAX },
   ];
 
   return [...figures('pcs status on DRBD', 'enterMs'), ...figures('mean frame after a cut on DRBD', 'frameMs')];

@@ -1,5 +1,6 @@
-import { type Figure, printFigures } from '../src/cli/bench/figure';
+import type { Figure } from '../src/cli/bench/figure';
 import { confirmed } from './confirmed';
+import { report } from './report';
 
 type Measure = () => Promise<Figure[]>;
 
@@ -10,6 +11,6 @@ export async function runParts(measures: Record<string, Measure>, only: string |
   for (const name of only?.split(',') ?? parts.keys()) {
     const measure = parts.get(name);
     if (!measure) throw new Error(`--only takes ${[...parts.keys()].join(', ')}, not "${name}"`);
-    if (!printFigures(await confirmed(measure))) process.exitCode = 1;
+    report(await confirmed(measure));
   }
 }

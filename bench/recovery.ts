@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { preview } from 'vite';
-import { printFigures } from '../src/cli/bench/figure';
 import { retried, startChromium, startFirefox } from './page/killable-browser';
+import { report } from './report';
 
 const MISHAPS = ['reload', 'close', 'kill'] as const;
 const COMMANDS = 3;
@@ -85,11 +85,10 @@ try {
       for (let number = 0; number < runs; number++) trials.push(await trial(mishap, url, `${mishap}${number}`));
 
       const name = `${lab}, ${runs} × ${mishap}`;
-      const isWithinLimits = printFigures([
+      report([
         { name, unit: 'losses', value: trials.filter(({ hasLoss }) => hasLoss).length, limit: 0 },
         { name, unit: 'questions before leaving', value: trials.filter(({ wouldAsk }) => wouldAsk).length, limit: 0 },
       ]);
-      if (!isWithinLimits) process.exitCode = 1;
     }
     await browser.closeTab();
   }

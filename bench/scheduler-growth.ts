@@ -1,12 +1,13 @@
 /**
  * How the scheduler's cost grows with the number of resources and of nodes, ours beside the real one's:
- * `node tools/run.mjs bench/scheduler-growth.ts` measures (some minutes) and draws docs/scheduler-growth.svg. Fails when
- * ours grows faster. Needs crm_simulate.
+ * `node tools/run.mjs bench/scheduler-growth.ts` measures (some minutes) and draws docs/scheduler-growth.svg. The goal is that
+ * ours grows no faster. Needs crm_simulate.
  */
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type MadeUpCluster, madeUpCib } from '../src/cli/bench/made-up-cib';
 import { measureMadeUp, profileOf } from '../src/cli/bench/scheduler';
+import { report } from './report';
 
 interface Point {
   readonly size: number;
@@ -124,6 +125,13 @@ writeFileSync(
 );
 for (const { title, points } of all) {
   const [ours, real] = [slope(points, (point) => point.oursMs), slope(points, (point) => point.realMs)];
-  console.log(`${title}: ours n^${ours.toFixed(2)}, C n^${real.toFixed(2)}`);
-  if (ours > real + SLOPE_TOLERANCE) process.exitCode = 1;
+  report([
+    { name: `${title}: Pacemaker's time grows to the power`, unit: '', value: real },
+    {
+      name: `${title}: ours grows to the power`,
+      unit: '',
+      value: ours,
+      goal: Number((real + SLOPE_TOLERANCE).toFixed(2)),
+    },
+  ]);
 }

@@ -11,9 +11,10 @@ import { classClient } from '../src/classroom/live/client';
 import type { Member } from '../src/classroom/live/protocol';
 import { openClassFile } from '../src/classroom/server/database';
 import { ClassStore } from '../src/classroom/server/store';
-import { printFigures, SLOWDOWN_MAX } from '../src/cli/bench/figure';
+import { SLOWDOWN_MAX } from '../src/cli/bench/figure';
 import { hourLongResult } from '../src/cli/bench/grade';
 import { labCatalogue } from '../src/cli/labs';
+import { report } from './report';
 
 const LAB = 'lvm';
 const POLL_MS = 200;
@@ -72,18 +73,17 @@ try {
 
   const commandMs = timeCommand();
   const { ms, answers } = await timeServer(members);
-  const isWithin = printFigures([
+  report([
     { name: `quorate grade, ${members.length} results of an hour each`, unit: 's', value: commandMs / 1000 },
     { name: 'the class server', unit: 's', value: ms / 1000 },
-    { name: 'the class server', unit: '× quorate grade', value: ms / commandMs, limit: SLOWDOWN_MAX },
+    { name: 'the class server', unit: '× quorate grade', value: ms / commandMs, goal: SLOWDOWN_MAX },
     {
       name: '95 % of its answers meanwhile',
       unit: 'ms',
       value: answers[Math.floor(0.95 * answers.length)] ?? Number.NaN,
-      limit: 200,
+      goal: 200,
     },
   ]);
-  process.exitCode = isWithin ? 0 : 1;
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -4,6 +4,7 @@
  */
 import { parseArgs } from 'node:util';
 import { launchBrowser } from './page/site';
+import { report } from './report';
 import { comparePrompts } from './waits/prompts';
 import { compareStarts } from './waits/start';
 import { compareVerdicts } from './waits/verdict';
@@ -30,12 +31,7 @@ try {
     isShort,
     isChosen: (id) => only?.split(',').includes(id) ?? true,
   });
-  for (const [name, { value, limit }] of Object.entries(figures)) {
-    // A figure of which nothing was measured doesn't pass.
-    const isWithin = Number.isFinite(value) && value <= limit;
-    console.log(`${name}: ${Number(value.toFixed(2))}, at most ${limit}${isWithin ? '' : ': MISSED'}`);
-    if (!isWithin) process.exitCode = 1;
-  }
+  report(figures);
 } finally {
   await browser.close();
 }

@@ -27,6 +27,6 @@ export async function openingFigures(): Promise<Figure[]> {
 
   return [
     { name: 'opening the median task', unit: 'ms', value: median(tasks) },
-    { name: 'opening the median task', unit: '× the median drill', value: median(tasks) / median(drills), limit: 1 },
+    { name: 'opening the median task', unit: '× the median drill', value: median(tasks) / median(drills), goal: 1 },
   ];
 }

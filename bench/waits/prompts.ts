@@ -3,17 +3,19 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
+import type { Figure } from '../../src/cli/bench/figure';
 import { CHAPTERS } from '../../src/lab/worlds/chapters';
 import { CLUSTER_IDS } from '../../src/pages/student/sandbox/clusters';
-import { AS_QUICK } from '../last-release';
+import { AS_QUICK, compared } from '../last-release';
 import { median } from '../page/median';
 import { serve } from '../page/site';
-import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { type Comparison, inNewProfile, untilPrompt } from './wait';
 
 const CHAPTERS_FOLDER = 'content/course/chapters';
 /** How many of the slowest visits are repeated at most. */
 const CONFIRMED_MAX = 4;
 const SHORT_LAB_STRIDE = 8;
+const SLOWEST_RATIO_MAX = 1.3;
 
 /** Only a chapter with commands has machines to set up. */
 function chaptersWithMachines(): string[] {
@@ -47,7 +49,7 @@ async function openChapterTerminal(page: Page): Promise<void> {
   await page.waitForFunction(pressCommand, null, { polling: 20 });
 }
 
-export async function comparePrompts({ browser, baseline, isShort, isChosen }: Comparison): Promise<Limited> {
+export async function comparePrompts({ browser, baseline, isShort, isChosen }: Comparison): Promise<Figure[]> {
   const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
   const visit = (address: string) =>
     inNewProfile(browser, async (page) => {
@@ -88,9 +90,14 @@ export async function comparePrompts({ browser, baseline, isShort, isChosen }: C
   };
   const shared = labs.flatMap(({ ms, before }) => (before === undefined ? [] : { ms, before }));
   const [own, earlier] = [median(shared.map(({ ms }) => ms)), median(shared.map(({ before }) => before))];
-  return {
-    ...(clusters.length > 0 && { slowestClusterToMedianLab: { value: await slowest(clusters), limit: 1.3 } }),
-    ...(chapters.length > 0 && { slowestChapterToMedianLab: { value: await slowest(chapters), limit: 1.3 } }),
-    medianLabRatio: { value: own / earlier, limit: AS_QUICK },
-  };
+  const figures = compared("until the median lab's prompt", own, earlier, AS_QUICK);
+
+  for (const [kind, rows] of Object.entries({ cluster: clusters, chapter: chapters })) {
+    if (rows.length === 0) continue;
+
+    const name = `until the slowest ${kind}'s prompt`;
+    figures.push({ name, unit: '× the median lab', value: await slowest(rows), goal: SLOWEST_RATIO_MAX });
+  }
+
+  return figures;
 }

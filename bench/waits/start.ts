@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Browser } from '@playwright/test';
+import type { Figure } from '../../src/cli/bench/figure';
 import { npm } from '../../tools/check/commands';
-import { AS_QUICK } from '../last-release';
-import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { AS_QUICK, compared } from '../last-release';
+import { type Comparison, inNewProfile, untilPrompt } from './wait';
 
 function addressOf(server: ChildProcess): Promise<string> {
   let output = '';
@@ -59,8 +60,9 @@ async function inNewClone(browser: Browser, checkout: string): Promise<number> {
   }
 }
 
-export async function compareStarts({ browser, baseline }: Comparison): Promise<Limited> {
-  const row = { ms: await inNewClone(browser, '.'), before: await inNewClone(browser, baseline) };
-  console.log('npm start', JSON.stringify(row));
-  return { startRatio: { value: row.ms / row.before, limit: AS_QUICK } };
+export async function compareStarts({ browser, baseline }: Comparison): Promise<Figure[]> {
+  const own = await inNewClone(browser, '.');
+  const earlier = await inNewClone(browser, baseline);
+
+  return compared('from npm start to the first lab', own, earlier, AS_QUICK);
 }

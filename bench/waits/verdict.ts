@@ -4,11 +4,12 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'no
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import type { Browser, Page } from '@playwright/test';
-import { AS_QUICK } from '../last-release';
+import type { Figure } from '../../src/cli/bench/figure';
+import { AS_QUICK, compared } from '../last-release';
 import { timeCommands } from '../page/enter-to-paint';
 import { median } from '../page/median';
 import { serve } from '../page/site';
-import { type Comparison, inNewProfile, type Limited, untilPrompt } from './wait';
+import { type Comparison, inNewProfile, untilPrompt } from './wait';
 
 const READING_MS = 30_000;
 /** Long enough for the test to begin in the background. */
@@ -87,7 +88,7 @@ async function typingMeanwhile(page: Page): Promise<number> {
   return Number(median(await timeCommands(page, machine ?? '', 'pcs status', COMMANDS)).toFixed(1));
 }
 
-export async function compareVerdicts({ browser, baseline, isShort, isChosen }: Comparison): Promise<Limited> {
+export async function compareVerdicts({ browser, baseline, isShort, isChosen }: Comparison): Promise<Figure[]> {
   const isExercise = (lab: string) => /^exercise: ex/m.test(readFileSync(`labs/${lab}/lab.yaml`, 'utf8'));
   const labs = (isShort ? SHORT_LABS : readdirSync('labs')).filter((id) => isChosen(id) && isExercise(id));
   const [worlds, earlierWorlds] = await Promise.all([solve('.', labs), solve(baseline, labs)]);
@@ -107,9 +108,11 @@ export async function compareVerdicts({ browser, baseline, isShort, isChosen }: 
     rows.push(row);
   }
   const sum = (column: keyof (typeof rows)[number]) => rows.reduce((total, row) => total + row[column], 0);
-  return {
-    atOnceRatio: { value: sum('atOnce') / sum('atOnceBefore'), limit: AS_QUICK },
-    slowestAfterReadingMs: { value: Math.max(...rows.map((row) => row.afterReading)), limit: 1000 },
-    enterToPaintRatio: { value: sum('enter') / sum('enterBefore'), limit: AS_QUICK },
-  };
+  const slowestAfterReading = Math.max(...rows.map((row) => row.afterReading));
+
+  return [
+    ...compared('until the verdicts, pressed at once', sum('atOnce'), sum('atOnceBefore'), AS_QUICK),
+    { name: 'until the slowest verdict, after reading', unit: 'ms', value: slowestAfterReading, goal: 1000 },
+    ...compared('from Enter until the output, during the tests', sum('enter'), sum('enterBefore'), AS_QUICK),
+  ];
 }

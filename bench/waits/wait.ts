@@ -13,9 +13,6 @@ export interface Comparison {
   readonly isChosen: (id: string) => boolean;
 }
 
-/** A benchmark's figures, by name. */
-export type Limited = Record<string, { readonly value: number; readonly limit: number }>;
-
 /** Uses a page in a new English profile. Motion is reduced, or a test's playback would come before its verdict. */
 export async function inNewProfile<R>(browser: Browser, use: (page: Page) => Promise<R>): Promise<R> {
   const context = await browser.newContext({
