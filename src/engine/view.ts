@@ -21,6 +21,7 @@ import { type MechanismView, NO_MECHANISM } from '../views/mechanism-view';
 import type { OrdersView } from '../views/orders/order-view';
 import type { RefusalView } from '../views/refusal-view';
 import { NO_ROLES, type RolesView } from '../views/role-view';
+import { type ServiceCheck, UNCHECKED } from '../views/service-check-view';
 import type { SiteView } from '../views/site-view';
 import type { StageView } from '../views/stage/stage-view';
 import type { HistoryEntry } from '../world/history';
@@ -131,6 +132,7 @@ export interface PublicView {
   readonly mechanism: MechanismView;
   readonly clients: readonly ClientView[];
   readonly services: readonly ServiceView[];
+  readonly serviceCheck: ServiceCheck;
   readonly roles: RolesView;
   readonly disks: readonly DiskView[];
   /** Null if there are none, or the student is to count them. */
@@ -255,6 +257,7 @@ export const EMPTY_VIEW: PublicView = {
   mechanism: NO_MECHANISM,
   clients: [],
   services: [],
+  serviceCheck: UNCHECKED,
   roles: NO_ROLES,
   disks: [],
   orders: null,

@@ -4,6 +4,7 @@ import type { LinkFault } from '../world/fault';
 import type { Power } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { MachineDetails } from './machine-details';
+import type { EndpointView } from './service-check-view';
 
 /** The one state shown for a machine in the topology view, tabs and lists. */
 export type MachineState =
@@ -133,6 +134,8 @@ export interface ClientView {
   readonly onlyConnects?: boolean;
   /** The client only pings, because no port is known of a server that the administrator's own agent may run. */
   readonly isUnverified?: boolean;
+  /** The lab's service is the address itself. */
+  readonly isPingEnough?: boolean;
   /** The running machines that have the address. More than one is an address conflict. */
   readonly holders: readonly string[];
   /** What is wrong, if nothing is served. */
@@ -150,6 +153,8 @@ export interface ServiceView {
   readonly isDisabled: boolean;
   /** What its clients experience; null while it is up. */
   readonly problem: Translated | null;
+  /** The request that has failed, if that is its problem. `isAnswered`: with an error or the wrong content. */
+  readonly request?: EndpointView & { readonly isAnswered: boolean };
   /** Its disk has failed, so it may still answer from its cache. */
   readonly lacksStorage?: boolean;
   /** The DLM has suspended its file system. */

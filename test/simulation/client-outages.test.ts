@@ -9,7 +9,7 @@ import { promiseOf } from '../../src/lab/grading/testing';
 import { attemptTrial } from '../../src/lab/grading/trial';
 import { clientText } from '../../src/pages/student/topology/client-text';
 import { clientsOf } from '../../src/pages/student/topology/scene/clients';
-import { sentenceOf } from '../../src/pages/student/topology/sentence';
+import { sentenceOf } from '../../src/pages/student/topology/statements/sentence';
 import type { ClientView } from '../../src/views/cluster-view';
 import type { World } from '../../src/world/world';
 import { recordedRun } from './account-runs';

@@ -9,7 +9,7 @@ import type { Fault } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { startWorld } from '../../src/lab/worlds/worlds';
-import { headlineOf } from '../../src/pages/student/topology/headline-text';
+import { headlineOf } from '../../src/pages/student/topology/statements/details';
 import { LOCKS } from '../../src/simulation/locks';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';

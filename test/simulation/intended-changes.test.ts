@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { clientText } from '../../src/pages/student/topology/client-text';
-import { headlineOf } from '../../src/pages/student/topology/headline-text';
+import { headlineOf } from '../../src/pages/student/topology/statements/details';
 import { practiceRun } from './account-runs';
 
 async function after(cluster: string, ...lines: string[]) {
@@ -54,5 +54,5 @@ test('the headline warns of a DRBD split brain until it is repaired, and the acc
 
   const repaired = await after('drbd', ...split, 'node2# drbdadm connect --discard-my-data r0', 'drbdadm connect r0');
   expect(repaired.accounts.at(-1)?.outcome).toBe('harmed');
-  expect(repaired.headline).toMatchObject({ tone: 'plain', title: expect.stringContaining('Everything is running') });
+  expect(repaired.headline).toMatchObject({ tone: 'plain', title: expect.stringContaining('The service answers') });
 });

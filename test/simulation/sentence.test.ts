@@ -3,7 +3,7 @@ import { experiment } from '../../src/analysis/diagnosis/experiment';
 import { concealed } from '../../src/engine/feeds/concealment';
 import { stripPhases } from '../../src/pages/student/timeline/strip-phases';
 import { sceneOf } from '../../src/pages/student/topology/scene/scene';
-import { sentenceOf } from '../../src/pages/student/topology/sentence';
+import { sentenceOf } from '../../src/pages/student/topology/statements/sentence';
 import type { World } from '../../src/world/world';
 import { type Mishap, practiceRun } from './account-runs';
 
@@ -44,7 +44,11 @@ test.each<[string, Mishap[], RegExp]>([
   ['a fence race', [SPLIT], /lost contact.*trying to fence each other/s],
   ['a split brain', [UNFENCED, SPLIT], /danger: node1 and node2 run .* at the same time$/],
   ['a takeover without fencing', [UNFENCED, CRASH], /plain: node2 took over after \d\.\d\ss$/],
-  ['a killed server', [typed('killall -9 httpd')], /the next monitor will notice.*website failed earlier on node1$/s],
+  [
+    'a killed server',
+    [typed('killall -9 httpd')],
+    /website has failed on node1, and nobody knows.*website failed earlier on node1$/s,
+  ],
   ['a missing fence device', [typed('pcs stonith delete fence')], /Without a fence device.*$/],
   [
     'a cluster with nothing to protect',

@@ -13,7 +13,7 @@ import { injectFault } from '../../src/faults/inject';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { clientText } from '../../src/pages/student/topology/client-text';
-import { headlineOf } from '../../src/pages/student/topology/headline-text';
+import { headlineOf } from '../../src/pages/student/topology/statements/details';
 import { Simulation } from '../../src/simulation/simulation';
 
 const ROUNDS = Number(process.env.VERDICT_ROUNDS ?? 6);
@@ -77,7 +77,7 @@ for (const name of ['trio', 'san', 'drbd'])
           const { tone, title, detail } = headlineOf(view, 'en');
           const [client] = view.clients;
           expect({
-            headline: !/\bweb\b[^·]* (is|are) down/.test(`${title} · ${detail}`),
+            headline: !/\bweb\b[^·]* (is|are) down|nothing answers|get an error/.test(`${title} · ${detail}`),
             client: client?.servedBy !== null,
             timeline: !outagesSince(
               view.services.filter(({ id }) => id === 'web'),

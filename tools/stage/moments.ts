@@ -1,6 +1,6 @@
 import { sceneViewOf } from '../../src/engine/feeds/scene-view';
 import type { PublicView } from '../../src/engine/view';
-import { narrate } from '../../src/pages/student/topology/mechanism/narrate';
+import { narrate } from '../../src/pages/student/topology/statements/narration';
 import type { World } from '../../src/world/world';
 
 /** The view from the middle of each stretch of a run during which the narration stays the same. */

@@ -8,6 +8,7 @@ import type { MachineView, ServiceView } from '../../views/cluster-view';
 import type { DiskView } from '../../views/disk-view';
 import type { MechanismView, WaitKind } from '../../views/mechanism-view';
 import { NO_ROLES, type RolesView } from '../../views/role-view';
+import { type ServiceCheck, UNCHECKED } from '../../views/service-check-view';
 import type { World } from '../../world/world';
 import { attemptPolicy } from '../policy/attempt-policy';
 import type { PublicView } from '../view';
@@ -28,8 +29,15 @@ function concealMachine({ fence, hardware, ...machine }: MachineView, cables: bo
 const withoutReason = ({
   lacksStorage: _lacksStorage,
   awaitsLocks: _awaitsLocks,
+  request: _request,
   ...service
 }: ServiceView): ServiceView => (service.problem ? { ...service, problem: { ko: '', en: '' } } : service);
+
+/** The same for the lab's own service. */
+const withoutLacks = ({ isAnswered, lacks }: ServiceCheck): ServiceCheck => ({
+  isAnswered,
+  lacks: lacks.length > 0 ? [{ kind: 'unanswered', isConfigured: true, isStarted: false }] : [],
+});
 
 /** In a challenge, or to answer a lab's question, the student counts the lost commits. */
 export const withoutLosses = (roles: RolesView): RolesView => ({
@@ -118,7 +126,7 @@ function concealHealth({ health, services }: PublicView, causes: boolean): Healt
 /** In an exam, even "something is wrong" would tell whether the fault has been repaired. */
 export function withoutVerdict(view: PublicView): PublicView {
   const issues = view.health.issues.filter(({ kind }) => kind !== 'withheld' && !HIDDEN_ISSUES.includes(kind));
-  return { ...view, health: { ...view.health, state: 'withheld', issues } };
+  return { ...view, serviceCheck: UNCHECKED, health: { ...view.health, state: 'withheld', issues } };
 }
 
 /** Leaves out where attempts stopped and what the diagnosis has found. */
@@ -165,6 +173,7 @@ function withoutLocked(world: World, view: PublicView): PublicView {
       roles: NO_ROLES,
       disks: view.disks.map(({ damage: _damage, ...disk }) => disk),
       services: view.services.map(withoutReason),
+      serviceCheck: withoutLacks(view.serviceCheck),
     }),
     ...((causes || isLocked(world, 'why')) && {
       sites: view.sites.map(({ constraints: _constraints, ignoresQuorum: _ignoresQuorum, ...site }) =>

@@ -20,6 +20,7 @@ import { type MechanismView, NO_MECHANISM } from '../../views/mechanism-view';
 import type { resourcesOf } from '../../views/resources';
 import { NO_ROLES, type RolesView } from '../../views/role-view';
 import type { serverRolesOf } from '../../views/roles';
+import { type DeclaredService, UNCHECKED } from '../../views/service-check-view';
 import { serviceViews } from '../../views/service-views';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
@@ -34,7 +35,7 @@ const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
   crashed: 'crashed',
 };
 
-const NO_CLIENTS: ClientViews = { clients: [], services: [], health: NO_CLUSTER };
+const NO_CLIENTS: ClientViews = { clients: [], services: [], serviceCheck: UNCHECKED, health: NO_CLUSTER };
 const LOADING: ClientViews = { ...NO_CLIENTS, health: { ...NO_CLUSTER, state: 'checking' } };
 
 const mayHaveRole = (machine: Machine) =>
@@ -127,13 +128,13 @@ export class Projector {
   }
 
   /** `earlier` yields the worlds that led to this one, newest first. */
-  clients(world: World, earlier: Iterable<World>): ClientViews {
+  clients(world: World, earlier: Iterable<World>, declared?: DeclaredService): ClientViews {
     const trials = this.#trials;
     if (!this.#readClients || !trials) return this.#needsJudge(world) ? LOADING : NO_CLIENTS;
     // The servers and storage drivers of a newly opened world may still be loading.
     const code = familyLoader.missing(world);
     if (code) void this.#load(() => code);
-    return code ? LOADING : this.#readClients(world, earlier, (observation) => trials.healthOf(observation));
+    return code ? LOADING : this.#readClients(world, earlier, (observation) => trials.healthOf(observation), declared);
   }
 
   accounts(...[world, ...rest]: Parameters<typeof accountsOf>): readonly Account[] {

@@ -4,6 +4,7 @@ import type { CommandView } from '../../views/command-view';
 import type { EngineContext } from '../context';
 import { isOutdated } from '../exam/tested-work';
 import { withBlamedTicks } from '../labs/blamed-ticks';
+import { declaredServiceOf } from '../labs/declared-service';
 import { NO_ORDERS } from '../orders/orders-feed';
 import { isUntouched } from '../replay/input-log';
 import type { PublicView } from '../view';
@@ -45,7 +46,8 @@ export function publicViewOf(engine: EngineContext): PublicView {
   const hidesLosses = !policy.showsDiagnosis || awaitsAnswer(engine);
   const machines = projector.machines(world);
   const resources = projector.resources(world);
-  const clients = projector.clients(world, earlier);
+  const definition = labSession.lab?.variantFor?.(engine.world);
+  const clients = projector.clients(world, earlier, definition && declaredServiceOf(definition, policy.showsTrials));
   const view: PublicView = {
     world: world.name,
     tools: toolSetOf(world),

@@ -7,6 +7,7 @@ import { mechanismOf } from '../../views/mechanism';
 import { ordersOf } from '../../views/orders/orders';
 import { resourcesOf } from '../../views/resources';
 import { serverRolesOf } from '../../views/roles';
+import type { DeclaredService } from '../../views/service-check-view';
 import type { World } from '../../world/world';
 import { EMPTY_VIEW, type PublicView } from '../view';
 import { Projector } from './projector';
@@ -15,7 +16,12 @@ import { Projector } from './projector';
  * A view of a world that the topology can draw without an engine. `earlier` holds the worlds that led to it, oldest
  * first; the client's outages are measured on them. Without `trials`, it is never called healthy.
  */
-export function sceneViewOf(world: World, earlier: readonly World[] = [], trials?: Trials): PublicView {
+export function sceneViewOf(
+  world: World,
+  earlier: readonly World[] = [],
+  trials?: Trials,
+  declared?: DeclaredService,
+): PublicView {
   const projector = new Projector(() => {});
   const machines = projector.machines(world);
   return {
@@ -24,7 +30,7 @@ export function sceneViewOf(world: World, earlier: readonly World[] = [], trials
     machines,
     networks: projector.networks(world),
     ...resourcesOf(world, machines),
-    ...clientsOf(world, earlier.toReversed(), (observation) => healthOf(observation, trials)),
+    ...clientsOf(world, earlier.toReversed(), (observation) => healthOf(observation, trials), declared),
     account: accountsOf(world, earlier.toReversed()).at(-1) ?? null,
     mechanism: mechanismOf(world, machines),
     roles: serverRolesOf(world),

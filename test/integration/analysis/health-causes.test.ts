@@ -6,9 +6,9 @@ import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { fenceText } from '../../../src/pages/student/topology/fence-text';
-import { headlineOf } from '../../../src/pages/student/topology/headline-text';
-import { narrate } from '../../../src/pages/student/topology/mechanism/narrate';
 import { topologyMessages } from '../../../src/pages/student/topology/messages';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
+import { narrate } from '../../../src/pages/student/topology/statements/narration';
 import { Sandbox } from '../../../src/simulation/scripts/sandbox';
 import { played } from './diagnosis/testing';
 
@@ -29,7 +29,7 @@ const SITUATIONS = [
   [['node1# true'], 'The cluster is healthy', /^The token circles/],
   [['node2# wipefs -af /dev/sdb'], NO_TAKEOVER, /^lvm can't start on node2/],
   [['node3# firewall-cmd --remove-service=http'], "The service is up, but node3 can't take over web", /In a copy.*node3/],
-  [['node1# firewall-cmd --remove-service=http'], 'web is down', /firewall/],
+  [['node1# firewall-cmd --remove-service=http'], 'Pacemaker says Started, but nothing answers', /firewall/],
   [[`node4# for n in 1 2 3; do targetcli iscsi/${IQN}:blocks/tpg1/acls delete ${IQN}:node$n.init; done`], 'web has lost its storage', /replacement timeout.*ACL/],
   [['host# systemctl stop sshd'], 'The service is up, but', /Nothing on host listens on port 22/],
   [['node2# sed -i s/node2/node3/ /etc/iscsi/initiatorname.iscsi'], 'node2 and node3 share an iSCSI initiator name', /^The token circles/],

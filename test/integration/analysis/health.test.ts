@@ -13,7 +13,7 @@ import type { Fault } from '../../../src/faults/fault';
 import { injectFault } from '../../../src/faults/inject';
 import { everydayIf } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
-import { headlineOf } from '../../../src/pages/student/topology/headline-text';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
 import type { World } from '../../../src/world/world';
 import { machinesOf } from '../machines';
 

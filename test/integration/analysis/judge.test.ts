@@ -8,7 +8,7 @@ import { scenariosOf } from '../../../src/analysis/stress/scenarios';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { recordScenario } from '../../../src/engine/stress/replay';
 import { startWorld } from '../../../src/lab/worlds/worlds';
-import { headlineOf } from '../../../src/pages/student/topology/headline-text';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
 import { clientsOf } from '../../../src/views/client-probe';
 import { machinesOf } from '../machines';
 

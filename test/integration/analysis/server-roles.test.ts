@@ -1,7 +1,7 @@
 /** The topology draws the roles that servers have of their own. */
 import { expect, test } from 'vitest';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
-import { headlineOf } from '../../../src/pages/student/topology/headline-text';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
 import { unnoticedOf } from '../../../src/views/unnoticed';
 import { playScene } from '../scenes';
 

@@ -18,7 +18,7 @@ import { answerSitting } from '../../../src/engine/sittings/requests';
 import type { LabFiles } from '../../../src/lab/format/files';
 import { SITTING_NOT_COPIED } from '../../../src/lab/format/sitting-key';
 import { readFileIfThere } from '../../../src/machine/files';
-import { headlineOf } from '../../../src/pages/student/topology/headline-text';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
 
 const PATIENT = { timeout: 60_000 };
 

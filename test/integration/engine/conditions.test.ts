@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { concealed } from '../../../src/engine/feeds/concealment';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { clientText } from '../../../src/pages/student/topology/client-text';
-import { headlineOf } from '../../../src/pages/student/topology/headline-text';
-import { narrate } from '../../../src/pages/student/topology/mechanism/narrate';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
+import { narrate } from '../../../src/pages/student/topology/statements/narration';
 import type { World } from '../../../src/world/world';
 import { playScene, SCENES } from '../scenes';
 

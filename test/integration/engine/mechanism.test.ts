@@ -3,7 +3,7 @@ import { concealed } from '../../../src/engine/feeds/concealment';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { tiesOf } from '../../../src/pages/student/topology/constraints/ties';
 import { linkBetween } from '../../../src/pages/student/topology/links';
-import { narrate } from '../../../src/pages/student/topology/mechanism/narrate';
+import { narrate } from '../../../src/pages/student/topology/statements/narration';
 import type { MachineView } from '../../../src/views/cluster-view';
 import type { World } from '../../../src/world/world';
 import { playScene, SCENES, type Scene } from '../scenes';
@@ -96,7 +96,7 @@ describe('the mechanism in the topology', () => {
     const { views, story } = await watch({ cluster: 'trio', setup, faults: [], seconds: 8 });
     const named = views.flatMap(({ machines, mechanism }) => [machines.node2?.fence?.by, mechanism.shots[0]?.by]);
     expect([...new Set(named)]).toEqual(['node3']);
-    expect(story).toContain('node3 waits out its fence delay');
+    expect(story).toContain('node3 must wait out its fence delay');
   });
 
   it('credits no node with a confirmation by hand, and shows that it was mistaken', async () => {

@@ -7,7 +7,7 @@ import type { Fault } from '../../../src/faults/fault';
 import { injectFault } from '../../../src/faults/inject';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { entryText } from '../../../src/pages/student/timeline/entry-text';
-import { headlineOf } from '../../../src/pages/student/topology/headline-text';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
 import { accountsOf } from '../../../src/views/account/accounts';
 import { relevantCauses, withMergedFaults } from '../../../src/views/causes';
 import type { World } from '../../../src/world/world';

@@ -4,8 +4,8 @@ import { concealed } from '../../../src/engine/feeds/concealment';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { lanesOf } from '../../../src/pages/student/timeline/lane-model';
 import { chipsOn } from '../../../src/pages/student/topology/chips';
-import { headlineOf } from '../../../src/pages/student/topology/headline-text';
-import { narrate } from '../../../src/pages/student/topology/mechanism/narrate';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
+import { narrate } from '../../../src/pages/student/topology/statements/narration';
 import type { World } from '../../../src/world/world';
 import { playScene, SCENES } from '../scenes';
 

@@ -1,6 +1,6 @@
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
-import { dataWarningOf } from '../topology/sentence';
+import { dataWarningOf } from '../topology/statements/sentence';
 
 /** Tells of danger to data while the picture, which otherwise does, is out of sight. */
 export function DangerBanner() {

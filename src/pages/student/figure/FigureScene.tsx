@@ -5,7 +5,7 @@ import { figureFrameAt, type Recording, unpackFrames } from '../../../engine/fig
 import type { Millis } from '../../../world/time';
 import { useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
-import { sentenceOf } from '../topology/sentence';
+import { sentenceOf } from '../topology/statements/sentence';
 import { RecordedScene } from './RecordedScene';
 
 interface Props {

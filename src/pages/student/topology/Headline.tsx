@@ -4,9 +4,9 @@ import type { PublicView } from '../../../engine/view';
 import { textWidth } from '../../../text/width';
 import { useSettings } from '../../shared/state/settings';
 import { Glyph } from './Glyph';
-import { headlineOf } from './headline-text';
-import { sentenceOf } from './sentence';
 import type { StageLevel } from './stage-level';
+import { headlineOf } from './statements/details';
+import { sentenceOf } from './statements/sentence';
 import './topology-head.css';
 
 interface HeadlineProps {

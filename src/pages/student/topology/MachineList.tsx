@@ -13,10 +13,8 @@ import { plainId } from './chips';
 import { clientMessages } from './client-messages';
 import { clientText } from './client-text';
 import { cutsOn } from './cuts';
-import { issueTexts } from './headline-text';
 import { healthMessages } from './health-messages';
 import { MachineFacts } from './MachineFacts';
-import { narrate } from './mechanism/narrate';
 import { topologyMessages } from './messages';
 import { powerItems } from './power';
 import { ResourceButton } from './ResourceButton';
@@ -24,6 +22,8 @@ import { roomMessages } from './room/messages';
 import { serviceMessages } from './services/messages';
 import { roleGroupsOf } from './services/role-groups';
 import { replicationOf, volumeNames } from './services/service-text';
+import { issueTexts } from './statements/details';
+import { narrate } from './statements/narration';
 
 /** The topology as a list, for keyboard and screen reader users. It has everything that the drawing has. */
 export default function MachineList({ view, actions }: { view: PublicView; actions: TopologyActions }) {

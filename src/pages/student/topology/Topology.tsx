@@ -31,8 +31,8 @@ export interface TopologyProps
   readonly headline?: boolean;
   /** Whether it ends with a sentence about what the cluster is waiting for. */
   readonly narration?: boolean;
-  /** What a panel says besides its own headline. The narration repeats neither. */
-  readonly said?: readonly string[];
+  /** Set by a panel with a headline of its own: whether it also shows why something has failed. */
+  readonly hasCause?: boolean;
   /** Draws nothing where it would have to be scrolled. */
   readonly isOptional?: boolean;
   /** Drawn over the room. */
@@ -117,7 +117,7 @@ export function Topology(props: TopologyProps) {
         <LazyOrders view={view} actions={actions} level={ordersLevel} selected={selectedOrder} select={selectOrder} />
       )}
       {props.narration && (level === 'details' || !headline) && (
-        <Narration view={view} said={props.said} isUnderHeadline={headline || props.said !== undefined} />
+        <Narration view={view} hasCause={props.hasCause} isUnderHeadline={headline || props.hasCause !== undefined} />
       )}
     </div>
   );

@@ -1,7 +1,6 @@
 import { lazy, type ReactNode, Suspense, useCallback, useMemo, useState } from 'react';
-import { NO_FENCE_DEVICE } from '../../../analysis/causes/catalog';
 import type { PublicView } from '../../../engine/view';
-import { useMessages, useTranslate } from '../../messages';
+import { useMessages } from '../../messages';
 import { groupByPartition } from '../../shared/state/cluster';
 import { useLocked } from '../../shared/state/locks';
 import { sessionActions, useSession } from '../../shared/state/session';
@@ -47,7 +46,6 @@ const WIDE_FROM = 760;
 export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
   const core = useMessages();
   const t = useMessages(topologyMessages).topology;
-  const translate = useTranslate();
   const live = useDrawnView();
   const stage = useStage();
   const copy = stage.shown?.rebooted?.scene;
@@ -64,7 +62,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
   const plan = usePlan(live);
   const [asList, setAsList] = useState(false);
   const [cut, setCut] = useState<Cut | null>(null);
-  const [refusal, setRefusal] = useState<string>();
+  const [isRefusalShown, setRefusalShown] = useState(false);
   const closeNote = useCallback(() => setCut(null), []);
   const [menu, setMenu] = useState<{ machine: string; x: number; y: number } | null>(null);
   const areFaultsLocked = useLocked('faults');
@@ -87,7 +85,6 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
   const isWide = width >= WIDE_FROM;
   const hasTools = hasDetails && stage.subject === 'cluster' && !copy;
   const hasNotice = hasDetails && !cut && !selection && stage.subject === 'cluster' && !stage.reboot;
-  const said = refusal ? [refusal] : [];
   const isNoDeviceNoted = hasNotice && view.hold === 'no-fencing' && Object.keys(view.resources).length > 0;
   return (
     <section
@@ -130,7 +127,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
               diagram={stage.shown?.diagram}
               view={view}
               actions={copy ? undefined : drawnActions}
-              said={said}
+              hasCause={isRefusalShown}
               plan={copy ? undefined : plan}
             />
           </LiveClock>
@@ -150,7 +147,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
             headline={false}
             level={level}
             narration={hasDetails && (isWide || !selection)}
-            said={isNoDeviceNoted ? [...said, translate(NO_FENCE_DEVICE)] : said}
+            hasCause={isRefusalShown || isNoDeviceNoted}
             plan={plan}
             isTrimmed={selection !== null && !isWide}
             selectedMachine={selection && 'machine' in selection ? selection.machine : null}
@@ -158,7 +155,9 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
           />
         </LiveClock>
       )}
-      <Suspense>{!stage.reboot && hasRefusals && <Refusals stage={stage} level={level} onSay={setRefusal} />}</Suspense>
+      <Suspense>
+        {!stage.reboot && hasRefusals && <Refusals stage={stage} level={level} onShow={setRefusalShown} />}
+      </Suspense>
       <Suspense>{stage.reboot && <RebootNote stage={stage} />}</Suspense>
       {cut && hasDetails ? (
         <Suspense>

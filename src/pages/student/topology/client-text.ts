@@ -1,8 +1,14 @@
 import type { PublicView } from '../../../engine/view';
 import type { Language } from '../../../text/translated';
 import type { ClientView } from '../../../views/cluster-view';
+import type { EndpointView } from '../../../views/service-check-view';
 import { preciseDuration } from '../../shared/time-text';
 import { clientMessages } from './client-messages';
+
+export function endpointText({ address, port }: EndpointView): string {
+  if (port === null) return address;
+  return `${address.includes(':') ? `[${address}]` : address}:${port}`;
+}
 
 /** Only the details recall an outage that is over. In the overview, the sentence or a figure's caption tells its cost. */
 export function clientText(client: ClientView, view: PublicView, language: Language, isDetailed = true) {
@@ -27,7 +33,7 @@ export function clientText(client: ClientView, view: PublicView, language: Langu
       ? outageText(preciseDuration(lastOutage.to - lastOutage.from, language))
       : '';
   return {
-    target: port === null ? `ping ${address}` : `${address.includes(':') ? `[${address}]` : address}:${port}`,
+    target: port === null ? `ping ${address}` : endpointText(client),
     mark: servedBy === null ? 'cross' : warning ? 'warning' : 'check',
     status: servedBy === null ? failure : success(servedBy),
     reason: problem?.text[language],

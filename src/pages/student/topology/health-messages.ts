@@ -1,12 +1,10 @@
-import type { Issue, Violation } from '../../../analysis/health/state';
+import type { Violation } from '../../../analysis/health/state';
 import { plain } from '../../../text/korean';
 import type { Catalog } from '../../../text/translated';
 import { and, are, list, type Names } from './name-lists';
+import type { IssueWording } from './statements/statement';
 
-type Clauses = Record<
-  Issue['kind'] | 'fenced' | 'refencing' | 'dropped-out',
-  (nodes: Names, subjects: Names) => string
->;
+type Clauses = Record<IssueWording, (nodes: Names, subjects: Names) => string>;
 
 const onNodes = (nodes: Names) => (nodes.length > 0 ? ` on ${and(nodes)}` : '');
 
@@ -15,7 +13,7 @@ const en = {
   twoQuorums: 'Both sides have quorum',
   fencingDecides: 'Fencing must decide which one carries on.',
   serves: (node: string, address: string) => `${node} serves ${address}`,
-  running: 'Everything is running',
+  answers: 'The service answers',
   danger: 'Data at risk',
   violation: {
     'two-partitions': () => 'Two partitions each act as the cluster.',
@@ -29,7 +27,7 @@ const en = {
   noVerdict: 'No verdict is given during an exam',
   healthy: 'The cluster is healthy',
   checking: 'The cluster is being checked…',
-  unknown: 'Everything is running, but failover is unproven',
+  unproven: 'The service answers, but failover is unproven',
   unverified: 'Whether the service answers is unknown',
   stalled: (machine: string) => `Commits wait on ${machine}`,
   serving: 'The cluster is serving',
@@ -42,6 +40,7 @@ const en = {
   issue: {
     'cluster-stopped': () => 'the cluster is stopped',
     fencing: (nodes) => `${are(nodes)} being fenced`,
+    'fencing-pending': (nodes) => `fencing of ${and(nodes)} is pending`,
     unclean: (nodes) => `${are(nodes)} unclean: fencing has not succeeded`,
     'no-quorum': () => 'the cluster has no quorum',
     silent: (nodes) => `${are(nodes)} down`,
@@ -80,7 +79,7 @@ const en = {
   } satisfies Clauses as Clauses,
   notes: {
     withheld: 'Finding it is up to you.',
-  } as Partial<Record<Issue['kind'], string>>,
+  } as Partial<Record<IssueWording, string>>,
   failedOver: (resource: string, node: string) => `${resource} failed over to ${node}`,
   holder: (site: string, ticket: string) => `${site} holds the ticket ${ticket}`,
   outage: (services: Names) => `${are(services)} down`,
@@ -98,7 +97,7 @@ const ko: HealthMessages = {
   twoQuorums: '양쪽 모두 쿼럼이 있습니다',
   fencingDecides: '어느 쪽이 남을지는 펜싱으로 가려야 합니다.',
   serves: (node, address) => `${node}에서 ${address} 주소로 서비스합니다`,
-  running: '모두 실행 중입니다',
+  answers: '서비스가 응답합니다',
   splitBrain: '스플릿 브레인',
   danger: '데이터 손상 위험',
   violation: {
@@ -112,7 +111,7 @@ const ko: HealthMessages = {
   noVerdict: '시험 중에는 판정하지 않습니다',
   healthy: '클러스터가 정상입니다',
   checking: '클러스터를 확인하고 있습니다…',
-  unknown: '모두 실행 중이지만 페일오버는 확인되지 않았습니다',
+  unproven: '서비스는 응답하지만 페일오버는 확인되지 않았습니다',
   unverified: '서비스가 응답하는지는 알 수 없습니다',
   stalled: (machine) => `${machine}에서 커밋이 대기하고 있습니다`,
   serving: '클러스터가 서비스 중입니다',
@@ -123,6 +122,7 @@ const ko: HealthMessages = {
   issue: {
     'cluster-stopped': () => '클러스터가 중지되어 있습니다',
     fencing: (nodes) => plain`${list(nodes)} 노드를 펜싱하고 있습니다`,
+    'fencing-pending': (nodes) => `${list(nodes)} 펜싱 요청이 대기 중입니다`,
     unclean: (nodes) => plain`${list(nodes)} 노드가 펜싱되지 않아 UNCLEAN 상태입니다`,
     'no-quorum': () => '쿼럼이 없습니다',
     silent: (nodes) => plain`${list(nodes)} 노드가 다운되었습니다`,

@@ -28,7 +28,8 @@ const en = {
     astray: ({ by, target, hit }: ShotView) => `${by} meant to fence ${target}, but hit ${hit}`,
     missed: ({ target }: ShotView) => `${target} was reported as fenced, but kept running`,
     firing: ({ by, target }: ShotView) => `${by} is fencing ${target}`,
-    delayed: ({ by, target }: ShotView) => `${by} will fence ${target} after a delay`,
+    trying: ({ by, target }: ShotView) => `${by} is trying to fence ${target}`,
+    delayed: ({ by, target }: ShotView, time: string) => `${by} must wait ${time} before it may fence ${target}`,
     watchdog: ({ by, target }: ShotView) => `${by} is waiting for ${target}’s watchdog`,
   },
   step: {
@@ -43,7 +44,7 @@ const en = {
   unnoticed: (nodes: Names) => `${are(nodes)} down, and the cluster hasn’t noticed yet`,
   lostContact: 'The nodes have lost contact, and are waiting for an answer',
   regrouping: 'The nodes are finding out who is there',
-  watchdog: (node: string) => `The watchdog is about to reset ${node}`,
+  watchdog: (nodes: Names) => `Nothing is feeding the watchdog of ${and(nodes)}`,
   formed: (nodes: number) =>
     nodes === 1 ? 'The cluster is running on one node' : `${nodes} nodes have formed a cluster`,
   needsFenceDevice: 'Without a fence device, nothing more can start',
@@ -52,6 +53,17 @@ const en = {
   fencedAndTookOver: (fenced: Names, nodes: Names, time: string) =>
     `${are(fenced, 'was', 'were')} fenced, and ${and(nodes)} took over after ${time}`,
   cameBack: (time: string) => `The service came back after ${time}`,
+  startedButSilent: (endpoint: string) => `Pacemaker says Started, but nothing answers at ${endpoint}`,
+  nothingAnswers: (endpoint: string) => `Nothing answers at ${endpoint}`,
+  wrongAnswer: (endpoint: string) => `Clients get an error or the wrong content at ${endpoint}`,
+  serviceFails: 'Clients can’t use the service',
+  unconfigured: 'The lab’s service is not configured',
+  pings: (node: string, address: string) => `${node} answers a ping at ${address}`,
+  online: (nodes: number) => (nodes === 1 ? 'One node is online' : `${nodes} nodes are online`),
+  onlineAndStarted: (nodes: number) =>
+    nodes === 1
+      ? 'One node is online, and all resources are started'
+      : `${nodes} nodes are online, and all resources are started`,
 };
 
 export type SentenceMessages = typeof en;
@@ -76,7 +88,8 @@ const ko: SentenceMessages = {
     astray: ({ by, target, hit }) => plain`${by} 노드가 ${target} 대신 ${hit} 머신을 펜싱했습니다`,
     missed: ({ target }) => plain`펜싱에 성공했다고 보고되었지만 ${target} 노드는 계속 동작했습니다`,
     firing: ({ by, target }) => plain`${by} 노드가 ${target} 노드를 펜싱하고 있습니다`,
-    delayed: ({ by, target }) => plain`지연 시간이 지나면 ${by} 노드가 ${target} 노드를 펜싱합니다`,
+    trying: ({ by, target }) => plain`${by} 노드가 ${target} 노드를 펜싱하려 합니다`,
+    delayed: ({ by, target }, time) => plain`${by} 노드는 ${time} 동안 기다려야 ${target} 노드를 펜싱할 수 있습니다`,
     watchdog: ({ by, target }) => plain`${by} 노드가 ${target}의 워치독을 기다립니다`,
   },
   step: {
@@ -91,7 +104,7 @@ const ko: SentenceMessages = {
   unnoticed: (nodes) => plain`${list(nodes)} 노드가 멈췄지만 클러스터는 아직 모릅니다`,
   lostContact: '노드 간 통신이 끊겨 응답을 기다립니다',
   regrouping: '어느 노드가 살아 있는지 서로 확인하고 있습니다',
-  watchdog: (node) => plain`워치독이 곧 ${node} 노드를 리셋합니다`,
+  watchdog: (nodes) => `${list(nodes)}의 워치독이 갱신되지 않고 있습니다`,
   formed: (nodes) =>
     nodes === 1 ? '클러스터가 노드 1대로 실행 중입니다' : `노드 ${nodes}대가 클러스터를 이루었습니다`,
   needsFenceDevice: '펜스 장치가 없어 리소스를 새로 시작할 수 없습니다',
@@ -100,6 +113,14 @@ const ko: SentenceMessages = {
   fencedAndTookOver: (fenced, nodes, time) =>
     plain`${list(fenced)} 노드가 펜싱되고 ${list(nodes)} 노드가 ${time} 만에 넘겨받았습니다`,
   cameBack: (time) => `서비스가 ${time} 만에 복구되었습니다`,
+  startedButSilent: (endpoint) => `Pacemaker는 Started라고 하지만 ${endpoint}에서 응답이 없습니다`,
+  nothingAnswers: (endpoint) => `${endpoint}에서 응답이 없습니다`,
+  wrongAnswer: (endpoint) => `${endpoint}에서 오류나 잘못된 내용으로 응답합니다`,
+  serviceFails: '클라이언트가 서비스를 이용할 수 없습니다',
+  unconfigured: '실습의 서비스가 구성되어 있지 않습니다',
+  pings: (node, address) => plain`${node} 노드가 ${address} 주소로 보낸 ping에 응답합니다`,
+  online: (nodes) => `노드 ${nodes}대가 온라인입니다`,
+  onlineAndStarted: (nodes) => `노드 ${nodes}대가 온라인이고 리소스가 모두 시작되었습니다`,
 };
 
 export const sentenceMessages: Catalog<SentenceMessages> = { en, ko };

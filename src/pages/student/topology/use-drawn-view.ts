@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { PublicView } from '../../../engine/view';
 import { recentAccount } from '../timeline/account-text';
 import { earlierHarmful, recentFencings } from './aftermath';
-import { isUnfencedByDesign } from './headline-text';
+import { isUnfencedByDesign } from './statements/verdict';
 import { useVisibleView } from './use-visible-view';
 
 /** The live view, but only as often as something that is drawn changes. Its clock alone changes 20 times a second. */
@@ -24,6 +24,7 @@ export function useDrawnView(): PublicView {
         earlierHarmful(view),
         recentFencings(view).length,
         view.services,
+        view.serviceCheck,
         view.mechanism,
         view.refusals.length,
         view.roles,

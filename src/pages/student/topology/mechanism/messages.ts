@@ -50,7 +50,7 @@ const en = {
   } as Record<Operation, (id: string) => string>,
   shot: {
     requested: ({ by, target }) => `${by} has asked for ${target} to be fenced. Recovery waits for the result.`,
-    delayed: ({ by, target }) => `${by} waits out its fence delay before it fences ${target}.`,
+    delayed: ({ by, target }) => `${by} must wait out its fence delay before it may fence ${target}.`,
     watchdog: ({ by, target }) => `${by} cannot see ${target}, so it waits until ${target}’s watchdog must have fired.`,
     firing: ({ by, target, device }) => `${by} is fencing ${target}${through(device)}. Recovery waits for the result.`,
     done: ({ by, target, device }) => `${by} fenced ${target}${through(device)}.`,
@@ -91,12 +91,12 @@ const en = {
   believedRunning: 'believed running',
   unnoticed: (id: string, node: string, isMonitored: boolean) =>
     isMonitored
-      ? `${id} has failed on ${node}, which the next monitor will notice.`
+      ? `${id} has failed on ${node}, and nobody knows until the next monitor.`
       : `${id} has failed on ${node}, and no monitor is checking it.`,
   race: (one: string, other: string, delayed?: string) =>
     `Fence race: ${one} and ${other} try to fence each other. ${delayed ? `${delayed} must wait out a delay first.` : 'The faster one survives.'}`,
   raceWon: (winner: string, loser: string) => `${winner} won the fence race: it cut ${loser}’s power first.`,
-  next: (step: string, node: string) => `Next, the cluster will ${step} on ${node}.`,
+  next: (step: string, node: string) => `Next, the cluster plans to ${step} on ${node}.`,
   blocked: (id: string, node: string) => `${id} is blocked on ${node}, and waits for an administrator.`,
   noQuorum: (nodes: string, votes: number, needed: number, waits: boolean) =>
     `The partition of ${nodes} has ${votes} of the ${needed} votes needed${waits ? ', and waits for quorum' : ''}.`,
@@ -165,7 +165,7 @@ const ko: MechanismMessages = {
   },
   shot: {
     requested: ({ by, target }) => `${by}에서 ${target} 펜싱을 요청했습니다. 결과가 나와야 복구를 시작합니다.`,
-    delayed: ({ by, target }) => plain`${by} 노드는 펜싱 지연 시간이 지나면 ${target} 노드를 펜싱합니다.`,
+    delayed: ({ by, target }) => plain`${by} 노드는 펜싱 지연 시간이 지나야 ${target} 노드를 펜싱할 수 있습니다.`,
     watchdog: ({ by, target }) =>
       plain`${by} 노드는 ${target}의 상태를 알 수 없어, 워치독이 동작하고도 남을 시간만큼 기다립니다.`,
     firing: ({ by, target, device }) =>
@@ -209,12 +209,12 @@ const ko: MechanismMessages = {
   believedRunning: '실행 중으로 인식',
   unnoticed: (id, node, isMonitored) =>
     isMonitored
-      ? `${node}의 ${id} 리소스에 난 장애는 다음 모니터 때 발견됩니다.`
+      ? `${node}의 ${id} 리소스에 장애가 났지만 다음 모니터까지는 아무도 모릅니다.`
       : `${node}의 ${id} 리소스에 장애가 났지만 감시하는 모니터가 없습니다.`,
   race: (one, other, delayed) =>
     plain`펜스 레이스: ${one}, ${other} 노드가 서로를 펜싱하려 합니다. ${delayed ? `${delayed} 노드는 지연 시간을 기다려야 합니다.` : '빠른 쪽이 살아남습니다.'}`,
   raceWon: (winner, loser) => plain`${winner} 노드가 ${loser}의 전원을 먼저 끊어 펜스 레이스에서 이겼습니다.`,
-  next: (step, node) => `이어서 ${node}에서 ${step} 작업을 합니다.`,
+  next: (step, node) => `이어서 ${node}에서 ${step} 작업을 할 계획입니다.`,
   blocked: (id, node) => `${id} 리소스가 ${node}에서 차단되어 관리자의 조치를 기다립니다.`,
   noQuorum: (nodes, votes, needed, waits) =>
     `${nodes} 파티션은 필요한 ${needed}표 중 ${votes}표뿐${waits ? '이어서 쿼럼을 기다립니다' : '입니다'}.`,

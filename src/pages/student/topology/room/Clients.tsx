@@ -16,17 +16,18 @@ import { Fitted } from './Fitted';
 /** A line that gets no answer ends this far short of its machine, in CSS px. */
 const SHORTFALL = 4;
 
+function lookOf({ isServed, isDoubtful, isOnlyPinged }: PlacedClient): string | undefined {
+  if (!isServed) return 'is-down';
+  if (isDoubtful) return 'is-doubtful';
+  return isOnlyPinged ? 'is-only-pinged' : undefined;
+}
+
 /** The people who use the service, each with a line to the machine that answers. */
 export function Clients() {
   const { layout, scene } = useDrawing();
   return layout.clients.map((client) => (
     <div key={client.key} data-side={scene.sides.get(client.targets[0] ?? '')}>
-      <svg
-        className={classes('person', client.isServed ? client.isDoubtful && 'is-doubtful' : 'is-down')}
-        style={client.box}
-        viewBox="0 0 34 34"
-        aria-hidden="true"
-      >
+      <svg className={classes('person', lookOf(client))} style={client.box} viewBox="0 0 34 34" aria-hidden="true">
         <circle cx={17} cy={9} r={7.5} />
         <path d="M4 33a13 13.5 0 0 1 26 0z" />
       </svg>
@@ -51,7 +52,11 @@ function ClientLine({ client, target }: { client: PlacedClient; target?: string 
     return <Wire points={partOf(route, 1 - SHORTFALL / lengthOf(route))} tone="bad" end="cross" isDashed />;
   return (
     <g data-side={scene.sides.get(target ?? '')} data-serves={target}>
-      <Wire points={route} tone={isDoubtful ? 'warn' : 'service'} isDashed={isDoubtful} />
+      <Wire
+        points={route}
+        tone={isDoubtful ? 'warn' : client.isOnlyPinged ? 'plain' : 'service'}
+        isDashed={isDoubtful}
+      />
       {view.orders?.customers === 'running' && target && (client.home ?? target) === target && (
         <Parcel route={route} server={target} />
       )}

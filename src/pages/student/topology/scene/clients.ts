@@ -17,6 +17,8 @@ export interface Client {
   readonly isServed: boolean;
   /** It gets answers, but nothing can be written, or only a ping is tried. */
   readonly isDoubtful?: boolean;
+  /** A ping is answered, and no service was tried. */
+  readonly isOnlyPinged?: boolean;
   /** The machine that it stands above, in a row. */
   readonly home?: string;
 }
@@ -41,7 +43,8 @@ function clientOf(view: PublicView, probe: ClientView): Client {
   const targets = servedBy === null ? holders : served;
   const network = networkOfAddress(view, address);
   const isDoubtful = probe.cachedBy !== undefined || probe.isUnverified;
-  return { key: address, probe, network, targets, isServed: servedBy !== null, isDoubtful };
+  const isOnlyPinged = probe.port === null && !probe.isPingEnough;
+  return { key: address, probe, network, targets, isServed: servedBy !== null, isDoubtful, isOnlyPinged };
 }
 
 /** Customers write to the disk, so they need no virtual IP. */

@@ -31,12 +31,12 @@ const keyOf = ({ id, stop }: RefusalView) => `${id} ${stop.hop} ${stop.subject}`
 interface RefusalsProps {
   readonly stage: Stage;
   readonly level: StageLevel;
-  /** Hears which sentence is shown, so that the caption can leave it out. */
-  readonly onSay: (sentence: string | undefined) => void;
+  /** Hears whether a refusal is shown, so that the caption can leave its cause out. */
+  readonly onShow: (isShown: boolean) => void;
 }
 
 /** The latest refused attempt, as a path of the hops that it passed and the one that stopped it. */
-export default function Refusals({ stage, level, onSay }: RefusalsProps) {
+export default function Refusals({ stage, level, onShow }: RefusalsProps) {
   const { refusal: t, show, subjects } = useMessages(subjectMessages);
   const translate = useTranslate();
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
@@ -50,11 +50,11 @@ export default function Refusals({ stage, level, onSay }: RefusalsProps) {
   const at = paged.newest === newest ? paged.at % refusals.length : 0;
   const refusal = refusals[at];
 
-  const sentence = refusal && translate(refusal.stop.text);
+  const isShown = refusal !== undefined;
   useEffect(() => {
-    onSay(sentence);
-    return () => onSay(undefined);
-  }, [sentence, onSay]);
+    onShow(isShown);
+    return () => onShow(false);
+  }, [isShown, onShow]);
   if (!refusal) return null;
 
   const { title, stop, look, attempt } = refusal;

@@ -35,14 +35,14 @@ interface PictureProps {
   readonly subject: StageSubject;
   readonly level: StageLevel;
   readonly view: PublicView;
-  /** The sentences that the panel shows elsewhere. */
-  readonly said?: readonly string[];
+  /** The panel shows why something has failed. */
+  readonly hasCause?: boolean;
   /** Without them the picture is read-only. */
   readonly actions: TopologyActions | undefined;
 }
 
-const problemsOf = ({ fencing }: Diagram): string[] =>
-  fencing?.nodes.flatMap(({ paths }) => paths.flatMap(({ problem }) => problem?.text ?? [])) ?? [];
+const hasBrokenPath = ({ fencing }: Diagram): boolean =>
+  fencing?.nodes.some(({ paths }) => paths.some(({ problem }) => problem)) ?? false;
 
 /** A subject other than the cluster: the room with its part lit, and its details. A long table leaves the room no space. */
 export default function SubjectPicture({
@@ -78,7 +78,7 @@ export default function SubjectPicture({
           </div>
           <FailedResources view={props.view} actions={props.actions} />
           {hasDetails && props.actions && (
-            <Narration view={props.view} said={[...problemsOf(diagram), ...(props.said ?? [])]} isUnderHeadline />
+            <Narration view={props.view} hasCause={props.hasCause || hasBrokenPath(diagram)} isUnderHeadline />
           )}
         </>
       )}

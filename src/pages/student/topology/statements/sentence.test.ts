@@ -1,18 +1,24 @@
 import { expect, test } from 'vitest';
-import type { Issue } from '../../../analysis/health/state';
-import type { PublicView } from '../../../engine/view';
-import type { Account } from '../../../views/account/account-view';
-import { headlineOf } from './headline-text';
-import { copyOn, numbered, ordersView } from './orders/testing';
+import type { Issue } from '../../../../analysis/health/state';
+import type { PublicView } from '../../../../engine/view';
+import type { Account } from '../../../../views/account/account-view';
+import { copyOn, numbered, ordersView } from '../orders/testing';
+import { clusterView, nodeNames, resourceOn } from '../testing';
+import { headlineOf } from './details';
 import { dataWarningOf, sentenceOf } from './sentence';
-import { clusterView, nodeNames, resourceOn } from './testing';
 
 const trio = clusterView(nodeNames(3));
 
 function serving(issues: Issue[], part: Partial<PublicView> = {}): PublicView {
   const state = issues.length > 0 ? 'degraded' : 'healthy';
   const health = { state, violations: [], up: ['web'], down: [], issues } as const;
-  return { ...trio, resources: { web: resourceOn('node2', 'web') }, health, ...part };
+  return {
+    ...trio,
+    resources: { web: resourceOn('node2', 'web') },
+    health,
+    serviceCheck: { isAnswered: true, lacks: [] },
+    ...part,
+  };
 }
 
 const FAILOVER: Account = {

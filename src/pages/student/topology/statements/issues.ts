@@ -1,0 +1,58 @@
+/** The judge's issues as statements, in its order. */
+import type { Issue } from '../../../../analysis/health/state';
+import type { PublicView } from '../../../../engine/view';
+import { entryOf } from '../../../../kernel/records';
+import type { IssueWording, Statement } from './statement';
+import { isServing } from './verdict';
+
+/** What the cluster is struggling with. It says more than the outage that it causes. */
+export const URGENT: readonly IssueWording[] = [
+  'cluster-stopped',
+  'fencing',
+  'fencing-pending',
+  'refencing',
+  'unclean',
+  'no-quorum',
+  'silent',
+  'dropped-out',
+  'failed',
+];
+
+function wordingOf({ machines, account }: PublicView, { kind, node = '' }: Issue): IssueWording {
+  const { fence, power } = entryOf(machines, node) ?? {};
+  const fencing = account?.fencings.find(({ target }) => target === node)?.state;
+
+  if (kind === 'fencing' && fencing === 'failed') return 'refencing';
+  // A node that still runs may yet fence its rival first.
+  if (kind === 'fencing' && power === 'running') return 'fencing-pending';
+  if (kind === 'silent' && power === 'running') return 'dropped-out';
+  return kind === 'offline' && fence && fencing === 'done' ? 'fenced' : kind;
+}
+
+/** Subjects share a statement if they have the issue on the same nodes. */
+export function issueStatements(view: PublicView): Statement<'issue'>[] {
+  const { issues, state, down } = view.health;
+
+  // Of a resource that has failed, it is no news that it is barred or stopped.
+  const failed = issues.flatMap(({ kind, subject }) => (kind === 'failed' ? subject : []));
+  const news = issues.filter(
+    ({ kind, subject }) => !['failure', 'barred', 'stopped'].includes(kind) || !failed.includes(subject),
+  );
+
+  const statements = new Map<string, Statement<'issue'>>();
+  for (const each of news) {
+    const issue = wordingOf(view, each);
+    const same = news.filter((other) => wordingOf(view, other) === issue);
+    const nodesOf = ({ subject }: Issue) => same.flatMap((other) => (other.subject === subject && other.node) || []);
+
+    const nodes = nodesOf(each);
+    const alike = same.filter((other) => nodesOf(other).join() === nodes.join());
+    const subject = [...new Set(alike.flatMap((other) => other.subject ?? []))];
+
+    // A cluster without services fails nobody by being stopped.
+    const urgency = state === 'down' && down.length === 0 ? 'plain' : 'bad';
+    const tone = URGENT.includes(issue) ? urgency : 'warn';
+    statements.set(`${issue} ${nodes}`, { kind: 'issue', tone, subject, issue, nodes, isServing: isServing(view) });
+  }
+  return [...statements.values()];
+}

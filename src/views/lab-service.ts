@@ -1,0 +1,89 @@
+/**
+ * Tries the service that a lab declares. The judge reads its services from the cluster's configuration, so it can't miss
+ * one that was deleted or is not built yet. No grade rests on this.
+ */
+import { clustersOf } from '../analysis/facts/clusters';
+import { findResources, type Primitive } from '../analysis/facts/primitives';
+import { serversIn } from '../analysis/judge/clusters';
+import { clientsFor } from '../analysis/judge/endpoints';
+import { problemText } from '../analysis/judge/messages';
+import type { Observation } from '../analysis/judge/observe';
+import { type Answer, ask } from '../analysis/judge/request';
+import { weakMemoize } from '../kernel/memoize';
+import { entryOf } from '../kernel/records';
+import type { DeclaredService, Lack } from './service-check-view';
+
+export interface LabService {
+  /** From the endpoints that the judge doesn't ask. */
+  readonly answers: readonly Answer[];
+  readonly lacks: readonly Lack[];
+  /** The addresses at which a ping is all the service that the lab wants. */
+  readonly pinged: readonly string[];
+}
+
+function answerAt(
+  { world, services, addresses }: Observation,
+  endpoint: DeclaredService['endpoints'][number],
+): Answer[] {
+  const { address, port, client: named = '' } = endpoint;
+  const judged = addresses.find((each) => each.address === address);
+  if (judged && (judged.problem || port === null || judged.answers.some((answer) => answer.port === port))) return [];
+
+  // A firewall may admit only the lab's own client.
+  const [outsider] = clientsFor(world, address, new Set(serversIn(world).map(({ name }) => name)));
+  const own = entryOf(world.machines, named)?.power === 'running' ? named : undefined;
+  const all = services.map(({ service }) => service);
+  const answers = [outsider, own].flatMap((client) =>
+    client === undefined ? [] : ask(world, { service: '', client, address, port }, all),
+  );
+
+  const right = answers.find(({ problem }) => !problem);
+  return right ? [right] : answers.slice(0, 1);
+}
+
+function lackAt({ addresses }: Observation, { address, port, problem }: Answer): Lack[] {
+  if (!problem) return [];
+
+  const judged = addresses.find((each) => each.address === address);
+  return [
+    {
+      kind: problem.kind === 'no-answer' ? 'unanswered' : 'wrong-answer',
+      endpoint: { address, port },
+      problem: problemText(problem),
+      isConfigured: judged !== undefined,
+      isStarted: judged?.isUnverified === true,
+    },
+  ];
+}
+
+/** The judge keeps its list of addresses while nothing has changed that a client could see. */
+const knownAnswers = weakMemoize((_: Observation['addresses']) => new Map<DeclaredService, Answer[]>());
+
+function answersOf(observation: Observation, declared: DeclaredService): Answer[] {
+  const known = knownAnswers(observation.addresses);
+  const answers = known.get(declared) ?? declared.endpoints.flatMap((endpoint) => answerAt(observation, endpoint));
+  known.set(declared, answers);
+  return answers;
+}
+
+export function labServiceOf(observation: Observation, declared: DeclaredService): LabService {
+  const { world, services } = observation;
+  const answers = answersOf(observation, declared);
+  const lacks = answers.flatMap((answer) => lackAt(observation, answer));
+
+  const selections = declared.resources.map((selector) => findResources(world, selector)?.primitives ?? []);
+  const isSelected = ({ id }: Primitive) => selections.flat().some((each) => each.id === id);
+  const stopped = services
+    .filter(({ service, holders }) => service.isDisabled && holders.length === 0 && service.primitives.some(isSelected))
+    .map(({ service }) => service.id);
+  if (stopped.length > 0) lacks.push({ kind: 'stopped', resources: stopped });
+
+  const isMissing = selections.some((selected) => selected.length === 0);
+  if (isMissing && clustersOf(world).length > 0) lacks.push({ kind: 'unconfigured' });
+
+  // A group that has only its address left is no such service.
+  const addresses = selections
+    .flat()
+    .flatMap(({ id, address }) => (address && declared.resources.includes(id) ? address : []));
+  return { answers, lacks, pinged: [...declared.pinged, ...addresses] };
+}
