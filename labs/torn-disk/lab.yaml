@@ -39,8 +39,8 @@ goals:
       # Work that began in 1.2.0 has neither receipts nor a backup, and lost nothing.
       - answer: "file('node1', '/root/receipts') + file('node1', '/root/backup.tar') != '' ? [1004] : []"
         otherwise:
-          ko: 영수증에는 있지만 디스크에도 백업에도 없는 주문을 찾습니다.
-          en: Look for an order that has a receipt, but is neither on the disk nor in the backup.
+          ko: 영수증에는 있지만 디스크에도 백업에도 없는 주문을 찾습니다. 직접 삭제한 주문은 답이 아닙니다. 삭제한 주문이 있다면 먼저 실행 취소로 되돌리십시오.
+          en: Look for an order that has a receipt, but is neither on the disk nor in the backup. An order that you deleted yourself doesn't count, so undo any such deletion first.
 
   - id: fencing
     text:

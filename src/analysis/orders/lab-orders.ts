@@ -11,6 +11,7 @@ import { observe } from '../judge/observe';
 import { directoriesOf } from '../judge/services';
 import { contentsOf, fileOrderId, inodeAt, itemIn, ORDERS, orderTablesIn } from './contents';
 import { copiesBelow, copiesOf, mergeCopies } from './copies';
+import { withFileReceipts } from './file-receipts';
 import { type Holding, holdingsOf, isOnEveryCopy } from './holdings';
 import { lastOverwrite } from './losses';
 import { LISTED_MAX, reconcile } from './reconcile';
@@ -85,7 +86,7 @@ const isPrimary = (machine: Machine | undefined) =>
 
 /** A crashed primary keeps rows that it never confirmed. Where there are receipts, they tell those apart. */
 function withReceipts(ledger: OrderLedger, before: OrderLedger, world: World): OrderLedger {
-  const receipts = new Set(ledger.place.kind === 'files' ? [] : receiptsIn(world));
+  const receipts = new Set(receiptsIn(world));
   if (receipts.size === 0) return ledger;
 
   const holdings = holdingsOf(world, ledger);
@@ -122,5 +123,5 @@ export function followLabOrders(
 
   const copies = mergeCopies(known.copies, copiesAt(world, known.place));
   const ledger = reconcile(copies === known.copies ? known : { ...known, copies }, world, cause);
-  return withReceipts(ledger, known, world);
+  return ledger.place.kind === 'files' ? withFileReceipts(ledger, world) : withReceipts(ledger, known, world);
 }

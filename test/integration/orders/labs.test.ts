@@ -61,13 +61,16 @@ test('a row has no number while the copies give it different ones', async () => 
   expect(piano()).toMatchObject({ state: 'safe', number: null });
 });
 
-test('torn-disk does not give its loss away, and shows the order that is restored', async () => {
+test('torn-disk counts the orders that have a receipt and no file', async () => {
   const { simulation, view } = await follow('torn-disk');
   const states = () => view().orders.map(({ number, state }) => `${number} ${state}`);
-  expect(states()).toEqual(['1001 safe', '1003 safe', '1005 safe']);
+  expect(states()).toEqual(['1001 safe', '1002 lost', '1003 safe', '1004 lost', '1005 safe']);
 
   await type(simulation, 'node1# tar -xf /root/backup.tar -C /srv/orders 1002.txt; sync');
-  expect(states()).toContain('1002 safe');
+  expect(states()).toEqual(['1001 safe', '1002 safe', '1003 safe', '1004 lost', '1005 safe']);
+
+  await type(simulation, 'node1# rm -f /srv/orders/*; tar -xf /root/backup.tar -C /srv/orders; sync');
+  expect(view().costs.lost).toBe(3);
 });
 
 test('an overwritten order tells why, and where to look for it', async () => {
@@ -78,9 +81,9 @@ test('an overwritten order tells why, and where to look for it', async () => {
 node1# echo 'order 1006: 1 rug' > /srv/orders/1006.txt; sync
 node2# echo 'order 1007: 1 bed' > /mnt/1007.txt; sync`,
   );
-  expect(idsIn(view(), 'lost')).toEqual(['1006 1 rug']);
+  expect(idsIn(view(), 'lost')).toEqual(['receipt 1002', 'receipt 1004', '1006 1 rug']);
 
-  const lost = view().orders.find(({ state }) => state === 'lost') ?? expect.unreachable();
+  const lost = view().orders.find(({ number }) => number === 1006) ?? expect.unreachable();
   const facts = factsOf(view(), lost, 0, 'en').map(({ name, text }) => `${name}: ${text}`);
 
   expect(facts.join('\n')).toMatch(/Cause: node2# mount .*\nRecovery: .*backup/);
