@@ -1,0 +1,224 @@
+/** How a student would confirm each kind of headline. The type demands a check of every kind. */
+import type { PublicView } from '../../../src/engine/view';
+import type { HeadlineKind, Statement } from '../../../src/pages/student/topology/statements/statement';
+import { every, ISSUE_CHECKS, pendingFencing, printedSomewhere } from './issue-checks';
+import type { Terminal } from './terminal';
+
+/** The view only says where and when to look. */
+type Check<K extends HeadlineKind> = (
+  statement: Statement<K>,
+  terminal: Terminal,
+  view: PublicView,
+) => Promise<boolean>;
+
+export async function isServed(terminal: Terminal): Promise<boolean> {
+  const replies = await terminal.serviceReplies();
+  return replies.length > 0 && replies.every((reply) => reply === 'right');
+}
+
+/** A service without clients is missed only in `pcs status`. */
+async function isNotFailing(terminal: Terminal): Promise<boolean> {
+  const { endpoints, resources = [] } = terminal.scene;
+  if (endpoints.length > 0) return !(await terminal.serviceReplies()).includes('wrong');
+
+  return every(resources, (id) => terminal.statusShows(`${id}\\b.*Started`));
+}
+
+const TROUBLE = /FAILED|UNCLEAN|OFFLINE|Failed Resource|standby|maintenance|unmanaged|WITHOUT quorum/;
+
+const onlineIn = (status: string) => status.match(/Node \S+.*: online/g)?.length ?? 0;
+
+async function isViolated(kind: string, what: readonly string[], terminal: Terminal): Promise<boolean> {
+  const twice = async (command: string, pattern: RegExp) =>
+    (await terminal.everywhere(command)).filter((text) => pattern.test(text)).length > 1;
+
+  if (kind === 'two-partitions')
+    return new Set((await terminal.statuses()).map((text) => /Current DC: \S+/.exec(text)?.[0])).size > 1;
+  if (kind === 'ticket-twice') return twice('crm_ticket -L', /granted/);
+  if (kind === 'mounted-twice') return twice('findmnt -n -o SOURCE', /\/dev\/(drbd|sd[b-z]|mapper\/(?!cs|rl))/);
+  if (kind === 'diverged')
+    return printedSomewhere(terminal, 'drbdadm status', /StandAlone|Connecting|DUnknown|Unconnected/);
+
+  // A node without a cluster of its own can't report on a resource, but its agent or its addresses can.
+  return every(what, (id) =>
+    twice(
+      `ip -o address | grep -q ' ${id}/' && echo active; timeout 1 crm_mon -1 | grep -E "${id}\\b.*(Started|Stopping|FAILED).*$(hostname -s)" && echo active; pidof pacemaker-controld corosync | wc -w | grep -vx 2 >/dev/null && ls /run/resource-agents /run/*.state /run/httpd* 2>/dev/null | grep -q . && echo active`,
+      /active/,
+    ),
+  );
+}
+
+async function lostOrders(terminal: Terminal): Promise<number | undefined> {
+  const receipts = (await terminal.before().output('node1', 'cat /root/receipts')).match(/^\d+/gm) ?? [];
+  const read = 'sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt && grep -rh order /mnt; mountpoint /mnt';
+  const mounted = await terminal.everywhere(
+    `mountpoint -q ${terminal.scene.orders} && timeout 1 grep -rh order ${terminal.scene.orders}`,
+  );
+  const text = mounted.find(Boolean) ?? (await terminal.output('node3', read));
+
+  return text === '' ? undefined : receipts.filter((number) => !text.includes(`order ${number}`)).length;
+}
+
+const hasOwnPrompts = (terminal: Terminal, machines: readonly string[]) =>
+  every(machines, (name) => terminal.hasPrompt(name));
+
+/** Corosync tells of a lost member only afterwards, in its log. */
+const regroupsSoon = (terminal: Terminal, machines: readonly string[]) =>
+  every(machines, async (name) => {
+    const result = await terminal.run(name, `sleep 40; journalctl -u corosync --since '-60s'`);
+    return !result || result.status === 137 || /Token has not been|processor failed|new membership/.test(result.stdout);
+  });
+
+const hasBeenFenced = (terminal: Terminal, node: string) =>
+  ISSUE_CHECKS.fenced(
+    { kind: 'issue', tone: 'warn', subject: [], issue: 'fenced', nodes: [node], isServing: false },
+    terminal,
+  );
+
+async function hadOutage(terminal: Terminal, { account }: PublicView): Promise<boolean> {
+  const from = account?.outages?.[0]?.from;
+  if (from === undefined) return false;
+
+  // Most services stop before their resources do, but a disk that is lost needn't show.
+  const then = terminal.at(from);
+  return (
+    !(await isServed(then)) ||
+    !(await then.statuses()).every((text) => !/Stopp|Starting|FAILED/.test(text)) ||
+    (await hasStuckDisk(then))
+  );
+}
+
+const hasStuckDisk = (terminal: Terminal) =>
+  printedSomewhere(
+    terminal,
+    `for dir in $(findmnt -n -o TARGET -t xfs,ext4,gfs2 | grep -E '^/(srv|var/|mnt)'); do (echo x > $dir/.probe && sync && touch /tmp/written) & sleep 1; test -f /tmp/written || echo stuck; done`,
+    /stuck/,
+  );
+
+const PROGRESS = {
+  start: 'Starting|Stopped',
+  stop: 'Stopping|FAILED|Started',
+  promote: 'Promoting|Unpromoted|Slave',
+  demote: 'Demoting|Promoted|Master',
+};
+
+export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
+  // No scene is an exam.
+  withheld: async () => false,
+  violation: ({ violation, subject }, terminal) => isViolated(violation, subject, terminal),
+  'orders-lost': async ({ count }, terminal) => [count, undefined].includes(await lostOrders(terminal)),
+  async 'files-lost'(_, terminal) {
+    const list = 'timeout 1 ls /srv/* /var/www/html';
+    const now = (await terminal.everywhere(list)).join('\n');
+    const names = (await terminal.before().everywhere(list)).flatMap((text) => text.split('\n'));
+    return names.some((name) => !now.includes(name));
+  },
+  harm: ({ harm, subject, account }, terminal) =>
+    harm === 'lost-writes' || harm === 'stranded'
+      ? printedSomewhere(terminal, 'journalctl', /promot|Mounting/i)
+      : isViolated(harm, subject, terminal.at(account.harms[0]?.from ?? 0)),
+  misfire: async ({ shot: { target, hit }, phase }, terminal) =>
+    phase === 'missed'
+      ? (await hasBeenFenced(terminal, target)) && terminal.hasKeptRunning(target)
+      : !(await terminal.hasKeptRunning(hit ?? '')),
+
+  token: async ({ subject, down }, terminal) =>
+    (down.length === 0 ||
+      (await every(
+        down,
+        async (node) =>
+          !(await terminal.hasPrompt(node)) && terminal.statusShows(`Node ${node}\\b.*: (online|standby|maintenance)`),
+      ))) &&
+    regroupsSoon(terminal, subject),
+  consensus: ({ subject }, terminal) => regroupsSoon(terminal, subject),
+  qdevice: (_, terminal) => printedSomewhere(terminal, 'cat /etc/corosync/corosync.conf', /model: net/),
+  race: async ({ subject }, terminal) =>
+    (await hasOwnPrompts(terminal, subject)) && every(subject, (node) => terminal.statusShows(pendingFencing(node))),
+  watchdog: ({ subject }, terminal) =>
+    every(
+      subject,
+      async (node) =>
+        !(await terminal.hasPrompt(node)) || (await terminal.run(node, 'test -e /dev/watchdog'))?.status === 0,
+    ),
+  async fencing({ shot: { by, target }, phase, delayMs }, terminal) {
+    const isPending = (await terminal.hasPrompt(by)) && (await terminal.statusShows(pendingFencing(target)));
+    if (phase !== 'delayed') return isPending;
+
+    const log = await terminal.output(by, 'journalctl -u pacemaker');
+    const seconds = [...log.matchAll(/Delaying .* for (\d+)s/g)].at(-1)?.[1];
+    return isPending && Number(seconds) === Math.round(delayMs / 1000);
+  },
+  unnoticed: async ({ subject: [id], machine }, terminal) =>
+    (await terminal.run(machine, `crm_resource -r ${id} --force-check`))?.status !== 0 &&
+    !(await terminal.statusShows(`${id}\\b.*FAILED ${machine}`)),
+  step: ({ step }, terminal) => terminal.statusShows(`${step.resource}\\b.*(${PROGRESS[step.operation]})`),
+  'all-stopped': (_, terminal) => printedSomewhere(terminal, 'crm_attribute -n stop-all-resources -G -q', /true/),
+  'needs-fence-device': async (_, terminal) => (await terminal.statuses()).some((text) => !text.includes('stonith:')),
+
+  'two-quorums': async (_, terminal) =>
+    new Set(
+      (await terminal.everywhere('corosync-quorumtool -s'))
+        .filter((text) => /Quorate: +Yes/.test(text))
+        .map((text) => /Ring ID.*/.exec(text)?.[0]),
+    ).size > 1,
+  stalled: async ({ subject: [machine = ''] }, terminal) =>
+    !(await terminal.output(machine, `timeout 2 su - postgres -c "psql -c 'CREATE TABLE probe (id int)'"`)).includes(
+      'CREATE TABLE',
+    ),
+  issue: async (statement, terminal) =>
+    (await ISSUE_CHECKS[statement.issue](statement, terminal)) &&
+    (!statement.isServing ||
+      (statement.issue === 'error-page'
+        ? !(await terminal.serviceReplies()).includes('silent')
+        : await isServed(terminal))),
+  async outage({ subject }, terminal, { services, clients }) {
+    const isOnlyService = services.length === 1 || clients.some(({ address }) => subject.includes(address));
+    if (terminal.scene.endpoints.length > 0 && isOnlyService) return !(await isServed(terminal));
+
+    // Its node may be cut off from the clients, which that node's own status doesn't show.
+    return (
+      (await terminal.statusShows('Stopped|Starting|Stopping|FAILED|UNCLEAN|OFFLINE|Promoting|Demoting')) ||
+      terminal.hasUnreachableNode()
+    );
+  },
+  'storage-lost': (_, terminal) => hasStuckDisk(terminal),
+  'awaits-locks': (_, terminal) => printedSomewhere(terminal, 'dlm_tool ls', /kern_stop|wait/),
+  unanswered: async ({ subject: [endpoint = ''], isStarted }, terminal) =>
+    (await terminal.reply(endpoint)) === 'silent' &&
+    (!isStarted || (await terminal.statuses()).some((text) => /Started/.test(text))),
+  'wrong-answer': async ({ subject: [endpoint = ''] }, terminal) => (await terminal.reply(endpoint)) === 'wrong',
+  unconfigured: async (_, terminal) =>
+    !(await every(terminal.scene.resources ?? [], (id) => terminal.statusShows(`[ :]${id}\\b`))),
+  'service-stopped': ({ subject }, terminal) => every(subject, (id) => terminal.statusShows(`${id}\\b.*disabled`)),
+
+  'took-over': async ({ subject, fenced }, terminal, view) =>
+    (await every(subject, (node) => terminal.statusShows(`(Started|Promoted|Master) ${node}`))) &&
+    (fenced.length === 0 || (await every(fenced, (node) => hasBeenFenced(terminal, node)))) &&
+    (await isNotFailing(terminal)) &&
+    (terminal.scene.endpoints.length === 0 || hadOutage(terminal, view)),
+  'came-back': async (_, terminal, view) =>
+    terminal.scene.endpoints.length === 0
+      ? isNotFailing(terminal)
+      : (await isServed(terminal)) && hadOutage(terminal, view),
+  formed: async ({ nodes }, terminal) => (await terminal.statuses()).some((text) => onlineIn(text) === nodes),
+
+  healthy: async (_, terminal) => (await isServed(terminal)) && !(await terminal.statusShows(TROUBLE.source)),
+  serving: (_, terminal) => isServed(terminal),
+  serves: async ({ machine, subject: [address] }, terminal) =>
+    (await isServed(terminal)) && (await terminal.output(machine, 'ip -o address')).includes(`${address}/`),
+  pings: async ({ machine, subject: [address = ''] }, terminal) =>
+    (await terminal.reply(address)) === 'right' &&
+    (await terminal.output(machine, 'ip -o address')).includes(`${address}/`),
+  answers: (_, terminal) => isServed(terminal),
+  // It is only unknown if the lab doesn't say where to ask.
+  unverified: async (_, terminal) => terminal.scene.endpoints.length === 0,
+  online: async ({ nodes, areAllStarted }, terminal) =>
+    (await terminal.statuses()).some(
+      (text) => onlineIn(text) === nodes && !(areAllStarted && /Stopped|FAILED/.test(text)),
+    ),
+  checking: async (_, terminal) => (await terminal.statuses()).length > 0,
+  'no-cluster': async (_, terminal) => (await terminal.statuses()).length === 0,
+};
+
+export const isTrue = <K extends HeadlineKind>(statement: Statement<K>, terminal: Terminal, view: PublicView) =>
+  CHECKS[statement.kind](statement, terminal, view);
