@@ -71,6 +71,7 @@ export function clientsOf(
       servedBy: problem ? null : answer.machine,
       ...(cachedBy && { cachedBy }),
       ...(!problem && answer.port !== null && !answer.seen && { onlyConnects: true }),
+      ...(!problem && answers.some(({ expected }) => (expected?.status ?? 0) >= 400) && { hasErrorPage: true }),
       ...(state.isUnverified && { isUnverified: true }),
       holders,
       problem: problem && {
@@ -88,7 +89,7 @@ export function clientsOf(
   const isAnswered =
     lacks.length === 0 &&
     clients.some(({ port, isPingEnough }) => port !== null || isPingEnough) &&
-    clients.every(({ problem, isUnverified }) => !problem && !isUnverified);
+    clients.every(({ problem, isUnverified, hasErrorPage }) => !problem && !isUnverified && !hasErrorPage);
 
   return {
     health: healthOf(observation),

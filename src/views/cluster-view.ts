@@ -134,6 +134,8 @@ export interface ClientView {
   readonly onlyConnects?: boolean;
   /** The client only pings, because no port is known of a server that the administrator's own agent may run. */
   readonly isUnverified?: boolean;
+  /** The page has been an HTTP error from the start, which the judge accepts. */
+  readonly hasErrorPage?: boolean;
   /** The lab's service is the address itself. */
   readonly isPingEnough?: boolean;
   /** The running machines that have the address. More than one is an address conflict. */

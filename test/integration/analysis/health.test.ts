@@ -39,7 +39,7 @@ const STATES = [
   ['trio', `${DUMMY} --disabled`, HEALTHY],
   ['trio', `${DUMMY} clone clone-max=5`, HEALTHY],
   ['trio', 'node1# pcs resource disable website', 'web is down'],
-  ['trio', 'node1# chmod 000 /var/www/html/index.html', 'The service is up, but 192.168.90.200 answers with an HTTP error'],
+  ['trio', 'node1# chmod 000 /var/www/html/index.html', '192.168.90.200 answers with an HTTP error'],
   ['trio', 'node2# ip address add 192.168.90.200/24 dev eth1', 'The service is up, but node1 and node2 each have 192.168.90.200'],
   ['trio', 'node2# kill -STOP $(pidof pacemaker-execd)', 'The service is up, but node2 has a hung cluster daemon'],
   ['trio', 'node1# pcs constraint location web avoids node2 node3', 'The service is up, but web is banned from node2 and node3'],

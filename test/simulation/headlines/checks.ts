@@ -35,7 +35,7 @@ async function isViolated(kind: string, what: readonly string[], terminal: Termi
   if (kind === 'two-partitions')
     return new Set((await terminal.statuses()).map((text) => /Current DC: \S+/.exec(text)?.[0])).size > 1;
   if (kind === 'ticket-twice') return twice('crm_ticket -L', /granted/);
-  if (kind === 'mounted-twice') return twice('findmnt -n -o SOURCE', /\/dev\/(drbd|sd[b-z]|mapper\/(?!cs|rl))/);
+  if (kind === 'mounted-twice') return twice('findmnt -rn -o SOURCE', /\/dev\/(drbd|sd[b-z]|mapper\/(?!cs|rl))/);
   if (kind === 'diverged')
     return printedSomewhere(terminal, 'drbdadm status', /StandAlone|Connecting|DUnknown|Unconnected/);
 
@@ -91,7 +91,7 @@ async function hadOutage(terminal: Terminal, { account }: PublicView): Promise<b
 const hasStuckDisk = (terminal: Terminal) =>
   printedSomewhere(
     terminal,
-    `for dir in $(findmnt -n -o TARGET -t xfs,ext4,gfs2 | grep -E '^/(srv|var/|mnt)'); do (echo x > $dir/.probe && sync && touch /tmp/written) & sleep 1; test -f /tmp/written || echo stuck; done`,
+    `for dir in $(findmnt -rn -o TARGET -t xfs,ext4,gfs2 | grep -E '^/(srv|var/|mnt)'); do (echo x > $dir/.probe && sync && touch /tmp/written) & sleep 1; test -f /tmp/written || echo stuck; done`,
     /stuck/,
   );
 
@@ -131,15 +131,19 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
       ))) &&
     regroupsSoon(terminal, subject),
   consensus: ({ subject }, terminal) => regroupsSoon(terminal, subject),
-  qdevice: (_, terminal) => printedSomewhere(terminal, 'cat /etc/corosync/corosync.conf', /model: net/),
+  qdevice: ({ subject }, terminal) =>
+    every(subject, async (node) =>
+      /waiting for quorum device/.test(await terminal.output(node, 'journalctl -u corosync -n 4')),
+    ),
   race: async ({ subject }, terminal) =>
     (await hasOwnPrompts(terminal, subject)) && every(subject, (node) => terminal.statusShows(pendingFencing(node))),
   watchdog: ({ subject }, terminal) =>
-    every(
-      subject,
-      async (node) =>
-        !(await terminal.hasPrompt(node)) || (await terminal.run(node, 'test -e /dev/watchdog'))?.status === 0,
-    ),
+    every(subject, async (node) => {
+      const later = await terminal.run('host', 'sleep 70');
+      const isReset =
+        later !== null && (await terminal.after(later).bootTime(node)) !== (await terminal.bootTime(node));
+      return isReset || /outdated|UNHEALTHY|Latency|lost/.test(await terminal.output(node, 'journalctl -u sbd -n 5'));
+    }),
   async fencing({ shot: { by, target }, phase, delayMs }, terminal) {
     const isPending = (await terminal.hasPrompt(by)) && (await terminal.statusShows(pendingFencing(target)));
     if (phase !== 'delayed') return isPending;
@@ -166,11 +170,7 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
       'CREATE TABLE',
     ),
   issue: async (statement, terminal) =>
-    (await ISSUE_CHECKS[statement.issue](statement, terminal)) &&
-    (!statement.isServing ||
-      (statement.issue === 'error-page'
-        ? !(await terminal.serviceReplies()).includes('silent')
-        : await isServed(terminal))),
+    (await ISSUE_CHECKS[statement.issue](statement, terminal)) && (!statement.isServing || isServed(terminal)),
   async outage({ subject }, terminal, { services, clients }) {
     const isOnlyService = services.length === 1 || clients.some(({ address }) => subject.includes(address));
     if (terminal.scene.endpoints.length > 0 && isOnlyService) return !(await isServed(terminal));

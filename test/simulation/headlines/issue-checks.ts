@@ -51,6 +51,25 @@ const refusesMove: IssueCheck = ({ subject, nodes }, terminal) =>
     return (await terminal.after(result).serviceReplies()).some((reply) => reply !== 'right');
   });
 
+/** Tries each of a node's levels, or else each of its devices, without the others. */
+async function hasBrokenPath(node: string, terminal: Terminal): Promise<boolean> {
+  const cib = await terminal.output(node, 'cibadmin -Q');
+  const own = (cib.match(/<fencing-level .*/g) ?? []).filter((level) => level.includes(`"${node}"`));
+  const levels = own.flatMap((level) => /(?<= index=")\d+/.exec(level)?.[0] ?? []);
+  const devices = (await terminal.output(node, 'stonith_admin -l $(crm_node -n)')).match(/^\S+$/gm) ?? [];
+
+  const [ways, remove] =
+    levels.length > 0
+      ? [levels, (index: string) => `pcs stonith level delete ${index} target $(crm_node -n)`]
+      : [devices, (id: string) => `pcs stonith disable ${id}`];
+  for (const way of ways) {
+    const others = ways.filter((each) => each !== way).map(remove);
+    const result = await terminal.run(node, [...others, 'sleep 5'].join('; '));
+    if (result && (await terminal.after(result).survivesFencing(node))) return true;
+  }
+  return false;
+}
+
 export const ISSUE_CHECKS: Record<IssueWording, IssueCheck> = {
   'cluster-stopped': async (_, terminal) => (await terminal.statuses()).length === 0,
   fencing: nodeShown(pendingFencing),
@@ -67,24 +86,31 @@ export const ISSUE_CHECKS: Record<IssueWording, IssueCheck> = {
   fenced: eachNode(async (node, terminal) =>
     printedSomewhere(
       terminal,
-      `stonith_admin --history '*'`,
+      `stonith_admin --history '*' --verbose`,
       new RegExp(`of ${node} successful|(reboot|turn off) node ${node}`),
     ),
   ),
   partitioned: async (_, terminal) =>
-    new Set((await terminal.everywhere(`corosync-quorumtool -l | awk '{print $1}'`)).filter(Boolean)).size > 1,
+    (await printedSomewhere(terminal, 'corosync-cmapctl runtime.members', /= left/)) ||
+    new Set((await terminal.everywhere(`corosync-quorumtool -l | grep -oE '^ +[0-9]+'`)).filter(Boolean)).size > 1,
   hung: printedOnNodes('ps -eo stat,comm', /^T.*(pacemaker|corosync)/m),
   unhealthy: nodeShown((node) => `Node ${node}\\b.*health`),
   'maintenance-mode': (_, terminal) => terminal.statusShows('Resource management is DISABLED'),
   maintenance: nodeShown((node) => `Node ${node}\\b.*maintenance`),
   standby: nodeShown((node) => `Node ${node}\\b.*standby`),
   barred: resourceShown((id) => `${id}(:\\d+)?: migration-threshold.*fail-count|${id}_\\w+_\\d+ on`),
-  unmanaged: resourceShown((id) => `${id}\\b.*(unmanaged|maintenance)`),
+  unmanaged: resourceShown((id) => `${id}\\b.*(\\n.*)?(unmanaged|maintenance)`),
   disabled: resourceShown((id) => `${id}\\b.*disabled`),
   stopped: resourceShown((id) => `${id}\\b.*(Stopped|Starting|Stopping)`),
   unpromoted: async (_, terminal) => (await terminal.statuses()).some((text) => !/\b(Promoted|Master) \w/.test(text)),
   failure: resourceShown((id) => `${id}_\\w+_\\d+ on|${id}(:\\d+)?: migration-threshold`),
-  banned: printed('cibadmin -Q -o constraints', /-INFINITY|score="INFINITY"/),
+  banned: eachNode((node, terminal) =>
+    printedSomewhere(
+      terminal,
+      'cibadmin -Q -o constraints',
+      new RegExp(`<rsc_location(?=.*"${node}\\b)(?=.*-INFINITY)`),
+    ),
+  ),
   'address-conflict': ({ subject: [address], nodes }, terminal) =>
     every(nodes, async (node) => (await terminal.output(node, 'ip -o address')).includes(`${address}/`)),
   unanswered: async (_, terminal) => (await terminal.serviceReplies()).some((reply) => reply !== 'right'),
@@ -99,7 +125,8 @@ export const ISSUE_CHECKS: Record<IssueWording, IssueCheck> = {
     const host = /QNetd host:\s+(\S+):/.exec(state)?.[1];
     return !/State:\s+Connected/.test(state) || (await terminal.run(node, `ping -c 1 -W 1 ${host}`))?.status !== 0;
   }),
-  'link-down': printed('sleep 5; corosync-cfgtool -s', /disconnected/),
+  'link-down': async (_, terminal) =>
+    (await printedSomewhere(terminal, 'corosync-cfgtool -s', /disconnected/)) || terminal.losesPackets(),
   'path-down': printedOnNodes('sleep 15; iscsiadm -m session -P 1', /Session State: (FAILED|FREE)/),
   'initiator-shared': async ({ nodes }, terminal) => {
     const names = [];
@@ -109,7 +136,7 @@ export const ISSUE_CHECKS: Record<IssueWording, IssueCheck> = {
   'no-takeover': refusesMove,
   'fencing-off': printed('crm_attribute -n stonith-enabled -G -q', /^(false|no|off|0)$/m),
   unfenceable: eachNode((node, terminal) => terminal.survivesFencing(node)),
-  'fence-path': printed('cibadmin -Q', /<fencing-level|class="stonith"[\s\S]*class="stonith"/),
+  'fence-path': eachNode(hasBrokenPath),
   'fencing-failure': nodeShown(failedFencing),
   // No scene is a drill, so nothing may be withheld.
   withheld: async () => false,

@@ -91,7 +91,7 @@ export async function* momentsOf(scene: Scene, seed: number, slip?: string): Asy
 
   await sandbox.wait(15_000);
   if (slip) {
-    await sandbox.step({ machine: 'node1', command: slip });
+    await sandbox.step({ machine: 'node1', command: slip, user: 'root' });
     story.push(slip);
   }
 
@@ -101,7 +101,7 @@ export async function* momentsOf(scene: Scene, seed: number, slip?: string): Asy
     const mishap = randomMishap(moment.view, pick);
     story.push(JSON.stringify(mishap));
     if ('kind' in mishap) runtime.transact((world) => injectFault(world, mishap));
-    else await sandbox.step(mishap);
+    else await sandbox.step({ ...mishap, user: 'root' });
 
     for (let count = 1; count <= MOMENTS_PER_MISHAP; count++) {
       moment = await momentAfter(pick(PAUSES_MS), count === MOMENTS_PER_MISHAP);

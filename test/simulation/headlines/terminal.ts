@@ -68,10 +68,14 @@ export class Terminal {
     return Object.values(this.#world.machines).flatMap(({ kind, name }) => (kind === 'guest' ? name : []));
   }
 
+  bootTime(machine: string): Promise<string> {
+    return this.output(machine, 'uptime -s');
+  }
+
   /** Whether a machine has been up since the start of the run. */
   async hasKeptRunning(machine: string): Promise<boolean> {
-    const booted = await this.output(machine, 'uptime -s');
-    return booted !== '' && booted === (await this.before().output(machine, 'uptime -s'));
+    const booted = await this.bootTime(machine);
+    return booted !== '' && booted === (await this.before().bootTime(machine));
   }
 
   /** Whether some node fails to take a node down by fencing it. */
@@ -81,10 +85,19 @@ export class Terminal {
       if ((await this.output(other, 'crm_node -n')) === '') continue;
 
       const result = await this.run(other, `stonith_admin --reboot ${name?.stdout.trim()}`);
-      if (!result || result.status !== 0) return true;
-      if ((await this.after(result).output(node, 'uptime -s')) === (await this.output(node, 'uptime -s'))) return true;
+      if (result?.status !== 0) return true;
+      if ((await this.after(result).bootTime(node)) === (await this.bootTime(node))) return true;
     }
     return false;
+  }
+
+  /** Whether some guest gets no answer from another that is up. */
+  async losesPackets(): Promise<boolean> {
+    const addresses = (await this.everywhere('corosync-cfgtool -s')).flatMap(
+      (text) => text.match(/(?<=addr\s+= )\S+/g) ?? [],
+    );
+    const pings = addresses.map((address) => `ping -c 1 -W 1 ${address} > /dev/null || echo lost &`).join(' ');
+    return (await this.everywhere(`pidof -q corosync && { ${pings} wait; }`)).some((text) => text.includes('lost'));
   }
 
   async hasUnreachableNode(): Promise<boolean> {

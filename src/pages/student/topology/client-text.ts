@@ -25,7 +25,8 @@ export function clientText(client: ClientView, view: PublicView, language: Langu
   const isStalled = roles.stalled.some((server) => server.machine === servedBy && server.port === port);
   const hindrance = cachedBy ? t.failures.storage : isStalled ? t.stalled : '';
   const doubt = client.isUnverified && servedBy !== null ? t.unverified : '';
-  const warning = isConflict ? t.conflict(holders.length) : hindrance || doubt;
+  const errors = client.hasErrorPage ? t.failures['http-error'] : '';
+  const warning = isConflict ? t.conflict(holders.length) : hindrance || doubt || errors;
   const success = port === null ? t.pings : client.onlyConnects ? t.connects : t.answers;
   const outageText = client.wasPlanned ? t.plannedStop : t.lastOutage;
   const outage =

@@ -15,7 +15,7 @@ export interface Client {
   /** The machines that its line leads to. */
   readonly targets: readonly string[];
   readonly isServed: boolean;
-  /** It gets answers, but nothing can be written, or only a ping is tried. */
+  /** It gets answers, but they are errors, nothing can be written, or an agent's server can't be tried. */
   readonly isDoubtful?: boolean;
   /** A ping is answered, and no service was tried. */
   readonly isOnlyPinged?: boolean;
@@ -42,7 +42,7 @@ function clientOf(view: PublicView, probe: ClientView): Client {
   const served = rivals.length > 1 ? rivals : [servedBy ?? ''];
   const targets = servedBy === null ? holders : served;
   const network = networkOfAddress(view, address);
-  const isDoubtful = probe.cachedBy !== undefined || probe.isUnverified;
+  const isDoubtful = probe.cachedBy !== undefined || probe.isUnverified || probe.hasErrorPage;
   const isOnlyPinged = probe.port === null && !probe.isPingEnough;
   return { key: address, probe, network, targets, isServed: servedBy !== null, isDoubtful, isOnlyPinged };
 }

@@ -14,17 +14,23 @@ const shotsIn = (view: PublicView, phases: readonly ShotPhase[]) =>
 const rivalOf = ({ mechanism }: PublicView, shot: ShotView) =>
   mechanism.shots.find((other) => other !== shot && other.by === shot.target && other.target === shot.by);
 
+/** A machine that is frozen keeps its request, and does nothing about it. */
+const isUnderWay = ({ machines }: PublicView, { by, state }: ShotView) =>
+  state === 'pending' && ['running', 'stopping'].includes(entryOf(machines, by)?.power ?? 'running');
+
 export function pendingFencings(view: PublicView): Statement[] {
   const starved = machinesAwaiting(view, 'watchdog');
-  const attempts = shotsIn(view, ['firing', 'delayed', 'watchdog', 'requested']).map(({ shot, phase }): Statement => {
-    const { by, target } = shot;
-    const wait = view.mechanism.waits.find(
-      ({ kind, machine, subject }) => kind === 'fence-delay' && machine === by && subject === target,
-    );
-    const delayMs = wait ? wait.until - wait.since : 0;
-    const isTargetRunning = entryOf(view.machines, target)?.power === 'running';
-    return { kind: 'fencing', tone: 'warn', subject: [target], shot, phase, delayMs, isTargetRunning };
-  });
+  const attempts = shotsIn(view, ['firing', 'delayed', 'watchdog', 'requested'])
+    .filter(({ shot }) => isUnderWay(view, shot))
+    .map(({ shot, phase }): Statement => {
+      const { by, target } = shot;
+      const wait = view.mechanism.waits.find(
+        ({ kind, machine, subject }) => kind === 'fence-delay' && machine === by && subject === target,
+      );
+      const delayMs = wait ? wait.until - wait.since : 0;
+      const isTargetRunning = entryOf(view.machines, target)?.power === 'running';
+      return { kind: 'fencing', tone: 'warn', subject: [target], shot, phase, delayMs, isTargetRunning };
+    });
 
   return [
     ...races(view),
@@ -36,7 +42,7 @@ export function pendingFencings(view: PublicView): Statement[] {
 const races = (view: PublicView): Statement[] =>
   view.mechanism.shots.flatMap((shot): Statement[] => {
     const rival = rivalOf(view, shot);
-    if (shot.state !== 'pending' || rival?.state !== 'pending' || shot.by > rival.by) return [];
+    if (!rival || !isUnderWay(view, shot) || !isUnderWay(view, rival) || shot.by > rival.by) return [];
 
     const waiting = [shot, rival].filter((each) => phaseOf(view, each) === 'delayed');
     const delayed = waiting.length === 1 ? waiting[0]?.by : undefined;

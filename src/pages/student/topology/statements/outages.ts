@@ -43,7 +43,7 @@ const BY_SERVICE: readonly Statement['kind'][] = ['outage', 'storage-lost', 'awa
 export function outages(view: PublicView): Statement[] {
   const { health, services, clients } = view;
   // keepalived serves an address without Pacemaker, and then only its client can tell how things stand.
-  if (health.state === 'no-cluster')
+  if (health.state === 'no-cluster' && clients.length > 0)
     return clients.flatMap(({ address, problem }): Statement[] =>
       problem && view.serviceCheck.lacks.length === 0
         ? [{ kind: 'outage', tone: 'bad', subject: [address], problem: problem.text }]

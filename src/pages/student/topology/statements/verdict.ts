@@ -61,7 +61,8 @@ export function verdict(view: PublicView): Headline {
   const isAnswered = isServing(view);
 
   if (health.state === 'no-cluster') {
-    if (!answer) return { kind: 'no-cluster', ...plain };
+    // A drill hides its clients.
+    if (!answer) return isAnswered ? { kind: 'answers', ...plain, isFinal: false } : { kind: 'no-cluster', ...plain };
     return isAnswered ? { kind: 'serves', tone: 'good', ...answer } : { kind: 'pings', tone: 'plain', ...answer };
   }
 
