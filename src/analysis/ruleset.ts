@@ -56,6 +56,8 @@ const FIRST_RULESET = {
   stateByEffect: 6,
   /** The review knows which fence agents switch only the first of several plugs. */
   ignoredPlugs: 7,
+  /** Every fence device and level that may be used for a node is tried, and not only the first that answers. */
+  everyFenceDevice: 7,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;

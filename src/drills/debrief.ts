@@ -81,7 +81,7 @@ export async function debriefOf(
     changes: { own: comparable && differencesOf(start, comparable), model: differencesOf(start, model) },
     safeguards: {
       rules: reviewCluster(present).rules.length,
-      weakened: newFindings(present, earlier, rulesetsOf(lab.features).noWorse),
+      weakened: await newFindings(present, earlier, rulesetsOf(lab.features).noWorse),
     },
     typed: typed.length,
     risks: risksOf(typed, steps),

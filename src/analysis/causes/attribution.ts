@@ -28,8 +28,19 @@ export async function attribute(baseline: Baseline, result: ScenarioResult): Pro
   const common = new Experiment(baseline, result, findings, broken);
   const causes: Explanation[][] = [];
   const alone = (finding: Finding) => new Experiment(baseline, result, [finding], []);
-  for (const finding of findings) causes.push(await (isWeakness(finding) ? alone(finding) : common).explain(finding));
+  for (const finding of findings)
+    causes.push(
+      triedCause(baseline, finding) ?? (await (isWeakness(finding) ? alone(finding) : common).explain(finding)),
+    );
   return causes;
+}
+
+/** What the review has found by a trial is its own cause, and has no cure to prove. */
+function triedCause(baseline: Baseline, finding: Finding): Explanation[] | undefined {
+  if (finding.kind !== 'rule' || weaknessKeys(baseline).includes(symptomKey(finding))) return undefined;
+
+  const { rule, key, subject, resources, machines, text, cure } = finding;
+  return [{ kind: rule, key, subject, resources, machines, text, cure }];
 }
 
 const isOfClient = ({ kind }: Finding) => kind === 'lost-writes' || kind === 'session-broken';

@@ -1,11 +1,14 @@
 import { weakMemoizeBy } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
+import type { Pause } from '../../kernel/runtime';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Cluster, ClusterNode } from '../facts/clusters';
 import { modelOf } from '../facts/model';
+import { keyedDisks } from '../facts/san';
 import { on } from './cause';
 import { experiment, pauseOf, TIMED_OUT } from './experiment';
+import { withOnlyLevel } from './only-level';
 
 /** What happens when another node asks the fencer to reboot a node. */
 export type FenceOutcome =
@@ -23,13 +26,26 @@ export const peersOf = ({ nodes }: Cluster, target: ClusterNode): ClusterNode[] 
   nodes.filter(({ name, online, machine }) => name !== target.name && online && machine.power === 'running');
 
 /** Fences a node in a copy of the world, and watches which machines are hit. */
-export const tryFencing = weakMemoizeBy(fence, (_cluster, target, _pause?) => target.name);
+export const tryFencing = weakMemoizeBy(
+  (world: World, cluster: Cluster, target: ClusterNode, pause?: Pause) => fence(world, cluster, target, pause),
+  (_cluster, target, _pause?) => target.name,
+);
+
+/** The same with only these devices, as one level, and with the cluster's own `stonith-action`. */
+export const tryFencingThrough = (
+  world: World,
+  cluster: Cluster,
+  target: ClusterNode,
+  devices: readonly string[],
+  pause?: Pause,
+): Promise<FenceOutcome> => fence(world, cluster, target, pause, devices);
 
 async function fence(
   world: World,
   cluster: Cluster,
   target: ClusterNode,
   pause = pauseOf(world),
+  devices?: readonly string[],
 ): Promise<FenceOutcome> {
   if (!isFencingEnabled(cluster)) return { is: 'disabled' };
   const [peer] = peersOf(cluster, target);
@@ -46,11 +62,13 @@ async function fence(
     if (isHit(target.machine, moment)) seen.hitAt ??= moment.now;
     seen.bystander ??= bystanders.find((machine) => isHit(machine, moment));
   };
-  const request = `stonith_admin --reboot '${target.name}'`;
+  const staysOff = devices && modelOf(cluster.cib).options.stonithAction !== 'reboot';
+  const request = `stonith_admin ${staysOff ? '--fence' : '--reboot'} '${target.name}'`;
   // A request shares the result of a pending one, which may have tried the device before it was repaired.
   const merges = isPending(peer.machine, target);
   const reboot = on(peer.machine, merges ? `${request} || ${request}` : request);
-  const result = await experiment({ ...world, discardsLogs: true }, reboot, { onLeave: watch, pause });
+  const start = devices ? withOnlyLevel(world, target.name, devices) : world;
+  const result = await experiment({ ...start, discardsLogs: true }, reboot, { onLeave: watch, pause });
   if (!result) return { is: 'failed' };
   watch(result.world);
   if (seen.bystander) return { is: 'wrong-machine', machine: seen.bystander.name };
@@ -59,7 +77,11 @@ async function fence(
   if (result.status !== 0) return { is: 'failed' };
 
   const wasHit = seen.hitAt !== undefined;
-  if (!isGenuine(result.world, peer, target, wasHit)) return { is: 'failed', isFalseSuccess: !wasHit };
+  if (devices && !wasHit && target.machine.power === 'running') {
+    const victim = bystanders.find((machine) => keyedDisks(machine, result.world) < keyedDisks(machine, world));
+    if (victim) return { is: 'wrong-machine', machine: victim.name };
+    if (!isCutOff(world, result.world, peer, target, devices)) return { is: 'failed', isFalseSuccess: true };
+  } else if (!isGenuine(result.world, peer, target, wasHit)) return { is: 'failed', isFalseSuccess: !wasHit };
   return { is: 'fenced', seconds: ((seen.hitAt ?? result.world.now) - world.now) / 1000 };
 }
 
@@ -78,4 +100,12 @@ function isGenuine(after: World, peer: ClusterNode, target: ClusterNode, wasHit:
   if (bySelf && !target.machine.sbd) return false;
   const cutsStorage = Object.values(fencer?.devices ?? {}).some(({ unfencing }) => unfencing);
   return wasHit || cutsStorage || target.machine.power !== 'running';
+}
+
+/** Whether a node that still runs has lost all its disks. Where no keys show that, a device that unfences is believed. */
+function isCutOff(before: World, after: World, peer: ClusterNode, target: ClusterNode, devices: readonly string[]) {
+  if (keyedDisks(target.machine, before) > 0) return keyedDisks(target.machine, after) === 0;
+
+  const registered = after.machines[peer.machine.name]?.pacemaker?.fencer?.devices;
+  return devices.some((id) => entryOf(registered, id)?.unfencing);
 }

@@ -10,19 +10,21 @@ import { mayCover } from '../review/cib/fence-coverage';
 import { type Cause, causeOn, on } from './cause';
 import { firstCure } from './experiment';
 import { deviceCauses, hostMapOf, plugCauses, withMapping } from './fence-device';
+import { FENCE_FLAW_ADVICE, type FenceFlaw, fenceFlawsOf } from './fence-methods';
 import { peersOf, tryFencing } from './fence-trial';
 import { nearName } from './near-names';
 import { placementCauses } from './placement';
 import { unusedSbd } from './sbd';
 import { update } from './start';
 
-/** Why a node can't be fenced. Empty if fencing it works in a copy of the world. */
+/** Why a node can't be fenced safely. Empty if fencing it works in a copy of the world, and no fallback does harm. */
 export async function fencingCauses(world: World, name: string): Promise<Cause[]> {
   const found = findNode(world, name);
   if (!found) return [];
   const { cluster, node } = found;
   const outcome = await tryFencing(world, cluster, node);
-  if (outcome.is === 'fenced') return [];
+  if (outcome.is === 'fenced')
+    return (await fenceFlawsOf(world, cluster, node)).map((flaw) => flawCause(cluster, flaw));
   const devices = select(cluster.cib, 'stonith');
   const fencesByWatchdog = cluster.machine.sbd && !unusedSbd(cluster);
   if (devices.length === 0 && !fencesByWatchdog) return [noFenceDevice(cluster)];
@@ -44,6 +46,16 @@ export async function fencingCauses(world: World, name: string): Promise<Cause[]
   const misspelt = await notCovered(world, cluster, node, capable);
   return misspelt.fix ? [misspelt] : [];
 }
+
+const flawCause = ({ machine }: Cluster, { target, devices, victim, text }: FenceFlaw): Cause => ({
+  kind: victim ? 'wrong-machine' : 'fence-device-pretends',
+  subject: `${devices}@${target}`,
+  resource: devices[0],
+  machine: target,
+  text,
+  cure: FENCE_FLAW_ADVICE.cure,
+  look: on(machine, 'pcs stonith config'),
+});
 
 async function failureOf(world: World, cluster: Cluster, target: ClusterNode, device: Primitive): Promise<Cause[]> {
   const obstacles = peersOf(cluster, target).map((peer) => ({

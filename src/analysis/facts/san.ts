@@ -6,6 +6,7 @@ import { configuredName, setting } from '../../servers/iscsid/settings';
 import { isOn } from '../../servers/lio/settings';
 import { allGroups, lioOf, saveFile } from '../../servers/lio/state';
 import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
 
 /** A machine's iSCSI target configuration. */
 export interface TargetFacts {
@@ -90,4 +91,14 @@ export function lacksAcl(server: Machine, target: string, name: string): boolean
     (group) => isOn(group, 'generate_node_acls') || group.acls.some(({ wwn }) => wwn === name),
   );
   return groups.length > 0 && !admits;
+}
+
+/** How many reserved disks a machine holds a key for. Fencing by disk takes its keys and leaves it running. */
+export function keyedDisks(machine: Machine, { machines }: World): number {
+  const { sessions } = initiatorFacts(machine);
+  return Object.values(machines)
+    .flatMap(({ lio }) => lio?.backstores ?? [])
+    .filter(({ reservations }) =>
+      reservations.registrations.some(({ initiator }) => sessions.includes(initiator.toLowerCase())),
+    ).length;
 }

@@ -4,7 +4,7 @@ import { suspectsOf } from '../causes/suspects';
 import { type StatusText, statusText } from '../judge/status';
 import { pendingCaveat, pendingText } from '../recovery/messages';
 import type { WaitKind } from '../recovery/timers';
-import { reviewCluster } from '../review';
+import { reviewWithTrials } from '../review/tried-fencing';
 import type { Baseline } from './baseline';
 import { blindSpotIn, blindSpotsOf, earlyReturnIn } from './blind-spots';
 import { bmcAssumption } from './bmc';
@@ -116,7 +116,7 @@ export async function runScenario(
   const earlyReturn = isOutage && earlyReturnIn(observer, scenario);
   if (earlyReturn)
     return { ...common, verdict: 'unjudged', reason: earlyReturn, blindSpots: [earlyReturn], story: fork.story.lines };
-  const review = scenario.id === REVIEW ? reviewCluster(baseline.world, baseline.ruleset) : undefined;
+  const review = scenario.id === REVIEW ? await reviewWithTrials(baseline.world, baseline.ruleset) : undefined;
   // A rule's commands are shown only once they are proved, as those of its cause.
   const seen =
     review?.findings.map(({ commands: _, ...finding }) => ({ ...finding, kind: 'rule' as const })) ??

@@ -4,6 +4,7 @@
  */
 // With their extensions, because the build's configuration imports this file.
 import { RULESETS, type Ruleset } from '../../analysis/ruleset.ts';
+import { weakMemoize } from '../../kernel/memoize.ts';
 import { isBefore, RELEASE } from '../../kernel/release.ts';
 
 /** The first format that has each feature. One that decides a grade must also enter the hash in `revision.ts`. */
@@ -90,6 +91,8 @@ export const FIRST_RELEASE = {
   sparePorts: '1.3.0',
   /** An exported world doesn't draw the random numbers again with which it was built. */
   freshRandomNumbers: '1.3.0',
+  /** Wherever fencing is judged, every device and level that may be used for a node must fence that node alone. */
+  everyFenceDevice: '1.4.0',
 } as const;
 
 export type Feature = keyof typeof FIRST_FORMAT;
@@ -115,8 +118,19 @@ export function featuresOf({ format = 1, grading = format }: Formats, release = 
 
 type Part = 'checks' | 'survives' | 'noWorse' | 'promises' | 'review';
 
+/** Cached, because the judges' own caches tell rulesets apart by identity. */
+const withEveryFenceDevice = weakMemoize((ruleset: Ruleset): Ruleset => ({ ...ruleset, everyFenceDevice: true }));
+
 /** The judge's ruleset for each part of a lab. `checks` is for all that have none of their own. */
 export function rulesetsOf(features: Features): Record<Part, Ruleset> {
+  const rulesets = rulesetsOfFormat(features);
+  if (!features.everyFenceDevice) return rulesets;
+
+  const corrected = Object.entries(rulesets).map(([part, ruleset]) => [part, withEveryFenceDevice(ruleset)]);
+  return Object.fromEntries(corrected);
+}
+
+function rulesetsOfFormat(features: Features): Record<Part, Ruleset> {
   const { basic, sessions, promises, timers, samples, outages } = RULESETS;
   if (features.oneJudge) {
     const ruleset = features.oneAssessment ? outages : features.everySample ? samples : timers;

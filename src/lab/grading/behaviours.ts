@@ -1,5 +1,6 @@
 import type { Symptom } from '../../analysis/diagnosis/cause';
 import { experiment, pauseOf } from '../../analysis/diagnosis/experiment';
+import { fenceFlawsOf } from '../../analysis/diagnosis/fence-methods';
 import { type FenceOutcome, peersOf, tryFencing } from '../../analysis/diagnosis/fence-trial';
 import { clustersOf, findNode } from '../../analysis/facts/clusters';
 import { startsBefore } from '../../analysis/facts/ordering';
@@ -108,6 +109,9 @@ async function fenceable(
       const reason = mistimed(name, outcome.seconds, notBefore, within);
       if (reason) return failure(isRandom ? joined(reason, EVERY_DELAY) : reason);
     }
+
+    const [flaw] = ruleset.everyFenceDevice ? await fenceFlawsOf(world, found.cluster, found.node, pause) : [];
+    if (flaw) return { reason: flaw.text, symptom: { kind: 'fencing', node: name }, isLasting: true };
   }
   return null;
 }
@@ -288,10 +292,11 @@ function ordered(selectors: Of<'startsBefore'>, world: World): Failure | null {
 }
 
 async function reviewed(wanted: Of<'reviewed'>, world: World, ruleset: Ruleset): Promise<Failure | null> {
-  const { reviewCluster, RULE_IDS } = await import('../../analysis/review/index');
+  const { RULE_IDS } = await import('../../analysis/review/index');
+  const { reviewWithTrials } = await import('../../analysis/review/tried-fencing');
   // The review reads disks through their drivers, which a world that hasn't run yet may lack.
   await familyLoader.missing(world);
-  const { rules, findings } = reviewCluster(world, ruleset);
+  const { rules, findings } = await reviewWithTrials(world, ruleset);
   const ids =
     wanted === 'all' ? RULE_IDS : 'except' in wanted ? RULE_IDS.filter((id) => !wanted.except.includes(id)) : wanted;
   // Only the rules about iSCSI apply without a cluster.

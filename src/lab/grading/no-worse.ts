@@ -1,6 +1,7 @@
 /** The trial `noWorse`: the cluster is compared with the one that the lab had before its faults. */
 
 import { type ReviewFinding, reviewCluster } from '../../analysis/review';
+import { reviewWithTrials } from '../../analysis/review/tried-fencing';
 import type { Ruleset } from '../../analysis/ruleset';
 import { baselineOf } from '../../analysis/stress/baseline';
 import { type Regression, regressions } from '../../analysis/stress/compare';
@@ -106,7 +107,7 @@ async function tried(world: World, { ruleset }: NoWorse): Promise<Told> {
 async function explanation(stages: SetupStages, world: World, noWorse: NoWorse): Promise<Told> {
   const { ruleset } = noWorse;
   const baseline = await baselineOf(world, ruleset);
-  const own = newFindings(baseline.world, stages, ruleset).slice(0, FINDINGS_MAX);
+  const own = (await newFindings(baseline.world, stages, ruleset)).slice(0, FINDINGS_MAX);
   const reasons = new Map(own.map(({ rule, reason }) => [rule, reason]));
   if (own.length > 0) {
     const detail = joined(WEAKENED, ...own.map(({ text }) => text), ...reasons.values());
@@ -129,9 +130,13 @@ async function explanation(stages: SetupStages, world: World, noWorse: NoWorse):
 }
 
 /** What the review finds in a world and in none of the earlier ones, or there for fewer resources or machines. */
-export function newFindings(world: World, earlier: readonly World[], ruleset: Ruleset): ReviewFinding[] {
-  const known = earlier.flatMap((each) => reviewCluster(each, ruleset).findings);
-  return reviewCluster(world, ruleset).findings.filter(({ key, resources = [], machines = [] }) => {
+export async function newFindings(world: World, earlier: readonly World[], ruleset: Ruleset): Promise<ReviewFinding[]> {
+  const { findings } = await reviewWithTrials(world, ruleset);
+  if (findings.length === 0) return [];
+
+  const known: ReviewFinding[] = [];
+  for (const each of earlier) known.push(...(await reviewWithTrials(each, ruleset)).findings);
+  return findings.filter(({ key, resources = [], machines = [] }) => {
     const same = known.filter((other) => other.key === key);
     const subjects = same.flatMap((other) => [...(other.resources ?? []), ...(other.machines ?? [])]);
     return same.length === 0 || [...resources, ...machines].some((subject) => !subjects.includes(subject));

@@ -1,7 +1,7 @@
 /** The check `unharmed`: what a student's work did besides what was asked. */
 import { clustersOf } from '../../analysis/facts/clusters';
 import { unitFacts } from '../../analysis/facts/units';
-import { reviewCluster } from '../../analysis/review';
+import { reviewWithTrials } from '../../analysis/review/tried-fencing';
 import type { Ruleset } from '../../analysis/ruleset';
 import { baselineOf } from '../../analysis/stress/baseline';
 import { weakMemoize } from '../../kernel/memoize';
@@ -85,7 +85,7 @@ export async function harmDone(
 const weaknessesBy = weakMemoize((ruleset: Ruleset) =>
   weakMemoize(async (world: World): Promise<Weakness[]> => {
     await familyLoader.missing(world);
-    const { findings } = reviewCluster(world, ruleset);
+    const { findings } = await reviewWithTrials(world, ruleset);
 
     return [
       ...findings.map(({ rule, reason, ...finding }) => ({ ...finding, id: rule, advice: reason })),

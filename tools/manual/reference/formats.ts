@@ -70,6 +70,8 @@ const CORRECTIONS: Readonly<Record<Correction, string>> = {
     "The student's cached writes reach the disks before a trial begins. Writes during a trial can still be lost.",
   sparePorts: "Up to ten unneeded ports on a machine don't fail the trial `weaknesses`.",
   freshRandomNumbers: "A lab that starts in an exported world doesn't repeat that world's random numbers.",
+  everyFenceDevice:
+    'Wherever fencing is judged, [every device and level](judge.md#fencing) that may be used for a node is tried, and not only the first that answers.',
 };
 
 const NEEDED_RELEASES = [

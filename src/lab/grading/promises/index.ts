@@ -14,6 +14,7 @@ import type { Comparison, Failure } from '../failure';
 import { unwatched } from '../invariants';
 import { unmetGoal, unserved } from './claims';
 import { missingContent } from './content';
+import { fencedIn, unsafeFallback } from './fallbacks';
 import { MESSAGES } from './messages';
 import { selectorsOf, servicesNamed } from './services';
 import { Derivation, type DerivedTrial } from './trials';
@@ -80,6 +81,7 @@ export async function judgePromise(
 ): Promise<Comparison> {
   const tried: Translated[] = [];
   const caveats: Translated[] = [];
+  const fenced = new Set<string>();
   let shown: DerivedTrial | undefined;
   let outageSeconds = 0;
   let isOutageKnown = true;
@@ -91,6 +93,7 @@ export async function judgePromise(
 
     for await (const trial of new Derivation(promise, baseline, async () => progress?.()).trials()) {
       if (trial.failure) return await broken(promise, trial, trial.failure, explains);
+      for (const node of fencedIn(trial.moments)) fenced.add(node);
       // The replay and the downtime are those of the worst trial.
       if (!shown || (trial.downtimeMs ?? 0) > (shown.downtimeMs ?? 0)) shown = trial;
       outageSeconds = Math.max(outageSeconds, trial.outageSeconds ?? 0);
@@ -99,6 +102,9 @@ export async function judgePromise(
       tried.push(title);
       await progress?.({ title, moments: trial.moments });
     }
+
+    const fallback = await unsafeFallback(baseline, fenced);
+    if (fallback) return { isWorse: true, detail: fallback, moments: [baseline.world] };
 
     // This comes last, because a trial that fails says more. The author's own commands stand in for a missing client.
     const open = [

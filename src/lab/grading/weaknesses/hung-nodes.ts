@@ -2,7 +2,7 @@
 import { isFencingEnabled, peersOf, tryFencing } from '../../../analysis/diagnosis/fence-trial';
 import { type Cluster, type ClusterNode, clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
-import { initiatorFacts } from '../../../analysis/facts/san';
+import { keyedDisks } from '../../../analysis/facts/san';
 import { RECOVERY_MS } from '../../../analysis/recovery/watch';
 import type { Ruleset } from '../../../analysis/ruleset';
 import { forkOf } from '../../../analysis/stress/baseline';
@@ -20,16 +20,6 @@ const POLL_MS = 500;
 const GRACE_MS = 30_000;
 
 type Fate = 'not-fenced' | 'untouched' | 'cut-off' | 'off' | 'restarted';
-
-/** How many reserved disks a machine holds a key for. Fencing by disk takes its keys and leaves it running. */
-function keyedDisks(machine: Machine, { machines }: World): number {
-  const { sessions } = initiatorFacts(machine);
-  return Object.values(machines)
-    .flatMap(({ lio }) => lio?.backstores ?? [])
-    .filter(({ reservations }) =>
-      reservations.registrations.some(({ initiator }) => sessions.includes(initiator.toLowerCase())),
-    ).length;
-}
 
 function fateOf(machine: Machine, earlier: World, later: World): Fate {
   const { power, boot } = entryOf(later.machines, machine.name) ?? machine;

@@ -1,3 +1,4 @@
+import { FENCE_FLAW_ADVICE, fenceFlawsOf } from '../../../analysis/diagnosis/fence-methods';
 import { isFencingEnabled, tryFencing } from '../../../analysis/diagnosis/fence-trial';
 import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
@@ -102,6 +103,21 @@ const fencing: Search = async (baseline, matters, graded) => {
   return found;
 };
 
+/** A node that can't be fenced at all is left to `fencing`, which a lab may tolerate by itself. */
+const falseFallbacks: Search = async ({ world, ruleset }, matters) => {
+  const found: Weakness[] = [];
+  for (const cluster of ruleset.everyFenceDevice ? clustersOf(world) : [])
+    for (const node of cluster.nodes) {
+      const subject = { id: 'false-fencing', machines: [node.machine.name] } as const;
+      const flaws = matters(subject) ? await fenceFlawsOf(world, cluster, node) : [];
+      if (flaws.length === 0 || (await tryFencing(world, cluster, node)).is !== 'fenced') continue;
+
+      const advice = joined(FENCE_FLAW_ADVICE.reason, FENCE_FLAW_ADVICE.cure);
+      found.push(...flaws.map(({ devices, text }) => ({ ...subject, resources: devices, text, advice })));
+    }
+  return found;
+};
+
 const takeovers: Search = async (baseline) => {
   const found: Weakness[] = [];
   for (const scenario of scenariosOf(baseline, { kinds: ['move'] })) {
@@ -143,6 +159,7 @@ export const SEARCHES: readonly Search[] = [
   outages,
   dependencies,
   fencing,
+  falseFallbacks,
   takeovers,
   costlyCrashes,
   timedRules,
