@@ -4,25 +4,19 @@ import { risksOf } from './risks';
 const typed = (...commands: string[]) => commands.map((command) => ({ machine: 'node1', command }));
 
 test.each([
-  ['pcs property set stonith-enabled=false', /Without fencing/],
   ['date; sudo pcs quorum expected-votes 1', /Forcing quorum/],
   ['pcs stonith confirm node2 --force', /promises/],
-  ['ssh node2 "mkfs.xfs -f /dev/sdb"', /erases/],
-  ['drbdadm -- --discard-my-data connect r0', /cost the changes/],
+  ['ssh node2 "wipefs -a /dev/sdb"', /erases/],
+  ['drbdadm primary --force r0', /cost the changes/],
   ['systemctl start httpd', /behind the cluster's back/],
   ['ip addr add 10.0.0.1/24 dev eth2', /behind the cluster's back/],
-  ['systemctl stop firewalld', /other protection/],
+  ['iptables -F', /other protection/],
 ])('%s is risky', (command, why) => {
   expect(risksOf(typed(command), [])[0]?.why.en).toMatch(why);
 });
 
 test('looking is not', () => {
-  const looks = [
-    'pcs property set stonith-enabled=true',
-    'grep reboot /var/log/messages',
-    'mkfs.xfs --help',
-    'dd if=/dev/sdb of=/dev/null',
-  ];
+  const looks = ['pcs quorum status', 'grep reboot /var/log/messages', 'lvremove --help'];
   expect(risksOf(typed(...looks), [])).toEqual([]);
 });
 

@@ -1,14 +1,11 @@
-import type { CautionId } from '../lab/effects/cautions/messages';
 import { pcsForm } from '../simulation/scripts/pcs-form';
 import type { Translated } from '../text/translated';
 
-/** A command line that could have done harm on a real cluster. */
+/** A command line that could have done harm on a real cluster. What a command's effect tells is a caution instead. */
 export interface Risk {
   readonly machine: string;
   readonly command: string;
   readonly why: Translated;
-  /** The cautions that would say the same again. */
-  readonly covers: readonly CautionId[];
   /** The drill's own cure takes the same risk. */
   readonly isNeeded: boolean;
 }
@@ -18,53 +15,33 @@ interface Command {
   readonly command: string;
 }
 
-interface Rule extends Pick<Risk, 'why' | 'covers'> {
+interface Rule extends Pick<Risk, 'why'> {
   readonly matches: RegExp;
 }
 
-const rule = (matches: RegExp, why: Translated, covers: Rule['covers'] = []): Rule => ({ matches, why, covers });
+const rule = (matches: RegExp, why: Translated): Rule => ({ matches, why });
 
 /** Each is tried on every simple command of a line, from its first word. */
 const RULES: readonly Rule[] = [
-  rule(
-    /^(pcs property set .*stonith-enabled=["']?(false|no|off|0|n)\b|pcs stonith (disable|delete|remove) )/i,
-    {
-      ko: '펜싱이 없으면 응답 없는 노드를 꺼졌다고 가정하거나 복구하지 못합니다. 두 노드가 같은 데이터에 쓸 수 있습니다.',
-      en: 'Without fencing, a silent node is either assumed to be off or never recovered. Two nodes may write to the same data.',
-    },
-    ['fencingDisabled', 'lastFenceDevice'],
-  ),
-  rule(
-    /^(pcs property set .*no-quorum-policy=["']?ignore|pcs quorum (expected-votes|unblock)|corosync-quorumtool .*-e)/,
-    {
-      ko: '쿼럼을 강제하면 보이지 않는 다른 쪽도 서비스를 실행하고 있을 때 스플릿 브레인이 됩니다.',
-      en: 'Forcing quorum causes a split brain if the side that you cannot see runs the service too.',
-    },
-    ['quorumIgnored'],
-  ),
+  rule(/^(pcs quorum (expected-votes|unblock)|corosync-quorumtool .*-e)/, {
+    ko: '쿼럼을 강제하면 보이지 않는 다른 쪽도 서비스를 실행하고 있을 때 스플릿 브레인이 됩니다.',
+    en: 'Forcing quorum causes a split brain if the side that you cannot see runs the service too.',
+  }),
   rule(/^(pcs stonith confirm|stonith_admin .*(--confirm|-C\b))/, {
     ko: '노드가 꺼졌다고 클러스터에 보증하는 명령입니다. 전원을 직접 확인하지 않았다면 데이터가 손상될 수 있습니다.',
     en: 'This promises the cluster that the node is off. Unless you have checked its power yourself, data may be corrupted.',
   }),
-  rule(
-    /^(mkfs\b|wipefs .*(-a|--all)|lvremove|vgremove|pvremove|xfs_repair .*-L|dd .*of=\/dev\/(?!null)|drbdadm .*create-md)/,
-    {
-      ko: '디스크의 데이터를 지우거나 덮어씁니다. 마운트 실패는 데이터가 없다는 뜻이 아닙니다.',
-      en: "This erases or overwrites data. A failed mount doesn't mean that the data is gone.",
-    },
-    ['formatted', 'rawWrite'],
-  ),
-  rule(
-    /^drbdadm .*(--discard-my-data|invalidate|primary .*--force|--force .*primary)/,
-    {
-      ko: '한쪽 사본의 변경을 잃을 수 있습니다. 어느 쪽에 최신 데이터가 있는지 먼저 확인해야 합니다.',
-      en: 'This can cost the changes of one copy. First make sure which side has the newest data.',
-    },
-    ['discardedData'],
-  ),
-  rule(/^pcs (resource (delete|remove)|cluster destroy)\b/, {
-    ko: '리소스의 설정과 제약 조건이 함께 지워집니다. 먼저 pcs config backup으로 저장해 둡니다.',
-    en: 'The configuration goes too, with its constraints. Save it first with pcs config backup.',
+  rule(/^(wipefs .*(-a|--all)|lvremove|vgremove|pvremove|xfs_repair .*-L|drbdadm .*create-md)/, {
+    ko: '디스크의 데이터를 지우거나 덮어씁니다. 마운트 실패는 데이터가 없다는 뜻이 아닙니다.',
+    en: "This erases or overwrites data. A failed mount doesn't mean that the data is gone.",
+  }),
+  rule(/^drbdadm .*(primary .*--force|--force .*primary)/, {
+    ko: '한쪽 사본의 변경을 잃을 수 있습니다. 어느 쪽에 최신 데이터가 있는지 먼저 확인해야 합니다.',
+    en: 'This can cost the changes of one copy. First make sure which side has the newest data.',
+  }),
+  rule(/^pcs cluster destroy\b/, {
+    ko: '클러스터의 설정이 모두 지워집니다. 먼저 pcs config backup으로 저장해 둡니다.',
+    en: "This deletes the cluster's whole configuration. Save it first with pcs config backup.",
   }),
   rule(
     /^(systemctl (re)?start .*\b(httpd|nfs-server)\b|pcs resource debug-(start|promote)|crm_resource .*--force-start|ip a\w* add |mount .*\/dev\/(drbd|vg_|mapper)|vgchange .*(-ay|--systemid))/,
@@ -73,11 +50,11 @@ const RULES: readonly Rule[] = [
       en: "This starts a resource behind the cluster's back. If the cluster starts it elsewhere, it is active twice.",
     },
   ),
-  rule(/^(pcs cluster stop .*--all|pcs resource (disable|restart) )/, {
+  rule(/^(pcs cluster stop .*--all|pcs resource restart )/, {
     ko: '서비스가 중단됩니다. 운영 환경에서는 작업 시간을 미리 알려야 합니다.',
     en: 'This interrupts the service. In production it needs an announced maintenance window.',
   }),
-  rule(/^(systemctl (stop|disable|mask) .*firewalld|setenforce 0|iptables (-F|--flush))/, {
+  rule(/^iptables (-F|--flush)/, {
     ko: '문제가 된 규칙 하나가 아니라 다른 보호 규칙까지 함께 없앱니다.',
     en: 'This removes other protection too, not only the rule that was in the way.',
   }),
@@ -112,7 +89,7 @@ export function risksOf(typed: readonly Command[], cure: readonly Command[]): Ri
     const found = [...RULES, ...(isBlind ? [EARLY_CLEANUP] : [])].find((each) => fits(each, command));
     if (!found) return [];
     const isNeeded = found !== EARLY_CLEANUP && cure.some((step) => fits(found, step.command));
-    return { machine, command, why: found.why, covers: found.covers, isNeeded };
+    return { machine, command, why: found.why, isNeeded };
   });
   return [...new Map(risks.map((risk) => [`${risk.machine} ${risk.command}`, risk])).values()];
 }

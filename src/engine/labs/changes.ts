@@ -1,3 +1,4 @@
+import { ANSWER_KEY } from '../../drills/lab-files';
 import type { CautionReport } from '../../explain/changes/report';
 import { reportCautions } from '../../explain/changes/report-changes';
 import { Replay } from '../../explain/work/replay';
@@ -34,7 +35,7 @@ export async function answerChanges(engine: EngineContext): Promise<CautionRepor
     const work = await workOfSession(moment, stageOf(engine, factory), { pause });
     const [{ origin }] = branchesOf(moment);
     const start = 'start' in origin ? work.start : await exactStartOf(lab, world);
-    return await reportCautions(await Replay.of(lab, work, pause), start, pause);
+    return await reportCautions(await Replay.of(lab, work, pause), start, { isRepair: ANSWER_KEY in lab.files, pause });
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;

@@ -7,6 +7,7 @@ import { lastingChanges } from '../../lab/effects/lasting';
 import { type Change, isStored, storedValues } from '../../lab/effects/lasting/change';
 import { rawWrites } from '../../lab/effects/lasting/disks';
 import { isRoutine } from '../../lab/effects/lasting/harmless';
+import { isReloaded } from '../../lab/effects/wording/lifetime';
 import type { World } from '../../world/world';
 import { isClusterWide } from '../edits/likeness';
 import { isWait } from '../work/line';
@@ -50,16 +51,30 @@ function originIn(history: readonly TracedChange[], change: Change): PlayedLine 
   return history.find((each) => each === running || each === stored)?.played;
 }
 
+/** A running and a stored value that were changed to different things are two changes, each with its own line. */
+function byLifetime(change: Change): Change[] {
+  const { key, now, boot, was } = change;
+  const areApart = isReloaded(key) && now && boot && now !== boot && now !== was.now && isStored(change);
+  if (!areApart) return [change];
+
+  return [
+    { ...change, boot: was.boot },
+    { ...change, now: was.now },
+  ];
+}
+
 /** Without what daemons did by themselves, and what a fact of the same command says better. */
 export function tracedChanges(replay: Replay, start: World, end: World): TracedChange[] {
   const active = replay.played.filter(isActive);
   const steps = active.flatMap((played) => changesOf(played).map((change) => ({ change, played })));
   const histories = groupBy(steps, ({ change }) => change.id);
 
-  const traced = lastingChanges(start, end).map((change) => ({
-    change,
-    played: originIn(histories.get(change.id) ?? [], change),
-  }));
+  const traced = lastingChanges(start, end)
+    .flatMap(byLifetime)
+    .map((change) => ({
+      change,
+      played: originIn(histories.get(change.id) ?? [], change),
+    }));
 
   const own = [...groupBy(traced, ({ played }) => played)].flatMap(([played, changes]) => {
     const facts = effectsBetween(played?.started ?? start, played?.after ?? end);

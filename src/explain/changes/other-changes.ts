@@ -1,5 +1,6 @@
 /** The lasting changes that neither a lab's text nor its solutions make. That doesn't show that they are needless. */
 import { groupBy } from '../../kernel/group';
+import { weakMemoize } from '../../kernel/memoize';
 import type { Pause } from '../../kernel/runtime';
 import { lastingChanges } from '../../lab/effects/lasting';
 import { type Change, isStored } from '../../lab/effects/lasting/change';
@@ -20,8 +21,10 @@ const RANDOM = /\w{6,8}(-\w{4}){3,5}-\w{6,12}|(\w\w:){5}\w\w|[0-9a-f]{16,}|AAAA[
 /** By their command, in the order of the work. Those without one come last. */
 type Comparison = ReadonlyMap<PlayedLine | undefined, readonly Change[]>;
 
+const rested = weakMemoize(aftermath);
+
 /** Not the replay's own end, before which an exam restarts every machine. */
-export const restedEnd = (replay: Replay): Promise<World> => aftermath(replay.before(replay.played.length));
+export const restedEnd = (replay: Replay): Promise<World> => rested(replay.before(replay.played.length));
 
 /** A solution, played with the names that the student has chosen. */
 export const inOwnNames = (work: Replay, start: World, solution: readonly Line[], pause?: Pause): Promise<Replay> =>

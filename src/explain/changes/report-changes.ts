@@ -14,6 +14,13 @@ import { workOfScript } from '../work/script-work';
 import { cautionsByLine } from './cautions';
 import { compareWithLab, inOwnNames, restedEnd } from './other-changes';
 import type { CautionRemark, CautionReport, ChangeReport, Remark } from './report';
+import { toleratedRemarks } from './tolerated';
+
+interface CautionOptions {
+  /** The work is a drill's repair of a cluster in production. */
+  readonly isRepair?: boolean;
+  readonly pause?: Pause;
+}
 
 interface Options {
   /** The lab's start, if the work doesn't reach back to it. */
@@ -38,8 +45,8 @@ const byMachine: Locate = (text, lines) => {
 };
 
 /** One for each kind of caution. */
-async function cautionRemarks(replay: Replay, locate: Locate): Promise<CautionRemark[]> {
-  const found = [...cautionsByLine(replay, await restedEnd(replay), 'standing')].flatMap(([{ line }, cautions]) =>
+async function cautionRemarks(replay: Replay, locate: Locate, kind: 'result' | 'repair'): Promise<CautionRemark[]> {
+  const found = [...cautionsByLine(replay, await restedEnd(replay), kind)].flatMap(([{ line }, cautions]) =>
     cautions.map((caution) => ({ ...caution, line })),
   );
 
@@ -51,13 +58,21 @@ async function cautionRemarks(replay: Replay, locate: Locate): Promise<CautionRe
 }
 
 /** `start` is the lab's. Throws MistakeError if its solution does too much work. */
-export async function reportCautions(work: Replay, start: World, pause?: Pause): Promise<CautionReport> {
+export async function reportCautions(work: Replay, start: World, options: CautionOptions = {}): Promise<CautionReport> {
+  const { isRepair, pause } = options;
   const [solution] = work.lab.solutions;
   const model = solution && (await inOwnNames(work, start, workOfScript(start, solution.steps).lines, pause));
 
-  const cautions = await cautionRemarks(work, byCommand);
-  const ofModel = model ? await cautionRemarks(model, byMachine) : [];
-  return { cautions, solutionCautions: ofModel.filter(({ id }) => !cautions.some((own) => own.id === id)) };
+  const own = await cautionRemarks(work, byCommand, isRepair ? 'repair' : 'result');
+  const needed = model && isRepair ? await cautionRemarks(model, byMachine, 'repair') : [];
+  const references = model ? [await restedEnd(model), start] : [start];
+  const cautions = [
+    ...own.map((each): CautionRemark => (needed.some(({ id }) => id === each.id) ? { ...each, isNeeded: true } : each)),
+    ...(await toleratedRemarks(work.lab, await restedEnd(work), references, own)),
+  ];
+
+  const ofModel = model ? await cautionRemarks(model, byMachine, 'result') : [];
+  return { cautions, solutionCautions: ofModel.filter(({ id }) => !cautions.some((each) => each.id === id)) };
 }
 
 /** The other changes and the cautions of a student's work. Throws MistakeError if the lines do too much work. */

@@ -1,4 +1,5 @@
 import type { CautionId } from '../../lab/effects/cautions/messages';
+import type { WeaknessId } from '../../lab/format/weakness-ids';
 import type { Translated } from '../../text/translated';
 
 /** Something to say about a command. */
@@ -9,7 +10,9 @@ export interface Remark {
 }
 
 export interface CautionRemark extends Remark {
-  readonly id: CautionId;
+  readonly id: CautionId | WeaknessId;
+  /** In a repair: the model repair takes the same risk. */
+  readonly isNeeded?: true;
 }
 
 /** What a student's result says besides its grade. */

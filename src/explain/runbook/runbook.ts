@@ -54,7 +54,7 @@ async function passesTrials(replay: Replay, pause?: Pause): Promise<boolean> {
 async function sectionsOf(replay: Replay, steps: readonly GuideStep[], pause?: Pause): Promise<Section[]> {
   const end = await restedEnd(replay);
   const others = await compareWithLab(replay, replay.start, end, pause);
-  const lineCautions = cautionsByLine(replay, end, 'all');
+  const lineCautions = cautionsByLine(replay, end, 'procedure');
   const changes = changesOf(replay);
   const places = placesOf(replay.lines, steps);
   const sections = steps.map(({ title, cautions }) => ({ title, cautions, entries: [] as Entry[] }));

@@ -1,7 +1,12 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { risksOf } from '../../../src/drills/risks';
-import { everydayIf } from '../../../src/kernel/test-runs';
-import { courseLab, reportOn } from './attempt';
+import { restedEnd } from '../../../src/explain/changes/other-changes';
+import { reportCautions } from '../../../src/explain/changes/report-changes';
+import { Replay } from '../../../src/explain/work/replay';
+import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
+import { readLab } from '../../../src/lab/format/read-lab';
+import { furtherWeaknesses } from '../../../src/lab/grading/weaknesses/further';
+import { courseLab, reportOn, workOf } from './attempt';
 
 const LOG = 'node1# echo PCMK_logfile=/var/log/pacemaker/own.log >> /etc/sysconfig/pacemaker';
 const FENCE = `node1# dnf -y --enablerepo=highavailability install fence-agents-virsh
@@ -11,6 +16,7 @@ const MIRROR = `node1-2# dnf -y install elrepo-release; dnf -y install kmod-drbd
 node1-2# echo 'resource r0 { device /dev/drbd1; disk /dev/sdb; meta-disk internal; OPTIONS on node1.example.com { address 192.168.90.110:7789; } on node2.example.com { address 192.168.90.120:7789; } }' > /etc/drbd.d/r0.res
 node1-2# drbdadm create-md r0; drbdadm up r0
 node1# drbdadm primary --force r0; drbdadm wait-sync r0`;
+const FENCE_NETWORK = 'node1# pcs stonith update kill-node1 ip=192.168.90.1';
 const mirror = (options = '') => MIRROR.replace('OPTIONS', options);
 
 /** `risky` calls for the caution, and the similar script `safe` doesn't. */
@@ -65,6 +71,30 @@ const CASES = [
     risky: 'node1# echo SBD_DEVICE=/dev/vdc >> /etc/sysconfig/sbd',
     safe: 'node1# echo SBD_DEVICE=/dev/disk/by-id/virtio-sbd >> /etc/sysconfig/sbd',
   },
+  {
+    says: 'Fencing node1 needs the network',
+    lab: 'fence-race',
+    risky: `…\n${FENCE_NETWORK}`,
+    safe: `…\n${FENCE_NETWORK}\n${FENCE} pcmk_host_map=node1.example.com:node1`,
+  },
+  {
+    says: 'Every user can write to /var/log, /var/lib/pacemaker/alert_file.sh',
+    lab: 'alerts-2025',
+    risky: '…\nnode1-3# chmod 777 /var/log /var/lib/pacemaker/alert_file.sh',
+    safe: '…',
+  },
+  {
+    says: 'Every user can write',
+    lab: 'lvm',
+    risky: 'node1# chmod -R o+w /usr/lib/ocf',
+    safe: 'node1# mkdir -m 777 /srv/drop; echo text > /srv/drop/note; chmod 777 /srv/drop/note',
+  },
+  {
+    says: 'firewall of node1',
+    lab: 'lvm',
+    risky: 'node1# systemctl disable firewalld',
+    safe: 'node1# systemctl restart firewalld\nnode1# reboot',
+  },
   { says: 'With lms', lab: 'third-vote', risky: '…\nnode1# pcs quorum device update model algorithm=lms', safe: '…' },
   {
     says: 'neither a fencing policy nor quorum for r0',
@@ -117,11 +147,87 @@ test("each of the model solution's cautions names the machine of its step", asyn
   for (const { text } of solutionCautions) expect(text.en).toMatch(/^A step on node\d/);
 });
 
-test("a drill's debrief leaves out the cautions that its risky commands have given", async () => {
-  const command = 'pcs property set stonith-enabled=false';
-  const report = await reportOn(await courseLab('first-cluster'), `${PAIR} --start --wait\nnode1# ${command}`);
-  const given = risksOf([{ machine: 'node1', command }], []).flatMap(({ covers }) => covers);
+describe("in a drill's repair", () => {
+  async function remarksOn(id: string, script: string) {
+    const exercise = await courseLab(id);
+    const work = await Replay.of(exercise.lab, workOf(exercise, script));
+    const { cautions } = await reportCautions(work, exercise.start, { isRepair: true });
+    const risks = risksOf(work.lines, []);
 
-  expect(report.cautions.map(({ id }) => id)).toEqual(['twoNode', 'fencingDisabled']);
-  expect(report.cautions.map(({ id }) => given.includes(id))).toEqual([false, true]);
+    return [...risks.map(({ why }) => why.en), ...cautions.map(({ id }) => id)];
+  }
+
+  test.each(['false', 'no', '0'])('stonith-enabled=%s is told once, even if it is taken back', async (value) => {
+    const script = `node1# pcs property set stonith-enabled=${value}\nnode1# pcs property set stonith-enabled=true`;
+
+    expect(await remarksOn('rolling-maintenance', script)).toEqual(['fencingDisabled']);
+  });
+
+  test("so is a line at crm's own prompt", RELEASE_ONLY, async () => {
+    const script = `…\nnode1# printf 'configure\\nproperty stonith-enabled=no\\ncommit\\n' | crm`;
+
+    expect((await remarksOn('debian-crm', script)).filter((id) => id === 'fencingDisabled')).toHaveLength(1);
+  });
+
+  test.each([
+    ['pcs resource disable web', ['resourceDisabled']],
+    ['pcs resource delete website', ['resourceDeleted']],
+    ['pcs stonith disable fence', ['fenceDeviceLost']],
+    ['pcs stonith delete fence', ['lastFenceDevice']],
+    ['systemctl stop firewalld; systemctl start firewalld', ['firewallOff']],
+    ['setenforce 0; setenforce 1', ['selinuxPermissive']],
+    ['pcs resource create spare ocf:pacemaker:Dummy --disabled', []],
+  ])('%s gives %j', async (command, remarks) => {
+    expect(await remarksOn('rolling-maintenance', `node1# ${command}`)).toEqual(remarks);
+  });
+});
+
+describe('a weakness that the student has added, and that the lab tolerates', () => {
+  test(
+    'is told once if SELinux is off now and in its file, and that file is among the changes',
+    RELEASE_ONLY,
+    async () => {
+      const edit = "sed -i 's/^SELINUX=.*/SELINUX=disabled/' /etc/selinux/config";
+      const { cautions, changes } = await reportOn(
+        await courseLab('apache-2025'),
+        `…\nnode1# setenforce 0\nnode1# ${edit}`,
+      );
+
+      expect(cautions.filter(({ text }) => /selinux/i.test(text.en))).toMatchObject([
+        { id: 'selinuxOffAtBoot', command: `node1# ${edit}` },
+      ]);
+      expect(changes).toContainEqual({
+        command: `node1# ${edit}`,
+        text: expect.objectContaining({ en: expect.stringContaining('disabled') }),
+      });
+    },
+  );
+
+  test("is told in the review's words if no caution has it, unless the solution has it too", async () => {
+    const { lab, start } = await courseLab('fence-levels');
+    const ONE_PDU = '…\nnode1# pcs stonith level remove 2 node2; pcs stonith level add 2 node2 pdu-a';
+    const idsWith = async (tolerated: string, script: string) => {
+      const files = { ...lab.files, 'lab.yaml': `${lab.files['lab.yaml']}\ntolerated: ${tolerated}` };
+      return (await reportOn({ lab: readLab(lab.id, files), start }, script)).cautions.map(({ id }) => id);
+    };
+
+    expect(await idsWith('all', ONE_PDU)).toEqual(['false-fencing']);
+    expect(await idsWith('[false-fencing]', ONE_PDU)).toEqual(['false-fencing']);
+    expect(await idsWith('[manual-start]', ONE_PDU)).toEqual([]);
+    expect(await idsWith('all', '…')).toEqual([]);
+  });
+});
+
+test('a world has further weaknesses only where the others lack them', async () => {
+  const exercise = await courseLab('fence-race');
+  const endOf = async (script: string) => restedEnd(await Replay.of(exercise.lab, workOf(exercise, script)));
+  const solved = await endOf('…');
+  const weaker = await endOf(`…\n${FENCE_NETWORK}\nnode1# pcs property set startup-fencing=false`);
+
+  expect((await furtherWeaknesses(weaker, solved)).map(({ id }) => id)).toEqual([
+    'startup-fencing-off',
+    'fenceNetwork',
+  ]);
+  expect(await furtherWeaknesses(weaker, solved, weaker)).toEqual([]);
+  expect(await furtherWeaknesses(solved, weaker)).toEqual([]);
 });

@@ -1,4 +1,6 @@
 /** What a step did that no later step can take back. Each function names the things that it happened to. */
+
+import { type Primitive, primitivesIn } from '../../../analysis/facts/primitives';
 import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
 import { entryOf } from '../../../kernel/records';
 import { devicePath } from '../../../storage/devices';
@@ -9,7 +11,9 @@ import { namedRanges } from '../../grading/weaknesses/firewall-probes';
 import { clustersByName } from '../cibs';
 import { nameIn, resourceIn } from '../fact';
 import { effectsBetween, factOf } from '../facts';
-import { unprotectedMirrors, withFenceDevices } from './conditions';
+import { unprotectedMirrors, withFenceDevices, withoutFirewall } from './conditions';
+import { fencedOverClusterNetwork } from './fence-network';
+import { machinesWith } from './incidents';
 import type { Step } from './step';
 
 const devicesIn = (world: World, machine: string) => entryOf(world.machines, machine)?.devices ?? {};
@@ -34,6 +38,55 @@ export function leftUnfenced({ before, after }: Step): string[] {
 
   const fenced = withFenceDevices(after);
   return withFenceDevices(before).filter((name) => clustersByName(after).has(name) && !fenced.includes(name));
+}
+
+const primitivesOf = (world: World) => [...clustersByName(world).values()].flatMap(({ cib }) => primitivesIn(cib));
+
+function deletedPrimitives({ before, after }: Step) {
+  const left = new Set(primitivesOf(after).map(({ id }) => id));
+  return primitivesOf(before).filter(({ id }) => !left.has(id));
+}
+
+function disabledPrimitives({ before, after }: Step) {
+  const stopped = effectsBetween(before, after).flatMap(({ subject, key, now }) =>
+    key === 'meta target-role' && /^stopped$/i.test(String(now)) ? (resourceIn(subject) ?? []) : [],
+  );
+  // One that was created as disabled has never run.
+  return primitivesOf(before).filter(({ id, parents }) => [id, ...parents].some((each) => stopped.includes(each)));
+}
+
+const servicesAmong = (primitives: readonly Primitive[]) =>
+  primitives.flatMap((each) => (each.class === 'stonith' ? [] : each.id));
+
+export const deletedResources = (step: Step): string[] => servicesAmong(deletedPrimitives(step));
+
+export const disabledResources = (step: Step): string[] => servicesAmong(disabledPrimitives(step));
+
+/** The last one has a caution of its own. */
+export function lostFenceDevices(step: Step): string[] {
+  if (leftUnfenced(step).length > 0) return [];
+
+  const lost = [...deletedPrimitives(step), ...disabledPrimitives(step)];
+  return lost.flatMap((each) => (each.class === 'stonith' ? each.id : []));
+}
+
+/** A firewall also stops with its machine, and starts a little after it. */
+export function stoppedFirewalls(step: Step): string[] {
+  const restarted = machinesWith('power.shutdown', 'power.off', 'power.on')(step);
+  const earlier = withoutFirewall(step.before);
+
+  return withoutFirewall(step.after).filter(
+    (name) => Object.hasOwn(step.before.machines, name) && !earlier.includes(name) && !restarted.includes(name),
+  );
+}
+
+/** The condition comes and goes with the nodes, so a step must also have changed a definition. */
+export function movedFencingToClusterNetwork({ before, after }: Step): string[] {
+  const earlier = fencedOverClusterNetwork(before);
+  const added = fencedOverClusterNetwork(after).filter((name) => !earlier.includes(name));
+  const epochs = (world: World) => [...clustersByName(world).values()].map(({ cib }) => cib.attributes.epoch).join();
+
+  return added.length > 0 && epochs(before) !== epochs(after) ? added : [];
 }
 
 export const removedPasswords = ({ before, after }: Step): string[] =>

@@ -1,14 +1,18 @@
 /** States of a world that deserve a caution. Each function names the things that are in that state. */
 import { isSame } from '../../../analysis/facts/meaning';
 import { primitivesIn } from '../../../analysis/facts/primitives';
+import { unitFacts } from '../../../analysis/facts/units';
+import { profileOf } from '../../../machine/distribution/profile';
 import { filesBelow } from '../../../machine/file-tree';
 import { readFileIfThere } from '../../../machine/files';
+import { configuredMode, modeOf, permissiveTypes } from '../../../machine/selinux/mode';
 import { matchesPattern } from '../../../shell/bash/pattern';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { clusterEntries } from '../../grading/state/cluster';
 import { clustersByName } from '../cibs';
 import { factOf } from '../facts';
+import { worldWritablePaths } from './writable';
 
 type Condition = (world: World) => string[];
 
@@ -65,6 +69,27 @@ export const unprotectedMirrors = onMachines((_, { drbd = {} }) =>
     fencing === 'dont-care' && quorum === 'off' ? name : [],
   ),
 );
+
+const machinesThat = (fits: (machine: Machine) => boolean) =>
+  onMachines((_, machine) => (fits(machine) ? [machine.name] : []));
+
+export const withoutSelinuxAtBoot = machinesThat(
+  (machine) => !!profileOf(machine).selinux && configuredMode(machine) !== 'enforcing',
+);
+
+/** It leaves out the machines of `withoutSelinuxAtBoot`, whose caution says more. */
+export const withPermissiveSelinux = machinesThat(
+  (machine) =>
+    configuredMode(machine) === 'enforcing' &&
+    (modeOf(machine) === 'permissive' || permissiveTypes(machine).length > 0),
+);
+
+export const withoutFirewall = machinesThat((machine) => {
+  const { active, enabled } = unitFacts(machine, 'firewalld');
+  return !enabled || (machine.power === 'running' && !active);
+});
+
+export const worldWritable = onMachines((_, machine) => worldWritablePaths(machine));
 
 function isRotated(machine: Machine, log: string): boolean {
   const dropIns = [...filesBelow(machine, '/etc/logrotate.d', () => false)].map(([, { content }]) => content);

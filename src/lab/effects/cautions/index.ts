@@ -6,6 +6,7 @@ import { unneededRanges } from '../../grading/weaknesses/open-firewalls';
 import { rawWrites } from '../lasting/disks';
 import * as acts from './acts';
 import * as conditions from './conditions';
+import { fencedOverClusterNetwork } from './fence-network';
 import * as incidents from './incidents';
 import { type CautionId, messages } from './messages';
 import type { Step } from './step';
@@ -22,6 +23,8 @@ interface Entry {
   standsIn?(world: World): readonly string[];
   /** Only the end of the work tells whether it applies. */
   readonly needsEnd?: true;
+  /** `repair`: it is a risk only on a cluster in production. `procedure`: it matters only to somebody who repeats the step. */
+  readonly onlyIn?: 'repair' | 'procedure';
 }
 
 function condition(find: (world: World) => string[]): Entry {
@@ -32,8 +35,7 @@ function condition(find: (world: World) => string[]): Entry {
   };
 }
 
-/** It matters only to somebody who repeats the step. */
-const passing = (causedBy: Entry['causedBy']): Entry => ({ causedBy, standsIn: () => [] });
+const passing = (causedBy: Entry['causedBy']): Entry => ({ causedBy, onlyIn: 'procedure' });
 
 const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   fencingDisabled: condition(conditions.withoutFencing),
@@ -44,6 +46,11 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   sbdDiskName: condition(conditions.unstableSbdDisks),
   writeBack: condition(conditions.writeBackLuns),
   unrotatedLog: condition(conditions.unrotatedLogs),
+  selinuxPermissive: condition(conditions.withPermissiveSelinux),
+  selinuxOffAtBoot: condition(conditions.withoutSelinuxAtBoot),
+  worldWritable: condition(conditions.worldWritable),
+  firewallOff: { causedBy: acts.stoppedFirewalls, standsIn: conditions.withoutFirewall },
+  fenceNetwork: { causedBy: acts.movedFencingToClusterNetwork, standsIn: fencedOverClusterNetwork },
   unprotectedMirror: { causedBy: acts.connectedUnprotected, standsIn: conditions.unprotectedMirrors },
   // A port is usually opened before its server runs.
   sparePort: { causedBy: acts.openedPorts, standsIn: weakMemoize(unneededRanges), needsEnd: true },
@@ -52,6 +59,9 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   discardedData: { causedBy: acts.discardedCopies },
   rawWrite: { causedBy: ({ before, after, machine }) => rawWrites(before, after, machine) },
   formatted: { causedBy: acts.formattedDevices },
+  fenceDeviceLost: { causedBy: acts.lostFenceDevices, onlyIn: 'repair' },
+  resourceDeleted: { causedBy: acts.deletedResources, onlyIn: 'repair' },
+  resourceDisabled: { causedBy: acts.disabledResources, onlyIn: 'repair' },
   filterChanged: passing(incidents.changedFilters),
   clusterStopped: passing(incidents.stoppedTogether),
   powerLost: passing(incidents.powerLosses),
@@ -64,16 +74,37 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   damaged: passing(incidents.damagedData),
 };
 
-/** With `end`, only those that are still true of that later world. */
-export function cautionsOf(step: Step, end?: World): Caution[] {
-  return (Object.keys(CATALOGUE) as CautionId[]).flatMap((id) => {
-    const { causedBy, standsIn, needsEnd } = CATALOGUE[id];
-    if (needsEnd && !end) return [];
+/** The conditions that make a cluster weaker, and that no rule of the review tells apart. */
+const WEAKENING: readonly CautionId[] = [
+  'sbdDiskName',
+  'writeBack',
+  'selinuxOffAtBoot',
+  'worldWritable',
+  'fenceNetwork',
+];
 
-    const names = causedBy(step).filter((name) => !end || !standsIn || standsIn(end).includes(name));
+/**
+ * What the cautions are for. A `result` has those that are still true at the end of the work. A `procedure` is to be repeated,
+ * so it has all. A `repair` stands for work on a cluster in production, where a risk counts even if it was taken back.
+ */
+export type Occasion = { readonly kind: 'procedure' } | { readonly kind: 'result' | 'repair'; readonly end: World };
+
+export function cautionsOf(step: Step, occasion: Occasion = { kind: 'procedure' }): Caution[] {
+  const end = 'end' in occasion ? occasion.end : undefined;
+
+  return (Object.keys(CATALOGUE) as CautionId[]).flatMap((id) => {
+    const { causedBy, standsIn, needsEnd, onlyIn = occasion.kind } = CATALOGUE[id];
+    if (onlyIn !== occasion.kind || (needsEnd && !end)) return [];
+
+    const mustStand = end && standsIn && (needsEnd || occasion.kind === 'result');
+    const names = causedBy(step).filter((name) => !mustStand || standsIn(end).includes(name));
     return names.length > 0 ? { id, names } : [];
   });
 }
+
+/** Those that are true of a world, whichever step has caused them. */
+export const weakeningCautions = (world: World): Caution[] =>
+  WEAKENING.map((id) => ({ id, names: CATALOGUE[id].standsIn?.(world) ?? [] })).filter(({ names }) => names.length > 0);
 
 export const cautionText = ({ id, names }: Caution): Translated =>
   inBoth((language) => messages[language][id]([...new Set(names)].join(', ')));

@@ -16,6 +16,16 @@ const en = {
     `A write-back cache is on for ${luns}. If the storage server loses power, writes that it has confirmed can be lost. Create a fileio backstore with write_back=false.`,
   unrotatedLog: (logs: string) =>
     `No rule in /etc/logrotate.d names ${logs}. Add one, or the log grows until the disk is full.`,
+  selinuxPermissive: (machines: string) =>
+    `SELinux on ${machines} only logs what it would deny. That removes far more protection than the one rule that was in the way. Correct the label or boolean instead.`,
+  selinuxOffAtBoot: (machines: string) =>
+    `/etc/selinux/config on ${machines} keeps SELinux from enforcing after every reboot. Set SELINUX=enforcing, and correct the label or boolean that was in the way.`,
+  worldWritable: (paths: string) =>
+    `Every user can write to ${paths}, and so can change a script that others run, or forge and delete logs. Give write access only to the account that needs it.`,
+  firewallOff: (machines: string) =>
+    `The firewall of ${machines} was switched off, which exposes every port. Keep it on, and open only the ports that are needed.`,
+  fenceNetwork: (nodes: string) =>
+    `Fencing ${nodes} needs the network that carries all of corosync's traffic. If that network fails, the nodes lose each other and the fence device at once. Reach the device over another network.`,
   unprotectedMirror: (resources: string) =>
     `DRBD has neither a fencing policy nor quorum for ${resources}. If replication is cut, an outdated copy can be promoted, which causes a split brain. Configure one of the two.`,
   sparePort: (ports: string) =>
@@ -30,6 +40,12 @@ const en = {
     `A direct write to ${disks} destroys what is there, for every machine that shares the disk. Check its name and contents with lsblk -f first.`,
   formatted: (devices: string) =>
     `Formatting destroys the data on ${devices}. Check first that nothing there is needed.`,
+  fenceDeviceLost: (devices: string) =>
+    `While ${devices} can't be used, a node that has no other fence device can't be fenced, and its resources are not recovered.`,
+  resourceDeleted: (resources: string) =>
+    `Deleting ${resources} also deletes the configuration and constraints. Back up the cluster's configuration first.`,
+  resourceDisabled: (resources: string) =>
+    `Disabling ${resources} interrupts the service. In production it needs an announced maintenance window.`,
   filterChanged: (machines: string) => `In the lab, the packet filter of ${machines} changed.`,
   clusterStopped: () => 'In the lab, the cluster stopped on every node, and all its services with it.',
   powerLost: (machines: string) => `In the lab, ${machines} lost power.`,
@@ -58,6 +74,16 @@ const ko: typeof en = {
     `${luns} 백스토어에 write-back 캐시가 켜져 있습니다. 스토리지 서버의 전원이 꺼지면 완료했다고 응답한 쓰기도 잃을 수 있습니다. fileio 백스토어는 write_back=false로 만드십시오.`,
   unrotatedLog: (logs) =>
     `/etc/logrotate.d에 ${logs} 파일의 규칙이 없습니다. 규칙을 추가하지 않으면 디스크가 가득 찰 때까지 로그가 커집니다.`,
+  selinuxPermissive: (machines) =>
+    `${machines}의 SELinux가 거부할 접근을 기록만 합니다. 문제가 된 규칙 하나가 아니라 다른 보호까지 함께 사라집니다. 대신 레이블이나 불리언을 고치십시오.`,
+  selinuxOffAtBoot: (machines) =>
+    `${machines}의 /etc/selinux/config 설정 때문에 재부팅한 뒤에도 SELinux가 정책을 강제하지 않습니다. SELINUX=enforcing으로 되돌리고, 문제가 된 레이블이나 불리언을 고치십시오.`,
+  worldWritable: (paths) =>
+    `모든 사용자가 ${paths} 경로에 쓸 수 있습니다. 누구든 다른 계정이 실행할 스크립트를 바꾸거나 로그를 위조하고 지울 수 있습니다. 쓰기 권한은 필요한 계정에만 주십시오.`,
+  firewallOff: (machines) =>
+    `${machines}의 방화벽을 끄면 모든 포트가 노출됩니다. 방화벽은 켜 두고 필요한 포트만 여십시오.`,
+  fenceNetwork: (nodes) =>
+    `${nodes} 노드를 펜싱하려면 corosync가 쓰는 유일한 네트워크를 거쳐야 합니다. 이 네트워크에 장애가 나면 노드 사이의 통신과 펜스 장치 연결이 함께 끊깁니다. 펜스 장치에는 다른 네트워크로 접속하십시오.`,
   unprotectedMirror: (resources) =>
     `DRBD의 ${resources} 리소스에 펜싱 정책도 쿼럼도 없습니다. 복제가 끊기면 오래된 사본이 승격되어 스플릿 브레인이 생길 수 있습니다. 둘 중 하나를 설정하십시오.`,
   sparePort: (ports) =>
@@ -71,6 +97,12 @@ const ko: typeof en = {
   rawWrite: (disks) =>
     `${disks} 디스크에 직접 쓰면 그 디스크를 공유하는 모든 머신에서 기존 데이터가 사라집니다. 먼저 lsblk -f로 이름과 내용을 확인하십시오.`,
   formatted: (devices) => `포맷하면 ${devices}의 데이터가 사라집니다. 필요한 데이터가 없는지 먼저 확인하십시오.`,
+  fenceDeviceLost: (devices) =>
+    `${devices} 장치를 쓸 수 없는 동안에는 다른 펜스 장치가 없는 노드를 펜싱할 수 없고, 그 노드의 리소스도 복구되지 않습니다.`,
+  resourceDeleted: (resources) =>
+    `${resources} 리소스를 삭제하면 설정과 제약 조건도 함께 지워집니다. 먼저 클러스터 설정을 백업하십시오.`,
+  resourceDisabled: (resources) =>
+    `${resources} 리소스를 비활성화하면 서비스가 중단됩니다. 운영 환경에서는 작업 시간을 미리 알려야 합니다.`,
   filterChanged: (machines) => `실습에서는 ${machines}의 패킷 필터가 바뀌었습니다.`,
   clusterStopped: () => '실습에서는 모든 노드에서 클러스터와 서비스가 중지되었습니다.',
   powerLost: (machines) => `실습에서는 ${machines}의 전원이 차단되었습니다.`,

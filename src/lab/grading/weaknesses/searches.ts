@@ -152,6 +152,9 @@ const timedRules: Search = async (baseline) => {
   return [];
 };
 
+/** Those that need no failover. */
+export const QUICK_SEARCHES: readonly Search[] = [manualStarts, dependencies, fencing, falseFallbacks];
+
 /** These follow the review. The cheapest come first. They also name causes, where the later ones show only effects. */
 export const SEARCHES: readonly Search[] = [
   switchedOff,

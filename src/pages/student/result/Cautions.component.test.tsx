@@ -8,8 +8,6 @@ import { Cautions } from './Cautions';
 
 vi.mock('../../shared/state/engine');
 
-const UNFENCED = 'pcs property set stonith-enabled=false';
-
 function answerWith(...cautions: CautionReport['cautions']) {
   const ask = vi.fn().mockResolvedValue({ cautions, solutionCautions: [] });
   vi.mocked(engine, { partial: true }).mockReturnValue({ ask });
@@ -26,11 +24,11 @@ test('work without a caution says so', async () => {
   expect(await screen.findByText(/None of your commands/)).toBeInTheDocument();
 });
 
-test("a drill's own caution replaces the general one, and the others stay", async () => {
-  answerWith(caution('fencingDisabled'), caution('sparePort'));
-  render(<Cautions startsAtOnce risks={risksOf([{ machine: 'node1', command: UNFENCED }], [])} />);
+test("a drill's risky commands join the cautions, and those that its repair needed say so", async () => {
+  answerWith({ ...caution('fencingDisabled'), isNeeded: true }, caution('sparePort'));
+  render(<Cautions startsAtOnce risks={risksOf([{ machine: 'node1', command: 'reboot' }], [])} />);
 
-  expect(await screen.findByText('Cautions for real machines (2)')).toBeVisible();
+  expect(await screen.findByText('Cautions for real machines (3)')).toBeVisible();
   expect(screen.getByText('sparePort')).toBeInTheDocument();
-  expect(screen.queryByText('fencingDisabled')).toBeNull();
+  expect(screen.getByText('fencingDisabled This repair needed it.')).toBeInTheDocument();
 });

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Risk } from '../../../drills/risks';
 import { changeMessages } from '../../../explain/changes/messages';
-import type { CautionRemark, CautionReport } from '../../../explain/changes/report';
+import type { CautionReport } from '../../../explain/changes/report';
 import { inBoth, joined } from '../../../text/translated';
 import { useMessages } from '../../messages';
 import styles from '../../shared/changes/other-changes.module.css';
@@ -15,7 +15,7 @@ interface Props {
   readonly isFinal?: boolean;
   /** Otherwise they are looked for when they are unfolded. */
   readonly startsAtOnce?: boolean;
-  /** A drill's own cautions, which replace the general ones that they cover. */
+  /** A drill's risky commands whose effects no caution tells. */
   readonly risks?: readonly Risk[];
 }
 
@@ -46,15 +46,17 @@ export function Cautions({ isFinal = false, startsAtOnce = false, risks = [] }: 
     };
   }, [isPending]);
 
-  const covered = risks.flatMap(({ covers }) => covers);
-  const isNew = ({ id }: CautionRemark) => !covered.includes(id);
   const ofDrill = risks.map(({ machine, command, why, isNeeded }) => ({
     command: `${machine}# ${command}`,
-    text: isNeeded ? joined(why, NEEDED) : why,
+    text: why,
+    isNeeded,
   }));
 
-  const own = [...ofDrill, ...(report?.cautions.filter(isNew) ?? [])];
-  const ofSolution = report?.solutionCautions.filter(isNew) ?? [];
+  const own = [...ofDrill, ...(report?.cautions ?? [])].map(({ command, text, isNeeded }) => ({
+    command,
+    text: isNeeded ? joined(text, NEEDED) : text,
+  }));
+  const ofSolution = report?.solutionCautions ?? [];
   const count = own.length + ofSolution.length;
 
   return (

@@ -1,0 +1,48 @@
+/** The scripts and log folders that every user can write to. */
+import { weakMemoize } from '../../../kernel/memoize';
+import { peekInode } from '../../../machine/files';
+import type { Directory, Inode } from '../../../world/file';
+import type { Machine } from '../../../world/machine';
+
+const OTHERS_WRITE = 0o002;
+const STICKY = 0o1000;
+const EXECUTABLE = 0o111;
+
+const isOpen = ({ mode }: Inode) => (mode & OTHERS_WRITE) !== 0;
+
+const isScript = (inode: Inode) =>
+  inode.kind === 'file' && (inode.mode & EXECUTABLE) !== 0 && (inode.content.startsWith('#!') || !!inode.program);
+
+interface Scripts {
+  readonly hasAny: boolean;
+  /** Relative paths. An empty one is the folder itself, in which anybody can replace a script. */
+  readonly writable: readonly string[];
+}
+
+/** Cached for each folder, because a command leaves nearly all of them as they were. */
+const scriptsBelow = weakMemoize((folder: Directory): Scripts => {
+  const entries = Object.entries(folder.entries).map(([name, inode]) => ({ name, ...scriptsAt(inode) }));
+  const hasAny = entries.some((entry) => entry.hasAny);
+  if (hasAny && isOpen(folder) && (folder.mode & STICKY) === 0) return { hasAny, writable: [''] };
+
+  return { hasAny, writable: entries.flatMap(({ name, writable }) => writable.map((path) => `/${name}${path}`)) };
+});
+
+function scriptsAt(inode: Inode): Scripts {
+  if (inode.kind === 'directory') return scriptsBelow(inode);
+
+  const hasAny = isScript(inode);
+  return { hasAny, writable: hasAny && isOpen(inode) ? [''] : [] };
+}
+
+function openFolders(path: string, inode: Inode | undefined): string[] {
+  if (inode?.kind !== 'directory') return [];
+  if (isOpen(inode)) return [path];
+
+  return Object.entries(inode.entries).flatMap(([name, entry]) => openFolders(`${path}/${name}`, entry));
+}
+
+export const worldWritablePaths = (machine: Machine): string[] => [
+  ...openFolders('/var/log', peekInode(machine, '/var/log')),
+  ...scriptsBelow(machine.root).writable.map((path) => path || '/'),
+];
