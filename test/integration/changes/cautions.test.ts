@@ -172,8 +172,8 @@ describe("in a drill's repair", () => {
   test.each([
     ['pcs resource disable web', ['resourceDisabled']],
     ['pcs resource delete website', ['resourceDeleted']],
-    ['pcs stonith disable fence', ['fenceDeviceLost']],
-    ['pcs stonith delete fence', ['lastFenceDevice']],
+    ['pcs stonith disable kvm', ['fenceDeviceLost']],
+    ['pcs stonith delete kvm', ['lastFenceDevice', 'oldPassword']],
     ['systemctl stop firewalld; systemctl start firewalld', ['firewallOff']],
     ['setenforce 0; setenforce 1', ['selinuxPermissive']],
     ['pcs resource create spare ocf:pacemaker:Dummy --disabled', []],
