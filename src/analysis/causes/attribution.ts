@@ -4,6 +4,7 @@ import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
 import { type Cause, keyOf } from '../diagnosis/cause';
 import { distinctBy } from '../review/rule';
+import { reviewWithTrials } from '../review/tried-fencing';
 import type { Baseline } from '../stress/baseline';
 import { type Explanation, type Finding, isWeakness, symptomKey } from '../stress/finding';
 import { Fork } from '../stress/fork';
@@ -49,6 +50,17 @@ const isOfClient = ({ kind }: Finding) => kind === 'lost-writes' || kind === 'se
 const clientObstacles = weakMemoize((baseline: Baseline) => new Fork(baseline).write().untried.length);
 
 const weaknessKeys = (baseline: Baseline) => weaknessesOf(baseline).map(keyOf);
+
+/** The keys of the weaknesses that are gone after a cure, including those that the review finds only by a trial. */
+async function removedBy(cured: Baseline, baseline: Baseline): Promise<string[]> {
+  const allKeys = async (each: Baseline) => {
+    const { findings } = await reviewWithTrials(each.world, each.ruleset);
+    return [...new Set([...weaknessKeys(each), ...findings.map(keyOf)])];
+  };
+
+  const left = await allKeys(cured);
+  return (await allKeys(baseline)).filter((key) => !left.includes(key));
+}
 
 class Experiment {
   readonly #baseline: Baseline;
@@ -145,8 +157,7 @@ class Experiment {
 
   /** One explanation for each root cause. The commands that clear the aftermath are added to each one's cure. */
   async #proved(cures: readonly Cause[], symptom: string): Promise<Explanation[]> {
-    const left = weaknessKeys((await afterCures(this.#baseline, cures)) as Baseline);
-    const removes = weaknessKeys(this.#baseline).filter((key) => !left.includes(key));
+    const removes = await removedBy((await afterCures(this.#baseline, cures)) as Baseline, this.#baseline);
     const roots = rootsOf(cures);
     const cleanup = cures.filter((each) => !roots.includes(each)).flatMap(commandsOf);
     const { id: scenario, title } = this.#result;

@@ -4,7 +4,14 @@ import { builtInCauses } from '../../../src/drills/library';
 import { expectCured, expectNamed, findingsIn, healthy, isLossOfDrbdBase } from './planted';
 
 /** Each fails several scenarios, breaks several rules, or leaves an offline node or a fail count behind. */
-const WITH_SEVERAL_TRACES = ['opt-in-cluster', 'blocked-port', 'fence-network-down', 'fence-password', 'manual-login'];
+const WITH_SEVERAL_TRACES = [
+  'opt-in-cluster',
+  'blocked-port',
+  'fence-network-down',
+  'fence-password',
+  'fence-wrong-plug',
+  'manual-login',
+];
 
 test.each(builtInCauses().map(({ id }) => id))(
   'the stress test names %s, and its cures pass what had failed and a sample of the rest',
