@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Demand } from '../../src/lab/prover/demands';
 import { listFolder } from '../folders';
 import type { Check } from './check';
-import { quorate } from './commands';
+import { node, quorate } from './commands';
 
 /** `npm test` solves these, grades them and takes their exams. */
 const FIRST_LABS = ['first-cluster', 'iscsi', 'fence-race'];
@@ -55,6 +55,7 @@ function labProofs(id: string): Check[] {
   return [
     subcommand(`lab proof ${id}`, 'lab', 'check', '--strict', id),
     withCurrentTools(labs(`lab exam ${id}`, demands, [id])),
+    { name: `lab repairs ${id}`, command: node('tools/run.mjs', 'tools/check/repairs/main.ts', id) },
   ];
 }
 

@@ -1,0 +1,91 @@
+/**
+ * Students repair on top of their mistakes, so this proof does too. Whatever then passes a lab is compared with the model
+ * solution, by today's review and stress test. Each further weakness must be among the cautions that the student is shown.
+ */
+import { RULESETS } from '../../../src/analysis/ruleset';
+import { regressions } from '../../../src/analysis/stress/compare';
+import { restedEnd } from '../../../src/explain/changes/other-changes';
+import { reportCautions } from '../../../src/explain/changes/report-changes';
+import { isToldBy } from '../../../src/explain/changes/tolerated';
+import type { Replay } from '../../../src/explain/work/replay';
+import { lastingChanges } from '../../../src/lab/effects/lasting';
+import type { Lab, Script } from '../../../src/lab/format/model';
+import { grade, unmetRequiredGoals } from '../../../src/lab/grading/goals';
+import { unwatched } from '../../../src/lab/grading/invariants';
+import { furtherWeaknesses } from '../../../src/lab/grading/weaknesses/further';
+import { failedTrial } from '../../../src/lab/prover/play';
+import type { World } from '../../../src/world/world';
+import { replayOf, withCardRepairs, wrongAttempts } from './routes';
+
+interface Judgement {
+  readonly passes: boolean;
+  /** The ids of the further weaknesses of passing work that a caution tells. */
+  readonly told: readonly string[];
+  /** The descriptions of the others. */
+  readonly untold: readonly string[];
+}
+
+export interface RouteResult extends Judgement {
+  readonly attempt: string;
+  readonly route: 'cards' | 'solution';
+}
+
+async function passes(work: Replay): Promise<boolean> {
+  const end = await work.end();
+  return unmetRequiredGoals(work.lab, await grade(work.lab, end)).length === 0 && !(await failedTrial(work.lab, end));
+}
+
+async function judge(work: Replay, model: Replay): Promise<Judgement> {
+  if (!(await passes(work))) return { passes: false, told: [], untold: [] };
+
+  const end = await restedEnd(work);
+  const solved = await restedEnd(model);
+  const { cautions } = await reportCautions(work, work.start);
+
+  const further = await furtherWeaknesses(end, solved);
+  const told = further.flatMap(({ id }) => (isToldBy(cautions, id) ? id : []));
+  const untold = further.flatMap(({ id, text }) => (told.includes(id) ? [] : `${id}: ${text.en}`));
+
+  // A scenario names no cause, so a worse one couldn't be told from the effect of a weakness that is already known.
+  if (further.length > 0) return { passes: true, told, untold };
+
+  for await (const { text } of regressions(unwatched(solved), unwatched(end), RULESETS.current, { review: false }))
+    untold.push(text.en);
+  return { passes: true, told, untold };
+}
+
+/** Many routes end alike, and a test and a stress test take far longer than a script. */
+async function outcomeKey(work: Replay): Promise<string> {
+  const end = await restedEnd(work);
+  const changes = lastingChanges(work.start, end).map(({ id, now, boot }) => JSON.stringify([id, now, boot]));
+
+  return JSON.stringify([changes.sort(), end.lab?.answers, Object.keys(end.lab?.reached ?? {})]);
+}
+
+/** Plays each wrong attempt with its cards' repairs, and with the first solution behind it. */
+export async function* proveRepairs(
+  lab: Lab,
+  start: World,
+  attempts: readonly Script[] = wrongAttempts(lab),
+): AsyncGenerator<RouteResult> {
+  const solution = lab.solutions[0]?.steps ?? [];
+  const model = await replayOf(lab, start, solution);
+  const judged = new Map<string, Judgement>([[await outcomeKey(model), { passes: true, told: [], untold: [] }]]);
+
+  for (const mistake of attempts) {
+    const routes = [
+      ['cards', await withCardRepairs(lab, start, mistake)],
+      ['solution', [...mistake.steps, ...solution]],
+    ] as const;
+
+    for (const [route, steps] of routes) {
+      if (!steps) continue;
+
+      const work = await replayOf(lab, start, steps);
+      const key = await outcomeKey(work);
+      const judgement = judged.get(key) ?? (await judge(work, model));
+      judged.set(key, judgement);
+      yield { attempt: mistake.file, route, ...judgement };
+    }
+  }
+}
