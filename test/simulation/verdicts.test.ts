@@ -77,7 +77,7 @@ for (const name of ['trio', 'san', 'drbd'])
           const { tone, title, detail } = headlineOf(view, 'en');
           const [client] = view.clients;
           expect({
-            headline: !/\bweb\b[^·]* (is|are) down|nothing answers|get an error/.test(`${title} · ${detail}`),
+            headline: !/\bweb\b[^·]* (is|are) down|says Started|get an error/.test(`${title} · ${detail}`),
             client: client?.servedBy !== null,
             timeline: !outagesSince(
               view.services.filter(({ id }) => id === 'web'),

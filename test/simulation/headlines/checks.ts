@@ -91,9 +91,19 @@ async function hadOutage(terminal: Terminal, { account }: PublicView): Promise<b
 const hasStuckDisk = (terminal: Terminal) =>
   printedSomewhere(
     terminal,
-    `for dir in $(findmnt -rn -o TARGET -t xfs,ext4,gfs2 | grep -E '^/(srv|var/|mnt)'); do (echo x > $dir/.probe && sync && touch /tmp/written) & sleep 1; test -f /tmp/written || echo stuck; done`,
+    `for dir in $(findmnt -rn -o TARGET -t xfs,ext4,gfs2 | grep -vxE '/|/boot'); do (echo x > $dir/.probe && sync && touch /tmp/written) & sleep 1; test -f /tmp/written || echo stuck; done`,
     /stuck/,
   );
+
+/** Each node checks by hand what its own status has started on it. */
+const hasDeadResource = (terminal: Terminal) =>
+  printedSomewhere(
+    terminal,
+    `for id in $(crm_mon -1 | grep "(ocf.*Started $(crm_node -n)" | awk '{print $2}'); do timeout 1 crm_resource -r $id --force-check > /dev/null || echo dead; done`,
+    /dead/,
+  );
+
+const NOT_RUNNING = 'Stopped|Starting|Stopping|FAILED|UNCLEAN|OFFLINE|Promoting|Demoting';
 
 const PROGRESS = {
   start: 'Starting|Stopped',
@@ -175,18 +185,29 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
     const isOnlyService = services.length === 1 || clients.some(({ address }) => subject.includes(address));
     if (terminal.scene.endpoints.length > 0 && isOnlyService) return !(await isServed(terminal));
 
-    // Its node may be cut off from the clients, which that node's own status doesn't show.
     return (
-      (await terminal.statusShows('Stopped|Starting|Stopping|FAILED|UNCLEAN|OFFLINE|Promoting|Demoting')) ||
+      (await terminal.statuses()).length === 0 ||
+      (await terminal.statusShows(NOT_RUNNING)) ||
       terminal.hasUnreachableNode()
     );
   },
+  unusable: async ({ subject }, terminal) =>
+    (await every(subject, (id) => terminal.statusShows(`${id}\\b.*(\\n.*)?Started`))) &&
+    ((await terminal.serviceReplies()).includes('silent') ||
+      (await terminal.hasUnreachableNode()) ||
+      hasDeadResource(terminal)),
   'storage-lost': (_, terminal) => hasStuckDisk(terminal),
   'awaits-locks': (_, terminal) => printedSomewhere(terminal, 'dlm_tool ls', /kern_stop|wait/),
   unanswered: async ({ subject: [endpoint = ''], isStarted }, terminal) =>
     (await terminal.reply(endpoint)) === 'silent' &&
     (!isStarted || (await terminal.statuses()).some((text) => /Started/.test(text))),
-  'wrong-answer': async ({ subject: [endpoint = ''] }, terminal) => (await terminal.reply(endpoint)) === 'wrong',
+  async 'wrong-answer'({ subject: [endpoint = ''] }, terminal) {
+    const request = `curl -s -m 1 http://${endpoint}`;
+    const reply = await terminal.reply(endpoint);
+    if (reply !== 'right') return reply === 'wrong';
+
+    return (await terminal.output('host', request)) !== (await terminal.before().output('host', request));
+  },
   unconfigured: async (_, terminal) =>
     !(await every(terminal.scene.resources ?? [], (id) => terminal.statusShows(`[ :]${id}\\b`))),
   'service-stopped': ({ subject }, terminal) => every(subject, (id) => terminal.statusShows(`${id}\\b.*disabled`)),

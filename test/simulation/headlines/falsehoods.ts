@@ -14,7 +14,7 @@ const LOOK_MS_MAX = 1500;
 
 const ALL_CLEAR: readonly HeadlineKind[] = ['healthy', 'serving', 'serves', 'answers', 'online'];
 const SERVED: readonly HeadlineKind[] = ['healthy', 'serving', 'serves', 'answers', 'took-over', 'came-back'];
-const UNSERVED: readonly HeadlineKind[] = ['outage', 'storage-lost', 'awaits-locks'];
+const UNSERVED: readonly HeadlineKind[] = ['outage', 'unusable', 'storage-lost', 'awaits-locks'];
 
 const PREDICTION = /\b(will|about to|going to)\b/;
 

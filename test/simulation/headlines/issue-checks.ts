@@ -78,7 +78,7 @@ export const ISSUE_CHECKS: Record<IssueWording, IssueCheck> = {
     (node) => `${failedFencing(node)}[^]*${pendingFencing(node)}|${pendingFencing(node)}[^]*${failedFencing(node)}`,
   ),
   unclean: nodeShown((node) => `Node ${node}\\b.*UNCLEAN`),
-  'no-quorum': printed('corosync-quorumtool -s', /Quorate: +No/),
+  'no-quorum': async (_, terminal) => !(await printedSomewhere(terminal, 'corosync-quorumtool -s', /Quorate: +Yes/)),
   silent: eachNode(async (node, terminal) => !(await terminal.hasPrompt(node))),
   'dropped-out': eachNode(async (node, terminal) => (await terminal.output(node, 'pidof corosync')) === ''),
   failed: resourceShown((id) => `${id}\\b.*(FAILED|fail-count|blocked)|${id}_\\w+_\\d+ on`),

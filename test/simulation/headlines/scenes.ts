@@ -62,7 +62,7 @@ export const LABS: readonly Scene[] = [
   { name: 'tomcat', endpoints: ['192.168.90.220:8080'] },
   { name: 'mysql', endpoints: ['192.168.90.210:3306'] },
   { name: 'guest-twice', endpoints: ['192.168.90.210:80'], resources: ['VirtualDomain'] },
-  { name: 'gfs2-2025', endpoints: [], resources: ['Filesystem'] },
+  { name: 'gfs2-2025', endpoints: [], resources: ['gfs2_fs'] },
   { name: 'lvm-2025', endpoints: [], resources: ['Filesystem'] },
   { name: 'second-link', endpoints: WEB },
   { name: 'broken-fence', endpoints: [], resources: ['web'] },

@@ -39,7 +39,14 @@ const TOLD_BELOW: readonly HeadlineKind[] = [
   'formed',
 ];
 
-const OUTAGES: readonly HeadlineKind[] = ['outage', 'storage-lost', 'awaits-locks', 'unanswered', 'wrong-answer'];
+const OUTAGES: readonly HeadlineKind[] = [
+  'outage',
+  'unusable',
+  'storage-lost',
+  'awaits-locks',
+  'unanswered',
+  'wrong-answer',
+];
 
 const line = (...parts: readonly (string | undefined | false)[]) => parts.filter(Boolean).join(' · ');
 

@@ -31,13 +31,13 @@ function outageOf(view: PublicView, service: ServiceView): Statement {
 
   const { request } = service;
   if (request?.isAnswered) return { kind: 'wrong-answer', ...facts, subject: [endpointText(request)] };
-  if (request && isReportedStarted(view, service))
-    return { kind: 'unanswered', ...facts, subject: [endpointText(request)], isStarted: true };
+  if (!isReportedStarted(view, service)) return { kind: 'outage', ...facts };
+  if (!request) return { kind: 'unusable', ...facts };
 
-  return { kind: 'outage', ...facts };
+  return { kind: 'unanswered', ...facts, subject: [endpointText(request)], isStarted: true };
 }
 
-const BY_SERVICE: readonly Statement['kind'][] = ['outage', 'storage-lost', 'awaits-locks'];
+const BY_SERVICE: readonly Statement['kind'][] = ['outage', 'unusable', 'storage-lost', 'awaits-locks'];
 
 /** The services that are meant to run, and fail their clients. Those that fail alike share a statement. */
 export function outages(view: PublicView): Statement[] {

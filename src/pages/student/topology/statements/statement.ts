@@ -55,6 +55,8 @@ interface HeadlineFacts {
   issue: { issue: IssueWording; nodes: Names; isServing: boolean };
   /** Services, or without a cluster an address. */
   outage: { problem?: Translated };
+  /** Services that Pacemaker reports as started, where no request is known to have failed. */
+  unusable: { problem?: Translated };
   /** Services. */
   'storage-lost': { problem?: Translated };
   /** Services. */

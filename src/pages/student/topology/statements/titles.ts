@@ -53,6 +53,7 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
   issue: (statement, { health }) =>
     (statement.isServing ? health.servingBut : health.alone)(clauseOf(statement, health)),
   outage: ({ subject }, { health }) => health.outage(subject),
+  unusable: ({ subject }, { t }) => t.startedButUnusable(subject),
   'storage-lost': ({ subject }, { health }) => health.storageLost(subject),
   'awaits-locks': ({ subject }, { health }) => health.awaitsLocks(subject),
   unanswered({ subject: [endpoint], isStarted }, { t }) {
