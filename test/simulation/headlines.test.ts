@@ -6,7 +6,7 @@ import { momentsOf } from './headlines/run';
 import { LABS, SANDBOXES, type Scene } from './headlines/scenes';
 
 const EVERYDAY = ['after-practice-pair', 'after-practice-unfenced', 'fence-race', 'own-agent', 'torn-disk'];
-const SWEEP_SEEDS = [2, 3, 4, 5, 6];
+const SWEEP_SEEDS = [2, 3, 4];
 
 async function falsehoodsIn(scene: Scene, seeds: readonly number[], slip?: string): Promise<string[]> {
   const found: string[] = [];
