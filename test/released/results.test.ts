@@ -14,8 +14,10 @@ import type { LabFiles } from '../../src/lab/format/files';
 import { labRevision } from '../../src/lab/format/revision';
 import type { LabFile } from '../../src/lab/format/schema';
 import { scoreOf } from '../../src/lab/grading/score';
+import { temporaryFile } from '../cases/quorate';
 import { changedSimulator } from './changed-simulator';
-import { DRILL, engineWith, FIRST_CLUSTER, MONDAY, resultOf, reworded, textOf } from './specimens';
+import { grade } from './grading';
+import { DRILL, engineWith, FIRST_CLUSTER, MONDAY, pathOf, resultOf, reworded, textOf } from './specimens';
 
 const stageWith = (factory = simulations, course = FIRST_CLUSTER) => stageOf(engineWith(factory, course), factory);
 
@@ -115,6 +117,21 @@ describe('a result that does not reproduce', () => {
       { machine: 'node2', text: 'ssh node1 cat installed > copied' },
       { machine: 'node2', text: 'yes' },
     ]);
+  });
+
+  test('shows its claim and names its release in `quorate grade`, even if its log can’t be played', async () => {
+    const result = resultOf('interrupts');
+    const run = structuredClone(result.run as Run);
+    run.legs.at(-1)?.log.push([0, { kind: 'close', terminal: 9 }]);
+    const gradeOf = async (release: string) => {
+      const file = temporaryFile('result.json', JSON.stringify(sealed(madeWith({ ...result, run }, release))));
+      return (await grade(pathOf('drill'), file)).stdout;
+    };
+
+    expect(await gradeOf('0.4.0')).toMatch(
+      /Not verified.* They would earn 2 \/ 8\. To get its grade, open it in Quorate 0\.4\.0\./,
+    );
+    expect(await gradeOf(RELEASE)).toMatch(/Refused\. The log can’t be played[^.]*\.$/m);
   });
 
   test('is said to be for another revision if the instructor changed a goal', async () => {

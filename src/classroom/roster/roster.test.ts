@@ -2,6 +2,7 @@ import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import type { GradedBy } from '../../engine/class/check';
 import type { ExamResult } from '../../engine/ports';
+import { RELEASE } from '../../kernel/release';
 import { csvOf } from './csv';
 import { countGradedByEarlierGoals, goalColumnsOf, goalSummaryOf, notesOf, rosterOf } from './roster';
 import { type Submission, submissionsInFile } from './submissions';
@@ -130,6 +131,20 @@ test('an unverified result shows what it records, and adds nothing to points or 
   expect(csvOf(goals, roster, 'en').split('\r\n')[2]).toMatch(
     /^"A","Not verified",,,,,,,.*"Made with release 0\.1\.0, not verified.*"a: met; b: met",$/,
   );
+});
+
+test.each([
+  { reason: 'unverified', release: '0.2.0', names: '0.2.0' },
+  { reason: 'crash', release: '0.2.0', names: '0.2.0' },
+  { reason: 'unverified', release: RELEASE, names: undefined },
+  { reason: 'edited', release: '0.2.0', names: undefined },
+] as const)('a result of $release that is refused as $reason can be graded by $names', ({ reason, release, names }) => {
+  const label = { name: 'A', date: '', lab: '', release };
+  const notes = rosterOf([{ source: 'file', text: '', label, refused: { reason, about: '0.1.0' } }]).map((row) =>
+    notesOf(row, 'en'),
+  );
+
+  expect(/open it in Quorate (\S+)\.$/.exec(notes.join())?.[1]).toBe(names);
 });
 
 test('the mode is the last column of a lab that has two, and unknown for a result that does not record it', () => {

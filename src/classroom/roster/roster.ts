@@ -1,6 +1,7 @@
 import type { GradedBy } from '../../engine/class/check';
 import type { Goal } from '../../engine/ports';
 import { groupBy } from '../../kernel/group';
+import { RELEASE } from '../../kernel/release';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import { failureReport } from '../../lab/grading/failure-report';
 import { fullPointsReason } from '../../lab/grading/full-points';
@@ -162,6 +163,12 @@ export function countGradedByEarlierGoals(roster: readonly Row[]): number {
   return kinds.filter((kind) => kind === 'earlier' || kind === 'released').length;
 }
 
+/** The release that made a result which fails to replay here. For work that was finished in this one, no other can help. */
+export function releaseToGrade({ refused, label }: Submission): string | undefined {
+  const failsHere = refused?.reason === 'unverified' || refused?.reason === 'crash';
+  return failsHere && label?.release !== RELEASE ? label?.release : undefined;
+}
+
 /** What the instructor should know about a row. */
 export function notesOf(row: Row, language: Language): string {
   const { submission, copies, otherValues, sittings, superseded, hasNamesake, override, lacksRevision, spansUpgrade } =
@@ -169,6 +176,7 @@ export function notesOf(row: Row, language: Language): string {
   const words = rosterMessages[language];
   const { refused, recorded, verified, pending } = submission;
   const claimed = Object.values(recorded?.verdicts ?? {});
+  const otherRelease = releaseToGrade(submission);
   const notes = [
     fullPointsNote(row, language),
     override && words.changed(override.reason),
@@ -179,6 +187,7 @@ export function notesOf(row: Row, language: Language): string {
     pending && words.pending(pending.seconds),
     recorded && words.recorded(claimed.filter((verdict) => verdict === 'met').length, claimed.length),
     recorded?.score && words.claims(recorded.score.points, recorded.score.of),
+    otherRelease && words.gradeWith(otherRelease),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
     lacksRevision && words.lacksRevision,
     spansUpgrade && words.spansUpgrade,

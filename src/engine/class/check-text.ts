@@ -1,12 +1,14 @@
+import { RELEASE } from '../../kernel/release';
 import { toolsField } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { releaseOf } from '../replay/input-log';
 import type { Stage } from '../replay/stage';
+import { releasesOf } from '../revisions/legacy';
 import { type CheckOptions, checkResult, claimedScore } from './check';
 import { readAs } from './code';
 import { worldHeaderOf } from './code-text';
 import { resultDigest } from './digest';
-import { orRefused, RefusalError } from './refusal';
+import { orRefused, type Refusal, RefusalError } from './refusal';
 import { resultSchema } from './result';
 import { typedSteps } from './transcript';
 
@@ -39,10 +41,16 @@ export async function checkText(stage: Stage, files: LabFiles, text: string, opt
   const outcome = await orRefused(async () => ({
     verified: await checkResult(readAs(resultSchema, text), files, stage, options),
   }));
-  if (!('refused' in outcome) || outcome.refused.reason !== 'unverified') return outcome;
+  if (!('refused' in outcome) || !['unverified', 'log'].includes(outcome.refused.reason)) return outcome;
 
   const result = readAs(resultSchema, text);
+  const otherRelease = releasesOf(result).find((release) => release !== RELEASE);
+  if (otherRelease === undefined) return outcome;
+
+  // The release that wrote a log may be able to play it.
+  const refused: Refusal =
+    outcome.refused.reason === 'log' ? { reason: 'unverified', about: otherRelease } : outcome.refused;
   const { verdicts, run } = result;
   const score = await claimedScore(result, files, stage, options.history);
-  return { ...outcome, recorded: { verdicts, score, steps: run ? typedSteps(run) : [] } };
+  return { refused, recorded: { verdicts, score, steps: run ? typedSteps(run) : [] } };
 }

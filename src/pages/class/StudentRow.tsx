@@ -20,6 +20,7 @@ import { withdrawResults } from './live/added-results';
 import { isFromServer, SECRET } from './live/secret';
 import { classMessages } from './messages';
 import { ResultChanges } from './ResultChanges';
+import { SaveResult } from './SaveResult';
 import { isSame, setSubmissions, useClass } from './state';
 
 export const STANDINGS = {
@@ -134,6 +135,7 @@ export function StudentRow({
                 claim={row.override ? undefined : recorded?.score}
               />
             )}{' '}
+            <SaveResult submission={submission} />{' '}
             {source && !(SECRET && isFromServer(source)) && (
               <button
                 type="button"

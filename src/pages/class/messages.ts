@@ -48,6 +48,7 @@ const en = {
     deleteAllText:
       'This deletes the results of every lab from this browser, with the roster, your comments, and its copies of your course and labs. Your files are not affected.',
   },
+  save: 'Save this result',
   remove: 'Remove this result',
   students: 'Students',
   goals: 'Goals',
@@ -130,6 +131,7 @@ const ko: typeof en = {
     deleteAllText:
       '이 브라우저에 보관된 모든 실습의 결과, 명단, 메모, 과정과 실습의 사본을 삭제합니다. 원본 파일에는 영향이 없습니다.',
   },
+  save: '이 결과 저장',
   remove: '이 결과 삭제',
   students: '학생',
   goals: '목표',

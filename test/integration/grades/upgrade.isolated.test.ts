@@ -8,6 +8,7 @@ import { localGrader } from '../../../src/cli/grade/graders';
 import { sealed } from '../../../src/engine/class/result';
 import { momentOf } from '../../../src/engine/class/run';
 import { journalBetween } from '../../../src/engine/replay/journal';
+import { RELEASE } from '../../../src/kernel/release';
 import { gradeMessages } from '../../../src/pages/student/classroom/grade-messages';
 import { defined } from '../classroom/defined';
 import { rowsOf, servedClass } from './served-class';
@@ -74,7 +75,11 @@ test('unconfirmed work shows its claim, which counts once it is accepted, until 
   const { store, client, entries, grade, gradebook, exports, told } = await serve(ungraded);
   await grade();
   expect((await exports()).csv).toMatchObject([
-    { 'Notes: Points': '', 'Notes: Standing': 'Not verified', Notes: expect.stringContaining('would earn 1 / 2') },
+    {
+      'Notes: Points': '',
+      'Notes: Standing': 'Not verified',
+      Notes: expect.stringContaining(`would earn 1 / 2. To get its grade, open it in Quorate ${RELEASE}.`),
+    },
   ]);
 
   const row = defined((await gradebook()).rows[0]);

@@ -6,6 +6,7 @@ import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
 import { ResultChanges } from '../ResultChanges';
+import { SaveResult } from '../SaveResult';
 import { AsRecorded, Replayed, StandingMark } from '../StudentRow';
 import { ChangeGradeButton } from './ChangeGrade';
 import { storedEntry, storeEntries } from './entry-store';
@@ -56,7 +57,8 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
               <p className="is-warn">{cellNotes(cell, column, language)}</p>
               <p>
                 <ChangeGradeButton {...target} />{' '}
-                {claim && (!grade || improves(claim, grade)) && <ChangeGradeButton {...target} claim={claim} />}
+                {claim && (!grade || improves(claim, grade)) && <ChangeGradeButton {...target} claim={claim} />}{' '}
+                <SaveResult submission={cell.best.submission} />
               </p>
               {verified && files && <ResultChanges files={files} text={text} />}
               {verified && <Replayed {...verified} goals={verified.ownGoals ?? goals} />}
