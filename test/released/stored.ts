@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
+import { releases } from '../../tools/evidence/files';
 import { listFolder } from '../../tools/folders';
 
 /** The verdicts of goals, by id. Null stands for any verdict. */
@@ -62,7 +63,7 @@ export interface WorldFacts extends Progress {
 }
 
 const ROOT = 'test/released';
-const RELEASES = listFolder(ROOT).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
+const RELEASES = releases();
 
 const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { recordedLabs } from '../evidence/files';
 import { listFiles } from '../folders';
 import type { Check, Setting } from './check';
 import { tool } from './commands';
@@ -27,10 +28,14 @@ const PARTS = new Map([
   ['test/integration/lab/solution-limits.release.test.ts', 10],
 ]);
 
+const RECORDED_RESULTS = 'test/released/recorded-results.release.test.ts';
+/** The gate replays the results of these labs, which differ in their storage and their kind of grading. */
+const RECORDED_SAMPLE = ['first-cluster', 'two-node', 'lvm', 'drbd-by-hand', 'break-restart'];
+
 const slowFiles = () =>
   ['src', 'test', 'tools']
     .flatMap((folder) => listFiles(folder).map((path) => `${folder}/${path}`))
-    .filter((path) => path.endsWith('.release.test.ts'));
+    .filter((path) => path.endsWith('.release.test.ts') && path !== RECORDED_RESULTS);
 
 /** If Vitest looks for tests among the pages, a check depends on them all. The tools' tests must, because some build the pages. */
 const scopeOf = (files: readonly string[]) => ({
@@ -50,6 +55,18 @@ export function vitestChecks(setting: Setting): Check[] {
     { ...everyday('unit', '--project=everyday'), run: 'quick' },
     ...laterChecks('slow tests', SLOW, slowFiles(), setting),
     ...laterChecks('repetitions', REPEATED, filesWithRepetitions(), setting),
+    ...recordedResultChecks(setting),
+  ];
+}
+
+function recordedResultChecks(setting: Setting): Check[] {
+  const replay = (name: string, labs: readonly string[]) =>
+    vitest(name, [...SLOW, RECORDED_RESULTS], setting, { ...scopeOf([RECORDED_RESULTS]), QUORATE_LABS: labs.join() });
+  const labs = new Set(recordedLabs().map(({ lab }) => lab));
+
+  return [
+    { ...replay('sample of recorded results', RECORDED_SAMPLE), run: 'release' },
+    ...[...labs].map((lab): Check => ({ ...replay(`recorded results ${lab}`, [lab]), run: 'sweep' })),
   ];
 }
 
