@@ -67,8 +67,9 @@ export async function reportCautions(work: Replay, start: World, options: Cautio
   const needed = model && isRepair ? await cautionRemarks(model, byMachine, 'repair') : [];
   const references = model ? [await restedEnd(model), start] : [start];
   const cautions = [
-    ...own.map((each): CautionRemark => (needed.some(({ id }) => id === each.id) ? { ...each, isNeeded: true } : each)),
+    // These have no command, and would seem to belong to the one before them.
     ...(await toleratedRemarks(work.lab, await restedEnd(work), references, own)),
+    ...own.map((each): CautionRemark => (needed.some(({ id }) => id === each.id) ? { ...each, isNeeded: true } : each)),
   ];
 
   const ofModel = model ? await cautionRemarks(model, byMachine, 'result') : [];

@@ -163,12 +163,6 @@ describe("in a drill's repair", () => {
     expect(await remarksOn('rolling-maintenance', script)).toEqual(['fencingDisabled']);
   });
 
-  test("so is a line at crm's own prompt", RELEASE_ONLY, async () => {
-    const script = `…\nnode1# printf 'configure\\nproperty stonith-enabled=no\\ncommit\\n' | crm`;
-
-    expect((await remarksOn('debian-crm', script)).filter((id) => id === 'fencingDisabled')).toHaveLength(1);
-  });
-
   test.each([
     ['pcs resource disable web', ['resourceDisabled']],
     ['pcs resource delete website', ['resourceDeleted']],

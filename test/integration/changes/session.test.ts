@@ -45,3 +45,17 @@ test('an exam shows its cautions only once it is over, and none that came later'
     'node1# firewall-cmd --permanent --add-port=33060/tcp',
   ]);
 });
+
+test("a line at crm's own prompt gives its caution, once", RELEASE_ONLY, async () => {
+  const { engine, type } = await openSession('debian-crm');
+  onTestFinished(() => engine.close());
+  const steps = (await courseLab('debian-crm')).lab.solutions[0]?.steps ?? [];
+  const beforeResources = steps.findIndex(({ command }) => command.startsWith('crm '));
+  for (const { machine, command } of steps.slice(0, beforeResources))
+    await type(machine, `${command.replaceAll('\n', '\r')}\r`);
+
+  await type('node1', 'crm\r', 'configure\r', 'property stonith-enabled=no\r', 'commit\r', 'quit\r');
+
+  const cautions = (await answerChanges(engine))?.cautions ?? [];
+  expect(cautions.filter(({ text }) => /fencing is disabled/i.test(text.en))).toHaveLength(1);
+});
