@@ -44,7 +44,7 @@ goals:
       ko: node1의 에이전트가 ocf-tester를 통과합니다.
       en: The agent on node1 passes ocf-tester.
     checks:
-      - holds: file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('stockd[^/]')
+      - holds: file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('stockd[^/.]')
         otherwise: {ko: 에이전트가 아직 stockd를 실행하지 않습니다., en: The agent doesn't run stockd yet.}
       - after:
           # The cluster must not react to what is done to stockd by hand.
@@ -75,7 +75,8 @@ goals:
   - id: checker
     guard: true
     text: {ko: try-agent를 수정하지 않았습니다., en: try-agent is unchanged.}
-    succeeds: node1# sha256sum /opt/try-agent/try-agent | grep fd2eda82b21a4b93
+    # The second is the script of 1.3.0, which work that began then still has.
+    succeeds: node1# sha256sum /opt/try-agent/try-agent | grep -e f605d4c5ea702a5c -e fd2eda82b21a4b93
 
 hints:
   - goal: unit
@@ -96,8 +97,8 @@ hints:
       ko: monitor부터 작성하고, start와 stop에서 그것을 이용합니다. try-agent가 처음으로 틀린 호출을 알려 줍니다.
       en: Write monitor first, and let start and stop build on it. try-agent names the first call that is wrong.
     diagnosis:
-      ko: monitor는 프로세스를 찾은 뒤 /health를 요청합니다. start는 응답이 올 때까지, stop은 프로세스가 사라질 때까지 기다립니다.
-      en: monitor looks for the process, and then asks /health. start waits for an answer, and stop until the process is gone.
+      ko: monitor는 PID 파일의 프로세스를 확인한 뒤 /health를 요청합니다. start는 응답이 올 때까지, stop은 프로세스가 사라질 때까지 기다립니다.
+      en: monitor checks the process in its pid file, and then asks /health. start waits for an answer, and stop until the process is gone.
     command:
       machine: node1
       type: |
@@ -107,9 +108,16 @@ hints:
 
         port=${OCF_RESKEY_port:-8080}
         data=${OCF_RESKEY_data:-/etc/stockd/stock.csv}
+        pidfile=${OCF_RESKEY_pidfile:-/run/stockd.pid}
 
+        # Prints the pid file that a stockd was started with.
+        pidfile_of() {
+            ps -ww -o args= -p "$1" | grep -oP ' -P \K\S+' || echo /run/stockd.pid
+        }
+
+        # Sets $pid. After a crash, the number may belong to another program or instance.
         exists() {
-            pgrep -x stockd > /dev/null
+            pid=$(pgrep -F "$pidfile" -x stockd 2> /dev/null) && [ "$(pidfile_of "$pid")" = "$pidfile" ]
         }
 
         validate() {
@@ -124,7 +132,7 @@ hints:
 
         start() {
             validate || return
-            exists || stockd --port "$port" --data "$data"
+            exists || stockd --port "$port" --data "$data" -P "$pidfile"
             until monitor; do
                 exists || return $OCF_ERR_GENERIC
                 sleep 1
@@ -133,9 +141,9 @@ hints:
 
         stop() {
             exists || return $OCF_SUCCESS
-            pkill -x stockd
+            kill "$pid"
             for second in 1 2 3 4 5; do exists && sleep 1; done
-            pkill -KILL -x stockd
+            exists && kill -KILL "$pid"
             while exists; do sleep 1; done
             return $OCF_SUCCESS
         }
@@ -156,7 +164,7 @@ hints:
   - goal: resource
     when: >-
       ['node1', 'node2'].exists(n, !machines[n].cluster.running)
-      && file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('stockd[^/]')
+      && file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('stockd[^/.]')
       && file('node1', '/usr/lib/ocf/resource.d/local/stock') == file('node2', '/usr/lib/ocf/resource.d/local/stock')
     nudge: {ko: 두 노드에서 pcs status를 확인합니다., en: Check pcs status on both nodes.}
     diagnosis:
@@ -217,8 +225,8 @@ exam:
           en: The agent passes every step of try-agent twice.
   - id: parameters
     title:
-      ko: try-agent parameters 명령으로 다른 포트와 큰 데이터 파일을 시험합니다.
-      en: try-agent parameters tests another port and a large data file.
+      ko: try-agent parameters 명령으로 자체 포트와 파일을 쓰는 두 번째 인스턴스를 시험합니다.
+      en: try-agent parameters tests a second instance with its own port and files.
     weight: 1
     do: [*hands-off]
     expect:
@@ -346,6 +354,27 @@ exam:
     always:
       holds: machines.node1.running && machines.node2.running
       text: {ko: 어느 노드도 펜싱되지 않습니다., en: No node is fenced.}
+  - id: neighbour
+    title:
+      ko: 각 노드에서 다른 stockd가 실행되는 동안 클러스터의 stockd가 죽습니다.
+      en: The cluster's stockd dies while each node runs another one.
+    weight: 1
+    do:
+      - run: {machine: node1, command: &neighbour stockd --port 9090 -P /run/neighbour.pid}
+      - run: {machine: node2, command: *neighbour}
+      - wait: 5
+      - run: {machine: runs(ocf:local:stock), command: fuser -k 8080/tcp}
+      - wait: 45
+    expect:
+      - within: 0
+        probe: {machine: node1, run: &neighbour-answers 'curl -fsSm 3 http://127.0.0.1:9090/health', shows: OK}
+        text: {ko: node1의 다른 stockd가 계속 응답합니다., en: The other stockd on node1 still answers.}
+      - within: 0
+        probe: {machine: node2, run: *neighbour-answers, shows: OK}
+        text: {ko: node2의 다른 stockd가 계속 응답합니다., en: The other stockd on node2 still answers.}
+      - within: 45
+        servedAt: {address: 'http://192.168.90.200:8080/health', from: host, shows: OK}
+        text: {ko: 클라이언트가 다시 응답을 받습니다., en: Clients get answers again.}
 
 promises:
   - id: failover

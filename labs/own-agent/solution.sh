@@ -7,9 +7,16 @@ node1# cat > /usr/lib/ocf/resource.d/local/stock <<'EOF'
 
 port=${OCF_RESKEY_port:-8080}
 data=${OCF_RESKEY_data:-/etc/stockd/stock.csv}
+pidfile=${OCF_RESKEY_pidfile:-/run/stockd.pid}
 
+# Prints the pid file that a stockd was started with.
+pidfile_of() {
+    ps -ww -o args= -p "$1" | grep -oP ' -P \K\S+' || echo /run/stockd.pid
+}
+
+# Sets $pid. After a crash, the number may belong to another program or instance.
 exists() {
-    pgrep -x stockd > /dev/null
+    pid=$(pgrep -F "$pidfile" -x stockd 2> /dev/null) && [ "$(pidfile_of "$pid")" = "$pidfile" ]
 }
 
 validate() {
@@ -24,7 +31,7 @@ monitor() {
 
 start() {
     validate || return
-    exists || stockd --port "$port" --data "$data"
+    exists || stockd --port "$port" --data "$data" -P "$pidfile"
     until monitor; do
         exists || return $OCF_ERR_GENERIC
         sleep 1
@@ -33,9 +40,9 @@ start() {
 
 stop() {
     exists || return $OCF_SUCCESS
-    pkill -x stockd
+    kill "$pid"
     for second in 1 2 3 4 5; do exists && sleep 1; done
-    pkill -KILL -x stockd
+    exists && kill -KILL "$pid"
     while exists; do sleep 1; done
     return $OCF_SUCCESS
 }

@@ -33,10 +33,12 @@ text:
 
       | 동작 | 규칙 | 어기면 |
       |---|---|---|
-      | `monitor` | `pgrep`으로 프로세스를 찾은 뒤 `curl`로 요청도 보냅니다 | 멈춘 서비스를 놓칩니다 |
+      | `monitor` | 자신의 프로세스를 찾은 뒤 `curl`로 요청도 보냅니다 | 멈춘 서비스를 놓칩니다 |
       | `start` | 프로세스가 없을 때만 실행하고, 응답이 온 뒤에만 0을 반환합니다 | 첫 모니터가 실패합니다 |
-      | `stop` | 멈춘 프로세스도 끝내고, 이미 중지되어 있어도 0을 반환합니다 | 노드가 펜싱됩니다 |
+      | `stop` | 멈춘 프로세스도 `kill`로 끝내고, 이미 중지되어 있어도 0을 반환합니다 | 노드가 펜싱됩니다 |
       | 프로브 | 파일이 없어도 실행 중이 아니면 7을 반환합니다 | 그 노드에서 실행할 수 없게 됩니다 |
+
+      한 노드에서 같은 프로그램이 여러 개 실행될 수 있으므로 인스턴스마다 PID 파일을 따로 둡니다. 그 파일의 프로세스는 확인한 뒤에 믿습니다. `pgrep -F PIDFILE -x stockd`로 이름을, `ps -o args= -p PID`로 명령줄을 확인합니다.
 
       클러스터에 맡기기 전에 `ocf-tester`로 시험합니다. 이 도구는 동작을 차례로 호출할 뿐이므로, 서비스를 죽이거나 멈추는 시험은 직접 해야 합니다.
     en: |
@@ -44,19 +46,23 @@ text:
 
       | action | rule | or else |
       |---|---|---|
-      | `monitor` | Find the process with `pgrep`, then send a request with `curl` | A hang goes unnoticed |
+      | `monitor` | Find its own process, then send a request with `curl` | A hang goes unnoticed |
       | `start` | Launch only if no process exists, and return 0 only once it answers | The first monitor fails |
-      | `stop` | End a hung process too, and return 0 if there is none | The node is fenced |
+      | `stop` | End even a hung process with `kill`, and return 0 if there is none | The node is fenced |
       | a probe | Return 7 if nothing runs, even if files are missing | The node can't run the resource |
+
+      A node may run the same program more than once, so give each instance its own pid file. Check the process in that file before you trust it: its name with `pgrep -F PIDFILE -x stockd`, and its command line with `ps -o args= -p PID`.
 
       Try an agent with `ocf-tester` before the cluster depends on it. That only calls the actions in turn, so kill and suspend the service yourself as well.
 mistakes:
   ko: |
-    - **PID 파일만 믿기.** 비정상 종료 뒤에는 그 번호가 다른 프로세스의 것일 수 있습니다.
+    - **이름만으로 프로세스 찾기.** `pkill stockd`는 다른 인스턴스까지 중지합니다.
+    - **PID 파일을 확인 없이 믿기.** 비정상 종료 뒤에는 그 번호가 다른 프로세스의 것일 수 있습니다.
     - **프로그램의 경로로 프로세스 찾기.** 업그레이드로 파일이 바뀌면 `/proc/PID/exe` 끝에 `(deleted)`가 붙습니다.
     - **한 노드에서만 에이전트 고치기.** 클러스터는 파일을 복제하지 않으므로 `scp`로 복사합니다.
   en: |
-    - **Trusting a pid file.** After a crash, its number may belong to another process.
+    - **Finding the process by its name alone.** `pkill stockd` stops the other instances too.
+    - **Trusting a pid file unchecked.** After a crash, its number may belong to another process.
     - **Finding the process by its program's path.** Once an upgrade has replaced the file, `/proc/PID/exe` ends in `(deleted)`.
     - **Changing the agent on one node.** The cluster doesn't replicate files, so copy it with `scp`.
 summary:

@@ -15,6 +15,11 @@
       <shortdesc lang="en">Data file</shortdesc>
       <content type="string" default="/etc/stockd/stock.csv"/>
     </parameter>
+    <parameter name="pidfile">
+      <longdesc lang="en">The pid file that tells this stockd from others on the node.</longdesc>
+      <shortdesc lang="en">Pid file</shortdesc>
+      <content type="string" default="/run/stockd.pid"/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="20s"/>

@@ -1,8 +1,19 @@
-# pidof, bash's /dev/tcp, and the library's ocf_stop_processes.
+# Without reading the pid file: pidof and command lines, bash's /dev/tcp, and the library's ocf_stop_processes.
 node1# cat > /usr/lib/ocf/resource.d/local/stock <<'EOF'
 #!/usr/bin/env bash
 source /usr/lib/ocf/lib/heartbeat/ocf-shellfuncs
 readonly port=${OCF_RESKEY_port-8080} data=${OCF_RESKEY_data-/etc/stockd/stock.csv}
+readonly pidfile=${OCF_RESKEY_pidfile-/run/stockd.pid}
+
+own() {
+    local pid file
+    for pid in $(pidof stockd); do
+        file=/run/stockd.pid
+        [[ $(tr '\0' ' ' < "/proc/$pid/cmdline") =~ \ -P\ ([^ ]+) ]] && file=${BASH_REMATCH[1]}
+        [[ $file == "$pidfile" ]] && echo "$pid" && return
+    done
+    return 1
+}
 
 ask() (
     exec 3<> "/dev/tcp/127.0.0.1/$port" || exit
@@ -16,13 +27,13 @@ validate-all() {
 }
 
 monitor() {
-    [[ -n $(pidof stockd) ]] || return 7
+    [[ -n $(own) ]] || return 7
     ask || return 1
 }
 
 start() {
     validate-all || return
-    [[ -n $(pidof stockd) ]] || ocf_run /usr/sbin/stockd --port "$port" --data "$data" || return 1
+    [[ -n $(own) ]] || ocf_run /usr/sbin/stockd --port "$port" --data "$data" -P "$pidfile" || return 1
 
     local deadline=$(( SECONDS + OCF_RESKEY_CRM_meta_timeout / 1000 - 5 ))
     [[ -n $OCF_RESKEY_CRM_meta_timeout ]] || deadline=$(( SECONDS + 15 ))
@@ -34,7 +45,7 @@ start() {
 
 stop() {
     local pids
-    pids=$(pidof stockd) || return 0
+    pids=$(own) || return 0
     ocf_stop_processes 'TERM KILL' 4 $pids
 }
 

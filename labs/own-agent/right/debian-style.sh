@@ -3,10 +3,20 @@ node1# cat > /usr/lib/ocf/resource.d/local/stock <<'EOF'
 #!/bin/sh
 : "${OCF_FUNCTIONS_DIR:=$OCF_ROOT/lib/heartbeat}"
 . "$OCF_FUNCTIONS_DIR/ocf-shellfuncs"
-: "${OCF_RESKEY_port:=8080}" "${OCF_RESKEY_data:=/etc/stockd/stock.csv}"
+: "${OCF_RESKEY_port:=8080}" "${OCF_RESKEY_data:=/etc/stockd/stock.csv}" "${OCF_RESKEY_pidfile:=/run/stockd.pid}"
+
+# start-stop-daemon checks the process's name, which all instances share.
+drop_foreign_pid() {
+    case "$(ps -ww -o args= -p "$(cat "$OCF_RESKEY_pidfile")") " in
+        *" -P $OCF_RESKEY_pidfile "*) ;;
+        *" -P "*) rm -f "$OCF_RESKEY_pidfile" ;;
+        *) [ "$OCF_RESKEY_pidfile" = /run/stockd.pid ] || rm -f "$OCF_RESKEY_pidfile" ;;
+    esac
+}
 
 daemon() {
-    start-stop-daemon --quiet --pidfile /run/stockd.pid --name stockd "$@"
+    drop_foreign_pid 2> /dev/null
+    start-stop-daemon --quiet --pidfile "$OCF_RESKEY_pidfile" --name stockd "$@"
 }
 
 stock_validate() {
@@ -25,7 +35,7 @@ stock_monitor() {
 
 stock_start() {
     stock_validate
-    daemon --start --oknodo --exec /usr/sbin/stockd -- --port="$OCF_RESKEY_port" --data="$OCF_RESKEY_data" || return $OCF_ERR_GENERIC
+    daemon --start --oknodo --exec /usr/sbin/stockd -- --port="$OCF_RESKEY_port" --data="$OCF_RESKEY_data" -P "$OCF_RESKEY_pidfile" || return $OCF_ERR_GENERIC
     while sleep 1; do
         stock_monitor
         case $? in

@@ -3,10 +3,12 @@ node1# cat > /usr/lib/ocf/resource.d/local/stock <<'EOF'
 #!/bin/sh
 PORT=${OCF_RESKEY_port:-8080}
 DATA=${OCF_RESKEY_data:-/etc/stockd/stock.csv}
-PIDFILE=/run/stockd.pid
+PIDFILE=${OCF_RESKEY_pidfile:-/run/stockd.pid}
 
 alive() {
-    PID=$(cat $PIDFILE 2> /dev/null) && [ "$(cat "/proc/$PID/comm" 2> /dev/null)" = stockd ]
+    PID=$(cat $PIDFILE 2> /dev/null) && [ "$(cat "/proc/$PID/comm" 2> /dev/null)" = stockd ] || return 1
+    OWN=$(tr '\0' '\n' < "/proc/$PID/cmdline" | sed -n '/^-P$/{n;p;}')
+    [ "${OWN:-/run/stockd.pid}" = "$PIDFILE" ]
 }
 
 healthy() {
@@ -29,7 +31,7 @@ case $1 in
         fi ;;
     start)
         check
-        alive || { nohup setsid /usr/sbin/stockd -p "$PORT" -d "$DATA" > /dev/null 2>&1 & }
+        alive || { nohup setsid /usr/sbin/stockd -p "$PORT" -d "$DATA" -P "$PIDFILE" > /dev/null 2>&1 & }
         until alive && healthy; do sleep 0.5; done ;;
     stop)
         alive && kill "$PID" && kill -CONT "$PID"

@@ -1,6 +1,6 @@
 # A condition can only read the agent's text. Each explanation is shown only when what it explains has failed.
 - when: >-
-    file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('stockd[^/]')
+    file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('stockd[^/.]')
     && !file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('curl|wget|nc |netcat|/dev/tcp')
   ko: >-
     프로세스가 있으면 서비스도 동작할 것 같습니다.
@@ -14,7 +14,7 @@
   attempts:
     - replace:
         'curl -fsm 3 "http://127.0.0.1:$port/health" > /dev/null || return $OCF_ERR_GENERIC': return $OCF_SUCCESS
-        '--data "$data"': '--data "$data" && sleep 9'
+        '-P "$pidfile"': '-P "$pidfile" && sleep 9'
 
 - when: >-
     file('node1', '/usr/lib/ocf/resource.d/local/stock').matches(r'stop\w*\(\) *\{(\n[^}\n].*|\n)*(return|exit) +(\$OCF_NOT_RUNNING|7)')
@@ -43,7 +43,7 @@
     Wait a few seconds, and then send `SIGKILL`.
   explains: [hang, frozen]
   attempts:
-    - replace: {"    pkill -KILL -x stockd\n": ''}
+    - replace: {"    exists && kill -KILL \"$pid\"\n": ''}
 
 - when: >-
     file('node1', '/usr/lib/ocf/resource.d/local/stock').matches(r'start\w*\(\) *\{(\n[^}\n].*|\n)*stockd')
@@ -76,7 +76,7 @@
 
 - when: >-
     file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('kill -0|ocf_pidfile_status')
-    && !file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('/proc/|pgrep|pidof|ps ')
+    && !file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('/comm|/exe|pgrep|pidof|comm=|--name')
   ko: >-
     PID 파일에 적힌 프로세스는 당연히 stockd일 것 같습니다.
     그러나 비정상 종료 뒤에는 파일이 남고, 그 번호를 다른 프로세스가 받을 수 있습니다.
@@ -88,9 +88,22 @@
   explains: [stale-pid]
   attempts:
     - replace:
-        pgrep -x stockd > /dev/null: ocf_pidfile_status /run/stockd.pid
-        pkill -x stockd: kill "$(cat /run/stockd.pid)"
-        pkill -KILL -x stockd: exists && kill -KILL "$(cat /run/stockd.pid)"
+        'pid=$(pgrep -F "$pidfile" -x stockd 2> /dev/null)': ocf_pidfile_status "$pidfile" && pid=$(cat "$pidfile")
+
+- when: >-
+    file('node1', '/usr/lib/ocf/resource.d/local/stock').matches(r'(pkill|killall|pgrep|pidof)( +-[^FfP ]\w*)* +stockd')
+    && !file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('cmdline|args')
+  ko: >-
+    이름이 stockd인 프로세스는 모두 이 리소스의 것 같습니다.
+    그러나 같은 노드에 다른 인스턴스가 있으면 에이전트가 그것을 리소스로 착각하고 함께 중지합니다.
+    `pgrep -F`로 이 인스턴스의 PID 파일에 적힌 프로세스만 찾으십시오.
+  en: >-
+    Any process named stockd seems to be this resource.
+    But a node may run another instance, which the agent then takes for its own, and stops.
+    Use `pgrep -F` to find only the process in this instance's pid file.
+  explains: [neighbour, parameters, stale-pid]
+  attempts:
+    - from: wrong/every-instance.sh
 
 - when: >-
     file('node1', '/usr/lib/ocf/resource.d/local/stock').matches('/proc/.+/exe')
@@ -106,7 +119,7 @@
   explains: [no-program]
   attempts:
     - replace:
-        pgrep -x stockd > /dev/null: '[ "$(readlink "/proc/$(cat /run/stockd.pid 2> /dev/null)/exe")" = /usr/sbin/stockd ]'
+        'pid=$(pgrep -F "$pidfile" -x stockd 2> /dev/null)': 'pid=$(cat "$pidfile" 2> /dev/null) && [ "$(readlink "/proc/$pid/exe")" = /usr/sbin/stockd ]'
 
 - when: size(resources('ocf:local:stock')) > 0 && file('node2', '/usr/lib/ocf/resource.d/local/stock') == ''
   ko: >-

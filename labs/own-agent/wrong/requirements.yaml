@@ -4,7 +4,7 @@
 
 - says: whoever started it
   replace:
-    pgrep -x stockd > /dev/null: '[ -e /run/stock.started ] && pgrep -x stockd > /dev/null'
+    pid=$(pgrep: '[ -e /run/stock.started ] && pid=$(pgrep'
     exists || stockd: touch /run/stock.started; exists || stockd
     '    while exists; do sleep 1; done': '    while exists; do sleep 1; done; rm /run/stock.started'
     'exists || return $OCF_SUCCESS': 'exists || { rm -f /run/stock.started; return 0; }'
@@ -18,7 +18,7 @@
   replace: {'exists || stockd': 'monitor || stockd'}
   fails: loading
 
-- says: never runs a second beside it
+- says: never launches it again
   replace: {'exists || stockd': 'exists && ! ps -C stockd -o stat= | grep -q T || stockd'}
   fails: frozen
 
@@ -26,7 +26,7 @@
   replace: {'    until monitor; do': "    ps -C stockd -o stat= | grep -q T && return 0\n    until monitor; do"}
   fails: frozen
 
-- says: The agent gets two optional parameters
+- says: The agent gets three optional parameters
   replace: {' --data "$data"': ''}
   fails: parameters
 
@@ -39,12 +39,24 @@
   fails: no-data
 
 - says: there is no stockd process
-  replace: {'exists || return $OCF_NOT_RUNNING': 'exists || { [ -e /run/stockd.pid ] && [ -e /run/stock.started ] && return 0; return 7; }', 'exists || stockd': 'touch /run/stock.started; exists || stockd'}
+  replace: {'exists || return $OCF_NOT_RUNNING': 'exists || { [ -e "$pidfile" ] && [ -e /run/stock.started ] && return 0; return 7; }', 'exists || stockd': 'touch /run/stock.started; exists || stockd'}
   fails: dead
 
 - says: must never kill another program
   replace: {'exists || stockd': 'exists || fuser -k "$port/tcp"; exists || stockd'}
   fails: port-taken
+
+- says: or another instance
+  from: wrong/every-instance.sh
+  fails: neighbour
+
+- says: each with its own port and pid file
+  replace: {'${OCF_RESKEY_pidfile:-/run/stockd.pid}': /run/stockd.pid}
+  fails: parameters
+
+- says: even to another stockd
+  replace: {' && [ "$(pidfile_of "$pid")" = "$pidfile" ]': ''}
+  fails: stale-pid
 
 - says: any other
   replace: {'*) exit $OCF_ERR_UNIMPLEMENTED': 'notify | promote | demote | migrate_to | reload) exit 3 ;; *) exit 2'}

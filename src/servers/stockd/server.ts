@@ -22,14 +22,19 @@ declare module '../../kernel/events' {
 }
 
 export const STOCKD = 'stockd';
-export const PID_FILE = '/run/stockd.pid';
+export const DEFAULT_PID_FILE = '/run/stockd.pid';
 
 const LOAD_MS_PER_LINE = 1000;
 const SAVE_MS = 2000;
 
-interface Memory {
+interface Instance {
   port: number;
   data: string;
+  /** Absent for the default. */
+  pidFile?: string;
+}
+
+interface Memory extends Instance {
   phase: 'loading' | 'serving' | 'saving';
   /** When the loading or saving is over. */
   due: number;
@@ -47,13 +52,13 @@ function enter(world: World, machine: Machine, pid: number, memory: Omit<Memory,
 }
 
 /** Makes a new process a stockd, which opens its port only when it has loaded its data. */
-export function beginLoading(world: World, machine: Machine, pid: number, port: number, data: string): void {
+export function beginLoading(world: World, machine: Machine, pid: number, instance: Instance): void {
   const record = machine.processes[pid];
   if (record) record.daemon = { kind: STOCKD, role: 'main' };
 
-  const lines = data.split('\n').length - 1;
+  const lines = instance.data.split('\n').length - 1;
   log(world, machine, pid, `loading ${lines} items`);
-  enter(world, machine, pid, { port, data, phase: 'loading' }, lines * LOAD_MS_PER_LINE);
+  enter(world, machine, pid, { ...instance, phase: 'loading' }, lines * LOAD_MS_PER_LINE);
 }
 
 function end(world: World, machine: Machine, pid: number, how: ServiceEnd): void {
@@ -69,7 +74,7 @@ function step(world: World, machine: Machine, pid: number): void {
 
   if (memory.phase === 'saving') {
     log(world, machine, pid, 'stopped');
-    removeFileIfThere(machine, PID_FILE, world.epoch + world.now);
+    removeFileIfThere(machine, memory.pidFile ?? DEFAULT_PID_FILE, world.epoch + world.now);
     end(world, machine, pid, { kind: 'exited', status: 0 });
     return;
   }
@@ -92,7 +97,7 @@ function signal(world: World, machine: Machine, pid: number, name: string): void
   if (name !== 'TERM' && name !== 'INT') end(world, machine, pid, { kind: 'signal', signal: name });
   else if (memory.phase !== 'saving') {
     closeSocketsOf(machine, pid);
-    enter(world, machine, pid, { port: memory.port, data: memory.data, phase: 'saving' }, SAVE_MS);
+    enter(world, machine, pid, { ...memory, phase: 'saving' }, SAVE_MS);
   }
 }
 

@@ -17,7 +17,7 @@ const VOCABULARY = new Set(
   algorithm password echo pcs nmcli ipv4.addresses id for do done stop iscsiadm connection.autoconnect
   iSCSITarget iSCSILogicalUnit allowed_initiators Promoted promote m o virsh create config true quorum logfile
   op devices user /etc/corosync/corosync.conf
-  su psql sleep systemctl pg_isready pg_ctl pg_reload_conf synchronous_commit rep_mode sync SELECT INSERT INTO VALUES FROM Atc c D U`.split(
+  grep su psql sleep systemctl pg_isready pg_ctl pg_reload_conf synchronous_commit rep_mode sync SELECT INSERT INTO VALUES FROM Atc c D U`.split(
     /\s+/,
   ),
 );

@@ -11,11 +11,11 @@
 #include <syslog.h>
 #include <unistd.h>
 
-#define PID_FILE "/run/stockd.pid"
-#define USAGE "Usage: stockd [--port PORT] [--data FILE]\n"
+#define USAGE "Usage: stockd [--port PORT] [--data FILE] [-P PIDFILE]\n"
 #define SAVE_SECONDS 2
 #define REQUEST_MS 1000
 
+static const char *pid_path = "/run/stockd.pid";
 static char data[65536];
 static int listener = -1;
 
@@ -30,7 +30,7 @@ static void shut_down(int signal) {
   sleep(SAVE_SECONDS);
 
   syslog(LOG_INFO, "stopped");
-  unlink(PID_FILE);
+  unlink(pid_path);
   _exit(0);
 }
 
@@ -47,9 +47,12 @@ static int read_data(const char *path) {
 
 /* The parent writes the pid file and exits, once the child has a session of its own. */
 static void daemonize(void) {
-  FILE *pid_file = fopen(PID_FILE, "w");
+  FILE *pid_file = fopen(pid_path, "w");
   int detached[2];
-  if (!pid_file || pipe(detached) < 0) fail(PID_FILE);
+  if (!pid_file || pipe(detached) < 0) fail(pid_path);
+
+  /* The daemon leaves the working directory. */
+  pid_path = realpath(pid_path, NULL);
 
   pid_t child = fork();
   if (child > 0) {
@@ -118,9 +121,10 @@ int main(int argc, char **argv) {
   const char *port = "8080";
   const char *path = "/etc/stockd/stock.csv";
 
-  for (int option; (option = getopt_long(argc, argv, "p:d:h", options, NULL)) != -1;) {
+  for (int option; (option = getopt_long(argc, argv, "p:d:P:h", options, NULL)) != -1;) {
     if (option == 'p') port = optarg;
     else if (option == 'd') path = optarg;
+    else if (option == 'P') pid_path = optarg;
     else if (option == 'h') return fputs(USAGE, stdout) < 0;
     else return 2;
   }

@@ -61,3 +61,12 @@ run 'pgrep -c stockd; kill -0 $(cat /run/stockd.pid) 2> /dev/null'
 pkill -KILL stockd
 sleep 1
 run ls /run/stockd.pid
+
+run stockd -P /none/stockd.pid
+(cd /run; stockd --port 9090 -P second.pid)
+pid=$(cat /run/second.pid)
+sleep 3
+run 'curl -s localhost:9090/health; ps -ww -o args= -p $pid'
+kill $pid
+sleep 3
+run 'ls /run/stockd.pid; test -e /run/second.pid'
