@@ -34,7 +34,7 @@ test('the agents of an earlier release are no change of the student, but an edit
   const changes = () => {
     const earlier = simulation.world.machines.node1!;
     const names = [...fileAdditions(today, earlier), ...fileEffects(today, earlier).map(({ key }) => key)];
-    return names.filter((name) => /(Dummy|Stateful|ocf-shellfuncs)( content)?$/.test(name));
+    return names.filter((name) => /(Dummy|Stateful|ocf-(shellfuncs|returncodes))( content)?$/.test(name));
   };
   expect(changes()).toEqual([]);
 
@@ -52,11 +52,11 @@ test('no packaged script changes unnoticed', () => {
   expect(Object.fromEntries(digests)).toEqual({
     'lib/heartbeat/ocf-binaries': '9a95629091cab6445a1452c338094477',
     'lib/heartbeat/ocf-directories': '789f144950dfeaa0df563792c6de5f75',
-    'lib/heartbeat/ocf-returncodes': '4816c6cc3824972ee250fffc112b163d',
-    'lib/heartbeat/ocf-shellfuncs': '4eb88b5dca234e88d973a7730ea21bd3',
+    'lib/heartbeat/ocf-returncodes': '2c64e7b5463cba5b5c3cbd605546f208',
+    'lib/heartbeat/ocf-shellfuncs': '3443819835225b48658c77f02054091b',
     'resource.d/heartbeat/Dummy': '11be4585082768897fbce2b4c45a8df6',
-    'resource.d/heartbeat/Stateful': '1d0c783a5342a03b061cd147b38942b9',
+    'resource.d/heartbeat/Stateful': 'a57d6c3d18da9a3d02732930e2c94126',
     'resource.d/pacemaker/Dummy': '7c94771885a87e2aba9e114efee30a8e',
-    'resource.d/pacemaker/Stateful': 'aaf95ce08e49fe5ff04b76778f9b5a8f',
+    'resource.d/pacemaker/Stateful': 'e5f4e024170196f938bd0e94d80aefe7',
   });
 });

@@ -3,7 +3,8 @@ import { type PackageFile, symlink, textFile } from '../../machine/packages/pack
 /**
  * The library that OCF scripts source. Students' scripts depend on its interface, so the names of its files, functions
  * and variables, their values, the exit codes and the messages are those of resource-agents 4.12. Its comments are this
- * project's. `programs/cluster/agents/examples/shell-library.txt` compares some functions with the real ones.
+ * project's. `programs/cluster/agents/examples/shell-library.txt` compares some functions with the real ones, and
+ * `test/integration/own-agents/library.test.ts` its names.
  */
 const RETURN_CODES = `# Exit codes of OCF resource agents.
 OCF_SUCCESS=0
@@ -14,13 +15,8 @@ OCF_ERR_PERM=4
 OCF_ERR_INSTALLED=5
 OCF_ERR_CONFIGURED=6
 OCF_NOT_RUNNING=7
-OCF_RUNNING_PROMOTED=8
-OCF_FAILED_PROMOTED=9
 OCF_RUNNING_MASTER=8
 OCF_FAILED_MASTER=9
-OCF_DEGRADED=190
-OCF_DEGRADED_PROMOTED=191
-OCF_DEGRADED_MASTER=191
 `;
 
 const DIRECTORIES = `# Where things are.
@@ -59,9 +55,9 @@ export const LIBRARY = '/usr/lib/ocf/lib/heartbeat';
 
 const FUNCTIONS = `# Functions for OCF resource agents.
 
-for __OCF_PART in binaries directories returncodes; do
-    . ${LIBRARY}/ocf-$__OCF_PART
-done
+. ${LIBRARY}/ocf-binaries
+. ${LIBRARY}/ocf-directories
+. ${LIBRARY}/ocf-returncodes
 
 OCF_FUNCTIONS_DIR=${LIBRARY}
 OCF_ROOT=\${OCF_ROOT:-/usr/lib/ocf}
@@ -159,14 +155,9 @@ ocf_is_true() {
     return 1
 }
 
-# Whether a word is made of the given digits only: __ocf_has_digits DIGITS WORD.
-__ocf_has_digits() {
-    [[ $2 =~ ^[$1]+$ ]]
-}
-
-ocf_is_octal() { __ocf_has_digits 0-7 "$1"; }
-ocf_is_decimal() { __ocf_has_digits 0-9 "$1"; }
-ocf_is_hex() { __ocf_has_digits 0-9A-Fa-f "$1"; }
+ocf_is_octal() { [[ $1 =~ ^[0-7]+$ ]]; }
+ocf_is_decimal() { [[ $1 =~ ^[0-9]+$ ]]; }
+ocf_is_hex() { [[ $1 =~ ^[0-9A-Fa-f]+$ ]]; }
 
 ocf_is_root() {
     [ "$(id -u)" = 0 ]
@@ -375,7 +366,6 @@ case "\${HA_logfacility:-none}" in
     none) ;;
     *) HA_LOGFACILITY=$HA_logfacility;;
 esac
-set_logtag
 
 # trace_ra=1: the rest of the agent's run is traced into a file.
 if ocf_is_true "\${OCF_TRACE_RA:-$OCF_RESKEY_trace_ra}"; then

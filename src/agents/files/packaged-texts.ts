@@ -13,10 +13,12 @@ export const PACKAGED_TEXTS: Readonly<Record<string, string>> = Object.fromEntri
 
 /** MD5 of the texts that earlier releases installed, which the worlds they saved still hold. */
 const FORMER_TEXTS: Readonly<Record<string, readonly string[]>> = {
+  '/usr/lib/ocf/lib/heartbeat/ocf-returncodes': ['4816c6cc3824972ee250fffc112b163d'],
   '/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs': [
     'da6f62a0c9ab96635d530ea1fd1f95d3',
     'bddbd24bb22eda005980798235ebb481',
     'c1c23f828555a4b07b3aa4a6f448da23',
+    '4eb88b5dca234e88d973a7730ea21bd3',
   ],
   '/usr/lib/ocf/resource.d/heartbeat/Dummy': [
     'f0e13704e820a97e82d0e7c99acfac14',
@@ -29,6 +31,7 @@ const FORMER_TEXTS: Readonly<Record<string, readonly string[]>> = {
     '492cd45b15e79eabbdb6ae8359b13dd1',
     '7948c94316a980d044c4d53781740cb5',
     '7fb87fc6e2238be2d690e7fec9f76b27',
+    '1d0c783a5342a03b061cd147b38942b9',
   ],
   '/usr/lib/ocf/resource.d/pacemaker/Stateful': [
     '058b1e52092f4a7483791cbd87a0204d',
@@ -36,6 +39,7 @@ const FORMER_TEXTS: Readonly<Record<string, readonly string[]>> = {
     '35fd6b8b3ff811f8e0a37bbe1f7a24d4',
     'a88db9a851ade7202c3b086a5c244f4c',
     '28da0fa8d184b1c9b36d7eea6247b7a2',
+    'aaf95ce08e49fe5ff04b76778f9b5a8f',
   ],
   '/usr/lib/ocf/resource.d/pacemaker/Dummy': [
     'c39e8594c4ebcb6e6be36b614d48b4f8',

@@ -148,6 +148,9 @@ export const roleWords = (provider: string | null) =>
 
 /** ocf:pacemaker:Stateful, ocf:heartbeat:Stateful */
 const stateful = ({ promoted, unpromoted }: ReturnType<typeof roleWords>) => `${HEAD}
+# The library has this code only under its older name.
+OCF_RUNNING_PROMOTED=$OCF_RUNNING_MASTER
+
 OCF_RESKEY_state_default="\${HA_VARRUN}/Stateful-\${OCF_RESOURCE_INSTANCE}.state"
 : \${OCF_RESKEY_state=\${OCF_RESKEY_state_default}}
 
