@@ -38,11 +38,11 @@ text:
         ko: "`A`는 이 노드의 qdevice 데몬이 살아 있다는 뜻이고 `V`는 장치의 표를 받고 있다는 뜻입니다. 받지 못하면 `NV`가 됩니다."
         en: "`A` means that this node's qdevice daemon is alive, and `V` that the device is voting for it. `NV` would mean no vote."
   - ko: |
-      `ffsplit`(fifty-fifty split) 알고리즘의 표는 한 표입니다. 양쪽 모두 장치와 통신할 수 있으면 기본적으로 노드 ID가 가장 낮은 노드가 있는 쪽이 받습니다. 알고리즘 뒤에 `tie_breaker=highest`를 적으면 가장 높은 쪽이 받습니다. `lms`(last man standing)는 노드 수보다 하나 적은 표를 가지므로 노드가 한 대만 남아도 장치와 통신이 되는 한 계속 동작합니다.
+      `ffsplit`(fifty-fifty split) 알고리즘의 표는 한 표입니다. 양쪽 모두 장치와 통신할 수 있으면 이미 쿼럼을 가진 쪽이 표를 유지하므로, 펜싱되었다가 돌아온 노드는 표를 빼앗지 못합니다. 방금 갈라진 경우처럼 그것으로 정할 수 없을 때는 노드 ID가 가장 낮은 노드가 있는 쪽이 받고, 알고리즘 뒤에 `tie_breaker=highest`를 적으면 가장 높은 쪽이 받습니다. `lms`(last man standing)는 노드 수보다 하나 적은 표를 가지므로 노드가 한 대만 남아도 장치와 통신이 되는 한 계속 동작합니다.
 
       2노드 클러스터에서는 쿼럼 장치가 `two_node`를 대신합니다. 링크가 끊겨도 한 노드만 쿼럼을 가지므로 펜스 레이스가 생기지 않습니다.
     en: |
-      The algorithm `ffsplit` (fifty-fifty split) has one vote. If both halves can reach the device, the half with the lowest node ID gets it by default. With `tie_breaker=highest` after the algorithm, the one with the highest does. `lms` (last man standing) has one vote fewer than there are nodes, so even a single node can continue, but only while it reaches the device.
+      The algorithm `ffsplit` (fifty-fifty split) has one vote. If both halves can reach the device, the one that already has quorum keeps the vote, so a fenced node that comes back can't take it. Otherwise, as right after a split, the half with the lowest node ID gets it, or with `tie_breaker=highest` after the algorithm, the one with the highest. `lms` (last man standing) has one vote fewer than there are nodes, so even a single node can continue, but only while it reaches the device.
 
       In a two-node cluster, a quorum device replaces `two_node`. Only one node then has quorum after a split, so there is no fence race.
   - figure: third-vote

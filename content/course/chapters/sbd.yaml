@@ -28,6 +28,10 @@ text:
     en: |
       The watchdog is a timer that `sbd` restarts every second. A hardware watchdog is independent of the operating system, so it keeps running down when `sbd` or the kernel hangs, and resets the machine at zero.
   - figure: watchdog
+  - ko: |
+      `device setup`은 디스크의 앞부분을 덮어쓰고, `--force`를 붙이면 묻지도 않습니다. 빈 디스크가 맞는지 `lsblk -f`로 먼저 확인하십시오.
+    en: |
+      `device setup` overwrites the start of the disk, and with `--force` it doesn't ask. Check with `lsblk -f` first that you have named an empty one.
   - type: |
       node1# pcs stonith sbd device setup device=/dev/vdc --force; pcs stonith sbd enable device=/dev/vdc SBD_DELAY_START=yes
       node1# pcs cluster stop --all; pcs cluster start --all --wait=120
@@ -58,6 +62,16 @@ text:
       3. `stonith-watchdog-timeout`: 보통 앞의 값의 두 배입니다.
 
       빨리 부팅하는 노드는 그 시간이 지나기 전에 돌아올 수 있고, 그러면 자신이 펜싱되었다는 통지를 받고 클러스터를 떠납니다. `SBD_DELAY_START`에 충분한 시간(초)을 지정해 그때까지 합류를 늦춥니다.
+
+      ### 실제 머신에서는
+
+      - **미러링되지 않는 디스크를 씁니다.** DRBD, MD, 스토리지 자체의 미러가 갈라지면 노드마다 다른 사본을 읽어 메시지를 놓칩니다.
+      - **`/dev/disk/by-id` 아래의 이름을 씁니다.** `/dev/vdc`는 재부팅한 뒤에 다른 디스크를 가리킬 수 있습니다.
+      - **워치독을 시험합니다.** sbd를 켜기 전에 각 노드에서 `pcs stonith sbd watchdog test`를 실행하면 그 노드가 리셋되어야 합니다. `softdog`은 감시 대상인 커널 안에서 동작하므로 하드웨어 워치독이 없을 때만 씁니다.
+      - **타임아웃을 스토리지에 맞춥니다.** iSCSI나 멀티패스에서는 워치독 타임아웃이 경로 장애를 감지하는 시간보다 길어야 합니다. 그만큼 `msgwait`도 늘어나므로 `stonith-timeout`은 그보다 넉넉히 길게 잡습니다. 그렇지 않으면 펜싱이 끝나기 전에 실패로 처리됩니다.
+      - **systemd가 기다리게 합니다.** `SBD_DELAY_START`가 유닛의 `TimeoutStartSec`(기본값 90초)을 넘으면 sbd가 실패하고 Pacemaker도 시작되지 않습니다.
+
+      예를 들어 `msgwait`과 시작 지연이 120초라면 다음과 같이 설정합니다.
     en: |
       ### Diskless SBD with a quorum device
 
@@ -68,6 +82,19 @@ text:
       3. `stonith-watchdog-timeout`, usually twice the previous one.
 
       A node that boots quickly can be back before that time is up. It is then told that it has been fenced, and leaves the cluster. Give `SBD_DELAY_START` enough seconds to keep it away until then.
+
+      ### On real machines
+
+      - **Use a disk that isn't mirrored,** by DRBD, MD or the array. If a mirror splits, each node reads its own copy, and misses the message.
+      - **Use its name under `/dev/disk/by-id`.** After a reboot, `/dev/vdc` may be another disk.
+      - **Test the watchdog.** Before you enable sbd, run `pcs stonith sbd watchdog test` on each node: it must reset that node. `softdog` runs in the kernel that it watches, so use it only if there is no hardware watchdog.
+      - **Fit the timeouts to the storage.** On iSCSI or multipath, the watchdog's timeout must outlast the detection of a failed path. `msgwait` grows with it, so keep `stonith-timeout` well above that, or fencing times out before it is done.
+      - **Let systemd wait.** If `SBD_DELAY_START` exceeds the unit's `TimeoutStartSec`, 90 seconds by default, sbd fails and Pacemaker doesn't start.
+
+      For example, if `msgwait` and the start delay are 120 seconds:
+  - type: |
+      node1# pcs property set stonith-timeout=180
+      node1-2# mkdir -p /etc/systemd/system/sbd.service.d; printf '[Service]\nTimeoutStartSec=180\n' > /etc/systemd/system/sbd.service.d/timeout.conf; systemctl daemon-reload
 mistakes:
   ko: |
     - **이름만 같은 로컬 디스크를 지정하기.** 그 디스크에는 상대 노드의 슬롯이 없어 메시지를 쓸 수 없으므로 펜싱이 실패합니다.
