@@ -111,8 +111,8 @@ qdevice:
     en: With `ffsplit`, the device adds one vote to break an even split. With `lms`, it keeps even one last node quorate.
 
   - key: setting corosync quorum.device.net.tie_breaker
-    ko: 동등한 파티션 사이에서는 `tie_breaker`가 노드 ID로 고릅니다. 기본값 `lowest`, `highest`, 또는 특정 ID입니다.
-    en: "Between equal partitions, `tie_breaker` picks by node id: `lowest`, which is the default, `highest`, or a given one."
+    ko: 동등한 파티션 중에서는 이미 쿼럼을 가진 쪽이 표를 유지합니다. 그런 쪽이 없으면 `tie_breaker`가 노드 ID로 고르며, 기본값은 `lowest`입니다.
+    en: "Of equal partitions, one that already has quorum keeps the vote. Otherwise `tie_breaker` picks by node id, by default the `lowest`."
 
   - key: setting corosync quorum.device.(sync_)?timeout
     ko: 쿼럼은 장치의 `sync_timeout` 동안 결정되지 않을 수 있으므로, SBD의 워치독 타임아웃이 그보다 길어야 합니다.
