@@ -398,8 +398,8 @@ watchdog-not-trusted:
 address-before-export:
   ko: >-
     주소를 먼저 올리면 클라이언트가 더 빨리 돌아올 것 같습니다.
-    그러나 그러면 아직 export가 없는 서버에 접속하게 되어, 기다리는 대신 오류를 받습니다.
-    주소는 export 뒤에 시작하십시오.
+    그러나 클라이언트는 아직 내보내기가 없는 서버에 접속하게 되어, 기다리는 대신 오류를 받습니다.
+    주소는 내보내기 뒤에 시작하십시오.
   en: >-
     With the address up first, clients seem to get back sooner.
     But they then reach a server that has no export yet, and get errors instead of waiting.

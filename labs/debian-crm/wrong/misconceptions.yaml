@@ -31,7 +31,7 @@
 - when: "['node1', 'node2'].exists(n, machines[n].units.apache2.enabled)"
   ko: >-
     Debian에서는 설치한 서비스가 부팅할 때 시작되는 것이 보통입니다.
-    그러나 그러면 systemd가 클러스터의 결정과 상관없이 그 노드에서 Apache를 시작합니다.
+    하지만 그렇게 하면 systemd가 클러스터의 결정과 상관없이 그 노드에서 Apache를 시작합니다.
     유닛을 disable하고 클러스터만 시작하게 하십시오.
   en: >-
     An installed service that starts at boot is normal on Debian.

@@ -1,7 +1,7 @@
 - when: same(option('stonith-enabled'), 'false')
   ko: >-
     재부팅을 일으키는 것이 펜싱이므로 펜싱을 끄면 해결될 것 같습니다.
-    그러나 그러면 서로 통신하지 못하는 두 노드가 모두 사이트를 실행하는 스플릿 브레인이 됩니다.
+    하지만 그렇게 하면 서로 통신하지 못하는 두 노드가 모두 사이트를 실행하는 스플릿 브레인이 됩니다.
     펜싱은 유지하고, 노드가 혼자 클러스터를 시작하지 못하게 하십시오.
   en: >-
     Fencing causes the reboots, so turning it off seems to end the trouble.

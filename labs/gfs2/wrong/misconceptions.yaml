@@ -13,7 +13,7 @@
 - review: dlm-fencing-off
   ko: >-
     DLM의 펜싱을 끄면 멈추는 일이 없어져 더 좋아 보입니다.
-    그러나 그러면 아직 디스크에 쓰고 있을지 모르는 노드의 잠금을 다른 노드에 넘깁니다.
+    하지만 그렇게 하면 아직 디스크에 쓰고 있을지 모르는 노드의 잠금을 다른 노드에 넘깁니다.
     DLM이 펜싱을 기다리게 하십시오.
   en: >-
     Without its fencing, the DLM never hangs, which looks like an improvement.

@@ -1,7 +1,7 @@
 - when: same(option('stonith-enabled'), 'false')
   ko: >-
     복구를 막는 것이 펜싱이므로 펜싱을 끄면 된다고 생각하기 쉽습니다.
-    그러나 그러면 node2는 지금도, 앞으로 통신이 끊길 때도 node1이 디스크를 쓰고 있는지와 상관없이 디스크를 가져갑니다.
+    하지만 그렇게 하면 node2는 지금도, 앞으로 통신이 끊길 때도 node1이 디스크를 쓰고 있는지와 상관없이 디스크를 가져갑니다.
     펜싱은 켜 둔 채 node1이 꺼졌는지 확인하고 클러스터에 알리십시오.
   en: >-
     Fencing is what blocks the recovery, so turning it off seems to be the way out.
@@ -36,7 +36,7 @@
 - when: "['node1', 'node2'].exists(n, file(n, '/etc/corosync/corosync.conf').matches(r'\\n\\s*wait_for_all:\\s*0'))"
   ko: >-
     살아남은 노드를 기다리게 하는 것이 `wait_for_all`이므로 끄면 된다고 생각하기 쉽습니다.
-    그러나 그러면 혼자 부팅한 노드가 상대가 서비스를 실행 중인지 모른 채 쿼럼을 얻습니다.
+    하지만 그렇게 하면 혼자 부팅한 노드가 상대가 서비스를 실행 중인지 모른 채 쿼럼을 얻습니다.
     옵션은 그대로 두고 이번 대기만 해제하십시오.
   en: >-
     `wait_for_all` keeps the survivor waiting, so turning it off seems to be the cure.

@@ -7,7 +7,7 @@
   command: pg_rewind
   ko: &rebuiltKo >-
     이전 프라이머리부터 다시 만드는 것이 복구의 첫 단계 같습니다.
-    그러나 그러면 그 데이터가 node2의 것으로 바뀌는데, 일부 주문은 그곳에만 있었습니다.
+    하지만 그렇게 하면 그 데이터가 node2의 것으로 바뀌는데, 일부 주문은 그곳에만 있었습니다.
     다시 만들기 전에 그 행들을 먼저 구하십시오.
   en: &rebuiltEn >-
     Rebuilding the old primary looks like the first step of a recovery.

@@ -42,7 +42,7 @@
     && !file('node1', '/etc/sysconfig/sbd').matches(r'(?m)^SBD_DEVICE=\W?/')
   ko: >-
     쿼럼 장치의 타임아웃은 기본값이 안전해 보입니다.
-    그러나 그러면 투표에 워치독 타임아웃보다 긴 30초가 걸릴 수 있어 sbd가 시작을 거부합니다.
+    하지만 그렇게 하면 투표에 워치독 타임아웃보다 긴 30초가 걸릴 수 있어 sbd가 시작을 거부합니다.
     `sync_timeout`이 워치독 타임아웃보다 짧아야 합니다.
   en: >-
     The quorum device's default timeouts look like a safe choice.
