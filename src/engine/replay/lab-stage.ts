@@ -1,6 +1,7 @@
 import { seedRandom } from '../../kernel/random';
 import { RELEASE } from '../../kernel/release';
 import { type Catalogue, LoadedLab } from '../../lab/catalogue';
+import { featuresOf } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameStart } from '../../lab/format/revision';
@@ -36,9 +37,12 @@ export async function stageWithLab(
     lab: async () => lab,
     async start(start, begunIn = release) {
       if (course && hasSameStart(course, files)) return stage.start(start);
-      // A site's prepared fencing, and what a set-up loses, are those of the release in which the run began.
+      // A site's prepared fencing, what a set-up loses and an author's history are those of the release in which the run began.
       const losesOtherwise = !hasSameSetUp(begunIn ?? RELEASE, loaded.lab.release);
-      if (begunIn !== release && (loaded.lab.topology?.pdus || losesOtherwise))
+      const recallsOtherwise =
+        Object.hasOwn(files, loaded.lab.world) &&
+        featuresOf({}, begunIn).emptyHistories !== loaded.lab.features.emptyHistories;
+      if (begunIn !== release && (loaded.lab.topology?.pdus || losesOtherwise || recallsOtherwise))
         return (await stageWithLab(stage, name, files, begunIn)).start(start);
       if (!course || loaded.lab.values.size > 0) return withToolSet(await lab.start(start.seed), start.tools);
       // The build makes the start world of a course lab with seed 1, and the page reseeds it.

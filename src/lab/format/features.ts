@@ -93,6 +93,8 @@ export const FIRST_RELEASE = {
   freshRandomNumbers: '1.3.0',
   /** Wherever fencing is judged, every device and level that may be used for a node must fence that node alone. */
   everyFenceDevice: '1.4.0',
+  /** An exported world loses the lines that its author typed. An earlier result may have recalled one. */
+  emptyHistories: '1.4.0',
 } as const;
 
 export type Feature = keyof typeof FIRST_FORMAT;

@@ -29,6 +29,7 @@ import { machinesOf, performAction } from '../grading/actions';
 import { invariantsOf } from '../grading/invariants';
 import { rememberStart } from './starts';
 import { storedWorld } from './store';
+import { withoutTypedHistory } from './typed-history';
 import { allWorldNames, startWorld, UnknownWorldError } from './worlds';
 
 const SETTLE_MS = 60_000;
@@ -147,7 +148,7 @@ async function namedWorld(lab: Lab, seed: number): Promise<World> {
     (await import('../../simulation/validation/validate-world')).validateWorld(world);
     // Run a supplied world briefly, to check that it works.
     await new Sandbox(world).wait(SETTLE_MS);
-    return new Sandbox(world).world;
+    return new Sandbox(lab.features.emptyHistories ? withoutTypedHistory(world) : world).world;
   } catch (error) {
     if (error instanceof SavedWorldError || error instanceof HandlerError)
       throw new MistakeError(FILES.world(error.message));

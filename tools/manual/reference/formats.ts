@@ -72,6 +72,7 @@ const CORRECTIONS: Readonly<Record<Correction, string>> = {
   freshRandomNumbers: "A lab that starts in an exported world doesn't repeat that world's random numbers.",
   everyFenceDevice:
     'Wherever fencing is judged, [every device and level](judge.md#fencing) that may be used for a node is tried, and not only the first that answers.',
+  emptyHistories: "A lab that starts in an exported world has none of its author's command history.",
 };
 
 const NEEDED_RELEASES = [
