@@ -23,45 +23,59 @@ const proposalOf = (name: string, promise: PromiseFile): Proposal => ({
   promise,
 });
 
-/** The promises that a solution keeps, which is found by judging it. `source` is a lab.yaml with all goals. */
-export async function proposePromises(
-  solved: World,
-  source: string,
-  selectorOf: (id: string) => string,
-  right: RightAttempts,
-): Promise<Proposal[]> {
-  const isKept = async (promise: PromiseFile) => {
-    const lab = gradableLab({ 'lab.yaml': addProposals(source, [proposalOf('candidate', promise)], []) ?? '' });
-    const trial = lab?.exam.find((each) => each.promise);
+/** Finds the promises that a solution keeps by judging it. */
+export class PromiseChooser {
+  /** `source` is a lab.yaml with all goals. */
+  constructor(
+    readonly solved: World,
+    readonly source: string,
+    private readonly selectorOf: (id: string) => string,
+    private readonly right: RightAttempts,
+  ) {}
+
+  async usual(): Promise<Proposal[]> {
+    // Without a cluster, students would have to run a test only for the restart.
+    if ((await baselineOf(this.solved)).topology.nodes.length === 0) return [];
+
+    return [
+      ...(await this.ofServices('failover', FAULTS)),
+      ...(await this.firstKept('restart', [{ keepsGoals: 'all', under: ['restart'] }])),
+    ];
+  }
+
+  /** For each service, the most that it keeps under one of the lists of faults. */
+  async ofServices(title: string, faults: readonly PromisedFault[][]): Promise<Proposal[]> {
+    const { services } = (await baselineOf(this.solved)).topology;
+    const addressed = services.filter((each) => addressesOf(each).length > 0);
+
+    const proposals: Proposal[] = [];
+    for (const service of addressed.length > 0 ? addressed.slice(-SERVICES_MAX) : services.slice(-1)) {
+      const last = service.primitives.at(-1);
+      if (!last) continue;
+
+      const name = addressesOf(service).at(-1) ?? this.selectorOf(last.id);
+      const claims = { served: name, ...(service.kind !== 'clone' && { oneHolder: name }) };
+      const hasData = service.primitives.some(({ directory }) => directory);
+      const candidates = faults.flatMap((under) =>
+        [...(hasData ? [{ ...claims, keepsWrites: name }] : []), claims].map((each) => ({ ...each, under })),
+      );
+      proposals.push(...(await this.firstKept(title, candidates)));
+    }
+    return proposals;
+  }
+
+  /** The first candidate that is kept, or an empty list. */
+  async firstKept(name: string, candidates: readonly PromiseFile[]): Promise<Proposal[]> {
+    for (const candidate of candidates) if (await this.#isKept(candidate)) return [proposalOf(name, candidate)];
+    return [];
+  }
+
+  async #isKept(promise: PromiseFile): Promise<boolean> {
+    const lab = gradableLab({ 'lab.yaml': addProposals(this.source, [proposalOf('candidate', promise)], []) ?? '' });
+    const trial = lab?.exam.findLast((each) => each.promise);
     if (!trial) return false;
 
     const passes = async (world: World) => (await runTrial(trial, world)).verdict === 'passed';
-    return (await passes(solved)) && right.allow(promiseTitle(promise), ({ end }) => passes(end));
-  };
-  const { nodes, services } = (await baselineOf(solved)).topology;
-  // Without a cluster, students would have to run a test only for the restart.
-  if (nodes.length === 0) return [];
-
-  const proposals: Proposal[] = [];
-  const addressed = services.filter((each) => addressesOf(each).length > 0);
-  for (const service of addressed.length > 0 ? addressed.slice(-SERVICES_MAX) : services.slice(-1)) {
-    const last = service.primitives.at(-1);
-    if (!last) continue;
-
-    const name = addressesOf(service).at(-1) ?? selectorOf(last.id);
-    const claims = { served: name, ...(service.kind !== 'clone' && { oneHolder: name }) };
-    const hasData = service.primitives.some(({ directory }) => directory);
-    const candidates = FAULTS.flatMap((under) =>
-      [...(hasData ? [{ ...claims, keepsWrites: name }] : []), claims].map((each) => ({ ...each, under })),
-    );
-    for (const candidate of candidates) {
-      if (!(await isKept(candidate))) continue;
-      proposals.push(proposalOf('failover', candidate));
-      break;
-    }
+    return (await passes(this.solved)) && this.right.allow(promiseTitle(promise), ({ end }) => passes(end));
   }
-
-  const lasting: PromiseFile = { keepsGoals: 'all', under: ['restart'] };
-  if (await isKept(lasting)) proposals.push(proposalOf('restart', lasting));
-  return proposals;
 }

@@ -33,11 +33,18 @@ export interface Waived {
   readonly text: Translated;
 }
 
+/** A fault in the solution for which no promise is proposed. */
+export interface Untested {
+  readonly line: number;
+  readonly why: 'no-promise' | 'not-kept';
+}
+
 export interface Proposed {
   readonly proposals: readonly Proposal[];
   /** The steps that change something, but that no goal needs. */
   readonly unnoticed: readonly ScriptStep[];
   readonly unchecked: readonly Unchecked[];
+  readonly untested: readonly Untested[];
   readonly waived: readonly Waived[];
   /** For `exempt` in lab.yaml: the changes to the solution that pass because of what is waived. */
   readonly exempt: readonly string[];

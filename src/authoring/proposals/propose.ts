@@ -8,13 +8,15 @@ import { fieldsOf, uniqueId } from '../lab-yaml';
 import type { ImportProgress } from '../messages';
 import { gradableLab } from '../partial-lab';
 import { captures, unique } from '../patterns';
+import type { RecordedFault } from '../recorded-faults';
 import { afterIdling } from '../run-step';
 import { addProposals } from './add-proposals';
 import { attemptOf } from './attempt';
 import { GoalChooser } from './choose-goals';
 import { exemptionsFor } from './exemptions';
+import { proposeForFaults } from './fault-promises';
 import type { ChosenGoal } from './goal-of';
-import { proposePromises } from './promises';
+import { PromiseChooser } from './promises';
 import type { Proposal, Proposed } from './proposal';
 import { RightAttempts } from './right-attempts';
 import { nameOf, primitivesOf } from './selectors';
@@ -54,13 +56,14 @@ function proposalsOf(goals: readonly ChosenGoal[], steps: readonly ScriptStep[])
 
 /**
  * Proposes the goals and promises that a draft lacks, by trying its solution, and the solution without each step. The draft's
- * right attempts meet them too. Throws LabError if one of those can't be read.
+ * right attempts meet them too. `faults` are those that the author has tried. Throws LabError if one of those can't be read.
  */
 export async function propose(
   files: LabFiles,
   start: World,
   steps: readonly ScriptStep[],
   onProgress?: (progress: ImportProgress) => void,
+  faults: readonly RecordedFault[] = [],
 ): Promise<Proposed> {
   const source = files['lab.yaml'] ?? '';
   const text = { ko: files['ko.md'] ?? '', en: files['en.md'] ?? '' };
@@ -98,9 +101,19 @@ export async function propose(
     return primitive ? nameOf(primitive, { ...context, world: solved.end }).selector : id;
   };
   onProgress?.({ stage: 'faults', done: 1, of: 2 });
-  const promises = lacksPromises ? await proposePromises(solved.end, withGoals, selectorOf, right) : [];
+  const chooser = new PromiseChooser(solved.end, withGoals, selectorOf, right);
+  const usual = lacksPromises ? await chooser.usual() : [];
+  const { promises, untested } = await proposeForFaults(faults, chooser, usual);
 
   const waived = [...state.waived(), ...right.waived];
   const exempt = lab ? await exemptionsFor(lab, steps, solved, right) : [];
-  return { proposals: [...proposals, ...promises], unnoticed, unchecked, waived, exempt, ...tolerances };
+  return {
+    proposals: [...proposals, ...usual, ...promises],
+    unnoticed,
+    unchecked,
+    untested,
+    waived,
+    exempt,
+    ...tolerances,
+  };
 }

@@ -114,7 +114,8 @@ const en = {
 
   record: 'Record',
   stop: 'Stop',
-  recordInto: (script: string) => `Runs ${script}, then appends the commands that you type.`,
+  recordInto: (script: string) =>
+    `Runs ${script}, then appends the commands that you type and the faults that you inject.`,
   recording: (script: string) => `Recording into ${script}`,
   nothingRecorded: 'No commands were recorded.',
   restart: 'Start over',
@@ -138,6 +139,12 @@ const en = {
     `No goal needs line ${line} of solution.sh (${machine}). Write a goal for it, or delete the line.`,
   unchecked: (line: number, values: string) =>
     `Line ${line} of solution.sh: no proposed goal checks this directly: ${values}`,
+  untested: {
+    'no-promise': (line: number) =>
+      `The fault in line ${line} of solution.sh is not tested, because no promise covers it in this lab. Write a trial for it under exam in lab.yaml.`,
+    'not-kept': (line: number) =>
+      `The fault in line ${line} of solution.sh is not tested, because the solution or a right attempt fails the test with it.`,
+  },
   fixYamlFirst: 'Fix the problems in lab.yaml before adding goals.',
   expression: 'Try an expression',
   noGoals: 'Goals are tested here once lab.yaml is valid and defines at least one.',
@@ -258,7 +265,8 @@ const ko: StudioMessages = {
 
   record: '녹화',
   stop: '중지',
-  recordInto: (script) => `실습 환경을 ${script}의 끝 상태로 맞추고, 입력하는 명령을 그 뒤에 덧붙입니다.`,
+  recordInto: (script) =>
+    `실습 환경을 ${script}의 끝 상태로 맞추고, 입력하는 명령과 주입하는 장애를 그 뒤에 덧붙입니다.`,
   recording: (script) => `${script}에 녹화하는 중입니다`,
   nothingRecorded: '스크립트에 넣을 명령이 없습니다.',
   restart: '처음부터',
@@ -282,6 +290,12 @@ const ko: StudioMessages = {
   unnoticed: (line, machine) =>
     `solution.sh의 ${line}번째 줄(${machine})은 어떤 목표에도 필요하지 않습니다. 목표를 추가하거나 줄을 지우십시오.`,
   unchecked: (line, values) => `solution.sh의 ${line}번째 줄에서 제안된 목표가 직접 확인하지 않는 내용: ${values}`,
+  untested: {
+    'no-promise': (line) =>
+      `solution.sh ${line}번째 줄의 장애는 이 실습에서 보장 조건으로 표현할 수 없어서 테스트하지 않습니다. lab.yaml의 exam에 직접 작성하십시오.`,
+    'not-kept': (line) =>
+      `solution.sh ${line}번째 줄의 장애는 풀이나 올바른 시도가 그 테스트를 통과하지 못해서 테스트하지 않습니다.`,
+  },
   fixYamlFirst: '지금의 lab.yaml에는 목표를 추가할 수 없습니다. 먼저 문제를 해결하십시오.',
   expression: '표현식 테스트',
   noGoals: 'lab.yaml에 목표가 있고 문제가 없으면 여기에서 목표를 시험합니다.',

@@ -98,7 +98,7 @@ export async function stopRecording(): Promise<void> {
   await enqueue('rehearsing', async () => {
     const file = useSandbox.getState().recording;
     if (file === null) return;
-    const added = await sandbox.stop(useSettings.getState().language);
+    const added = await sandbox.stop(useSettings.getState().language, file === 'solution.sh');
     useSandbox.setState({ recording: null });
     if (added === '') return showNotice(getMessages(studioMessages).nothingRecorded);
     const existing = (entryOf(useDraft.getState().files, file) ?? '').replace(/[^\n]$/, '$&\n');

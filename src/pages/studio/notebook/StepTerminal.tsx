@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { Correction } from '../../../authoring/explicit/model';
 import { stepsOf } from '../../../authoring/script-text';
 import { LabError } from '../../../lab/format/problem';
+import { isDirective } from '../../../simulation/scripts/script';
 import { useMessages } from '../../messages';
 import { useNotebookHost } from '../../shared/notebook/context';
 import { machineToInspect } from '../../shared/notebook/readings';
@@ -75,6 +76,8 @@ export function StepTerminal({ step }: { step?: number }) {
     session.correct(...correctionsOf(script, openedAt.index));
     showDrawer(null);
   };
+  const ifOnlyCommands = (use: (script: string) => void) => (script: string) =>
+    stepsOf(script).some((each) => isDirective(each)) ? showErrorNotice(t.faultIsNoStep) : use(script);
   const insert = intoSteps(insertions);
   const replace = intoSteps((script, at) => [
     ...insertions(script, at).map((each) => ({ ...each, isBefore: undefined })),
@@ -95,8 +98,8 @@ export function StepTerminal({ step }: { step?: number }) {
           button(t.grade, (script) => showDrawer({ kind: 'attempt', script }))
         ) : (
           <>
-            {button(t.insertBefore(step + 1), insert)}
-            {button(t.replaceStep(step + 1), replace)}
+            {button(t.insertBefore(step + 1), ifOnlyCommands(insert))}
+            {button(t.replaceStep(step + 1), ifOnlyCommands(replace))}
             {button(t.addToSetup, setUp)}
           </>
         )}

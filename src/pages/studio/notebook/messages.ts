@@ -71,6 +71,8 @@ const en = {
   replaceStep: (step: number) => `Replace step ${step}`,
   addToSetup: 'Add to the setup',
   nothingTyped: 'Nothing that you typed has changed the machines.',
+  faultIsNoStep:
+    'A button can’t become a step. Open a new terminal, and use a command, such as virsh start on the host.',
   stepMoved: 'This step has changed since you opened the terminal. Undo that change, or open a new terminal.',
 
   handOut: 'Handing out',
@@ -159,6 +161,8 @@ const ko: typeof en = {
   replaceStep: (step) => `${step}단계 대신 사용`,
   addToSetup: '사전 준비에 추가',
   nothingTyped: '입력한 명령 중 머신을 바꾼 것이 없습니다.',
+  faultIsNoStep:
+    '버튼으로 한 조작은 단계가 될 수 없습니다. 터미널을 새로 열고 호스트의 virsh start 같은 명령을 사용하십시오.',
   stepMoved: '터미널을 연 뒤에 이 단계가 바뀌었습니다. 변경을 취소하거나 터미널을 새로 여십시오.',
 
   handOut: '배포',

@@ -23,10 +23,16 @@ export function Proposals() {
   const translate = useTranslate();
   const { proposed, task } = useSandbox();
   const [decided, setDecided] = useState(new Map<Proposal, boolean>());
+  const untested = proposed?.untested.map(({ line, why }) => (
+    <p key={line} className="is-warn">
+      {t.untested[why](line)}
+    </p>
+  ));
   if (!proposed?.proposals.length || task === 'proposing')
     return (
       <Pane name="proposals">
         <p className="soft">{task === 'proposing' ? t.tasks[task] : proposed ? t.nothingChanged : t.noProposals}</p>
+        {task !== 'proposing' && untested}
       </Pane>
     );
   const chosen = proposed.proposals.filter((proposal) => decided.get(proposal) ?? true);
@@ -48,6 +54,7 @@ export function Proposals() {
   );
   return (
     <Pane name="proposals" head={head}>
+      {untested}
       {proposed.failedTakeovers.length > 0 && (
         <p className="is-warn">{translate(joined(...proposed.failedTakeovers))}</p>
       )}

@@ -6,6 +6,8 @@ const en = {
     failed: 'This failed:',
     looked: 'This changed nothing:',
     differs: 'This fails in a script. Rewrite it so that it needs no terminal:',
+    impossible: 'This fault can’t be injected at this point of the script, so it is left out:',
+    tried: 'Tried on the finished solution. Press Propose goals to make a test of it:',
   },
 };
 
@@ -15,6 +17,8 @@ const ko: typeof en = {
     failed: '실패한 명령입니다:',
     looked: '아무것도 바꾸지 않은 명령입니다:',
     differs: '스크립트에서는 실패합니다. 터미널 없이 실행되는 형태로 고치십시오:',
+    impossible: '스크립트의 이 지점에서는 주입할 수 없어서 제외한 장애입니다:',
+    tried: '풀이를 마친 뒤에 시험한 장애입니다. 테스트로 만들려면 목표 제안을 누르십시오:',
   },
 };
 

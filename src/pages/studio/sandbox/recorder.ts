@@ -1,5 +1,7 @@
 import { changedFiles } from '../../../authoring/changed-files';
+import { faultStep } from '../../../authoring/recorded-faults';
 import { type Step, withInput } from '../../../authoring/script-text';
+import type { Fault } from '../../../faults/fault';
 import { entryOf } from '../../../kernel/records';
 import { baseName } from '../../../machine/files';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
@@ -8,11 +10,12 @@ import { deviceOf, type TerminalDevice } from '../../../shell/tty';
 import type { Simulation } from '../../../simulation/simulation';
 import type { World } from '../../../world/world';
 
-/** A recorded command, rewritten as a self-contained script step. */
+/** A recorded command or fault, rewritten as a self-contained script step. */
 export interface RecordedStep extends Step {
   readonly status: number;
   /** Simulated ms since the previous command ended. */
   readonly pause: number;
+  readonly fault?: Fault;
 }
 
 interface Line extends Step {
@@ -20,6 +23,7 @@ interface Line extends Step {
   /** Commands that recreate this shell's directory and variables in a new shell. */
   readonly prelude: readonly string[];
   readonly before: World;
+  readonly fault?: Fault;
   /** The input typed while the command ran. */
   keys: string;
   end: { readonly world: World; readonly status: number } | null;
@@ -29,7 +33,7 @@ const EDITOR = /^(?:sudo )?(?:vim?|nano) /;
 const ASSIGNMENT = /^(?:export )?(\w+)=(?:\$\([^()]*\)|"[^"]*"|'[^']*'|[^\s;&|"'()])*$/;
 
 /**
- * Records interactive shells. Script steps run in a fresh shell without a terminal, so commands are rewritten to work
+ * Records interactive shells and faults. Script steps run in a fresh shell without a terminal, so commands are rewritten to work
  * there.
  */
 export class Recorder {
@@ -42,13 +46,20 @@ export class Recorder {
 
   /** Starts recording in `simulation`. After an undo, the commands that were undone are dropped. */
   listen(simulation: Simulation): void {
-    this.#lines = this.#lines.filter(({ before }) => before.now < simulation.world.now);
+    const { now, sequence } = simulation.world;
+    // Several faults can share an instant, if the clock is paused.
+    this.#lines = this.#lines.filter(({ before, fault }) => (fault ? before.sequence < sequence : before.now < now));
     this.#simulation = simulation;
     simulation.processes.onTyped = (shell, line) => this.#record(shell, line);
   }
 
   stop(): void {
     if (this.#simulation) this.#simulation.processes.onTyped = undefined;
+  }
+
+  recordFault(fault: Fault, before: World): void {
+    const end = { world: before, status: 0 };
+    this.#lines.push({ ...faultStep(fault), fault, device: null, prelude: [], before, keys: '', end });
   }
 
   /** Called before a shell runs a line. Returns the callback for its exit status. */
@@ -81,11 +92,11 @@ export class Recorder {
   get steps(): RecordedStep[] {
     let ended = this.start.now;
     return this.#lines.flatMap((line) => {
-      const { machine, user, before, end } = line;
+      const { machine, user, before, end, fault } = line;
       const pause = before.now - ended;
       ended = (end?.world ?? before).now;
       // A line that never ended killed its shell, as `reboot` does.
-      return commandsOf(line).map((command) => ({ machine, user, command, pause, status: end?.status ?? 0 }));
+      return commandsOf(line).map((command) => ({ machine, user, command, pause, fault, status: end?.status ?? 0 }));
     });
   }
 }

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { gradableLab } from '../../../authoring/partial-lab';
 import { stepsOf } from '../../../authoring/script-text';
+import type { Fault } from '../../../faults/fault';
+import { injectFault } from '../../../faults/inject';
 import { startWorld } from '../../../lab/worlds/worlds';
 import { TerminalSession } from '../../../shell/terminal';
 import { Simulation } from '../../../simulation/simulation';
@@ -10,18 +12,22 @@ import { testGoals } from './tester';
 
 const CLUSTER = 'after-first-cluster';
 
-/** Types the lines on node1 with a pause after each, and returns the recorded script. */
-async function recorded(world: string, ...lines: string[]) {
+/** Types the lines on node1 and injects the faults, with a pause after each. Returns the recorded script. */
+async function recorded(world: string, ...lines: (string | Fault)[]) {
   const start = await startWorld(world, 1);
   const simulation = Simulation.ofFork(start);
   const recorder = new Recorder(start);
   recorder.listen(simulation);
   const terminal = new TerminalSession(simulation.processes, { machine: 'node1', columns: 80, rows: 24, output() {} });
   for (const line of ['', ...lines]) {
-    terminal.input(`${line}\r`);
+    if (typeof line === 'string') terminal.input(`${line}\r`);
+    else {
+      recorder.recordFault(line, simulation.world);
+      simulation.runtime.transact((draft) => injectFault(draft, line));
+    }
     await simulation.runtime.run(simulation.world.now + 40_000);
   }
-  return recordingToScript(start, recorder.steps, 'en');
+  return recordingToScript(start, recorder.steps, 'en', true);
 }
 
 const commands = (script: string) =>
@@ -92,6 +98,22 @@ describe('recording', () => {
       'crm_mon -1 | grep -q "with quorum" && touch up',
     );
     expect(commands(script).at(-1)).toMatch(/^root@node1 sleep \d+; crm_mon/);
+  });
+
+  it('keeps a fault that commands follow, and its repair, at their times', async () => {
+    const cut: Fault = { kind: 'link', from: 'node1', cut: true };
+
+    expect(await recorded('ready', cut, 'touch a', { kind: 'heal' })).toBe(
+      'wait# 40\nfault# {kind: link, from: node1, cut: true}\nwait# 40\nnode1# touch a\nwait# 40\nfault# {kind: heal}\n',
+    );
+  });
+
+  it("leaves a fault after a solution's last command for the test", async () => {
+    const off: Fault = { kind: 'power', machine: 'node2', action: 'off' };
+    const script = await recorded('ready', 'touch a', off, 'sleep 5', 'ls', { ...off, action: 'on' });
+
+    expect(commands(script)).toEqual(['root@node1 touch a']);
+    expect(script).toContain('make a test of it:\n# fault# {kind: power, machine: node2, action: off}\n');
   });
 });
 

@@ -3,6 +3,7 @@ import { SEED, valuesIn } from '../../../authoring/lab-yaml';
 import { DRAFT_ID, gradableLab, setupOnlyLab } from '../../../authoring/partial-lab';
 import type { Proposed } from '../../../authoring/proposals/proposal';
 import { propose } from '../../../authoring/proposals/propose';
+import { recordedFaults } from '../../../authoring/recorded-faults';
 import { stepsOf } from '../../../authoring/script-text';
 import { realWallClock } from '../../../engine/clock/wall-clock';
 import { Engine, type EngineOptions } from '../../../engine/engine';
@@ -12,7 +13,7 @@ import { readStoredWork, recoverWork } from '../../../engine/persistence/saved-w
 import { indexedDbStore, memoryStore } from '../../../engine/persistence/stores';
 import { packWorld } from '../../../engine/persistence/world-file';
 import type { LabPort, LabSummary } from '../../../engine/ports';
-import type { FromEngine } from '../../../engine/protocol';
+import type { FaultRequest, FromEngine } from '../../../engine/protocol';
 import { simulations } from '../../../engine/simulations';
 import { sameExceptTime } from '../../../engine/timeline/checkpoints';
 import { entryOf } from '../../../kernel/records';
@@ -24,6 +25,7 @@ import { readLab } from '../../../lab/format/read-lab';
 import { filled, type Values } from '../../../lab/format/variables';
 import { play } from '../../../lab/prover/play';
 import { labWorld } from '../../../lab/worlds/lab-world';
+import { withoutTypedHistory } from '../../../lab/worlds/typed-history';
 import { expandRanges, parseScript, ScriptError } from '../../../simulation/scripts/script';
 import { Simulation } from '../../../simulation/simulation';
 import type { Mistake } from '../../../text/mistake';
@@ -76,10 +78,20 @@ export class Sandbox {
       emit: (notice) => send({ notice }),
     };
     const begin = () => this.begin(null);
+    const onFault = (fault: FaultRequest, before: World) => this.#recorder?.recordFault(fault, before);
     this.#engine = new (class extends Engine {
       /** The base class caches a lab's start world, but a draft's start changes as it is edited. */
       override async reset() {
         await begin();
+      }
+
+      override async fault(request: FaultRequest) {
+        if (this.timeline.shown) await this.fork();
+
+        const before = this.world;
+        const problem = await super.fault(request);
+        if (problem === null) onFault(request, before);
+        return problem;
       }
     })(options);
     this.host = new EngineHost(this.#engine, options, send);
@@ -137,13 +149,13 @@ export class Sandbox {
   }
 
   /** The commands that have been recorded so far, as a script. */
-  async recorded(language: Language): Promise<string> {
-    return this.#recorder ? recordingToScript(this.#recorder.start, this.#recorder.steps, language) : '';
+  async recorded(language: Language, isSolution = false): Promise<string> {
+    return this.#recorder ? recordingToScript(this.#recorder.start, this.#recorder.steps, language, isSolution) : '';
   }
 
   /** Stops recording and returns the recorded commands as a script. */
-  async stop(language: Language): Promise<string> {
-    const script = await this.recorded(language);
+  async stop(language: Language, isSolution: boolean): Promise<string> {
+    const script = await this.recorded(language, isSolution);
     this.#recorder?.stop();
     this.#recorder = null;
     return script;
@@ -153,12 +165,9 @@ export class Sandbox {
   async propose(): Promise<Proposed | null> {
     if (!this.#start) return null;
     const { world } = this.#start;
-    const written = stepsOf(filled(this.#files['solution.sh'] ?? '', this.#values));
-    return propose(
-      withIntendedFailure(this.#files),
-      world,
-      expandRanges(written, new Set(Object.keys(world.machines))),
-    );
+    const script = filled(this.#files['solution.sh'] ?? '', this.#values);
+    const steps = expandRanges(stepsOf(script), new Set(Object.keys(world.machines)));
+    return propose(withIntendedFailure(this.#files), world, steps, undefined, recordedFaults(script));
   }
 
   async test(expression: string): Promise<Test> {
@@ -195,6 +204,9 @@ export class Sandbox {
     if (saved === null) return null;
     const { lab: _lab, ...world } = saved === undefined ? this.#engine.simulation.closed() : saved.world;
     const guests = Object.values(world.machines).flatMap(({ name, kind }) => (kind === 'guest' ? name : []));
-    return { bytes: packWorld(world), machines: guests.length > 0 ? guests : Object.keys(world.machines) };
+    return {
+      bytes: packWorld(withoutTypedHistory(world)),
+      machines: guests.length > 0 ? guests : Object.keys(world.machines),
+    };
   }
 }
