@@ -8,7 +8,7 @@ import { lookup } from '../network/resolve';
 import { listen } from '../network/sockets';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import realDirectives from './chrony-directives.probed.json';
+import realDirectives from './chrony-directives.probed.json' with { type: 'json' };
 import { profileOf } from './distribution/profile';
 import { readFileIfThere } from './files';
 import { logTo } from './log';

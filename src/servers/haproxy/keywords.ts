@@ -1,5 +1,5 @@
 import { namesIn } from '../../kernel/support';
-import realNames from './directives.probed.json';
+import realNames from './directives.probed.json' with { type: 'json' };
 
 /** HAProxy 2.4 has these too. */
 const OF_VERSION_2_4: Partial<typeof realNames> = {

@@ -1,6 +1,6 @@
 import { namesIn } from '../../kernel/support';
 import type { Machine } from '../../world/machine';
-import realNames from './directives.probed.json';
+import realNames from './directives.probed.json' with { type: 'json' };
 import { isMariadb } from './flavour';
 
 const OF_MARIADB = namesIn(realNames.mariadb);

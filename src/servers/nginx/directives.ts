@@ -1,5 +1,5 @@
 import { namesIn } from '../../kernel/support';
-import realNames from './directives.probed.json';
+import realNames from './directives.probed.json' with { type: 'json' };
 
 /** Where a directive may stand, and how many values it takes. */
 type Syntax = readonly [contexts: string, least: number, most: number];

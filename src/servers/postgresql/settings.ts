@@ -1,6 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import { isUnsimulated, namesIn, notSimulated, type SupportTable } from '../../kernel/support';
-import realNames from './directives.probed.json';
+import realNames from './directives.probed.json' with { type: 'json' };
 import { SOCKET_DIRECTORY } from './paths';
 import { parseStandbyNames } from './standby-names';
 

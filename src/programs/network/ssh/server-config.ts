@@ -2,7 +2,7 @@ import { namesIn } from '../../../kernel/support';
 import { readFileIfThere } from '../../../machine/files';
 import { globFiles } from '../../../shell/fnmatch';
 import type { Machine } from '../../../world/machine';
-import realKeywords from './directives.probed.json';
+import realKeywords from './directives.probed.json' with { type: 'json' };
 
 export const SERVER_CONFIG = '/etc/ssh/sshd_config';
 
