@@ -9,7 +9,7 @@ export const isWaived = (world: World, error: string): boolean => world.migratio
 
 export function withWaiver(world: World, error: string): World {
   if (isWaived(world, error)) return world;
-  return { ...world, migration: { waivers: [...(world.migration?.waivers ?? []), error] } };
+  return { ...world, migration: { ...world.migration, waivers: [...(world.migration?.waivers ?? []), error] } };
 }
 
 /** PostgreSQL once stored every password as an MD5 hash, and accepted it under any rule. */

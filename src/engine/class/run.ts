@@ -23,6 +23,7 @@ const action = z.discriminatedUnion('kind', [
   z.object({ kind: kind('upload'), terminal, name: z.string(), content: z.base64(), replace: z.boolean() }),
   z.object({ kind: kind('fault'), request: faultSchema }),
   z.object({ kind: kind('customers'), running: z.boolean() }),
+  z.object({ kind: kind('current-behaviour') }),
   z.object({ kind: kind('reached'), lab: z.string(), goals: z.readonly(z.array(z.string())) }),
   z.object({ kind: kind('answer'), goal: z.string(), text: z.string() }),
   z.object({

@@ -4,6 +4,7 @@ import type { LabHost } from '../../lab/lab-command';
 import { recordAnswer } from '../../simulation/answers';
 import { finishWork } from '../../simulation/deadline';
 import { isTerminalLocked, LockedError, requireUnlocked } from '../../simulation/locks';
+import { dropWaivers } from '../../simulation/migration/kept-behaviours';
 import { inputRulesOf } from '../../simulation/migration/waivers-of-release';
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
@@ -168,6 +169,10 @@ export class Player {
       case 'customers':
         if (this.#world.lab) throw new ReplayError('a lab has no customers');
         void setCustomers(runtime, action.running);
+        break;
+      case 'current-behaviour':
+        if (this.#world.lab) throw new ReplayError('a lab keeps its behaviour');
+        runtime.transact((world) => dropWaivers(world, releaseOf(this.#to.branch)));
         break;
       case 'answer': {
         const goal = this.#options.lab?.goals.find(({ id }) => id === action.goal);

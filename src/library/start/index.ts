@@ -3,17 +3,22 @@ import { withToolSet } from '../../simulation/tool-set';
 import type { World } from '../../world/world';
 import type { CreateOptions } from '../api';
 import { ClusterError } from '../cluster-error';
+import { withCurrentBehaviour } from './current-behaviour';
 import type { Source } from './source';
 
-type Settings = Pick<CreateOptions, 'seed' | 'tools' | 'language'>;
+type Settings = Pick<CreateOptions, 'seed' | 'tools' | 'language' | 'currentBehaviour'>;
 
 /** Builds the world in which a cluster of the library or the command line begins. Throws ClusterError. */
-export async function worldFrom(source: Source, { seed = 1, tools, language = 'en' }: Settings): Promise<World> {
+export async function worldFrom(
+  source: Source,
+  { seed = 1, tools, language = 'en', currentBehaviour }: Settings,
+): Promise<World> {
   if ('files' in source) return (await import('./real-cluster')).copyOf(source.files, seed, language, tools);
 
   if ('saved' in source) {
     const { savedWorld } = await import('./saved');
-    return withToolSet(await savedWorld(source.saved, source.name), tools);
+    const saved = await savedWorld(source.saved, source.name);
+    return withToolSet(currentBehaviour ? withCurrentBehaviour(saved) : saved, tools);
   }
 
   if ('site' in source) {

@@ -146,6 +146,7 @@ export const en = {
       backup: 'open a backup',
       'start customers': 'start the customers',
       'stop customers': 'stop the customers',
+      'current behaviour': 'use current behaviour',
       'shared run': 'open a shared run',
     },
     prepared: 'The machines are ready. A new session has started.',

@@ -146,6 +146,7 @@ export const ko: Messages = {
       backup: '백업 열기',
       'start customers': '주문 시작',
       'stop customers': '주문 중지',
+      'current behaviour': '현재 동작 사용',
       'shared run': '공유된 실행 열기',
     },
     prepared: '머신 준비를 마치고 새 세션을 시작했습니다.',

@@ -27,7 +27,7 @@ export function migrateWorld(saved: World, release: string): World {
   const known = saved.migration?.waivers ?? [];
   const waivers = new Set([...known, ...waiversOfSaved(world, release)]);
   const isUnchanged = world === saved && waivers.size === known.length;
-  const repaired = isUnchanged ? saved : { ...world, migration: { waivers: [...waivers] } };
+  const repaired = isUnchanged ? saved : { ...world, migration: { ...saved.migration, waivers: [...waivers] } };
   return migrateReplication(migrateFencingOffers(migrateFencingRequests(repaired)));
 }
 

@@ -9,6 +9,8 @@ import type { World } from '../../world/world';
 export interface OverlookedErrors {
   /** Those on a machine. The ones that `release` refused too aren't among them. */
   find(world: World, machine: Machine, release: string): string[];
+  /** Whether a world's waiver is such an error. */
+  includes(waiver: string): boolean;
 }
 
 const SHORT_KEY = /^Could only read \d+ bits.*|^key is too short/;
@@ -43,6 +45,7 @@ function corosyncWaivers(world: World, machine: Machine, release: string, waiver
 
 export const COROSYNC_ERRORS: OverlookedErrors = {
   find: corosyncWaivers,
+  includes: (waiver) => ADDED_TO_COROSYNC.some(([, error]) => error.test(waiver)),
 };
 
 /** Misspelt directives once passed by their prefix. */
@@ -51,6 +54,7 @@ const LOOSE_IN_SSHD = /option: (gssapi|hostbased|kerberos|persource|rhosts|strea
 
 export const CHRONY_ERRORS: OverlookedErrors = {
   find: (_world, machine) => invalidChronyDirectives(machine).filter((word) => LOOSE_IN_CHRONY.test(word)),
+  includes: (waiver) => LOOSE_IN_CHRONY.test(waiver) && !waiver.includes(' '),
 };
 
 export const SSHD_ERRORS: OverlookedErrors = {
@@ -58,4 +62,5 @@ export const SSHD_ERRORS: OverlookedErrors = {
     const { errors } = readServerConfig(machine);
     return isBefore(release, '0.8.0') || errors.every((error) => LOOSE_IN_SSHD.test(error)) ? errors : [];
   },
+  includes: (waiver) => /^\/.*( line \d+: |: terminating, )/.test(waiver),
 };

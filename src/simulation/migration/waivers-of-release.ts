@@ -19,8 +19,11 @@ export function behavioursFor(
 /** The waivers that a world needs after `release` has saved it. */
 export function waiversOfSaved(world: World, release: string): string[] {
   const rows = new Set([...behavioursFor(world, release, 'saved'), ...behavioursFor(world, release, 'running')]);
+  // A daemon from before the user's switch may still run, and must not bring its waiver back.
+  const { droppedIn } = world.migration ?? {};
+  const wanted = [...rows].filter((row) => droppedIn === undefined || isBefore(droppedIn, row.release));
 
-  return [...rows].flatMap(
+  return wanted.flatMap(
     ({ waiver, errors }) =>
       waiver ?? machineStates(world).flatMap((machine) => errors?.find(world, machine, release) ?? []),
   );

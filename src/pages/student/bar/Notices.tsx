@@ -1,9 +1,10 @@
 import { useMessages } from '../../messages';
+import { EarlierNotice } from '../../shared/earlier/EarlierNotice';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { exportWorld } from '../backup/world-files';
 import '../../shared/ui/banners.css';
 
-/** Below the workspace, and only while there is one: the latest notice, and the reason why work isn't saved. */
+/** Below the workspace, and only while there is one: earlier behaviour, the latest notice, and the reason why work isn't saved. */
 export function Notices() {
   const t = useMessages().status;
   const notice = useSession((session) => session.notice);
@@ -12,6 +13,7 @@ export function Notices() {
 
   return (
     <>
+      <EarlierNotice />
       {notice && (
         <button type="button" className="status-notice" onClick={() => sessionActions.showNotice(null)}>
           <span role="status">{notice}</span> <span aria-hidden="true">×</span>
