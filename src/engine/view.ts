@@ -24,6 +24,7 @@ import { NO_ROLES, type RolesView } from '../views/role-view';
 import { type ServiceCheck, UNCHECKED } from '../views/service-check-view';
 import type { SiteView } from '../views/site-view';
 import type { StageView } from '../views/stage/stage-view';
+import { NO_STORAGE, type StorageView } from '../views/storage/storage-view';
 import type { HistoryEntry } from '../world/history';
 import type { Lock } from '../world/lab';
 import type { Millis } from '../world/time';
@@ -142,6 +143,8 @@ export interface PublicView {
   readonly serviceCheck: ServiceCheck;
   readonly roles: RolesView;
   readonly disks: readonly DiskView[];
+  /** Empty where settings are withheld. */
+  readonly storage: StorageView;
   /** Null if there are none, or the student is to count them. */
   readonly orders: OrdersView | null;
   readonly canStartCustomers: boolean;
@@ -268,6 +271,7 @@ export const EMPTY_VIEW: PublicView = {
   serviceCheck: UNCHECKED,
   roles: NO_ROLES,
   disks: [],
+  storage: NO_STORAGE,
   orders: null,
   canStartCustomers: false,
   faults: [],

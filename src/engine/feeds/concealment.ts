@@ -9,6 +9,7 @@ import type { DiskView } from '../../views/disk-view';
 import type { MechanismView, WaitKind } from '../../views/mechanism-view';
 import { NO_ROLES, type RolesView } from '../../views/role-view';
 import { type ServiceCheck, UNCHECKED } from '../../views/service-check-view';
+import { NO_STORAGE, type StorageView } from '../../views/storage/storage-view';
 import type { World } from '../../world/world';
 import { attemptPolicy } from '../policy/attempt-policy';
 import type { PublicView } from '../view';
@@ -129,10 +130,27 @@ export function withoutVerdict(view: PublicView): PublicView {
   return { ...view, serviceCheck: UNCHECKED, health: { ...view.health, state: 'withheld', issues } };
 }
 
+/** Leaves what has been built. Whom an ACL fits, what LVM can see and who holds the locks are for the student to find. */
+const withoutStorageCauses = weakMemoize(
+  (storage: StorageView): StorageView => ({
+    ...storage,
+    targets: storage.targets.map((target) => {
+      const isLoggedIn = (name: string) =>
+        storage.sessions.some(
+          ({ machine, iscsi, state }) => machine === name && iscsi?.target === target.name && state !== 'known',
+        );
+      return { ...target, acls: target.acls.map((acl) => ({ ...acl, machines: acl.machines.filter(isLoggedIn) })) };
+    }),
+    layers: storage.layers.filter(({ obstacle }) => obstacle !== 'foreign' && obstacle !== 'inactive'),
+    locks: [],
+  }),
+);
+
 /** Leaves out where attempts stopped and what the diagnosis has found. */
 function withoutCauses(view: PublicView): PublicView {
   const { cause: _cause, ...health } = view.health;
-  return { ...view, health, refusals: [] };
+  const storage = view.policy.showsSettings ? withoutStorageCauses(view.storage) : NO_STORAGE;
+  return { ...view, health, storage, refusals: [] };
 }
 
 /** A view without what the attempt in `world` withholds. What `pcs status` shows is always left in. */

@@ -22,6 +22,7 @@ import { NO_ROLES, type RolesView } from '../../views/role-view';
 import type { serverRolesOf } from '../../views/roles';
 import { type DeclaredService, UNCHECKED } from '../../views/service-check-view';
 import { serviceViews } from '../../views/service-views';
+import { NO_STORAGE, type StorageView } from '../../views/storage/storage-view';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
 import type { World } from '../../world/world';
@@ -60,6 +61,10 @@ export class Projector {
   #readDisks: typeof disksOf | null = null;
   #disks: readonly DiskView[] = [];
   #disksFrom: readonly unknown[] = [];
+  /** Loaded with it. */
+  #storageReader: typeof import('../../views/storage/storage') | null = null;
+  #storage = NO_STORAGE;
+  #storageFrom: readonly unknown[] = [];
   /** Loaded on demand, with the first database or keepalived. */
   #readRoles: typeof serverRolesOf | null = null;
   #roles = NO_ROLES;
@@ -179,7 +184,12 @@ export class Projector {
     if (drivers || !this.#readDisks) {
       void this.#load(async () => {
         await drivers;
-        this.#readDisks = (await import('../../views/disks')).disksOf;
+        const [disks, storage] = await Promise.all([
+          import('../../views/disks'),
+          import('../../views/storage/storage'),
+        ]);
+        this.#readDisks = disks.disksOf;
+        this.#storageReader = storage;
       });
       return [];
     }
@@ -196,6 +206,17 @@ export class Projector {
       this.#disks = this.#readDisks(world);
     this.#disksFrom = from;
     return this.#disks;
+  }
+
+  /** Its code is loaded by `disks`. */
+  storage(world: World): StorageView {
+    if (!this.#storageReader || familyLoader.missing(world)) return NO_STORAGE;
+
+    const from = this.#storageReader.storageSources(world);
+    if (from.length !== this.#storageFrom.length || from.some((part, at) => part !== this.#storageFrom[at]))
+      this.#storage = this.#storageReader.storageOf(world);
+    this.#storageFrom = from;
+    return this.#storage;
   }
 
   async #load(load: () => Promise<void>): Promise<void> {

@@ -68,6 +68,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     mechanism: projector.mechanism(world),
     roles: hidesLosses ? withoutLosses(projector.roles(world)) : projector.roles(world),
     disks: hidesLosses ? withoutLostFiles(projector.disks(world)) : projector.disks(world),
+    storage: projector.storage(world),
     ...NO_ORDERS,
     faults: projector.faults(world),
     blocks: projector.blocks(world),

@@ -8,6 +8,7 @@ import { ordersOf } from '../../views/orders/orders';
 import { resourcesOf } from '../../views/resources';
 import { serverRolesOf } from '../../views/roles';
 import type { DeclaredService } from '../../views/service-check-view';
+import { storageOf } from '../../views/storage/storage';
 import type { World } from '../../world/world';
 import { EMPTY_VIEW, type PublicView } from '../view';
 import { Projector } from './projector';
@@ -35,6 +36,7 @@ export function sceneViewOf(
     mechanism: mechanismOf(world, machines),
     roles: serverRolesOf(world),
     disks: disksOf(world),
+    storage: storageOf(world),
     // A lab that was made from a world with customers has their ledger, but nothing keeps it up to date.
     orders: world.lab ? null : ordersOf(world),
     faults: world.faults,

@@ -11,6 +11,7 @@ import { lioOf } from '../../servers/lio/state';
 import type { Session } from '../../world/iscsi';
 import type { Portal, PortalGroup, Target } from '../../world/lio';
 import type { Machine } from '../../world/machine';
+import { presentedName } from '../storage/sessions';
 import { type DiagramContext, namesOf } from './context';
 import { cellsOf, type DiagramRow, type Mark, marks, type Tone } from './diagram';
 
@@ -19,9 +20,6 @@ const UNUSED_ACLS_MAX = 4;
 
 const isInitiator = (machine: Machine) =>
   machine.power === 'running' && (!!machine.iscsi || exists(machine, NAME_FILE) || exists(machine, '/usr/sbin/iscsid'));
-
-/** The name that the next login presents. iscsid reads its file only when it starts. */
-const presentedName = (machine: Machine) => (machine.iscsi?.daemon?.name ?? configuredName(machine)).toLowerCase();
 
 const recordsOf = (machine: Machine, wwn: string) => nodeRecords(machine).filter(({ target }) => target === wwn);
 
