@@ -32,6 +32,12 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
   // The survivor's newer orders stand out, as they would beside a copy that can be read.
   const isNew = ({ id }: OrderView) => copies.some(({ dormant }) => dormant && !dormant.includes(id));
 
+  // Where two machines have written at once, each order since then has its writer's colour.
+  const clash = Math.min(...orders.flatMap(({ loss, time }) => (loss?.how === 'overwritten' ? (time ?? []) : [])));
+  const writerOf = ({ server = '', time = 0 }: OrderView) => (time >= clash ? scene.sides.get(server) : undefined);
+  const overwriterOf = ({ loss, server }: OrderView) =>
+    loss?.how === 'overwritten' && loss.machine !== server ? scene.sides.get(loss.machine) : undefined;
+
   function selectClicked({ target }: MouseEvent) {
     selectOrder((target as HTMLElement).dataset.order ?? batch.orders[0]?.id);
   }
@@ -42,6 +48,7 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
       className={styles.batch}
       style={{ '--columns': columns } as CSSProperties}
       data-batch={batch.kind}
+      data-hole={batch.isElsewhere}
       data-side={scene.sides.get(holder)}
       aria-label={`${batch.caption} (${rangesOf(batch.orders).join(', ')})`}
       aria-haspopup="dialog"
@@ -50,7 +57,7 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
     >
       {piled > 0 && (
         <span className={styles.pile} data-new={batch.orders.slice(0, piled).every(isNew)}>
-          {batch.kind === 'lost' ? `−${piled}` : `+${piled}`}
+          {batch.kind === 'lost' || batch.isElsewhere ? `−${piled}` : `+${piled}`}
         </span>
       )}
       {latest.map((order) => (
@@ -61,9 +68,11 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
           data-worded={tileLabel(order, orders) !== `${order.number}`}
           data-state={order.state}
           data-new={isNew(order)}
+          data-side={writerOf(order)}
+          data-overwriter={writerOf(order) && overwriterOf(order)}
           data-selected={order.id === selectedOrder}
         >
-          {tileLabel(order, orders)}
+          {!batch.isElsewhere && tileLabel(order, orders)}
         </span>
       ))}
     </button>

@@ -1,30 +1,50 @@
 import { expect, test } from 'vitest';
-import type { OrderView } from '../../../../views/orders/order-view';
-import { placeOnFloor, withoutOverwritten } from './placement';
-import type { Batch } from './rows';
-import { numbered } from './testing';
+import type { OrdersView } from '../../../../views/orders/order-view';
+import { orderMessages } from './messages';
+import { batchesOn } from './placement';
+import { rowsOf } from './rows';
+import { copyOn, idsOf, numbered, ordersView } from './testing';
 
-const FLOOR = { left: 0, top: 100, width: 360, height: 26 };
-const DISKS = [
-  { machine: 'node1', box: { left: 0, top: 0, width: 150, height: 100 } },
-  { machine: 'node2', box: { left: 210, top: 0, width: 150, height: 100 } },
-];
+/** For each copy, its batches with their orders' numbers. */
+const drawn = (view: OrdersView) =>
+  view.copies.map((copy) =>
+    batchesOn(view, rowsOf(view, orderMessages.en), copy).flatMap(({ kind, isElsewhere, orders }) =>
+      orders.length > 0 ? `${isElsewhere ? 'holes' : kind} ${orders.map(({ number }) => number)}` : [],
+    ),
+  );
 
-const batchOf = (kind: Batch['kind'], orders: OrderView[]): Batch => ({ key: kind, kind, caption: '', orders });
+const using = (machine: string, cached: readonly string[] = []) => ({ machine, cached });
 
-test('a lost order lies below the disk that had it, if that is known', () => {
-  const boxOf = (part: Partial<OrderView>) =>
-    placeOnFloor([batchOf('lost', numbered(4, 4, part))], DISKS, FLOOR)[0]?.box;
+test('a lost order is a hole in the copy that is in use', () => {
+  const safe = numbered(1, 2);
+  const lost = numbered(3, 3, { state: 'lost' });
+  const copies = [copyOn('node1', safe), copyOn('node2', safe, { users: [using('node2')] })];
 
-  expect(boxOf({ loss: { time: 0, how: 'removed', machine: 'node2' } })).toEqual({ ...FLOOR, left: 210, width: 150 });
-  expect(boxOf({})).toEqual(FLOOR);
+  expect(drawn(ordersView([...safe, ...lost], copies))).toEqual([['common 1,2'], ['common 1,2', 'lost 3']]);
+});
+
+test('orders that only a dead machine has stay on its disk, and leave holes in the survivor', () => {
+  const safe = numbered(1, 2);
+  const all = [...safe, ...numbered(3, 4, { state: 'unknown' })];
+  const copies = [copyOn('node1', [], { unreadable: 'off', dormant: idsOf(all) }), copyOn('node2', safe)];
+
+  expect(drawn(ordersView(all, copies))).toEqual([['dormant 1,2,3,4'], ['common 1,2', 'holes 3,4']]);
+});
+
+test('a lost order is drawn once, although its writer still caches it', () => {
+  const safe = numbered(2, 2, { server: 'node2' });
+  const lost = numbered(1, 1, { state: 'lost' });
+  const disk = copyOn('host', safe, { kind: 'shared', users: [using('node1', idsOf(lost)), using('node2')] });
+
+  expect(drawn(ordersView([...lost, ...safe], [disk]))).toEqual([['common 2', 'lost 1']]);
 });
 
 test('an overwritten order is drawn once, but two writers keep their orders of one number', () => {
-  const written = batchOf('common', numbered(3, 4));
-  const cached = batchOf('cached', numbered(4, 4, { server: 'node2' }));
-  const counts = (batches: Batch[]) => withoutOverwritten(batches).map(({ orders }) => orders.length);
+  const written = numbered(3, 4);
+  const cached = numbered(4, 4, { server: 'node2' });
+  const drawnWith = (...users: ReturnType<typeof using>[]) =>
+    drawn(ordersView([...written, ...cached], [copyOn('host', written, { kind: 'shared', users })]));
 
-  expect(counts([written, cached])).toEqual([1, 1]);
-  expect(counts([written, cached, batchOf('cached', [])])).toEqual([2, 1, 0]);
+  expect(drawnWith(using('node2', idsOf(cached)))).toEqual([['common 3', 'cached 4']]);
+  expect(drawnWith(using('node2', idsOf(cached)), using('node1'))).toEqual([['common 3,4', 'cached 4']]);
 });

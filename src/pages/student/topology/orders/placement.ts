@@ -1,15 +1,9 @@
-/** Decides which tiles lie on a disk, and where those lie that no disk has. */
-import { groupBy } from '../../../../kernel/group';
-import type { Box } from '../layout/geometry';
-import type { Batch } from './rows';
-
-interface Disk {
-  readonly machine: string;
-  readonly box: Box;
-}
+/** Decides which tiles lie on each disk. */
+import type { CopyView, OrdersView } from '../../../../views/orders/order-view';
+import type { Batch, Row } from './rows';
 
 /** A file that has been written over is drawn once, as its only user reads it, while the disk still has the old text. */
-export function withoutOverwritten(batches: readonly Batch[]): readonly Batch[] {
+function withoutOverwritten(batches: readonly Batch[]): readonly Batch[] {
   const [cache, rival] = batches.filter(({ kind }) => kind === 'cached');
   if (!cache || rival) return batches;
 
@@ -20,17 +14,28 @@ export function withoutOverwritten(batches: readonly Batch[]): readonly Batch[] 
   }));
 }
 
-function lastDiskOf({ orders }: Batch, disks: readonly Disk[]): Disk | undefined {
-  return disks.find(({ machine }) => orders.every(({ loss }) => loss?.machine === machine));
+/** The copy that the service goes on with. */
+function survivorOf({ copies }: OrdersView): CopyView | undefined {
+  const readable = copies.filter(({ unreadable }) => !unreadable);
+  return readable.find(({ users }) => users.length > 0) ?? readable[0] ?? copies[0];
 }
 
-/** Lost orders lie below the disk that last had them. If that is unknown for some, all share the whole floor. */
-export function placeOnFloor(batches: readonly Batch[], disks: readonly Disk[], floor: Box) {
-  const areTraced = batches.every((batch) => lastDiskOf(batch, disks));
-  const groups = groupBy(batches, (batch) => (areTraced && lastDiskOf(batch, disks)?.box) || floor);
+/** Missing orders are holes in the surviving copy. A lost one is drawn only there, even if a node still caches it. */
+export function batchesOn(view: OrdersView, rows: readonly Row[], copy: CopyView): Batch[] {
+  const own = rows.filter((row) => row.copy === copy.id).toReversed();
+  const held = withoutOverwritten(own.flatMap(({ batches }) => batches)).map((batch) => ({
+    ...batch,
+    holder: batch.kind === 'dormant' ? copy.machine : batch.holder,
+    orders: batch.orders.filter(({ state }) => state !== 'lost'),
+  }));
+  if (copy !== survivorOf(view)) return held;
 
-  return [...groups].flatMap(([above, group]) => {
-    const width = above.width / group.length;
-    return group.map((batch, at) => ({ batch, box: { ...floor, left: above.left + at * width, width } }));
-  });
+  const resting = new Set(view.copies.flatMap((other) => (other === copy ? [] : (other.dormant ?? []))));
+  const missing = rows.filter((row) => row.copy === undefined).flatMap(({ batches }) => batches);
+  const holes = missing.map((batch) => ({
+    ...batch,
+    isElsewhere: batch.kind === 'unknown' && batch.orders.every(({ id }) => resting.has(id)),
+  }));
+
+  return [...held, ...holes];
 }

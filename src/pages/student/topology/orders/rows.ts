@@ -12,6 +12,8 @@ export interface Batch {
   /** The machine whose colour they have: the first whose copy has them, or the one that caches them. */
   readonly holder?: string;
   readonly orders: readonly OrderView[];
+  /** They are drawn on the disk of a machine that is off, and here only as holes. */
+  readonly isElsewhere?: boolean;
 }
 
 export interface Row {

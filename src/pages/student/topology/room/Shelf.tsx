@@ -2,23 +2,21 @@ import { useMemo } from 'react';
 import { useMessages } from '../../../messages';
 import { useDrawing } from '../drawing';
 import type { PlacedStore } from '../layout/arrangement';
-import { bottomOf, centreOf, middleOf, rightOf, severedPath, spanning } from '../layout/geometry';
+import { centreOf, middleOf, rightOf, severedPath, spanning } from '../layout/geometry';
 import { unitOf } from '../layout/layout';
 import { diskRoute } from '../layout/routes';
 import { Wire, Wires } from '../mechanism/Wire';
 import { orderMessages } from '../orders/messages';
-import { OrderTiles } from '../orders/OrderTiles';
-import { placeOnFloor, withoutOverwritten } from '../orders/placement';
+import { batchesOn } from '../orders/placement';
 import { rowsOf } from '../orders/rows';
 import { compareCopies, isMirrorBroken } from '../scene/stores';
 import { roomMessages } from './messages';
 import { Store } from './Store';
 
-const HEAP_HEIGHT = 30;
 const SIGN = 32;
 const HINDERED = ['waiting', 'bounced', 'lost'];
 
-/** The disks with the service's data. Orders that no copy is known to have lie on the floor below them. */
+/** The disks with the service's data. */
 export function Shelf() {
   const t = useMessages(orderMessages);
   const { data } = useMessages(roomMessages);
@@ -32,9 +30,6 @@ export function Shelf() {
   if (!first) return null;
 
   const shelf = spanning(first.box, (stores.at(-1) ?? first).box);
-  const missing = rows.filter(({ copy }) => copy === undefined).flatMap(({ batches }) => batches);
-  const heap = orders?.copies.length === 1 ? [] : missing;
-  const heapBox = { ...shelf, top: bottomOf(shelf) - HEAP_HEIGHT + 4, height: HEAP_HEIGHT - 4 };
   return (
     // A page may have several figures, and its landmarks must differ.
     <section
@@ -45,20 +40,14 @@ export function Shelf() {
     >
       <div style={{ left: -shelf.left, top: -shelf.top }}>
         {stores.map((store) => {
-          const own = rows.filter(({ copy }) => store.orders && copy === store.orders.id).toReversed();
-          const held = withoutOverwritten(own.flatMap((row) => row.batches));
-          const batches = [...held, ...(store.orders && heap.length === 0 ? missing : [])];
-          const box = { ...store.box, height: store.box.height - (heap.length > 0 ? HEAP_HEIGHT : 0) };
-          return <Store key={store.key} store={{ ...store, box }} batches={batches} />;
+          const batches = orders && store.orders ? batchesOn(orders, rows, store.orders) : [];
+          return <Store key={store.key} store={store} batches={batches} />;
         })}
         {stores.slice(1).map((store, at) => (
           <ComparisonSign key={store.key} left={stores[at] ?? first} right={store} />
         ))}
         {stores.slice(1).map((store, at) => (
           <BrokenMirror key={store.key} left={stores[at] ?? first} right={store} />
-        ))}
-        {placeOnFloor(heap, stores, heapBox).map(({ batch, box }) => (
-          <OrderTiles key={batch.key} batches={[batch]} box={box} />
         ))}
       </div>
     </section>
