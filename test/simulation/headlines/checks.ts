@@ -212,6 +212,33 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
     !(await every(terminal.scene.resources ?? [], (id) => terminal.statusShows(`[ :]${id}\\b`))),
   'service-stopped': ({ subject }, terminal) => every(subject, (id) => terminal.statusShows(`${id}\\b.*disabled`)),
 
+  'locks-held': async ({ subject, holders }, terminal) =>
+    (await every(subject, async (node) => /wait (fencing|quorum)/.test(await terminal.output(node, 'dlm_tool ls')))) &&
+    every(holders, (node) => terminal.statusShows(`${node}\\b.*UNCLEAN`)),
+  'writes-refused': ({ subject }, terminal) =>
+    every(subject, async (node) =>
+      /Key=/.test(await terminal.output(node, 'for disk in /dev/sd[b-z]; do sg_persist -n -r $disk; done')),
+    ),
+  'awaits-grace': (_, terminal) =>
+    printedSomewhere(terminal, 'dmesg | grep NFSD | tail -1', /starting .* grace period/),
+  'path-lost': ({ subject }, terminal) =>
+    every(subject, async (node) => {
+      const paths = await terminal.output(node, 'sleep 6; multipath -ll');
+      return /active ready/.test(paths) && /failed|faulty|blocked/.test(paths);
+    }),
+  'no-acl': ({ subject }, terminal) =>
+    every(subject, async (node) => (await terminal.run(node, 'iscsiadm -m node --login'))?.status !== 0),
+  'owns-group': async ({ subject: [group], machine }, terminal) =>
+    (await terminal.output(machine, `vgs --noheadings -o systemid ${group}`)).includes(machine),
+  'logged-in': ({ subject }, terminal) =>
+    every(subject, async (node) => (await terminal.output(node, 'iscsiadm -m session -P 1')).includes('LOGGED_IN')),
+  'sessions-down': ({ subject }, terminal) =>
+    every(subject, async (node) =>
+      /FAILED|FREE/.test(await terminal.output(node, 'sleep 11; iscsiadm -m session -P 1')),
+    ),
+  exports: async ({ subject: [server = ''], luns }, terminal) =>
+    ((await terminal.output(server, 'targetcli ls /iscsi')).match(/o- lun\d+ /g) ?? []).length === luns,
+
   'took-over': async ({ subject, fenced }, terminal, view) =>
     (await every(subject, (node) => terminal.statusShows(`(Started|Promoted|Master) ${node}`))) &&
     (fenced.length === 0 || (await every(fenced, (node) => hasBeenFenced(terminal, node)))) &&

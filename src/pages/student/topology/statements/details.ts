@@ -37,6 +37,11 @@ const TOLD_BELOW: readonly HeadlineKind[] = [
   'took-over',
   'came-back',
   'formed',
+  'locks-held',
+  'writes-refused',
+  'awaits-grace',
+  'path-lost',
+  'owns-group',
 ];
 
 const OUTAGES: readonly HeadlineKind[] = [

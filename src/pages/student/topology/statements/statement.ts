@@ -69,6 +69,25 @@ interface HeadlineFacts {
   /** The lab's resources. */
   'service-stopped': None;
 
+  /** The machines that wait. */
+  'locks-held': { holders: Names };
+  /** The machines whose writes a reservation refuses. */
+  'writes-refused': None;
+  /** NFS clients. */
+  'awaits-grace': None;
+  /** The machines that go on writing. */
+  'path-lost': None;
+  /** Initiators. */
+  'no-acl': { server: string };
+  /** The volume group. */
+  'owns-group': { machine: string };
+  /** Initiators. */
+  'logged-in': None;
+  /** Initiators. */
+  'sessions-down': None;
+  /** The target's machine. */
+  exports: { luns: number };
+
   /** The machines that serve now. */
   'took-over': { fenced: Names; waitedMs: Millis };
   'came-back': { waitedMs: Millis; outages: number };

@@ -10,10 +10,14 @@ import { failedFencings, finishedFencings, pendingFencings } from './fencings';
 import { outcomes } from './outcomes';
 import { problems } from './problems';
 import type { Statement } from './statement';
+import { lockWaits, stoppedWrites, storageProblems, storageProgress } from './storage';
 import { verdict } from './verdict';
 import { holds, membershipWaits, recoverySteps, timers } from './waits';
 
 const isBad = ({ tone }: Statement) => tone === 'bad';
+
+/** The storage's own statement about a lost path says more, but any other problem comes first. */
+const isOfPath = (statement: Statement) => statement.kind === 'issue' && statement.issue === 'path-down';
 
 /** Danger to data comes first, then what the cluster is waiting for, then how a fault ended, and last its health. */
 export const statementsOf = weakMemoize((view: PublicView): readonly Statement[] => {
@@ -30,11 +34,13 @@ export const statementsOf = weakMemoize((view: PublicView): readonly Statement[]
     ...(health.state === 'withheld' ? [{ kind: 'withheld', tone: 'plain', subject: [] } as const] : []),
     ...dangers(view),
     ...membershipWaits(view),
-    ...(hasFencingFailed ? [] : fencings),
+    ...(hasFencingFailed ? [] : [...lockWaits(view), ...fencings]),
     ...(awaitsFencing ? [] : recovery),
     ...holds(view),
     ...pressing.filter(isBad),
     ...earlierHarm(view),
+    ...stoppedWrites(view),
+    ...(pressing.every(isOfPath) ? storageProblems(view) : []),
     ...pressing.filter((each) => !isBad(each)),
     ...outcomes(view),
     ...minor,
@@ -47,7 +53,7 @@ export const statementsOf = weakMemoize((view: PublicView): readonly Statement[]
   const isTroubled = events.some(({ kind, tone }) => kind !== 'fencing-failed' && tone !== 'plain' && tone !== 'good');
   return [
     ...events,
-    ...(isTroubled ? [] : [verdict(view)]),
+    ...(isTroubled ? [] : [...storageProgress(view, verdict(view)), verdict(view)]),
     ...timers(view),
     ...quorumConditions(view),
     ...finishedFencings(view),

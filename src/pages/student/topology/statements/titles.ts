@@ -7,10 +7,12 @@ import { type HealthMessages, healthMessages } from '../health-messages';
 import { mechanismMessages } from '../mechanism/messages';
 import { type SentenceMessages, sentenceMessages } from '../sentence-messages';
 import type { Headline, HeadlineKind, Statement } from './statement';
+import { type StorageMessages, storageMessages } from './storage-messages';
 
 interface Words {
   readonly t: SentenceMessages;
   readonly health: HealthMessages;
+  readonly storage: StorageMessages;
   readonly language: Language;
 }
 
@@ -65,6 +67,16 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
   unconfigured: (_, { t }) => t.unconfigured,
   'service-stopped': ({ subject }, { health }) => health.issue.stopped([], subject),
 
+  'locks-held': ({ subject, holders }, { storage }) => storage.locksHeld(subject, holders),
+  'writes-refused': ({ subject }, { storage }) => storage.writesRefused(subject),
+  'awaits-grace': ({ subject }, { storage }) => storage.awaitsGrace(subject),
+  'path-lost': (_, { storage }) => storage.pathLost,
+  'no-acl': ({ subject, server }, { storage }) => storage.noAcl(server, subject),
+  'owns-group': ({ subject: [group = ''], machine }, { storage }) => storage.ownsGroup(machine, group),
+  'logged-in': ({ subject }, { storage }) => storage.loggedIn(subject),
+  'sessions-down': ({ subject }, { storage }) => storage.sessionsDown(subject),
+  exports: ({ subject: [server = ''], luns }, { storage }) => storage.exports(server, luns),
+
   'took-over'({ subject, fenced, waitedMs }, { t, language }) {
     const time = durationText(waitedMs, language);
     return fenced.length > 0 ? t.fencedAndTookOver(fenced, subject, time) : t.tookOver(subject, time);
@@ -92,6 +104,7 @@ export function titleOf<K extends HeadlineKind>(statement: Statement<K>, languag
   return TITLES[statement.kind](statement, {
     t: sentenceMessages[language],
     health: healthMessages[language],
+    storage: storageMessages[language],
     language,
   });
 }

@@ -1,0 +1,42 @@
+import type { Catalog } from '../../../../text/translated';
+import { and, are, list, type Names } from '../name-lists';
+
+const en = {
+  locksHeld: (waiting: Names, holders: Names) =>
+    `${are(waiting, 'waits', 'wait')} for locks until ${are(holders)} fenced`,
+  writesRefused: (machines: Names) =>
+    machines.length > 1
+      ? `${and(machines)} still run, but the disk refuses their writes`
+      : `${and(machines)} still runs, but the disk refuses its writes`,
+  awaitsGrace: (clients: Names) => `${are(clients, 'waits', 'wait')} for the NFS server’s grace period`,
+  pathLost: 'One path is down, and writes go on over another',
+  noAcl: (server: string, machines: Names) => `${server} has no ACL for ${and(machines)}`,
+  ownsGroup: (machine: string, group: string) => `${machine} owns the volume group ${group}`,
+  loggedIn: (machines: Names) =>
+    machines.length > 2
+      ? `${machines.length} machines are logged in over iSCSI`
+      : `${are(machines)} logged in over iSCSI`,
+  sessionsDown: (machines: Names) => `An iSCSI session is down on ${and(machines)}`,
+  exports: (server: string, luns: number) =>
+    luns === 0 ? `${server} has a target without LUNs` : `${server} exports ${luns === 1 ? '1 LUN' : `${luns} LUNs`}`,
+};
+
+export type StorageMessages = typeof en;
+
+const ko: StorageMessages = {
+  locksHeld: (waiting, holders) => `${list(holders)} 펜싱이 끝날 때까지 ${list(waiting)}에서 잠금을 기다립니다`,
+  writesRefused: (machines) => `${list(machines)} 노드는 켜져 있지만 디스크가 쓰기를 거부합니다`,
+  awaitsGrace: (clients) => `${list(clients)}에서 NFS 서버의 유예 기간이 끝나기를 기다립니다`,
+  pathLost: '경로 하나가 끊겨 다른 경로로 쓰고 있습니다',
+  noAcl: (server, machines) => `${server}에 ${list(machines)}의 ACL이 없습니다`,
+  ownsGroup: (machine, group) => `${group} 볼륨 그룹의 소유자는 ${machine}입니다`,
+  loggedIn: (machines) =>
+    machines.length > 2
+      ? `머신 ${machines.length}대가 iSCSI로 로그인했습니다`
+      : `${list(machines)}에서 iSCSI로 로그인했습니다`,
+  sessionsDown: (machines) => `${list(machines)}의 iSCSI 세션이 끊겼습니다`,
+  exports: (server, luns) =>
+    luns === 0 ? `${server}의 타깃에 LUN이 없습니다` : `${server}에서 LUN ${luns}개를 내보냅니다`,
+};
+
+export const storageMessages: Catalog<StorageMessages> = { en, ko };

@@ -1,0 +1,92 @@
+/** What the picture of storage shows, in a sentence. */
+import type { PublicView } from '../../../../engine/view';
+import { entryOf } from '../../../../kernel/records';
+import type { Obstacle, SessionView } from '../../../../views/storage/storage-view';
+import type { Headline, Statement } from './statement';
+
+const unique = (names: readonly string[]) => [...new Set(names)];
+
+/** The machines whose mounts are stopped for this reason. */
+function stoppedBy({ storage, policy }: PublicView, reason: Obstacle): string[] {
+  const mounts = storage.layers.filter(({ kind }) => kind === 'mount' || kind === 'share');
+  return policy.showsDiagnosis
+    ? unique(mounts.flatMap(({ machine, obstacle }) => (obstacle === reason ? machine : [])))
+    : [];
+}
+
+/** Whether a running machine has discovered a target that would refuse its login. */
+export function lacksAcl({ storage, machines, policy }: PublicView, { machine, iscsi, state }: SessionView): boolean {
+  const target = storage.targets.find(({ name }) => name === iscsi?.target);
+  if (!target || state !== 'known' || !policy.showsDiagnosis) return false;
+
+  const isAdmitted = target.isOpen || target.acls.some((acl) => acl.machines.includes(machine));
+  return !isAdmitted && entryOf(machines, machine)?.power === 'running';
+}
+
+/** The locks of a node that has yet to be fenced. */
+export function lockWaits(view: PublicView): Statement[] {
+  const isUnclean = (name: string) => entryOf(view.machines, name)?.state === 'unclean';
+  const holders = unique(view.storage.locks.flatMap(({ holder, file }) => (!file && isUnclean(holder) ? holder : [])));
+  const subject = stoppedBy(view, 'locks').filter((name) => !isUnclean(name));
+
+  return holders.length > 0 && subject.length > 0 ? [{ kind: 'locks-held', tone: 'warn', subject, holders }] : [];
+}
+
+/** The machines that write through a multipath device, one of whose paths is down. */
+function onFewerPaths({ storage: { layers }, policy }: PublicView): string[] {
+  const maps = layers.filter(({ kind, state }) => kind === 'multipath' && state === 'used' && policy.showsDiagnosis);
+  const isDown = (path: string) => layers.some(({ id, state }) => id === path && state === 'unusable');
+
+  return unique(maps.flatMap(({ machine, below }) => (below.filter(isDown).length === 1 ? machine : [])));
+}
+
+/** Writes that are refused or held back although nothing has failed on their machine. */
+export function stoppedWrites(view: PublicView): Statement[] {
+  const refused = stoppedBy(view, 'reservation');
+  const waiting = stoppedBy(view, 'grace');
+
+  return [
+    ...(refused.length > 0 ? [{ kind: 'writes-refused', tone: 'warn', subject: refused } as const] : []),
+    ...(waiting.length > 0 ? [{ kind: 'awaits-grace', tone: 'warn', subject: waiting } as const] : []),
+  ];
+}
+
+export function storageProblems(view: PublicView): Statement[] {
+  const [first, ...others] = view.storage.sessions.filter((session) => lacksAcl(view, session));
+  const writers = onFewerPaths(view);
+  const statements: Statement[] = writers.length > 0 ? [{ kind: 'path-lost', tone: 'warn', subject: writers }] : [];
+
+  if (first) {
+    const subject = unique(
+      [first, ...others].flatMap(({ machine, server }) => (server === first.server ? machine : [])),
+    );
+    statements.push({ kind: 'no-acl', tone: 'warn', subject, server: first.server });
+  }
+  return statements;
+}
+
+/** While nothing runs that a verdict could be about, how far the storage has been built. */
+export function storageProgress(view: PublicView, verdict: Headline): Statement[] {
+  const { disks, sessions, targets } = view.storage;
+  const hasServices = Object.values(view.resources).some(({ isFenceDevice }) => !isFenceDevice);
+  if (hasServices || (verdict.kind !== 'no-cluster' && verdict.kind !== 'online')) return [];
+
+  const groups = disks.flatMap(({ areas }) => areas.flatMap(({ group }) => group ?? []));
+  const { name, owner } = groups.findLast((group) => group.owner) ?? {};
+  if (name && owner) return [{ kind: 'owns-group', tone: 'plain', subject: [name], machine: owner }];
+  if (verdict.kind !== 'no-cluster') return [];
+
+  const cutOff = unique(
+    sessions.flatMap(({ machine, state }) => (state === 'waiting' || state === 'failed' ? machine : [])),
+  );
+  if (cutOff.length > 0) return [{ kind: 'sessions-down', tone: 'warn', subject: cutOff }];
+
+  const subject = unique(sessions.flatMap(({ machine, iscsi, state }) => (iscsi && state === 'up' ? machine : [])));
+  if (subject.length > 0) return [{ kind: 'logged-in', tone: 'plain', subject }];
+
+  const server = targets[0]?.server;
+  const luns = disks.filter(
+    ({ id, lun }) => lun !== undefined && view.disks.some((each) => each.id === id && each.server === server),
+  );
+  return server ? [{ kind: 'exports', tone: 'plain', subject: [server], luns: luns.length }] : [];
+}
