@@ -97,7 +97,8 @@ for (const lab of LABS.filter(isPlayed))
     if (slip) test.setTimeout(3 * TEST_MS);
 
     await screen.student.open('ko', { lab: lab.id, machine: firstMachineOf(lab) });
-    if (isExercise(lab)) await expect(screen.subject(lab.subject ?? 'cluster')).toBeVisible();
+    if (isExercise(lab))
+      await expect(screen.subject(lab.subject === 'storage' ? 'cluster' : (lab.subject ?? 'cluster'))).toBeVisible();
     await expectStartToFit(screen, lab);
     await screen.hideTime();
 

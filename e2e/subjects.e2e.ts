@@ -106,7 +106,7 @@ test('each subject offers only the controls of what it lights up', async ({ page
   await new Student(page).open('en', { address: './#cluster=san', details: true });
   // Each order is a button, and more arrive while the test counts.
   const controls = page.locator(
-    '.topology-panel :is(a[href], button, input, select, summary, [tabindex="0"]):not([aria-label="Orders"] *):visible',
+    '.topology-panel :is(a[href], button, input, select, summary, [tabindex="0"]):not([aria-label="Orders"] *, [tabindex="-1"]):visible',
   );
 
   for (const [subject, most] of Object.entries({ cluster: 36, fencing: 10, storage: 14, hypervisor: 11 })) {

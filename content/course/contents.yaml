@@ -360,6 +360,7 @@ parts:
         difficulty: intermediate
         requires: [iscsi-client]
         keywords: [mpathconf, multipathd, WWID, alias, portal, 다중 경로, 별칭]
+        optionalExplainers: [paths]
         questions: [multipath-twice]
       - id: fencing
         title: {ko: "스토리지 펜싱: fence_scsi", en: Storage fencing with fence_scsi}

@@ -10,5 +10,6 @@ export function stopsOf({ stops, settings, control }: Explainer): readonly Stop[
   return values.map((value) => ({ value, label: value }));
 }
 
-/** Where the answer is only a command's output, the figure shows just that. */
-export const hasPicture = ({ gauge }: Explainer): boolean => gauge.kind !== 'works' && gauge.kind !== 'prints';
+/** Where the answer is only a command's output, the figure shows just that, unless the storage that decides it is drawn. */
+export const hasPicture = ({ gauge, draws }: Explainer): boolean =>
+  draws.includes('storage') || (gauge.kind !== 'works' && gauge.kind !== 'prints');

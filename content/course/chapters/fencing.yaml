@@ -139,6 +139,7 @@ explainers:
       - {value: pcs stonith fence node2.example.com, label: {ko: node2 펜싱, en: Fence node2}}
       - {value: pcs stonith fence node3.example.com, label: {ko: node3 펜싱, en: Fence node3}}
       - {value: pcs cluster stop node2.example.com, label: {ko: node2 중지, en: Stop node2}}
+    draws: [storage]
     play: |
       node1# {{knob}}
       wait# 10

@@ -216,6 +216,7 @@ explainers:
       node1# mkfs.gfs2 -O -j3 -p lock_dlm -t trio:data /dev/sdb
       node1-3# mount /dev/sdb /mnt
       node1# pcs stonith update kvm {{knob}}
+    draws: [storage]
     play: |
       node1# echo one > /mnt/log
       host# virsh destroy node1

@@ -146,6 +146,7 @@ explainers:
       - {value: node2.init, label: node2.init}
     prepare: |
       node1# dnf -y install iscsi-initiator-utils
+    draws: [storage]
     play: |
       node1# echo InitiatorName=iqn.2023-02.com.example:{{knob}} > /etc/iscsi/initiatorname.iscsi
       node1# iscsiadm -m discovery -t sendtargets -p 192.168.90.140

@@ -219,6 +219,7 @@ explainers:
       - {value: "vgchange -ay data", label: {ko: "활성화", en: "activating"}}
       - {value: "pcs node standby node1", label: {ko: "스탠바이", en: "standby"}}
       - {value: "pcs stonith fence node1", label: {ko: "펜싱", en: "fencing"}}
+    draws: [storage]
     play: |
       node2# {{knob}}
       wait# 10

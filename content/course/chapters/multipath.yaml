@@ -79,6 +79,7 @@ text:
       ### When every path fails
 
       Switching paths takes a few seconds, during which I/O waits. Resource timeouts must be longer than that. If no path is left, the setting `no_path_retry` decides what happens: `fail` returns errors at once, a number limits the retries, and `queue` waits indefinitely. In a cluster, indefinite waiting is usually wrong. The file system can't be unmounted then, so a stop times out and the node is fenced.
+  - figure: paths
   - ko: |
       ### 이미 사용 중인 디스크
 
@@ -103,6 +104,48 @@ summary:
   en: |
     - Multipath combines several paths to one disk, and hides the failure of a path.
     - An alias for each WWID gives the disk the same name on every node.
+explainers:
+  - id: paths
+    title: {ko: 경로가 끊길 때, en: Losing a path}
+    after: portals
+    story:
+      ko: node1이 멀티패스 장치를 마운트했습니다. 타깃의 네트워크 인터페이스를 끊은 뒤 node1이 파일을 쓰고 최대 30초 동안 기다립니다.
+      en: node1 has mounted the multipath device. Disconnect the target's network interfaces. node1 then writes a file, and waits up to 30 seconds.
+    knob: {ko: 끊을 인터페이스, en: Disconnect}
+    stops:
+      - {value: eth0, label: eth0}
+      - {value: eth1, label: eth1}
+      - {value: eth0 eth1, label: {ko: 둘 다, en: both}}
+    prepare: |
+      node1# dnf -y install iscsi-initiator-utils device-mapper-multipath; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi
+      node1# iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login
+      node1# mpathconf --enable --with_multipathd y; sleep 3
+      node1# mkfs.xfs -q /dev/mapper/mpatha; mount /dev/mapper/mpatha /mnt
+    draws: [storage]
+    play: |
+      node4# nmcli device disconnect {{knob}}
+      wait# 2
+      node1# timeout -s KILL 30 dd if=/dev/zero of=/mnt/file bs=4k count=1 conv=fsync status=none
+    question:
+      ko: 쓰기가 끝납니까?
+      en: Does the write finish?
+    gauge: {kind: works}
+    settings:
+      - value: eth1
+        gives: yes
+        because:
+          ko: 예비 경로가 끊겼을 뿐이므로 쓰기는 기다리지도 않습니다.
+          en: That path was only the spare, so the write doesn't even wait.
+      - value: eth0 eth1
+        gives: no
+        because:
+          ko: 남은 경로가 없습니다. I/O가 얼마나 대기할지는 `no_path_retry` 설정이 정합니다.
+          en: No path is left. The setting `no_path_retry` decides how long I/O waits.
+      - value: eth0
+        gives: yes
+        because:
+          ko: 세션이 타임아웃될 때까지 I/O가 대기한 뒤 다른 경로로 이어집니다.
+          en: I/O waits until the session times out, and then goes on over the other path.
 questions:
   - id: multipath-twice
     prepare: |

@@ -103,6 +103,7 @@ explainers:
       - {value: "192.168.90.250:/srv", label: ".250:/srv"}
       - {value: "192.168.90.250:/opt", label: ".250:/opt"}
       - {value: "192.168.90.110:/srv", label: ".110:/srv"}
+    draws: [storage]
     play: |
       node4# mount {{knob}} /mnt
       node4# echo hello > /mnt/note; sync

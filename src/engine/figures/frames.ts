@@ -2,6 +2,7 @@ import { type Focus, focusOf } from '../../course/focus';
 import { entriesBetween, type Moments } from '../../course/run';
 import type { Explainer } from '../../course/schema';
 import { focusViewOf } from '../../views/focus';
+import { NO_STORAGE } from '../../views/storage/storage-view';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { sceneViewOf } from '../feeds/scene-view';
@@ -36,7 +37,9 @@ export function framesOf(moments: Moments, draws: Explainer['draws'] = []): Fram
     before = world;
     if (!isNotable && next.world.now - world.now < STABLE_MS) continue;
     const previous = frames.at(-1)?.view ?? null;
-    const view = withFocus(sceneViewOf(world, worlds.slice(0, at)), world, focusOf(draws));
+    const scene = sceneViewOf(world, worlds.slice(0, at));
+    const storage = draws.includes('storage') ? scene.storage : NO_STORAGE;
+    const view = withFocus({ ...scene, storage }, world, focusOf(draws));
     // A view that differs only by its clock is unchanged, since the page keeps the time itself.
     const { clock } = previous ?? view;
     const same = diffViews(previous, { ...view, clock }) ? null : previous;

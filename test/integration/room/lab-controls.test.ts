@@ -19,7 +19,6 @@ async function overviewOf(id: string) {
 test.each([
   ['bonded-link', 'node2'],
   ['lost-uplink', 'node1'],
-  ['multipath', 'node4'],
   ['second-link', 'node1'],
 ])('%s has the cable of eth1 on %s, with its name', async (id, machine) => {
   const { scene, layout } = await overviewOf(id);

@@ -32,6 +32,7 @@ type Selection =
   | { readonly kind: 'quorum' }
   | { readonly kind: 'legend' }
   | { readonly kind: 'disk'; readonly disk: string }
+  | { readonly kind: 'storage'; readonly part: string; readonly disk?: string }
   | { readonly kind: 'nic'; readonly machine: string; readonly nic: string }
   | null;
 

@@ -36,6 +36,7 @@ export function Figure({ figure, isKnobLocked = false, onOpen }: Props) {
       aria-busy={figure.isNear && !run && !failure}
       data-figure={explainer.id}
       data-in-sight={figure.isInSight}
+      data-tall={explainer.draws.includes('storage')}
     >
       {isDrawn && <Picture figure={figure} isKnobLocked={isKnobLocked} />}
 

@@ -1,11 +1,13 @@
 import type { CSSProperties } from 'react';
 import { entryOf } from '../../../kernel/records';
+import { shortened } from '../../../text/width';
 import { useMessages } from '../../messages';
 import { isActiveTwice, isPromotedTwice } from '../../shared/state/health';
 import { Control } from './Control';
 import { type Chip, isHelper, isPinned, plainId } from './chips';
 import { classes, useDrawing } from './drawing';
 import { Glyph } from './Glyph';
+import { type Layout, unitOf } from './layout/layout';
 import { mechanismMessages } from './mechanism/messages';
 import { StepNumber } from './mechanism/Steps';
 import { topologyMessages } from './messages';
@@ -19,6 +21,12 @@ function detailOf(chip: Chip, isMember: boolean, isFirst: boolean, selected: str
   if (isMember) return DETAIL.groupMember;
   if (isHelper(chip)) return DETAIL.helper;
   return isFirst ? DETAIL.trouble : DETAIL.resource;
+}
+
+/** Beside a stack, a chip has one line. It shares that with its mark, and with the count of hidden chips. */
+function briefLabel({ label, machine, state }: Chip, layout: Layout): string {
+  const width = unitOf(layout, machine)?.box.width;
+  return width ? shortened(label.replace(/-clone$/, ''), width - (state === 'started' ? 48 : 62), 14) : label;
 }
 
 interface ChipProps {
@@ -91,7 +99,7 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
             (scene.isDetailed || state !== 'started') && <ResourceMark state={state} />
           )}
           {isTwice && !isRival && !scene.isDetailed && <Glyph name="warning" />}
-          {chip.label}
+          {scene.hasStacks ? briefLabel(chip, layout) : chip.label}
         </span>
         {note.length > 0 && (scene.isDetailed || !managed) && (
           <span className="chip-state" data-detail={DETAIL.resourceState}>

@@ -1,16 +1,17 @@
-import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { type ReactNode, Suspense, use, useMemo, useRef, useState } from 'react';
 import type { PublicView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { useSize } from '../../shared/ui/use-size';
 import { NOTHING_PLANNED } from '../outline/tally';
 import type { TopologyActions } from './actions';
-import { type Drawing, DrawingContext } from './drawing';
+import { classes, type Drawing, DrawingContext } from './drawing';
 import { Headline } from './Headline';
 import { layOut } from './layout/layout';
 import { Narration } from './mechanism/Narration';
 import { LazyOrders } from './orders/LazyOrders';
 import { Room } from './room/Room';
 import { type SceneOptions, sceneOf } from './scene/scene';
+import { isAboutStorage, loadStoragePicture } from './storage/load';
 import { useScrollToSelection } from './use-scroll-to-selection';
 import { useSlide } from './use-slide';
 import { useSteadyHeight } from './use-steady-height';
@@ -23,8 +24,10 @@ const NO_ACTIONS: TopologyActions = {};
 /** Without `actions` the drawing is read-only. */
 export interface TopologyProps
   extends Omit<SceneOptions, 'isFigure' | 'keepsStores'>,
-    Partial<Pick<Drawing, 'actions' | 'fencePaths' | 'selectedMachine' | 'selectedResource'>> {
+    Partial<Pick<Drawing, 'actions' | 'fencePaths' | 'selectedMachine' | 'selectedResource' | 'selectedPart'>> {
   readonly view: PublicView;
+  /** It is drawn open, whichever disk is being worked on. */
+  readonly selectedDisk?: string;
   /** In CSS px; by default that of the parent. What doesn't fit is scrolled. */
   readonly height?: number;
   /** Whether it begins with a sentence about the cluster's state. */
@@ -41,14 +44,25 @@ export interface TopologyProps
 
 /** Draws the scene of a view. It needs no engine: `sceneViewOf` makes a view of any world. */
 export function Topology(props: TopologyProps) {
+  return (
+    <Suspense fallback={<div className="topology" style={{ height: props.height }} />}>
+      <Picture {...props} />
+    </Suspense>
+  );
+}
+
+function Picture(props: TopologyProps) {
   const { view, actions = NO_ACTIONS, subject = 'cluster', plan = NOTHING_PLANNED, fencePaths } = props;
   const { headline = true, level = 'overview', selectedMachine = null, selectedResource = null, isTrimmed } = props;
-  const { aspects } = props;
+  const { aspects, selectedPart, selectedDisk } = props;
+  const keepsStores = selectedMachine === null && selectedResource === null;
+  const storage = isAboutStorage(view, { ...props, keepsStores }) ? use(loadStoragePicture()) : undefined;
+
   const { landmarks } = useMessages();
   const [box, size] = useSize<HTMLDivElement>();
   const root = useRef<HTMLDivElement>(null);
   useSlide(root);
-  useScrollToSelection(box, selectedMachine ?? selectedResource, size.height);
+  useScrollToSelection(box, selectedMachine ?? selectedResource ?? selectedPart ?? null, size.height);
 
   const [selectedOrder, selectOrder] = useState<string>();
   // An order that an undo has taken back must not open its card again when its id is reused.
@@ -57,14 +71,25 @@ export function Topology(props: TopologyProps) {
 
   const { width } = size;
   const height = useSteadyHeight(size.height);
-  const drawing = useMemo((): Drawing => {
-    const keepsStores = selectedMachine === null && selectedResource === null;
+  const { drawing, pieces } = useMemo(() => {
     const isFigure = !actions.selectResource;
-    const scene = sceneOf(view, { level, subject, plan, isTrimmed, keepsStores, isFigure, aspects });
-    const layout = layOut(view, scene, { width, height });
-    const selection = { selectedMachine, selectedResource, selectedOrder, selectOrder };
-    return { view, actions, scene, layout, subject, plan, fencePaths, ...selection };
+    const ordinary = sceneOf(view, { level, subject, plan, isTrimmed, keepsStores, isFigure, aspects });
+    const picture = storage?.layOutStorage(
+      view,
+      ordinary,
+      { width, height },
+      { plan, selectedDisk, mayScroll: selectedPart !== undefined, isFigure: aspects !== undefined },
+    );
+    const { scene, layout } = picture ?? { scene: ordinary, layout: layOut(view, ordinary, { width, height }) };
+
+    const selection = { selectedMachine, selectedResource, selectedPart, selectedOrder, selectOrder };
+    const drawing: Drawing = { view, actions, scene, layout, subject, plan, fencePaths, ...selection };
+    return { drawing, pieces: picture?.layout.storage };
   }, [
+    storage,
+    keepsStores,
+    selectedPart,
+    selectedDisk,
     view,
     actions,
     width,
@@ -82,10 +107,8 @@ export function Topology(props: TopologyProps) {
 
   const { layout } = drawing;
   const spare = Math.floor(size.height / layout.scale) - layout.margin - layout.height;
-  // A lab can open on Storage, and its student may never leave it.
-  const hasOrders = subject === 'cluster' || (subject === 'storage' && view.orders?.customers === 'lab');
-  // Above a table, the tally would push the disk and its orders out of sight.
-  const ordersLevel = subject === 'cluster' ? level : 'overview';
+  // Above a table, only a lab's own orders are worth their room.
+  const hasOrders = subject === 'cluster' && (!props.isOptional || view.orders?.customers === 'lab');
   const isDrawn = width > 0 && (layout.fits || !props.isOptional || hasOrders);
   return (
     <div className="topology" data-orders={hasOrders || undefined} style={{ height: props.height }}>
@@ -100,21 +123,21 @@ export function Topology(props: TopologyProps) {
       >
         {isDrawn && (
           <div
-            className={layout.isRow ? 'drawing is-row' : 'drawing'}
+            className={classes('drawing', layout.isRow && 'is-row', pieces && 'has-stacks')}
             data-level={level}
             data-focus={drawing.scene.focus}
             ref={root}
             style={{ marginTop: layout.margin, zoom: layout.scale, width: layout.width, height: layout.height }}
           >
             <DrawingContext value={drawing}>
-              <Room />
+              {storage && pieces ? <storage.StorageRoom pieces={pieces} /> : <Room />}
               {props.children}
             </DrawingContext>
           </div>
         )}
       </div>
       {hasOrders && (!isTrimmed || selectedOrder) && (
-        <LazyOrders view={view} actions={actions} level={ordersLevel} selected={selectedOrder} select={selectOrder} />
+        <LazyOrders view={view} actions={actions} level={level} selected={selectedOrder} select={selectOrder} />
       )}
       {props.narration && (level === 'details' || !headline) && (
         <Narration view={view} hasCause={props.hasCause} isUnderHeadline={headline || props.hasCause !== undefined} />

@@ -28,6 +28,7 @@ import './topology-panel.css';
 
 const QuorumPanel = lazy(() => import('../why/QuorumPanel'));
 const DiskPanel = lazy(() => import('../disks/DiskPanel'));
+const PartPanel = lazy(() => import('./storage/facts/PartPanel'));
 const WhyPanel = lazy(() => import('../why/WhyPanel'));
 const MachineDetails = lazy(() => import('./MachineDetails'));
 const MachineList = lazy(() => import('./MachineList'));
@@ -81,6 +82,10 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
     [actions, isBare],
   );
   const menuMachine = menu && view.machines[menu.machine];
+  const inStorage = {
+    selectedPart: selection?.kind === 'storage' ? selection.part : undefined,
+    selectedDisk: selection && 'disk' in selection ? selection.disk : undefined,
+  };
   const hasLegend = selection?.kind === 'legend';
   const isWide = width >= WIDE_FROM;
   const hasTools = hasDetails && stage.subject === 'cluster' && !copy;
@@ -128,6 +133,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
               view={view}
               actions={copy ? undefined : drawnActions}
               hasCause={isRefusalShown}
+              selection={inStorage}
               plan={copy ? undefined : plan}
             />
           </LiveClock>
@@ -149,7 +155,8 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
             narration={hasDetails && (isWide || !selection)}
             hasCause={isRefusalShown || isNoDeviceNoted}
             plan={plan}
-            isTrimmed={selection !== null && !isWide}
+            isTrimmed={selection !== null && selection.kind !== 'storage' && !isWide}
+            {...inStorage}
             selectedMachine={selection && 'machine' in selection ? selection.machine : null}
             selectedResource={selection?.kind === 'resource' ? selection.resource : null}
           />
@@ -186,6 +193,8 @@ function Selected({ actions }: { actions: TopologyActions }) {
       return <Legend />;
     case 'disk':
       return <DiskPanel id={selection.disk} />;
+    case 'storage':
+      return <PartPanel id={selection.part} />;
     case 'quorum':
       return isWhyLocked ? <WhyOff /> : <QuorumPanel />;
     case 'resource':

@@ -6,6 +6,8 @@ export interface TopologyActions {
   select?(machine: string): void;
   selectResource?(resource: string): void;
   selectDisk?(disk: string): void;
+  /** A part of the storage, and the disk that it belongs to. */
+  selectPart?(part: string, disk?: string): void;
   explainQuorum?(): void;
   openTerminal?(machine: string): void;
   powerMenu?(machine: string, at: { x: number; y: number }): void;

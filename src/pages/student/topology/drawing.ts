@@ -19,6 +19,7 @@ export interface Drawing {
   readonly fencePaths: readonly FencedNode[] | undefined;
   readonly selectedMachine: string | null;
   readonly selectedResource: string | null;
+  readonly selectedPart: string | undefined;
   readonly selectedOrder: string | undefined;
   selectOrder(order: string | undefined): void;
 }

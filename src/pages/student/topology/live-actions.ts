@@ -9,6 +9,7 @@ export function liveActions(onCut: (cut: Cut | null) => void) {
     select: (machine) => sessionActions.select({ kind: 'machine', machine }),
     selectResource: (resource) => sessionActions.select({ kind: 'resource', resource }),
     selectDisk: (disk) => sessionActions.select({ kind: 'disk', disk }),
+    selectPart: (part, disk) => sessionActions.select({ kind: 'storage', part, disk }),
     explainQuorum: () => sessionActions.select({ kind: 'quorum' }),
     openTerminal: act.showTerminal,
     setCustomers: act.customers,

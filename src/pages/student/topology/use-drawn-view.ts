@@ -33,6 +33,7 @@ export function useDrawnView(): PublicView {
         view.orders,
         view.canStartCustomers,
         disks,
+        view.storage,
         faults,
         blocks,
         repairs,

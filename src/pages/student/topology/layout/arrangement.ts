@@ -9,6 +9,10 @@ import { type Panel, panelOf, powerRail } from './ports';
 /** A piece of equipment in its place. */
 export interface Unit extends Equipment, Panel {
   readonly box: Box;
+  /** Keeps its text clear of the stack or the disks that are drawn inside it. */
+  readonly padding?: { readonly paddingTop?: number; readonly paddingBottom?: number };
+  /** It has room only for its name, which runs downwards. */
+  readonly isFolded?: boolean;
 }
 
 /** A network's trunk or a source of power, which runs along the machines. */
@@ -28,6 +32,10 @@ export interface PlacedClient extends Client {
 
 export interface PlacedStore extends Store {
   readonly box: Box;
+  /** Where its name and its orders go, from its own corner, if its contents are drawn too. */
+  readonly inside?: { readonly name: Box; readonly orders: Box };
+  /** Nothing exports or uses it. */
+  readonly isIdle?: boolean;
 }
 
 export interface Arrangement extends Size {

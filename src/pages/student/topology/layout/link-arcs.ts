@@ -61,7 +61,9 @@ function arcsBetween(
     const isSilent = link.state === 'up' && first.site && !(a.cluster && b.cluster);
     const share = layout.isRow || isNamed ? (at + 0.5) / networks.length : shareBesideVotes(scene);
     const route =
-      isPair || scene.isDetailed ? routeOf(layout, first, second, share) : arcRoute(layout, first, second, CUT_REACH);
+      isPair || scene.isDetailed || scene.hasStacks
+        ? routeOf(layout, first, second, share)
+        : arcRoute(layout, first, second, CUT_REACH);
     // A figure of one mechanism draws no cables, so its link shows that one is pulled.
     const isPulled = scene.focus && [...a.nics, ...b.nics].some((nic) => nic.network === link.network && !nic.plugged);
     const state = isSilent ? 'idle' : link.state;

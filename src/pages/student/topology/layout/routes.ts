@@ -27,7 +27,8 @@ export function clientRoute(layout: Layout, scene: Scene, client: PlacedClient, 
   const { box } = client;
   if (layout.isRow) {
     const from: Point = [centreOf(box), bottomOf(box) + CLEARANCE];
-    if (!unit) return [from, [from[0], from[1] + LOOSE_LENGTH.row]];
+    const machinesTop = layout.units[0]?.box.top ?? Number.POSITIVE_INFINITY;
+    if (!unit) return [from, [from[0], Math.min(from[1] + LOOSE_LENGTH.row, machinesTop)]];
 
     // The votes may stand above the rest of the machine.
     if (scene.hasVotes) return descent(from, [rightOf(unit.box) - 2 * LANE, unit.box.top]);

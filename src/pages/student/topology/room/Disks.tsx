@@ -1,5 +1,6 @@
 import { groupBy } from '../../../../kernel/group';
 import { entryOf } from '../../../../kernel/records';
+import { shortened } from '../../../../text/width';
 import type { DiskAccess, DiskView } from '../../../../views/disk-view';
 import { useMessages } from '../../../messages';
 import { diskLabel, keysText, rivalWriters, troubleText } from '../../disks/disk-state';
@@ -36,7 +37,7 @@ export function Disks({ unit }: { unit: Unit }) {
 }
 
 /** A disk's name and state. A click opens its facts. */
-export function Disk({ disk }: { disk: DiskView }) {
+export function Disk({ disk, width }: { disk: DiskView; width?: number }) {
   const t = useMessages(diskMessages);
   const room = useMessages(roomMessages);
   const { view, scene, subject, actions } = useDrawing();
@@ -52,7 +53,14 @@ export function Disk({ disk }: { disk: DiskView }) {
   const use = isOffline ? room.offline : writers.length === 1 && room.oneWriter(writers.join());
   // Beside a disk that is in use, the idle ones are the subject of Storage.
   const isIdle = !hasTrouble && disk.keys.length === 0 && disk.users.every(({ access }) => access === 'attached');
-  const select = isIdle && view.disks.some((each) => writersOf(each).length > 0) ? undefined : actions.selectDisk;
+  const isAside = isIdle && view.disks.some((each) => writersOf(each).length > 0);
+  const { selectDisk, selectPart } = actions;
+  // The picture of storage has the disk's contents already, so its facts there are brief.
+  const select = scene.hasStacks
+    ? selectPart && ((id: string) => selectPart(id, id))
+    : isAside
+      ? undefined
+      : selectDisk;
   return (
     <Control
       className={classes('disk', isInUse && 'is-in-use', isOffline && 'is-offline', hasTrouble && 'is-at-risk')}
@@ -64,7 +72,7 @@ export function Disk({ disk }: { disk: DiskView }) {
     >
       <Cylinder />
       <span>
-        <b>{disk.name}</b>{' '}
+        <b>{width ? shortened(disk.name, width, 14) : disk.name}</b>{' '}
         {hasTrouble && (scene.isDetailed || unfenced) && (
           // Its words give way one by one, before the disk itself does.
           <strong data-detail={DETAIL.timer}>
@@ -92,7 +100,7 @@ export function Disk({ disk }: { disk: DiskView }) {
 /** The shared disks that a machine uses, or is kept from. */
 export function DiskUse({ machine }: { machine: string }) {
   const t = useMessages(diskMessages);
-  const { view, subject } = useDrawing();
+  const { view } = useDrawing();
   const uses = view.disks.flatMap((disk) => {
     const access = disk.users.find((user) => user.machine === machine)?.access ?? 'attached';
     if (access === 'attached') return [];
@@ -105,7 +113,7 @@ export function DiskUse({ machine }: { machine: string }) {
 
   return [...groupBy(uses, ({ access, tone }) => `${access} ${tone}`)].map(([key, alike]) => {
     const { access, tone } = alike[0] as (typeof uses)[number];
-    const isOrdinary = tone === 'storage' && subject !== 'storage';
+    const isOrdinary = tone === 'storage';
     return (
       <Tag
         key={key}

@@ -23,7 +23,7 @@ import { WitnessTags } from './WitnessTags';
 
 /** Below these heights a machine has less padding, then one line of text, and then smaller type. */
 const HEIGHT = { low: 76, slim: 62, thin: 36 } as const;
-/** Below this width a figure's machine has room only for its name. */
+/** Below this width a machine has room only for its name. */
 const NARROW = 120;
 
 const sizeClass = ({ box: { height } }: Unit) =>
@@ -73,7 +73,8 @@ function Server({ unit, machine }: ServerProps) {
           'chassis card',
           `state-${state}`,
           sizeClass(unit),
-          scene.focus && unit.box.width < NARROW && 'is-narrow',
+          (scene.focus || scene.hasStacks) && unit.box.width < NARROW && 'is-narrow',
+          unit.isFolded && 'is-folded',
           isServing && 'is-serving',
           isApart && 'is-apart',
           (power === 'off' || power === 'crashed') && 'is-dark',
@@ -85,7 +86,7 @@ function Server({ unit, machine }: ServerProps) {
         data-power={power}
         data-kind={unit.kind}
         data-side={scene.sides.get(name)}
-        style={unit.box}
+        style={{ ...unit.box, ...unit.padding }}
       >
         <Fitted size={unit.box} unrendered={omitted} neighbours={`${wait?.kind} ${power} ${machine.fence?.state}`}>
           <Nameplate unit={unit} machine={machine} />
@@ -96,7 +97,7 @@ function Server({ unit, machine }: ServerProps) {
           <FenceTags unit={unit} machine={machine} />
           <ConstraintTags machine={name} />
           <ReplicaTags machine={name} />
-          <DiskUse machine={name} />
+          {!scene.hasStacks && <DiskUse machine={name} />}
           <WitnessTags witness={machine} />
           <PlannedParts unit={unit} />
           {wait && scene.isDetailed && <Countdown wait={wait} />}

@@ -94,6 +94,7 @@ export function Nameplate({ unit, machine }: ServerProps) {
       )}
       {purpose &&
         !scene.focus &&
+        (!scene.hasStacks || scene.hasServices) &&
         (scene.isDetailed || (purpose !== core.state.running && !machine.serving?.includes('keepalived'))) && (
           <span className="card-note" data-detail={DETAIL.step}>
             {purpose}

@@ -1,8 +1,10 @@
+import type { CSSProperties } from 'react';
+import type { MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { Control } from '../Control';
 import { classes, useDrawing } from '../drawing';
 import { socketPoint } from '../layout/cable-routes';
-import { portLabel, type Socket } from '../layout/ports';
+import { type Port, portLabel, type Socket } from '../layout/ports';
 import { topologyMessages } from '../messages';
 import { cableStyle, isDim, portState } from './cable-look';
 import { roomMessages } from './messages';
@@ -12,12 +14,11 @@ const TARGET = 28;
 /** With this much room between them, the sockets have their names beside them. */
 const LABELLED_FROM = { row: 40, column: 15 } as const;
 
-/** A server's network ports with their plugs. A click pulls the cable, or plugs it in again. */
+/** A server's network ports with their plugs. */
 export function Ports({ unit, machine }: ServerProps) {
-  const t = useMessages(topologyMessages).topology;
   const room = useMessages(roomMessages);
   const drawing = useDrawing();
-  const { view, scene, layout, actions } = drawing;
+  const { scene, layout } = drawing;
 
   const breadth = Math.min(TARGET, unit.pitch);
   const styleOf = (socket: Socket) => {
@@ -33,24 +34,9 @@ export function Ports({ unit, machine }: ServerProps) {
   const bmcLabel = isBmcOn ? room.bmcOf(machine.name) : `${machine.name}: ${room.fault.bmc}`;
   return (
     <>
-      {unit.ports.map((port) => {
-        const { nic, network } = port;
-        const toggle = isDim(drawing, network) ? undefined : actions.toggleCable;
-        const facts = [nic.name, ...nic.addresses, !nic.plugged && t.unplugged].filter(Boolean).join(' ');
-        const label = `${toggle ? (nic.plugged ? t.cut : t.plug)(machine.name, network) : machine.name} (${facts})`;
-        return (
-          <Control
-            key={nic.name}
-            className={`plug plug-${portState(view, machine, port)}`}
-            style={styleOf(port)}
-            aria-label={label}
-            title={label}
-            onClick={toggle && (() => toggle(machine.name, nic))}
-          >
-            {isLabelled && <small>{portLabel(nic)}</small>}
-          </Control>
-        );
-      })}
+      {unit.ports.map((port) => (
+        <Plug key={port.nic.name} machine={machine} port={port} style={styleOf(port)} isLabelled={isLabelled} />
+      ))}
       {unit.bmc && (
         <Control
           className={classes('plug is-bmc', isBmcOn ? 'plug-up' : 'plug-down')}
@@ -62,5 +48,36 @@ export function Ports({ unit, machine }: ServerProps) {
         </Control>
       )}
     </>
+  );
+}
+
+interface PlugProps {
+  readonly machine: MachineView;
+  readonly port: Pick<Port, 'nic' | 'network'>;
+  readonly style: CSSProperties;
+  readonly isLabelled: boolean;
+  /** It is on its machine's upper edge. */
+  readonly isUpward?: boolean;
+}
+
+/** A click pulls the cable, or plugs it in again. */
+export function Plug({ machine, port, style, isLabelled, isUpward }: PlugProps) {
+  const t = useMessages(topologyMessages).topology;
+  const drawing = useDrawing();
+  const { nic, network } = port;
+
+  const toggle = isDim(drawing) ? undefined : drawing.actions.toggleCable;
+  const facts = [nic.name, ...nic.addresses, !nic.plugged && t.unplugged].filter(Boolean).join(' ');
+  const label = `${toggle ? (nic.plugged ? t.cut : t.plug)(machine.name, network) : machine.name} (${facts})`;
+  return (
+    <Control
+      className={classes(`plug plug-${portState(drawing.view, machine, port)}`, isUpward && 'is-upward')}
+      style={style}
+      aria-label={label}
+      title={label}
+      onClick={toggle && (() => toggle(machine.name, nic))}
+    >
+      {isLabelled && <small>{portLabel(nic)}</small>}
+    </Control>
   );
 }

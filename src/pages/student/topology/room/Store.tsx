@@ -37,23 +37,33 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
   const isNamed = kind === 'copy' && !(layout.isRow && above && centreOf(above) === centreOf(box));
   const inside = { left: INSET, top: 2 * LID + 2, width: box.width - 2 * INSET, height: box.height - 3 * LID - 4 };
   const lines = Number(isNamed || disk !== undefined);
-  const name = { ...inside, height: orders || !disk ? lines * NAME_HEIGHT : inside.height };
-  const contents = { ...inside, top: name.top + name.height, height: inside.height - name.height };
+  const name = store.inside?.name ?? { ...inside, height: orders || !disk ? lines * NAME_HEIGHT : inside.height };
+  const contents = store.inside?.orders ?? {
+    ...inside,
+    top: name.top + name.height,
+    height: inside.height - name.height,
+  };
   const unreadable = orders?.dormant ? undefined : orders?.unreadable && t.unreadable[orders.unreadable];
   return (
     // biome-ignore lint/a11y/useSemanticElements: a drawing, not a form
     <div
-      className={classes('store', isOff && 'is-off', isAtRisk && 'is-at-risk', hasDiverged && 'has-diverged')}
+      className={classes(
+        'store',
+        isOff && 'is-off',
+        store.isIdle && 'is-idle',
+        isAtRisk && 'is-at-risk',
+        hasDiverged && 'has-diverged',
+      )}
       style={box}
       role="group"
       aria-label={kind === 'copy' ? t.card.diskOf(machine) : t.card.sharedDisk}
       title={unreadable}
       data-side={kind === 'copy' ? scene.sides.get(machine) : undefined}
     >
-      <Drum size={box} isCracked={isDamaged} />
-      {lines > 0 && (
+      <Drum size={box} isCracked={isDamaged && !batches.some(({ kind }) => kind === 'lost')} />
+      {name.height > 0 && (
         <div className="store-name" style={name}>
-          <Fitted size={name}>{disk ? <Disk disk={disk} /> : machine}</Fitted>
+          <Fitted size={name}>{disk ? <Disk disk={disk} width={store.inside?.name.width} /> : machine}</Fitted>
         </div>
       )}
       {batches.length > 0 && <OrderTiles batches={batches} box={contents} />}

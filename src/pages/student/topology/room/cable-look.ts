@@ -7,14 +7,13 @@ import type { Port } from '../layout/ports';
 
 const COLOURS = 5;
 
-/** Networks that have nothing to do with the subject recede. */
-export const isDim = ({ view, subject }: Drawing, network: string): boolean =>
-  subject === 'fencing' || (subject === 'storage' && !view.disks.some((disk) => disk.network === network));
+/** Networks recede where fencing is the subject. */
+export const isDim = ({ subject }: Drawing): boolean => subject === 'fencing';
 
 /** The colour of a network or, without one, of power. A lone network needs none of its own. */
 export function cableStyle(drawing: Drawing, network: string | undefined): CSSProperties {
   if (network === undefined) return { '--cable': 'var(--cord)' } as CSSProperties;
-  if (drawing.scene.networks.size < 2 || isDim(drawing, network)) return {};
+  if (drawing.scene.networks.size < 2 || isDim(drawing)) return {};
 
   return {
     '--cable': `var(--cable-${Object.keys(drawing.view.networks).indexOf(network) % COLOURS})`,
@@ -24,7 +23,7 @@ export function cableStyle(drawing: Drawing, network: string | undefined): CSSPr
 export function portState(
   view: PublicView,
   { power }: MachineView,
-  { nic, network }: Port,
+  { nic, network }: Pick<Port, 'nic' | 'network'>,
 ): 'up' | 'down' | 'unplugged' {
   if (!nic.plugged) return 'unplugged';
   return nic.up && power === 'running' && entryOf(view.networks, network)?.active ? 'up' : 'down';

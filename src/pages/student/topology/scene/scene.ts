@@ -50,6 +50,8 @@ export interface Scene {
   readonly hasVotes: boolean;
   /** The clusters have their names and tickets above them. */
   readonly hasTitles: boolean;
+  /** Each machine's storage is drawn as a stack inside it. */
+  readonly hasStacks?: boolean;
 }
 
 export const equipmentIn = (sections: readonly Section[]): Equipment[] =>
@@ -123,7 +125,7 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
   const isCluster = subject === 'cluster';
   const aspects = options.aspects ?? aspectsOf(view);
 
-  const stores = isCluster || subject === 'storage' ? storesOf(view) : [];
+  const stores = isCluster ? storesOf(view) : [];
   const shelved = isTrimmed && !options.keepsStores ? [] : stores;
   const sections = shownSections(view, shelved, plan, isDetailed || subject === 'hypervisor');
   const equipment = equipmentIn(sections);

@@ -6,7 +6,7 @@ import { InlineCode } from '../../../shared/ui/InlineCode';
 import type { TopologyActions } from '../actions';
 import { Control } from '../Control';
 import styles from './diagram-outline.module.css';
-import { foldCells, outlineNotes, outlineRows } from './fold';
+import { foldCells } from './fold';
 import { Marks, Name } from './Marks';
 import { subjectMessages } from './messages';
 import { RowSymbol } from './RowSymbol';
@@ -24,7 +24,7 @@ export function DiagramOutline({ subject, diagram, actions }: OutlineProps) {
   const t = useMessages(subjectMessages);
   const box = useRef<HTMLDivElement>(null);
   const tabIndex = useScrollStop(box);
-  const rows = outlineRows(diagram.rows);
+  const { rows } = diagram;
   useScrollToTrouble(box, rows);
   const troubled = diagram.servers.filter(({ marks }) =>
     marks.some(({ tone, isLost }) => isLost || tone === 'warn' || tone === 'bad'),
@@ -70,7 +70,7 @@ function Entry({
         <RowSymbol kind={kind} />
         {label} {name && <Name text={name} />}
       </Control>{' '}
-      <Marks marks={isLost ? [{ id: 'lost', tone: 'bad', text: t.lost }] : outlineNotes(row)} />
+      <Marks marks={isLost ? [{ id: 'lost', tone: 'bad', text: t.lost }] : row.notes} />
       {foldCells(row).map(({ machines, marks }) => (
         <span key={machines[0]} className={styles.seen}>
           <span title={machines.join(', ')}>{isEverywhere(machines) ? t.all : machines.join(', ')}</span>{' '}

@@ -8,6 +8,7 @@ import { InlineCode } from '../../../shared/ui/InlineCode';
 import { Glyph } from '../Glyph';
 import type { StageLevel } from '../stage-level';
 import { subjectMessages } from './messages';
+import { subjectAt } from './offered';
 import { shownRefusals } from './shown-refusals';
 import { chooseStage, type Stage } from './use-stage';
 import './refusal-strip.css';
@@ -86,7 +87,7 @@ export default function Refusals({ stage, level, onShow }: RefusalsProps) {
         <span className="refusal-look">
           {t.look} <code>{`${look.machine}# ${look.command}`}</code>
         </span>
-        {subject && stage.subject === 'cluster' && (
+        {subject && subjectAt(level, subject) !== 'cluster' && stage.subject === 'cluster' && (
           <button type="button" className="refusal-subject" onClick={() => chooseStage({ subject })}>
             {show(subjects[subject])}
           </button>

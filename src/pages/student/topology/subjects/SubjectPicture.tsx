@@ -12,7 +12,7 @@ import type { TopologyActions } from '../actions';
 import { classes } from '../drawing';
 import { Narration } from '../mechanism/Narration';
 import type { StageLevel } from '../stage-level';
-import { Topology } from '../Topology';
+import { Topology, type TopologyProps } from '../Topology';
 import { DiagramOutline } from './DiagramOutline';
 import { FailedResources } from './FailedResources';
 import { Marks } from './Marks';
@@ -41,23 +41,28 @@ interface PictureProps {
   readonly actions: TopologyActions | undefined;
 }
 
+interface SubjectProps extends PictureProps {
+  readonly diagram: Diagram | undefined;
+  readonly plan?: Plan;
+  readonly selection: Pick<TopologyProps, 'selectedPart' | 'selectedDisk'>;
+}
+
 const hasBrokenPath = ({ fencing }: Diagram): boolean =>
   fencing?.nodes.some(({ paths }) => paths.some(({ problem }) => problem)) ?? false;
 
 /** A subject other than the cluster: the room with its part lit, and its details. A long table leaves the room no space. */
-export default function SubjectPicture({
-  diagram,
-  plan,
-  ...props
-}: PictureProps & { diagram: Diagram | undefined; plan?: Plan }) {
+export default function SubjectPicture({ diagram, plan, selection, ...props }: SubjectProps) {
   const [frame, { height }] = useSize<HTMLDivElement>();
   const hasDetails = props.level === 'details';
-  const { toggleCable, powerMenu } = props.actions ?? {};
+  const { toggleCable, selectPart, powerMenu } = props.actions ?? {};
+  const isStorage = props.subject === 'storage';
   // A subject offers only what it lights up.
   const roomActions = useMemo(
-    () => (props.subject === 'storage' ? { toggleCable } : { powerMenu }),
-    [props.subject, toggleCable, powerMenu],
+    () => (isStorage ? { toggleCable, selectPart } : { powerMenu }),
+    [isStorage, toggleCable, selectPart, powerMenu],
   );
+  // Above the storage's table stands the picture of the overview.
+  const room = isStorage ? ({ subject: 'cluster', level: 'overview', ...selection } as const) : undefined;
   return (
     <div className="topology subject-picture" ref={frame} data-subject={props.subject} aria-busy={!diagram}>
       {diagram && (
@@ -67,7 +72,7 @@ export default function SubjectPicture({
               <FencePicture level={props.level} view={props.view} plan={plan} fencing={diagram.fencing} />
             ) : (
               <>
-                <Topology {...props} actions={roomActions} plan={plan} headline={false} isOptional />
+                <Topology {...props} {...room} actions={roomActions} plan={plan} headline={false} isOptional />
                 {hasDetails ? (
                   <DiagramTable {...props} diagram={diagram} height={height} />
                 ) : (

@@ -13,6 +13,10 @@ const TOOLS = {
   hypervisor: /\b(virsh|virt-\w+|qemu-img|nmcli|nmtui)\b/,
 };
 
+/** The overview draws the storage with the cluster. Its table is one of the details. */
+export const subjectAt = (level: StageLevel, subject: StageSubject): StageSubject =>
+  level === 'overview' && subject === 'storage' ? 'cluster' : subject;
+
 /** The subjects in which there is something to see: those of the lab, and in detail those that the student has worked on. */
 export function subjectsOf(
   view: PublicView,
@@ -22,7 +26,7 @@ export function subjectsOf(
 ): StageSubject[] {
   const labSubject = view.labs.find(({ id }) => id === view.labId)?.subject;
   const basic = SUBJECTS.filter((subject) => ['cluster', shown, labSubject].includes(subject));
-  if (level === 'overview') return basic;
+  if (level === 'overview') return basic.filter((subject) => subjectAt(level, subject) === subject);
 
   const hasStorage =
     view.disks.length > 0 ||

@@ -8,7 +8,9 @@ import { engine } from '../../../shared/state/engine';
 import { useLabModes } from '../../../shared/state/lab-modes';
 import { sessionActions, useSession } from '../../../shared/state/session';
 import { useSettings } from '../../../shared/state/settings';
+import { useStageLevel } from '../stage-level';
 import { useVisibleView } from '../use-visible-view';
+import { subjectAt } from './offered';
 
 type Choice = Partial<Pick<StageRequest, 'subject' | 'reboot'>>;
 
@@ -36,8 +38,10 @@ export function useStage(): Stage {
   const labWithModes = useSession(({ view }) => (view.lab?.hasChallenge ? view.lab.id : ''));
   const isChallenge = useLabModes((modes) => entryOf(modes, labWithModes) === 'challenge');
   const isPlaying = useSession(({ view }) => view.playback !== null);
+  const level = useStageLevel();
 
-  const subject: StageSubject = (isOffered && (choice.subject ?? labSubject)) || 'cluster';
+  const chosen: StageSubject = (isOffered && (choice.subject ?? labSubject)) || 'cluster';
+  const subject = subjectAt(level, chosen);
   const canReboot = isOffered && !isChallenge && !isPlaying;
   const reboot = canReboot ? choice.reboot : undefined;
   useEffect(() => {

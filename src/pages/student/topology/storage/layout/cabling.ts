@@ -1,0 +1,165 @@
+/** The wires from the nodes down to the arrays: straight to their doors, or through the networks' switches. */
+import type { PublicView } from '../../../../../engine/view';
+import { entryOf } from '../../../../../kernel/records';
+import { textWidth } from '../../../../../text/width';
+import type { Unit } from '../../layout/arrangement';
+import { type Box, bottomOf, centreOf, lengthOf, type Point } from '../../layout/geometry';
+import { cabledNics } from '../../layout/ports';
+import { linkBetween } from '../../links';
+import { type Connection, strongestFlow } from '../scene/connections';
+import type { StorageScene } from '../scene/scene';
+import { entryAt, type PlacedArray } from './arrays';
+import { asBus } from './bus';
+import { boxAround, type Frame, joined, type Line, type Pieces, type Plug, slotIn } from './parts';
+import { CUT, elbow, elbows, flowOf, toneOf, type WireOptions, wireOf } from './routes';
+
+const SWITCH_HEIGHT = 24;
+/** From a switch down to an array. */
+const TRUNK = 46;
+const BOND_PITCH = 22;
+
+/** The room between the nodes and the arrays, with everything that is to be wired there. */
+export interface Zone {
+  readonly box: Box;
+  readonly units: readonly Unit[];
+  readonly arrays: readonly PlacedArray[];
+}
+
+/** The cables of a bond are side by side. */
+function plugsAt({ machine }: Pick<Unit, 'machine'>, network: string, [x, y]: Point, isUpward: boolean): Plug[] {
+  if (!machine) return [];
+
+  const nics = cabledNics(machine).filter((each) => each.network === network);
+  return nics.map((each, at) => ({
+    ...each,
+    machine: machine.name,
+    at: [x + (at - (nics.length - 1) / 2) * BOND_PITCH, y],
+    isUpward,
+  }));
+}
+
+/** Besides those of the storage, a cable that is pulled is drawn, so that it can be plugged in again. */
+function nodePlugs(unit: Unit, networks: readonly string[]): Plug[] {
+  const { box, machine } = unit;
+  const pulled = (machine ? cabledNics(machine) : []).flatMap(({ nic, network }) => (nic.plugged ? [] : network));
+  const others = [...new Set(pulled)].filter((name) => !networks.includes(name));
+
+  return [
+    ...networks.flatMap((name, at) => plugsAt(unit, name, [slotIn(box, at, networks.length), bottomOf(box)], false)),
+    ...others.flatMap((name, at) => plugsAt(unit, name, [box.left + 14 + at * BOND_PITCH, bottomOf(box)], false)),
+  ];
+}
+
+function plugOn(plugs: readonly Plug[], machine: string, network: string | null): Plug | undefined {
+  const own = plugs.filter((plug) => plug.machine === machine && plug.network === network);
+  return own.find(({ nic }) => nic.plugged) ?? own[0];
+}
+
+function optionsFor(view: PublicView, connection: Connection, plug: Plug | undefined, zone: Zone): WireOptions {
+  const { machine, to, network, state } = connection;
+  const client = entryOf(view.machines, machine);
+  const server = entryOf(view.machines, to);
+  const isCut = client && server && network && linkBetween(view, client, server, network).state === 'cut';
+
+  // Until a disk has contents, the sessions are the subject.
+  const isSubject = zone.arrays.every(({ disks }) => disks.every(({ isOpen }) => !isOpen));
+  const holdsLocks = state === 'known' && view.storage.locks.some(({ holder }) => holder === machine);
+  if (plug && !plug.nic.plugged) return { cut: 'start' };
+  if (holdsLocks) return { rest: 'held' };
+  return { cut: isCut ? 'end' : undefined, rest: isSubject ? 'plain' : 'idle' };
+}
+
+function startOf({ machine, network }: Connection, plugs: readonly Plug[], { units, box }: Zone): Point {
+  const unit = units.find(({ key }) => key === machine);
+  return plugOn(plugs, machine, network)?.at ?? [centreOf(unit?.box ?? box), box.top];
+}
+
+function directWires(view: PublicView, connections: readonly Connection[], plugs: readonly Plug[], zone: Zone): Pieces {
+  const { box, arrays } = zone;
+  const ends = connections.map((connection): [Point, Point] => {
+    const array = arrays.find(({ key }) => key === connection.to);
+    return [startOf(connection, plugs, zone), [array ? entryAt(array, connection) : centreOf(box), bottomOf(box)]];
+  });
+
+  const routes = elbows(ends, box.top + Math.min(CUT + 4, box.height / 2), bottomOf(box) - 18);
+  return joined(
+    ...connections.map((connection, at) => {
+      const plug = plugOn(plugs, connection.machine, connection.network);
+      return wireOf(connection, routes[at] ?? [], optionsFor(view, connection, plug, zone));
+    }),
+  );
+}
+
+/** One network's switch, the nodes' wires to it, and its cable to each array. */
+function switchedWires(view: PublicView, storage: StorageScene, network: string, plugs: readonly Plug[], zone: Zone) {
+  const { box, arrays } = zone;
+  const index = storage.networks.indexOf(network);
+  const count = storage.networks.length;
+  const x = slotIn(box, index, count);
+  const top = bottomOf(box) - TRUNK - SWITCH_HEIGHT;
+  const lane = top - 12 - 12 * index;
+
+  const own = storage.connections.filter((each) => each.network === network);
+  const flowTo = (wires: readonly Connection[]) => strongestFlow(wires.map(flowOf).filter((flow) => flow !== 'failed'));
+  const wires = own.map((connection) => {
+    const options = optionsFor(view, connection, plugOn(plugs, connection.machine, network), zone);
+    const route = elbow(startOf(connection, plugs, zone), lane, [x, top]);
+    return wireOf(connection, route, options);
+  });
+
+  const trunks = arrays.map((array): Partial<Pieces> => {
+    const end: Point = [entryAt(array, { machine: '', network }), bottomOf(box)];
+    const sockets = plugsAt(array.equipment ?? {}, network, end, true);
+    const plug = plugOn(sockets, array.key, network);
+    const points = elbow([x, top + SWITCH_HEIGHT], top + SWITCH_HEIGHT + 8 + 4 * index, plug?.at ?? end);
+    const isDown =
+      array.equipment?.machine?.power === 'running' &&
+      plug &&
+      !plug.nic.master &&
+      !(plug.nic.up && plug.nic.addresses.length > 0);
+    const isCut = isDown || plug?.nic.plugged === false || !entryOf(view.networks, network)?.active;
+    const flow = flowTo(own.filter(({ to, state }) => to === array.key && state === 'up'));
+
+    const line: Line = { points, tone: toneOf(flow), cutAt: isCut ? lengthOf(points) - CUT - 8 : undefined };
+    return {
+      lines: [line],
+      plugs: sockets,
+      marks: flow === 'writes' ? [{ kind: 'write', at: [end[0], end[1] - 28] }] : [],
+    };
+  });
+
+  const width = Math.min(box.width / count - 8, Math.max(88, textWidth(network, 14) + 20));
+  const frame: Frame = {
+    kind: 'switch',
+    name: network,
+    box: boxAround([x, top + SWITCH_HEIGHT / 2], width, SWITCH_HEIGHT),
+    tone: toneOf(flowTo(own)),
+  };
+  const pieces = joined(...wires, ...trunks, { frames: [frame] });
+  return { ...pieces, lines: asBus(pieces.lines) };
+}
+
+export function placeCabling(view: PublicView, storage: StorageScene, zone: Zone): Pieces {
+  const { networks, connections, hasSwitches } = storage;
+  const plugs = zone.units.flatMap((unit) => nodePlugs(unit, networks));
+  const direct = connections.filter(({ network }) => !hasSwitches || !networks.includes(network ?? ''));
+  const switched = hasSwitches ? networks.map((network) => switchedWires(view, storage, network, plugs, zone)) : [];
+
+  // A pulled cable that no session runs over still hangs from its plug.
+  const loose = plugs
+    .filter(
+      (plug) => !plug.nic.plugged && !connections.some((each) => plugOn(plugs, each.machine, each.network) === plug),
+    )
+    .map(
+      ({ at: [x, y] }): Line => ({
+        points: [
+          [x, y],
+          [x, y + CUT + 6],
+        ],
+        tone: 'idle',
+        cutAt: 4,
+      }),
+    );
+
+  return joined(directWires(view, direct, plugs, zone), ...switched, { plugs, lines: loose });
+}

@@ -1,0 +1,52 @@
+/** The row of nodes. Where they don't all fit, those that nothing concerns are folded. */
+import type { PublicView } from '../../../../../engine/view';
+import { beginsIsland, PADDING } from '../../layout/arrangement';
+import { clamp, sum } from '../../layout/geometry';
+import type { Equipment } from '../../scene/equipment';
+import type { StorageScene } from '../scene/scene';
+import { isUser } from '../scene/stacks';
+
+const CARD = { min: 78, max: 180, folded: 28 } as const;
+const GAP = { min: 6, max: 28, pair: 56, island: 30 } as const;
+
+export interface Column {
+  readonly left: number;
+  readonly width: number;
+  readonly isFolded: boolean;
+}
+
+/** A machine in trouble comes first, and then one that uses a disk. */
+function concernFor({ storage }: PublicView, { key, machine }: Equipment): number {
+  const isTroubled = machine !== undefined && !['member', 'running'].includes(machine.state);
+  const users = storage.layers.filter((layer) => layer.machine === key && isUser(layer));
+  const isStopped = users.some(({ state }) => state !== 'used');
+
+  return 2 * Number(users.length > 0) + 2 * Number(isStopped) + 3 * Number(isTroubled);
+}
+
+/** Undefined if they don't fit even when folded. */
+export function columnsOf(view: PublicView, { scene, nodes }: StorageScene, width: number): Column[] | undefined {
+  const room = width - 2 * (scene.hasVotes ? 2 * PADDING : PADDING + 2);
+  const cuts = [...scene.networks.values()].flatMap(({ pairs }) => pairs.map(String));
+  const borders = scene.sections
+    .flatMap((section) => section.equipment.map((_, at) => beginsIsland(section, at)))
+    .map((isBorder, at) => isBorder || cuts.includes(`${nodes[at - 1]?.key},${nodes[at]?.key}`));
+  const spare = (room - nodes.length * 122) / Math.max(1, nodes.length - 1);
+  const usual = nodes.length === 2 ? clamp(spare, 24, GAP.pair) : clamp(spare, GAP.min, GAP.max);
+  const gaps = borders.map((isBorder, at) => (at === 0 ? 0 : Math.max(usual, isBorder ? GAP.island : 0)));
+
+  const cards = room - sum(gaps);
+  const open = Math.min(nodes.length, Math.floor((cards - nodes.length * CARD.folded) / (CARD.min - CARD.folded)));
+  if (open < 1) return undefined;
+
+  const shown = nodes.toSorted((a, b) => concernFor(view, b) - concernFor(view, a)).slice(0, open);
+  const card = Math.min(CARD.max, Math.floor((cards - (nodes.length - open) * CARD.folded) / open));
+  const widths = nodes.map((node) => (shown.includes(node) ? card : CARD.folded));
+  const start = (width - sum(widths) - sum(gaps)) / 2;
+
+  return widths.map((each, at) => ({
+    left: Math.round(start + sum(gaps.slice(0, at + 1)) + sum(widths.slice(0, at))),
+    width: each,
+    isFolded: each === CARD.folded,
+  }));
+}

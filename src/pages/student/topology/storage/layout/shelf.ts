@@ -1,0 +1,110 @@
+/** Below the wires: the arrays side by side, or else the copies of a mirror. */
+import type { PublicView } from '../../../../../engine/view';
+import type { StackLayer } from '../../../../../views/storage/storage-view';
+import type { PlacedStore, Range, Unit } from '../../layout/arrangement';
+import { type Box, bottomOf, centreOf, grown } from '../../layout/geometry';
+import type { DiskArray, StorageScene } from '../scene/scene';
+import { isUser } from '../scene/stacks';
+import { isGuarded, placeArray, placeWays } from './arrays';
+import { bandRanges, diskHeight, placeContents, placeDisks, storeOf } from './disks';
+import { placeDoors, placeFooter } from './doors';
+import { joined } from './parts';
+import { NO_PANEL } from './sky';
+
+const GAP = 8;
+const NAMEPLATE = 34;
+const FOOTER = 28;
+const PLANNED_HEIGHT = 84;
+const COPY_WIDTH = 156;
+
+const NONE: Range = [0, 0];
+
+/** A server's own devices for its disks. Once a disk is open, only what it has mounted is of interest. */
+function ownDevices({ storage }: PublicView, { key }: DiskArray, isAnyOpen: boolean): StackLayer[] {
+  const layers = storage.layers.filter(({ machine, disks }) => machine === key && disks.length > 0);
+  return layers.filter((layer) => (isAnyOpen ? isUser(layer) : layer.kind === 'device'));
+}
+
+/** The heights of the shelf's bands, and how they add up. */
+export function shelfBands(view: PublicView, { scene, arrays }: StorageScene) {
+  const disks = arrays.flatMap((array) => array.disks);
+  const isAnyOpen = disks.some(({ isOpen }) => isOpen);
+  const isBuilt = arrays.some(
+    ({ disks, targets, equipment }) => disks.length + targets.length > 0 || equipment?.machine,
+  );
+  const hasFooter = arrays.some(
+    (array) => ownDevices(view, array, isAnyOpen).length > 0 || (!isAnyOpen && array.targets.length > 0),
+  );
+  const hasNameplate = arrays.some(({ equipment }) => equipment?.machine);
+
+  const { contents, orders } = bandRanges(view, disks);
+  const approach: Range = disks.some(isGuarded) ? [54, 66] : isAnyOpen ? [32, 42] : [50, 64];
+  const foot = (hasNameplate ? NAMEPLATE : GAP) + (hasFooter ? FOOTER : 0);
+  const drum = diskHeight({ contents: 0, orders: 0 }, isAnyOpen);
+  const hasCopies = scene.stores.some(({ kind }) => kind === 'copy');
+
+  const copies: Range = scene.stores.some((store) => store.orders) ? [100, 170] : [56, 88];
+  const fixed = isBuilt ? drum + foot : arrays.length * PLANNED_HEIGHT;
+  const ranges = {
+    approach: isBuilt ? approach : NONE,
+    contents,
+    orders,
+    copies: hasCopies ? copies : NONE,
+    fixed: [fixed, fixed] as Range,
+  };
+  return { ranges, foot, isAnyOpen, isBuilt };
+}
+
+/** Each below its machine. */
+export function placeCopies({ scene }: StorageScene, nodes: readonly Unit[], shelf: Box): PlacedStore[] {
+  return scene.stores.flatMap((store) => {
+    const owner = store.kind === 'copy' && nodes.find(({ key }) => key === store.machine)?.box;
+    if (!owner) return [];
+
+    const width = Math.min(COPY_WIDTH, owner.width);
+    return { ...store, box: { ...shelf, left: centreOf(owner) - width / 2, width } };
+  });
+}
+
+export function placeShelf(
+  view: PublicView,
+  storage: StorageScene,
+  nodes: readonly Unit[],
+  shelf: Box,
+  sized: (range: Range) => number,
+) {
+  const { ranges, foot, isAnyOpen, isBuilt } = shelfBands(view, storage);
+  const bands = { contents: sized(ranges.contents), orders: sized(ranges.orders) };
+  const pitch = (shelf.width + GAP) / storage.arrays.length;
+
+  const placed = storage.arrays.map((each, at) => {
+    const box = { ...shelf, left: shelf.left + at * pitch, width: pitch - GAP };
+    const inside = grown(box, -GAP, 0);
+    const drums = { ...inside, top: box.top + sized(ranges.approach), height: diskHeight(bands, isAnyOpen) };
+    const { disks, more } = placeDisks(each.disks, drums);
+    const array = placeArray(each, box, disks, storage, nodes);
+
+    const footer = { ...inside, top: bottomOf(box) - foot + 6, height: FOOTER - 5 };
+    const contents = disks.flatMap((disk) =>
+      placeContents(view, disk, bands, (machine) => array.entries.machines.get(machine)),
+    );
+    const pieces = joined(
+      { parts: placeDoors(array) },
+      placeWays(view, array, storage.connections),
+      { parts: contents, frames: more ? [more] : [] },
+      { parts: placeFooter(array, ownDevices(view, each, isAnyOpen), footer) },
+      { frames: each.equipment || each.targets.length === 0 ? [] : [{ kind: 'enclosure', name: '', box }] },
+    );
+
+    const padding = isBuilt ? { paddingTop: box.height - NAMEPLATE, paddingBottom: 0 } : undefined;
+    const unit = each.equipment && { ...each.equipment, ...NO_PANEL, box, padding };
+    return { array, pieces, unit, stores: disks.map((disk) => storeOf(view, disk, bands)) };
+  });
+
+  return {
+    arrays: placed.map(({ array }) => array),
+    units: placed.flatMap(({ unit }): Unit[] => (unit ? [unit] : [])),
+    stores: placed.flatMap(({ stores }) => stores),
+    pieces: joined(...placed.map(({ pieces }) => pieces)),
+  };
+}

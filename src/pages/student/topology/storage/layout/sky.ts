@@ -1,0 +1,67 @@
+/** Above the nodes: the people who use the service, and the machines that mount it. */
+import { PADDING, PERSON, type PlacedClient, type Unit } from '../../layout/arrangement';
+import { type Box, bottomOf, centreOf, grown, type Point, rightOf } from '../../layout/geometry';
+import type { Consumer, StorageScene } from '../scene/scene';
+import { rowsOf } from '../scene/stacks';
+import { joined, type Pieces, slotIn } from './parts';
+import { elbow, wireOf } from './routes';
+import { placeRow } from './stacks';
+
+export const CONSUMER = { width: 170, height: 64, row: 23 } as const;
+/** A wire to a server that nobody runs ends in the air. */
+const LOOSE_LENGTH = 50;
+
+export const NO_PANEL = { pitch: 0, ports: [], cords: [] } as const;
+
+function consumerPieces(
+  { machine, equipment, layers, connections }: Consumer,
+  box: Box,
+  nodes: readonly Unit[],
+): Pieces {
+  const line = { ...grown(box, -7, 0), top: bottomOf(box) - CONSUMER.row - 7, height: CONSUMER.row };
+
+  const wires = connections.map((connection, at) => {
+    const from: Point = [slotIn(box, at, connections.length), bottomOf(box)];
+    const server = nodes.find(({ key }) => key === connection.to)?.box;
+    const route = server
+      ? elbow(from, from[1] + 0.45 * (server.top - from[1]), [centreOf(server), server.top])
+      : [from, [from[0], from[1] + LOOSE_LENGTH] as const];
+    return wireOf(connection, route);
+  });
+
+  // An NFS mount and its wire are one thing to select.
+  const own = wires.map((wire) => ({
+    ...wire,
+    parts: wire.parts?.filter(({ id }) => !layers.some((layer) => layer.id === id)),
+  }));
+  const frames = equipment ? [] : [{ kind: 'client' as const, name: machine, box }];
+  return joined({ frames, parts: placeRow(rowsOf(layers).flat(), line) }, ...own);
+}
+
+export function placeSky({ scene, consumers }: StorageScene, nodes: readonly Unit[], width: number) {
+  const count = consumers.length + scene.clients.length;
+  const area = { left: 0, width };
+  const share = width / Math.max(1, count);
+
+  const boxes = consumers.map((_, at): Box => {
+    const size = Math.min(CONSUMER.width, share - 2 * PADDING);
+    return { left: slotIn(area, at, count) - size / 2, top: PADDING, width: size, height: CONSUMER.height };
+  });
+  const units = consumers.flatMap(({ equipment }, at): Unit[] =>
+    equipment
+      ? [{ ...equipment, ...NO_PANEL, box: boxes[at] as Box, padding: { paddingBottom: CONSUMER.row + 7 } }]
+      : [],
+  );
+
+  const clients = scene.clients.map((client, at): PlacedClient => {
+    const home = consumers.length === 0 && nodes.find(({ key }) => key === client.home);
+    const x = home ? centreOf(home.box) : slotIn(area, consumers.length + at, count);
+    const box = { left: x - PERSON / 2, top: PADDING, width: PERSON, height: PERSON };
+    const left = rightOf(box) + PADDING;
+    const room = Math.min(width - left, share - PERSON - 2 * PADDING);
+    return { ...client, box, caption: { left, top: 0, width: room, height: PERSON + 2 * PADDING } };
+  });
+
+  const pieces = joined(...consumers.map((consumer, at) => consumerPieces(consumer, boxes[at] as Box, nodes)));
+  return { units, clients, pieces };
+}

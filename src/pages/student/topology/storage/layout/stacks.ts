@@ -1,0 +1,72 @@
+/** Places a machine's layers, and its locks, inside its card. */
+import { textWidth } from '../../../../../text/width';
+import type { LockView, StackLayer } from '../../../../../views/storage/storage-view';
+import { type Box, bottomOf, centreOf, middleOf, rightOf, sum } from '../../layout/geometry';
+import { partId } from '../facts/ids';
+import { boxAround, type Part } from './parts';
+
+const GAP = 3;
+/** The device of a folded disk. */
+const STUB = 9;
+const LABELLED_FROM = 27;
+/** A device's name needs this much, including the gap. */
+const DEVICE_PITCH = 36;
+const PADLOCK = { small: 18, large: 28 } as const;
+
+/** Side by side. A longer name gets more of the width. */
+export function placeRow(layers: readonly StackLayer[], box: Box, isStub = (_: StackLayer) => false): Part[] {
+  const stubs = layers.filter(isStub).length;
+  const gap = Math.min(GAP, box.width / layers.length / 4);
+  const stub = Math.min(STUB, box.width / layers.length - gap, (0.5 * box.width) / Math.max(1, stubs) - gap);
+  const weightOf = (layer: StackLayer) => (isStub(layer) ? 0 : 40 + Math.min(60, textWidth(layer.name, 14)));
+  const unit = (box.width - stubs * stub - gap * (layers.length - 1)) / Math.max(1, sum(layers.map(weightOf)));
+
+  let left = box.left;
+  return layers.map((layer) => {
+    const width = isStub(layer) ? stub : unit * weightOf(layer);
+    const cell = { ...box, left, width };
+    left += width + gap;
+    return { kind: 'layer', id: layer.id, layer, box: cell, isLabelled: width >= LABELLED_FROM };
+  });
+}
+
+/** Devices with nothing on them take as many rows as their names need. */
+export function wrapDevices(devices: readonly StackLayer[], width: number, rowsMax: number): StackLayer[][] {
+  const fitting = Math.max(1, Math.floor((width + GAP) / DEVICE_PITCH));
+  const count = Math.min(rowsMax, Math.ceil(devices.length / fitting));
+  const length = Math.ceil(devices.length / count);
+
+  return Array.from({ length: count }, (_, row) => devices.slice(row * length, (row + 1) * length));
+}
+
+export function placeStack(
+  rows: readonly (readonly StackLayer[])[],
+  area: Box,
+  pitch: number,
+  isStub: (layer: StackLayer) => boolean,
+): Part[] {
+  return rows.flatMap((row, level) =>
+    placeRow(row, { ...area, top: bottomOf(area) - (level + 1) * pitch + GAP, height: pitch - GAP }, isStub),
+  );
+}
+
+function lockOn(locks: readonly LockView[], box: Box): Part[] {
+  const lock = locks.find(({ file }) => file === undefined) ?? locks[0];
+  return lock ? [{ kind: 'lock', id: partId.lock(lock), lock, box }] : [];
+}
+
+/** Adds a padlock beside each mount on which the machine holds locks, or a large one if it has failed with them. */
+export function withLocks(cells: readonly Part[], locks: readonly LockView[], area: Box): Part[] {
+  if (cells.length === 0)
+    return lockOn(locks, boxAround([centreOf(area), bottomOf(area) - PADLOCK.large / 2], PADLOCK.large));
+
+  return cells.flatMap((cell) => {
+    const volume = cell.kind === 'layer' && cell.layer.kind === 'mount' && cell.layer.region;
+    const own = locks.filter((lock) => lock.volume === volume);
+    const size = Math.min(PADLOCK.small, cell.box.width / 2);
+    if (own.length === 0) return cell;
+
+    const padlock = boxAround([rightOf(cell.box) - size / 2 + 1, middleOf(cell.box)], size);
+    return [{ ...cell, box: { ...cell.box, width: cell.box.width - size } }, ...lockOn(own, padlock)];
+  });
+}

@@ -1,0 +1,70 @@
+import { entryOf } from '../../../../../kernel/records';
+import { useDrawing } from '../../drawing';
+import { Shots } from '../../mechanism/Shots';
+import { Clients } from '../../room/Clients';
+import { Floor } from '../../room/Floor';
+import { Islands, IslandVotes } from '../../room/Islands';
+import { Links } from '../../room/Links';
+import { Machine } from '../../room/Machine';
+import { Moves } from '../../room/Moves';
+import { Plug } from '../../room/Ports';
+import { Shelf, StoreLines } from '../../room/Shelf';
+import { Sites } from '../../room/Sites';
+import { boxAround, type Pieces } from '../layout/parts';
+import { Lines, Marks } from './Lines';
+import { Parts } from './Parts';
+import './storage.css';
+
+const PLUG = 24;
+
+/** Every part of the picture of storage, from the back to the front. */
+export function StorageRoom({ pieces }: { pieces: Pieces }) {
+  const { view, layout, scene } = useDrawing();
+  const frames = (isInFront: boolean) =>
+    pieces.frames
+      .filter(({ kind }) => (kind === 'switch') === isInFront)
+      .map(({ kind, name, box, tone }) => (
+        <p key={`${kind} ${name} ${box.left}`} className="storage-frame" data-kind={kind} data-tone={tone} style={box}>
+          {name}
+        </p>
+      ));
+
+  return (
+    <>
+      <Sites />
+      <Islands />
+      {layout.stores.some(({ kind }) => kind === 'copy') && <StoreLines />}
+      <Clients />
+      {scene.hasVotes && <IslandVotes />}
+      {scene.hasLinks && <Links />}
+      {layout.units.map((unit) => (
+        <Machine key={unit.key} unit={unit} />
+      ))}
+      {frames(false)}
+      <Shelf />
+      <Lines lines={pieces.lines} />
+      {frames(true)}
+      <Parts parts={pieces.parts} />
+      <Marks marks={pieces.marks} />
+      {pieces.plugs.map(({ machine: name, at: [x, y], isUpward, ...port }) => {
+        const machine = entryOf(view.machines, name);
+        const box = boxAround([x, y + (isUpward ? -PLUG : PLUG) / 2], PLUG);
+        return (
+          machine && (
+            <Plug
+              key={`${name} ${port.nic.name}`}
+              machine={machine}
+              port={port}
+              style={box}
+              isLabelled={isUpward}
+              isUpward={isUpward}
+            />
+          )
+        );
+      })}
+      {scene.hasServices && <Moves />}
+      <Shots />
+      {layout.floor.height > 0 && <Floor box={layout.floor} />}
+    </>
+  );
+}

@@ -1,0 +1,209 @@
+/** Chooses what the picture of storage draws. */
+import type { PublicView } from '../../../../../engine/view';
+import { entryOf } from '../../../../../kernel/records';
+import type { DiskView } from '../../../../../views/disk-view';
+import type { DiskContents, SessionView, StackLayer, TargetView } from '../../../../../views/storage/storage-view';
+import type { Plan } from '../../../outline/tally';
+import { linkBetween } from '../../links';
+import type { Breaks } from '../../scene/breaks';
+import { type Equipment, sectionsOf } from '../../scene/equipment';
+import { networksOf } from '../../scene/networks';
+import { equipmentIn, type Scene } from '../../scene/scene';
+import { type Connection, connectionsOf } from './connections';
+import { openDisksOf } from './open-disks';
+
+export interface Disk extends DiskContents {
+  readonly view: DiskView;
+  readonly isOpen: boolean;
+  /** In a figure, its contents are all that tells of it. */
+  readonly isUnnamed?: boolean;
+}
+
+/** Disks that stand together: those of a target, or the hypervisor's images. */
+export interface DiskArray {
+  readonly key: string;
+  /** Absent if no machine of its own serves it. */
+  readonly equipment?: Equipment;
+  readonly disks: readonly Disk[];
+  readonly targets: readonly TargetView[];
+}
+
+/** A machine that mounts what the nodes serve. It stands above them. */
+export interface Consumer {
+  readonly machine: string;
+  /** Absent if the machine also stands elsewhere in the picture. */
+  readonly equipment?: Equipment;
+  readonly layers: readonly StackLayer[];
+  readonly connections: readonly Connection[];
+}
+
+export interface StorageScene {
+  /** The ordinary scene, with what is left for its own parts to draw. */
+  readonly scene: Scene;
+  readonly nodes: readonly Equipment[];
+  readonly arrays: readonly DiskArray[];
+  readonly consumers: readonly Consumer[];
+  /** From the nodes to the arrays. */
+  readonly connections: readonly Connection[];
+  readonly networks: readonly string[];
+  /** The wires run through their networks' switches, instead of straight to the array. */
+  readonly hasSwitches: boolean;
+  /** The stacks have only their devices and what uses those. */
+  readonly isAbridged?: boolean;
+}
+
+export interface StorageOptions {
+  readonly plan?: Plan;
+  readonly selectedDisk?: string;
+  readonly isFigure?: boolean;
+  /** Nothing is left out for lack of room, since a selected part must stay. */
+  readonly mayScroll?: boolean;
+}
+
+const CONSUMERS_MAX = 3;
+
+function arraysOf(view: PublicView, whole: readonly Equipment[], selectedDisk: string | undefined): DiskArray[] {
+  const { disks, targets } = view.storage;
+  const open = openDisksOf(view, selectedDisk);
+  // A target that has no backstore yet is no array in the ordinary scene.
+  const servers = whole.filter(
+    ({ key, kind, site }) => kind === 'array' || (!site && targets.some(({ server }) => server === key)),
+  );
+  const built = servers.filter((each) => each.machine || each.disks?.length);
+
+  return (built.length > 0 ? built : servers).map((equipment) => ({
+    key: equipment.key,
+    equipment:
+      equipment.machine || built.length === 0 ? { ...equipment, kind: 'array' as const, disks: [] } : undefined,
+    disks: disks.flatMap((disk) => {
+      const own = equipment.disks?.find(({ id }) => id === disk.id);
+      return own ? { ...disk, view: own, isOpen: open.includes(disk.id) } : [];
+    }),
+    targets: targets.filter(({ server }) =>
+      equipment.machine ? server === equipment.key : !servers.some(({ key }) => key === server),
+    ),
+  }));
+}
+
+/** A figure that is about one disk leaves the others out. */
+function forFigure(array: DiskArray): DiskArray {
+  const open = array.disks.filter(({ isOpen }) => isOpen);
+  return open.length === 1
+    ? { ...array, disks: open.map((disk) => ({ ...disk, isUnnamed: disk.areas.length > 0 })) }
+    : array;
+}
+
+function arrayOf({ storage }: PublicView, arrays: readonly DiskArray[], { id, server }: SessionView): string {
+  const seen = storage.layers.flatMap(({ session, disks }) => (session === id ? disks : []));
+  const array =
+    arrays.find(({ key }) => key === server) ??
+    arrays.find(({ disks }) => disks.some((disk) => seen.includes(disk.id) || disk.view.server === server)) ??
+    arrays.find(({ equipment }) => equipment?.machine?.power === 'off') ??
+    arrays[0];
+  return array?.key ?? server;
+}
+
+function shareConnection({ id, machine, source, flow = 'idle' }: StackLayer): Connection {
+  return { id, machine, to: source?.server ?? '', network: null, state: 'up', flows: new Map([[id, flow]]) };
+}
+
+/** NFS clients, and the initiators of a target that the cluster itself runs. */
+function consumersOf({ storage }: PublicView, initiators: readonly Connection[]): Consumer[] {
+  const shares = storage.layers.filter(({ kind }) => kind === 'share');
+  const connections = [...initiators, ...shares.map(shareConnection)];
+  const isInitiator = (name: string) => initiators.some(({ machine }) => machine === name);
+
+  return [...new Set(connections.map(({ machine }) => machine))].slice(0, CONSUMERS_MAX).map((machine) => ({
+    machine,
+    layers: storage.layers.filter(
+      (layer) =>
+        layer.machine === machine && (layer.kind === 'share' || (isInitiator(machine) && layer.disks.length > 0)),
+    ),
+    connections: connections.filter((each) => each.machine === machine),
+  }));
+}
+
+/** No trunk is drawn between the nodes. A cut between neighbours stands for all cuts that cross the same gap. */
+function cutsBetween(view: PublicView, nodes: readonly Equipment[]): Map<string, Breaks> {
+  const isCut = ({ machine: a, site }: Equipment, other: Equipment | undefined) =>
+    a && other?.machine && site && site === other.site && linkBetween(view, a, other.machine).state === 'cut';
+
+  const pairs = nodes.flatMap((node, at) => {
+    const gap = nodes.findIndex((each, index) => index >= at && isCut(each, nodes[index + 1]));
+    const end = gap === at ? at + 2 : gap < 0 ? nodes.length : gap + 1;
+    return nodes.slice(at + 1, end).flatMap((other) => (isCut(node, other) ? [[node.key, other.key] as const] : []));
+  });
+  return new Map([['', { isolated: [], before: [], pairs }]]);
+}
+
+/** Those with a session, and in a lab about networks all that an array has a cable on. */
+function networksFor(view: PublicView, scene: Scene, arrays: readonly DiskArray[], wires: readonly Connection[]) {
+  const nics = arrays.flatMap(({ equipment }) => equipment?.machine?.nics ?? []);
+  const isTaught = (name: string) =>
+    scene.hasLabels && scene.networks.has(name) && nics.some((nic) => nic.network === name);
+
+  const { needed, others } = networksOf(view);
+  const networks = [...needed, ...others]
+    .filter((name) => wires.some(({ network }) => network === name) || isTaught(name))
+    .sort((a, b) => Object.keys(view.networks).indexOf(a) - Object.keys(view.networks).indexOf(b));
+
+  const isDown = (name: string) =>
+    !entryOf(view.networks, name)?.active || nics.some(({ network, plugged }) => network === name && !plugged);
+  return { networks, hasSwitches: networks.length > 1 || networks.some(isDown) };
+}
+
+/** Undefined where the ordinary picture has more to tell: of several sites, a quorum device, remote nodes or power. */
+export function storageSceneOf(view: PublicView, scene: Scene, options: StorageOptions): StorageScene | undefined {
+  const sections = sectionsOf(view, options.plan);
+  const whole = equipmentIn(sections);
+  if (scene.hasTitles || scene.hasCords || whole.some(({ kind, remote }) => kind === 'witness' || remote))
+    return undefined;
+
+  const copies = scene.stores.filter(({ kind }) => kind === 'copy');
+  const found = arraysOf(view, whole, options.selectedDisk);
+  if (copies.length > 0 && found.some(({ equipment }) => equipment?.machine)) return undefined;
+
+  // What a mirrored pair exports lies on its copies.
+  const arrays = copies.length > 0 ? [] : found.map((array) => (options.isFigure ? forFigure(array) : array));
+  const all = connectionsOf(view, (session) => arrayOf(view, arrays, session));
+  const consumers = consumersOf(view, arrays.length > 0 ? [] : all);
+  const connections = arrays.length > 0 ? all : [];
+
+  // A figure of a disk's contents has no room for machines that have nothing to do with it.
+  const hasBystanders = !options.isFigure || arrays.every(({ disks }) => disks.every(({ isOpen }) => !isOpen));
+  const isArray = ({ key, kind }: Equipment) => kind === 'array' || arrays.some((array) => array.key === key);
+  const isConsumer = ({ key }: Equipment) => consumers.some(({ machine }) => machine === key);
+  const isNode = (each: Equipment) =>
+    Boolean(each.site) ||
+    connections.some(({ machine }) => machine === each.key) ||
+    copies.some(({ machine }) => machine === each.key) ||
+    (hasBystanders && !isConsumer(each) && equipmentIn(scene.sections).some(({ key }) => key === each.key));
+  const rows = sections
+    .map((section) => ({ ...section, equipment: section.equipment.filter((each) => !isArray(each) && isNode(each)) }))
+    .filter(({ equipment }) => equipment.length > 0);
+  const nodes = equipmentIn(rows);
+  if (nodes.length === 0) return undefined;
+
+  const mounted = view.storage.layers.flatMap(({ source }) => source?.address ?? []);
+  const served = view.storage.sessions.flatMap(({ iscsi }) => iscsi?.portal ?? []);
+  return {
+    scene: {
+      ...scene,
+      sections: rows,
+      clients: scene.clients.filter(({ probe }) => ![...mounted, ...served].includes(probe?.address ?? '')),
+      networks: cutsBetween(view, nodes),
+      hasLabels: false,
+      hasServices: scene.hasServices && !options.isFigure,
+      hasVotes: scene.hasVotes && !options.isFigure,
+      hasStacks: true,
+    },
+    nodes,
+    arrays,
+    consumers: consumers.map((consumer) => ({
+      ...consumer,
+      equipment: whole.find((each) => each.key === consumer.machine && !isArray(each) && !nodes.includes(each)),
+    })),
+    connections: connections.filter(({ machine }) => nodes.some(({ key }) => key === machine)),
+    ...networksFor(view, scene, arrays, connections),
+  };
+}

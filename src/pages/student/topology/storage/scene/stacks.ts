@@ -1,0 +1,52 @@
+/** Sorts a machine's layers into the rows of its stack. */
+import type { PublicView } from '../../../../../engine/view';
+import type { Area, StackLayer } from '../../../../../views/storage/storage-view';
+
+const USERS: readonly StackLayer['kind'][] = ['mount', 'guest', 'export'];
+
+export const isUser = ({ kind }: StackLayer): boolean => USERS.includes(kind);
+
+/** From the bottom up. Each layer lies one row above the highest that it rests on. */
+export function rowsOf(layers: readonly StackLayer[]): StackLayer[][] {
+  const lowerOf = ({ below }: StackLayer) => layers.filter(({ id }) => below.includes(id));
+  const levelOf = (layer: StackLayer): number => Math.max(-1, ...lowerOf(layer).map(levelOf)) + 1;
+
+  const rows: StackLayer[][] = [];
+  for (const layer of layers) {
+    const level = levelOf(layer);
+    rows[level] = [...(rows[level] ?? []), layer];
+  }
+
+  for (const [level, row] of rows.entries()) {
+    const placeOf = ({ below }: StackLayer) => rows[level - 1]?.findIndex(({ id }) => below.includes(id)) ?? 0;
+    row.sort((a, b) => placeOf(a) - placeOf(b));
+  }
+  return rows;
+}
+
+/** The devices, with the mounts and guests right on top of them. */
+export function abridged(layers: readonly StackLayer[]): StackLayer[] {
+  const devices = layers.filter(({ kind }) => kind === 'device');
+  const users = layers.filter(({ kind }) => kind === 'mount' || kind === 'guest');
+
+  return [...devices, ...users.map((user) => ({ ...user, below: devices.map(({ id }) => id) }))];
+}
+
+const depthOf = ({ partition, group }: Area) => 1 + Number(partition !== undefined) + Number(group !== undefined);
+
+/** The rows that the tallest stack has or will have, so that a failover changes no machine's size. */
+export function rowsNeeded(
+  view: PublicView,
+  stacks: readonly (readonly StackLayer[])[],
+  areas: readonly Area[],
+): number {
+  const hasMultipath = stacks.some((layers) => layers.some(({ kind }) => kind === 'multipath'));
+  const hasExport = Object.values(view.resources).some(({ agent }) => agent?.endsWith(':nfsserver'));
+  const devices = Math.max(
+    1,
+    ...areas.map((area) => depthOf(area) + Number(hasMultipath)),
+    ...stacks.map((layers) => rowsOf(layers.filter((layer) => !isUser(layer))).length),
+  );
+
+  return Math.max(devices + 1 + Number(hasExport), ...stacks.map((layers) => rowsOf(layers).length));
+}

@@ -1,0 +1,61 @@
+import { expect } from 'vitest';
+import type { PublicView } from '../../../../src/engine/view';
+import { type Box, bottomOf, rightOf, type Size } from '../../../../src/pages/student/topology/layout/geometry';
+import { sceneOf } from '../../../../src/pages/student/topology/scene/scene';
+import { factsOf } from '../../../../src/pages/student/topology/storage/facts/facts';
+import { factMessages } from '../../../../src/pages/student/topology/storage/facts/messages';
+import { layOutStorage } from '../../../../src/pages/student/topology/storage/layout/layout';
+import type { Part } from '../../../../src/pages/student/topology/storage/layout/parts';
+
+const LAPTOP = { width: 403, height: 570 };
+/** With a phone, and the enlarged picture. */
+const SIZES = [LAPTOP, { width: 340, height: 640 }, { width: 1366, height: 580 }];
+
+/** The parts that lie on others by design: in a volume group, on a volume, or on their wire. */
+const RIDERS: readonly Part['kind'][] = ['area', 'file', 'session'];
+
+const overlap = (a: Box, b: Box) =>
+  Math.min(rightOf(a), rightOf(b)) - Math.max(a.left, b.left) > 0.5 &&
+  Math.min(bottomOf(a), bottomOf(b)) - Math.max(a.top, b.top) > 0.5;
+
+const overlapping = <T extends { box: Box }>(all: readonly T[]) =>
+  all.filter(({ box }, at) => all.slice(at + 1).some((other) => overlap(box, other.box)));
+
+export const pictureOf = (view: PublicView, size: Size = LAPTOP) => layOutStorage(view, sceneOf(view), size)?.layout;
+
+/** Every machine with storage is drawn with its devices and wires, and nothing overlaps or leaves the picture. */
+export function expectWellPlaced(view: PublicView): void {
+  const { layers, sessions } = view.storage;
+  const facts = factsOf(view, factMessages.en);
+
+  for (const size of SIZES) {
+    const { width, units, stores, clients, storage } = pictureOf(view, size) ?? expect.unreachable();
+    const { parts, frames } = storage;
+    const machines = Object.values(view.machines).filter(
+      ({ name, kind, site }) =>
+        kind === 'guest' && (site || sessions.some((each) => [each.machine, each.server].includes(name))),
+    );
+    expect(units.map(({ key }) => key)).toEqual(expect.arrayContaining(machines.map(({ name }) => name)));
+
+    const nodes = units.filter(({ kind }) => kind !== 'array').map(({ key }) => key);
+    const devices = layers.filter(({ machine, session }) => session && nodes.includes(machine));
+    expect(parts.map(({ id }) => id)).toEqual(
+      expect.arrayContaining(devices.flatMap(({ id, session = '' }) => [id, session])),
+    );
+
+    for (const part of parts) {
+      const card =
+        part.kind === 'layer' && part.layer.kind !== 'share' && units.find(({ key }) => key === part.layer.machine);
+      if (card) expect(overlap(part.box, card.box), part.id).toBe(true);
+      expect(facts.has(part.id), part.id).toBe(true);
+    }
+
+    const counts = frames.filter(({ kind }) => kind === 'more');
+    expect(overlapping([...units, ...clients, ...frames.filter((frame) => !counts.includes(frame))])).toEqual([]);
+    expect(overlapping([...stores, ...counts])).toEqual([]);
+    expect(overlapping(parts.filter(({ kind }) => !RIDERS.includes(kind)))).toEqual([]);
+
+    const boxes = [...units, ...stores, ...parts, ...frames].map(({ box }) => box);
+    expect(boxes.filter((box) => !(box.width > 0 && box.left >= 0 && rightOf(box) <= width))).toEqual([]);
+  }
+}

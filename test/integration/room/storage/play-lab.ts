@@ -1,0 +1,59 @@
+import { sceneViewOf } from '../../../../src/engine/feeds/scene-view';
+import type { PublicView } from '../../../../src/engine/view';
+import { attemptTrial } from '../../../../src/lab/grading/trial';
+import { play } from '../../../../src/lab/prover/play';
+import { familyLoader } from '../../../../src/simulation/families';
+import { Sandbox } from '../../../../src/simulation/scripts/sandbox';
+import { expandRanges, parseScript } from '../../../../src/simulation/scripts/script';
+import type { World } from '../../../../src/world/world';
+import { courseLab } from '../../changes/attempt';
+import { expectWellPlaced } from './placed';
+import { expectAsPrinted } from './printed';
+
+/** How many moments of a lab's first trial are looked at. */
+const MOMENTS = 4;
+
+export async function viewOf(world: World): Promise<PublicView> {
+  await familyLoader.missing(world);
+  return sceneViewOf(world);
+}
+
+export async function after(world: World, script: string): Promise<World> {
+  const sandbox = new Sandbox(world).headless();
+  for (const step of expandRanges(parseScript(script))) await sandbox.step(step);
+  return sandbox.world;
+}
+
+/** Checks each of the worlds in which the storage has changed. Gives how many that were. */
+export async function checkWorlds(worlds: readonly World[]): Promise<number> {
+  const seen = new Set<string>();
+
+  for (const world of worlds) {
+    const view = await viewOf(world);
+    const state = JSON.stringify([view.storage, view.disks.map(({ keys }) => keys)]);
+    if (view.disks.length === 0 || seen.has(state)) continue;
+
+    seen.add(state);
+    expectWellPlaced(view);
+    await expectAsPrinted(view, world);
+  }
+  return seen.size;
+}
+
+export async function solutionOf(id: string): Promise<World[]> {
+  const { lab, start } = await courseLab(id);
+  const variant = lab.variant(1);
+  return play(variant, start, variant.solutions[0]?.steps ?? []);
+}
+
+/** Moments of the lab's first trial, and the ends of two wrong attempts. */
+export async function troubleIn(id: string, solved: World): Promise<World[]> {
+  const { lab, start } = await courseLab(id);
+  const variant = lab.variant(1);
+  const [trial] = variant.exam;
+  const moments = trial ? (await attemptTrial(trial, solved)).moments : [];
+  const worlds = moments.filter((_, at) => (moments.length - 1 - at) % Math.ceil(moments.length / MOMENTS) === 0);
+
+  for (const { steps } of variant.nearMisses.slice(0, 2)) worlds.push(...(await play(variant, start, steps)).slice(-1));
+  return worlds;
+}
