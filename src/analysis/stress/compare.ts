@@ -1,7 +1,7 @@
 /** Whether a repaired cluster is in any way worse than it was before the damage. */
 
 import { weakMemoizeBy } from '../../kernel/memoize';
-import type { Translated } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { endpointText } from '../judge/messages';
 import type { Ruleset } from '../ruleset';
@@ -9,6 +9,7 @@ import { type Baseline, baselineOf } from './baseline';
 import type { Finding } from './finding';
 import { REVIEW } from './review-row';
 import { openQuestionOf, runScenario, type ScenarioResult } from './run';
+import { scenarioText } from './scenario-text';
 import { type FaultKind, OF_HOLDER, type Scenario, scenariosOf } from './scenarios';
 import { isSequel } from './sequel';
 
@@ -126,7 +127,7 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   const { id, title, verdict, faults } = result;
   const told = (seen: Translated): Regression => ({
     result,
-    text: id === REVIEW ? seen : { ko: `${title.ko}: ${seen.ko}`, en: `${title.en}: ${seen.en}` },
+    text: id === REVIEW ? seen : joined(seen, scenarioText(title)),
   });
   if (verdict === 'skipped') {
     const [fault] = faults;
@@ -134,7 +135,7 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
     if (!wasPossible) return undefined;
     const { service, machine } = fault;
     const ko = `정상 클러스터에서는 ${service} 리소스를 ${machine} 노드로 옮길 수 있었지만, 지금은 제약 조건이나 용량 때문에 옮길 수 없습니다.`;
-    const en = `The healthy cluster could move ${service} to ${machine}. Now constraints or capacity forbid that.`;
+    const en = `Constraints or capacity keep ${service} off ${machine}, where the healthy cluster could run it.`;
     return { result, text: { ko, en } };
   }
   const before = await counterparts(healthy, result);

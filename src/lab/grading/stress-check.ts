@@ -1,8 +1,10 @@
 import type { Ruleset } from '../../analysis/ruleset';
 import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
 import { openQuestionOf, runScenario, type ScenarioResult } from '../../analysis/stress/run';
+import { scenarioText } from '../../analysis/stress/scenario-text';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
 import { weakMemoize } from '../../kernel/memoize';
+import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { StressKind } from '../format/stress-kinds';
 import type { Failure } from './failure';
@@ -41,7 +43,7 @@ export async function stressFailure(
     const seen = findings[0]?.text ?? openQuestionOf(result, baseline);
     if (seen)
       return {
-        reason: { ko: `${title.ko}: ${seen.ko}`, en: `${title.en}: ${seen.en}` },
+        reason: joined(seen, scenarioText(title)),
         scenario: { title, moments },
       };
     survived.add(scenario.id);
