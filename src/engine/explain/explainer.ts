@@ -292,6 +292,12 @@ export class Explainer implements ExplainerPort {
     return this.#isStale(ladder) ? rungs.map((rung) => ({ ...rung, isStale: true })) : rungs;
   }
 
+  /** Undoing an experiment leads back to the work that was tested, so that test's cards still apply. */
+  #outlastsUndo(goal: string, { change, work }: Ladder): boolean {
+    const { exam, checkpoints } = this.engine.persistence;
+    return isResultSubject(goal) && !work && exam !== null && checkpoints.all.some((step) => step === change);
+  }
+
   #forgetOutdated(): void {
     const { timeline, labSession, persistence } = this.engine;
     const isMet = (id: string) =>
@@ -304,7 +310,8 @@ export class Explainer implements ExplainerPort {
       const isOver = ladder.exam !== persistence.exam || (goal !== TEST_HINTS && isSpent);
       const isWithheld = isResultSubject(goal) && !this.engine.policy.offersCauses;
       const isSuperseded = goal === WORK_HINTS && this.engine.world.lab?.handedIn;
-      if (!isOver && !isWithheld && !isSuperseded && ladder.branch === timeline.log.branch) continue;
+      const isOfThisWork = ladder.branch === timeline.log.branch || this.#outlastsUndo(goal, ladder);
+      if (!isOver && !isWithheld && !isSuperseded && isOfThisWork) continue;
       this.#queued.delete(ladder);
       if (this.#search?.ladder === ladder) this.cancel();
       this.#ladders.delete(goal);
