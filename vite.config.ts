@@ -25,10 +25,8 @@ const ARTICLE = ['src/pages/student/article/text-first.ts'];
 const NEXT_STEP = ['src/pages/student/next/StepCard.tsx'];
 const RESULT = [
   'src/pages/student/result/Result.tsx',
-  'src/pages/student/finale/play-finale.ts',
+  'src/pages/student/result/test/play-test.ts',
   'src/pages/student/finale/PlaybackBanner.tsx',
-  'src/pages/student/finale/PlayingNote.tsx',
-  'src/pages/student/finale/DowntimeCard.tsx',
 ];
 
 const PAGE_GROUPS: readonly Group[] = [

@@ -37,9 +37,8 @@ test('a passed lab that loses a node shows no recovery before its fencing, and a
   }
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   const result = page.locator('.exam-result');
-  const powerCut = result.locator('.downtime-card li', { hasText: /node\d loses power/ }).first();
-  await expect(powerCut).toContainText('The service was back after', { timeout: 180_000 });
-  await expect(result.locator('.trial-passed')).toContainText(['neither PDU can be reached']);
+  await expect(result).toHaveAttribute('data-exam', 'passed', { timeout: 180_000 });
+  await expect(result.getByRole('button', { name: /^A power cut/ })).toContainText(/back in \d+ s/);
   await page.screenshot({ path: info.outputPath('passed.png') });
 
   await test.step('swapped outlets cost the goal its tick', async () => {

@@ -77,7 +77,7 @@ test.describe('without the offline copy', () => {
     await student.waitForGoals();
     await page.getByRole('button', { name: '내 클러스터 테스트' }).click();
     await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
-    await expect(page.locator('.downtime-card')).toContainText(/거의 같거나|더 오래 중단/, { timeout: 90_000 });
+    await expect(page.locator('.tiles')).toContainText('만에 복구');
     expectAtMost('first lab', server, FIRST_LAB_BYTES_MAX);
   });
 });

@@ -83,7 +83,14 @@ test('a hidden cause earns nothing, is told only by its symptom, and is a hint w
   await page.goto('./#drill=805596-ogb9hnv2fvb4');
   await expect(page.locator('.goals-count')).toHaveText('0/2 pts', { timeout: 60_000 });
   await new LabColumn(page).testButton.click();
-  await expect(page.locator('.trial-failed')).toHaveCount(3, { timeout: 120_000 });
+  await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'failed', { timeout: 120_000 });
+  await expect(page.locator('.tile[data-state="failed"] .tile-name')).toHaveText([
+    'A stress test',
+    'Hidden cause 1',
+    'Hidden cause 2',
+  ]);
+  await new LabColumn(page).tile('A stress test').click();
+  await expect(page.locator('.trial-title')).toHaveText(/^Constraints or capacity keep library off rack2/);
   await expect(page.locator('.exam-result')).not.toContainText('pcmk_delay');
   await expect(page.locator('.goals-count')).toHaveText('0/2 pts');
 

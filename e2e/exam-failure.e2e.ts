@@ -5,8 +5,7 @@ const labels = {
   en: {
     exam: 'Test my cluster',
     done: 'The link from node1 to node2 was cut.',
-    passed: '1 test passed',
-    headline: /^Failed: web is not running/,
+    headline: /^web is not running/,
     end: 'moment of failure',
     typeForMe: 'Type it for me',
     debug: 'Debug this copy',
@@ -15,8 +14,7 @@ const labels = {
   ko: {
     exam: '내 클러스터 테스트',
     done: 'node1에서 node2까지의 링크를 끊었습니다.',
-    passed: '통과한 테스트 1개',
-    headline: /^실패: web 리소스가 실행되고 있지/,
+    headline: /^web 리소스가 실행되고 있지/,
     end: '실패한 순간',
     typeForMe: '대신 입력',
     debug: '이 복사본 디버그',
@@ -54,17 +52,16 @@ for (const language of ['en', 'ko'] as const) {
       'node1# pcs constraint location web avoids node1.example.com',
     );
     await expect(cause.getByRole('article')).toBeInViewport({ ratio: 1 });
+    const tile = page.locator('.tile[data-state="failed"]').first();
     const failure = page.locator('.trial').first();
     await expect(failure).toBeHidden();
     await page.screenshot({ path: test.info().outputPath('cause.png') });
-    await page.locator('.result > .lab-scroll > details > summary').first().click();
+    await tile.click();
     await expect(failure.locator('.trial-title')).toHaveText(words.headline);
     await expect(failure).toContainText(words.done);
-    await expect(page.getByText(words.passed)).toBeVisible();
-    await expect(page.locator('.trial-passed').first()).toBeHidden();
+    await expect(page.locator('.tile[data-state="passed"]')).toHaveCount(1);
     for (const summary of await failure.locator('summary').all()) await summary.click();
     await expect(failure.locator('pre')).toContainText('Cluster name: duo');
-    await failure.getByRole('button').click();
     await expect(page.locator('.playback-bar b')).toHaveText(/^(Failed test|실패한 테스트): /, { timeout: 60_000 });
     await expect(page.locator('.playback-bar')).toContainText(words.end, { timeout: 60_000 });
 
@@ -89,7 +86,7 @@ for (const language of ['en', 'ko'] as const) {
       await student.type('pcs constraint remove location-web-node1.example.com--INFINITY', 'node1');
       await expect(page.locator('.status-line')).toContainText(/저장됨|Saved/);
       await page.reload();
-      await failure.getByRole('button').click();
+      await tile.click();
       await expect(page.locator('.playback-bar')).toContainText(/at the end|\(끝\)/, { timeout: 60_000 });
       await expect(page.locator('.playback-bar')).toHaveAttribute('data-failed', 'false');
     });

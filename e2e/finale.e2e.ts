@@ -5,7 +5,9 @@ import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'no-preference' });
 
-test('a passed test is played, and ends on the downtime beside that of the author’s solution', async ({ page }) => {
+test('a passed test is played, and its tile compares the outage with that of the author’s solution', async ({
+  page,
+}) => {
   const student = new Student(page);
   await student.open('en', { lab: 'first-cluster' });
   for (const { machine, command } of parseScript(readFileSync('labs/first-cluster/solution.sh', 'utf8'))) {
@@ -15,16 +17,18 @@ test('a passed test is played, and ends on the downtime beside that of the autho
   await student.waitForGoals();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.downtime-counter[data-down="true"]')).toBeVisible({ timeout: 120_000 });
-  await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'running');
-  await page.getByRole('button', { name: 'Skip', exact: true }).click({ timeout: 120_000 });
+  await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 120_000 });
   await expect(page.locator('.playback-bar')).toBeHidden();
-  const card = page.locator('.downtime-card');
-  await expect(card).toContainText('about as long as with the author’s solution', { timeout: 120_000 });
-  await expect(card).toContainText(/loses power\.The service was back after \d+\.\d s/);
-  const figures = await card.locator('li').allTextContents();
+
+  const tiles = page.locator('.tile');
+  await tiles.filter({ hasText: /A power cutback in \d+ s/ }).click();
+  await page.getByRole('button', { name: 'Compare with the author’s solution' }).click();
+  await expect(page.getByText(/author’s solution, the service is back in \d+ s/)).toBeVisible({ timeout: 120_000 });
+
+  const figures = await tiles.allTextContents();
   await expect(page.locator('.status-line')).toContainText('Saved');
   await page.reload();
-  await expect(card.locator('li')).toHaveText(figures);
+  await expect(tiles).toHaveText(figures);
 
   const result = page.locator('.exam-result');
   await expect(result).toContainText('Passed');

@@ -23,6 +23,11 @@ export class LabColumn {
     return this.root.getByRole('button', { name });
   }
 
+  /** A tile of the test, by the start of its name. */
+  tile(name: string): Locator {
+    return this.result.locator(`.tile[aria-label^="${name}"]`);
+  }
+
   goal(id: string): Locator {
     return this.root.locator(`[data-goal="${id}"]`);
   }

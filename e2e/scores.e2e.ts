@@ -41,8 +41,7 @@ test('a lab that begins with a running cluster: scores are set, both resources m
       .locator('.topology-panel .drawing')
       .getByText(/standby/i)
       .first();
-    await page.getByText('What each test checked').click();
-    await page.getByRole('button', { name: 'Replay in the topology' }).first().click();
+    await page.locator('.tile').first().click();
     await expect(page.locator('.playback-bar')).toContainText('at the end', { timeout: 60_000 });
     await expect(standby).toBeAttached();
     await page.getByRole('button', { name: 'Back to my cluster' }).click();

@@ -52,7 +52,7 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   await student.type('chmod 666 /etc/hosts', 'host');
   await student.waitForGoals();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
-  await expect(page.getByRole('button', { name: 'Watch the test again' })).toBeVisible({ timeout: 120_000 });
+  await expect(column.result).toHaveAttribute('data-exam', 'passed', { timeout: 120_000 });
   await page.getByText('Cautions for real machines').click();
   const changes = page.getByRole('region', { name: 'Cautions for real machines' });
   await expect(changes.getByRole('listitem')).toHaveText([/While fencing is disabled/], {
@@ -128,7 +128,9 @@ test('the keyboard gets from the terminal into a panel, and a refused test leave
   await expect(page.locator('.why')).not.toContainText('stonith-enabled=false');
   await column.showWholeText();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
-  await expect(page.locator('.exam-result')).toContainText('Meet all required goals');
+  await expect(page.locator('.exam-result')).toContainText('Trials count once the goals are met', {
+    timeout: 120_000,
+  });
 
   await student.focusTerminal('node1');
   await student.type('pcs cluster stop --all; pcs stonith sbd enable; pcs cluster start --all --wait=120', 'node1');

@@ -1,5 +1,4 @@
 import { entryOf } from '../kernel/records';
-import type { ExamProgress } from '../lab/grading/exam';
 import { recordReached } from '../lab/grading/reached';
 import type { EditorText } from '../simulation/editor-texts';
 import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../simulation/locks';
@@ -39,7 +38,7 @@ import type { WorldStore } from './persistence/world-store';
 import type { WriteLock } from './persistence/write-lock';
 import { type AttemptPolicy, attemptPolicy } from './policy/attempt-policy';
 import { openAttemptOf } from './policy/open-attempt';
-import type { ExamResult, ExplainerPort, LabCatalogue, SimulationFactory, SimulationPort } from './ports';
+import type { ExamFault, ExamResult, ExplainerPort, LabCatalogue, SimulationFactory, SimulationPort } from './ports';
 import type {
   EngineNotice,
   FaultRequest,
@@ -471,25 +470,26 @@ export class Engine implements EngineContext {
 
   /** Runs the open lab's exam on a copy of the current world. Terminals stay responsive between trials. */
   async exam(): Promise<ExamResult> {
-    const { emit, wallClock } = this.options;
     const examined = this.lab;
     const work = workStamp(this.persistence.checkpoints);
-    let reported: number | undefined;
-    const progress: ExamProgress = async (done, of, _attempt, tried) => {
-      if (tried || done !== reported) emit({ kind: 'exam.progress', done, of, tried: tried?.title });
-      reported = done;
-      await wallClock.yieldToEventLoop();
-    };
-    const result = await this.labSession.exam(this.world, progress, this.#examiner?.examine.bind(this.#examiner));
+    const result = await this.labSession.exam(
+      this.world,
+      (tiles) => this.lab === examined && this.options.emit({ kind: 'exam.progress', tiles }),
+      this.#examiner?.examine.bind(this.#examiner),
+    );
     if (this.lab === examined) this.recordExam(result, work);
     return result;
   }
 
   recordExam(result: ExamResult, work = workStamp(this.persistence.checkpoints)): void {
+    const stored = ({ evidence: _evidence, tried: _tried, ...fault }: ExamFault) => fault;
+    const { faults, unscored, ...rest } = result;
+
     this.persistence.setExam({
-      ...result,
+      ...rest,
       work,
-      faults: result.faults.map(({ evidence: _evidence, tried: _tried, ...fault }) => fault),
+      faults: faults.map(stored),
+      ...(unscored && { unscored: unscored.map(stored) }),
     });
     this.wake();
   }

@@ -209,7 +209,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.watch': ({ trial }) =>
       done(async () => {
         await engine.look('present', null);
-        if (trial !== null) await engine.labSession.playTrial(engine.world, trial);
+        if (trial !== null) await (await import('./playback/tile-replays')).playTile(engine, trial);
       })(),
     'stress.world': async () => {
       requireUnlocked(engine.world, 'stress');

@@ -17,7 +17,7 @@ import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
 import type { EditorText } from '../simulation/editor-texts';
 import type { Language, Translated } from '../text/translated';
-import type { Account } from '../views/account/account-view';
+import type { TestTile } from '../views/tiles/tile-view';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
@@ -130,23 +130,15 @@ export interface ExamFault extends TrialResult {
   readonly tried?: readonly Translated[];
 }
 
-export type { Downtime };
-
-export interface TrialDowntime extends Pick<ExamFault, 'id' | 'title'> {
-  readonly downtime: Downtime;
-  /** The rest of the trial's account. Results stored by release 1.0 lack it. */
-  readonly account?: Pick<Account, 'down' | 'harms'>;
-  /** Of a promise: how many faults were tried, of which this is the worst. */
-  readonly tried?: number;
-  /** With the author's solution. Undefined until it has been measured. */
-  readonly author?: Downtime | null;
-}
-
 export interface ExamResult {
   readonly passed: boolean;
   readonly faults: readonly ExamFault[];
-  /** Of a pass, once the page has asked for them. */
-  readonly downtimes?: readonly TrialDowntime[];
+  /** The trials that ran although a required goal was unmet. They earn nothing, and `faults` is then empty. */
+  readonly unscored?: readonly ExamFault[];
+  /** Absent if no trial ran, and in results stored before release 1.4. */
+  readonly tiles?: readonly TestTile[];
+  /** Those releases stored this instead, for a pass. */
+  readonly downtimes?: readonly { readonly id: string; readonly downtime: Downtime }[];
   /** Which work was tested: see `workStamp`. Results stored by release 1.0 lack it. */
   readonly work?: string;
   /** What the test's copy lacked. It isn't stored, because a reload ends that work too. */
@@ -186,11 +178,6 @@ export interface LabPort {
   probeLatchedGoals(world: World): Promise<readonly string[]>;
   /** Runs each trial on a copy of the world. `progress` is called and awaited after each. */
   exam(world: World, progress: ExamProgress): Promise<ExamResult>;
-  /** The worlds in which something happens during one trial, from before its fault to its end, and its verdict. */
-  recordTrial(
-    world: World,
-    trial: string,
-  ): Promise<{ moments: readonly [World, ...World[]]; result?: ExamFault; scenario?: Translated }>;
 }
 
 /** The hints that come from a search of the student's own lines. It is loaded with the first one. */

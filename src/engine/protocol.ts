@@ -15,6 +15,7 @@ import type { WorldDefect } from '../simulation/saved-world';
 import type { Language, Translated } from '../text/translated';
 import type { CommandView } from '../views/command-view';
 import type { StageRequest } from '../views/stage/stage-view';
+import type { TestTile } from '../views/tiles/tile-view';
 import type { HistoryEntry } from '../world/history';
 import type { OwnSite } from '../world/own-site';
 import type { Rehearsal } from '../world/rehearsal';
@@ -164,7 +165,7 @@ export interface Requests {
   'lab.exam': { params: null; answer: ExamResult };
   /** Ends the running exam after its present trial. `lab.exam` then fails. */
   'lab.cancelExam': { params: null; answer: null };
-  /** Plays an exam trial in the topology view; null returns to the present. */
+  /** Plays a tile or trial of the exam in the topology view; null returns to the present. */
   'lab.watch': { params: { trial: string | null }; answer: null };
   /** A copy of the current world, for the stress test's workers. */
   'stress.world': { params: null; answer: World };
@@ -367,7 +368,7 @@ export type EngineNotice =
     }
   | { readonly kind: 'task.result'; readonly result: TaskResult }
   | { readonly kind: 'setup.progress'; readonly done: number; readonly of: number }
-  | { readonly kind: 'exam.progress'; readonly done: number; readonly of: number; readonly tried?: Translated }
+  | { readonly kind: 'exam.progress'; readonly tiles: readonly TestTile[] }
   /** An internal error. `kept` says whether the world is still intact. */
   | { readonly kind: 'failure'; readonly message: string; readonly detail: string; readonly kept: boolean };
 

@@ -220,7 +220,6 @@ export const fakeLabs: LabCatalogue = {
       text: { ko: '힌트', en: 'hint' },
       type: null,
     }),
-    recordTrial: async (world) => ({ moments: [world] }),
     exam: async (_world, progress) => {
       await progress(1, 1);
       return { passed: true, faults: [] };

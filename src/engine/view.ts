@@ -102,8 +102,6 @@ export interface PlaybackView {
   readonly over: boolean;
   /** Of a recording, in ms of playing time. */
   readonly track?: { readonly position: number; readonly length: number; readonly events: readonly number[] };
-  /** While a whole exam is played: its trials, in order. */
-  readonly finale?: readonly string[];
   /** The copy runs on, and has terminals. */
   readonly isDebugging?: true;
   /** What undo would take back in that copy. */

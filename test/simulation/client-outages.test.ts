@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { observe } from '../../src/analysis/judge/observe';
-import { downtimeIn } from '../../src/engine/playback/trial-downtime';
 import { evidenceOf } from '../../src/lab/grading/evidence';
 import { judgePromise } from '../../src/lab/grading/promises';
 import { promiseOf } from '../../src/lab/grading/testing';
@@ -11,6 +10,7 @@ import { clientText } from '../../src/pages/student/topology/client-text';
 import { clientsOf } from '../../src/pages/student/topology/scene/clients';
 import { sentenceOf } from '../../src/pages/student/topology/statements/sentence';
 import type { ClientView } from '../../src/views/cluster-view';
+import { downtimeIn } from '../../src/views/tiles/outcome';
 import type { World } from '../../src/world/world';
 import { recordedRun } from './account-runs';
 

@@ -5,7 +5,6 @@ import { Engine } from '../engine';
 import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
-import { answerPlayback } from '../playback/requests';
 import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 import { handIn } from './hand-in';
@@ -18,7 +17,7 @@ const FAILOVER = {
   expect: [{ holds: "runs('web') != ''", text: 'E', within: 60 }],
 };
 
-test('a test that was passed by handing in has its downtimes', { timeout: 600_000 }, async () => {
+test('a test that was passed by handing in has its tiles', { timeout: 600_000 }, async () => {
   const store = memoryStore();
   const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
   const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
@@ -30,5 +29,5 @@ test('a test that was passed by handing in has its downtimes', { timeout: 600_00
   await handIn(engine, stageOf(engine, simulations), 'Student', false);
 
   expect(engine.persistence.exam?.passed).toBe(true);
-  expect(await answerPlayback(engine, ['downtimes'])).toMatchObject([{ id: 'failover' }]);
+  expect(engine.persistence.exam?.tiles?.[0]).toMatchObject({ id: 'failover', picture: 'power', state: 'passed' });
 });

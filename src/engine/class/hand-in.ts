@@ -2,11 +2,10 @@ import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
 import type { LabFiles } from '../../lab/format/files';
 import { isFinishedExam, WITHHELD } from '../../lab/grading/display';
-import type { ExamProgress } from '../../lab/grading/exam';
 import { bestAttempt, improves, scaledTo } from '../../lab/grading/grade';
 import { type Score, scoreOf } from '../../lab/grading/score';
-import type { Attempt } from '../../lab/grading/trial';
 import type { Engine } from '../engine';
+import { followTiles } from '../exam/follow-tiles';
 import { modeOf } from '../labs/attempt';
 import { examineeOf } from '../persistence/marks';
 import { labIdOf } from '../replay/lab-stage';
@@ -106,11 +105,8 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
   const examState = isFinished ? 'finished' : endsAt === undefined ? undefined : 'running';
   for (const { result, files, lab, verdicts } of await resultsOf(work, stage, { name, sender })) {
     const isExamDue = lab.trials?.length && scoreOf(lab.goals, verdicts).passed;
-    const attempts: Attempt[] = [];
-    const keepAttempt: ExamProgress = (_done, _of, attempt) => {
-      if (attempt) attempts.push(attempt);
-    };
-    const exam = isExamDue ? await lab.exam(world, keepAttempt) : null;
+    const { board, follow } = followTiles(lab, world);
+    const exam = isExamDue ? await lab.exam(world, follow) : null;
     const score = scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark);
     candidates.push({ result, files: onStart(files, start), score: scaledTo(score, of), exam: examState });
 
@@ -118,8 +114,8 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
     const shown = scoreOf(lab.goals, verdicts, lab.trials, engine.persistence.exam, lab.passMark);
     const isOnScreen = lab === engine.labSession.lab && log === engine.timeline.log;
     if (exam && isOnScreen && score.passed && improves(score, shown)) {
-      engine.labSession.attempts = attempts;
-      engine.recordExam(exam);
+      engine.labSession.board = board;
+      engine.recordExam({ ...exam, tiles: board.tiles });
     }
   }
   const best = bestAttempt(candidates, ({ score }) => score);

@@ -1,6 +1,6 @@
 import type { Lab, Trial } from '../../lab/format/model';
-import { type ExamProgress, type ExamResult, examResult, explained, type TriedTrial } from '../../lab/grading/exam';
-import { type Attempt, attemptTrial } from '../../lab/grading/trial';
+import { type ExamProgress, type ExamResult, examResult, explained } from '../../lab/grading/exam';
+import { type Attempt, attemptTrial, type TriedTrial } from '../../lab/grading/trial';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import { loadCodeOf } from './load-code';
@@ -52,6 +52,8 @@ export class ExamRun {
         await progress(done, exam.length, attempt, tried);
       } while (this.#news.length > 0);
     };
+
+    await report();
     while (done < exam.length) {
       const trial = this.#waiting.shift();
       if (trial !== undefined) await this.#runHere(trial, report);

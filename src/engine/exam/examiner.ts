@@ -92,7 +92,10 @@ export class Examiner {
     this.#starts = STARTS_MAX;
     if (ahead?.run) return ahead.run.finish(progress, wallClock).finally(ahead.release);
     if (!order) throw new Error('no lab is open');
-    return (await import('./start-run')).examineNow(order, this.#pool, progress, wallClock);
+
+    const { triesUnfinishedWork } = this.#engine.policy;
+    const { examineNow } = await import('./start-run');
+    return examineNow({ ...order, triesUnfinishedWork }, this.#pool, progress, wallClock);
   }
 
   get #isTestDue(): boolean {
@@ -104,7 +107,7 @@ export class Examiner {
 
   get #isEngineBusy(): boolean {
     const { labSession, terminals, loop } = this.#engine;
-    return labSession.isBusy || labSession.runningExam !== undefined || terminals.working.length > 0 || loop.isInTurn;
+    return labSession.isBusy || labSession.isTesting || terminals.working.length > 0 || loop.isInTurn;
   }
 
   get #present(): Work {

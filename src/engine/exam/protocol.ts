@@ -1,6 +1,6 @@
 import type { LabFiles } from '../../lab/format/files';
-import type { ExplainedTrial, TriedTrial } from '../../lab/grading/exam';
-import type { Attempt } from '../../lab/grading/trial';
+import type { ExplainedTrial } from '../../lab/grading/exam';
+import type { Attempt, TriedTrial } from '../../lab/grading/trial';
 import type { World } from '../../world/world';
 
 /** What a worker examines. It reads a built-in lab by its id, and any other from `files`. */

@@ -1,5 +1,5 @@
 import type { Lab } from '../../lab/format/model';
-import { type ExamProgress, type ExamResult, worldToExamine } from '../../lab/grading/exam';
+import { type ExamProgress, type ExamResult, meetsRequiredGoals, settledWorld } from '../../lab/grading/exam';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import { ExamRun } from './exam-run';
@@ -10,17 +10,25 @@ export interface ExamOrder {
   readonly world: World;
   /** The ids of the trials that failed in the last test. */
   readonly failedBefore: readonly string[];
+  /** The trials run without points if a required goal is unmet. */
+  readonly triesUnfinishedWork?: boolean;
 }
 
 /** Examines a world now. This thread has the code loaded and compiled already, so it takes the first trial. */
 export async function examineNow(
-  { lab, world, failedBefore }: ExamOrder,
+  { lab, world, failedBefore, triesUnfinishedWork }: ExamOrder,
   pool: WorkerPool,
   progress: ExamProgress,
   wallClock: WallClock,
 ): Promise<ExamResult> {
-  const examined = await worldToExamine(lab, world);
-  if (!examined) return { passed: false, faults: [] };
+  const examined = await settledWorld(lab, world);
+  if (!(await meetsRequiredGoals(lab, examined))) {
+    if (!triesUnfinishedWork) return { passed: false, faults: [] };
+
+    const { runUnscored } = await import('../../lab/grading/unscored-trials');
+    return { passed: false, faults: [], unscored: await runUnscored(lab, examined, progress) };
+  }
+
   const run = new ExamRun(lab, examined, failedBefore);
   const lease = pool.lease(Math.max(0, Math.min(pool.spareWorkers, lab.exam.length - 1)));
   try {

@@ -1,7 +1,7 @@
 import { type Catalogue, LoadedLab } from '../../lab/catalogue';
 import type { Lab, Trial } from '../../lab/format/model';
-import { explained, type TriedTrial, worldToExamine } from '../../lab/grading/exam';
-import { attemptTrial } from '../../lab/grading/trial';
+import { explained, worldToExamine } from '../../lab/grading/exam';
+import { attemptTrial, type TriedTrial } from '../../lab/grading/trial';
 import type { World } from '../../world/world';
 import { isAtRest } from './at-rest';
 import { loadCodeOf } from './load-code';
@@ -33,14 +33,8 @@ export function examWorker(catalogue: Catalogue): ExamWorker {
     }
     if (!opened) throw new Error('a trial came before its world');
 
-    let isFirst = true;
     const attempt = await attemptTrial(opened.lab.exam[request.trial] as Trial, opened.examined, {
-      progress(tried) {
-        if (!tried) return;
-        // Only the first is ever played, and worlds are costly to send.
-        onTried?.(isFirst ? tried : { title: tried.title });
-        isFirst = false;
-      },
+      progress: (tried) => tried && onTried?.(tried),
     });
     return { outcome: { attempt, explained: await explained(attempt) } };
   }

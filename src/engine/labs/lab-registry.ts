@@ -4,7 +4,6 @@ import { Catalogue, type LabSource, type LoadedLab } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import type { LabDisplay } from '../../lab/grading/display';
-import { recordTrial } from '../../lab/grading/exam';
 import { gradeQuickly, latchedGoalsMet, probeLatchedGoals } from '../../lab/grading/goals';
 import type { LabPort, LabRegistryPort, LabSummary, SittingTerms } from '../ports';
 
@@ -114,7 +113,6 @@ export function portOf(loaded: LoadedLab): LabPort {
     latchedGoalsMet: (world) => latchedGoalsMet(loaded.variantFor(world), world),
     probeLatchedGoals: (world) => probeLatchedGoals(loaded.variantFor(world), world),
     hint: (world, goal, step) => loaded.hint(world, goal, step),
-    recordTrial: (world, trial) => recordTrial(loaded.variantFor(world), trial, world),
     exam: (world, progress) => loaded.exam(world, progress),
   };
 }

@@ -2,10 +2,10 @@ import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
 import type { ExamProgress } from '../../lab/grading/exam';
 import type { Verdict } from '../../lab/grading/goals';
-import type { PassedTrial } from '../../lab/grading/promises';
 import { rankOf, scoreOf } from '../../lab/grading/score';
-import type { Attempt } from '../../lab/grading/trial';
 import type { Language } from '../../text/translated';
+import type { TileBoard } from '../../views/tiles/board';
+import type { TestTile } from '../../views/tiles/tile-view';
 import type { World } from '../../world/world';
 import { inSlices } from '../clock/slices';
 import type { WallClock } from '../clock/wall-clock';
@@ -32,12 +32,6 @@ interface RequestedHint {
   readonly command: string;
 }
 
-/** What an exam that is still running has tried. */
-export interface RunningExam {
-  readonly attempts: Attempt[];
-  firstDerived?: PassedTrial;
-}
-
 /** The open lab: the verdicts on its goals, the requested hints, and exam playback. */
 export class LabSession {
   readonly catalogue: LabCatalogue;
@@ -46,9 +40,9 @@ export class LabSession {
   /** Stands in for the view until the lab has been read and graded. */
   preview: LabPreview['view'];
   #exam: AbortController | undefined;
-  runningExam: RunningExam | undefined;
-  /** The trials of the latest exam, as they ran. */
-  attempts: readonly Attempt[] = [];
+  /** The tiles of the latest exam, with their trials as they ran. A reload loses them. */
+  #board: TileBoard | undefined;
+  #runningBoard: TileBoard | undefined;
   readonly #wallClock: WallClock;
   readonly #changed: () => void;
   readonly #latch: (lab: LabPort, goals: readonly string[]) => void;
@@ -241,34 +235,53 @@ export class LabSession {
     return hint;
   }
 
+  get isTesting(): boolean {
+    return this.#exam !== undefined;
+  }
+
+  /** Of the running exam, or else the latest. */
+  get board(): TileBoard | undefined {
+    return this.#runningBoard ?? this.#board;
+  }
+
+  set board(board: TileBoard | undefined) {
+    this.#board = board;
+  }
+
   /** Rejects if it is cancelled, or another exam begins. The previous exam's trials are then kept. */
   async exam(
     world: World,
-    progress: ExamProgress,
+    showTiles: (tiles: readonly TestTile[]) => void,
     examine?: (progress: ExamProgress) => Promise<ExamResult>,
   ): Promise<ExamResult> {
     const lab = this.#lab;
     if (!lab) throw new Error('no lab is open');
     this.cancelExam();
-    this.#exam = new AbortController();
-    const { signal } = this.#exam;
+    const exam = new AbortController();
+    this.#exam = exam;
 
-    const running: RunningExam = { attempts: [] };
-    this.runningExam = running;
-    const follow: ExamProgress = async (done, of, attempt, tried) => {
-      if (attempt) running.attempts.push(attempt);
-      if (tried?.moments) running.firstDerived ??= { title: tried.title, moments: tried.moments };
-      if (!signal.aborted) await progress(done, of, attempt, tried);
-      if (signal.aborted) throw new Error('the test was cancelled');
+    // The exam begins at once, so that it is of this very world.
+    const following = import('../exam/follow-tiles').then(({ followTiles }) => followTiles(lab, world, showTiles));
+    let filled: TileBoard | undefined;
+    const progress: ExamProgress = async (...news) => {
+      const { board, follow } = await following;
+      if (exam.signal.aborted) throw new Error('the test was cancelled');
+
+      filled = board;
+      this.#runningBoard = board;
+      await follow(...news);
+      await this.#wallClock.yieldToEventLoop();
     };
+
     try {
-      const result = await (examine?.(follow) ?? lab.exam(world, follow));
-      // Trials end in any order, and are played in the lab's.
-      const placeOf = (attempt: Attempt) => result.faults.findIndex(({ id }) => id === attempt.result.id);
-      if (this.#lab === lab) this.attempts = running.attempts.toSorted((a, b) => placeOf(a) - placeOf(b));
-      return result;
+      const result = await (examine?.(progress) ?? lab.exam(world, progress));
+      if (exam.signal.aborted) throw new Error('the test was cancelled');
+      if (this.#lab === lab) this.#board = filled;
+
+      return filled ? { ...result, tiles: filled.tiles } : result;
     } finally {
-      if (this.runningExam === running) this.runningExam = undefined;
+      if (this.#runningBoard === filled) this.#runningBoard = undefined;
+      if (this.#exam === exam) this.#exam = undefined;
     }
   }
 
@@ -285,21 +298,13 @@ export class LabSession {
     return !this.#playback?.inject && Boolean(this.#playback?.clock?.speed);
   }
 
-  /** Plays a trial of the latest exam as it ran. After a reload, it is run again on a copy of `world`. */
-  async playTrial(world: World, trial: string): Promise<void> {
-    const lab = this.#lab;
-    const attempt = this.attempts.find(({ result }) => result.id === trial) ?? (await lab?.recordTrial(world, trial));
-    if (attempt && this.#lab === lab)
-      await this.play({ trial, title: attempt.scenario, result: attempt.result }, attempt.moments);
-  }
-
   /** Plays recorded worlds in the topology view, with or without a lab. */
   async play(name: PlaybackName, moments: Moments): Promise<void> {
     const [{ RecordingPlayer }, { Recording }] = await Promise.all([
       import('../playback/player'),
       import('../playback/recording'),
     ]);
-    this.show(new RecordingPlayer([new Recording(name, moments)], this.#wallClock));
+    this.show(new RecordingPlayer(new Recording(name, moments), this.#wallClock));
     this.#changed();
   }
 
@@ -394,7 +399,7 @@ export class LabSession {
   }
 
   #clear(): void {
-    this.attempts = [];
+    this.#board = undefined;
     this.endPlayback();
     this.#intermediate = [];
     this.#lastObserved = null;

@@ -1,25 +1,26 @@
 import type { Lab } from '../../lab/format/model';
 import { latchGoals, settle } from '../../lab/grading/settle';
-import { attemptTrial } from '../../lab/grading/trial';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { inSlices } from '../clock/slices';
 import type { Engine } from '../engine';
-import type { Moments } from './playback';
+import { boardOfTrial } from './tile-replays';
 
 const solved = new WeakMap<Lab, Promise<World | null>>();
 
-/** One trial of the open lab, run on its author's solution. Null if the lab comes without one, or that fails the trial. */
-export async function authorTrial(engine: Engine, id: string): Promise<Moments | null> {
+/** The outage in ms that a tile would tell of with the author's solution. Null if there is no solution, or no outage. */
+export async function authorOutage(engine: Engine, id: string): Promise<number | null> {
   const { lab: open, world } = engine;
   const registry = await engine.labSession.catalogue.registry?.();
   if (!registry || open === null) return null;
   const lab = (await registry.catalogue.load(open)).variantFor(world);
-  const trial = lab.exam.find((each) => each.id === id);
+  const trial = engine.persistence.exam?.tiles?.find((tile) => tile.id === id)?.played;
   if (!solved.has(lab)) solved.set(lab, solve(engine, open, lab, world.lab?.seed));
   const end = await solved.get(lab);
-  const attempt = trial && end && (await attemptTrial(trial, end));
-  return attempt?.result.verdict === 'passed' ? attempt.moments : null;
+  if (trial === undefined || !end) return null;
+
+  const { tiles } = await boardOfTrial(lab, trial, end);
+  return tiles.find((tile) => tile.id === id)?.outageMs ?? null;
 }
 
 async function solve(engine: Engine, id: string, lab: Lab, seed: number | undefined): Promise<World | null> {

@@ -18,12 +18,9 @@ beforeAll(async () => {
   await runtime.run(runtime.world.now + 30_000);
 });
 
-function playerOf(...trials: string[]) {
+function playerOf(trial: string) {
   let now = 0;
-  const player = new RecordingPlayer(
-    trials.map((trial) => new Recording({ trial }, moments)),
-    { now: () => now } as WallClock,
-  );
+  const player = new RecordingPlayer(new Recording({ trial }, moments), { now: () => now } as WallClock);
   const after = (ms: number) => {
     now += ms;
     return player.world;
@@ -50,26 +47,11 @@ test('time passes between two events, a quarter as fast in slow motion, and not 
   expect(passed[2] / passed[1]).toBeCloseTo(4, 0);
 });
 
-test('recordings follow each other, show only recorded events, and stop on the last frame', () => {
-  const { player, after } = playerOf('first', 'second');
+test('a recording shows only recorded events, and stops on its last frame', () => {
+  const { player, after } = playerOf('power');
   const histories = new Set(moments.map(({ history }) => history));
-  const shown = new Set<string>();
-  while (!player.view.over) {
-    expect(histories.has(after(100).history)).toBe(true);
-    shown.add(player.view.trial);
-  }
-  expect([...shown]).toEqual(['first', 'second']);
+
+  while (!player.view.over) expect(histories.has(after(100).history)).toBe(true);
+
   expect(after(60_000)).toBe(moments.at(-1));
-});
-
-test('a player goes on where another has got to, but only in the same worlds', () => {
-  const early = playerOf('first');
-  early.after(1_500);
-  const { player } = playerOf('first', 'second');
-  player.resumeFrom(early.player);
-  expect(player.view.track?.position).toBe(1_500);
-
-  const other = new RecordingPlayer([new Recording({ trial: 'other' }, [...moments])], { now: () => 0 } as WallClock);
-  other.resumeFrom(early.player);
-  expect(other.view.track?.position).toBe(0);
 });

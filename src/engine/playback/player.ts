@@ -4,32 +4,20 @@ import type { PlaybackView, Speed } from '../view';
 import type { Playback } from './playback';
 import type { Recording } from './recording';
 
-/** Playing time in ms for which a recording's end stays in sight before the next one begins. */
-const HOLD_MS = 1_200;
-
-/** Plays recordings one after another, and stops on the last frame of the last one. */
+/** Plays a recording, and stops on its last frame. */
 export class RecordingPlayer implements Playback {
   readonly clock = this;
-  readonly #recordings: readonly Recording[];
   readonly #wallClock: WallClock;
-  #index = 0;
   #position = 0;
   #speed: Speed = 1;
   #wallTime: number;
 
   constructor(
-    recordings: readonly Recording[],
+    readonly recording: Recording,
     wallClock: WallClock,
-    /** All trials of the exam that is played, also those after a failure. */
-    readonly finale?: readonly string[],
   ) {
-    this.#recordings = recordings;
     this.#wallClock = wallClock;
     this.#wallTime = wallClock.now();
-  }
-
-  get recording(): Recording {
-    return this.#recordings[this.#index] as Recording;
   }
 
   /** Only this moves the position on, so that the other parts of one view agree with it. */
@@ -45,7 +33,6 @@ export class RecordingPlayer implements Playback {
       elapsed: this.recording.worldAt(this.#position).now - moments[0].now,
       over: this.#isOver,
       track: { position: Math.min(length, this.#position), length, events },
-      finale: this.finale,
     };
   }
 
@@ -65,7 +52,7 @@ export class RecordingPlayer implements Playback {
     this.#speed = speed;
   }
 
-  /** Pauses at a position of the current recording. */
+  /** Pauses at a position of the recording. */
   seek(position: number): void {
     this.#position = Math.max(0, Math.min(this.recording.length, position));
     this.#speed = 0;
@@ -75,32 +62,17 @@ export class RecordingPlayer implements Playback {
     this.seek(this.recording.events.find((position) => position > this.#position) ?? this.recording.length);
   }
 
-  /** Goes on where another player is, if that shows the same worlds. */
-  resumeFrom(other: RecordingPlayer): void {
-    if (other.recording.moments !== this.recording.moments) return;
-    this.#position = other.#position;
-    this.#speed = other.#speed;
-  }
-
   skipToEnd(): void {
-    this.#index = this.#recordings.length - 1;
     this.#position = this.recording.length;
   }
 
-  get #isLast(): boolean {
-    return this.#index === this.#recordings.length - 1;
-  }
-
   get #isOver(): boolean {
-    return this.#isLast && this.#position >= this.recording.length;
+    return this.#position >= this.recording.length;
   }
 
   #advance(): void {
     const now = this.#wallClock.now();
     this.#position += (now - this.#wallTime) * this.speed;
     this.#wallTime = now;
-    if (this.#isLast || this.#position < this.recording.length + HOLD_MS) return;
-    this.#index++;
-    this.#position = 0;
   }
 }

@@ -52,6 +52,8 @@ export interface AttemptPolicy {
   readonly showsOrders: boolean;
   /** The titles of the lab's own trials before its test has run. They can give an answer away. */
   readonly showsTrials: boolean;
+  /** The test runs its trials, for no points, although a required goal is unmet. */
+  readonly triesUnfinishedWork: boolean;
   /** Notes on a failed command, which give the right one away. */
   readonly offersErrata: boolean;
   /** The search for the cause of a failed goal or test. */
@@ -132,6 +134,8 @@ export function attemptPolicy(attempt: Attempt): AttemptPolicy {
     showsEffects: showsDiagnosis && (kind === 'sandbox' || lab?.findsCauses === true),
     showsOrders: showsDiagnosis && (kind === 'sandbox' || isUntimedLab),
     showsTrials: !isUnaided,
+    // A drill's trials cure its other causes in their copies, and each replay is a fault that the student may not inject.
+    triesUnfinishedWork: isUntimedLab && !hasLock(attempt, 'faults', 'hints', 'diagnosis', 'causes', 'stress'),
     offersErrata: !isUnaided && !hasLock(attempt, 'hints', 'diagnosis'),
     offersCauses: showsResult && phase !== 'locked' && mayTellCauses(attempt),
     offersChanges: lab?.gradeAfterRestart ? hasResult : showsResult,

@@ -2,11 +2,12 @@ import { beforeAll, expect, test } from 'vitest';
 import type { World } from '../../world/world';
 import { readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
-import { recordTrial, runExam } from './exam';
+import { runExam } from './exam';
 import { failureReport } from './failure-report';
 import { grade } from './goals';
 import { hintFor } from './hints';
 import { typed } from './testing';
+import { recordTrial } from './unscored-trials';
 
 const labWith = (check: string, exam = '[]', format = 5) =>
   readLab('tiny', {

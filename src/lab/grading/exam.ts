@@ -3,9 +3,8 @@ import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
 import type { Evidence } from './evidence';
 import { grade, unmetRequiredGoals, worldToGrade } from './goals';
-import type { PassedTrial } from './promises';
 import { settle } from './settle';
-import { type Attempt, attemptTrial, type TrialResult } from './trial';
+import { type Attempt, attemptTrial, type TrialResult, type TriedTrial } from './trial';
 
 export interface ExplainedTrial extends TrialResult {
   /** Only for a failure, and never stored. */
@@ -16,19 +15,24 @@ export interface ExplainedTrial extends TrialResult {
 
 export interface ExamResult {
   readonly passed: boolean;
-  /** Empty if a required goal was unmet, in which case no trial runs. */
+  /** Empty if a required goal was unmet. */
   readonly faults: readonly ExplainedTrial[];
+  /** The trials that the student's page ran all the same. */
+  readonly unscored?: readonly ExplainedTrial[];
 }
-
-/** A derived trial that has passed. Another thread sends the moments of a promise's first one only. */
-export type TriedTrial = Pick<PassedTrial, 'title'> & Partial<PassedTrial>;
 
 export type ExamProgress = (done: number, of: number, attempt?: Attempt, tried?: TriedTrial) => void | Promise<void>;
 
-/** The world that the trials begin in; null if a required goal is unmet. */
+/** The world that the trials begin in. */
+export const settledWorld = (lab: Lab, world: World): Promise<World> => settle(lab, worldToGrade(world));
+
+export const meetsRequiredGoals = async (lab: Lab, settled: World): Promise<boolean> =>
+  unmetRequiredGoals(lab, await grade(lab, settled)).length === 0;
+
+/** The settled world; null if a required goal is unmet. */
 export async function worldToExamine(lab: Lab, world: World): Promise<World | null> {
-  const examined = await settle(lab, worldToGrade(world));
-  return unmetRequiredGoals(lab, await grade(lab, examined)).length > 0 ? null : examined;
+  const examined = await settledWorld(lab, world);
+  return (await meetsRequiredGoals(lab, examined)) ? examined : null;
 }
 
 export const examResult = (faults: readonly ExplainedTrial[]): ExamResult => ({
@@ -59,11 +63,4 @@ export async function explained(attempt: Attempt): Promise<ExplainedTrial> {
   const { result, tried } = attempt;
   if (result.verdict === 'passed') return tried ? { ...result, tried } : result;
   return { ...result, evidence: await (await import('./evidence')).evidenceOf(attempt) };
-}
-
-/** Runs one trial of the exam by itself. */
-export async function recordTrial(lab: Lab, id: string, world: World): Promise<Attempt> {
-  const trial = lab.exam.find((each) => each.id === id);
-  if (!trial) throw new Error(`the exam has no trial ${id}`);
-  return attemptTrial(trial, await settle(lab, worldToGrade(world)));
 }

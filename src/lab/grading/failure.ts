@@ -1,9 +1,11 @@
 import type { Command, Symptom } from '../../analysis/diagnosis/cause';
 import type { ReviewFinding } from '../../analysis/review/rule';
+import type { FaultKind } from '../../analysis/stress/scenarios';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { ActionFile } from '../format/schema';
 import { selectorName } from '../format/selector-name';
+import type { DerivedKind } from './promises/trials';
 
 /** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
 export interface Failure {
@@ -17,6 +19,8 @@ export interface Failure {
   readonly isUntried?: boolean;
   /** Nothing was seen to break a promise, but it can't be called kept either. */
   readonly isUnjudged?: boolean;
+  /** How many confirmed writes were lost. */
+  readonly lostWrites?: number;
   /** The stress scenario in which it was seen, and what happened in that copy. */
   readonly scenario?: { readonly title: Translated; readonly moments: readonly World[] };
   /** The rule of the review that found it. */
@@ -72,6 +76,11 @@ export interface Comparison {
   readonly detail: Translated;
   /** The stress scenario that shows it. */
   readonly scenario?: Translated;
+  /** The last fault of that scenario. */
+  readonly scenarioKind?: FaultKind;
+  /** The kind of derived trial that broke a promise. */
+  readonly derivedKind?: DerivedKind;
+  readonly lostWrites?: number;
   /** The derived trials that were passed. */
   readonly tried?: readonly Translated[];
   /** The faults that `moments` show. */

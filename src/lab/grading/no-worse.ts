@@ -89,7 +89,7 @@ function firstRegression(healthy: World, world: World, noWorse: NoWorse): Promis
   return first;
 }
 
-type Told = Pick<Comparison, 'detail' | 'scenario'> & Partial<Pick<Comparison, 'moments'>>;
+type Told = Pick<Comparison, 'detail' | 'scenario' | 'scenarioKind'> & Partial<Pick<Comparison, 'moments'>>;
 
 async function tried(world: World, { ruleset }: NoWorse): Promise<Told> {
   const baseline = await baselineOf(world, ruleset);
@@ -115,7 +115,8 @@ async function explanation(stages: SetupStages, world: World, noWorse: NoWorse):
     return { detail, ...(await harmfulReboot(machines, baseline.world, stages[0])) };
   }
   for await (const { text, result, scenario = result } of worsenings(stages[0], world, noWorse, false)) {
-    if (!scenario || result?.verdict === 'skipped') return { detail: text };
+    const scenarioKind = scenario?.faults.at(-1)?.kind;
+    if (!scenario || result?.verdict === 'skipped') return { detail: text, scenarioKind };
     if (scenario.faults[0]?.kind === 'dependency') {
       // Its finding is the cause itself.
       const atStart = await runScenario(await baselineOf(stages.at(-1) as World, ruleset), scenario, {
@@ -124,7 +125,7 @@ async function explanation(stages: SetupStages, world: World, noWorse: NoWorse):
       if (atStart.findings.length > 0) continue;
     }
     const { title, moments } = await recordScenario(baseline, scenario);
-    return { detail: text, scenario: title, moments };
+    return { detail: text, scenario: title, scenarioKind, moments };
   }
   return { detail: HIDDEN };
 }

@@ -4,9 +4,10 @@ import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
-import { recordTrial, runExam } from './exam';
+import { runExam } from './exam';
 import { settle } from './settle';
 import { later } from './testing';
+import { recordTrial } from './unscored-trials';
 
 const IS_WRITTEN = `"file('node1', '/a') == 'a'"`;
 const WRITE = 'printf a > /a';

@@ -9,13 +9,13 @@ import type { Trial } from '../format/model';
 import type { ActionFile } from '../format/schema';
 import { performAction } from './actions';
 import { failureOf, probeBudget } from './checks';
-import type { Failure } from './failure';
+import type { Comparison, Failure } from './failure';
 import { flushed } from './flush';
 import { unwatched } from './invariants';
 import { referredResource, withMachines } from './machine-references';
 import { gradedMoments, keepMoment } from './moments';
 import { restorePrograms } from './packaged-programs';
-import type { TrialProgress } from './promises';
+import type { PassedTrial } from './promises';
 import { watchCommand } from './watch-command';
 
 export interface TrialResult {
@@ -33,7 +33,7 @@ export interface TrialResult {
 type Told = Pick<TrialResult, 'headline' | 'detail'>;
 
 /** One run of a trial. */
-export interface Attempt {
+export interface Attempt extends Pick<Comparison, 'isUnjudged' | 'scenarioKind' | 'derivedKind' | 'lostWrites'> {
   readonly result: TrialResult;
   /** The actions that were performed, with machines in place of `runs(…)` and `spare(…)`. */
   readonly actions: readonly ActionFile[];
@@ -48,9 +48,13 @@ export interface Attempt {
 /** Wraps each action of a trial, so that the caller can inspect its result. */
 type ActionWrapper = (at: number, perform: () => ReturnType<typeof performAction>) => Promise<unknown>;
 
-interface TrialOptions {
+/** A derived trial that has passed, with the id of the lab's trial that it belongs to. */
+export type TriedTrial = PassedTrial & { readonly trial: string };
+
+export interface TrialOptions {
   readonly wrap?: ActionWrapper;
-  readonly progress?: TrialProgress;
+  /** Awaited now and then. What it throws ends the trial. */
+  readonly progress?: (tried?: TriedTrial) => void | Promise<void>;
 }
 
 /** How often expectations are checked, in simulated ms. */
@@ -69,13 +73,15 @@ async function comparison(
   explains: boolean,
   { progress }: TrialOptions = {},
 ): Promise<Attempt | undefined> {
+  const report = (passed?: PassedTrial) => progress?.(passed && { ...passed, trial: id });
   const compared =
-    (promise && (await (await import('./promises')).judgePromise(promise, world, explains, progress))) ??
+    (promise && (await (await import('./promises')).judgePromise(promise, world, explains, report))) ??
     (noWorse && (await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains))) ??
     (samples && (await (await import('./weaknesses/goal-samples')).compareSamples(samples(), world))) ??
     (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains)));
   if (!compared) return undefined;
-  const { isWorse, detail, scenario, moments, tried, actions = [] } = compared;
+  const { isWorse, detail, actions = [], ...seen } = compared;
+  const { moments } = seen;
   const watchedMs = (moments.at(-1) as World).now - moments[0].now;
   return {
     result: {
@@ -87,9 +93,7 @@ async function comparison(
       ...(isWorse && { headline: firstSentence(detail) }),
     },
     actions,
-    tried,
-    scenario,
-    moments,
+    ...seen,
   };
 }
 
@@ -147,7 +151,7 @@ async function playScript(
       if (trial.restoresPrograms && 'run' in action) restorePrograms(sandbox, action.run.command);
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
-    return end('failed', failed(error.mistake.message));
+    return { ...end('failed', failed(error.mistake.message)), isUnjudged: true };
   }
 
   let breach: Told | undefined;
@@ -193,7 +197,8 @@ async function playScript(
       if (failure && now === deadline) {
         const { headline, detail } = await missed(expected, failure, present);
         const waits = (await import('./seen')).seenWaiting([...moments, present]);
-        return end('failed', { headline, detail: joined(detail, ...waits) }, failure.scenario);
+        const attempt = end('failed', { headline, detail: joined(detail, ...waits) }, failure.scenario);
+        return { ...attempt, isUnjudged: failure.isUnjudged };
       }
       since[index] = failure ? null : (since[index] ?? (check.predicate ? now - actionsEnd : 0));
     }

@@ -132,6 +132,7 @@ async function offersOf(engine: Engine): Promise<string> {
     diagnosis: policy.showsDiagnosis,
     effects: policy.showsEffects,
     orders: policy.showsOrders,
+    trials: policy.triesUnfinishedWork,
     errata: policy.offersErrata,
     causes: policy.offersCauses,
     changes: policy.offersChanges,
@@ -149,7 +150,7 @@ describe.each([
   ['LMS', openInLms],
 ] as const)('%s delivery', (delivery, open) => {
   test.each<[Kind, string, string | null]>([
-    ['lab', 'health pause copies faults diagnosis effects orders errata causes changes', null],
+    ['lab', 'health pause copies faults diagnosis effects orders trials errata causes changes', null],
     ['challenge', 'health pause copies faults causes changes', null],
     ['drill', 'health pause copies causes changes', null],
     [

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { healthOf } from '../../../src/analysis/health/health';
 import { Recording } from '../../../src/engine/playback/recording';
-import { downtimeIn } from '../../../src/engine/playback/trial-downtime';
 import { TimelineBranch } from '../../../src/engine/timeline/branch';
 import { injectFault } from '../../../src/faults/inject';
 import { sampleSizes } from '../../../src/kernel/test-runs';
@@ -14,6 +13,7 @@ import { startWorld } from '../../../src/lab/worlds/worlds';
 import { downtimeAt } from '../../../src/views/account/account-view';
 import { accountsOf } from '../../../src/views/account/accounts';
 import { clientsOf } from '../../../src/views/client-probe';
+import { downtimeIn } from '../../../src/views/tiles/outcome';
 import type { World } from '../../../src/world/world';
 import { machinesOf } from '../machines';
 

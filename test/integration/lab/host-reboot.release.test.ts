@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
-import { recordTrial } from '../../../src/lab/grading/exam';
 import { typed } from '../../../src/lab/grading/testing';
+import { recordTrial } from '../../../src/lab/grading/unscored-trials';
 import { play } from '../../../src/lab/prover/play';
 import type { World } from '../../../src/world/world';
 

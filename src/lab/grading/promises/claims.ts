@@ -95,7 +95,9 @@ export function lostWrites({ keepsWrites }: LabPromise, fork: Fork, mayInterrupt
   const [symptom] = servicesNamed(fork.baseline, keepsWrites).flatMap((each) =>
     clientSymptoms(fork, each, mayInterrupt),
   );
-  return symptom && symptom.kind !== 'rule' ? { reason: symptomText(symptom) } : null;
+  if (!symptom || symptom.kind === 'rule') return null;
+
+  return { reason: symptomText(symptom), ...(symptom.kind === 'lost-writes' && { lostWrites: symptom.lost }) };
 }
 
 function wrongQuorum({ baseline: { topology }, world }: Fork): Failure | null {

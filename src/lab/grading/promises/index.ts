@@ -5,6 +5,7 @@ import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
 import { unsimulatedSettings } from '../../../analysis/stress/blind-spots';
 import { Fork } from '../../../analysis/stress/fork';
 import { untriedTimes } from '../../../analysis/stress/later-times';
+import { scenarioText } from '../../../analysis/stress/scenario-text';
 import { MistakeError } from '../../../text/mistake';
 import { joined, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
@@ -17,11 +18,12 @@ import { missingContent } from './content';
 import { fencedIn, unsafeFallback } from './fallbacks';
 import { MESSAGES } from './messages';
 import { selectorsOf, servicesNamed } from './services';
-import { Derivation, type DerivedTrial } from './trials';
+import { Derivation, type DerivedKind, type DerivedTrial } from './trials';
 
-export interface PassedTrial {
+export interface PassedTrial extends Pick<DerivedTrial, 'kind' | 'isPreparation' | 'downtimeMs'> {
   readonly title: Translated;
-  readonly moments: DerivedTrial['moments'];
+  /** Only if its outage is the longest of its kind so far, in whole seconds. Worlds are costly to send and to keep. */
+  readonly moments?: DerivedTrial['moments'];
 }
 
 /** Awaited now and then, and with each derived trial that has passed. What it throws ends the test. */
@@ -52,11 +54,11 @@ function blindSpots(baseline: Baseline, selector: string | undefined): Translate
 
 async function broken(
   promise: LabPromise,
-  { steps, moments }: Omit<DerivedTrial, 'failure'>,
+  { kind, steps, moments }: Pick<DerivedTrial, 'steps' | 'moments'> & { kind?: DerivedKind },
   failure: Failure,
   explains: boolean,
 ): Promise<Comparison> {
-  const { reason, symptom, isUnjudged } = failure;
+  const { reason, symptom, isUnjudged, lostWrites } = failure;
   const end = moments.at(-1) as World;
   const [cause] = explains && symptom ? await (await import('../../../analysis/diagnosis')).diagnose(end, symptom) : [];
   // A setting that the restart has erased is the likeliest cause of what a fault does right after it.
@@ -65,11 +67,22 @@ async function broken(
   const scenario = steps.length > 0 ? MESSAGES.sequence(steps) : undefined;
   const detail = joined(
     reason,
-    scenario ? MESSAGES.tried(scenario) : MESSAGES.beforeAnyFault,
+    scenario ? scenarioText(scenario) : MESSAGES.beforeAnyFault,
     ...(cause ? [cause.text] : []),
     ...(lost ? [MESSAGES.lostInRestart, lost.reason] : []),
   );
-  return { isWorse: true, isUnjudged, detail, scenario, moments };
+  return { isWorse: true, isUnjudged, detail, scenario, derivedKind: kind, lostWrites, moments };
+}
+
+/** `longest` has the longest outage of each kind so far, and is updated. */
+function passedTrial(trial: DerivedTrial, longest: Map<DerivedKind, number>): PassedTrial {
+  const { kind, isPreparation, steps, downtimeMs, moments } = trial;
+  const passed = { kind, isPreparation, downtimeMs, title: MESSAGES.sequence(steps) };
+  const seconds = Math.round((downtimeMs ?? 0) / 1000);
+  if (isPreparation || seconds <= (longest.get(kind) ?? -1)) return passed;
+
+  longest.set(kind, seconds);
+  return { ...passed, moments };
 }
 
 /** Stops at the first trial that fails. With `explains`, that trial's copy is diagnosed. */
@@ -82,6 +95,7 @@ export async function judgePromise(
   const tried: Translated[] = [];
   const caveats: Translated[] = [];
   const fenced = new Set<string>();
+  const longest = new Map<DerivedKind, number>();
   let shown: DerivedTrial | undefined;
   let outageSeconds = 0;
   let isOutageKnown = true;
@@ -98,13 +112,13 @@ export async function judgePromise(
       if (!shown || (trial.downtimeMs ?? 0) > (shown.downtimeMs ?? 0)) shown = trial;
       outageSeconds = Math.max(outageSeconds, trial.outageSeconds ?? 0);
       isOutageKnown &&= trial.outageSeconds !== null;
-      const title = MESSAGES.sequence(trial.steps);
-      tried.push(title);
-      await progress?.({ title, moments: trial.moments });
+      const passed = passedTrial(trial, longest);
+      tried.push(passed.title);
+      await progress?.(passed);
     }
 
     const fallback = await unsafeFallback(baseline, fenced);
-    if (fallback) return { isWorse: true, detail: fallback, moments: [baseline.world] };
+    if (fallback) return { isWorse: true, detail: fallback, derivedKind: 'fallback', moments: [baseline.world] };
 
     // This comes last, because a trial that fails says more. The author's own commands stand in for a missing client.
     const open = [

@@ -35,10 +35,6 @@ export const MESSAGES = {
     ko: `장애로 인한 가장 긴 중단은 ${seconds.toFixed(1)}초였습니다.`,
     en: `The longest outage after a fault was ${seconds.toFixed(1)} s.`,
   }),
-  tried: ({ ko, en }: Translated) => ({
-    ko: `“${ko}” 시나리오를 테스트했습니다.`,
-    en: `The test ran the scenario “${en}”.`,
-  }),
   beforeAnyFault: { ko: '장애는 주입하지 않았습니다.', en: 'No fault was injected.' },
   rareMonitors: {
     ko: '간격이나 시작 지연이 5분 이상인 모니터는 기다리지 않고 앞당겨 실행했습니다.',

@@ -11,6 +11,7 @@ import type { Sweep } from '../../../search/plan';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { LabPromise } from '../../format/model';
+import type { PromisedFault } from '../../format/promise-schema';
 import { FAULT_NAMES } from '../../format/promise-title';
 import type { Failure } from '../failure';
 import { harmfulPair, sweepsOf } from '../timing/withstands';
@@ -24,7 +25,16 @@ import { recoverFrom } from './recovery';
 import { holdersOf, leaderOf, servicesOf } from './services';
 import { afterMove, afterRestart, atLaterTime, possibleHolders, type Situation } from './situations';
 
+/**
+ * Besides its faults, a promise is tried after a move and at a later time. `pairs` is the search over two faults, and
+ * `fallback` the last look at the fence devices that weren't needed.
+ */
+export type DerivedKind = PromisedFault | 'move' | 'rule-time' | 'pairs' | 'fallback';
+
 export interface DerivedTrial extends TrialOutages {
+  readonly kind: DerivedKind;
+  /** It is the recovery from a fault of that kind, which leads to the next trial. */
+  readonly isPreparation?: boolean;
   /** What was done to the student's cluster, in order. */
   readonly steps: readonly Translated[];
   readonly failure: Failure | null;
@@ -74,7 +84,7 @@ export class Derivation {
     const failure =
       overdue(promise, situation.copy) ?? situation.failure ?? (await lostGoal(promise, situation.baseline.world));
     const title = faultTitle({ kind: 'rule-time', ...time });
-    const { baseline, steps } = yield* this.#reach([title], { ...situation, failure });
+    const { baseline, steps } = yield* this.#reach('rule-time', [title], { ...situation, failure });
     yield* new Derivation(promise, baseline, this.#pause, steps).#atOneTime();
   }
 
@@ -130,7 +140,7 @@ export class Derivation {
     const present = this.#present;
     const faults = this.#faults(kind, present);
     if (faults.length === 0)
-      return yield this.#refusal(present, { reason: MESSAGES.nothingToHit(FAULT_NAMES[kind]), isUnjudged: true });
+      return yield this.#refusal(kind, present, { reason: MESSAGES.nothingToHit(FAULT_NAMES[kind]), isUnjudged: true });
 
     for (const fault of faults) {
       const recovers = fault === faults[0] || this.#holds(present, fault.machines);
@@ -157,13 +167,13 @@ export class Derivation {
 
     const steps = [...start.steps, fault.title];
     const failure = await playFault(promise, kind, fault, copy);
-    yield { steps, failure, moments: copy.moments, injections: fault.injections, ...outagesOf(promise, copy) };
+    yield { kind, steps, failure, moments: copy.moments, injections: fault.injections, ...outagesOf(promise, copy) };
     if (!recovers && !promise.keepsGoals) return { steps, baseline: fork.asBaseline() };
 
     const stuck = await recoverFrom(fault, copy);
     if (promise.keepsWrites) fork.write();
     const situation = { copy, baseline: fork.asBaseline(), failure: stuck ?? (await lostGoal(promise, fork.world)) };
-    return yield* this.#reach([...steps, MESSAGES.recovery], situation);
+    return yield* this.#reach(kind, [...steps, MESSAGES.recovery], situation);
   }
 
   async *#restart(): Trials<Start> {
@@ -180,7 +190,7 @@ export class Derivation {
         ? { reason: MESSAGES.notEnabled(startedByHand.name) }
         : await brokenAtRest(this.#promise, fork);
     }
-    return yield* this.#reach([...steps, MESSAGES.restart], { ...situation, failure });
+    return yield* this.#reach('restart', [...steps, MESSAGES.restart], { ...situation, failure });
   }
 
   /** Returns nothing if the student's configuration never lets the service go there, or the promise isn't about that. */
@@ -191,23 +201,27 @@ export class Derivation {
     const moved = await afterMove(start.baseline, service, machine);
     if (moved && !moved.failure && (this.#promise.on?.includes(machine) ?? true)) {
       const failure = await brokenByMove(this.#promise, start.baseline.world, moved.held);
-      if (failure) yield { steps, failure, moments: [start.baseline.world, moved.held] };
+      if (failure) yield { kind: 'move', steps, failure, moments: [start.baseline.world, moved.held] };
     }
-    if (moved && (isPromised || !moved.failure)) return yield* this.#reach(steps, moved);
+    if (moved && (isPromised || !moved.failure)) return yield* this.#reach('move', steps, moved);
 
     if (isPromised && (await afterMove(this.#present.baseline, service, machine))) {
       const symptom = { kind: 'restriction', resource: service.id, node: machine } as const;
-      yield this.#refusal({ ...start, steps }, { reason: MESSAGES.noLongerMoves(service.id, machine), symptom });
+      yield this.#refusal(
+        'move',
+        { ...start, steps },
+        { reason: MESSAGES.noLongerMoves(service.id, machine), symptom },
+      );
     }
     return undefined;
   }
 
   /** The way into a situation is a trial too. */
-  async *#reach(steps: Start['steps'], { copy, baseline, failure }: Situation): Trials<Start> {
+  async *#reach(kind: DerivedKind, steps: Start['steps'], { copy, baseline, failure }: Situation): Trials<Start> {
     const promise = this.#promise;
     const broken =
       failure ?? secondHolder(promise, copy) ?? unserved(promise, copy.fork) ?? lostWrites(promise, copy.fork, true);
-    yield { steps, failure: broken, moments: copy.moments };
+    yield { kind, isPreparation: steps.at(-1) === MESSAGES.recovery, steps, failure: broken, moments: copy.moments };
     return { steps, baseline };
   }
 
@@ -235,6 +249,7 @@ export class Derivation {
           )
         : { reason: MESSAGES.nothingToHit(title), isUnjudged: true };
       yield {
+        kind: 'pairs',
         steps: [...start.steps, title],
         failure,
         moments: [baseline.world, ...(failure?.scenario?.moments ?? [])],
@@ -242,7 +257,7 @@ export class Derivation {
     }
   }
 
-  #refusal({ steps, baseline }: Start, failure: Failure): DerivedTrial {
-    return { steps, failure, moments: [baseline.world] };
+  #refusal(kind: DerivedKind, { steps, baseline }: Start, failure: Failure): DerivedTrial {
+    return { kind, steps, failure, moments: [baseline.world] };
   }
 }

@@ -3,7 +3,7 @@ import type { ExamResult } from '../../../engine/ports';
 import type { EngineNotice, RestoredWork, StartAnswer } from '../../../engine/protocol';
 import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/view';
 import type { WorldDefect } from '../../../simulation/saved-world';
-import type { Translated } from '../../../text/translated';
+import type { TestTile } from '../../../views/tiles/tile-view';
 import type { HistoryEntry } from '../../../world/history';
 import { getMessages } from '../../messages';
 import { afterPaint } from './after-paint';
@@ -13,7 +13,7 @@ import { engine, engineStarted, onEngineDeath } from './engine';
 const HISTORY_MAX = 2_000;
 
 type Exam =
-  | { readonly state: 'running'; readonly done: number; readonly of: number; readonly tried?: Translated }
+  | { readonly state: 'running'; readonly tiles: readonly TestTile[] }
   | { readonly state: 'done'; readonly result: ExamResult }
   | { readonly state: 'failed'; readonly message: string };
 
@@ -218,8 +218,7 @@ function receive(notice: EngineNotice): void {
     case 'exam.progress': {
       const { exam } = useSession.getState();
       // The test of an activity that has ended runs to its end unseen.
-      if (exam?.state === 'running')
-        useSession.setState({ exam: { ...exam, done: notice.done, of: notice.of, tried: notice.tried ?? exam.tried } });
+      if (exam?.state === 'running') useSession.setState({ exam: { ...exam, tiles: notice.tiles } });
       break;
     }
     case 'failure':

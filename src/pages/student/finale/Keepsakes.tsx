@@ -1,36 +1,21 @@
 import { useEffect, useState } from 'react';
 import type { RunbookAnswer } from '../../../engine/protocol';
 import type { LabView } from '../../../engine/view';
-import { useMessages, useTranslate } from '../../messages';
+import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
-import { act, showError } from '../../shared/state/actions';
+import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
 import { keepsakeMessages } from './keepsake-messages';
 import styles from './keepsakes.module.css';
 
-/** What a finished lab leaves the student with: the failure that their work survived, and their own commands. */
+/** What a finished lab leaves the student with: their own commands. */
 export default function Keepsakes({ lab }: { lab: LabView }) {
   const t = useMessages(keepsakeMessages);
-  const translate = useTranslate();
-  // The longest outage has the most to watch.
-  const [survived] = lab.exam?.passed
-    ? (lab.exam.downtimes ?? []).toSorted((a, b) => b.downtime.ms - a.downtime.ms)
-    : [];
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      {survived && (
-        <button
-          type="button"
-          className="quiet-button"
-          title={translate(survived.title)}
-          onClick={() => act.watchTrial(survived.id)}
-        >
-          {t.replay}
-        </button>
-      )}
       <button type="button" className="quiet-button" title={t.runbookAbout} onClick={() => setOpen(true)}>
         {t.runbook}
       </button>

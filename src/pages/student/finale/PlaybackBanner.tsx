@@ -10,11 +10,6 @@ import { downtimeText } from './downtime-text';
 import { finaleMessages } from './messages';
 import './finale.css';
 
-function showResult(): void {
-  act.watchTrial(null);
-  act.returnToLab();
-}
-
 async function debug(): Promise<void> {
   await askPlayback('debug');
   const { view, activeMachine } = useSession.getState();
@@ -27,12 +22,10 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
   const t = useMessages(finaleMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
-  const exam = useSession(({ view }) => view.lab?.exam);
-  const { trial, result, elapsed, over, finale, isDebugging } = playback;
+  const { trial, result, elapsed, over, isDebugging } = playback;
   const title = playback.title ?? result?.title;
   const isFailed = result?.verdict === 'failed';
   const time = durationText(elapsed, language);
-  const isPassedFinale = finale !== undefined && exam?.passed === true;
   const isFrozen = isFailed && over && !isDebugging;
   // The lab's panel says which test failed and why, and the headline what is wrong.
   const heading = title && translate(title);
@@ -42,10 +35,7 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
         <b aria-live="polite" className={isFrozen ? 'spoken' : undefined}>
           {trial === '' ? t.lecture : isFrozen ? t.failedTest(heading ?? '') : heading}
         </b>{' '}
-        <small>
-          {finale && !isFrozen && `${t.part(finale.indexOf(trial) + 1, finale.length)} · `}
-          {trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.failedCopy : t.playback(time, over))}
-        </small>
+        <small>{trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.failedCopy : t.playback(time, over))}</small>
       </p>
       {trial !== '' && !isFrozen && <DowntimeCounter />}
       {isFrozen && (
@@ -53,20 +43,14 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
           {t.debug}
         </button>
       )}
-      {(finale ? !isFrozen : isFailed && !over) && (
-        <button
-          type="button"
-          className="button"
-          onClick={isPassedFinale ? showResult : () => askPlayback('skip').catch(showError)}
-        >
+      {isFailed && !over && (
+        <button type="button" className="button" onClick={() => askPlayback('skip').catch(showError)}>
           {t.skip}
         </button>
       )}
-      {(!finale || isFrozen) && (
-        <button type="button" className="button" onClick={() => act.watchTrial(null)}>
-          {t.endPlayback}
-        </button>
-      )}
+      <button type="button" className="button" onClick={() => act.watchTrial(null)}>
+        {t.endPlayback}
+      </button>
     </div>
   );
 }

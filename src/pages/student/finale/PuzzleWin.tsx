@@ -6,7 +6,7 @@ import { act, showError } from '../../shared/state/actions';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { askPlayback } from './ask';
 import { finaleMessages } from './messages';
-import { prefersStills } from './play-finale';
+import { prefersStills } from './stills';
 import './finale.css';
 
 async function replay(goal: string): Promise<boolean> {

@@ -1,7 +1,6 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  replay: 'Watch the test again',
   runbook: 'Your runbook',
   runbookAbout: 'Your commands, step by step, with the lab’s cautions',
   working: 'Playing your commands again on fresh machines, and leaving out the dead ends…',
@@ -14,7 +13,6 @@ const en = {
 };
 
 const ko: typeof en = {
-  replay: '테스트 다시 보기',
   runbook: '내 작업 절차서',
   runbookAbout: '직접 실행한 명령을 주의 사항과 함께 단계별로 정리합니다',
   working: '새 머신에서 명령을 다시 실행하며 시행착오를 걸러 내고 있습니다…',

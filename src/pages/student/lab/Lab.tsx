@@ -10,15 +10,6 @@ import { useRecordPractice } from './steps/practised';
 
 const Result = lazy(() => import('../result/Result'));
 
-/** The verdict is stored before the test has been played, and would give its end away. Until then the last one counts. */
-function useWithPlayedTest(lab: LabView): LabView {
-  const isTesting = useSession(({ exam }) => exam?.state === 'running');
-  const lastShown = useRef(isTesting ? null : lab.exam);
-  if (!isTesting) lastShown.current = lab.exam;
-
-  return isTesting ? { ...lab, exam: lastShown.current } : lab;
-}
-
 /** The button that switched the view has gone with it. A student who is typing keeps the terminal. */
 function useFocusOnSwitch(showsResult: boolean): void {
   const previous = useRef(showsResult);
@@ -33,8 +24,7 @@ function useFocusOnSwitch(showsResult: boolean): void {
 }
 
 /** A lab's text or its result. The other one stays mounted, so that it keeps what was typed and unfolded. */
-export function Lab({ lab: graded }: { lab: LabView }) {
-  const lab = useWithPlayedTest(graded);
+export function Lab({ lab }: { lab: LabView }) {
   const hasTested = useSession(({ exam }) => exam !== null);
   const showsResult = useShowsResult();
 

@@ -1,4 +1,4 @@
-import { act, showError } from '../../shared/state/actions';
+import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { type Session, sessionActions, useSession } from '../../shared/state/session';
 
@@ -14,13 +14,11 @@ export function startExam(): void {
     const examining = engine().ask('lab.exam', null);
     const { actions } = engine();
     const isWatching = () => own === examNumber && engine().actions === actions;
-    const playing = import('../finale/play-finale').then(({ playExam }) =>
-      playExam(examining, { isWatching, showStage: act.showTopology, showLab: act.returnToLab }),
-    );
+    const playing = import('../result/test/play-test').then(({ playTest }) => playTest(examining, isWatching));
     const [result] = await Promise.all([examining, playing]);
     show({ state: 'done', result });
   };
-  show({ state: 'running', done: 0, of: 0 });
+  show({ state: 'running', tiles: [] });
   run().catch((error: Error) => show({ state: 'failed', message: error.message }));
 }
 

@@ -3,6 +3,7 @@ import type { TaskKey } from '../../../drills/tasks/key';
 import { isExamCopy } from '../../../engine/policy/attempt-policy';
 import type { LabView } from '../../../engine/view';
 import { hasScoreCard } from '../../../lab/grading/display';
+import { isResultSubject } from '../../../lab/grading/hint';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { usePolicy } from '../../shared/state/policy';
@@ -22,6 +23,10 @@ import { RequirementList } from './RequirementList';
 import { ResultFooter } from './ResultFooter';
 import { finalRequirements, openRequirements } from './requirements';
 import { TestReport } from './test/TestReport';
+import { TestTiles } from './test/TestTiles';
+import { TileReport } from './test/TileReport';
+import { tilesOf } from './test/tiles-of';
+import { useTestedLab } from './tested-lab';
 import { Verdict, VerdictNotes } from './Verdict';
 import './result-parts.css';
 
@@ -81,6 +86,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const refusedGoal = useRefusedGoal(started);
 
   const outcome = outcomeOf(lab, started, drill);
+  const tested = useTestedLab(lab, outcome.test);
   const { test, isRefused, isReached, isComplete, hasEnded } = outcome;
   const isRunning = test?.state === 'running';
   const isDrillOver =
@@ -100,9 +106,14 @@ export default function Result({ lab }: { lab: LabView }) {
   const countsAsHint = lab.isDrill === true && !isDrillOver;
   const isHelpFree = lab.isOver === true || (!isChallenge && !countsAsHint);
   const help = { lab, countsAsHint };
-  const open = isRefused || (hasEnded && hasWork) ? openRequirements(lab) : [];
+  const open = isRefused || (hasEnded && hasWork) ? openRequirements(tested) : [];
   const action = mainActionOf(lab, outcome, policy.kind === 'task');
   const isClosed = hasEnded && !isRunning && !isSealed;
+
+  const result = test?.state === 'done' ? test.result : undefined;
+  const tiles = test?.state === 'running' ? test.tiles : result ? tilesOf(result) : [];
+  const hasCard =
+    result?.passed === false && lab.hints.some(({ goal, cards }) => isResultSubject(goal) && cards?.length);
 
   return (
     <section
@@ -116,13 +127,16 @@ export default function Result({ lab }: { lab: LabView }) {
           <span aria-hidden="true">←</span> {t.back}
         </button>
       )}
-      <Verdict lab={lab} outcome={outcome} />
+      <Verdict lab={tested} outcome={outcome} />
+      {hasCard && <TestTiles tiles={tiles} isCompact />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       <section className="lab-scroll" tabIndex={0} aria-label={t.details}>
         <Suspense>{lab.isOver && isExamCopy(policy) && <ExamNote lab={lab} />}</Suspense>
         <Suspense>{lab.isOver && delivery === 'server' && <SittingIntro />}</Suspense>
+        {!hasCard && <TestTiles tiles={tiles} />}
+        {result && <TileReport lab={lab} result={result} />}
         {!isRunning && <Status lab={lab} outcome={outcome} />}
-        <VerdictNotes lab={lab} outcome={outcome} />
+        <VerdictNotes lab={tested} outcome={outcome} />
         <RequirementList
           {...help}
           startsAtOnce={isHelpFree && hasWork && (hasEnded || open.some(({ id }) => id === refusedGoal))}

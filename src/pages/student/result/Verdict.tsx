@@ -78,11 +78,12 @@ export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Pro
   const { points, of } = scoreOf(lab.goals, verdicts, lab.trials, lab.exam);
   const topics = isScoreKnown(lab) ? topicScores(lab, verdicts) : [];
   const hasPassedTest = test?.state === 'done' && test.result.passed;
+  const hasTried = test?.state === 'done' && test.result.unscored !== undefined;
 
   const notes = [
     change && t.withoutChange(points, of),
     verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && lab.isDrill && t.examPassed,
-    isRefused && t.examEarly,
+    isRefused && (hasTried ? t.unscored : t.examEarly),
     isRefused && !hasUnmetGoal(lab) && t.stillGrading,
     lab.gradeAfterRestart && t.restarted,
     lab.passMark !== undefined && t.passMark(lab.passMark),

@@ -12,7 +12,7 @@ export interface Outcome {
   readonly test: Session['exam'];
   /** Absent while nothing has decided it. */
   readonly verdict?: 'passed' | 'hinted' | 'failed' | 'outdated';
-  /** The test didn't run, because a required goal is open. */
+  /** The test doesn't count, because a required goal is open. Its trials may have run all the same. */
   readonly isRefused: boolean;
   /** At most the test is left to do. */
   readonly isReached: boolean;

@@ -1,5 +1,5 @@
 /** The words for an account, shared by everything that shows one. */
-import type { Downtime } from '../../../engine/ports';
+import type { Downtime } from '../../../analysis/judge/downtime';
 import type { PublicView } from '../../../engine/view';
 import type { Language } from '../../../text/translated';
 import type { Account, Outcome } from '../../../views/account/account-view';

@@ -1,15 +1,12 @@
 import type { ExamFault } from '../../../../engine/ports';
 import { evidenceMessages } from '../../../../lab/grading/evidence-messages';
-import { failureReport } from '../../../../lab/grading/failure-report';
 import type { Translated } from '../../../../text/translated';
 import { useMessages, useTranslate } from '../../../messages';
-import { act } from '../../../shared/state/actions';
 import { useSettings } from '../../../shared/state/settings';
 import { InlineCode } from '../../../shared/ui/InlineCode';
 import { Fold } from '../Fold';
 import { resultMessages } from '../messages';
-import { isReplayable } from './replayable';
-import './trial-list.css';
+import './trial-report.css';
 
 function Facts({ label, texts }: { label: string; texts: readonly Translated[] }) {
   const translate = useTranslate();
@@ -25,13 +22,31 @@ function Facts({ label, texts }: { label: string; texts: readonly Translated[] }
   );
 }
 
-function FailedTrial({ trial }: { trial: ExamFault }) {
-  const { id, evidence } = trial;
+interface FailureProps {
+  readonly trial: ExamFault;
+  /** Otherwise it couldn't be tried or judged, and only the reason is told. */
+  readonly isJudged: boolean;
+  readonly hasFault: boolean;
+}
+
+export function FailedTrial({
+  trial: { title, detail, headline: seen = detail, evidence },
+  isJudged,
+  hasFault,
+}: FailureProps) {
   const t = useMessages(resultMessages);
   const words = useMessages(evidenceMessages);
   const language = useSettings((settings) => settings.language);
-  const { headline, rest, test } = failureReport(trial, language);
-  const isInspection = !isReplayable(trial);
+
+  const headline = seen[language];
+  const rest = detail[language].slice(headline.length).trim();
+
+  if (!isJudged)
+    return (
+      <p className="trial">
+        <InlineCode text={detail[language]} />
+      </p>
+    );
 
   /** Leaves out a single fact that the lines above state already. It may begin with its service's name. */
   const unsaid = (facts: readonly Translated[]) => {
@@ -40,18 +55,18 @@ function FailedTrial({ trial }: { trial: ExamFault }) {
   };
 
   return (
-    <li className="trial trial-failed">
+    <div className="trial trial-failed">
       <p className="trial-title">
         <InlineCode text={headline} />
       </p>
-      <p className="goal-reason">{test}</p>
+      <p className="goal-reason">{t.failedTest(title[language])}</p>
       <Fold title={t.evidence}>
         {rest !== '' && (
           <p>
             <InlineCode text={rest} />
           </p>
         )}
-        {evidence && !isInspection && (
+        {evidence && hasFault && (
           <dl>
             <Facts label={words.done} texts={unsaid(evidence.done)} />
             <Facts label={words.client} texts={unsaid(evidence.client)} />
@@ -68,21 +83,15 @@ function FailedTrial({ trial }: { trial: ExamFault }) {
           </details>
         )}
       </Fold>
-      {!isInspection && (
-        <button type="button" className="quiet-button" onClick={() => act.watchTrial(id)}>
-          {t.watch}
-        </button>
-      )}
-    </li>
+    </div>
   );
 }
 
-function PassedTrial({ trial: { id, title, detail, watchedMs, tried = [] } }: { trial: ExamFault }) {
+export function PassedTrial({ trial: { title, detail, tried = [] } }: { trial: ExamFault }) {
   const words = useMessages(evidenceMessages);
-  const t = useMessages(resultMessages);
   const translate = useTranslate();
   return (
-    <li className="trial trial-passed">
+    <div className="trial trial-passed">
       <p className="trial-title">{translate(title)}</p>
       <p className="goal-reason">{translate(detail)}</p>
       {tried.length > 1 && (
@@ -95,38 +104,6 @@ function PassedTrial({ trial: { id, title, detail, watchedMs, tried = [] } }: { 
           </ol>
         </details>
       )}
-      {watchedMs > 0 && (
-        <button type="button" className="quiet-button" onClick={() => act.watchTrial(id)}>
-          {t.watch}
-        </button>
-      )}
-    </li>
-  );
-}
-
-export function FailedTrials({ trials }: { trials: readonly ExamFault[] }) {
-  if (trials.length === 0) return null;
-  return (
-    <ul className="trials">
-      {trials.map((trial) => (
-        <FailedTrial key={trial.id} trial={trial} />
-      ))}
-    </ul>
-  );
-}
-
-export function PassedTrials({ trials, areAll }: { trials: readonly ExamFault[]; areAll: boolean }) {
-  const words = useMessages(evidenceMessages);
-  const t = useMessages(resultMessages);
-  if (trials.length === 0) return null;
-
-  return (
-    <Fold title={areAll ? t.checked : words.passed(trials.length)}>
-      <ul className="trials">
-        {trials.map((trial) => (
-          <PassedTrial key={trial.id} trial={trial} />
-        ))}
-      </ul>
-    </Fold>
+    </div>
   );
 }

@@ -1,0 +1,1 @@
+export const prefersStills = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;

@@ -1,0 +1,62 @@
+import { useEffect, useRef } from 'react';
+import type { ExamResult } from '../../../../engine/ports';
+import type { LabView } from '../../../../engine/view';
+import type { TestTile } from '../../../../views/tiles/tile-view';
+import { useMessages } from '../../../messages';
+import { reveal } from '../../lab/scrolling';
+import { resultMessages } from '../messages';
+import { AuthorOutage } from './AuthorOutage';
+import { useChosenTile } from './chosen-tile';
+import { FailedTrial, PassedTrial } from './TrialReport';
+import { tilesOf } from './tiles-of';
+
+/** The first failure that no card explains. The one that plays by itself comes first, and one without a verdict last. */
+function unexplained(tiles: readonly TestTile[], { hints }: LabView): TestTile | undefined {
+  const isExplained = (id: string) => hints.some(({ trials }) => trials?.includes(id));
+  const open = tiles.filter(({ failures }) => !failures.every(isExplained));
+  const crosses = open.filter(({ state }) => state === 'failed');
+
+  return crosses.find(({ played }) => played) ?? crosses[0] ?? open[0];
+}
+
+/** What the trials behind the chosen tile have checked and seen. */
+export function TileReport({ lab, result }: { lab: LabView; result: ExamResult }) {
+  const chosen = useChosenTile(({ id }) => id);
+  const report = useRef<HTMLDivElement>(null);
+
+  useEffect(() => {
+    if (chosen !== null) reveal(report.current);
+  }, [chosen]);
+
+  const tiles = tilesOf(result);
+  // While a goal is open, its card is the explanation.
+  const tile = tiles.find(({ id }) => id === chosen) ?? (result.unscored ? undefined : unexplained(tiles, lab));
+
+  return (
+    <div ref={report} aria-live="polite">
+      {tile && <Trials key={tile.id} tile={tile} result={result} />}
+    </div>
+  );
+}
+
+function Trials({ tile, result }: { tile: TestTile; result: ExamResult }) {
+  const t = useMessages(resultMessages);
+  const { id, state, trials, failures, played, outageMs } = tile;
+  const resultsOf = (ids: readonly string[]) => (result.unscored ?? result.faults).filter(({ id }) => ids.includes(id));
+
+  if (failures.length > 0)
+    return resultsOf(failures).map((trial) => (
+      <FailedTrial key={trial.id} trial={trial} isJudged={state === 'failed'} hasFault={played !== undefined} />
+    ));
+
+  if (state !== 'passed') return <p className="trial">{t.stoppedEarlier}</p>;
+
+  return (
+    <>
+      {resultsOf(trials).map((trial) => (
+        <PassedTrial key={trial.id} trial={trial} />
+      ))}
+      {result.passed && outageMs !== undefined && <AuthorOutage tile={id} />}
+    </>
+  );
+}

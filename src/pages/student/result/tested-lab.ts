@@ -1,0 +1,27 @@
+import { useRef } from 'react';
+import type { LabView } from '../../../engine/view';
+import type { Session } from '../../shared/state/session';
+import { openRequirements } from './requirements';
+
+/**
+ * The lab with the verdicts of the work that was tested. An experiment, such as cutting a link, costs goals for a while,
+ * and mustn't replace the explanation or the points that the student is reading.
+ */
+export function useTestedLab(lab: LabView, test: Session['exam']): LabView {
+  const tested = useRef<LabView>(undefined);
+  const wasRunning = useRef(false);
+
+  const isRunning = test?.state === 'running';
+  const isCurrent = isRunning ? !wasRunning.current : !lab.isExamOutdated;
+  wasRunning.current = isRunning;
+  if (isCurrent) tested.current = lab;
+
+  if (isCurrent || !tested.current || test?.state !== 'done' || lab.isOver) return lab;
+
+  // Once the goal that was open is met, its explanation has done its job.
+  const [open] = openRequirements(tested.current);
+  if (lab.verdicts.some(({ goal, verdict }) => goal === open?.id && verdict === 'met')) return lab;
+
+  const { verdicts, ticks } = tested.current;
+  return { ...lab, verdicts, ticks };
+}

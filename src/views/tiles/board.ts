@@ -1,0 +1,191 @@
+import type { Trial } from '../../lab/format/model';
+import type { Attempt, TrialResult, TriedTrial } from '../../lab/grading/trial';
+import type { Translated } from '../../text/translated';
+import { OUTCOMES } from './messages';
+import { failedOutcome, passedOutcome } from './outcome';
+import { PICTURE_OF_KIND } from './pictures';
+import { derivedTile, derivedTileId, type PlannedTile, planTiles } from './plan';
+import type { FaultPicture, TestTile } from './tile-view';
+
+/** What a tile plays. */
+export interface Replay {
+  readonly trial: string;
+  readonly title?: Translated;
+  /** Absent without a verdict, as for a derived trial whose promise may still be broken. */
+  readonly result?: TrialResult;
+  readonly moments: Attempt['moments'];
+}
+
+/** The run that a tile tells of. */
+interface Shown extends Pick<TestTile, 'outcome' | 'outageMs'> {
+  readonly picture?: FaultPicture;
+  readonly replay?: Replay;
+}
+
+interface Slot {
+  readonly plan: PlannedTile;
+  passes: number;
+  /** The pass with the longest outage. */
+  passed?: Shown & { readonly downtimeMs: number };
+  readonly failures: (Shown & { readonly trial: string; readonly isUnjudged?: boolean })[];
+}
+
+const slotOf = (plan: PlannedTile): Slot => ({ plan, passes: 0, failures: [] });
+
+/** A promise stops at its first failure, which leaves its other faults open. The fallbacks come after all of them. */
+const hasStoppedEarly = ({ result, derivedKind }: Attempt) => result.verdict === 'failed' && derivedKind !== 'fallback';
+
+/** A look at the cluster as it stands leaves nothing to watch. */
+function replayOf({ result, scenario, actions, moments, isUnjudged }: Attempt): Replay | undefined {
+  const hasHappened = moments.length > 1 && (result.watchedMs > 0 || actions.length > 0 || scenario !== undefined);
+  if (!hasHappened) return undefined;
+
+  const trial = result.id;
+  return isUnjudged ? { trial, title: scenario ?? result.title, moments } : { trial, title: scenario, result, moments };
+}
+
+/** The tiles of one test, which are filled as its trials end. The order in which they end doesn't matter. */
+export class TileBoard {
+  readonly #trials: readonly Trial[];
+  readonly #slots: Slot[];
+  readonly #ended = new Map<string, Attempt>();
+
+  constructor(trials: readonly Trial[]) {
+    this.#trials = trials;
+    this.#slots = planTiles(trials).map(slotOf);
+  }
+
+  get tiles(): TestTile[] {
+    return this.#slots.map((slot) => this.#tileOf(slot));
+  }
+
+  /** By the id of a tile, or of a trial that has ended. */
+  replay(id: string): Replay | undefined {
+    const attempt = this.#ended.get(id);
+    if (attempt) return replayOf(attempt);
+
+    const slot = this.#slots.find(({ plan }) => plan.id === id);
+    return slot && this.#shownIn(slot)?.replay;
+  }
+
+  /** A derived trial has passed. Those that only prepare the next fault have no tile. */
+  addDerived({ trial, kind, isPreparation, title, downtimeMs = 0, moments }: TriedTrial): void {
+    const slot = this.#slots.find(({ plan }) => plan.id === derivedTileId(kind) && plan.trials.includes(trial));
+    if (!slot || isPreparation) return;
+
+    slot.passes++;
+    if (!moments || !this.#isWorst(slot, trial, downtimeMs)) return;
+
+    const replay = moments.length > 1 ? { trial, title, moments } : undefined;
+    slot.passed = { ...passedOutcome(this.#trial(trial), slot.plan.picture, moments), downtimeMs, replay };
+  }
+
+  add(attempt: Attempt): void {
+    const trial = this.#trial(attempt.result.id);
+    this.#ended.set(trial.id, attempt);
+
+    if (attempt.result.verdict === 'failed')
+      for (const slot of this.#slotsOfFailure(trial, attempt)) this.#addFailure(slot, trial, attempt);
+    else if (!trial.promise) this.#addPass(trial, attempt);
+  }
+
+  #trial(id: string): Trial {
+    return this.#trials.find((trial) => trial.id === id) as Trial;
+  }
+
+  #slotsOf({ id }: Trial): Slot[] {
+    return this.#slots.filter(({ plan }) => plan.trials.includes(id));
+  }
+
+  /** Of equals, the lab's first trial is shown. */
+  #isWorst({ plan, passed }: Slot, trial: string, downtimeMs: number): boolean {
+    if (!passed) return true;
+    if (downtimeMs !== passed.downtimeMs) return downtimeMs > passed.downtimeMs;
+
+    return plan.trials.indexOf(trial) < plan.trials.indexOf(passed.replay?.trial ?? '');
+  }
+
+  #addPass(trial: Trial, attempt: Attempt): void {
+    for (const slot of this.#slotsOf(trial)) {
+      slot.passes++;
+      if (!this.#isWorst(slot, trial.id, 0)) continue;
+
+      const outcome = passedOutcome(trial, slot.plan.picture, attempt.moments);
+      slot.passed = { ...outcome, downtimeMs: 0, replay: replayOf(attempt) };
+    }
+  }
+
+  /** A promise may break in a step that it doesn't name, such as the restart, which then gets a tile. */
+  #slotsOfFailure(trial: Trial, { derivedKind }: Attempt): Slot[] {
+    if (!derivedKind) return this.#slotsOf(trial);
+
+    const known = this.#slots.find(({ plan }) => plan.id === derivedTileId(derivedKind));
+    if (known) return [known];
+
+    const slot = slotOf(derivedTile(derivedKind, [trial.id]));
+    this.#slots.splice(this.#slots.findLastIndex(({ plan }) => plan.trials.includes(trial.id)) + 1, 0, slot);
+    return [slot];
+  }
+
+  #addFailure(slot: Slot, trial: Trial, attempt: Attempt): void {
+    const replay = replayOf(attempt);
+    // No fault is to blame for a promise that fails before the first, or after the last.
+    const isUnjudged = attempt.isUnjudged || (trial.promise && !attempt.derivedKind);
+
+    if (isUnjudged) {
+      const outcome = replay || slot.passes > 0 ? OUTCOMES.unjudged : OUTCOMES.unaimed;
+      slot.failures.push({ trial: trial.id, isUnjudged, outcome, replay: replay ?? slot.passed?.replay });
+    } else {
+      const picture = attempt.scenarioKind ? PICTURE_OF_KIND[attempt.scenarioKind] : slot.plan.picture;
+      slot.failures.push({ trial: trial.id, picture, outcome: failedOutcome(trial, picture, attempt), replay });
+    }
+
+    const placeOf = (id: string) => this.#trials.indexOf(this.#trial(id));
+    slot.failures.sort(
+      (a, b) => Number(a.isUnjudged ?? false) - Number(b.isUnjudged ?? false) || placeOf(a.trial) - placeOf(b.trial),
+    );
+  }
+
+  #shownIn({ failures, passed }: Slot): Shown | undefined {
+    return failures[0] ?? passed;
+  }
+
+  #stateOf({ plan, passes, failures: [failure] }: Slot): TestTile['state'] {
+    if (failure) return failure.isUnjudged ? 'unjudged' : 'failed';
+
+    const ended = plan.trials.flatMap((trial) => this.#ended.get(trial) ?? []);
+    if (ended.length < plan.trials.length) return passes > 0 ? 'running' : 'waiting';
+
+    return ended.some(hasStoppedEarly) ? 'unjudged' : 'passed';
+  }
+
+  #outcomeOf(slot: Slot, state: TestTile['state']): Translated | undefined {
+    const { plan, passes, failures } = slot;
+    if (state === 'waiting') return undefined;
+    if (state === 'unjudged' && failures.length === 0) return passes > 0 ? OUTCOMES.unfinished : OUTCOMES.untried;
+
+    const isGroup = plan.picture === 'command' && plan.trials.length > 1;
+    if (!isGroup || state === 'unjudged') return this.#shownIn(slot)?.outcome;
+
+    const crosses = failures.filter(({ isUnjudged }) => !isUnjudged).length;
+    return crosses > 0 ? OUTCOMES.someFailed(crosses) : OUTCOMES.somePassed(passes);
+  }
+
+  #tileOf(slot: Slot): TestTile {
+    const { plan, passes, failures } = slot;
+    const state = this.#stateOf(slot);
+    const shown = this.#shownIn(slot);
+    const isCounted = plan.picture !== 'command' && (state === 'passed' || state === 'running');
+
+    return {
+      ...plan,
+      picture: shown?.picture ?? plan.picture,
+      state,
+      outcome: this.#outcomeOf(slot, state),
+      tries: isCounted ? passes : undefined,
+      failures: failures.map(({ trial }) => trial),
+      played: shown?.replay?.trial,
+      outageMs: shown?.outageMs,
+    };
+  }
+}

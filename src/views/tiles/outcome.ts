@@ -1,0 +1,94 @@
+/** Says in a few words what was measured in one run of a trial. */
+
+import type { Downtime } from '../../analysis/judge/downtime';
+import type { Trial } from '../../lab/format/model';
+import type { Attempt } from '../../lab/grading/trial';
+import type { Translated } from '../../text/translated';
+import type { World } from '../../world/world';
+import { type Account, downtimeAt } from '../account/account-view';
+import { accountOfRun } from '../account/accounts';
+import { isDown } from '../fencings';
+import { HARM_OUTCOMES, OUTCOMES } from './messages';
+import { hasUnseenFaults } from './pictures';
+import type { FaultPicture, TestTile } from './tile-view';
+
+type Moments = Attempt['moments'];
+type Outcome = Pick<TestTile, 'outageMs'> & { readonly outcome: Translated };
+
+/** A trial notices within this time that a machine is down. */
+const NOTICE_MS = 5_000;
+/** After these, fencing the machine is the cure and not the harm. */
+const FATAL: readonly FaultPicture[] = ['power', 'powers', 'freeze', 'panic', 'corosync', 'bmc'];
+
+const endOf = (moments: Moments) => moments.at(-1) as World;
+const secondsOf = (ms: number) => Math.round(ms / 1000);
+
+/** The clients' longest wait in a recorded run. */
+export const downtimeIn = (moments: Moments): Downtime | null => downtimeAt(accountOfRun(moments), endOf(moments).now);
+
+function harmOf({ harms: [worst], misses }: Account): Translated | undefined {
+  if (worst)
+    return worst.kind === 'lost-writes' && worst.count ? OUTCOMES.lostWrites(worst.count) : HARM_OUTCOMES[worst.kind];
+  return misses.some(({ victim }) => victim) ? OUTCOMES.wrongMachine : undefined;
+}
+
+export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
+  const isSearch = trial.weaknesses ?? trial.samples ?? trial.noWorse ?? picture === 'timing';
+  if (isSearch) return { outcome: OUTCOMES.nothingFound };
+  // Its commands may stop a service on purpose, so an outage would say nothing about the student's work.
+  if (picture === 'command' || picture === 'review') return { outcome: OUTCOMES.asExpected };
+
+  const account = accountOfRun(moments);
+  const harm = harmOf(account);
+  if (harm) return { outcome: harm };
+
+  const downtime = downtimeIn(moments);
+  if (downtime && downtime.ms > 0 && !downtime.isDown)
+    return { outcome: OUTCOMES.back(secondsOf(downtime.ms)), outageMs: downtime.ms };
+
+  const fenced = account.fencings.filter(({ state }) => state === 'done').map(({ target }) => target);
+  if (fenced.length > 0 && picture !== 'repair') return { outcome: OUTCOMES.fenced(fenced) };
+
+  const wasServed = downtime?.ms === 0 && !downtime.isDown && !hasUnseenFaults(trial);
+  return { outcome: wasServed ? OUTCOMES.noOutage : OUTCOMES.asExpected };
+}
+
+/** The machines whose fencing has ended the trial. */
+function justFenced({ fencings, from }: Account, { history, now }: World): string[] {
+  const since = Math.max(from + 1, now - NOTICE_MS);
+  const hasFallen = (machine: string) =>
+    history.some((entry) => entry.time >= since && entry.machine === machine && isDown(entry));
+
+  return fencings.filter(({ target, state }) => state !== 'failed' && hasFallen(target)).map(({ target }) => target);
+}
+
+function measuredFailure(picture: FaultPicture, moments: Moments): Translated | undefined {
+  const account = accountOfRun(moments);
+  const harm = harmOf(account);
+  if (harm) return harm;
+
+  const fenced = FATAL.includes(picture) ? [] : justFenced(account, endOf(moments));
+  if (fenced.length > 0) return OUTCOMES.fenced(fenced);
+
+  const downtime = downtimeIn(moments);
+  if (downtime?.isDown) return OUTCOMES.notBack(secondsOf(downtime.ms));
+
+  const hasFailed = picture !== 'bmc' && account.fencings.some(({ state }) => state === 'failed');
+  return hasFailed ? OUTCOMES.fencingFailed : undefined;
+}
+
+export function failedOutcome(
+  trial: Trial,
+  picture: FaultPicture,
+  { moments, scenario, derivedKind, lostWrites }: Attempt,
+): Translated {
+  if (lostWrites) return OUTCOMES.lostWrites(lostWrites);
+  if (derivedKind === 'fallback') return OUTCOMES.weakness;
+
+  const hasFault = scenario !== undefined || (picture !== 'command' && picture !== 'review');
+  const measured = hasFault ? measuredFailure(picture, moments) : undefined;
+  if (measured) return measured;
+
+  if (trial.noWorse) return OUTCOMES.worse;
+  return trial.weaknesses ? OUTCOMES.weakness : OUTCOMES.checkFailed;
+}

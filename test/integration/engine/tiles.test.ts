@@ -1,0 +1,119 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { labCatalogue } from '../../../src/cli/labs';
+import { realWallClock } from '../../../src/engine/clock/wall-clock';
+import type { WorkerPool } from '../../../src/engine/exam/protocol';
+import { examineNow } from '../../../src/engine/exam/start-run';
+import type { Lab } from '../../../src/lab/format/model';
+import { type ExamProgress, runExam } from '../../../src/lab/grading/exam';
+import { condition, tinyLab, typed } from '../../../src/lab/grading/testing';
+import { labWorld } from '../../../src/lab/worlds/lab-world';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { TileBoard } from '../../../src/views/tiles/board';
+import type { TestTile } from '../../../src/views/tiles/tile-view';
+import type { World } from '../../../src/world/world';
+
+const PATIENT = { timeout: 240_000 };
+const NO_WORKERS: WorkerPool = { spareWorkers: 0, lease: () => ({ workers: [], release() {} }) };
+
+const told = ({ name, state, outcome }: TestTile) => `${name.en}: ${state}, ${outcome?.en}`;
+
+async function tested(lab: Lab, world: World, triesUnfinishedWork = true) {
+  const board = new TileBoard(lab.exam);
+  const shown: TestTile[][] = [];
+  const progress: ExamProgress = (_done, _of, attempt, tried) => {
+    if (tried) board.addDerived(tried);
+    if (attempt) board.add(attempt);
+    shown.push(board.tiles);
+  };
+
+  const order = { lab, world, failedBefore: [], triesUnfinishedWork };
+  const result = await examineNow(order, NO_WORKERS, progress, realWallClock());
+  return { result, board, shown, tiles: board.tiles.map(told) };
+}
+
+describe('the fence race', () => {
+  let lab: Lab;
+  let start: World;
+
+  beforeAll(async () => {
+    const catalogue = labCatalogue();
+    lab = await catalogue.lab('fence-race');
+    start = await labWorld(lab, 1, (id) => catalogue.lab(id));
+  }, PATIENT.timeout);
+
+  function withDelayOn(delayed: string): Promise<World> {
+    const devices = ['node1', 'node2'].map(
+      (node) =>
+        `pcs stonith create kill-${node} fence_virsh ip=192.168.122.1 username=root password=centos ` +
+        `pcmk_host_map=${node}.example.com:${node} ${node === delayed ? 'pcmk_delay_base=5s' : ''}`,
+    );
+    return typed(start, `${devices.join('; ')}; pcs property set stonith-enabled=true; crm_resource --wait`);
+  }
+
+  test('with the delay on the wrong device is lost, can be watched, and earns nothing', PATIENT, async () => {
+    const world = await withDelayOn('node2');
+    const { result, board, tiles } = await tested(lab, world);
+
+    expect(tiles).toContain('A cut link: failed, node1 was fenced');
+    expect(tiles).toContain('A network split: failed, node1 was fenced');
+    expect(board.replay('race')?.moments.at(-1)?.machines.node1?.power).not.toBe('running');
+    expect(result).toMatchObject({ passed: false, faults: [] });
+
+    expect(await runExam(lab, world)).toEqual({ passed: false, faults: [] });
+    expect((await tested(lab, world, false)).shown).toEqual([]);
+  });
+
+  test('fills a promise’s tile before its verdict, and ticks it only then', PATIENT, async () => {
+    const { result, shown, tiles } = await tested(lab, await withDelayOn('node1'));
+    const states = shown.map((each) => each.find(({ id }) => id === '#split')?.state);
+
+    expect(result.passed).toBe(true);
+    expect(shown[0]?.map(({ state }) => state)).toEqual(Array(5).fill('waiting'));
+    expect([...new Set(states)]).toEqual(['waiting', 'running', 'passed']);
+    expect(tiles).toContain('A cut link: passed, node2 was fenced');
+  });
+});
+
+describe('unfinished work', () => {
+  const UNMET = [{ checks: [condition(false)] }];
+  const labWith = (fields: object) => tinyLab(UNMET, { world: 'after-practice-pair', tolerated: 'all', ...fields });
+  let pair: World;
+
+  beforeAll(async () => {
+    pair = await startWorld('after-practice-pair', 1);
+  }, PATIENT.timeout);
+
+  test('gets no cross for a trial that can’t be aimed', PATIENT, async () => {
+    const expected = [{ holds: 'true', text: 'E', within: 1 }];
+    const exam = [
+      { id: 'a', title: 'No such service', do: [{ powerOff: 'runs(shop)' }], expect: expected },
+      { id: 'b', title: 'No such cable', do: [{ unplug: 'node1 eth9' }], expect: expected },
+    ];
+    const promises = [
+      { id: 'shop', served: 'shop', under: ['freeze'] },
+      { id: 'web', served: 'web', under: ['storage-path', 'standby'] },
+    ];
+
+    expect((await tested(labWith({ exam, promises }), pair)).tiles.slice(0, 5)).toEqual([
+      'No such service: unjudged, couldn’t be tried',
+      'No such cable: unjudged, couldn’t be tried',
+      'A frozen node: unjudged, couldn’t be tried',
+      'A lost disk path: unjudged, couldn’t be tried',
+      'Standby: unjudged, not tried',
+    ]);
+  });
+
+  test('isn’t blamed for losing a goal that it never met', PATIENT, async () => {
+    const promises = [{ id: 'boot', keepsGoals: 'all', under: ['restart'] }];
+    const world = await typed(pair, 'pcs cluster enable --all');
+
+    expect((await tested(labWith({ promises }), world)).tiles[0]).toMatch(/^A full restart: passed, back in \d+ s$/);
+  });
+
+  test('has no tiles before there is a cluster', PATIENT, async () => {
+    const promises = [{ id: 'web', served: 'web', under: ['power-off'] }];
+    const { result, shown } = await tested(labWith({ promises }), await startWorld('ready', 1));
+
+    expect([result.unscored, shown]).toEqual([undefined, []]);
+  });
+});
