@@ -1,4 +1,4 @@
-/** From pressing *Test my cluster* to its verdict, in the course's exercises. Each release tests its own solution. */
+/** From pressing *Test my cluster* to its first tile and its verdict, in the course's exercises. Each release tests its own solution. */
 import { execFile } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -16,6 +16,9 @@ const READING_MS = 30_000;
 const PAUSE_MS = 3_000;
 /** Few enough to be typed while it runs. */
 const COMMANDS = 20;
+/** In the slowest labs, the first tile may take this share of the time that the last release took for its verdict. */
+const FIRST_TILE_SHARE = 0.5;
+const SLOWEST_LABS = 3;
 /** A light test, one with shared storage, and the longest. */
 const SHORT_LABS = ['pcs-lab', 'nfs-vdo', 'wordpress'];
 
@@ -77,6 +80,31 @@ async function pressToVerdict(page: Page): Promise<number> {
   return Math.round(((await shown.jsonValue()) as number) - pressedAt);
 }
 
+/** Runs in the page. Gives the ms from the next click until a tile says what came of its fault. */
+function timeFirstTile(): { ms: Promise<number> } {
+  let pressedAt = 0;
+  document.addEventListener('click', () => (pressedAt = performance.now()), { capture: true, once: true });
+
+  const ms = new Promise<number>((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (!document.querySelector('.tile-outcome:not(:empty)')) return;
+
+      observer.disconnect();
+      requestAnimationFrame(() => resolve(Math.round(performance.now() - pressedAt)));
+    });
+    observer.observe(document.body, { childList: true, subtree: true });
+  });
+
+  return { ms };
+}
+
+async function pressAtOnce(page: Page): Promise<{ atOnce: number; firstTile: number }> {
+  const timer = await page.evaluateHandle(timeFirstTile);
+  const atOnce = await pressToVerdict(page);
+
+  return { atOnce, firstTile: await timer.evaluate(({ ms }) => ms) };
+}
+
 async function afterReading(page: Page): Promise<number> {
   await page.waitForTimeout(READING_MS);
   return pressToVerdict(page);
@@ -93,12 +121,12 @@ export async function compareVerdicts({ browser, baseline, isShort, isChosen }: 
   const labs = (isShort ? SHORT_LABS : readdirSync('labs')).filter((id) => isChosen(id) && isExercise(id));
   const [worlds, earlierWorlds] = await Promise.all([solve('.', labs), solve(baseline, labs)]);
   const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
-  const rows: Record<'atOnce' | 'atOnceBefore' | 'afterReading' | 'enter' | 'enterBefore', number>[] = [];
+  const rows: Record<'firstTile' | 'atOnce' | 'atOnceBefore' | 'afterReading' | 'enter' | 'enterBefore', number>[] = [];
   for (const [at, lab] of labs.entries()) {
     const own = { url, lab, world: worlds[at] as string };
     const earlier = { url: earlierUrl, lab, world: earlierWorlds[at] as string };
     const row = {
-      atOnce: await whenSolved(browser, own, pressToVerdict),
+      ...(await whenSolved(browser, own, pressAtOnce)),
       atOnceBefore: await whenSolved(browser, earlier, pressToVerdict),
       afterReading: await whenSolved(browser, own, afterReading),
       enter: await whenSolved(browser, own, typingMeanwhile),
@@ -109,8 +137,15 @@ export async function compareVerdicts({ browser, baseline, isShort, isChosen }: 
   }
   const sum = (column: keyof (typeof rows)[number]) => rows.reduce((total, row) => total + row[column], 0);
   const slowestAfterReading = Math.max(...rows.map((row) => row.afterReading));
+  const slowest = rows.toSorted((a, b) => b.atOnceBefore - a.atOnceBefore).slice(0, SLOWEST_LABS);
 
   return [
+    {
+      name: `until the first tile, in the worst of the ${slowest.length} slowest labs`,
+      unit: '× the last release’s verdict',
+      value: Math.max(...slowest.map((row) => row.firstTile / row.atOnceBefore)),
+      limit: FIRST_TILE_SHARE,
+    },
     ...compared('until the verdicts, pressed at once', sum('atOnce'), sum('atOnceBefore'), AS_QUICK),
     { name: 'until the slowest verdict, after reading', unit: 'ms', value: slowestAfterReading, goal: 1000 },
     ...compared('from Enter until the output, during the tests', sum('enter'), sum('enterBefore'), AS_QUICK),

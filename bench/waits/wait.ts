@@ -13,7 +13,7 @@ export interface Comparison {
   readonly isChosen: (id: string) => boolean;
 }
 
-/** Uses a page in a new English profile. Motion is reduced, or a test's playback would come before its verdict. */
+/** Uses a page in a new English profile. Motion is reduced, since a playback competes with what is measured. */
 export async function inNewProfile<R>(browser: Browser, use: (page: Page) => Promise<R>): Promise<R> {
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
