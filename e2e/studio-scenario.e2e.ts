@@ -34,6 +34,7 @@ test("a recorded fault becomes the lab's test, and students can't recall the dam
   await instructor.type('node1', ...commandsOf('solution.sh'));
   await page.getByRole('tab', { name: 'Faults' }).click();
   await page.getByRole('button', { name: 'Cut the link' }).click();
+  await page.getByRole('tab', { name: 'Files' }).click();
   await instructor.button('Stop').click();
   await expect(instructor.editor).toContainText('# fault# {kind: link');
 

@@ -15,6 +15,7 @@ import { useSettings } from '../shared/state/settings';
 import { screenText, syncTerminals } from '../shared/terminals/pool';
 import { screens } from '../shared/terminals/screens';
 import { onDraftChange, showFile, updateFiles, useDraft } from './drafts/draft';
+import { showPanel } from './layout';
 import { studioMessages } from './messages';
 import { showErrorNotice, showNotice } from './notices';
 import type { DraftStatus, Sandbox } from './sandbox/sandbox';
@@ -104,6 +105,8 @@ export async function stopRecording(): Promise<void> {
     const existing = (entryOf(useDraft.getState().files, file) ?? '').replace(/[^\n]$/, '$&\n');
     updateFiles({ [file]: existing + added });
     showFile({ file, line: existing.split('\n').length });
+    // After a recorded fault, the Faults tab covers the script.
+    showPanel('files');
   });
 }
 
