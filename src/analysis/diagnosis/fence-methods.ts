@@ -52,7 +52,8 @@ function methodsOf(world: World, cluster: Cluster, target: ClusterNode): string[
   return [...new Set(claiming.map(({ id }) => id))].map((id) => [id]);
 }
 
-function flawOf(target: string, devices: readonly string[], outcome: FenceOutcome): FenceFlaw | undefined {
+function flawOf(node: ClusterNode, devices: readonly string[], outcome: FenceOutcome): FenceFlaw | undefined {
+  const target = node.machine.name;
   const ids = devices.join(', ');
 
   if (outcome.is === 'wrong-machine') {
@@ -64,7 +65,9 @@ function flawOf(target: string, devices: readonly string[], outcome: FenceOutcom
     return { target, devices, victim, text };
   }
 
-  if (outcome.is !== 'failed' || !outcome.isFalseSuccess) return undefined;
+  // A node that has left the cluster has stopped its sbd too, so a sound device leaves it running.
+  if (outcome.is !== 'failed' || !outcome.isFalseSuccess || !node.online) return undefined;
+
   const text = {
     ko: `클러스터는 ${target} 노드의 펜싱에 ${ids} 장치를 쓸 수 있는데, 그러면 노드가 차단되지 않았는데도 성공으로 보고됩니다.`,
     en: `The cluster may use ${ids} to fence ${target}, and that reports success without cutting the node off.`,
@@ -73,17 +76,16 @@ function flawOf(target: string, devices: readonly string[], outcome: FenceOutcom
 }
 
 async function findFlaws(world: World, cluster: Cluster, target: ClusterNode, pause?: Pause): Promise<FenceFlaw[]> {
-  const { name } = target.machine;
   const methods = isFencingEnabled(cluster) ? methodsOf(world, cluster, target) : [];
 
   // The usual trial, which is often cached, has then tried all there is.
   const isPlainReboot = modelOf(cluster.cib).options.stonithAction === 'reboot' && !keyedDisks(target.machine, world);
-  if (methods.length === 1 && isPlainReboot && !flawOf(name, [], await tryFencing(world, cluster, target, pause)))
+  if (methods.length === 1 && isPlainReboot && !flawOf(target, [], await tryFencing(world, cluster, target, pause)))
     return [];
 
   const flaws: FenceFlaw[] = [];
   for (const devices of methods) {
-    const flaw = flawOf(name, devices, await tryFencingThrough(world, cluster, target, devices, pause));
+    const flaw = flawOf(target, devices, await tryFencingThrough(world, cluster, target, devices, pause));
     if (flaw) flaws.push(flaw);
   }
   return flaws;

@@ -19,9 +19,10 @@ import type { World } from '../../../src/world/world';
 
 const course = labCatalogue();
 
-async function solved(id: string): Promise<World> {
+/** `steps` stops the solution early. */
+async function solved(id: string, steps?: number): Promise<World> {
   const loaded = await course.load(id);
-  const states = await play(loaded.lab, await loaded.start(1), loaded.lab.solutions[0]?.steps ?? []);
+  const states = await play(loaded.lab, await loaded.start(1), loaded.lab.solutions[0]?.steps.slice(0, steps) ?? []);
   return aftermath(states.at(-1) as World);
 }
 
@@ -47,6 +48,16 @@ describe('beside a right BMC for each node', async () => {
     ['no list', ipmi(11, ''), ['extra: node2 → node1']],
     ['pcmk_host_check=none', ipmi(11, 'pcmk_host_list=node1 pcmk_host_check=none'), ['extra: node2 → node1']],
     ['pcmk_host_check=status', ipmi(11, 'pcmk_host_list=node1 pcmk_host_check=status'), ['extra: node2 → node1']],
+    [
+      'a crossed device that only its target may run',
+      `${ipmi(11, 'pcmk_host_list=node2')} && pcs constraint location extra avoids node1`,
+      ['extra: node2 → node1'],
+    ],
+    [
+      'a crossed device of a node that is offline',
+      `${ipmi(11, 'pcmk_host_list=node2')} && pcs cluster stop node2`,
+      ['extra: node2 → node1'],
+    ],
     [
       'a level with the wrong BMC',
       `${ipmi(11, 'pcmk_host_list=node2')} && ${levels('extra')}`,
@@ -137,6 +148,13 @@ describe('beside a right device for virtual machines', async () => {
   ])('a device with %s has the flaws %j', async (options, flaws) => {
     expect(await flawsOf(await changed(pair, virsh(options)))).toEqual(flaws);
   });
+});
+
+test("a poison pill is sound, also while a node's cluster services are stopped", async () => {
+  const world = await solved('sbd', 5);
+
+  expect(await typed(world, 'pcs stonith config disk').then(flawsOf)).toEqual([]);
+  expect(await flawsOf(await changed(world, 'pcs cluster stop node2'))).toEqual([]);
 });
 
 test('fencing by disk is sound, and excuses no device that cuts nothing', RELEASE_ONLY, async () => {
