@@ -18,3 +18,9 @@ export function unitFacts(machine: Machine, name: string): UnitFacts {
   const unit = /\.(service|socket|target|timer|mount|path|swap)$/.test(name) ? name : `${name}.service`;
   return { active: entryOf(machine.units, unit)?.active === 'active', ...enablementFacts(machine, unit) };
 }
+
+/** Whether firewalld is off, or will be after a reboot. */
+export function lacksFirewall(machine: Machine): boolean {
+  const { active, enabled } = unitFacts(machine, 'firewalld');
+  return !enabled || (machine.power === 'running' && !active);
+}

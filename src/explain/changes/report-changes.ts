@@ -1,6 +1,6 @@
 import { groupBy } from '../../kernel/group';
 import type { Pause } from '../../kernel/runtime';
-import { cautionText } from '../../lab/effects/cautions';
+import { type Caution, cautionText } from '../../lab/effects/cautions';
 import { describeChanges } from '../../lab/effects/lasting/describe';
 import { shortened } from '../../lab/effects/wording/statement';
 import type { Lab } from '../../lab/format/model';
@@ -44,16 +44,25 @@ const byMachine: Locate = (text, lines) => {
   return { command: null, text: joined(place, text) };
 };
 
-/** One for each kind of caution. */
-async function cautionRemarks(replay: Replay, locate: Locate, kind: 'result' | 'repair'): Promise<CautionRemark[]> {
-  const found = [...cautionsByLine(replay, await restedEnd(replay), kind)].flatMap(([{ line }, cautions]) =>
-    cautions.map((caution) => ({ ...caution, line })),
-  );
+type LineCaution = Caution & { readonly line: Line };
 
+async function cautionsIn(replay: Replay, kind: 'result' | 'repair'): Promise<LineCaution[]> {
+  const byLine = cautionsByLine(replay, await restedEnd(replay), kind);
+  return [...byLine].flatMap(([{ line }, cautions]) => cautions.map((caution) => ({ ...caution, line })));
+}
+
+/** One for each kind of caution. It is needed only if the `needed` ones concern all the same things. */
+function cautionRemarks(
+  found: readonly LineCaution[],
+  locate: Locate,
+  needed: readonly Caution[] = [],
+): CautionRemark[] {
   return [...groupBy(found, ({ id }) => id)].map(([id, alike]) => {
-    const text = cautionText({ id, names: alike.flatMap(({ names }) => names) });
+    const names = alike.flatMap((each) => each.names);
     const lines = alike.map(({ line }) => line);
-    return { id, ...locate(text, lines) };
+    const isNeeded = names.every((name) => needed.some((each) => each.id === id && each.names.includes(name)));
+
+    return { id, ...locate(cautionText({ id, names }), lines), ...(isNeeded && { isNeeded }) };
   });
 }
 
@@ -63,16 +72,16 @@ export async function reportCautions(work: Replay, start: World, options: Cautio
   const [solution] = work.lab.solutions;
   const model = solution && (await inOwnNames(work, start, workOfScript(start, solution.steps).lines, pause));
 
-  const own = await cautionRemarks(work, byCommand, isRepair ? 'repair' : 'result');
-  const needed = model && isRepair ? await cautionRemarks(model, byMachine, 'repair') : [];
+  const needed = model && isRepair ? await cautionsIn(model, 'repair') : [];
+  const own = cautionRemarks(await cautionsIn(work, isRepair ? 'repair' : 'result'), byCommand, needed);
   const references = model ? [await restedEnd(model), start] : [start];
   const cautions = [
     // These have no command, and would seem to belong to the one before them.
     ...(await toleratedRemarks(work.lab, await restedEnd(work), references, own)),
-    ...own.map((each): CautionRemark => (needed.some(({ id }) => id === each.id) ? { ...each, isNeeded: true } : each)),
+    ...own,
   ];
 
-  const ofModel = model ? await cautionRemarks(model, byMachine, 'result') : [];
+  const ofModel = model ? cautionRemarks(await cautionsIn(model, 'result'), byMachine) : [];
   return { cautions, solutionCautions: ofModel.filter(({ id }) => !cautions.some((each) => each.id === id)) };
 }
 

@@ -6,6 +6,7 @@ import { Replay } from '../../../src/explain/work/replay';
 import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { readLab } from '../../../src/lab/format/read-lab';
 import { furtherWeaknesses } from '../../../src/lab/grading/weaknesses/further';
+import { parseScript } from '../../../src/simulation/scripts/script';
 import { courseLab, reportOn, workOf } from './attempt';
 
 const LOG = 'node1# echo PCMK_logfile=/var/log/pacemaker/own.log >> /etc/sysconfig/pacemaker';
@@ -17,6 +18,8 @@ node1-2# echo 'resource r0 { device /dev/drbd1; disk /dev/sdb; meta-disk interna
 node1-2# drbdadm create-md r0; drbdadm up r0
 node1# drbdadm primary --force r0; drbdadm wait-sync r0`;
 const FENCE_NETWORK = 'node1# pcs stonith update kill-node1 ip=192.168.90.1';
+const PERMISSIVE_DOMAIN = 'node1# dnf -y install policycoreutils-python-utils; semanage permissive -a httpd_t';
+const selinuxFile = (mode: string) => `node1# sed -i 's/^SELINUX=.*/SELINUX=${mode}/' /etc/selinux/config`;
 const mirror = (options = '') => MIRROR.replace('OPTIONS', options);
 
 /** `risky` calls for the caution, and the similar script `safe` doesn't. */
@@ -78,13 +81,13 @@ const CASES = [
     safe: `…\n${FENCE_NETWORK}\n${FENCE} pcmk_host_map=node1.example.com:node1`,
   },
   {
-    says: 'Every user can write to /var/log, /var/lib/pacemaker/alert_file.sh',
+    says: '/var/log, /var/lib/pacemaker/alert_file.sh lets others write',
     lab: 'alerts-2025',
     risky: '…\nnode1-3# chmod 777 /var/log /var/lib/pacemaker/alert_file.sh',
     safe: '…',
   },
   {
-    says: 'Every user can write',
+    says: 'lets others write',
     lab: 'lvm',
     risky: 'node1# chmod -R o+w /usr/lib/ocf',
     safe: 'node1# mkdir -m 777 /srv/drop; echo text > /srv/drop/note; chmod 777 /srv/drop/note',
@@ -94,6 +97,18 @@ const CASES = [
     lab: 'lvm',
     risky: 'node1# systemctl disable firewalld',
     safe: 'node1# systemctl restart firewalld\nnode1# reboot',
+  },
+  {
+    says: 'firewall of node2',
+    lab: 'lvm',
+    risky: 'node2# systemctl disable --now firewalld; reboot',
+    safe: 'node2# systemctl stop firewalld; reboot',
+  },
+  {
+    says: 'SELinux on node1 (httpd_t) only logs',
+    lab: 'lvm',
+    risky: PERMISSIVE_DOMAIN,
+    safe: `${PERMISSIVE_DOMAIN}\nnode1# semanage permissive -d httpd_t`,
   },
   { says: 'With lms', lab: 'third-vote', risky: '…\nnode1# pcs quorum device update model algorithm=lms', safe: '…' },
   {
@@ -147,6 +162,14 @@ test("each of the model solution's cautions names the machine of its step", asyn
   for (const { text } of solutionCautions) expect(text.en).toMatch(/^A step on node\d/);
 });
 
+test("the line that restores SELinux's file is not blamed for the running mode", async () => {
+  const script = [selinuxFile('permissive'), 'node1# setenforce 0', selinuxFile('enforcing')].join('\n');
+
+  expect((await reportOn(await courseLab('lvm'), script)).cautions).toMatchObject([
+    { id: 'selinuxPermissive', command: 'node1# setenforce 0' },
+  ]);
+});
+
 describe("in a drill's repair", () => {
   async function remarksOn(id: string, script: string) {
     const exercise = await courseLab(id);
@@ -161,6 +184,19 @@ describe("in a drill's repair", () => {
     const script = `node1# pcs property set stonith-enabled=${value}\nnode1# pcs property set stonith-enabled=true`;
 
     expect(await remarksOn('rolling-maintenance', script)).toEqual(['fencingDisabled']);
+  });
+
+  test.each([
+    ['website', true],
+    ['vip', undefined],
+  ])('disabling %s is needed only if the model repair disables the same', async (resource, isNeeded) => {
+    const { lab, start } = await courseLab('rolling-maintenance');
+    const steps = parseScript('node1# pcs resource disable website');
+    const drill = { lab: { ...lab, solutions: [{ file: 'solution.sh', steps }] }, start };
+    const work = await Replay.of(drill.lab, workOf(drill, `node1# pcs resource disable ${resource}`));
+    const { cautions } = await reportCautions(work, start, { isRepair: true });
+
+    expect(cautions.map((each) => [each.id, each.isNeeded])).toEqual([['resourceDisabled', isNeeded]]);
   });
 
   test.each([

@@ -1,8 +1,10 @@
 /** What a step did that no later step can take back. Each function names the things that it happened to. */
 
 import { type Primitive, primitivesIn } from '../../../analysis/facts/primitives';
+import { unitFacts } from '../../../analysis/facts/units';
 import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
 import { entryOf } from '../../../kernel/records';
+import { modeOf } from '../../../machine/selinux/mode';
 import { devicePath } from '../../../storage/devices';
 import type { DrbdResource } from '../../../world/drbd';
 import type { Machine } from '../../../world/machine';
@@ -11,7 +13,7 @@ import { namedRanges } from '../../grading/weaknesses/firewall-probes';
 import { clustersByName } from '../cibs';
 import { nameIn, resourceIn } from '../fact';
 import { effectsBetween, factOf } from '../facts';
-import { unprotectedMirrors, withFenceDevices, withoutFirewall } from './conditions';
+import { permissiveParts, unprotectedMirrors, withFenceDevices } from './conditions';
 import { fencedOverClusterNetwork } from './fence-network';
 import { machinesWith } from './incidents';
 import type { Step } from './step';
@@ -70,15 +72,34 @@ export function lostFenceDevices(step: Step): string[] {
   return lost.flatMap((each) => (each.class === 'stonith' ? each.id : []));
 }
 
-/** A firewall also stops with its machine, and starts a little after it. */
-export function stoppedFirewalls(step: Step): string[] {
+/** Each machine before and after a step. One that has restarted has lost what it ran, whatever the step meant to do. */
+function machinePairs(step: Step): { earlier: Machine; later: Machine; hasRestarted: boolean }[] {
   const restarted = machinesWith('power.shutdown', 'power.off', 'power.on')(step);
-  const earlier = withoutFirewall(step.before);
 
-  return withoutFirewall(step.after).filter(
-    (name) => Object.hasOwn(step.before.machines, name) && !earlier.includes(name) && !restarted.includes(name),
-  );
+  return Object.values(step.after.machines).flatMap((later) => {
+    const earlier = entryOf(step.before.machines, later.name);
+    return earlier ? { earlier, later, hasRestarted: restarted.includes(later.name) } : [];
+  });
 }
+
+export const stoppedFirewalls = (step: Step): string[] =>
+  machinePairs(step).flatMap(({ earlier, later, hasRestarted }) => {
+    const was = unitFacts(earlier, 'firewalld');
+    const now = unitFacts(later, 'firewalld');
+    const isDisabled = was.enabled && !now.enabled;
+    const isStopped = was.active && !now.active && !hasRestarted;
+
+    return isDisabled || isStopped ? later.name : [];
+  });
+
+export const relaxedSelinux = (step: Step): string[] =>
+  machinePairs(step).flatMap(({ earlier, later, hasRestarted }) => {
+    if (modeOf(earlier) === 'permissive') return [];
+
+    // A mode that comes with a restart is the file's doing.
+    const known = [...permissiveParts(earlier), ...(hasRestarted ? [later.name] : [])];
+    return permissiveParts(later).filter((part) => !known.includes(part));
+  });
 
 /** The condition comes and goes with the nodes, so a step must also have changed a definition. */
 export function movedFencingToClusterNetwork({ before, after }: Step): string[] {

@@ -1,7 +1,7 @@
 /** States of a world that deserve a caution. Each function names the things that are in that state. */
 import { isSame } from '../../../analysis/facts/meaning';
 import { primitivesIn } from '../../../analysis/facts/primitives';
-import { unitFacts } from '../../../analysis/facts/units';
+import { lacksFirewall } from '../../../analysis/facts/units';
 import { profileOf } from '../../../machine/distribution/profile';
 import { filesBelow } from '../../../machine/file-tree';
 import { readFileIfThere } from '../../../machine/files';
@@ -77,17 +77,18 @@ export const withoutSelinuxAtBoot = machinesThat(
   (machine) => !!profileOf(machine).selinux && configuredMode(machine) !== 'enforcing',
 );
 
+/** The machine itself, or else each of its permissive domains, as in `node1 (httpd_t)`. */
+export function permissiveParts(machine: Machine): string[] {
+  if (modeOf(machine) === 'permissive') return [machine.name];
+  return permissiveTypes(machine).map((domain) => `${machine.name} (${domain})`);
+}
+
 /** It leaves out the machines of `withoutSelinuxAtBoot`, whose caution says more. */
-export const withPermissiveSelinux = machinesThat(
-  (machine) =>
-    configuredMode(machine) === 'enforcing' &&
-    (modeOf(machine) === 'permissive' || permissiveTypes(machine).length > 0),
+export const withPermissiveSelinux = onMachines((_, machine) =>
+  configuredMode(machine) === 'enforcing' ? permissiveParts(machine) : [],
 );
 
-export const withoutFirewall = machinesThat((machine) => {
-  const { active, enabled } = unitFacts(machine, 'firewalld');
-  return !enabled || (machine.power === 'running' && !active);
-});
+export const withoutFirewall = machinesThat(lacksFirewall);
 
 export const worldWritable = onMachines((_, machine) => worldWritablePaths(machine));
 

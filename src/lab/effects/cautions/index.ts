@@ -46,7 +46,7 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   sbdDiskName: condition(conditions.unstableSbdDisks),
   writeBack: condition(conditions.writeBackLuns),
   unrotatedLog: condition(conditions.unrotatedLogs),
-  selinuxPermissive: condition(conditions.withPermissiveSelinux),
+  selinuxPermissive: { causedBy: acts.relaxedSelinux, standsIn: conditions.withPermissiveSelinux },
   selinuxOffAtBoot: condition(conditions.withoutSelinuxAtBoot),
   worldWritable: condition(conditions.worldWritable),
   firewallOff: { causedBy: acts.stoppedFirewalls, standsIn: conditions.withoutFirewall },

@@ -1,5 +1,5 @@
 /** Protections whose removal makes no trial fail. */
-import { unitFacts } from '../../../analysis/facts/units';
+import { lacksFirewall } from '../../../analysis/facts/units';
 import { SELINUX_RULES } from '../../../analysis/review/machines/selinux';
 import { withLabelEnforcement } from '../../../kernel/label-enforcement';
 import type { World } from '../../../world/world';
@@ -10,10 +10,7 @@ const runningMachines = ({ machines }: World) => Object.values(machines).filter(
 
 const stoppedFirewalls = (world: World): Weakness[] =>
   Object.values(world.machines)
-    .filter((machine) => {
-      const { active, enabled } = unitFacts(machine, 'firewalld');
-      return !enabled || (machine.power === 'running' && !active);
-    })
+    .filter(lacksFirewall)
     .map(({ name }) => ({
       id: 'firewall-off',
       machines: [name],
