@@ -144,7 +144,9 @@ async function failureCauses(
   const cleanup = on(cluster.machine, `pcs ${noun(primitive)} cleanup ${id}`);
   const retried = await experiment(world, { ...cleanup, text: `${cleanup.text}; sleep ${RETRY_SECONDS}` });
   const later = retried && findResources(retried.world, id);
-  const again = later ? explain(retried.world, later.cluster, id)?.failures[0] : failure;
+  // In a cloned group, the other members' failures are listed too.
+  const failures = later ? (explain(retried.world, later.cluster, id)?.failures ?? []) : [failure];
+  const again = failures.find(({ resource }) => resource === id) ?? failures[0];
   const denied = retried && again ? retriedServerCauses(world, retried.world, primitive) : [];
   if (denied.length > 0) return denied;
   const base = { resource: id, machine: name, look: on(cluster.machine, 'pcs status --full') };
@@ -172,8 +174,8 @@ async function failureCauses(
   // Pacemaker only says that a unit failed. Why it did is in the unit's own journal.
   const journal = primitive.class === 'systemd' ? `journalctl -u ${primitive.type}` : null;
   const text = {
-    ko: `${where}에서 ${id} 리소스의 ${operation} 작업이 실패합니다: ${said}${journal ? `. 원인은 그 노드에서 ${journal} 명령으로 확인합니다.` : ''}`,
-    en: `The ${operation} of ${id} fails on ${where}: ${said}${journal ? `. Run ${journal} there to see why.` : ''}`,
+    ko: `${where}에서 ${again.resource} 리소스의 ${operation} 작업이 실패합니다: ${said}${journal ? `. 원인은 그 노드에서 ${journal} 명령으로 확인합니다.` : ''}`,
+    en: `The ${operation} of ${again.resource} fails on ${where}: ${said}${journal ? `. Run ${journal} there to see why.` : ''}`,
   };
   const look = journal ? on({ name: where }, journal) : base.look;
   return [{ ...base, kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed', machine: where, text, look }];
