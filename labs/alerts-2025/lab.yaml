@@ -53,8 +53,8 @@ goals:
       - each: *nodes
         probe: {machine: $node, user: hacluster, run: test -w /var/log/pcmk_alert_file.log}
         otherwise:
-          ko: $node에서 hacluster가 /var/log/pcmk_alert_file.log에 쓸 수 없습니다.
-          en: hacluster can't write to /var/log/pcmk_alert_file.log on $node.
+          ko: $node에 /var/log/pcmk_alert_file.log 파일이 없거나, 그 파일에 hacluster의 쓰기 권한이 없습니다.
+          en: On $node, /var/log/pcmk_alert_file.log is missing, or hacluster has no permission to write it.
       - state:
           cluster: {alert /var/lib/pacemaker/alert_file.sh recipient /var/log/pcmk_alert_file.log: true}
         otherwise:

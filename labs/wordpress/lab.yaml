@@ -67,7 +67,7 @@ goals:
         otherwise: {ko: 본문의 스크립트와 수신자를 지정한 pcs-alert가 없습니다., en: There is no pcs-alert with the script and recipient from the text.}
       - each: *nodes
         probe: {machine: $node, user: hacluster, run: test -x /var/lib/pacemaker/alert_file.sh -a -s /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log}
-        otherwise: {ko: $node에서 hacluster가 스크립트를 실행하거나 로그에 쓸 수 없습니다., en: 'On $node, hacluster cannot run the script or write the log.'}
+        otherwise: {ko: '$node에 스크립트나 로그 파일이 없거나, hacluster에 그 실행 또는 쓰기 권한이 없습니다.', en: 'On $node, the script or the log is missing, or hacluster has no permission to run or write it.'}
       - each: *nodes
         holds: file('$node', '/var/lib/pacemaker/alert_file.sh').contains('CRM_alert_recipient')
         otherwise: {ko: $node의 alert_file.sh가 파일용 예제 에이전트가 아닙니다., en: alert_file.sh on $node is not the sample agent for files.}
