@@ -14,7 +14,6 @@ const REWORDED_TEXTS = new Map([
   ['The exercises of the 2025 edition', 'The labs of the 2025 edition'],
   ['Of 40 confirmed orders', '40 orders were confirmed'],
   ['13 lost', '13 are lost'],
-  ['The check passes without this step.', 'The check passed until this step.'],
 ]);
 
 /** Of each release, the specimens that `needsPage`, or else its first. The tests in test/released check all of them. */

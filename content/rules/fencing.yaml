@@ -2,11 +2,13 @@
 
 stonith:
   - key: property stonith-enabled
+    when: no-fence-device
     wants: "false"
     ko: 펜싱이 켜져 있는데 펜스 장치도 SBD도 없으면 클러스터는 리소스를 시작하지 않습니다.
     en: While fencing is enabled with neither a fence device nor SBD, the cluster starts no resources.
 
   - key: property stonith-enabled
+    has: false|no|n|off|0
     ko: "`stonith-enabled=false`이면 응답 없는 노드를 펜싱하지 않고 죽었다고 가정하므로, 리소스가 두 곳에서 실행될 수 있습니다."
     en: "With `stonith-enabled=false`, a silent node is assumed dead without being fenced, so its resources can run twice."
 
@@ -39,7 +41,8 @@ stonith:
     ko: "`{name}` 값을 고정하면 장치는 펜싱 대상이 어느 노드이든 그 머신의 전원을 조작합니다."
     en: With a fixed `{name}`, the device switches that machine, whichever node is to be fenced.
 
-  - key: parameter (ip|ipaddr|ipport)
+  - key: parameter (ip|ipaddr)
+    when: address-of-node
     agent: fence_.*
     ko: 펜스 에이전트는 노드가 아니라 대상의 전원을 제어하는 장비에 접속하며, 장치마다 자신의 `{name}` 값을 씁니다.
     en: A fence agent connects to whatever controls the target's power, at that device's own `{name}`, not to the node.
@@ -115,9 +118,6 @@ ipmi:
     ko: IPMI 2.0만 쓰는 BMC는 `lanplus=1`일 때만 응답합니다.
     en: A BMC that speaks only IPMI 2.0 answers only with `lanplus=1`.
 
-  - cure: (ipmitool|vbmc) .*
-    ko: BMC에는 서버와 별개인 자체 주소, 계정, 상태가 있습니다.
-    en: A BMC has its own address, accounts and state, apart from those of its server.
 
 outages:
   - key: property startup-fencing
@@ -128,6 +128,7 @@ outages:
     en: "`dc-deadtime` only sets how long a starting node waits for the others. It proves nothing about them."
 
   - cure: pcs (stonith confirm|quorum unblock).*
+    seen: .*(unclean|fenc|quorum).*
     ko: 사라진 노드를 펜싱할 수 없으면, 클러스터는 그 노드가 정말 꺼졌다고 관리자가 확인해 줄 때까지 기다립니다.
     en: If a missing node can't be fenced, the cluster waits until someone confirms that it is really off.
 
@@ -218,5 +219,6 @@ sbd:
     en: SBD must be enabled on every node, and starts when the cluster is restarted.
 
   - cure: (sbd .*create|pcs stonith sbd device setup).*
+    seen: .*(msgwait|timeout).*
     ko: SBD 디스크의 타임아웃은 초기화할 때 정해집니다. `msgwait`가 지나면 펜싱된 것으로 간주하므로 워치독 타임아웃보다 길어야 합니다.
     en: An SBD disk gets its timeouts when it is initialized. A node counts as fenced after `msgwait`, which must outlast the watchdog.

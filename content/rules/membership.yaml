@@ -25,6 +25,7 @@ first-cluster:
     en: A node takes part only while its cluster services run. `pcs cluster start` starts them now, `enable` at boot.
 
   - key: setting corosync totem.cluster_name
+    has: node\d.*
     ko: "`pcs cluster setup`에는 클러스터 이름을 먼저 쓰고, 이어서 모든 노드를 씁니다."
     en: "`pcs cluster setup` takes the cluster's name first, and then all of its nodes."
 
@@ -67,8 +68,13 @@ token:
 
 links:
   - key: setting corosync */ring\d_addr
+    seen: .*(same|share|separate|own network).*
     ko: 링크는 노드마다 주소 하나씩을 연결합니다. 별도의 네트워크에 있어야 이중화가 됩니다.
     en: A link joins one address of each node. It adds redundancy only on a network of its own.
+
+  - key: setting corosync */ring\d_addr
+    ko: 링크는 노드마다 주소를 하나씩 연결하며, 각 주소는 그 노드 자신의 것이어야 합니다.
+    en: A link joins one address of each node, which must be that node's own.
 
   - key: setting corosync totem.(interface*|link_mode)
     ko: passive 모드의 knet은 동작하는 링크 중 `link_priority`가 가장 높은 것을, 같으면 번호가 가장 낮은 것을 씁니다.
@@ -137,8 +143,8 @@ logs:
     en: Each node has its own /etc/sysconfig/pacemaker, and `pcs cluster sync` doesn't copy it.
 
   - key: setting (pacemaker|pcsd) *
-    ko: "{name} 서비스는 시작할 때 /etc/sysconfig의 파일에서 `{option}` 값을 읽습니다. 이름은 대소문자까지 같아야 합니다."
-    en: "{name} reads `{option}` from its file in /etc/sysconfig when it starts, by that exact name, case included."
+    ko: "{name} 서비스는 시작할 때 /etc/sysconfig 아래의 파일에서 `{option}` 값을 읽습니다."
+    en: "{name} reads `{option}` from its file in /etc/sysconfig when it starts."
 
   - key: file /etc/logrotate**
     ko: logrotate는 설정에 적힌 파일만 순환합니다.

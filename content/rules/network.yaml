@@ -17,6 +17,7 @@ net:
     en: An address without a prefix length gets `/32`, a network in which it has no neighbours.
 
   - key: address *
+    seen: .*(reach|ping|connect|subnet).*
     ko: 머신끼리 직접 통신하려면 같은 네트워크에 연결된 인터페이스에 같은 서브넷의 주소가 있어야 합니다.
     en: Machines reach each other directly only with addresses in one subnet, on interfaces cabled to the same network.
 
@@ -46,6 +47,7 @@ net:
     en: All interfaces on a network need the same MTU, or large packets are lost.
 
   - key: hostname
+    when: unsaved
     ko: "`hostnamectl set-hostname`은 명령을 입력한 머신의 이름을 영구히 바꿉니다. `hostname`은 재부팅 전까지만 유효합니다."
     en: "`hostnamectl set-hostname` names the machine on which it is typed, for good. `hostname` lasts only until a reboot."
 
@@ -124,14 +126,26 @@ hosts-ssh:
     ko: 패닉 모드의 firewalld는 모든 패킷을 버립니다.
     en: In panic mode, firewalld drops every packet.
 
+  - key: zone default
+    has: trusted
+    ko: "`trusted` 존은 필요한 포트만이 아니라 모든 포트를 모든 출발지에 허용합니다."
+    en: The zone `trusted` admits every port from every source, not just the one that is needed.
+
   - key: zone **
     ko: 패킷에는 출발지나 인터페이스가 속한 존의 규칙이 적용되고, 그런 존이 없으면 기본 존이 적용됩니다.
     en: A packet is judged by the zone of its source or interface, and else by the default zone.
 
   - key: service firewalld (running|enabled)
+    seen: .*(firewall[^.]* (is off|is not running|isn.t running)|outsider).*
     wants: "true"
     ko: 다른 패킷 필터 없이 firewalld를 끄면 필요한 포트만이 아니라 모든 포트가 누구에게나 열립니다.
     en: Without firewalld or another packet filter, every port is open to everyone, not just the one that is needed.
+
+  - key: service firewalld running|firewall **
+    when: firewall-returns
+    seen: .*reboot.*connect.*
+    ko: 중지한 firewalld는 재부팅하면 다시 시작되고, 그때는 영구 규칙에 있는 포트만 허용합니다.
+    en: A stopped firewalld starts again at a reboot, and then admits only the ports of its permanent rules.
 
   - key: filter **
     ko: iptables나 nft 규칙이 버리는 패킷은 firewalld가 허용해도 전달되지 않습니다.
@@ -173,6 +187,7 @@ keepalived:
     en: The master adds `virtual_ipaddress` to `interface`, where its peers must also hear its advertisements.
 
   - cure: .*vrrp_strict.*
+    seen: .*(vrrp_strict|drops|answer).*
     ko: "`vrrp_strict`를 켜면 가상 IP의 소유자가 아닌 마스터는 그 주소로 오는 패킷을 버립니다."
     en: With `vrrp_strict`, a master that doesn't own the virtual IP drops the packets addressed to it.
 

@@ -252,5 +252,6 @@ booth:
 
 dr:
   - cure: pcs dr .*
+    seen: .*(site|primary|recovery).*
     ko: "`set-recovery-site`를 입력한 클러스터가 주 사이트가 되고, 지정한 노드의 클러스터가 복구 사이트가 됩니다."
     en: "`set-recovery-site` makes the cluster where it is typed the primary site, and the named node's the recovery site."

@@ -2,6 +2,7 @@
 
 resource:
   - key: agent
+    agent: (?!fence_).*
     has: ""
     ko: 클러스터는 리소스로 정의된 것만 시작하고 감시하고 옮깁니다.
     en: The cluster starts, watches and moves only what is defined as a resource.
@@ -12,6 +13,7 @@ resource:
     en: "A resource stays in the configuration until it is deleted: creating another one doesn't replace it."
 
   - key: agent
+    has: .+
     ko: 리소스가 무엇을 관리하는지는 에이전트가 정합니다. 에이전트를 바꾸려면 리소스를 다시 만들거나 CIB에서 유형을 고칩니다.
     en: The agent decides what a resource manages. To change it, create the resource again, or edit its type in the CIB.
 
@@ -25,6 +27,7 @@ resource:
     en: A group keeps its own members on one node and starts them in order. It binds no other resource.
 
   - key: parameter ip
+    seen: .*(start|in use|interface).*
     agent: IPaddr2?
     ko: "`ip`는 클라이언트가 접속하는 주소입니다. 아무도 쓰지 않는 주소여야 하며, `nic`과 `cidr_netmask`를 모두 지정하지 않는 한 노드의 네트워크에 속해야 합니다."
     en: "`ip` is the address that clients use. It must be free and, unless `nic` and `cidr_netmask` are set, in a local network."
@@ -38,6 +41,7 @@ resource:
     en: "`nic` forces the address onto that interface. Without it, the agent takes the one in the address's network."
 
   - key: (meta|default) target-role
+    has: stopped
     ko: "`disable`이 설정하는 `target-role=Stopped`가 있으면, 다시 활성화할 때까지 그 리소스와 거기에 의존하는 리소스가 중지됩니다."
     en: With `target-role=Stopped`, which `disable` sets, a resource and all that depends on it stay stopped until it is enabled.
 
@@ -170,10 +174,17 @@ move:
     en: By default one failed start bans the node. With `start-failure-is-fatal=false`, `migration-threshold` decides.
 
   - cure: pcs (resource|stonith) (cleanup|refresh).*
+    seen: .*(fail|clean).*
     ko: 클러스터는 기록된 작업 결과에 따라 동작합니다. `cleanup`이나 `refresh`를 해야 기록을 지우고 다시 확인합니다.
     en: The cluster acts on a resource's recorded results. `cleanup` or `refresh` makes it forget them, and look again.
 
 stack:
+  - key: cloned
+    has: .+
+    wants: ""
+    ko: 클론은 허용된 모든 노드에서 동시에 실행됩니다. 일반 리소스는 클론이 아니어도 다른 노드가 넘겨받을 수 있습니다.
+    en: A clone runs on every allowed node at once. A plain resource needs no clone for another node to take it over.
+
   - key: cloned
     ko: 일반 리소스는 한 노드에서 실행됩니다. 클론은 `clone-max` 한도 안에서 허용된 모든 노드에서 실행됩니다.
     en: A plain resource runs on one node. A clone runs on every allowed node, up to `clone-max`.
@@ -260,8 +271,10 @@ acl:
 
 alert:
   - key: alert *
-    ko: 알림의 `path`는 각 노드가 `hacluster` 계정으로 직접 실행하므로, 모든 노드에서 바로 그 파일을 실행할 수 있어야 합니다.
-    en: Each node runs an alert's `path` itself, as `hacluster`, so that exact file must be executable on all of them.
+    has: ""
+    command: ""
+    ko: 알림은 모든 수신자에게 `path`에 적힌 에이전트 하나만 실행합니다. 다른 에이전트에는 알림이 따로 필요합니다.
+    en: An alert runs only the agent in its `path`, for all its recipients. Another agent needs an alert of its own.
 
   - key: alert *
     wants: ""

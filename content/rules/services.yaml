@@ -53,6 +53,7 @@ nfs:
     en: An `exportfs` resource exports only its `directory`, with one `clientspec` and one set of options. Other clients or rights need another resource.
 
   - key: parameter directory
+    seen: .*(volume|shared|failover|takeover).*
     agent: exportfs
     ko: 클라이언트는 `directory`의 파일을 받으며, 이 디렉터리가 공유 볼륨에 있어야 페일오버 때 파일도 따라갑니다.
     en: Clients get the files in `directory`, which follow a failover only if it is on the shared volume.
@@ -75,6 +76,7 @@ nfs:
     en: The cluster exports what its `exportfs` resources say. A change by hand, or in /etc/exports, doesn't follow a failover.
 
   - key: export *
+    command: .*/etc/exports.*
     ko: /etc/exports에는 디렉터리마다 `클라이언트(옵션)`을 적으며, `exportfs -r`을 실행하거나 서버를 시작해야 적용됩니다.
     en: /etc/exports lists each directory with its `client(options)`, and takes effect with `exportfs -r` or the server's start.
 
@@ -96,6 +98,7 @@ databases:
     en: The first matching line of pg_hba.conf decides, and without one PostgreSQL refuses. Replication needs a line of its own.
 
   - cure: (mysql|mariadb) .*(grant|create user) .*
+    seen: .*(denied|not allowed|log in|account|user).*
     ko: MariaDB 계정은 이름과 호스트의 쌍이며, 계정마다 암호가 따로 있고 부여받은 권한만 가집니다.
     en: A MariaDB account is a name and a host together, with its own password and only the rights granted.
 
@@ -151,6 +154,7 @@ guests:
     en: A guest migrates live only with `allow-migrate=true`. Otherwise each move shuts it down and boots it again.
 
   - cure: virsh resume .*
+    seen: .*(paused|answer|serve).*
     ko: 일시 정지된 게스트는 서비스를 하지 못해도 에이전트에는 실행 중으로 보입니다.
     en: A paused guest still counts as running for the agent, although it serves nobody.
 

@@ -25,8 +25,8 @@ iscsi-server:
     en: Initiators see a backstore as a disk only once it is a LUN of their target.
 
   - key: target *
-    ko: 타깃은 정확한 IQN으로 식별됩니다. 이니시에이터의 이름은 그 타깃의 ACL에 적습니다.
-    en: A target is known by its exact IQN. The initiators' names belong in its ACLs.
+    ko: 타깃은 정확한 IQN으로 식별됩니다.
+    en: A target is known by its exact IQN.
 
   - key: target * acl *
     has: .+
@@ -55,6 +55,7 @@ iscsi-client:
     en: With CHAP, the initiator's node record must have the same user name and password as the target.
 
   - key: setting iscsid **
+    when: unapplied
     ko: iscsid.conf의 값은 검색할 때 노드 레코드에 복사되므로, 나중에 편집해도 기존 레코드는 바뀌지 않습니다.
     en: iscsid.conf is copied into a node record at discovery, so a later edit doesn't change existing records.
 
@@ -90,6 +91,7 @@ multipath:
     en: "`failover` uses one path at a time, and `multibus` all of them together."
 
   - cure: .*(multipathd? (-r|reconfigure)|(restart|reload) multipathd).*
+    seen: .*(multipath|mapper|path).*
     ko: 편집한 multipath.conf는 노드마다 multipathd가 다시 읽어야 적용됩니다.
     en: multipathd applies an edited multipath.conf only when it is reloaded, on each node.
 
@@ -207,6 +209,7 @@ lvm:
     review: disk-not-in-devices-file
 
   - cure: xfs_repair .*
+    seen: .*(damage|corrupt|needs cleaning).*
     ko: 어느 노드도 마운트하지 않은 상태에서 `xfs_repair`를 실행합니다. 구조는 복구되지만 덮어쓴 데이터는 돌아오지 않습니다.
     en: Run `xfs_repair` while no node has the XFS mounted. It repairs the structure, but can't restore overwritten data.
 
@@ -269,10 +272,12 @@ drbd:
     en: "`drbd_resource` is the name after `resource` in DRBD's configuration, not that of its file or device."
 
   - cure: drbdadm adjust.*
+    seen: .*(running|applied|in effect|adjust).*
     ko: 실행 중인 DRBD 리소스에는 노드마다 `drbdadm adjust`를 실행해야 편집한 설정이 적용됩니다.
     en: A running DRBD resource takes over an edited configuration only with `drbdadm adjust`, on each node.
 
   - cure: drbdadm .*create-md.*
+    seen: .*(meta|diskless|not up|attach|connect).*
     ko: DRBD는 노드마다 `create-md`로 메타데이터를 만든 뒤에야 디스크를 연결할 수 있습니다.
     en: DRBD can attach a disk only after `create-md` has written its metadata, on each node.
 

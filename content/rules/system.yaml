@@ -30,10 +30,12 @@ hosts-ssh:
     review: unit-masked
 
   - key: file /etc/systemd/system/**
+    seen: .*(time.?out|timed out).*
     ko: systemd는 Pacemaker의 타임아웃과 상관없이 `TimeoutStopSec` 같은 유닛 자체의 타임아웃을 적용합니다. 유닛 파일은 노드마다 따로 있습니다.
     en: systemd applies a unit's own timeouts, such as `TimeoutStopSec`, whatever Pacemaker's are. Each node has its own unit files.
 
   - key: (user|group) **
+    when: one-node
     ko: 계정, 암호, 그룹은 머신마다 따로 있습니다. 클러스터가 다른 머신에 복사해 주지 않습니다.
     en: Accounts, passwords and groups belong to one machine. The cluster doesn't copy them to the others.
 
@@ -42,6 +44,7 @@ hosts-ssh:
     en: An SSH key logs in to exactly those accounts and machines whose `authorized_keys` list it.
 
   - key: setting sshd *
+    command: .*>>.*
     ko: sshd는 대부분의 키워드에서 처음 읽은 값을 쓰고 뒤의 값은 무시합니다.
     en: For most keywords, sshd uses the first value that it reads, and ignores later ones.
 

@@ -48,7 +48,7 @@ export function addedStep(step: Line, work: Replay, replay?: Replay): Blame {
 
   const file = own && CIB_FILE.exec(own.line.command)?.[1];
   if (own && file && !after(own).some(({ command }) => /cib-push|cibadmin/.test(command)))
-    return { ...missing, quotes: [{ line: own.line }], note: NOTES.onlyInFile(file) };
+    return { ...missing, quotes: [{ line: own.line, evidence: 'observed' }], note: NOTES.onlyInFile(file) };
 
   const worksThere = (line: Line) =>
     replay?.played.some((each) => each.line === line && each.status === 0 && each.hasEffect);
@@ -56,9 +56,13 @@ export function addedStep(step: Line, work: Replay, replay?: Replay): Blame {
   const late =
     blocked && after(blocked).find((line) => isSamePlace(line, step) && verbOf(line.command) === verbOf(step.command));
   if (blocked && late)
-    return { ...failedLine(blocked, NOTES.wrongOrder), quotes: [{ line: blocked.line }, { line: late }] };
+    return {
+      ...failedLine(blocked, NOTES.wrongOrder),
+      quotes: [
+        { line: blocked.line, evidence: 'replay' },
+        { line: late, isContext: true },
+      ],
+    };
 
-  // A line that only looks alike, such as the creation of another resource, is no attempt at this step.
-  const isAttempt = own && hasSameTarget(own.line, step) && fileWrittenBy(step.command) === undefined;
-  return isAttempt ? { ...missing, quotes: [{ line: own.line }], note: NOTES.notEnough } : missing;
+  return missing;
 }

@@ -127,13 +127,15 @@ describe("a step of the solution sets what a line of the student's does", () => 
   });
 });
 
-test('damage without a cure is traced to the line until which the check passed', async () => {
+describe('damage', () => {
   const exercise = { check: 'node1# test -s /etc/hosts', solution: 'node1# true\n', isSolutionKnown: false };
-  const script = 'node1# touch /root/a\nnode1# truncate -s 0 /etc/hosts\nnode1# rm /etc/hosts\nnode1# touch /root/b\n';
+  const script = 'node1# touch /root/a\nnode1# truncate -s 0 /etc/hosts\nnode1# touch /root/b\n';
 
-  expect(await explained(exercise, script)).toMatchObject({
-    text: 'The check passed until this step.',
-    lines: [2],
-    isRepaired: false,
+  test('is traced to the line without which the check passes', async () => {
+    expect(await explained(exercise, script)).toMatchObject({ lines: [2] });
+  });
+
+  test('is not blamed on a line just because the check passed until then', async () => {
+    expect((await explained(exercise, `${script}node1# rm /etc/hosts\n`)).lines ?? []).toEqual([]);
   });
 });

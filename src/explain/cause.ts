@@ -80,8 +80,8 @@ function asHaste(edit: Edit, added: readonly Line[], { lines }: Replay): Edit {
 /** A command for the whole cluster belongs to no machine, which lets students be grouped wherever they typed it. */
 export const placeOf = (lines: readonly Line[]) => (lines.every(isClusterWide) ? '' : machinesOf(lines).join(', '));
 
-/** A line that is known to be at fault, although no correction of it is. */
-export const causeAt = (inquiry: Inquiry, quote: Quote, note: Translated, look?: Command): Account => ({
+/** A line for which no correction is known. */
+export const causeAt = (inquiry: Inquiry, quote: Quote, note?: Translated, look?: Command): Account => ({
   kind: 'change',
   label: LABELS.wrongLine(nameOf(quote.line), placeOf([quote.line])),
   blames: [{ kind: 'line', quotes: [quote], note, look }],
@@ -165,13 +165,13 @@ function causeOfEdit(found: Edit, work: Replay, replay: Replay): Account {
   const { kind, line, before, word, disagreesWith: other } = edit;
   const concerned = added.length > 0 ? added : [...(edit.replaced?.keys() ?? [])];
   const { label, note, quotes: tried = [], ...details } = wordingOf(edit, concerned, work, replay);
-  const quotes = [
+  const edited = [
     ...(before ? [{ line: before }] : []),
     ...(line ? [quoteOf(line, word)] : []),
     ...(other ? [{ line: other, word: word?.to }] : []),
-    ...tried,
     ...reuseOf(edit),
   ];
+  const quotes = [...edited.map((quote): Quote => ({ ...quote, evidence: 'replay' })), ...tried];
 
   const blame: Blame = {
     kind: isAddition(edit) ? 'missing' : 'line',

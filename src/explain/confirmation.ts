@@ -1,9 +1,7 @@
 /** A change may pass one check by chance. It is believed only if all else that held still holds with it. */
 
-import { clustersOf } from '../analysis/facts/clusters';
-import { primitivesIn } from '../analysis/facts/primitives';
 import { entryOf } from '../kernel/records';
-import { optionOf } from '../lab/expressions/settings';
+import { ignoringQuorum, withFenceDevices, withoutFencing } from '../lab/effects/cautions/conditions';
 import type { Lab, Trial } from '../lab/format/model';
 import { grade, unmetRequiredGoals } from '../lab/grading/goals';
 import { modeOf } from '../machine/selinux/mode';
@@ -54,14 +52,11 @@ async function losesProgress({ goals }: Lab, start: World, before: World, after:
   return false;
 }
 
-const hasFenceDevice = (world: World): boolean =>
-  clustersOf(world).some(({ cib }) => primitivesIn(cib).some(({ type }) => type.startsWith('fence_')));
-
 function protectionsOf(world: World): Map<string, boolean> {
   const protections = new Map([
-    ['fencing', optionOf(world, 'stonith-enabled') !== 'false'],
-    ['fence device', hasFenceDevice(world)],
-    ['quorum', optionOf(world, 'no-quorum-policy') !== 'ignore'],
+    ['fencing', withoutFencing(world).length === 0],
+    ['fence device', withFenceDevices(world).length > 0],
+    ['quorum', ignoringQuorum(world).length === 0],
   ]);
   for (const machine of Object.values(world.machines).filter(({ power }) => power === 'running')) {
     const { firewall } = machine.network;

@@ -7,16 +7,19 @@ import type { Answer } from './answer';
 import { asHidden, explanationOf, followedBy } from './card/explanation-of';
 import { explainedBy, type Foreseen, foreseenIn } from './card/misconception';
 import { withRepairs } from './card/repairs';
-import { breakingLine } from './chain/breaking-line';
+import { breakingLine, quotedSetting } from './chain/breaking-line';
 import { isContinuation } from './chain/continuation';
 import { historyOf } from './chain/history';
 import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
 import { causeWithoutCure } from './chain/obstacles';
 import { confirmationIn } from './confirmation';
+import { isSoundRepair } from './evidence/repair';
+import { type Verified, verify } from './evidence/verify';
 import type { Explanation } from './explanation';
 import { answerTo, chainOf } from './find-answer';
 import { modelFor } from './model/model';
 import { withoutOtherFaults } from './other-faults';
+import { withCleanup } from './repair/cleanup';
 import type { Repair } from './repair/repair';
 import { failureIn, holdsEntirely, type Standing, type Subject, standingOf } from './subject';
 import { cameToRest, type Replay } from './work/replay';
@@ -105,19 +108,29 @@ async function inquiryInto(
   return null;
 }
 
+/** An explanation with a repair that has passed the check, and may still be unsound. */
+interface Proposal {
+  readonly explanation: Explanation;
+  /** The causes on its cards. */
+  readonly told: readonly [Verified, ...Verified[]];
+  /** The copy in which the repair was typed. */
+  readonly repaired?: World;
+}
+
 /** Adds the repair, and up to `room` cards for the causes that it brings to light. `own` is the world without any repair. */
-async function withRepair(
+async function proposedRepair(
   inquiry: Inquiry,
   question: Question,
   answer: Answer,
-  found: Explanation,
+  { explanation: found, told }: Proposal,
   room: number,
   own = inquiry.graded,
-): Promise<Explanation> {
+): Promise<Proposal> {
   const { work, beforeExperiment } = inquiry;
   const { blames } = answer.cause;
-  const repair = await answer.repair();
+  const repair = await withCleanup(work.lab, await answer.repair());
   const commands = [...(repair?.commands ?? [])];
+  let repaired = repair?.world;
 
   const isDue = ({ cause }: Answer) => cause.kind !== 'next' || isMeantAsFinished(inquiry);
   const after = async (latest: Repair | null) => {
@@ -133,27 +146,87 @@ async function withRepair(
   for (let round = 0; next && (isContinuation(next.links, blames) || !(ownFailure || next.blamed[0])); round++) {
     const more = round < CONTINUATIONS_MAX ? await next.repair() : null;
     commands.push(...(more?.commands ?? []));
+    repaired = more?.world ?? repaired;
     ({ rest, next, ownFailure } = await after(more));
   }
 
-  const repaired = { ...found, repair: repair && commands, isRepaired: rest === null };
-  const explanation = { ...repaired, cards: withRepairs(repaired, blames) };
-  if (!rest || !next) return explanation;
+  const withCommands = { ...found, repair: repair && commands, isRepaired: rest === null };
+  const explanation = { ...withCommands, cards: withRepairs(withCommands, told[0].blames) };
+  if (!rest || !next) return { explanation, told, repaired };
 
-  const further = await explanationOf(rest, next.cause, next.cured);
+  const verified = await verify(rest, next.cause, next.cured);
+  const further = explanationOf(verified);
   const second = ownFailure?.reason.en === rest.failure.reason.en ? further : asHidden(further);
-  const later = await withRepair(rest, question, next, second, room - second.cards.length, own);
-  return later.repair ? followedBy(explanation, later) : explanation;
+  const left = room - second.cards.length;
+  const later = await proposedRepair(rest, question, next, { explanation: second, told: [verified] }, left, own);
+  if (!later.explanation.repair) return { explanation, told, repaired };
+
+  return {
+    explanation: followedBy(explanation, later.explanation),
+    told: [...told, ...later.told],
+    repaired: later.repaired ?? repaired,
+  };
 }
 
-/** A next step, or half a repair, may be about something else. A repair must end the misconception's effect. */
-async function withAptRepair(inquiry: Inquiry, question: Question, { idea, written }: Foreseen, found: Answer | null) {
-  const answer = found?.cause.kind === 'next' ? await chainOf(inquiry) : found;
-  const { repair, isRepaired } = answer ? await withRepair(inquiry, question, answer, written, CARDS_MAX - 1) : written;
-  const isApt = answer && (isRepaired || !idea.isIn(answer.cured));
+function unrepaired(found: Explanation): Explanation {
+  const explanation = { ...found, ...(found.cause && { repair: null, isRepaired: false }) };
+  return { ...explanation, cards: withRepairs(explanation, []) };
+}
 
-  const repaired: Explanation = { ...written, repair: isApt ? repair : null, isRepaired };
-  return { ...repaired, cards: withRepairs(repaired, []) };
+/** The only way by which a repair gets onto a card. Each of `answers` is asked for only if those before it are unsound. */
+async function withSoundRepair(
+  inquiry: Inquiry,
+  question: Question,
+  verified: Verified,
+  found: Explanation,
+  answers: readonly (() => Promise<Answer | null>)[],
+): Promise<Explanation> {
+  const room = CARDS_MAX - found.cards.length;
+  // A step of a lab that is still in progress is no repair, and the later steps deal with what it leaves open.
+  const isNextStep = found.cause?.kind === 'next' && !isMeantAsFinished(inquiry);
+
+  for (const find of answers) {
+    const answer = await find();
+    if (!answer) break;
+
+    const start: Proposal = { explanation: found, told: [verified] };
+    const { explanation, told, repaired } = await proposedRepair(inquiry, question, answer, start, room);
+    if (isNextStep || !repaired || (await isSoundRepair(told, repaired))) return explanation;
+  }
+
+  // Typed after an undo, the corrected commands would be the same repair.
+  return unrepaired({ ...found, cause: found.cause && { ...found.cause, corrected: [] } });
+}
+
+/** The cards of a misconception. The search only adds a repair, which must end its effect. */
+async function explainForeseen(
+  inquiry: Inquiry,
+  question: Question,
+  { idea, cause }: Foreseen,
+  searched: Answer | null,
+  options: ExplainOptions,
+): Promise<Explanation> {
+  const { subject } = inquiry;
+  const verified = await verify(inquiry, cause);
+  const written = { ...explanationOf(verified), trials: 'trial' in subject ? [subject.trial.id] : [] };
+  if (options.withoutRepair) return written;
+
+  options.onCause?.(written);
+  const answer = idea.command ? await answerTo(inquiry) : searched;
+  return withSoundRepair(inquiry, question, verified, written, [
+    // A next step may be about something else.
+    async () => (answer?.cause.kind === 'next' ? chainOf(inquiry) : answer),
+    () => chainOf({ ...inquiry, hasMistake: idea.isIn }),
+  ]);
+}
+
+async function explainUncured(inquiry: Inquiry): Promise<Explanation> {
+  const cause =
+    (await causeWithoutCure(inquiry)) ??
+    quotedSetting(inquiry, inquiry.failure.reason.en) ??
+    (await breakingLine(inquiry));
+
+  return unrepaired(explanationOf(await verify(inquiry, cause ?? null)));
 }
 
 /** Finds the causes of a failure in the student's work, and their repair. Null if nothing fails. */
@@ -174,43 +247,33 @@ export async function explain(
   if (!inquiry) return null;
 
   const { subject, standing } = inquiry;
-  const isQuestion = 'goal' in subject && subject.goal.question;
-  const foreseen = isQuestion ? undefined : await foreseenIn(inquiry);
+  if ('goal' in subject && subject.goal.question)
+    return unrepaired({ ...explanationOf(await verify(inquiry, null)), isQuestion: true });
 
   // A typed command is evidence enough. An effect alone may not be what fails, so the search goes first.
-  const answer = isQuestion || foreseen?.idea.command ? null : await answerTo(inquiry);
-  if (foreseen && !answer?.cause.blames[0]?.quotes.length) {
-    if (options.withoutRepair) return foreseen.written;
-
-    options.onCause?.(foreseen.written);
-    return withAptRepair(inquiry, question, foreseen, foreseen.idea.command ? await answerTo(inquiry) : answer);
-  }
-
-  if (!answer) {
-    const cause = isQuestion ? null : ((await causeWithoutCure(inquiry)) ?? (await breakingLine(inquiry)) ?? null);
-    const uncured: Explanation = {
-      ...(await explanationOf(inquiry, cause)),
-      ...(cause && { repair: null, isRepaired: false }),
-      ...(isQuestion && { isQuestion: true }),
-      replays: experiments,
-    };
-    return { ...uncured, cards: withRepairs(uncured, []) };
-  }
+  const foreseen = await foreseenIn(inquiry);
+  const answer = foreseen?.idea.command ? null : await answerTo(inquiry);
+  if (!answer && foreseen) return explainForeseen(inquiry, question, foreseen, null, options);
+  if (!answer) return { ...(await explainUncured(inquiry)), replays: experiments };
 
   const { check, cured } = answer;
-  const cause = foreseen ? explainedBy(foreseen.idea, answer, inquiry) : answer.cause;
+  const cause = foreseen ? await explainedBy(foreseen.idea, answer, inquiry) : answer.cause;
+  const verified = await verify({ ...inquiry, check, failure: standing.get(check) as Failure }, cause, cured);
+  if (foreseen && !verified.blames[0]?.quotes.length)
+    return explainForeseen(inquiry, question, foreseen, answer, options);
+
   // Those before the subject have passed this time.
   const failed =
     'trials' in question && 'trial' in subject ? question.trials.slice(question.trials.indexOf(subject.trial.id)) : [];
   const explanation = {
-    ...(await explanationOf({ ...inquiry, check, failure: standing.get(check) as Failure }, cause, cured)),
+    ...explanationOf(verified),
     trials: [...failed.slice(0, 1), ...(await passedIn(cured, lab, failed.slice(1)))],
     replays: experiments,
   };
   if (options.withoutRepair) return explanation;
 
   options.onCause?.(explanation);
-  return withRepair(inquiry, question, answer, explanation, CARDS_MAX - explanation.cards.length);
+  return withSoundRepair(inquiry, question, verified, explanation, [async () => answer]);
 }
 
 async function passedIn(world: World, { exam }: Lab, ids: readonly string[]): Promise<string[]> {

@@ -13,6 +13,7 @@ import { modelStepsFor, skippedSteps } from './chain/model-steps';
 import { observedCause } from './chain/observed-causes';
 import { withCorrectedFailure } from './chain/obstacles';
 import { openFailures } from './chain/open-failures';
+import { curedEverywhere } from './chain/same-mistake';
 import { type Edit, newLinesOf } from './edits/edit';
 import { isAddition } from './edits/smaller';
 import { isTypo, programOf } from './edits/tokens';
@@ -38,8 +39,12 @@ export async function chainOf(inquiry: Inquiry): Promise<Chain | null> {
   return cure && chainFrom(inquiry, cure);
 }
 
-async function chainFrom(inquiry: Inquiry, cure: Cure): Promise<Chain> {
-  const links = await confirmedLinks(inquiry, cure);
+async function chainFrom(inquiry: Inquiry, least: Cure): Promise<Chain> {
+  const needed = await confirmedLinks(inquiry, least);
+  const wrong = needed.flatMap(({ origin, wanted }) => (origin?.isMistake ? wanted : []));
+  const cure = (await curedEverywhere(inquiry, least, wrong)) ?? least;
+  const links = cure === least ? needed : await confirmedLinks(inquiry, cure);
+
   const cause = (await causeFrom(inquiry, cure, links)) ?? causeOfSteps(inquiry, cure);
   return {
     cause: await withCorrectedFailure(inquiry, cure.typed, cause),
@@ -103,10 +108,11 @@ async function laterMistake(inquiry: Inquiry): Promise<Answer | null> {
 
 const isMissingStep = ({ cause: { kind } }: Answer) => kind === 'add' || kind === 'repeat' || kind === 'next';
 
-/** A value was only not saved or not applied, or a step was not repeated on another node. No edit would say more. */
+/** A value was only left out, not saved or not applied, or a step was not repeated on another node. No edit would say more. */
 function isComplete({ model }: Inquiry, { links }: Chain): boolean {
   const kind = links[0]?.origin?.kind;
   return (
+    kind === 'omitted' ||
     kind === 'pending' ||
     kind === 'temporary' ||
     (kind === 'elsewhere' && skippedSteps(model, links.slice(0, 1)).length > 0)

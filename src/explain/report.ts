@@ -78,7 +78,9 @@ export function remedyOf(explanation: Explanation): CardRepair {
   const { subject, cause, repair, isRepaired } = explanation;
   if (!cause) return { text: explanation.isQuestion ? MESSAGES.question : MESSAGES.noCause, commands: [] };
   if (cause.kind === 'refused') return { text: MESSAGES.noCure, commands: [] };
-  if (cause.kind === 'next' && !isRepaired) return { text: MESSAGES.nextStep, commands: repair ?? cause.corrected };
+
+  const next = cause.kind === 'next' && !isRepaired ? (repair ?? cause.corrected) : [];
+  if (next.length > 0) return { text: MESSAGES.nextStep, commands: next };
   if (repair) {
     const text = MESSAGES.repair[isRepaired ? subject.kind : 'partial'];
     const eraser = repair.map((command) => ERASES.exec(command.text)?.[0]).find(Boolean);
@@ -89,7 +91,7 @@ export function remedyOf(explanation: Explanation): CardRepair {
   if (!undoBefore) return { text: MESSAGES.noRepair, commands: [] };
 
   const undo = joined(MESSAGES.noRepair, MESSAGES.undo(undoBefore));
-  return { text: corrected.length > 0 ? joined(undo, MESSAGES.goOn) : undo, commands: corrected };
+  return { text: corrected.length > 0 ? joined(undo, MESSAGES.goOn) : undo, commands: corrected, undoBefore };
 }
 
 function labelled(label: keyof typeof LABELS, language: Language, ...texts: (Translated | undefined)[]): string[] {

@@ -5,7 +5,7 @@ import { failedLine } from './added-step';
 import type { Answer } from './answer';
 import type { Account, Blame } from './card/blame';
 import { causeOf } from './cause';
-import { effectsOf, idOf, mainEffectsOf, telling } from './chain/history';
+import { effectsOf, idOf, kindOf, mainEffectsOf, telling } from './chain/history';
 import { cluesOf, type Inquiry } from './chain/inquiry';
 import { factText, lacksOnlyName, lookFor } from './chain/statements';
 import { candidatesOf } from './edits/candidates';
@@ -90,8 +90,16 @@ async function causeOfSlip(inquiry: Inquiry, finding: Finding): Promise<Account>
     (each) => !each.isDetail && !lacksOnlyName(inquiry, each),
   );
   const [first] = facts;
-  const stated = { fact: factText(facts), wanted: facts.map(reversed), look: first && lookFor(world, first) };
-  return { ...cause, blames: [{ ...blame, ...stated, ...error }] };
+  const isOnlyChange = new Set(facts.map(kindOf)).size === 1;
+
+  // The solution's line may differ in several values, and the replay doesn't tell which of them matters.
+  const isKnown = isOnlyChange || edit.kind !== 'change' || edit.word !== undefined;
+  const stated = isKnown && {
+    fact: factText(facts),
+    wanted: facts.map(reversed),
+    look: first && lookFor(world, first),
+  };
+  return { ...cause, blames: [{ ...blame, ...stated, ...error, isOnlyChange }] };
 }
 
 /** Lines don't hold all of a session, such as two terminals at work at once. If that mattered, a cause could be false. */

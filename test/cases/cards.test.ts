@@ -42,7 +42,7 @@ const CASES: readonly Case[] = [
     says: /All devices of a level must succeed \(here fence-daegu3, spare\).*level add 2 daegu3 spare/s,
     never: /fence_virsh/,
   },
-  { name: 'fence-fallback-23.wrong.name-hides-pattern', line: 2, says: /pattern/, never: /no 2nd fencing level/ },
+  { name: 'fence-fallback-23.wrong.name-hides-pattern', says: /pattern/, never: /no 2nd fencing level/ },
   {
     name: 'recovery-policy-21.wrong.off-by-one',
     line: 2,

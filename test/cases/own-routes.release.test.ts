@@ -37,7 +37,7 @@ const CASES: readonly Case[] = [
     name: 'acl.own-role-unassigned',
     goal: 'role',
     isStudentEdition: true,
-    says: /No later command uses `ops`.*meets the goal.* ops/s,
+    says: /You created `ops`, but no later command uses it.*meets the goal.* ops/s,
     never: /monitor-ro/,
   },
   {
@@ -163,7 +163,7 @@ const CASES: readonly Case[] = [
     name: 'gfs2-2025.lock-table',
     goal: 'mounted',
     isStudentEdition: true,
-    says: /^(?=.*lock table).*line 7: node2# mkfs/s,
+    says: /lock table mycluster:gfs2disk doesn't begin with the cluster name/,
   },
   {
     name: 'keepalived.interface',
@@ -176,10 +176,10 @@ const CASES: readonly Case[] = [
   {
     name: 'lvm.other-file-system',
     goal: 'group',
-    says: /^(?=.*holds ext4).*line 7: node3# mkfs/s,
+    says: /has fstype=xfs, but \S+ holds ext4/,
     never: /fstype=ext4/,
   },
-  { name: 'apache.mount-failed', goal: 'service', says: /# mount .*lv-web \/mnt\nCause: This command failed/ },
+  { name: 'apache.mount-failed', goal: 'service', says: /index.html does not exist.*only where that is mounted/ },
   {
     name: 'lvm-2025.own-type-mkfs-failed',
     goal: 'mounted',
@@ -226,7 +226,8 @@ const CASES: readonly Case[] = [
   {
     name: 'drbd-by-hand.other-port-opened',
     goal: 'mirror',
-    says: /7789\/tcp.*7790\/tcp.* opens another port/s,
+    says: /7790\/tcp is closed.*meets the goal/s,
+    never: /line \d+: .*mine\.res/,
   },
   {
     name: 'node-add-remove.reloaded-elsewhere',
@@ -247,7 +248,8 @@ const CASES: readonly Case[] = [
   {
     name: 'cluster-logging.facility-left-in',
     goal: 'pacemaker',
-    says: /line 1: .*PCMK_logfacility = none/s,
+    says: /PCMK_logfacility = none/,
+    never: /line 1: /,
   },
   {
     name: 'third-vote.other-package',
@@ -267,7 +269,7 @@ const CASES: readonly Case[] = [
   {
     name: 'grow-volume.size-without-plus',
     goal: 'space',
-    says: /lvextend -L 2.5G .*2560M.*isn't enough/s,
+    says: /2560M.*With `\+`/s,
   },
   {
     name: 'cluster-lab.misspelled-domain',

@@ -1,5 +1,6 @@
 import type { Command } from '../../analysis/diagnosis/cause';
 import type { Effect } from '../../lab/effects';
+import type { Misconception } from '../../lab/misconceptions/read';
 import type { Translated } from '../../text/translated';
 import type { Origin } from '../chain/origin';
 import type { Cause } from '../explanation';
@@ -13,14 +14,21 @@ export interface Quote {
   /** One of the lines that it has written to a file. */
   readonly written?: string;
   readonly losesData?: true;
+  /**
+   * What already shows that the line and its word are at fault: a replay with them corrected, a written misconception,
+   * or the finding itself, as with lost data. Any other line is only a suspect.
+   */
+  readonly evidence?: 'replay' | 'misconception' | 'observed';
+  /** It isn't blamed. The note tells how it bears on the line before it. */
+  readonly isContext?: true;
 }
 
-/** What the search knows about one cause. It becomes a card. */
+/** What the search knows about one cause. What of it has evidence becomes a card. */
 export interface Blame {
   readonly kind: Card['kind'];
   readonly quotes: readonly Quote[];
-  /** Takes the place of the general rule. */
-  readonly rule?: Translated;
+  /** The wrong idea that the lab's author has foreseen behind it. */
+  readonly idea?: Misconception;
   /** What the student's world has. */
   readonly fact?: Translated;
   /** The quotes and the note make the fact plain, so the card leaves it out. */
@@ -30,6 +38,8 @@ export interface Blame {
   /** What the cure changes, and with which commands. */
   readonly wanted?: readonly Effect[];
   readonly steps?: readonly Line[];
+  /** The finding goes if one kind of fact changes, and nothing else. */
+  readonly isOnlyChange?: boolean;
   readonly origin?: Origin['kind'];
 }
 

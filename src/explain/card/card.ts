@@ -21,6 +21,8 @@ export interface CardRepair {
   /** What the commands achieve, with a warning if they erase data. Without commands, what is left to do. */
   readonly text: Translated;
   readonly commands: readonly Command[];
+  /** The text says to undo to before this line. */
+  readonly undoBefore?: Command;
 }
 
 /** One cause of a failure, as plain data, in the order in which it is shown. Texts mark code with backticks. */
@@ -30,7 +32,7 @@ export interface Card {
   /** What fails. */
   readonly title: Translated;
   readonly seen?: Translated;
-  /** At most two. */
+  /** At most two, or three for a misconception. */
   readonly lines: readonly CardLine[];
   /** What the lines don't show by themselves, or the step that is missing. */
   readonly note?: Translated;

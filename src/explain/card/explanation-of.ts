@@ -1,32 +1,27 @@
-/** Turns what the search has found into plain data. */
+/** Turns a verified cause into plain data. */
 import { distinctBy } from '../../analysis/review/rule';
 import { joined, type Translated } from '../../text/translated';
-import type { World } from '../../world/world';
-import type { Inquiry } from '../chain/inquiry';
-import { mechanismOf } from '../chain/mechanism';
+import type { Verified } from '../evidence/verify';
 import type { Cause, Explanation } from '../explanation';
-import { lookAt, seenOf } from '../observation';
-import { placementSeen } from '../placement-seen';
-import type { Account } from './blame';
 import { shown } from './card-line';
 import { cardsOf } from './cards';
-import { sentencesOf, withDistinctTitles } from './heading';
+import { withDistinctTitles } from './heading';
 import { NOTES } from './notes';
 
 const known = (texts: readonly (Translated | undefined)[]) => texts.filter((text) => text !== undefined);
 
-/** A goal says that it tried something in a copy, lest students look for traces of that. To a card, that is a test. */
-const withoutMethod = ({ ko, en }: Translated): Translated => ({
-  ko: ko.replace(/(클러스터의? |(?<!의 ))복사본에서 /g, '테스트에서 '),
-  en: en.replace(/\b(in) a copy( of the cluster|(?! of))/gi, '$1 a test'),
-});
+function causeOf({ account, blames, observation }: Verified): Cause | null {
+  if (!account) return null;
 
-function causeOf({ blames, ...cause }: Account, seen: Translated, reasons: readonly Translated[]): Cause {
   const texts = known(blames.flatMap(({ fact, note }) => [fact, note]));
+  const reasons = known([observation.obstacle, ...blames.map(({ reason }) => reason?.text)]);
   const lines = blames.flatMap(({ quotes }) => quotes.slice(0, 2).map(shown));
+
+  // A misconception's text tells the whole cause.
+  const [idea] = texts.length === 0 && blames[0]?.idea ? reasons.splice(-1) : [];
   return {
-    ...cause,
-    text: texts.length > 0 ? joined(...texts) : seen,
+    ...account,
+    text: texts.length > 0 ? joined(...texts) : (idea ?? observation.finding),
     look: blames[0]?.look,
     lines: distinctBy(lines, ({ number, machine, text }) => `${number} ${machine} ${text}`),
     ...(reasons.length > 0 && { mechanism: joined(...reasons) }),
@@ -34,35 +29,19 @@ function causeOf({ blames, ...cause }: Account, seen: Translated, reasons: reado
 }
 
 /** It has no repair yet. */
-export async function explanationOf(inquiry: Inquiry, account: Account | null, cured?: World): Promise<Explanation> {
-  const { subject, check, failure, standing, world, graded } = inquiry;
-  const title = 'goal' in subject ? subject.goal.text : subject.trial.title;
-  const seen = seenOf(failure, standing, graded);
-  const look = await lookAt(check, failure, graded);
-
-  const blames = account?.blames ?? [{ kind: 'unknown', quotes: [] }];
-  const obstacle =
-    cured && blames.some(({ kind, quotes }) => kind === 'given' || quotes.length > 0)
-      ? await mechanismOf(inquiry, cured)
-      : undefined;
-
-  // A weakness is followed by general advice, which may not fit this cluster or its tools.
-  const finding = 'weaknesses' in check && check.weaknesses ? sentencesOf(seen)[0] : seen;
-  const observation = {
-    seen: seen.en ? withoutMethod(finding) : title,
-    obstacle: obstacle ?? (await placementSeen(check, graded)),
-    isAfterActions: !obstacle && 'behaviour' in check && Boolean(check.after?.check.behaviour),
-    look,
-  };
-  const cards = cardsOf(inquiry, cured ?? world, blames, observation);
+export function explanationOf(verified: Verified): Explanation {
+  const { subject } = verified.inquiry;
+  const { seen, look } = verified.observation;
 
   return {
     subject:
-      'goal' in subject ? { kind: 'goal', id: subject.goal.id, title } : { kind: 'trial', id: subject.trial.id, title },
+      'goal' in subject
+        ? { kind: 'goal', id: subject.goal.id, title: subject.goal.text }
+        : { kind: 'trial', id: subject.trial.id, title: subject.trial.title },
     seen,
     look,
-    cause: account && causeOf(account, observation.seen, known([obstacle, ...cards.map(({ rule }) => rule)])),
-    cards,
+    cause: causeOf(verified),
+    cards: cardsOf(verified),
     trials: [],
     replays: 0,
   };

@@ -34,8 +34,17 @@ async function cardsFor(script: string, options?: Record<string, string>) {
 
 const MISPLACED = 'node1# echo 1 > /srv/a\nnode1# cp /srv/a /tmp/a\nnode1# echo 2 >> /tmp/a\n';
 
-test('the card has the written explanation, the first line with the effect, and the repair', async () => {
-  expect(await cardsFor(MISPLACED)).toEqual([{ rule: TEXT, lines: [2], hasRepair: true }]);
+test('the card has the written explanation, its line, and a repair that ends the effect', async () => {
+  const when = "file('node1', '/tmp/a') != '' && file('node1', '/root/a') == ''";
+  const solution = 'node1# install /etc/hosts /root/a\n';
+
+  expect(await cardsFor(MISPLACED, { when, solution, command: 'cp' })).toEqual([
+    { rule: TEXT, lines: [2], hasRepair: true },
+  ]);
+});
+
+test('commands that pass the check, but leave the effect, are no repair', async () => {
+  expect(await cardsFor(MISPLACED)).toEqual([{ rule: TEXT, lines: [2], hasRepair: false }]);
 });
 
 test('it needs no repair', async () => {

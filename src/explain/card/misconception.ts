@@ -6,11 +6,9 @@ import { undoPoint } from '../cause';
 import type { Inquiry } from '../chain/inquiry';
 import { observedCause } from '../chain/observed-causes';
 import { openFailures } from '../chain/open-failures';
-import type { Explanation } from '../explanation';
+import { typeLines } from '../repair/typing';
 import { isCommand, isWait, type Line } from '../work/line';
-import type { Account } from './blame';
-import { cardLineOf, shown } from './card-line';
-import { explanationOf } from './explanation-of';
+import type { Account, Blame, Quote } from './blame';
 import { sentencesOf } from './heading';
 
 const LINES_MAX = 3;
@@ -33,55 +31,71 @@ const settingIn = (line: Line, { command }: Misconception) =>
   line.command.split(/\s/).find((word) => command && word.includes(command) && word.includes('='));
 
 /** Null if the effect may as well be that of a command that has failed. */
-async function explanationBy(misconception: Misconception, inquiry: Inquiry): Promise<Explanation | null> {
-  const { model, subject } = inquiry;
-  const blamed = linesOf(misconception, inquiry);
-  if (misconception.command && blamed.length === 0) return null;
+async function causeBy(idea: Misconception, inquiry: Inquiry): Promise<Account | null> {
+  const { model } = inquiry;
+  const blamed = linesOf(idea, inquiry);
+  if (idea.command && blamed.length === 0) return null;
+
+  // Of two delays, only one may have to change.
+  const wordOf = (line: Line) =>
+    blamed.every(({ command }) => command === line.command) ? settingIn(line, idea) : undefined;
 
   // The details of a lost order name a line too, and it must be the same.
   const loss = (await observedCause(inquiry))?.blames[0]?.quotes.find(({ losesData }) => losesData);
-  const quotes = loss ? [loss] : blamed.map((line) => ({ line, word: settingIn(line, misconception) }));
-  if (quotes.length === 0 && openFailures(model).some(({ played }) => !model.vouchesFor(played.line))) return null;
+  const named = loss ? [loss] : blamed.map((line) => ({ line, word: wordOf(line) }));
+  if (named.length === 0 && openFailures(model).some(({ played }) => !model.vouchesFor(played.line))) return null;
 
-  const { text } = misconception;
-  const lines = quotes.map((quote) => cardLineOf(inquiry, quote));
-  const cause = { label: sentencesOf(text)[0], text, lines: quotes.map(shown), machines: [], corrected: [] };
-  const plain = await explanationOf(inquiry, null);
+  const quotes = named.map((quote): Quote => ({ ...quote, evidence: 'misconception' }));
+  const line = quotes[0]?.line;
   return {
-    ...plain,
-    cause: { ...cause, kind: 'change', undoBefore: undoPoint(inquiry, quotes[0]?.line) },
-    cards: plain.cards.map((card) => ({
-      ...card,
-      kind: lines.length > 0 ? 'line' : 'missing',
-      lines,
-      rule: text,
-      reading: undefined,
-    })),
-    trials: 'trial' in subject ? [subject.trial.id] : [],
+    kind: 'change',
+    label: sentencesOf(idea.text)[0],
+    blames: [{ kind: line ? 'line' : 'missing', quotes, idea }],
+    machines: [],
+    corrected: [],
+    undoBefore: undoPoint(inquiry, line),
   };
 }
 
-/** `written` needs no search. */
+/** `cause` needs no search. */
 export interface Foreseen {
   readonly idea: Misconception;
-  readonly written: Explanation;
+  readonly cause: Account;
 }
 
 export async function foreseenIn(inquiry: Inquiry): Promise<Foreseen | undefined> {
   const { work, world, subject } = inquiry;
   for (const idea of misconceptionsIn(work.lab, world, 'goal' in subject ? subject.goal : subject.trial)) {
-    const written = await explanationBy(idea, inquiry);
-    if (written) return { idea, written };
+    const cause = await causeBy(idea, inquiry);
+    if (cause) return { idea, cause };
   }
   return undefined;
 }
 
-/** The search has confirmed the lines, and the author knows why they seemed right, if they had the idea's effect. */
-export function explainedBy({ text, isIn }: Misconception, { cause, cured }: Answer, inquiry: Inquiry): Account {
-  const [first, ...others] = cause.blames;
-  const played = inquiry.work.played.find(({ line }) => line === first?.quotes[0]?.line);
-  const hadEffect = cured === inquiry.graded ? !!played && isIn(played.after) : !isIn(cured);
-  if (!first || first.origin === 'failed' || !hadEffect) return cause;
+/** Whether the idea's effect ends with this cause's own part of the cure. Without a cure, its line must have had it. */
+async function isBehind({ isIn }: Misconception, blame: Blame, { cause, cured }: Answer, inquiry: Inquiry) {
+  const { work, world, graded } = inquiry;
+  if (blame.origin === 'failed') return false;
 
-  return { ...cause, label: sentencesOf(text)[0], blames: [{ ...first, rule: text }, ...others] };
+  if (cured === graded) {
+    const played = work.played.find(({ line }) => line === blame.quotes[0]?.line);
+    return !!played && isIn(played.after);
+  }
+  if (isIn(cured) || cause.blames.length === 1) return !isIn(cured);
+
+  const alone = (await typeLines(work.lab, world, blame.steps ?? [])).at(-1)?.world;
+  return !!alone && !isIn(alone);
+}
+
+/** The search has found the causes, and the author knows why one of them seemed right. */
+export async function explainedBy(idea: Misconception, answer: Answer, inquiry: Inquiry): Promise<Account> {
+  const { cause } = answer;
+
+  for (const [at, blame] of cause.blames.entries()) {
+    if (!(await isBehind(idea, blame, answer, inquiry))) continue;
+
+    const label = at === 0 ? sentencesOf(idea.text)[0] : cause.label;
+    return { ...cause, label, blames: cause.blames.with(at, { ...blame, idea }) };
+  }
+  return cause;
 }

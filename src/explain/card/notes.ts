@@ -30,11 +30,14 @@ export const NOTES = {
   given: { ko: '작업을 시작하기 전부터 그랬습니다.', en: 'It was like this before you began.' },
 
   failed: (error: string) => ({ ko: `이 명령은 실패했습니다: “${error}”`, en: `This command failed: “${error}”` }),
+  refused: (name: string, on: string, error: string) => ({
+    ko: `${on}에서 \`${name}\` 명령이 실패했고, 다시 실행해도 같은 오류가 납니다: “${error}”`,
+    en: `\`${name}\` failed on ${on}, and still does: “${error}”`,
+  }),
   worksNow: { ko: '지금 다시 실행하면 성공합니다.', en: 'It would work if you ran it again now.' },
-  notEnough: { ko: '이 줄만으로는 부족합니다.', en: "This line isn't enough." },
   onlyDefault: { ko: '이 줄은 모든 리소스의 기본값을 정합니다.', en: 'This line sets the default for all resources.' },
   harmful: { ko: '이 단계가 없으면 검사를 통과합니다.', en: 'The check passes without this step.' },
-  heldUntil: { ko: '이 단계 전까지는 검사를 통과했습니다.', en: 'The check passed until this step.' },
+  weakens: { ko: '이 줄이 없으면 이 약점도 없습니다.', en: 'This weakness is gone without this line.' },
   disagree: { ko: '이 값들은 서로 같아야 합니다.', en: 'These values must be the same.' },
   overwritten: { ko: '앞서 한 설정을 이 줄이 바꾸었습니다.', en: 'This line undid your earlier setting.' },
   replaced: {
@@ -42,11 +45,9 @@ export const NOTES = {
     en: 'The first line overwrote what the second had set.',
   },
   leftover: { ko: '첫째 줄로 만든 것이 그대로 남아 있습니다.', en: 'What the first line made is still there.' },
-  demanded: { ko: '입력한 줄에서 이 포트를 지정했습니다.', en: 'Your line chose this port.' },
-  otherPort: { ko: '둘째 줄은 다른 포트를 허용합니다.', en: 'The second line opens another port.' },
   unused: (name: string) => ({
-    ko: `그 뒤에 \`${name}\` 항목을 쓴 명령이 없습니다.`,
-    en: `No later command uses \`${name}\`.`,
+    ko: `\`${name}\` 항목을 만들었지만, 그것을 쓴 명령이 없습니다.`,
+    en: `You created \`${name}\`, but no later command uses it.`,
   }),
 
   temporary: {
@@ -80,10 +81,6 @@ export const NOTES = {
   misplaced: (name: string, on: string, wantedOn: string) => ({
     ko: `\`${name}\` 단계는 ${wantedOn}에서 해야 하는데 ${on}에서 했습니다.`,
     en: `\`${name}\` ran on ${on}, but belongs on ${wantedOn}.`,
-  }),
-  unnoticed: (on: string) => ({
-    ko: `${on}에서는 아직 이 변경을 인식하지 못했습니다.`,
-    en: `This hasn't been detected on ${on} yet.`,
   }),
   hidden: (on: string, holder: string) => ({
     ko: `${holder && `${holder}에 마운트된 `}볼륨이 아니라 ${on}의 로컬 디스크에 썼습니다.`,

@@ -18,9 +18,8 @@ import { asTyped, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import type { Advice } from './advice';
 import type { Cure } from './cure';
-import { isImplicated } from './evidence';
 import { writtenSetting } from './file-origins';
-import { haveSameValues } from './history';
+import { effectsOfLine, haveSameValues, kindOf, telling } from './history';
 import { hasPlantedFault, type Inquiry } from './inquiry';
 import type { Link } from './links';
 import { modelStepsFor, skippedSteps } from './model-steps';
@@ -32,8 +31,7 @@ import { correctionOf, overridesDefault } from './wrong-word';
 type Links = readonly [Link, ...Link[]];
 
 /** With these, the line and its note say what the fact is. */
-const EVIDENT =
-  /^(temporary|pending|discarded|hidden|unread|failed|replaced|misplaced|elsewhere|unnoticed|unused|scope)$/;
+const EVIDENT = /^(temporary|pending|discarded|hidden|unread|failed|replaced|misplaced|elsewhere|unused|scope)$/;
 
 /** That one of `lines` is one of the skipped `steps`, typed on a machine for which the lab doesn't give it. */
 function machineNote(model: Model, lines: readonly PlayedLine[], steps: readonly Line[]): Translated | undefined {
@@ -76,7 +74,7 @@ function pathNote(path: string, move: Line): Translated {
 
 function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, advice?: Translated) {
   const [link] = links;
-  const { kind, played, other, thing = '' } = origin;
+  const { kind, played, thing = '' } = origin;
   const { line } = played;
   const wantedOn = [...new Set(links.map(({ wanted }) => wanted.subject))].join(', ');
   const typedOn = placeOf(links.map(({ step }) => step));
@@ -110,8 +108,9 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
     case 'pending':
       return [NOTES[kind], missedNote(model, links, played)];
     case 'elsewhere':
+      return [NOTES.elsewhere(wantedOn)];
     case 'unnoticed':
-      return [NOTES[kind](wantedOn)];
+      return [];
     case 'hidden':
       return [NOTES.hidden(line.machine, thing)];
     case 'misplaced':
@@ -120,8 +119,6 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
       return [asTyped(line).includes(thing) ? undefined : NOTES.writtenTo(thing), pathNote(thing, link.step)];
     case 'unused':
       return [NOTES.unused(thing)];
-    case 'demanded':
-      return [other ? NOTES.otherPort : NOTES.demanded];
     default:
       return [NOTES[kind]];
   }
@@ -129,15 +126,29 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
 
 function quotesOf(inquiry: Inquiry, cure: Cure, link: Link, advice: readonly Advice[]): Quote[] {
   const { origin, wanted } = link;
-  if (!origin) return [];
+  // These lines are right. What is missing comes after them.
+  if (!origin || origin.kind === 'unused' || origin.kind === 'unnoticed') return [];
 
   const { kind, played, other, thing } = origin;
   const correction = correctionOf(inquiry, cure, link, origin);
   const suspect = correction?.from ?? '';
-  const isProven = advice.some(({ from }) => from === suspect) || isImplicated(suspect, link, origin);
-  const word = (isProven && suspect) || (kind === 'hidden' ? undefined : thing);
+  const isReplayed = link.isBorneOut || (correction && advice.some(({ from }) => from === suspect));
+  const word = suspect || (kind === 'hidden' ? undefined : thing);
   const written = correction || kind === 'unread' ? correction?.written : writtenSetting(played, wanted)?.text;
-  return [{ line: played.line, word, written }, ...(other && kind !== 'overwritten' ? [{ line: other.line }] : [])];
+  const quote: Quote = { line: played.line, word, written, evidence: isReplayed ? 'replay' : undefined };
+  return other && kind !== 'overwritten' ? [quote, { line: other.line, isContext: true }] : [quote];
+}
+
+/** Lines that failed because of the mistake, and are only typed again, don't count. Nor does a cleanup. */
+function isOnlyChange({ typed }: Cure, links: Links): boolean {
+  const [{ wanted }] = links;
+  const isOwn = (line: Line) => !line.completes || links.some(({ step }) => step === line);
+  const changes = typed
+    .filter(({ line }) => isOwn(line))
+    .flatMap(({ line, before, ended }) => telling(effectsOfLine(line, before, ended), line))
+    .filter(({ key, isDetail }) => !isDetail && !/^(node failures |file .* content$)/.test(key));
+
+  return [...changes, ...links.map((link) => link.wanted)].every((each) => kindOf(each) === kindOf(wanted));
 }
 
 function withoutLine(inquiry: Inquiry, { wanted, step, isUntraced }: Link): Pick<Blame, 'kind' | 'quotes' | 'note'> {
@@ -157,6 +168,7 @@ export function blameOf(inquiry: Inquiry, cure: Cure, links: Links, advice: read
   const common = {
     wanted,
     steps: links.map(({ step }) => step),
+    isOnlyChange: isOnlyChange(cure, links),
     // The student has added a level, so it would be confusing to say that there is none.
     fact: factText(facts.filter(({ key }) => !origin?.isMistake || !key.startsWith('node fencing '))),
     look: lookFor(inquiry.world, reversed(link.wanted)),

@@ -142,7 +142,7 @@ class Narrowing {
   }
 
   async #tried(steps: readonly Step[], gains: Cure['gains']): Promise<Cure | null> {
-    const { work, beforeExperiment } = this.inquiry;
+    const { work, beforeExperiment, hasMistake } = this.inquiry;
     if (this.#left <= 0) return null;
     const typed = await typeLines(work.lab, this.inquiry.world, steps.flat());
     const last = typed.at(-1)?.world;
@@ -154,6 +154,8 @@ class Narrowing {
       await beforeExperiment();
     }
     const world = await cameToRest(work.lab, last);
+    if (hasMistake?.(world)) return null;
+
     for (const check of gains) if (await failureIn(check, world)) return null;
     return { typed, world, gains };
   }

@@ -4,9 +4,8 @@ import { groupBy } from '../../kernel/group';
 import { isWarning } from '../../lab/effects/principal';
 import { MistakeError } from '../../text/mistake';
 import { withCorrection } from '../card/correction';
-import { differingValues, hasValue, renamed, valuesIn } from '../edits/tokens';
+import { differingValues, renamed } from '../edits/tokens';
 import { nameOf } from '../line-names';
-import { errorOf } from '../quotation';
 import type { Line } from '../work/line';
 import type { Cure } from './cure';
 import { passesAsEdited } from './edited-work';
@@ -69,13 +68,8 @@ export async function withoutGuesses(inquiry: Inquiry, cure: Cure, links: readon
   for (const alike of groupBy(suspects, ({ origin }) => nameOf(origin.played.line)).values())
     if (!(await isBorneOut(inquiry, cure, alike))) guesses.push(...alike);
 
-  return links.map((link) => (guesses.includes(link) ? { ...link, origin: undefined, isUntraced: true } : link));
-}
-
-/** Whether a word of the blamed line is in the fact that it left, or in its error. */
-export function isImplicated(word: string, { wanted }: Link, { kind, played, strays = [] }: Origin): boolean {
-  const facts = strays.length > 0 ? strays : [{ key: wanted.key, ...wanted.was }];
-  const traces = kind === 'failed' ? [errorOf(played)] : facts.map(({ key, now, boot }) => [key, now, boot].join(' '));
-
-  return valuesIn(word).some((value) => traces.some((trace) => hasValue(trace, value)));
+  return links.map((link) => {
+    if (guesses.includes(link)) return { ...link, origin: undefined, isUntraced: true };
+    return isSuspect(link, cure) ? { ...link, isBorneOut: true } : link;
+  });
 }

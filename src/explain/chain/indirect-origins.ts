@@ -2,11 +2,11 @@
 
 import { findNode } from '../../analysis/facts/clusters';
 import { type Effect, factOf } from '../../lab/effects';
-import { nameIn, topicOf } from '../../lab/effects/fact';
+import { nameIn } from '../../lab/effects/fact';
 import { configuredLevelsFor } from '../../pacemaker/fencer/topology';
-import { hasValue, isTypo } from '../edits/tokens';
+import { hasValue } from '../edits/tokens';
 import type { Line } from '../work/line';
-import { effectsOf, historyOf, isInEffect } from './history';
+import { effectsOf, historyOf } from './history';
 import type { Inquiry } from './inquiry';
 import type { Origin } from './origin';
 
@@ -20,29 +20,6 @@ export function onlyInReplay({ work }: Inquiry, wanted: Effect): Origin | undefi
 
   if (!isSteady || now === was.now || last?.effect.now !== now || replayed.now !== now) return undefined;
   return { kind: 'ineffective', played: last.played, isMistake: true };
-}
-
-/** A port has to be open only because a line has configured it, where the model uses another. */
-export function chosenPort({ model, world }: Inquiry, { subject, key }: Effect): Origin | undefined {
-  const port = /^firewall (\d+)\//.exec(key)?.[1];
-  if (!port || model.nearest.steps.some(({ command }) => hasValue(command, port))) return undefined;
-
-  const opening = model.attempts.findLast((played) =>
-    effectsOf(played).some(
-      (each) =>
-        each.subject === subject &&
-        isTypo(each.key, key) &&
-        (each.now || each.boot) &&
-        played.line.command.includes(nameIn(each.key)),
-    ),
-  );
-
-  const usesPort = (effect: Effect) => topicOf(effect.key) === 'setting' && hasValue(`${effect.now}`, port);
-  for (const played of model.attempts.filter(({ line }) => hasValue(line.command, port)).reverse()) {
-    const strays = effectsOf(played).filter((each) => usesPort(each) && isInEffect(each, world));
-    if (strays.length > 0) return { kind: 'demanded', played, other: opening, strays, isMistake: true };
-  }
-  return undefined;
 }
 
 /** Finds the line that created a backstore or an ACL role which only the cure uses, such as a backstore that never became a LUN. */

@@ -23,6 +23,8 @@ export interface Inquiry {
   readonly check: Check | Trial;
   readonly failure: Failure;
   readonly confirm: Confirm;
+  /** Whether a world shows a known mistake, which a cure must then remove too. */
+  readonly hasMistake?: (world: World) => boolean;
   /** Awaited before each experiment. What it throws ends the inquiry. */
   readonly beforeExperiment: () => void | Promise<void>;
 }

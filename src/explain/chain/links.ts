@@ -27,6 +27,8 @@ export interface Link {
   readonly origin?: Origin;
   /** A line looked like the origin, but no experiment bore that out. */
   readonly isUntraced?: boolean;
+  /** A replay with the origin corrected has passed. */
+  readonly isBorneOut?: boolean;
 }
 
 /** A word in which the student's line differs from the cure says more than one that the check names. */

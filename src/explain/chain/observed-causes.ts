@@ -2,13 +2,11 @@
 import { followLabOrders } from '../../analysis/orders/lab-orders';
 import { lossNamedIn } from '../../analysis/orders/named-losses';
 import { factOf } from '../../lab/effects';
-import type { Translated } from '../../text/translated';
 import type { OrderLedger } from '../../world/orders';
 import type { World } from '../../world/world';
 import type { Account } from '../card/blame';
 import { NOTES } from '../card/notes';
 import { causeAt } from '../cause';
-import type { Line } from '../work/line';
 import { LineSandbox } from '../work/line-sandbox';
 import type { Replay } from '../work/replay';
 import { breakingLine } from './breaking-line';
@@ -41,7 +39,6 @@ async function ledgerOf(work: Replay): Promise<OrderLedger | undefined> {
 
 async function lostOrders(inquiry: Inquiry, clues: string): Promise<Account | undefined> {
   const { work, world, model } = inquiry;
-  const lossBy = (line: Line, note: Translated) => causeAt(inquiry, { line, losesData: true }, note);
 
   const ledger = /orders|an order|order \d/i.test(clues) ? await ledgerOf(work) : undefined;
   if (!ledger) {
@@ -51,12 +48,12 @@ async function lostOrders(inquiry: Inquiry, clues: string): Promise<Account | un
     const line = work.played.find(({ line, status }) => status === 0 && DISCARDS.test(line.command))?.line;
     if (!line || isRight(line.machine) || !clues.includes('file(')) return undefined;
 
-    return lossBy(line, NOTES.discardsCopy(line.machine));
+    return causeAt(inquiry, { line, losesData: true, evidence: 'observed' }, NOTES.discardsCopy(line.machine));
   }
 
   const { loss, names = [] } = lossNamedIn(clues, followLabOrders(world, ledger)?.orders ?? []) ?? {};
   const line = work.lines.findLast((_, at) => loss?.cause && work.before(at).sequence <= loss.cause.id);
-  return line && lossBy(line, NOTES.lost(names.join(', ')));
+  return line && causeAt(inquiry, { line, losesData: true, evidence: 'observed' }, NOTES.lost(names.join(', ')));
 }
 
 function openPort(inquiry: Inquiry, clues: string): Account | undefined {
@@ -73,7 +70,7 @@ function openPort(inquiry: Inquiry, clues: string): Account | undefined {
   );
   const line = openings.findLast((each) => clues.includes(each.line.machine))?.line;
   const look = line && { machine: line.machine, text: 'firewall-cmd --list-all' };
-  return line && causeAt(inquiry, { line }, NOTES.admitsAll(`${port}/tcp`), look);
+  return line && causeAt(inquiry, { line, evidence: 'observed' }, NOTES.admitsAll(`${port}/tcp`), look);
 }
 
 export async function observedCause(inquiry: Inquiry): Promise<Account | undefined> {

@@ -5,9 +5,9 @@ import { experiment } from '../../analysis/diagnosis/experiment';
 import type { World } from '../../world/world';
 import { failedLine } from '../added-step';
 import type { Account, Blame } from '../card/blame';
+import { NOTES } from '../card/notes';
 import { commandOf, placeOf } from '../cause';
 import { isSamePlace } from '../edits/likeness';
-import { assignmentsIn, hasValue, valuesIn } from '../edits/tokens';
 import { nameOf } from '../line-names';
 import { LABELS } from '../messages';
 import { directDiagnosisOf } from '../observation';
@@ -15,6 +15,7 @@ import { errorOf } from '../quotation';
 import type { Typed } from '../repair/typing';
 import { failureIn, isCostly } from '../subject';
 import type { PlayedLine } from '../work/replay';
+import { quotedSetting } from './breaking-line';
 import { isInEffect, mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
 import { openFailures } from './open-failures';
@@ -53,40 +54,22 @@ async function refusedStep(inquiry: Inquiry): Promise<PlayedLine | undefined> {
   return undefined;
 }
 
-/** The last line with a value that the diagnosis names, and that neither the lab nor the model has. */
-function sourceOf({ model, work }: Inquiry, { text, resource }: Diagnosis) {
-  const given = [work.lab.text.en, ...model.nearest.steps.map(({ command }) => command)].join('\n');
-  const isOwn = (value: string) => value !== resource && /\w[:.]\w|\d{4}/.test(value) && !hasValue(given, value);
-
-  for (const { line } of model.attempts.filter(({ hasEffect }) => hasEffect).reverse()) {
-    const type = model.vouchesFor(line) ? undefined : /^mkfs(?:\.| -t )(\w+)/.exec(line.command)?.[1];
-    const setting = assignmentsIn(line.command).find(
-      (each) => text.en.includes(`${each.text} `) && !given.includes(each.value),
-    );
-    if (setting) return { line, word: setting.text };
-
-    const value = [...valuesIn(line.command).filter(isOwn), type].find((each) => each && hasValue(text.en, each));
-    if (value) return { line, word: value };
-  }
-  return undefined;
-}
-
-/** Null if nothing is refused. */
+/** Null if nothing is refused. Without a cure, a line is blamed only for a setting that the diagnosis quotes. */
 export async function causeWithoutCure(inquiry: Inquiry): Promise<Account | null> {
   const [obstacle] = await obstaclesIn(inquiry, inquiry.graded);
   const refused = await refusedStep(inquiry);
   const label = refused ? LABELS.refused(nameOf(refused.line), placeOf([refused.line])) : obstacle?.text;
   if (!label) return null;
 
-  const source = obstacle && sourceOf(inquiry, obstacle);
-  const blames: Blame[] = refused ? [failedLine(refused)] : [];
-  if (obstacle)
-    blames.unshift({
-      kind: source ? 'line' : 'unknown',
-      quotes: source ? [source] : [],
-      fact: obstacle.text,
-      look: obstacle.look,
-    });
+  const blames: Blame[] = [];
+  if (obstacle) {
+    const quotes = quotedSetting(inquiry, obstacle.text.en)?.blames[0]?.quotes ?? [];
+    blames.push({ kind: quotes.length > 0 ? 'line' : 'unknown', quotes, fact: obstacle.text, look: obstacle.look });
+  }
+  if (refused) {
+    const { line } = refused;
+    blames.push({ kind: 'unknown', quotes: [], fact: NOTES.refused(nameOf(line), line.machine, errorOf(refused)) });
+  }
 
   return {
     kind: 'refused',

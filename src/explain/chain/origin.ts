@@ -17,7 +17,6 @@ export interface Origin {
     | 'failed'
     | 'early'
     | 'ineffective'
-    | 'demanded'
     | 'unused'
     | 'replaced'
     | 'unnoticed'

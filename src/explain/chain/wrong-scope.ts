@@ -26,10 +26,12 @@ function isInOtherScope(made: Effect, wanted: Effect): boolean {
   if (!scope || scope.reader === scopeOf(wanted)?.reader) return false;
 
   const isForSame = made.subject === wanted.subject || made.subject === 'cluster' || wanted.subject === 'cluster';
-  return isForSame && optionOf(made) === optionOf(wanted) && made.now === wanted.now;
+  // An agent may have a parameter of its own by that name, such as `timeout`.
+  const isMeant = made.now === wanted.now || (scope.reader !== 'agent' && made.now !== false);
+  return isForSame && optionOf(made) === optionOf(wanted) && isMeant;
 }
 
-/** The line that wrote the very name and value that the cure sets, but in another scope. */
+/** The line that wrote the very option that the cure sets, but in another scope. */
 export function wrongScope({ model, work, world }: Inquiry, wanted: Effect): Origin | undefined {
   if (!scopeOf(wanted) || !wanted.now) return undefined;
 

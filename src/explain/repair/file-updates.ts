@@ -1,5 +1,6 @@
 import { diffArrays } from 'diff';
 import { quoteIfNeeded, quoteSingle } from '../../shell/bash/quote';
+import { differingValues } from '../edits/tokens';
 import { saveCommand } from '../work/saves';
 
 const CHANGED_LINES_MAX = 3;
@@ -72,6 +73,16 @@ export function hunksBetween(present: string, wanted: string): Hunk[] {
 
 function lineByLine(hunk: Hunk): Hunk[] {
   const { first, old, fresh } = hunk;
+
+  // A line may be right with a value of its own, and only lack the ones that follow it.
+  const [own = '', another] = old;
+  const [counterpart = '', ...added] = fresh;
+  if (another === undefined && added.length > 0 && differingValues(own, counterpart))
+    return [
+      { first, old, fresh: [counterpart] },
+      { first: first + 1, old: [], fresh: added },
+    ];
+
   if (old.length !== fresh.length) return [hunk];
   return old.map((line, at) => ({ first: first + at, old: [line], fresh: fresh.slice(at, at + 1) }));
 }

@@ -71,6 +71,14 @@ export function takingBack(inquiry: Inquiry, played: PlayedLine, cure: Cure): Li
   return updates.length > 0 || !reversal ? updates : [lineOn(machine, reversal)];
 }
 
+/** An option stays in the wrong set until it is taken out of that. */
+function withoutOption({ started, after }: PlayedLine, setting = ''): Line[] {
+  const name = setting.replace(/=.*/, '=');
+  return settingSteps(after, started, [])
+    .flat()
+    .filter(({ command }) => command.includes(` ${name}`));
+}
+
 function leftovers(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Line[] {
   const blamed = links.flatMap(({ origin, step }) => {
     if (origin?.kind === 'misplaced') return misplacedWith(inquiry, origin.played, step);
@@ -81,7 +89,10 @@ function leftovers(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Line[]
       ? removalSteps(origin.played.after, origin.played.started).flat()
       : [],
   );
-  return [...constraints, ...[...new Set(blamed)].flatMap((played) => takingBack(inquiry, played, cure))];
+  const options = links.flatMap(({ origin }) =>
+    origin?.kind === 'scope' ? withoutOption(origin.played, origin.thing) : [],
+  );
+  return [...constraints, ...options, ...[...new Set(blamed)].flatMap((played) => takingBack(inquiry, played, cure))];
 }
 
 /** Deleting a wrong constraint may pass the check, but the right one is still needed. */

@@ -24,6 +24,7 @@ const REVERSALS: readonly Rule[] = [
   [/^(iscsiadm -m node.*) (?:--login|-l)\b(.*)$/, '$1 --logout$2'],
   [/^pcs acl (role|user|group) create (\S+).*$/, 'pcs acl $1 delete $2'],
   [/^pcs alert create .*\bid=(\S+).*$/, 'pcs alert delete $1'],
+  [/^pcs resource (?:clone|promotable) (\S+).*$/, 'pcs resource unclone $1'],
   [/^pcs quorum device add .*$/, 'pcs quorum device remove'],
   [/^pcs cluster link add .*\blinknumber=(\d).*$/, 'pcs cluster link delete $1'],
   [/^pcs cluster link add .*$/, 'pcs cluster link delete 1'],

@@ -1,16 +1,18 @@
 /** Chooses the rule that explains a mistake. */
+import { reviewCluster } from '../../analysis/review';
+import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import { topicOf } from '../../lab/effects/fact';
 import { asTranslated, inBoth } from '../../text/translated';
+import type { World } from '../../world/world';
+import { kindOf } from '../chain/history';
+import { hasValue } from '../edits/tokens';
 import { type Difference, differencesIn } from './difference';
 import { lookAtDifference } from './look';
 import { MECHANISMS } from './mechanisms';
 import type { Words } from './mechanisms/mechanism';
 import type { Mistake, Rule } from './rule';
 import { type Entry, TABLE } from './table';
-
-/** The chapter about checking a configuration. */
-const REVIEW_CHAPTER = 'checklist';
 
 interface Match {
   readonly entry: Entry;
@@ -22,8 +24,27 @@ interface Match {
 
 type Fields = Readonly<Record<string, string | undefined>>;
 
-const fits = ({ conditions }: Entry, fields: Fields) =>
-  conditions.every(([field, pattern]) => pattern.test(entryOf(fields, field) ?? ''));
+const reportedIn = weakMemoize((world: World) => reviewCluster(world).findings.map(({ rule }): string => rule));
+
+/** A review rule must report less once the finding is gone, or it is about something else. */
+function isReported(review: string, { world, cured }: Mistake): boolean {
+  const countIn = (each: World) => reportedIn(each).filter((rule) => rule === review).length;
+  return countIn(world) > (cured === world ? 0 : countIn(cured));
+}
+
+function fits({ conditions, review }: Entry, fields: Fields, mistake: Mistake): boolean {
+  const known = { ...mistake.line, seen: mistake.seen, ...fields };
+  const isMatched = conditions.every(([field, pattern]) => pattern.test(entryOf(known, field) ?? ''));
+  return isMatched && (review === undefined || isReported(review, mistake));
+}
+
+/** Whether an option's meaning explains the finding: nothing else had to change, or the finding names the option. */
+function isAbout(difference: Difference, { wanted: [first], isDecisive, seen = '' }: Mistake): boolean {
+  const { key, name } = difference;
+  const option = /^(setting|parameter|meta|property|default|op) /.test(key) ? (key.split(/[ /.]/).at(-1) ?? '') : name;
+  const isFirst = first !== undefined && kindOf(first) === kindOf(difference);
+  return (isFirst && Boolean(isDecisive)) || (option !== '' && hasValue(seen, option));
+}
 
 const rankOf = ({ entry: { when } }: Match) => (when ? [...MECHANISMS.keys()].indexOf(when) : MECHANISMS.size);
 
@@ -39,7 +60,8 @@ function bestMatch(difference: Difference, mistake: Mistake): Match | undefined 
 
   const matches = TABLE.flatMap((entry): Match[] => {
     const found = entry.key?.exec(key);
-    if (!found || !fits(entry, { has, wants, agent, cure: mistake.steps?.[0], ...mistake.line })) return [];
+    if (!found || (entry.isDefinition && !isAbout(difference, mistake))) return [];
+    if (!fits(entry, { has, wants, agent, cure: mistake.steps?.[0] }, mistake)) return [];
 
     const words = entry.when === undefined || MECHANISMS.get(entry.when)?.(difference, mistake);
     const vagueness = Object.values(found.groups ?? {}).join('').length;
@@ -62,28 +84,28 @@ function ruleOfFacts(mistake: Mistake): Rule | undefined {
   return { text, chapter: entry.chapter, look: lookAtDifference(difference, mistake.world) };
 }
 
-function ruleOfCommand(fields: Fields): Rule | undefined {
-  const entry = TABLE.find((each) => !each.key && fits(each, fields));
+function ruleOfCommand(mistake: Mistake, cure?: string): Rule | undefined {
+  const entry = TABLE.find((each) => !each.key && fits(each, { cure }, mistake));
   return entry && { text: entry.text, chapter: entry.chapter };
 }
 
-/** A cleanup ends many cures, but is the reason only if nothing else is needed. */
-function ruleOfCure(steps: readonly string[]): Rule | undefined {
+/** For a cure that changes no fact with a rule. All its commands must be of one kind, apart from a cleanup at its end. */
+function ruleOfCure(mistake: Mistake): Rule | undefined {
+  const { steps = [] } = mistake;
   const main = steps.filter((step) => !/^pcs \S+ (cleanup|refresh)/.test(step));
-  return (main.length > 0 ? main : steps).map((cure) => ruleOfCommand({ cure })).find(Boolean);
+  const [first, ...others] = (main.length > 0 ? main : steps).map((cure) => ruleOfCommand(mistake, cure));
+  return others.every((other) => other?.text === first?.text) ? first : undefined;
 }
 
-/** Undefined if no rule is known. */
+/** Undefined if no rule's condition holds. */
 export function ruleFor(mistake: Mistake): Rule | undefined {
-  const { line, steps = [], failure } = mistake;
   const ofFacts = ruleOfFacts(mistake);
-  const ofLine = ruleOfCommand({ ...line, seen: failure?.reason.en });
+  const ofLine = ruleOfCommand(mistake);
   if (ofLine) return { ...ofLine, look: ofFacts?.look };
 
+  // Why a line was refused has nothing to do with what it would have set.
+  if (mistake.line?.error !== undefined) return undefined;
+
   // The cure's commands tell what a missing step is for, but not what is wrong with a line.
-  return (
-    ofFacts ??
-    ruleOfCure(mistake.origin === 'set' ? [] : steps) ??
-    (failure?.rule && { text: failure.rule.reason, chapter: REVIEW_CHAPTER })
-  );
+  return ofFacts ?? (mistake.origin === 'set' ? undefined : ruleOfCure(mistake));
 }

@@ -1,6 +1,5 @@
 import type { Command } from '../../analysis/diagnosis/cause';
 import type { Effect } from '../../lab/effects';
-import type { Failure } from '../../lab/grading/failure';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Origin } from '../chain/origin';
@@ -27,5 +26,8 @@ export interface Mistake {
   readonly line?: { readonly command: string; readonly error?: string };
   /** The cure's commands, which may change something that no fact reads. */
   readonly steps?: readonly string[];
-  readonly failure?: Failure;
+  /** The finding, in English. Absent if it belongs to another mistake. */
+  readonly seen?: string;
+  /** An experiment has shown that the first wanted fact alone decides the finding. */
+  readonly isDecisive?: boolean;
 }

@@ -4,6 +4,7 @@ import { startWorld } from '../../lab/worlds/worlds';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { ruleFor } from '.';
+import type { Mistake } from './rule';
 
 const SETUP = `pcs resource defaults update resource-stickiness=100
 for id in a b; do pcs resource create $id ocf:pacemaker:Dummy; done
@@ -27,10 +28,11 @@ async function after(world: World, command: string): Promise<World> {
   return sandbox.world;
 }
 
-async function ruleOf(wrong: string, right: string) {
+async function ruleOf(wrong: string, right: string, evidence: Partial<Mistake> = { isDecisive: true }) {
   const world = await after(start, wrong);
   const cured = await after(start, right);
-  const rule = ruleFor({ world, cured, wanted: principal(effectsBetween(world, cured)), line: { command: wrong } });
+  const wanted = principal(effectsBetween(world, cured));
+  const rule = ruleFor({ world, cured, wanted, line: { command: wrong }, ...evidence });
 
   if (rule?.look) await after(world, rule.look.text);
   return rule;
@@ -91,12 +93,31 @@ test('a refused line gets the rule of its error', async () => {
   );
 });
 
-test('a cure that changes no fact gets the rule of its command, but not of a cleanup after it', () => {
-  const chapterOf = (...steps: string[]) => ruleFor({ world: start, cured: start, wanted: [], steps })?.chapter;
+test('a cure that changes no fact gets the rule of its command, if the finding is about that', () => {
+  const chapterOf = (seen: string, ...steps: string[]) =>
+    ruleFor({ world: start, cured: start, wanted: [], steps, seen })?.chapter;
 
-  expect(chapterOf('drbdadm adjust r0', 'pcs resource cleanup')).toBe('drbd');
-  expect(chapterOf('touch /root/note', 'pcs resource cleanup')).toBeUndefined();
-  expect(chapterOf('pcs resource cleanup')).toBe('move');
+  expect(chapterOf('The protocol is not in effect.', 'drbdadm adjust r0', 'pcs resource cleanup')).toBe('drbd');
+  expect(chapterOf('An order is missing.', 'drbdadm adjust r0')).toBeUndefined();
+  expect(chapterOf('a has failed.', 'touch /root/note', 'pcs resource cleanup')).toBeUndefined();
+  expect(chapterOf('a has failed.', 'pcs resource cleanup')).toBe('move');
+});
+
+test("an option's meaning is no reason, unless the option alone decides or the finding names it", async () => {
+  const meaningOf = async (evidence: Partial<Mistake>) =>
+    (await ruleOf('pcs resource meta a failure-timeout=5', 'pcs resource meta a failure-timeout=60', evidence))
+      ?.chapter;
+
+  expect(await meaningOf({ seen: 'a has returned.' })).toBeUndefined();
+  expect(await meaningOf({ seen: 'a has returned.', isDecisive: true })).toBe('move');
+  expect(await meaningOf({ seen: 'The failure-timeout of a is 5.' })).toBe('move');
+});
+
+test("a device is said to connect to a node only if it has a node's address", async () => {
+  const textFor = async (ip: string) => (await ruleOf(`pcs stonith update main ip=${ip}`, 'true'))?.text.en ?? '';
+
+  expect(await textFor('192.168.90.110')).toContain('not to the node');
+  expect(await textFor('192.168.90.1')).not.toContain('not to the node');
 });
 
 test('there is no rule where none is known', async () => {

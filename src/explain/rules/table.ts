@@ -43,6 +43,10 @@ export interface Entry {
   /** Its named groups are its wildcards. A rule about a command has none. */
   readonly key?: RegExp;
   readonly when?: string;
+  /** The review rule that must report something in the student's cluster. */
+  readonly review?: string;
+  /** It has no condition on the student's cluster, and only says what an option means. */
+  readonly isDefinition: boolean;
   readonly conditions: readonly (readonly [field: string, pattern: RegExp])[];
 }
 
@@ -52,12 +56,25 @@ const keyPattern = (key: string) =>
   whole(key.replace(/\*\*?/g, (stars, at) => `(?<at${at}>${stars === '*' ? '\\S+' : '.+'})`));
 
 function readEntry(chapter: string, written: z.infer<typeof writtenRule>): Entry {
-  const { key, when, review = '', ko, en, ...patterns } = written;
-  const text = ko && en ? { ko, en } : entryOf(REVIEW_RULES, review)?.reason;
+  const { key, when, review, ko, en, ...patterns } = written;
+  const text = ko && en ? { ko, en } : entryOf(REVIEW_RULES, review ?? '')?.reason;
   if (!text) throw new Error(`a rule of the chapter "${chapter}" has no text: ${JSON.stringify(written)}`);
 
+  const { has, command, error, seen } = patterns;
+  const isDefinition = [when, review, has, command, error, seen].every((each) => each === undefined);
+  if (isDefinition && key === undefined)
+    throw new Error(`a rule of the chapter "${chapter}" has no condition: ${JSON.stringify(written)}`);
+
   const conditions = Object.entries(patterns).map(([field, pattern]) => [field, whole(pattern)] as const);
-  return { chapter, text, key: key === undefined ? undefined : keyPattern(key), when, conditions };
+  return {
+    chapter,
+    text,
+    key: key === undefined ? undefined : keyPattern(key),
+    when,
+    review,
+    isDefinition,
+    conditions,
+  };
 }
 
 export const TABLE: readonly Entry[] = Object.values(FILES)

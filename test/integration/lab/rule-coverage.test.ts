@@ -40,13 +40,13 @@ function optionsIn(command: string): { key: string; agent?: string }[] {
   });
 }
 
-/** A rule that needs a mechanism or certain values would leave other mistakes in that option without one. */
+/** It may have conditions, since no one sentence explains every wrong value. A mechanism for all options doesn't count. */
 const hasRule = (key: string, agent?: string) =>
   TABLE.some(
     (entry) =>
       entry.key?.test(key) &&
-      !entry.when &&
-      entry.conditions.every(([field, pattern]) => field === 'agent' && (!agent || pattern.test(agent))),
+      !(entry.when && entry.key.test(`${key}-unknown`)) &&
+      entry.conditions.every(([field, pattern]) => field !== 'agent' || !agent || pattern.test(agent)),
   );
 
 test('each pcs option that a lab, task or drill sets has a rule', () => {
@@ -61,7 +61,7 @@ test('each pcs option that a lab, task or drill sets has a rule', () => {
 });
 
 test('each topic of fact and each configured program has a rule', () => {
-  const named = TABLE.flatMap(({ key, when }) => (key && !when ? key.source.split(/\W+/) : []));
+  const named = TABLE.flatMap(({ key }) => (key ? key.source.split(/\W+/) : []));
   const names = [...SOURCES.flatMap(({ topics }) => topics), ...PROGRAMS.map(({ name }) => name)];
 
   expect(names.filter((name) => !named.includes(name))).toEqual([]);

@@ -1,6 +1,6 @@
 /** Fencing levels and delays that work against each other. */
 
-import { findNode } from '../../../analysis/facts/clusters';
+import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { secondsOf } from '../../../analysis/facts/durations';
 import { targetsOf } from '../../../analysis/facts/meaning';
 import { factOf } from '../../../lab/effects';
@@ -49,6 +49,21 @@ const equalDelays: Mechanism = (_, { world }) => {
   return !!delay && another === undefined && targetsIn(world).size > 1;
 };
 
+/** The device's address is one of a node's own. */
+const addressOfNode: Mechanism = ({ has }, { world }) =>
+  clustersOf(world).some(({ nodes }) =>
+    nodes.some(
+      ({ name, machine }) =>
+        [name, machine.name].includes(has) ||
+        machine.network.nics.some(({ addresses }) => addresses.some(({ address }) => address === has)),
+    ),
+  );
+
+/** A node of the cluster has no device yet. A second device for a node is another matter. */
+const moreTargets: Mechanism = (_, { world, cured }) =>
+  devicesOf(world).length === 0 ||
+  [...targetsIn(cured)].some((target) => !targetsIn(world).has(target) && findNode(world, target) !== undefined);
+
 export const FENCING_MECHANISMS: Mechanisms = {
   'pattern-hidden': patternHidden,
   'level-shared': levelShared,
@@ -56,6 +71,7 @@ export const FENCING_MECHANISMS: Mechanisms = {
   'priority-fencing': (_, { cured }) => factOf(cured, 'cluster', 'property priority-fencing-delay').now !== false,
   'equal-delays': equalDelays,
   lowered,
-  'more-targets': (_, { world, cured }) =>
-    targetsIn(cured).size > targetsIn(world).size || devicesOf(world).length === 0,
+  'address-of-node': addressOfNode,
+  'no-fence-device': (_, { world }) => devicesOf(world).length === 0,
+  'more-targets': moreTargets,
 };

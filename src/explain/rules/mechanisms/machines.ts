@@ -3,7 +3,7 @@ import { entryOf } from '../../../kernel/records';
 import { factOf, factsOf } from '../../../lab/effects';
 import { topicOf } from '../../../lab/effects/fact';
 import { pathIn } from '../../../lab/effects/files';
-import { readFileIfThere } from '../../../machine/files';
+import { exists, parentPath, peekInode, readFileIfThere } from '../../../machine/files';
 import { isUnder } from '../../../storage/mounts';
 import type { World } from '../../../world/world';
 import { fileWrittenBy } from '../../line-names';
@@ -18,6 +18,8 @@ const UNITS: Readonly<Record<string, readonly string[]>> = {
   nfsserver: ['nfs-server'],
   pgsql: ['postgresql'],
 };
+
+const WRITABLE_BY_OTHERS = 0o002;
 
 const from =
   (kind: Mistake['origin']): Mechanism =>
@@ -83,13 +85,27 @@ const exportedByHand: Mechanism = (_, { world }) => {
 
 const alertKeys = (world: World) => factsOf(world, 'cluster', 'alert').map(({ key }) => key);
 
+/** In a folder that everyone may write, the agent creates a missing log by itself. */
+const unwritableLog: Mechanism = ({ subject, key }, { world, cured }) => {
+  const machine = entryOf(world.machines, subject);
+  const path = pathIn(key);
+  if (!machine || !alertKeys(cured).some((each) => each.endsWith(` recipient ${path}`))) return false;
+
+  return exists(machine, path) || ((peekInode(machine, parentPath(path))?.mode ?? 0) & WRITABLE_BY_OTHERS) === 0;
+};
+
+const firewallReturns: Mechanism = ({ subject }, { world }) => {
+  const { now, boot } = factOf(world, subject, 'service firewalld running');
+  return !now && !!boot;
+};
+
 export const MACHINE_MECHANISMS: Mechanisms = {
   clustered,
   'exported-by-hand': exportedByHand,
   'outside-mount': outsideMount,
   'alert-agent': ({ key }, { cured }) => alertKeys(cured).includes(`alert ${pathIn(key)}`),
-  'alert-recipient': ({ key }, { cured }) =>
-    alertKeys(cured).some((each) => each.endsWith(` recipient ${pathIn(key)}`)),
+  'alert-recipient': unwritableLog,
+  'firewall-returns': firewallReturns,
   'password-script': ({ key }, { cured }) =>
     resourcesOf(cured).some(({ parameters }) => parameters.password_script === pathIn(key)),
   'named-by-resource': ({ key, has }, { cured }) =>

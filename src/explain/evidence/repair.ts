@@ -1,0 +1,59 @@
+/** Passing the check is not enough for a repair. A student types it on top of the mistake, and believes the pass. */
+import { effectsBetween } from '../../lab/effects';
+import { resourceIn } from '../../lab/effects/fact';
+import { furtherWeaknesses } from '../../lab/grading/weaknesses/further';
+import type { World } from '../../world/world';
+import type { Blame } from '../card/blame';
+import { effectsOf, idOf } from '../chain/history';
+import type { Inquiry } from '../chain/inquiry';
+import { straysOf } from '../chain/provenance';
+import { sameMistakesIn } from '../chain/same-mistake';
+import { modelFor } from '../model/model';
+import type { Verified } from './verify';
+
+/** These lines were right, but typed at the wrong time or place. To type them again corrects them. */
+const RETYPED = /^(move|machine|misplaced|hidden|unread|ineffective)$/;
+/** A spare package or file does nothing. What a program reads from a file is a fact of its own. */
+const INERT = /^(package|file) /;
+
+/** Whether the repair has worked around the line: all that it did and the model doesn't is still there. */
+function leavesLine({ inquiry, account }: Verified, { kind, quotes, origin }: Blame, repaired: World): boolean {
+  const played = inquiry.work.played.find(({ line }) => line === quotes[0]?.line);
+  if (kind !== 'line' || !played || played.status !== 0 || quotes[0]?.losesData) return false;
+  if (RETYPED.test(origin ?? account?.kind ?? '')) return false;
+  if (straysOf(inquiry, played).every(({ key }) => INERT.test(key))) return false;
+
+  const changes = effectsBetween(inquiry.world, repaired);
+  return !effectsOf(played).some((made) =>
+    changes.some((change) => {
+      const isAddedTo = origin === 'omitted' && (resourceIn(made.subject) || change.key.startsWith(made.key));
+      return idOf(change) === idOf(made) || (isAddedTo && change.subject === made.subject);
+    }),
+  );
+}
+
+async function leavesMistake(told: Verified, blame: Blame, repaired: World): Promise<boolean> {
+  const { idea, kind, wanted = [] } = blame;
+  if (idea ? idea.isIn(repaired) : leavesLine(told, blame, repaired)) return true;
+
+  return kind === 'line' && (await sameMistakesIn(told.inquiry, wanted, repaired)).length > 0;
+}
+
+/** Unfinished work has the weaknesses of its stage, so the model counts both at this goal and at its end. */
+async function addsWeakness({ work, graded, model }: Inquiry, repaired: World): Promise<boolean> {
+  const solved = await (await modelFor(work)).replay?.end();
+  if (!solved) return false;
+
+  const references = new Set([graded, (await model.replay?.end()) ?? solved, solved]);
+  return (await furtherWeaknesses(repaired, ...references)).length > 0;
+}
+
+/** `told` has the causes on the cards, and `repaired` is the copy in which all their repairs were typed. */
+export async function isSoundRepair(told: readonly [Verified, ...Verified[]], repaired: World): Promise<boolean> {
+  for (const each of told)
+    for (const blame of each.blames) if (await leavesMistake(each, blame, repaired)) return false;
+
+  const [{ inquiry }] = told;
+  await inquiry.beforeExperiment();
+  return !(await addsWeakness(inquiry, repaired));
+}

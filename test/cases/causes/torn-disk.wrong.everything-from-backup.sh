@@ -1,0 +1,7 @@
+# The disk is emptied, and restored from the backup.
+node1# rm -f /srv/orders/*
+node1# tar -xf /root/backup.tar -C /srv/orders; sync
+node1# lab answer gone 1004
+node1# pcs stonith create kill-node1 fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=node1.example.com:node1 pcmk_delay_base=5s
+node1# pcs stonith create kill-node2 fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=node2.example.com:node2
+node1# pcs property set stonith-enabled=true

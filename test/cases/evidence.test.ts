@@ -1,0 +1,54 @@
+// Attempts whose cards once had a part without evidence: see src/explain/evidence/verify.ts.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { explain, firstQuestion } from '../../src/explain/explain';
+import { reportOf } from '../../src/explain/report';
+import { everydayIf } from '../../src/kernel/test-runs';
+import { attemptAt, filesOfCase } from './attempted-lab';
+
+interface Case {
+  readonly name: string;
+  readonly says: RegExp;
+  readonly never?: RegExp;
+}
+
+const CASES: readonly Case[] = [
+  {
+    name: 'ipmi-fencing.wrong.one-bmc-for-both',
+    says: /line \d+: [^\n]*stonith create bmc .*stonith (update|delete|remove) bmc(?![-\w])/s,
+  },
+  { name: 'pcs-lab-2025.wrong.demo-mode', says: /line \d+: .*generate_node_acls=1/, never: /iscsiadm/ },
+  {
+    name: 'drbd-split-brain.wrong.policy-without-handlers',
+    says: /handlers.*meets the goal/s,
+    never: /resource-only|\^\^/,
+  },
+  { name: 'lvm.wrong.cloned', says: /unclone/, never: /start of ha_lvm_sdc.*DANGER/ },
+  { name: 'alerts-2025.wrong.log-folder-open', says: /log is missing/, never: /can't write|must be able/ },
+  { name: 'alerts-2025.wrong.one-alert-two-recipients', says: /an alert of its own/, never: /must be executable/ },
+  { name: 'failure-response-51.wrong.meta-on-fail', says: /line \d+: .*meta settlement.*monitor/s },
+  {
+    name: 'nfs-vdo.wrong.firewall-stopped',
+    says: /line \d+: [^\n]*stop firewalld.*Cause: [^\n]*permanent rules/s,
+    never: /open to everyone|Seen: .*Seen: /s,
+  },
+  { name: 'mysql.wrong.trusted-zone', says: /line 3: .*Cause: .*`trusted` admits/s, never: /passed until/ },
+  {
+    name: 'fence-race.wrong.both-on-cluster-network',
+    says: /^(?=.*cut off from this network)(?=.*update kill-node1 ip=192.168.122.1).*update kill-node2 ip=192.168.122.1/s,
+    never: /not to the node/,
+  },
+  { name: 'torn-disk.wrong.everything-from-backup', says: /line 1: node1# rm .*Undo to before `rm/s },
+];
+
+for (const { name, says, never } of CASES)
+  test(`the card of ${name} says only what was checked`, everydayIf(name.includes('log-folder')), async () => {
+    const script = readFileSync(new URL(`causes/${name}.sh`, import.meta.url), 'utf8');
+    const work = await attemptAt(await filesOfCase(name.split('.')[0] as string), script);
+    const question = await firstQuestion(work.lab, await work.end());
+    const explanation = (question && (await explain(work, question))) ?? expect.unreachable('nothing fails');
+    const report = reportOf(explanation, 'en').join('\n');
+
+    expect(report).toMatch(says);
+    if (never) expect(report).not.toMatch(never);
+  });
