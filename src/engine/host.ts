@@ -115,6 +115,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     undo: () => engine.undo(),
     'loss.find': async ({ blamed }) => (await import('./timeline/data-loss')).lineOfLoss(engine, blamed),
     'loss.undo': async ({ blamed }) => (await import('./timeline/data-loss')).undoLoss(engine, blamed),
+    'line.find': async ({ line }) => (await import('./timeline/way-back')).findWayBack(engine, line),
+    'line.undo': async ({ line }) => (await import('./timeline/way-back')).goBackBefore(engine, line),
     look: ({ branch, time }) => done(() => engine.look(branch, time))(),
     stage: (request) => done(() => engine.stage.choose(request))(),
     fork: done(() => engine.fork()),

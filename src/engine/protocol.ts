@@ -69,6 +69,10 @@ export interface Requests {
   'loss.find': { params: { blamed: Command | null }; answer: Command | null };
   /** Goes back to before that line's undo step, and answers with the step's first line. Undo then leads to the later work. */
   'loss.undo': Requests['loss.find'];
+  /** How many later commands an undo to before a card's line would take back. Null if undo may not go there. */
+  'line.find': { params: { line: Command }; answer: { later: number } | null };
+  /** Goes back to before that line's undo step, as `loss.undo` does. */
+  'line.undo': { params: { line: Command }; answer: Command | null };
   /** Displays a past moment, or the present if `time` is null. */
   look: { params: { branch: BranchName; time: Millis | null }; answer: null };
   /** Continues from the displayed past moment. The abandoned future becomes the other branch. */
@@ -406,6 +410,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'lab.cancelChanges',
   'lab.watch',
   'loss.find',
+  'line.find',
   'rehearsal.view',
   'site.read',
   'site.preview',

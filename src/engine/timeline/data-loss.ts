@@ -7,20 +7,13 @@ import type { CautionId } from '../../lab/effects/cautions/messages';
 import { onlyLooks } from '../../views/account/fault-line';
 import type { HistoryEntry } from '../../world/history';
 import type { Order, OrderLedger } from '../../world/orders';
-import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import { publicViewOf } from '../feeds/public-view';
 import type { Checkpoint } from './checkpoints';
-import { leadsTo } from './leads-to';
 import { forkAt } from './time-travel';
+import { entriesOf, firstLineOf, type Step, stepsOf } from './undo-steps';
 
 const DESTRUCTIVE: readonly CautionId[] = ['discardedData', 'rawWrite', 'formatted'];
-
-interface Step {
-  readonly checkpoint: Checkpoint;
-  /** The world at the next step. */
-  readonly after: World;
-}
 
 type LostOrder = Pick<Order, 'number' | 'item' | 'loss'>;
 
@@ -31,26 +24,8 @@ interface Loss {
   readonly first: Command;
 }
 
-/** The steps that led to the present, without those of abandoned branches and of earlier attempts. */
-function stepsOf({ persistence, world }: EngineContext): Step[] {
-  const { all } = persistence.checkpoints;
-  const restart = all.findLastIndex(({ label }) => ['reset', 'import', 'backup'].includes(label));
-  const path = all.slice(restart + 1).filter((checkpoint) => leadsTo(checkpoint.world, world));
-
-  return path.map((checkpoint, at) => ({ checkpoint, after: path[at + 1]?.world ?? world }));
-}
-
-/** Undefined for a fault's step. */
-function firstLineOf({ label }: Checkpoint): Command | undefined {
-  const [, machine, text] = /^(\S+)# (.*)$/s.exec(label) ?? [];
-  return machine && text ? { machine, text: text.trim() } : undefined;
-}
-
 const isLine = (entry: HistoryEntry | undefined, { machine, text }: Command): boolean =>
   entry?.kind === 'command.typed' && entry.machine === machine && entry.facts.line.trim() === text.trim();
-
-const entriesOf = ({ checkpoint, after }: Step): HistoryEntry[] =>
-  after.history.filter(({ id }) => id >= checkpoint.world.sequence);
 
 /** A step's worlds can't tell which of several lines did the harm, so it must have only one that does more than look. */
 function destructiveLineOf(step: Step): HistoryEntry | undefined {

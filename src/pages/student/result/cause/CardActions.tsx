@@ -18,7 +18,7 @@ interface Props {
   /** Absent where repairs are withheld. */
   readonly toggleRepair?: () => void;
   readonly showsRepair: boolean;
-  /** The card has the button that undoes a loss of data. */
+  /** The card has the button that goes back to before a line. */
   readonly canGoBack: boolean;
 }
 

@@ -6,24 +6,25 @@ import { engine } from '../../../shared/state/engine';
 import { enterWorld } from '../../../shared/state/entry';
 import { sessionActions } from '../../../shared/state/session';
 import { showText } from '../../lab/result-view';
-import { isSameCommand, useLosingLine } from './losing-line';
 import { causeMessages } from './messages';
+import { isSameCommand, useWayBack, type WayBack } from './way-back';
 
 interface Props {
-  /** The line that lost data. */
-  readonly line: Command;
+  readonly way: WayBack;
   /** The card's own line. */
   readonly blamed?: Command;
   readonly onDone: () => void;
 }
 
-/** Where data is gone: the way back to before the line that lost it. */
-export function GoBack({ line, blamed, onDone }: Props) {
+/** The way back to before a line that lost data, or that nothing repairs. */
+export function GoBack({ way: { line, later, isLoss }, blamed, onDone }: Props) {
   const t = useMessages(causeMessages);
   const isQuoted = isSameCommand(line, blamed);
 
   const goBack = async () => {
-    const undone = await enterWorld(() => engine().ask('loss.undo', { blamed: blamed ?? null }));
+    const undone = await enterWorld(() =>
+      isLoss ? engine().ask('loss.undo', { blamed: blamed ?? null }) : engine().ask('line.undo', { line }),
+    );
     onDone();
     if (!undone) return;
 
@@ -37,17 +38,18 @@ export function GoBack({ line, blamed, onDone }: Props) {
 
   return (
     <>
-      {!isQuoted && <p>{t.lostBy}</p>}
+      {!isQuoted && isLoss && <p>{t.lostBy}</p>}
       {!isQuoted && <TypedLine line={line} />}
       <button type="button" className="button" onClick={() => void goBack().catch(showError)}>
         {t.goBack}
       </button>
+      {later > 0 && <p className="goal-reason">{t.takesBack(later)}</p>}
     </>
   );
 }
 
 /** A broken guard tells the line long before the search has a card. */
 export function GoBackWhileSearching() {
-  const [line, forget] = useLosingLine();
-  return line && <GoBack line={line} onDone={forget} />;
+  const [way, forget] = useWayBack();
+  return way && <GoBack way={way} onDone={forget} />;
 }

@@ -31,7 +31,7 @@ async function show(
   card: Card,
   { loss = null as Command | null, isFirst = true, trial = '', showsRepair = false } = {},
 ) {
-  ask.mockResolvedValue(loss);
+  ask.mockImplementation(async (request) => (request === 'line.find' ? { later: 4 } : loss));
   render(<StudentCard card={card} isFirst={isFirst} trial={trial || undefined} showsRepair={showsRepair} />);
   await userEvent.tab();
 }
@@ -92,6 +92,15 @@ test.each([
   await show({ ...CARD, repair: { text: both('No repair was found.'), commands: [] } }, { loss, showsRepair: true });
 
   expect(screen.getByRole('article')).toHaveTextContent(advice);
+});
+
+test('a card that says to undo has the button, and tells what it takes back', async () => {
+  const repair = { text: both('Undo to before it.'), commands: [], undoBefore: DISCARD };
+  await show({ ...CARD, repair }, { showsRepair: true });
+  expect(screen.getByRole('article')).toHaveTextContent('This also takes back 4 other commands.');
+
+  await userEvent.click(screen.getByRole('button', { name: 'Go back to before this line' }));
+  expect(ask).toHaveBeenCalledWith('line.undo', { line: DISCARD });
 });
 
 test('going back over a paste names its first line', async () => {

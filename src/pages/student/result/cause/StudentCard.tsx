@@ -4,8 +4,8 @@ import { CauseCard } from '../../../shared/cause/CauseCard';
 import { act } from '../../../shared/state/actions';
 import { CardActions } from './CardActions';
 import { GoBack } from './GoBack';
-import { isSameCommand, useLosingLine } from './losing-line';
 import { causeMessages } from './messages';
+import { isSameCommand, useWayBack } from './way-back';
 
 interface Props {
   readonly card: Card;
@@ -25,15 +25,17 @@ export function StudentCard({ card, isFirst, trial, ...repair }: Props) {
   const t = useMessages(causeMessages);
   const isExplained = card.kind !== 'unknown' && (card.rule || card.note);
   const folded = isExplained && !CHECKER_OUTPUT.test(card.seen?.en ?? '') ? card.seen : undefined;
-  const blamed = card.lines[0]?.entered;
+  const [line] = card.lines;
+  const blamed = line?.entered;
+  const advised = (repair.showsRepair ? card.repair?.undoBefore : undefined) ?? (line?.losesData && blamed);
 
   // Only the first card offers a line that it doesn't quote.
-  const [losing, forget] = useLosingLine(blamed);
-  const canGoBack = losing !== null && (isFirst || isSameCommand(losing, blamed));
+  const [way, forget] = useWayBack(blamed, advised);
+  const canGoBack = way !== null && (isFirst || isSameCommand(way.line, blamed));
 
   return (
     <CauseCard card={folded ? { ...card, seen: undefined } : card}>
-      {canGoBack && <GoBack line={losing} blamed={blamed} onDone={forget} />}
+      {canGoBack && <GoBack way={way} blamed={blamed} onDone={forget} />}
       {trial && (
         <button type="button" className="button" onClick={() => act.watchTrial(trial)}>
           {t.watch}

@@ -1,0 +1,46 @@
+import { useEffect, useState } from 'react';
+import type { Command } from '../../../../analysis/diagnosis/cause';
+import { showError } from '../../../shared/state/actions';
+import { engine } from '../../../shared/state/engine';
+
+export interface WayBack {
+  readonly line: Command;
+  /** How many other commands it takes back. */
+  readonly later: number;
+  /** The engine has traced lost data to the line, and knows its step even if it was typed twice. */
+  readonly isLoss: boolean;
+}
+
+export const isSameCommand = (one: Command, other?: Command): boolean =>
+  one.machine === other?.machine && one.text === other.text;
+
+async function findWayBack(blamed: Command | null, advised: Command | null): Promise<WayBack | null> {
+  const loss = await engine().ask('loss.find', { blamed });
+  const line = loss ?? advised;
+  const found = line && (await engine().ask('line.find', { line }));
+
+  return line && (found || loss) ? { line, later: found?.later ?? 0, isLoss: loss !== null } : null;
+}
+
+const commandOf = (machine?: string, text?: string) => (machine && text ? { machine, text } : null);
+
+/** The way to before the line that lost data, or else the one that a card has `advised` to undo. `blamed` is its own line. */
+export function useWayBack(blamed?: Command, advised?: Command): [way: WayBack | null, forget: () => void] {
+  const [way, setWay] = useState<WayBack | null>(null);
+  const { machine, text } = blamed ?? {};
+  const { machine: advisedMachine, text: advisedText } = advised ?? {};
+
+  useEffect(() => {
+    let isWanted = true;
+    findWayBack(commandOf(machine, text), commandOf(advisedMachine, advisedText)).then(
+      (found) => isWanted && setWay(found),
+      showError,
+    );
+
+    return () => {
+      isWanted = false;
+    };
+  }, [machine, text, advisedMachine, advisedText]);
+
+  return [way, () => setWay(null)];
+}
