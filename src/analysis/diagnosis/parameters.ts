@@ -76,7 +76,8 @@ function addressCauses(start: Start): Cause[] {
       ko: `cidr_netmask=${mask} 값이 ${fitting?.name}의 네트워크(/${prefix})보다 넓어서 이를 포함하는 경로가 없습니다.`,
       en: `cidr_netmask=${mask} is wider than the network of ${fitting?.name} (/${prefix}), so no route covers it.`,
     });
-  if (fitting) return [];
+  // The node's own address is in one of its networks too.
+  if (fitting || nics.some(({ up, addresses }) => up && addresses.some(({ address }) => address === ip))) return [];
   const own = nics.flatMap(({ up, addresses }) =>
     (up ? addresses : []).flatMap(({ address, prefix }) =>
       address.includes(':') || address.startsWith('127.') ? [] : `${address}/${prefix}`,
