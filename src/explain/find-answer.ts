@@ -41,8 +41,12 @@ export async function chainOf(inquiry: Inquiry): Promise<Chain | null> {
 
 async function chainFrom(inquiry: Inquiry, least: Cure): Promise<Chain> {
   const needed = await confirmedLinks(inquiry, least);
-  const wrong = needed.flatMap(({ origin, wanted }) => (origin?.isMistake ? wanted : []));
-  const cure = (await curedEverywhere(inquiry, least, wrong)) ?? least;
+  const wrong = needed.filter(({ origin }) => origin?.isMistake);
+  const mistake = {
+    wanted: wrong.map(({ wanted }) => wanted),
+    lines: wrong.flatMap(({ origin }) => origin?.played.line ?? []),
+  };
+  const cure = (await curedEverywhere(inquiry, least, mistake)) ?? least;
   const links = cure === least ? needed : await confirmedLinks(inquiry, cure);
 
   const cause = (await causeFrom(inquiry, cure, links)) ?? causeOfSteps(inquiry, cure);
@@ -136,6 +140,10 @@ function suspectsBehind(inquiry: Inquiry, { links, cure }: Chain): IsSuspect {
   };
 }
 
+/** The solution's line passes in place of the student's, but differs in so much that theirs may only be incomplete. */
+const isRewriting = ({ cause: { kind, blames } }: Answer) =>
+  kind === 'change' && blames.every(({ isOnlyChange, quotes }) => !isOnlyChange && !quotes[0]?.word);
+
 async function firstAnswer(inquiry: Inquiry): Promise<Answer | null> {
   const chain = isInvariant(inquiry) ? null : await chainOf(inquiry);
   const observed = chain?.blamed.length ? undefined : await observedCause(inquiry);
@@ -158,8 +166,9 @@ async function firstAnswer(inquiry: Inquiry): Promise<Answer | null> {
   if (slip && !(isMissingStep(slip) && slip.check !== chain.check)) {
     // A cure that leaves the slip's result as it is only works around it.
     const results = slip.results?.filter((effect) => isInEffect(effect, inquiry.world)) ?? [];
-    if (results.length > 0 && results.every((effect) => isInEffect(effect, chain.cured))) return slip;
-    return { ...slip, repair: () => firstWhole(inquiry, slip.repair, chain.repair) };
+    const isLeft = results.length > 0 && results.every((effect) => isInEffect(effect, chain.cured));
+    if (!isLeft) return { ...slip, repair: () => firstWhole(inquiry, slip.repair, chain.repair) };
+    if (!isRewriting(slip)) return slip;
   }
 
   // The rest of the work is left to the student.

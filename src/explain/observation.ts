@@ -54,6 +54,7 @@ const LOOKS: readonly (readonly [RegExp, string])[] = [
   [/\.initiator\.name\b(?!.*\.sessions)/, 'cat /etc/iscsi/initiatorname.iscsi'],
   [/\.(iscsi|initiator)\b/, 'iscsiadm -m session'],
   [/\bhttpd\(/, "grep -rv '^ *#' /etc/httpd/conf/httpd.conf /etc/httpd/conf.d"],
+  [/\bdrbd\.options\b/, 'drbdadm dump'],
   [/\bdrbd\b/, 'drbdadm status'],
   [/\bfirewall/, 'firewall-cmd --list-all'],
   [/\bmounts\b/, 'findmnt'],

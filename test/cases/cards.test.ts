@@ -171,6 +171,9 @@ test("a drill's planted fault goes before the standby that brought it to light",
 test('each missing setting gets one card, however many nodes lack it', RELEASE_ONLY, async () => {
   const { cards, isRepaired } = await explained('web-port-1.wrong.only-one-firewall');
 
-  expect(cards.map(({ rule }) => rule?.en.match(/firewall|Listen/)?.[0])).toEqual(['firewall', 'Listen']);
+  expect(cards.map(({ rule, title }) => (rule ?? title).en.match(/firewall|Listen/)?.[0])).toEqual([
+    'firewall',
+    'Listen',
+  ]);
   expect(isRepaired).toBe(true);
 });

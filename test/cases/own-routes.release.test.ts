@@ -172,7 +172,7 @@ const CASES: readonly Case[] = [
     says: /meets the goal.*ens3\|interface eth1/s,
     never: /global_defs/,
   },
-  { name: 'apache.local-fence-disk', goal: 'fencing', says: /line 4: .*\/dev\/sda.*meets the goal/s },
+  { name: 'apache.local-fence-disk', goal: 'fencing', says: /line 4: .*\/dev\/sda.*Undo to before/s },
   {
     name: 'lvm.other-file-system',
     goal: 'group',

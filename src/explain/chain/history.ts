@@ -17,8 +17,9 @@ export interface Change {
 
 export const idOf = ({ subject, key }: Fact): string => `${subject}\n${key}`;
 
-/** A constraint or a firewall rule that replaces another has a key of its own, but is the same change. */
-export const kindOf = ({ key }: Fact): string => /^(constraint|firewall|members|node fencing) /.exec(key)?.[1] ?? key;
+/** A rule that replaces another, or each file that is relabelled, has a key of its own, but is the same change. */
+export const kindOf = ({ key }: Fact): string =>
+  /^(constraint|firewall|members|node fencing) /.exec(key)?.[1] ?? key.replace(/^file \S+ label$/, 'label');
 
 export const haveSameValues = (one: Values, other: Values): boolean => one.now === other.now && one.boot === other.boot;
 

@@ -14,6 +14,12 @@ import type { Cure } from './cure';
 import { haveSameValues, historyOf } from './history';
 import type { Inquiry } from './inquiry';
 
+interface Mistake {
+  /** What the cure changes. */
+  readonly wanted: readonly Effect[];
+  readonly lines: readonly Line[];
+}
+
 /** The subject that a cure corrects, and another that has the same wrong value. */
 interface Twin {
   readonly corrected: string;
@@ -39,20 +45,22 @@ function peersOf({ subject, key, was }: Effect, world: World, solved: World): st
   return isUniform && !haveSameValues(first, was) ? devicesOf(world, agent) : [];
 }
 
-/** Where a line of the student's has set one of the wrong values too, and `changed` still has it. */
-export async function sameMistakesIn(inquiry: Inquiry, wanted: readonly Effect[], changed: World): Promise<Twin[]> {
+/** Where the student has set one of the wrong values too, or typed the same line, and `changed` is still wrong. */
+export async function sameMistakesIn(inquiry: Inquiry, { wanted, lines }: Mistake, changed: World): Promise<Twin[]> {
   const { work, world, model } = inquiry;
   const solved = await model.replay?.end();
   if (!solved) return [];
+
+  const isTypedOn = (machine: string) =>
+    work.lines.some((own) => own.machine === machine && lines.some(({ command }) => command === own.command));
 
   return wanted.flatMap((effect) => {
     const { subject: corrected, key, was } = effect;
     const hasMistake = (subject: string) => {
       const fact = factOf(changed, subject, key);
       const last = historyOf(work).changesOf(fact).at(-1);
-      return (
-        last && haveSameValues(last.effect, was) && haveSameValues(fact, was) && !model.vouchesFor(last.played.line)
-      );
+      const isSet = last && haveSameValues(last.effect, was) && !model.vouchesFor(last.played.line);
+      return haveSameValues(fact, was) && (isSet || (isTypedOn(corrected) && isTypedOn(subject)));
     };
     return peersOf(effect, world, solved)
       .filter((subject) => subject !== corrected && hasMistake(subject))
@@ -74,13 +82,9 @@ function stepsFor({ corrected, subject }: Twin, steps: readonly Line[]): Line[] 
 }
 
 /** The cure with its steps repeated wherever the mistake is. Undefined if it is nowhere else, or that doesn't work. */
-export async function curedEverywhere(
-  inquiry: Inquiry,
-  cure: Cure,
-  wanted: readonly Effect[],
-): Promise<Cure | undefined> {
+export async function curedEverywhere(inquiry: Inquiry, cure: Cure, mistake: Mistake): Promise<Cure | undefined> {
   const { work, world: own, confirm, beforeExperiment } = inquiry;
-  const twins = new Map((await sameMistakesIn(inquiry, wanted, cure.world)).map((twin) => [twin.subject, twin]));
+  const twins = new Map((await sameMistakesIn(inquiry, mistake, cure.world)).map((twin) => [twin.subject, twin]));
   if (twins.size === 0) return undefined;
 
   await beforeExperiment();
@@ -96,7 +100,7 @@ export async function curedEverywhere(
   const hasSideEffect = effectsBetween(cure.world, world).some(
     ({ key }) => key.startsWith('setting ') && !keys.has(key),
   );
-  if (hasSideEffect || (await sameMistakesIn(inquiry, wanted, world)).length > 0) return undefined;
+  if (hasSideEffect || (await sameMistakesIn(inquiry, mistake, world)).length > 0) return undefined;
 
   for (const check of cure.gains) if (await failureIn(check, world)) return undefined;
   return (await confirm(world, { isQuick: true })) ? { ...cure, typed, world } : undefined;

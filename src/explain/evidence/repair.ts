@@ -33,18 +33,23 @@ function leavesLine({ inquiry, account }: Verified, { kind, quotes, origin }: Bl
 }
 
 async function leavesMistake(told: Verified, blame: Blame, repaired: World): Promise<boolean> {
-  const { idea, kind, wanted = [] } = blame;
+  const { idea, kind, quotes, wanted = [] } = blame;
   if (idea ? idea.isIn(repaired) : leavesLine(told, blame, repaired)) return true;
 
-  return kind === 'line' && (await sameMistakesIn(told.inquiry, wanted, repaired)).length > 0;
+  const mistake = { wanted, lines: quotes.map(({ line }) => line) };
+  return kind === 'line' && (await sameMistakesIn(told.inquiry, mistake, repaired)).length > 0;
 }
 
 /** Unfinished work has the weaknesses of its stage, so the model counts both at this goal and at its end. */
-async function addsWeakness({ work, graded, model }: Inquiry, repaired: World): Promise<boolean> {
+async function addsWeakness({ work, graded, model, subject }: Inquiry, repaired: World): Promise<boolean> {
   const solved = await (await modelFor(work)).replay?.end();
   if (!solved) return false;
 
-  const references = new Set([graded, (await model.replay?.end()) ?? solved, solved]);
+  // A later step may take down what a latched goal has asked for.
+  const isReached = ({ lab }: World) => 'goal' in subject && Object.hasOwn(lab?.reached ?? {}, subject.goal.id);
+  const atGoal = model.replay?.played.find(({ after }) => isReached(after))?.after ?? (await model.replay?.end());
+
+  const references = new Set([graded, atGoal ?? solved, solved]);
   return (await furtherWeaknesses(repaired, ...references)).length > 0;
 }
 

@@ -168,7 +168,6 @@ export function updates({ present, wanted }: Configurations): string[] {
       return other ? resourceUpdates(own, other) : [];
     }),
     ...withWords('pcs resource defaults update', ofSection('rsc_defaults', 'meta_attributes')),
-    ...withWords('pcs resource op defaults update', ofSection('op_defaults', 'meta_attributes')),
     ...withWords('pcs property set', properties),
     ...standby,
   ];

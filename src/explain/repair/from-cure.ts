@@ -1,11 +1,14 @@
 /** A cure passes one check. A repair also removes what the mistake left behind, and catches up on what failed because of it. */
 
 import { factOf } from '../../lab/effects';
+import { resourceIn } from '../../lab/effects/fact';
+import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { Cure } from '../chain/cure';
 import { isInEffect } from '../chain/history';
 import type { Inquiry } from '../chain/inquiry';
 import type { Link } from '../chain/links';
 import { movingSteps } from '../chain/misplaced-files';
+import type { Origin } from '../chain/origin';
 import { straysOf } from '../chain/provenance';
 import { standalone } from '../edits/edit';
 import { isSamePlace } from '../edits/likeness';
@@ -71,12 +74,26 @@ export function takingBack(inquiry: Inquiry, played: PlayedLine, cure: Cure): Li
   return updates.length > 0 || !reversal ? updates : [lineOn(machine, reversal)];
 }
 
-/** An option stays in the wrong set until it is taken out of that. */
-function withoutOption({ started, after }: PlayedLine, setting = ''): Line[] {
-  const name = setting.replace(/=.*/, '=');
-  return settingSteps(after, started, [])
-    .flat()
-    .filter(({ command }) => command.includes(` ${name}`));
+/** The command that sets an option, by the start of its fact's key. */
+const SETTERS: readonly (readonly [prefix: string, command: (resource?: string) => string])[] = [
+  ['default op ', () => 'pcs resource op defaults update'],
+  ['default ', () => 'pcs resource defaults update'],
+  ['property ', () => 'pcs property set'],
+  ['meta ', (resource) => `pcs resource meta ${resource}`],
+  ['parameter ', (resource) => `pcs resource update ${resource}`],
+];
+
+/** An option under the wrong name, or in the wrong set, stays there until it is given no value. */
+function optionRemovals({ played, strays = [] }: Origin): Line[] {
+  return strays.flatMap(({ subject, key, was }) => {
+    const [prefix, setter] = SETTERS.find(([each]) => key.startsWith(each)) ?? [];
+    if (!prefix || !setter || was.now !== false) return [];
+
+    return lineOn(
+      played.line.machine,
+      `${setter(resourceIn(subject))} ${quoteIfNeeded(`${key.slice(prefix.length)}=`)}`,
+    );
+  });
 }
 
 function leftovers(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Line[] {
@@ -90,7 +107,7 @@ function leftovers(inquiry: Inquiry, cure: Cure, links: readonly Link[]): Line[]
       : [],
   );
   const options = links.flatMap(({ origin }) =>
-    origin?.kind === 'scope' ? withoutOption(origin.played, origin.thing) : [],
+    origin?.kind === 'scope' || origin?.kind === 'instead' ? optionRemovals(origin) : [],
   );
   return [...constraints, ...options, ...[...new Set(blamed)].flatMap((played) => takingBack(inquiry, played, cure))];
 }

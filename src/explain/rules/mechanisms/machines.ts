@@ -37,11 +37,13 @@ const clustered: Mechanism = ({ name }, { world }) =>
       directory === name || (entryOf(UNITS, type) ?? [type.replace(/\.service$/, '')]).includes(name),
   );
 
+const isOnVolume = (key: string, world: World) =>
+  topicOf(key) === 'file' && resourcesOf(world).some(({ directory }) => directory && isUnder(pathIn(key), directory));
+
 const outsideMount: Mechanism = ({ key, has }, { world, origin }) => {
   if (origin === 'hidden' || topicOf(key) === 'mount') return true;
 
-  const isShared = resourcesOf(world).some(({ directory }) => directory && isUnder(pathIn(key), directory));
-  return isShared && has === '' && origin !== 'unread' && origin !== 'failed';
+  return isOnVolume(key, world) && has === '' && origin !== 'unread' && origin !== 'failed';
 };
 
 /** The lines with the wanted setting in the file that the blamed line has edited, if it has tried to write that. */
@@ -68,9 +70,14 @@ const otherZone: Mechanism = ({ subject, key, wants }, { world, line }) =>
       )
     : / in \S+$/.test(key);
 
-/** Where a line has given this machine a wrong value, the other machines are beside the point. */
+/**
+ * Where a line has given this machine a wrong value, the other machines are beside the point. So they are for
+ * a label, which nobody copies, and for a file on a volume that only one of them has mounted.
+ */
 const oneNode: Mechanism = (difference, { world, origin, line }) =>
-  origin === 'elsewhere' || origin === 'misplaced' || (!line && isOnPeer(difference, world));
+  origin === 'elsewhere' ||
+  origin === 'misplaced' ||
+  (!line && isOnPeer(difference, world) && !difference.key.endsWith(' label') && !isOnVolume(difference.key, world));
 
 /** A node exports a directory to a client that no resource names. */
 const exportedByHand: Mechanism = (_, { world }) => {
