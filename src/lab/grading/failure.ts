@@ -5,7 +5,7 @@ import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { ActionFile } from '../format/schema';
 import { selectorName } from '../format/selector-name';
-import type { DerivedKind } from './promises/trials';
+import type { DerivedKind } from './promises/derived-kind';
 
 /** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
 export interface Failure {

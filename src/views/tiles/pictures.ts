@@ -5,7 +5,7 @@ import type { Fault, PowerAction, PresetName } from '../../faults/fault';
 import type { Trial } from '../../lab/format/model';
 import type { ActionFile } from '../../lab/format/schema';
 import { faultOf } from '../../lab/grading/actions';
-import type { DerivedKind } from '../../lab/grading/promises/trials';
+import type { DerivedKind } from '../../lab/grading/promises/derived-kind';
 import type { FaultPicture } from './tile-view';
 
 export const PICTURE_OF_KIND: Readonly<Record<DerivedKind | FaultKind, FaultPicture>> = {

@@ -1,7 +1,7 @@
 /** The tiles of a test before it has run. */
 
 import type { Trial } from '../../lab/format/model';
-import type { DerivedKind } from '../../lab/grading/promises/trials';
+import type { DerivedKind } from '../../lab/grading/promises/derived-kind';
 import { inBoth, type Translated } from '../../text/translated';
 import { FAULT_NAMES, NAMES } from './messages';
 import { PICTURE_OF_KIND, pictureOfTrial } from './pictures';

@@ -15,10 +15,11 @@ import type { Comparison, Failure } from '../failure';
 import { unwatched } from '../invariants';
 import { unmetGoal, unserved } from './claims';
 import { missingContent } from './content';
+import type { DerivedKind } from './derived-kind';
 import { fencedIn, unsafeFallback } from './fallbacks';
 import { MESSAGES } from './messages';
 import { selectorsOf, servicesNamed } from './services';
-import { Derivation, type DerivedKind, type DerivedTrial } from './trials';
+import { Derivation, type DerivedTrial } from './trials';
 
 export interface PassedTrial extends Pick<DerivedTrial, 'kind' | 'isPreparation' | 'downtimeMs'> {
   readonly title: Translated;

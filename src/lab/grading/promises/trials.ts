@@ -11,12 +11,12 @@ import type { Sweep } from '../../../search/plan';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { LabPromise } from '../../format/model';
-import type { PromisedFault } from '../../format/promise-schema';
 import { FAULT_NAMES } from '../../format/promise-title';
 import type { Failure } from '../failure';
 import { harmfulPair, sweepsOf } from '../timing/withstands';
 import { brokenAtRest, brokenByMove, lostGoal, lostWrites, secondHolder, unserved } from './claims';
 import { Copy } from './copy';
+import type { DerivedKind } from './derived-kind';
 import { type DerivedFault, faultKey, faultsOfKind, machinesHitBy, type SingleKind } from './faults';
 import { MESSAGES } from './messages';
 import { outagesOf, type TrialOutages } from './outages';
@@ -24,12 +24,6 @@ import { overdue, playFault } from './play';
 import { recoverFrom } from './recovery';
 import { holdersOf, leaderOf, servicesOf } from './services';
 import { afterMove, afterRestart, atLaterTime, possibleHolders, type Situation } from './situations';
-
-/**
- * Besides its faults, a promise is tried after a move and at a later time. `pairs` is the search over two faults, and
- * `fallback` the last look at the fence devices that weren't needed.
- */
-export type DerivedKind = PromisedFault | 'move' | 'rule-time' | 'pairs' | 'fallback';
 
 export interface DerivedTrial extends TrialOutages {
   readonly kind: DerivedKind;
