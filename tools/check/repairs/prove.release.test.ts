@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
 import { RELEASE } from '../../../src/kernel/release';
 import { readLab } from '../../../src/lab/format/read-lab';
+import { parseScript } from '../../../src/simulation/scripts/script';
 import { proveRepairs } from './prove';
 import { wrongAttempts } from './routes';
 
@@ -29,4 +30,28 @@ test('the proof fails for a judge that tries only the first fence device', SLOW,
 
 test("today's judge refuses that work", SLOW, async () => {
   expect(await solutionAfterSharedDevice(RELEASE)).toMatchObject({ passes: false, untold: [] });
+});
+
+/** In a lab that passes anything, and whose solution changes nothing. */
+async function judgementOf(script: string) {
+  const loaded = await labCatalogue().load('lost-uplink');
+  const lab = { ...loaded.lab, goals: [], exam: [], solutions: [] };
+  const attempt = { file: 'attempt.sh', steps: parseScript(script) };
+
+  for await (const result of proveRepairs(lab, await loaded.start(1), [attempt])) return result;
+  return expect.unreachable();
+}
+
+test('a caution excuses no scenario that fails for another reason', SLOW, async () => {
+  const { told, untold } = await judgementOf('node1# chmod 777 /var/log\nnode2# rm -f /var/www/html/index.html');
+
+  expect(told).toEqual(['worldWritable']);
+  expect(untold).toContainEqual(expect.stringContaining('HTTP error 403'));
+});
+
+test('a caution excuses the scenarios that fail for its own weakness', SLOW, async () => {
+  expect(await judgementOf('node1# pcs cluster disable node2')).toMatchObject({
+    told: ['cluster-partly-enabled'],
+    untold: [],
+  });
 });

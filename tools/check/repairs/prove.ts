@@ -15,6 +15,7 @@ import { unwatched } from '../../../src/lab/grading/invariants';
 import { furtherWeaknesses } from '../../../src/lab/grading/weaknesses/further';
 import { failedTrial } from '../../../src/lab/prover/play';
 import type { World } from '../../../src/world/world';
+import { followsFrom } from './consequences';
 import { replayOf, withCardRepairs, wrongAttempts } from './routes';
 
 interface Judgement {
@@ -46,11 +47,10 @@ async function judge(work: Replay, model: Replay): Promise<Judgement> {
   const told = further.flatMap(({ id }) => (isToldBy(cautions, id) ? id : []));
   const untold = further.flatMap(({ id, text }) => (told.includes(id) ? [] : `${id}: ${text.en}`));
 
-  // A scenario names no cause, so a worse one couldn't be told from the effect of a weakness that is already known.
-  if (further.length > 0) return { passes: true, told, untold };
+  const tested = unwatched(end);
+  for await (const regression of regressions(unwatched(solved), tested, RULESETS.current, { review: false }))
+    if (!(await followsFrom(told, regression, tested))) untold.push(regression.text.en);
 
-  for await (const { text } of regressions(unwatched(solved), unwatched(end), RULESETS.current, { review: false }))
-    untold.push(text.en);
   return { passes: true, told, untold };
 }
 
