@@ -13,6 +13,7 @@ export interface Scene {
 }
 
 const WEB = ['192.168.90.200:80'];
+const BARE_ADDRESS = ['192.168.90.200'];
 
 const AGENT = '/usr/lib/ocf/resource.d/local/stock';
 const LIAR = `printf '#!/bin/sh\\n[ "$1" = meta-data ] && cat /usr/share/stockd/meta-data.xml\\nexit 0\\n' > ${AGENT}`;
@@ -43,16 +44,16 @@ export const LABS: readonly Scene[] = [
     orders: '/srv/orders',
     slips: ['rm -f /srv/orders/*; tar -xf /root/backup.tar -C /srv/orders; sync', 'rm /srv/orders/1003.txt; sync'],
   },
-  { name: 'first-cluster', endpoints: ['192.168.90.200'] },
+  { name: 'first-cluster', endpoints: BARE_ADDRESS },
   { name: 'keepalived', endpoints: WEB },
   { name: 'multipath', endpoints: WEB },
   { name: 'grow-volume', endpoints: WEB },
   { name: 'drbd', endpoints: WEB },
   { name: 'drbd-split-brain', endpoints: WEB },
   { name: 'sbd', endpoints: WEB, resources: ['web'] },
-  { name: 'fence-levels', endpoints: WEB },
-  { name: 'ipmi-fencing', endpoints: WEB },
-  { name: 'third-vote', endpoints: WEB },
+  { name: 'fence-levels', endpoints: BARE_ADDRESS },
+  { name: 'ipmi-fencing', endpoints: BARE_ADDRESS },
+  { name: 'third-vote', endpoints: BARE_ADDRESS },
   { name: 'lost-uplink', endpoints: WEB },
   { name: 'ha-guest', endpoints: ['192.168.90.210:80'], resources: ['VirtualDomain'] },
   { name: 'pg-replication', endpoints: ['192.168.90.200:5432'] },
