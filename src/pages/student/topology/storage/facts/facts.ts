@@ -24,7 +24,7 @@ export interface Facts {
   readonly look?: { readonly machine: string; readonly command: string };
   /** The disk that it belongs to. */
   readonly disk?: string;
-  /** The area or volume that it is, or stands for. Parts with the same one are selected together. */
+  /** The area or volume that it is, or stands for. */
   readonly region?: string;
 }
 

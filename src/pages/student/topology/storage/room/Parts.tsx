@@ -107,6 +107,7 @@ export function Parts({ parts }: { parts: readonly Part[] }) {
 
   const { selectPart } = actions;
   const selected = all.get(selectedPart ?? '');
+  const isLayerSelected = view.storage.layers.some(({ id }) => id === selectedPart);
   // Two nodes that present one initiator name each have that ACL's door.
   const shown = parts.flatMap((part, at) => {
     const facts = all.get(part.id);
@@ -121,7 +122,9 @@ export function Parts({ parts }: { parts: readonly Part[] }) {
     <div className="storage-parts" role={selectPart ? 'toolbar' : 'group'} aria-label={t.storage} onKeyDown={moveFocus}>
       {shown.map(({ part, facts, key }) => {
         const label = `${facts.title}: ${facts.sentences.join(' ')}`;
-        const isRelated = selected?.region !== undefined && selected.region === facts.region;
+        // A layer points to its place on the disk, and that place to the layers.
+        const isOpposite = (part.kind === 'layer') !== isLayerSelected;
+        const isRelated = isOpposite && selected?.region !== undefined && selected.region === facts.region;
         const filled = part.kind === 'volume' && { '--filled': `${Math.round(100 * part.volume.filled)}%` };
         return (
           <Control
