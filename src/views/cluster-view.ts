@@ -99,6 +99,8 @@ export interface ResourceView {
   /** The `ip` parameter, if there is one. */
   readonly address: string | null;
   readonly isFenceDevice: boolean;
+  /** All that it does is to provide locks, volumes or mounts. */
+  readonly isStorage?: true;
   readonly promotable: boolean;
   /** How many instances of a promotable clone may be promoted at once. */
   readonly promotedMax?: number;

@@ -92,6 +92,7 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
     agent: single && resource.children[0]?.kind !== 'group' ? agentName(single.agent) : null,
     address: single ? (cluster.parameters(single, null).get('ip') ?? null) : null,
     isFenceDevice: first?.isFenceDevice ?? false,
+    ...(first && primitives.every(({ agent }) => STORAGE_AGENTS.test(agentName(agent))) && { isStorage: true }),
     promotable: resource.kind === 'clone' && resource.promotable,
     ...(resource.kind === 'clone' && resource.promotable && { promotedMax: resource.promotedMax }),
     parts: partsOf(resource),
@@ -115,6 +116,8 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
     ...(ticket && { lacksTicket: ticket.id }),
   };
 }
+
+const STORAGE_AGENTS = /:(controld|lvmlockd|LVM-activate|Filesystem)$/;
 
 function hostOf(node: Node): string | null {
   if (!isRemote(node)) return null;

@@ -123,9 +123,10 @@ explainers:
       - {value: node1# partprobe /dev/sdb, label: {ko: node1에서 partprobe, en: partprobe on node1}}
       - {value: node2# partprobe /dev/sdb, label: {ko: node2에서 partprobe, en: partprobe on node2}}
       - {value: host# virsh reboot node2, label: {ko: node2 재부팅, en: Reboot node2}}
+    prepare: |
+      node1# parted --script /dev/sdb mklabel gpt mkpart primary 0% 100%
     draws: [storage]
     play: |
-      node1# parted --script /dev/sdb mklabel gpt mkpart primary 0% 100%
       {{knob}}
       wait# 45
       node2# ls /dev/sdb1

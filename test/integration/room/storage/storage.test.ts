@@ -91,6 +91,7 @@ test('a failover hands the stack and the tag over, and moves no machine', SLOW, 
   const later = await checked(await after(world, 'node1# pcs node standby node3.example.com --wait'));
   const owners = [before, later].map((view) => piecesOf(view).parts.find((part) => part.kind === 'owner')?.name);
 
+  expect(before.resources.ha_sdc_group?.isStorage).toBe(true);
   expect(owners).toEqual(['node3', 'node2']);
   expect(stackOf(later, 'node2')).toEqual(stackOf(before, 'node3'));
   expect(stackOf(later, 'node3')).toEqual(['sdc present', 'sdc1 present', 'ha_lvm_lv_sdc unusable']);

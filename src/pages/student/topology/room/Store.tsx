@@ -27,7 +27,9 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
   const owner = entryOf(view.machines, machine);
   const isOff = owner?.power !== 'running';
   const isDamaged = Boolean(disk?.damage) || orders?.unreadable === 'damaged';
-  const isAtRisk = isDamaged || (disk && isInDanger(view, disk));
+  // The lost orders are the harm, and red marks it once.
+  const hasLosses = batches.some(({ kind }) => kind === 'lost');
+  const isAtRisk = !hasLosses && (isDamaged || (disk && isInDanger(view, disk)));
   const hasDiverged = scene.stores.some(
     (other) => other.key !== store.key && compareCopies(view, store, other) === 'diverged',
   );
@@ -60,7 +62,7 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
       title={unreadable}
       data-side={kind === 'copy' ? scene.sides.get(machine) : undefined}
     >
-      <Drum size={box} isCracked={isDamaged && !batches.some(({ kind }) => kind === 'lost')} />
+      <Drum size={box} isCracked={isDamaged && !hasLosses} />
       {name.height > 0 && (
         <div className="store-name" style={name}>
           <Fitted size={name}>{disk ? <Disk disk={disk} width={store.inside?.name.width} /> : machine}</Fitted>

@@ -5,10 +5,12 @@ import { standingFailovers } from '../aftermath';
 import { type Chip, chipsOn, isHelper, isPinned, plainId } from '../chips';
 import type { Scene } from './scene';
 
-/** Helpers, a site's spare copy of the service, and a mirror under a service, whose disks already show its roles. */
+/** Helpers, a site's spare copy of the service, and what a stack or a mirror's disks already show. */
 function isBesideThePoint({ resources, sites }: PublicView, scene: Scene, chip: Chip): boolean {
   const { isFenceDevice, lacksTicket, agent } = chip.resource;
   if (isHelper(chip)) return !(isFenceDevice && scene.hasFenceDevices);
+  if (scene.hasStacks && chip.resource.isStorage)
+    return chip.state === 'lost' || (chip.state === 'started' && chip.runningShare === 1 && chip.managed);
   if (lacksTicket && chip.machine === null)
     return sites.some(({ tickets }) => tickets.some(({ name, isGranted }) => isGranted && name === lacksTicket));
 

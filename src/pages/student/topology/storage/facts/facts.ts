@@ -77,13 +77,18 @@ function sessionFacts({ id, machine, server, iscsi, state }: SessionView, t: Fac
 
 function targetFacts(target: TargetView, t: FactMessages): Facts[] {
   const { name, server, isOpen, acls } = target;
+  const admitted = acls.flatMap(({ machines }) => machines);
   const look = { machine: server, command: `targetcli ls ${quoteIfNeeded(`/iscsi/${name}`)}` };
 
   return [
     {
       id: partId.target(target),
       title: t.target,
-      sentences: said(t.serves(server, name), isOpen && t.admitsAll),
+      sentences: said(
+        t.serves(server, name),
+        admitted.length > 0 && t.aclsFor(admitted.join(', ')),
+        isOpen && t.admitsAll,
+      ),
       look,
     },
     ...acls.map((acl) => ({

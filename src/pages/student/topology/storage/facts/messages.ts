@@ -45,6 +45,7 @@ const en = {
 
   target: 'iSCSI target',
   serves: (server: string, target: string) => `${server} serves the target ${target}.`,
+  aclsFor: (machines: string) => `It has ACLs for ${machines}.`,
   admitsAll: 'It admits initiators that have no ACL.',
   acl: 'ACL',
   admits: (name: string) => `It admits the initiator name ${name}.`,
@@ -126,6 +127,7 @@ const ko: FactMessages = {
 
   target: 'iSCSI 타깃',
   serves: (server, target) => `${server}에서 ${target} 타깃을 제공합니다.`,
+  aclsFor: (machines) => `${machines}의 ACL이 있습니다.`,
   admitsAll: 'ACL이 없는 이니시에이터도 허용합니다.',
   acl: 'ACL',
   admits: (name) => `이름이 ${name}인 이니시에이터를 허용합니다.`,

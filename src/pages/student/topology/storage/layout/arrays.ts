@@ -1,5 +1,4 @@
 /** The inside of an array: the ways from its upper edge to its disks, and the keys that guard those. */
-import type { PublicView } from '../../../../../engine/view';
 import type { Unit } from '../../layout/arrangement';
 import { type Box, centreOf, lengthOf, type Point } from '../../layout/geometry';
 import { partId } from '../facts/ids';
@@ -23,7 +22,7 @@ export interface PlacedArray extends Omit<DiskArray, 'disks'> {
 const SNAP = 11;
 const KEY = { width: 40, height: 24 } as const;
 /** From the upper edge down to the line that joins the disks. */
-const BUS = { belowDoors: 30, plain: 18 } as const;
+const BUS = { belowDoors: 30, plain: 20 } as const;
 
 /** Writes can be stopped right above such a disk, which takes room. */
 export const isGuarded = ({ isOpen, view, areas }: Disk): boolean =>
@@ -65,7 +64,7 @@ function arrivalAt(array: PlacedArray, disk: PlacedDisk, { machine, network }: C
   return array.entries.machines.get(machine) ?? centreOf(disk.box);
 }
 
-function wayTo(view: PublicView, array: PlacedArray, disk: PlacedDisk, connection: Connection): Partial<Pieces> {
+function wayTo(array: PlacedArray, disk: PlacedDisk, connection: Connection): Partial<Pieces> {
   const { machine, state } = connection;
   const flow = connection.flows.get(disk.id);
   const isAdmitted = array.targets.some(
@@ -81,11 +80,8 @@ function wayTo(view: PublicView, array: PlacedArray, disk: PlacedDisk, connectio
     array.box.top + (array.main ? BUS.plain : Math.min(BUS.belowDoors, (disk.box.top - array.box.top) / 2 + 2));
   const route = (y: number) => elbow([entryAt(array, connection), array.box.top], lane, [x, y]);
 
-  if (!flow || state !== 'up') {
-    const volumes = disk.areas.flatMap((area) => area.volumes.map(({ id }) => id));
-    const holds = view.storage.locks.some(({ holder, volume }) => holder === machine && volumes.includes(volume));
-    return { lines: [{ points: route(bottom), tone: holds && state === 'known' ? 'held' : 'known' }] };
-  }
+  if (connection.isAwaited && disk === array.main) return { lines: [{ points: route(bottom), tone: 'held' }] };
+  if (!flow || state !== 'up') return { lines: [{ points: route(bottom), tone: 'known' }] };
 
   const isBarred = disk.view.users.some((user) => user.machine === machine && user.access === 'refused');
   if (flow === 'refused' || (hasKeys && isBarred)) {
@@ -119,9 +115,9 @@ function placeKeys({ main, entries }: PlacedArray): Part[] {
   });
 }
 
-export function placeWays(view: PublicView, array: PlacedArray, connections: readonly Connection[]): Pieces {
+export function placeWays(array: PlacedArray, connections: readonly Connection[]): Pieces {
   const own = connections.filter(({ to }) => to === array.key);
-  const ways = own.flatMap((connection) => array.disks.map((disk) => wayTo(view, array, disk, connection)));
+  const ways = own.flatMap((connection) => array.disks.map((disk) => wayTo(array, disk, connection)));
   const pieces = joined(...ways, { parts: placeKeys(array) });
   return { ...pieces, lines: asBus(pieces.lines) };
 }

@@ -56,16 +56,14 @@ function plugOn(plugs: readonly Plug[], machine: string, network: string | null)
 }
 
 function optionsFor(view: PublicView, connection: Connection, plug: Plug | undefined, zone: Zone): WireOptions {
-  const { machine, to, network, state } = connection;
+  const { machine, to, network } = connection;
   const client = entryOf(view.machines, machine);
   const server = entryOf(view.machines, to);
   const isCut = client && server && network && linkBetween(view, client, server, network).state === 'cut';
 
   // Until a disk has contents, the sessions are the subject.
   const isSubject = zone.arrays.every(({ disks }) => disks.every(({ isOpen }) => !isOpen));
-  const holdsLocks = state === 'known' && view.storage.locks.some(({ holder }) => holder === machine);
   if (plug && !plug.nic.plugged) return { cut: 'start' };
-  if (holdsLocks) return { rest: 'held' };
   return { cut: isCut ? 'end' : undefined, rest: isSubject ? 'plain' : 'idle' };
 }
 

@@ -42,9 +42,19 @@ function doorsFor(nodes: readonly string[], acls: readonly Acl[], server: string
   return doors;
 }
 
+/** A network's cable carries every node's session, so one door on it stands for all the ACLs. */
+function doorsBehindSwitches(targets: readonly TargetView[], cables: readonly number[], top: number): Part[] {
+  const target = targets.find(({ acls }) => acls.length > 0);
+  if (!target) return [];
+
+  const { width, height } = DOOR.small;
+  const door = { kind: 'door', id: partId.target(target), label: '', isSpare: false } as const;
+  return cables.map((x) => ({ ...door, box: boxAround([x, top + height / 2 + 1], width, height) }));
+}
+
 /** Once a disk has contents, the doors are no longer the subject, and lose their names. */
 export function placeDoors({ key, box, entries, targets, main }: PlacedArray): Part[] {
-  if (entries.networks.size > 0) return [];
+  if (entries.networks.size > 0) return doorsBehindSwitches(targets, [...entries.networks.values()], box.top);
 
   const xs = [...entries.machines.values()];
   const room = Math.min(box.width, ...xs.slice(1).map((x, at) => x - (xs[at] ?? 0))) - GAP;

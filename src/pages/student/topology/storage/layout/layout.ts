@@ -67,7 +67,9 @@ function zoneRange({ arrays, hasSwitches, networks }: StorageScene): Range {
 function pillsRange({ resources }: PublicView, { hasServices }: Scene): Range {
   const services = Object.values(resources).filter(({ parent, isFenceDevice }) => parent === null && !isFenceDevice);
   if (!hasServices || services.length === 0) return [0, 22];
-  return [26, 2 + (PILL_LINE - 2) * clamp(services.length, 1, 3)];
+
+  const pills = services.filter(({ isStorage }) => !isStorage).length;
+  return [26, 2 + (PILL_LINE - 2) * clamp(pills, 1, 3)];
 }
 
 function arrange(view: PublicView, storage: StorageScene, size: Size) {

@@ -95,8 +95,10 @@ export function wireOf(connection: Connection, route: readonly Point[], options:
     return { lines: [{ points, tone: 'plain' }], marks: [{ kind: 'cross', at: points.at(-1) ?? [0, 0] }], parts };
   }
 
+  if (connection.isAwaited && !cut) return { lines: [{ points: route, tone: 'held' }], parts };
+
   const flow = flowOf(connection);
-  const quiet = state === 'up' || cut || rest === 'held' ? rest : 'known';
+  const quiet = state === 'up' || cut ? rest : 'known';
   const cutAt = cut && (cut === 'start' ? 4 : length - CUT - 6);
   const line: Line = { points: route, tone: flow === 'idle' || cut === 'start' ? quiet : toneOf(flow), cutAt };
   return { lines: [line], marks: marksOn(route, connection, cut), parts };

@@ -35,7 +35,7 @@ export function shelfBands(view: PublicView, { scene, arrays }: StorageScene) {
   const hasFooter = arrays.some(
     (array) => ownDevices(view, array, isAnyOpen).length > 0 || (!isAnyOpen && array.targets.length > 0),
   );
-  const hasNameplate = arrays.some(({ equipment }) => equipment?.machine);
+  const hasNameplate = arrays.some(({ equipment, targets }) => equipment?.machine || targets.length > 0);
 
   const { contents, orders } = bandRanges(view, disks);
   const approach: Range = disks.some(isGuarded) ? [54, 66] : isAnyOpen ? [32, 42] : [50, 64];
@@ -88,12 +88,16 @@ export function placeShelf(
     const contents = disks.flatMap((disk) =>
       placeContents(view, disk, bands, (machine) => array.entries.machines.get(machine)),
     );
+    const servers = [...new Set(each.targets.map(({ server }) => server))];
     const pieces = joined(
       { parts: placeDoors(array) },
-      placeWays(view, array, storage.connections),
+      placeWays(array, storage.connections),
       { parts: contents, frames: more ? [more] : [] },
       { parts: placeFooter(array, ownDevices(view, each, isAnyOpen), footer) },
-      { frames: each.equipment || each.targets.length === 0 ? [] : [{ kind: 'enclosure', name: '', box }] },
+      {
+        frames:
+          each.equipment || each.targets.length === 0 ? [] : [{ kind: 'enclosure', name: servers.join(', '), box }],
+      },
     );
 
     const padding = isBuilt ? { paddingTop: box.height - NAMEPLATE, paddingBottom: 0 } : undefined;

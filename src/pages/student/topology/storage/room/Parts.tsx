@@ -1,6 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, useMemo, useState } from 'react';
 import type { PublicView } from '../../../../../engine/view';
-import { shortened } from '../../../../../text/width';
+import { shortened, textWidth } from '../../../../../text/width';
 import { useMessages } from '../../../../messages';
 import { Control } from '../../Control';
 import { classes, useDrawing } from '../../drawing';
@@ -19,8 +19,11 @@ const FONT_SIZE = 14;
 
 function lookOf({ storage }: PublicView, part: Part): string | undefined {
   switch (part.kind) {
-    case 'layer':
-      return part.layer.state;
+    case 'layer': {
+      const { kind, machine, region, state } = part.layer;
+      const isAwaited = storage.locks.some((lock) => !lock.file && lock.holder === machine && lock.volume === region);
+      return kind === 'mount' && isAwaited ? 'held' : state;
+    }
     case 'volume': {
       const users = storage.layers.filter(
         (layer) => isUser(layer) && layer.region === part.volume.id && layer.disks.includes(part.disk),
@@ -40,6 +43,13 @@ function lookOf({ storage }: PublicView, part: Part): string | undefined {
   }
 }
 
+/** A path that is too long loses whole directories first. */
+function briefPath(path: string, width: number): string {
+  const names = path.split('/');
+  const tails = names.slice(2).map((_, at) => `…/${names.slice(at + 2).join('/')}`);
+  return [path, ...tails].find((each) => textWidth(each, FONT_SIZE) <= width) ?? names.at(-1) ?? path;
+}
+
 function Content({ part }: { part: Part }) {
   // The font is a little narrower than its estimate, which leaves room for the border.
   const name = (text: string, margin = 0, keeps?: 'end') => (
@@ -49,7 +59,7 @@ function Content({ part }: { part: Part }) {
   switch (part.kind) {
     case 'layer':
       // The end of a path or of a volume's name tells more than its start.
-      return part.isLabelled && name(part.layer.name, 2, 'end');
+      return part.isLabelled && name(briefPath(part.layer.name, part.box.width - 2), 2, 'end');
     case 'session':
       return (
         <svg className="wires" viewBox={`${part.box.left} ${part.box.top} 1 1`} aria-hidden="true">

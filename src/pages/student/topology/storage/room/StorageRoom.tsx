@@ -10,6 +10,7 @@ import { Moves } from '../../room/Moves';
 import { Plug } from '../../room/Ports';
 import { Shelf, StoreLines } from '../../room/Shelf';
 import { Sites } from '../../room/Sites';
+import { isInDanger } from '../../scene/stores';
 import { boxAround, type Pieces } from '../layout/parts';
 import { Lines, Marks } from './Lines';
 import { Parts } from './Parts';
@@ -20,6 +21,8 @@ const PLUG = 24;
 /** Every part of the picture of storage, from the back to the front. */
 export function StorageRoom({ pieces }: { pieces: Pieces }) {
   const { view, layout, scene } = useDrawing();
+  // Above the nodes there is room for the fencing or the votes. Harm to a disk leaves room for no other alarm.
+  const hasShots = view.mechanism.shots.length > 0 && !view.disks.some((disk) => isInDanger(view, disk));
   const frames = (isInFront: boolean) =>
     pieces.frames
       .filter(({ kind }) => (kind === 'switch') === isInFront)
@@ -35,7 +38,7 @@ export function StorageRoom({ pieces }: { pieces: Pieces }) {
       <Islands />
       {layout.stores.some(({ kind }) => kind === 'copy') && <StoreLines />}
       <Clients />
-      {scene.hasVotes && <IslandVotes />}
+      {scene.hasVotes && !hasShots && <IslandVotes />}
       {scene.hasLinks && <Links />}
       {layout.units.map((unit) => (
         <Machine key={unit.key} unit={unit} />
@@ -63,7 +66,7 @@ export function StorageRoom({ pieces }: { pieces: Pieces }) {
         );
       })}
       {scene.hasServices && <Moves />}
-      <Shots />
+      {hasShots && <Shots />}
       {layout.floor.height > 0 && <Floor box={layout.floor} />}
     </>
   );

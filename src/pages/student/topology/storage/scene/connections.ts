@@ -15,6 +15,8 @@ export interface Connection {
   readonly network: string | null;
   /** `refused`: a discovery or login would be turned down. */
   readonly state: SessionView['state'] | 'refused';
+  /** The others wait for the locks of its machine, which they have lost. */
+  readonly isAwaited?: boolean;
   /** For each disk that the machine has a device for. */
   readonly flows: ReadonlyMap<string, Flow>;
 }
@@ -59,6 +61,15 @@ export function connectionsOf(view: PublicView, endOf: (session: SessionView) =>
     const hasBeenRefused = loginRefusals(view).some(({ from }) => from === machine);
     const isRefused = flows.length === 0 && state !== 'up' && (hasBeenRefused || lacksAcl(view, session));
     const { id } = group.find((path) => path.session.state === state)?.session ?? session;
-    return { id, machine, to, network, state: isRefused ? 'refused' : (state ?? 'known'), flows: new Map(flows) };
+    const isAwaited = view.storage.locks.some(({ holder, file }) => holder === machine && !file);
+    return {
+      id,
+      machine,
+      to,
+      network,
+      state: isRefused ? 'refused' : (state ?? 'known'),
+      isAwaited,
+      flows: new Map(flows),
+    };
   });
 }
