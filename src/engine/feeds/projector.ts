@@ -22,6 +22,7 @@ import { NO_ROLES, type RolesView } from '../../views/role-view';
 import type { serverRolesOf } from '../../views/roles';
 import { type DeclaredService, UNCHECKED } from '../../views/service-check-view';
 import { serviceViews } from '../../views/service-views';
+import type { storageOf, storageSources } from '../../views/storage/storage';
 import { NO_STORAGE, type StorageView } from '../../views/storage/storage-view';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
@@ -62,7 +63,7 @@ export class Projector {
   #disks: readonly DiskView[] = [];
   #disksFrom: readonly unknown[] = [];
   /** Loaded with it. */
-  #storageReader: typeof import('../../views/storage/storage') | null = null;
+  #storageReader: { storageOf: typeof storageOf; storageSources: typeof storageSources } | null = null;
   #storage = NO_STORAGE;
   #storageFrom: readonly unknown[] = [];
   /** Loaded on demand, with the first database or keepalived. */
@@ -184,12 +185,12 @@ export class Projector {
     if (drivers || !this.#readDisks) {
       void this.#load(async () => {
         await drivers;
-        const [disks, storage] = await Promise.all([
+        const [disks, { storageOf, storageSources }] = await Promise.all([
           import('../../views/disks'),
           import('../../views/storage/storage'),
         ]);
         this.#readDisks = disks.disksOf;
-        this.#storageReader = storage;
+        this.#storageReader = { storageOf, storageSources };
       });
       return [];
     }

@@ -1,5 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, useMemo, useState } from 'react';
 import type { PublicView } from '../../../../../engine/view';
+import { entryOf } from '../../../../../kernel/records';
 import { shortened, textWidth } from '../../../../../text/width';
 import { useMessages } from '../../../../messages';
 import { Control } from '../../Control';
@@ -13,6 +14,7 @@ import type { Part } from '../layout/parts';
 import { isUser } from '../scene/stacks';
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+const ENDS: Readonly<Record<string, number>> = { Home: 0, End: -1 };
 /** A narrower volume has no room for its name. */
 const NAMED_FROM = 40;
 const FONT_SIZE = 14;
@@ -100,8 +102,8 @@ function Content({ part }: { part: Part }) {
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const buttons = [...event.currentTarget.querySelectorAll('button')];
   const at = buttons.indexOf(event.target as HTMLButtonElement);
-  const step = STEPS[event.key];
-  const next = step ? (at + step) % buttons.length : { Home: 0, End: -1 }[event.key];
+  const step = entryOf(STEPS, event.key);
+  const next = step ? (at + step) % buttons.length : entryOf(ENDS, event.key);
   if (next === undefined) return;
 
   event.preventDefault();
