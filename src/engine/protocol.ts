@@ -3,6 +3,7 @@ import type { Scenario } from '../analysis/stress/scenarios';
 import type { PartitionExplanation, QuorumExplanation } from '../corosync/explanation';
 import type { Note } from '../course/errata/erratum';
 import type { CautionReport } from '../explain/changes/report';
+import type { TypedCommand } from '../explain/work/line';
 import type { Fault, PowerAction } from '../faults/fault';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
@@ -66,13 +67,13 @@ export interface Requests {
   /** Answers with what was undone, or null if nothing was. */
   undo: { params: null; answer: string | null };
   /** The line that lost data, if undo may go back to before it. `blamed` is the line on a card. */
-  'loss.find': { params: { blamed: Command | null }; answer: Command | null };
+  'loss.find': { params: { blamed: Command | null }; answer: TypedCommand | null };
   /** Goes back to before that line's undo step, and answers with the step's first line. Undo then leads to the later work. */
   'loss.undo': Requests['loss.find'];
   /** How many later commands an undo to before a card's line would take back. Null if undo may not go there. */
-  'line.find': { params: { line: Command }; answer: { later: number } | null };
+  'line.find': { params: { line: TypedCommand }; answer: { later: number } | null };
   /** Goes back to before that line's undo step, as `loss.undo` does. */
-  'line.undo': { params: { line: Command }; answer: Command | null };
+  'line.undo': { params: { line: TypedCommand }; answer: Command | null };
   /** Displays a past moment, or the present if `time` is null. */
   look: { params: { branch: BranchName; time: Millis | null }; answer: null };
   /** Continues from the displayed past moment. The abandoned future becomes the other branch. */

@@ -16,7 +16,7 @@ import { verbOf } from './edits/tokens';
 import { nameOf, stepName } from './line-names';
 import { LABELS } from './messages';
 import type { Finding } from './search';
-import { isAnswer, isCommand, isWait, type Line, withSetup } from './work/line';
+import { isAnswer, isCommand, isWait, type Line, type TypedCommand, typedAt, withSetup } from './work/line';
 import type { PlayedLine, Replay } from './work/replay';
 import { saveOf } from './work/saves';
 
@@ -204,12 +204,12 @@ function reuseOf({ kind, line, word, replaced, disagreesWith }: Edit): Quote[] {
 }
 
 /** The first command from a line on that has changed something. Undo knows no others, and none once work is handed in. */
-export function undoPoint({ work, world }: Inquiry, from?: Line): Command | undefined {
+export function undoPoint({ work, world }: Inquiry, from?: Line): TypedCommand | undefined {
   if (!from || work.lab.gradeAfterRestart || world.lab?.handedIn) return undefined;
 
   const later = work.played.slice(work.lines.indexOf(from));
   const first = later.find(({ line, hasEffect }) => hasEffect && isCommand(line))?.line.source;
-  return first && { machine: first.machine, text: first.text.split('\n', 1)[0] as string };
+  return first && { ...typedAt(first), text: first.text.split('\n', 1)[0] as string };
 }
 
 export function causeOf({ edit, replay }: Finding, inquiry: Inquiry): Account {

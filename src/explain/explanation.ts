@@ -2,6 +2,7 @@ import type { Command } from '../analysis/diagnosis/cause';
 import type { ShownLine } from '../lab/grading/hint';
 import type { Translated } from '../text/translated';
 import type { Card } from './card/card';
+import type { TypedCommand } from './work/line';
 
 /** Why a check fails, as confirmed in a copy. */
 export interface Cause {
@@ -22,7 +23,7 @@ export interface Cause {
   /** What the replay typed instead, or in addition. */
   readonly corrected: readonly Command[];
   /** The first command that has to be undone if there is no repair. */
-  readonly undoBefore?: Command;
+  readonly undoBefore?: TypedCommand;
 }
 
 /** Plain data, which a worker can send and `--json` prints. */

@@ -2,6 +2,7 @@
 import type { Command } from '../../analysis/diagnosis/cause';
 import { followLabOrders } from '../../analysis/orders/lab-orders';
 import { lossNamedIn } from '../../analysis/orders/named-losses';
+import type { TypedCommand } from '../../explain/work/line';
 import { cautionsOf } from '../../lab/effects/cautions';
 import type { CautionId } from '../../lab/effects/cautions/messages';
 import { onlyLooks } from '../../views/account/fault-line';
@@ -19,7 +20,7 @@ type LostOrder = Pick<Order, 'number' | 'item' | 'loss'>;
 
 interface Loss {
   readonly checkpoint: Checkpoint;
-  readonly line: Command;
+  readonly line: TypedCommand;
   /** The first line that is undone. Pasted lines share one step. */
   readonly first: Command;
 }
@@ -84,7 +85,7 @@ function lossBy(cause: HistoryEntry | undefined, steps: readonly Step[]): Loss |
   const line = { machine: cause.machine, text: cause.facts.line.trim() };
   const step = steps.find((each) => entriesOf(each).some((entry) => entry.id === cause.id && isLine(entry, line)));
   const first = step && firstLineOf(step.checkpoint);
-  return first && { checkpoint: step.checkpoint, line, first };
+  return first && { checkpoint: step.checkpoint, line: { ...line, entryId: cause.id }, first };
 }
 
 function lossByBlamed(blamed: Command, orders: readonly LostOrder[], steps: readonly Step[]): Loss | undefined {
@@ -96,7 +97,7 @@ function lossByBlamed(blamed: Command, orders: readonly LostOrder[], steps: read
       .findLast((each) => isLine(each, blamed));
 
   const loss = lossBy(cause, steps);
-  return loss && { ...loss, line: blamed };
+  return loss && { ...loss, line: { ...blamed, entryId: loss.line.entryId } };
 }
 
 function findLoss(engine: EngineContext, blamed: Command | null): Loss | undefined {
@@ -116,7 +117,7 @@ function reachableLoss(engine: EngineContext, blamed: Command | null): Loss | un
 }
 
 /** The line that lost data, if undo may go back to before it. `blamed` is the line on a card. */
-export const lineOfLoss = (engine: EngineContext, blamed: Command | null): Promise<Command | null> =>
+export const lineOfLoss = (engine: EngineContext, blamed: Command | null): Promise<TypedCommand | null> =>
   engine.act(() => reachableLoss(engine, blamed)?.line ?? null);
 
 /** Goes back to before that line's step, and returns the step's first line. The later work becomes an undo step. */

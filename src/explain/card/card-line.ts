@@ -3,7 +3,7 @@ import type { ShownLine } from '../../lab/grading/hint';
 import { fileOf } from '../chain/history';
 import type { Inquiry } from '../chain/inquiry';
 import { fileIn, linesAdded } from '../work/files';
-import { asTyped } from '../work/line';
+import { asTyped, typedAt } from '../work/line';
 import { saveOf } from '../work/saves';
 import type { Quote } from './blame';
 import type { CardLine } from './card';
@@ -16,7 +16,7 @@ export function shown({ line, word }: Quote): ShownLine {
   // The shell may have split the line where the student didn't mean it to.
   const isPart = machine === source.machine && typed.includes(asTyped(line));
   const text = isWhole || isPart ? typed : asTyped(line);
-  const entered = { machine: source.machine, text: source.text };
+  const entered = typedAt(source);
   return { machine, text, number: source.number, entered, ...(word && text.includes(word) && { word }) };
 }
 

@@ -1,5 +1,6 @@
 import type { Command } from '../../analysis/diagnosis/cause';
 import type { Translated } from '../../text/translated';
+import type { TypedCommand } from '../work/line';
 
 /** One line that the student typed: a command, or a line of a file that they wrote. */
 export interface CardLine {
@@ -12,7 +13,7 @@ export interface CardLine {
   /** The command's number in the script, or its position in the session. */
   readonly number: number;
   /** All that was entered with it, and where: this is what its terminal shows. */
-  readonly entered: Command;
+  readonly entered: TypedCommand;
   /** It destroyed the last copy of data that the goal asks for. */
   readonly losesData?: true;
 }
@@ -22,7 +23,7 @@ export interface CardRepair {
   readonly text: Translated;
   readonly commands: readonly Command[];
   /** The text says to undo to before this line. */
-  readonly undoBefore?: Command;
+  readonly undoBefore?: TypedCommand;
 }
 
 /** One cause of a failure, as plain data, in the order in which it is shown. Texts mark code with backticks. */

@@ -1,15 +1,25 @@
+import type { Command } from '../../analysis/diagnosis/cause';
 import { isDirective } from '../../simulation/scripts/script';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 
+/** One use of a command, which may have been typed several times. */
+export interface TypedCommand extends Command {
+  /** Its entry in the world's history. Only what was typed at a session's shell prompt has one. */
+  readonly entryId?: number;
+}
+
 /** What the student entered at one prompt. */
-export interface Source {
+export interface Source extends TypedCommand {
   /** The line of a script, or the position among the entries of a session. From 1. */
   readonly number: number;
-  /** Where it was entered. */
-  readonly machine: string;
-  readonly text: string;
 }
+
+export const typedAt = ({ machine, text, entryId }: Source): TypedCommand => ({
+  machine,
+  text,
+  ...(entryId !== undefined && { entryId }),
+});
 
 /**
  * One step of the student's work, which runs in a shell of its own: a command on one machine, an editor's save, a line

@@ -139,7 +139,10 @@ export class WorkRecorder {
     if (name !== undefined) this.#assignments.set(shell, assignments.set(name, command));
     entry.isReplaced = name !== undefined || entry.files !== undefined;
     const typed = shell.world.history.at(-1);
-    if (typed) this.#typed.set(typed.id, entry);
+    if (typed) {
+      this.#typed.set(typed.id, entry);
+      entry.line = { ...entry.line, source: { ...entry.line.source, entryId: typed.id } };
+    }
 
     const { device } = entry;
     if (device)

@@ -33,7 +33,7 @@ test('the goal and the way back name the line that chose the victim, and undo re
     .poll(tick, SLOW)
     .toMatchObject({ kind: 'undone', machine: DISCARD.machine, line: DISCARD.text, losesData: true });
 
-  for (const blamed of [null, DISCARD, CONNECT]) expect(await lineOfLoss(engine, blamed)).toEqual(DISCARD);
+  for (const blamed of [null, DISCARD, CONNECT]) expect(await lineOfLoss(engine, blamed)).toMatchObject(DISCARD);
 
   expect(await undoLoss(engine, DISCARD)).toEqual(DISCARD);
   expect(await type('node2', 'ls /root/later\r')).toContain('No such file');
@@ -46,5 +46,5 @@ test('the goal and the way back name the line that chose the victim, and undo re
 
   await engine.undo();
   expect(await type('node2', 'ls /root/later\r')).not.toContain('No such file');
-  expect(await lineOfLoss(engine, DISCARD)).toEqual(DISCARD);
+  expect(await lineOfLoss(engine, DISCARD)).toMatchObject(DISCARD);
 });

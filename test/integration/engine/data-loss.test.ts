@@ -22,7 +22,7 @@ test('only a destructive line leads back, and undo then returns to the later wor
 
   await engine.undo();
   expect(await files()).toContain('later');
-  expect(await lineOfLoss(engine, OVERWRITE)).toEqual(OVERWRITE);
+  expect(await lineOfLoss(engine, OVERWRITE)).toMatchObject(OVERWRITE);
 });
 
 test('a harmless line is not blamed for another line of its paste', async () => {
@@ -59,7 +59,7 @@ test('the line that lost orders is named within its paste, and the whole paste i
   await type('node2', `${DISCONNECT}; drbdadm connect r0; sleep 20\r`);
   await breaks('orders');
 
-  expect(await lineOfLoss(engine, HARMLESS)).toEqual({ machine: 'node1', text: DISCARD });
+  expect(await lineOfLoss(engine, HARMLESS)).toMatchObject({ machine: 'node1', text: DISCARD });
   expect(await undoLoss(engine, null)).toEqual(HARMLESS);
 });
 

@@ -95,12 +95,13 @@ test.each([
 });
 
 test('a card that says to undo has the button, and tells what it takes back', async () => {
-  const repair = { text: both('Undo to before it.'), commands: [], undoBefore: DISCARD };
+  const undoBefore = { ...DISCARD, entryId: 12 };
+  const repair = { text: both('Undo to before it.'), commands: [], undoBefore };
   await show({ ...CARD, repair }, { showsRepair: true });
   expect(screen.getByRole('article')).toHaveTextContent('This also takes back 4 other commands.');
 
   await userEvent.click(screen.getByRole('button', { name: 'Go back to before this line' }));
-  expect(ask).toHaveBeenCalledWith('line.undo', { line: DISCARD });
+  expect(ask).toHaveBeenCalledWith('line.undo', { line: undoBefore });
 });
 
 test('going back over a paste names its first line', async () => {

@@ -1,20 +1,21 @@
 import { useEffect, useState } from 'react';
 import type { Command } from '../../../../analysis/diagnosis/cause';
+import type { TypedCommand } from '../../../../explain/work/line';
 import { showError } from '../../../shared/state/actions';
 import { engine } from '../../../shared/state/engine';
 
 export interface WayBack {
-  readonly line: Command;
+  readonly line: TypedCommand;
   /** How many other commands it takes back. */
   readonly later: number;
-  /** The engine has traced lost data to the line, and knows its step even if it was typed twice. */
+  /** The engine has traced lost data to the line. */
   readonly isLoss: boolean;
 }
 
 export const isSameCommand = (one: Command, other?: Command): boolean =>
   one.machine === other?.machine && one.text === other.text;
 
-async function findWayBack(blamed: Command | null, advised: Command | null): Promise<WayBack | null> {
+async function findWayBack(blamed: Command | null, advised: TypedCommand | null): Promise<WayBack | null> {
   const loss = await engine().ask('loss.find', { blamed });
   const line = loss ?? advised;
   const found = line && (await engine().ask('line.find', { line }));
@@ -25,14 +26,15 @@ async function findWayBack(blamed: Command | null, advised: Command | null): Pro
 const commandOf = (machine?: string, text?: string) => (machine && text ? { machine, text } : null);
 
 /** The way to before the line that lost data, or else the one that a card has `advised` to undo. `blamed` is its own line. */
-export function useWayBack(blamed?: Command, advised?: Command): [way: WayBack | null, forget: () => void] {
+export function useWayBack(blamed?: Command, advised?: TypedCommand): [way: WayBack | null, forget: () => void] {
   const [way, setWay] = useState<WayBack | null>(null);
   const { machine, text } = blamed ?? {};
-  const { machine: advisedMachine, text: advisedText } = advised ?? {};
+  const { machine: advisedMachine, text: advisedText, entryId } = advised ?? {};
 
   useEffect(() => {
     let isWanted = true;
-    findWayBack(commandOf(machine, text), commandOf(advisedMachine, advisedText)).then(
+    const line = commandOf(advisedMachine, advisedText);
+    findWayBack(commandOf(machine, text), line && { ...line, entryId }).then(
       (found) => isWanted && setWay(found),
       showError,
     );
@@ -40,7 +42,7 @@ export function useWayBack(blamed?: Command, advised?: Command): [way: WayBack |
     return () => {
       isWanted = false;
     };
-  }, [machine, text, advisedMachine, advisedText]);
+  }, [machine, text, advisedMachine, advisedText, entryId]);
 
   return [way, () => setWay(null)];
 }
