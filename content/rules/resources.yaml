@@ -273,7 +273,7 @@ alert:
   - key: alert *
     has: ""
     command: ""
-    ko: 알림은 모든 수신자에게 `path`에 적힌 에이전트 하나만 실행합니다. 다른 에이전트에는 알림이 따로 필요합니다.
+    ko: 알림은 수신자가 여럿이어도 `path`의 에이전트 하나만 실행합니다. 다른 에이전트에는 알림이 따로 필요합니다.
     en: An alert runs only the agent in its `path`, for all its recipients. Another agent needs an alert of its own.
 
   - key: alert *

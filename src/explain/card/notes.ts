@@ -46,7 +46,7 @@ export const NOTES = {
   },
   leftover: { ko: '첫째 줄로 만든 것이 그대로 남아 있습니다.', en: 'What the first line made is still there.' },
   unused: (name: string) => ({
-    ko: `\`${name}\` 항목을 만들었지만, 그것을 쓴 명령이 없습니다.`,
+    ko: `\`${name}\` 항목을 만들었지만 이후 어느 명령에서도 사용하지 않았습니다.`,
     en: `You created \`${name}\`, but no later command uses it.`,
   }),
 
