@@ -13,7 +13,7 @@ import { historyOf } from './chain/history';
 import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
 import { causeWithoutCure } from './chain/obstacles';
 import { confirmationIn } from './confirmation';
-import { isSoundRepair } from './evidence/repair';
+import { isSoundCorrection, isSoundRepair, isSoundStep } from './evidence/repair';
 import { type Verified, verify } from './evidence/verify';
 import type { Explanation } from './explanation';
 import { answerTo, chainOf } from './find-answer';
@@ -21,6 +21,7 @@ import { modelFor } from './model/model';
 import { withoutOtherFaults } from './other-faults';
 import { withCleanup } from './repair/cleanup';
 import type { Repair } from './repair/repair';
+import { remedyOf } from './report';
 import { failureIn, holdsEntirely, type Standing, type Subject, standingOf } from './subject';
 import { cameToRest, type Replay } from './work/replay';
 
@@ -173,6 +174,20 @@ function unrepaired(found: Explanation): Explanation {
   return { ...explanation, cards: withRepairs(explanation, []) };
 }
 
+/** Whether the commands that the cards would offer have their evidence. */
+async function isSound(
+  inquiry: Inquiry,
+  { explanation, told, repaired }: Proposal,
+  { cured }: Answer,
+): Promise<boolean> {
+  const { commands } = remedyOf(explanation);
+  if (commands.length === 0) return true;
+
+  // A step of a lab that is still in progress has no mistake to remove.
+  if (explanation.cause?.kind === 'next' && !isMeantAsFinished(inquiry)) return isSoundStep(inquiry, commands);
+  return repaired ? isSoundRepair(told, repaired) : isSoundCorrection(inquiry, cured);
+}
+
 /** The only way by which a repair gets onto a card. Each of `answers` is asked for only if those before it are unsound. */
 async function withSoundRepair(
   inquiry: Inquiry,
@@ -182,16 +197,14 @@ async function withSoundRepair(
   answers: readonly (() => Promise<Answer | null>)[],
 ): Promise<Explanation> {
   const room = CARDS_MAX - found.cards.length;
-  // A step of a lab that is still in progress is no repair, and the later steps deal with what it leaves open.
-  const isNextStep = found.cause?.kind === 'next' && !isMeantAsFinished(inquiry);
 
   for (const find of answers) {
     const answer = await find();
     if (!answer) break;
 
     const start: Proposal = { explanation: found, told: [verified] };
-    const { explanation, told, repaired } = await proposedRepair(inquiry, question, answer, start, room);
-    if (isNextStep || !repaired || (await isSoundRepair(told, repaired))) return explanation;
+    const proposal = await proposedRepair(inquiry, question, answer, start, room);
+    if (await isSound(inquiry, proposal, answer)) return proposal.explanation;
   }
 
   // Typed after an undo, the corrected commands would be the same repair.

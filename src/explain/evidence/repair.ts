@@ -1,14 +1,19 @@
 /** Passing the check is not enough for a repair. A student types it on top of the mistake, and believes the pass. */
+import type { Command } from '../../analysis/diagnosis/cause';
 import { effectsBetween } from '../../lab/effects';
 import { resourceIn } from '../../lab/effects/fact';
-import { furtherWeaknesses } from '../../lab/grading/weaknesses/further';
+import { type FurtherWeakness, furtherWeaknesses } from '../../lab/grading/weaknesses/further';
 import type { World } from '../../world/world';
 import type { Blame } from '../card/blame';
 import { effectsOf, idOf } from '../chain/history';
 import type { Inquiry } from '../chain/inquiry';
 import { straysOf } from '../chain/provenance';
 import { sameMistakesIn } from '../chain/same-mistake';
+import { standalone } from '../edits/edit';
 import { modelFor } from '../model/model';
+import { lineOn, typeLines } from '../repair/typing';
+import type { Line } from '../work/line';
+import { cameToRest } from '../work/replay';
 import type { Verified } from './verify';
 
 /** These lines were right, but typed at the wrong time or place. To type them again corrects them. */
@@ -41,16 +46,43 @@ async function leavesMistake(told: Verified, blame: Blame, repaired: World): Pro
 }
 
 /** Unfinished work has the weaknesses of its stage, so the model counts both at this goal and at its end. */
-async function addsWeakness({ work, graded, model, subject }: Inquiry, repaired: World): Promise<boolean> {
+async function weaknessesAddedIn(inquiry: Inquiry, repaired: World): Promise<FurtherWeakness[]> {
+  const { work, graded, model, subject, beforeExperiment } = inquiry;
+  await beforeExperiment();
+
+  // Most repairs add nothing, which is known without playing the whole solution.
+  if ((await furtherWeaknesses(repaired, graded)).length === 0) return [];
+
   const solved = await (await modelFor(work)).replay?.end();
-  if (!solved) return false;
+  if (!solved) return [];
 
   // A later step may take down what a latched goal has asked for.
   const isReached = ({ lab }: World) => 'goal' in subject && Object.hasOwn(lab?.reached ?? {}, subject.goal.id);
   const atGoal = model.replay?.played.find(({ after }) => isReached(after))?.after ?? (await model.replay?.end());
 
   const references = new Set([graded, atGoal ?? solved, solved]);
-  return (await furtherWeaknesses(repaired, ...references)).length > 0;
+  return furtherWeaknesses(repaired, ...references);
+}
+
+/** `corrected` is the copy in which the work was replayed with the commands that the card offers after an undo. */
+export const isSoundCorrection = async (inquiry: Inquiry, corrected: World): Promise<boolean> =>
+  (await weaknessesAddedIn(inquiry, corrected)).length === 0;
+
+/** A step of unfinished work may leave a weakness open, but only one that the model's later steps remove. */
+export async function isSoundStep(inquiry: Inquiry, commands: readonly Command[]): Promise<boolean> {
+  const { work, world, model } = inquiry;
+  const step = commands.map(({ machine, text }) => lineOn(machine, text));
+  if (step.every((line) => model.vouchesFor(line))) return true;
+
+  const addedBy = async (lines: readonly Line[]) => {
+    const typed = await typeLines(work.lab, world, lines);
+    return weaknessesAddedIn(inquiry, await cameToRest(work.lab, typed.at(-1)?.world ?? world));
+  };
+  const added = await addedBy(step);
+  if (added.length === 0) return true;
+
+  const left = await addedBy([...step, ...model.nearest.missing.map(standalone)]);
+  return !left.some(({ id }) => added.some((each) => each.id === id));
 }
 
 /** `told` has the causes on the cards, and `repaired` is the copy in which all their repairs were typed. */
@@ -58,7 +90,5 @@ export async function isSoundRepair(told: readonly [Verified, ...Verified[]], re
   for (const each of told)
     for (const blame of each.blames) if (await leavesMistake(each, blame, repaired)) return false;
 
-  const [{ inquiry }] = told;
-  await inquiry.beforeExperiment();
-  return !(await addsWeakness(inquiry, repaired));
+  return (await weaknessesAddedIn(told[0].inquiry, repaired)).length === 0;
 }
