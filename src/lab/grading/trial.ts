@@ -15,7 +15,7 @@ import { unwatched } from './invariants';
 import { referredResource, withMachines } from './machine-references';
 import { gradedMoments, keepMoment } from './moments';
 import { restorePrograms } from './packaged-programs';
-import type { PassedTrial } from './promises';
+import type { PassedTrial } from './promises/passed-trial';
 import { watchCommand } from './watch-command';
 
 export interface TrialResult {

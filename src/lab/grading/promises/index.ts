@@ -18,14 +18,9 @@ import { missingContent } from './content';
 import type { DerivedKind } from './derived-kind';
 import { fencedIn, unsafeFallback } from './fallbacks';
 import { MESSAGES } from './messages';
+import { type PassedTrial, passedTrial } from './passed-trial';
 import { selectorsOf, servicesNamed } from './services';
 import { Derivation, type DerivedTrial } from './trials';
-
-export interface PassedTrial extends Pick<DerivedTrial, 'kind' | 'isPreparation' | 'downtimeMs'> {
-  readonly title: Translated;
-  /** Only if its outage is the longest of its kind so far, in whole seconds. Worlds are costly to send and to keep. */
-  readonly moments?: DerivedTrial['moments'];
-}
 
 /** Awaited now and then, and with each derived trial that has passed. What it throws ends the test. */
 export type TrialProgress = (tried?: PassedTrial) => void | Promise<void>;
@@ -73,17 +68,6 @@ async function broken(
     ...(lost ? [MESSAGES.lostInRestart, lost.reason] : []),
   );
   return { isWorse: true, isUnjudged, detail, scenario, derivedKind: kind, lostWrites, moments };
-}
-
-/** `longest` has the longest outage of each kind so far, and is updated. */
-function passedTrial(trial: DerivedTrial, longest: Map<DerivedKind, number>): PassedTrial {
-  const { kind, isPreparation, steps, downtimeMs, moments } = trial;
-  const passed = { kind, isPreparation, downtimeMs, title: MESSAGES.sequence(steps) };
-  const seconds = Math.round((downtimeMs ?? 0) / 1000);
-  if (isPreparation || seconds <= (longest.get(kind) ?? -1)) return passed;
-
-  longest.set(kind, seconds);
-  return { ...passed, moments };
 }
 
 /** Stops at the first trial that fails. With `explains`, that trial's copy is diagnosed. */
