@@ -30,3 +30,17 @@ test('the goal that a test found open stays in the result until it is met', () =
   rerender(labWith(['devices', 'delay'], true));
   expect(result.current).toBe('saved');
 });
+
+test('an extended goal that is met after a pass counts at once', () => {
+  const passed = { state: 'done', result: { passed: true, faults: [] } } as const;
+  const withExtendedGoal = (lab: LabView): LabView => ({
+    ...lab,
+    goals: lab.goals.map((goal) => (goal.id === 'saved' ? { ...goal, level: 'extended' } : goal)),
+  });
+  const { result, rerender } = renderHook((lab) => useTestedLab(withExtendedGoal(lab), passed).verdicts, {
+    initialProps: labWith(['devices', 'delay'], false),
+  });
+
+  rerender(labWith(GOALS, true));
+  expect(result.current.map(({ verdict }) => verdict)).toEqual(['met', 'met', 'met']);
+});

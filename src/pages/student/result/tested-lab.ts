@@ -18,10 +18,11 @@ export function useTestedLab(lab: LabView, test: Session['exam']): LabView {
 
   if (isCurrent || !tested.current || test?.state !== 'done' || lab.isOver) return lab;
 
-  // Once the goal that was open is met, its explanation has done its job.
-  const [open] = openRequirements(tested.current);
-  if (lab.verdicts.some(({ goal, verdict }) => goal === open?.id && verdict === 'met')) return lab;
-
+  // Once the goal that was open is met, its explanation has done its job. If none was, any further goal adds points.
   const { verdicts, ticks } = tested.current;
+  const [open] = openRequirements(tested.current);
+  const awaited = open ? [open.id] : verdicts.filter(({ verdict }) => verdict === 'unmet').map(({ goal }) => goal);
+  if (lab.verdicts.some(({ goal, verdict }) => awaited.includes(goal) && verdict === 'met')) return lab;
+
   return { ...lab, verdicts, ticks };
 }
