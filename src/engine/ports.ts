@@ -17,6 +17,7 @@ import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
 import type { EditorText } from '../simulation/editor-texts';
 import type { Language, Translated } from '../text/translated';
+import type { Account } from '../views/account/account-view';
 import type { TestTile } from '../views/tiles/tile-view';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
@@ -130,6 +131,13 @@ export interface ExamFault extends TrialResult {
   readonly tried?: readonly Translated[];
 }
 
+export interface EarlierDowntime {
+  readonly id: string;
+  readonly downtime: Downtime;
+  /** Results stored by release 1.0 lack it. */
+  readonly account?: Pick<Account, 'harms'>;
+}
+
 export interface ExamResult {
   readonly passed: boolean;
   readonly faults: readonly ExamFault[];
@@ -138,7 +146,7 @@ export interface ExamResult {
   /** Absent if no trial ran, and in results stored before release 1.4. */
   readonly tiles?: readonly TestTile[];
   /** Those releases stored this instead, for a pass. */
-  readonly downtimes?: readonly { readonly id: string; readonly downtime: Downtime }[];
+  readonly downtimes?: readonly EarlierDowntime[];
   /** Which work was tested: see `workStamp`. Results stored by release 1.0 lack it. */
   readonly work?: string;
   /** What the test's copy lacked. It isn't stored, because a reload ends that work too. */

@@ -5,6 +5,7 @@ import { Engine } from '../engine';
 import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
+import { authorOutage } from '../playback/author-trials';
 import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 import { handIn } from './hand-in';
@@ -30,4 +31,8 @@ test('a test that was passed by handing in has its tiles', { timeout: 600_000 },
 
   expect(engine.persistence.exam?.passed).toBe(true);
   expect(engine.persistence.exam?.tiles?.[0]).toMatchObject({ id: 'failover', picture: 'power', state: 'passed' });
+
+  // An earlier release stored no tiles.
+  engine.persistence.setExam({ passed: true, faults: engine.persistence.exam?.faults ?? [] });
+  expect(await authorOutage(engine, 'failover')).toBeGreaterThan(0);
 });

@@ -14,13 +14,20 @@ export async function authorOutage(engine: Engine, id: string): Promise<number |
   const registry = await engine.labSession.catalogue.registry?.();
   if (!registry || open === null) return null;
   const lab = (await registry.catalogue.load(open)).variantFor(world);
-  const trial = engine.persistence.exam?.tiles?.find((tile) => tile.id === id)?.played;
+
+  // In an earlier release's result, a tile stands for a whole trial.
+  const stored = engine.persistence.exam?.tiles;
+  const trial = stored ? stored.find((tile) => tile.id === id)?.played : id;
+  if (trial === undefined) return null;
+
   if (!solved.has(lab)) solved.set(lab, solve(engine, open, lab, world.lab?.seed));
   const end = await solved.get(lab);
-  if (trial === undefined || !end) return null;
+  if (!end) return null;
 
   const { tiles } = await boardOfTrial(lab, trial, end);
-  return tiles.find((tile) => tile.id === id)?.outageMs ?? null;
+  const outages = tiles.filter((tile) => !stored || tile.id === id).flatMap(({ outageMs }) => outageMs ?? []);
+
+  return outages.length > 0 ? Math.max(...outages) : null;
 }
 
 async function solve(engine: Engine, id: string, lab: Lab, seed: number | undefined): Promise<World | null> {

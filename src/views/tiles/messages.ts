@@ -38,7 +38,7 @@ export const NAMES = {
   checks: (count: number): Translated => ({ ko: `검사 ${count}개`, en: `${count} checks` }),
 };
 
-export const HARM_OUTCOMES: Readonly<Record<Harm['kind'], Translated>> = {
+const HARM_OUTCOMES: Readonly<Record<Harm['kind'], Translated>> = {
   'lost-writes': { ko: '쓰기 유실', en: 'writes lost' },
   stranded: { ko: '커밋 유실', en: 'commits lost' },
   diverged: { ko: '사본 불일치', en: 'copies diverged' },
@@ -73,9 +73,12 @@ export const OUTCOMES = {
   checkFailed: { ko: '조건 불충족', en: 'a check failed' },
   nothingFound: { ko: '발견된 문제 없음', en: 'nothing found' },
   weakness: { ko: '약점 발견', en: 'a weakness found' },
-  worse: { ko: '전보다 나빠짐', en: 'worse than before' },
+  worse: { ko: '정상일 때보다 나쁨', en: 'worse than when healthy' },
   unaimed: { ko: '시도할 수 없음', en: 'couldn’t be tried' },
   unjudged: { ko: '판정하지 못함', en: 'not judged' },
   untried: { ko: '시도하지 않음', en: 'not tried' },
   unfinished: { ko: '일부만 시도함', en: 'only partly tried' },
 };
+
+export const harmOutcome = ({ kind, count }: Harm): Translated =>
+  kind === 'lost-writes' && count ? OUTCOMES.lostWrites(count) : HARM_OUTCOMES[kind];

@@ -8,7 +8,7 @@ import type { World } from '../../world/world';
 import { type Account, downtimeAt } from '../account/account-view';
 import { accountOfRun } from '../account/accounts';
 import { isDown } from '../fencings';
-import { HARM_OUTCOMES, OUTCOMES } from './messages';
+import { harmOutcome, OUTCOMES } from './messages';
 import { hasUnseenFaults } from './pictures';
 import type { FaultPicture, TestTile } from './tile-view';
 
@@ -27,8 +27,7 @@ const secondsOf = (ms: number) => Math.round(ms / 1000);
 export const downtimeIn = (moments: Moments): Downtime | null => downtimeAt(accountOfRun(moments), endOf(moments).now);
 
 function harmOf({ harms: [worst], misses }: Account): Translated | undefined {
-  if (worst)
-    return worst.kind === 'lost-writes' && worst.count ? OUTCOMES.lostWrites(worst.count) : HARM_OUTCOMES[worst.kind];
+  if (worst) return harmOutcome(worst);
   return misses.some(({ victim }) => victim) ? OUTCOMES.wrongMachine : undefined;
 }
 
