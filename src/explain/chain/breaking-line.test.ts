@@ -10,7 +10,7 @@ test('a broken guard names the line that broke it, and not an earlier one that i
   const always = "['node1', 'node2'].exists(n, file(n, '/etc/hosts') != '')";
   const guard = { guard: true, checks: [{ always, otherwise: 'Both files were gone.' }] };
   const lab = tinyLab([guard], { world: 'bare', machines: ['node1', 'node2'] });
-  const script = 'node1# rm -f /etc/hosts\nnode2# rm -f /etc/hosts\nnode2# sleep 5\nnode2# hostname > /etc/hosts\n';
+  const script = 'node1# rm -f /etc/hosts\nnode2# rm -f /etc/hosts\nnode2# sleep 5\nnode2# hostname >> /etc/hosts\n';
   const work = await Replay.of(lab, workOfScript(await labWorld(lab, 1, async () => lab), parseScript(script)));
 
   expect((await explain(work, { goal: 'g0' }))?.cause).toMatchObject({
