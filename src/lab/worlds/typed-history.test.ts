@@ -60,6 +60,13 @@ test('a result of 1.3.0 may have recalled those lines, so its start keeps them',
   for (const line of ['secret-1', 'secret-2', 'secret-3']) expect(screen).toContain(line);
 });
 
+test("a set-up script may still remove the author's history itself", async () => {
+  const before = 'node1# rm /root/.bash_history /root/.targetcli/history.txt\n';
+  const start = await startOf({ 'start.json': JSON.stringify(authored), 'before.sh': before }, 'start.json');
+
+  expect((await session(start, 'node1', 'ls .bash_history')).screen).toContain('No such file');
+});
+
 test('a set-up script leaves no history, apart from one that it writes on purpose', async () => {
   const before = `node1# ${INSTALL}; useradd kim; true secret-1
 kim@node1$ true secret-2
