@@ -67,7 +67,7 @@ text:
 
       - **미러링되지 않는 디스크를 씁니다.** DRBD, MD, 스토리지 자체의 미러가 갈라지면 노드마다 다른 사본을 읽어 메시지를 놓칩니다.
       - **`/dev/disk/by-id` 아래의 이름을 씁니다.** `/dev/vdc`는 재부팅한 뒤에 다른 디스크를 가리킬 수 있습니다.
-      - **워치독을 시험합니다.** sbd를 켜기 전에 각 노드에서 `pcs stonith sbd watchdog test`를 실행하면 그 노드가 리셋되어야 합니다. `softdog`은 감시 대상인 커널 안에서 동작하므로 하드웨어 워치독이 없을 때만 씁니다.
+      - **워치독을 시험합니다.** sbd를 켜기 전에 한 노드씩 `pcs stonith sbd watchdog test`를 실행합니다. 그 노드가 종료 절차 없이 리셋되어야 정상이므로, 먼저 그 노드의 클러스터를 중지하십시오. `softdog`은 감시 대상인 커널 안에서 동작하므로 하드웨어 워치독이 없을 때만 씁니다.
       - **타임아웃을 스토리지에 맞춥니다.** iSCSI나 멀티패스에서는 워치독 타임아웃이 경로 장애를 감지하는 시간보다 길어야 합니다. 그만큼 `msgwait`도 늘어나므로 `stonith-timeout`은 그보다 넉넉히 길게 잡습니다. 그렇지 않으면 펜싱이 끝나기 전에 실패로 처리됩니다.
       - **systemd가 기다리게 합니다.** `SBD_DELAY_START`가 유닛의 `TimeoutStartSec`(기본값 90초)을 넘으면 sbd가 실패하고 Pacemaker도 시작되지 않습니다.
 
@@ -87,7 +87,7 @@ text:
 
       - **Use a disk that isn't mirrored,** by DRBD, MD or the array. If a mirror splits, each node reads its own copy, and misses the message.
       - **Use its name under `/dev/disk/by-id`.** After a reboot, `/dev/vdc` may be another disk.
-      - **Test the watchdog.** Before you enable sbd, run `pcs stonith sbd watchdog test` on each node: it must reset that node. `softdog` runs in the kernel that it watches, so use it only if there is no hardware watchdog.
+      - **Test the watchdog.** Before you enable sbd, run `pcs stonith sbd watchdog test` on one node at a time. It must reset the node without a shutdown, so stop the cluster there first. `softdog` runs in the kernel that it watches, so use it only if there is no hardware watchdog.
       - **Fit the timeouts to the storage.** On iSCSI or multipath, the watchdog's timeout must outlast the detection of a failed path. `msgwait` grows with it, so keep `stonith-timeout` well above that, or fencing times out before it is done.
       - **Let systemd wait.** If `SBD_DELAY_START` exceeds the unit's `TimeoutStartSec`, 90 seconds by default, sbd fails and Pacemaker doesn't start.
 
