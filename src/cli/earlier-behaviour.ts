@@ -5,28 +5,15 @@ import { bytesOf, type LabFiles } from '../lab/format/files';
 import { gradingDefinition } from '../lab/format/revision';
 import { keptBehaviours } from '../simulation/migration/kept-behaviours';
 import { parseWorld } from '../simulation/saved-world';
-import type { Catalog, Language } from '../text/translated';
+import type { Language } from '../text/translated';
 import type { World } from '../world/world';
-
-const en = {
-  keeps: (file: string) => `${file} keeps behaviour of an earlier release:`,
-  addFlag: 'Add --current-behaviour to run it like a new world.',
-  saveAgain: 'To drop it, save the file again with quorate run --current-behaviour --save.',
-};
-
-const ko: typeof en = {
-  keeps: (file) => `${file}에는 이전 릴리스의 동작이 남아 있습니다.`,
-  addFlag: '현재 동작을 사용하려면 --current-behaviour 옵션을 추가하십시오.',
-  saveAgain: '현재 동작을 사용하려면 quorate run --current-behaviour --save 명령으로 파일을 다시 저장하십시오.',
-};
-
-const messages: Catalog<typeof en> = { en, ko };
+import { earlierMessages } from './earlier-messages';
 
 function report(file: string, world: World, language: Language, advice: 'addFlag' | 'saveAgain'): void {
   const kept = keptBehaviours(world).map(({ text }) => `- ${text[language]}`);
   if (kept.length === 0) return;
 
-  const t = messages[language];
+  const t = earlierMessages[language];
   for (const line of [t.keeps(file), ...kept, t[advice]]) process.stderr.write(`quorate: ${line}\n`);
 }
 
