@@ -71,13 +71,15 @@ export class GradeRecords {
     if (!latest) return submission;
 
     const standing = records.filter((record) => stillStands(record.basis.withdrawn, basis.withdrawn));
-    const outcome = withEarlierGrades(latest, standing, basis);
+    const isGradedByOwn = standing.some(({ verified, release }) => verified && release === submission.label?.release);
+    const best = withEarlierGrades(latest, standing, basis);
+    const outcome = isGradedByOwn ? withoutDoubtAboutTest(best) : best;
     return outcome === submission ? submission : { ...unchecked(submission), ...outcomeOf(outcome) };
   }
 }
 
 /** A grade holds in every release. A failure is tried again in the next, which may have corrected its cause. */
-function latestOutcome(own: Outcome, records: readonly GradeRecord[]): Outcome | undefined {
+function latestOutcome(own: Submission, records: readonly GradeRecord[]): Outcome | undefined {
   const confirmed = bestAttempt([own, ...records], ({ verified }) => verified?.score);
   if (confirmed) return confirmed.attempt;
 
@@ -86,7 +88,17 @@ function latestOutcome(own: Outcome, records: readonly GradeRecord[]): Outcome |
   if (failure?.refused?.reason !== 'unverified') return failure;
 
   // A claim that its own release has disproved doesn't become credible with age.
-  return records.find(({ refused }) => refused?.reason === 'verdicts') ?? failure;
+  const disproves = ({ refused, release }: GradeRecord) =>
+    refused?.reason === 'verdicts' || (refused?.reason === 'log' && release === own.label?.release);
+  return records.find(disproves) ?? failure;
+}
+
+/** Once the result's own release has graded it, opening it there would show nothing new. */
+function withoutDoubtAboutTest(outcome: Outcome): Outcome {
+  if (!outcome.verified?.failsTestAfterUpgrade) return outcome;
+
+  const { failsTestAfterUpgrade: _fails, ...verified } = outcome.verified;
+  return { verified };
 }
 
 /** After a correction, a replay finds the earlier grades again only as long as the simulator is the same. */

@@ -55,6 +55,7 @@ const en = {
   untimed: 'Not timed by the class server.',
   claims: (points: number, of: number) => `They would earn ${points} / ${of}.`,
   gradeWith: (release: string) => `To get its grade, open it in Quorate ${release}.`,
+  testWith: (release: string) => `To see whether it passes the test of its own release, open it in Quorate ${release}.`,
   lacksRevision: 'The grade may be too low, because an earlier revision of the lab is missing.',
   spansUpgrade: 'The grade may be too low, because a sitting was typed in one release and graded in another.',
   changed: (reason: string) => `Changed by the instructor: “${reason}”.`,
@@ -114,6 +115,8 @@ const ko: typeof en = {
   untimed: '수업 서버가 시간을 재지 않은 결과입니다.',
   claims: (points, of) => `기록대로라면 ${points} / ${of}점입니다.`,
   gradeWith: (release) => `Quorate ${release} 버전에서 열면 채점할 수 있습니다.`,
+  testWith: (release) =>
+    `이 결과를 만든 Quorate ${release} 버전에서 열면 당시의 테스트를 통과하는지 확인할 수 있습니다.`,
   lacksRevision: '실습의 이전 리비전이 없어 점수가 실제보다 낮을 수 있습니다.',
   spansUpgrade: '응시할 때와 다른 릴리스로 채점하여 점수가 실제보다 낮을 수 있습니다.',
   changed: (reason) => `강사가 변경한 성적입니다. 사유: “${reason}”.`,

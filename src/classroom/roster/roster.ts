@@ -163,9 +163,9 @@ export function countGradedByEarlierGoals(roster: readonly Row[]): number {
   return kinds.filter((kind) => kind === 'earlier' || kind === 'released').length;
 }
 
-/** The release that made a result which fails to replay here. For work that was finished in this one, no other can help. */
-export function releaseToGrade({ refused, label }: Submission): string | undefined {
-  const failsHere = refused?.reason === 'unverified' || refused?.reason === 'crash';
+/** The release that made a result whose replay or test fails here. For work that was finished in this one, no other can help. */
+export function releaseToGrade({ refused, verified, label }: Submission): string | undefined {
+  const failsHere = refused?.reason === 'unverified' || refused?.reason === 'crash' || verified?.failsTestAfterUpgrade;
   return failsHere && label?.release !== RELEASE ? label?.release : undefined;
 }
 
@@ -187,7 +187,7 @@ export function notesOf(row: Row, language: Language): string {
     pending && words.pending(pending.seconds),
     recorded && words.recorded(claimed.filter((verdict) => verdict === 'met').length, claimed.length),
     recorded?.score && words.claims(recorded.score.points, recorded.score.of),
-    otherRelease && words.gradeWith(otherRelease),
+    otherRelease && (verified ? words.testWith(otherRelease) : words.gradeWith(otherRelease)),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
     lacksRevision && words.lacksRevision,
     spansUpgrade && words.spansUpgrade,

@@ -4,13 +4,15 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../classroom/roster/pending';
 import type { Submission } from '../../classroom/roster/submissions';
 import type { CheckOptions } from '../../engine/class/check';
-import { checkText, labelOf } from '../../engine/class/check-text';
+import { checkText, claimOf, labelOf } from '../../engine/class/check-text';
 import type { LabFiles } from '../../lab/format/files';
 import { courseStage } from './course-stage';
 
 export interface Task extends CheckOptions {
   readonly files: LabFiles;
   readonly text: string;
+  /** Asks only for what the result records. */
+  readonly isClaimOnly?: true;
 }
 
 export type Outcome = Pick<Submission, 'verified' | 'refused' | 'recorded'>;
@@ -29,7 +31,27 @@ export const defaultJobs = (): number => Math.min(availableParallelism(), DEFAUL
 /** Has no time limit, because a replay can't be interrupted from within. */
 export function localGrader(): Grader {
   const stage = courseStage();
-  return { grade: ({ files, text, ...options }) => checkText(stage, files, text, options), close: async () => {} };
+  return {
+    close: async () => {},
+    grade: async ({ files, text, isClaimOnly, ...options }) =>
+      isClaimOnly
+        ? { recorded: await claimOf(stage, files, text, options.history) }
+        : checkText(stage, files, text, options),
+  };
+}
+
+/** Adds its claim to an old result whose replay has crashed `grader`. */
+export function withClaims(grader: Grader): Grader {
+  return {
+    close: grader.close,
+    async grade(task, seconds) {
+      const outcome = await grader.grade(task, seconds);
+      if (outcome.refused?.reason !== 'crash') return outcome;
+
+      const { recorded } = await grader.grade({ ...task, isClaimOnly: true }, seconds);
+      return { ...outcome, recorded };
+    },
+  };
 }
 
 const THREAD = 'grading thread';
@@ -52,7 +74,7 @@ export function threadGrader(memoryMb?: number): Grader {
     await thread?.terminate();
     thread = undefined;
   };
-  return {
+  return withClaims({
     close,
     async grade(task, seconds) {
       if (!thread) {
@@ -78,7 +100,7 @@ export function threadGrader(memoryMb?: number): Grader {
         };
       }
     },
-  };
+  });
 }
 
 /**

@@ -1,9 +1,9 @@
-import { RELEASE } from '../../kernel/release';
 import { toolsField } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { releaseOf } from '../replay/input-log';
 import type { Stage } from '../replay/stage';
-import { releasesOf } from '../revisions/legacy';
+import { otherReleaseOf } from '../revisions/legacy';
+import type { LabHistory } from '../revisions/registry';
 import { type CheckOptions, checkResult, claimedScore } from './check';
 import { readAs } from './code';
 import { worldHeaderOf } from './code-text';
@@ -43,14 +43,20 @@ export async function checkText(stage: Stage, files: LabFiles, text: string, opt
   }));
   if (!('refused' in outcome) || !['unverified', 'log'].includes(outcome.refused.reason)) return outcome;
 
-  const result = readAs(resultSchema, text);
-  const otherRelease = releasesOf(result).find((release) => release !== RELEASE);
+  const otherRelease = otherReleaseOf(readAs(resultSchema, text));
   if (otherRelease === undefined) return outcome;
 
   // The release that wrote a log may be able to play it.
   const refused: Refusal =
     outcome.refused.reason === 'log' ? { reason: 'unverified', about: otherRelease } : outcome.refused;
+  return { refused, recorded: await claimOf(stage, files, text, options.history) };
+}
+
+/** What a result of another release records, without a replay. Undefined for one of this release. Throws RefusalError. */
+export async function claimOf(stage: Stage, files: LabFiles, text: string, history?: LabHistory) {
+  const result = readAs(resultSchema, text);
+  if (otherReleaseOf(result) === undefined) return undefined;
+
   const { verdicts, run } = result;
-  const score = await claimedScore(result, files, stage, options.history);
-  return { refused, recorded: { verdicts, score, steps: run ? typedSteps(run) : [] } };
+  return { verdicts, score: await claimedScore(result, files, stage, history), steps: run ? typedSteps(run) : [] };
 }

@@ -13,8 +13,9 @@ import { bestAttempt, isFullMarks, scaledTo } from '../../lab/grading/grade';
 import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
 import type { ExamResult, Goal } from '../ports';
+import { releaseOf } from '../replay/input-log';
 import type { Stage } from '../replay/stage';
-import { hasOutdatedLatch, releasesOf } from '../revisions/legacy';
+import { hasOutdatedLatch, otherReleaseOf } from '../revisions/legacy';
 import { onFairStart, onStart } from '../revisions/own-start';
 import { type LabHistory, type Lineage, lineageOf, type Revision } from '../revisions/registry';
 import { RefusalError } from './refusal';
@@ -55,6 +56,8 @@ export interface VerifiedResult {
   readonly gradedBy?: GradedBy;
   /** It is a sitting that was typed in another release. It claims no verdicts, so a command that fails now goes unnoticed. */
   readonly spansUpgrade?: true;
+  /** It fails a test that the release which made it may have passed. A result doesn't record the test. */
+  readonly failsTestAfterUpgrade?: true;
   /** In a class's exam, the goals of this student's paper. */
   readonly ownGoals?: readonly Pick<Goal, 'id' | 'level' | 'text'>[];
 }
@@ -70,6 +73,10 @@ interface Replay {
   /** The revision's goals on the start that was used. */
   readonly files: LabFiles;
   readonly replayed: ReplayedResult;
+}
+
+interface ScoredReplay extends Replay {
+  readonly verified: VerifiedResult;
 }
 
 /**
@@ -101,7 +108,7 @@ export async function checkResult(
     ({ hash, name = '' }) =>
       [current, ...sinceRegrade].some((each) => each.hash === hash) || !(regrade || history?.withdrawn?.includes(name)),
   );
-  const scored: (Replay & { verified: VerifiedResult })[] = [];
+  const scored: ScoredReplay[] = [];
   const score = async (replay: Replay) => scored.push({ ...replay, verified: await grade(result, replay.replayed) });
   for (const revision of counted) {
     if (scored.some(({ verified }) => isFullMarks(verified.score))) break;
@@ -118,17 +125,25 @@ export async function checkResult(
   const { verdicts, points } = shown.verified;
   const isPaper = SET_FILE in files && TASK_KEY in files;
   const isRegraded = counted.includes(revision) && (!confirmed || counted.length < revisions.length);
-  const spansUpgrade =
-    sittingOf(result.run?.start.lab) !== undefined && releasesOf(result).some((release) => release !== RELEASE);
+  const spansUpgrade = sittingOf(result.run?.start.lab) !== undefined && otherReleaseOf(result) !== undefined;
+  const own = scored.find((each) => each.revision.hash === confirmed?.revision.hash);
+  const failsTestAfterUpgrade =
+    releaseOf(result) !== RELEASE && !spansUpgrade && !isFullMarks(best.grade) && own && failsCountedTrial(own);
   return {
     ...scaledResult({ ...verified, score: best.grade }, pointsOf(current.files)),
     verdicts,
     points,
     gradedBy: isRegraded ? { kind: 'regraded', lost: replayed.missing } : gradedBy(revision, verified.score, lineage),
     ...(spansUpgrade && { spansUpgrade }),
+    ...(failsTestAfterUpgrade && { failsTestAfterUpgrade }),
     ...(SET_FILE in files && { otherValues: lineage.drawnBy !== studentSeed(result.name) }),
     ...(isPaper && { ownGoals: shown.replayed.lab.goals.map(({ id, level, text }) => ({ id, level, text })) }),
   };
+}
+
+function failsCountedTrial({ replayed, verified }: ScoredReplay): boolean {
+  const counted = replayed.lab.trials?.map(({ id }) => id) ?? [];
+  return verified.exam?.faults.some(({ id, verdict }) => verdict !== 'passed' && counted.includes(id)) ?? false;
 }
 
 /** What a result's goals would earn if its verdicts were true. A result doesn't record the test, so that earns nothing. */

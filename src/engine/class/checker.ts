@@ -12,7 +12,7 @@ import type { LabMode } from '../../lab/grading/display';
 import { workerStage as stage } from '../replay/worker-stage';
 import { type LabHistory, withFiles } from '../revisions/registry';
 import { pointsOf } from './check';
-import { checkText, labelOf } from './check-text';
+import { checkText, claimOf, labelOf } from './check-text';
 import { sheetOf } from './sheet';
 
 /** A worker of the class page: the simulation without an engine. It never touches the browser's saved work. */
@@ -56,6 +56,9 @@ export const answers = {
   label: labelOf,
   check: async (files: LabFiles, text: string, regrade: boolean, history: LabHistory<string | LabFiles>) =>
     checkText(stage, files, text, { regrade, history: await withFiles(history, filesOf) }),
+  claim: async (files: LabFiles, text: string, history: LabHistory<string | LabFiles>) => ({
+    recorded: await claimOf(stage, files, text, await withFiles(history, filesOf)),
+  }),
   cause: async (files: LabFiles, text: string) => (await import('./explain-result')).causeOfResult(stage, files, text),
   changes: async (files: LabFiles, text: string) =>
     (await import('./result-changes')).changesOfResult(stage, files, text),

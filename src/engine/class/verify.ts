@@ -1,5 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { RELEASE } from '../../kernel/release';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import type { LabPort } from '../ports';
@@ -9,7 +8,7 @@ import { capped } from '../replay/outcome';
 import type { ReplayObserver } from '../replay/player';
 import type { Reproduction } from '../replay/reproduce';
 import type { Stage } from '../replay/stage';
-import { releasesOf } from '../revisions/legacy';
+import { otherReleaseOf } from '../revisions/legacy';
 import { RefusalError } from './refusal';
 import { reproduceRun } from './reproduce-run';
 import type { Result } from './result';
@@ -34,7 +33,7 @@ export async function verify(
   stage: Stage,
   { isOtherRevision, watchdog }: VerifyOptions = {},
 ): Promise<ReplayedResult> {
-  const otherRelease = releasesOf(result).find((release) => release !== RELEASE);
+  const otherRelease = otherReleaseOf(result);
   const unverified = otherRelease === undefined ? null : new RefusalError('unverified', otherRelease, isOtherRevision);
   const replayed = await replayResult(result, files, stage, { watchdog, release: releaseOf(result) }).catch(
     (error: unknown) => {

@@ -27,6 +27,10 @@ const releasedLabs = async (id: string) => (await import('../../lab/format/relea
 /** Every release that a result says it was worked on in, the earliest first. */
 export const releasesOf = (result: Result): string[] => [...(result.run?.legs ?? []), result].map(releaseOf);
 
+/** The earliest of them that is not this one. */
+export const otherReleaseOf = (result: Result): string | undefined =>
+  releasesOf(result).find((release) => release !== RELEASE);
+
 /** The built-in lab that a run began in, if an earlier release began it. */
 export async function releasedLabOf({ start: { lab }, legs: [first] }: Run): Promise<LabFiles | undefined> {
   const release = releaseOf(first ?? {});

@@ -50,7 +50,12 @@ export class Checker {
       'refused' in labelled
         ? {}
         : await orRefused(() => this.ask(limit, 'check', lab.files, submission.text, regrade, history));
-    return withOutcome(submission, { ...labelled, ...checked }, limit);
+    const outcome: Partial<Submission> = { ...labelled, ...checked };
+    if (!outcome.label || outcome.refused?.reason !== 'crash') return withOutcome(submission, outcome, limit);
+
+    // The crash has ended the worker, so a new one reads the claim. If that fails too, the first failure is the one to show.
+    const claim = await orRefused(() => this.ask(limit, 'claim', lab.files, submission.text, history));
+    return withOutcome(submission, { ...claim, ...outcome }, limit);
   }
 
   end(why = new RefusalError('time')): void {
