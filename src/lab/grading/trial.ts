@@ -41,6 +41,8 @@ export interface Attempt extends Pick<Comparison, 'isUnjudged' | 'scenarioKind' 
   readonly scenario?: Translated;
   /** The trials that were derived from a promise, if it was kept. */
   readonly tried?: readonly Translated[];
+  /** The work hadn't met its goals, which the trial's author took for granted. */
+  readonly isUnscored?: true;
   /** The worlds in which something happened. The last is the end of the trial, or the moment of its failure. */
   readonly moments: readonly [World, ...World[]];
 }

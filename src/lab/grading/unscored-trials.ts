@@ -47,7 +47,7 @@ export async function runUnscored(
       progress: (tried) => progress(results.length, lab.exam.length, undefined, tried),
     });
     results.push(await explained(attempt));
-    await progress(results.length, lab.exam.length, attempt);
+    await progress(results.length, lab.exam.length, { ...attempt, isUnscored: true });
   }
 
   return results;

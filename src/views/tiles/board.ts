@@ -26,7 +26,7 @@ interface Slot {
   readonly plan: PlannedTile;
   passes: number;
   /** The pass with the longest outage. */
-  passed?: Shown & { readonly downtimeMs: number };
+  passed?: Shown & { readonly downtimeMs: number; readonly isHarm?: true };
   readonly failures: (Shown & { readonly trial: string; readonly isUnjudged?: boolean })[];
 }
 
@@ -150,19 +150,23 @@ export class TileBoard {
     return failures[0] ?? passed;
   }
 
-  #stateOf({ plan, passes, failures: [failure] }: Slot): TestTile['state'] {
+  #stateOf({ plan, passes, passed, failures: [failure] }: Slot): TestTile['state'] {
     if (failure) return failure.isUnjudged ? 'unjudged' : 'failed';
 
     const ended = plan.trials.flatMap((trial) => this.#ended.get(trial) ?? []);
     if (ended.length < plan.trials.length) return passes > 0 ? 'running' : 'waiting';
 
-    return ended.some(hasStoppedEarly) ? 'unjudged' : 'passed';
+    // A trial needn't check for a harm that the goals rule out, so passing it proves little while they are unmet.
+    const hasUncheckedHarm = passed?.isHarm && ended.some(({ isUnscored }) => isUnscored);
+
+    return hasUncheckedHarm || ended.some(hasStoppedEarly) ? 'unjudged' : 'passed';
   }
 
   #outcomeOf(slot: Slot, state: TestTile['state']): Translated | undefined {
-    const { plan, passes, failures } = slot;
+    const { plan, passes, passed, failures } = slot;
     if (state === 'waiting') return undefined;
-    if (state === 'unjudged' && failures.length === 0) return passes > 0 ? OUTCOMES.unfinished : OUTCOMES.untried;
+    if (state === 'unjudged' && failures.length === 0 && !passed?.isHarm)
+      return passes > 0 ? OUTCOMES.unfinished : OUTCOMES.untried;
 
     const isGroup = plan.picture === 'command' && plan.trials.length > 1;
     if (!isGroup || state === 'unjudged') return this.#shownIn(slot)?.outcome;

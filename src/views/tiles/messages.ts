@@ -72,6 +72,7 @@ export const OUTCOMES = {
   asExpected: { ko: '기대한 대로 동작', en: 'as expected' },
   checkFailed: { ko: '조건 불충족', en: 'a check failed' },
   nothingFound: { ko: '발견된 문제 없음', en: 'nothing found' },
+  noNewWeakness: { ko: '새 약점 없음', en: 'no new weakness' },
   weakness: { ko: '약점 발견', en: 'a weakness found' },
   worse: { ko: '정상일 때보다 나쁨', en: 'worse than when healthy' },
   unaimed: { ko: '시도할 수 없음', en: 'couldn’t be tried' },

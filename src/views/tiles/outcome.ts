@@ -13,7 +13,7 @@ import { hasUnseenFaults } from './pictures';
 import type { FaultPicture, TestTile } from './tile-view';
 
 type Moments = Attempt['moments'];
-type Outcome = Pick<TestTile, 'outageMs'> & { readonly outcome: Translated };
+type Outcome = Pick<TestTile, 'outageMs'> & { readonly outcome: Translated; readonly isHarm?: true };
 
 /** A trial notices within this time that a machine is down. */
 const NOTICE_MS = 5_000;
@@ -32,14 +32,17 @@ function harmOf({ harms: [worst], misses }: Account): Translated | undefined {
 }
 
 export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
-  const isSearch = trial.weaknesses ?? trial.samples ?? trial.noWorse ?? picture === 'timing';
+  // The review leaves out what the lab began with, and what it tolerates.
+  if (trial.weaknesses) return { outcome: OUTCOMES.noNewWeakness };
+
+  const isSearch = trial.samples ?? trial.noWorse ?? picture === 'timing';
   if (isSearch) return { outcome: OUTCOMES.nothingFound };
   // Its commands may stop a service on purpose, so an outage would say nothing about the student's work.
   if (picture === 'command' || picture === 'review') return { outcome: OUTCOMES.asExpected };
 
   const account = accountOfRun(moments);
   const harm = harmOf(account);
-  if (harm) return { outcome: harm };
+  if (harm) return { outcome: harm, isHarm: true };
 
   const downtime = downtimeIn(moments);
   if (downtime && downtime.ms > 0 && !downtime.isDown)

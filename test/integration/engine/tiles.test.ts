@@ -63,6 +63,18 @@ describe('the fence race', () => {
     expect((await tested(lab, world, false)).shown).toEqual([]);
   });
 
+  test('without fencing gets no tick for a split brain that its trials don’t check for', PATIENT, async () => {
+    const { tiles } = await tested(lab, start);
+
+    expect(tiles).toEqual([
+      'A cut link: unjudged, ran twice at once',
+      'A pulled cable: unjudged, ran twice at once',
+      'The link is repaired: unjudged, ran twice at once',
+      'A network split: failed, ran twice at once',
+      'A review: passed, no new weakness',
+    ]);
+  });
+
   test('fills a promise’s tile before its verdict, and ticks it only then', PATIENT, async () => {
     const { result, shown, tiles } = await tested(lab, await withDelayOn('node1'));
     const states = shown.map((each) => each.find(({ id }) => id === '#split')?.state);
