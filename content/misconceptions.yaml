@@ -263,23 +263,23 @@ selinux-off:
   review: selinux-not-enforcing
   ko: >-
     SELinux를 느슨하게 하면 거부가 곧바로 사라집니다.
-    그러나 잘못된 레이블을 가릴 뿐이고 서버는 보호받지 못합니다.
-    enforcing 모드를 유지하고 레이블을 고치십시오.
+    그러나 잘못된 레이블 같은 원인이 있어도 가릴 뿐이고, 서버는 보호받지 못합니다.
+    enforcing 모드를 유지하고, 거부가 생기면 그 원인을 고치십시오.
   en: >-
     Relaxing SELinux makes a denial go away at once.
-    But it only hides a wrong label, and leaves the server unprotected.
-    Keep it enforcing, and correct the labels.
+    But it only hides any cause, such as a wrong label, and leaves the server unprotected.
+    Keep it enforcing, and correct the cause of each denial.
 
 storage-not-ordered:
   review: storage-not-ordered
   ko: >-
     같은 노드에서 실행되는 리소스는 이미 서로 맞물린 것처럼 보입니다.
-    그러나 순서가 맞아야만 필요한 스토리지를 기다렸다가 시작하고, 그보다 먼저 중지합니다.
-    그룹에서는 필요한 쪽을 앞에 두십시오.
+    그러나 필수 순서가 맞아야만 필요한 스토리지를 기다렸다가 시작하고, 그보다 먼저 중지합니다.
+    그룹에서든 순서 제약 조건에서든 필요한 쪽을 앞에 두십시오.
   en: >-
     Resources that run on the same node seem to belong together already.
-    But only an order makes one wait for the storage that it needs, and stop before that goes away.
-    In a group, put what is needed first.
+    But only a mandatory order makes one wait for the storage that it needs, and stop before that goes away.
+    Put what is needed first, in a group or an order constraint.
 
 shared-initiator-name:
   when: >-
@@ -372,7 +372,7 @@ drbd-handlers-alone:
 drbd-no-unfence:
   when: >-
     ['node1', 'node2'].exists(n, [machines[n].drbd.options.r0].exists(o, 'fence-peer' in o && !('unfence-peer' in o)
-    && !('after-resync-target' in o)))
+    && !('after-resync-target' in o) && 'fencing' in o && o.fencing.startsWith('resource-')))
   ko: >-
     `fence-peer`가 뒤처진 사본을 막으므로 그것으로 충분해 보입니다.
     그러나 그 제약 조건은 사본이 따라잡은 뒤에도 남아 다음 페일오버를 막습니다.
@@ -501,6 +501,7 @@ mount-only-colocated:
     resources('Filesystem').exists(r, resources('LVM-activate').exists(v,
     r.parameters.device.contains(v.parameters.vgname) && follows(r.id, v.id)
     && !waitsFor(r.id, v.id) && !waitsFor(v.id, r.id)))
+    && !cib('node1', "//rsc_order[@kind='Optional' or @kind='Serialize' or @score='0']")
   review: storage-not-ordered
   ko: >-
     마운트를 볼륨 그룹과 같은 노드에 두면 다 된 것 같습니다.

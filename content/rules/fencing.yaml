@@ -163,8 +163,13 @@ fence-levels:
 
   - key: parameter pcmk_delay_base
     when: priority-fencing
-    ko: 장치의 지연은 항상 같은 노드를 보호하며, 리소스를 따라가는 `priority-fencing-delay`에 더해집니다.
-    en: A device's delay always protects the same node, and adds to `priority-fencing-delay`, which follows the resources.
+    ko: 장치의 지연은 리소스가 어디에 있든 같으며, 리소스를 따라가는 `priority-fencing-delay`에 더해집니다.
+    en: A device's delay is the same wherever the resources run, and adds to `priority-fencing-delay`, which follows them.
+
+  - key: parameter pcmk_delay_max
+    when: priority-fencing
+    ko: "`pcmk_delay_max`의 무작위 지연은 `priority-fencing-delay`에 더해지므로, 훨씬 짧지 않으면 승자를 바꿀 수 있습니다."
+    en: The random delay of `pcmk_delay_max` adds to `priority-fencing-delay`, and can change the winner unless it is much shorter.
 
   - key: agent|parameter ping_targets
     agent: fence_heuristics_ping

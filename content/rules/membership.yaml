@@ -16,8 +16,8 @@ first-cluster:
   - key: service (corosync|pacemaker) (running|enabled)
     when: unsaved
     wants: "true"
-    ko: "`pcs cluster start`의 효과는 재부팅 전까지입니다. `pcs cluster enable` 등으로 클러스터 서비스의 자동 시작을 켜야 노드가 스스로 다시 합류합니다."
-    en: "`pcs cluster start` lasts until the next reboot. To rejoin by itself, a node needs `pcs cluster enable` or its equivalent."
+    ko: "클러스터를 시작한 효과는 재부팅 전까지입니다. `pcs cluster enable` 등으로 클러스터 서비스의 자동 시작을 켜야 노드가 스스로 다시 합류합니다."
+    en: "Starting the cluster lasts until the next reboot. To rejoin by itself, a node needs `pcs cluster enable` or its equivalent."
 
   - key: service (corosync|pacemaker) (running|enabled)|node online
     wants: "true"

@@ -3,8 +3,14 @@
 net:
   - key: (address|route) *
     when: unsaved
+    command: ip .*
     ko: "`ip` 명령으로 설정한 것은 재부팅하면 사라집니다. 자동 연결되는 NetworkManager 프로필에 있어야 다시 설정됩니다."
     en: What `ip` sets is gone after a reboot. Only a NetworkManager profile that connects automatically brings it back.
+
+  - key: (address|route) *
+    when: unsaved
+    ko: 재부팅한 뒤에는 자동 연결되도록 저장된 설정에 있는 주소와 경로만 다시 설정됩니다.
+    en: After a reboot, an interface gets only the addresses and routes of a saved profile that connects automatically.
 
   - key: (address|route|link) **
     when: unapplied
@@ -154,8 +160,8 @@ hosts-ssh:
 keepalived:
   - key: sysctl *
     when: unsaved
-    ko: "`sysctl -w`는 재부팅 전까지만 유효합니다. 부팅할 때는 /etc/sysctl.conf와 /etc/sysctl.d의 `.conf` 파일을 읽습니다."
-    en: "`sysctl -w` lasts until a reboot. At boot, values come from /etc/sysctl.conf and the `.conf` files in /etc/sysctl.d."
+    ko: "`sysctl -w` 등으로 실행 중에 바꾼 값은 재부팅 전까지만 유효합니다. 부팅할 때는 /etc/sysctl.conf와 /etc/sysctl.d의 `.conf` 파일을 읽습니다."
+    en: "A value set at run time, as by `sysctl -w`, lasts until a reboot. At boot, values come from /etc/sysctl.conf and the `.conf` files in /etc/sysctl.d."
 
   - key: sysctl *
     when: unapplied

@@ -34,8 +34,8 @@ goals:
       # A negative value stands for twice the watchdog's own timeout. The promise limits how long the wait may be.
       - holds: option('stonith-watchdog-timeout').startsWith('-') || seconds(option('stonith-watchdog-timeout')) > 0
         otherwise:
-          ko: stonith-watchdog-timeout이 설정되지 않았거나 0입니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
-          en: stonith-watchdog-timeout is unset or 0. It can only be set while sbd is running.
+          ko: stonith-watchdog-timeout이 설정되지 않았거나 0이거나, 클러스터가 실행되고 있지 않습니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
+          en: stonith-watchdog-timeout is unset or 0, or the cluster is down. It can only be set while sbd is running.
       - each: *nodes
         holds: option('stonith-watchdog-timeout').startsWith('-') || seconds(option('stonith-watchdog-timeout')) > machines.$node.sbd.timeout
         otherwise:

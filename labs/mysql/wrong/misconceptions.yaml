@@ -1,5 +1,6 @@
 - when: >-
     follows('mysql_srv', 'mysql_vip') && !waitsFor('mysql_srv', 'mysql_vip') && !waitsFor('mysql_vip', 'mysql_srv')
+    && !cib('node3', "//rsc_order[@then='mysql_srv' or @first='mysql_srv' or .//resource_ref[@id='mysql_srv']]")
   ko: >-
     MySQL을 주소와 같은 노드에 두면 다 된 것 같습니다.
     그러나 코로케이션은 위치만 정하고 순서는 정하지 않으므로, 바인드할 주소가 생기기 전에 MySQL이 시작될 수 있습니다.

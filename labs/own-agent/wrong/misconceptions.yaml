@@ -121,7 +121,9 @@
     - replace:
         'pid=$(pgrep -F "$pidfile" -x stockd 2> /dev/null)': 'pid=$(cat "$pidfile" 2> /dev/null) && [ "$(readlink "/proc/$pid/exe")" = /usr/sbin/stockd ]'
 
-- when: size(resources('ocf:local:stock')) > 0 && file('node2', '/usr/lib/ocf/resource.d/local/stock') == ''
+- when: >-
+    size(resources('ocf:local:stock')) > 0 && file('node1', '/usr/lib/ocf/resource.d/local/stock') != ''
+    && file('node2', '/usr/lib/ocf/resource.d/local/stock') == ''
   ko: >-
     클러스터가 리소스 정의와 함께 에이전트도 복제할 것 같습니다.
     그러나 에이전트는 각 노드에 있는 평범한 파일입니다.

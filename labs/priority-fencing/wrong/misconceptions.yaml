@@ -3,20 +3,24 @@
   attempts:
     - from: wrong/no-fencing.sh
 
-- when: fenceDevices('node2').exists(b, fenceDevices('node1').all(a, b.minDelay > a.maxDelay && b.minDelay > 5))
+- when: >-
+    size(fenceDevices('node1')) > 0
+    && fenceDevices('node2').exists(b, fenceDevices('node1').all(a, b.minDelay > a.maxDelay && b.minDelay > 5))
   ko: >-
-    데이터베이스가 node2에 있으니 고정 지연을 node2로 옮기면 보호될 것 같습니다.
+    데이터베이스가 node2에 있을 때는 고정 지연을 node2로 옮기면 보호될 것 같습니다.
     그러나 데이터베이스가 이동해도 그 지연은 node2에 남습니다.
     지연이 리소스의 우선순위를 따르게 하십시오.
   en: >-
-    The database runs on node2, so moving the fixed delay there seems to protect it.
+    While the database runs on node2, moving the fixed delay there seems to protect it.
     But that delay stays with node2 when the database moves.
     Let the delay follow the resource's priority instead.
   explains: [priority, delay, neutral, swapped]
   attempts:
     - from: wrong/other-favourite.sh
 
-- when: seconds(option('priority-fencing-delay')) > 0 && fenceDevices('node1').exists(d, d.maxDelay > 5)
+- when: >-
+    seconds(option('priority-fencing-delay')) > 0 && size(fenceDevices('node2')) > 0
+    && fenceDevices('node1').exists(a, a.minDelay > 5 && fenceDevices('node2').all(b, a.minDelay > b.minDelay))
   ko: >-
     우선순위에 따른 지연이 장치의 지연을 대신할 것 같습니다.
     그러나 두 지연은 더해지므로, 데이터베이스가 어디에 있든 고정 지연은 여전히 node1에 유리하게 작용합니다.
