@@ -71,7 +71,7 @@ function protectionsOf(world: World): Map<string, boolean> {
 }
 
 /** Much works once a protection is off, but that is no cure, unless the task is to switch it off. */
-function dropsProtection(before: World, after: World, solved = before): boolean {
+export function dropsProtection(before: World, after: World, solved = before): boolean {
   const left = protectionsOf(after);
   const wanted = protectionsOf(solved);
   return [...protectionsOf(before)].some(([name, isOn]) => isOn && left.get(name) === false && wanted.get(name));

@@ -9,6 +9,7 @@ import { effectsOf, idOf } from '../chain/history';
 import type { Inquiry } from '../chain/inquiry';
 import { straysOf } from '../chain/provenance';
 import { sameMistakesIn } from '../chain/same-mistake';
+import { dropsProtection } from '../confirmation';
 import { standalone } from '../edits/edit';
 import { modelFor } from '../model/model';
 import { lineOn, typeLines } from '../repair/typing';
@@ -85,10 +86,18 @@ export async function isSoundStep(inquiry: Inquiry, commands: readonly Command[]
   return !left.some(({ id }) => added.some((each) => each.id === id));
 }
 
+/** Only a latched goal can ask for a stopped cluster, say. Any other also holds at the model's end, where that runs. */
+async function leavesOff({ work, graded, subject }: Inquiry, repaired: World): Promise<boolean> {
+  if (('goal' in subject && subject.goal.latched) || !dropsProtection(graded, repaired)) return false;
+
+  return dropsProtection(graded, repaired, await (await modelFor(work)).replay?.end());
+}
+
 /** `told` has the causes on the cards, and `repaired` is the copy in which all their repairs were typed. */
 export async function isSoundRepair(told: readonly [Verified, ...Verified[]], repaired: World): Promise<boolean> {
   for (const each of told)
     for (const blame of each.blames) if (await leavesMistake(each, blame, repaired)) return false;
 
-  return (await weaknessesAddedIn(told[0].inquiry, repaired)).length === 0;
+  const [{ inquiry }] = told;
+  return !(await leavesOff(inquiry, repaired)) && (await weaknessesAddedIn(inquiry, repaired)).length === 0;
 }

@@ -18,6 +18,14 @@ function stopsOf({ steps, matches }: Alignment): number[] {
   );
 }
 
+/** Whether the first `count` steps leave a cluster stopped that a later step starts again. */
+function isMidRestart({ steps }: Alignment, count: number): boolean {
+  const switches = (lines: typeof steps) =>
+    lines.flatMap(({ command }) => /^pcs cluster (start|stop)\b/.exec(command)?.[1] ?? []);
+
+  return switches(steps.slice(0, count)).at(-1) === 'stop' && switches(steps.slice(count)).includes('start');
+}
+
 /** Up to where `goal` is met. `similar` may begin with the same steps. Null if there are none, or they can't be played. */
 export async function playedSteps(
   { lab, start }: Replay,
@@ -40,6 +48,9 @@ export async function playedSteps(
   return experiment(null, async () => {
     const mayStop = goal && !goal.guard && !lab.gradeAfterRestart && !goal.checks.some(isCostly);
     for (const count of mayStop ? stopsOf(alignment).slice(0, -1) : []) {
+      // A cure would imitate the stopped cluster. Only a latched goal can ask for that.
+      if (!goal?.latched && isMidRestart(alignment, count)) continue;
+
       const replay = await upTo(count);
       if (goal && (await meets(goal, replay.before(count), false))) return replay;
     }
