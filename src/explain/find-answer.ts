@@ -45,6 +45,7 @@ async function chainFrom(inquiry: Inquiry, least: Cure): Promise<Chain> {
   const mistake = {
     wanted: wrong.map(({ wanted }) => wanted),
     lines: wrong.flatMap(({ origin }) => origin?.played.line ?? []),
+    missing: needed.filter(({ origin }) => !origin?.isMistake).map(({ wanted }) => wanted),
   };
   const cure = (await curedEverywhere(inquiry, least, mistake)) ?? least;
   const links = cure === least ? needed : await confirmedLinks(inquiry, cure);

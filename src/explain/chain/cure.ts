@@ -28,6 +28,15 @@ export interface Cure {
   readonly gains: readonly (Check | Trial)[];
 }
 
+/** A new parameter also makes the cluster forget a failure. If a cleanup does as well, the old value was right. */
+function withCleanupForUpdate(steps: readonly Step[], world: World): Step[][] {
+  const cleanups = cleanupSteps(world);
+  const isPcs = (verb: string) => (step: Step) => step[0]?.command.startsWith(`pcs resource ${verb}`);
+  if (cleanups.length === 0 || steps.length === 1 || steps.some(isPcs('cleanup'))) return [];
+
+  return steps.filter(isPcs('update')).map((update) => [...steps.filter((step) => step !== update), ...cleanups]);
+}
+
 class Narrowing {
   #left: number;
   readonly #judged = new Set<World>();
@@ -111,7 +120,13 @@ class Narrowing {
 
     const gains = await this.#gainsIn(whole.world);
     const needed = await fewest(steps, async (some) => isEnough(await this.#tried(some, gains)));
-    return this.#tried(needed, gains);
+    const cure = await this.#tried(needed, gains);
+
+    for (const others of withCleanupForUpdate(needed, world)) {
+      const other = await this.#tried(others, gains);
+      if (await isEnough(other)) return other;
+    }
+    return cure;
   }
 
   async #gainsIn(cured: World): Promise<(Check | Trial)[]> {

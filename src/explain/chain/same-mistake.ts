@@ -18,6 +18,8 @@ interface Mistake {
   /** What the cure changes. */
   readonly wanted: readonly Effect[];
   readonly lines: readonly Line[];
+  /** What the cure adds without any line being at fault. */
+  readonly missing?: readonly Effect[];
 }
 
 /** The subject that a cure corrects, and another that has the same wrong value. */
@@ -45,8 +47,21 @@ function peersOf({ subject, key, was }: Effect, world: World, solved: World): st
   return isUniform && !haveSameValues(first, was) ? devicesOf(world, agent) : [];
 }
 
+/** A step that is missing on a second machine may not be due yet, unless a resource has failed there too. */
+function sameGapsIn(changed: World, effect: Effect, solved: World): Twin[] {
+  const { subject: corrected, key, was } = effect;
+  if (!Object.hasOwn(changed.machines, corrected)) return [];
+
+  const failed = effectsBetween(solved, changed).filter((each) => each.key.startsWith('node failures ') && each.now);
+  return peersOf(effect, changed, solved)
+    .filter((subject) => subject !== corrected && failed.some((each) => each.subject === subject))
+    .filter((subject) => haveSameValues(factOf(changed, subject, key), was))
+    .map((subject) => ({ corrected, subject }));
+}
+
 /** Where the student has set one of the wrong values too, or typed the same line, and `changed` is still wrong. */
-export async function sameMistakesIn(inquiry: Inquiry, { wanted, lines }: Mistake, changed: World): Promise<Twin[]> {
+export async function sameMistakesIn(inquiry: Inquiry, mistake: Mistake, changed: World): Promise<Twin[]> {
+  const { wanted, lines, missing = [] } = mistake;
   const { work, world, model } = inquiry;
   const solved = await model.replay?.end();
   if (!solved) return [];
@@ -54,7 +69,7 @@ export async function sameMistakesIn(inquiry: Inquiry, { wanted, lines }: Mistak
   const isTypedOn = (machine: string) =>
     work.lines.some((own) => own.machine === machine && lines.some(({ command }) => command === own.command));
 
-  return wanted.flatMap((effect) => {
+  const twins = wanted.flatMap((effect) => {
     const { subject: corrected, key, was } = effect;
     const hasMistake = (subject: string) => {
       const fact = factOf(changed, subject, key);
@@ -66,6 +81,7 @@ export async function sameMistakesIn(inquiry: Inquiry, { wanted, lines }: Mistak
       .filter((subject) => subject !== corrected && hasMistake(subject))
       .map((subject) => ({ corrected, subject }));
   });
+  return [...twins, ...missing.flatMap((effect) => sameGapsIn(changed, effect, solved))];
 }
 
 function stepsFor({ corrected, subject }: Twin, steps: readonly Line[]): Line[] {
