@@ -64,6 +64,7 @@ export const MESSAGES = {
     ko: '검사를 통과하게 하는 명령은 찾지 못했으므로 다른 원인이 있을 수 있습니다. 이것부터 해결한 뒤 다시 확인하십시오.',
     en: 'No commands were found that make the check pass, so there may be another cause. Deal with this first, then look again.',
   },
+  unanswered: { ko: '아직 답하지 않았습니다.', en: 'There is no answer yet.' },
   question: {
     ko: '이 목표는 질문이므로 답은 보여 주지 않습니다.',
     en: "This goal is a question, so its answer isn't shown.",

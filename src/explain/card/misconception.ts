@@ -13,6 +13,12 @@ import { sentencesOf } from './heading';
 
 const LINES_MAX = 3;
 
+const removedBy = ({ command }: Line) => /^pcs (\S+) (?:delete|remove) /.exec(command)?.[1];
+
+/** The model removes such a thing too, if under another name. The effect then only shows what is still missing. */
+const isDueRemoval = (line: Line, { nearest }: Inquiry['model']): boolean =>
+  removedBy(line) !== undefined && nearest.steps.some((step) => removedBy(step) === removedBy(line));
+
 /** Ends at the first line with the effect, since a later restart of the cluster only brings it back into view. */
 function linesOf({ isIn, command }: Misconception, { work: { played }, model }: Inquiry): Line[] {
   const first = played.find(({ after }) => isIn(after));
@@ -24,7 +30,7 @@ function linesOf({ isIn, command }: Misconception, { work: { played }, model }: 
   }
 
   const isAtFault = first?.hasEffect && isCommand(first.line) && !isWait(first.line) && !isIn(first.started);
-  return isAtFault && !model.vouchesFor(first.line) ? [first.line] : [];
+  return isAtFault && !model.vouchesFor(first.line) && !isDueRemoval(first.line, model) ? [first.line] : [];
 }
 
 const settingIn = (line: Line, { command }: Misconception) =>
@@ -75,7 +81,8 @@ export async function foreseenIn(inquiry: Inquiry): Promise<Foreseen | undefined
 /** Whether the idea's effect ends with this cause's own part of the cure. Without a cure, its line must have had it. */
 async function isBehind({ isIn }: Misconception, blame: Blame, { cause, cured }: Answer, inquiry: Inquiry) {
   const { work, world, graded } = inquiry;
-  if (blame.origin === 'failed') return false;
+  // The student had the right idea if the line was refused, or has only put its file in the wrong place.
+  if (blame.origin === 'failed' || blame.origin === 'unread') return false;
 
   if (cured === graded) {
     const played = work.played.find(({ line }) => line === blame.quotes[0]?.line);

@@ -31,6 +31,12 @@ const changeOf = ({ from, to }: Correction) => `${from}\n${to}`;
 const removalFor = ({ line, isOwner }: Advice): Line[] =>
   isOwner ? [lineOn(line.machine, line.command.replace(/=\S+/, '='))] : [];
 
+const levelOf = ({ command }: Line) => /\blevel add (\d+ \S+) /.exec(command)?.[1];
+
+/** A second `level add` doesn't replace the first, so the devices of both would be used. */
+const doublesLevel = (line: Line, lines: readonly Line[]): boolean =>
+  levelOf(line) !== undefined && lines.some((other) => other !== line && levelOf(other) === levelOf(line));
+
 async function passesWith(inquiry: Inquiry, advice: readonly Advice[], otherSteps: readonly Line[]): Promise<boolean> {
   const edited = inquiry.work.lines.map((line) => {
     const own = advice.filter((each) => each.line === line);
@@ -38,6 +44,7 @@ async function passesWith(inquiry: Inquiry, advice: readonly Advice[], otherStep
     return command === line.command ? line : { ...line, command };
   });
   if (advice.some(({ line }) => edited.includes(line))) return false;
+  if (edited.some((line) => !inquiry.work.lines.includes(line) && doublesLevel(line, edited))) return false;
 
   return passesAsEdited(inquiry, edited, [...advice.flatMap(removalFor), ...otherSteps]);
 }

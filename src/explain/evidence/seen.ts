@@ -1,5 +1,6 @@
 /** What was seen: the check's finding, and what an experiment shows to be in its way. */
 import type { Command } from '../../analysis/diagnosis/cause';
+import { entryOf } from '../../kernel/records';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Blame } from '../card/blame';
@@ -10,6 +11,7 @@ import { mechanismOf } from '../chain/mechanism';
 import { straysOf } from '../chain/provenance';
 import { lookFor } from '../chain/statements';
 import { namesIn } from '../edits/tokens';
+import { MESSAGES } from '../messages';
 import { lookAt, seenOf } from '../observation';
 import { placementSeen } from '../placement-seen';
 
@@ -36,7 +38,10 @@ const withoutMethod = ({ ko, en }: Translated): Translated => ({
 export async function observationOf(inquiry: Inquiry, blames: readonly Blame[], cured?: World): Promise<Observation> {
   const { subject, check, failure, standing, graded } = inquiry;
   const title = 'goal' in subject ? subject.goal.text : subject.trial.title;
-  const seen = seenOf(failure, standing, graded);
+
+  // A question's own text replies to a wrong answer.
+  const isUnanswered = 'goal' in subject && subject.goal.question && !entryOf(graded.lab?.answers, subject.goal.id);
+  const seen = isUnanswered ? MESSAGES.unanswered : seenOf(failure, standing, graded);
 
   // A weakness is followed by general advice, which may not fit this cluster or its tools.
   const finding = 'weaknesses' in check && check.weaknesses ? sentencesOf(seen)[0] : seen;

@@ -26,7 +26,7 @@ const patternHidden: Mechanism = ({ subject }, { world }) => {
 };
 
 const levelShared: Mechanism = ({ subject }, { world, cured }) => {
-  const own = sharedLevelOf(world, subject) ?? [];
+  const own = [...new Set(sharedLevelOf(world, subject))];
   const right = sharedLevelOf(cured, subject) ?? [];
   return own.length > right.length && { devices: own.join(', ') };
 };
