@@ -42,6 +42,31 @@ const CASES: readonly Case[] = [
   { name: 'apache.wrong.address-of-node', says: /Try `ip=192.168.90.254`/, never: /none of the node's networks/ },
   { name: 'keepalived.wrong.protocol-as-port', says: /^(?=.*node1# [^\n]*remove-port).*node2# [^\n]*remove-port/s },
   { name: 'torn-disk.wrong.everything-from-backup', says: /line 1: node1# rm .*Undo to before `rm/s },
+  {
+    name: 'last-man.wrong.no-stop',
+    says: /line 1: .*only while the cluster is stopped.*stop --all.*quorum update.*start --all/s,
+    never: /start at boot/,
+  },
+  {
+    name: 'ipmi-fencing.wrong.profile-not-automatic',
+    says: /saved profile that connects automatically/,
+    never: /`ip`/,
+  },
+  { name: 'ipmi-fencing.wrong.no-answer', says: /no answer yet/, never: /inventory/ },
+  { name: 'priority-fencing.wrong.random-delay', says: /random delay of `pcmk_delay_max` adds/, never: /fixed/ },
+  { name: 'mysql.wrong.optional-order', says: /An optional order counts only/, never: /Add an order/ },
+  { name: 'apache-2025.wrong.status-url', says: /node1# printf [^\n]*SetHandler.*node3# printf [^\n]*SetHandler/s },
+  {
+    name: 'apache-2025.wrong.status-page-on-one-node',
+    says: /node3# [^\n]*server-status/,
+    never: /statusurl=/,
+  },
+  { name: 'tomcat.wrong.war-in-wrong-folder', says: /line 3: .*Try `[^`]*webapps/s, never: /on one node seems enough/ },
+  { name: 'self-fencing.wrong.forced-short-timeout', says: /cluster is down.*line 4: .*Make it longer/s },
+  { name: 'sbd.wrong.own-device-deleted', says: /Set `stonith-watchdog-timeout`/, never: /stonith delete/ },
+  { name: 'fence-levels.wrong.level-per-pdu', says: /on the same level.*level delete 2/s, never: /Try `2/ },
+  { name: 'fence-levels.wrong.level-added-twice', says: /level delete 2/, never: /level of its own/ },
+  { name: 'nfs-2025.wrong.etc-exports', says: /line \d+: [^\n]*\/etc\/exports.*Remove the line/s },
 ];
 
 for (const { name, says, never } of CASES)

@@ -264,7 +264,7 @@ const CASES: readonly Case[] = [
   {
     name: 'fence-levels.separate-and-swapped',
     goal: 'fallback',
-    says: /pduB .*node1:1;node2:2.*line \d+: [^\n]*level add 3.*Try `2 node1 pduA pduB`/s,
+    says: /pduB .*node1:1;node2:2.*line \d+: [^\n]*level add 3.*level add 2 node1 pduA pduB/s,
   },
   {
     name: 'grow-volume.size-without-plus',

@@ -1,0 +1,3 @@
+node1# pcs resource meta db priority=10
+node1# pcs property set priority-fencing-delay=15s
+node1# pcs stonith update fence pcmk_delay_base= pcmk_delay_max=30s
