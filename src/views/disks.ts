@@ -173,7 +173,7 @@ function userOf(world: World, machine: Machine, paths: readonly BlockDevice[], d
   };
 }
 
-const contentAt = (extents: readonly Extent[], at: number): Content | undefined =>
+export const contentAt = (extents: readonly Extent[], at: number): Content | undefined =>
   extents.find(({ offset }) => offset === at)?.content;
 
 function layerAt(extents: readonly Extent[], name: string, at: number, size: number): LayerView {

@@ -3,7 +3,7 @@ import { mappingOf } from '../../storage/lvm/mapper';
 import type { Filesystem } from '../../world/filesystem';
 import type { LogicalVolume, PvLabel, VolumeGroup } from '../../world/lvm';
 import type { Content } from '../../world/medium';
-import type { SharedDisk } from '../disks';
+import { contentAt, type SharedDisk } from '../disks';
 import type { Area, Stretch, VolumeView } from './storage-view';
 
 const FILES_MAX = 3;
@@ -15,9 +15,6 @@ interface Surroundings {
 }
 
 export const areaId = (disk: string, partition = 0): string => `${disk} ${partition}`;
-
-const contentAt = ({ extents }: SharedDisk, at: number): Content | undefined =>
-  extents.find(({ offset }) => offset === at)?.content;
 
 function typeOf(content: Content | undefined): string {
   if (content?.kind === 'system') return content.system.distribution;
@@ -42,15 +39,15 @@ function describe(content: Content | undefined, size: number, before = 0) {
   };
 }
 
-/** What a logical volume begins with, on whichever disk that is. */
-function headOf({ disks }: Surroundings, vg: VolumeGroup, lv: LogicalVolume): Content | undefined {
+/** What a logical volume begins with, on whichever disk that is. Undefined if no shared disk tells. */
+function headOf({ disks }: Surroundings, vg: VolumeGroup, lv: LogicalVolume): { content?: Content } | undefined {
   const first = lv.segments.find(({ isMetadata }) => !isMetadata);
   if (!first || lv.origin) return undefined;
 
   for (const disk of disks)
     for (const { offset, content } of disk.extents)
       if (content.kind === 'pv' && content.signature.uuid === first.pv)
-        return contentAt(disk, offset + content.dataStart + first.start * vg.extentSize);
+        return { content: contentAt(disk.extents, offset + content.dataStart + first.start * vg.extentSize) };
 
   return undefined;
 }
@@ -74,7 +71,8 @@ function logicalVolumes(surroundings: Surroundings, { vg, signature, dataStart }
         start: at + dataStart + start * vg.extentSize,
         size,
         createdAt: lv.createdAt,
-        ...describe(head, size, before * vg.extentSize),
+        isUnread: !head,
+        ...describe(head?.content, size, before * vg.extentSize),
       };
     });
   });
@@ -82,7 +80,7 @@ function logicalVolumes(surroundings: Surroundings, { vg, signature, dataStart }
 }
 
 function areaAt(surroundings: Surroundings, disk: SharedDisk, { start, size }: Stretch, partition?: number): Area {
-  const content = contentAt(disk, start);
+  const content = contentAt(disk.extents, start);
   const area = { id: areaId(disk.id, partition), partition, start, size };
 
   if (content?.kind === 'pv') {
@@ -97,7 +95,7 @@ function areaAt(surroundings: Surroundings, disk: SharedDisk, { start, size }: S
 }
 
 export function areasOn(surroundings: Surroundings, disk: SharedDisk): Area[] {
-  const table = contentAt(disk, 0);
+  const table = contentAt(disk.extents, 0);
   if (table?.kind !== 'partitions') {
     const whole = areaAt(surroundings, disk, { start: 0, size: disk.size });
     return whole.group || whole.volumes.length > 0 ? [whole] : [];

@@ -1,6 +1,7 @@
 /** What a machine asks of each of its block devices, followed from the mounts and guests down to the disks. */
 import { guestsOn } from '../../agents/facts/virtual-domain';
 import { entryOf } from '../../kernel/records';
+import { isReadOnly } from '../../programs/storage/filesystems/device';
 import { deviceNamed, findDevice } from '../../storage/devices';
 import { ioFailure, placeOf } from '../../storage/io';
 import { mountsOf } from '../../storage/mounts';
@@ -20,14 +21,16 @@ export const guestsUsing = (machine: Machine, device: BlockDevice): string[] =>
     disks.some(({ source }) => findDevice(machine, source ?? '')?.name === device.name) ? name : [],
   );
 
+/** Nothing on a frozen machine writes. */
+export const writerDemand = ({ power }: Machine): 'reads' | 'writes' => (power === 'paused' ? 'reads' : 'writes');
+
 export function mountDemand(world: World, machine: Machine, device: BlockDevice): Demand | undefined {
   const volume = entryOf(machine.volumes, device.name);
   if (!volume) return undefined;
   if (volume.failure && volume.failure !== 'EROFS') return 'shut-down';
   if (lacksLocks(world, machine, device.name)) return 'locked';
 
-  const isReadOnly = mountsOf(machine, device).every(({ options }) => options.split(',').includes('ro'));
-  return isReadOnly || volume.failure || machine.power === 'paused' ? 'reads' : 'writes';
+  return mountsOf(machine, device).every(isReadOnly) || volume.failure ? 'reads' : writerDemand(machine);
 }
 
 /** A multipath device uses its active path, or every working one if they form one group. */
@@ -58,7 +61,7 @@ export function demandsOn(world: World, machine: Machine): Map<string, Demand> {
 
   for (const device of Object.values(machine.devices ?? {})) {
     const isWritten = device.holder === 'target' || guestsUsing(machine, device).length > 0;
-    const demand = isWritten ? 'writes' : mountDemand(world, machine, device);
+    const demand = isWritten ? writerDemand(machine) : mountDemand(world, machine, device);
     if (demand) pass(device, demand);
   }
   return demands;

@@ -1,9 +1,11 @@
 /** The NFS server on top of a machine's mounts, and its clients' mounts. */
 import { entryOf } from '../../kernel/records';
+import { isReadOnly } from '../../programs/storage/filesystems/device';
 import { ETAB, linesOf } from '../../servers/nfs/state';
-import { isUnder } from '../../storage/mounts';
+import { isUnder, mountOf, mountTable } from '../../storage/mounts';
 import type { Volume } from '../../world/filesystem';
 import type { Machine } from '../../world/machine';
+import { writerDemand } from './demand';
 import { holderOf } from './sessions';
 import type { StackLayer } from './storage-view';
 
@@ -34,12 +36,12 @@ export function exportLayers(machine: Machine, layers: readonly StackLayer[]): S
 }
 
 /** A server that holds back only lock requests still takes writes. */
-function conditionOf({ failure, nfs }: Volume): Pick<StackLayer, 'state' | 'obstacle' | 'flow'> {
+function conditionOf({ failure, nfs }: Volume, isWritten: boolean): Pick<StackLayer, 'state' | 'obstacle' | 'flow'> {
   if (failure === 'ESTALE') return { state: 'unusable', obstacle: 'stale-handle', flow: 'failed' };
   if (failure === 'EIO') return { state: 'unusable', obstacle: 'io-error', flow: 'failed' };
   if (nfs?.holds === 'lookup') return { state: 'waiting', obstacle: 'no-server', flow: 'queued' };
   if (nfs?.holds === 'open') return { state: 'waiting', obstacle: 'grace', flow: 'queued' };
-  return { state: 'used', flow: failure ? 'idle' : 'writes' };
+  return { state: 'used', flow: isWritten && !failure ? 'writes' : 'idle' };
 }
 
 export function shareLayers(machines: readonly Machine[], machine: Machine): StackLayer[] {
@@ -48,13 +50,16 @@ export function shareLayers(machines: readonly Machine[], machine: Machine): Sta
     if (!volume?.nfs || volume.nfs.within !== undefined) return [];
 
     const { address, served } = volume.nfs;
+    const mount = mountOf(mountTable(machine), target);
+    const isWritten = !(mount && isReadOnly(mount)) && writerDemand(machine) === 'writes';
+
     return {
       id: `${machine.name} share ${device} ${target}`,
       machine: machine.name,
       kind: 'share' as const,
       name: target,
       path: target,
-      ...conditionOf(volume),
+      ...conditionOf(volume, isWritten),
       below: [],
       disks: [],
       source: { address, server: holderOf(machines, address)?.name ?? served?.machine ?? '' },

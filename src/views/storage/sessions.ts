@@ -21,9 +21,15 @@ export const holderOf = (machines: readonly Machine[], address: string): Machine
       power === 'running' && network.nics.some(({ addresses }) => addresses.some((each) => each.address === address)),
   );
 
+/** A node record can have a name of its own. */
+function initiatorNames(machine: Machine): string[] {
+  const recorded = nodeRecords(machine).flatMap(({ settings }) => settings['iface.initiatorname']?.toLowerCase() ?? []);
+  return [presentedName(machine), ...recorded];
+}
+
 export function targetsOf(machines: readonly Machine[]): TargetView[] {
-  const initiators = machines.map((machine) => ({ machine: machine.name, name: presentedName(machine) }));
-  const presenting = (wwn: string) => initiators.flatMap(({ machine, name }) => (name === wwn ? machine : []));
+  const initiators = machines.map((machine) => ({ machine: machine.name, names: initiatorNames(machine) }));
+  const presenting = (wwn: string) => initiators.flatMap(({ machine, names }) => (names.includes(wwn) ? machine : []));
 
   return machines.flatMap((server) =>
     lioOf(server)
@@ -33,6 +39,7 @@ export function targetsOf(machines: readonly Machine[]): TargetView[] {
         return {
           name: wwn,
           server: server.name,
+          lunCount: groups.flatMap(({ luns }) => luns).length,
           isOpen: groups.some((group) => isOn(group, 'generate_node_acls')),
           acls: [...names].map((name) => ({ name, machines: presenting(name) })),
         };

@@ -35,9 +35,9 @@ export interface Area extends Stretch {
 
 export interface GroupView {
   readonly name: string;
-  /** Empty if any machine may use it. */
+  /** Empty if it has none. */
   readonly systemId: string;
-  /** The machine that has this system ID. */
+  /** The machine that has this system ID, unless several have it. */
   readonly owner?: string;
   readonly isShared: boolean;
 }
@@ -48,8 +48,10 @@ export interface VolumeView extends Stretch {
   readonly id: string;
   /** Empty without LVM. */
   readonly name: string;
-  /** As blkid names it, or `sbd`. Empty if there is nothing on it. */
+  /** As blkid names it, or `sbd`. Empty if nothing was found on it. */
   readonly content: string;
+  /** The shared disks don't tell what it holds: it is a snapshot, or begins on another disk. */
+  readonly isUnread?: boolean;
   /** The share of this stretch that its file system spans. */
   readonly filled: number;
   /** In Unix seconds. Known only for a logical volume. */
@@ -61,6 +63,7 @@ export interface VolumeView extends Stretch {
 export interface TargetView {
   readonly name: string;
   readonly server: string;
+  readonly lunCount: number;
   /** It admits initiators that have no ACL. */
   readonly isOpen: boolean;
   /** `machines` present that initiator name. */

@@ -3,6 +3,7 @@ import { peekInode } from '../../machine/files';
 import { sessionsOf } from '../../servers/iscsid/state';
 import { allGroups, lioOf } from '../../servers/lio/state';
 import { ETAB } from '../../servers/nfs/state';
+import { ioFailure } from '../../storage/io';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { byName } from '../by-name';
@@ -16,7 +17,7 @@ import type { DiskContents, LockView, StorageView } from './storage-view';
 import { inactiveVolumes, systemIdOf } from './volumes';
 
 /** The files that the view depends on, besides those of the disks. */
-const SETTINGS = ['/etc/lvm', '/etc/iscsi', '/var/lib/iscsi', ETAB];
+const SETTINGS = ['/etc/lvm', '/etc/iscsi', '/var/lib/iscsi', '/proc/self/mounts', ETAB];
 
 const hasKernel = ({ power }: Machine) => power !== 'off' && power !== 'crashed';
 
@@ -41,7 +42,10 @@ function lunOf(world: World, disk: SharedDisk): number | undefined {
 
 /** In the order of their LUNs, and then of their creation. */
 function contentsOf(world: World, machines: readonly Machine[], disks: readonly SharedDisk[]): DiskContents[] {
-  const ownerOf = (systemId: string) => machines.find((machine) => systemIdOf(machine) === systemId)?.name;
+  const ownerOf = (systemId: string) => {
+    const [owner, rival] = machines.filter((machine) => systemIdOf(machine) === systemId);
+    return rival ? undefined : owner?.name;
+  };
   const created = machines.flatMap((server) => lioOf(server).backstores.toReversed()).map(({ serial }) => serial);
 
   return disks
@@ -81,6 +85,12 @@ export function storageOf(world: World): StorageView {
   };
 }
 
+/** A multipath device without paths stops queueing as time passes, with no change to its machine. */
+const multipathFailures = (world: World, machine: Machine) =>
+  Object.values(machine.devices ?? {})
+    .filter(({ backing }) => backing.driver === 'multipath')
+    .map((device) => ioFailure({ world, machine, device }, 'write'));
+
 /** The parts of a world that its storage view follows from. While each keeps its identity, the view is the same. */
 export function storageSources(world: World): unknown[] {
   const parts = Object.values(world.machines).flatMap((machine) => {
@@ -89,6 +99,8 @@ export function storageSources(world: World): unknown[] {
     return [
       ...[power, hostname, network, lio, iscsi, disks, devices, volumes, mounts, drbd, dlm, nfsd, qemu],
       ...SETTINGS.map((path) => peekInode(machine, path)),
+      ...multipathFailures(world, machine),
+      machine.corosync?.quorum.quorate,
       servesDisks && machine.root,
     ];
   });

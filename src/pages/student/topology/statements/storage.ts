@@ -6,21 +6,27 @@ import type { Headline, Statement } from './statement';
 
 const unique = (names: readonly string[]) => [...new Set(names)];
 
-/** The machines whose mounts are stopped for this reason. */
-function stoppedBy({ storage, policy }: PublicView, reason: Obstacle): string[] {
-  const mounts = storage.layers.filter(({ kind }) => kind === 'mount' || kind === 'share');
-  return policy.showsDiagnosis
+/** A frozen machine keeps its mounts and sessions, but does nothing with them. */
+const isRunning = ({ machines }: PublicView, name: string) => entryOf(machines, name)?.power === 'running';
+
+/** The running machines whose mounts are stopped for this reason. */
+function stoppedBy(view: PublicView, reason: Obstacle): string[] {
+  const mounts = view.storage.layers.filter(
+    ({ kind, machine }) => (kind === 'mount' || kind === 'share') && isRunning(view, machine),
+  );
+  return view.policy.showsDiagnosis
     ? unique(mounts.flatMap(({ machine, obstacle }) => (obstacle === reason ? machine : [])))
     : [];
 }
 
-/** Whether a running machine has discovered a target that would refuse its login. */
-export function lacksAcl({ storage, machines, policy }: PublicView, { machine, iscsi, state }: SessionView): boolean {
-  const target = storage.targets.find(({ name }) => name === iscsi?.target);
-  if (!target || state !== 'known' || !policy.showsDiagnosis) return false;
+/** Whether no target of a discovered server admits a running machine. A discovery also lists those meant for others. */
+export function lacksAcl(view: PublicView, { machine, server, iscsi, state }: SessionView): boolean {
+  const targets = view.storage.targets.filter((target) => target.server === server);
+  const isServed = targets.some(({ name }) => name === iscsi?.target);
+  if (!isServed || state !== 'known' || !view.policy.showsDiagnosis) return false;
 
-  const isAdmitted = target.isOpen || target.acls.some((acl) => acl.machines.includes(machine));
-  return !isAdmitted && entryOf(machines, machine)?.power === 'running';
+  const isAdmitted = targets.some(({ isOpen, acls }) => isOpen || acls.some((acl) => acl.machines.includes(machine)));
+  return !isAdmitted && isRunning(view, machine);
 }
 
 /** The locks of a node that has yet to be fenced. */
@@ -34,7 +40,10 @@ export function lockWaits(view: PublicView): Statement[] {
 
 /** The machines that write through a multipath device, one of whose paths is down. */
 function onFewerPaths({ storage: { layers }, policy }: PublicView): string[] {
-  const maps = layers.filter(({ kind, state }) => kind === 'multipath' && state === 'used' && policy.showsDiagnosis);
+  const isWritten = (path: string) => layers.some(({ id, flow }) => id === path && flow === 'writes');
+  const maps = layers.filter(
+    ({ kind, below }) => kind === 'multipath' && below.some(isWritten) && policy.showsDiagnosis,
+  );
   const isDown = (path: string) => layers.some(({ id, state }) => id === path && state === 'unusable');
 
   return unique(maps.flatMap(({ machine, below }) => (below.filter(isDown).length === 1 ? machine : [])));
@@ -67,7 +76,7 @@ export function storageProblems(view: PublicView): Statement[] {
 
 /** While nothing runs that a verdict could be about, how far the storage has been built. */
 export function storageProgress(view: PublicView, verdict: Headline): Statement[] {
-  const { disks, sessions, targets } = view.storage;
+  const { disks, targets } = view.storage;
   const hasServices = Object.values(view.resources).some(({ isFenceDevice }) => !isFenceDevice);
   if (hasServices || (verdict.kind !== 'no-cluster' && verdict.kind !== 'online')) return [];
 
@@ -76,6 +85,7 @@ export function storageProgress(view: PublicView, verdict: Headline): Statement[
   if (name && owner) return [{ kind: 'owns-group', tone: 'plain', subject: [name], machine: owner }];
   if (verdict.kind !== 'no-cluster') return [];
 
+  const sessions = view.storage.sessions.filter(({ machine }) => isRunning(view, machine));
   const cutOff = unique(
     sessions.flatMap(({ machine, state }) => (state === 'waiting' || state === 'failed' ? machine : [])),
   );
@@ -84,9 +94,7 @@ export function storageProgress(view: PublicView, verdict: Headline): Statement[
   const subject = unique(sessions.flatMap(({ machine, iscsi, state }) => (iscsi && state === 'up' ? machine : [])));
   if (subject.length > 0) return [{ kind: 'logged-in', tone: 'plain', subject }];
 
-  const server = targets[0]?.server;
-  const luns = disks.filter(
-    ({ id, lun }) => lun !== undefined && view.disks.some((each) => each.id === id && each.server === server),
-  );
-  return server ? [{ kind: 'exports', tone: 'plain', subject: [server], luns: luns.length }] : [];
+  const server = targets.find((target) => isRunning(view, target.server))?.server;
+  const luns = targets.reduce((total, target) => total + (target.server === server ? target.lunCount : 0), 0);
+  return server ? [{ kind: 'exports', tone: 'plain', subject: [server], luns }] : [];
 }

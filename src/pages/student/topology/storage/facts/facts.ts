@@ -136,7 +136,7 @@ function areaFacts(view: PublicView, disk: DiskView, area: Area, t: FactMessages
 }
 
 function volumeFacts(view: PublicView, disk: DiskView, { group }: Area, volume: VolumeView, t: FactMessages): Facts[] {
-  const { id, name, size, content, filled, files = [] } = volume;
+  const { id, name, size, content, filled, isUnread, files = [] } = volume;
   const command = (device: string) =>
     group ? `lvs --foreign -o +devices ${quoteIfNeeded(`${group.name}/${name}`)}` : `lsblk -f ${device}`;
   const mount = view.storage.layers.find(({ kind, region }) => kind === 'mount' && region === id);
@@ -146,7 +146,7 @@ function volumeFacts(view: PublicView, disk: DiskView, { group }: Area, volume: 
     title: name ? t.layer.volume(name) : t.filesystem(content),
     sentences: said(
       takes(size, disk, t),
-      name && (content ? t.holds(content) : t.empty),
+      name && !isUnread && (content ? t.holds(content) : t.empty),
       content && filled < 0.9 && t.unfilled,
     ),
     look: lookAt(view, disk, command),
@@ -188,7 +188,7 @@ function diskFacts(view: PublicView, { id, lun, areas }: DiskContents, t: FactMe
   if (!disk) return [];
 
   const look = lookAt(view, disk, (device) => `lsblk ${device}`);
-  const exported = lun !== undefined && t.lun(lun, disk.name);
+  const exported = lun !== undefined && (disk.server ? t.lun : t.rememberedLun)(lun, disk.name);
   const size = formatSize(disk.size, utilLinuxSize);
   const own: Facts = {
     id,

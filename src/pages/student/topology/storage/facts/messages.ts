@@ -16,7 +16,7 @@ const en = {
   },
   state: {
     used: (machine: string) => `${machine} is using it.`,
-    present: (machine: string) => `${machine} has it, but writes nothing through it.`,
+    present: (machine: string) => `${machine} has this device.`,
   },
   obstacle: {
     inactive: (machine: string) => `${machine} sees this volume, but has not activated it.`,
@@ -37,7 +37,7 @@ const en = {
   sessionState: {
     known: (machine: string, target: string) => `${machine} has discovered ${target}, but is not logged in.`,
     up: (machine: string, target: string) => `${machine} is logged in to ${target}.`,
-    waiting: (machine: string, target: string) => `${machine} gets no answer from ${target}, and holds I/O back.`,
+    waiting: (machine: string, target: string) => `${machine} can't get through to ${target}, and holds I/O back.`,
     failed: (machine: string, target: string) => `${machine} has lost ${target}, and I/O on this path fails.`,
   },
   images: 'Shared disk images',
@@ -51,9 +51,10 @@ const en = {
   admits: (name: string) => `It admits the initiator name ${name}.`,
   presentedBy: (machines: string) => `That is the name of ${machines}.`,
   lun: (lun: number, disk: string) => `The backstore ${disk} is exported as LUN ${lun}.`,
+  rememberedLun: (lun: number, disk: string) => `The initiators know the disk ${disk} as LUN ${lun}.`,
 
   disks: diskMessages.en,
-  servedBy: (server: string, size: string) => `It has ${size}, and lies on ${server}.`,
+  servedBy: (server: string, size: string) => `It is stored on ${server}, and its size is ${size}.`,
   unserved: 'No target serves it now, so its contents are unknown.',
   partition: (number: number) => `Partition ${number}`,
   physicalVolume: 'Physical volume',
@@ -62,7 +63,7 @@ const en = {
   takes: (size: string, disk: string) => `It takes ${size} of the disk ${disk}.`,
   noGroup: 'It belongs to no volume group.',
   shared: 'The group is shared, so lvmlockd decides who may activate its volumes.',
-  unowned: 'The group has no system ID, so any machine may activate it.',
+  unowned: 'The group has no system ID.',
   systemId: 'System ID',
   owned: (systemId: string) => `The group has the system ID ${systemId}.`,
   holds: (type: string) => `It holds ${type}.`,
@@ -98,7 +99,7 @@ const ko: FactMessages = {
   },
   state: {
     used: (machine) => `${machine}에서 사용하고 있습니다.`,
-    present: (machine) => `${machine}에 있지만 이를 통해 쓰고 있지는 않습니다.`,
+    present: (machine) => `${machine}에서 인식한 장치입니다.`,
   },
   obstacle: {
     inactive: (machine) => `${machine}에서 보이지만 활성화되어 있지 않습니다.`,
@@ -119,11 +120,11 @@ const ko: FactMessages = {
   sessionState: {
     known: (machine, target) => `${machine}에서 ${target} 타깃을 검색했지만 로그인되어 있지 않습니다.`,
     up: (machine, target) => `${machine}에서 ${target} 타깃에 로그인되어 있습니다.`,
-    waiting: (machine, target) => `${target} 타깃이 응답하지 않아 ${machine}의 I/O가 대기합니다.`,
+    waiting: (machine, target) => `${target} 타깃에 연결되지 않아 ${machine}의 I/O가 대기합니다.`,
     failed: (machine, target) => `${machine}에서 ${target} 타깃과의 연결이 끊겨 이 경로의 I/O가 실패합니다.`,
   },
   images: '공유 디스크 이미지',
-  attached: (machine) => `하이퍼바이저가 ${machine}에 연결합니다.`,
+  attached: (machine) => `하이퍼바이저가 이 이미지를 ${machine}에 연결합니다.`,
 
   target: 'iSCSI 타깃',
   serves: (server, target) => `${server}에서 ${target} 타깃을 제공합니다.`,
@@ -133,6 +134,7 @@ const ko: FactMessages = {
   admits: (name) => `이름이 ${name}인 이니시에이터를 허용합니다.`,
   presentedBy: (machines) => `${machines}에서 이 이름을 씁니다.`,
   lun: (lun, disk) => `${disk} 백스토어를 ${lun}번 LUN으로 내보냅니다.`,
+  rememberedLun: (lun, disk) => `이니시에이터에는 ${disk} 디스크가 ${lun}번 LUN으로 남아 있습니다.`,
 
   disks: diskMessages.ko,
   servedBy: (server, size) => `${server}에 있으며 크기는 ${size}입니다.`,
@@ -144,18 +146,18 @@ const ko: FactMessages = {
   takes: (size, disk) => `${disk} 디스크에서 ${size}만큼 차지합니다.`,
   noGroup: '어느 볼륨 그룹에도 속하지 않습니다.',
   shared: '공유 볼륨 그룹이므로 누가 볼륨을 활성화할지는 lvmlockd가 정합니다.',
-  unowned: '볼륨 그룹에 시스템 ID가 없으므로 어느 머신에서나 활성화할 수 있습니다.',
+  unowned: '볼륨 그룹에 시스템 ID가 없습니다.',
   systemId: '시스템 ID',
   owned: (systemId) => `볼륨 그룹의 시스템 ID는 ${systemId}입니다.`,
-  holds: (type) => `내용은 ${type}입니다.`,
+  holds: (type) => `${type} 형식의 데이터가 들어 있습니다.`,
   empty: '파일 시스템이 없습니다.',
-  unfilled: '파일 시스템은 그 일부만 사용합니다.',
+  unfilled: '파일 시스템이 이 공간의 일부만 차지합니다.',
 
   file: (name) => `파일 ${name}`,
   unlocked: '이 파일 시스템에서 최근에 바뀐 파일입니다.',
   lock: '잠금',
   locksFile: (machine, file) => `${machine}에서 ${file} 파일의 배타적 잠금을 가지고 있습니다.`,
-  locksKept: (machine) => `다른 노드가 ${machine}에 닿지 못하며, 그 노드의 잠금은 아직 풀리지 않았습니다.`,
+  locksKept: (machine) => `${machine} 노드와 연락이 끊겼지만 그 노드의 잠금은 아직 풀리지 않았습니다.`,
 
   key: '예약 키',
   registered: (machine, key) => `${machine}에서 등록한 키는 0x${key}입니다.`,

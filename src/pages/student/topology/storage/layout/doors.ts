@@ -1,4 +1,5 @@
 /** An array's ACLs, as doors in its upper edge, and its targets' names. */
+import type { PublicView } from '../../../../../engine/view';
 import { textWidth } from '../../../../../text/width';
 import type { StackLayer, TargetView } from '../../../../../views/storage/storage-view';
 import { type Box, middleOf, rightOf } from '../../layout/geometry';
@@ -23,6 +24,9 @@ interface Acl {
 
 const aclsOf = (targets: readonly TargetView[]): Acl[] =>
   targets.flatMap((target) => target.acls.map((acl) => ({ ...acl, id: partId.door(target, acl.name) })));
+
+/** A challenge withholds whom an ACL fits, so there none is drawn as fitting nobody. */
+const isSpare = ({ policy }: PublicView, { machines }: Acl): boolean => policy.showsDiagnosis && machines.length === 0;
 
 /** Each node's ACL. One that fits nobody stands at a node that has none, by preference the one that it is named after. */
 function doorsFor(nodes: readonly string[], acls: readonly Acl[], server: string): Map<string, Acl> {
@@ -53,27 +57,27 @@ function doorsBehindSwitches(targets: readonly TargetView[], cables: readonly nu
 }
 
 /** Once a disk has contents, the doors are no longer the subject, and lose their names. */
-export function placeDoors({ key, box, entries, targets, main }: PlacedArray): Part[] {
+export function placeDoors(view: PublicView, { key, box, entries, targets, main }: PlacedArray): Part[] {
   if (entries.networks.size > 0) return doorsBehindSwitches(targets, [...entries.networks.values()], box.top);
 
   const xs = [...entries.machines.values()];
   const room = Math.min(box.width, ...xs.slice(1).map((x, at) => x - (xs[at] ?? 0))) - GAP;
   const isLabelled = !main && room >= LABELLED_FROM;
 
-  return [...doorsFor([...entries.machines.keys()], aclsOf(targets), key)].map(([node, { id, name, machines }]) => {
-    const label = isLabelled ? shortIqn(name) : '';
+  return [...doorsFor([...entries.machines.keys()], aclsOf(targets), key)].map(([node, acl]) => {
+    const label = isLabelled ? shortIqn(acl.name) : '';
     const width = Math.min(room, isLabelled ? textWidth(label, 14) + 18 : DOOR.small.width);
     const door = boxAround(
       [entries.machines.get(node) ?? 0, box.top],
       width,
       isLabelled ? DOOR.height : DOOR.small.height,
     );
-    return { kind: 'door', id, label, isSpare: machines.length === 0, box: door };
+    return { kind: 'door', id: acl.id, label, isSpare: isSpare(view, acl), box: door };
   });
 }
 
 /** A line below the disks: the targets, the ACLs that no node has, and the server's own devices for its disks. */
-export function placeFooter(array: PlacedArray, devices: readonly StackLayer[], line: Box): Part[] {
+export function placeFooter(view: PublicView, array: PlacedArray, devices: readonly StackLayer[], line: Box): Part[] {
   const { key, targets, entries, main } = array;
   const drawn = [...doorsFor([...entries.machines.keys()], aclsOf(targets), key).values()].map(({ id }) => id);
   const others = main ? [] : aclsOf(targets).filter(({ id }) => !drawn.includes(id));
@@ -82,13 +86,11 @@ export function placeFooter(array: PlacedArray, devices: readonly StackLayer[], 
   const stack = placeRow(devices, { ...line, left: rightOf(line) - stackWidth, width: stackWidth });
 
   const pitch = DOOR.small.width + GAP;
-  const doors = others
-    .slice(0, Math.min(SPARES_MAX, Math.floor(line.width / 5 / pitch)))
-    .map(({ id, machines }, at): Part => {
-      const x = rightOf(line) - stackWidth - (at + 0.5) * pitch;
-      const box = boxAround([x, middleOf(line)], DOOR.small.width, line.height);
-      return { kind: 'door', id, label: '', isSpare: machines.length === 0, box };
-    });
+  const doors = others.slice(0, Math.min(SPARES_MAX, Math.floor(line.width / 5 / pitch))).map((acl, at): Part => {
+    const x = rightOf(line) - stackWidth - (at + 0.5) * pitch;
+    const box = boxAround([x, middleOf(line)], DOOR.small.width, line.height);
+    return { kind: 'door', id: acl.id, label: '', isSpare: isSpare(view, acl), box };
+  });
 
   const share = (line.width - stackWidth - doors.length * pitch) / targets.length;
   const names = (main ? [] : targets).map((target, at): Part => {

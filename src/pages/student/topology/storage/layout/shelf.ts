@@ -90,10 +90,10 @@ export function placeShelf(
     );
     const servers = [...new Set(each.targets.map(({ server }) => server))];
     const pieces = joined(
-      { parts: placeDoors(array) },
+      { parts: placeDoors(view, array) },
       placeWays(array, storage.connections),
       { parts: contents, frames: more ? [more] : [] },
-      { parts: placeFooter(array, ownDevices(view, each, isAnyOpen), footer) },
+      { parts: placeFooter(view, array, ownDevices(view, each, isAnyOpen), footer) },
       {
         frames:
           each.equipment || each.targets.length === 0 ? [] : [{ kind: 'enclosure', name: servers.join(', '), box }],
