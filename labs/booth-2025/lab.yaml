@@ -184,8 +184,8 @@ exam:
       - within: 60
         probe: *page
         text:
-          ko: 사이트의 다른 노드가 페이지를 제공합니다.
-          en: The site's other node serves the page.
+          ko: 페이지가 제공됩니다.
+          en: The page is served.
   - id: second-nodes
     title:
       ko: node2와 node4를 스탠바이로 전환합니다.

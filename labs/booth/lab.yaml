@@ -344,7 +344,7 @@ exam:
     expect:
       - within: 10
         holds: "'webticket' in machines.node1.site.tickets + machines.node3.site.tickets"
-        text: {ko: 두 사이트만으로 티켓을 갱신합니다., en: The two sites renew the ticket on their own.}
+        text: {ko: 한 사이트가 티켓을 가지고 있습니다., en: One of the sites holds the ticket.}
     always:
       holds: *once
       text: {ko: app이 중단되지 않습니다., en: app keeps running.}

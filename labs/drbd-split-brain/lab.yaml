@@ -272,7 +272,7 @@ exam:
     expect:
       - within: 70
         servedAt: {address: 'http://192.168.90.200/orders/2001', from: host, shows: table}
-        text: {ko: 다른 노드가 그동안 받은 주문까지 제공합니다., en: 'The other node takes over, with the order that was taken meanwhile.'}
+        text: {ko: 사이트가 그동안 받은 주문까지 제공합니다., en: The site serves the order that was taken meanwhile.}
 
 promises:
   - id: restart

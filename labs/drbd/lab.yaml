@@ -207,7 +207,7 @@ exam:
     expect:
       - within: 150
         holds: "['node1', 'node2'].all(n, 'r0' in machines[n].drbd.replicating)"
-        text: {ko: 클러스터가 이를 감지하고 복제를 다시 시작합니다., en: 'The cluster notices, and replication resumes.'}
+        text: {ko: 두 노드가 복제하고 있습니다., en: Both nodes are replicating.}
 
 promises:
   - id: power

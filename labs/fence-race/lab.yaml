@@ -94,7 +94,7 @@ exam:
     expect:
       - within: 40
         running: {resource: web, on: node1}
-        text: {ko: node1이 펜스 장치에 접근해 node2를 펜싱하고 서비스를 실행합니다., en: 'node1 still reaches its fence device, and runs the service.'}
+        text: {ko: 서비스는 node1에서 실행됩니다., en: The service runs on node1.}
     always:
       holds: machines.node1.running
       text: {ko: node1의 전원이 꺼지지 않습니다., en: node1 never loses power.}
@@ -108,7 +108,7 @@ exam:
     expect:
       - within: 180
         holds: machines.node1.cluster.online == ['node1.example.com', 'node2.example.com'] && machines.node1.cluster.quorate
-        text: {ko: node2가 재시작하여 클러스터에 합류합니다., en: node2 has booted and is a member again.}
+        text: {ko: 두 노드 모두 클러스터의 멤버입니다., en: Both nodes are members of the cluster.}
       - within: 180
         mayRun: {resource: web, on: node2}
         text: {ko: node2가 web을 넘겨받을 수 있습니다., en: node2 may take web over.}

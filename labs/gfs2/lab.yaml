@@ -243,7 +243,7 @@ exam:
     expect:
       - within: 240
         holds: file('node2', '/gfs2-share/exam') == 'meanwhile\n'
-        text: {ko: node2가 펜싱된 뒤 자동으로 다시 마운트합니다., en: node2 is fenced and mounts it again automatically.}
+        text: {ko: node1이 그동안 쓴 파일을 node2에서 읽을 수 있습니다., en: node2 can read the file that node1 wrote meanwhile.}
     always:
       holds: size(machines.node1.mounted) > 0 && size(machines.node3.mounted) > 0
       text: {ko: 다른 노드는 마운트를 유지합니다(interleave=true)., en: The other nodes keep it mounted (interleave=true).}

@@ -146,7 +146,7 @@ exam:
     expect:
       - within: 90
         holds: "!machines.node1.cluster.quorate"
-        text: {ko: node1은 쿼럼 없이 기다립니다., en: node1 waits without quorum.}
+        text: {ko: node1에는 쿼럼이 없습니다., en: node1 has no quorum.}
       - &served
         within: 90
         servedAt: {address: 'http://192.168.90.200/', from: host}

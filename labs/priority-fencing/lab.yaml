@@ -115,10 +115,10 @@ exam:
     expect: &won
       - within: 45
         holds: machines.node1.cluster.quorate != machines.node2.cluster.quorate
-        text: {ko: 한 노드가 펜싱됩니다., en: One node is fenced.}
+        text: {ko: 한 노드에만 쿼럼이 있습니다., en: Exactly one node has quorum.}
       - within: 45
         servedAt: {address: 'http://192.168.90.200/', from: host}
-        text: {ko: 웹 사이트가 남은 노드로 페일오버됩니다., en: The website fails over to the survivor.}
+        text: {ko: 웹 사이트가 응답합니다., en: The website answers.}
     always: &database
       holds: "['node1', 'node2'].exists_one(n, '192.168.90.201' in machines[n].addresses.eth1)"
       text: {ko: 데이터베이스는 중단 없이 한 노드에서만 실행됩니다., en: 'The database runs without interruption, on one node only.'}

@@ -200,7 +200,7 @@ exam:
     expect:
       - within: 150
         holds: "['node1', 'node2'].all(n, size(machines[n].cluster.online) == 2)"
-        text: {ko: 펜싱이 끝난 뒤에 다시 합류합니다., en: It rejoins after its fencing has finished.}
+        text: {ko: 두 노드 모두 온라인입니다., en: Both nodes are online.}
       - within: 150
         servedAt:
           address: http://192.168.90.200/

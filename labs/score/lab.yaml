@@ -150,7 +150,7 @@ exam:
     expect:
       - within: 30
         holds: runs('A') == 'node1' && runs('B') == 'node1'
-        text: {ko: A와 B가 함께 node1로 이동합니다., en: A and B move to node1 together.}
+        text: {ko: A와 B가 모두 node1에서 실행됩니다., en: A and B both run on node1.}
   - id: back
     title: {ko: node2를 스탠바이로 전환했다가 복귀시킵니다., en: node2 returns from standby.}
     weight: 1
@@ -160,7 +160,7 @@ exam:
     expect:
       - within: 30
         holds: "!('node2.example.com' in machines.node4.cluster.standby) && runs('A') == 'node1' && runs('B') == 'node1'"
-        text: {ko: 스티키니스가 500이므로 두 리소스 모두 node1에 머뭅니다(1100 대 1010)., en: 'With a stickiness of 500, both stay on node1 (1100 against 1010).'}
+        text: {ko: node2가 돌아와도 A와 B는 node1에서 실행됩니다., en: 'node2 is back, and A and B run on node1.'}
 
 promises:
   - id: failure

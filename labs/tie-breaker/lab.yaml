@@ -112,7 +112,7 @@ exam:
     expect:
       - within: 60
         holds: "!machines.node3.cluster.quorate && runs('web') == ''"
-        text: {ko: 남은 절반에는 node1이 없으므로 쿼럼이 없고 web도 실행되지 않습니다., en: 'The remaining half lacks node1, so it has no quorum and does not run web.'}
+        text: {ko: 남은 절반에는 쿼럼이 없고 web도 실행되지 않습니다., en: The remaining half has no quorum and does not run web.}
 
 promises:
   - id: splits
