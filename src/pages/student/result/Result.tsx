@@ -26,7 +26,7 @@ import { TestReport } from './test/TestReport';
 import { TestTiles } from './test/TestTiles';
 import { TileReport } from './test/TileReport';
 import { tilesOf } from './test/tiles-of';
-import { useTestedLab } from './tested-lab';
+import { testedOutcome, useTestedLab } from './tested-lab';
 import { Verdict, VerdictNotes } from './Verdict';
 import './result-parts.css';
 
@@ -87,6 +87,7 @@ export default function Result({ lab }: { lab: LabView }) {
 
   const outcome = outcomeOf(lab, started, drill);
   const tested = useTestedLab(lab, outcome.test);
+  const shown = testedOutcome(outcome, lab, tested);
   const { test, isRefused, isReached, isComplete, hasEnded } = outcome;
   const isRunning = test?.state === 'running';
   const isDrillOver =
@@ -127,7 +128,7 @@ export default function Result({ lab }: { lab: LabView }) {
           <span aria-hidden="true">←</span> {t.back}
         </button>
       )}
-      <Verdict lab={tested} outcome={outcome} />
+      <Verdict lab={tested} outcome={shown} />
       {hasCard && <TestTiles tiles={tiles} isCompact />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       <section className="lab-scroll" tabIndex={0} aria-label={t.details}>
@@ -136,7 +137,7 @@ export default function Result({ lab }: { lab: LabView }) {
         {!hasCard && <TestTiles tiles={tiles} />}
         {result && <TileReport lab={lab} result={result} />}
         {!isRunning && <Status lab={lab} outcome={outcome} />}
-        <VerdictNotes lab={tested} outcome={outcome} />
+        <VerdictNotes lab={tested} outcome={shown} />
         <RequirementList
           {...help}
           startsAtOnce={isHelpFree && hasWork && (hasEnded || open.some(({ id }) => id === refusedGoal))}

@@ -83,6 +83,7 @@ export function VerdictNotes({ lab, outcome: { verdict, test, isRefused } }: Pro
   const notes = [
     change && t.withoutChange(points, of),
     verdict === 'outdated' ? t.examOutdated(hasPassedTest) : hasPassedTest && lab.isDrill && t.examPassed,
+    isRefused && verdict === 'outdated' && t.earlierTiles,
     isRefused && (hasTried ? t.unscored : t.examEarly),
     isRefused && !hasUnmetGoal(lab) && t.stillGrading,
     lab.gradeAfterRestart && t.restarted,

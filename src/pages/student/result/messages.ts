@@ -39,6 +39,7 @@ const en = {
     passed
       ? 'Your cluster has changed since it passed. Test it again.'
       : 'Your cluster has changed since it failed. Test it again.',
+  earlierTiles: 'The tiles show that earlier test. The points and the findings are about your cluster as it is now.',
   examRequired: (points: number) =>
     `All required goals are met. Pass the test (${points} ${points === 1 ? 'point' : 'points'}) to finish.`,
   examDecides: 'The goals are met, but a fault may be hidden. The test shows whether your repair holds.',
@@ -107,6 +108,7 @@ const ko: typeof en = {
     passed
       ? '테스트를 통과한 뒤 클러스터가 바뀌었습니다. 다시 테스트하십시오.'
       : '테스트에 실패한 뒤 클러스터가 바뀌었습니다. 다시 테스트하십시오.',
+  earlierTiles: '타일은 지난 테스트의 결과이고, 점수와 아래 내용은 지금의 클러스터를 확인한 것입니다.',
   examRequired: (points) => `필수 목표를 모두 달성했습니다. 테스트(${points}점)를 통과하면 완료됩니다.`,
   examDecides: '목표를 달성했어도 문제가 숨어 있을 수 있습니다. 테스트로 수리 결과를 확인하십시오.',
   examOffered: '필수 목표를 모두 달성했습니다. 작업한 구성을 테스트로 확인하십시오.',

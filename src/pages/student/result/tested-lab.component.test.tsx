@@ -1,9 +1,12 @@
-import { renderHook } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { render, renderHook, screen } from '@testing-library/react';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { LabView } from '../../../engine/view';
 import { asTranslated } from '../../../text/translated';
+import { useSettings } from '../../shared/state/settings';
+import { outcomeOf } from './outcome';
 import { openRequirements } from './requirements';
-import { useTestedLab } from './tested-lab';
+import { testedOutcome, useTestedLab } from './tested-lab';
+import { Verdict, VerdictNotes } from './Verdict';
 
 const text = asTranslated('');
 const GOALS = ['devices', 'delay', 'saved'];
@@ -43,4 +46,49 @@ test('an extended goal that is met after a pass counts at once', () => {
 
   rerender(labWith(GOALS, true));
   expect(result.current.map(({ verdict }) => verdict)).toEqual(['met', 'met', 'met']);
+});
+
+describe('tiles of unfinished work', () => {
+  function Head({ lab: untried }: { lab: LabView }) {
+    const lab = { ...untried, exam: { ...REFUSED.result, unscored: [] } };
+    const outcome = outcomeOf(lab, null);
+    const tested = useTestedLab(lab, outcome.test);
+    const shown = testedOutcome(outcome, lab, tested);
+
+    return (
+      <main>
+        <Verdict lab={tested} outcome={shown} />
+        <VerdictNotes lab={tested} outcome={shown} />
+      </main>
+    );
+  }
+
+  const OUT_OF_DATE = /^Out of date.*Test it again\. The tiles show that earlier test\./;
+
+  beforeEach(() => useSettings.setState({ language: 'en' }));
+
+  test('keep their verdict during an experiment, and are out of date once the open goal is met', () => {
+    const { rerender } = render(<Head lab={labWith(['devices'], false)} />);
+
+    rerender(<Head lab={labWith([], true)} />);
+    expect(screen.getByRole('main')).toHaveTextContent(/^Not passed1 \/ 3 pointsTrials count/);
+
+    rerender(<Head lab={labWith(['devices', 'delay'], true)} />);
+    expect(screen.getByRole('main')).toHaveTextContent(OUT_OF_DATE);
+  });
+
+  test('are out of date after an experiment and a reload, until the experiment is undone', () => {
+    const { rerender } = render(<Head lab={labWith([], true)} />);
+    expect(screen.getByRole('main')).toHaveTextContent(OUT_OF_DATE);
+
+    rerender(<Head lab={labWith(['devices'], false)} />);
+    expect(screen.getByRole('main')).toHaveTextContent(/^Not passed1 \/ 3 pointsTrials count/);
+  });
+
+  test('are out of date after an experiment that began before the goals were graded again', () => {
+    const { rerender } = render(<Head lab={{ ...labWith([], false), verdicts: [] }} />);
+
+    rerender(<Head lab={labWith([], true)} />);
+    expect(screen.getByRole('main')).toHaveTextContent(OUT_OF_DATE);
+  });
 });

@@ -1,6 +1,8 @@
 import { useRef } from 'react';
 import type { LabView } from '../../../engine/view';
 import type { Session } from '../../shared/state/session';
+import { isChecking } from '../lab/goal-state';
+import type { Outcome } from './outcome';
 import { openRequirements } from './requirements';
 
 /**
@@ -14,7 +16,7 @@ export function useTestedLab(lab: LabView, test: Session['exam']): LabView {
   const isRunning = test?.state === 'running';
   const isCurrent = isRunning ? !wasRunning.current : !lab.isExamOutdated;
   wasRunning.current = isRunning;
-  if (isCurrent) tested.current = lab;
+  if (isCurrent && !isChecking(lab)) tested.current = lab;
 
   if (isCurrent || !tested.current || test?.state !== 'done' || lab.isOver) return lab;
 
@@ -25,4 +27,17 @@ export function useTestedLab(lab: LabView, test: Session['exam']): LabView {
   if (lab.verdicts.some(({ goal, verdict }) => awaited.includes(goal) && verdict === 'met')) return lab;
 
   return { ...lab, verdicts, ticks };
+}
+
+/**
+ * The outcome to show with `tested`. A reload forgets the tested verdicts, and meeting the open goal ends them. The
+ * findings are then of other work than the tiles.
+ */
+export function testedOutcome(outcome: Outcome, lab: LabView, tested: LabView): Outcome {
+  const { test, isRefused } = outcome;
+  const hasTiles = isRefused && test?.state === 'done' && test.result.unscored !== undefined;
+
+  return hasTiles && lab.isExamOutdated && !lab.isOver && tested === lab
+    ? { ...outcome, verdict: 'outdated' }
+    : outcome;
 }
