@@ -29,7 +29,7 @@ import type { ExplainReport } from './explain/report';
 import type { ExamResult, Hint } from './ports';
 import type { RehearsalView } from './rehearsal';
 import type { Download, Transfer, Upload } from './terminals/transfer-types';
-import type { BranchName, PublicView, SavingView, Speed, ViewDiff } from './view';
+import type { BranchName, PublicView, SavingView, Speed, TakenBack, ViewDiff } from './view';
 import type { Checked } from './worlds/own-site';
 
 /**
@@ -70,8 +70,8 @@ export interface Requests {
   'loss.find': { params: { blamed: Command | null }; answer: TypedCommand | null };
   /** Goes back to before that line's undo step, and answers with the step's first line. Undo then leads to the later work. */
   'loss.undo': Requests['loss.find'];
-  /** How many later commands an undo to before a card's line would take back. Null if undo may not go there. */
-  'line.find': { params: { line: TypedCommand }; answer: { later: number } | null };
+  /** What else an undo to before a card's line would take back. Null if undo may not go there. */
+  'line.find': { params: { line: TypedCommand }; answer: TakenBack | null };
   /** Goes back to before that line's undo step, as `loss.undo` does. */
   'line.undo': { params: { line: TypedCommand }; answer: Command | null };
   /** Displays a past moment, or the present if `time` is null. */

@@ -72,6 +72,15 @@ interface UndoView {
   readonly count: number;
 }
 
+/** What going back to before a line takes with it. */
+export interface TakenBack {
+  /** The other commands, apart from those that only look. */
+  readonly commands: number;
+  readonly answers: number;
+  /** Such as a fault or an upload. */
+  readonly hasOtherActions: boolean;
+}
+
 export interface SavingView {
   readonly state: 'saved' | 'unsaved' | 'off' | 'failed';
   /** Why it is off or failed. */

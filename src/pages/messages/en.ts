@@ -140,6 +140,7 @@ export const en = {
     undone: (step: string) => `Undone (${step}). A new session has started.`,
     steps: {
       reset: 'start over or open a cluster',
+      'lab answer': 'your answer',
       'lab finish': 'grading',
       fork: 'continue from the past',
       import: 'open a file',

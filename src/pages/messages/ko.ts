@@ -140,6 +140,7 @@ export const ko: Messages = {
     undone: (step) => `실행을 취소했습니다(${step}). 새 세션을 시작합니다.`,
     steps: {
       reset: '처음부터 다시 시작 또는 클러스터 열기',
+      'lab answer': '답 제출',
       'lab finish': '채점',
       fork: '과거에서 이어 하기',
       import: '파일 열기',

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { answer } from '../../../src/engine/labs/answer';
 import { showHint } from '../../../src/engine/labs/attempt';
 import { findWayBack, goBackBefore } from '../../../src/engine/timeline/way-back';
 import { openSession } from '../explain/session';
@@ -12,7 +13,13 @@ test('any line leads back, which takes the later changes with it until the next 
   await type('node1', `${REMOVAL.text}\r`, 'tar -xf /root/backup.tar -C /srv/orders\r', 'ls /srv/orders\r');
 
   expect(await findWayBack(engine, { ...REMOVAL, machine: 'node2' })).toBeNull();
-  expect(await findWayBack(engine, REMOVAL)).toEqual({ later: 1 });
+  expect(await findWayBack(engine, REMOVAL)).toEqual({ commands: 1, answers: 0, hasOtherActions: false });
+
+  await answer(engine, 'gone', '1004');
+  expect(await findWayBack(engine, REMOVAL)).toEqual({ commands: 1, answers: 1, hasOtherActions: false });
+
+  await engine.fault({ kind: 'load', machine: 'node2', average: 2 });
+  expect(await findWayBack(engine, REMOVAL)).toEqual({ commands: 1, answers: 1, hasOtherActions: true });
 
   expect(await goBackBefore(engine, REMOVAL)).toEqual(REMOVAL);
   expect(await orders()).toContain('1003');

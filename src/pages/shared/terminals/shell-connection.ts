@@ -6,6 +6,7 @@ import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
 import { isFromFile, isNewWorld, undoneStep } from '../state/entry';
 import { useSession } from '../state/session';
+import { stepName } from '../state/step-name';
 import { OutputPacer } from './output-pacer';
 import { noteLine, SavedScreen } from './saved-screen';
 
@@ -22,9 +23,7 @@ function replacementNote(): string {
   if (step === null) return isNewWorld() ? t.prepared : t.replaced;
   // A command may hold line ends and escape sequences, which must not reach the screen.
   const line = step.replace(/\p{Cc}+/gu, ' ');
-  return t.undone(
-    entryOf(t.steps, step) ?? (line.length > STEP_LENGTH_MAX ? `${line.slice(0, STEP_LENGTH_MAX)}…` : line),
-  );
+  return t.undone(stepName(step, t) ?? (line.length > STEP_LENGTH_MAX ? `${line.slice(0, STEP_LENGTH_MAX)}…` : line));
 }
 
 interface ShellEvents {

@@ -1,8 +1,8 @@
 import { lazy, Suspense } from 'react';
-import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { stepName } from '../../shared/state/step-name';
 import { useNarrow } from '../../shared/ui/use-narrow';
 import { usePresenting } from '../classroom/presenting';
 import { openFaults } from '../dock/panels';
@@ -26,7 +26,7 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
   );
   const presenting = usePresenting();
   const isCrowded = useNarrow() || presenting;
-  const undoTitle = isWatching || !undo ? t.undo.leave : t.undo.what(entryOf(t.terminal.steps, undo) ?? undo);
+  const undoTitle = isWatching || !undo ? t.undo.leave : t.undo.what(stepName(undo, t.terminal) ?? undo);
   return (
     <>
       {!isCrowded && <PlaceLinks />}

@@ -7,6 +7,7 @@ import { enterWorld } from '../../../shared/state/entry';
 import { sessionActions } from '../../../shared/state/session';
 import { showText } from '../../lab/result-view';
 import { causeMessages } from './messages';
+import { TakenBackNote } from './TakenBackNote';
 import { isSameCommand, useWayBack, type WayBack } from './way-back';
 
 interface Props {
@@ -17,7 +18,7 @@ interface Props {
 }
 
 /** The way back to before a line that lost data, or that nothing repairs. */
-export function GoBack({ way: { line, later, isLoss }, blamed, onDone }: Props) {
+export function GoBack({ way: { line, isLoss }, blamed, onDone }: Props) {
   const t = useMessages(causeMessages);
   const isQuoted = isSameCommand(line, blamed);
 
@@ -43,7 +44,7 @@ export function GoBack({ way: { line, later, isLoss }, blamed, onDone }: Props) 
       <button type="button" className="button" onClick={() => void goBack().catch(showError)}>
         {t.goBack}
       </button>
-      {later > 0 && <p className="goal-reason">{t.takesBack(later)}</p>}
+      <TakenBackNote line={line} />
     </>
   );
 }

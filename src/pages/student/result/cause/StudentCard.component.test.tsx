@@ -1,4 +1,4 @@
-import { render, screen } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { Command } from '../../../../analysis/diagnosis/cause';
@@ -25,13 +25,15 @@ const CARD: Card = {
 };
 const UNKNOWN: Card = { kind: 'unknown', title: CARD.title, seen: CARD.seen, lines: [] };
 
+const TAKEN_BACK = { commands: 4, answers: 0, hasOtherActions: false };
+
 const ask = vi.fn();
 
 async function show(
   card: Card,
   { loss = null as Command | null, isFirst = true, trial = '', showsRepair = false } = {},
 ) {
-  ask.mockImplementation(async (request) => (request === 'line.find' ? { later: 4 } : loss));
+  ask.mockImplementation(async (request) => (request === 'line.find' ? TAKEN_BACK : loss));
   render(<StudentCard card={card} isFirst={isFirst} trial={trial || undefined} showsRepair={showsRepair} />);
   await userEvent.tab();
 }
@@ -98,10 +100,20 @@ test('a card that says to undo has the button, and tells what it takes back', as
   const undoBefore = { ...DISCARD, entryId: 12 };
   const repair = { text: both('Undo to before it.'), commands: [], undoBefore };
   await show({ ...CARD, repair }, { showsRepair: true });
-  expect(screen.getByRole('article')).toHaveTextContent('This also takes back 4 other commands.');
+  expect(await screen.findByText('This also takes back 4 other commands. Undo brings your work back.')).toBeVisible();
 
   await userEvent.click(screen.getByRole('button', { name: 'Go back to before this line' }));
   expect(ask).toHaveBeenCalledWith('line.undo', { line: undoBefore });
+});
+
+test('the way back also tells of an answer and a fault that came after the card', async () => {
+  await show(CARD, { loss: DISCARD });
+  await screen.findByText(/4 other commands/);
+
+  ask.mockResolvedValue({ commands: 0, answers: 1, hasOtherActions: true });
+  act(() => useSession.setState(({ view }) => ({ view: { ...view, undo: { label: 'lab answer gone', count: 7 } } })));
+
+  expect(await screen.findByText(/^You lose the answer .* such as a fault/)).toBeVisible();
 });
 
 test('going back over a paste names its first line', async () => {

@@ -10,8 +10,14 @@ const en = {
   watch: 'Watch my cluster fail',
   lostBy: 'This line lost data:',
   goBack: 'Go back to before this line',
-  takesBack: (count: number) =>
-    `This also takes back ${count === 1 ? 'one other command' : `${count} other commands`}. Undo brings your work back.`,
+  takesBack: {
+    commands: (count: number) =>
+      `This also takes back ${count === 1 ? 'one other command' : `${count} other commands`}.`,
+    answers: (count: number) =>
+      `You lose ${count === 1 ? 'the answer' : `the ${count} answers`} that you have given since then.`,
+    otherActions: 'What you have done outside the terminal since then, such as a fault, is taken back too.',
+  },
+  undoRestores: 'Undo brings your work back.',
   onlyBack: 'No commands were found that repair this. Press “Go back to before this line” above.',
   wentBack: (machine: string, line: string) =>
     `You are back before “${line}” on ${machine}. Undo returns to your later work.`,
@@ -35,7 +41,12 @@ const ko: typeof en = {
   watch: '내 클러스터가 실패하는 과정 보기',
   lostBy: '다음 명령으로 데이터를 잃었습니다.',
   goBack: '이 명령 전으로 돌아가기',
-  takesBack: (count) => `다른 명령 ${count}개도 함께 취소됩니다. 실행 취소를 누르면 다시 복원됩니다.`,
+  takesBack: {
+    commands: (count) => `다른 명령 ${count}개도 함께 취소됩니다.`,
+    answers: (count) => `그 뒤에 제출한 답 ${count}개도 취소됩니다.`,
+    otherActions: '장애 주입처럼 그 뒤에 터미널 밖에서 한 작업도 취소됩니다.',
+  },
+  undoRestores: '실행 취소를 누르면 다시 복원됩니다.',
   onlyBack: '지금 상태에서 고치는 명령은 찾지 못했습니다. 위의 “이 명령 전으로 돌아가기”를 누르십시오.',
   wentBack: (machine, line) =>
     `${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,

@@ -6,8 +6,6 @@ import { engine } from '../../../shared/state/engine';
 
 export interface WayBack {
   readonly line: TypedCommand;
-  /** How many other commands it takes back. */
-  readonly later: number;
   /** The engine has traced lost data to the line. */
   readonly isLoss: boolean;
 }
@@ -17,10 +15,10 @@ export const isSameCommand = (one: Command, other?: Command): boolean =>
 
 async function findWayBack(blamed: Command | null, advised: TypedCommand | null): Promise<WayBack | null> {
   const loss = await engine().ask('loss.find', { blamed });
-  const line = loss ?? advised;
-  const found = line && (await engine().ask('line.find', { line }));
+  if (loss) return { line: loss, isLoss: true };
 
-  return line && (found || loss) ? { line, later: found?.later ?? 0, isLoss: loss !== null } : null;
+  const isReachable = advised && (await engine().ask('line.find', { line: advised }));
+  return isReachable ? { line: advised, isLoss: false } : null;
 }
 
 const commandOf = (machine?: string, text?: string) => (machine && text ? { machine, text } : null);

@@ -1,0 +1,6 @@
+import { entryOf } from '../../../kernel/records';
+import type { Messages } from '../../messages/en';
+
+/** The name of an undo step whose label is the engine's own word. An answer's label ends in its goal's id. */
+export const stepName = (label: string, { steps }: Messages['terminal']): string | undefined =>
+  label.startsWith('lab answer ') ? steps['lab answer'] : entryOf(steps, label);
