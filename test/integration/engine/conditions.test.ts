@@ -90,5 +90,5 @@ test('a service that has only its cache has lost its storage, which a drill does
     seconds: 15,
   });
   expect(headlineOf(view, 'en').title).toBe('web has lost its storage');
-  expect(headlineOf(drill, 'en').title).toBe('web is down');
+  expect(headlineOf(drill, 'en').title).toBe('Pacemaker says Started, but clients can’t use web');
 });
