@@ -51,7 +51,7 @@ export interface Attempt extends Pick<Comparison, 'isUnjudged' | 'scenarioKind' 
 type ActionWrapper = (at: number, perform: () => ReturnType<typeof performAction>) => Promise<unknown>;
 
 /** A derived trial that has passed, with the id of the lab's trial that it belongs to. */
-export type TriedTrial = PassedTrial & { readonly trial: string };
+export type TriedTrial = PassedTrial & Pick<Attempt, 'isUnscored'> & { readonly trial: string };
 
 export interface TrialOptions {
   readonly wrap?: ActionWrapper;

@@ -44,7 +44,8 @@ export async function runUnscored(
   await progress(0, lab.exam.length);
   for (const trial of lab.exam) {
     const attempt = await attemptUnscored(trial, lab, world, {
-      progress: (tried) => progress(results.length, lab.exam.length, undefined, tried),
+      progress: (tried) =>
+        progress(results.length, lab.exam.length, undefined, tried && { ...tried, isUnscored: true }),
     });
     results.push(await explained(attempt));
     await progress(results.length, lab.exam.length, { ...attempt, isUnscored: true });

@@ -2,7 +2,7 @@ import type { Trial } from '../../lab/format/model';
 import type { Attempt, TrialResult, TriedTrial } from '../../lab/grading/trial';
 import type { Translated } from '../../text/translated';
 import { OUTCOMES } from './messages';
-import { failedOutcome, passedOutcome } from './outcome';
+import { failedOutcome, passedOutcome, unscoredOutcome } from './outcome';
 import { PICTURE_OF_KIND } from './pictures';
 import { derivedTile, derivedTileId, type PlannedTile, planTiles } from './plan';
 import type { FaultPicture, TestTile } from './tile-view';
@@ -26,7 +26,7 @@ interface Slot {
   readonly plan: PlannedTile;
   passes: number;
   /** The pass with the longest outage. */
-  passed?: Shown & { readonly downtimeMs: number; readonly isHarm?: true };
+  passed?: Shown & { readonly downtimeMs: number; readonly isUnscored?: true };
   readonly failures: (Shown & { readonly trial: string; readonly isUnjudged?: boolean })[];
 }
 
@@ -69,7 +69,7 @@ export class TileBoard {
   }
 
   /** A derived trial has passed. Those that only prepare the next fault have no tile. */
-  addDerived({ trial, kind, isPreparation, title, downtimeMs = 0, moments }: TriedTrial): void {
+  addDerived({ trial, kind, isPreparation, title, downtimeMs = 0, moments, isUnscored }: TriedTrial): void {
     const slot = this.#slots.find(({ plan }) => plan.id === derivedTileId(kind) && plan.trials.includes(trial));
     if (!slot || isPreparation) return;
 
@@ -77,7 +77,8 @@ export class TileBoard {
     if (!moments || !this.#isWorst(slot, trial, downtimeMs)) return;
 
     const replay = moments.length > 1 ? { trial, title, moments } : undefined;
-    slot.passed = { ...passedOutcome(this.#trial(trial), slot.plan.picture, moments), downtimeMs, replay };
+    const outcome = (isUnscored ? unscoredOutcome : passedOutcome)(this.#trial(trial), slot.plan.picture, moments);
+    slot.passed = { ...outcome, downtimeMs, isUnscored, replay };
   }
 
   add(attempt: Attempt): void {
@@ -110,8 +111,9 @@ export class TileBoard {
       slot.passes++;
       if (!this.#isWorst(slot, trial.id, 0)) continue;
 
-      const outcome = passedOutcome(trial, slot.plan.picture, attempt.moments);
-      slot.passed = { ...outcome, downtimeMs: 0, replay: replayOf(attempt) };
+      const { moments, isUnscored } = attempt;
+      const outcome = (isUnscored ? unscoredOutcome : passedOutcome)(trial, slot.plan.picture, moments);
+      slot.passed = { ...outcome, downtimeMs: 0, isUnscored, replay: replayOf(attempt) };
     }
   }
 
@@ -150,29 +152,29 @@ export class TileBoard {
     return failures[0] ?? passed;
   }
 
-  #stateOf({ plan, passes, passed, failures: [failure] }: Slot): TestTile['state'] {
+  #stateOf({ plan, passes, failures: [failure] }: Slot): TestTile['state'] {
     if (failure) return failure.isUnjudged ? 'unjudged' : 'failed';
 
     const ended = plan.trials.flatMap((trial) => this.#ended.get(trial) ?? []);
     if (ended.length < plan.trials.length) return passes > 0 ? 'running' : 'waiting';
 
-    // A trial needn't check for a harm that the goals rule out, so passing it proves little while they are unmet.
-    const hasUncheckedHarm = passed?.isHarm && ended.some(({ isUnscored }) => isUnscored);
-
-    return hasUncheckedHarm || ended.some(hasStoppedEarly) ? 'unjudged' : 'passed';
+    // A trial needn't check for what the goals rule out, so passing it proves little while they are unmet.
+    return ended.some((attempt) => attempt.isUnscored || hasStoppedEarly(attempt)) ? 'unjudged' : 'passed';
   }
 
   #outcomeOf(slot: Slot, state: TestTile['state']): Translated | undefined {
     const { plan, passes, passed, failures } = slot;
     if (state === 'waiting') return undefined;
-    if (state === 'unjudged' && failures.length === 0 && !passed?.isHarm)
+    if (state === 'unjudged' && failures.length === 0 && !passed?.isUnscored)
       return passes > 0 ? OUTCOMES.unfinished : OUTCOMES.untried;
 
     const isGroup = plan.picture === 'command' && plan.trials.length > 1;
     if (!isGroup || state === 'unjudged') return this.#shownIn(slot)?.outcome;
 
     const crosses = failures.filter(({ isUnjudged }) => !isUnjudged).length;
-    return crosses > 0 ? OUTCOMES.someFailed(crosses) : OUTCOMES.somePassed(passes);
+    if (crosses > 0) return OUTCOMES.someFailed(crosses);
+
+    return passed?.isUnscored ? passed.outcome : OUTCOMES.somePassed(passes);
   }
 
   #tileOf(slot: Slot): TestTile {

@@ -13,7 +13,7 @@ import { hasUnseenFaults } from './pictures';
 import type { FaultPicture, TestTile } from './tile-view';
 
 type Moments = Attempt['moments'];
-type Outcome = Pick<TestTile, 'outageMs'> & { readonly outcome: Translated; readonly isHarm?: true };
+type Outcome = Pick<TestTile, 'outageMs'> & { readonly outcome: Translated };
 
 /** A trial notices within this time that a machine is down. */
 const NOTICE_MS = 5_000;
@@ -31,28 +31,48 @@ function harmOf({ harms: [worst], misses }: Account): Translated | undefined {
   return misses.some(({ victim }) => victim) ? OUTCOMES.wrongMachine : undefined;
 }
 
-export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
-  // The review leaves out what the lab began with, and what it tolerates.
-  if (trial.weaknesses) return { outcome: OUTCOMES.noNewWeakness };
-
-  const isSearch = trial.samples ?? trial.noWorse ?? picture === 'timing';
-  if (isSearch) return { outcome: OUTCOMES.nothingFound };
-  // Its commands may stop a service on purpose, so an outage would say nothing about the student's work.
-  if (picture === 'command' || picture === 'review') return { outcome: OUTCOMES.asExpected };
-
+/** The harm, the outage that has ended, or the fencing in a run that didn't fail. */
+function measuredPass(picture: FaultPicture, moments: Moments): Outcome | undefined {
   const account = accountOfRun(moments);
   const harm = harmOf(account);
-  if (harm) return { outcome: harm, isHarm: true };
+  if (harm) return { outcome: harm };
 
   const downtime = downtimeIn(moments);
   if (downtime && downtime.ms > 0 && !downtime.isDown)
     return { outcome: OUTCOMES.back(secondsOf(downtime.ms)), outageMs: downtime.ms };
 
   const fenced = account.fencings.filter(({ state }) => state === 'done').map(({ target }) => target);
-  if (fenced.length > 0 && picture !== 'repair') return { outcome: OUTCOMES.fenced(fenced) };
+  return fenced.length > 0 && picture !== 'repair' ? { outcome: OUTCOMES.fenced(fenced) } : undefined;
+}
 
+const isSearch = (trial: Trial, picture: FaultPicture): boolean =>
+  Boolean(trial.samples ?? trial.noWorse ?? picture === 'timing');
+
+/** Its commands may stop a service on purpose, so an outage would say nothing about the student's work. */
+const claimsNoFault = (picture: FaultPicture): boolean => picture === 'command' || picture === 'review';
+
+export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
+  // The review leaves out what the lab began with, and what it tolerates.
+  if (trial.weaknesses) return { outcome: OUTCOMES.noNewWeakness };
+  if (isSearch(trial, picture)) return { outcome: OUTCOMES.nothingFound };
+  if (claimsNoFault(picture)) return { outcome: OUTCOMES.asExpected };
+
+  const measured = measuredPass(picture, moments);
+  if (measured) return measured;
+
+  const downtime = downtimeIn(moments);
   const wasServed = downtime?.ms === 0 && !downtime.isDown && !hasUnseenFaults(trial);
   return { outcome: wasServed ? OUTCOMES.noOutage : OUTCOMES.asExpected };
+}
+
+/** Of a trial that didn't fail on unfinished work: only what was measured. */
+export function unscoredOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
+  if (trial.weaknesses || isSearch(trial, picture) || claimsNoFault(picture)) return { outcome: OUTCOMES.unjudged };
+
+  const downtime = downtimeIn(moments);
+  if (downtime?.isDown) return { outcome: harmOf(accountOfRun(moments)) ?? OUTCOMES.notBack(secondsOf(downtime.ms)) };
+
+  return measuredPass(picture, moments) ?? { outcome: OUTCOMES.unjudged };
 }
 
 /** The machines whose fencing has ended the trial. */

@@ -56,6 +56,8 @@ describe('the fence race', () => {
 
     expect(tiles).toContain('A cut link: failed, node1 was fenced');
     expect(tiles).toContain('A network split: failed, node1 was fenced');
+    expect(board.tiles.filter(({ state }) => state === 'passed')).toEqual([]);
+    expect(board.replay('back')).toBeDefined();
     expect(board.replay('race')?.moments.at(-1)?.machines.node1?.power).not.toBe('running');
     expect(result).toMatchObject({ passed: false, faults: [] });
 
@@ -71,7 +73,7 @@ describe('the fence race', () => {
       'A pulled cable: unjudged, ran twice at once',
       'The link is repaired: unjudged, ran twice at once',
       'A network split: failed, ran twice at once',
-      'A review: passed, no new weakness',
+      'A review: unjudged, not judged',
     ]);
   });
 
@@ -119,7 +121,14 @@ describe('unfinished work', () => {
     const promises = [{ id: 'boot', keepsGoals: 'all', under: ['restart'] }];
     const world = await typed(pair, 'pcs cluster enable --all');
 
-    expect((await tested(labWith({ promises }), world)).tiles[0]).toMatch(/^A full restart: passed, back in \d+ s$/);
+    expect((await tested(labWith({ promises }), world)).tiles[0]).toMatch(/^A full restart: unjudged, back in \d+ s$/);
+  });
+
+  test('is told that its service stayed down, though the trial doesn’t check for that', PATIENT, async () => {
+    const actions = [{ powerOff: 'node1' }, { powerOff: 'node2' }];
+    const exam = [{ id: 'a', title: 'Lenient', do: actions, expect: [{ holds: 'true', text: 'E', within: 20 }] }];
+
+    expect((await tested(labWith({ exam }), pair)).tiles[0]).toMatch(/: unjudged, not back in \d+ s$/);
   });
 
   test('has no tiles before there is a cluster', PATIENT, async () => {

@@ -49,7 +49,10 @@ function Trials({ tile, result }: { tile: TestTile; result: ExamResult }) {
       <FailedTrial key={trial.id} trial={trial} isJudged={state === 'failed'} hasFault={played !== undefined} />
     ));
 
-  if (state !== 'passed') return <p className="trial">{t.stoppedEarlier}</p>;
+  if (state !== 'passed') {
+    const hasRunThrough = resultsOf(trials).every(({ verdict }) => verdict === 'passed');
+    return <p className="trial">{result.unscored && hasRunThrough ? t.noVerdictYet : t.stoppedEarlier}</p>;
+  }
 
   return (
     <>
