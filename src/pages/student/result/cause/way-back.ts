@@ -16,9 +16,10 @@ export const isSameCommand = (one: Command, other?: Command): boolean =>
 async function findWayBack(blamed: Command | null, advised: TypedCommand | null): Promise<WayBack | null> {
   const loss = await engine().ask('loss.find', { blamed });
   if (loss) return { line: loss, isLoss: true };
+  if (!advised) return null;
 
-  const isReachable = advised && (await engine().ask('line.find', { line: advised }));
-  return isReachable ? { line: advised, isLoss: false } : null;
+  const found = await engine().ask('line.find', { line: advised });
+  return found ? { line: advised, isLoss: false } : null;
 }
 
 const commandOf = (machine?: string, text?: string) => (machine && text ? { machine, text } : null);
