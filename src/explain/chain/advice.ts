@@ -31,11 +31,13 @@ const changeOf = ({ from, to }: Correction) => `${from}\n${to}`;
 const removalFor = ({ line, isOwner }: Advice): Line[] =>
   isOwner ? [lineOn(line.machine, line.command.replace(/=\S+/, '='))] : [];
 
-const levelOf = ({ command }: Line) => /\blevel add (\d+ \S+) /.exec(command)?.[1];
+const levelOf = (command: string) => /\blevel add (\d+ \S+) /.exec(command)?.[1];
 
 /** A second `level add` doesn't replace the first, so the devices of both would be used. */
-const doublesLevel = (line: Line, lines: readonly Line[]): boolean =>
-  levelOf(line) !== undefined && lines.some((other) => other !== line && levelOf(other) === levelOf(line));
+function doublesLevel({ work }: Inquiry, advice: Advice): boolean {
+  const level = levelOf(withCorrection(advice.line.command, advice));
+  return level !== undefined && work.lines.some((line) => line !== advice.line && levelOf(line.command) === level);
+}
 
 async function passesWith(inquiry: Inquiry, advice: readonly Advice[], otherSteps: readonly Line[]): Promise<boolean> {
   const edited = inquiry.work.lines.map((line) => {
@@ -44,7 +46,6 @@ async function passesWith(inquiry: Inquiry, advice: readonly Advice[], otherStep
     return command === line.command ? line : { ...line, command };
   });
   if (advice.some(({ line }) => edited.includes(line))) return false;
-  if (edited.some((line) => !inquiry.work.lines.includes(line) && doublesLevel(line, edited))) return false;
 
   return passesAsEdited(inquiry, edited, [...advice.flatMap(removalFor), ...otherSteps]);
 }
@@ -79,7 +80,7 @@ export async function confirmedAdvice(
 ): Promise<Advice[]> {
   const advice = proposedAdvice(inquiry, cure, links);
   const [first, second] = distinctBy(advice, changeOf);
-  if (!first) return [];
+  if (!first || advice.some((each) => doublesLevel(inquiry, each))) return [];
 
   const otherAdvice = proposedAdvice(inquiry, cure, other.links ?? []);
   const rest = cure.typed.map(({ line }) => line).filter((line) => !links.some(({ step }) => step === line));
