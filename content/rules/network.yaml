@@ -161,7 +161,7 @@ keepalived:
   - key: sysctl *
     when: unsaved
     ko: "`sysctl -w` 등으로 실행 중에 바꾼 값은 재부팅 전까지만 유효합니다. 부팅할 때는 /etc/sysctl.conf와 /etc/sysctl.d의 `.conf` 파일을 읽습니다."
-    en: "A value set at run time, as by `sysctl -w`, lasts until a reboot. At boot, values come from /etc/sysctl.conf and the `.conf` files in /etc/sysctl.d."
+    en: "A run-time value, as from `sysctl -w`, lasts until a reboot. At boot, values come from /etc/sysctl.conf and `/etc/sysctl.d/*.conf`."
 
   - key: sysctl *
     when: unapplied
