@@ -27,6 +27,7 @@ const en = {
   testing: 'Testing…',
   trials: 'Trials',
   stoppedEarlier: 'The test stopped at another failure before it had finished trying this fault.',
+  playsPresent: 'After a reload, a tile is played on your machines as they are now, so it can differ from the test.',
   noVerdictYet: 'This trial assumes that the goals are met, so it can’t be passed yet.',
   author: {
     compare: 'Compare with the author’s solution',
@@ -97,6 +98,7 @@ const ko: typeof en = {
   testing: '테스트하는 중…',
   trials: '테스트 항목',
   stoppedEarlier: '다른 실패로 테스트가 멈춰서 이 장애는 끝까지 시도하지 못했습니다.',
+  playsPresent: '페이지를 새로 고친 뒤에는 지금의 머신에서 타일을 재생하므로 테스트 때와 다를 수 있습니다.',
   noVerdictYet: '이 항목은 목표를 달성했다고 가정하므로 아직 통과로 판정할 수 없습니다.',
   author: {
     compare: '작성자의 풀이와 비교',

@@ -3,6 +3,7 @@ import type { ExamResult } from '../../../../engine/ports';
 import type { LabView } from '../../../../engine/view';
 import type { TestTile } from '../../../../views/tiles/tile-view';
 import { useMessages } from '../../../messages';
+import { useSession } from '../../../shared/state/session';
 import { reveal } from '../../lab/scrolling';
 import { resultMessages } from '../messages';
 import { AuthorOutage } from './AuthorOutage';
@@ -21,7 +22,9 @@ function unexplained(tiles: readonly TestTile[], { hints }: LabView): TestTile |
 
 /** What the trials behind the chosen tile have checked and seen. */
 export function TileReport({ lab, result }: { lab: LabView; result: ExamResult }) {
+  const t = useMessages(resultMessages);
   const chosen = useChosenTile(({ id }) => id);
+  const isStored = useSession(({ exam }) => exam === null);
   const report = useRef<HTMLDivElement>(null);
 
   useEffect(() => {
@@ -31,10 +34,13 @@ export function TileReport({ lab, result }: { lab: LabView; result: ExamResult }
   const tiles = tilesOf(result);
   // While a goal is open, its card is the explanation.
   const tile = tiles.find(({ id }) => id === chosen) ?? (result.unscored ? undefined : unexplained(tiles, lab));
+  // A test's recordings aren't stored, so its trials are run again.
+  const playsOtherWork = isStored && lab.isExamOutdated && tile?.id === chosen && tile?.played !== undefined;
 
   return (
     <div ref={report} aria-live="polite">
       {tile && <Trials key={tile.id} tile={tile} result={result} />}
+      {playsOtherWork && <p className="goal-reason">{t.playsPresent}</p>}
     </div>
   );
 }
