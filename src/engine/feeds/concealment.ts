@@ -139,7 +139,10 @@ const withoutStorageCauses = weakMemoize(
         storage.sessions.some(
           ({ machine, iscsi, state }) => machine === name && iscsi?.target === target.name && state !== 'known',
         );
-      return { ...target, acls: target.acls.map((acl) => ({ ...acl, machines: acl.machines.filter(isLoggedIn) })) };
+      return {
+        ...target,
+        acls: target.acls.map((acl) => ({ name: acl.name, machines: acl.machines.filter(isLoggedIn) })),
+      };
     }),
     layers: storage.layers.filter(({ obstacle }) => obstacle !== 'foreign' && obstacle !== 'inactive'),
     locks: [],
