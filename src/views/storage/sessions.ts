@@ -31,6 +31,10 @@ export function targetsOf(machines: readonly Machine[]): TargetView[] {
   const initiators = machines.map((machine) => ({ machine: machine.name, names: initiatorNames(machine) }));
   const presenting = (wwn: string) => initiators.flatMap(({ machine, names }) => (names.includes(wwn) ? machine : []));
 
+  const renamed = machines.filter((machine) => presentedName(machine) !== configuredName(machine).toLowerCase());
+  const renamedTo = (wwn: string) =>
+    renamed.flatMap((machine) => (configuredName(machine).toLowerCase() === wwn ? machine.name : []));
+
   return machines.flatMap((server) =>
     lioOf(server)
       .targets.toReversed()
@@ -41,7 +45,7 @@ export function targetsOf(machines: readonly Machine[]): TargetView[] {
           server: server.name,
           lunCount: groups.flatMap(({ luns }) => luns).length,
           isOpen: groups.some((group) => isOn(group, 'generate_node_acls')),
-          acls: [...names].map((name) => ({ name, machines: presenting(name) })),
+          acls: [...names].map((name) => ({ name, machines: presenting(name), awaitingRestart: renamedTo(name) })),
         };
       }),
   );

@@ -66,8 +66,15 @@ export interface TargetView {
   readonly lunCount: number;
   /** It admits initiators that have no ACL. */
   readonly isOpen: boolean;
-  /** `machines` present that initiator name. */
-  readonly acls: readonly { readonly name: string; readonly machines: readonly string[] }[];
+  readonly acls: readonly AclView[];
+}
+
+interface AclView {
+  readonly name: string;
+  /** Those that present this initiator name. */
+  readonly machines: readonly string[];
+  /** Those that have it in their file, while their iscsid still presents another. */
+  readonly awaitingRestart?: readonly string[];
 }
 
 /** An iSCSI session or node record, or the hypervisor's attachment of shared images. */

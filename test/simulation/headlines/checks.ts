@@ -228,6 +228,13 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
     }),
   'no-acl': ({ subject }, terminal) =>
     every(subject, async (node) => (await terminal.run(node, 'iscsiadm -m node --login'))?.status !== 0),
+  'old-initiator-name': ({ subject }, terminal) =>
+    every(subject, async (node) => (await terminal.run(node, 'iscsiadm -m node --login'))?.status !== 0),
+  'writes-fail': ({ subject, path }, terminal) =>
+    every(subject, async (node) => {
+      const write = `dd if=/dev/zero of=${path}/probe bs=4k count=1 conv=fsync`;
+      return (await terminal.run(node, write))?.status !== 0;
+    }),
   'owns-group': async ({ subject: [group], machine }, terminal) =>
     (await terminal.output(machine, `vgs --noheadings -o systemid ${group}`)).includes(machine),
   'logged-in': ({ subject }, terminal) =>

@@ -4,6 +4,7 @@ import { concealed } from '../../../../src/engine/feeds/concealment';
 import { attemptPolicy } from '../../../../src/engine/policy/attempt-policy';
 import type { PublicView } from '../../../../src/engine/view';
 import { startWorld } from '../../../../src/lab/worlds/worlds';
+import { rightOf } from '../../../../src/pages/student/topology/layout/geometry';
 import { sentenceOf } from '../../../../src/pages/student/topology/statements/sentence';
 import { statementsOf } from '../../../../src/pages/student/topology/statements/statements';
 import { factsOf } from '../../../../src/pages/student/topology/storage/facts/facts';
@@ -11,7 +12,7 @@ import { factMessages } from '../../../../src/pages/student/topology/storage/fac
 import { storageOf, storageSources } from '../../../../src/views/storage/storage';
 import type { World } from '../../../../src/world/world';
 import { courseLab } from '../../changes/attempt';
-import { pictureOf } from './placed';
+import { expectWellPlaced, pictureOf } from './placed';
 import { after, viewOf } from './play-lab';
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
@@ -59,6 +60,59 @@ node4# ${GROUP}/acls delete ${IQN}:one; ${GROUP}/acls create ${IQN}:two`,
   expect(titleOf(await viewOf(world))).toBe('node4 has no ACL for node1');
   expect(titleOf(await viewOf(renamed))).toBe('node4 exports 1 LUN');
   expect(titleOf(await viewAfter('node1# iscsiadm -m node --login', renamed))).toBe('node1 is logged in over iSCSI');
+});
+
+const RENAMED = `node1# iscsiadm -m node --logout
+node4# ${GROUP}/acls delete ${IQN}:one; ${GROUP}/acls create ${IQN}:two
+node1# echo InitiatorName=${IQN}:two > /etc/iscsi/initiatorname.iscsi; iscsiadm -m node --login`;
+
+test('an ACL for a name that iscsid has yet to read is not said to be missing', async () => {
+  const world = await after(loggedIn, RENAMED);
+  const mistyped = await viewAfter(`node1# echo InitiatorName=${IQN}:tow > /etc/iscsi/initiatorname.iscsi`, world);
+  const restarted = await viewAfter('node1# systemctl restart iscsid; iscsiadm -m node --login', world);
+
+  expect(titleOf(await viewOf(world))).toBe('iscsid on node1 uses the old name');
+  expect(titleOf(mistyped)).toBe('node4 has no ACL for node1');
+  expect(titleOf(restarted)).toBe('node1 is logged in over iSCSI');
+});
+
+test('a refused login is still drawn in the room that its card leaves on a laptop', async () => {
+  const pieces = pictureOf(await viewAfter(RENAMED), { width: 428, height: 310 })?.storage;
+
+  expect(pieces?.marks.map(({ kind }) => kind)).toEqual(['cross']);
+  expect(pieces?.parts.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['session', 'door', 'lun']));
+});
+
+test('writes to a deleted LUN fail at its disk, while the session stays up', async () => {
+  const world = await after(loggedIn, `node1# ${MOUNT}\nnode4# ${GROUP}/luns delete lun0`);
+  const view = await viewOf(world);
+  const { units, storage } = pictureOf(view) ?? expect.unreachable();
+  const edge = units.find(({ key }) => key === 'node4')?.box.top ?? expect.unreachable();
+  const wires = storage.lines.filter(({ points }) => points.some(([, y]) => y < edge));
+
+  expect(wires.map(({ tone }) => tone)).toEqual(['idle']);
+  expect(storage.marks.map(({ kind, at: [, y] }) => [kind, y > edge])).toEqual([['cross', true]]);
+  expect(titleOf(view)).toBe('Writes to /mnt fail on node1');
+});
+
+test('a layer lies only above what it rests on', async () => {
+  const view = await viewAfter(`node4# targetcli backstores/fileio create more /var/more.img 1G
+node4# ${GROUP}/luns create /backstores/fileio/more
+node1# iscsiadm -m session --rescan; sleep 2; parted -s /dev/sdb mklabel gpt mkpart a 0% 100%
+node1# vgcreate g /dev/sdb1 /dev/sdc; lvcreate -L 400M -n aa g /dev/sdb1; lvcreate -L 1200M -n cc g
+node1# mkfs.xfs /dev/g/aa; mount /dev/g/aa /mnt`);
+  const cells = pictureOf(view)?.storage.parts.filter((part) => part.kind === 'layer') ?? [];
+  const under = (name: string) => {
+    const { box } = cells.find(({ layer }) => layer.name === name) ?? expect.unreachable();
+    const isUnder = (other: typeof box) =>
+      other.top > box.top && other.left < rightOf(box) && box.left < rightOf(other);
+    return cells.flatMap((cell) => (isUnder(cell.box) ? cell.layer.name : []));
+  };
+
+  expectWellPlaced(view);
+  expect(under('sdb1')).toEqual(['sdb']);
+  expect(under('/mnt')).toEqual(['sdb', 'sdb1', 'aa']);
+  expect(under('cc')).toContain('sdc');
 });
 
 test('a backstore in two targets makes two LUNs', async () => {

@@ -79,6 +79,10 @@ interface HeadlineFacts {
   'path-lost': None;
   /** Initiators. */
   'no-acl': { server: string };
+  /** Initiators. */
+  'old-initiator-name': None;
+  /** The machines that have it mounted. */
+  'writes-fail': { path: string };
   /** The volume group. */
   'owns-group': { machine: string };
   /** Initiators. */

@@ -11,6 +11,8 @@ const en = {
   awaitsGrace: (clients: Names) => `${are(clients, 'waits', 'wait')} for the NFS server’s grace period`,
   pathLost: 'One path is down, and writes go on over another',
   noAcl: (server: string, machines: Names) => `${server} has no ACL for ${and(machines)}`,
+  oldName: (machines: Names) => `iscsid on ${and(machines)} uses the old name`,
+  writesFail: (machines: Names, path: string) => `Writes to ${path} fail on ${and(machines)}`,
   ownsGroup: (machine: string, group: string) => `${machine} owns the volume group ${group}`,
   loggedIn: (machines: Names) =>
     machines.length > 2
@@ -29,6 +31,8 @@ const ko: StorageMessages = {
   awaitsGrace: (clients) => `${list(clients)}에서 NFS 서버의 유예 기간이 끝나기를 기다립니다`,
   pathLost: '경로 하나가 끊겨 다른 경로로 쓰고 있습니다',
   noAcl: (server, machines) => `${server}에 ${list(machines)}의 ACL이 없습니다`,
+  oldName: (machines) => `${list(machines)}의 iscsid가 이전 이름을 사용합니다`,
+  writesFail: (machines, path) => `${list(machines)}에서 ${path}에 쓰지 못합니다`,
   ownsGroup: (machine, group) => `${group} 볼륨 그룹의 소유자는 ${machine}입니다`,
   loggedIn: (machines) =>
     machines.length > 2

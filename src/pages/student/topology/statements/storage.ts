@@ -60,11 +60,20 @@ export function stoppedWrites(view: PublicView): Statement[] {
   ];
 }
 
+/** Whether the server has an ACL for the name in the machine's file, which iscsid hasn't read yet. */
+const awaitsRestart = ({ storage }: PublicView, { machine, server }: SessionView): boolean =>
+  storage.targets.some(
+    (target) => target.server === server && target.acls.some((acl) => acl.awaitingRestart?.includes(machine)),
+  );
+
 export function storageProblems(view: PublicView): Statement[] {
-  const [first, ...others] = view.storage.sessions.filter((session) => lacksAcl(view, session));
+  const unadmitted = view.storage.sessions.filter((session) => lacksAcl(view, session));
+  const renamed = unique(unadmitted.flatMap((session) => (awaitsRestart(view, session) ? session.machine : [])));
+  const [first, ...others] = unadmitted.filter((session) => !awaitsRestart(view, session));
   const writers = onFewerPaths(view);
   const statements: Statement[] = writers.length > 0 ? [{ kind: 'path-lost', tone: 'warn', subject: writers }] : [];
 
+  if (renamed.length > 0) statements.push({ kind: 'old-initiator-name', tone: 'warn', subject: renamed });
   if (first) {
     const subject = unique(
       [first, ...others].flatMap(({ machine, server }) => (server === first.server ? machine : [])),
@@ -74,22 +83,39 @@ export function storageProblems(view: PublicView): Statement[] {
   return statements;
 }
 
+/** The machines on which the first failing mount point gives I/O errors. */
+function failingWrites(view: PublicView): Statement | undefined {
+  const machines = stoppedBy(view, 'io-error');
+  const mounts = view.storage.layers.filter(
+    ({ kind, machine, obstacle }) => kind === 'mount' && obstacle === 'io-error' && machines.includes(machine),
+  );
+  const path = mounts[0]?.path;
+  if (!path) return undefined;
+
+  const subject = unique(mounts.flatMap((mount) => (mount.path === path ? mount.machine : [])));
+  return { kind: 'writes-fail', tone: 'warn', subject, path };
+}
+
 /** While nothing runs that a verdict could be about, how far the storage has been built. */
 export function storageProgress(view: PublicView, verdict: Headline): Statement[] {
   const { disks, targets } = view.storage;
   const hasServices = Object.values(view.resources).some(({ isFenceDevice }) => !isFenceDevice);
   if (hasServices || (verdict.kind !== 'no-cluster' && verdict.kind !== 'online')) return [];
 
-  const groups = disks.flatMap(({ areas }) => areas.flatMap(({ group }) => group ?? []));
-  const { name, owner } = groups.findLast((group) => group.owner) ?? {};
-  if (name && owner) return [{ kind: 'owns-group', tone: 'plain', subject: [name], machine: owner }];
-  if (verdict.kind !== 'no-cluster') return [];
-
   const sessions = view.storage.sessions.filter(({ machine }) => isRunning(view, machine));
   const cutOff = unique(
     sessions.flatMap(({ machine, state }) => (state === 'waiting' || state === 'failed' ? machine : [])),
   );
-  if (cutOff.length > 0) return [{ kind: 'sessions-down', tone: 'warn', subject: cutOff }];
+  if (cutOff.length > 0 && verdict.kind === 'no-cluster')
+    return [{ kind: 'sessions-down', tone: 'warn', subject: cutOff }];
+
+  const failing = failingWrites(view);
+  if (failing) return [failing];
+
+  const groups = disks.flatMap(({ areas }) => areas.flatMap(({ group }) => group ?? []));
+  const { name, owner } = groups.findLast((group) => group.owner) ?? {};
+  if (name && owner) return [{ kind: 'owns-group', tone: 'plain', subject: [name], machine: owner }];
+  if (verdict.kind !== 'no-cluster') return [];
 
   const subject = unique(sessions.flatMap(({ machine, iscsi, state }) => (iscsi && state === 'up' ? machine : [])));
   if (subject.length > 0) return [{ kind: 'logged-in', tone: 'plain', subject }];

@@ -72,6 +72,8 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
   'awaits-grace': ({ subject }, { storage }) => storage.awaitsGrace(subject),
   'path-lost': (_, { storage }) => storage.pathLost,
   'no-acl': ({ subject, server }, { storage }) => storage.noAcl(server, subject),
+  'old-initiator-name': ({ subject }, { storage }) => storage.oldName(subject),
+  'writes-fail': ({ subject, path }, { storage }) => storage.writesFail(subject, path),
   'owns-group': ({ subject: [group = ''], machine }, { storage }) => storage.ownsGroup(machine, group),
   'logged-in': ({ subject }, { storage }) => storage.loggedIn(subject),
   'sessions-down': ({ subject }, { storage }) => storage.sessionsDown(subject),

@@ -84,7 +84,8 @@ function wayTo(array: PlacedArray, disk: PlacedDisk, connection: Connection): Pa
   if (!flow || state !== 'up') return { lines: [{ points: route(bottom), tone: 'known' }] };
 
   const isBarred = disk.view.users.some((user) => user.machine === machine && user.access === 'refused');
-  if (flow === 'refused' || (hasKeys && isBarred)) {
+  const isFailing = flow === 'failed' && connection.isLoggedIn;
+  if (flow === 'refused' || isFailing || (hasKeys && isBarred)) {
     const stop: Point = [x, disk.box.top - (hasKeys ? KEY.height : 12)];
     return { lines: [{ points: route(stop[1]), tone: 'plain' }], marks: [{ kind: 'cross', at: stop }] };
   }

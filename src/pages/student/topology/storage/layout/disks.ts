@@ -52,8 +52,10 @@ export function bandRanges(view: PublicView, disks: readonly Disk[]): Record<key
   };
 }
 
-export const diskHeight = ({ contents, orders }: DiskBands, isAnyOpen: boolean): number =>
-  isAnyOpen ? LID + HEADROOM + contents + orders + NAME + FOOT : HEIGHT.blank;
+export function diskHeight({ contents, orders }: DiskBands, isAnyOpen: boolean, isTight = false): number {
+  if (isAnyOpen) return LID + HEADROOM + contents + orders + NAME + FOOT;
+  return isTight ? HEIGHT.folded : HEIGHT.blank;
+}
 
 /** Side by side. Folded disks that don't fit are counted instead. */
 export function placeDisks(all: readonly Disk[], shelf: Box): { disks: PlacedDisk[]; more?: Frame } {

@@ -52,11 +52,13 @@ function stackOf(
   };
 }
 
-function skyRange({ scene, consumers }: StorageScene): Range {
+function skyRange({ resources }: PublicView, { scene, consumers, isTight }: StorageScene): Range {
   const votes = scene.hasVotes ? HEADING : 0;
   if (consumers.length > 0) return [CONSUMER.height + 52 + votes, CONSUMER.height + 76 + votes];
   if (scene.clients.length > 0) return [70 + votes, 96];
-  return [40, 56];
+
+  const mayFence = scene.hasVotes || Object.values(resources).some(({ isFenceDevice }) => isFenceDevice);
+  return isTight && !mayFence ? [PADDING, 40] : [40, 56];
 }
 
 function zoneRange({ arrays, hasSwitches, networks }: StorageScene): Range {
@@ -82,16 +84,17 @@ function arrange(view: PublicView, storage: StorageScene, size: Size) {
   const areas = arrays.flatMap(({ disks }) => disks.flatMap((disk) => (disk.isOpen ? disk.areas : [])));
   const { ranges, isAnyOpen } = shelfBands(view, storage);
   const isBlank = arrays.length > 0 && !isAnyOpen;
+  const fewestRows = isBlank && storage.isTight ? 1 : FEWEST_ROWS;
   const rows =
     isBlank || storage.isAbridged
-      ? FEWEST_ROWS
+      ? fewestRows
       : rowsNeeded(
           view,
           stacks.map(({ layers }) => layers),
           areas,
         );
 
-  const sky = skyRange(storage);
+  const sky = skyRange(view, storage);
   const pills = pillsRange(view, scene);
   const zone = zoneRange(storage);
   const floorHeight = scene.hasServices && Object.keys(view.resources).length > 0 ? FLOOR : 0;
@@ -171,9 +174,10 @@ export function layOutStorage(
   const scale = clamp(Math.floor(10 * Math.min(size.width / fairWidth, size.height / FAIR.height)) / 10, 1, SCALE_MAX);
   const room = { width: Math.floor(size.width / scale), height: Math.floor(size.height / scale) };
 
-  // The contents of the disks give way first, and then the middle of the stacks.
+  // The contents of the disks give way first, then the middle of the stacks, and last the spare room.
   const brief = withoutContents(storage);
-  for (const each of [storage, brief, { ...brief, isAbridged: true }]) {
+  const short = { ...brief, isAbridged: true };
+  for (const each of [storage, brief, short, { ...short, isTight: true }]) {
     const arrangement = arrange(view, each, room);
     const fits = arrangement !== undefined && arrangement.height <= room.height;
     if (arrangement && (fits || options.mayScroll))

@@ -46,7 +46,8 @@ const TONES: Record<Flow, Tone> = {
 
 export const toneOf = (flow: Flow): Tone => TONES[flow];
 
-export const flowOf = ({ flows }: Connection): Flow => strongestFlow([...flows.values()]);
+export const flowOf = ({ flows, isLoggedIn }: Connection): Flow =>
+  strongestFlow([...flows.values()].filter((flow) => flow !== 'failed' || !isLoggedIn));
 
 const at = (route: readonly Point[], distance: number): Point => pointAlong(route, distance / lengthOf(route));
 

@@ -26,7 +26,7 @@ function ownDevices({ storage }: PublicView, { key }: DiskArray, isAnyOpen: bool
 }
 
 /** The heights of the shelf's bands, and how they add up. */
-export function shelfBands(view: PublicView, { scene, arrays }: StorageScene) {
+export function shelfBands(view: PublicView, { scene, arrays, isTight }: StorageScene) {
   const disks = arrays.flatMap((array) => array.disks);
   const isAnyOpen = disks.some(({ isOpen }) => isOpen);
   const isBuilt = arrays.some(
@@ -40,7 +40,7 @@ export function shelfBands(view: PublicView, { scene, arrays }: StorageScene) {
   const { contents, orders } = bandRanges(view, disks);
   const approach: Range = disks.some(isGuarded) ? [54, 66] : isAnyOpen ? [32, 42] : [50, 64];
   const foot = (hasNameplate ? NAMEPLATE : GAP) + (hasFooter ? FOOTER : 0);
-  const drum = diskHeight({ contents: 0, orders: 0 }, isAnyOpen);
+  const drum = diskHeight({ contents: 0, orders: 0 }, isAnyOpen, isTight);
   const hasCopies = scene.stores.some(({ kind }) => kind === 'copy');
 
   const copies: Range = scene.stores.some((store) => store.orders) ? [100, 170] : [56, 88];
@@ -75,12 +75,13 @@ export function placeShelf(
 ) {
   const { ranges, foot, isAnyOpen, isBuilt } = shelfBands(view, storage);
   const bands = { contents: sized(ranges.contents), orders: sized(ranges.orders) };
+  const height = diskHeight(bands, isAnyOpen, storage.isTight);
   const pitch = (shelf.width + GAP) / storage.arrays.length;
 
   const placed = storage.arrays.map((each, at) => {
     const box = { ...shelf, left: shelf.left + at * pitch, width: pitch - GAP };
     const inside = grown(box, -GAP, 0);
-    const drums = { ...inside, top: box.top + sized(ranges.approach), height: diskHeight(bands, isAnyOpen) };
+    const drums = { ...inside, top: box.top + sized(ranges.approach), height };
     const { disks, more } = placeDisks(each.disks, drums);
     const array = placeArray(each, box, disks, storage, nodes);
 

@@ -13,12 +13,19 @@ const LABELLED_FROM = 27;
 const DEVICE_PITCH = 36;
 const PADLOCK = { small: 18, large: 28 } as const;
 
-/** Side by side. A longer name gets more of the width. */
+/** A longer name gets more of the width. */
+const nameWeight = ({ name }: StackLayer): number => 40 + Math.min(60, textWidth(name, 14));
+
+function cellOf(layer: StackLayer, box: Box): Part {
+  return { kind: 'layer', id: layer.id, layer, box, isLabelled: box.width >= LABELLED_FROM };
+}
+
+/** Side by side. */
 export function placeRow(layers: readonly StackLayer[], box: Box, isStub = (_: StackLayer) => false): Part[] {
   const stubs = layers.filter(isStub).length;
   const gap = Math.min(GAP, box.width / layers.length / 4);
   const stub = Math.min(STUB, box.width / layers.length - gap, (0.5 * box.width) / Math.max(1, stubs) - gap);
-  const weightOf = (layer: StackLayer) => (isStub(layer) ? 0 : 40 + Math.min(60, textWidth(layer.name, 14)));
+  const weightOf = (layer: StackLayer) => (isStub(layer) ? 0 : nameWeight(layer));
   const unit = (box.width - stubs * stub - gap * (layers.length - 1)) / Math.max(1, sum(layers.map(weightOf)));
 
   let left = box.left;
@@ -26,7 +33,33 @@ export function placeRow(layers: readonly StackLayer[], box: Box, isStub = (_: S
     const width = isStub(layer) ? stub : unit * weightOf(layer);
     const cell = { ...box, left, width };
     left += width + gap;
-    return { kind: 'layer', id: layer.id, layer, box: cell, isLabelled: width >= LABELLED_FROM };
+    return cellOf(layer, cell);
+  });
+}
+
+/** Each layer stays above the cells that it rests on, and shares them with the others that do. */
+function placeAbove(layers: readonly StackLayer[], line: Box, cells: readonly Part[]): Part[] {
+  const spans = layers
+    .map((layer) => {
+      const bases = cells.flatMap(({ id, box }) => (layer.below.includes(id) ? box : []));
+      const start = Math.min(...bases.map(({ left }) => left));
+      return { layer, start, end: Math.max(...bases.map(rightOf)) + GAP };
+    })
+    .sort((a, b) => a.end - b.end || a.start - b.start);
+
+  let taken = line.left;
+  return spans.map(({ layer, start }, at) => {
+    const left = Math.max(taken, start);
+
+    // It leaves each later layer a fair share of the way to the end of that one's span.
+    const limits = spans.slice(at).map((later, index) => {
+      const weights = spans.slice(at, at + index + 1).map((each) => nameWeight(each.layer));
+      return Math.max(later.start, left + ((later.end - left) * nameWeight(layer)) / sum(weights));
+    });
+    taken = Math.min(...limits);
+
+    const pitch = taken - left;
+    return cellOf(layer, { ...line, left, width: pitch - Math.min(GAP, pitch / 4) });
   });
 }
 
@@ -45,9 +78,14 @@ export function placeStack(
   pitch: number,
   isStub: (layer: StackLayer) => boolean,
 ): Part[] {
-  return rows.flatMap((row, level) =>
-    placeRow(row, { ...area, top: bottomOf(area) - (level + 1) * pitch + GAP, height: pitch - GAP }, isStub),
-  );
+  const cells: Part[] = [];
+  const isSupported = ({ below }: StackLayer) => cells.some(({ id }) => below.includes(id));
+
+  for (const [level, row] of rows.entries()) {
+    const line = { ...area, top: bottomOf(area) - (level + 1) * pitch + GAP, height: pitch - GAP };
+    cells.push(...(row.every(isSupported) ? placeAbove(row, line, cells) : placeRow(row, line, isStub)));
+  }
+  return cells;
 }
 
 function lockOn(locks: readonly LockView[], box: Box): Part[] {

@@ -15,6 +15,8 @@ export interface Connection {
   readonly network: string | null;
   /** `refused`: a discovery or login would be turned down. */
   readonly state: SessionView['state'] | 'refused';
+  /** An iSCSI session is up, so what fails does so at its disk, and not on the wire. */
+  readonly isLoggedIn?: boolean;
   /** The others wait for the locks of its machine, which they have lost. */
   readonly isAwaited?: boolean;
   /** For each disk that the machine has a device for. */
@@ -68,6 +70,7 @@ export function connectionsOf(view: PublicView, endOf: (session: SessionView) =>
       to,
       network,
       state: isRefused ? 'refused' : (state ?? 'known'),
+      isLoggedIn: state === 'up' && session.iscsi !== undefined,
       isAwaited,
       flows: new Map(flows),
     };

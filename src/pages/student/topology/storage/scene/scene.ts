@@ -50,6 +50,8 @@ export interface StorageScene {
   readonly hasSwitches: boolean;
   /** The stacks have only their devices and what uses those. */
   readonly isAbridged?: boolean;
+  /** No room is kept for what may come later. */
+  readonly isTight?: boolean;
 }
 
 export interface StorageOptions {

@@ -28,8 +28,12 @@ export function rowsOf(layers: readonly StackLayer[]): StackLayer[][] {
 export function abridged(layers: readonly StackLayer[]): StackLayer[] {
   const devices = layers.filter(({ kind }) => kind === 'device');
   const users = layers.filter(({ kind }) => kind === 'mount' || kind === 'guest');
+  const devicesUnder = ({ below }: StackLayer): string[] =>
+    layers
+      .filter(({ id }) => below.includes(id))
+      .flatMap((lower) => (lower.kind === 'device' ? lower.id : devicesUnder(lower)));
 
-  return [...devices, ...users.map((user) => ({ ...user, below: devices.map(({ id }) => id) }))];
+  return [...devices, ...users.map((user) => ({ ...user, below: devicesUnder(user) }))];
 }
 
 const depthOf = ({ partition, group }: Area) => 1 + Number(partition !== undefined) + Number(group !== undefined);
