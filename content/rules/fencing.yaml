@@ -127,11 +127,6 @@ outages:
     ko: "`dc-deadtime`은 시작하는 노드가 다른 노드를 기다리는 시간일 뿐, 그 노드의 상태를 확인해 주지 않습니다."
     en: "`dc-deadtime` only sets how long a starting node waits for the others. It proves nothing about them."
 
-  - cure: pcs (stonith confirm|quorum unblock).*
-    seen: .*(unclean|fenc|quorum).*
-    ko: 사라진 노드를 펜싱할 수 없으면, 클러스터는 그 노드가 정말 꺼졌다고 관리자가 확인해 줄 때까지 기다립니다.
-    en: If a missing node can't be fenced, the cluster waits until someone confirms that it is really off.
-
 fence-levels:
   - key: node fencing level *
     when: pattern-hidden

@@ -1,10 +1,6 @@
 # Corosync, quorum and the nodes of a cluster. src/explain/rules/README.md describes the fields.
 
 first-cluster:
-  - key: token *
-    ko: pcs는 `pcs host auth`로 토큰을 저장한 호스트만, 그때 쓴 이름으로 원격 관리할 수 있습니다.
-    en: pcs can manage remotely only those hosts for which `pcs host auth` has stored a token, under exactly that name.
-
   - key: user hacluster password
     ko: "`pcs host auth`는 각 노드에 `hacluster`로 로그인하므로, 모든 노드에 그 암호를 설정해야 합니다."
     en: "`pcs host auth` logs in to each node as `hacluster`, so every node needs that password set."
@@ -133,18 +129,10 @@ logs:
     ko: Corosync는 `to_logfile`이 켜져 있고 디렉터리가 있을 때 `logging` 섹션의 `logfile`에 기록합니다.
     en: Corosync writes to the `logfile` of its `logging` section, if `to_logfile` is on and the folder exists.
 
-  - key: setting corosync logging.*
-    ko: "`logging` 섹션은 Corosync가 어디에 얼마나 기록할지를 파일과 syslog에 대해 따로 정합니다."
-    en: The `logging` section sets where Corosync logs and how much, separately for its file and for syslog.
-
   - key: setting pacemaker *
     when: one-node
     ko: /etc/sysconfig/pacemaker는 노드마다 따로 있으며 `pcs cluster sync`로 복사되지 않습니다.
     en: Each node has its own /etc/sysconfig/pacemaker, and `pcs cluster sync` doesn't copy it.
-
-  - key: setting (pacemaker|pcsd) *
-    ko: "{name} 서비스는 시작할 때 /etc/sysconfig 아래의 파일에서 `{option}` 값을 읽습니다."
-    en: "{name} reads `{option}` from its file in /etc/sysconfig when it starts."
 
   - key: file /etc/logrotate**
     ko: logrotate는 설정에 적힌 파일만 순환합니다.

@@ -27,10 +27,6 @@ net:
     ko: 머신끼리 직접 통신하려면 같은 네트워크에 연결된 인터페이스에 같은 서브넷의 주소가 있어야 합니다.
     en: Machines reach each other directly only with addresses in one subnet, on interfaces cabled to the same network.
 
-  - key: route *
-    ko: 다른 네트워크에 닿으려면 자기 네트워크 안의 게이트웨이를 거치는 경로가 있어야 합니다.
-    en: A machine reaches other networks only through a route whose gateway is in one of its own.
-
   - key: profile ** copies
     ko: "`nmcli connection add`는 항상 새 프로필을 만들고, 인터페이스는 그중 하나만 씁니다. 기존 프로필은 `modify`로 바꿉니다."
     en: "`nmcli connection add` always makes another profile, and an interface uses only one. `modify` changes the existing one."
@@ -39,14 +35,6 @@ net:
     has: .*autoconnect=no.*
     ko: "`autoconnect no`인 프로필은 부팅할 때 활성화되지 않습니다."
     en: A profile with `autoconnect no` isn't activated at boot.
-
-  - key: profile **
-    ko: 인터페이스는 부팅할 때마다 NetworkManager 프로필에 적힌 대로 설정되며, `ip` 명령으로 설정한 것은 남지 않습니다.
-    en: At each boot, an interface gets exactly what its NetworkManager profile says, and nothing that `ip` had set.
-
-  - key: link *
-    ko: 내려가 있는 인터페이스는 주소가 있어도 통신하지 못합니다.
-    en: An interface that is down carries no traffic, whatever addresses it has.
 
   - key: link * mtu
     ko: 한 네트워크의 인터페이스는 MTU가 모두 같아야 합니다. 다르면 큰 패킷이 사라집니다.
@@ -82,10 +70,6 @@ hosts-ssh:
   - key: firewall (nfs|2049/tcp)
     ko: NFSv4 클라이언트는 TCP 2049번 포트에 접속하므로, 서비스를 맡을 모든 노드가 이를 허용해야 합니다.
     en: NFSv4 clients connect to TCP port 2049, so every node that may serve must admit it.
-
-  - key: hosts *
-    ko: 머신은 각자의 /etc/hosts에서 이름을 찾으며, 그 이름이 처음 나오는 줄이 우선합니다.
-    en: Each machine looks names up in its own /etc/hosts, and the first line with the name comes first.
 
   - key: (firewall|zone) **
     when: unsaved
@@ -124,10 +108,6 @@ hosts-ssh:
     ko: 이니시에이터는 타깃의 TCP 3260번 포트에 접속하므로, 타깃의 방화벽이 이를 허용해야 합니다.
     en: Initiators connect to the target's TCP port 3260, which the target's firewall must admit.
 
-  - key: firewall **
-    ko: "`public` 같은 존에서 firewalld는 규칙이 그 포트와 프로토콜을 허용하지 않으면 들어오는 연결을 거부합니다. 클러스터가 열어 주지는 않습니다."
-    en: In zones like `public`, firewalld refuses incoming connections unless a rule admits their port and protocol. The cluster opens none.
-
   - key: zone panic
     ko: 패닉 모드의 firewalld는 모든 패킷을 버립니다.
     en: In panic mode, firewalld drops every packet.
@@ -136,10 +116,6 @@ hosts-ssh:
     has: trusted
     ko: "`trusted` 존은 필요한 포트만이 아니라 모든 포트를 모든 출발지에 허용합니다."
     en: The zone `trusted` admits every port from every source, not just the one that is needed.
-
-  - key: zone **
-    ko: 패킷에는 출발지나 인터페이스가 속한 존의 규칙이 적용되고, 그런 존이 없으면 기본 존이 적용됩니다.
-    en: A packet is judged by the zone of its source or interface, and else by the default zone.
 
   - key: service firewalld (running|enabled)
     seen: .*(firewall[^.]* (is off|is not running|isn.t running)|outsider).*
@@ -196,7 +172,3 @@ keepalived:
     seen: .*(vrrp_strict|drops|answer).*
     ko: "`vrrp_strict`를 켜면 가상 IP의 소유자가 아닌 마스터는 그 주소로 오는 패킷을 버립니다."
     en: With `vrrp_strict`, a master that doesn't own the virtual IP drops the packets addressed to it.
-
-  - key: setting haproxy **
-    ko: HAProxy는 `bind` 주소에서 수신해 백엔드의 서버로 전달하며, `check`가 있어야 죽은 서버를 제외합니다.
-    en: HAProxy listens where `bind` says, forwards to its backend's servers, and skips dead ones only with `check`.

@@ -170,10 +170,6 @@ score:
     ko: "`prefers`의 기본 점수인 `INFINITY`는 유한한 스티키니스를 모두 이기므로, 노드가 돌아올 때마다 리소스도 돌아갑니다."
     en: "`INFINITY`, the default score of `prefers`, outweighs any finite stickiness: the resource returns whenever that node does."
 
-  - key: constraint location * *|(prefers|avoids|score) **
-    ko: 리소스는 총점이 가장 높은 노드에서 실행됩니다. 총점은 위치 점수, 현재 노드의 스티키니스, 그리고 이 리소스를 따라가는 리소스의 점수를 합한 것입니다.
-    en: "A resource runs where its total is highest: location scores, stickiness where it runs now, and colocated resources’ scores."
-
   - key: (meta|default) resource-stickiness
     ko: "`resource-stickiness`는 리소스가 실행 중인 노드의 점수에 더해지므로, 그보다 작은 점수 차이로는 리소스가 옮겨지지 않습니다. 그룹에서는 멤버의 값이 합산됩니다."
     en: "A resource's current node gets `resource-stickiness` extra points, so a smaller lead doesn't move it. A group adds up its members' values."

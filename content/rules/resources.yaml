@@ -22,10 +22,6 @@ resource:
     ko: 그룹은 멤버를 나열된 순서로 시작하고 역순으로 중지합니다. `{first}` 리소스가 `{next}`보다 앞에 있어야 합니다.
     en: "A group starts its members in their listed order, and stops them in reverse: `{first}` must come before `{next}`."
 
-  - key: members *
-    ko: 그룹은 자기 멤버만 한 노드에 모아 순서대로 시작합니다. 그룹 밖의 리소스는 묶지 않습니다.
-    en: A group keeps its own members on one node and starts them in order. It binds no other resource.
-
   - key: parameter ip
     seen: .*(start|in use|interface).*
     agent: IPaddr2?
@@ -48,10 +44,6 @@ resource:
   - key: (meta|default) multiple-active
     ko: "`multiple-active`는 리소스가 여러 노드에서 발견될 때의 처리를 정합니다. 기본값은 모두 중지한 뒤 하나만 시작하는 것입니다."
     en: "`multiple-active` decides what happens to a resource found on several nodes. By default all stop, and one restarts."
-
-  - key: tag *
-    ko: 태그는 여러 리소스를 한 이름으로 부를 뿐, 순서를 정하거나 한 노드에 모으지 않습니다.
-    en: A tag is one name for several resources. It neither orders them nor keeps them together.
 
   - key: service * (running|enabled)
     when: clustered
@@ -257,10 +249,6 @@ acl:
     ko: "`read` 권한은 `deny`로 숨기지 않는 한 선택한 요소 안의 모든 것을 암호까지 보여 줍니다."
     en: "`read` shows everything inside the selected element, passwords included, unless a `deny` permission hides it."
 
-  - key: (acl|role) **
-    ko: ACL을 켜면 사용자는 할당된 역할의 권한이 선택하는 부분만 읽거나 쓸 수 있습니다.
-    en: Under ACLs, a user can read or write only what the permissions of their assigned roles select.
-
   - key: user * in haclient
     ko: root 외에는 `haclient` 그룹의 멤버만 클러스터에 접근할 수 있으며, 그룹은 노드마다 따로 있습니다.
     en: Apart from root, only members of `haclient` can reach the cluster, and each node has its own groups.
@@ -307,6 +295,6 @@ alert:
     ko: 클러스터는 알림의 정의만 공유하고 스크립트는 복사하지 않습니다. 노드마다 `hacluster`가 실행할 수 있는 스크립트가 필요합니다.
     en: "The cluster shares an alert's definition, but not its script: every node needs one that `hacluster` can execute."
 
-  - key: service postfix running|setting postfix **
+  - key: service postfix running
     ko: 메일 에이전트는 그 노드의 메일 서버에 메시지를 넘길 뿐이며, 배달은 메일 서버가 합니다.
     en: The mail agent only hands its message to the node's own mail server, which must deliver it.

@@ -20,13 +20,9 @@ iscsi-server:
     ko: LUN의 크기는 백스토어의 크기이며, 이미 있는 파일로 만든 백스토어는 그 파일의 크기를 따릅니다.
     en: A LUN is as large as its backstore, and a backstore on an existing file keeps that file's size.
 
-  - key: backstore *|target * lun **
+  - key: target * lun **
     ko: 백스토어는 타깃의 LUN으로 연결해야 이니시에이터에 디스크로 보입니다.
     en: Initiators see a backstore as a disk only once it is a LUN of their target.
-
-  - key: target *
-    ko: 타깃은 정확한 IQN으로 식별됩니다.
-    en: A target is known by its exact IQN.
 
   - key: target * acl *
     has: .+
@@ -68,10 +64,6 @@ iscsi-client:
     when: unsaved
     ko: 노드는 부팅할 때 이전 세션과 상관없이 `node.startup=automatic`인 레코드에만 로그인합니다.
     en: At boot, a node logs in to exactly those records that have `node.startup=automatic`, whatever sessions it had before.
-
-  - key: session **
-    ko: 검색은 타깃을 나열할 뿐입니다. 디스크는 노드마다 로그인해야 생기며, 세션은 포털마다 하나입니다.
-    en: Discovery only lists targets. Each node gets the disks by logging in, with one session for each portal.
 
   - key: disk /dev/sd[a-z]+
     ko: 새로 만들거나 크기를 바꾼 LUN은 노드가 로그인하거나 세션을 다시 스캔해야 보입니다.
@@ -122,15 +114,11 @@ lvm:
 
   - key: volume **
     when: seen-elsewhere
-    ko: 각 노드의 LVM은 그 노드에 보이는 디스크만 쓰며, 장치 파일(`lvmdevices`)을 쓰는 경우에는 거기에도 있어야 합니다.
-    en: Each node's LVM uses only disks that it sees. If it has a devices file (`lvmdevices`), they must be listed there.
+    ko: 각 노드의 LVM은 그 노드에 보이는 디스크와 파티션만 씁니다.
+    en: Each node's LVM uses only the disks and partitions that it sees.
 
   - key: file /etc/lvm/devices**|setting lvm devices/use_devicesfile
     review: disk-not-in-devices-file
-
-  - key: volume * disks
-    ko: 볼륨 그룹은 정확한 이름으로 식별되며, 디스크가 공유되거나 복제되어야 페일오버할 수 있습니다.
-    en: A volume group is known by its exact name, and can fail over only if its disks are shared or replicated.
 
   - key: volume * size
     ko: "`-L`에는 크기를, `-l`에는 익스텐트 수나 비율을 씁니다. `+`를 붙이면 현재 크기에 더합니다."
@@ -192,10 +180,6 @@ lvm:
   - key: mount * missing
     ko: "`nofail`이나 `noauto`가 없으면 부팅은 /etc/fstab의 장치를 기다리며, 로컬 장치를 찾지 못하면 실패합니다."
     en: Without `nofail` or `noauto`, a boot waits for a device in /etc/fstab, and fails if a local one is missing.
-
-  - key: mount *
-    ko: "`mount`는 그 머신에서 `umount`하거나 재부팅할 때까지 유지됩니다. 부팅할 때 마운트할 것은 /etc/fstab이 정합니다."
-    en: "`mount` lasts until `umount` or a reboot, on that machine only. /etc/fstab decides what is mounted at boot."
 
   - key: file **|mount * hides
     when: outside-mount

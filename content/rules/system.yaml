@@ -22,10 +22,6 @@ hosts-ssh:
     ko: "`enable`과 `disable`은 다음 부팅부터 적용됩니다. `--now`를 붙여야 서비스를 바로 시작하거나 중지합니다."
     en: "`enable` and `disable` count from the next boot. They start or stop a service at once only with `--now`."
 
-  - key: service * (running|enabled)
-    ko: "`start`는 서비스를 지금 실행하고, `enable`은 부팅할 때마다 실행되게 합니다. 머신마다 따로 해야 합니다."
-    en: "`start` runs a service now, and `enable` at every boot, on each machine separately."
-
   - key: service * masked
     review: unit-masked
 
@@ -38,10 +34,6 @@ hosts-ssh:
     when: one-node
     ko: 계정, 암호, 그룹은 머신마다 따로 있습니다. 클러스터가 다른 머신에 복사해 주지 않습니다.
     en: Accounts, passwords and groups belong to one machine. The cluster doesn't copy them to the others.
-
-  - key: login **
-    ko: SSH 키로는 `authorized_keys`에 그 키가 있는 계정과 머신에만 로그인할 수 있습니다.
-    en: An SSH key logs in to exactly those accounts and machines whose `authorized_keys` list it.
 
   - key: setting sshd *
     command: .*>>.*
@@ -73,11 +65,6 @@ hosts-ssh:
     ko: "`sed`는 패턴에 맞는 줄만 바꿉니다. 맞는 줄이 없으면 아무것도 추가하지 않고 오류도 내지 않습니다."
     en: "`sed` changes only lines that match its pattern. If none does, it adds nothing and reports no error."
 
-  - key: (setting|sysctl|file) **
-    when: unread
-    ko: "프로그램은 디렉터리, 이름, 확장자로 파일을 찾으며, 그 밖의 파일은 읽지 않습니다."
-    en: A program finds its files by folder, name and extension, and never reads others.
-
   - key: syntax *
     ko: 설정에 오류가 하나만 있어도 {name} 프로그램은 설정 전체를 거부할 수 있습니다.
     en: A single error can make {name} refuse its whole configuration.
@@ -85,10 +72,6 @@ hosts-ssh:
   - key: ignored **
     ko: 설정은 이름이 정확하고 제 섹션에 올바른 형식으로 있어야 적용됩니다.
     en: A setting counts only with its exact name, in its proper section and form.
-
-  - key: file ** (mode|owner|group)
-    ko: 파일을 읽고 쓰고 실행할 권한은 소유자, 그룹, 모드가 정하며, 서비스는 root가 아닌 계정으로 실행될 때가 많습니다.
-    en: A file's owner, group and mode decide who may read, write or execute it, and services often aren't root.
 
   - key: file **
     when: named-by-resource
@@ -119,10 +102,6 @@ hypervisor:
     ko: 종료했거나 `off`로 펜싱된 머신은 다시 켤 때까지 꺼져 있습니다.
     en: A machine that was shut down, or fenced with `off`, stays off until it is switched on.
 
-  - key: guest *
-    ko: 게스트는 정의에 적힌 프로세서, 메모리, 장치를 가지며, 정의는 전원을 켤 때 읽힙니다.
-    en: A guest has the processors, memory and devices of its definition, which it reads when it is powered on.
-
   - key: guest * (disk|cable) *
     ko: 게스트는 호스트에서 연결해 준 디스크와 네트워크만 쓸 수 있습니다.
     en: A guest can use only the disks and networks that are attached to it on the host.
@@ -130,10 +109,6 @@ hypervisor:
   - key: guest * autostart
     ko: "`autostart`를 켜면 libvirt는 호스트가 부팅할 때마다 클러스터와 상관없이 게스트를 시작합니다."
     en: With `autostart`, libvirt starts a guest whenever its host boots, without asking any cluster.
-
-  - key: (network|pool) **
-    ko: libvirt의 네트워크와 풀은 정의한 뒤 시작해야 하며, `autostart`를 켜야 재부팅 뒤에도 시작됩니다.
-    en: A libvirt network or pool must be defined and started, and returns after a reboot only with `autostart`.
 
 snapshot:
   - key: guest * snapshot **

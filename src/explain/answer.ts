@@ -11,5 +11,7 @@ export interface Answer {
   readonly cured: World;
   /** The effects of the lines that a slip is in. */
   readonly results?: readonly Effect[];
+  /** The line can't have been meant as it is: it has a misspelling, or sets what nothing reads. */
+  readonly isUnintended?: boolean;
   readonly repair: () => Promise<Repair | null>;
 }

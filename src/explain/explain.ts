@@ -5,10 +5,10 @@ import { grade, worldToGrade } from '../lab/grading/goals';
 import type { World } from '../world/world';
 import type { Answer } from './answer';
 import { asHidden, explanationOf, followedBy } from './card/explanation-of';
-import { explainedBy, type Foreseen, foreseenIn } from './card/misconception';
+import { explainedBy, type Foreseen, foreseenIn, isBystander } from './card/misconception';
 import { withRepairs } from './card/repairs';
 import { breakingLine, quotedSetting } from './chain/breaking-line';
-import { isContinuation } from './chain/continuation';
+import { isAboutAbsent, isContinuation } from './chain/continuation';
 import { historyOf } from './chain/history';
 import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
 import { causeWithoutCure } from './chain/obstacles';
@@ -144,7 +144,10 @@ async function proposedRepair(
 
   // What only the repair has made fail is its own next step, and no cause.
   let { rest, next, ownFailure } = await after(repair);
-  for (let round = 0; next && (isContinuation(next.links, blames) || !(ownFailure || next.blamed[0])); round++) {
+  const isNextStep = ({ links, blamed }: NonNullable<typeof next>) =>
+    isContinuation(links, blames) || (blamed.length === 0 && (!ownFailure || isAboutAbsent(links, own)));
+
+  for (let round = 0; next && isNextStep(next); round++) {
     const more = round < CONTINUATIONS_MAX ? await next.repair() : null;
     commands.push(...(more?.commands ?? []));
     repaired = more?.world ?? repaired;
@@ -272,7 +275,8 @@ export async function explain(
   const { check, cured } = answer;
   const cause = foreseen ? await explainedBy(foreseen.idea, answer, inquiry) : answer.cause;
   const verified = await verify({ ...inquiry, check, failure: standing.get(check) as Failure }, cause, cured);
-  if (foreseen && !verified.blames[0]?.quotes.length)
+  const [first] = verified.blames;
+  if (foreseen && !first?.quotes.length && !(first?.idea && isBystander(foreseen, answer, inquiry)))
     return explainForeseen(inquiry, question, foreseen, answer, options);
 
   // Those before the subject have passed this time.

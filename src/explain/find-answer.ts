@@ -141,10 +141,6 @@ function suspectsBehind(inquiry: Inquiry, { links, cure }: Chain): IsSuspect {
   };
 }
 
-/** The solution's line passes in place of the student's, but differs in so much that theirs may only be incomplete. */
-const isRewriting = ({ cause: { kind, blames } }: Answer) =>
-  kind === 'change' && blames.every(({ isOnlyChange, quotes }) => !isOnlyChange && !quotes[0]?.word);
-
 async function firstAnswer(inquiry: Inquiry): Promise<Answer | null> {
   const chain = isInvariant(inquiry) ? null : await chainOf(inquiry);
   const observed = chain?.blamed.length ? undefined : await observedCause(inquiry);
@@ -165,11 +161,12 @@ async function firstAnswer(inquiry: Inquiry): Promise<Answer | null> {
     ? null
     : await slipAnswer(inquiry, links.length > 0 ? suspectsBehind(inquiry, chain) : undefined);
   if (slip && !(isMissingStep(slip) && slip.check !== chain.check)) {
-    // A cure that leaves the slip's result as it is only works around it.
     const results = slip.results?.filter((effect) => isInEffect(effect, inquiry.world)) ?? [];
     const isLeft = results.length > 0 && results.every((effect) => isInEffect(effect, chain.cured));
     if (!isLeft) return { ...slip, repair: () => firstWhole(inquiry, slip.repair, chain.repair) };
-    if (!isRewriting(slip)) return slip;
+
+    // The check also passes with the line in effect, so it did no harm. If it may have been meant, something is only missing.
+    if (slip.cause.kind !== 'change' || slip.isUnintended) return slip;
   }
 
   // The rest of the work is left to the student.

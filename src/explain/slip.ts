@@ -1,6 +1,7 @@
 /** Where no line has changed the fact behind a failure, one may have been meant to. A replay with that line corrected tells. */
 
 import { effectsBetween } from '../lab/effects';
+import { isWarning } from '../lab/effects/principal';
 import { failedLine } from './added-step';
 import type { Answer } from './answer';
 import type { Account, Blame } from './card/blame';
@@ -11,7 +12,7 @@ import { factText, lacksOnlyName, lookFor } from './chain/statements';
 import { candidatesOf } from './edits/candidates';
 import { type Edit, newLinesOf } from './edits/edit';
 import { isAddition } from './edits/smaller';
-import { pathsIn } from './edits/tokens';
+import { isTypo, pathsIn } from './edits/tokens';
 import { diagnosisOf } from './observation';
 import { reversed } from './repair/fact-updates';
 import { repairOf } from './repair/repair';
@@ -139,6 +140,7 @@ export async function slipAnswer(inquiry: Inquiry, isSuspect?: IsSuspect): Promi
     check: gains[0] as Answer['check'],
     cured: await replay.end(),
     results,
+    isUnintended: results.some(isWarning) || (!!edit.word && isTypo(edit.word.from, edit.word.to)),
     repair: () => repairOf(finding, work, subject, world, confirm),
   };
 }

@@ -67,6 +67,19 @@ const CASES: readonly Case[] = [
   { name: 'fence-levels.wrong.level-per-pdu', says: /on the same level.*level delete 2/s, never: /Try `2/ },
   { name: 'fence-levels.wrong.level-added-twice', says: /level delete 2/, never: /level of its own/ },
   { name: 'nfs-2025.wrong.etc-exports', says: /line \d+: [^\n]*\/etc\/exports.*Remove the line/s },
+  {
+    name: 'iscsi.wrong.enabled-iscsid-not-target',
+    says: /systemctl status target.*only the service `target`.*node4# systemctl enable target/s,
+    never: /line \d+:|iscsid|Undo/,
+  },
+  { name: 'lvm.wrong.vgscan-not-partprobe', says: /partitions that it sees.*partprobe/s, never: /devices file/ },
+  { name: 'alert-smtp.wrong.recipient-as-option', says: /owner of \S+ is root.*chown/s, never: /can execute/ },
+  {
+    name: 'alert-smtp.wrong.script-in-root-home',
+    says: /line 3: .*cp \/root\/alert_smtp.sh.*chown/s,
+    never: /finds its files|is root|is not owned/,
+  },
+  { name: 'keepalived.wrong.weight-two', says: /without `weight 2`.*priority gap/, never: /vrrp_script/ },
 ];
 
 for (const { name, says, never } of CASES)

@@ -3,6 +3,7 @@ import type { Misconception } from '../../lab/misconceptions/read';
 import { misconceptionsIn } from '../../lab/misconceptions/recognize';
 import type { Answer } from '../answer';
 import { undoPoint } from '../cause';
+import { isInEffect, mainEffectsOf } from '../chain/history';
 import type { Inquiry } from '../chain/inquiry';
 import { observedCause } from '../chain/observed-causes';
 import { openFailures } from '../chain/open-failures';
@@ -76,6 +77,15 @@ export async function foreseenIn(inquiry: Inquiry): Promise<Foreseen | undefined
     if (cause) return { idea, cause };
   }
   return undefined;
+}
+
+/** An effect may first show after a right line. All that such a line did is still there once the idea's effect is gone. */
+export function isBystander({ idea, cause }: Foreseen, { cured }: Answer, { work }: Inquiry): boolean {
+  const quote = cause.blames[0]?.quotes[0];
+  const played = work.played.find(({ line }) => line === quote?.line);
+  if (!played || quote?.losesData || idea.isIn(cured)) return false;
+
+  return mainEffectsOf(played).every((effect) => isInEffect(effect, cured));
 }
 
 /** Whether the idea's effect ends with this cause's own part of the cure. Without a cure, its line must have had it. */

@@ -60,11 +60,17 @@ test('each pcs option that a lab, task or drill sets has a rule', () => {
   expect([...new Set(uncovered)]).toEqual([]);
 });
 
-test('each topic of fact and each configured program has a rule', () => {
-  const named = TABLE.flatMap(({ key }) => (key ? key.source.split(/\W+/) : []));
-  const names = [...SOURCES.flatMap(({ topics }) => topics), ...PROGRAMS.map(({ name }) => name)];
+test('no rule is chosen by the topic of a fact alone', () => {
+  // Such a fact exists only where something is wrong, so it is a condition in itself.
+  const faults = ['syntax', 'ignored', 'filter'];
+  const topics = SOURCES.flatMap(({ topics }) => topics).filter((topic) => !faults.includes(topic));
+  const settings = PROGRAMS.map(({ name }) => `setting ${name}`);
+  const keys = [...topics, ...settings].flatMap((start) => [`${start} unknown`, `${start} unknown unknown`]);
 
-  expect(names.filter((name) => !named.includes(name))).toEqual([]);
+  const unconditional = TABLE.filter(({ isDefinition, conditions }) => isDefinition && conditions.length === 0);
+  const catchAlls = unconditional.filter(({ key }) => keys.some((each) => key?.test(each)));
+
+  expect(catchAlls.map(({ text }) => text.en)).toEqual([]);
 });
 
 test('each mechanism has a rule', () => {

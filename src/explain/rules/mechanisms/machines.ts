@@ -20,6 +20,8 @@ const UNITS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const WRITABLE_BY_OTHERS = 0o002;
+const EXECUTABLE_BY_OWNER = 0o100;
+const EXECUTABLE_BY_REST = 0o011;
 
 const from =
   (kind: Mistake['origin']): Mechanism =>
@@ -92,6 +94,15 @@ const exportedByHand: Mechanism = (_, { world }) => {
 
 const alertKeys = (world: World) => factsOf(world, 'cluster', 'alert').map(({ key }) => key);
 
+const unrunnableAgent: Mechanism = ({ subject, key }, { world, cured }) => {
+  const machine = entryOf(world.machines, subject);
+  const path = pathIn(key);
+  if (!machine || !alertKeys(cured).includes(`alert ${path}`)) return false;
+
+  const isOwner = factOf(world, subject, `file ${path} owner`).now === 'hacluster';
+  return ((peekInode(machine, path)?.mode ?? 0) & (isOwner ? EXECUTABLE_BY_OWNER : EXECUTABLE_BY_REST)) === 0;
+};
+
 /** In a folder that everyone may write, the agent creates a missing log by itself. */
 const unwritableLog: Mechanism = ({ subject, key }, { world, cured }) => {
   const machine = entryOf(world.machines, subject);
@@ -110,7 +121,7 @@ export const MACHINE_MECHANISMS: Mechanisms = {
   clustered,
   'exported-by-hand': exportedByHand,
   'outside-mount': outsideMount,
-  'alert-agent': ({ key }, { cured }) => alertKeys(cured).includes(`alert ${pathIn(key)}`),
+  'alert-agent': unrunnableAgent,
   'alert-recipient': unwritableLog,
   'firewall-returns': firewallReturns,
   'password-script': ({ key }, { cured }) =>
@@ -118,7 +129,6 @@ export const MACHINE_MECHANISMS: Mechanisms = {
   'named-by-resource': ({ key, has }, { cured }) =>
     has === '' && resourcesOf(cured).some(({ parameters }) => Object.values(parameters).includes(pathIn(key))),
   replaced: from('replaced'),
-  unread: from('unread'),
   unused: from('unused'),
   misplaced: from('misplaced'),
   commented,
