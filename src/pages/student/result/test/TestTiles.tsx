@@ -1,3 +1,4 @@
+import { useRef } from 'react';
 import type { TestTile } from '../../../../views/tiles/tile-view';
 import { useMessages } from '../../../messages';
 import { act } from '../../../shared/state/actions';
@@ -5,6 +6,7 @@ import { useSession } from '../../../shared/state/session';
 import { Tile, TileCaption, TileGrid } from '../../../shared/tiles/Tile';
 import { resultMessages } from '../messages';
 import { useChosenTile } from './chosen-tile';
+import { useTileFocus } from './use-tile-focus';
 
 interface Props {
   readonly tiles: readonly TestTile[];
@@ -22,6 +24,9 @@ export function TestTiles({ tiles, isCompact = false }: Props) {
   const t = useMessages(resultMessages);
   const chosen = useChosenTile(({ id }) => id);
   const playing = useSession(({ view }) => view.playback?.trial);
+  const box = useRef<HTMLDivElement>(null);
+  useTileFocus(box, tiles.length > 0);
+
   if (tiles.length === 0) return null;
 
   // A card plays a trial by the lab's id for it.
@@ -31,7 +36,7 @@ export function TestTiles({ tiles, isCompact = false }: Props) {
     (isCompact ? tiles.find(({ state }) => state === 'failed') : undefined);
 
   return (
-    <div className="test-tiles">
+    <div ref={box} className="test-tiles">
       <TileGrid label={t.trials} isCompact={isCompact}>
         {tiles.map((tile) => (
           <Tile
