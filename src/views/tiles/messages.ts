@@ -66,6 +66,7 @@ export const OUTCOMES = {
   }),
   someFailed: (count: number): Translated => ({ ko: `${count}개 실패`, en: `${count} failed` }),
   somePassed: (count: number): Translated => ({ ko: `${count}개 통과`, en: `${count} passed` }),
+  backAfterRepair: { ko: '장애 해제 뒤 복구', en: 'back after the repair' },
   wrongMachine: { ko: '다른 머신이 꺼짐', en: 'wrong machine hit' },
   fencingFailed: { ko: '펜싱 실패', en: 'fencing failed' },
   noOutage: { ko: '중단 없음', en: 'no outage' },

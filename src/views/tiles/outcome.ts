@@ -31,6 +31,14 @@ function harmOf({ harms: [worst], misses }: Account): Translated | undefined {
   return misses.some(({ victim }) => victim) ? OUTCOMES.wrongMachine : undefined;
 }
 
+/** Whether the trial restored a link while clients were still waiting. Their wait then measures the trial, not the cluster. */
+function outlastedFault({ outages }: Account, { history }: World): boolean {
+  const repairs = history.filter(({ kind }) => kind === 'fault.removed' || kind === 'link.plugged');
+  const isDuringOutage = (time: number) => outages?.some(({ from, to }) => from < time && to !== null && time <= to);
+
+  return repairs.some(({ time }) => isDuringOutage(time));
+}
+
 /** The harm, the outage that has ended, or the fencing in a run that didn't fail. */
 function measuredPass(picture: FaultPicture, moments: Moments): Outcome | undefined {
   const account = accountOfRun(moments);
@@ -38,8 +46,10 @@ function measuredPass(picture: FaultPicture, moments: Moments): Outcome | undefi
   if (harm) return { outcome: harm };
 
   const downtime = downtimeIn(moments);
-  if (downtime && downtime.ms > 0 && !downtime.isDown)
+  if (downtime && downtime.ms > 0 && !downtime.isDown) {
+    if (outlastedFault(account, endOf(moments))) return { outcome: OUTCOMES.backAfterRepair };
     return { outcome: OUTCOMES.back(secondsOf(downtime.ms)), outageMs: downtime.ms };
+  }
 
   const fenced = account.fencings.filter(({ state }) => state === 'done').map(({ target }) => target);
   return fenced.length > 0 && picture !== 'repair' ? { outcome: OUTCOMES.fenced(fenced) } : undefined;

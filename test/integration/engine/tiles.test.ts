@@ -131,6 +131,14 @@ describe('unfinished work', () => {
     expect((await tested(labWith({ exam }), pair)).tiles[0]).toMatch(/: unjudged, not back in \d+ s$/);
   });
 
+  test('isn’t credited with a recovery that came only after the trial’s own repair', PATIENT, async () => {
+    const link = { kind: 'link', network: 'internal', from: 'runs(web)', to: 'host', cut: true };
+    const actions = [{ fault: link }, { wait: 40 }, { fault: { kind: 'heal' } }, { wait: 10 }];
+    const exam = [{ id: 'a', title: 'Healed', do: actions, expect: [{ holds: 'true', text: 'E', within: 20 }] }];
+
+    expect((await tested(labWith({ exam }), pair)).tiles[0]).toMatch(/: unjudged, back after the repair$/);
+  });
+
   test('has no tiles before there is a cluster', PATIENT, async () => {
     const promises = [{ id: 'web', served: 'web', under: ['power-off'] }];
     const { result, shown } = await tested(labWith({ promises }), await startWorld('ready', 1));
