@@ -29,7 +29,7 @@ try {
     browser,
     baseline,
     isShort,
-    isChosen: (id) => only?.split(',').includes(id) ?? true,
+    only: only?.split(','),
   });
   report(figures);
 } finally {

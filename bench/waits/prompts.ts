@@ -49,7 +49,7 @@ async function openChapterTerminal(page: Page): Promise<void> {
   await page.waitForFunction(pressCommand, null, { polling: 20 });
 }
 
-export async function comparePrompts({ browser, baseline, isShort, isChosen }: Comparison): Promise<Figure[]> {
+export async function comparePrompts({ browser, baseline, isShort, only }: Comparison): Promise<Figure[]> {
   const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
   const visit = (address: string) =>
     inNewProfile(browser, async (page) => {
@@ -65,7 +65,8 @@ export async function comparePrompts({ browser, baseline, isShort, isChosen }: C
   };
   const measureAll = async (kind: string, ids: readonly string[], isCompared: (id: string) => boolean) => {
     const rows = [];
-    for (const id of ids.filter(isChosen)) rows.push(await measure(`#${kind}=${id}`, isCompared(id)));
+    for (const id of ids.filter((each) => only?.includes(each) ?? true))
+      rows.push(await measure(`#${kind}=${id}`, isCompared(id)));
     return rows;
   };
   // The browser starts up during its first visits.

@@ -116,9 +116,9 @@ async function typingMeanwhile(page: Page): Promise<number> {
   return Number(median(await timeCommands(page, machine ?? '', 'pcs status', COMMANDS)).toFixed(1));
 }
 
-export async function compareVerdicts({ browser, baseline, isShort, isChosen }: Comparison): Promise<Figure[]> {
+export async function compareVerdicts({ browser, baseline, isShort, only }: Comparison): Promise<Figure[]> {
   const isExercise = (lab: string) => /^exercise: ex/m.test(readFileSync(`labs/${lab}/lab.yaml`, 'utf8'));
-  const labs = (isShort ? SHORT_LABS : readdirSync('labs')).filter((id) => isChosen(id) && isExercise(id));
+  const labs = only ?? (isShort ? SHORT_LABS : readdirSync('labs').filter(isExercise));
   const [worlds, earlierWorlds] = await Promise.all([solve('.', labs), solve(baseline, labs)]);
   const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
   const rows: Record<'firstTile' | 'atOnce' | 'atOnceBefore' | 'afterReading' | 'enter' | 'enterBefore', number>[] = [];

@@ -9,8 +9,8 @@ export interface Comparison {
   readonly baseline: string;
   /** Whether to measure only a sample. The limits are the same. */
   readonly isShort: boolean;
-  /** Whether `--only` leaves a lab, cluster or chapter in. */
-  readonly isChosen: (id: string) => boolean;
+  /** The labs, clusters or chapters that `--only` names. */
+  readonly only?: readonly string[];
 }
 
 /** Uses a page in a new English profile. Motion is reduced, since a playback competes with what is measured. */
