@@ -103,6 +103,14 @@ const hasDeadResource = (terminal: Terminal) =>
     /dead/,
   );
 
+const isLoginRefused = async (terminal: Terminal, node: string) =>
+  /authorization failure/.test(await terminal.output(node, 'iscsiadm -m node --login 2>&1'));
+
+async function hasAcl(terminal: Terminal, server: string, node: string): Promise<boolean> {
+  const name = await terminal.output(node, "sed -n 's/^InitiatorName=//p' /etc/iscsi/initiatorname.iscsi");
+  return (await terminal.output(server, 'targetcli ls /iscsi')).includes(`o- ${name.trim()} `);
+}
+
 const NOT_RUNNING = 'Stopped|Starting|Stopping|FAILED|UNCLEAN|OFFLINE|Promoting|Demoting';
 
 const PROGRESS = {
@@ -226,10 +234,9 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
       const paths = await terminal.output(node, 'sleep 6; multipath -ll');
       return /active ready/.test(paths) && /failed|faulty|blocked/.test(paths);
     }),
-  'no-acl': ({ subject }, terminal) =>
-    every(subject, async (node) => (await terminal.run(node, 'iscsiadm -m node --login'))?.status !== 0),
-  'old-initiator-name': ({ subject }, terminal) =>
-    every(subject, async (node) => (await terminal.run(node, 'iscsiadm -m node --login'))?.status !== 0),
+  'no-acl': ({ subject, server }, terminal) =>
+    every(subject, async (node) => (await isLoginRefused(terminal, node)) && !(await hasAcl(terminal, server, node))),
+  'old-initiator-name': ({ subject }, terminal) => every(subject, (node) => isLoginRefused(terminal, node)),
   'writes-fail': ({ subject, path }, terminal) =>
     every(subject, async (node) => {
       const write = `dd if=/dev/zero of=${path}/probe bs=4k count=1 conv=fsync`;

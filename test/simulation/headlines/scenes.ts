@@ -69,4 +69,11 @@ export const LABS: readonly Scene[] = [
   { name: 'broken-fence', endpoints: [], resources: ['web'] },
   { name: 'last-man', endpoints: [], resources: ['web'] },
   { name: 'self-fencing', endpoints: [], resources: ['web'] },
+  {
+    name: 'iscsi',
+    endpoints: [],
+    slips: [
+      'iscsiadm -m node --logout; echo InitiatorName=iqn.2027-01.com.example:new > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid; iscsiadm -m node --login',
+    ],
+  },
 ];
