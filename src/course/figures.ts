@@ -10,6 +10,6 @@ export function stopsOf({ stops, settings, control }: Explainer): readonly Stop[
   return values.map((value) => ({ value, label: value }));
 }
 
-/** Where the answer is only a command's output, the figure shows just that, unless the storage that decides it is drawn. */
-export const hasPicture = ({ gauge, draws }: Explainer): boolean =>
-  draws.includes('storage') || (gauge.kind !== 'works' && gauge.kind !== 'prints');
+/** Whether an explainer is a figure. One whose answer is a command's output is one only if it draws what decides that. */
+export const hasPicture = ({ picture, gauge, draws }: Explainer): boolean =>
+  picture ?? (draws.length > 0 || (gauge.kind !== 'works' && gauge.kind !== 'prints'));

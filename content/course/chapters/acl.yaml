@@ -114,6 +114,8 @@ explainers:
       node1# {{knob}}
       node1# su - rouser -c 'pcs resource disable web'
       wait# 5
+      node1# pcs resource
+    picture: false
     question:
       ko: web은 어디에서 실행됩니까?
       en: Where does web run?

@@ -111,6 +111,8 @@ explainers:
       node1# pcs resource delete web
       node1# {{knob}}
       wait# 5
+      node1# pcs resource
+    picture: false
     question:
       ko: web은 어디에서 실행됩니까?
       en: Where does web run?

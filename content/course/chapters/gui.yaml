@@ -85,6 +85,8 @@ explainers:
     play: |
       node1# systemctl stop {{knob}}
       wait# 15
+      node2# pcs resource
+    picture: false
     question:
       ko: web은 어디에서 실행됩니까?
       en: Where does web run?

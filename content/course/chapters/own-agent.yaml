@@ -90,6 +90,8 @@ explainers:
     play: |
       node1# echo {{knob}} > /run/code
       wait# 15
+      node1# pcs status | grep stock
+    picture: false
     question:
       ko: 그 뒤 stock은 어디에서 실행됩니까?
       en: Where does stock run afterwards?

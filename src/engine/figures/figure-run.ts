@@ -28,11 +28,16 @@ export interface FigureRun {
   readonly reading: string;
   /** What the last command printed. */
   readonly output: string;
+  /** Without a picture: what each line of `play` printed. */
+  readonly outputs?: readonly string[];
 }
 
 export async function recordFigure({ explainer, value }: FigureRequest): Promise<FigureRun> {
   const { moments, reading, output } = await runExplainer(explainer, value);
-  if (!hasPicture(explainer)) return { recording: null, events: [], reading, output };
+  if (!hasPicture(explainer)) {
+    const outputs = moments.flatMap((moment) => moment.output ?? []);
+    return { recording: null, events: [], reading, output, outputs };
+  }
 
   return { recording: recordingOf(moments, explainer.draws), events: eventsOf(moments), reading, output };
 }

@@ -9,6 +9,7 @@ import { figureFrameAt, type RecordedFrame, unpackFrames } from '../../../src/en
 import type { PublicView } from '../../../src/engine/view';
 import { Cluster } from '../../../src/library';
 import type { RunResult } from '../../../src/library/api';
+import { scriptLines } from '../../../src/pages/student/figure/script-lines';
 import { type Step, stepsOf } from '../../../src/simulation/scripts/steps';
 
 const chapters = await Promise.all(ENTRIES.map(({ id }) => loadChapter(id)));
@@ -165,8 +166,18 @@ describe.each(chapters.flatMap(({ explainers }) => explainers))('$id', (explaine
     const { states, last, fenced } = await playInLibrary(explainer, value);
 
     if (!hasPicture(explainer)) {
-      expect(run.output.trim()).toBe(`${last?.stdout}${last?.stderr}`.trim());
-      if (explainer.gauge.kind === 'works') expect(run.reading).toBe(last?.exitCode === 0 ? 'yes' : 'no');
+      const { gauge, play } = explainer;
+      const outputs = run.outputs ?? [];
+      const lastCommand = stepsOf(play, value).findLastIndex((step) => 'command' in step);
+
+      // The page shows each output under its line.
+      expect(outputs).toHaveLength(scriptLines(play, value).length);
+      expect(outputs[lastCommand]).toBe(`${last?.stdout}${last?.stderr}`.trim());
+      if (gauge.kind === 'works') expect(run.reading).toBe(last?.exitCode === 0 ? 'yes' : 'no');
+      if (gauge.kind === 'runs') {
+        const places = [...states.values()].at(-1)?.running.map((each) => each.split(' on ')) ?? [];
+        expect(run.reading).toBe(places.flatMap(([id, machine]) => (id === gauge.resource ? machine : [])).join(' '));
+      }
       return;
     }
 

@@ -3,7 +3,7 @@ import type { Explainer } from '../../../course/schema';
 import { useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { Caption } from '../../student/figure/Caption';
-import { Figure } from '../../student/figure/Figure';
+import { ExplainerView } from '../../student/figure/ExplainerView';
 import { useFigure } from '../../student/figure/use-figure';
 
 /** A chapter's figure with its two paragraphs. It asks nothing, since a frame stores no progress. */
@@ -16,7 +16,7 @@ export function EmbeddedFigure({ explainer }: { explainer: Explainer }) {
       <p>
         <InlineCode text={translate(explainer.story)} />
       </p>
-      <Figure figure={figure} />
+      <ExplainerView figure={figure} />
       <Caption figure={figure} />
     </main>
   );

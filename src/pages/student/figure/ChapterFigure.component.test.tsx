@@ -36,6 +36,7 @@ const runOf = ({ value }: FigureRequest): FigureRun => ({
   events: [],
   reading: value === '80' ? 'yes' : 'no',
   output: `output of ${value}`,
+  outputs: ['success', `output of ${value}`],
 });
 
 const observers = new Set<(entries: { isIntersecting: boolean }[]) => void>();
@@ -53,7 +54,7 @@ function show(props: Partial<ComponentProps<typeof ChapterFigure>> = {}) {
 
 const press = (name: string) => userEvent.click(screen.getByRole('button', { name }));
 const turnTo = (value: string) => userEvent.click(screen.getByRole('radio', { name: `port ${value}` }));
-const output = () => screen.getByLabelText('Command output');
+const output = () => document.querySelector('[data-transcript]');
 const result = () => document.querySelector('[data-result]');
 const card = () => useProgress.getState().cards.port;
 const simulated = () => vi.mocked(runFigure).mock.calls.map(([{ value }]) => value);
@@ -90,7 +91,7 @@ beforeEach(() => {
 
 test('simulates nothing out of sight, and then the shown stop before its neighbours', async () => {
   render(<ChapterFigure explainer={EXPLAINER} />);
-  expect(screen.getByRole('figure')).toHaveTextContent('node2# firewall-cmd --add-port=80/tcp');
+  expect(output()).toHaveTextContent('node2# firewall-cmd --add-port=80/tcp');
   expect(simulated()).toEqual([]);
 
   scroll(true);
@@ -126,6 +127,14 @@ test('one click predicts, and then every stop plays without counting again', asy
   expect(useProgress.getState().marks.port).toEqual([true]);
 });
 
+test('without a picture it is no figure, and each command stands above its output', async () => {
+  show({ isReference: true });
+
+  await waitFor(() => expect(output()).toHaveTextContent('--add-port=22/tcpsuccessnode1# curl node2output of 22'));
+  expect(screen.queryByRole('figure')).toBeNull();
+  expect(screen.queryByRole('slider')).toBeNull();
+});
+
 test('after a skip the other stops play, and the asked one stays covered', async () => {
   show();
   await press('Skip');
@@ -133,7 +142,7 @@ test('after a skip the other stops play, and the asked one stays covered', async
 
   await turnTo('80');
 
-  expect(output()).toHaveTextContent('?');
+  expect(output()).toHaveTextContent(/80\/tcpnode1# curl node2$/);
   expect(result()).toBeEmptyDOMElement();
   expect(card()).toBeUndefined();
 });
@@ -192,14 +201,14 @@ test('beside a lab it plays at once, and offers no terminal', async () => {
   show({ isReference: true });
 
   await waitFor(() => expect(output()).toHaveTextContent('output of 22'));
-  expect(screen.queryByLabelText('Open in the terminal')).toBeNull();
+  expect(screen.queryByText('Open in the terminal')).toBeNull();
 });
 
 test('the terminal is offered the end of the shown stop, but not of a covered one', async () => {
   const onTerminal = vi.fn();
   show({ onTerminal });
   await waitFor(() => expect(simulated()).toHaveLength(4));
-  expect(screen.getByLabelText('Open in the terminal').parentElement).toHaveAttribute('data-usable', 'false');
+  expect(screen.queryByText('Open in the terminal')).toBeNull();
 
   await turnTo('443');
   await press('Open in the terminal');

@@ -10,7 +10,7 @@ import { settingForTurn } from '../course/cards';
 import { NextReview } from '../course/NextReview';
 import { recordAnswer, useProgress } from '../course/progress';
 import { Caption, type Verdict } from './Caption';
-import { Figure } from './Figure';
+import { ExplainerView } from './ExplainerView';
 import { Prediction } from './Prediction';
 import { useFigure } from './use-figure';
 
@@ -79,7 +79,11 @@ export function ChapterFigure({ explainer, isReference = false, isReview = false
         <InlineCode text={translate(explainer.story)} />
       </p>
 
-      <Figure figure={figure} isKnobLocked={isUngraded || (isReview && figure.isCovered)} onOpen={onTerminal && open} />
+      <ExplainerView
+        figure={figure}
+        isKnobLocked={isUngraded || (isReview && figure.isCovered)}
+        onOpen={onTerminal && open}
+      />
 
       <Caption
         ref={result}

@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent } from 'react';
 import { hasPicture } from '../../../../course/figures';
 import type { Explainer } from '../../../../course/schema';
 import { Caption } from '../../figure/Caption';
-import { Figure } from '../../figure/Figure';
+import { ExplainerView } from '../../figure/ExplainerView';
 import { useFigure } from '../../figure/use-figure';
 import styles from './slide.module.css';
 
@@ -29,7 +29,7 @@ export function FigureSlide({ explainer, value, isPlayed }: Props) {
 
   return (
     <div className={styles.figure}>
-      <Figure figure={figure} />
+      <ExplainerView figure={figure} />
       <Caption figure={figure} />
     </div>
   );
