@@ -1,6 +1,7 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { entryOf } from '../../../kernel/records';
+import { rememberFocus } from './return-focus';
 
 export interface MenuItem {
   readonly label: string;
@@ -16,7 +17,7 @@ export interface MenuItem {
   readonly danger?: boolean;
 }
 
-/** A menu at a fixed position. Arrow keys move through it; Escape or a click outside closes it. */
+/** A menu at a fixed position. Arrow keys move through it. A choice or Escape closes it and gives the focus back. */
 export function PopupMenu(props: {
   at: { x: number; y: number };
   items: readonly MenuItem[];
@@ -25,6 +26,14 @@ export function PopupMenu(props: {
 }) {
   const menu = useRef<HTMLDivElement>(null);
   const { close } = props;
+  const [returnFocus] = useState(rememberFocus);
+
+  // This comes first, so that `close` and the chosen item can move the focus on.
+  const leave = () => {
+    returnFocus();
+    close();
+  };
+
   useLayoutEffect(() => {
     const element = menu.current;
     if (!element) return;
@@ -47,10 +56,10 @@ export function PopupMenu(props: {
       ref={menu}
       aria-label={props.label}
       tabIndex={-1}
-      onKeyDown={(e) => handleMenuKey(e, close)}
+      onKeyDown={(e) => handleMenuKey(e, leave)}
     >
       {props.items.map((item) => (
-        <MenuEntry key={`${item.heading ?? ''}${item.label}`} item={item} close={close} />
+        <MenuEntry key={`${item.heading ?? ''}${item.label}`} item={item} close={leave} />
       ))}
     </div>,
     document.body,
