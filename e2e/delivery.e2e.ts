@@ -132,8 +132,8 @@ test('the zip runs in a folder of any web server, and reloads after the server h
   expect(await student.licenses()).toMatch(/subset of Pretendard.*^react \d/ms);
 
   await page.goto(`${server.url}course/quorate/index.html#catalogue`);
-  await page.getByRole('button', { name: 'Manual' }).click();
-  await page.getByRole('dialog').getByRole('link', { name: '한국어' }).click();
+  await page.getByRole('link', { name: 'Manual' }).click();
+  await page.getByRole('article').getByRole('link', { name: '한국어' }).click();
   await expect(page.locator('article[lang="ko"] img').first()).toHaveJSProperty('naturalWidth', 1366);
 });
 

@@ -69,8 +69,7 @@ test('the search answers a question from the manual, and finds a slide by its nu
 
   await page.goto('./#sandbox');
   await choose('how do I submit my homework', /^Handing in/);
-  await expect(page.getByRole('dialog').getByRole('heading', { level: 1 })).toHaveText('Handing in your work');
-  await page.keyboard.press('Escape');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Handing in your work');
 
   await choose('slide 254', /^Errata/);
   await expect(page.getByText('Errata listed for page 254: 2')).toBeVisible();

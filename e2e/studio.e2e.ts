@@ -184,22 +184,24 @@ test('the manual is read offline, by keyboard', async ({ page, context }) => {
 
   const opener = page.getByRole('button', { name: 'Manual' });
   await opener.press('Enter');
-  const manual = page.getByRole('dialog', { name: 'Manual' });
+  const manual = page.locator('.manual');
   const heading = (name: string) => manual.getByRole('heading', { name, exact: true });
   await expect(heading('For instructors')).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(heading('Deployment')).toBeFocused();
-  await manual.getByRole('button', { name: 'Writing labs' }).press('Enter');
+  await manual.getByRole('navigation').getByRole('link', { name: 'Writing labs' }).press('Enter');
   await manual.getByRole('link', { name: 'locks' }).press('Enter');
   await expect(heading('Locks')).toBeFocused();
   await expect(heading('Locks')).toBeInViewport();
-  await manual.getByRole('button', { name: 'Back' }).press('Enter');
+  await page.goBack();
+  await expect(heading('Writing labs')).toBeFocused();
   await manual.getByRole('link', { name: 'its fields' }).press('Enter');
   await expect(manual.getByRole('row', { name: /^passMark/ })).toContainText('percentage of the points');
   expect.soft(await accessibilityProblems(page)).toEqual([]);
 
-  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Close the manual' }).press('Enter');
+  await expect(manual).toBeHidden();
   await expect(opener).toBeFocused();
   await opener.press('Enter');
   await expect(heading('The fields of lab.yaml')).toBeVisible();

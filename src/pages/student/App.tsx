@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, Suspense, useEffect } from 'react';
 import { usePolicy } from '../shared/state/policy';
 import { useRunningExam } from '../shared/state/running-exam';
 import { useTab } from '../shared/state/saving';
@@ -16,7 +16,6 @@ const SitePage = lazy(() => import('./site/SitePage'));
 const OtherTab = lazy(() => import('./other-tab/OtherTab'));
 const Reader = lazy(() => import('./other-tab/Reader'));
 const Palette = lazy(() => import('./palette/Palette'));
-const Manual = lazy(() => import('../shared/manual/Manual'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
 /** The workspace or a page, and what lies over them. root.tsx shows the course's article. */
@@ -26,15 +25,14 @@ export function App() {
   const wanted = usePage().page ?? (phase === 'locked' ? 'sitting' : null);
   const readable = useReading();
 
-  // During a sitting, every way leads to the exam. The home page only lists the class's course.
-  const isOpenInExam = wanted === 'home' || (wanted === null && isSealed && tab === 'active');
+  // During a sitting, every way leads to the exam. The home page only lists the class's course, and the manual gives no answers.
+  const isOpenInExam = wanted === 'home' || wanted === 'manual' || (wanted === null && isSealed && tab === 'active');
   const isClosed = useRunningExam() !== null && !isOpenInExam;
   const page = isClosed ? 'sitting' : wanted;
   const reading = isClosed ? null : readable;
 
   const panel = tab !== 'active' && reading !== 'page' && reading;
   const dialog = useDialog();
-  const [manualPage, setManualPage] = useState<string>();
 
   useEffect(() => (tab === 'active' ? installShortcuts({ openPalette, openKeys }) : undefined), [tab]);
   useTabTitle();
@@ -51,8 +49,7 @@ export function App() {
         <Suspense>{page !== 'course' && <SitePage page={page} openPalette={openPalette} />}</Suspense>
       )}
       <Suspense>
-        {dialog === 'palette' && <Palette close={closeDialog} openKeys={openKeys} openManual={setManualPage} />}
-        {manualPage && <Manual page={manualPage} close={() => setManualPage(undefined)} />}
+        {dialog === 'palette' && <Palette close={closeDialog} openKeys={openKeys} />}
         {dialog === 'keys' && <ShortcutList close={closeDialog} />}
       </Suspense>
       <Suspense>{tab !== 'active' && <OtherTab isReading={reading !== null} />}</Suspense>

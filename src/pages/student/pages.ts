@@ -14,6 +14,7 @@ export const PAGES = {
   finish: { title: { ko: '과정', en: 'Course' } },
   incident: { title: { ko: '장애 기록 열기', en: 'Open an incident' } },
   instructors: { title: { ko: '강사용', en: 'For instructors' } },
+  manual: { title: { ko: '설명서', en: 'Manual' } },
   drill: { title: { ko: '드릴', en: 'Drills' } },
   task: { title: { ko: '과제', en: 'Tasks' } },
   exam: { title: { ko: '시험', en: 'Exams' } },

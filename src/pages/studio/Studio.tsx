@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useMessages } from '../messages';
-import { ManualButton } from '../shared/manual/ManualButton';
+import { placeIn, useFragment } from '../shared/manual/address';
 import { EvictionWarning } from '../shared/storage/EvictionWarning';
 import { LicensesButton } from '../shared/ui/LicensesButton';
 import { MenuButton } from '../shared/ui/MenuButton';
@@ -20,6 +20,7 @@ import { ViewSwitch } from './notebook/ViewSwitch';
 import { showErrorNotice, showNotice, useNotice } from './notices';
 import { LinkDialog } from './panels/LinkDialog';
 import { StartPage } from './panels/StartPage';
+import { ManualButton, StudioManual } from './StudioManual';
 import { stopRecording } from './sandbox-client';
 import { handleShortcut, startProof } from './shortcuts';
 import { Workspace } from './Workspace';
@@ -28,6 +29,8 @@ import { Workspace } from './Workspace';
 export function Studio() {
   const t = useMessages(studioMessages);
   const opening = useDraft((draft) => draft.generation);
+  const isReading = placeIn(useFragment()) !== null;
+
   return (
     <div className="app studio">
       <header className="top-bar">
@@ -37,13 +40,16 @@ export function Studio() {
         </h1>
         {opening > 0 ? <DraftTools /> : <span className="bar-space" />}
         <div className="bar-group">
-          <ManualButton className="bar-button" />
+          <ManualButton />
           {opening === 0 && <LicensesButton />}
           <LanguageMenu />
           <ThemeMenu />
         </div>
       </header>
-      <main className="work">{opening > 0 ? <DraftView /> : <StartPage />}</main>
+      <main className="work" inert={isReading}>
+        {opening > 0 ? <DraftView /> : <StartPage />}
+      </main>
+      {isReading && <StudioManual />}
       <EvictionWarning page="studio" />
       <Notice />
       <Trouble />

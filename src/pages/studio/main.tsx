@@ -7,7 +7,7 @@ import { createRoot } from 'react-dom/client';
 import { messagesLoaded } from '../messages';
 import { droppedFiles } from '../shared/files/dropped-files';
 import { watchFileDrags } from '../shared/files/file-drags';
-import { loadManual } from '../shared/manual/ManualButton';
+import { withoutManual } from '../shared/manual/address';
 import { isInstructorBrowser } from '../shared/state/instructor-browser';
 import { applySettings } from '../shared/state/settings';
 import { waitForLatinFonts } from '../shared/terminals/pool';
@@ -17,6 +17,7 @@ import { useDraft } from './drafts/draft';
 import { importDraft, openFromUrl } from './drafts/sources';
 import { followDraft } from './notebook/draft-session';
 import { Studio } from './Studio';
+import { loadManual } from './StudioManual';
 import { launchSandbox, useSandbox } from './sandbox-client';
 
 applySettings();
@@ -24,7 +25,10 @@ applySettings();
 addEventListener('beforeunload', (event) => {
   if (useDraft.getState().saving !== 'saved' || useSandbox.getState().recording !== null) event.preventDefault();
 });
-addEventListener('hashchange', openFromUrl);
+addEventListener('hashchange', ({ oldURL, newURL }) => {
+  // Reading the manual leaves the draft as it is.
+  if (withoutManual(new URL(oldURL).hash) !== withoutManual(new URL(newURL).hash)) void openFromUrl();
+});
 watchFileDrags((event) => {
   event.stopPropagation();
   if (event.type === 'drop') void importDraft(droppedFiles(event.dataTransfer));

@@ -1,18 +1,11 @@
 import './manual-page.css';
-import { type MouseEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import { create } from 'zustand';
+import { useEffect, useMemo, useRef } from 'react';
 import { useMessages } from '../../messages';
 import { useSettings } from '../state/settings';
-import { Dialog } from '../ui/Dialog';
+import { FIRST_PAGE, manualLink, placeIn, tutorialFor, useFragment, withoutManual } from './address';
 import { manualMessages } from './messages';
-import { FIRST_PAGE, inLanguage, isTranslation, languageOf, PAGES, type Reader, titleOf, tutorialFor } from './pages';
+import { inLanguage, isTranslation, languageOf, PAGES, titleOf } from './pages';
 import { renderPage } from './render';
-
-/** The places visited, as `PATH#ANCHOR`, the current one last. It outlives the dialog, so that the manual reopens where it was. */
-const useTrail = create<{ places: readonly string[] }>(() => ({ places: [FIRST_PAGE] }));
-
-const visit = (place: string) => useTrail.setState(({ places }) => ({ places: [...places, place] }));
-const goBack = () => useTrail.setState(({ places }) => ({ places: places.slice(0, -1) }));
 
 const isGuide = (path: string) => path.startsWith('docs/instructors/');
 const isForStudents = (path: string) => path.startsWith('docs/students/');
@@ -24,78 +17,79 @@ const STUDENT_PAGES = OTHER_PAGES.filter(isForStudents);
 const GUIDES = OTHER_PAGES.filter(isGuide);
 const REFERENCE = OTHER_PAGES.filter((path) => !isGuide(path) && !isForStudents(path));
 
-function followLink(event: MouseEvent): void {
-  const place = event.target instanceof Element && event.target.closest('a')?.dataset.place;
-  if (!place) return;
-  event.preventDefault();
-  visit(place);
-}
-
-interface Props {
-  readonly tutorial?: Reader;
-  /** The path of the English page to open, if it isn't a tutorial. */
-  readonly page?: string;
-  readonly close: () => void;
-}
-
-export default function Manual({ tutorial, page = tutorial && tutorialFor(tutorial), close }: Props) {
+/** The page of the manual that the address names, beside the list of all pages. */
+export default function Manual() {
   const t = useMessages(manualMessages);
-  const language = useSettings((settings) => settings.language);
-  useLayoutEffect(() => {
-    if (page) useTrail.setState({ places: [inLanguage(page, language)] });
-  }, [page, language]);
+  const fragment = useFragment();
+  const beside = withoutManual(fragment);
+  const { path, section } = placeIn(fragment) ?? { path: FIRST_PAGE };
+  const html = useMemo(() => ({ __html: renderPage(path, beside) }), [path, beside]);
+  const root = useRef<HTMLDivElement>(null);
 
-  const places = useTrail((trail) => trail.places);
-  const [path = FIRST_PAGE] = places.at(-1)?.split('#') ?? [];
-  const html = useMemo(() => ({ __html: renderPage(path) }), [path]);
-  const article = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each new page
   useEffect(() => {
-    const anchor = places.at(-1)?.split('#')[1];
-    const heading = article.current?.querySelector<HTMLElement>(anchor ? `[data-anchor="${anchor}"]` : 'h1');
-    // The keyboard continues from the heading, as after a link within a web page.
-    heading?.focus({ preventScroll: true });
-    heading?.scrollIntoView({ block: 'start' });
-  }, [places]);
+    const headings = [...(root.current?.querySelectorAll<HTMLElement>('h1, [data-anchor]') ?? [])];
+    const heading = headings.find(({ dataset }) => dataset.anchor === section) ?? headings[0];
+
+    // The keyboard continues from the heading, as after a link within a web page. A page's frame takes the focus first.
+    const request = requestAnimationFrame(() => {
+      heading?.focus({ preventScroll: true });
+      heading?.scrollIntoView({ block: 'start' });
+    });
+    return () => cancelAnimationFrame(request);
+  }, [path, section]);
+
   return (
-    <Dialog title={t.title} close={close} className="manual">
-      <div className="manual-columns">
-        <nav aria-label={t.contents}>
-          <button type="button" className="button" disabled={places.length < 2} onClick={goBack}>
-            {t.back}
-          </button>
-          <PageList title={t.tutorials} paths={TUTORIALS.map((each) => inLanguage(each, language))} current={path} />
-          <PageList title={t.students} paths={STUDENT_PAGES.map((each) => inLanguage(each, language))} current={path} />
-          <PageList title={t.guides} paths={GUIDES} current={path} />
-          <PageList title={t.reference} paths={REFERENCE.map((each) => inLanguage(each, language))} current={path} />
-        </nav>
-        {/* biome-ignore lint/a11y/useKeyWithClickEvents: links make a click of Enter */}
+    <div ref={root} className="manual">
+      <nav aria-label={t.contents}>
+        <PageList title={t.tutorials} paths={TUTORIALS} current={path} beside={beside} />
+        <PageList title={t.students} paths={STUDENT_PAGES} current={path} beside={beside} />
+        <PageList title={t.guides} paths={GUIDES} current={path} beside={beside} />
+        <PageList title={t.reference} paths={REFERENCE} current={path} beside={beside} />
+      </nav>
+
+      {PAGES.has(path) ? (
         <article
-          ref={article}
           className="prose"
           lang={languageOf(path)}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: a page without links must scroll by keyboard too
           tabIndex={0}
-          onClick={followLink}
           // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes raw HTML
           dangerouslySetInnerHTML={html}
         />
-      </div>
-    </Dialog>
+      ) : (
+        <div className="prose">
+          <h1 tabIndex={-1}>{t.noSuchPage}</h1>
+        </div>
+      )}
+    </div>
   );
 }
 
-function PageList({ title, paths, current }: { title: string; paths: readonly string[]; current: string }) {
+interface PageListProps {
+  readonly title: string;
+  /** Of the English pages. */
+  readonly paths: readonly string[];
+  readonly current: string;
+  readonly beside: string;
+}
+
+function PageList({ title, paths, current, beside }: PageListProps) {
+  const language = useSettings((settings) => settings.language);
+
   return (
     <>
-      <h3>{title}</h3>
+      <h2>{title}</h2>
       <ul>
-        {paths.map((path) => (
-          <li key={path} lang={languageOf(path)}>
-            <button type="button" aria-current={path === current && 'page'} onClick={() => visit(path)}>
-              {titleOf(path)}
-            </button>
-          </li>
-        ))}
+        {paths
+          .map((path) => inLanguage(path, language))
+          .map((path) => (
+            <li key={path} lang={languageOf(path)}>
+              <a href={manualLink({ path }, beside)} aria-current={path === current && 'page'}>
+                {titleOf(path)}
+              </a>
+            </li>
+          ))}
       </ul>
     </>
   );

@@ -7,7 +7,8 @@ const en = {
   students: 'Students’ guides',
   guides: 'Instructors’ guides',
   reference: 'Reference',
-  back: 'Back',
+  close: 'Close the manual',
+  noSuchPage: 'The manual has no such page',
 };
 
 const ko: typeof en = {
@@ -17,7 +18,8 @@ const ko: typeof en = {
   students: '학생용 안내',
   guides: '강사용 안내 (영문)',
   reference: '레퍼런스 (영문)',
-  back: '뒤로',
+  close: '설명서 닫기',
+  noSuchPage: '설명서에 없는 페이지입니다',
 };
 
 export const manualMessages: Catalog<typeof en> = { en, ko };

@@ -1,6 +1,7 @@
 /** The pages of the manual that can be read in the page. The offline copy includes them, so the list is short. */
 
 import type { Language } from '../../../text/translated';
+import { translationOf } from './address';
 import { STUDENT_FILES } from './student-guides';
 
 const FILES = import.meta.glob<string>(
@@ -30,19 +31,13 @@ export const PAGES = byRepositoryPath({ ...FILES, ...STUDENT_FILES });
 
 export const PICTURE_URLS = byRepositoryPath(PICTURE_FILES);
 
-export const FIRST_PAGE = 'docs/instructors/README.md';
-
-export type Reader = 'students' | 'instructors';
-
-export const tutorialFor = (reader: Reader): string => `docs/${reader}/tutorial.md`;
-
 export const isTranslation = (path: string): boolean => path.endsWith('.ko.md');
 
 export const languageOf = (path: string): Language => (isTranslation(path) ? 'ko' : 'en');
 
 /** The path of an English page's translation, or its own path if there is none. */
 export function inLanguage(path: string, language: Language): string {
-  const translation = path.replace(/\.md$/, `.${language}.md`);
+  const translation = translationOf(path, language);
   return PAGES.has(translation) ? translation : path;
 }
 

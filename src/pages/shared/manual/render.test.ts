@@ -1,16 +1,19 @@
 import { expect, test } from 'vitest';
-import { FIRST_PAGE, inLanguage, PAGES, PICTURE_URLS, tutorialFor } from './pages';
+import { FIRST_PAGE, placeIn, tutorialFor } from './address';
+import { inLanguage, PAGES, PICTURE_URLS } from './pages';
 import { renderPage } from './render';
 
-const placesIn = (path: string) => [...renderPage(path).matchAll(/data-place="(.+?)"/g)].map(([, place = '']) => place);
+const placesIn = (path: string) =>
+  [...renderPage(path).matchAll(/<a [^>]*href="(.+?)"/g)].map(
+    ([, link = '']) => placeIn(link.replaceAll('&amp;', '&')) ?? expect.unreachable(link),
+  );
 
 test('every link leads to an included page and to a heading of it', () => {
-  const broken = [...PAGES.keys()].flatMap(placesIn).filter((place) => {
-    const [path = '', anchor] = place.split('#');
-    return !renderPage(path).includes(anchor ? `data-anchor="${anchor}"` : '<h1');
-  });
+  const broken = [...PAGES.keys()]
+    .flatMap(placesIn)
+    .filter(({ path, section }) => !renderPage(path).includes(section ? `data-anchor="${section}"` : '<h1'));
   expect(broken).toEqual([]);
-  expect(placesIn(FIRST_PAGE)).toContain('docs/instructors/class.md#the-class-page');
+  expect(placesIn(FIRST_PAGE)).toContainEqual({ path: 'docs/instructors/class.md', section: 'the-class-page' });
 });
 
 test('the site has exactly the pictures that the included pages show', () => {
@@ -22,6 +25,12 @@ test('the site has exactly the pictures that the included pages show', () => {
 test('a page without a translation is shown in English', () => {
   expect(inLanguage(tutorialFor('students'), 'ko')).toBe('docs/students/tutorial.ko.md');
   expect(inLanguage(FIRST_PAGE, 'ko')).toBe(FIRST_PAGE);
+});
+
+test('the pages that links open in the reader’s language are translated', () => {
+  const linked = [...PAGES.keys()].filter((path) => /^docs\/students\/[^.]+\.md$/.test(path));
+
+  for (const path of [...linked, tutorialFor('instructors')]) expect(inLanguage(path, 'ko')).not.toBe(path);
 });
 
 test('a link to a file that the site lacks is only text', () => {

@@ -8,6 +8,7 @@ const READABLE_PAGES: readonly PageName[] = [
   'finish',
   'incident',
   'instructors',
+  'manual',
   'practice',
   'sandbox',
   'skills',

@@ -7,17 +7,16 @@ import './command-palette.css';
 interface Props {
   readonly close: () => void;
   readonly openKeys: () => void;
-  readonly openManual: (page: string) => void;
 }
 
 /** The search dialog: finds topics, labs, shell commands and the page's actions. */
-export default function Palette({ close, openKeys, openManual }: Props) {
+export default function Palette({ close, openKeys }: Props) {
   const t = useMessages();
   const dialog = useRef<HTMLDialogElement>(null);
   const [query, setQuery] = useState('');
   const [activeIndex, setActiveIndex] = useState(0);
   const translate = useTranslate();
-  const { results: found, isComplete } = useResults(query, openKeys, openManual);
+  const { results: found, isComplete } = useResults(query, openKeys);
 
   useEffect(() => dialog.current?.showModal(), []);
   useEffect(() => {

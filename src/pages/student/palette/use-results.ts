@@ -1,7 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
+import { manualLink, translationOf } from '../../shared/manual/address';
 import { act, showError } from '../../shared/state/actions';
 import { useRunningExam } from '../../shared/state/running-exam';
 import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
 import { machineNames } from '../dock/machine-order';
 import { isOpen } from '../dock/panels';
 import { navigate, showWorkspace, usePage } from '../pages';
@@ -37,6 +39,9 @@ function follow(link: string): void {
   else navigate(link);
 }
 
+const openManual = (page: string) =>
+  navigate(manualLink({ path: translationOf(page, useSettings.getState().language) }));
+
 /** Undefined until the texts have been searched for this query. */
 function useTextResults(query: string, index: Index | null): SearchItem[] | undefined {
   const [last, setLast] = useState<{ query: string; items: SearchItem[] }>();
@@ -65,11 +70,7 @@ function useTextResults(query: string, index: Index | null): SearchItem[] | unde
 }
 
 /** The results for a query. The index of the course is a large download, so actions are found before it arrives. */
-export function useResults(
-  query: string,
-  openKeys: () => void,
-  openManual: (page: string) => void,
-): { results: SearchItem[]; isComplete: boolean } {
+export function useResults(query: string, openKeys: () => void): { results: SearchItem[]; isComplete: boolean } {
   const labs = useSession(({ view }) => view.labs);
   const [actions] = useState(() =>
     actionItems(usePage.getState().page === null ? useSession.getState().view : null, openKeys),
@@ -88,7 +89,7 @@ export function useResults(
         }),
       showError,
     );
-  }, [actions, labs, openManual]);
+  }, [actions, labs]);
   const results = useMemo(() => {
     if (index === null || query.trim() === '') return search(actions, query);
     const commands = search(index.commands, query).slice(0, SHELL_COMMANDS_MAX);

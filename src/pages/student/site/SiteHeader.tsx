@@ -1,5 +1,6 @@
 import { useTranslate } from '../../messages';
-import { ManualButton } from '../../shared/manual/ManualButton';
+import { manualLink, translationOf, tutorialFor } from '../../shared/manual/address';
+import { useSettings } from '../../shared/state/settings';
 import { Brand } from '../bar/Brand';
 import { LanguageMenu, ThemeMenu } from '../bar/menus';
 import { PlaceLinks } from '../bar/PlaceLinks';
@@ -23,6 +24,8 @@ const PARENTS: Partial<Record<PageName, PageName>> = {
 export function SiteHeader({ page, openPalette }: { page: PageName; openPalette: () => void }) {
   const translate = useTranslate();
   const isForInstructors = page === 'instructors';
+  const language = useSettings((settings) => settings.language);
+  const tutorial = translationOf(tutorialFor(isForInstructors ? 'instructors' : 'students'), language);
 
   return (
     <header className="site-header">
@@ -33,7 +36,13 @@ export function SiteHeader({ page, openPalette }: { page: PageName; openPalette:
         <a className="bar-button" href="#instructors" aria-current={isForInstructors ? 'page' : undefined}>
           {translate(PAGES.instructors.title)}
         </a>
-        <ManualButton className="bar-button" tutorial={isForInstructors ? 'instructors' : 'students'} />
+        <a
+          className="bar-button"
+          href={manualLink({ path: tutorial })}
+          aria-current={page === 'manual' ? 'page' : undefined}
+        >
+          {translate(PAGES.manual.title)}
+        </a>
       </div>
       <SearchButton open={openPalette} />
       <LanguageMenu />

@@ -11,6 +11,7 @@ export const CONTENTS: Readonly<Record<SitePageName, ComponentType>> = {
   finish: CoursePage,
   incident: lazy(() => import('../incident/IncidentPage')),
   instructors: lazy(() => import('./InstructorsPage')),
+  manual: lazy(() => import('../../shared/manual/Manual')),
   drill: PracticePage,
   task: PracticePage,
   exam: PracticePage,

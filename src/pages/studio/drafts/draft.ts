@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import type { LabFiles } from '../../../lab/format/files';
 import { getMessages } from '../../messages';
+import { withoutManual } from '../../shared/manual/address';
 import { requestPersistence } from '../../shared/storage/eviction';
 import { studioMessages } from '../messages';
 import { showNotice } from '../notices';
@@ -49,7 +50,7 @@ async function write(): Promise<void> {
   if (files !== stored.files) stored = await draftStore.put({ ...stored, files, generated });
   if (stored.key !== key) showNotice(getMessages(studioMessages).editConflict);
   // Put the key in the URL, so that a reload reopens this draft.
-  if (location.hash !== `#draft=${stored.key}`) history.replaceState(null, '', `#draft=${stored.key}`);
+  if (withoutManual(location.hash) !== `#draft=${stored.key}`) history.replaceState(null, '', `#draft=${stored.key}`);
   if (files === useDraft.getState().files) useDraft.setState({ saving: 'saved' });
 }
 

@@ -1,0 +1,39 @@
+import { expect, test } from '@playwright/test';
+import { accessibilityProblems } from './axe';
+import { Student } from './student';
+
+test('the manual has an address, which survives a reload, and Back returns to the open lab', async ({ page }) => {
+  const student = new Student(page);
+  const title = page.getByRole('heading', { level: 1 });
+  await student.open('en', { address: './#lab=first-cluster' });
+  await student.focusTerminal('node1');
+  await student.type('touch my-work', 'node1');
+
+  await page.locator('.palette-button').click();
+  await page.getByRole('dialog').getByRole('combobox').fill('how do I submit my homework');
+  await page.getByRole('option', { name: /^Handing in/ }).click();
+  await expect(title).toHaveText('Handing in your work');
+  await expect(title).toBeFocused();
+
+  await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Links', exact: true }).click();
+  await expect(page).toHaveURL(/#manual=students\/links$/);
+  await page.reload();
+  await expect(title).toHaveText('Links');
+  expect(await accessibilityProblems(page)).toEqual([]);
+
+  await page.goBack();
+  await expect(title).toHaveText('Handing in your work');
+  await page.goBack();
+  await student.focusTerminal('node1');
+  expect(await student.type('ls', 'node1')).toContain('my-work');
+});
+
+test('a shared link opens its section, and one to no page says so', async ({ page }) => {
+  await new Student(page).chooseSettings('en');
+
+  await page.goto('./#manual=instructors/labs&section=locks');
+  await expect(page.getByRole('heading', { name: 'Locks', exact: true })).toBeInViewport();
+
+  await page.goto('./#manual=instructors/lbs');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The manual has no such page');
+});
