@@ -13,3 +13,6 @@ export function stopsOf({ stops, settings, control }: Explainer): readonly Stop[
 /** Whether an explainer is a figure. One whose answer is a command's output is one only if it draws what decides that. */
 export const hasPicture = ({ picture, gauge, draws }: Explainer): boolean =>
   picture ?? (draws.length > 0 || (gauge.kind !== 'works' && gauge.kind !== 'prints'));
+
+/** A figure about time draws it as lanes, which are also its time control. */
+export const hasLanes = ({ draws }: Explainer): boolean => draws.includes('lanes');

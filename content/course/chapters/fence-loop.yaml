@@ -80,7 +80,7 @@ explainers:
       - {value: pcs property set stonith-action=off, label: {ko: 꺼 두기, en: Stay off}}
       - {value: pcs cluster disable --all, label: {ko: 수동 시작, en: Manual start}}
       - {value: pcs stonith update fence pcmk_delay_base=node1:15s, label: {ko: 긴 지연, en: Longer delay}}
-    draws: [fencing]
+    draws: [fencing, lanes]
     prepare: |
       node1# pcs cluster stop --all; pcs quorum update wait_for_all=0; pcs cluster enable --all; pcs cluster start --all --wait=120
     play: |

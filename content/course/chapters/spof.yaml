@@ -127,6 +127,7 @@ explainers:
       - {value: "pcs property set stonith-enabled=false", label: {ko: "끔", en: "off"}}
       - {value: "pcs stonith update kill-node1 pcmk_delay_base=10s", label: {ko: "kill-node1 지연", en: "kill-node1 waits"}}
       - {value: "pcs stonith update kill-node2 pcmk_delay_base=10s", label: {ko: "kill-node2 지연", en: "kill-node2 waits"}}
+    draws: [lanes]
     prepare: |
       node1# for n in node1 node2; do pcs stonith create kill-$n fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_list=$n; done
       node1# pcs property set stonith-enabled=true; pcs cluster disable --all
@@ -165,7 +166,7 @@ explainers:
       - {value: "virsh destroy node1", label: {ko: "전원 꺼짐", en: "off"}}
       - {value: "virsh domif-setlink node1 vnet1 down", label: {ko: "연결 끊김", en: "cut off"}}
       - {value: "virsh suspend node1; sleep 12; virsh resume node1", label: {ko: "잠시 멈춤", en: "paused"}}
-    draws: [beliefs]
+    draws: [beliefs, lanes]
     prepare: |
       node1# pcs property set stonith-enabled=false; pcs stonith delete kill-node1; pcs stonith delete kill-node2
     play: |

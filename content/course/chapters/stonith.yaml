@@ -115,6 +115,7 @@ explainers:
       - {value: "pcs cluster stop", label: {ko: "정상 종료", en: "leaves"}}
       - {value: "pkill -9 corosync", label: {ko: "Corosync 죽음", en: "loses Corosync"}}
       - {value: "ip link set eth1 down", label: {ko: "연결 끊김", en: "is cut off"}}
+    draws: [lanes]
     play: |
       node1# {{knob}}
       wait# 30
@@ -153,7 +154,7 @@ explainers:
       - {value: "3s", label: {ko: 3초, en: 3 s}}
       - {value: "5s", label: {ko: 5초, en: 5 s}}
       - {value: "10s", label: {ko: 10초, en: 10 s}}
-    draws: [race]
+    draws: [race, lanes]
     prepare: |
       node1# pcs property set stonith-action=off; pcs cluster config update totem token=1000
       node1# pcs stonith update kill-node1 pcmk_delay_base={{knob}}

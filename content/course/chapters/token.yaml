@@ -101,7 +101,7 @@ explainers:
       - {value: "5000", label: {ko: 5초, en: 5 s}}
       - {value: "7000", label: {ko: 7초, en: 7 s}}
       - {value: "10000", label: {ko: 10초, en: 10 s}}
-    draws: [token]
+    draws: [token, lanes]
     prepare: |
       node1# pcs property set stonith-action=off
       node1# pcs cluster config update totem token={{knob}}
@@ -144,7 +144,7 @@ explainers:
       - {value: "8", label: {ko: 8초, en: 8 s}}
       - {value: "12", label: {ko: 12초, en: 12 s}}
       - {value: "20", label: {ko: 20초, en: 20 s}}
-    draws: [token]
+    draws: [token, lanes]
     prepare: |
       node1# pcs property set stonith-action=off
     play: |
@@ -186,7 +186,7 @@ explainers:
       - {value: "5000", label: {ko: 5초, en: 5 s}}
       - {value: "7000", label: {ko: 7초, en: 7 s}}
       - {value: "10000", label: {ko: 10초, en: 10 s}}
-    draws: [token]
+    draws: [token, lanes]
     prepare: |
       node1# pcs property set stonith-action=off
       node1# pcs cluster config update totem token={{knob}}

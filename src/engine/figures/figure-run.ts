@@ -1,10 +1,15 @@
 /** The simulator's side of a chapter's figure. */
-import { hasPicture } from '../../course/figures';
+import { hasLanes, hasPicture } from '../../course/figures';
 import { entriesBetween, type Moments, playScenario, runExplainer } from '../../course/run';
 import type { Explainer } from '../../course/schema';
 import { Simulation } from '../../simulation/simulation';
+import type { Account } from '../../views/account/account-view';
+import { accountOfRun } from '../../views/account/accounts';
+import type { RunLanes } from '../../views/account/lanes/lane-view';
+import { lanesOfRun } from '../../views/account/lanes/run-lanes';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
+import { framesOf } from './frames';
 import { recordingOf } from './record';
 import type { Recording } from './recording';
 
@@ -24,6 +29,10 @@ export interface FigureRun {
   readonly recording: Recording | null;
   /** When something happens, in order. */
   readonly events: readonly Millis[];
+  /** What the run led to. Absent without a picture. */
+  readonly account?: Account;
+  /** Only in a figure that draws them. */
+  readonly lanes?: RunLanes;
   /** The gauge's value at the end. */
   readonly reading: string;
   /** What the last command printed. */
@@ -39,7 +48,14 @@ export async function recordFigure({ explainer, value }: FigureRequest): Promise
     return { recording: null, events: [], reading, output, outputs };
   }
 
-  return { recording: recordingOf(moments, explainer.draws), events: eventsOf(moments), reading, output };
+  const [{ world: start }, ...later] = moments;
+  const worlds = [start, ...later.map(({ world }) => world)] as const;
+  const frames = framesOf(moments, explainer.draws);
+  const account = accountOfRun(worlds);
+  const samples = frames.map(({ elapsed, view }) => ({ now: start.now + elapsed, waits: view.mechanism.waits }));
+  const lanes = hasLanes(explainer) ? lanesOfRun(worlds, samples, account) : undefined;
+
+  return { recording: recordingOf(frames), events: eventsOf(moments), account, lanes, reading, output };
 }
 
 function eventsOf(moments: Moments): Millis[] {

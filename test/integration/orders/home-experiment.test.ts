@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HOME_EXPERIMENT, SETUPS, type Setup } from '../../../src/course/home-experiment';
 import { playScenario } from '../../../src/course/run';
+import { framesOf } from '../../../src/engine/figures/frames';
 import { recordingOf } from '../../../src/engine/figures/record';
 import { frameAt, unpackFrames } from '../../../src/engine/figures/recording';
 import { memoize } from '../../../src/kernel/memoize';
@@ -11,7 +12,7 @@ import { HEAL, type } from './shop';
 
 const run = memoize(async (setup: Setup) => {
   const { moments, end } = await playScenario(HOME_EXPERIMENT[setup]);
-  const recording = recordingOf(moments);
+  const recording = recordingOf(framesOf(moments));
   // The page gets it as a file.
   const frames = unpackFrames(JSON.parse(JSON.stringify(recording)));
 

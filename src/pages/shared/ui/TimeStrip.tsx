@@ -43,16 +43,7 @@ export function TimeStrip({ children, ...props }: TimeStripProps) {
   const { isPlaying, names, onTogglePlay, onSeek } = props;
   return (
     <div className={styles.strip}>
-      <button
-        type="button"
-        className={styles.play}
-        title={names.pause}
-        aria-label={names.pause}
-        aria-pressed={!isPlaying}
-        onClick={onTogglePlay}
-      >
-        {isPlaying ? <PauseIcon /> : <PlayIcon />}
-      </button>
+      <PauseButton name={names.pause} isPlaying={isPlaying} onTogglePlay={onTogglePlay} />
       {onSeek && <Track {...props} />}
       {children}
     </div>
@@ -75,16 +66,6 @@ function Track({ from, to, position, marks = [], phases = [], names, onSeek, onS
     width,
   );
 
-  const stepByKey = (event: KeyboardEvent) => {
-    if (!event.key.startsWith('Arrow')) return;
-    event.preventDefault();
-
-    const direction = event.key === 'ArrowLeft' || event.key === 'ArrowDown' ? -1 : 1;
-    const next = Math.round(position + (direction * (to - from)) / KEY_STEPS);
-    if (onStep) onStep(direction);
-    else onSeek?.(Math.max(from, Math.min(to, next)));
-  };
-
   return (
     <div className={styles.track}>
       <div className={styles.rail} ref={rail}>
@@ -106,22 +87,73 @@ function Track({ from, to, position, marks = [], phases = [], names, onSeek, onS
           </span>
         ))}
       </div>
-      <input
-        type="range"
-        min={from}
-        max={Math.ceil(to)}
-        value={shown}
-        aria-label={names.slider}
-        aria-valuetext={names.position}
-        onKeyDown={stepByKey}
-        onPointerDown={() => setDragged(position)}
-        onPointerUp={() => setDragged(null)}
-        onPointerCancel={() => setDragged(null)}
-        onChange={({ target }) => {
-          if (dragged !== null) setDragged(target.valueAsNumber);
-          onSeek?.(target.valueAsNumber);
-        }}
+      <TimeSlider
+        {...{ from, to, position, onSeek, onStep }}
+        name={names.slider}
+        text={names.position}
+        dragged={dragged}
+        onDrag={setDragged}
       />
     </div>
+  );
+}
+
+interface PauseProps extends Pick<TimeStripProps, 'isPlaying' | 'onTogglePlay'> {
+  readonly name: string;
+}
+
+export function PauseButton({ name, isPlaying, onTogglePlay }: PauseProps) {
+  return (
+    <button
+      type="button"
+      className={styles.play}
+      title={name}
+      aria-label={name}
+      aria-pressed={!isPlaying}
+      onClick={onTogglePlay}
+    >
+      {isPlaying ? <PauseIcon /> : <PlayIcon />}
+    </button>
+  );
+}
+
+interface SliderProps extends Pick<TimeStripProps, 'from' | 'to' | 'position' | 'onSeek' | 'onStep'> {
+  readonly name: string;
+  /** The position, for a screen reader. */
+  readonly text: string;
+  /** Where the pointer holds it, if `position` may lag behind. */
+  readonly dragged?: number | null;
+  readonly onDrag?: (position: number | null) => void;
+}
+
+/** The bare control, which its parent styles. */
+export function TimeSlider({ from, to, position, name, text, dragged = null, onDrag, onSeek, onStep }: SliderProps) {
+  const stepByKey = (event: KeyboardEvent) => {
+    if (!event.key.startsWith('Arrow')) return;
+    event.preventDefault();
+
+    const direction = event.key === 'ArrowLeft' || event.key === 'ArrowDown' ? -1 : 1;
+    const next = Math.round(position + (direction * (to - from)) / KEY_STEPS);
+    if (onStep) onStep(direction);
+    else onSeek?.(Math.max(from, Math.min(to, next)));
+  };
+
+  return (
+    <input
+      type="range"
+      min={from}
+      max={Math.ceil(to)}
+      value={dragged ?? position}
+      aria-label={name}
+      aria-valuetext={text}
+      onKeyDown={stepByKey}
+      onPointerDown={() => onDrag?.(position)}
+      onPointerUp={() => onDrag?.(null)}
+      onPointerCancel={() => onDrag?.(null)}
+      onChange={({ target }) => {
+        if (dragged !== null) onDrag?.(target.valueAsNumber);
+        onSeek?.(target.valueAsNumber);
+      }}
+    />
   );
 }

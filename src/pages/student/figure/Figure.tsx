@@ -1,17 +1,17 @@
 import { lazy, Suspense } from 'react';
-import { hasPicture } from '../../../course/figures';
+import { hasLanes } from '../../../course/figures';
 import type { Millis } from '../../../world/time';
 import { useMessages, useTranslate } from '../../messages';
-import { TypeIcon } from '../../shared/ui/icons';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { TimeStrip } from '../../shared/ui/TimeStrip';
 import styles from './figure.module.css';
 import { Knob } from './Knob';
 import { figureMessages } from './messages';
-import { knobLine, lastCommand } from './script-lines';
+import { knobLine } from './script-lines';
 import type { FigureState } from './use-figure';
 
 const FigureScene = lazy(() => import('./FigureScene'));
+const FigureLanes = lazy(() => import('./FigureLanes'));
 
 interface Props {
   readonly figure: FigureState;
@@ -20,12 +20,11 @@ interface Props {
   readonly onOpen?: (position: Millis) => void;
 }
 
-/** An experiment to play with: the picture or a command's output, one knob, the command that it stands for, and time. */
+/** An experiment to play with: the picture, one knob, the command that it stands for, and time. */
 export function Figure({ figure, isKnobLocked = false, onOpen }: Props) {
   const t = useMessages(figureMessages);
   const translate = useTranslate();
   const { explainer, value, run, failure, isCovered, playhead } = figure;
-  const isDrawn = hasPicture(explainer);
   const line = knobLine(explainer, value, t);
 
   return (
@@ -38,7 +37,16 @@ export function Figure({ figure, isKnobLocked = false, onOpen }: Props) {
       data-in-sight={figure.isInSight}
       data-tall={explainer.draws.includes('storage')}
     >
-      {isDrawn && <Picture figure={figure} isKnobLocked={isKnobLocked} />}
+      <div className={styles.stage} data-lanes={hasLanes(explainer)} data-stale={run !== figure.drawn}>
+        <Picture figure={figure} isKnobLocked={isKnobLocked} />
+        {figure.drawn?.lanes && (
+          <PanelBoundary>
+            <Suspense>
+              <FigureLanes figure={figure} lanes={figure.drawn.lanes} />
+            </Suspense>
+          </PanelBoundary>
+        )}
+      </div>
 
       <div className={styles.controls}>
         {explainer.control !== 'cut' && (
@@ -51,19 +59,11 @@ export function Figure({ figure, isKnobLocked = false, onOpen }: Props) {
           {line.after}
         </code>
 
-        {!isDrawn && <Output figure={figure} />}
-
         <div className={styles.footer} data-usable={!isCovered && figure.drawn !== undefined}>
-          {isDrawn && <Time figure={figure} />}
+          {!hasLanes(explainer) && <Time figure={figure} />}
           {onOpen && (
-            <button
-              type="button"
-              className={isDrawn ? styles.open : 'icon-button'}
-              aria-label={t.openInTerminal}
-              title={isDrawn ? undefined : t.openInTerminal}
-              onClick={() => onOpen(isDrawn ? playhead.position : Number.POSITIVE_INFINITY)}
-            >
-              {isDrawn ? t.openInTerminal : <TypeIcon />}
+            <button type="button" className={styles.open} onClick={() => onOpen(playhead.position)}>
+              {t.openInTerminal}
             </button>
           )}
         </div>
@@ -73,10 +73,10 @@ export function Figure({ figure, isKnobLocked = false, onOpen }: Props) {
 }
 
 function Picture({ figure, isKnobLocked }: { figure: FigureState; isKnobLocked: boolean }) {
-  const { explainer, isNear, run, drawn, playhead } = figure;
+  const { explainer, isNear, drawn, playhead } = figure;
 
   return (
-    <div className={styles.picture} data-stale={run !== drawn}>
+    <div className={styles.picture}>
       {isNear && drawn?.recording && (
         <PanelBoundary>
           <Suspense fallback={<Waiting />}>
@@ -96,24 +96,7 @@ function Picture({ figure, isKnobLocked }: { figure: FigureState; isKnobLocked: 
   );
 }
 
-function Output({ figure }: { figure: FigureState }) {
-  const t = useMessages(figureMessages);
-  const { explainer, value, run, isCovered } = figure;
-  const command = lastCommand(explainer, value);
-
-  return (
-    <div className={styles.terminal}>
-      {command && <code>{command}</code>}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long output scrolls by keyboard */}
-      <output aria-label={t.output} tabIndex={0}>
-        {isCovered ? '?' : run && (run.output || t.noOutput)}
-      </output>
-      <RunStatus figure={figure} />
-    </div>
-  );
-}
-
-function Time({ figure: { drawn, playhead } }: { figure: FigureState }) {
+function Time({ figure: { drawn, playhead, isCovered } }: { figure: FigureState }) {
   const t = useMessages(figureMessages);
   const moment = t.seconds((playhead.position / 1000).toFixed(1));
 
@@ -122,6 +105,7 @@ function Time({ figure: { drawn, playhead } }: { figure: FigureState }) {
       from={0}
       to={drawn?.recording?.duration ?? 0}
       position={playhead.position}
+      marks={isCovered ? [] : drawn?.events.map((at) => ({ at }))}
       isPlaying={playhead.isPlaying}
       names={{ pause: t.pause, slider: t.time, position: moment }}
       onTogglePlay={playhead.togglePlay}

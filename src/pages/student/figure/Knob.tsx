@@ -24,7 +24,7 @@ export function Knob({ explainer, value, onTurn, isLocked }: Props) {
   const labels = stops.map(({ label }: Stop) => (typeof label === 'string' ? label : translate(label)) || t.nothing);
 
   return (
-    <div className={styles.knob}>
+    <div className={styles.knob} data-knob>
       <span id={id}>
         <InlineCode text={translate(explainer.knob)} />
       </span>

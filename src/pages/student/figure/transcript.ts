@@ -19,14 +19,12 @@ export function transcriptOf(
   t: FigureMessages,
 ): Line[] {
   const linesIn = (script: string) =>
-    script
-      .split('\n')
-      .flatMap((template) =>
-        scriptLines(template, value).map((line) => ({
-          text: readableLine(line, t),
-          isChosen: template.includes(KNOB),
-        })),
-      );
+    script.split('\n').flatMap((template) =>
+      scriptLines(template, value).map((line) => ({
+        text: readableLine(line, t),
+        isChosen: template.includes(KNOB),
+      })),
+    );
 
   const prepared = linesIn(prepare).filter(({ isChosen }) => isChosen);
   const played = linesIn(play).map((line, at) => ({ ...line, output: outputs?.[at] }));

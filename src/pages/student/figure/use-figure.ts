@@ -16,6 +16,8 @@ interface Options {
   readonly initial: string;
   /** The value whose result must not be seen yet, because the reader is to predict it. */
   readonly covered?: string;
+  /** A class is to predict the result, so the lanes stay empty until time moves. */
+  readonly isAwaited?: boolean;
 }
 
 /** The values at most `reach` stops from `value`, the nearest first. */
@@ -27,7 +29,7 @@ function valuesAround(explainer: Explainer, value: string, reach: number): strin
 }
 
 /** The state of a figure: its knob, its time, and the runs behind them. */
-export function useFigure(explainer: Explainer, { initial, covered }: Options) {
+export function useFigure(explainer: Explainer, { initial, covered, isAwaited = false }: Options) {
   const ref = useRef<HTMLElement>(null);
   const isNear = useInSight(ref, NEAR);
   const isInSight = useInSight(ref);
@@ -56,6 +58,10 @@ export function useFigure(explainer: Explainer, { initial, covered }: Options) {
   const position = isCovered ? 0 : playhead.position;
   const isAtEnd = drawn !== undefined && playhead.position === duration;
 
+  const isWithheld = isCovered || (isAwaited && position === 0);
+  const [shown, setShown] = useState<{ readonly run?: FigureRun; readonly previous?: FigureRun }>({});
+  if (run && run !== shown.run && !isWithheld) setShown({ run, previous: shown.run });
+
   const [seen, setSeen] = useState<readonly string[]>([]);
   if (run && run === drawn && isAtEnd && !isCovered && !seen.includes(value)) setSeen([...seen, value]);
 
@@ -83,6 +89,10 @@ export function useFigure(explainer: Explainer, { initial, covered }: Options) {
     run,
     /** The run in the picture. */
     drawn,
+    /** The run that the reader saw before it. */
+    previous: shown.previous,
+    // The picture may still be that of the covered stop, while the next run is on its way.
+    areLanesShown: !isWithheld && drawn === shown.run,
     failure: result instanceof Error ? result : undefined,
     retry,
     playhead: { ...playhead, position },

@@ -18,6 +18,7 @@ export function FigureSlide({ explainer, value, isPlayed }: Props) {
   const figure = useFigure(explainer, {
     initial: value,
     covered: isPlayed || hasPicture(explainer) ? undefined : value,
+    isAwaited: !isPlayed,
   });
 
   const show = useEffectEvent((setting: string, plays: boolean) => {

@@ -1,0 +1,54 @@
+import { textWidth } from '../../../text/width';
+import { useMessages } from '../../messages';
+import { LABEL_SIZE, type Track } from '../lanes/bar-labels';
+import { barName, barText, lengthText } from '../lanes/bar-text';
+import { type LaneMessages, laneMessages } from '../lanes/messages';
+import { type Ghost, totalOf } from './ghost';
+import styles from './lanes.module.css';
+import { type FigureMessages, figureMessages } from './messages';
+
+const THICKNESS = 6;
+const GAP = 8;
+
+interface Props {
+  readonly ghost: Ghost;
+  readonly track: Track;
+  /** Its middle. */
+  readonly y: number;
+}
+
+function ghostText({ kind, bars }: Ghost, t: FigureMessages, names: LaneMessages): string {
+  const [first] = bars;
+  const harm = bars.find((bar) => bar.kind === 'harm');
+  if (!first) return t.before(t.noOutage);
+  if (harm) return t.before(barName(harm, names));
+  if (kind === 'pause') return t.before(barText(first, names));
+
+  return t.before(bars.some(({ isOpen }) => isOpen) ? t.stayedDown : lengthText(totalOf(bars), names));
+}
+
+/** The previous setting, as a thin line under the lanes. */
+export function GhostLane({ ghost, track: { x, left, right }, y }: Props) {
+  const text = ghostText(ghost, useMessages(figureMessages), useMessages(laneMessages));
+  const width = textWidth(text, LABEL_SIZE);
+  const last = ghost.bars.at(-1);
+  const start = Math.min(last ? x(last.to) + GAP : left, right - width);
+
+  return (
+    <g className={styles.ghost} data-ghost>
+      {ghost.bars.map(({ from, to }) => (
+        <rect
+          key={from}
+          x={x(from)}
+          y={y - THICKNESS / 2}
+          width={Math.max(3, x(to) - x(from) - 1.5)}
+          height={THICKNESS}
+          rx={THICKNESS / 2}
+        />
+      ))}
+      <text x={start} y={y}>
+        {text}
+      </text>
+    </g>
+  );
+}

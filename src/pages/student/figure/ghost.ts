@@ -1,0 +1,50 @@
+import { BAR_TONES, type Bar, type Lane, type RunLanes } from '../../../views/account/lanes/lane-view';
+import type { Millis } from '../../../world/time';
+
+/** Runs differ by this much just because a fault strikes at another point of a round. */
+const SAME_MS = 300;
+
+/** What is kept of the previous setting: the bars by which it differs most plainly from the present one. */
+export interface Ghost {
+  readonly kind: 'service' | 'pause' | 'timeouts';
+  readonly bars: readonly Bar[];
+}
+
+export const totalOf = (bars: readonly Bar[]): Millis => bars.reduce((total, { from, to }) => total + to - from, 0);
+
+/** A lane's first timeouts, one after the other and each at its full length. */
+function firstTimeouts({ bars }: Lane): Bar[] {
+  const chain: Bar[] = [];
+
+  for (const { timeout, ...bar } of bars) {
+    const last = chain.at(-1);
+    if (timeout && (!last || Math.abs(timeout.since - last.to) < SAME_MS))
+      chain.push({ ...bar, from: timeout.since, to: timeout.until, isOpen: false });
+  }
+
+  return chain;
+}
+
+/** In the order of their interest to the reader. */
+function candidatesOf({ lanes }: RunLanes, names: readonly (string | null)[]): Ghost[] {
+  const named = (name: string | null) => lanes.find(({ machine }) => machine === name) ?? { machine: name, bars: [] };
+  const machines = names.filter((name) => name !== null).map(named);
+  const troubles = named(null).bars.filter(({ kind }) => BAR_TONES[kind] === 'bad');
+
+  return [
+    ...(names.includes(null) ? [{ kind: 'service', bars: troubles } as const] : []),
+    ...machines.map((lane): Ghost => ({ kind: 'pause', bars: lane.bars.filter(({ kind }) => kind === 'paused') })),
+    ...machines.map((lane): Ghost => ({ kind: 'timeouts', bars: firstTimeouts(lane) })),
+  ];
+}
+
+export function ghostOf(previous: RunLanes, present: RunLanes): Ghost | undefined {
+  const names = previous.lanes.map(({ machine }) => machine);
+  const now = candidatesOf(present, names);
+  const before = candidatesOf(previous, names);
+
+  const isTelling = ({ kind, bars }: Ghost) => kind === 'service' || bars.length > 0;
+  const differs = ({ bars }: Ghost, at: number) => Math.abs(totalOf(bars) - totalOf(now[at]?.bars ?? [])) > SAME_MS;
+
+  return before.find((ghost, at) => isTelling(ghost) && differs(ghost, at)) ?? before.find(isTelling);
+}

@@ -1,0 +1,75 @@
+import type { Millis } from '../../../world/time';
+import type { Timer, WaitKind } from '../../mechanism-view';
+
+export type Tone = 'waiting' | 'right' | 'good' | 'bad' | 'off' | 'paused' | 'idle';
+
+/**
+ * The kinds of bars, and their colours. Where two overlap in a lane, the earlier is drawn. A kind of wait gets bars by
+ * being listed here.
+ */
+export const BAR_TONES = {
+  harm: 'bad',
+  down: 'bad',
+  off: 'off',
+  watchdog: 'waiting',
+  crashed: 'off',
+  paused: 'paused',
+  booting: 'idle',
+  'fence-delay': 'waiting',
+  'self-fence': 'right',
+  'fence-agent': 'right',
+  token: 'waiting',
+  consensus: 'waiting',
+  qdevice: 'waiting',
+  'last-man': 'waiting',
+  election: 'waiting',
+  monitor: 'waiting',
+  dampen: 'waiting',
+  lease: 'right',
+  vrrp: 'waiting',
+  iscsi: 'waiting',
+  grace: 'waiting',
+  inquorate: 'idle',
+  serving: 'good',
+  outside: 'idle',
+} as const satisfies Partial<Record<WaitKind | StateKind, Tone>>;
+
+type StateKind = 'harm' | 'down' | 'off' | 'crashed' | 'paused' | 'booting' | 'inquorate' | 'serving' | 'outside';
+
+export type BarKind = keyof typeof BAR_TONES;
+
+export interface Bar {
+  readonly kind: BarKind;
+  readonly from: Millis;
+  readonly to: Millis;
+  /** The timeout as it was set. It outlasts the bar if something ended the wait early. */
+  readonly timeout?: Timer;
+  /** The machine that serves or is fenced, or the kind of harm. */
+  readonly subject?: string;
+  /** It had not ended by the end of the run. */
+  readonly isOpen?: boolean;
+}
+
+export interface MachineBar extends Bar {
+  readonly machine: string;
+}
+
+export interface Lane {
+  /** Null for the service, as its clients see it. */
+  readonly machine: string | null;
+  /** In order. None overlaps another. */
+  readonly bars: readonly Bar[];
+}
+
+/** The moment at which one machine's fencing stopped another. */
+export interface Strike {
+  readonly by: string;
+  readonly target: string;
+  readonly time: Millis;
+}
+
+/** A run from 0 on. Its bars may begin earlier, to show what was under way. */
+export interface RunLanes {
+  readonly lanes: readonly Lane[];
+  readonly strikes: readonly Strike[];
+}

@@ -1,0 +1,68 @@
+import type { HistoryEntry } from '../../../world/history';
+import type { Millis } from '../../../world/time';
+import type { World } from '../../../world/world';
+import { effectOf, machineNamed } from '../../fence-view';
+import { fencingsOf } from '../../fencings';
+import type { Account } from '../account-view';
+import { type Sightings, sightingsOf } from '../sightings';
+import type { Bar, Lane, RunLanes, Strike } from './lane-view';
+import { layered } from './layers';
+import { type Served, serviceBars, servingBars } from './service';
+import { electionBars, stateBars } from './states';
+import { timerBars, type WaitSample } from './timers';
+
+/** The first service that clients use and that runs in one place. */
+function servedIn({ conditions, observation }: Sightings): Served | undefined {
+  const service = observation.services
+    .map((each) => each.service)
+    .find(({ id, kind }) => kind !== 'clone' && conditions.some(({ subject }) => subject === id));
+  const primitive = service?.primitives.at(-1)?.id;
+
+  return primitive === undefined ? undefined : { primitive, isPromotable: service?.kind === 'promotable' };
+}
+
+function strikesIn(world: World): Strike[] {
+  return fencingsOf(world.history, (node) => machineNamed(world, node)).flatMap((fencing) => {
+    const { hit } = fencing;
+    return hit?.machine ? { by: effectOf(world, fencing).by, target: hit.machine, time: hit.time } : [];
+  });
+}
+
+function shifted({ from, to, timeout, ...bar }: Bar, by: Millis): Bar {
+  const moved = { ...bar, from: from + by, to: to + by };
+  return timeout ? { ...moved, timeout: { since: timeout.since + by, until: timeout.until + by } } : moved;
+}
+
+/** The lanes of a recorded run: one for each node or other machine that waits, and one for the service if there is one. */
+export function lanesOfRun(
+  worlds: readonly [World, ...World[]],
+  samples: readonly WaitSample[],
+  account: Account,
+): RunLanes {
+  const [first] = worlds;
+  const [last = first, ...earlier] = worlds.toReversed();
+  const history: readonly HistoryEntry[] = last.history;
+  const served = servedIn(sightingsOf(last, earlier));
+  const serving = served ? servingBars(served, history, last.now, (node) => machineNamed(last, node)) : [];
+  const running = [...timerBars(samples), ...serving];
+
+  const lanes = Object.values(last.machines).flatMap(({ name, corosync }): Lane[] => {
+    const own = running.filter(({ machine }) => machine === name);
+    const isNode = corosync || first.machines[name]?.corosync;
+    if (!isNode && own.length === 0) return [];
+
+    const states = stateBars(name, history, last.now, corosync?.quorum.quorate ?? false);
+    return [{ machine: name, bars: layered([...own, ...states, ...electionBars(name, history)]) }];
+  });
+  if (served && account.outages) lanes.push({ machine: null, bars: serviceBars([account], serving, last.now) });
+
+  return {
+    lanes: lanes.map(({ machine, bars }) => ({
+      machine,
+      bars: bars.filter(({ to }) => to >= first.now).map((bar) => shifted(bar, -first.now)),
+    })),
+    strikes: strikesIn(last)
+      .filter(({ time }) => time >= first.now)
+      .map((strike) => ({ ...strike, time: strike.time - first.now })),
+  };
+}
