@@ -118,7 +118,6 @@ explainers:
       - {value: 60s, label: 60s}
       - {value: 120s, label: 120s}
       - {value: 300s, label: 300s}
-    draws: [lanes]
     prepare: |
       node1# pcs resource create web ocf:pacemaker:Dummy op monitor interval={{knob}}
     play: |

@@ -47,7 +47,7 @@ export default function FigureLanes({ figure, lanes }: { figure: FigureState; la
   const chart = useMemo(() => {
     const ghost = areLanesShown && previous?.lanes ? ghostOf(previous.lanes, lanes) : undefined;
     const names = lanes.lanes.map(({ machine }) => shortened(machine ?? service, NAME_WIDTH_MAX, LABEL_SIZE));
-    const left = Math.max(32, ...names.map((name) => 1.05 * textWidth(name, LABEL_SIZE))) + NAME_GAP;
+    const left = Math.max(32, ...names.map((name) => 1.15 * textWidth(name, LABEL_SIZE))) + NAME_GAP;
     const right = width - MARGIN;
 
     // The ghost shares the scale, so that the two lengths can be compared.

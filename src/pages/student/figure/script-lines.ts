@@ -57,10 +57,3 @@ export function knobLine(explainer: Explainer, value: string, t: FigureMessages)
 
   return { before: text.slice(0, at), value, after: text.slice(at + value.length) };
 }
-
-/** The command whose output answers the question. Null if it is the knob's own. */
-export function lastCommand(explainer: Explainer, value: string): string | null {
-  const last = linesOf(explainer.play).findLast((line) => !/^(wait|split|panic|fault)#/.test(line));
-
-  return last === undefined || last === knobTemplate(explainer) ? null : last.replaceAll(KNOB, () => value);
-}
