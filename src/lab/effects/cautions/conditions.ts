@@ -60,6 +60,13 @@ export const unstableSbdDisks = onMachines((setting) =>
     .filter((path) => /^\/dev\/[^/]+$/.test(path)),
 );
 
+export const unstableFenceDisks: Condition = (world) =>
+  [...clustersByName(world).values()]
+    .flatMap(({ cib }) => primitivesIn(cib))
+    .filter(({ type }) => type === 'fence_scsi' || type === 'fence_mpath')
+    .flatMap(({ parameters }) => parameters.devices?.split(/[\s,]+/) ?? [])
+    .filter((path) => /^\/dev\/[^/]+$/.test(path));
+
 export const writeBackLuns = onMachines((_, { lio }) =>
   (lio?.backstores ?? []).flatMap(({ name, attributes }) => (attributes.emulate_write_cache === '1' ? name : [])),
 );

@@ -44,6 +44,7 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   twoNode: condition(conditions.waitingForBoth),
   lms: condition(conditions.usingLms),
   sbdDiskName: condition(conditions.unstableSbdDisks),
+  fenceDiskName: condition(conditions.unstableFenceDisks),
   writeBack: condition(conditions.writeBackLuns),
   unrotatedLog: condition(conditions.unrotatedLogs),
   selinuxPermissive: { causedBy: acts.relaxedSelinux, standsIn: conditions.withPermissiveSelinux },
@@ -77,6 +78,7 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
 /** The conditions that make a cluster weaker, and that no rule of the review tells apart. */
 const WEAKENING: readonly CautionId[] = [
   'sbdDiskName',
+  'fenceDiskName',
   'writeBack',
   'selinuxOffAtBoot',
   'worldWritable',

@@ -12,6 +12,8 @@ const en = {
     'With lms, the quorum device has almost half of the votes. While it is unreachable, the loss of any one node stops the services.',
   sbdDiskName: (disks: string) =>
     `SBD uses ${disks}. Such a name can mean another disk after a reboot or on another node. Use a name under /dev/disk/by-id.`,
+  fenceDiskName: (disks: string) =>
+    `Storage fencing uses ${disks}. Such a name can mean another disk after a reboot or on another node, and a fenced node could then go on writing. Use a name under /dev/disk/by-id.`,
   writeBack: (luns: string) =>
     `A write-back cache is on for ${luns}. If the storage server loses power, writes that it has confirmed can be lost. Create a fileio backstore with write_back=false.`,
   unrotatedLog: (logs: string) =>
@@ -70,6 +72,8 @@ const ko: typeof en = {
     'lms에서는 쿼럼 장치가 전체 표의 절반 가까이를 가집니다. 쿼럼 장치에 연결할 수 없는 동안에는 노드 하나만 잃어도 서비스가 중지됩니다.',
   sbdDiskName: (disks) =>
     `SBD가 ${disks} 이름을 씁니다. 이런 이름은 재부팅 후나 다른 노드에서 다른 디스크를 가리킬 수 있습니다. /dev/disk/by-id 아래의 이름을 쓰십시오.`,
+  fenceDiskName: (disks) =>
+    `스토리지 펜싱이 ${disks} 이름을 씁니다. 이런 이름은 재부팅 후나 다른 노드에서 다른 디스크를 가리킬 수 있고, 그러면 펜싱된 노드가 계속 쓸 수 있습니다. /dev/disk/by-id 아래의 이름을 쓰십시오.`,
   writeBack: (luns) =>
     `${luns} 백스토어에 write-back 캐시가 켜져 있습니다. 스토리지 서버의 전원이 꺼지면 완료했다고 응답한 쓰기도 잃을 수 있습니다. fileio 백스토어는 write_back=false로 만드십시오.`,
   unrotatedLog: (logs) =>
