@@ -2,6 +2,7 @@
 import { groupBy } from '../../kernel/group';
 import type { CautionId } from '../../lab/effects/cautions/messages';
 import type { Lab } from '../../lab/format/model';
+import { addedAfterFaults } from '../../lab/grading/weaknesses/after-faults';
 import { addedWeaknesses } from '../../lab/grading/weaknesses/further';
 import { isTolerated, type Weakness } from '../../lab/grading/weaknesses/weakness';
 import { joined } from '../../text/translated';
@@ -27,7 +28,10 @@ async function toleratedIn({ exam }: Lab, end: World, references: readonly World
   if (tolerated?.length === 0 || exam.some(({ noWorse }) => noWorse)) return [];
 
   const added = await addedWeaknesses(end, references);
-  return added.filter((weakness) => !tolerated || isTolerated(tolerated, weakness, end));
+  if (!tolerated) return added;
+
+  const quick = added.filter((weakness) => isTolerated(tolerated, weakness, end));
+  return [...quick, ...(await addedAfterFaults(end, references, tolerated))];
 }
 
 /** One for each kind that none of the `references` has, and that isn't among the cautions `told`. */

@@ -75,6 +75,12 @@ const CASES = [
     safe: 'node1# echo SBD_DEVICE=/dev/disk/by-id/virtio-sbd >> /etc/sysconfig/sbd',
   },
   {
+    says: 'Storage fencing uses /dev/sdb',
+    lab: 'pcs-lab-2025',
+    risky: '…\nnode1# pcs stonith update iscsi-fence-device devices=/dev/sdb --force',
+    safe: '…',
+  },
+  {
     says: 'Fencing node1 needs the network',
     lab: 'fence-race',
     risky: `…\n${FENCE_NETWORK}`,
@@ -232,6 +238,15 @@ describe('a weakness that the student has added, and that the lab tolerates', ()
       });
     },
   );
+
+  test('is told if only a takeover shows it', RELEASE_ONLY, async () => {
+    const exercise = await courseLab('pgsql-drbd');
+    const idsOf = async (script: string) => (await reportOn(exercise, script)).cautions.map(({ id }) => id);
+    const BAN = '…\nnode1# pcs constraint location database avoids node2.example.com';
+
+    expect(await idsOf(BAN)).toContain('takeover-forbidden');
+    expect(await idsOf('…')).not.toContain('takeover-forbidden');
+  });
 
   test("is told in the review's words if no caution has it, unless the solution has it too", async () => {
     const { lab, start } = await courseLab('fence-levels');

@@ -118,7 +118,7 @@ const falseFallbacks: Search = async ({ world, ruleset }, matters) => {
   return found;
 };
 
-const takeovers: Search = async (baseline) => {
+export const takeovers: Search = async (baseline) => {
   const found: Weakness[] = [];
   for (const scenario of scenariosOf(baseline, { kinds: ['move'] })) {
     const [fault] = scenario.faults;
