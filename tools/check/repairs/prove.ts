@@ -16,6 +16,7 @@ import { furtherWeaknesses } from '../../../src/lab/grading/weaknesses/further';
 import { failedTrial } from '../../../src/lab/prover/play';
 import type { World } from '../../../src/world/world';
 import { followsFrom } from './consequences';
+import { isRaceOf } from './races';
 import { replayOf, withCardRepairs, wrongAttempts } from './routes';
 
 interface Judgement {
@@ -48,8 +49,10 @@ async function judge(work: Replay, model: Replay): Promise<Judgement> {
   const untold = further.flatMap(({ id, text }) => (told.includes(id) ? [] : `${id}: ${text.en}`));
 
   const tested = unwatched(end);
-  for await (const regression of regressions(unwatched(solved), tested, RULESETS.current, { review: false }))
-    if (!(await followsFrom(told, regression, tested))) untold.push(regression.text.en);
+  for await (const regression of regressions(unwatched(solved), tested, RULESETS.current, { review: false })) {
+    const isKnown = (await followsFrom(told, regression, tested)) || (await isRaceOf(unwatched(solved), regression));
+    if (!isKnown) untold.push(regression.text.en);
+  }
 
   return { passes: true, told, untold };
 }
