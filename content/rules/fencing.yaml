@@ -110,6 +110,7 @@ stonith:
     en: With `requires=nothing` or `quorum`, a resource can start before its old node is fenced, and so run twice.
 
   - key: package fence-*
+    wants: .+
     ko: 펜스 에이전트는 펜싱을 수행하는 노드에서 실행되므로 모든 노드에 설치해야 합니다.
     en: A fence agent runs on the node that does the fencing, so every node needs it installed.
 
@@ -215,6 +216,7 @@ sbd:
     en: SBD starts, and reads its settings, only together with the cluster, so a change needs a cluster restart.
 
   - key: service sbd (running|enabled)
+    wants: .+
     ko: SBD는 모든 노드에서 활성화해야 하며, 클러스터를 재시작할 때 함께 시작됩니다.
     en: SBD must be enabled on every node, and starts when the cluster is restarted.
 

@@ -6,6 +6,7 @@ first-cluster:
     en: "`pcs host auth` logs in to each node as `hacluster`, so every node needs that password set."
 
   - key: service pcsd running
+    wants: .+
     ko: pcs는 2224번 포트의 pcsd를 통해 머신에 접속하므로, 머신마다 pcsd가 실행되어야 합니다.
     en: pcs reaches a machine through its pcsd, on port 2224, so pcsd must run on each.
 
@@ -68,9 +69,6 @@ links:
     ko: 링크는 노드마다 주소 하나씩을 연결합니다. 별도의 네트워크에 있어야 이중화가 됩니다.
     en: A link joins one address of each node. It adds redundancy only on a network of its own.
 
-  - key: setting corosync */ring\d_addr
-    ko: 링크는 노드마다 주소를 하나씩 연결하며, 각 주소는 그 노드 자신의 것이어야 합니다.
-    en: A link joins one address of each node, which must be that node's own.
 
   - key: setting corosync totem.(interface*|link_mode)
     ko: passive 모드의 knet은 동작하는 링크 중 `link_priority`가 가장 높은 것을, 같으면 번호가 가장 낮은 것을 씁니다.

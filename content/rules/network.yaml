@@ -47,6 +47,7 @@ net:
 
 links:
   - key: link * master
+    wants: .+
     ko: 본드는 활성 포트가 하나 더 들어 있어야 케이블 하나가 끊겨도 동작합니다.
     en: A bond survives a cable's loss only if another active port has joined it.
 
@@ -68,6 +69,7 @@ hosts-ssh:
     en: A name on a loopback line of /etc/hosts resolves to an address that no other machine can reach.
 
   - key: firewall (nfs|2049/tcp)
+    wants: .+
     ko: NFSv4 클라이언트는 TCP 2049번 포트에 접속하므로, 서비스를 맡을 모든 노드가 이를 허용해야 합니다.
     en: NFSv4 clients connect to TCP port 2049, so every node that may serve must admit it.
 
@@ -101,10 +103,12 @@ hosts-ssh:
     en: Opening a port or service admits exactly that port and protocol, from every source of the zone.
 
   - key: firewall (high-availability|2224/tcp|5403/tcp|540[45](-\d+)?/udp|21064/tcp|9929/(tcp|udp))
+    wants: .+
     ko: 클러스터에는 pcsd의 2224/tcp, Corosync의 5405/udp 등 여러 포트가 필요합니다. `high-availability` 서비스가 이를 모두 엽니다.
     en: The cluster needs several ports, such as 2224/tcp for pcsd and 5405/udp for Corosync. The service `high-availability` opens them all.
 
   - key: firewall (iscsi-target|3260/tcp)
+    wants: .+
     ko: 이니시에이터는 타깃의 TCP 3260번 포트에 접속하므로, 타깃의 방화벽이 이를 허용해야 합니다.
     en: Initiators connect to the target's TCP port 3260, which the target's firewall must admit.
 

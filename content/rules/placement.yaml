@@ -37,10 +37,12 @@ constraint:
     en: A mandatory order makes the second resource wait for the first, and stop whenever that stops.
 
   - key: constraint order * *|(order )?after *
+    wants: .+
     ko: 리소스가 다른 리소스를 기다리게 하는 것은 순서 제약 조건과 그룹뿐입니다. 코로케이션은 위치만 정합니다.
     en: Only an order constraint or a group makes one resource wait for another. A colocation says only where.
 
   - key: constraint other order **
+    has: .+
     ko: 순서 제약 조건의 세트는 차례로 시작하며, `sequential=false`가 없으면 세트 안의 멤버도 차례로 시작합니다.
     en: Ordered sets start one after another, and so do a set's members unless it has `sequential=false`.
 
@@ -89,6 +91,7 @@ constraint:
     en: A negative colocation keeps two resources apart wherever they move. A location constraint knows only nodes.
 
   - key: constraint (other )?colocation **|(with|follows) *
+    wants: .+
     ko: 리소스가 어디로 옮겨지든 같은 노드에 두려면 코로케이션이나 그룹이 필요합니다. 순서 제약 조건은 시점만 정합니다.
     en: It takes a colocation or a group to keep resources together wherever they move. An order says only when.
 

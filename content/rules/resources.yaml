@@ -178,6 +178,7 @@ stack:
     en: A clone runs on every allowed node at once. A plain resource needs no clone for another node to take it over.
 
   - key: cloned
+    wants: .+
     ko: 일반 리소스는 한 노드에서 실행됩니다. 클론은 `clone-max` 한도 안에서 허용된 모든 노드에서 실행됩니다.
     en: A plain resource runs on one node. A clone runs on every allowed node, up to `clone-max`.
 
@@ -250,6 +251,7 @@ acl:
     en: "`read` shows everything inside the selected element, passwords included, unless a `deny` permission hides it."
 
   - key: user * in haclient
+    wants: .+
     ko: root 외에는 `haclient` 그룹의 멤버만 클러스터에 접근할 수 있으며, 그룹은 노드마다 따로 있습니다.
     en: Apart from root, only members of `haclient` can reach the cluster, and each node has its own groups.
 
@@ -270,6 +272,7 @@ alert:
     en: An alert stays until it is removed, and runs exactly the file that its `path` names.
 
   - key: alert * recipient **
+    wants: .+
     ko: 알림 에이전트는 수신자마다 한 번 실행되며, 수신자의 `value`가 이벤트를 받을 파일이나 주소입니다.
     en: An alert's agent runs once for each recipient, whose `value` is the file or address that gets the event.
 
@@ -296,5 +299,6 @@ alert:
     en: "The cluster shares an alert's definition, but not its script: every node needs one that `hacluster` can execute."
 
   - key: service postfix running
+    wants: .+
     ko: 메일 에이전트는 그 노드의 메일 서버에 메시지를 넘길 뿐이며, 배달은 메일 서버가 합니다.
     en: The mail agent only hands its message to the node's own mail server, which must deliver it.

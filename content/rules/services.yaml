@@ -108,6 +108,7 @@ databases:
 
 final:
   - key: (service|package) php-fpm( running)?
+    wants: .+
     ko: 기본 설정의 Apache는 PHP 페이지를 php-fpm에 넘기므로, 같은 노드에서 php-fpm이 실행되어야 합니다.
     en: By default, Apache hands PHP pages to a local php-fpm, so that must run on the same node.
 

@@ -21,6 +21,7 @@ iscsi-server:
     en: A LUN is as large as its backstore, and a backstore on an existing file keeps that file's size.
 
   - key: target * lun **
+    wants: .+
     ko: 백스토어는 타깃의 LUN으로 연결해야 이니시에이터에 디스크로 보입니다.
     en: Initiators see a backstore as a disk only once it is a LUN of their target.
 
@@ -35,6 +36,7 @@ iscsi-server:
     en: By default, a target admits an initiator only if an ACL has exactly its name. Each node needs its own name.
 
   - key: target * portal *
+    wants: .+
     ko: 타깃은 포털의 주소와 포트에서만 로그인을 받습니다.
     en: A target accepts logins only at its portals' addresses and ports.
 

@@ -13,6 +13,7 @@ import { historyOf } from './chain/history';
 import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
 import { causeWithoutCure } from './chain/obstacles';
 import { confirmationIn } from './confirmation';
+import { ideaBehind } from './evidence/idea';
 import { isSoundCorrection, isSoundRepair, isSoundStep } from './evidence/repair';
 import { type Verified, verify } from './evidence/verify';
 import type { Explanation } from './explanation';
@@ -214,12 +215,16 @@ async function withSoundRepair(
   return unrepaired({ ...found, cause: found.cause && { ...found.cause, corrected: [] } });
 }
 
+/** The next step alone would leave a misconception's effect, and may be about something else. */
+const wholeAnswer = async (inquiry: Inquiry, answer: Answer | null) =>
+  answer?.cause.kind === 'next' ? chainOf(inquiry) : answer;
+
 /** The cards of a misconception. The search only adds a repair, which must end its effect. */
 async function explainForeseen(
   inquiry: Inquiry,
   question: Question,
   { idea, cause }: Foreseen,
-  searched: Answer | null,
+  answer: Answer | null,
   options: ExplainOptions,
 ): Promise<Explanation> {
   const { subject } = inquiry;
@@ -228,10 +233,8 @@ async function explainForeseen(
   if (options.withoutRepair) return written;
 
   options.onCause?.(written);
-  const answer = idea.command ? await answerTo(inquiry) : searched;
   return withSoundRepair(inquiry, question, verified, written, [
-    // A next step may be about something else.
-    async () => (answer?.cause.kind === 'next' ? chainOf(inquiry) : answer),
+    () => wholeAnswer(inquiry, answer),
     () => chainOf({ ...inquiry, hasMistake: idea.isIn }),
   ]);
 }
@@ -266,10 +269,12 @@ export async function explain(
   if ('goal' in subject && subject.goal.question)
     return unrepaired({ ...explanationOf(await verify(inquiry, null)), isQuestion: true });
 
-  // A typed command is evidence enough. An effect alone may not be what fails, so the search goes first.
-  const foreseen = await foreseenIn(inquiry);
-  const answer = foreseen?.idea.command ? null : await answerTo(inquiry);
-  if (!answer && foreseen) return explainForeseen(inquiry, question, foreseen, null, options);
+  const answer = await answerTo(inquiry);
+  const foreseen = await ideaBehind(await foreseenIn(inquiry), answer, inquiry);
+
+  // An idea that names its command knows the line better than the search.
+  if (foreseen && (!answer || foreseen.idea.command))
+    return explainForeseen(inquiry, question, foreseen, answer, options);
   if (!answer) return { ...(await explainUncured(inquiry)), replays: experiments };
 
   const { check, cured } = answer;
@@ -290,7 +295,9 @@ export async function explain(
   if (options.withoutRepair) return explanation;
 
   options.onCause?.(explanation);
-  return withSoundRepair(inquiry, question, verified, explanation, [async () => answer]);
+  return withSoundRepair(inquiry, question, verified, explanation, [
+    async () => (first?.idea ? wholeAnswer(inquiry, answer) : answer),
+  ]);
 }
 
 async function passedIn(world: World, { exam }: Lab, ids: readonly string[]): Promise<string[]> {

@@ -12,8 +12,10 @@ const TEXT = 'It seems temporary. But it must last.';
 const GOALS = [{ succeeds: 'node1# test -f /root/a' }, { succeeds: 'node1# test -f /root/b' }];
 const SOLUTION = 'node1# touch /root/a\nnode1# touch /root/b\n';
 
-async function explained(script: string, { goal = 'g0', solution = SOLUTION, ...fields }: Record<string, string> = {}) {
-  const entry = { when: "file('node1', '/tmp/a') != ''", en: TEXT, explains: ['g0'], attempts: [{}], ...fields };
+async function explained(script: string, options: Record<string, string> = {}) {
+  const { goal = 'g0', solution = SOLUTION, append = 'node1# rm -f /root/a; echo 1 > /tmp/a', ...fields } = options;
+  const attempts = [{ append }];
+  const entry = { when: "file('node1', '/tmp/a') != ''", en: TEXT, explains: ['g0'], attempts, ...fields };
   const files = {
     ...tinyLab(GOALS, { world: 'bare' }).files,
     'solution.sh': solution,
@@ -77,6 +79,9 @@ test.each([
     'node1# touch /rot/a\n',
     { when: "file('node1', '/root/a') == ''" },
   ],
+  ["where the author's attempt passes this check", MISPLACED, { append: 'node1# echo 1 > /tmp/a' }],
+  ['where the check passes with its effect, and no line has caused that', 'node1# true\n', { when: 'true' }],
+  ['beside a line that is at fault', `${MISPLACED}node1# touch /root/a\nnode1# rm -f /root/a\n`, { command: 'cp' }],
   ['from a faulty file', MISPLACED, { when: '(' }],
 ])('it is not shown %s', async (_, script, fields) => {
   const cards = await cardsFor(script, fields);

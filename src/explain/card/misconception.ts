@@ -70,13 +70,15 @@ export interface Foreseen {
   readonly cause: Account;
 }
 
-export async function foreseenIn(inquiry: Inquiry): Promise<Foreseen | undefined> {
+export async function foreseenIn(inquiry: Inquiry): Promise<Foreseen[]> {
   const { work, world, subject } = inquiry;
+
+  const foreseen: Foreseen[] = [];
   for (const idea of misconceptionsIn(work.lab, world, 'goal' in subject ? subject.goal : subject.trial)) {
     const cause = await causeBy(idea, inquiry);
-    if (cause) return { idea, cause };
+    if (cause) foreseen.push({ idea, cause });
   }
-  return undefined;
+  return foreseen;
 }
 
 /** An effect may first show after a right line. All that such a line did is still there once the idea's effect is gone. */

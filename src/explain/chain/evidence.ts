@@ -13,6 +13,7 @@ import { isInEffect } from './history';
 import type { Inquiry } from './inquiry';
 import type { Link } from './links';
 import type { Origin } from './origin';
+import { areOtherPorts } from './similar-ports';
 import { correctionOf } from './wrong-word';
 
 type Suspect = Link & { readonly origin: Origin };
@@ -50,6 +51,8 @@ function correctedWorks(inquiry: Inquiry, cure: Cure, suspects: readonly Suspect
 }
 
 async function isBorneOut(inquiry: Inquiry, cure: Cure, suspects: readonly Suspect[]): Promise<boolean> {
+  if (suspects.every(({ origin, wanted }) => areOtherPorts(origin.strays ?? [], wanted))) return false;
+
   const rest = cure.typed.map(({ line }) => line).filter((line) => !suspects.some(({ step }) => step === line));
 
   try {

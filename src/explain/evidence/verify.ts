@@ -9,7 +9,8 @@
  *
  * - What was seen is the check's own finding, and is always there (seen.ts).
  * - A line is named if correcting or dropping it removes this finding, or a written misconception recognises it (lines.ts).
- * - A reason is given if its condition holds in this cluster, and it is about this finding (reason.ts).
+ * - A reason is given if its condition holds in this cluster, and it is about this finding (reason.ts). So is a
+ *   misconception (idea.ts).
  * - A repair is offered if it removes the mistake everywhere, and adds no weakness that the model lacks (repair.ts).
  *
  * Cards are made from `Verified` alone, and only `verify` makes one. The repair comes later, since the card is shown

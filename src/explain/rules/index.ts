@@ -38,12 +38,17 @@ function fits({ conditions, review }: Entry, fields: Fields, mistake: Mistake): 
   return isMatched && (review === undefined || isReported(review, mistake));
 }
 
-/** Whether an option's meaning explains the finding: nothing else had to change, or the finding names the option. */
+/**
+ * Whether an option's meaning explains the finding: nothing else had to change, or the finding names the option.
+ * That it names a volume or a service doesn't tell which of their properties is wrong.
+ */
 function isAbout(difference: Difference, { wanted: [first], isDecisive, seen = '' }: Mistake): boolean {
-  const { key, name } = difference;
-  const option = /^(setting|parameter|meta|property|default|op) /.test(key) ? (key.split(/[ /.]/).at(-1) ?? '') : name;
+  const { key } = difference;
   const isFirst = first !== undefined && kindOf(first) === kindOf(difference);
-  return (isFirst && Boolean(isDecisive)) || (option !== '' && hasValue(seen, option));
+  const isOption = /^(setting|sysctl|parameter|meta|property|default|op|firewall) /.test(key);
+  const option = key.startsWith('firewall ') ? difference.name : (key.split(/[ /.]/).at(-1) ?? '');
+
+  return (isFirst && Boolean(isDecisive)) || (isOption && hasValue(seen, option));
 }
 
 const rankOf = ({ entry: { when } }: Match) => (when ? [...MECHANISMS.keys()].indexOf(when) : MECHANISMS.size);
