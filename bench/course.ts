@@ -1,11 +1,12 @@
 /*
- * `node tools/run.mjs bench/course.ts [--runs N] [--only PART,…]`: measures the course's chapters and figures in the built page,
- * in Chromium.
+ * `node tools/run.mjs bench/course.ts [--runs N] [--only PART,…] [--baseline CHECKOUT]`: measures the course's chapters and
+ * figures in the built page, in Chromium, and compares their waits with the last release's.
  */
 import { parseArgs } from 'node:util';
 import type { Figure } from '../src/cli/bench/figure';
 import { idleLoad, neighbourTimes } from './course/figures';
 import { memoryWhileReading } from './course/memory';
+import { AS_QUICK, compared, lastRelease } from './last-release';
 import { chapterTime, loadTime } from './page/load-time';
 import { median } from './page/median';
 import { launchBrowser, serve } from './page/site';
@@ -16,9 +17,11 @@ const NEIGHBOUR_RATIO_MAX = 0.1;
 const MEMORY_RATIO_MAX = 1.5;
 /** The browser reports processor time in steps of 10 ms, and an idle page's varies by a few of them. */
 const IDLE_NOISE_PERCENT = 0.5;
+/** Fewer than of the other waits, since each simulates three figures on a slow processor. */
+const NEIGHBOUR_RUNS = 3;
 
 const { values: options } = parseArgs({
-  options: { runs: { type: 'string', default: '7' }, only: { type: 'string' } },
+  options: { runs: { type: 'string', default: '7' }, only: { type: 'string' }, baseline: { type: 'string' } },
 });
 const runs = Number(options.runs);
 if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs takes a positive number, not "${options.runs}"`);
@@ -36,7 +39,7 @@ async function waits(): Promise<Figure[]> {
   }
 
   const prompt = median(prompts);
-  const compared = (name: string, value: number, goal: number): Figure[] => [
+  const againstPrompt = (name: string, value: number, goal: number): Figure[] => [
     { name, unit: 'ms', value },
     { name, unit: "× a lab's prompt", value: value / prompt, goal },
   ];
@@ -44,11 +47,35 @@ async function waits(): Promise<Figure[]> {
 
   return [
     { name: "until a lab's prompt", unit: 'ms', value: prompt },
-    ...compared("until a chapter's text", median(texts), TEXT_RATIO_MAX),
+    ...againstPrompt("until a chapter's text", median(texts), TEXT_RATIO_MAX),
     ...neighbours.flatMap(({ chapter, ms }) =>
-      compared(`a neighbouring setting in ${chapter}`, ms, NEIGHBOUR_RATIO_MAX),
+      againstPrompt(`a neighbouring setting in ${chapter}`, ms, NEIGHBOUR_RATIO_MAX),
     ),
   ];
+}
+
+/** This checkout and the last release take turns, and each figure is the median of its runs. */
+async function release(): Promise<Figure[]> {
+  const urls = { own: url, earlier: await serve(options.baseline ?? lastRelease()) };
+  const times = new Map<string, { own: number[]; earlier: number[] }>();
+
+  const note = (name: string, side: keyof typeof urls, ms: number) => {
+    const both = times.get(name) ?? { own: [], earlier: [] };
+    both[side].push(ms);
+    times.set(name, both);
+  };
+
+  for (let run = 0; run < runs; run++) {
+    for (const side of ['own', 'earlier'] as const) {
+      note("until a chapter's text", side, await chapterTime(browser, urls[side]));
+      if (run >= NEIGHBOUR_RUNS) continue;
+
+      for (const { chapter, ms } of await neighbourTimes(browser, urls[side]))
+        note(`a neighbouring setting in ${chapter}`, side, ms);
+    }
+  }
+
+  return [...times].flatMap(([name, { own, earlier }]) => compared(name, median(own), median(earlier), AS_QUICK));
 }
 
 /** The sandbox's cluster runs behind every page, so the glossary, which has no figures, is the zero. */
@@ -83,7 +110,7 @@ async function memory(): Promise<Figure[]> {
 
 try {
   // Loads come last, so that the browser has finished starting before any is timed.
-  await runParts({ memory, idle, waits }, options.only);
+  await runParts({ memory, idle, waits, release }, options.only);
 } finally {
   await browser.close();
 }

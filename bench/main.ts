@@ -67,7 +67,7 @@ const engineFigures = (name: string) => againstBaseline(figuresOf('.', name), ()
 
 async function compare(name: string): Promise<boolean> {
   if (name === 'page') return comparePage();
-  if (name === 'course') return build() && run('tools/run.mjs', 'bench/course.ts', ...only);
+  if (name === 'course') return build() && run('tools/run.mjs', 'bench/course.ts', '--baseline', baseline, ...only);
   if (name === 'library') return measureLibrary();
   if (name === 'correction') return run('tools/run.mjs', 'bench/correction.ts');
   if (name === 'grading') return run('tools/run.mjs', 'bench/grading.ts', '--baseline', baseline, ...only);

@@ -30,7 +30,9 @@ export async function lookAt(figure: Locator): Promise<void> {
 
 /** Focuses a figure's knob, and gives the key that leads to a neighbouring setting. */
 export async function holdKnob(figure: Locator): Promise<string> {
-  const knob = figure.locator('input:checked, input[type=range][aria-labelledby], [role=slider]').first();
+  const knob = figure
+    .locator('input:checked, input[type=range][aria-labelledby], [role=slider]:not([aria-label=Time])')
+    .first();
   await knob.focus();
 
   const isAtMaximum = await knob.evaluate(({ value, max }: HTMLInputElement) => value === max);
