@@ -15,10 +15,10 @@ test('the manual has an address, which survives a reload, and Back returns to th
   await expect(title).toHaveText('Handing in your work');
   await expect(title).toBeFocused();
 
-  await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Links', exact: true }).click();
-  await expect(page).toHaveURL(/#manual=students\/links$/);
+  await page.getByRole('navigation', { name: 'Contents' }).getByRole('link', { name: 'Saving', exact: true }).click();
+  await expect(page).toHaveURL(/#manual=students\/saving$/);
   await page.reload();
-  await expect(title).toHaveText('Links');
+  await expect(title).toHaveText('Saving');
   expect(await accessibilityProblems(page)).toEqual([]);
 
   await page.goBack();

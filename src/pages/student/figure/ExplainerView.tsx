@@ -3,6 +3,7 @@ import type { Millis } from '../../../world/time';
 import { Figure } from './Figure';
 import { OutputQuestion } from './OutputQuestion';
 import type { FigureState } from './use-figure';
+import { useNameColours } from './use-name-colours';
 
 interface Props {
   readonly figure: FigureState;
@@ -13,6 +14,8 @@ interface Props {
 
 /** An explainer as a figure if its mechanism is drawn, and otherwise as commands with their output. */
 export function ExplainerView({ onOpen, ...props }: Props) {
+  useNameColours(props.figure.ref);
+
   if (hasPicture(props.figure.explainer)) return <Figure {...props} onOpen={onOpen} />;
 
   return <OutputQuestion {...props} onOpen={onOpen && (() => onOpen(Number.POSITIVE_INFINITY))} />;
