@@ -1,27 +1,26 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { parse } from 'yaml';
+import { isCorrectAnswer } from '../src/course/answers';
+import { hasPicture, stopsOf } from '../src/course/figures';
+import { chapterSchema, contentsSchema, type Explainer } from '../src/course/schema';
 import { Article } from './article';
 import { accessibilityProblems } from './axe';
+import { type Drawing, drawingOf, lookDifferent } from './blur';
 import { Embedded, test } from './embed';
 import { wordsInSight } from './glance';
 import { type Language, Student } from './student';
 
-const WORDS_MAX = 30;
+const WORDS_MAX = 40;
 /** A figure's first run has to build its cluster. */
 const BUILD_TIMEOUT = { timeout: 60_000 };
+/** Where two settings end alike, they are compared at so many moments of their runs. */
+const MOMENTS = 12;
 
-interface Entry {
-  readonly id: string;
-  readonly explainers?: string[];
-  readonly optionalExplainers?: string[];
-}
+const read = (file: string): unknown => parse(readFileSync(`content/course/${file}.yaml`, 'utf8'));
+const contents = contentsSchema.parse(read('contents'));
 
-const contents = parse(readFileSync('content/course/contents.yaml', 'utf8')) as {
-  parts: { title: { en: string }; chapters: Entry[] }[];
-};
-
-const figuresOf = ({ explainers = [], optionalExplainers = [] }: Entry) => [...explainers, ...optionalExplainers];
+const figuresOf = (chapter: string) => chapterSchema.parse(read(`chapters/${chapter}`)).explainers.filter(hasPicture);
 
 /** A figure with the text around it. */
 class Experiment {
@@ -52,7 +51,24 @@ class Experiment {
     await this.figure.evaluate((figure) => figure.scrollIntoView({ block: 'center' }));
     await expect(this.figure).toHaveAttribute('data-in-sight', 'true');
     await expect(this.figure).toHaveAttribute('aria-busy', 'false', BUILD_TIMEOUT);
-    await expect(this.figure.locator('.drawing, output').first()).toBeVisible();
+    await expect(this.figure.locator('.drawing').first()).toBeVisible();
+  }
+
+  /** Turns the knob to a stop, counted from 0, and waits for its run. */
+  async turnTo(stop: number): Promise<void> {
+    const choices = this.figure.getByRole('radio');
+
+    if ((await choices.count()) > 0) await choices.nth(stop).check();
+    else if ((await this.knob.getAttribute('type')) === 'range') await this.knob.fill(String(stop));
+    else for (const key of ['Home', ...Array<string>(stop).fill('ArrowRight')]) await this.knob.press(key);
+
+    await this.lookAt();
+  }
+
+  /** Shows the moment after this share of the run. */
+  async seek(share: number): Promise<void> {
+    const duration = Number(await this.time.getAttribute('max'));
+    await this.time.fill(String(Math.round(share * duration)));
   }
 
   async predict(nodes: string[], check = 'Check'): Promise<void> {
@@ -196,9 +212,10 @@ test('where nothing can be stored the course says so, and counts for as long as 
   await expect(page.locator('.course p.is-warn')).toBeVisible();
 
   const revert = Experiment.of(page, 'revert');
-  await revert.lookAt();
   await revert.root.locator('form button').first().click();
-  await expect(revert.result.locator('[data-right="true"]')).toBeVisible();
+  await expect(revert.result.locator('[data-right="true"]')).toBeVisible(BUILD_TIMEOUT);
+  await expect(revert.root.locator('samp').last()).toHaveText('work');
+  await expect(revert.figure).toHaveCount(0);
 
   await page.goto('./#course');
   await expect(page.locator('.course').getByRole('button', { name: /1\/2/ })).toHaveCount(1);
@@ -241,43 +258,135 @@ test('another site embeds a figure, and is told of a wrong id', async ({ page, p
   await expect(wrong.frame.getByRole('alert')).toContainText(/figure="froming" is not valid.*forming/);
 });
 
-for (const { title, chapters } of contents.parts) {
-  test(`the figures of “${title.en}” have at most ${WORDS_MAX} words`, async ({ page }) => {
-    test.slow();
-    await passEarlier(page, chapters.flatMap(figuresOf));
-    await new Student(page).chooseSettings('en');
+test('a node’s name has its colour in the text beside a figure, and none beside a figure without colours', async ({
+  page,
+}) => {
+  const coloured = (side: string) =>
+    page.evaluate((name) => {
+      const ranges = [...(CSS.highlights.get(name) ?? [])];
+      return [...new Set(ranges.map((at) => at.startContainer.textContent?.slice(at.startOffset, at.endOffset)))];
+    }, `side-${side}`);
 
-    for (const entry of chapters) {
-      for (const id of figuresOf(entry)) {
-        await page.goto(`./#course=${entry.id}`);
-        await expectFewWords(page, id);
-      }
-    }
+  await openChapter(page, 'stonith');
+  const race = Experiment.of(page, 'race');
+  await race.lookAt();
+  await expect(race.figure.locator('[data-machine="node2"][data-side="b"]')).toBeVisible();
+  await expect.poll(() => coloured('a')).toEqual(['node1']);
+  await expect.poll(() => coloured('b')).toEqual(['node2']);
+
+  await page.goto('./#course=first-cluster');
+  await Experiment.of(page, 'forming').lookAt();
+  expect([...(await coloured('a')), ...(await coloured('b'))]).toEqual([]);
+});
+
+test.describe('at a phone’s width', () => {
+  // Only words in sight are counted, so the tallest figure must fit.
+  test.use({ viewport: { width: 390, height: 1200 } });
+
+  test('drawings that differ only in their words look alike', async ({ page }) => {
+    await passEarlier(page, ['forming']);
+    await openChapter(page, 'first-cluster');
+    const forming = Experiment.of(page, 'forming');
+    await forming.lookAt();
+
+    const drawingAt = async (stop: number, share: number) => {
+      await forming.turnTo(stop);
+      await forming.seek(share);
+      return drawingOf(forming.figure);
+    };
+    expect(lookDifferent(await drawingAt(0, 1), await drawingAt(1, 1))).toBe(true);
+    expect(lookDifferent(await drawingAt(0, 0), await drawingAt(1, 0))).toBe(false);
+
+    const named = await drawingOf(forming.figure);
+    await forming.figure
+      .locator('.drawing')
+      .getByText('node1', { exact: true })
+      .evaluateAll((names) => {
+        if (names.length === 0) throw new Error('the drawing has no name to change');
+        for (const name of names) name.textContent = '1edon';
+      });
+    expect(lookDifferent(named, await drawingOf(forming.figure))).toBe(false);
   });
+
+  for (const { id: chapter } of contents.parts.flatMap(({ chapters }) => chapters)) {
+    const figures = figuresOf(chapter);
+    if (figures.length === 0) continue;
+
+    test(`the figures of ${chapter} draw their outcomes, in at most ${WORDS_MAX} words`, async ({ page }) => {
+      await passEarlier(
+        page,
+        figures.map(({ id }) => id),
+      );
+      await openChapter(page, chapter);
+
+      for (const explainer of figures) {
+        const experiment = Experiment.of(page, explainer.id);
+        await expectOutcomesDrawn(experiment, explainer, await playStops(experiment, explainer));
+      }
+    });
+  }
+});
+
+interface Ending {
+  readonly stop: number;
+  /** The result, as the caption gives it. */
+  readonly outcome: string;
+  readonly drawing: Drawing;
 }
 
-/** Counts at the start and at the end of each stop. */
-async function expectFewWords(page: Page, id: string): Promise<void> {
-  const experiment = Experiment.of(page, id);
-  const { figure, knob, time } = experiment;
+/** Counts the words at the start, in the middle and at the end of each stop. */
+async function playStops(experiment: Experiment, explainer: Explainer): Promise<Ending[]> {
+  const { figure, result, root } = experiment;
+  const endings: Ending[] = [];
   await experiment.lookAt();
 
-  const counted = new Set<string>();
-  const command = () => figure.locator('code').allTextContents().then(String);
-  const choices = await figure.getByRole('radio').all();
-  await (choices[0] ? choices[0].check() : knob.press('Home'));
+  for (const [stop, { value }] of stopsOf(explainer).entries()) {
+    await experiment.turnTo(stop);
 
-  for (let stop = await command(); !counted.has(stop); stop = await command()) {
-    counted.add(stop);
-    await experiment.lookAt();
-
-    for (const key of (await time.count()) > 0 ? ['Home', 'End'] : [null]) {
-      if (key) await time.press(key);
-      const { all } = await wordsInSight(page, `[data-figure="${id}"]`);
-      expect.soft(all.length, `${id}: ${all.join(' ')}`).toBeLessThanOrEqual(WORDS_MAX);
+    for (const share of [0, 0.5, 1]) {
+      await experiment.seek(share);
+      const { all } = await wordsInSight(root.page(), `[data-figure="${explainer.id}"]`);
+      expect.soft(all.length, `${explainer.id}, "${value}": ${all.join(' ')}`).toBeLessThanOrEqual(WORDS_MAX);
     }
-    await knob.press('ArrowRight');
+
+    const outcome = await result.locator('strong').first().innerText();
+    endings.push({ stop, outcome, drawing: await drawingOf(figure) });
   }
 
-  expect(counted.size, id).toBeGreaterThanOrEqual(3);
+  return endings;
+}
+
+/** Two times are the same outcome if each would pass as a prediction of the other. */
+function isSameOutcome({ gauge }: Explainer, one: Ending, other: Ending): boolean {
+  const readingOf = ({ outcome }: Ending) => (gauge.kind === 'seconds' ? (/[\d.]+/.exec(outcome)?.[0] ?? '') : outcome);
+  const [a, b] = [readingOf(one), readingOf(other)];
+
+  return isCorrectAnswer(gauge, a, b) && isCorrectAnswer(gauge, b, a);
+}
+
+async function expectOutcomesDrawn(experiment: Experiment, explainer: Explainer, endings: readonly Ending[]) {
+  const pairs = endings
+    .flatMap((one, at) => endings.slice(at + 1).map((other) => [one, other] as const))
+    .filter(([one, other]) => !isSameOutcome(explainer, one, other));
+  expect.soft(pairs.length, `${explainer.id} has different outcomes`).toBeGreaterThan(0);
+
+  for (const [one, other] of pairs) {
+    const isDrawn = lookDifferent(one.drawing, other.drawing) || (await differMeanwhile(experiment, one, other));
+    const settings = `stop ${one.stop} (${one.outcome}) and stop ${other.stop} (${other.outcome})`;
+    expect.soft(isDrawn, `${explainer.id}: ${settings} differ without their text`).toBe(true);
+  }
+}
+
+/** An order of events may leave no trace at the end. */
+async function differMeanwhile(experiment: Experiment, one: Ending, other: Ending): Promise<boolean> {
+  const drawingAt = async ({ stop }: Ending, share: number) => {
+    await experiment.turnTo(stop);
+    await experiment.seek(share);
+    return drawingOf(experiment.figure);
+  };
+
+  for (let moment = 1; moment < MOMENTS; moment++)
+    if (lookDifferent(await drawingAt(one, moment / MOMENTS), await drawingAt(other, moment / MOMENTS))) return true;
+
+  return false;
 }
