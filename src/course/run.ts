@@ -27,8 +27,6 @@ export interface Run {
   readonly moments: Moments;
   /** The gauge's value at the end: the answer to the explainer's question. */
   readonly reading: string;
-  /** What the last command printed. */
-  readonly output: string;
 }
 
 /** Fixed, so that learners see the same run that the tests check. */
@@ -37,11 +35,7 @@ const SETTLE: Step = { wait: 5 };
 
 export async function runExplainer(explainer: Explainer, knob: string): Promise<Run> {
   const { moments, end, last } = await playScenario(explainer, knob);
-  return {
-    moments,
-    reading: readGauge(explainer.gauge, moments[0].world, end, last),
-    output: last ? outputOf(last) : '',
-  };
+  return { moments, reading: readGauge(explainer.gauge, moments[0].world, end, last) };
 }
 
 /** Plays a scenario in its own world, with `knob` as the value of its setting. `last` is its last command's result. */
@@ -58,7 +52,7 @@ export async function playScenario(
   for (const step of stepsOf(play, knob)) {
     if (!('wait' in step)) moments.push({ world: simulation.world, step });
     const results = await perform(simulation, step);
-    moments.push({ world: simulation.world, output: results.map(outputOf).join('\n').trim() });
+    moments.push({ world: simulation.world, output: results.map(outputOf).filter(Boolean).join('\n') });
     last = results.at(-1) ?? last;
   }
   return { moments, end: simulation.world, last };

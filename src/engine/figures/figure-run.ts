@@ -35,17 +35,15 @@ export interface FigureRun {
   readonly lanes?: RunLanes;
   /** The gauge's value at the end. */
   readonly reading: string;
-  /** What the last command printed. */
-  readonly output: string;
   /** Without a picture: what each line of `play` printed. */
   readonly outputs?: readonly string[];
 }
 
 export async function recordFigure({ explainer, value }: FigureRequest): Promise<FigureRun> {
-  const { moments, reading, output } = await runExplainer(explainer, value);
+  const { moments, reading } = await runExplainer(explainer, value);
   if (!hasPicture(explainer)) {
     const outputs = moments.flatMap((moment) => moment.output ?? []);
-    return { recording: null, events: [], reading, output, outputs };
+    return { recording: null, events: [], reading, outputs };
   }
 
   const [{ world: start }, ...later] = moments;
@@ -55,7 +53,7 @@ export async function recordFigure({ explainer, value }: FigureRequest): Promise
   const samples = frames.map(({ elapsed, view }) => ({ now: start.now + elapsed, waits: view.mechanism.waits }));
   const lanes = hasLanes(explainer) ? lanesOfRun(worlds, samples, account) : undefined;
 
-  return { recording: recordingOf(frames), events: eventsOf(moments), account, lanes, reading, output };
+  return { recording: recordingOf(frames), events: eventsOf(moments), account, lanes, reading };
 }
 
 function eventsOf(moments: Moments): Millis[] {

@@ -172,7 +172,7 @@ describe.each(chapters.flatMap(({ explainers }) => explainers))('$id', (explaine
 
       // The page shows each output under its line.
       expect(outputs).toHaveLength(scriptLines(play, value).length);
-      expect(outputs[lastCommand]).toBe(`${last?.stdout}${last?.stderr}`.trim());
+      expect(outputs[lastCommand]?.trim()).toBe(`${last?.stdout}${last?.stderr}`.trim());
       if (gauge.kind === 'works') expect(run.reading).toBe(last?.exitCode === 0 ? 'yes' : 'no');
       if (gauge.kind === 'runs') {
         const places = [...states.values()].at(-1)?.running.map((each) => each.split(' on ')) ?? [];

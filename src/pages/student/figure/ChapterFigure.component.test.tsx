@@ -35,7 +35,6 @@ const runOf = ({ value }: FigureRequest): FigureRun => ({
   recording: null,
   events: [],
   reading: value === '80' ? 'yes' : 'no',
-  output: `output of ${value}`,
   outputs: ['success', `output of ${value}`],
 });
 

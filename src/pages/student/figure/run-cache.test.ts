@@ -11,7 +11,7 @@ test('keeps a bounded number of runs, among them those that are wanted', () => {
   for (let at = 0; at < 3 * RUNS_MAX; at++) {
     cache.want([String(at), '0']);
     for (let job = cache.next(); job; job = cache.next())
-      cache.receive(job.request, { recording: null, events: [], reading: '', output: '' });
+      cache.receive(job.request, { recording: null, events: [], reading: '' });
   }
 
   expect(results.size).toBe(RUNS_MAX);
