@@ -7,6 +7,12 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { MachineDetails, MachineRole } from './machine-details';
 
+export const HAPROXY_CONF = '/etc/haproxy/haproxy.cfg';
+
+/** Whether sbd runs on a machine, or will start with its cluster. */
+export const usesSbd = (machine: Machine): boolean =>
+  machine.sbd !== undefined || exists(machine, '/etc/systemd/system/corosync.service.requires/sbd.service');
+
 const parsed = new WeakMap<object, CorosyncSettings | null>();
 
 /** The settings in a machine's corosync.conf; null if it has none or corosync could not read it. */

@@ -1,4 +1,5 @@
 import type { GuestState } from '../agents/facts/virtual-domain';
+import type { SbdView } from './sbd-view';
 
 /** One copy of a replicated PostgreSQL database. */
 export interface CopyView {
@@ -17,6 +18,12 @@ export interface CopyView {
   readonly stranded?: { readonly commits: number; readonly missingOn: string };
 }
 
+/** A script, process, file or interface that a VRRP instance tracks. */
+export interface TrackView {
+  readonly name: string;
+  readonly hasFailed: boolean;
+}
+
 /** One machine's part in a VRRP instance. */
 export interface RouterView {
   readonly machine: string;
@@ -25,9 +32,24 @@ export interface RouterView {
   readonly state: string;
   /** With the weights of what it tracks. */
   readonly priority: number;
-  readonly hearsMaster: boolean;
-  /** The script, process or interface that keeps it in the FAULT state. */
-  readonly failedTrack?: string | undefined;
+  /** The masters whose advertisements it gets and accepts. */
+  readonly hears: readonly string[];
+  readonly tracks: readonly TrackView[];
+}
+
+/** A machine that HAProxy passes requests to. */
+export interface BackendView {
+  readonly machine: string;
+  readonly isListening: boolean;
+  /** What HAProxy's health check says; null while HAProxy doesn't run. */
+  readonly isUp: boolean | null;
+}
+
+/** HAProxy on one machine. */
+export interface ProxyView {
+  readonly machine: string;
+  readonly isRunning: boolean;
+  readonly backends: readonly BackendView[];
 }
 
 /** One copy of a guest on a node. */
@@ -45,9 +67,11 @@ export interface GuestView {
 export interface RolesView {
   readonly copies: readonly CopyView[];
   readonly routers: readonly RouterView[];
+  readonly proxies: readonly ProxyView[];
   readonly guests: readonly GuestView[];
   /** The primaries whose commits wait for a synchronous standby that they don't hear. */
   readonly stalled: readonly { readonly machine: string; readonly port: number }[];
+  readonly sbd?: SbdView;
 }
 
-export const NO_ROLES: RolesView = { copies: [], routers: [], guests: [], stalled: [] };
+export const NO_ROLES: RolesView = { copies: [], routers: [], proxies: [], guests: [], stalled: [] };

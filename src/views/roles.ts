@@ -1,6 +1,5 @@
 import { guestState } from '../agents/facts/virtual-domain';
 import { guestsRunningTwice } from '../faults/watchers/guests';
-import { failedTracks } from '../servers/keepalived/tracks';
 import { copiesOn } from '../servers/postgresql/copies';
 import { lsnText } from '../servers/postgresql/lsn';
 import type { Postmaster } from '../servers/postgresql/postmaster';
@@ -10,7 +9,10 @@ import { commitsOutside } from '../servers/postgresql/wal';
 import { serversOn } from '../servers/sql/server';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import type { CopyView, GuestView, RolesView, RouterView } from './role-view';
+import { proxiesIn } from './proxies';
+import type { CopyView, GuestView, RolesView } from './role-view';
+import { routersOn } from './routers';
+import { sbdOf } from './sbd';
 
 /** A database that exists only once has no roles to tell apart. */
 function copiesIn(machines: readonly Machine[]): CopyView[] {
@@ -45,30 +47,6 @@ function stalledOn(machine: Machine): RolesView['stalled'] {
   return servers.filter(stallsCommits).map(({ port }) => ({ machine: machine.name, port }));
 }
 
-function routersOn({ queue }: World, { name: machine, keepalived, power }: Machine): RouterView[] {
-  if (!keepalived || power !== 'running') return [];
-  const unheard = queue.flatMap((event) =>
-    event.type === 'vrrp.master-down' && event.machine === machine
-      ? (event.payload as { instance: string }).instance
-      : [],
-  );
-  return keepalived.instances.map((instance) => {
-    const { name, config, state, priority, awaitsGroup } = instance;
-    return {
-      machine,
-      address:
-        config.addresses
-          .map(({ address }) => address)
-          .sort()
-          .join(', ') || name,
-      state,
-      priority,
-      hearsMaster: state === 'BACKUP' && !awaitsGroup && !unheard.includes(name),
-      ...(state === 'FAULT' && { failedTrack: failedTracks({ daemon: keepalived }, instance)[0]?.name }),
-    };
-  });
-}
-
 function guestsIn(world: World): GuestView[] {
   const duplicates = guestsRunningTwice(world).map(({ domain }) => domain);
   return Object.values(world.machines).flatMap(({ name: machine, power, qemu = {} }) =>
@@ -87,10 +65,13 @@ function guestsIn(world: World): GuestView[] {
 /** Reads the roles from the servers themselves, so they are there without a cluster too. */
 export function serverRolesOf(world: World): RolesView {
   const machines = Object.values(world.machines);
+  const sbd = sbdOf(world);
   return {
     copies: copiesIn(machines),
     routers: machines.flatMap((machine) => routersOn(world, machine)),
+    proxies: proxiesIn(world),
     guests: guestsIn(world),
     stalled: machines.flatMap(stalledOn),
+    ...(sbd && { sbd }),
   };
 }

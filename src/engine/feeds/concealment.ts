@@ -51,6 +51,13 @@ export const withoutLostFiles = weakMemoize((disks: readonly DiskView[]): readon
   disks.map((disk) => (disk.damage?.lost ? { ...disk, damage: { of: disk.damage.of } } : disk)),
 );
 
+/** A lost disk, a hanging sbd, a dropped advertisement or a dead backend would point at the fault. */
+const withoutPaths = ({ sbd: _sbd, ...roles }: RolesView): RolesView => ({
+  ...roles,
+  routers: roles.routers.map((router) => ({ ...router, hears: [] })),
+  proxies: [],
+});
+
 /** Any other timer may betray a fault before the cluster has noticed it, or the setting that is at fault. */
 const SHOWN_WAITS: readonly WaitKind[] = [
   'consensus',
@@ -182,6 +189,7 @@ function withoutLocked(world: World, view: PublicView): PublicView {
       blocks: [],
       health: isSolvedDrill(view) ? view.health : concealHealth(view, causes),
       mechanism: concealMechanism(view.mechanism),
+      roles: withoutPaths(view.roles),
       account: (view.account && concealAccount(view.account)[0]) ?? null,
       accounts: {
         present: view.accounts.present.flatMap(concealAccount),

@@ -14,7 +14,7 @@ import type { DiskView } from '../../views/disk-view';
 import type { disksOf } from '../../views/disks';
 import { fencesOf } from '../../views/fence-view';
 import { hardwareOf } from '../../views/hardware';
-import { rolesOf } from '../../views/machine-roles';
+import { HAPROXY_CONF, rolesOf, usesSbd } from '../../views/machine-roles';
 import type { mechanismOf } from '../../views/mechanism';
 import { type MechanismView, NO_MECHANISM } from '../../views/mechanism-view';
 import type { resourcesOf } from '../../views/resources';
@@ -41,7 +41,7 @@ const NO_CLIENTS: ClientViews = { clients: [], services: [], serviceCheck: UNCHE
 const LOADING: ClientViews = { ...NO_CLIENTS, health: { ...NO_CLUSTER, state: 'checking' } };
 
 const mayHaveRole = (machine: Machine) =>
-  machine.keepalived || machine.qemu || exists(machine, '/var/lib/pgsql') || exists(machine, '/var/lib/postgresql');
+  machine.keepalived || machine.qemu || usesSbd(machine) || [HAPROXY_CONF, '/var/lib/pgsql', '/var/lib/postgresql'].some((path) => exists(machine, path));
 
 /** Derives the views of machines, resources, disks and networks. Unchanged views keep their identity. */
 export class Projector {

@@ -52,7 +52,7 @@ test('a router in the FAULT state names what has failed', async () => {
     seconds: 2,
   });
   const routers = worlds.slice(-1).flatMap((world) => sceneViewOf(world).roles.routers);
-  expect(routers).toMatchObject([{ state: 'FAULT', failedTrack: 'eth1' }]);
+  expect(routers).toMatchObject([{ state: 'FAULT', tracks: [{ name: 'eth1', hasFailed: true }] }]);
 });
 
 test('a promoted standby is on a new timeline, beside the stopped copy of its old primary', async () => {

@@ -24,7 +24,7 @@ test('two primaries are a split brain only while both run', () => {
 });
 
 test('two masters are a split brain only if they have the same address', () => {
-  const first = { machine: 'a', address: '10.0.0.1', state: 'MASTER', priority: 100, hearsMaster: false };
+  const first = { machine: 'a', address: '10.0.0.1', state: 'MASTER', priority: 100, hears: [], tracks: [] };
   const beside = (address: string) => textsOf({ routers: [first, { ...first, machine: 'b', address }] });
   expect(beside('10.0.0.1')).toEqual(['split brain: more than one master']);
   expect(beside('10.0.0.2')).toEqual(['a is the master', 'b is the master']);

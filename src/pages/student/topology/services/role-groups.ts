@@ -56,15 +56,16 @@ function databaseGroup(key: string, copies: readonly CopyView[], { postgres: t }
 
 function routerGroup(key: string, routers: readonly RouterView[], { vrrp: t }: ServiceMessages): RoleGroup {
   const [master, second] = routers.flatMap(({ state, machine }) => (state === 'MASTER' ? machine : []));
-  const members = routers.map(
-    ({ machine, state, priority, hearsMaster, failedTrack }): Member => ({
+  const members = routers.map(({ machine, state, priority, hears, tracks }): Member => {
+    const failed = state === 'FAULT' && tracks.find(({ hasFailed }) => hasFailed);
+    return {
       machine,
       role: state,
-      detail: failedTrack ? t.failed(failedTrack) : t.priority(priority),
+      detail: failed ? t.failed(failed.name) : t.priority(priority),
       state: state === 'MASTER' ? 'primary' : state === 'BACKUP' ? 'secondary' : 'absent',
-      source: hearsMaster && !second ? master : undefined,
-    }),
-  );
+      source: second ? undefined : hears[0],
+    };
+  });
   const group = { key, name: `VRRP ${key}`, members };
   if (second) return { ...group, tone: 'bad', text: t.several };
   return master ? { ...group, tone: 'good', text: t.holds(master) } : { ...group, tone: 'warn', text: t.none };
