@@ -13,18 +13,9 @@ export interface ScoreView {
   readonly hasLeft: boolean;
 }
 
-/** An armed watchdog. Its timer begins again whenever sbd feeds it. */
-export interface WatchdogView {
-  readonly machine: string;
-  readonly since: Millis;
-  readonly until: Millis;
-  readonly isStarving: boolean;
-}
-
 /** What only a figure about one mechanism draws. Each part is present with its focus. */
 export interface FocusView {
   readonly scores?: readonly ScoreView[];
-  readonly watchdogs?: readonly WatchdogView[];
   readonly timeouts?: { readonly token: Millis; readonly consensus: Millis };
   readonly pauses?: readonly { readonly machine: string; readonly since: Millis }[];
 }

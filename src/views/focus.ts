@@ -8,11 +8,8 @@ import type { World } from '../world/world';
 import type { Element } from '../world/xml';
 import type { MachineView } from './cluster-view';
 import { machineNamed } from './fence-view';
-import type { FocusView, ScoreView, WatchdogView } from './focus-view';
+import type { FocusView, ScoreView } from './focus-view';
 import { leadingCibs } from './resources';
-
-/** sbd feeds the watchdog once in each of its rounds. */
-const SBD_ROUND_MS = 1000;
 
 const totalOf = (terms: readonly ScoreTerm[]) =>
   terms.reduce((total, { value, replaces }) => (replaces ? value : addScores(total, value)), 0);
@@ -45,20 +42,6 @@ function scoresOf(world: World, machines: Readonly<Record<string, MachineView>>)
   return scores;
 }
 
-function watchdogsOf(world: World): WatchdogView[] {
-  return Object.values(world.machines).flatMap(({ name: machine, sbd }) => {
-    const dueAt = (key: string) => world.queue.find((event) => event.key === `${key}:${machine}`)?.time;
-    const round = dueAt('sbd');
-    if (!sbd || sbd.withoutWatchdog || round === undefined) return [];
-
-    // While sbd runs, it keeps the countdown itself. Once it hangs, an event does.
-    const expiry = dueAt('watchdog');
-    const until = expiry ?? (sbd.starvingSince ?? round - SBD_ROUND_MS) + sbd.watchdogMs;
-    const isStarving = expiry !== undefined || sbd.starvingSince !== undefined;
-    return { machine, since: until - sbd.watchdogMs, until, isStarving };
-  });
-}
-
 function timeoutsOf({ machines }: World): FocusView['timeouts'] {
   const totem = Object.values(machines).find(({ corosync }) => corosync)?.corosync?.settings.totem;
   return totem && { token: totem.token, consensus: totem.consensus };
@@ -75,8 +58,6 @@ export function focusViewOf(world: World, machines: Readonly<Record<string, Mach
   switch (focus) {
     case 'scores':
       return { scores: scoresOf(world, machines) };
-    case 'watchdog':
-      return { watchdogs: watchdogsOf(world) };
     case 'token':
       return { timeouts: timeoutsOf(world), pauses: pausesOf(world) };
     default:

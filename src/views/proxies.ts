@@ -1,4 +1,5 @@
 /** HAProxy on each machine that has it, and the machines that it passes requests to. */
+import { groupBy } from '../kernel/group';
 import { readFileIfThere } from '../machine/files';
 import { processesOf } from '../machine/process-records';
 import { listenerAt } from '../network/sockets';
@@ -26,7 +27,9 @@ function runningProxy(machine: Machine): { servers: Server[]; isHung: boolean } 
 
 /** The file may not be valid yet, so this reads only its `server` lines. */
 function configuredServers(machine: Machine): Server[] {
-  const lines = (readFileIfThere(machine, HAPROXY_CONF) ?? '').matchAll(/^[ \t]*server[ \t]+(\S+)[ \t]+([\d.]+):(\d+)/gm);
+  const lines = (readFileIfThere(machine, HAPROXY_CONF) ?? '').matchAll(
+    /^[ \t]*server[ \t]+(\S+)[ \t]+([\d.]+):(\d+)/gm,
+  );
   return [...lines].map(([, name = '', address = '', port]) => ({ name, address, port: Number(port) }));
 }
 
@@ -48,7 +51,11 @@ export function proxiesIn(world: World): ProxyView[] {
   return machines.flatMap((machine) => {
     const running = runningProxy(machine);
     const others = machines.filter((each) => each !== machine);
-    const backends = (running?.servers ?? configuredServers(machine)).flatMap((server) => backendOf(others, server));
+    const all = (running?.servers ?? configuredServers(machine)).flatMap((server) => backendOf(others, server));
+    // A machine can be several servers. One that works stands for it.
+    const backends = [...groupBy(all, (each) => each.machine).values()].map(
+      (same) => same.find(({ isUp, isListening }) => isUp ?? isListening) ?? same[0],
+    );
     const isRunning = machine.power === 'running' && running !== undefined && !running.isHung;
     return backends.length > 0 ? { machine: machine.name, isRunning, backends } : [];
   });

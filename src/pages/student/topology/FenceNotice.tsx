@@ -3,7 +3,6 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { clockText } from '../../shared/time-text';
 import { fenceText } from './fence-text';
-import { Glyph } from './Glyph';
 import { topologyMessages } from './messages';
 
 /** Tells in a machine's terminal who has fenced it and why. */
@@ -12,7 +11,7 @@ export default function FenceNotice({ fence }: { fence: FenceView }) {
   const epoch = useSession((session) => session.view.clock.epoch);
   return (
     <p className="fence-notice" role="status">
-      <Glyph name="bolt" /> <strong>{who}</strong> ({clockText(epoch, fence.time).time}) {why}
+      <strong>{who}</strong> ({clockText(epoch, fence.time).time}) {why}
     </p>
   );
 }

@@ -84,6 +84,9 @@ export default function Legend() {
       {section(t.services, [
         [<Glyph name="client" />, t.client],
         [<Glyph name="bolt" />, t.fence],
+        [<Glyph name="envelope" />, t.message],
+        [<Glyph name="reset" />, t.reset],
+        [<Glyph name="screen" />, t.guest],
         [<Glyph name="frost" />, t.frozen],
         [<Glyph name="burst" />, t.crashed],
         [<Glyph name="disk" />, t.disk],

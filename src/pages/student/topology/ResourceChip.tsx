@@ -13,7 +13,9 @@ import { StepNumber } from './mechanism/Steps';
 import { topologyMessages } from './messages';
 import { ResourceMark } from './ResourceMark';
 import { DETAIL } from './room/detail';
+import { isSbdDevice } from './sbd/fencing';
 import { isBackground } from './scene/services';
+import { isGuestResource } from './services/guests';
 
 function detailOf(chip: Chip, isMember: boolean, isFirst: boolean, selected: string | null): number {
   if (isPinned(chip, selected)) return DETAIL.trouble;
@@ -94,11 +96,12 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
           {step && scene.isDetailed ? (
             <StepNumber step={step} />
           ) : resource.isFenceDevice && state === 'started' ? (
-            <Glyph name="bolt" />
+            <Glyph name={isSbdDevice(resource) ? 'envelope' : 'bolt'} />
           ) : (
             (scene.isDetailed || state !== 'started') && <ResourceMark state={state} />
           )}
           {isTwice && !isRival && !scene.isDetailed && <Glyph name="warning" />}
+          {isGuestResource(resource) && !isTwice && state === 'started' && <Glyph name="screen" />}
           {scene.hasStacks ? briefLabel(chip, layout) : chip.label}
         </span>
         {note.length > 0 && (scene.isDetailed || !managed) && (

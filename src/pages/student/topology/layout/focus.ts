@@ -23,7 +23,7 @@ const ROOM: Record<RowFocus, readonly [above: Range, below: number]> = {
   majority: [[64, 76], 96],
   race: [[92, 130], 16],
   witness: [[104, 140], 62],
-  watchdog: [[76, 88], 8],
+  watchdog: [[38, 44], 134],
   scores: [[120, 190], 8],
   members: [[140, 160], 8],
 };

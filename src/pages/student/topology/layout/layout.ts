@@ -27,13 +27,15 @@ const FOCUS: Size = { width: 600, height: 250 };
 const FLOOR = { line: 24, linesMax: 3 } as const;
 
 /** One line is kept for stopped resources even while all run, so that nothing moves when one stops. */
-function contentsOf(view: PublicView, { isDetailed, hasServices, hasFenceDevices }: Scene): Contents {
+function contentsOf(view: PublicView, { isDetailed, hasServices, hasFenceDevices }: Scene, isRow: boolean): Contents {
   const services = Object.values(view.resources).filter(
     ({ parent, isFenceDevice }) => parent === null && (hasFenceDevices || !isFenceDevice),
   );
   const lines = Math.min(FLOOR.linesMax, 1 + replicatedGroupsOf(view, serviceMessages.en).length);
   const floorHeight = isDetailed ? lines * FLOOR.line : PILL_LINE;
-  return { services: services.length, floorHeight: hasServices ? floorHeight : 0 };
+  // In a row, a router's state, its address and its proxy each take a line.
+  const pills = isRow && view.roles.routers.length + view.roles.proxies.length > 0 ? 3 : 0;
+  return { services: Math.max(services.length, pills), floorHeight: hasServices ? floorHeight : 0 };
 }
 
 const roomIn = ({ width, height }: Size, scale: number): Size => ({
@@ -72,7 +74,7 @@ export function layOut(view: PublicView, scene: Scene, size: Size): Layout {
   const scale = clamp(Math.floor(largest * 10) / 10, 1, SCALE_MAX);
 
   const room = roomIn(size, scale);
-  return placed((isRow ? arrangeRow : arrangeColumn)(scene, room, contentsOf(view, scene)), room, scale);
+  return placed((isRow ? arrangeRow : arrangeColumn)(scene, room, contentsOf(view, scene, isRow)), room, scale);
 }
 
 export const unitOf = ({ units }: Layout, name: string | null | undefined): Unit | undefined =>

@@ -5,6 +5,7 @@ import { powerRoute } from '../layout/cable-routes';
 import { type Point, partOf, pointAlong } from '../layout/geometry';
 import { unitOf } from '../layout/layout';
 import { arcRoute, requestRoute } from '../layout/routes';
+import { fencingWayOf, sbdDiskOf } from '../sbd/fencing';
 import { phaseOf, type ShotPhase } from './shot-phase';
 import { Wire, type WireProps, Wires } from './Wire';
 
@@ -54,11 +55,17 @@ function Shot({ shot, lane }: { shot: ShotView; lane: number }) {
   if (!from || !to) return null;
 
   const phase = phaseOf(view, shot);
+  const way = fencingWayOf(view, shot.target);
+  const hasSlots = scene.focus === 'watchdog' || layout.stores.some(({ disk }) => sbdDiskOf(view, disk?.id));
+  // Nothing travels between the nodes: the one waits, and the other finds the message on the disk, or loses quorum.
+  if (way === 'watchdog' ? shot.state !== 'failed' : way === 'message' && hasSlots) return null;
+
   const base = controllerOfShot(view, shot) && layout.base;
   const isStopped = phase === 'firing' && stopOfShot(view, shot);
   if (!base) {
     const route = arcRoute(layout, from, to, lane % 2 === 0 ? 0.95 : 0.5);
-    if (PROGRESS[phase] !== undefined) return <Bolt route={route} phase={isStopped ? 'failed' : phase} />;
+    if (PROGRESS[phase] !== undefined)
+      return <Bolt route={route} phase={isStopped ? 'failed' : phase} isMessage={way === 'message'} />;
     return scene.isDetailed && <Wire points={route} {...LOOKS[phase]} />;
   }
 
@@ -75,11 +82,14 @@ interface BoltProps {
   readonly phase: ShotPhase;
   /** How far it has come. By default its phase tells. */
   readonly share?: number;
+  /** SBD sends an envelope instead. */
+  readonly isMessage?: boolean;
 }
 
-export function Bolt({ route, phase, share = PROGRESS[phase] ?? 0 }: BoltProps) {
+export function Bolt({ route, phase, share = PROGRESS[phase] ?? 0, isMessage }: BoltProps) {
   const { end } = LOOKS[phase];
-  const tone = end === 'cross' || phase === 'astray' ? 'bad' : 'service';
+  const ownTone = isMessage ? 'storage' : 'service';
+  const tone = end === 'cross' || phase === 'astray' ? 'bad' : ownTone;
 
   return (
     <>
@@ -94,7 +104,11 @@ export function Bolt({ route, phase, share = PROGRESS[phase] ?? 0 }: BoltProps) 
         }}
       >
         <circle r={13} />
-        <path d="M2 -9L-6 2h5l-1 7 8-11h-5z" />
+        {isMessage ? (
+          <path className="envelope" d="M-7 -5h14v10h-14zl7 6l7 -6" />
+        ) : (
+          <path d="M2 -9L-6 2h5l-1 7 8-11h-5z" />
+        )}
       </g>
     </>
   );

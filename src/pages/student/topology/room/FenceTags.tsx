@@ -9,6 +9,7 @@ import { mechanismMessages } from '../mechanism/messages';
 import { phaseMessages } from '../mechanism/phase-messages';
 import { phaseOf, strayShotAt } from '../mechanism/shot-phase';
 import { topologyMessages } from '../messages';
+import { fencingGlyphOf } from '../sbd/fencing';
 import { deviceOf, PATH_GLYPHS, toneOf } from '../subjects/fencing/path-groups';
 import { DETAIL } from './detail';
 import { roomMessages } from './messages';
@@ -37,7 +38,7 @@ export function FenceTags({ unit, machine }: { unit: Unit; machine: MachineView 
         </Tag>
       )}
       {past && (
-        <Tag tone="plain" detail="reason" glyph="bolt">
+        <Tag tone="plain" detail="reason" glyph={fencingGlyphOf(view, name)}>
           {mechanism.wasFenced(past.by)}
         </Tag>
       )}
@@ -76,7 +77,7 @@ function Fencing({ machine: { name, fence } }: { machine: MachineView }) {
     return (
       shot &&
       phase && (
-        <Tag tone="plain" detail="reason" glyph="bolt" data-shot={name}>
+        <Tag tone="plain" detail="reason" glyph={fencingGlyphOf(view, name)} data-shot={name}>
           {shot.by} → {name} · {phases[phase]}
         </Tag>
       )
@@ -89,7 +90,7 @@ function Fencing({ machine: { name, fence } }: { machine: MachineView }) {
     <Tag
       tone={fence.hasMissed ? 'danger' : tone}
       detail="timer"
-      glyph="bolt"
+      glyph={fencingGlyphOf(view, name)}
       title={why}
       isEssential={fence.hasMissed}
       data-shot={name}

@@ -4,6 +4,7 @@ import { ConstraintTags } from '../constraints/ConstraintTags';
 import { classes, useDrawing } from '../drawing';
 import type { Unit } from '../layout/arrangement';
 import { Countdown, waitOn } from '../mechanism/Countdown';
+import { withSbdTimers } from '../sbd/fencing';
 import { shownChips } from '../scene/services';
 import { partitionsIn } from '../scene/sides';
 import { Disks, DiskUse } from './Disks';
@@ -61,7 +62,8 @@ function Server({ unit, machine }: ServerProps) {
   const { name, power } = machine;
   const state = stateOf(machine, unit);
   // A figure of one mechanism draws the timers that it is about.
-  const wait = scene.focus && scene.focus !== 'beliefs' ? undefined : waitOn(view, machine);
+  const wait =
+    scene.focus && scene.focus !== 'beliefs' ? undefined : withSbdTimers(view, waitOn(view, machine), scene.isDetailed);
   const { chips, omitted } = shownChips(view, scene, name, selectedResource);
 
   const isServing = scene.clients.some(({ targets, isServed }) => isServed && targets.includes(name));

@@ -9,6 +9,7 @@ import { fenceText } from '../fence-text';
 import type { Unit } from '../layout/arrangement';
 import { topologyMessages } from '../messages';
 import { serviceMessages } from '../services/messages';
+import { RouterStates } from '../services/ServerRoles';
 import { serverText } from '../services/service-text';
 import { DETAIL } from './detail';
 
@@ -81,6 +82,7 @@ export function Nameplate({ unit, machine }: ServerProps) {
         <StateMark state={state} />
         <span className="card-name">{name}</span>
       </Control>
+      {scene.hasServices && <RouterStates machine={name} />}
       {isDc && scene.isDetailed && (
         <abbr className="card-dc" title={t.topology.dc} data-detail={DETAIL.resourceState}>
           DC

@@ -14,11 +14,13 @@ const ARROW_MIN = 10;
 export function ReplicaTags({ machine }: { machine: string }) {
   const { view, scene } = useDrawing();
   const groups = replicatedGroupsOf(view, useMessages(serviceMessages));
-  // Under Pacemaker, the resources tell the roles. They don't tell of a guest that runs behind its back.
+  // Under Pacemaker, the resources tell the roles. Routers and running guests have chips of their own.
   const isUntold = (key: string) =>
     scene.hasServices &&
-    (Object.keys(view.resources).length === 0 ||
-      view.roles.guests.some(({ name, isDuplicate, state }) => name === key && (isDuplicate || state !== 'running')));
+    !view.roles.routers.some(({ address }) => address === key) &&
+    (view.roles.guests.some(({ name }) => name === key)
+      ? view.roles.guests.some((guest) => guest.name === key && guest.machine === machine && guest.state !== 'running')
+      : Object.keys(view.resources).length === 0);
 
   return groups.flatMap(({ key, name, tone, members }) =>
     members

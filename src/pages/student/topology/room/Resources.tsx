@@ -6,6 +6,7 @@ import { Steps } from '../mechanism/Steps';
 import { topologyMessages } from '../messages';
 import { ResourceChip } from '../ResourceChip';
 import { movesOf } from '../scene/services';
+import { ServerChips } from '../services/ServerRoles';
 import { DETAIL } from './detail';
 import { roomMessages } from './messages';
 import { Tag } from './Tag';
@@ -13,13 +14,8 @@ import { Tag } from './Tag';
 const DEPARTED_MAX = 2;
 
 /** What runs on a machine, what is about to, and what has left it. */
-export function Resources({
-  machine: { name, site, cluster },
-  chips,
-}: {
-  machine: MachineView;
-  chips: readonly Chip[];
-}) {
+export function Resources({ machine, chips }: { machine: MachineView; chips: readonly Chip[] }) {
+  const { name, site, cluster } = machine;
   const t = useMessages(topologyMessages).resource;
   const { stillHas, stillRuns } = useMessages(roomMessages);
   const { view, scene } = useDrawing();
@@ -35,8 +31,11 @@ export function Resources({
   const addresses = view.clients.filter(
     ({ address, holders }) => holders.includes(name) && !hasChip(address) && (!cluster || holders.length > 1),
   );
+  const guests = scene.isDetailed
+    ? []
+    : view.roles.guests.flatMap((guest) => (guest.machine === name ? guest.name : []));
   const unlisted = view.health.violations.flatMap(({ kind, what, machines }) =>
-    kind === 'active-twice' && machines.includes(name) && !here.includes(what) ? what : [],
+    kind === 'active-twice' && machines.includes(name) && ![...here, ...guests].includes(what) ? what : [],
   );
   const departed =
     addresses.length + unlisted.length > 0
@@ -64,6 +63,7 @@ export function Resources({
           {site ? stillHas(address) : address}
         </Tag>
       ))}
+      <ServerChips machine={machine} chips={chips} />
       {scene.isDetailed && <Steps steps={steps} />}
       {departed.map(({ service, to }) => (
         <p key={service} className="vacancy" data-detail={DETAIL.step} title={t.moved(service, to)}>

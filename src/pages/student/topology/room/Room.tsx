@@ -1,5 +1,6 @@
 import { useDrawing } from '../drawing';
 import { Shots } from '../mechanism/Shots';
+import { ServerLines } from '../services/ServerRoles';
 import { Cabling } from './Cabling';
 import { Clients } from './Clients';
 import { Controllers } from './Controllers';
@@ -37,6 +38,7 @@ export function Room() {
       {layout.base && <Controllers box={layout.base} />}
       <Shelf />
       <ReplicationArrows />
+      <ServerLines />
       {scene.hasServices && !scene.focus && <Moves />}
       {scene.focus !== 'race' && scene.focus !== 'orders' && <Shots />}
       {scene.hasServices && !scene.focus && <Floor box={layout.floor} />}

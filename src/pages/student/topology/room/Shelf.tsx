@@ -9,6 +9,7 @@ import { Wire, Wires } from '../mechanism/Wire';
 import { orderMessages } from '../orders/messages';
 import { batchesOn } from '../orders/placement';
 import { rowsOf } from '../orders/rows';
+import { sbdDiskOf } from '../sbd/fencing';
 import { compareCopies, isMirrorBroken } from '../scene/stores';
 import { roomMessages } from './messages';
 import { Store } from './Store';
@@ -94,7 +95,7 @@ function BrokenMirror({ left, right }: { left: PlacedStore; right: PlacedStore }
 
 /** A coloured line from each machine that writes to a disk, and a grey one from the machine that only has it. */
 export function StoreLines() {
-  const { scene, layout } = useDrawing();
+  const { view, scene, layout } = useDrawing();
 
   const lineTo = ({ key, kind, box, writers, disk }: PlacedStore, machine: string) => {
     const unit = unitOf(layout, machine);
@@ -120,6 +121,9 @@ export function StoreLines() {
   return (
     <Wires>
       {layout.stores.flatMap((store) => {
+        // SBD draws the nodes' wires itself.
+        if (sbdDiskOf(view, store.disk?.id)) return lineTo(store, store.machine);
+
         const hindered =
           store.disk?.users.flatMap(({ machine, access }) => (HINDERED.includes(access) ? machine : [])) ?? [];
         return [...new Set([store.machine, ...hindered, ...store.writers])].map((machine) => lineTo(store, machine));

@@ -7,6 +7,7 @@ import { unitOf } from '../layout/layout';
 import { orderMessages } from '../orders/messages';
 import { OrderTiles } from '../orders/OrderTiles';
 import type { Batch } from '../orders/rows';
+import { sbdDiskOf } from '../sbd/fencing';
 import { compareCopies, isInDanger } from '../scene/stores';
 import { Disk } from './Disks';
 import { Fitted } from './Fitted';
@@ -39,7 +40,10 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
   const isNamed = kind === 'copy' && !(layout.isRow && above && centreOf(above) === centreOf(box));
   const inside = { left: INSET, top: 2 * LID + 2, width: box.width - 2 * INSET, height: box.height - 3 * LID - 4 };
   const lines = Number(isNamed || disk !== undefined);
-  const name = store.inside?.name ?? { ...inside, height: orders || !disk ? lines * NAME_HEIGHT : inside.height };
+  // The slots of an SBD disk leave only the lid for its name.
+  const lid = sbdDiskOf(view, disk?.id) && { ...inside, top: 0, height: NAME_HEIGHT };
+  const name = store.inside?.name ??
+    lid ?? { ...inside, height: orders || !disk ? lines * NAME_HEIGHT : inside.height };
   const contents = store.inside?.orders ?? {
     ...inside,
     top: name.top + name.height,
@@ -79,7 +83,7 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
   );
 }
 
-function Drum({ size: { width, height }, isCracked }: { size: Size; isCracked: boolean }) {
+export function Drum({ size: { width, height }, isCracked }: { size: Size; isCracked: boolean }) {
   const radius = width / 2;
   const step = height / 7;
   return (

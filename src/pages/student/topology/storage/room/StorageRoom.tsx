@@ -11,6 +11,7 @@ import { Plug } from '../../room/Ports';
 import { Shelf, StoreLines } from '../../room/Shelf';
 import { Sites } from '../../room/Sites';
 import { isInDanger } from '../../scene/stores';
+import { ServerLines } from '../../services/ServerRoles';
 import { boxAround, type Pieces } from '../layout/parts';
 import { Lines, Marks } from './Lines';
 import { Parts } from './Parts';
@@ -65,6 +66,7 @@ export function StorageRoom({ pieces }: { pieces: Pieces }) {
           )
         );
       })}
+      <ServerLines parts={pieces.parts} />
       {scene.hasServices && <Moves />}
       {hasShots && <Shots />}
       {layout.floor.height > 0 && <Floor box={layout.floor} />}
