@@ -62,7 +62,7 @@ const isPair = (twoNode: boolean, voters: number) => twoNode && voters <= 2;
 /**
  * The node whose side wins a tie. Of a list, votequorum(5) takes the first that is on either side of the split.
  */
-function decidingNode({ options, members, previous, ends }: QuorumInputs): number | undefined {
+export function decidingNode({ options, members, previous, ends }: QuorumInputs): number | undefined {
   const choice = options.autoTieBreakerNode;
   if (typeof choice === 'string') return ends?.[choice];
   const bothSides = new Set([...previous, ...members]);

@@ -8,6 +8,8 @@ export const FOCUSES = [
   'watchdog',
   'scores',
   'members',
+  'sites',
+  'ticket',
   'orders',
 ] as const;
 

@@ -1,4 +1,5 @@
 import { clusterOn } from '../corosync/identity';
+import { configuredVotes } from '../corosync/quorum-options';
 import { entryOf } from '../kernel/records';
 import { hasController, hasJoined } from '../pacemaker/cib/node-state';
 import { isTrue } from '../pacemaker/scheduler/values/interval';
@@ -12,7 +13,8 @@ import type { ClusterView, MachineState } from './cluster-view';
 export function clusterViewOf(world: World, machine: Machine): ClusterView | null {
   const { corosync } = machine;
   if (!corosync) return null;
-  const { totem, quorum } = corosync;
+  const { totem, quorum, settings } = corosync;
+  const droppedVotes = configuredVotes(settings.quorum, settings.nodes) - quorum.expectedVotes;
   const site = clusterOn(machine.name, corosync);
   return {
     nodeId: corosync.nodeId,
@@ -25,6 +27,7 @@ export function clusterViewOf(world: World, machine: Machine): ClusterView | nul
     expectedVotes: quorum.expectedVotes,
     quorum: quorum.needed,
     ...(quorum.device && { deviceVotes: quorum.device.alive && quorum.device.votesCast ? quorum.device.votes : 0 }),
+    ...(settings.quorum.lastManStanding && droppedVotes > 0 && { droppedVotes }),
     ...(quorum.waiting && !quorum.quorate && { waitsForAll: true }),
     dc: machine.pacemaker?.controller.dc ?? null,
     pacemaker: machine.pacemaker !== null,

@@ -9,6 +9,7 @@ import type { Element } from '../world/xml';
 import type { MachineView } from './cluster-view';
 import { machineNamed } from './fence-view';
 import type { FocusView, ScoreView } from './focus-view';
+import { lossPoliciesOf } from './loss-policies';
 import { leadingCibs } from './resources';
 
 const totalOf = (terms: readonly ScoreTerm[]) =>
@@ -58,6 +59,9 @@ export function focusViewOf(world: World, machines: Readonly<Record<string, Mach
   switch (focus) {
     case 'scores':
       return { scores: scoresOf(world, machines) };
+    case 'majority':
+    case 'ticket':
+      return lossPoliciesOf(world, machines);
     case 'token':
       return { timeouts: timeoutsOf(world), pauses: pausesOf(world) };
     default:

@@ -1,6 +1,7 @@
 import type { FencingAction } from '../world/fencing';
 import type { Millis } from '../world/time';
 import type { FocusView } from './focus-view';
+import type { VotingView } from './voting-view';
 
 /** A running timer. It has no remaining time, so that the view stays the same while the clock advances. */
 export interface Timer {
@@ -103,6 +104,8 @@ export interface MechanismView {
   readonly shots: readonly ShotView[];
   readonly steps: readonly StepView[];
   readonly unnoticed: readonly UnnoticedView[];
+  /** Absent if the attempt withholds faults. */
+  readonly voting?: VotingView;
   /** Only in the frames of a figure about one mechanism. */
   readonly focus?: FocusView;
 }

@@ -5,6 +5,7 @@ import { ringsOf } from './rings';
 import { shotsOf } from './shots';
 import { stepsOf } from './steps';
 import { unnoticedOf } from './unnoticed';
+import { votingOf } from './voting';
 import { waitsOf } from './waits';
 
 /** Reads the cluster's moving parts from the daemons' state and the event queue. */
@@ -16,6 +17,7 @@ export function mechanismOf(world: World, machines: Readonly<Record<string, Mach
     rings: ringsOf(world, machines),
     waits: [...waits, ...waitsOf(world, unnoticed)],
     shots,
+    voting: votingOf(world, machines),
     steps: Object.values(world.machines).flatMap(({ pacemaker }) =>
       pacemaker?.controller.transition ? stepsOf(world, pacemaker.controller.transition) : [],
     ),

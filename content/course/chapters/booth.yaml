@@ -100,7 +100,7 @@ explainers:
       - {value: stop, label: stop}
       - {value: freeze, label: freeze}
       - {value: fence, label: fence}
-    draws: [fencing]
+    draws: [ticket]
     prepare: |
       node1# crm_ticket --ticket webticket --grant --force
       node1# pcs constraint ticket add webticket web loss-policy={{knob}}
@@ -138,7 +138,7 @@ explainers:
       - {value: node1 node2, label: siteA}
       - {value: node3 node4, label: siteB}
       - {value: arbitrator, label: {ko: 중재자, en: Arbitrator}}
-    draws: [networks]
+    draws: [sites]
     play: |
       split# {{knob}}
       wait# 160

@@ -90,6 +90,7 @@ explainers:
       - {value: host# virsh destroy node1, label: {ko: 노드 장애, en: Node fails}}
       - {value: host# virsh destroy node1; virsh destroy node2, label: {ko: 사이트 장애, en: Site fails}}
       - {value: node3# pcs resource enable web, label: {ko: 수동 활성화, en: Manual start}}
+    draws: [sites]
     play: |
       {{knob}}
       wait# 40

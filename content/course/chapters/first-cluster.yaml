@@ -117,7 +117,7 @@ explainers:
       - {value: node1, label: {ko: 한 대, en: one}}
       - {value: node2 node3, label: {ko: 두 대, en: two}}
       - {value: --all, label: {ko: 모두, en: all}}
-    draws: [votes]
+    draws: [majority]
     prepare: |
       node1# pcs cluster setup trio node1 node2 node3
     play: |

@@ -93,7 +93,7 @@ explainers:
       - {value: pcs node standby node4, label: {ko: 스탠바이, en: Standby}}
       - {value: pcs cluster stop node4, label: {ko: 중지, en: Stopped}}
       - {value: pcs cluster node remove node4, label: {ko: 제거, en: Removed}}
-    draws: [votes]
+    draws: [majority]
     play: |
       node1# {{knob}}
       host# virsh destroy node3

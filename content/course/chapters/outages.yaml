@@ -111,7 +111,7 @@ explainers:
       - {value: pcs node standby, label: {ko: 스탠바이, en: Standby}}
       - {value: systemctl stop pacemaker, label: {ko: Pacemaker 중지, en: Pacemaker stopped}}
       - {value: pcs cluster stop, label: {ko: 클러스터 중지, en: Cluster stopped}}
-    draws: [votes]
+    draws: [majority]
     play: |
       node3# {{knob}}
       host# virsh shutdown node2

@@ -109,7 +109,7 @@ explainers:
       - {value: stop, label: stop}
       - {value: freeze, label: freeze}
       - {value: ignore, label: ignore}
-    draws: [votes]
+    draws: [majority]
     prepare: |
       node1# pcs property set stonith-enabled=false
       node1# pcs property set no-quorum-policy={{knob}}

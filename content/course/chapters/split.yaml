@@ -82,20 +82,20 @@ explainers:
     title: {ko: 2 대 2, en: Two against two}
     after: auth
     story:
-      ko: 네 노드를 반으로 나누어 두 옵션을 비교해 보십시오. node2와 node3이 node1, node4와 끊깁니다. 투표만 보기 위해 Corosync만 실행합니다.
-      en: "Compare them in an even split of four nodes: node2 and node3 are cut off from node1 and node4. Only Corosync runs, since this is about votes alone."
+      ko: 네 노드를 반으로 나누어 두 옵션을 비교해 보십시오. node3과 node4가 node1, node2와 끊깁니다. 투표만 보기 위해 Corosync만 실행합니다.
+      en: "Compare them in an even split of four nodes: node3 and node4 are cut off from node1 and node2. Only Corosync runs, since this is about votes alone."
     knob: {ko: 옵션, en: Option}
     stops:
       - {value: auto_tie_breaker=0, label: {ko: 없음, en: None}}
       - {value: auto_tie_breaker=1, label: auto_tie_breaker}
       - {value: last_man_standing=1, label: last_man_standing}
-    draws: [votes]
+    draws: [majority]
     prepare: |
       node1# pcs cluster setup quartet node1 node2 node3 node4
       node1# pcs quorum update {{knob}}
       node1-4# systemctl start corosync
     play: |
-      split# node2 node3
+      split# node3 node4
       wait# 30
     question:
       ko: 어느 노드에 쿼럼이 있습니까?
@@ -108,7 +108,7 @@ explainers:
           ko: 어느 쪽도 과반수가 아닙니다.
           en: Neither half has a majority.
       - value: auto_tie_breaker=1
-        gives: node1 node4
+        gives: node1 node2
         because:
           ko: node1의 ID가 가장 낮으므로 그쪽이 쿼럼을 유지합니다.
           en: node1 has the lowest ID, so its half keeps quorum.
@@ -128,10 +128,12 @@ explainers:
     stops:
       - {value: "1", label: {ko: "1초", en: "1 s"}}
       - {value: "5", label: {ko: "5초", en: "5 s"}}
+      - {value: "9", label: {ko: "9초", en: "9 s"}}
+      - {value: "11", label: {ko: "11초", en: "11 s"}}
       - {value: "15", label: {ko: "15초", en: "15 s"}}
       - {value: "30", label: {ko: "30초", en: "30 s"}}
       - {value: "60", label: {ko: "60초", en: "60 s"}}
-    draws: [votes]
+    draws: [majority]
     prepare: |
       node1# pcs cluster setup quartet node1 node2 node3 node4 quorum last_man_standing=1 wait_for_all=1
       node1-4# systemctl start corosync

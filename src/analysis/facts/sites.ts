@@ -25,10 +25,14 @@ export interface SiteFacts {
   readonly role: string;
 }
 
+const textOf = (machine: Machine, path: string) => (exists(machine, path) && readFileIfThere(machine, path)) || '';
+
+export const siteRoleOf = (machine: Machine): SiteFacts['role'] =>
+  /"role": "(\w+)"/.exec(textOf(machine, '/var/lib/pcsd/disaster-recovery'))?.[1] ?? '';
+
 export function siteFacts(machine: Machine): SiteFacts {
-  const text = (path: string) => (exists(machine, path) && readFileIfThere(machine, path)) || '';
-  const boothConf = text('/etc/booth/booth.conf');
-  const key = text('/etc/booth/booth.key');
+  const boothConf = textOf(machine, '/etc/booth/booth.conf');
+  const key = textOf(machine, '/etc/booth/booth.key');
   const [daemon] = machine.booth ?? [];
   const tickets = [...boothConf.matchAll(/^\s*ticket\s*=\s*"?([a-z\d-]+)/gim)].map(([, name]) => name);
   const cib = liveCib(machine);
@@ -50,6 +54,6 @@ export function siteFacts(machine: Machine): SiteFacts {
     needs: Object.fromEntries(
       constraints.flatMap(({ attributes: { rsc, ticket } }) => (rsc && ticket ? [[rsc, ticket]] : [])),
     ),
-    role: /"role": "(\w+)"/.exec(text('/var/lib/pcsd/disaster-recovery'))?.[1] ?? '',
+    role: siteRoleOf(machine),
   };
 }

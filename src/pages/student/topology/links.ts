@@ -14,6 +14,8 @@ export interface Link {
   readonly state: 'up' | 'cut' | 'poor' | 'idle';
   /** The requests that would restore the link. */
   readonly repairs: readonly Fault[];
+  /** Between two sites: the links between their machines. `from` and `to` are then the sites' names. */
+  readonly parts?: readonly Link[];
 }
 
 /** The engine leaves network faults out of the view under these locks, so no link may be called intact. */
@@ -77,6 +79,10 @@ export function linkBetween(view: PublicView, a: MachineView, b: MachineView, on
     ),
   };
 }
+
+/** Whether the cable at either end of a link is pulled. */
+export const isPulled = ({ network }: Link, a: MachineView, b: MachineView): boolean =>
+  [...a.nics, ...b.nics].some((nic) => nic.network === network && !nic.plugged);
 
 /** Those of `others` that a machine is cut off from. */
 export const cutOffFrom = (view: PublicView, machine: MachineView, others: readonly MachineView[]): string[] =>

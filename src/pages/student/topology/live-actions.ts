@@ -13,9 +13,16 @@ export function liveActions(onCut: (cut: Cut | null) => void) {
     explainQuorum: () => sessionActions.select({ kind: 'quorum' }),
     openTerminal: act.showTerminal,
     setCustomers: act.customers,
-    async toggleLink({ network, from, to, repairs }, oneWay) {
+    async toggleLink({ network, from, to, repairs, parts }, oneWay) {
       const link = { kind: 'link', ...(network !== undefined && { network }), from, to, oneWay } as const;
       for (const repair of repairs) await act.fault(repair);
+      if (parts) {
+        // The note's undo would take back only one of these cuts. A second click repairs them all.
+        for (const part of repairs.length === 0 ? parts : [])
+          await act.fault({ ...link, from: part.from, to: part.to, cut: true });
+        return onCut(null);
+      }
+
       const isCut = repairs.length === 0 && (await act.fault({ ...link, cut: true })) === 'done';
       onCut(isCut ? link : null);
     },

@@ -3,7 +3,9 @@ import { Beliefs } from './Beliefs';
 import { MemberStack } from './MemberStack';
 import { Race } from './Race';
 import { ScoreBars } from './ScoreBars';
+import { StoppedServices } from './StoppedServices';
 import { Tallies } from './Tallies';
+import { TicketRule } from './TicketRule';
 import { TokenRing } from './TokenRing';
 import { Watchdogs } from './Watchdogs';
 import { WitnessVote } from './WitnessVote';
@@ -19,7 +21,19 @@ export function Mechanism() {
     case 'token':
       return <TokenRing />;
     case 'majority':
-      return <Tallies place="above" />;
+      return (
+        <>
+          <Tallies place="above" />
+          <StoppedServices />
+        </>
+      );
+    case 'ticket':
+      return (
+        <>
+          <TicketRule />
+          <StoppedServices />
+        </>
+      );
     case 'race':
       return <Race />;
     case 'witness':

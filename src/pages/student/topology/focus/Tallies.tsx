@@ -1,37 +1,62 @@
+import type { CSSProperties } from 'react';
+import type { Timer } from '../../../../views/mechanism-view';
 import { useMessages } from '../../../messages';
-import { useDrawing } from '../drawing';
-import { bottomOf, spanning } from '../layout/geometry';
-import { islandsOf } from '../layout/islands';
+import type { Partition } from '../../../shared/state/cluster';
+import { classes, useDrawing } from '../drawing';
+import { roundedPath } from '../layout/geometry';
+import { useSecondsLeft } from '../mechanism/Expiry';
 import { Votes } from '../mechanism/Votes';
+import type { VoteSlot } from '../mechanism/vote-slots';
+import { Wires } from '../mechanism/Wire';
 import { topologyMessages } from '../messages';
 import { lookOf } from '../room/Islands';
+import { votingMessages } from '../voting/messages';
+import { PolicyTag } from './PolicyTag';
+import { type TallyPlace, talliesOf } from './tally-layout';
+import './tallies.css';
 
-const HEIGHT = 48;
-const CLEARANCE = 12;
-
-/** Each partition's votes, large, with its verdict. */
-export function Tallies({ place }: { place: 'above' | 'below' }) {
+/** Each partition's votes, large, with its verdict and a line from each node to its vote. */
+export function Tallies({ place }: { place: TallyPlace }) {
   const t = useMessages(topologyMessages).topology;
   const { view, scene, layout } = useDrawing();
-  const islands = islandsOf(layout.units).filter(({ isContinued }) => !isContinued);
+  const tallies = talliesOf(view, layout, place);
+  const policy = scene.hasServices ? view.mechanism.focus?.quorumPolicy : undefined;
 
-  return islands.map(({ partition, first, last }) => {
-    const island = spanning(first.box, last.box);
-    const top = place === 'above' ? island.top - CLEARANCE - HEIGHT : bottomOf(island) + CLEARANCE;
-    const { belief } = partition;
+  return tallies.map(({ key, partition, slots, box, voteSize, lines }) => {
+    const { quorate, votes, expectedVotes } = partition.belief;
+    const look = lookOf(view, partition);
+    const side = tallies.length > 1 ? scene.sides.get(key) : undefined;
     return (
-      <div
-        key={first.key}
-        className={`hull-label tally ${lookOf(view, partition)}`}
-        data-side={islands.length > 1 ? scene.sides.get(first.key) : undefined}
-        style={{ ...island, top, height: HEIGHT }}
-      >
-        <Votes belief={belief} />
-        <b>
-          {belief.quorate ? t.quorate : t.inquorate}
-          <span className="spoken"> · {t.votes(belief.votes, belief.expectedVotes)}</span>
-        </b>
+      <div key={key} className={`hull-label vote-count ${look}`} data-side={side}>
+        <Wires>
+          {lines.map(({ node, route, isCast }) => (
+            <path key={node} className={classes('vote-line', !isCast && 'is-missing')} d={roundedPath(route)} />
+          ))}
+        </Wires>
+        <div className="tally" data-place={place} style={{ ...box, '--vote': `${voteSize}px` } as CSSProperties}>
+          <b>
+            {quorate ? t.quorate : t.inquorate}
+            <span className="spoken"> · {t.votes(votes, expectedVotes)}</span>
+          </b>
+          {policy && !quorate && <PolicyTag policy={policy} isActing />}
+          <Rule partition={partition} slots={slots} />
+          <Votes partition={partition} />
+        </div>
       </div>
     );
   });
+}
+
+/** What decides the verdict, in a few words. */
+function Rule({ partition: { belief }, slots }: { partition: Partition; slots: readonly VoteSlot[] }) {
+  const t = useMessages(votingMessages);
+  const { kind, timer } = slots.find((slot) => slot.timer) ?? {};
+  if (timer) return <TimeLeft timer={timer} text={kind === 'device' ? t.voteExpires : t.recount} />;
+  if (slots.some((slot) => slot.kind === 'tie')) return <small>{t.wonTie}</small>;
+
+  return <small>{belief.waitsForAll && belief.votes >= belief.quorum ? t.waitsForAll : t.needs(belief.quorum)}</small>;
+}
+
+function TimeLeft({ timer, text }: { timer: Timer; text: (seconds: number) => string }) {
+  return <small role="timer">{text(useSecondsLeft(timer))}</small>;
 }

@@ -44,6 +44,8 @@ export interface Arrangement extends Size {
   readonly rails: readonly Rail[];
   readonly clients: readonly PlacedClient[];
   readonly stores: readonly PlacedStore[];
+  /** In a site map, the ground of each cluster. */
+  readonly grounds?: ReadonlyMap<string, Box>;
   /** For what the fence devices ask. */
   readonly base?: Box;
   /** For what belongs to no machine. */

@@ -20,13 +20,18 @@ const STUB = 30;
 const ROOM: Record<RowFocus, readonly [above: Range, below: number]> = {
   beliefs: [[92, 108], 8],
   token: [[92, 104], 56],
-  majority: [[64, 76], 96],
+  majority: [[100, 112], 96],
   race: [[92, 130], 16],
-  witness: [[104, 140], 62],
+  witness: [[104, 130], 96],
+  sites: [[44, 70], 8],
+  ticket: [[110, 130], 44],
   watchdog: [[38, 44], 134],
   scores: [[120, 190], 8],
   members: [[140, 160], 8],
 };
+
+/** The votes with no-quorum-policy above them, and the stopped services below the network. */
+const ROOM_FOR_POLICY: readonly [above: Range, below: number] = [[124, 130], 72];
 
 export function arrangeFocus(scene: Scene, focus: RowFocus, { width, height }: Size): Arrangement {
   const nodes = equipmentIn(scene.sections).filter(({ kind }) => kind !== 'witness');
@@ -39,7 +44,7 @@ export function arrangeFocus(scene: Scene, focus: RowFocus, { width, height }: S
   const pitch = card.width + across(gapRange);
   const start = Math.round((width - card.width - (nodes.length - 1) * pitch) / 2);
 
-  const [above, below] = ROOM[focus];
+  const [above, below] = focus === 'majority' && scene.hasServices ? ROOM_FOR_POLICY : ROOM[focus];
   const top = fitRanges([above], height - card.height - below)(above);
   const edge = top + card.height;
 

@@ -9,6 +9,7 @@ import { arrangeColumn } from './column';
 import { arrangeFocus } from './focus';
 import { clamp, type Size } from './geometry';
 import { arrangeRow, rowWidth } from './row';
+import { arrangeSiteMap } from './site-map';
 
 export interface Layout extends Arrangement {
   /** At least 1: a large box enlarges the drawing, and a small one gets less detail. */
@@ -24,6 +25,7 @@ const ROW_FROM = 480;
 /** The sizes from which the drawing is enlarged. They ignore the cluster's state, so that no fault changes the scale. */
 const FAIR = { columnWidth: 390, rest: 150, unit: 100, rowHeight: 300, shelf: 160, details: 130 } as const;
 const FOCUS: Size = { width: 600, height: 250 };
+const SITE_MAP: Size = { width: 420, height: 400 };
 const FLOOR = { line: 24, linesMax: 3 } as const;
 
 /** One line is kept for stopped resources even while all run, so that nothing moves when one stops. */
@@ -48,18 +50,23 @@ function placed(arrangement: Arrangement, room: Size, scale: number): Layout {
   return {
     ...arrangement,
     scale,
-    margin: arrangement.isRow ? Math.max(0, Math.floor(spare / 2)) : 0,
+    margin: arrangement.isRow || arrangement.grounds ? Math.max(0, Math.floor(spare / 2)) : 0,
     fits: spare >= 0,
   };
 }
 
+const scaleFor = (size: Size, fair: Size): number =>
+  clamp(Math.floor(10 * Math.min(size.width / fair.width, size.height / fair.height)) / 10, 1, SCALE_MAX);
+
 export function layOut(view: PublicView, scene: Scene, size: Size): Layout {
+  if (scene.siteMap) {
+    const scale = scaleFor(size, SITE_MAP);
+    const room = roomIn(size, scale);
+    return placed(arrangeSiteMap(scene, scene.siteMap, room, contentsOf(view, scene)), room, scale);
+  }
+
   if (scene.focus && scene.focus !== 'orders') {
-    const scale = clamp(
-      Math.floor(10 * Math.min(size.width / FOCUS.width, size.height / FOCUS.height)) / 10,
-      1,
-      SCALE_MAX,
-    );
+    const scale = scaleFor(size, FOCUS);
     const room = roomIn(size, scale);
     return placed(arrangeFocus(scene, scene.focus, room), room, scale);
   }

@@ -1,10 +1,11 @@
 import type { PublicView } from '../../../../engine/view';
-import { type Link, linkBetween, ringsOf } from '../links';
+import { isPulled, type Link, linkBetween, ringsOf } from '../links';
 import type { Scene } from '../scene/scene';
 import type { Unit } from './arrangement';
 import { lengthOf, type Point } from './geometry';
 import type { Layout } from './layout';
 import { arcRoute, gapRoute } from './routes';
+import { siteArcsOf } from './site-arcs';
 
 /** In the details, up to this many nodes have all their links drawn. Beyond it, neighbours only. */
 export const FULL_MESH_MAX = 4;
@@ -61,21 +62,18 @@ function arcsBetween(
     const isSilent = link.state === 'up' && first.site && !(a.cluster && b.cluster);
     const share = layout.isRow || isNamed ? (at + 0.5) / networks.length : shareBesideVotes(scene);
     const route =
-      isPair || scene.isDetailed || scene.hasStacks
+      isPair || scene.isDetailed || scene.hasStacks || scene.siteMap
         ? routeOf(layout, first, second, share)
         : arcRoute(layout, first, second, CUT_REACH);
-    // A figure of one mechanism draws no cables, so its link shows that one is pulled.
-    const isPulled = scene.focus && [...a.nics, ...b.nics].some((nic) => nic.network === link.network && !nic.plugged);
+    // Where no cables are drawn, the link shows that one is pulled.
+    const isCut = (scene.focus || scene.siteMap) && isPulled(link, a, b);
     const state = isSilent ? 'idle' : link.state;
-    return { ...link, state: isPulled ? 'cut' : state, route, isNamed };
+    return { ...link, state: isCut ? 'cut' : state, route, isNamed };
   });
 }
 
-/** The links that are drawn: that of a pair, the cuts that no broken cable shows, and in the details corosync's mesh. */
-export function linkArcsOf(view: PublicView, scene: Scene, layout: Layout): LinkArc[] {
-  if (!scene.hasLinks) return [];
-
-  const cuts = hasTooManyCuts(scene) ? new Set() : cutPairsOf(scene);
+/** The link of a pair, the given cuts, and in the details or within a site corosync's mesh. */
+function machineArcsOf(view: PublicView, scene: Scene, layout: Layout, cuts: ReadonlySet<string>): LinkArc[] {
   return layout.units.flatMap((first, at) => {
     const peers = peersOf(layout, scene, first);
     return layout.units.slice(at + 1).flatMap((second, between) => {
@@ -83,7 +81,31 @@ export function linkArcsOf(view: PublicView, scene: Scene, layout: Layout): Link
       const isPair = arePeers && peers.length === 2;
       const isInMesh = arePeers && scene.isDetailed && (peers.length <= FULL_MESH_MAX || between === 0);
       const isDrawn = isPair || isInMesh || cuts.has(String([first.key, second.key]));
-      return isDrawn ? arcsBetween(view, scene, layout, first, second, isPair) : [];
+      if (isDrawn) return arcsBetween(view, scene, layout, first, second, isPair);
+
+      const inSite = arePeers && scene.siteMap ? arcsBetween(view, scene, layout, first, second, false) : [];
+      return inSite.filter(({ state }) => between === 0 || state === 'cut');
     });
   });
+}
+
+/** The links that are drawn. A cut is among them unless a broken cable shows it, and one between sites is one gap. */
+export function linkArcsOf(view: PublicView, scene: Scene, layout: Layout): LinkArc[] {
+  if (!scene.hasLinks) return [];
+
+  const cuts = cutPairsOf(scene);
+  const pairsOf = ({ parts = [] }: Link) => parts.map(({ from, to }) => String([from, to]));
+  // Without booth, sites say nothing to each other.
+  const isInUse = scene.siteMap && view.mechanism.voting?.booth;
+  const siteArcs = (scene.hasTitles ? siteArcsOf(view, scene, layout) : []).filter((arc) =>
+    scene.siteMap
+      ? isInUse || arc.state === 'cut' || arc.state === 'poor'
+      : arc.state === 'cut' && pairsOf(arc).some((pair) => cuts.has(pair)),
+  );
+  for (const pair of siteArcs.flatMap(pairsOf)) cuts.delete(pair);
+
+  return [
+    ...machineArcsOf(view, scene, layout, cuts.size > CUTS_MAX ? new Set() : cuts),
+    ...siteArcs.map((arc) => ({ ...arc, isNamed: false })),
+  ];
 }

@@ -4,6 +4,7 @@ import { PERSON, type PlacedClient, type Unit } from './arrangement';
 import { cableRoute } from './cable-routes';
 import { type Box, bottomOf, centreOf, clamp, curve, middleOf, type Point, rightOf } from './geometry';
 import type { Layout } from './layout';
+import { siteArcRoute, siteClientRoute } from './site-routes';
 
 /** How far a column's outermost lines are from the drawing's edges. */
 const LANE = 9;
@@ -25,6 +26,7 @@ const bracket = (from: Point, x: number, to: Point): Point[] => [from, [x, from[
 /** From a client to a machine, or a short way towards none. */
 export function clientRoute(layout: Layout, scene: Scene, client: PlacedClient, unit: Unit | undefined): Point[] {
   const { box } = client;
+  if (layout.grounds) return siteClientRoute(layout, box, unit);
   if (layout.isRow) {
     const from: Point = [centreOf(box), bottomOf(box) + CLEARANCE];
     const machinesTop = layout.units[0]?.box.top ?? Number.POSITIVE_INFINITY;
@@ -76,12 +78,10 @@ export function diskRoute(layout: Layout, unit: Unit, disk: Box, isLeft: boolean
 }
 
 /** A bow from one machine to another: along a row, or left of a column. `reach` is a share of the room there. */
-export function arcRoute(
-  { isRow, clients, rails, stores, floor }: Layout,
-  { box: from }: Unit,
-  { box: to }: Unit,
-  reach: number,
-): Point[] {
+export function arcRoute(layout: Layout, { box: from }: Unit, { box: to }: Unit, reach: number): Point[] {
+  const { isRow, clients, rails, stores, floor } = layout;
+  if (layout.grounds) return siteArcRoute(layout, from, to, reach);
+
   if (isRow) {
     const inward = Math.sign(to.left - from.left) * from.width * (0.45 - 0.3 * reach);
     const start = centreOf(from) + inward;
@@ -106,7 +106,7 @@ export function arcRoute(
 export function gapRoute({ isRow }: Layout, { box: first }: Unit, { box: second }: Unit, share: number): Point[] {
   const x = first.left + share * first.width;
   const y = first.top + share * first.height;
-  return isRow
+  return isRow || first.top === second.top
     ? [
         [rightOf(first), y],
         [second.left, y],

@@ -20,7 +20,8 @@ const DIAL_MAX_MS = 99_000;
 
 /** What a machine waits for. A timer that many members of a partition run is drawn on the first of them only. */
 export function waitOn({ mechanism: { waits } }: PublicView, { name, cluster }: MachineView): WaitView | undefined {
-  const wait = waits.find(({ machine }) => machine === name);
+  // A lease runs down on its site's ticket.
+  const wait = waits.find(({ machine, kind }) => machine === name && kind !== 'lease');
   if (!wait || !SHARED.includes(wait.kind)) return wait;
 
   const alike =

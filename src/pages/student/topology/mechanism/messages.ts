@@ -7,6 +7,9 @@ const through = (device: string | null) => (device === null ? '' : ` through the
 
 const en = {
   lastCount: 'last count',
+  tieBreaker: 'tie-breaker',
+  breaksTies: (node: string) => `In an even split, the side with ${node} keeps quorum.`,
+  deviceVoteExpires: "The device's vote is about to expire.",
   needed: (votes: number, device: number) =>
     `Votes needed for quorum: ${votes}.${device > 0 ? ` The quorum device gives ${device}.` : ''}`,
   stillCounted: (nodes: string) => `Still counted by ${nodes}`,
@@ -123,6 +126,9 @@ const withDevice = (device: string | null) => (device === null ? '' : `${device}
 
 const ko: MechanismMessages = {
   lastCount: '이전 집계',
+  tieBreaker: '타이브레이커',
+  breaksTies: (node) => `반으로 나뉘면 ${node} 노드가 있는 쪽이 쿼럼을 유지합니다.`,
+  deviceVoteExpires: '장치의 표가 곧 만료됩니다.',
   needed: (votes, device) => `쿼럼에 ${votes}표가 필요합니다.${device > 0 ? ` 쿼럼 장치가 ${device}표를 줍니다.` : ''}`,
   stillCounted: (nodes) => `${nodes}에서는 아직 멤버로 인식`,
   stray: (by, target) => `잘못 펜싱됨: ${by}의 대상은 ${target}`,

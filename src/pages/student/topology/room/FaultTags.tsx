@@ -81,7 +81,7 @@ export function FaultTags({ unit, machine }: { unit: Unit; machine: MachineView 
           tone="bad"
           detail="fault"
           glyph="cross"
-          isEssential={faults.includes(text) && machine.power !== 'off'}
+          isEssential={(faults.includes(text) || scene.siteMap !== undefined) && machine.power !== 'off'}
         >
           {text}
         </Tag>

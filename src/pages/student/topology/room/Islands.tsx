@@ -114,7 +114,7 @@ function PartitionVotes({ partition, side, box }: LabelProps) {
           title={`${members.map(({ name }) => name).join(', ')}: ${count}`}
           onClick={actions.explainQuorum}
         >
-          <Votes belief={belief} />
+          <Votes partition={partition} />
           <span className={layout.isRow && !scene.isDetailed ? 'spoken' : undefined}>
             {verdict}
             <span className={scene.isDetailed ? undefined : 'spoken'}> · {count}</span>

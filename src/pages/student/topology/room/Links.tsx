@@ -37,6 +37,7 @@ export function Links() {
             className={classes(
               `link link-${state}`,
               state === 'up' && isRing && 'is-ring',
+              arc.parts && 'is-between-sites',
               !withHandle.includes(arc) && 'is-crowded',
             )}
             style={{ ...corner, ...(isNamed && cableStyle(drawing, network)) }}
@@ -47,7 +48,7 @@ export function Links() {
             <svg className="wires" viewBox={`${corner.left} ${corner.top} 1 1`} aria-hidden="true">
               <path
                 className="link-line"
-                d={state === 'cut' && !scene.isDetailed ? severedPath(route) : roundedPath(route)}
+                d={state === 'cut' && (arc.parts || !scene.isDetailed) ? severedPath(route) : roundedPath(route)}
               />
               <path className="link-target" d={roundedPath(route)} />
             </svg>

@@ -13,6 +13,7 @@ import { RailLabels } from './RailLabels';
 import { ReplicationArrows } from './Replication';
 import { Shelf, StoreLines } from './Shelf';
 import { Sites } from './Sites';
+import { TieBreakers } from './TieBreakers';
 import './machine-room.css';
 import './partitions.css';
 import './machines.css';
@@ -35,6 +36,7 @@ export function Room() {
       {layout.units.map((unit) => (
         <Machine key={unit.key} unit={unit} />
       ))}
+      {scene.hasVotes && <TieBreakers />}
       {layout.base && <Controllers box={layout.base} />}
       <Shelf />
       <ReplicationArrows />

@@ -5,11 +5,13 @@ import type { Equipment, Section } from './equipment';
 import { networksOf } from './networks';
 import { type Side, sidesOf } from './sides';
 
-const WITH_SERVICES: readonly Focus[] = ['beliefs', 'watchdog', 'scores'];
+const WITH_SERVICES: readonly Focus[] = ['ticket', 'beliefs', 'watchdog', 'scores'];
 const WITH_LINKS: readonly Focus[] = ['beliefs', 'race', 'witness', 'watchdog'];
 const WITH_VOTES: readonly Focus[] = ['majority', 'witness'];
 /** These are about two nodes that act against each other, so each has its colour from the start. */
 const WITH_RIVALS: readonly Focus[] = ['beliefs', 'race'];
+
+const hasService = ({ resources }: PublicView) => Object.values(resources).some(({ isFenceDevice }) => !isFenceDevice);
 
 function partsIn({ resources }: PublicView, { equipment }: Section, focus: Focus): Equipment[] {
   const parts = equipment.filter(({ kind, site }) => site || (kind === 'witness' && focus === 'witness'));
@@ -24,6 +26,8 @@ function partsIn({ resources }: PublicView, { equipment }: Section, focus: Focus
 export function changesForFocus(view: PublicView, whole: readonly Section[], focus: Focus) {
   // The customers' lines and their orders already tell who serves.
   if (focus === 'orders') return { focus, hasServices: false };
+
+  if (focus === 'sites') return { focus, clients: [], hasVotes: false };
 
   const sections = whole.flatMap((section) => {
     const equipment = partsIn(view, section, focus);
@@ -42,7 +46,8 @@ export function changesForFocus(view: PublicView, whole: readonly Section[], foc
     networks: new Map(networks.map((name) => [name, breaksOn(view, name, nodes)])),
     hasLinks: WITH_LINKS.includes(focus),
     hasCords: false,
-    hasServices: WITH_SERVICES.includes(focus),
+    hasTitles: false,
+    hasServices: WITH_SERVICES.includes(focus) || (focus === 'majority' && hasService(view)),
     hasVotes: WITH_VOTES.includes(focus),
   };
 }

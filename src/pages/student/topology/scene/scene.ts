@@ -13,6 +13,7 @@ import { type Equipment, type Section, sectionsOf } from './equipment';
 import { changesForFocus } from './focus';
 import { networksOf } from './networks';
 import { partitionsIn, type Side, sidesOf } from './sides';
+import { type SiteMap, siteMapOf } from './site-map';
 import { type Store, storesOf } from './stores';
 
 export interface SceneOptions {
@@ -35,6 +36,8 @@ export interface Scene {
   readonly focus?: Focus;
   readonly isDetailed: boolean;
   readonly sections: readonly Section[];
+  /** The overview of several sites, which has links between them instead of cables. */
+  readonly siteMap?: SiteMap;
   readonly sides: ReadonlyMap<string, Side>;
   readonly clients: readonly Client[];
   readonly stores: readonly Store[];
@@ -114,6 +117,10 @@ function doVotesDecide({ equipment }: Section, isFigure: boolean): boolean {
   return isContested || (beliefs.length > 0 && beliefs.every(({ quorate }) => !quorate));
 }
 
+/** A quorum device is there only for its vote. In a drill, its missing vote may be the fault that is to be found. */
+const isDeviceShown = ({ machines, policy, lab }: PublicView): boolean =>
+  policy.showsFaults && !lab?.isDrill && Object.values(machines).some(({ qdevice }) => qdevice);
+
 function hasDeadCord(equipment: readonly Equipment[]): boolean {
   const cords = equipment.flatMap(({ machine }) => machine?.hardware?.cords ?? []);
   return cords.some(({ isPulled, isOutletOn }) => isPulled || !isOutletOn);
@@ -137,15 +144,18 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
   const hasLabels = hasEveryNetwork || isAboutPower || aspects.includes('networks');
   const { needed, others } = networksOf(view);
   const taught = [...needed, ...others.filter((name) => hasEveryNetwork || name !== 'default')];
-  const networks = hasCables
-    ? [...new Set([...(hasLabels ? taught : []), ...essentialNetworks(view, equipment, isCluster)])]
-    : [];
+  const siteMap = isCluster && !isDetailed && !hasLabels && stores.length === 0 ? siteMapOf(sections) : undefined;
+  const networks =
+    hasCables && !siteMap
+      ? [...new Set([...(hasLabels ? taught : []), ...essentialNetworks(view, equipment, isCluster)])]
+      : [];
 
   // In a figure of a mirror, the customers' lines and their orders already tell who serves.
   const isToldByOrders = isFigure && !isDetailed && stores.some(({ kind, orders }) => kind === 'copy' && orders);
   const scene = {
     isDetailed,
     sections,
+    siteMap,
     sides: sidesOf(view, sections, stores),
     clients: isCluster && !isTrimmed ? clientsOf(view, stores) : [],
     stores: shelved,
@@ -158,7 +168,7 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
     hasServices: isCluster && !isToldByOrders,
     hasVotes:
       isDetailed ||
-      (isCluster && aspects.includes('votes')) ||
+      (isCluster && (aspects.includes('votes') || isDeviceShown(view))) ||
       sections.some((section) => doVotesDecide(section, isFigure)),
     hasTitles:
       sections.filter(({ kind }) => kind === 'cluster').length > 1 ||

@@ -1,0 +1,56 @@
+import { useMessages } from '../../../messages';
+import { siteName } from '../../../shared/state/cluster';
+import { chipsOn, plainId } from '../chips';
+import { classes, useDrawing } from '../drawing';
+import type { Box } from '../layout/geometry';
+import { hasTwoLines } from '../layout/site-map';
+import { topologyMessages } from '../messages';
+import { ResourceChip } from '../ResourceChip';
+import { votingMessages } from './messages';
+import { Ticket, TicketVotes } from './Ticket';
+import { ticketsAt } from './tickets';
+import './sites.css';
+
+/** A cluster's name, with its role, its tickets and the votes for them. */
+export default function SiteTitle({ site, ground }: { site: string; ground: Box }) {
+  const t = useMessages(votingMessages);
+  const { noTicket } = useMessages(topologyMessages).topology;
+  const { view, scene, layout } = useDrawing();
+  const role = view.mechanism.voting?.siteRoles.find((each) => each.site === site)?.role;
+  const tickets = ticketsAt(view, site);
+  const [first] = tickets;
+  const shown = tickets.filter(({ isGranted, ballot }) => isGranted || ballot?.expiry);
+
+  // A figure has no floor for what runs nowhere, and a recovery site's disabled service is why nothing happens.
+  const idle = scene.focus && role ? chipsOn(view, null, null).chips : [];
+  const disabled = idle.filter(({ resource, state }) => resource.site === site && state === 'disabled');
+
+  const { left, top, width } = ground;
+  const isLarge = layout.grounds?.has(site);
+  return (
+    <div
+      className={classes('site-title', isLarge && 'is-large', isLarge && hasTwoLines(ground) && 'has-two-lines')}
+      data-site={siteName(site)}
+      style={{ left, top, width }}
+    >
+      <div className="site-name">
+        <strong title={siteName(site)}>{siteName(site)}</strong>
+        {first?.ballot && <TicketVotes ballot={first.ballot} />}
+      </div>
+      <div className="site-rights">
+        {role && (
+          <span className="site-role" data-role={role}>
+            {t.role[role]}
+          </span>
+        )}
+        {shown.map((ticket) => (
+          <Ticket key={ticket.name} site={site} ticket={ticket} />
+        ))}
+        {scene.isDetailed && first && shown.length === 0 && <span className="site-note">{noTicket}</span>}
+        {disabled.map((chip) => (
+          <ResourceChip key={chip.key} chip={{ ...chip, label: t.disabled(plainId(chip.label)) }} />
+        ))}
+      </div>
+    </div>
+  );
+}
