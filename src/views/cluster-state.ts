@@ -27,6 +27,7 @@ export function clusterViewOf(world: World, machine: Machine): ClusterView | nul
     expectedVotes: quorum.expectedVotes,
     quorum: quorum.needed,
     ...(quorum.device && { deviceVotes: quorum.device.alive && quorum.device.votesCast ? quorum.device.votes : 0 }),
+    ...(quorum.device && { expectedDeviceVotes: quorum.device.votes }),
     ...(settings.quorum.lastManStanding && droppedVotes > 0 && { droppedVotes }),
     ...(quorum.waiting && !quorum.quorate && { waitsForAll: true }),
     dc: machine.pacemaker?.controller.dc ?? null,

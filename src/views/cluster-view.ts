@@ -49,6 +49,8 @@ export interface ClusterView {
   readonly quorum: number;
   /** How many of `votes` a quorum device gives; absent without a device. */
   readonly deviceVotes?: number;
+  /** How many of `expectedVotes` are the quorum device's. */
+  readonly expectedDeviceVotes?: number;
   /** How many votes last_man_standing has stopped expecting. */
   readonly droppedVotes?: number;
   /** wait_for_all withholds quorum until all nodes have been seen together. */

@@ -13,7 +13,6 @@ import { isOperation } from './steps';
 const DELAY_EVENTS: Readonly<Record<string, Delay>> = {
   'pacemaker.remote-silence': 'remote',
   'drbd.silence': 'drbd',
-  'qdevice.silent': 'qnetd',
   'iscsi.timer ping': 'iscsi-ping',
   'iscsi.timer replacement': 'iscsi',
   'vrrp.master-down': 'vrrp',
@@ -36,7 +35,9 @@ function corosyncWait({ corosync }: Machine, { type, key, time }: PendingEvent):
   return type === 'corosync.synchronized' && awaitsDevice ? { kind: 'qdevice', since } : null;
 }
 
-function machineWait({ history }: World, { name, power }: Machine, event: PendingEvent): Wait | null {
+function machineWait({ history }: World, { name, power, qdevice }: Machine, event: PendingEvent): Wait | null {
+  if (event.type === 'qdevice.silent' && qdevice?.link.state === 'connected')
+    return { kind: 'qnetd', since: qdevice.link.cutSince ?? event.time };
   if (event.type === 'watchdog.expired') {
     const crash = history.findLast((entry) => entry.kind === 'power.crash' && entry.machine === name);
     return { kind: 'watchdog', since: power === 'crashed' && crash ? crash.time : event.time - HEARTBEAT_MS };

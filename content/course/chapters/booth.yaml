@@ -138,7 +138,7 @@ explainers:
       - {value: node1 node2, label: siteA}
       - {value: node3 node4, label: siteB}
       - {value: arbitrator, label: {ko: 중재자, en: Arbitrator}}
-    draws: [sites]
+    draws: [sites, lanes]
     play: |
       split# {{knob}}
       wait# 160

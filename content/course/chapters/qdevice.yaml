@@ -120,7 +120,7 @@ explainers:
       - {value: "node2", label: "node2"}
       - {value: "qdevice", label: "qdevice"}
       - {value: "node2,qdevice", label: {ko: "둘 다", en: "both"}}
-    draws: [witness]
+    draws: [witness, lanes]
     play: |
       wait# 2
       node1# iptables -A INPUT -s {{knob}} -j DROP

@@ -133,7 +133,7 @@ explainers:
       - {value: "15", label: {ko: "15초", en: "15 s"}}
       - {value: "30", label: {ko: "30초", en: "30 s"}}
       - {value: "60", label: {ko: "60초", en: "60 s"}}
-    draws: [majority]
+    draws: [majority, lanes]
     prepare: |
       node1# pcs cluster setup quartet node1 node2 node3 node4 quorum last_man_standing=1 wait_for_all=1
       node1-4# systemctl start corosync

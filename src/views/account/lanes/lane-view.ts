@@ -18,6 +18,7 @@ export const BAR_TONES = {
   'fence-delay': 'waiting',
   'self-fence': 'right',
   'fence-agent': 'right',
+  qnetd: 'right',
   token: 'waiting',
   consensus: 'waiting',
   qdevice: 'waiting',

@@ -53,6 +53,7 @@ function Rule({ partition: { belief }, slots }: { partition: Partition; slots: r
   const { kind, timer } = slots.find((slot) => slot.timer) ?? {};
   if (timer) return <TimeLeft timer={timer} text={kind === 'device' ? t.voteExpires : t.recount} />;
   if (slots.some((slot) => slot.kind === 'tie')) return <small>{t.wonTie}</small>;
+  if (belief.droppedVotes) return <small>{t.expectsOnly(belief.expectedVotes, belief.quorum)}</small>;
 
   return <small>{belief.waitsForAll && belief.votes >= belief.quorum ? t.waitsForAll : t.needs(belief.quorum)}</small>;
 }

@@ -12,6 +12,7 @@ export function WitnessVote() {
   const witness = units.find(({ kind }) => kind === 'witness');
   if (!witness) return null;
 
+  const isOff = witness.machine?.power !== 'running';
   const middle = centreOf(witness.box);
   const top = bottomOf(witness.box);
   const connections = units.flatMap(({ key, box, machine }) => {
@@ -33,8 +34,8 @@ export function WitnessVote() {
           <path
             key={key}
             className="witness-line"
-            data-state={state}
-            d={state === 'disconnected' ? severedPath(route) : roundedPath(route)}
+            data-state={isOff ? 'no-vote' : state}
+            d={state === 'disconnected' && !isOff ? severedPath(route) : roundedPath(route)}
           />
         ))}
       </Wires>

@@ -19,9 +19,9 @@ import { panelOf } from './ports';
 
 /** From a ground's edge to its machines. */
 export const INSET = 8;
-const GROUND_WIDTH: Range = [120, 320];
-const SITE_GAP: Range = [36, 120];
-const ONE_LINE_FROM = 300;
+const GROUND_WIDTH: Range = [120, 340];
+const SITE_GAP: Range = [36, 100];
+const ONE_LINE_FROM = 326;
 const TITLE_LINE = 28;
 const OVERHEAD = { width: 160, gap: 36, height: [28, 46], drop: [14, 44] } as const;
 const CLIENT_STEM: Range = [8, 30];

@@ -5,7 +5,7 @@ import type { Partition } from '../../../shared/state/cluster';
 /** The place for one of a partition's votes. */
 export interface VoteSlot {
   /** `tie`: the tie-breaker stands in for it. `dropped`: last_man_standing no longer expects it. */
-  readonly kind: 'cast' | 'device' | 'tie' | 'missing' | 'dropped';
+  readonly kind: 'cast' | 'device' | 'tie' | 'missing' | 'missing-device' | 'dropped';
   /** It is the last that quorum needs. */
   readonly isQuorum: boolean;
   /** A device's vote is lost when this runs out, and a missing vote is dropped. */
@@ -21,6 +21,7 @@ function timerOf({ mechanism }: PublicView, { members, belief }: Partition, kind
 /** A partition's votes in the order in which they are drawn. */
 export function voteSlotsOf(view: PublicView, partition: Partition): VoteSlot[] {
   const { votes, expectedVotes, quorum, quorate, waitsForAll, deviceVotes = 0, droppedVotes = 0 } = partition.belief;
+  const missingFromDevice = (partition.belief.expectedDeviceVotes ?? 0) - deviceVotes;
   const needed = waitsForAll && votes >= quorum ? expectedVotes : quorum;
   const hasTieBreaker = partition.members.some(({ name }) => view.mechanism.voting?.tieBreakers.includes(name));
   const hasWonTie = hasTieBreaker && quorate && votes + 1 === quorum;
@@ -29,6 +30,7 @@ export function voteSlotsOf(view: PublicView, partition: Partition): VoteSlot[] 
     if (place <= votes - deviceVotes) return { kind: 'cast' };
     if (place <= votes) return { kind: 'device', timer: timerOf(view, partition, 'qnetd') };
     if (place > expectedVotes) return { kind: 'dropped' };
+    if (place > expectedVotes - missingFromDevice) return { kind: 'missing-device' };
     if (hasWonTie && place === quorum) return { kind: 'tie' };
     return { kind: 'missing', timer: timerOf(view, partition, 'last-man') };
   };

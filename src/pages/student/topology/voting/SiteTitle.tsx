@@ -11,6 +11,8 @@ import { Ticket, TicketVotes } from './Ticket';
 import { ticketsAt } from './tickets';
 import './sites.css';
 
+const VOTES_NAMED_FROM = 190;
+
 /** A cluster's name, with its role, its tickets and the votes for them. */
 export default function SiteTitle({ site, ground }: { site: string; ground: Box }) {
   const t = useMessages(votingMessages);
@@ -35,6 +37,7 @@ export default function SiteTitle({ site, ground }: { site: string; ground: Box 
     >
       <div className="site-name">
         <strong title={siteName(site)}>{siteName(site)}</strong>
+        {first?.ballot && isLarge && width >= VOTES_NAMED_FROM && <small aria-hidden="true">{t.votes}</small>}
         {first?.ballot && <TicketVotes ballot={first.ballot} />}
       </div>
       <div className="site-rights">
