@@ -7,7 +7,8 @@ const en = {
   splitBrain: 'Split brain: several partitions act on their own',
   mechanism: 'Mechanism',
   token: 'Corosync’s token, much slowed down. It turns red on the hop that it cannot pass.',
-  votes: 'Votes. They must reach the line for quorum. The square one is the quorum device’s.',
+  votes:
+    'Votes. They must reach the line for quorum. The square one is the quorum device’s, and a ring is about to expire.',
   step: 'The order in which the DC stops and starts resources',
   belief: 'What other nodes believe, where that is not true',
   machines: 'Machines',
@@ -50,7 +51,7 @@ const ko: typeof en = {
   splitBrain: '스플릿 브레인: 여러 파티션이 따로 동작',
   mechanism: '동작 원리',
   token: 'Corosync 토큰. 실제보다 훨씬 느리게 표시하며, 지나갈 수 없는 구간에서 빨갛게 바뀝니다.',
-  votes: '표. 세로선까지 채워야 쿼럼이 됩니다. 네모는 쿼럼 장치의 표입니다.',
+  votes: '표. 세로선까지 채워야 쿼럼이 됩니다. 네모는 쿼럼 장치의 표이고, 고리는 곧 만료되는 표입니다.',
   step: 'DC가 리소스를 중지하고 시작하는 순서',
   belief: '다른 노드가 사실과 다르게 알고 있는 내용',
   machines: '머신',

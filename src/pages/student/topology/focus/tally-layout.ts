@@ -51,7 +51,9 @@ export function talliesOf(view: PublicView, layout: Layout, place: TallyPlace): 
     const end = edge + (place === 'above' ? -LINE_HEIGHT : LINE_HEIGHT);
     const slots = voteSlotsOf(view, partition);
 
-    const ofNodes = slots.flatMap(({ kind }, at) => (kind === 'device' || kind === 'missing-device' ? [] : { kind, at }));
+    const ofNodes = slots.flatMap(({ kind }, at) =>
+      kind === 'device' || kind === 'missing-device' ? [] : { kind, at },
+    );
     const lines = [...members, ...absent].flatMap((node, index): VoteLine[] => {
       const slot = ofNodes[index];
       if (!slot || slot.kind === 'dropped') return [];

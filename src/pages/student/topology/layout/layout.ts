@@ -66,7 +66,8 @@ export function layOut(view: PublicView, scene: Scene, size: Size): Layout {
   }
 
   if (scene.focus && scene.focus !== 'orders') {
-    const scale = scaleFor(size, FOCUS);
+    const least = arrangeFocus(scene, scene.focus, { ...size, height: 0 }).height;
+    const scale = scaleFor(size, { ...FOCUS, height: Math.max(FOCUS.height, least) });
     const room = roomIn(size, scale);
     return placed(arrangeFocus(scene, scene.focus, room), room, scale);
   }

@@ -42,7 +42,7 @@ export function Room() {
       <ReplicationArrows />
       <ServerLines />
       {scene.hasServices && !scene.focus && <Moves />}
-      {scene.focus !== 'race' && scene.focus !== 'orders' && <Shots />}
+      {scene.focus !== 'race' && scene.focus !== 'orders' && scene.focus !== 'ticket' && <Shots />}
       {scene.hasServices && !scene.focus && <Floor box={layout.floor} />}
     </>
   );
