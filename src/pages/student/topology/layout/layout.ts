@@ -62,7 +62,7 @@ export function layOut(view: PublicView, scene: Scene, size: Size): Layout {
   if (scene.siteMap) {
     const scale = scaleFor(size, SITE_MAP);
     const room = roomIn(size, scale);
-    return placed(arrangeSiteMap(scene, scene.siteMap, room, contentsOf(view, scene)), room, scale);
+    return placed(arrangeSiteMap(scene, scene.siteMap, room, contentsOf(view, scene, false)), room, scale);
   }
 
   if (scene.focus && scene.focus !== 'orders') {
