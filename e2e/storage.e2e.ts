@@ -23,7 +23,7 @@ test('a pulled cable moves the writes to the other path, and each part tells its
   await plug.click();
   await student.focusTerminal('node2');
   await student.type('sleep 25', 'node2');
-  await expect(device('sdb')).toHaveAttribute('data-look', 'unusable');
+  await expect(device('sdb')).toHaveAttribute('data-look', 'failed');
   await expect(device('sdc')).toHaveAttribute('data-look', 'used');
   await expect(page.locator('.topology-head')).toContainText('One path is down');
   await expect(page.locator('.drawing [data-machine].card')).toHaveCount(4);
@@ -40,9 +40,10 @@ test('a pulled cable moves the writes to the other path, and each part tells its
   await plug.click();
   await student.focusTerminal('node2');
   await student.type('sleep 25', 'node2');
-  await expect(device('sdb')).not.toHaveAttribute('data-look', 'unusable');
+  await expect(device('sdb')).not.toHaveAttribute('data-look', 'failed');
 
   await page.getByRole('button', { name: 'Details', exact: true }).click();
   await expect(page.getByRole('table', { name: 'Storage' })).toBeVisible();
+  await expect(device('sdc')).toBeInViewport();
   await page.screenshot({ path: info.outputPath('details.png') });
 });

@@ -123,6 +123,7 @@ explainers:
       - {value: "", label: {ko: "없음", en: "none"}}
       - {value: "node2", label: "node2"}
       - {value: "node3", label: "node3"}
+    draws: [storage]
     play: |
       split# {{knob}}
       node1# mount /dev/drbd0 /mnt; echo paid > /mnt/order; sync

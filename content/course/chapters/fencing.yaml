@@ -102,7 +102,7 @@ explainers:
       - {value: password=centos, label: {ko: 정상, en: Working}}
       - {value: password=wrong, label: {ko: 틀린 암호, en: Wrong password}}
       - {value: "pcmk_host_list=node2,node3", label: {ko: node1 누락, en: node1 unlisted}}
-    draws: [fencing]
+    draws: [fencing, lanes]
     prepare: |
       node1# pcs stonith update kvm {{knob}}
     play: |

@@ -151,8 +151,11 @@ const withoutStorageCauses = weakMemoize(
         acls: target.acls.map((acl) => ({ name: acl.name, machines: acl.machines.filter(isLoggedIn) })),
       };
     }),
-    layers: storage.layers.filter(({ obstacle }) => obstacle !== 'foreign' && obstacle !== 'inactive'),
+    layers: storage.layers.filter(
+      ({ kind, obstacle }) => kind !== 'directory' && obstacle !== 'foreign' && obstacle !== 'inactive',
+    ),
     locks: [],
+    mirrors: [],
   }),
 );
 

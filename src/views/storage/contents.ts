@@ -1,6 +1,6 @@
 /** What is on a disk, read once from the disk itself. */
 import { mappingOf } from '../../storage/lvm/mapper';
-import type { Filesystem } from '../../world/filesystem';
+import type { Directory } from '../../world/file';
 import type { LogicalVolume, PvLabel, VolumeGroup } from '../../world/lvm';
 import type { Content } from '../../world/medium';
 import { contentAt, type SharedDisk } from '../disks';
@@ -22,8 +22,8 @@ function typeOf(content: Content | undefined): string {
   return content && 'signature' in content ? content.signature.type : '';
 }
 
-function latestFiles({ tree: { root } }: Filesystem): string[] {
-  const files = Object.entries(root.entries).filter(([, { kind }]) => kind === 'file');
+export function latestFiles({ entries }: Directory): string[] {
+  const files = Object.entries(entries).filter(([, { kind }]) => kind === 'file');
   const latest = files.sort(([, a], [, b]) => b.mtime - a.mtime).slice(0, FILES_MAX);
   return latest.map(([name]) => name).sort();
 }
@@ -35,7 +35,7 @@ function describe(content: Content | undefined, size: number, before = 0) {
   return {
     content: typeOf(content),
     filled: Math.min(1, Math.max(0, (content.size - before) / size)),
-    ...(content.signature.type === 'gfs2' && { files: latestFiles(content) }),
+    ...(content.signature.type === 'gfs2' && { files: latestFiles(content.tree.root) }),
   };
 }
 

@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { inodeAt } from '../../machine/unsynced';
 import { hasUndetectedFailure, isStopped, lockspaceOn } from '../../storage/lockspaces';
 import type { Lockspace } from '../../world/dlm';
 import type { Machine } from '../../world/machine';
@@ -21,14 +22,14 @@ function failedMembers(world: World, { dlm, corosync }: Machine, { members, fail
   });
 }
 
-/** The locks that a machine holds on the files at the top of a file system, and those that it waits for. */
+/** The locks that a machine holds on the files of a file system, and those that it waits for. */
 export function locksSeenBy(world: World, machine: Machine, device: string, volume: string): LockView[] {
   const space = lockspaceOn(machine, device);
   if (!space) return [];
 
   const { root } = entryOf(machine.volumes, device) ?? {};
   const files = Object.entries(space.filesystem?.glocks ?? {}).flatMap(([path, mode]) =>
-    mode === 'ex' && entryOf(root?.entries, path.slice(1))?.kind === 'file' ? path.slice(1) : [],
+    mode === 'ex' && root && inodeAt(root, path.split('/').slice(1))?.kind === 'file' ? path.slice(1) : [],
   );
 
   const lock = { volume, lockspace: space.name };

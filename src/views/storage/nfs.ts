@@ -9,13 +9,15 @@ import { writerDemand } from './demand';
 import { holderOf } from './sessions';
 import type { StackLayer } from './storage-view';
 
-/** It rests on the mounts that it exports from. */
+/** It rests on the mounts and directories that it exports from. */
 export function exportLayers(machine: Machine, layers: readonly StackLayer[]): StackLayer[] {
   const { name, nfsd } = machine;
   if (!nfsd) return [];
 
   const paths = linesOf(machine, ETAB).map((line) => line.split(/\s/)[0] ?? '');
-  const mounts = layers.filter(({ kind, path }) => kind === 'mount' && paths.some((each) => isUnder(each, path)));
+  const mounts = layers.filter(
+    ({ kind, path }) => (kind === 'mount' || kind === 'directory') && paths.some((each) => isUnder(each, path)),
+  );
   const [first] = mounts;
   if (!first) return [];
 

@@ -9,7 +9,7 @@ import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
 import type { SessionView, TargetView } from './storage-view';
 
-const STATES = { NEW: 'waiting', LOGGED_IN: 'up', FAILED: 'waiting', FREE: 'failed' } as const;
+const STATES = { NEW: 'known', LOGGED_IN: 'up', FAILED: 'waiting', FREE: 'failed' } as const;
 
 /** The name that the next login presents. iscsid reads its file only when it starts. */
 export const presentedName = (machine: Machine): string =>

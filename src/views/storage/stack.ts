@@ -112,6 +112,15 @@ export function stackOf(world: World, machine: Machine, shared: readonly SharedD
       .filter(({ name }) => below.includes(name))
       .flatMap((lower) => (isHidden(lower) ? layersUnder(lower) : layerOf(lower).layer));
 
+  // Writes don't fail on a dead path while its multipath device holds them back.
+  const isQueuedAbove = ({ name }: BlockDevice) =>
+    devices.some(
+      (above) =>
+        above.backing.driver === 'multipath' &&
+        above.below.includes(name) &&
+        ioFailure({ world, machine, device: above }, 'write') === 'blocked',
+    );
+
   function layerOf(device: BlockDevice): DeviceLayer {
     const known = found.get(device);
     if (known) return known;
@@ -132,7 +141,10 @@ export function stackOf(world: World, machine: Machine, shared: readonly SharedD
       below: lower.map(({ id }) => id),
       disks,
       region: kind === 'volume' ? device.mapping : disks[0] && areaId(disks[0], device.partition?.number),
-      ...(disk && { session: sessionIdOf(machine, device), flow: flowOf(failure, demand) }),
+      ...(disk && {
+        session: sessionIdOf(machine, device),
+        flow: flowOf(isQueuedAbove(device) ? 'blocked' : failure, demand),
+      }),
     };
     found.set(device, { layer, device });
     return { layer, device };

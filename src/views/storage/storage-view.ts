@@ -5,9 +5,10 @@ export interface StorageView {
   readonly sessions: readonly SessionView[];
   readonly layers: readonly StackLayer[];
   readonly locks: readonly LockView[];
+  readonly mirrors: readonly MirrorCopy[];
 }
 
-export const NO_STORAGE: StorageView = { disks: [], targets: [], sessions: [], layers: [], locks: [] };
+export const NO_STORAGE: StorageView = { disks: [], targets: [], sessions: [], layers: [], locks: [], mirrors: [] };
 
 /** A stretch of a disk, in bytes from the disk's start. */
 export interface Stretch {
@@ -89,7 +90,10 @@ export interface SessionView {
   readonly state: 'known' | 'up' | 'waiting' | 'failed';
 }
 
-/** `guest`: a virtual machine runs from the layer below. `export`: the NFS server exports it. `share`: an NFS mount. */
+/**
+ * `guest`: a virtual machine runs from the layer below. `export`: the NFS server exports it. `share`: an NFS mount.
+ * `directory`: clients have mounted it, but it lies on the machine's own disk.
+ */
 export type LayerKind =
   | 'device'
   | 'multipath'
@@ -98,6 +102,7 @@ export type LayerKind =
   | 'volume'
   | 'mount'
   | 'guest'
+  | 'directory'
   | 'export'
   | 'share';
 
@@ -137,6 +142,8 @@ export interface StackLayer {
   readonly session?: string;
   /** For a device or a share. */
   readonly flow?: Flow;
+  /** For a mount or a directory that NFS clients have mounted: the latest files that they find there. */
+  readonly files?: readonly string[];
   /** For a share: the address that was mounted, and the machine that has it, or else answered last. */
   readonly source?: { readonly address: string; readonly server: string };
 }
@@ -146,6 +153,13 @@ export interface LockView {
   readonly holder: string;
   readonly volume: string;
   readonly lockspace: string;
-  /** The name of the locked file. Absent where the holder has failed: the others then wait for all that it held. */
+  /** The locked file's path from the top. Absent where the holder has failed: the others then wait for all that it held. */
   readonly file?: string;
+}
+
+/** One machine's disk of a DRBD mirror. */
+export interface MirrorCopy {
+  readonly machine: string;
+  /** The latest files at the top of its file system. */
+  readonly files: readonly string[];
 }

@@ -10,7 +10,9 @@ import { byName } from '../by-name';
 import { type SharedDisk, sharedDisksOf } from '../disks';
 import { areasOn } from './contents';
 import { locksSeenBy } from './locks';
+import { mirrorsOf } from './mirrors';
 import { exportLayers, shareLayers } from './nfs';
+import { directoryLayers, servedBy, withServedFiles } from './served-directories';
 import { sessionsOn, targetsOf } from './sessions';
 import { stackOf } from './stack';
 import type { DiskContents, LockView, StorageView } from './storage-view';
@@ -63,10 +65,14 @@ export function storageOf(world: World): StorageView {
   const disks = sharedDisksOf(world);
   const contents = contentsOf(world, machines, disks);
   const hasGroups = contents.some(({ areas }) => areas.some(({ group }) => group?.name));
+  const served = servedBy(machines);
 
   const stacks = machines.filter(hasKernel).map((machine) => {
     const stack = stackOf(world, machine, disks);
-    const own = stack.map(({ layer }) => layer);
+    const own = [
+      ...stack.map(({ layer }) => withServedFiles(machine, layer, served)),
+      ...directoryLayers(machine, served),
+    ];
     const inactive = hasGroups && stack.length > 0 ? inactiveVolumes(world, machine, stack) : [];
     return {
       layers: [...own, ...inactive, ...exportLayers(machine, own), ...shareLayers(machines, machine)],
@@ -82,6 +88,7 @@ export function storageOf(world: World): StorageView {
     sessions: machines.flatMap((machine) => sessionsOn(machines, machine)),
     layers: stacks.flatMap(({ layers }) => layers),
     locks: uniqueLocks(stacks.flatMap(({ locks }) => locks)),
+    mirrors: mirrorsOf(machines),
   };
 }
 
@@ -93,12 +100,15 @@ const multipathFailures = (world: World, machine: Machine) =>
 
 /** The parts of a world that its storage view follows from. While each keeps its identity, the view is the same. */
 export function storageSources(world: World): unknown[] {
-  const parts = Object.values(world.machines).flatMap((machine) => {
+  const machines = Object.values(world.machines);
+  const paths = [...SETTINGS, ...servedBy(machines).map(({ path }) => path)];
+
+  const parts = machines.flatMap((machine) => {
     const { power, hostname, network, lio, iscsi, disks, devices, volumes, mounts, drbd, dlm, nfsd, qemu } = machine;
     const servesDisks = lio !== undefined || machine.kind === 'hypervisor';
     return [
       ...[power, hostname, network, lio, iscsi, disks, devices, volumes, mounts, drbd, dlm, nfsd, qemu],
-      ...SETTINGS.map((path) => peekInode(machine, path)),
+      ...paths.map((path) => peekInode(machine, path)),
       ...multipathFailures(world, machine),
       machine.corosync?.quorum.quorate,
       servesDisks && machine.root,

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
 import { StateMark } from '../../shared/ui/StateMark';
 import { Explanation } from '../why/Explanation';
 import { Glyph } from './Glyph';
@@ -7,6 +8,7 @@ import { legendMessages } from './legend-messages';
 import { topologyMessages } from './messages';
 import { ResourceMark } from './ResourceMark';
 import { LINK_GLYPHS } from './room/Links';
+import { StorageLegend } from './storage/facts/StorageLegend';
 import './topology-legend.css';
 
 const keysOf = <Key extends string>(record: Record<Key, unknown>) => Object.keys(record) as Key[];
@@ -16,6 +18,7 @@ export default function Legend() {
   const core = useMessages();
   const { topology, resource } = useMessages(topologyMessages);
   const t = useMessages(legendMessages);
+  const hasDisks = useSession(({ view }) => view.disks.length > 0);
   const section = (title: string, items: readonly (readonly [ReactNode, string])[], isShort = false) => (
     <>
       <h3>{title}</h3>
@@ -97,6 +100,7 @@ export default function Legend() {
         [<span className="chip-more">+2</span>, t.more],
       ])}
       <p>{t.keys}</p>
+      {hasDisks && <StorageLegend />}
     </Explanation>
   );
   // biome-ignore-end lint/correctness/useJsxKeyInIterable: end of the table

@@ -78,7 +78,13 @@ function Picture(props: TopologyProps) {
       view,
       ordinary,
       { width, height },
-      { plan, selectedDisk, mayScroll: selectedPart !== undefined, isFigure: aspects !== undefined },
+      {
+        plan,
+        selectedDisk,
+        keepsAll: selectedPart !== undefined,
+        mayScroll: actions.selectPart !== undefined && !isTrimmed,
+        isFigure: aspects !== undefined,
+      },
     );
     const { scene, layout } = picture ?? { scene: ordinary, layout: layOut(view, ordinary, { width, height }) };
 

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import { catalogue, courseLab } from '../../changes/attempt';
-import { pictureOf } from './placed';
-import { checkWorlds, solutionOf, troubleIn, viewOf } from './play-lab';
+import { catalogue } from '../../changes/attempt';
+import { checkWorlds, faultsIn, mistakesIn, solutionOf, viewOf } from './play-lab';
 
 test.for(catalogue.labs)(
   'the storage of $id is drawn as its tools print it',
@@ -11,8 +10,8 @@ test.for(catalogue.labs)(
     const solved = solution.at(-1) ?? expect.unreachable();
     const view = await viewOf(solved);
     if (view.disks.length === 0) skip('it has no shared disk');
-    if ((await courseLab(lab.id)).lab.subject !== 'storage' && !pictureOf(view)) skip('it keeps the ordinary picture');
 
-    expect(await checkWorlds([...solution, ...(await troubleIn(lab.id, solved))])).toBeGreaterThan(0);
+    const worlds = [...solution, ...(await faultsIn(lab.id, solved)), ...(await mistakesIn(lab.id))];
+    expect(await checkWorlds(worlds)).toBeGreaterThan(0);
   },
 );

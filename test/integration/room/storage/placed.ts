@@ -5,11 +5,11 @@ import { sceneOf } from '../../../../src/pages/student/topology/scene/scene';
 import { factsOf } from '../../../../src/pages/student/topology/storage/facts/facts';
 import { factMessages } from '../../../../src/pages/student/topology/storage/facts/messages';
 import { layOutStorage } from '../../../../src/pages/student/topology/storage/layout/layout';
-import type { Part } from '../../../../src/pages/student/topology/storage/layout/parts';
+import { boxAround, type Part } from '../../../../src/pages/student/topology/storage/layout/parts';
 
 const LAPTOP = { width: 403, height: 570 };
-/** With a phone, and the enlarged picture. */
-const SIZES = [LAPTOP, { width: 340, height: 640 }, { width: 1366, height: 580 }];
+/** With a phone, the enlarged picture and a low panel. */
+const SIZES = [LAPTOP, { width: 340, height: 640 }, { width: 1366, height: 580 }, { width: 600, height: 260 }];
 
 /** The parts that lie on others by design: in a volume group, on a volume, or on their wire. */
 const RIDERS: readonly Part['kind'][] = ['area', 'file', 'session'];
@@ -21,16 +21,17 @@ const overlap = (a: Box, b: Box) =>
 const overlapping = <T extends { box: Box }>(all: readonly T[]) =>
   all.filter(({ box }, at) => all.slice(at + 1).some((other) => overlap(box, other.box)));
 
-export const pictureOf = (view: PublicView, size: Size = LAPTOP) => layOutStorage(view, sceneOf(view), size)?.layout;
+export const pictureOf = (view: PublicView, size: Size = LAPTOP) =>
+  layOutStorage(view, sceneOf(view), size, { mayScroll: true })?.layout;
 
 /** Every machine with storage is drawn with its devices and wires, and nothing overlaps or leaves the picture. */
 export function expectWellPlaced(view: PublicView): void {
-  const { layers, sessions } = view.storage;
+  const { layers, sessions, locks } = view.storage;
   const facts = factsOf(view, factMessages.en);
 
   for (const size of SIZES) {
     const { width, units, stores, clients, storage } = pictureOf(view, size) ?? expect.unreachable();
-    const { parts, frames } = storage;
+    const { parts, frames, plugs } = storage;
     const machines = Object.values(view.machines).filter(
       ({ name, kind, site }) =>
         kind === 'guest' && (site || sessions.some((each) => [each.machine, each.server].includes(name))),
@@ -42,6 +43,14 @@ export function expectWellPlaced(view: PublicView): void {
     expect(parts.map(({ id }) => id)).toEqual(
       expect.arrayContaining(devices.flatMap(({ id, session = '' }) => [id, session])),
     );
+
+    const onOpenDisks = parts.flatMap((part) => (part.kind === 'volume' ? part.volume.id : []));
+    const padlocks = parts.flatMap((part) => (part.kind === 'lock' ? `${part.lock.holder} ${part.lock.volume}` : []));
+    for (const { holder, volume } of locks)
+      if (onOpenDisks.includes(volume)) expect(padlocks).toContain(`${holder} ${volume}`);
+
+    const sockets = plugs.map(({ at: [x, y], isUpward }) => ({ box: boxAround([x, y + (isUpward ? -8 : 8)], 16) }));
+    expect(overlapping(sockets)).toEqual([]);
 
     for (const part of parts) {
       const card =

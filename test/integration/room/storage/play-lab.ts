@@ -1,6 +1,6 @@
 import { sceneViewOf } from '../../../../src/engine/feeds/scene-view';
 import type { PublicView } from '../../../../src/engine/view';
-import { attemptTrial } from '../../../../src/lab/grading/trial';
+import { attemptTrial, type TriedTrial } from '../../../../src/lab/grading/trial';
 import { play } from '../../../../src/lab/prover/play';
 import { familyLoader } from '../../../../src/simulation/families';
 import { Sandbox } from '../../../../src/simulation/scripts/sandbox';
@@ -10,7 +10,7 @@ import { courseLab } from '../../changes/attempt';
 import { expectWellPlaced } from './placed';
 import { expectAsPrinted } from './printed';
 
-/** How many moments of a lab's first trial are looked at. */
+/** How many moments of a trial are looked at. */
 const MOMENTS = 4;
 
 export async function viewOf(world: World): Promise<PublicView> {
@@ -46,14 +46,40 @@ export async function solutionOf(id: string): Promise<World[]> {
   return play(variant, start, variant.solutions[0]?.steps ?? []);
 }
 
-/** Moments of the lab's first trial, and the ends of two wrong attempts. */
-export async function troubleIn(id: string, solved: World): Promise<World[]> {
+/** A few moments of a run, with its last. */
+const sampleOf = (moments: readonly World[]): World[] =>
+  moments.filter((_, at) => (moments.length - 1 - at) % Math.ceil(moments.length / MOMENTS) === 0);
+
+/** Moments of every trial of the lab's test. Of a promise's trials, those are the worst of each kind. */
+export async function faultsIn(id: string, solved: World): Promise<World[]> {
+  const { lab } = await courseLab(id);
+  const worlds: World[] = [];
+
+  for (const trial of lab.variant(1).exam) {
+    const progress = (tried?: TriedTrial) => void worlds.push(...sampleOf(tried?.moments ?? []));
+    const { moments } = await attemptTrial(trial, solved, { progress });
+    worlds.push(...sampleOf(moments));
+  }
+  return worlds;
+}
+
+/** The ends of two wrong attempts, and moments of the first trial that each fails. */
+export async function mistakesIn(id: string): Promise<World[]> {
   const { lab, start } = await courseLab(id);
   const variant = lab.variant(1);
-  const [trial] = variant.exam;
-  const moments = trial ? (await attemptTrial(trial, solved)).moments : [];
-  const worlds = moments.filter((_, at) => (moments.length - 1 - at) % Math.ceil(moments.length / MOMENTS) === 0);
+  const worlds: World[] = [];
 
-  for (const { steps } of variant.nearMisses.slice(0, 2)) worlds.push(...(await play(variant, start, steps)).slice(-1));
+  for (const { steps } of variant.nearMisses.slice(0, 2)) {
+    const end = (await play(variant, start, steps)).at(-1) ?? start;
+    worlds.push(end);
+
+    for (const trial of variant.exam) {
+      const { result, moments } = await attemptTrial(trial, end);
+      if (result.verdict === 'passed') continue;
+
+      worlds.push(...sampleOf(moments));
+      break;
+    }
+  }
   return worlds;
 }

@@ -37,7 +37,9 @@ async function compareStack(layers: readonly StackLayer[], run: Run): Promise<vo
   const disks = blockdevices.filter((disk) => disk.type !== 'rom' && !mountsIn(disk).includes('/'));
 
   const nameOf = (id: string) => id.slice(id.indexOf(' ') + 1);
-  const devices = layers.filter((layer) => !['guest', 'export', 'share'].includes(layer.kind) && !isInactive(layer));
+  const devices = layers.filter(
+    (layer) => !['guest', 'directory', 'export', 'share'].includes(layer.kind) && !isInactive(layer),
+  );
   const drawn = devices.flatMap(({ id, kind, below }) =>
     (below.length > 0 ? below : [' ']).map((lower) => `${nameOf(lower)} > ${kind === 'mount' ? kind : nameOf(id)}`),
   );
@@ -128,9 +130,15 @@ async function compareLocks({ storage }: PublicView, world: World, layers: reado
 
     const locks = storage.locks.filter(({ volume }) => volume === region);
     const spaces = world.machines[machine]?.dlm?.lockspaces ?? [];
-    const glocks = spaces.flatMap(({ filesystem }) => Object.entries(filesystem?.glocks ?? {}));
-    for (const { holder, file } of locks)
-      if (holder === machine && file) expect(glocks).toContainEqual([`/${file}`, 'ex']);
+    const device = world.machines[machine]?.mounts?.find(({ target }) => target === path)?.volume;
+    const glocks = spaces.flatMap(({ filesystem }) =>
+      filesystem?.device === device ? Object.entries(filesystem?.glocks ?? {}) : [],
+    );
+    const files = linesOf(await run(`timeout -s KILL 0.2 find ${path} -type f -printf '/%P\\n'`));
+    const exclusive = glocks.flatMap(([file, mode]) => (mode === 'ex' ? file : []));
+    const drawn = locks.flatMap(({ holder, file }) => (holder === machine && file ? `/${file}` : []));
+    expect(exclusive, 'glocks').toEqual(expect.arrayContaining(drawn));
+    expect(drawn, 'glocks').toEqual(expect.arrayContaining(exclusive.filter((file) => files.includes(file))));
 
     const created = await run(`timeout -s KILL 0.2 touch ${path}/.probe; echo $?`);
     expect(obstacle === 'locks', 'creating a file').toBe(created.trim() === '137');

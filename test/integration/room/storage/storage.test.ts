@@ -104,7 +104,7 @@ test('writes queue on a lost path, and go on over the other', SLOW, async () => 
   const layersAt = (height: number) =>
     pictureOf(whole, { width: 403, height })?.storage.parts.filter(({ kind }) => kind === 'layer' || kind === 'volume')
       .length;
-  expect([570, 500, 460, 300].map(layersAt)).toEqual([14, 13, 7, undefined]);
+  expect([570, 500, 460, 300].map(layersAt)).toEqual([14, 13, 7, 7]);
 
   const cut = await after(
     solved,
@@ -121,12 +121,49 @@ test('writes queue on a lost path, and go on over the other', SLOW, async () => 
   ]);
 });
 
+test('with no path left, writes queue if the multipath device holds them back, and else fail', SLOW, async () => {
+  const mounted = await after(
+    await startWorld('after-portals', 1),
+    `node1# dnf -y install iscsi-initiator-utils device-mapper-multipath; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi
+node1# iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login
+node1# mpathconf --enable --with_multipathd y; sleep 3
+node1# mkfs.xfs -q /dev/mapper/mpatha; mount /dev/mapper/mpatha /mnt; sync`,
+  );
+  const cutOff = async (retry: string) =>
+    checked(
+      await after(
+        mounted,
+        `node1# printf 'overrides {\\nno_path_retry ${retry}\\n}\\n' >> /etc/multipath.conf; multipathd reconfigure
+node4# nmcli device disconnect eth0 eth1
+host# sleep 200`,
+      ),
+    );
+
+  expect(marksOf(await cutOff('queue'))).toEqual(['queued']);
+  expect(marksOf(await cutOff('fail'))).toEqual(['cross']);
+});
+
+test('a copy of a mirror has the files that reached it, even once its machine is off', SLOW, async () => {
+  const filesAfter = async (fault: string) => {
+    const world = await after(
+      await startWorld('after-mirror', 1),
+      `${fault}
+node1# mount /dev/drbd0 /mnt; echo paid > /mnt/order; sync
+host# virsh destroy node1`,
+    );
+    return piecesOf(await viewOf(world)).parts.flatMap(({ kind, id }) => (kind === 'file' ? id : []));
+  };
+
+  expect(await filesAfter('')).toEqual(['copy node1 order', 'copy node2 order']);
+  expect(await filesAfter('node1# drbdadm disconnect r0')).toEqual(['copy node1 order']);
+});
+
 test('a failed node keeps its locks, which a challenge and a drill do not tell', SLOW, async () => {
   const world = await after(
     await startWorld('after-locking', 1),
     `node1# mkfs.gfs2 -O -j3 -p lock_dlm -t trio:data /dev/sdb; pcs stonith update kvm pcmk_delay_base=50s
 node1-3# mount /dev/sdb /mnt
-node3# echo one > /mnt/log; sync
+node3# echo one > /mnt/log; mkdir /mnt/old; echo two > /mnt/old/log; sync
 host# virsh destroy node1; sleep 12`,
   );
   const view = await checked(world);
@@ -134,6 +171,7 @@ host# virsh destroy node1; sleep 12`,
   expect(view.storage.locks.map(({ holder, file }) => [holder, file])).toEqual([
     ['node1', undefined],
     ['node3', 'log'],
+    ['node3', 'old/log'],
   ]);
   expect(marksOf(view)).toEqual(['bar', 'queued']);
   expect(sentenceOf(view, 'en').title).toBe('node2 and node3 wait for locks until node1 is fenced');

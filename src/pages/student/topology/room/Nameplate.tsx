@@ -1,4 +1,6 @@
 import { type MouseEvent, useRef } from 'react';
+import type { PublicView } from '../../../../engine/view';
+import { distinctName } from '../../../../text/distinct-name';
 import type { MachineState, MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
@@ -27,6 +29,14 @@ export function stateOf(machine: MachineView, { remote }: Unit): MachineState {
   return remote.state === 'unclean' || machine.power === 'running' ? remote.state : machine.state;
 }
 
+/** Beside stacks the cards are narrow, and a name that is cut at its end may be that of every node. */
+function briefName({ machines }: PublicView, { key, box: { width }, isFolded }: Unit): string {
+  const names = Object.keys(machines);
+  if (isFolded) return distinctName(key, names, 66, 14);
+
+  return width < 120 ? distinctName(key, names, width - 30, 14) : distinctName(key, names, width - 56, 16);
+}
+
 export interface ServerProps {
   readonly unit: Unit;
   readonly machine: MachineView;
@@ -52,7 +62,7 @@ function usePurpose({ unit, machine }: ServerProps): string {
 export function Nameplate({ unit, machine }: ServerProps) {
   const core = useMessages();
   const t = useMessages(topologyMessages);
-  const { scene, actions, fencePaths } = useDrawing();
+  const { view, scene, actions, fencePaths } = useDrawing();
   const { openTerminal } = actions;
   const isLit = fencePaths?.some((node) => node.machine === machine.name) ?? true;
   const select = isLit ? actions.select : undefined;
@@ -80,7 +90,7 @@ export function Nameplate({ unit, machine }: ServerProps) {
     <div className="card-head">
       <Control className="card-face" aria-label={label} title={label} onClick={select && onClick}>
         <StateMark state={state} />
-        <span className="card-name">{name}</span>
+        <span className="card-name">{scene.hasStacks ? briefName(view, unit) : name}</span>
       </Control>
       {scene.hasServices && <RouterStates machine={name} />}
       {isDc && scene.isDetailed && (

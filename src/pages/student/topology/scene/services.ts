@@ -6,10 +6,10 @@ import { type Chip, chipsOn, isHelper, isPinned, plainId } from '../chips';
 import type { Scene } from './scene';
 
 /** Helpers, a site's spare copy of the service, and what a stack or a mirror's disks already show. */
-function isBesideThePoint({ resources, sites }: PublicView, scene: Scene, chip: Chip): boolean {
+function isBesideThePoint({ resources, sites, policy }: PublicView, scene: Scene, chip: Chip): boolean {
   const { isFenceDevice, lacksTicket, agent } = chip.resource;
   if (isHelper(chip)) return !(isFenceDevice && scene.hasFenceDevices);
-  if (scene.hasStacks && chip.resource.isStorage)
+  if (scene.hasStacks && policy.showsSettings && chip.resource.isStorage)
     return chip.state === 'lost' || (chip.state === 'started' && chip.runningShare === 1 && chip.managed);
   if (lacksTicket && chip.machine === null)
     return sites.some(({ tickets }) => tickets.some(({ name, isGranted }) => isGranted && name === lacksTicket));

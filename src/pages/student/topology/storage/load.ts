@@ -2,18 +2,35 @@
 import type { PublicView } from '../../../../engine/view';
 import { aspectsOf } from '../scene/aspects';
 import type { SceneOptions } from '../scene/scene';
+import { isInDanger } from '../scene/stores';
 
-/** An SBD disk holds no data, and a lab about fence devices needs the room for those. */
+/** A drill's storage is drawn closed. The ordinary picture shows danger to data, which is never left out. */
+function hasClosedStorage(view: PublicView): boolean {
+  const hasArray = Object.values(view.machines).some(({ site, roles }) => !site && roles?.includes('target'));
+  const isShared = hasArray || view.disks.length > 0;
+
+  return view.lab?.isDrill === true && isShared && !view.disks.some((disk) => isInDanger(view, disk));
+}
+
+/** An SBD disk holds no data. In a lab about fence devices, a blank image may be meant for SBD. */
+function hasSharedData(view: PublicView): boolean {
+  const { disks, targets } = view.storage;
+  if (disks.length === 0) return targets.length > 0;
+
+  const others = disks.filter(({ areas }) => areas[0]?.volumes[0]?.content !== 'sbd');
+  if (!aspectsOf(view).includes('fencing')) return others.length > 0;
+
+  const hasKeys = view.disks.some(({ keys }) => keys.length > 0);
+  return hasKeys || others.some(({ areas }) => areas.length > 0 || targets.length > 0);
+}
+
 export function isAboutStorage(view: PublicView, options: SceneOptions): boolean {
   const { level, subject = 'cluster', isTrimmed, keepsStores, aspects } = options;
   if (level === 'details' || subject !== 'cluster' || (isTrimmed && !keepsStores)) return false;
   if (aspects) return aspects.includes('storage');
-  if (!view.policy.showsSettings) return false;
-  if (view.labs.some((lab) => lab.id === view.labId && lab.subject === 'storage')) return true;
+  if (!view.policy.showsSettings) return hasClosedStorage(view);
 
-  const { disks, targets } = view.storage;
-  const hasData = disks.some(({ areas }) => areas[0]?.volumes[0]?.content !== 'sbd');
-  return (disks.length > 0 ? hasData : targets.length > 0) && !aspectsOf(view).includes('fencing');
+  return view.labs.some((lab) => lab.id === view.labId && lab.subject === 'storage') || hasSharedData(view);
 }
 
 let code: Promise<typeof import('./picture')> | undefined;

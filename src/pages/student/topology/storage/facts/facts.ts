@@ -7,6 +7,7 @@ import type {
   Area,
   DiskContents,
   LockView,
+  MirrorCopy,
   SessionView,
   StackLayer,
   TargetView,
@@ -38,14 +39,16 @@ const LAYER_COMMANDS: Record<StackLayer['kind'], (path: string) => string> = {
   volume: (path) => `lvs --foreign -o +lv_active ${path}`,
   mount: (path) => `findmnt ${path}`,
   guest: (path) => `virsh domblklist ${path}`,
+  directory: (path) => `df ${path}`,
   export: () => 'exportfs -v',
   share: (path) => `findmnt ${path}`,
 };
 
 function layerFacts({ disks }: PublicView, layer: StackLayer, t: FactMessages): Facts {
-  const { id, machine, kind, name, path, state, obstacle, source, session, region } = layer;
+  const { id, machine, kind, name, path, state, obstacle, source, session, region, files = [] } = layer;
   const disk = disks.find((each) => each.id === layer.disks[0]);
-  const condition = obstacle ? t.obstacle[obstacle] : t.state[state === 'used' ? state : 'present'];
+  const usual = kind === 'directory' ? t.onOwnDisk : t.state[state === 'used' ? state : 'present'];
+  const condition = obstacle ? t.obstacle[obstacle] : usual;
 
   return {
     id,
@@ -54,6 +57,7 @@ function layerFacts({ disks }: PublicView, layer: StackLayer, t: FactMessages): 
       condition(machine),
       session && disk && t.leadsTo(disk.name),
       source && t.mountedFrom(source.address),
+      files.length > 0 && t.hasFiles(files.join(', ')),
     ),
     look: { machine, command: LAYER_COMMANDS[kind](quoteIfNeeded(path)) },
     disk: disk?.id,
@@ -227,14 +231,18 @@ function lockFacts({ storage }: PublicView, lock: LockView, t: FactMessages): Fa
   };
 }
 
+const mirrorFacts = ({ machine, files }: MirrorCopy, t: FactMessages): Facts[] =>
+  files.map((file) => ({ id: partId.mirrored(machine, file), title: t.file(file), sentences: [t.onCopy(machine)] }));
+
 export function factsOf(view: PublicView, t: FactMessages): Map<string, Facts> {
-  const { layers, sessions, targets, disks, locks } = view.storage;
+  const { layers, sessions, targets, disks, locks, mirrors } = view.storage;
   const all = [
     ...layers.map((layer) => layerFacts(view, layer, t)),
     ...sessions.map((session) => sessionFacts(session, t)),
     ...targets.flatMap((target) => targetFacts(target, t)),
     ...disks.flatMap((disk) => diskFacts(view, disk, t)),
     ...locks.map((lock) => lockFacts(view, lock, t)),
+    ...mirrors.flatMap((copy) => mirrorFacts(copy, t)),
   ];
 
   const isOff = (name: string) =>

@@ -9,6 +9,7 @@ export const partId = {
   owner: ({ id }: Area) => `owner ${id}`,
   volume: (disk: string, { start }: VolumeView) => `volume ${disk} ${start}`,
   file: ({ id }: VolumeView, name: string) => `file ${id} ${name}`,
+  mirrored: (machine: string, name: string) => `copy ${machine} ${name}`,
   key: (disk: string, machine: string) => `key ${disk} ${machine}`,
   lock: ({ volume, holder, file = '' }: LockView) => `lock ${volume} ${holder} ${file}`,
 };

@@ -3,6 +3,7 @@ import { diskMessages } from '../../../disks/messages';
 
 const en = {
   storage: 'Storage',
+  closed: "Shared storage. A drill doesn't show its state.",
   layer: {
     device: (name: string) => `Device ${name}`,
     multipath: (name: string) => `Multipath device ${name}`,
@@ -11,6 +12,7 @@ const en = {
     volume: (name: string) => `Logical volume ${name}`,
     mount: (name: string) => `Mount ${name}`,
     guest: (name: string) => `Guest ${name}`,
+    directory: (name: string) => `Directory ${name}`,
     export: (_name: string) => 'NFS server',
     share: (name: string) => `NFS mount ${name}`,
   },
@@ -30,6 +32,8 @@ const en = {
     'no-server': (machine: string) => `${machine} waits for the NFS server to answer.`,
     'stale-handle': (machine: string) => `The NFS server doesn't know the file handle that ${machine} has.`,
   },
+  onOwnDisk: (machine: string) => `It lies on the local disk of ${machine}, so its files don't move with the service.`,
+  hasFiles: (files: string) => `Its latest files: ${files}.`,
   leadsTo: (disk: string) => `It leads to the disk ${disk}.`,
   mountedFrom: (address: string) => `It was mounted from ${address}.`,
 
@@ -72,6 +76,7 @@ const en = {
 
   file: (name: string) => `File ${name}`,
   unlocked: 'It is one of the latest files on this file system.',
+  onCopy: (machine: string) => `It is one of the latest files on the disk of ${machine}.`,
   lock: 'Lock',
   locksFile: (machine: string, file: string) => `${machine} holds the exclusive lock on ${file}.`,
   locksKept: (machine: string) => `The others have lost ${machine}, and its locks have not been released.`,
@@ -86,6 +91,7 @@ export type FactMessages = typeof en;
 
 const ko: FactMessages = {
   storage: '스토리지',
+  closed: '공유 스토리지입니다. 드릴에서는 상태를 보여 주지 않습니다.',
   layer: {
     device: (name) => `장치 ${name}`,
     multipath: (name) => `멀티패스 장치 ${name}`,
@@ -94,6 +100,7 @@ const ko: FactMessages = {
     volume: (name) => `논리 볼륨 ${name}`,
     mount: (name) => `마운트 ${name}`,
     guest: (name) => `게스트 ${name}`,
+    directory: (name) => `디렉터리 ${name}`,
     export: () => 'NFS 서버',
     share: (name) => `NFS 마운트 ${name}`,
   },
@@ -113,6 +120,8 @@ const ko: FactMessages = {
     'no-server': (machine) => `${machine}에서 NFS 서버의 응답을 기다리고 있습니다.`,
     'stale-handle': (machine) => `NFS 서버가 ${machine}의 파일 핸들을 알지 못합니다.`,
   },
+  onOwnDisk: (machine) => `${machine}의 로컬 디스크에 있으므로 파일이 서비스를 따라 옮겨 가지 않습니다.`,
+  hasFiles: (files) => `최근 파일: ${files}.`,
   leadsTo: (disk) => `${disk} 디스크로 이어집니다.`,
   mountedFrom: (address) => `${address} 주소에서 마운트했습니다.`,
 
@@ -155,6 +164,7 @@ const ko: FactMessages = {
 
   file: (name) => `파일 ${name}`,
   unlocked: '이 파일 시스템에서 최근에 바뀐 파일입니다.',
+  onCopy: (machine) => `${machine}의 디스크에 있는 최근 파일 중 하나입니다.`,
   lock: '잠금',
   locksFile: (machine, file) => `${machine}에서 ${file} 파일의 배타적 잠금을 가지고 있습니다.`,
   locksKept: (machine) => `${machine} 노드와 연락이 끊겼지만 그 노드의 잠금은 아직 풀리지 않았습니다.`,

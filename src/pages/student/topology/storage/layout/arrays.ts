@@ -2,7 +2,7 @@
 import type { Unit } from '../../layout/arrangement';
 import { type Box, centreOf, lengthOf, type Point } from '../../layout/geometry';
 import { partId } from '../facts/ids';
-import type { Connection } from '../scene/connections';
+import { type Connection, isBroken } from '../scene/connections';
 import type { Disk, DiskArray, StorageScene } from '../scene/scene';
 import { asBus } from './bus';
 import type { PlacedDisk } from './disks';
@@ -81,6 +81,7 @@ function wayTo(array: PlacedArray, disk: PlacedDisk, connection: Connection): Pa
   const route = (y: number) => elbow([entryAt(array, connection), array.box.top], lane, [x, y]);
 
   if (connection.isAwaited && disk === array.main) return { lines: [{ points: route(bottom), tone: 'held' }] };
+  if (flow && isBroken(connection)) return { lines: [{ points: route(bottom), tone: 'idle' }] };
   if (!flow || state !== 'up') return { lines: [{ points: route(bottom), tone: 'known' }] };
 
   const isBarred = disk.view.users.some((user) => user.machine === machine && user.access === 'refused');

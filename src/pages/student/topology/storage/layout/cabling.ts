@@ -4,19 +4,18 @@ import { entryOf } from '../../../../../kernel/records';
 import { textWidth } from '../../../../../text/width';
 import type { Unit } from '../../layout/arrangement';
 import { type Box, bottomOf, centreOf, lengthOf, type Point } from '../../layout/geometry';
-import { cabledNics } from '../../layout/ports';
 import { linkBetween } from '../../links';
-import { type Connection, strongestFlow } from '../scene/connections';
+import { type Connection, isBroken, strongestFlow } from '../scene/connections';
 import type { StorageScene } from '../scene/scene';
 import { entryAt, type PlacedArray } from './arrays';
 import { asBus } from './bus';
 import { boxAround, type Frame, joined, type Line, type Pieces, type Plug, slotIn } from './parts';
+import { nodePlugs, otherPlugs, plugOn, plugsAt } from './plugs';
 import { CUT, elbow, elbows, flowOf, toneOf, type WireOptions, wireOf } from './routes';
 
 const SWITCH_HEIGHT = 24;
 /** From a switch down to an array. */
 const TRUNK = 46;
-const BOND_PITCH = 22;
 
 /** The room between the nodes and the arrays, with everything that is to be wired there. */
 export interface Zone {
@@ -25,37 +24,26 @@ export interface Zone {
   readonly arrays: readonly PlacedArray[];
 }
 
-/** The cables of a bond are side by side. */
-function plugsAt({ machine }: Pick<Unit, 'machine'>, network: string, [x, y]: Point, isUpward: boolean): Plug[] {
-  if (!machine) return [];
+/** Whether an array's cable to a network carries nothing. */
+function isTrunkCut({ networks }: PublicView, { key, equipment }: PlacedArray, network: string): boolean {
+  const plug = plugOn(plugsAt(equipment ?? {}, network, [0, 0], true), key, network);
+  const isDown =
+    equipment?.machine?.power === 'running' &&
+    plug &&
+    !plug.nic.master &&
+    !(plug.nic.up && plug.nic.addresses.length > 0);
 
-  const nics = cabledNics(machine).filter((each) => each.network === network);
-  return nics.map((each, at) => ({
-    ...each,
-    machine: machine.name,
-    at: [x + (at - (nics.length - 1) / 2) * BOND_PITCH, y],
-    isUpward,
-  }));
+  return isDown || plug?.nic.plugged === false || !entryOf(networks, network)?.active;
 }
 
-/** Besides those of the storage, a cable that is pulled is drawn, so that it can be plugged in again. */
-function nodePlugs(unit: Unit, networks: readonly string[]): Plug[] {
-  const { box, machine } = unit;
-  const pulled = (machine ? cabledNics(machine) : []).flatMap(({ nic, network }) => (nic.plugged ? [] : network));
-  const others = [...new Set(pulled)].filter((name) => !networks.includes(name));
-
-  return [
-    ...networks.flatMap((name, at) => plugsAt(unit, name, [slotIn(box, at, networks.length), bottomOf(box)], false)),
-    ...others.flatMap((name, at) => plugsAt(unit, name, [box.left + 14 + at * BOND_PITCH, bottomOf(box)], false)),
-  ];
-}
-
-function plugOn(plugs: readonly Plug[], machine: string, network: string | null): Plug | undefined {
-  const own = plugs.filter((plug) => plug.machine === machine && plug.network === network);
-  return own.find(({ nic }) => nic.plugged) ?? own[0];
-}
-
-function optionsFor(view: PublicView, connection: Connection, plug: Plug | undefined, zone: Zone): WireOptions {
+/** `isCutBeyond`: the cable behind the switch already shows why the session has broken. */
+function optionsFor(
+  view: PublicView,
+  connection: Connection,
+  plug: Plug | undefined,
+  zone: Zone,
+  isCutBeyond = false,
+): WireOptions {
   const { machine, to, network } = connection;
   const client = entryOf(view.machines, machine);
   const server = entryOf(view.machines, to);
@@ -64,7 +52,10 @@ function optionsFor(view: PublicView, connection: Connection, plug: Plug | undef
   // Until a disk has contents, the sessions are the subject.
   const isSubject = zone.arrays.every(({ disks }) => disks.every(({ isOpen }) => !isOpen));
   if (plug && !plug.nic.plugged) return { cut: 'start' };
-  return { cut: isCut ? 'end' : undefined, rest: isSubject ? 'plain' : 'idle' };
+  return {
+    cut: isCut || (isBroken(connection) && !isCutBeyond) ? 'end' : undefined,
+    rest: isSubject ? 'plain' : 'idle',
+  };
 }
 
 function startOf({ machine, network }: Connection, plugs: readonly Plug[], { units, box }: Zone): Point {
@@ -100,7 +91,8 @@ function switchedWires(view: PublicView, storage: StorageScene, network: string,
   const own = storage.connections.filter((each) => each.network === network);
   const flowTo = (wires: readonly Connection[]) => strongestFlow(wires.map(flowOf).filter((flow) => flow !== 'failed'));
   const wires = own.map((connection) => {
-    const options = optionsFor(view, connection, plugOn(plugs, connection.machine, network), zone);
+    const isCutBeyond = arrays.some((array) => array.key === connection.to && isTrunkCut(view, array, network));
+    const options = optionsFor(view, connection, plugOn(plugs, connection.machine, network), zone, isCutBeyond);
     const route = elbow(startOf(connection, plugs, zone), lane, [x, top]);
     return wireOf(connection, route, options);
   });
@@ -110,12 +102,7 @@ function switchedWires(view: PublicView, storage: StorageScene, network: string,
     const sockets = plugsAt(array.equipment ?? {}, network, end, true);
     const plug = plugOn(sockets, array.key, network);
     const points = elbow([x, top + SWITCH_HEIGHT], top + SWITCH_HEIGHT + 8 + 4 * index, plug?.at ?? end);
-    const isDown =
-      array.equipment?.machine?.power === 'running' &&
-      plug &&
-      !plug.nic.master &&
-      !(plug.nic.up && plug.nic.addresses.length > 0);
-    const isCut = isDown || plug?.nic.plugged === false || !entryOf(view.networks, network)?.active;
+    const isCut = isTrunkCut(view, array, network);
     const flow = flowTo(own.filter(({ to, state }) => to === array.key && state === 'up'));
 
     const line: Line = { points, tone: toneOf(flow), cutAt: isCut ? lengthOf(points) - CUT - 8 : undefined };
@@ -139,7 +126,7 @@ function switchedWires(view: PublicView, storage: StorageScene, network: string,
 
 export function placeCabling(view: PublicView, storage: StorageScene, zone: Zone): Pieces {
   const { networks, connections, hasSwitches } = storage;
-  const plugs = zone.units.flatMap((unit) => nodePlugs(unit, networks));
+  const plugs = zone.units.flatMap((unit) => nodePlugs(unit, storage));
   const direct = connections.filter(({ network }) => !hasSwitches || !networks.includes(network ?? ''));
   const switched = hasSwitches ? networks.map((network) => switchedWires(view, storage, network, plugs, zone)) : [];
 
@@ -159,5 +146,10 @@ export function placeCabling(view: PublicView, storage: StorageScene, zone: Zone
       }),
     );
 
-  return joined(directWires(view, direct, plugs, zone), ...switched, { plugs, lines: loose });
+  const sockets = switched.flatMap((pieces) => pieces.plugs);
+  const others = zone.arrays.flatMap(({ equipment, box }) =>
+    otherPlugs({ machine: equipment?.machine, box }, storage, sockets),
+  );
+
+  return joined(directWires(view, direct, plugs, zone), ...switched, { plugs: [...plugs, ...others], lines: loose });
 }

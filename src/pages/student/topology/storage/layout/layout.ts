@@ -8,9 +8,10 @@ import type { Scene } from '../../scene/scene';
 import { type StorageOptions, type StorageScene, storageSceneOf } from '../scene/scene';
 import { abridged, rowsNeeded, rowsOf } from '../scene/stacks';
 import { placeCabling } from './cabling';
+import { placeCopies } from './copies';
 import { columnsOf } from './nodes';
 import { joined, type Pieces } from './parts';
-import { placeCopies, placeShelf, shelfBands } from './shelf';
+import { placeShelf, shelfBands } from './shelf';
 import { CONSUMER, NO_PANEL, placeSky } from './sky';
 import { placeStack, withLocks, wrapDevices } from './stacks';
 
@@ -22,6 +23,8 @@ const CARD_HEAD = 36;
 const INSET = 7;
 const FLOOR = 28;
 const PITCH: Range = [21, 28];
+/** The sites' titles make way for the signs on the cards' upper edges, as in storage.css. */
+const TITLE_LIFT = 12;
 const FEWEST_ROWS = 2;
 
 /** The layers that a node's stack has: those of the open disks, and a device for each folded one. */
@@ -42,23 +45,27 @@ function stackOf(
 
   const own = storage.layers.filter((layer) => layer.machine === machine && layer.kind !== 'share');
   const layers = own.filter(
-    (layer) => isOpen(layer) || (layer.session !== undefined && drawn.includes(layer.disks[0] ?? '')),
+    (layer) =>
+      isOpen(layer) ||
+      layer.kind === 'directory' ||
+      (layer.session !== undefined && drawn.includes(layer.disks[0] ?? '')),
   );
   return {
     layers: (isAbridged ? abridged(layers) : layers).toSorted((a, b) =>
       a.session && b.session ? placeOf(a) - placeOf(b) : Number(!a.session) - Number(!b.session),
     ),
-    isStub: (layer: StackLayer) => open.length > 0 && !isOpen(layer),
+    isStub: (layer: StackLayer) => open.length > 0 && layer.kind === 'device' && !isOpen(layer),
   };
 }
 
 function skyRange({ resources }: PublicView, { scene, consumers, isTight }: StorageScene): Range {
-  const votes = scene.hasVotes ? HEADING : 0;
-  if (consumers.length > 0) return [CONSUMER.height + 52 + votes, CONSUMER.height + 76 + votes];
-  if (scene.clients.length > 0) return [70 + votes, 96];
+  const titles = scene.hasTitles ? HEADING + 2 * PADDING + TITLE_LIFT : 0;
+  const headings = titles + (scene.hasVotes ? HEADING : 0);
+  if (consumers.length > 0) return [CONSUMER.height + 52 + headings, CONSUMER.height + 76 + headings];
+  if (scene.clients.length > 0) return [70 + headings, 96 + titles];
 
   const mayFence = scene.hasVotes || Object.values(resources).some(({ isFenceDevice }) => isFenceDevice);
-  return isTight && !mayFence ? [PADDING, 40] : [40, 56];
+  return isTight && !mayFence ? [PADDING + titles, 40 + titles] : [40 + titles, 56 + titles];
 }
 
 function zoneRange({ arrays, hasSwitches, networks }: StorageScene): Range {
@@ -66,9 +73,12 @@ function zoneRange({ arrays, hasSwitches, networks }: StorageScene): Range {
   return hasSwitches ? [90 + 12 * networks.length, 124 + 12 * networks.length] : [58, 104];
 }
 
-function pillsRange({ resources }: PublicView, { hasServices }: Scene): Range {
+function pillsRange({ resources }: PublicView, { scene: { hasServices }, isClosed }: StorageScene): Range {
   const services = Object.values(resources).filter(({ parent, isFenceDevice }) => parent === null && !isFenceDevice);
   if (!hasServices || services.length === 0) return [0, 22];
+
+  // Without stacks, the resources are all that the nodes show.
+  if (isClosed) return [2 * PILL_LINE, 4 * PILL_LINE];
 
   const pills = services.filter(({ isStorage }) => !isStorage).length;
   return [26, 2 + (PILL_LINE - 2) * clamp(pills, 1, 3)];
@@ -84,7 +94,7 @@ function arrange(view: PublicView, storage: StorageScene, size: Size) {
   const areas = arrays.flatMap(({ disks }) => disks.flatMap((disk) => (disk.isOpen ? disk.areas : [])));
   const { ranges, isAnyOpen } = shelfBands(view, storage);
   const isBlank = arrays.length > 0 && !isAnyOpen;
-  const fewestRows = isBlank && storage.isTight ? 1 : FEWEST_ROWS;
+  const fewestRows = storage.isClosed ? 0 : isBlank && storage.isTight ? 1 : FEWEST_ROWS;
   const rows =
     isBlank || storage.isAbridged
       ? fewestRows
@@ -95,7 +105,7 @@ function arrange(view: PublicView, storage: StorageScene, size: Size) {
         );
 
   const sky = skyRange(view, storage);
-  const pills = pillsRange(view, scene);
+  const pills = pillsRange(view, storage);
   const zone = zoneRange(storage);
   const floorHeight = scene.hasServices && Object.keys(view.resources).length > 0 ? FLOOR : 0;
   const bands = [sky, pills, ...Array<Range>(rows).fill(PITCH), zone, ...Object.values(ranges)];
@@ -129,7 +139,9 @@ function arrange(view: PublicView, storage: StorageScene, size: Size) {
   const left = Math.min(columns[0]?.left ?? 0, Math.max(PADDING + 2, (width - FAIR.width) / 2));
   const between: Box = { left, width: width - 2 * left, top: card.top + card.height, height: sized(zone) };
   const shelfBox = { ...between, top: bottomOf(between), height: sum(Object.values(ranges).map(sized)) };
-  const shelf = placeShelf(view, storage, units, shelfBox, sized);
+  const initiators = units.filter(({ kind }) => kind !== 'witness');
+  const shelf = placeShelf(view, storage, initiators, shelfBox, sized);
+  const copies = placeCopies(view, storage, units, shelfBox);
   const above = placeSky(storage, units, width);
   const cabling = placeCabling(view, storage, { box: between, units, arrays: shelf.arrays });
   const floor = { ...between, top: bottomOf(shelfBox) + PADDING, height: floorHeight };
@@ -141,9 +153,9 @@ function arrange(view: PublicView, storage: StorageScene, size: Size) {
     units: [...units, ...shelf.units, ...above.units],
     rails: [],
     clients: above.clients,
-    stores: [...shelf.stores, ...placeCopies(storage, units, shelfBox)],
+    stores: [...shelf.stores, ...copies.stores],
     floor,
-    storage: joined(above.pieces, { parts: cells }, cabling, shelf.pieces),
+    storage: joined(above.pieces, { parts: cells }, cabling, shelf.pieces, copies.pieces),
   };
 }
 
@@ -160,7 +172,7 @@ export interface StoragePicture {
   readonly layout: Layout & { readonly storage: Pieces };
 }
 
-/** Undefined where the ordinary picture is to be drawn instead, as in a box that is too low. */
+/** Undefined where the ordinary picture is to be drawn instead, as in a low box that can't be scrolled. */
 export function layOutStorage(
   view: PublicView,
   ordinary: Scene,
@@ -177,10 +189,11 @@ export function layOutStorage(
   // The contents of the disks give way first, then the middle of the stacks, and last the spare room.
   const brief = withoutContents(storage);
   const short = { ...brief, isAbridged: true };
-  for (const each of [storage, brief, short, { ...short, isTight: true }]) {
+  const tight = { ...short, isTight: true };
+  for (const each of [storage, brief, short, tight]) {
     const arrangement = arrange(view, each, room);
     const fits = arrangement !== undefined && arrangement.height <= room.height;
-    if (arrangement && (fits || options.mayScroll))
+    if (arrangement && (fits || options.keepsAll || (options.mayScroll && each === tight)))
       return { scene: storage.scene, layout: { ...arrangement, scale, margin: 0, fits } };
   }
   return undefined;

@@ -7,7 +7,7 @@ import type { StorageScene } from '../scene/scene';
 import { isUser } from '../scene/stacks';
 
 const CARD = { min: 78, max: 180, folded: 28 } as const;
-const GAP = { min: 6, max: 28, pair: 56, island: 30 } as const;
+const GAP = { min: 6, max: 28, link: 24, pair: 56, island: 30 } as const;
 
 export interface Column {
   readonly left: number;
@@ -15,25 +15,33 @@ export interface Column {
   readonly isFolded: boolean;
 }
 
-/** A machine in trouble comes first, and then one that uses a disk. */
+/** A machine in trouble comes first, then one that uses a disk, and then one that has one. */
 function concernFor({ storage }: PublicView, { key, machine }: Equipment): number {
   const isTroubled = machine !== undefined && !['member', 'running'].includes(machine.state);
   const users = storage.layers.filter((layer) => layer.machine === key && isUser(layer));
+  const hasDevices = storage.layers.some((layer) => layer.machine === key && layer.disks.length > 0);
   const isStopped = users.some(({ state }) => state !== 'used');
 
-  return 2 * Number(users.length > 0) + 2 * Number(isStopped) + 3 * Number(isTroubled);
+  return Number(hasDevices) + 2 * Number(users.length > 0) + 2 * Number(isStopped) + 3 * Number(isTroubled);
 }
 
 /** Undefined if they don't fit even when folded. */
 export function columnsOf(view: PublicView, { scene, nodes }: StorageScene, width: number): Column[] | undefined {
-  const room = width - 2 * (scene.hasVotes ? 2 * PADDING : PADDING + 2);
+  const room = width - 2 * (scene.hasVotes || scene.hasTitles ? 2 * PADDING : PADDING + 2);
   const cuts = [...scene.networks.values()].flatMap(({ pairs }) => pairs.map(String));
   const borders = scene.sections
-    .flatMap((section) => section.equipment.map((_, at) => beginsIsland(section, at)))
+    .flatMap((section) => section.equipment.map((_, at) => (at === 0 && scene.hasTitles) || beginsIsland(section, at)))
     .map((isBorder, at) => isBorder || cuts.includes(`${nodes[at - 1]?.key},${nodes[at]?.key}`));
   const spare = (room - nodes.length * 122) / Math.max(1, nodes.length - 1);
-  const usual = nodes.length === 2 ? clamp(spare, 24, GAP.pair) : clamp(spare, GAP.min, GAP.max);
-  const gaps = borders.map((isBorder, at) => (at === 0 ? 0 : Math.max(usual, isBorder ? GAP.island : 0)));
+  const usual = nodes.length === 2 ? clamp(spare, GAP.link, GAP.pair) : clamp(spare, GAP.min, GAP.max);
+  // The link of a pair needs room, also beside other machines.
+  const isPair = (at: number) =>
+    scene.sections.some(
+      ({ kind, equipment }) => kind === 'cluster' && equipment.length === 2 && equipment[1] === nodes[at],
+    );
+  const gaps = borders.map((isBorder, at) =>
+    at === 0 ? 0 : Math.max(usual, isBorder ? GAP.island : 0, isPair(at) ? GAP.link : 0),
+  );
 
   const cards = room - sum(gaps);
   const open = Math.min(nodes.length, Math.floor((cards - nodes.length * CARD.folded) / (CARD.min - CARD.folded)));

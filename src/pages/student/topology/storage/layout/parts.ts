@@ -29,9 +29,9 @@ export interface Line {
   readonly cutAt?: number;
 }
 
-/** A write, the cross at which it is refused, or the bar at which it waits for a lock. */
+/** A write, the cross at which it is refused, or the bar at which it waits for a lock. A drill's wires have a question mark. */
 export interface Mark {
-  readonly kind: 'write' | 'queued' | 'refused' | 'cross' | 'bar';
+  readonly kind: 'write' | 'queued' | 'refused' | 'cross' | 'bar' | 'unknown';
   readonly at: Point;
 }
 
@@ -46,7 +46,7 @@ export interface Plug {
 
 /** A box that only holds or names other parts. */
 export interface Frame {
-  readonly kind: 'switch' | 'enclosure' | 'client' | 'more';
+  readonly kind: 'switch' | 'enclosure' | 'client' | 'more' | 'closed';
   readonly name: string;
   readonly box: Box;
   readonly tone?: Tone;

@@ -41,7 +41,7 @@ const TONES: Record<Flow, Tone> = {
   queued: 'waits',
   locked: 'waits',
   refused: 'plain',
-  failed: 'known',
+  failed: 'idle',
 };
 
 export const toneOf = (flow: Flow): Tone => TONES[flow];
@@ -56,7 +56,7 @@ export const queueOn = (route: readonly Point[], distance: number, count = 3): M
   Array.from({ length: count }, (_, index) => ({ kind: 'queued', at: at(route, distance + index * QUEUE_PITCH) }));
 
 export interface WireOptions {
-  /** `start`: the machine's cable is pulled. `end`: packets are lost on the way. */
+  /** `start`: the machine's cable is pulled. `end`: packets are lost on the way, or the session has broken. */
   readonly cut?: 'start' | 'end';
   /** The tone of a session that is up and carries nothing. */
   readonly rest?: Tone;
@@ -91,6 +91,9 @@ export function wireOf(connection: Connection, route: readonly Point[], options:
   const box = boxAround(at(route, Math.max(length / 2, Math.min(length - 10, 40))), 18);
   const parts = [{ kind: 'session' as const, id, route, box }];
 
+  if (state === 'unknown')
+    return { lines: [{ points: route, tone: 'idle' }], marks: [{ kind: 'unknown', at: at(route, length / 2) }] };
+
   if (state === 'refused' && !cut) {
     const points = partOf(route, Math.max(0.4, 1 - SHORTFALL / length));
     return { lines: [{ points, tone: 'plain' }], marks: [{ kind: 'cross', at: points.at(-1) ?? [0, 0] }], parts };
@@ -99,7 +102,7 @@ export function wireOf(connection: Connection, route: readonly Point[], options:
   if (connection.isAwaited && !cut) return { lines: [{ points: route, tone: 'held' }], parts };
 
   const flow = flowOf(connection);
-  const quiet = state === 'up' || cut ? rest : 'known';
+  const quiet = state === 'known' && !cut ? 'known' : rest;
   const cutAt = cut && (cut === 'start' ? 4 : length - CUT - 6);
   const line: Line = { points: route, tone: flow === 'idle' || cut === 'start' ? quiet : toneOf(flow), cutAt };
   return { lines: [line], marks: marksOn(route, connection, cut), parts };

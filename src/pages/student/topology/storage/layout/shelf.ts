@@ -1,23 +1,24 @@
-/** Below the wires: the arrays side by side, or else the copies of a mirror. */
+/** Below the wires: the arrays side by side. */
 import type { PublicView } from '../../../../../engine/view';
 import type { StackLayer } from '../../../../../views/storage/storage-view';
-import type { PlacedStore, Range, Unit } from '../../layout/arrangement';
+import type { Range, Unit } from '../../layout/arrangement';
 import { type Box, bottomOf, centreOf, grown } from '../../layout/geometry';
 import type { DiskArray, StorageScene } from '../scene/scene';
 import { isUser } from '../scene/stacks';
 import { isGuarded, placeArray, placeWays } from './arrays';
 import { bandRanges, diskHeight, placeContents, placeDisks, storeOf } from './disks';
 import { placeDoors, placeFooter } from './doors';
-import { joined } from './parts';
+import { type Frame, joined } from './parts';
 import { NO_PANEL } from './sky';
 
 const GAP = 8;
 const NAMEPLATE = 34;
 const FOOTER = 28;
 const PLANNED_HEIGHT = 84;
-const COPY_WIDTH = 156;
+const CLOSED_WIDTH = 120;
 
 const NONE: Range = [0, 0];
+const CLOSED_APPROACH: Range = [12, 20];
 
 /** A server's own devices for its disks. Once a disk is open, only what it has mounted is of interest. */
 function ownDevices({ storage }: PublicView, { key }: DiskArray, isAnyOpen: boolean): StackLayer[] {
@@ -26,16 +27,15 @@ function ownDevices({ storage }: PublicView, { key }: DiskArray, isAnyOpen: bool
 }
 
 /** The heights of the shelf's bands, and how they add up. */
-export function shelfBands(view: PublicView, { scene, arrays, isTight }: StorageScene) {
+export function shelfBands(view: PublicView, { scene, arrays, isTight, isClosed }: StorageScene) {
   const disks = arrays.flatMap((array) => array.disks);
   const isAnyOpen = disks.some(({ isOpen }) => isOpen);
-  const isBuilt = arrays.some(
-    ({ disks, targets, equipment }) => disks.length + targets.length > 0 || equipment?.machine,
-  );
+  const isBuilt =
+    isClosed || arrays.some(({ disks, targets, equipment }) => disks.length + targets.length > 0 || equipment?.machine);
   const hasFooter = arrays.some(
     (array) => ownDevices(view, array, isAnyOpen).length > 0 || (!isAnyOpen && array.targets.length > 0),
   );
-  const hasNameplate = arrays.some(({ equipment, targets }) => equipment?.machine || targets.length > 0);
+  const hasNameplate = isClosed || arrays.some(({ equipment, targets }) => equipment?.machine || targets.length > 0);
 
   const { contents, orders } = bandRanges(view, disks);
   const approach: Range = disks.some(isGuarded) ? [54, 66] : isAnyOpen ? [32, 42] : [50, 64];
@@ -46,7 +46,7 @@ export function shelfBands(view: PublicView, { scene, arrays, isTight }: Storage
   const copies: Range = scene.stores.some((store) => store.orders) ? [100, 170] : [56, 88];
   const fixed = isBuilt ? drum + foot : arrays.length * PLANNED_HEIGHT;
   const ranges = {
-    approach: isBuilt ? approach : NONE,
+    approach: isClosed ? CLOSED_APPROACH : isBuilt ? approach : NONE,
     contents,
     orders,
     copies: hasCopies ? copies : NONE,
@@ -55,15 +55,14 @@ export function shelfBands(view: PublicView, { scene, arrays, isTight }: Storage
   return { ranges, foot, isAnyOpen, isBuilt };
 }
 
-/** Each below its machine. */
-export function placeCopies({ scene }: StorageScene, nodes: readonly Unit[], shelf: Box): PlacedStore[] {
-  return scene.stores.flatMap((store) => {
-    const owner = store.kind === 'copy' && nodes.find(({ key }) => key === store.machine)?.box;
-    if (!owner) return [];
-
-    const width = Math.min(COPY_WIDTH, owner.width);
-    return { ...store, box: { ...shelf, left: centreOf(owner) - width / 2, width } };
-  });
+/** A drill's array has one drum, which stands for whatever disks it has. */
+function closedShelf(view: PublicView, { equipment }: DiskArray, box: Box, drums: Box): Frame[] {
+  const drum: Frame = {
+    kind: 'closed',
+    name: '?',
+    box: { ...drums, left: centreOf(box) - CLOSED_WIDTH / 2, width: CLOSED_WIDTH },
+  };
+  return equipment ? [drum] : [{ kind: 'enclosure', name: view.disks[0]?.server ?? '', box }, drum];
 }
 
 export function placeShelf(
@@ -94,6 +93,7 @@ export function placeShelf(
       { parts: placeDoors(view, array) },
       placeWays(array, storage.connections),
       { parts: contents, frames: more ? [more] : [] },
+      { frames: storage.isClosed ? closedShelf(view, each, box, drums) : [] },
       { parts: placeFooter(view, array, ownDevices(view, each, isAnyOpen), footer) },
       {
         frames:

@@ -3,13 +3,14 @@ import { PADDING, PERSON, type PlacedClient, type Unit } from '../../layout/arra
 import { type Box, bottomOf, centreOf, grown, type Point, rightOf } from '../../layout/geometry';
 import type { Consumer, StorageScene } from '../scene/scene';
 import { rowsOf } from '../scene/stacks';
-import { joined, type Pieces, slotIn } from './parts';
+import { boxAround, type Frame, joined, type Pieces, slotIn } from './parts';
 import { elbow, wireOf } from './routes';
 import { placeRow } from './stacks';
 
 export const CONSUMER = { width: 170, height: 64, row: 23 } as const;
 /** A wire to a server that nobody runs ends in the air. */
 const LOOSE_LENGTH = 50;
+const COUNT_SIZE = 40;
 
 export const NO_PANEL = { pitch: 0, ports: [], cords: [] } as const;
 
@@ -38,8 +39,9 @@ function consumerPieces(
   return joined({ frames, parts: placeRow(rowsOf(layers).flat(), line) }, ...own);
 }
 
-export function placeSky({ scene, consumers }: StorageScene, nodes: readonly Unit[], width: number) {
-  const count = consumers.length + scene.clients.length;
+export function placeSky({ scene, consumers, hiddenConsumers }: StorageScene, nodes: readonly Unit[], width: number) {
+  const taken = consumers.length + Number(hiddenConsumers > 0);
+  const count = taken + scene.clients.length;
   const area = { left: 0, width };
   const share = width / Math.max(1, count);
 
@@ -55,13 +57,20 @@ export function placeSky({ scene, consumers }: StorageScene, nodes: readonly Uni
 
   const clients = scene.clients.map((client, at): PlacedClient => {
     const home = consumers.length === 0 && nodes.find(({ key }) => key === client.home);
-    const x = home ? centreOf(home.box) : slotIn(area, consumers.length + at, count);
+    const x = home ? centreOf(home.box) : slotIn(area, taken + at, count);
     const box = { left: x - PERSON / 2, top: PADDING, width: PERSON, height: PERSON };
     const left = rightOf(box) + PADDING;
     const room = Math.min(width - left, share - PERSON - 2 * PADDING);
     return { ...client, box, caption: { left, top: 0, width: room, height: PERSON + 2 * PADDING } };
   });
 
-  const pieces = joined(...consumers.map((consumer, at) => consumerPieces(consumer, boxes[at] as Box, nodes)));
+  const more: Frame = {
+    kind: 'more',
+    name: `+${hiddenConsumers}`,
+    box: boxAround([slotIn(area, consumers.length, count), PADDING + CONSUMER.height / 2], COUNT_SIZE),
+  };
+  const pieces = joined(...consumers.map((consumer, at) => consumerPieces(consumer, boxes[at] as Box, nodes)), {
+    frames: hiddenConsumers > 0 ? [more] : [],
+  });
   return { units, clients, pieces };
 }

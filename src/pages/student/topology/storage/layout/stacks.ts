@@ -8,6 +8,8 @@ import { boxAround, type Part } from './parts';
 const GAP = 3;
 /** The device of a folded disk. */
 const STUB = 9;
+/** All of them together leave the rest of a row to the open disks' names. */
+const STUBS_SHARE = 0.3;
 const LABELLED_FROM = 27;
 /** A device's name needs this much, including the gap. */
 const DEVICE_PITCH = 36;
@@ -23,8 +25,8 @@ function cellOf(layer: StackLayer, box: Box): Part {
 /** Side by side. */
 export function placeRow(layers: readonly StackLayer[], box: Box, isStub = (_: StackLayer) => false): Part[] {
   const stubs = layers.filter(isStub).length;
-  const gap = Math.min(GAP, box.width / layers.length / 4);
-  const stub = Math.min(STUB, box.width / layers.length - gap, (0.5 * box.width) / Math.max(1, stubs) - gap);
+  const gap = Math.min(GAP, box.width / layers.length / 4, (STUBS_SHARE * box.width) / (2 * stubs));
+  const stub = Math.min(STUB, box.width / layers.length - gap, (STUBS_SHARE * box.width) / Math.max(1, stubs) - gap);
   const weightOf = (layer: StackLayer) => (isStub(layer) ? 0 : nameWeight(layer));
   const unit = (box.width - stubs * stub - gap * (layers.length - 1)) / Math.max(1, sum(layers.map(weightOf)));
 

@@ -53,6 +53,13 @@ export function Marks({ marks }: { marks: readonly Mark[] }) {
 
 function Shape({ kind }: Pick<Mark, 'kind'>) {
   if (kind === 'bar') return <path d="M-13 0h26" />;
+  if (kind === 'unknown')
+    return (
+      <>
+        <circle r={10} />
+        <text dy="0.35em">?</text>
+      </>
+    );
   if (kind !== 'cross') return <rect x={-SQUARE / 2} y={-SQUARE / 2} width={SQUARE} height={SQUARE} rx={3} />;
 
   return (

@@ -1,7 +1,7 @@
 import { type CSSProperties, type KeyboardEvent, useMemo, useState } from 'react';
 import type { PublicView } from '../../../../../engine/view';
 import { entryOf } from '../../../../../kernel/records';
-import { shortened, textWidth } from '../../../../../text/width';
+import type { StackLayer } from '../../../../../views/storage/storage-view';
 import { useMessages } from '../../../../messages';
 import { Control } from '../../Control';
 import { classes, useDrawing } from '../../drawing';
@@ -9,22 +9,27 @@ import { Glyph } from '../../Glyph';
 import { roundedPath } from '../../layout/geometry';
 import { factsOf } from '../facts/facts';
 import { factMessages } from '../facts/messages';
-import { shortIqn } from '../layout/doors';
 import type { Part } from '../layout/parts';
 import { isUser } from '../scene/stacks';
+import { labelOf, NAMED_FROM } from './labels';
 
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 const ENDS: Readonly<Record<string, number>> = { Home: 0, End: -1 };
-/** A narrower volume has no room for its name. */
-const NAMED_FROM = 40;
-const FONT_SIZE = 14;
+
+/** What has failed, what doesn't answer and what another machine owns each look different from what is only inactive. */
+function layerLook({ state, obstacle }: StackLayer): string {
+  if (state !== 'unusable' || obstacle === 'inactive' || obstacle === 'secondary') return state;
+  if (obstacle === 'foreign') return 'barred';
+
+  return obstacle === 'blocked' ? 'waiting' : 'failed';
+}
 
 function lookOf({ storage }: PublicView, part: Part): string | undefined {
   switch (part.kind) {
     case 'layer': {
-      const { kind, machine, region, state } = part.layer;
+      const { kind, machine, region } = part.layer;
       const isAwaited = storage.locks.some((lock) => !lock.file && lock.holder === machine && lock.volume === region);
-      return kind === 'mount' && isAwaited ? 'held' : state;
+      return kind === 'mount' && isAwaited ? 'held' : layerLook(part.layer);
     }
     case 'volume': {
       const users = storage.layers.filter(
@@ -45,23 +50,19 @@ function lookOf({ storage }: PublicView, part: Part): string | undefined {
   }
 }
 
-/** A path that is too long loses whole directories first. */
-function briefPath(path: string, width: number): string {
-  const names = path.split('/');
-  const tails = names.slice(2).map((_, at) => `…/${names.slice(at + 2).join('/')}`);
-  return [path, ...tails].find((each) => textWidth(each, FONT_SIZE) <= width) ?? names.at(-1) ?? path;
-}
-
-function Content({ part }: { part: Part }) {
-  // The font is a little narrower than its estimate, which leaves room for the border.
-  const name = (text: string, margin = 0, keeps?: 'end') => (
-    <span>{shortened(text, part.box.width - margin, FONT_SIZE, keeps)}</span>
-  );
+function Content({ part, all }: { part: Part; all: readonly Part[] }) {
+  const name = () => <span>{labelOf(part, all)}</span>;
 
   switch (part.kind) {
     case 'layer':
-      // The end of a path or of a volume's name tells more than its start.
-      return part.isLabelled && name(briefPath(part.layer.name, part.box.width - 2), 2, 'end');
+      return (
+        part.isLabelled && (
+          <>
+            {name()}
+            {Boolean(part.layer.files?.length) && <i className="served-files" />}
+          </>
+        )
+      );
     case 'session':
       return (
         <svg className="wires" viewBox={`${part.box.left} ${part.box.top} 1 1`} aria-hidden="true">
@@ -71,30 +72,24 @@ function Content({ part }: { part: Part }) {
     case 'target':
       return (
         <>
-          <Glyph name="target" /> {name(shortIqn(part.target.name), 24)}
+          <Glyph name="target" /> {name()}
         </>
       );
-    case 'door':
-      return name(part.label, 6);
     case 'lun':
       return part.lun;
     case 'area': {
       const { group, volumes, partition } = part.area;
-      if (group) return part.box.width >= NAMED_FROM && name(group.name || 'PV', 18);
+      if (group) return part.box.width >= NAMED_FROM && name();
       return volumes.length === 0 && part.box.width >= NAMED_FROM / 2 && partition;
     }
     case 'volume':
-      return (
-        part.box.width >= NAMED_FROM && name([part.volume.name, part.volume.content].filter(Boolean).join(' · '), 8)
-      );
-    case 'file':
-      return name(part.name, 6);
-    case 'owner':
-      return name(part.name, 20);
+      return part.box.width >= NAMED_FROM && name();
     case 'key':
       return part.isRegistered && <Glyph name="key" />;
     case 'lock':
       return <Glyph name="lock" />;
+    default:
+      return name();
   }
 }
 
@@ -144,6 +139,7 @@ export function Parts({ parts }: { parts: readonly Part[] }) {
             className={classes('part', facts === selected ? 'is-selected' : isRelated && 'is-related')}
             style={{ ...part.box, ...filled } as CSSProperties}
             data-part={part.kind}
+            data-layer={part.kind === 'layer' ? part.layer.kind : undefined}
             data-look={lookOf(view, part)}
             aria-label={label}
             title={label}
@@ -151,7 +147,7 @@ export function Parts({ parts }: { parts: readonly Part[] }) {
             onFocus={() => setFocused(key)}
             onClick={selectPart && (() => selectPart(part.id, facts.disk))}
           >
-            <Content part={part} />
+            <Content part={part} all={parts} />
           </Control>
         );
       })}

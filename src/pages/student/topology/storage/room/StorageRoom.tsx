@@ -1,4 +1,5 @@
 import { entryOf } from '../../../../../kernel/records';
+import { useMessages } from '../../../../messages';
 import { useDrawing } from '../../drawing';
 import { Shots } from '../../mechanism/Shots';
 import { Clients } from '../../room/Clients';
@@ -10,8 +11,10 @@ import { Moves } from '../../room/Moves';
 import { Plug } from '../../room/Ports';
 import { Shelf, StoreLines } from '../../room/Shelf';
 import { Sites } from '../../room/Sites';
+import { Drum } from '../../room/Store';
 import { isInDanger } from '../../scene/stores';
 import { ServerLines } from '../../services/ServerRoles';
+import { factMessages } from '../facts/messages';
 import { boxAround, type Pieces } from '../layout/parts';
 import { Lines, Marks } from './Lines';
 import { Parts } from './Parts';
@@ -21,6 +24,7 @@ const PLUG = 24;
 
 /** Every part of the picture of storage, from the back to the front. */
 export function StorageRoom({ pieces }: { pieces: Pieces }) {
+  const t = useMessages(factMessages);
   const { view, layout, scene } = useDrawing();
   // Above the nodes there is room for the fencing or the votes. Harm to a disk leaves room for no other alarm.
   const hasShots = view.mechanism.shots.length > 0 && !view.disks.some((disk) => isInDanger(view, disk));
@@ -28,8 +32,16 @@ export function StorageRoom({ pieces }: { pieces: Pieces }) {
     pieces.frames
       .filter(({ kind }) => (kind === 'switch') === isInFront)
       .map(({ kind, name, box, tone }) => (
-        <p key={`${kind} ${name} ${box.left}`} className="storage-frame" data-kind={kind} data-tone={tone} style={box}>
-          {name}
+        <p
+          key={`${kind} ${name} ${box.left}`}
+          className="storage-frame"
+          data-kind={kind}
+          data-tone={tone}
+          style={box}
+          {...(kind === 'closed' && { role: 'img', 'aria-label': t.closed, title: t.closed })}
+        >
+          {kind === 'closed' && <Drum size={box} isCracked={false} />}
+          <span>{name}</span>
         </p>
       ));
 

@@ -13,8 +13,8 @@ export interface Connection {
   readonly to: string;
   /** Null for disk images. */
   readonly network: string | null;
-  /** `refused`: a discovery or login would be turned down. */
-  readonly state: SessionView['state'] | 'refused';
+  /** `refused`: a discovery or login would be turned down. `unknown`: a drill doesn't tell. */
+  readonly state: SessionView['state'] | 'refused' | 'unknown';
   /** An iSCSI session is up, so what fails does so at its disk, and not on the wire. */
   readonly isLoggedIn?: boolean;
   /** The others wait for the locks of its machine, which they have lost. */
@@ -28,6 +28,18 @@ const FLOWS: readonly Flow[] = ['refused', 'locked', 'writes', 'queued', 'failed
 const STATES: readonly SessionView['state'][] = ['up', 'waiting', 'failed'];
 
 export const strongestFlow = (flows: readonly Flow[]): Flow => FLOWS.find((flow) => flows.includes(flow)) ?? 'idle';
+
+export const unknownConnection = (machine: string, to: string): Connection => ({
+  id: `${machine} ${to}`,
+  machine,
+  to,
+  network: null,
+  state: 'unknown',
+  flows: new Map(),
+});
+
+/** It had a session, which has stopped working. */
+export const isBroken = ({ state }: Connection): boolean => state === 'waiting' || state === 'failed';
 
 const loginRefusals = ({ refusals }: PublicView) =>
   refusals.filter(({ attempt }) => attempt === 'iscsi-login' || attempt === 'iscsi-discovery');

@@ -4,13 +4,15 @@ import { entryOf } from '../../../../../kernel/records';
 import type { DiskView } from '../../../../../views/disk-view';
 import type { DiskContents, SessionView, StackLayer, TargetView } from '../../../../../views/storage/storage-view';
 import type { Plan } from '../../../outline/tally';
-import { linkBetween } from '../../links';
+import { isNetworkHidden, linkBetween } from '../../links';
 import type { Breaks } from '../../scene/breaks';
 import { type Equipment, sectionsOf } from '../../scene/equipment';
 import { networksOf } from '../../scene/networks';
 import { equipmentIn, type Scene } from '../../scene/scene';
-import { type Connection, connectionsOf } from './connections';
+import { isInDanger } from '../../scene/stores';
+import { type Connection, connectionsOf, unknownConnection } from './connections';
 import { openDisksOf } from './open-disks';
+import { isUser } from './stacks';
 
 export interface Disk extends DiskContents {
   readonly view: DiskView;
@@ -43,11 +45,17 @@ export interface StorageScene {
   readonly nodes: readonly Equipment[];
   readonly arrays: readonly DiskArray[];
   readonly consumers: readonly Consumer[];
+  /** How many further consumers there is no room for. */
+  readonly hiddenConsumers: number;
   /** From the nodes to the arrays. */
   readonly connections: readonly Connection[];
   readonly networks: readonly string[];
   /** The wires run through their networks' switches, instead of straight to the array. */
   readonly hasSwitches: boolean;
+  /** In a drill, no stack, session or disk is drawn, since any of them could show the fault. */
+  readonly isClosed: boolean;
+  /** It can be clicked, so every cable has a plug. */
+  readonly hasAllPlugs: boolean;
   /** The stacks have only their devices and what uses those. */
   readonly isAbridged?: boolean;
   /** No room is kept for what may come later. */
@@ -59,6 +67,8 @@ export interface StorageOptions {
   readonly selectedDisk?: string;
   readonly isFigure?: boolean;
   /** Nothing is left out for lack of room, since a selected part must stay. */
+  readonly keepsAll?: boolean;
+  /** In a box that is too low for even the briefest picture, that is scrolled. */
   readonly mayScroll?: boolean;
 }
 
@@ -86,6 +96,12 @@ function arraysOf(view: PublicView, whole: readonly Equipment[], selectedDisk: s
     ),
   }));
 }
+
+const closedArrays = (whole: readonly Equipment[]): DiskArray[] =>
+  whole
+    .filter(({ kind }) => kind === 'array')
+    .slice(0, 1)
+    .map((array) => ({ key: array.key, equipment: array.machine && { ...array, disks: [] }, disks: [], targets: [] }));
 
 /** A figure that is about one disk leaves the others out. */
 function forFigure(array: DiskArray): DiskArray {
@@ -115,7 +131,7 @@ function consumersOf({ storage }: PublicView, initiators: readonly Connection[])
   const connections = [...initiators, ...shares.map(shareConnection)];
   const isInitiator = (name: string) => initiators.some(({ machine }) => machine === name);
 
-  return [...new Set(connections.map(({ machine }) => machine))].slice(0, CONSUMERS_MAX).map((machine) => ({
+  return [...new Set(connections.map(({ machine }) => machine))].map((machine) => ({
     machine,
     layers: storage.layers.filter(
       (layer) =>
@@ -123,6 +139,15 @@ function consumersOf({ storage }: PublicView, initiators: readonly Connection[])
     ),
     connections: connections.filter((each) => each.machine === machine),
   }));
+}
+
+/** Where they don't all fit, those whose writes are stopped come first, and the last place has the count. */
+function shownConsumers(all: readonly Consumer[]): Consumer[] {
+  if (all.length <= CONSUMERS_MAX) return [...all];
+
+  const isStopped = ({ layers }: Consumer) => Number(layers.some(({ obstacle }) => obstacle));
+  const first = all.toSorted((a, b) => isStopped(b) - isStopped(a)).slice(0, CONSUMERS_MAX - 1);
+  return all.filter((each) => first.includes(each));
 }
 
 /** No trunk is drawn between the nodes. A cut between neighbours stands for all cuts that cross the same gap. */
@@ -154,20 +179,26 @@ function networksFor(view: PublicView, scene: Scene, arrays: readonly DiskArray[
   return { networks, hasSwitches: networks.length > 1 || networks.some(isDown) };
 }
 
-/** Undefined where the ordinary picture has more to tell: of several sites, a quorum device, remote nodes or power. */
+const isInTrouble = (view: PublicView): boolean =>
+  view.storage.layers.some((layer) => isUser(layer) && layer.obstacle) ||
+  view.disks.some((disk) => isInDanger(view, disk));
+
+/** Undefined where the ordinary picture has more to tell, as of power cords while the storage is in order. */
 export function storageSceneOf(view: PublicView, scene: Scene, options: StorageOptions): StorageScene | undefined {
   const sections = sectionsOf(view, options.plan);
   const whole = equipmentIn(sections);
-  if (scene.hasTitles || scene.hasCords || whole.some(({ kind, remote }) => kind === 'witness' || remote))
-    return undefined;
+  if (scene.hasCords && !isInTrouble(view)) return undefined;
 
   const copies = scene.stores.filter(({ kind }) => kind === 'copy');
-  const found = arraysOf(view, whole, options.selectedDisk);
+  const isClosed = !view.policy.showsSettings;
+  const found = isClosed ? closedArrays(whole) : arraysOf(view, whole, options.selectedDisk);
   if (copies.length > 0 && found.some(({ equipment }) => equipment?.machine)) return undefined;
 
   // What a mirrored pair exports lies on its copies.
   const arrays = copies.length > 0 ? [] : found.map((array) => (options.isFigure ? forFigure(array) : array));
-  const all = connectionsOf(view, (session) => arrayOf(view, arrays, session));
+  const all = isClosed
+    ? arrays.flatMap((array) => whole.flatMap(({ key, site }) => (site ? unknownConnection(key, array.key) : [])))
+    : connectionsOf(view, (session) => arrayOf(view, arrays, session));
   const consumers = consumersOf(view, arrays.length > 0 ? [] : all);
   const connections = arrays.length > 0 ? all : [];
 
@@ -186,6 +217,7 @@ export function storageSceneOf(view: PublicView, scene: Scene, options: StorageO
   const nodes = equipmentIn(rows);
   if (nodes.length === 0) return undefined;
 
+  const shown = shownConsumers(consumers);
   const mounted = view.storage.layers.flatMap(({ source }) => source?.address ?? []);
   const served = view.storage.sessions.flatMap(({ iscsi }) => iscsi?.portal ?? []);
   return {
@@ -195,16 +227,21 @@ export function storageSceneOf(view: PublicView, scene: Scene, options: StorageO
       clients: scene.clients.filter(({ probe }) => ![...mounted, ...served].includes(probe?.address ?? '')),
       networks: cutsBetween(view, nodes),
       hasLabels: false,
+      hasCords: false,
+      siteMap: undefined,
       hasServices: scene.hasServices && !options.isFigure,
       hasVotes: scene.hasVotes && !options.isFigure,
       hasStacks: true,
     },
     nodes,
     arrays,
-    consumers: consumers.map((consumer) => ({
+    consumers: shown.map((consumer) => ({
       ...consumer,
       equipment: whole.find((each) => each.key === consumer.machine && !isArray(each) && !nodes.includes(each)),
     })),
+    hiddenConsumers: consumers.length - shown.length,
+    isClosed,
+    hasAllPlugs: !options.isFigure && !isNetworkHidden(view),
     connections: connections.filter(({ machine }) => nodes.some(({ key }) => key === machine)),
     ...networksFor(view, scene, arrays, connections),
   };

@@ -1,0 +1,51 @@
+/** Where the directories that NFS clients have mounted lie: on a shared volume, or on a server's own disk. */
+import { peekInode, volumeAt } from '../../machine/files';
+import { isUnder } from '../../storage/mounts';
+import type { Machine } from '../../world/machine';
+import { latestFiles } from './contents';
+import type { StackLayer } from './storage-view';
+
+export interface Served {
+  readonly machine: string;
+  readonly path: string;
+}
+
+export const servedBy = (machines: readonly Machine[]): Served[] =>
+  machines.flatMap(({ volumes = {} }) => Object.values(volumes).flatMap(({ nfs }) => nfs?.served ?? []));
+
+function filesIn(machine: Machine, path: string): string[] {
+  const inode = peekInode(machine, path);
+  return inode?.kind === 'directory' ? latestFiles(inode) : [];
+}
+
+/** A mount that clients use gets its files. */
+export function withServedFiles(machine: Machine, layer: StackLayer, served: readonly Served[]): StackLayer {
+  const directory = served.find(({ path }) => layer.kind === 'mount' && isUnder(path, layer.path));
+  return directory && !layer.obstacle ? { ...layer, files: filesIn(machine, directory.path) } : layer;
+}
+
+/** Those on a cluster node's own disk: where it serves them now, or where files have stayed behind. */
+export function directoryLayers(machine: Machine, served: readonly Served[]): StackLayer[] {
+  const paths = machine.corosync ? [...new Set(served.map(({ path }) => path))] : [];
+
+  return paths.flatMap((path) => {
+    if (volumeAt(machine, path)) return [];
+
+    const isServing =
+      machine.nfsd !== undefined && served.some((each) => each.machine === machine.name && each.path === path);
+    const files = filesIn(machine, path);
+    if (!isServing && files.length === 0) return [];
+
+    return {
+      id: `${machine.name} directory ${path}`,
+      machine: machine.name,
+      kind: 'directory',
+      name: path,
+      path,
+      state: isServing ? 'used' : 'present',
+      below: [],
+      disks: [],
+      files,
+    };
+  });
+}
