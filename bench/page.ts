@@ -7,7 +7,7 @@ import type { Figure } from '../src/cli/bench/figure';
 import { AS_QUICK, compared, lastRelease } from './last-release';
 import { customerLoad } from './page/customers';
 import { enterToPaint } from './page/enter-to-paint';
-import { failoverFrames, hiddenChanges } from './page/failover-frames';
+import { failoverFrames, hiddenChanges, storageFailoverFrameMs } from './page/failover-frames';
 import { loadTime, ticketTime } from './page/load-time';
 import { median } from './page/median';
 import { bootToPrompt, duringEndlessCommands } from './page/responsiveness';
@@ -108,6 +108,11 @@ async function drawing(): Promise<Figure[]> {
   ];
 }
 
+async function storage(): Promise<Figure[]> {
+  const [own, earlier] = await onBoth((at) => storageFailoverFrameMs(browser, at));
+  return compared('mean frame of a failover with a shared disk', own, earlier, AS_QUICK);
+}
+
 async function customers(): Promise<Figure[]> {
   const running = await customerLoad(browser, url, true);
   const without = await customerLoad(browser, url, false);
@@ -131,7 +136,7 @@ async function responding(): Promise<Figure[]> {
 
 try {
   // Typing comes first, so that the browser has finished starting before any load is timed.
-  await runParts({ typing, changing, loading, drawing, customers, responding }, options.only);
+  await runParts({ typing, changing, loading, drawing, storage, customers, responding }, options.only);
 } finally {
   await browser.close();
 }

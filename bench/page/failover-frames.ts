@@ -74,3 +74,20 @@ export async function failoverFrames(browser: Browser, url: string, level: 'over
   await page.close();
   return { frameMs, pausedChanges };
 }
+
+/** The same for a service on a shared disk whose node crashes, in the picture that the page opens with. */
+export async function storageFailoverFrameMs(browser: Browser, url: string): Promise<number> {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale: 'en' });
+  await page.goto(`${url}#cluster=san`);
+  await page.getByText('The cluster is healthy').first().waitFor();
+  await page.locator('.client', { hasText: /node1 answers/ }).waitFor();
+  await page.waitForTimeout(3_000);
+
+  await page.locator('.terminal-panel[data-machine="node1"] .xterm-helper-textarea').focus();
+  await page.keyboard.type('echo c > /proc/sysrq-trigger\n');
+  const frameMs = await meanFrameMs(page);
+
+  await page.locator('.client', { hasText: /node[23] answers/ }).waitFor();
+  await page.close();
+  return frameMs;
+}
