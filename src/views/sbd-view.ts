@@ -18,8 +18,8 @@ export interface SbdNodeView {
   readonly machine: string;
   readonly daemon: SbdDaemonState;
   readonly watchdog?: WatchdogView;
-  /** It has been reset, by whatever, and sbd has not started since. */
-  readonly wasReset: boolean;
+  /** When it was reset, by whatever, unless sbd has started since. */
+  readonly resetAt?: Millis;
 }
 
 export interface SlotView {

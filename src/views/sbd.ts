@@ -61,7 +61,7 @@ function nodeOf(world: World, machine: Machine, headers: readonly SbdDisk[]): Sb
     machine: name,
     daemon: daemonOn(machine),
     ...(watchdog && { watchdog }),
-    wasReset: last?.kind === 'power.off' && last.facts.how === 'reset',
+    ...(last?.kind === 'power.off' && last.facts.how === 'reset' && { resetAt: last.time }),
   };
 }
 

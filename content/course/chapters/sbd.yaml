@@ -29,8 +29,12 @@ text:
       The watchdog is a timer that `sbd` restarts every second. A hardware watchdog is independent of the operating system, so it keeps running down when `sbd` or the kernel hangs, and resets the machine at zero.
   - figure: watchdog
   - ko: |
+      실제 타이머는 마지막 갱신부터 줄어들고 있으므로, 실제 노드는 그림보다 최대 1초 일찍 리셋됩니다.
+
       `device setup`은 디스크의 앞부분을 덮어쓰고, `--force`를 붙이면 묻지도 않습니다. 빈 디스크가 맞는지 `lsblk -f`로 먼저 확인하십시오.
     en: |
+      A real timer has been running down since its last restart, so a real node resets up to a second earlier than here.
+
       `device setup` overwrites the start of the disk, and with `--force` it doesn't ask. Check with `lsblk -f` first that you have named an empty one.
   - type: |
       node1# pcs stonith sbd device setup device=/dev/vdc --force; pcs stonith sbd enable device=/dev/vdc SBD_DELAY_START=yes
@@ -121,12 +125,12 @@ explainers:
       - {value: "virsh destroy node1", label: "node1"}
       - {value: "virsh detach-disk node1 vdc", label: {ko: "디스크", en: "disk"}}
       - {value: "virsh detach-disk node2 vdc; virsh destroy node1", label: {ko: "둘 다", en: "both"}}
-    draws: [watchdog]
+    draws: [watchdog, lanes]
     play: |
       host# {{knob}}
-      wait# 60
+      wait# 30
     question:
-      ko: 1분 뒤 사이트는 어디에서 실행됩니까?
+      ko: 마지막에 사이트는 어디에서 실행됩니까?
       en: Where does the site run afterwards?
     gauge: {kind: runs, resource: website, nodes: 2}
     settings:
@@ -149,18 +153,23 @@ explainers:
     title: {ko: 워치독, en: The watchdog}
     after: sbd-disk
     story:
-      ko: 각 노드 위의 고리가 워치독이고 타임아웃은 5초입니다. node1의 sbd가 잠시 멈춰 워치독을 갱신하지 못합니다. node1이 얼마나 버티는지 찾아보십시오.
-      en: The ring above each node is its watchdog, with a timeout of five seconds. sbd on node1 hangs for a while, and can't restart it. Find out how long a hang node1 survives.
+      ko: 워치독의 타임아웃은 5초입니다. node1의 sbd가 잠시 멈춰 워치독을 갱신하지 못합니다. node1이 얼마나 버티는지 찾아보십시오.
+      en: Each node's watchdog has a timeout of five seconds. sbd on node1 hangs for a while, and can't restart it. Find out how long a hang node1 survives.
     knob: {ko: 멈추는 시간, en: sbd hangs}
     control: slider
     stops:
       - {value: "1", label: {ko: 1초, en: 1 s}}
       - {value: "2", label: {ko: 2초, en: 2 s}}
       - {value: "3", label: {ko: 3초, en: 3 s}}
+      - {value: "4", label: {ko: 4초, en: 4 s}}
+      - {value: "4.5", label: {ko: 4.5초, en: 4.5 s}}
+      - {value: "4.9", label: {ko: 4.9초, en: 4.9 s}}
+      - {value: "5.1", label: {ko: 5.1초, en: 5.1 s}}
+      - {value: "5.5", label: {ko: 5.5초, en: 5.5 s}}
       - {value: "6", label: {ko: 6초, en: 6 s}}
       - {value: "8", label: {ko: 8초, en: 8 s}}
       - {value: "10", label: {ko: 10초, en: 10 s}}
-    draws: [watchdog]
+    draws: [watchdog, lanes]
     play: |
       wait# 3
       node1# pkill -STOP sbd; sleep {{knob}}; pkill -CONT sbd

@@ -7,6 +7,7 @@ import type { Account } from '../../views/account/account-view';
 import { accountOfRun } from '../../views/account/accounts';
 import type { RunLanes } from '../../views/account/lanes/lane-view';
 import { lanesOfRun } from '../../views/account/lanes/run-lanes';
+import { withSbd } from '../../views/account/lanes/sbd';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { framesOf } from './frames';
@@ -50,7 +51,10 @@ export async function recordFigure({ explainer, value }: FigureRequest): Promise
   const worlds = [start, ...later.map(({ world }) => world)] as const;
   const frames = framesOf(moments, explainer.draws);
   const account = accountOfRun(worlds);
-  const samples = frames.map(({ elapsed, view }) => ({ now: start.now + elapsed, waits: view.mechanism.waits }));
+  const samples = frames.map(({ elapsed, view }) => ({
+    now: start.now + elapsed,
+    waits: withSbd(view.mechanism.waits, view.roles.sbd),
+  }));
   const lanes = hasLanes(explainer) ? lanesOfRun(worlds, samples, account) : undefined;
 
   return { recording: recordingOf(frames), events: eventsOf(moments), account, lanes, reading };

@@ -7,6 +7,7 @@ const en = {
   /** A timeout goes by the name of its setting. */
   bar: {
     down: 'down',
+    reset: 'reset',
     off: 'off',
     watchdog: 'watchdog',
     crashed: 'crashed',
@@ -14,6 +15,7 @@ const en = {
     booting: 'boot',
     'fence-delay': 'delay',
     'self-fence': 'watchdog wait',
+    msgwait: 'msgwait',
     'fence-agent': 'fencing',
     qnetd: 'stale vote',
     token: 'token',
@@ -50,6 +52,7 @@ const ko: LaneMessages = {
   service: '서비스',
   bar: {
     down: '중단',
+    reset: '리셋',
     off: '꺼짐',
     watchdog: '워치독',
     crashed: '커널 패닉',
@@ -57,6 +60,7 @@ const ko: LaneMessages = {
     booting: '부팅',
     'fence-delay': '지연',
     'self-fence': '워치독 대기',
+    msgwait: 'msgwait',
     'fence-agent': '펜싱',
     qnetd: '남아 있는 표',
     token: '토큰',

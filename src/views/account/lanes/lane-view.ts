@@ -10,6 +10,7 @@ export type Tone = 'waiting' | 'right' | 'good' | 'bad' | 'off' | 'paused' | 'id
 export const BAR_TONES = {
   harm: 'bad',
   down: 'bad',
+  reset: 'off',
   off: 'off',
   watchdog: 'waiting',
   crashed: 'off',
@@ -17,6 +18,7 @@ export const BAR_TONES = {
   booting: 'idle',
   'fence-delay': 'waiting',
   'self-fence': 'right',
+  msgwait: 'right',
   'fence-agent': 'right',
   qnetd: 'right',
   token: 'waiting',
@@ -33,7 +35,7 @@ export const BAR_TONES = {
   inquorate: 'idle',
   serving: 'good',
   outside: 'idle',
-} as const satisfies Partial<Record<WaitKind | StateKind, Tone>>;
+} as const satisfies Partial<Record<WaitKind | StateKind | 'msgwait' | 'reset', Tone>>;
 
 type StateKind = 'harm' | 'down' | 'off' | 'crashed' | 'paused' | 'booting' | 'inquorate' | 'serving' | 'outside';
 

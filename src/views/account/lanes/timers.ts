@@ -2,18 +2,23 @@ import type { Millis } from '../../../world/time';
 import type { WaitKind, WaitView } from '../../mechanism-view';
 import { BAR_TONES, type BarKind, type MachineBar } from './lane-view';
 
+/** A wait, or something else that is known from one moment to the next. */
+export interface LaneTimer extends Omit<WaitView, 'kind'> {
+  readonly kind: WaitKind | BarKind;
+}
+
 /** The timers that were running from one moment until the next sample. */
 export interface WaitSample {
   readonly now: Millis;
-  readonly waits: readonly WaitView[];
+  readonly waits: readonly LaneTimer[];
 }
 
 /** These end when their work is done. Their timer is only a limit, which is rarely reached. */
-const LIMITS: readonly WaitKind[] = ['fence-agent', 'qdevice', 'election'];
+const LIMITS: readonly LaneTimer['kind'][] = ['reset', 'fence-agent', 'qdevice', 'election'];
 
-const isDrawn = (wait: WaitView): wait is WaitView & { kind: BarKind } => Object.hasOwn(BAR_TONES, wait.kind);
+const isDrawn = (wait: LaneTimer): wait is LaneTimer & { kind: BarKind } => Object.hasOwn(BAR_TONES, wait.kind);
 
-const keyOf = ({ machine, kind, subject, since }: WaitView) => `${machine} ${kind} ${subject} ${since}`;
+const keyOf = ({ machine, kind, subject, since }: LaneTimer) => `${machine} ${kind} ${subject} ${since}`;
 
 /** A bar for each timer of a run, for as long as it ran. The samples are in order, and the last is the run's end. */
 export function timerBars(samples: readonly WaitSample[]): MachineBar[] {

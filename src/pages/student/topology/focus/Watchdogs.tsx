@@ -106,12 +106,12 @@ function Daemon({ node: { machine, daemon, watchdog }, box, ring: [x] }: { node:
   );
 }
 
-function Watchdog({ node: { machine, watchdog, wasReset }, centre }: { node: SbdNodeView; centre: Point }) {
+function Watchdog({ node: { machine, watchdog, resetAt }, centre }: { node: SbdNodeView; centre: Point }) {
   const t = useMessages(sbdMessages);
   const now = useNow();
   const place = { centre, size: RING };
 
-  if (wasReset)
+  if (resetAt !== undefined)
     return (
       <Ring {...place} state="reset" share={1} label={t.wasReset(machine)}>
         <Glyph name="reset" />

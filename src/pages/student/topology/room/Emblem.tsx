@@ -32,7 +32,7 @@ export function Emblem({ machine: { name, power, fence } }: { machine: MachineVi
   const isFenced = fence && !fence.hasMissed && !fence.isConfirmed && (isHit || fence.state === 'done');
   if (isFenced) return <Sign glyph={glyph} label={fenceText(fence, t).who} />;
 
-  const wasReset = view.roles.sbd?.nodes.some((node) => node.machine === name && node.wasReset);
+  const wasReset = view.roles.sbd?.nodes.some((node) => node.machine === name && node.resetAt !== undefined);
   if (wasReset) return <Sign glyph="reset" label={room.wasReset} />;
 
   const past = recentFencings(view).find(({ target }) => target === name);
