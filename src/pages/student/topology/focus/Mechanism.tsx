@@ -1,5 +1,6 @@
 import { useDrawing } from '../drawing';
 import { Beliefs } from './Beliefs';
+import { DisabledServices } from './DisabledServices';
 import { MemberStack } from './MemberStack';
 import { Race } from './Race';
 import { ScoreBars } from './ScoreBars';
@@ -27,6 +28,8 @@ export function Mechanism() {
           <StoppedServices />
         </>
       );
+    case 'sites':
+      return <DisabledServices />;
     case 'ticket':
       return (
         <>

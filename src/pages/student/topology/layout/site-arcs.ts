@@ -9,7 +9,7 @@ import { type Layout, unitsIn } from './layout';
 import { arcRoute } from './routes';
 import { siteLinkRoute } from './site-routes';
 
-const CUT_REACH = 0.9;
+const CUT_REACH = 0.6;
 
 function routeOf(layout: Layout, scene: Scene, a: Section, b: Section): Point[] {
   if (scene.siteMap) {

@@ -70,7 +70,8 @@ export function arrangeSiteMap(scene: Scene, map: SiteMap, size: Size, contents:
   const third = map.overhead.find(({ kind }) => kind === 'cluster');
   const thirdTitle = third ? TITLE_LINE + votes : 0;
   const rows = Math.max(...map.sites.map(({ equipment }) => equipment.length));
-  const floorHeight = scene.focus ? 0 : contents.floorHeight;
+  // A figure has room for either the arbitrator or the floor.
+  const floorHeight = scene.focus && map.overhead.length > 0 ? 0 : contents.floorHeight;
 
   const card: Range = [28, 46 + PILL_LINE * clamp(Math.ceil(contents.services / 4), 1, 3)];
   const gap: Range = [scene.hasVotes ? HEADING + 12 : 20, 40];

@@ -14,6 +14,7 @@ import { serviceMessages } from '../services/messages';
 import { RouterStates } from '../services/ServerRoles';
 import { serverText } from '../services/service-text';
 import { DETAIL } from './detail';
+import { roomMessages } from './messages';
 
 const DOUBLE_CLICK_MS = 250;
 
@@ -62,6 +63,7 @@ function usePurpose({ unit, machine }: ServerProps): string {
 export function Nameplate({ unit, machine }: ServerProps) {
   const core = useMessages();
   const t = useMessages(topologyMessages);
+  const { corosyncOnly } = useMessages(roomMessages);
   const { view, scene, actions, fencePaths } = useDrawing();
   const { openTerminal } = actions;
   const isLit = fencePaths?.some((node) => node.machine === machine.name) ?? true;
@@ -80,7 +82,9 @@ export function Nameplate({ unit, machine }: ServerProps) {
 
   const state = stateOf(machine, unit);
   const isOffline = state === 'running' && unit.site;
-  const stateText = isOffline ? t.topology.offline : core.state[state];
+  // A figure about votes stops Pacemaker to show that the vote is Corosync's.
+  const isOnlyVoting = scene.focus === 'majority' && state === 'joining' && cluster?.pacemaker === false;
+  const stateText = isOffline ? t.topology.offline : isOnlyVoting ? corosyncOnly : core.state[state];
   const isOrdinary = state === 'member' || (state === 'running' && !isOffline);
   // A dark or frozen machine needs no word for it.
   const isDrawn = !scene.isDetailed && (!scene.hasServices || ['off', 'paused', 'crashed'].includes(state));

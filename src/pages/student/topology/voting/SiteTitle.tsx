@@ -1,11 +1,9 @@
 import { useMessages } from '../../../messages';
 import { siteName } from '../../../shared/state/cluster';
-import { chipsOn, plainId } from '../chips';
 import { classes, useDrawing } from '../drawing';
 import type { Box } from '../layout/geometry';
 import { hasTwoLines } from '../layout/site-map';
 import { topologyMessages } from '../messages';
-import { ResourceChip } from '../ResourceChip';
 import { votingMessages } from './messages';
 import { Ticket, TicketVotes } from './Ticket';
 import { ticketsAt } from './tickets';
@@ -22,10 +20,6 @@ export default function SiteTitle({ site, ground }: { site: string; ground: Box 
   const tickets = ticketsAt(view, site);
   const [first] = tickets;
   const shown = tickets.filter(({ isGranted, ballot }) => isGranted || ballot?.expiry);
-
-  // A figure has no floor for what runs nowhere, and a recovery site's disabled service is why nothing happens.
-  const idle = scene.focus && role ? chipsOn(view, null, null).chips : [];
-  const disabled = idle.filter(({ resource, state }) => resource.site === site && state === 'disabled');
 
   const { left, top, width } = ground;
   const isLarge = layout.grounds?.has(site);
@@ -50,9 +44,6 @@ export default function SiteTitle({ site, ground }: { site: string; ground: Box 
           <Ticket key={ticket.name} site={site} ticket={ticket} />
         ))}
         {scene.isDetailed && first && shown.length === 0 && <span className="site-note">{noTicket}</span>}
-        {disabled.map((chip) => (
-          <ResourceChip key={chip.key} chip={{ ...chip, label: t.disabled(plainId(chip.label)) }} />
-        ))}
       </div>
     </div>
   );
