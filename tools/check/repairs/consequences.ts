@@ -12,6 +12,7 @@ const NETWORK_FAULTS: readonly FaultKind[] = ['isolate', 'split', 'link', 'uplin
 /** The stress test knows no cause for these weaknesses, so their effects are recognised instead. */
 const EFFECTS = new Map<string, (finding: Finding, faults: readonly FaultKind[]) => boolean>([
   ['fenceNetwork', (_, faults) => faults.some((kind) => NETWORK_FAULTS.includes(kind))],
+  ['fence-race', ({ kind }) => kind === 'fence-race'],
   ['writeBack', ({ kind }) => kind === 'lost-writes'],
   ['asynchronous-replication', ({ kind }) => kind === 'lost-writes'],
 ]);

@@ -7,6 +7,7 @@ import { regressions } from '../../../src/analysis/stress/compare';
 import { restedEnd } from '../../../src/explain/changes/other-changes';
 import { reportCautions } from '../../../src/explain/changes/report-changes';
 import { isToldBy } from '../../../src/explain/changes/tolerated';
+import { experiment } from '../../../src/explain/work/experiment';
 import type { Replay } from '../../../src/explain/work/replay';
 import { lastingChanges } from '../../../src/lab/effects/lasting';
 import type { Lab, Script } from '../../../src/lab/format/model';
@@ -82,9 +83,10 @@ export async function* proveRepairs(
     ] as const;
 
     for (const [route, steps] of routes) {
-      if (!steps) continue;
+      // After the mistake, a fault of the solution may have nothing left to strike.
+      const work = steps && (await experiment(null, () => replayOf(lab, start, steps)));
+      if (!work) continue;
 
-      const work = await replayOf(lab, start, steps);
       const key = await outcomeKey(work);
       const judgement = judged.get(key) ?? (await judge(work, model));
       judged.set(key, judgement);
