@@ -99,6 +99,12 @@ const CASES = [
     safe: 'node1# mkdir -m 777 /srv/drop; echo text > /srv/drop/note; chmod 777 /srv/drop/note',
   },
   {
+    says: '/var/www/html lets others write',
+    lab: 'lvm',
+    risky: 'node1# mkdir -p /var/www/html; chmod -R 777 /var/www/html',
+    safe: 'node1# mkdir -p /var/www/html; chmod -R 755 /var/www/html',
+  },
+  {
     says: 'firewall of node1',
     lab: 'lvm',
     risky: 'node1# systemctl disable firewalld',

@@ -23,7 +23,7 @@ const en = {
   selinuxOffAtBoot: (machines: string) =>
     `/etc/selinux/config on ${machines} keeps SELinux from enforcing after every reboot. Set SELINUX=enforcing, and correct the label or boolean that was in the way.`,
   worldWritable: (paths: string) =>
-    `The mode of ${paths} lets others write. Any user who can get there can change a script or forge a log. Give write access only to the account that needs it.`,
+    `The mode of ${paths} lets others write. Any user who can get there can change a script or a page, or forge a log. Give write access only to the account that needs it.`,
   firewallOff: (machines: string) =>
     `The firewall of ${machines} was stopped or disabled. Without one, every port is exposed. Keep it on, and open only the ports that are needed.`,
   fenceNetwork: (nodes: string) =>
@@ -83,7 +83,7 @@ const ko: typeof en = {
   selinuxOffAtBoot: (machines) =>
     `${machines}의 /etc/selinux/config 설정 때문에 재부팅한 뒤에도 SELinux가 정책을 강제하지 않습니다. SELINUX=enforcing으로 되돌리고, 문제가 된 레이블이나 불리언을 고치십시오.`,
   worldWritable: (paths) =>
-    `${paths} 경로의 쓰기 권한이 모든 사용자에게 열려 있습니다. 이 경로에 접근할 수 있으면 누구든 스크립트를 바꾸거나 로그를 위조할 수 있습니다. 쓰기 권한은 필요한 계정에만 주십시오.`,
+    `${paths} 경로의 쓰기 권한이 모든 사용자에게 열려 있습니다. 이 경로에 접근할 수 있으면 누구든 스크립트나 페이지를 바꾸거나 로그를 위조할 수 있습니다. 쓰기 권한은 필요한 계정에만 주십시오.`,
   firewallOff: (machines) =>
     `${machines}의 방화벽을 중지하거나 비활성화했습니다. 방화벽이 없으면 모든 포트가 노출됩니다. 방화벽은 켜 두고 필요한 포트만 여십시오.`,
   fenceNetwork: (nodes) =>

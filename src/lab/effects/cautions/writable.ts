@@ -1,4 +1,4 @@
-/** The scripts and log folders that every user can write to. */
+/** The scripts, log folders and web sites that every user can write to. */
 import { weakMemoize } from '../../../kernel/memoize';
 import { peekInode } from '../../../machine/files';
 import type { Directory, Inode } from '../../../world/file';
@@ -7,6 +7,7 @@ import type { Machine } from '../../../world/machine';
 const OTHERS_WRITE = 0o002;
 const STICKY = 0o1000;
 const EXECUTABLE = 0o111;
+const GUARDED_FOLDERS = ['/var/log', '/var/www', '/var/lib/tomcat/webapps', '/usr/share/nginx/html'];
 
 const isOpen = ({ mode }: Inode) => (mode & OTHERS_WRITE) !== 0;
 
@@ -43,6 +44,6 @@ function openFolders(path: string, inode: Inode | undefined): string[] {
 }
 
 export const worldWritablePaths = (machine: Machine): string[] => [
-  ...openFolders('/var/log', peekInode(machine, '/var/log')),
+  ...GUARDED_FOLDERS.flatMap((path) => openFolders(path, peekInode(machine, path))),
   ...scriptsBelow(machine.root).writable.map((path) => path || '/'),
 ];
