@@ -59,8 +59,8 @@ links:
   - key: link * bond|profile **
     wants: .*(miimon|mode)=.*
     has: .*(miimon|mode)=.*
-    ko: 본드는 링크 감시(`miimon`이나 `arp_interval`)로 끊긴 포트를 알아챕니다. `active-backup`은 기본 모드와 달리 스위치 설정이 필요 없습니다.
-    en: A bond notices a dead port by link monitoring (`miimon` or `arp_interval`). `active-backup` needs nothing of the switches, unlike the default mode.
+    ko: 본드는 링크 감시(`miimon`이나 `arp_interval`)로 끊긴 포트를 알아챕니다. `active-backup`은 `balance-rr`, `802.3ad`와 달리 스위치 설정이 필요 없습니다.
+    en: A bond notices a dead port by link monitoring (`miimon` or `arp_interval`). Unlike `balance-rr` and `802.3ad`, `active-backup` needs no switch support.
 
 hosts-ssh:
   - key: hosts *

@@ -261,6 +261,7 @@ acl:
 
 alert:
   - key: alert *
+    when: recipient-of-other
     has: ""
     command: ""
     ko: 알림은 수신자가 여럿이어도 `path`의 에이전트 하나만 실행합니다. 다른 에이전트에는 알림이 따로 필요합니다.

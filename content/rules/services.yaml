@@ -76,6 +76,13 @@ nfs:
     en: The cluster exports what its `exportfs` resources say. A change by hand, or in /etc/exports, doesn't follow a failover.
 
   - key: export *
+    when: only-running
+    command: .*/etc/exports.*
+    ko: /etc/exports에서 줄을 지워도 내보내기는 끝나지 않습니다. 실행 중인 서버에는 `exportfs -u`로 해제할 때까지 남습니다.
+    en: Deleting a line from /etc/exports doesn't end its export. A running server keeps that until `exportfs -u`.
+
+  - key: export *
+    wants: .+
     command: .*/etc/exports.*
     ko: /etc/exports에는 디렉터리마다 `클라이언트(옵션)`을 적으며, `exportfs -r`을 실행하거나 서버를 시작해야 적용됩니다.
     en: /etc/exports lists each directory with its `client(options)`, and takes effect with `exportfs -r` or the server's start.

@@ -116,6 +116,12 @@ lvm:
 
   - key: volume **
     when: seen-elsewhere
+    cure: lvmdevices .*
+    ko: 디스크가 보이는 것만으로는 부족합니다. 각 노드의 LVM은 자기 장치 파일에 있는 디스크만 사용합니다.
+    en: Seeing a disk isn't enough. Each node's LVM uses only the disks in its own devices file.
+  - key: volume **
+    when: seen-elsewhere
+    cure: (?!lvmdevices ).*
     ko: 각 노드의 LVM은 그 노드에 보이는 디스크와 파티션만 씁니다.
     en: Each node's LVM uses only the disks and partitions that it sees.
 

@@ -71,7 +71,7 @@ export function causeText({ text, mechanism, look }: Cause, offered?: Command): 
 
 /** The goals don't know of all that a student keeps on a disk. */
 const ERASES =
-  /\b(mkfs\S*(?= .*-[fFO]\b)|wipefs|lvremove|vgremove|userdel -r|pcs cluster destroy|rm -f|mklabel|create-md|primary --force)/;
+  /\b(mkfs\S*(?= .*-[fFO]\b)|wipefs|lvremove|vgremove|userdel -r|pcs cluster destroy|nmcli con delete|rm -f|mklabel|create-md|primary --force)/;
 
 /** The third rung of the ladder: a sentence, and what to type. */
 export function remedyOf(explanation: Explanation): CardRepair {

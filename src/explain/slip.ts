@@ -11,6 +11,7 @@ import { cluesOf, type Inquiry } from './chain/inquiry';
 import { factText, lacksOnlyName, lookFor } from './chain/statements';
 import { candidatesOf } from './edits/candidates';
 import { type Edit, newLinesOf } from './edits/edit';
+import { haveSamePurpose } from './edits/purpose';
 import { isAddition } from './edits/smaller';
 import { isTypo, pathsIn } from './edits/tokens';
 import { diagnosisOf } from './observation';
@@ -52,13 +53,22 @@ function onlyMisses({ work: { start } }: Inquiry, { line, word, isFromSolution }
   return fileIn(start, line.machine, from) !== undefined && fileIn(start, line.machine, to) === undefined;
 }
 
+/** The line did nothing, and only lends its place to a step that is missing. */
+function onlyTakesPlace({ work, world }: Inquiry, { kind, line, word, replaced }: Edit): boolean {
+  const played = work.played.find((each) => each.line === line);
+  const step = line && replaced?.get(line);
+  if (kind !== 'change' || !played || !step || (played.status === 0 && played.hasEffect)) return false;
+
+  return !(word && isTypo(word.from, word.to)) && !haveSamePurpose(played.line.command, step.command, world);
+}
+
 async function findSlip(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Finding | null> {
   const { work, model, subject, standing, failure, graded, confirm, beforeExperiment } = inquiry;
   const diagnosis = await diagnosisOf(failure, graded);
   const clues = [cluesOf(inquiry), ...diagnosis.flatMap(({ text, fix }) => [text.en, fix?.text])].join(' ');
 
   const candidates = await candidatesOf(work, model, clues);
-  const likely = candidates.edits.filter((edit) => !onlyMisses(inquiry, edit));
+  const likely = candidates.edits.filter((edit) => !onlyMisses(inquiry, edit) && !onlyTakesPlace(inquiry, edit));
   const edits = isSuspect ? likely.filter(isSuspect).slice(0, SUSPECTS_MAX) : likely;
   const remaining = await upToGoal(inquiry, candidates.remaining);
   if ((isSuspect && edits.length === 0) || !(await isFaithful(inquiry))) return null;

@@ -80,6 +80,19 @@ const CASES: readonly Case[] = [
     never: /finds its files|is root|is not owned/,
   },
   { name: 'keepalived.wrong.weight-two', says: /without `weight 2`.*priority gap/, never: /vrrp_script/ },
+  { name: 'iscsi.wrong.ramdisks', says: /line \d+: [^\n]*ramdisk create.*only in memory/s, never: /iscsiadm/ },
+  { name: 'node-add-remove.wrong.destroyed-not-removed', says: /node remove node3/, never: /cluster start|failed/ },
+  {
+    name: 'multipath.wrong.one-node-logged-in',
+    says: /iscsiadm -m session.*didn't get this change/s,
+    never: /volume group/,
+  },
+  { name: 'grow-volume.wrong.pvscan-not-lvmdevices', says: /devices file.*lvmdevices/s, never: /that it sees/ },
+  { name: 'debian-crm.wrong.key-per-node', says: /keygen.*need the same file/s, never: /has the line|cat \S*authkey/ },
+  { name: 'nfs-2025.wrong.exports-line-deleted', says: /doesn't end its export/, never: /Remove the line/ },
+  { name: 'debian-crm.wrong.password-without-delay', says: /line \d+: [^\n]*password=secret/, never: /at once/ },
+  { name: 'iscsi.wrong.web-port-opened', says: /3260/, never: /line \d+:|Try/ },
+  { name: 'alert-smtp.wrong.alert-at-old-path', says: /no alert that runs/, never: /Another agent/ },
 ];
 
 for (const { name, says, never } of CASES)

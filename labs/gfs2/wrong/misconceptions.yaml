@@ -22,3 +22,18 @@
   explains: [fencing, unfenced, weaknesses]
   attempts:
     - from: wrong/dlm-without-fencing.sh
+
+- when: >-
+    [lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2].exists(lv, lv.filesystem == 'gfs2'
+    && lv.superblock.lockproto == 'lock_dlm' && !lv.superblock.locktable.startsWith('ha_cluster_lab:'))
+  ko: >-
+    잠금 테이블의 이름은 마음대로 정해도 될 것 같습니다.
+    그러나 콜론 앞부분은 클러스터의 이름이어야 하며, 이 파일 시스템에는 다른 이름이 적혀 있습니다.
+    `tunegfs2 -l`로 확인하고 `ha_cluster_lab`으로 고치십시오.
+  en: >-
+    A lock table's name looks like a label that you may choose.
+    But the part before the colon must be the cluster's name, and this file system has another.
+    See it with `tunegfs2 -l`, and make it `ha_cluster_lab`.
+  explains: [filesystem]
+  attempts:
+    - from: wrong/other-cluster.sh

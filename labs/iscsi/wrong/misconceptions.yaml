@@ -34,6 +34,7 @@
     - from: wrong/runtime-firewall.sh
 
 - review: volatile-storage
+  command: ramdisk create
   ko: >-
     램디스크도 다른 백스토어처럼 작동하고 파일도 필요 없습니다.
     그러나 데이터가 메모리에만 있어 서버가 재부팅되면 사라집니다.

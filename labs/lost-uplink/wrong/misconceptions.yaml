@@ -54,3 +54,18 @@
   explains: [follow, upstream, cable]
   attempts:
     - without: constraint location
+
+- when: >-
+    size(resources('ocf:pacemaker:ping')) == 1 && !cib('node1', "//clone//primitive[@type='ping']")
+  ko: >-
+    웹 사이트가 있는 노드의 연결만 중요하므로 ping 리소스는 하나면 될 것 같습니다.
+    그러나 ping은 자신이 실행되는 노드만 측정하므로, 다른 노드에는 비교할 값이 없습니다.
+    그룹 밖에 두고 클론으로 만드십시오.
+  en: >-
+    Only the website's own connection seems to matter, so one ping resource looks enough.
+    But it measures only the node on which it runs, and the other node has no value to compare.
+    Make it a clone, outside any group.
+  explains: [measure]
+  attempts:
+    - replace:
+        interval=10s clone: interval=10s --group web

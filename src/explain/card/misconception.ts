@@ -7,8 +7,10 @@ import { isInEffect, mainEffectsOf } from '../chain/history';
 import type { Inquiry } from '../chain/inquiry';
 import { observedCause } from '../chain/observed-causes';
 import { openFailures } from '../chain/open-failures';
+import { straysOf } from '../chain/provenance';
 import { typeLines } from '../repair/typing';
 import { isCommand, isWait, type Line } from '../work/line';
+import type { PlayedLine } from '../work/replay';
 import type { Account, Blame, Quote } from './blame';
 import { sentencesOf } from './heading';
 
@@ -20,8 +22,16 @@ const removedBy = ({ command }: Line) => /^pcs (\S+) (?:delete|remove) /.exec(co
 const isDueRemoval = (line: Line, { nearest }: Inquiry['model']): boolean =>
   removedBy(line) !== undefined && nearest.steps.some((step) => removedBy(step) === removedBy(line));
 
+/** All that is left of the line, the model has too. */
+const isLikeModel = (inquiry: Inquiry, played: PlayedLine): boolean =>
+  mainEffectsOf(played).some((effect) => isInEffect(effect, inquiry.world)) &&
+  straysOf(inquiry, played).length === 0 &&
+  mainEffectsOf(played).every(({ key }) => !key.startsWith('file '));
+
 /** Ends at the first line with the effect, since a later restart of the cluster only brings it back into view. */
-function linesOf({ isIn, command }: Misconception, { work: { played }, model }: Inquiry): Line[] {
+function linesOf({ isIn, command }: Misconception, inquiry: Inquiry): Line[] {
+  const { model } = inquiry;
+  const { played } = inquiry.work;
   const first = played.find(({ after }) => isIn(after));
   const before = first ? played.slice(0, played.indexOf(first) + 1) : played;
   if (command) {
@@ -30,8 +40,11 @@ function linesOf({ isIn, command }: Misconception, { work: { played }, model }: 
     return (effective.length > 0 ? effective.slice(-LINES_MAX) : typed.slice(-1)).map(({ line }) => line);
   }
 
-  const isAtFault = first?.hasEffect && isCommand(first.line) && !isWait(first.line) && !isIn(first.started);
-  return isAtFault && !model.vouchesFor(first.line) && !isDueRemoval(first.line, model) ? [first.line] : [];
+  const isFirst = first?.hasEffect && isCommand(first.line) && !isWait(first.line) && !isIn(first.started);
+  if (!isFirst || model.vouchesFor(first.line) || isDueRemoval(first.line, model)) return [];
+
+  // A right line in the student's own spelling may only have brought the effect to light.
+  return isLikeModel(inquiry, first) ? [] : [first.line];
 }
 
 const settingIn = (line: Line, { command }: Misconception) =>

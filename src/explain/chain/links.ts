@@ -13,7 +13,7 @@ import { repartitions } from '../repair/volume-updates';
 import { resourcesOf } from '../rules/difference';
 import type { Line } from '../work/line';
 import type { Cure } from './cure';
-import { effectsOfLine, historyOf, idOf, mainEffectsOf, telling } from './history';
+import { effectsOfLine, haveSameValues, historyOf, idOf, mainEffectsOf, telling } from './history';
 import { cluesOf, type Inquiry } from './inquiry';
 import type { Origin } from './origin';
 import { originOf } from './provenance';
@@ -87,6 +87,17 @@ function withBlamedLine({ work }: Inquiry, link: Link, links: readonly Link[]): 
   return blamed ? { ...link, origin: blamed.origin } : link;
 }
 
+/** A command has side effects. Where the student's value is the one that the model ends with, it is no cause. */
+function unlikeModel({ model: { replay } }: Inquiry, changed: readonly Effect[]): readonly Effect[] {
+  const solved = replay?.before(replay.played.length);
+  const unlike = changed.filter(({ subject, key, was }) => {
+    const fact = solved && factOf(solved, subject, key);
+    return !fact?.now || !haveSameValues(fact, was);
+  });
+
+  return unlike.length > 0 ? unlike : changed;
+}
+
 /** In the order of the cure's commands, so a prerequisite comes first. */
 export function linksOf(inquiry: Inquiry, cure: Cure): Link[] {
   const differences = new Map(effectsBetween(inquiry.world, cure.world).map((effect) => [idOf(effect), effect]));
@@ -101,7 +112,8 @@ export function linksOf(inquiry: Inquiry, cure: Cure): Link[] {
 
     // The table is on the disk already, although the kernel hasn't read it.
     const facts = changed.filter(({ key }) => !(step.command.startsWith('partprobe') && key.endsWith(' table')));
-    const own = telling(facts, step).map((wanted) => ({ wanted, step, origin: originOf(inquiry, wanted, step) }));
+    const told = telling(unlikeModel(inquiry, facts), step);
+    const own = told.map((wanted) => ({ wanted, step, origin: originOf(inquiry, wanted, step) }));
     return mostRelevant(inquiry, cure, withoutDetours(own));
   });
 

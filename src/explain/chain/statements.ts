@@ -14,6 +14,8 @@ import { hunksBetween } from '../repair/file-updates';
 import { fileIn } from '../work/files';
 import type { Inquiry } from './inquiry';
 
+const isBinary = ({ now, was }: Effect): boolean => /[^\P{Cc}\s]|\ufffd/u.test(`${now} ${was.now}`);
+
 /** A file's text says nothing by itself, so it is told by how it differs. */
 function statementOf(difference: Effect): Translated {
   const { subject, key, now, was } = difference;
@@ -23,6 +25,8 @@ function statementOf(difference: Effect): Translated {
   // How long a wrong value lasts is beside the point, if the right one lasts no longer.
   const isUnsaved = difference.boot === false && was.boot === false;
   if (path === undefined) return describeFact(isUnsaved ? { ...difference, boot: undefined } : difference);
+
+  if (isBinary(difference)) return NOTES.wrongFile(path);
 
   const [hunk, another] = hunksBetween(now, was.now);
   const [line, second] = hunk?.old.filter((each) => /^\s*[^#\s]/.test(each)) ?? [];
@@ -86,10 +90,10 @@ const BOOT_QUERIES: ReadonlyMap<string, string> = new Map([
   ['target', 'cat /etc/target/saveconfig.json'],
 ]);
 
-/** The command that shows a difference. None shows that a password is another one. */
+/** The command that shows a difference. None shows that a password or a key is another one. */
 export function lookFor(world: World, difference: Effect): Command | undefined {
   const { subject, key, now, was } = difference;
-  if (/^user \S+ password$/.test(key) && now && was.now) return undefined;
+  if ((/^user \S+ password$/.test(key) || isBinary(difference)) && now && was.now) return undefined;
 
   // These are queried in their files, which don't show that a daemon still has an older value.
   if (/^(initiator|setting) /.test(key) && now !== was.now && difference.boot === was.now) return undefined;

@@ -2,14 +2,14 @@
 import { type Effect, effectsBetween } from '../../lab/effects';
 import { nameIn, resourceIn } from '../../lab/effects/fact';
 import { isWarning } from '../../lab/effects/principal';
-import { pcsForm } from '../../simulation/scripts/pcs-form';
 import type { World } from '../../world/world';
 import type { Account, Blame, Quote } from '../card/blame';
 import { passesAsEdited } from '../chain/edited-work';
 import { effectsOf, idOf } from '../chain/history';
 import { type Inquiry, isInvariant } from '../chain/inquiry';
 import { straysOf } from '../chain/provenance';
-import { hasValue, isTypo, programOf, valuesIn } from '../edits/tokens';
+import { isSameAction, isThing } from '../edits/purpose';
+import { hasValue, valuesIn } from '../edits/tokens';
 import { stepName } from '../line-names';
 import { LABELS } from '../messages';
 import { errorOf } from '../quotation';
@@ -43,16 +43,12 @@ function isRepeated({ inquiry, blame: { steps = [], wanted = [] }, played }: Sus
   );
 }
 
-/** The line was refused, and the cure succeeds with the same program. */
-function isRetried({ blame: { steps = [] }, played: { line, status } }: Suspect): boolean {
-  const program = programOf(pcsForm(line.command));
-  return (
-    status !== 0 && steps.some(({ command }) => program === programOf(command) || isTypo(program, programOf(command)))
-  );
-}
+/** The line was refused, and the cure succeeds with the same action. */
+const isRetried = ({ blame: { steps = [] }, played: { line, status } }: Suspect): boolean =>
+  status !== 0 && steps.some(({ command }) => isSameAction(line.command, command));
 
 /** The line names the very thing that the cure sets, but has failed, or has put it where it isn't read. */
-function isMisdirected({ blame: { kind, wanted = [] }, played }: Suspect): boolean {
+function isMisdirected({ inquiry: { world }, blame: { kind, wanted = [] }, played }: Suspect): boolean {
   if (kind !== 'line' && played.status === 0) return false;
 
   const namesOf = ({ key, now }: Effect) => [
@@ -60,7 +56,7 @@ function isMisdirected({ blame: { kind, wanted = [] }, played }: Suspect): boole
     nameIn(key).replace(/.*\//, ''),
     ...(typeof now === 'string' && now.length > 3 ? [now] : []),
   ];
-  const isNamed = wanted.flatMap(namesOf).some((name) => name !== '' && hasValue(played.line.command, name));
+  const isNamed = wanted.flatMap(namesOf).some((name) => isThing(name, world) && hasValue(played.line.command, name));
   return isNamed || effectsOf(played).some(isWarning);
 }
 

@@ -6,6 +6,7 @@ import { pathIn } from '../../../lab/effects/files';
 import { exists, parentPath, peekInode, readFileIfThere } from '../../../machine/files';
 import { isUnder } from '../../../storage/mounts';
 import type { World } from '../../../world/world';
+import { hasValue } from '../../edits/tokens';
 import { fileWrittenBy } from '../../line-names';
 import { type Difference, resourcesOf } from '../difference';
 import type { Mistake } from '../rule';
@@ -94,6 +95,12 @@ const exportedByHand: Mechanism = (_, { world }) => {
 
 const alertKeys = (world: World) => factsOf(world, 'cluster', 'alert').map(({ key }) => key);
 
+/** The finding names a recipient that the student has given to another alert. */
+const recipientOfOther: Mechanism = (_, { world, seen = '' }) =>
+  alertKeys(world)
+    .flatMap((key) => / recipient (.+)$/.exec(key)?.[1] ?? [])
+    .some((recipient) => hasValue(seen, recipient));
+
 const unrunnableAgent: Mechanism = ({ subject, key }, { world, cured }) => {
   const machine = entryOf(world.machines, subject);
   const path = pathIn(key);
@@ -119,8 +126,10 @@ const firewallReturns: Mechanism = ({ subject }, { world }) => {
 
 export const MACHINE_MECHANISMS: Mechanisms = {
   clustered,
+  'only-running': ({ was }) => Boolean(was.now) && !was.boot,
   'exported-by-hand': exportedByHand,
   'outside-mount': outsideMount,
+  'recipient-of-other': recipientOfOther,
   'alert-agent': unrunnableAgent,
   'alert-recipient': unwritableLog,
   'firewall-returns': firewallReturns,

@@ -11,10 +11,13 @@ export const STORAGE_PHRASES: readonly Phrase[] = [
   valued('disk * table', ['the partition table of $1', '$1 장치의 파티션 테이블']),
   valued('disk * paths', ['the number of paths to $1', '$1 장치의 경로 수']),
 
-  when('volume * disks', /^1$/, ['the volume group $1 has one disk', '$1 볼륨 그룹에 디스크가 1개 있습니다']),
+  when('volume * disks', /^1$/, [
+    'LVM finds one disk of the volume group $1',
+    'LVM에 $1 볼륨 그룹의 디스크가 1개 보입니다',
+  ]),
   either(
     'volume * disks',
-    ['the volume group $1 has $v disks', '$1 볼륨 그룹에 디스크가 $v개 있습니다'],
+    ['LVM finds $v disks of the volume group $1', 'LVM에 $1 볼륨 그룹의 디스크가 $v개 보입니다'],
     ['LVM finds no volume group $1', 'LVM에 $1 볼륨 그룹이 보이지 않습니다'],
   ),
   either(
