@@ -5,7 +5,7 @@ import type { TestTile } from '../../../../views/tiles/tile-view';
 import { TestTiles } from './TestTiles';
 
 const TILES = ['cut', 'split'].map(
-  (id): TestTile => ({ id, name: asTranslated(id), picture: 'link', state: 'failed', failures: [] }),
+  (id): TestTile => ({ id, name: asTranslated(id), picture: 'link', state: 'failed', failures: [], trials: [id] }),
 );
 
 function Column({ hasCard }: { hasCard: boolean }) {
