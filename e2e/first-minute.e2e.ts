@@ -64,9 +64,13 @@ test('a click on a tab is enough to type there', async ({ page }) => {
 test('a power cut darkens the machine, and undo brings it back', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { address: './#cluster=trio' });
-  await page.getByRole('button', { name: 'Power of node3' }).click();
-  await page.getByRole('menuitem', { name: 'Cut the power' }).click();
+  const power = page.getByRole('button', { name: 'Power of node3' });
+  await power.press('Enter');
+  await page.getByRole('menuitem', { name: 'Cut the power' }).press('Enter');
   await expect(page.locator('.card[data-machine="node3"]')).toHaveAttribute('data-state', 'off');
+  await expect(power).toBeFocused();
+  expect(await page.locator('body').ariaSnapshot()).not.toContain('FindBorderBarSize');
+
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
   await expect(page.locator('.card[data-machine="node3"]')).toHaveAttribute('data-state', 'member');
 });

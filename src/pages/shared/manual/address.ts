@@ -1,4 +1,4 @@
-/** A place in the manual as a URL fragment, such as `#manual=instructors/labs&section=locks`. */
+/** A place in the manual as a URL fragment, such as `#manual=reference/grading&section=locks`. */
 import { useSyncExternalStore } from 'react';
 import type { Language } from '../../../text/translated';
 
