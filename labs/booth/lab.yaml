@@ -277,8 +277,8 @@ hints:
     each: *sites
     when: cib('$node', "//rsc_ticket[@loss-policy='freeze' or @ticket!='webticket']")
     nudge: &constraint {ko: $node에서 pcs constraint ticket을 확인합니다., en: Check pcs constraint ticket on $node.}
-    diagnosis: {ko: 티켓 이름이나 loss-policy가 다른 제약 조건이 있습니다. 삭제하고 다시 만듭니다., en: 'A constraint has a different ticket or loss-policy. Delete it, then create it again.'}
-    command: {machine: $node, type: cibadmin --delete-all --force --xpath //rsc_ticket}
+    diagnosis: {ko: 티켓 이름이나 loss-policy가 다른 제약 조건이 있습니다. app을 비활성화한 뒤 삭제하고 다시 만듭니다., en: 'A constraint has a different ticket or loss-policy. Disable app, then delete the constraint and create it again.'}
+    command: {machine: $node, type: pcs resource disable app --wait; cibadmin --delete-all --force --xpath //rsc_ticket}
   - goal: ticket
     each: *sites
     when: machines.$node.cluster.quorate && lossPolicy('$node', 'app', 'webticket') == ''

@@ -265,7 +265,7 @@ exam:
         text: {ko: 그룹은 계속 실행됩니다., en: The group keeps running.}
       - within: 60
         holds: "!lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active"
-        text: {ko: node3은 부팅할 때 볼륨을 활성화하지 않습니다., en: node3 doesn't activate the volume at boot.}
+        text: {ko: node3은 볼륨을 활성화하지 않고 부팅을 마칩니다., en: node3 finishes its boot without activating the volume.}
     always:
       holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
       text: {ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다., en: The volume is never active on two nodes.}

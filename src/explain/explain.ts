@@ -15,6 +15,7 @@ import { causeWithoutCure } from './chain/obstacles';
 import { confirmationIn } from './confirmation';
 import { ideaBehind } from './evidence/idea';
 import { isSoundCorrection, isSoundRepair, isSoundStep } from './evidence/repair';
+import { freesFromTicket } from './evidence/tickets';
 import { type Verified, verify } from './evidence/verify';
 import type { Explanation } from './explanation';
 import { answerTo, chainOf } from './find-answer';
@@ -186,6 +187,7 @@ async function isSound(
 ): Promise<boolean> {
   const { commands } = remedyOf(explanation);
   if (commands.length === 0) return true;
+  if (explanation.repair && (await freesFromTicket(inquiry, commands))) return false;
 
   // A step of a lab that is still in progress has no mistake to remove.
   if (explanation.cause?.kind === 'next' && !isMeantAsFinished(inquiry)) return isSoundStep(inquiry, commands);

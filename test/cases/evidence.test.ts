@@ -93,6 +93,11 @@ const CASES: readonly Case[] = [
   { name: 'debian-crm.wrong.password-without-delay', says: /line \d+: [^\n]*password=secret/, never: /at once/ },
   { name: 'iscsi.wrong.web-port-opened', says: /3260/, never: /line \d+:|Try/ },
   { name: 'alert-smtp.wrong.alert-at-old-path', says: /no alert that runs/, never: /Another agent/ },
+  {
+    name: 'booth.wrong.frozen-on-loss',
+    says: /line \d+: [^\n]*loss-policy=freeze/,
+    never: /# (pcs constraint delete|cibadmin)/,
+  },
 ];
 
 for (const { name, says, never } of CASES)
