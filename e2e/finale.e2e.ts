@@ -74,5 +74,5 @@ test('a drill’s ticket can be read while its cluster is built, and it opens on
   await expect(page.locator('.lab-overlay')).toBeHidden({ timeout: 120_000 });
   await expect(page.locator('.terminal-panel:visible')).toContainText('[root@rack2 ~]#');
   await new Student(page).showTime();
-  await expect(page.locator('.standing-frozen').first()).toBeAttached();
+  await expect(page.locator('[data-bar="paused"]').first()).toBeAttached();
 });

@@ -122,6 +122,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     fork: done(() => engine.fork()),
     commands: async () => commandsOf(engine),
     branches: async () => visibleHistories(engine.world, engine.timeline.histories(engine.world)),
+    timers: async () => (await import('./timeline/branch-timers')).branchTimers(engine),
     glance: async ({ branch, time, since }) =>
       (await import('./timeline/view-at')).snapshotAt(engine, branch, time, since),
     share: async () => (await import('./replay/shared-run')).shareRun(engine),

@@ -14,6 +14,7 @@ import type { Counterexample } from '../search/finding';
 import type { Failure, Offer, Success } from '../shell/tty';
 import type { WorldDefect } from '../simulation/saved-world';
 import type { Language, Translated } from '../text/translated';
+import type { MachineBar } from '../views/account/lanes/lane-view';
 import type { CommandView } from '../views/command-view';
 import type { StageRequest } from '../views/stage/stage-view';
 import type { TestTile } from '../views/tiles/tile-view';
@@ -83,6 +84,8 @@ export interface Requests {
   /** The typed lines with their effects, oldest first. */
   commands: { params: null; answer: readonly CommandView[] };
   branches: { params: null; answer: BranchHistories };
+  /** The timers that ran on each branch, for the timeline's lanes. */
+  timers: { params: null; answer: Readonly<Record<BranchName, readonly MachineBar[]>> };
   /** The cluster's state at a moment, without displaying it. A null `time` means the end of the branch. */
   glance: { params: { branch: BranchName; time: Millis | null; since?: Millis }; answer: ClusterSnapshot };
   /** Encodes the input log of the current world, for a link. */
@@ -426,6 +429,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'stage',
   'commands',
   'branches',
+  'timers',
   'glance',
   'share',
   'class',

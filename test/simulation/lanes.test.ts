@@ -8,10 +8,12 @@ import type { Fault } from '../../src/faults/fault';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { markText } from '../../src/pages/student/timeline/entry-text';
-import { lanesOf, type NodeState } from '../../src/pages/student/timeline/lane-model';
+import { lanesOf } from '../../src/pages/student/timeline/lane-model';
 import { withMisses } from '../../src/pages/student/timeline/with-misses';
 import { LOCKS } from '../../src/simulation/locks';
 import { accountsOf } from '../../src/views/account/accounts';
+import { stateBars } from '../../src/views/account/lanes/states';
+import type { HistoryEntry } from '../../src/world/history';
 import type { Machine } from '../../src/world/machine';
 import type { World } from '../../src/world/world';
 import { machineNames, play } from './driver';
@@ -26,11 +28,20 @@ const faults = NODES.flatMap((machine): Fault[] => [
   { kind: 'heal' },
 ]);
 
-function stateOf(world: World, name: string): NodeState {
+function stateOf(world: World, name: string): string {
   const { power, cluster } = new Projector(() => {}).machines(world)[name] ?? {};
-  if (power === 'paused') return 'frozen';
+  if (power === 'paused') return 'paused';
   if (power !== 'running') return power === 'booting' ? power : 'off';
-  return !cluster?.members.length ? 'running' : cluster.quorate ? 'quorate' : 'blocked';
+  return !cluster?.members.length ? 'outside' : cluster.quorate ? 'quorate' : 'inquorate';
+}
+
+/** The state with which a machine's lane ends, under any timer's bar. A quorate member has none. */
+function drawnState(history: readonly HistoryEntry[], name: string, end: number): string {
+  const own = history.filter(({ machine }) => machine === name);
+  const kind = stateBars(own, 0, end, false).find(({ isOpen }) => isOpen)?.kind ?? 'quorate';
+  if (kind === 'killed' || kind === 'left') return 'outside';
+
+  return kind === 'crashed' ? 'off' : kind;
 }
 
 for (const [seed, numRuns] of [6, 60].entries())
@@ -42,19 +53,21 @@ for (const [seed, numRuns] of [6, 60].entries())
     const seen = new Set<string>();
     const check = (world: World) => {
       const drill: World = { ...world, lab: { id: 'drill', reached: {}, locked: [...LOCKS], began: world.sequence } };
-      for (const { machine, states } of lanesOf(NODES, visibleHistory(drill), world.now + 1))
-        expect(states.at(-1)?.state, `${machine} in a drill`).toBe(stateOf(world, machine));
-      for (const { machine, states, marks } of lanesOf(
+      for (const machine of NODES)
+        expect(drawnState(visibleHistory(drill), machine, world.now + 1), `${machine} in a drill`).toBe(
+          stateOf(world, machine),
+        );
+      for (const { machine, marks } of lanesOf(
         NODES,
         withMisses(world.history, accountsOf(world, [])),
         world.now + 1,
       )) {
         const state = stateOf(world, machine);
         const real = world.machines[machine] as Machine;
-        expect(states.at(-1)?.state, machine).toBe(state);
+        expect(drawnState(world.history, machine, world.now + 1), machine).toBe(state);
         seen.add(state);
         const fenced = marks.findLast(({ type, entry }) => type === 'fence' && entry.kind === 'pacemaker.fenced');
-        if (fenced && (state === 'quorate' || state === 'blocked' || state === 'running')) {
+        if (fenced && (state === 'quorate' || state === 'inquorate' || state === 'outside')) {
           // A change of membership can hold the result back until long after the boot.
           const request = world.history.findLast(
             ({ id, kind, facts }) => id < fenced.entry.id && kind === 'pacemaker.fencing' && facts.node === machine,
@@ -78,7 +91,7 @@ for (const [seed, numRuns] of [6, 60].entries())
       );
     });
     await fc.assert(property, { seed, numRuns, endOnFailure: true });
-    expect([...seen]).toEqual(expect.arrayContaining(['quorate', 'frozen', 'off', 'fenced']));
+    expect([...seen]).toEqual(expect.arrayContaining(['quorate', 'paused', 'off', 'fenced']));
   });
 
 test('a fencing that hits the wrong machine is drawn on both lanes as what it was', async () => {

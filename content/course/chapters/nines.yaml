@@ -106,10 +106,10 @@ summary:
 explainers:
   - id: nines
     title: {ko: 모니터 주기와 중단 시간, en: Monitor interval and downtime}
-    after: trio
+    after: website
     story:
-      ko: 모니터 작업이 성공하고 약 5초 뒤에 서비스가 죽습니다.
-      en: A service crashes about five seconds after a successful monitor operation.
+      ko: 모니터 작업이 성공하고 약 5초 뒤에 Apache가 죽습니다.
+      en: Apache crashes about five seconds after a successful monitor operation.
     knob: {ko: 모니터 주기, en: Monitor interval}
     control: slider
     stops:
@@ -118,10 +118,13 @@ explainers:
       - {value: 60s, label: 60s}
       - {value: 120s, label: 120s}
       - {value: 300s, label: 300s}
+    draws: [lanes]
+    # The first line makes sure that the second restarts the monitor, whatever the knob says.
     prepare: |
-      node1# pcs resource create web ocf:pacemaker:Dummy op monitor interval={{knob}}
+      node1# pcs resource update website op monitor interval=1h
+      node1# pcs resource update website op monitor interval={{knob}}
     play: |
-      node1# pcs resource debug-stop web
+      node1# pkill -9 httpd
       wait# 310
     question:
       ko: 다시 실행될 때까지 몇 초가 걸립니까?

@@ -140,6 +140,7 @@ explainers:
       - {value: "1", label: {ko: 1초, en: 1 s}}
       - {value: "2", label: {ko: 2초, en: 2 s}}
       - {value: "3", label: {ko: 3초, en: 3 s}}
+      - {value: "4", label: {ko: 4초, en: 4 s}}
       - {value: "6", label: {ko: 6초, en: 6 s}}
       - {value: "8", label: {ko: 8초, en: 8 s}}
       - {value: "12", label: {ko: 12초, en: 12 s}}
@@ -183,6 +184,8 @@ explainers:
       - {value: "1000", label: {ko: 1초, en: 1 s}}
       - {value: "2000", label: {ko: 2초, en: 2 s}}
       - {value: "3000", label: {ko: 3초, en: 3 s}}
+      - {value: "4250", label: {ko: 4.25초, en: 4.25 s}}
+      - {value: "4750", label: {ko: 4.75초, en: 4.75 s}}
       - {value: "5000", label: {ko: 5초, en: 5 s}}
       - {value: "7000", label: {ko: 7초, en: 7 s}}
       - {value: "10000", label: {ko: 10초, en: 10 s}}

@@ -19,3 +19,7 @@ export const isManualFencing = (entry: HistoryEntry): boolean =>
 
 export const isDisruption = (entry: HistoryEntry): boolean =>
   isFault(entry) || isFencing(entry) || matchesKind(entry.kind, ['resource.failed', 'ticket.expired', 'token.lost']);
+
+/** Ends the search for a new membership that a lost token has begun on the same machine. */
+export const endsGathering = ({ kind }: HistoryEntry): boolean =>
+  matchesKind(kind, ['membership.formed', 'corosync.ended', 'power.*']);

@@ -8,6 +8,7 @@ import type { Harm } from './account-view';
 import { fencingSpans } from './fencing-spans';
 import { FOLLOWS_MS } from './incidents';
 import type { Sighting, Sightings } from './sightings';
+import { endsGathering } from './signs';
 import { endOf, type Span } from './span';
 
 /** Two masters of one address settle it within this time, as they do at every handover. */
@@ -18,8 +19,7 @@ function spansFrom(entry: HistoryEntry, until: (isEnd: (later: HistoryEntry) => 
   const { id, time, machine } = entry;
   switch (entry.kind) {
     case 'token.lost': {
-      const isOver = (later: HistoryEntry) =>
-        later.machine === machine && matchesKind(later.kind, ['membership.formed', 'corosync.ended', 'power.*']);
+      const isOver = (later: HistoryEntry) => later.machine === machine && endsGathering(later);
       return [
         { name: 'token', from: time - entry.facts.token, to: time, seenAt: time, entry },
         { name: 'membership', from: time, to: until(isOver), entry },

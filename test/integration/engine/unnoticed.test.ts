@@ -6,6 +6,7 @@ import { lanesOf } from '../../../src/pages/student/timeline/lane-model';
 import { chipsOn } from '../../../src/pages/student/topology/chips';
 import { headlineOf } from '../../../src/pages/student/topology/statements/details';
 import { narrate } from '../../../src/pages/student/topology/statements/narration';
+import { BAR_TONES } from '../../../src/views/account/lanes/lane-view';
 import type { World } from '../../../src/world/world';
 import { playScene, SCENES } from '../scenes';
 
@@ -46,7 +47,8 @@ test('a fence race is no split brain, and its winner’s lane keeps quorum witho
   const winners = Object.values(machines).flatMap(({ name, corosync }) => (corosync?.quorum.quorate ? name : []));
   const recent = history.filter(({ time }) => time >= (worlds[0] as World).now);
   const [lane] = lanesOf(winners, recent, now, undefined, winners);
-  expect(lane?.states.map(({ state }) => state)).toEqual(['quorate']);
+  expect(lane?.bars.map(({ kind }) => kind)).toContain('fence-agent');
+  expect(lane?.bars.filter(({ kind }) => BAR_TONES[kind] === 'idle')).toEqual([]);
 });
 
 test('lost storage waits for the iSCSI timeouts, and a fence device’s monitor is no wait', async () => {

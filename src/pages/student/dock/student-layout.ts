@@ -24,7 +24,7 @@ const COLUMN_MIN = 300;
 const STEP = { share: 0.26, min: 320, max: 460 };
 const PICTURE = { share: 0.295, min: 380, max: 560 };
 const WIDE_PICTURE = { share: 0.313, min: 428, max: 760 };
-const TIMELINE_HEIGHT = { share: 0.255, min: 150, max: 280 };
+const TIMELINE_HEIGHT = { share: 0.265, min: 150, max: 320 };
 /** Where there are only two columns, the picture stands above the terminals if the window is this high. */
 const STACK_FROM = 700;
 

@@ -2,8 +2,10 @@ import type { ReactNode, Ref } from 'react';
 import type { Explainer } from '../../../course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
+import { laneMessages } from '../lanes/messages';
 import styles from './caption.module.css';
 import { figureMessages } from './messages';
+import { outcomeText } from './outcome';
 import { readingText } from './reading-text';
 import type { FigureState } from './use-figure';
 
@@ -27,6 +29,7 @@ interface Props {
 /** The text under a figure: the result of the shown setting, and its reason. */
 export function Caption({ figure, verdict, prediction, ref }: Props) {
   const t = useMessages(figureMessages);
+  const names = useMessages(laneMessages);
   const { explainer, value, run, isCovered, isResultSeen } = figure;
   const ownVerdict = verdict?.value === value ? verdict : undefined;
   const isTold = run && !isCovered && (isResultSeen || ownVerdict);
@@ -36,7 +39,15 @@ export function Caption({ figure, verdict, prediction, ref }: Props) {
       {prediction && <div data-shown={isCovered}>{prediction}</div>}
 
       <div ref={ref} role="status" tabIndex={-1} data-shown={!isCovered} data-result>
-        {isTold && <Result explainer={explainer} value={value} reading={run.reading} verdict={ownVerdict} />}
+        {isTold && (
+          <Result
+            explainer={explainer}
+            value={value}
+            reading={run.reading}
+            verdict={ownVerdict}
+            outcome={outcomeText(run, t, names)}
+          />
+        )}
         {!isTold && !isCovered && run?.recording && <p className={styles.hint}>{t.playToSee}</p>}
       </div>
 
@@ -59,13 +70,16 @@ interface ResultProps {
   readonly explainer: Explainer;
   readonly value: string;
   readonly reading: string;
+  /** Said of a stop that the chapter doesn't explain. */
+  readonly outcome?: string;
   readonly verdict?: Verdict;
 }
 
-function Result({ explainer: { gauge, question, settings }, value, reading, verdict }: ResultProps) {
+function Result({ explainer: { gauge, question, settings }, value, reading, outcome, verdict }: ResultProps) {
   const t = useMessages(figureMessages);
   const translate = useTranslate();
   const because = settings.find((setting) => setting.value === value)?.because;
+  const reason = because ? translate(because) : outcome;
 
   const outages = gauge.kind === 'seconds' && reading !== '' ? gauge.yearly : undefined;
   const availability = (times: number) => (100 - (100 * times * Number(reading)) / YEAR_SECONDS).toFixed(4);
@@ -80,9 +94,9 @@ function Result({ explainer: { gauge, question, settings }, value, reading, verd
           </span>
         )}
       </p>
-      {(because || outages) && (
+      {(reason || outages) && (
         <p>
-          {because && <InlineCode text={translate(because)} />} {outages && t.yearly(outages, availability(outages))}
+          {reason && <InlineCode text={reason} />} {outages && t.yearly(outages, availability(outages))}
         </p>
       )}
     </>

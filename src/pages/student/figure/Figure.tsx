@@ -1,7 +1,9 @@
 import { lazy, Suspense } from 'react';
 import { hasLanes } from '../../../course/figures';
+import { focusOf } from '../../../course/focus';
 import type { Millis } from '../../../world/time';
 import { useMessages, useTranslate } from '../../messages';
+import { TypeIcon } from '../../shared/ui/icons';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { TimeStrip } from '../../shared/ui/TimeStrip';
 import styles from './figure.module.css';
@@ -35,9 +37,14 @@ export function Figure({ figure, isKnobLocked = false, onOpen }: Props) {
       aria-busy={figure.isNear && !run && !failure}
       data-figure={explainer.id}
       data-in-sight={figure.isInSight}
-      data-tall={explainer.draws.includes('storage')}
+      data-tall={explainer.draws.includes('storage') || (explainer.draws.includes('sites') && hasLanes(explainer))}
     >
-      <div className={styles.stage} data-lanes={hasLanes(explainer)} data-stale={run !== figure.drawn}>
+      <div
+        className={styles.stage}
+        data-lanes={hasLanes(explainer)}
+        data-focus={focusOf(explainer.draws) !== undefined}
+        data-stale={run !== figure.drawn}
+      >
         <Picture figure={figure} isKnobLocked={isKnobLocked} />
         {figure.drawn?.lanes && (
           <PanelBoundary>
@@ -50,7 +57,13 @@ export function Figure({ figure, isKnobLocked = false, onOpen }: Props) {
 
       <div className={styles.controls}>
         {explainer.control !== 'cut' && (
-          <Knob explainer={explainer} value={value} onTurn={figure.turnTo} isLocked={isKnobLocked} />
+          <Knob
+            explainer={explainer}
+            value={value}
+            onTurn={figure.turnTo}
+            isLocked={isKnobLocked}
+            tried={figure.tried}
+          />
         )}
 
         <code className={styles.command}>
@@ -62,8 +75,14 @@ export function Figure({ figure, isKnobLocked = false, onOpen }: Props) {
         <div className={styles.footer} data-usable={!isCovered && figure.drawn !== undefined}>
           {!hasLanes(explainer) && <Time figure={figure} />}
           {onOpen && (
-            <button type="button" className={styles.open} onClick={() => onOpen(playhead.position)}>
-              {t.openInTerminal}
+            <button
+              type="button"
+              className={styles.open}
+              aria-label={t.openInTerminal}
+              title={t.openInTerminal}
+              onClick={() => onOpen(playhead.position)}
+            >
+              <TypeIcon /> {t.terminal}
             </button>
           )}
         </div>

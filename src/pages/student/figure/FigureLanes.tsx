@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react';
 import { shortened, textWidth } from '../../../text/width';
-import type { RunLanes, Strike } from '../../../views/account/lanes/lane-view';
+import { LEAD_MS, type RunLanes, type Strike } from '../../../views/account/lanes/lane-view';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { PauseButton, TimeSlider } from '../../shared/ui/TimeStrip';
@@ -19,21 +19,20 @@ import type { FigureState } from './use-figure';
 const HEAD = 30;
 const BAR = 24;
 const PITCH = 30;
-const GHOST = 16;
+const GHOST = 24;
 const NAME_WIDTH_MAX = 96;
 const NAME_GAP = 10;
 /** Room for the playhead's grip at the end. */
 const MARGIN = 8;
-/** What was under way before the start is shown for this share of the run, but no longer than the cluster had settled. */
+/** What was under way before the start is shown for this share of the run. */
 const LEAD_SHARE = 0.04;
-const LEAD_MS_MAX = 5000;
 
 const topOf = (lane: number) => HEAD + lane * PITCH;
 
 /** Early enough for the timeouts that were running at the start to have their full length. */
 function startOf({ lanes }: RunLanes, duration: Millis): Millis {
   const starts = lanes.flatMap(({ bars }) => bars.flatMap(({ timeout }) => timeout?.since ?? []));
-  return Math.max(-LEAD_MS_MAX, Math.min(0, ...starts) - LEAD_SHARE * duration);
+  return Math.max(-LEAD_MS, Math.min(0, ...starts) - LEAD_SHARE * duration);
 }
 
 /** A figure's time: a lane for each actor, along which the playhead is dragged. It is loaded lazily. */
@@ -134,7 +133,7 @@ const StillChart = memo(function Chart({ lanes, names, ghost, track, width, heig
         </g>
       ))}
       {lanes?.strikes.map(arrow)}
-      {ghost && <GhostLane ghost={ghost} track={track} y={topOf(names.length) + GHOST / 2 - 3} />}
+      {ghost && <GhostLane ghost={ghost} track={track} y={topOf(names.length) + 3} />}
     </svg>
   );
 });

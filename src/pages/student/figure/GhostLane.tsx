@@ -1,6 +1,6 @@
 import { textWidth } from '../../../text/width';
 import { useMessages } from '../../messages';
-import { LABEL_SIZE, type Track } from '../lanes/bar-labels';
+import { BAR_GAP, LABEL_SIZE, type Track } from '../lanes/bar-labels';
 import { barName, barText, lengthText } from '../lanes/bar-text';
 import { type LaneMessages, laneMessages } from '../lanes/messages';
 import { type Ghost, totalOf } from './ghost';
@@ -28,11 +28,12 @@ function ghostText({ kind, bars }: Ghost, t: FigureMessages, names: LaneMessages
 }
 
 /** The previous setting, as a thin line under the lanes. */
-export function GhostLane({ ghost, track: { x, left, right }, y }: Props) {
+export function GhostLane({ ghost, track: { x, right }, y }: Props) {
   const text = ghostText(ghost, useMessages(figureMessages), useMessages(laneMessages));
   const width = textWidth(text, LABEL_SIZE);
-  const last = ghost.bars.at(-1);
-  const start = Math.min(last ? x(last.to) + GAP : left, right - width);
+  const end = x(ghost.bars.at(-1)?.to ?? Number.NEGATIVE_INFINITY);
+  const isBelow = end + GAP + width > right;
+  const start = isBelow ? end - width : end + GAP;
 
   return (
     <g className={styles.ghost} data-ghost>
@@ -41,12 +42,12 @@ export function GhostLane({ ghost, track: { x, left, right }, y }: Props) {
           key={from}
           x={x(from)}
           y={y - THICKNESS / 2}
-          width={Math.max(3, x(to) - x(from) - 1.5)}
+          width={Math.max(3, x(to) - x(from) - BAR_GAP)}
           height={THICKNESS}
           rx={THICKNESS / 2}
         />
       ))}
-      <text x={start} y={y}>
+      <text x={start} y={isBelow ? y + LABEL_SIZE - 1 : y}>
         {text}
       </text>
     </g>

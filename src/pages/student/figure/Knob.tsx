@@ -1,20 +1,24 @@
-import { type CSSProperties, useId } from 'react';
+import { useId } from 'react';
 import { stopsOf } from '../../../course/figures';
 import type { Explainer, Stop } from '../../../course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
+import { KnobMarks } from './KnobMarks';
 import styles from './knob.module.css';
 import { figureMessages } from './messages';
+import type { Tried } from './outcome';
 
 interface Props {
   readonly explainer: Explainer;
   readonly value: string;
   readonly onTurn: (value: string) => void;
   readonly isLocked: boolean;
+  /** The stops whose results the reader has seen. They leave marks on a slider. */
+  readonly tried?: ReadonlyMap<string, Tried>;
 }
 
 /** A figure's one setting: a slider for an amount, and otherwise a row of choices. */
-export function Knob({ explainer, value, onTurn, isLocked }: Props) {
+export function Knob({ explainer, value, onTurn, isLocked, tried }: Props) {
   const t = useMessages(figureMessages);
   const translate = useTranslate();
   const id = useId();
@@ -31,16 +35,18 @@ export function Knob({ explainer, value, onTurn, isLocked }: Props) {
 
       {explainer.control === 'slider' ? (
         <div className={styles.slider}>
-          <input
-            type="range"
-            max={stops.length - 1}
-            value={at}
-            disabled={isLocked}
-            aria-labelledby={id}
-            aria-valuetext={labels[at]}
-            style={{ '--share': at / (stops.length - 1) } as CSSProperties}
-            onChange={({ target }) => onTurn(stops[target.valueAsNumber]?.value ?? value)}
-          />
+          <div className={styles.track}>
+            {tried && <KnobMarks explainer={explainer} tried={tried} />}
+            <input
+              type="range"
+              max={stops.length - 1}
+              value={at}
+              disabled={isLocked}
+              aria-labelledby={id}
+              aria-valuetext={labels[at]}
+              onChange={({ target }) => onTurn(stops[target.valueAsNumber]?.value ?? value)}
+            />
+          </div>
           {/* Each label takes room, so that the track keeps its length under the pointer. */}
           <strong aria-hidden="true">
             {stops.map((stop, each) => (

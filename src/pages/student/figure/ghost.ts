@@ -18,7 +18,7 @@ function firstTimeouts({ bars }: Lane): Bar[] {
 
   for (const { timeout, ...bar } of bars) {
     const last = chain.at(-1);
-    if (timeout && (!last || Math.abs(timeout.since - last.to) < SAME_MS))
+    if (timeout && bar.to > 0 && (!last || Math.abs(timeout.since - last.to) < SAME_MS))
       chain.push({ ...bar, from: timeout.since, to: timeout.until, isOpen: false });
   }
 
@@ -29,7 +29,7 @@ function firstTimeouts({ bars }: Lane): Bar[] {
 function candidatesOf({ lanes }: RunLanes, names: readonly (string | null)[]): Ghost[] {
   const named = (name: string | null) => lanes.find(({ machine }) => machine === name) ?? { machine: name, bars: [] };
   const machines = names.filter((name) => name !== null).map(named);
-  const troubles = named(null).bars.filter(({ kind }) => BAR_TONES[kind] === 'bad');
+  const troubles = named(null).bars.filter(({ kind, to }) => BAR_TONES[kind] === 'bad' && to > 0);
 
   return [
     ...(names.includes(null) ? [{ kind: 'service', bars: troubles } as const] : []),

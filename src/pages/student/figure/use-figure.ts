@@ -2,6 +2,7 @@ import { useMemo, useRef, useState } from 'react';
 import { stopsOf } from '../../../course/figures';
 import type { Explainer } from '../../../course/schema';
 import type { FigureRun } from '../../../engine/figures/figure-run';
+import type { Tried } from './outcome';
 import { useInSight } from './use-in-sight';
 import { usePlayhead } from './use-playhead';
 import { useRuns } from './use-runs';
@@ -62,8 +63,10 @@ export function useFigure(explainer: Explainer, { initial, covered, isAwaited = 
   const [shown, setShown] = useState<{ readonly run?: FigureRun; readonly previous?: FigureRun }>({});
   if (run && run !== shown.run && !isWithheld) setShown({ run, previous: shown.run });
 
-  const [seen, setSeen] = useState<readonly string[]>([]);
-  if (run && run === drawn && isAtEnd && !isCovered && !seen.includes(value)) setSeen([...seen, value]);
+  // Lanes show the whole run at once. Without them, the result is known only at the end.
+  const [tried, setTried] = useState<ReadonlyMap<string, Tried>>(new Map());
+  if (run && run === drawn && (run.lanes || isAtEnd) && !isWithheld && !tried.has(value))
+    setTried(new Map(tried).set(value, { reading: run.reading, account: run.account }));
 
   const play = () =>
     matchMedia('(prefers-reduced-motion: reduce)').matches ? playhead.seek(END) : playhead.playFrom(0);
@@ -98,7 +101,8 @@ export function useFigure(explainer: Explainer, { initial, covered, isAwaited = 
     playhead: { ...playhead, position },
     /** Plays from the start or, with reduced motion, shows the end. */
     play,
-    isResultSeen: !isCovered && seen.includes(value),
+    tried,
+    isResultSeen: !isCovered && tried.has(value),
   };
 }
 

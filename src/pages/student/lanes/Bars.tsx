@@ -1,14 +1,13 @@
 import { BAR_TONES, type Bar } from '../../../views/account/lanes/lane-view';
 import { useMessages } from '../../messages';
-import type { BarLabel, Track } from './bar-labels';
+import { BAR_GAP, type BarLabel, isVisible, TAG_GAP, type Track } from './bar-labels';
 import { barText } from './bar-text';
 import styles from './bars.module.css';
 import { laneMessages } from './messages';
 
-const GAP = 1.5;
 const RADIUS = 4;
-/** An outage or a fencing is drawn even if it is over in an instant. */
 const WIDTH_MIN = 3;
+const TAG_HEIGHT = 17;
 
 interface Props {
   readonly bars: readonly Bar[];
@@ -18,17 +17,21 @@ interface Props {
   readonly height: number;
 }
 
-const isNeverSkipped = ({ kind }: Bar) => BAR_TONES[kind] === 'bad' || BAR_TONES[kind] === 'right';
+/** A box whose point is at the label's bar. */
+function tagShape({ left, right, side }: BarLabel, middle: number): string {
+  const [near, far, point] = side === 'right' ? [left, right, left - TAG_GAP + 2] : [right, left, right + TAG_GAP - 2];
+  return `M${point} ${middle}L${near} ${middle - TAG_HEIGHT / 2}H${far}v${TAG_HEIGHT}H${near}Z`;
+}
 
 /** One lane of an SVG chart. What was left of a timeout that ended early is an outline. */
-export function Bars({ bars, labels, track: { x, left, right }, top, height }: Props) {
+export function Bars({ bars, labels, track, top, height }: Props) {
   const t = useMessages(laneMessages);
+  const { x, left, right } = track;
 
-  const shown = bars.filter((bar) => x(bar.to) - x(bar.from) > (isNeverSkipped(bar) ? 0 : GAP));
-  const rests = bars.flatMap((bar) => {
+  const shown = bars.filter((bar) => isVisible(bar, track));
+  const rests = shown.flatMap((bar) => {
     const end = x(bar.timeout?.until ?? bar.to);
-    const isLastPiece = bars.findLast(({ timeout }) => timeout?.since === bar.timeout?.since) === bar;
-    return isLastPiece && end - x(bar.to) > WIDTH_MIN ? { bar, end } : [];
+    return !bar.isPartial && end - x(bar.to) > WIDTH_MIN ? { bar, end } : [];
   });
 
   return (
@@ -42,7 +45,7 @@ export function Bars({ bars, labels, track: { x, left, right }, top, height }: P
           data-bar={bar.kind}
           data-tone={BAR_TONES[bar.kind]}
           x={x(bar.from)}
-          width={Math.max(WIDTH_MIN, x(bar.to) - x(bar.from) - GAP)}
+          width={Math.max(WIDTH_MIN, x(bar.to) - x(bar.from) - BAR_GAP)}
           height={height}
           rx={RADIUS}
         >
@@ -55,13 +58,18 @@ export function Bars({ bars, labels, track: { x, left, right }, top, height }: P
           key={`${bar.kind} ${bar.from}`}
           className={styles.rest}
           data-tone={BAR_TONES[bar.kind]}
-          d={`M${x(bar.to) - RADIUS} 1H${end - GAP}${end < right ? 'V' : `M${end - GAP} `}${height - 1}H${x(bar.to) - RADIUS}`}
+          d={`M${x(bar.to) - RADIUS} 1H${end - BAR_GAP}${end < right ? 'V' : `M${end - BAR_GAP} `}${height - 1}H${x(bar.to) - RADIUS}`}
         />
       ))}
 
       {labels.map((label) => (
-        <g key={label.left} className={styles.label} data-tone={BAR_TONES[label.bar.kind]} data-beside={label.isBeside}>
-          {label.isBeside && <rect x={label.left} y={3} width={label.right - label.left} height={height - 6} rx={3} />}
+        <g
+          key={label.left}
+          className={styles.label}
+          data-tone={BAR_TONES[label.bar.kind]}
+          data-beside={label.side !== undefined}
+        >
+          {label.side && <path d={tagShape(label, height / 2)} />}
           <text x={(label.left + label.right) / 2} y={height / 2}>
             {label.text}
           </text>

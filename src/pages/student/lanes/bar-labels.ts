@@ -5,9 +5,10 @@ import { barName, barText } from './bar-text';
 import type { LaneMessages } from './messages';
 
 export const LABEL_SIZE = 14;
+export const BAR_GAP = 1.5;
 const PADDING = 3;
-/** Clears the arrow of a fencing, which stands at the end of its bar. */
-const TAG_GAP = 5;
+/** Between a bar and a label beside it, which points to the bar. */
+export const TAG_GAP = 9;
 /** The label of a short bar may stand on these. */
 const CALM: readonly Tone[] = ['good', 'off', 'idle'];
 
@@ -19,8 +20,8 @@ interface Extent {
 export interface BarLabel extends Extent {
   readonly bar: Bar;
   readonly text: string;
-  /** It stands beside its bar, which is too short for it. */
-  readonly isBeside: boolean;
+  /** Where it stands if its bar is too short for it. */
+  readonly side?: 'left' | 'right';
 }
 
 /** The pixels of a lane. `x` gives the nearer edge for a time outside it. */
@@ -29,47 +30,94 @@ export interface Track extends Extent {
 }
 
 const isCalm = ({ kind }: Bar) => CALM.includes(BAR_TONES[kind]);
+
+/** An outage or a fencing is drawn even if it is over in an instant. */
+export function isVisible(bar: Bar, { x }: Track): boolean {
+  const tone = BAR_TONES[bar.kind];
+  return x(bar.to) - x(bar.from) > (tone === 'bad' || tone === 'right' ? 0 : BAR_GAP);
+}
+
+const lengthOf = ({ from, to }: Bar) => to - from;
 const overlap = (a: Extent, b: Extent) => a.left < b.right && b.left < a.right;
 const extentOf = ({ from, to }: Bar, { x }: Track): Extent => ({ left: x(from), right: x(to) });
 
-function* placesFor(bar: Bar, text: string, track: Track, taken: readonly Extent[]): Iterable<BarLabel> {
+const widthOf = (text: string) => textWidth(text, LABEL_SIZE) + 2 * PADDING;
+
+function placesInside(bar: Bar, text: string, track: Track, taken: readonly Extent[]): BarLabel[] {
   const { left, right } = extentOf(bar, track);
-  const width = textWidth(text, LABEL_SIZE) + 2 * PADDING;
-  const at = (start: number, isBeside: boolean) => ({ bar, text, isBeside, left: start, right: start + width });
+  const width = widthOf(text);
 
-  const starts = [(left + right - width) / 2, ...taken.map((other) => other.right + PADDING)];
-  for (const start of starts) if (start >= left && start + width <= right) yield at(start, false);
-  if (isCalm(bar) || right <= track.left || left >= track.right) return;
-
-  yield at(right + TAG_GAP, true);
-  yield at(left - TAG_GAP - width, true);
+  return [(left + right - width) / 2, ...taken.map((other) => other.right + PADDING)]
+    .filter((start) => start >= left && start + width <= right)
+    .map((start) => ({ bar, text, left: start, right: start + width }));
 }
 
-/** The nodes wait for the same timeouts at the same time, and one label serves them all. */
-const repeats = (bar: Bar, label: BarLabel, t: LaneMessages) =>
-  bar.timeout !== undefined &&
-  barText(bar, t) === barText(label.bar, t) &&
-  Math.abs(bar.from - label.bar.from) < 0.05 * (bar.timeout.until - bar.timeout.since);
+function placesBeside(bar: Bar, text: string, track: Track): BarLabel[] {
+  const { left, right } = extentOf(bar, track);
+  const width = widthOf(text);
+
+  return [
+    { bar, text, side: 'right', left: right + TAG_GAP, right: right + TAG_GAP + width },
+    { bar, text, side: 'left', left: left - TAG_GAP - width, right: left - TAG_GAP },
+  ];
+}
+
+/** A label beside its bar hides part of the lane, so only a bar that decides something gets one. */
+function isDecisive(bar: Bar, lane: readonly Bar[]): boolean {
+  const tone = BAR_TONES[bar.kind];
+  if (tone === 'bad') return !lane.some((other) => BAR_TONES[other.kind] === tone && lengthOf(other) > lengthOf(bar));
+  if (bar.isPartial) return false;
+
+  const endsInPowerCut = lane.some(({ kind, from }) => kind === 'off' && from === bar.to);
+  return (
+    bar.timeout !== undefined || tone === 'right' || bar.kind === 'paused' || (tone === 'waiting' && endsInPowerCut)
+  );
+}
+
+/** The best first. An outage's length is worth more than a place inside its bar. */
+function placesFor(
+  bar: Bar,
+  lane: readonly Bar[],
+  track: Track,
+  taken: readonly Extent[],
+  t: LaneMessages,
+): BarLabel[] {
+  const texts = [barText(bar, t), barName(bar, t), t.short[bar.kind] ?? []].flat();
+  const inside = (text: string) => placesInside(bar, text, track, taken);
+  const beside = (text: string) => (isDecisive(bar, lane) ? placesBeside(bar, text, track) : []);
+
+  if (bar.kind === 'down') return texts.flatMap((text) => [...inside(text), ...beside(text)]);
+
+  return [...texts.flatMap(inside), ...texts.flatMap(beside)];
+}
+
+/** One label serves the nodes that wait for a timeout together, and all bars that their look gives away. */
+function repeats(bar: Bar, label: BarLabel, t: LaneMessages): boolean {
+  if (barText(bar, t) !== barText(label.bar, t)) return false;
+  if (!bar.timeout) return ['off', 'fence-agent', 'serving'].includes(bar.kind);
+
+  return Math.abs(bar.from - label.bar.from) < 0.05 * (bar.timeout.until - bar.timeout.since);
+}
 
 /** Finds room for the labels of each lane's bars. A label that doesn't fit loses its length, and is then left out. */
 export function labelBars(lanes: readonly (readonly Bar[])[], track: Track, t: LaneMessages): BarLabel[][] {
   const labelled: BarLabel[][] = [];
 
-  for (const bars of lanes) {
+  for (const lane of lanes) {
+    const bars = lane.filter((bar) => isVisible(bar, track));
     const labels: BarLabel[] = [];
     const busy = bars.filter((bar) => !isCalm(bar));
     const isFree = (place: BarLabel) =>
       place.left >= track.left &&
       place.right <= track.right &&
       !labels.some((other) => overlap(place, other)) &&
-      !(place.isBeside && busy.some((other) => overlap(place, extentOf(other, track))));
+      !(place.side && busy.some((other) => overlap(place, extentOf(other, track))));
 
     for (const bar of [...busy, ...bars.filter(isCalm)]) {
       const isObvious = bar.kind === 'serving' && !bar.subject;
-      if (isObvious || labelled.flat().some((label) => repeats(bar, label, t))) continue;
+      if (isObvious || [...labelled.flat(), ...labels].some((label) => repeats(bar, label, t))) continue;
 
-      const places = [barText(bar, t), barName(bar, t)].flatMap((text) => [...placesFor(bar, text, track, labels)]);
-      const place = places.find(isFree);
+      const place = placesFor(bar, bars, track, labels, t).find(isFree);
       if (place) labels.push(place);
     }
     labelled.push(labels);

@@ -18,9 +18,11 @@ export function barName({ kind, subject }: Bar, t: LaneMessages): string {
 
 /** A timeout has the length that was set. An outage or a pause has the length that it took, once that is known. */
 export function barText(bar: Bar, t: LaneMessages): string {
-  const { kind, from, to, timeout, isOpen } = bar;
+  const { kind, from, to, timeout, isOpen, isPartial } = bar;
   const name = barName(bar, t);
   if (timeout) return t.timed(name, lengthText(timeout.until - timeout.since, t, true));
 
-  return (kind === 'down' || kind === 'paused') && !isOpen ? t.timed(name, lengthText(to - from, t)) : name;
+  return (kind === 'down' || kind === 'paused') && !isOpen && !isPartial
+    ? t.timed(name, lengthText(to - from, t))
+    : name;
 }

@@ -12,6 +12,9 @@ const en = {
     watchdog: 'watchdog',
     crashed: 'crashed',
     paused: 'paused',
+    reconnect: 'reconnect',
+    killed: 'no Corosync',
+    left: 'left cleanly',
     booting: 'boot',
     'fence-delay': 'delay',
     'self-fence': 'watchdog wait',
@@ -32,6 +35,8 @@ const en = {
     inquorate: 'no quorum',
     outside: 'no cluster',
   } satisfies Record<Exclude<BarKind, 'harm' | 'serving'>, string>,
+  /** For a bar that is too short for its name. */
+  short: { election: 'election', monitor: 'monitor' } as Partial<Record<BarKind, string>>,
   harm: {
     'lost-writes': 'writes lost',
     stranded: 'commits lost',
@@ -57,6 +62,9 @@ const ko: LaneMessages = {
     watchdog: '워치독',
     crashed: '커널 패닉',
     paused: '멈춤',
+    reconnect: '재연결',
+    killed: 'Corosync 죽음',
+    left: '정상 종료',
     booting: '부팅',
     'fence-delay': '지연',
     'self-fence': '워치독 대기',
@@ -77,6 +85,7 @@ const ko: LaneMessages = {
     inquorate: '쿼럼 없음',
     outside: '클러스터 밖',
   },
+  short: { election: '선출', monitor: '모니터' },
   harm: {
     'lost-writes': '쓰기 유실',
     stranded: '커밋 유실',

@@ -4,15 +4,15 @@ import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { clockText } from '../../shared/time-text';
+import { labelBars } from '../lanes/bar-labels';
+import { laneMessages } from '../lanes/messages';
 import type { DrawnPhase } from './account-range';
-import type { Axis, Range } from './axis';
-import { LaneDrawing } from './LaneDrawing';
-import type { Lane } from './lane-model';
+import { type Axis, type Range, trackOf } from './axis';
+import { HEIGHT, LaneDrawing, ServiceDrawing } from './LaneDrawing';
 import { timelineMessages } from './messages';
-import { OutageBands } from './OutageBands';
-import type { BranchLanes } from './use-lanes';
+import type { Branch, BranchLanes } from './use-lanes';
 
-const LANE_HEIGHT = { min: 24, max: 72 } as const;
+const LANE_HEIGHT = { min: HEIGHT.bars + HEIGHT.row, max: 72 } as const;
 const AXIS_HEIGHT = 18;
 const HEADING_HEIGHT = 18;
 /** Room for one tick label. */
@@ -33,34 +33,62 @@ interface LaneChartProps {
   readonly selection: Range | null;
 }
 
+const serviceHeight = (branch: Branch | null) => (branch?.service.length ? HEIGHT.bars + 2 : 0);
+
+/** The number of machines' lanes, and the height of everything else. */
+function extentOf({ present, other }: BranchLanes) {
+  return {
+    count: present.machines.length + (other?.machines.length ?? 0),
+    fixed: AXIS_HEIGHT + serviceHeight(present) + (other ? HEADING_HEIGHT + serviceHeight(other) : 0),
+  };
+}
+
+export function leastHeightOf(lanes: BranchLanes): number {
+  const { count, fixed } = extentOf(lanes);
+  return fixed + count * LANE_HEIGHT.min;
+}
+
 /** Draws the time axis, a lane per machine for each branch, and the playhead. */
 export function LaneChart(props: LaneChartProps) {
   const { branches, lanes, axis, width, room, phases, playhead, selected, selection } = props;
   const { other, began } = branches;
   const t = useMessages(timelineMessages);
   const past = useSession((session) => session.view.past);
-  const count = lanes.present.length + (lanes.other?.length ?? 0);
-  const headings = AXIS_HEIGHT + (lanes.other ? HEADING_HEIGHT : 0);
-  const fitting = (room - headings) / Math.max(1, count);
+  const names = useMessages(laneMessages);
+  const { count, fixed } = extentOf(lanes);
+  const fitting = (room - fixed) / Math.max(1, count);
   const laneHeight = Math.floor(Math.min(LANE_HEIGHT.max, Math.max(LANE_HEIGHT.min, fitting)));
-  const height = headings + count * laneHeight;
-  const otherTop = AXIS_HEIGHT + lanes.present.length * laneHeight;
+  const height = fixed + count * laneHeight;
+  const otherTop = AXIS_HEIGHT + serviceHeight(lanes.present) + lanes.present.machines.length * laneHeight;
   const area = ({ from, to }: Range) => ({
     x: axis.clampedX(from),
     width: Math.max(1, axis.clampedX(to) - axis.clampedX(from)),
   });
-  const draw = (list: readonly Lane[], top: number) =>
-    list.map((lane, at) => (
-      <LaneDrawing
-        key={lane.machine}
-        lane={lane}
-        top={top + at * laneHeight}
-        height={laneHeight}
-        axis={axis}
-        began={began}
-        selected={selected}
-      />
-    ));
+  // The service comes first, since a low panel shows only the first lanes.
+  const draw = (branch: Branch, top: number) => {
+    const labels = labelBars(
+      branch.machines.map(({ bars }) => bars),
+      trackOf(axis),
+      names,
+    );
+    return (
+      <>
+        {branch.service.length > 0 && <ServiceDrawing bars={branch.service} top={top} axis={axis} />}
+        {branch.machines.map((lane, at) => (
+          <LaneDrawing
+            key={lane.machine}
+            lane={lane}
+            labels={labels[at] ?? []}
+            top={top + serviceHeight(branch) + at * laneHeight}
+            height={laneHeight}
+            axis={axis}
+            began={began}
+            selected={selected}
+          />
+        ))}
+      </>
+    );
+  };
   return (
     <svg width={width} height={height} aria-hidden="true">
       {began > axis.shown.from && (
@@ -72,7 +100,6 @@ export function LaneChart(props: LaneChartProps) {
         <rect key={phase.from} className={`phase-area phase-${phase.name}`} {...area(phase)} height={otherTop} />
       ))}
       <Ticks axis={axis} width={width} height={height} playhead={playhead} />
-      {past?.branch !== 'other' && <OutageBands now={playhead} began={began} axis={axis} y={AXIS_HEIGHT - 2} />}
       <g data-branch="present">
         <rect className="lane-ground" y={AXIS_HEIGHT} width={width} height={otherTop - AXIS_HEIGHT} />
         {draw(lanes.present, AXIS_HEIGHT)}

@@ -10,10 +10,11 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { useSize } from '../../shared/ui/use-size';
+import { laneMessages } from '../lanes/messages';
 import { upTo } from './account-range';
 import { axisOf, type Range } from './axis';
 import { entryText } from './entry-text';
-import { LaneChart } from './LaneChart';
+import { LaneChart, leastHeightOf } from './LaneChart';
 import { handleLaneKey } from './lane-keys';
 import { timelineMessages } from './messages';
 import { PHASES_HEIGHT, Phases } from './Phases';
@@ -51,6 +52,7 @@ export function Lanes(props: LanesProps) {
   const { branches, range, setRange, account, room, selected, select, selection, setSelection, zoom } = props;
   const { present, other } = branches;
   const t = useMessages(timelineMessages);
+  const { service } = useMessages(laneMessages);
   const language = useSettings((settings) => settings.language);
   const past = useSession((session) => session.view.past);
   const epoch = useSession((session) => session.view.clock.epoch);
@@ -58,7 +60,10 @@ export function Lanes(props: LanesProps) {
   const now = useSession((session) => Math.ceil(session.view.clock.now / 250) * 250);
   const [box, { width }] = useSize<HTMLDivElement>();
   const lanes = useLanes(branches);
-  const widest = Math.max(30, ...lanes.present.map(({ machine }) => textWidth(machine, 13.5)));
+  const widest = Math.max(
+    textWidth(service, 14),
+    ...lanes.present.machines.map(({ machine }) => textWidth(machine, 14)),
+  );
   const whole: Range = {
     from: Math.min(present.start, present.history[0]?.time ?? present.start),
     to: Math.max(present.end, other?.end ?? 0, present.start + 1_000),
@@ -99,14 +104,17 @@ export function Lanes(props: LanesProps) {
   };
   const keyContext = { lanes, whole, now, past, selected, selection, select, setSelection, seek };
 
-  const phases = account?.phases.map((phase) => upTo(phase, present.end)) ?? [];
+  // In a low panel the lanes get the room, since their bars tell the same.
+  const hasRoomForPhases = room - BRUSH_HEIGHT - PHASES_HEIGHT >= leastHeightOf(lanes);
+  const phases = (hasRoomForPhases && account?.phases.map((phase) => upTo(phase, present.end))) || [];
   const headText = `${clockText(epoch, playhead).time}${past ? '' : ` (${t.now})`}`;
   const eventText = selected?.time === playhead ? `, ${selected.machine ?? ''} ${entryText(selected, language)}` : '';
   return (
     <>
-      {account && phases.length > 0 && (
+      {account && account.phases.length > 0 && (
         <Phases
           account={account}
+          isDrawn={hasRoomForPhases}
           now={present.end}
           width={width}
           x={axis.clampedX}

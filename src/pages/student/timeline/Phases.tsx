@@ -17,6 +17,8 @@ export const PHASES_HEIGHT = 32 + LINKS_HEIGHT;
 
 interface PhasesProps {
   readonly account: Account;
+  /** Otherwise they are only read out. */
+  readonly isDrawn: boolean;
   readonly now: Millis;
   readonly width: number;
   readonly x: (time: Millis) => number;
@@ -39,7 +41,7 @@ function faultWord(fault: HistoryEntry, language: Language): string {
  * The names and durations of an incident's phases. A phase may be too short for its label, so the labels share the width
  * and each is joined to its stretch of the axis.
  */
-export function Phases({ account: { fault, phases, outages }, now, width, x, seek }: PhasesProps) {
+export function Phases({ account: { fault, phases, outages }, isDrawn, now, width, x, seek }: PhasesProps) {
   const t = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const epoch = useSession((session) => session.view.clock.epoch);
@@ -67,6 +69,17 @@ export function Phases({ account: { fault, phases, outages }, now, width, x, see
       about: t.aboutPhase[phase.name],
     })),
   ];
+  if (!isDrawn)
+    return (
+      <ol className="spoken" aria-label={t.phases}>
+        {all.map(({ name, from, value }) => (
+          <li key={`${name} ${from}`}>
+            {t.phase[name]} {value}
+          </li>
+        ))}
+      </ol>
+    );
+
   const widths = all.map(({ name, value }) => Math.max(textWidth(t.phase[name], 12), textWidth(value, 12)) + 6);
   // Where not all labels fit, the earliest are left out.
   const first = widths.findIndex((_, at) => widths.slice(at).reduce((total, each) => total + each) <= width);

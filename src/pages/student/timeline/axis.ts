@@ -1,5 +1,6 @@
 import { scaleUtc } from 'd3-scale';
 import type { Millis } from '../../../world/time';
+import type { Track } from '../lanes/bar-labels';
 
 export interface Range {
   readonly from: Millis;
@@ -38,3 +39,5 @@ export function axisOf(shown: Range, left: number, right: number, epoch: number)
     },
   };
 }
+
+export const trackOf = ({ left, right, clampedX }: Axis): Track => ({ left, right, x: clampedX });

@@ -32,7 +32,7 @@ export function handleLaneKey(event: KeyboardEvent, context: KeyContext): void {
   const branch = (pending ?? past)?.branch ?? 'present';
   const step = (direction: 1 | -1) => {
     const at = selected && Math.abs(selected.time - playhead) < 1 ? selected : null;
-    const [next] = (lanes[branch] ?? [])
+    const [next] = (lanes[branch]?.machines ?? [])
       .flatMap(({ marks }) => marks.map(({ entry }) => entry))
       .filter(({ id, time }) => direction * (at ? id - at.id : time - playhead) > 0)
       .sort((a, b) => direction * (a.id - b.id));

@@ -20,15 +20,14 @@ const history = (
 
 test('a lane shows the node states, DC periods and events of its machine', () => {
   const [node1, node2] = lanesOf(['node1', 'node2'], history, 50);
-  expect(node1?.states.map(({ from, state }) => [from, state])).toEqual([
-    [0, 'booting'],
-    [5, 'running'],
-    [10, 'blocked'],
-    [11, 'quorate'],
-    [30, 'blocked'],
-    [40, 'off'],
+  // A quorate member has no bar.
+  expect(node1?.bars.map(({ kind, from, to }) => [kind, from, to])).toEqual([
+    ['booting', 0, 5],
+    ['inquorate', 10, 11],
+    ['inquorate', 30, 40],
+    ['off', 40, 50],
   ]);
-  expect(node1?.dc).toEqual([{ from: 12, to: 40, state: true }]);
+  expect(node1?.dc).toEqual([{ from: 12, to: 40 }]);
   // Marks go to the affected node rather than the reporting one, and two reports of one fencing count once.
   expect(node1?.marks.map(({ type }) => type)).toEqual(['members', 'members', 'fence', 'fault']);
   expect(node2?.marks.map(({ type }) => type)).toEqual(['started']);
@@ -53,8 +52,8 @@ test('unfencing has its own mark, and the power cut of a fencing is no fault', (
 });
 
 test('a branch that starts midway begins with the states at that time', () => {
-  const [node1] = lanesOf(['node1'], history, 50, 25);
-  expect(node1?.states[0]).toEqual({ from: 25, to: 30, state: 'quorate' });
+  const [node1] = lanesOf(['node1'], history, 50, 35);
+  expect(node1?.bars[0]).toEqual({ from: 35, to: 40, kind: 'inquorate' });
 });
 
 test('the axis maps times to pixels and back, and has its ticks at round times of day', () => {

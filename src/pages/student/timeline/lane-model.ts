@@ -1,17 +1,11 @@
 import { matchesKind } from '../../../kernel/history-kinds';
 import { entryOf } from '../../../kernel/records';
+import type { Bar, MachineBar } from '../../../views/account/lanes/lane-view';
+import { machineBars } from '../../../views/account/lanes/machine-lane';
 import { SAME_FENCING_MS } from '../../../views/account/signs';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
-
-/** A machine's state in the cluster. `blocked` means a member of a partition without quorum. */
-export type NodeState = 'off' | 'frozen' | 'booting' | 'running' | 'quorate' | 'blocked';
-
-export interface Span<S> {
-  readonly from: Millis;
-  readonly to: Millis;
-  readonly state: S;
-}
+import type { Range } from './axis';
 
 /** The marker type of an event. Each has its own shape and colour. */
 export type MarkType =
@@ -35,11 +29,11 @@ export interface Mark {
 
 export interface Lane {
   readonly machine: string;
-  readonly states: readonly Span<NodeState>[];
+  readonly bars: readonly Bar[];
   /** The periods in which the machine was the DC. */
-  readonly dc: readonly Span<true>[];
+  readonly dc: readonly Range[];
   /** The periods in which it took part in a safety violation, such as a split brain. */
-  readonly dangers: readonly Span<true>[];
+  readonly dangers: readonly Range[];
   readonly marks: readonly Mark[];
 }
 
@@ -76,92 +70,25 @@ const MARK_TYPES: Readonly<Record<string, MarkType>> = {
   'unit.failed': 'failed',
 };
 
-/** Builds one machine's lane from the history entries. */
-class LaneBuilder {
-  readonly states: Span<NodeState>[] = [];
-  readonly dc: Span<true>[] = [];
-  readonly marks: Mark[] = [];
-  #power: 'off' | 'booting' | 'running' = 'running';
-  #isFrozen = false;
-  #member = false;
-  #quorate = false;
-  #since: Millis;
-  #dcSince: Millis | null = null;
+/** A node that joins another DC is no longer the DC itself. */
+const endsDcRole = ({ kind, facts }: HistoryEntry) =>
+  matchesKind(kind, ['corosync.ended', 'pacemaker.stopped', 'power.crash', 'power.off']) ||
+  (kind === 'pacemaker.joined' && facts.dc !== facts.node);
 
-  constructor(start: Millis, first: HistoryEntry | undefined, isQuorate: boolean) {
-    this.#since = start;
-    this.#member = isQuorate;
-    this.#quorate = isQuorate;
-    if (first?.kind === 'power.on') this.#power = 'off';
+function dcPeriodsOf(machine: string, history: readonly HistoryEntry[], end: Millis): Range[] {
+  const periods: Range[] = [];
+  let from: Millis | null = null;
+
+  for (const entry of history) {
+    if (entry.machine !== machine) continue;
+    if (entry.kind === 'pacemaker.dc') from ??= entry.time;
+    if (from === null || !endsDcRole(entry)) continue;
+
+    periods.push({ from, to: entry.time });
+    from = null;
   }
 
-  get #state(): NodeState {
-    if (this.#isFrozen) return 'frozen';
-    if (this.#power !== 'running') return this.#power;
-    if (!this.#member) return 'running';
-    return this.#quorate ? 'quorate' : 'blocked';
-  }
-
-  add(entry: HistoryEntry): void {
-    const before = this.#state;
-    this.#change(entry);
-    if (this.#state === before) return;
-    this.#close(entry.time, before);
-  }
-
-  #change({ kind, time }: HistoryEntry): void {
-    if (matchesKind(kind, ['power.booted', 'power.crash', 'power.off', 'power.on', 'power.paused', 'power.resumed']))
-      this.#isFrozen = kind === 'power.paused';
-    switch (kind) {
-      case 'power.on':
-        this.#power = 'booting';
-        break;
-      case 'power.booted':
-        this.#power = 'running';
-        break;
-      case 'power.off':
-      case 'power.crash':
-        this.#power = 'off';
-        this.#leave(time);
-        break;
-      case 'membership.formed':
-        this.#member = true;
-        break;
-      case 'quorum.gained':
-      case 'quorum.lost':
-        this.#quorate = kind === 'quorum.gained';
-        break;
-      case 'corosync.ended':
-        this.#leave(time);
-        break;
-      case 'pacemaker.stopped':
-        this.endDc(time);
-        break;
-      case 'pacemaker.dc':
-        this.#dcSince ??= time;
-    }
-  }
-
-  #leave(time: Millis): void {
-    this.#member = false;
-    this.#quorate = false;
-    this.endDc(time);
-  }
-
-  endDc(time: Millis): void {
-    if (this.#dcSince !== null) this.dc.push({ from: this.#dcSince, to: time, state: true });
-    this.#dcSince = null;
-  }
-
-  #close(time: Millis, state: NodeState): void {
-    if (time > this.#since) this.states.push({ from: this.#since, to: time, state });
-    this.#since = time;
-  }
-
-  end(time: Millis): void {
-    this.#close(time, this.#state);
-    this.endDc(time);
-  }
+  return from === null ? periods : [...periods, { from, to: end }];
 }
 
 /** Pacemaker's default stonith-timeout. */
@@ -206,7 +133,7 @@ function addMark(marks: Mark[], entry: HistoryEntry): void {
 }
 
 /** The periods in which a machine took part in a safety violation. */
-function dangersOf(machine: string, history: readonly HistoryEntry[], end: Millis): Span<true>[] {
+function dangersOf(machine: string, history: readonly HistoryEntry[], end: Millis): Range[] {
   return history
     .filter(
       ({ kind, facts }) =>
@@ -214,53 +141,39 @@ function dangersOf(machine: string, history: readonly HistoryEntry[], end: Milli
     )
     .map(({ id, time }) => {
       const over = history.find(({ kind, facts }) => kind === 'danger.over' && facts.since === id);
-      return { from: time, to: over?.time ?? end, state: true };
+      return { from: time, to: over?.time ?? end };
     });
 }
 
-/** A history may begin after the cluster has formed. Its first change, or else the present, tells how a node began. */
-function beganQuorate(machine: string, history: readonly HistoryEntry[], quorate: readonly string[]): boolean {
-  const first = history.find(
-    (entry) => entry.machine === machine && matchesKind(entry.kind, ['power.on', 'quorum.gained', 'quorum.lost']),
-  );
-  return first ? first.kind === 'quorum.lost' : quorate.includes(machine);
-}
+/** What lies after `since`. */
+export const after = <T extends Range>(ranges: readonly T[], since: Millis): T[] =>
+  ranges.filter(({ to }) => to > since).map((range) => ({ ...range, from: Math.max(range.from, since) }));
 
-/** Builds one lane per machine, starting at `since`. `quorate` names the machines that have quorum now. */
+/**
+ * Builds one lane per machine, starting at `since`. `quorate` names the machines that have quorum now, and `bars` are
+ * those that the history lacks.
+ */
 export function lanesOf(
   machines: readonly string[],
   history: readonly HistoryEntry[],
   end: Millis,
   since = Number.NEGATIVE_INFINITY,
   quorate: readonly string[] = [],
+  bars: readonly MachineBar[] = [],
 ): Lane[] {
-  const builders = new Map<string, LaneBuilder>();
-  for (const machine of machines) {
-    const first = history.find((entry) => entry.machine === machine && matchesKind(entry.kind, ['power.*']));
-    builders.set(machine, new LaneBuilder(history[0]?.time ?? 0, first, beganQuorate(machine, history, quorate)));
-  }
+  const marks = new Map(machines.map((machine) => [machine, [] as Mark[]]));
   const machineOfNode = new Map<unknown, string | null>();
   for (const entry of history) {
     if (entry.kind === 'pacemaker.joined') machineOfNode.set(entry.facts.node, entry.machine);
-    const marks = builders.get(machineOf(entry, machineOfNode) ?? '')?.marks;
-    if (marks) addMark(marks, entry);
-    builders.get(entry.machine ?? '')?.add(entry);
-    // A node that joins another DC is no longer the DC itself.
-    if (entry.kind === 'pacemaker.joined' && entry.facts.dc !== entry.facts.node)
-      builders.get(entry.machine ?? '')?.endDc(entry.time);
+    const own = marks.get(machineOf(entry, machineOfNode) ?? '');
+    if (own) addMark(own, entry);
   }
-  const later = <S>(spans: readonly Span<S>[]) =>
-    spans.filter(({ to }) => to > since).map((span) => ({ ...span, from: Math.max(span.from, since) }));
-  return machines.map((machine) => {
-    const builder = builders.get(machine) as LaneBuilder;
-    builder.end(end);
-    const marks = builder.marks.filter(({ entry }) => entry.time >= since);
-    return {
-      machine,
-      states: later(builder.states),
-      dc: later(builder.dc),
-      dangers: later(dangersOf(machine, history, end)),
-      marks,
-    };
-  });
+
+  return machines.map((machine) => ({
+    machine,
+    bars: after(machineBars(machine, { history, end, quorate, bars }), since),
+    dc: after(dcPeriodsOf(machine, history, end), since),
+    dangers: after(dangersOf(machine, history, end), since),
+    marks: marks.get(machine)?.filter(({ entry }) => entry.time >= since) ?? [],
+  }));
 }

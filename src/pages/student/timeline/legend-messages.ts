@@ -1,23 +1,28 @@
 import type { Catalog } from '../../../text/translated';
-import type { MarkType, NodeState } from './lane-model';
+import type { BarKind } from '../../../views/account/lanes/lane-view';
+import type { MarkType } from './lane-model';
 
 interface LegendMessages {
-  readonly lines: Record<NodeState | 'danger' | 'outage' | 'dc', string>;
+  /** The colours of the bars. */
+  readonly bars: readonly (readonly [BarKind, string])[];
+  readonly lines: Record<'danger' | 'dc', string>;
   readonly marks: Record<MarkType, string>;
 }
 
 export const legendMessages: Catalog<LegendMessages> = {
   en: {
+    bars: [
+      ['serving', 'runs a service'],
+      ['token', 'waits'],
+      ['fence-agent', 'fences a node'],
+      ['down', 'outage or harm'],
+      ['inquorate', 'no quorum, or not in the cluster'],
+      ['paused', 'paused'],
+      ['off', 'off'],
+    ],
     lines: {
-      quorate: 'quorate',
-      blocked: 'no quorum',
       danger: 'split brain',
-      outage: 'service down',
       dc: 'DC',
-      running: 'not in a cluster',
-      booting: 'booting',
-      frozen: 'frozen',
-      off: 'off',
     },
     marks: {
       fault: 'fault',
@@ -35,16 +40,18 @@ export const legendMessages: Catalog<LegendMessages> = {
     },
   },
   ko: {
+    bars: [
+      ['serving', '서비스 실행'],
+      ['token', '대기'],
+      ['fence-agent', '다른 노드를 펜싱'],
+      ['down', '중단 또는 손상'],
+      ['inquorate', '쿼럼 없음 또는 클러스터 밖'],
+      ['paused', '멈춤'],
+      ['off', '꺼짐'],
+    ],
     lines: {
-      quorate: '쿼럼 있음',
-      blocked: '쿼럼 없음',
       danger: '스플릿 브레인',
-      outage: '서비스 중단',
       dc: 'DC',
-      running: '클러스터 밖',
-      booting: '부팅 중',
-      frozen: '멈춤',
-      off: '꺼짐',
     },
     marks: {
       fault: '장애',

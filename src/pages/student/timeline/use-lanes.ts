@@ -1,19 +1,32 @@
 import { useMemo } from 'react';
-import type { BranchHistories } from '../../../engine/protocol';
-import type { PublicView } from '../../../engine/view';
+import type { BranchHistories, BranchHistory } from '../../../engine/protocol';
+import type { BranchName, PublicView } from '../../../engine/view';
 import { matchesKind } from '../../../kernel/history-kinds';
+import type { Bar, MachineBar } from '../../../views/account/lanes/lane-view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useSession } from '../../shared/state/session';
-import { type Lane, lanesOf } from './lane-model';
+import { after, type Lane, lanesOf } from './lane-model';
+import { serviceLane, servingOn } from './service-lane';
+import { useTimers } from './use-timers';
 
-export interface BranchLanes {
-  readonly present: readonly Lane[];
-  readonly other: readonly Lane[] | null;
+export interface Branch {
+  readonly machines: readonly Lane[];
+  /** Empty if there is no service. */
+  readonly service: readonly Bar[];
 }
 
+export interface BranchLanes {
+  readonly present: Branch;
+  readonly other: Branch | null;
+}
+
+/** A timer that was running when the engine was asked has gone on since. */
+const continued = (timers: readonly MachineBar[], end: Millis) =>
+  timers.map((bar) => (bar.isOpen ? { ...bar, to: Math.max(bar.to, Math.min(end, bar.timeout?.until ?? end)) } : bar));
+
 /** The lanes of both branches, for the machines that matter. */
-export function useLanes({ present, other }: BranchHistories): BranchLanes {
+export function useLanes({ present, other, began }: BranchHistories): BranchLanes {
   const machines = useSession((session) => session.view.machines);
   const { history, start } = present;
   // As text, so that the lanes are built again only when the set of machines changes.
@@ -21,13 +34,35 @@ export function useLanes({ present, other }: BranchHistories): BranchLanes {
   const quorate = Object.values(machines)
     .flatMap(({ name, cluster }) => (cluster?.quorate ? name : []))
     .join(' ');
+  const timers = useTimers();
+  const accounts = useSession(({ view }) => view.accounts);
+  const services = useSession(({ view }) => view.services);
+  const resources = useSession(({ view }) => view.resources);
+  // The lanes keep showing the user's own cluster while the topology plays a copy.
+  const seenUntil = useSession(({ view: { past, playback } }) =>
+    playback || past?.branch === 'other' ? null : (past?.time ?? present.end),
+  );
+
   return useMemo(() => {
     const list = names.split(' ').filter(Boolean);
-    return {
-      present: lanesOf(list, present.history, present.end, undefined, quorate.split(' ')),
-      other: other && lanesOf(list, other.history, other.end, other.start, quorate.split(' ')),
+    const view = { services, resources };
+
+    const branchOf = (name: BranchName, branch: BranchHistory, since: Millis): Branch => {
+      const { history, end } = branch;
+      const serving = servingOn(branch, view);
+      const seen = name === 'present' && seenUntil !== null ? ([began, seenUntil] as const) : null;
+      const bars = [...continued(timers[name], end), ...serving];
+      return {
+        machines: lanesOf(list, history, end, since, quorate.split(' '), bars),
+        service: after(serviceLane({ accounts: accounts[name], serving, view, seen, end }), since),
+      };
     };
-  }, [names, quorate, present, other]);
+
+    return {
+      present: branchOf('present', present, Number.NEGATIVE_INFINITY),
+      other: other && branchOf('other', other, other.start),
+    };
+  }, [names, quorate, present, other, began, timers, accounts, services, resources, seenUntil]);
 }
 
 /** Once there is a cluster, machines that take no part in it and to which nothing happens get no lane. */

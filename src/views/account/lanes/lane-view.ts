@@ -15,16 +15,18 @@ export const BAR_TONES = {
   watchdog: 'waiting',
   crashed: 'off',
   paused: 'paused',
+  reconnect: 'paused',
+  killed: 'paused',
   booting: 'idle',
   'fence-delay': 'waiting',
   'self-fence': 'right',
   msgwait: 'right',
   'fence-agent': 'right',
   qnetd: 'right',
+  'last-man': 'right',
   token: 'waiting',
   consensus: 'waiting',
   qdevice: 'waiting',
-  'last-man': 'waiting',
   election: 'waiting',
   monitor: 'waiting',
   dampen: 'waiting',
@@ -34,10 +36,23 @@ export const BAR_TONES = {
   grace: 'waiting',
   inquorate: 'idle',
   serving: 'good',
+  left: 'idle',
   outside: 'idle',
 } as const satisfies Partial<Record<WaitKind | StateKind | 'msgwait' | 'reset', Tone>>;
 
-type StateKind = 'harm' | 'down' | 'off' | 'crashed' | 'paused' | 'booting' | 'inquorate' | 'serving' | 'outside';
+type StateKind =
+  | 'harm'
+  | 'down'
+  | 'off'
+  | 'crashed'
+  | 'paused'
+  | 'reconnect'
+  | 'killed'
+  | 'left'
+  | 'booting'
+  | 'inquorate'
+  | 'serving'
+  | 'outside';
 
 export type BarKind = keyof typeof BAR_TONES;
 
@@ -51,6 +66,8 @@ export interface Bar {
   readonly subject?: string;
   /** It had not ended by the end of the run. */
   readonly isOpen?: boolean;
+  /** Another bar hides a part of it, so it lasted longer than it is drawn. */
+  readonly isPartial?: boolean;
 }
 
 export interface MachineBar extends Bar {
@@ -71,7 +88,10 @@ export interface Strike {
   readonly time: Millis;
 }
 
-/** A run from 0 on. Its bars may begin earlier, to show what was under way. */
+/** A figure's cluster has settled for this long before its start. */
+export const LEAD_MS = 5000;
+
+/** A run from 0 on. Its bars may begin up to `LEAD_MS` earlier, to show what was under way. */
 export interface RunLanes {
   readonly lanes: readonly Lane[];
   readonly strikes: readonly Strike[];

@@ -2,12 +2,17 @@ import { BAR_TONES, type Bar } from './lane-view';
 
 const PRECEDENCE = Object.keys(BAR_TONES);
 
+/** Two sources of one wait differ by a few milliseconds, and the difference is no bar of its own. */
+const REMAINDER_MS_MIN = 30;
+
 function uncovered(bar: Bar, cover: Bar): Bar[] {
   if (cover.to <= bar.from || cover.from >= bar.to) return [bar];
 
-  const before = { ...bar, to: cover.from, isOpen: false };
-  const after = { ...bar, from: cover.to };
-  return [before, after].filter(({ from, to }) => from < to);
+  const overlap = Math.min(bar.to, cover.to) - Math.max(bar.from, cover.from);
+  const isPartial = bar.isPartial || overlap >= REMAINDER_MS_MIN;
+  const before = { ...bar, to: cover.from, isOpen: false, isPartial };
+  const after = { ...bar, from: cover.to, isPartial };
+  return [before, after].filter(({ from, to }) => to - from >= REMAINDER_MS_MIN);
 }
 
 /** Lays overlapping bars out in one lane. */

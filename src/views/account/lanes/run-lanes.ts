@@ -5,16 +5,16 @@ import { effectOf, machineNamed } from '../../fence-view';
 import { fencingsOf } from '../../fencings';
 import type { Account } from '../account-view';
 import { type Sightings, sightingsOf } from '../sightings';
-import type { Bar, Lane, RunLanes, Strike } from './lane-view';
-import { layered } from './layers';
+import { type Bar, type Lane, LEAD_MS, type RunLanes, type Strike } from './lane-view';
+import { machineBars } from './machine-lane';
 import { type Served, serviceBars, servingBars } from './service';
-import { electionBars, stateBars } from './states';
 import { timerBars, type WaitSample } from './timers';
 
-/** The first service that clients use and that runs in one place. */
+/** The first service that clients use and that runs in one place. Booth's own group serves no client. */
 function servedIn({ conditions, observation }: Sightings): Served | undefined {
   const service = observation.services
     .map((each) => each.service)
+    .filter(({ primitives }) => !primitives.some(({ type }) => type === 'booth-site'))
     .find(({ id, kind }) => kind !== 'clone' && conditions.some(({ subject }) => subject === id));
   const primitive = service?.primitives.at(-1)?.id;
 
@@ -44,22 +44,22 @@ export function lanesOfRun(
   const history: readonly HistoryEntry[] = last.history;
   const served = servedIn(sightingsOf(last, earlier));
   const serving = served ? servingBars(served, history, last.now, (node) => machineNamed(last, node)) : [];
-  const running = [...timerBars(samples), ...serving];
+  const machines = Object.values(last.machines);
+  const bars = [...timerBars(samples), ...serving];
+  const quorate = machines.flatMap(({ name, corosync }) => (corosync?.quorum.quorate ? name : []));
 
-  const lanes = Object.values(last.machines).flatMap(({ name, corosync }): Lane[] => {
-    const own = running.filter(({ machine }) => machine === name);
-    const isNode = corosync || first.machines[name]?.corosync;
-    if (!isNode && own.length === 0) return [];
-
-    const states = stateBars(name, history, last.now, corosync?.quorum.quorate ?? false);
-    return [{ machine: name, bars: layered([...own, ...states, ...electionBars(name, history)]) }];
-  });
+  const lanes = machines
+    .filter(
+      ({ name, corosync }) =>
+        corosync || first.machines[name]?.corosync || bars.some(({ machine }) => machine === name),
+    )
+    .map(({ name }): Lane => ({ machine: name, bars: machineBars(name, { history, end: last.now, quorate, bars }) }));
   if (served && account.outages) lanes.push({ machine: null, bars: serviceBars([account], serving, last.now) });
 
   return {
     lanes: lanes.map(({ machine, bars }) => ({
       machine,
-      bars: bars.filter(({ to }) => to >= first.now).map((bar) => shifted(bar, -first.now)),
+      bars: bars.filter(({ to }) => to > first.now - LEAD_MS).map((bar) => shifted(bar, -first.now)),
     })),
     strikes: strikesIn(last)
       .filter(({ time }) => time >= first.now)

@@ -3,6 +3,7 @@ import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { isDown } from '../../fencings';
 import type { Account, Stretch } from '../account-view';
+import { merged } from '../span';
 import type { Bar, MachineBar } from './lane-view';
 import { layered } from './layers';
 
@@ -45,15 +46,20 @@ export function servingBars(
   return bars;
 }
 
-/** The service's lane: its harms and outages, and otherwise the machine that served it. */
-export function serviceBars(accounts: readonly Account[], serving: readonly MachineBar[], end: Millis): Bar[] {
+/** The service's lane: its harms and outages, and otherwise the machine that served it. `stops` are further outages. */
+export function serviceBars(
+  accounts: readonly Account[],
+  serving: readonly MachineBar[],
+  end: Millis,
+  stops: readonly Stretch[] = [],
+): Bar[] {
   const upToEnd = ({ from, to }: Stretch) => ({ from, to: to ?? end, isOpen: to === null });
+  const harms = accounts.flatMap((account) => account.harms);
+  const outages = merged([...accounts.flatMap((account) => account.outages ?? []), ...stops]);
 
   return layered([
-    ...accounts.flatMap(({ harms }) =>
-      harms.map((harm): Bar => ({ kind: 'harm', subject: harm.kind, ...upToEnd(harm) })),
-    ),
-    ...accounts.flatMap(({ outages }) => (outages ?? []).map((outage): Bar => ({ kind: 'down', ...upToEnd(outage) }))),
+    ...harms.map((harm): Bar => ({ kind: 'harm', subject: harm.kind, ...upToEnd(harm) })),
+    ...outages.map((outage): Bar => ({ kind: 'down', ...upToEnd(outage) })),
     ...serving.map(({ machine, ...bar }) => ({ ...bar, subject: machine })),
   ]);
 }

@@ -9,11 +9,19 @@ interface Standing {
   readonly isPaused: boolean;
   readonly isMember: boolean;
   readonly isQuorate: boolean;
+  /** How Corosync ended, if the machine has kept running since. */
+  readonly exit?: 'killed' | 'left';
 }
 
 const LEFT = { isMember: false, isQuorate: false } as const;
 
-function after(standing: Standing, { kind }: HistoryEntry): Standing {
+function exitOf({ how, signal }: HistoryEntry['facts']): Standing['exit'] {
+  if (how === 'stopped' || signal === 'TERM') return 'left';
+
+  return signal === undefined ? undefined : 'killed';
+}
+
+function after(standing: Standing, { kind, facts }: HistoryEntry): Standing {
   switch (kind) {
     case 'power.on':
       return { ...standing, power: 'booting', isPaused: false };
@@ -32,17 +40,17 @@ function after(standing: Standing, { kind }: HistoryEntry): Standing {
     case 'quorum.lost':
       return { ...standing, isQuorate: kind === 'quorum.gained' };
     case 'corosync.ended':
-      return { ...standing, ...LEFT };
+      return { ...standing, ...LEFT, exit: exitOf(facts) };
     default:
       return standing;
   }
 }
 
 /** A quorate member has no bar, and neither has a machine that was never in a cluster. */
-function kindOf({ power, isPaused, isMember, isQuorate }: Standing, hasJoined: boolean): BarKind | null {
+function kindOf({ power, isPaused, isMember, isQuorate, exit }: Standing, hasJoined: boolean): BarKind | null {
   if (isPaused) return 'paused';
   if (power !== 'running') return power;
-  if (!isMember) return hasJoined ? 'outside' : null;
+  if (!isMember) return exit ?? (hasJoined ? 'outside' : null);
 
   return isQuorate ? null : 'inquorate';
 }
@@ -56,13 +64,13 @@ function firstStanding(own: readonly HistoryEntry[], endsQuorate: boolean): Stan
   return { power: power?.kind === 'power.on' ? 'off' : 'running', isPaused: false, isMember: isQuorate, isQuorate };
 }
 
-export function stateBars(machine: string, history: readonly HistoryEntry[], end: Millis, endsQuorate: boolean): Bar[] {
-  const own = history.filter((entry) => entry.machine === machine);
+/** `own` are the entries of one machine. */
+export function stateBars(own: readonly HistoryEntry[], start: Millis, end: Millis, endsQuorate: boolean): Bar[] {
   const bars: Bar[] = [];
   let standing = firstStanding(own, endsQuorate);
   let hasJoined = standing.isMember;
   let kind = kindOf(standing, hasJoined);
-  let from = history[0]?.time ?? 0;
+  let from = start;
 
   for (const entry of own) {
     standing = after(standing, entry);
@@ -76,25 +84,4 @@ export function stateBars(machine: string, history: readonly HistoryEntry[], end
   }
 
   return kind ? [...bars, { kind, from, to: end, isOpen: true }] : bars;
-}
-
-/** From a membership that has lost its DC until this machine, as the new one, first acts. */
-export function electionBars(machine: string, history: readonly HistoryEntry[]): Bar[] {
-  const bars: Bar[] = [];
-  let from: Millis | null = null;
-  let isElected = false;
-
-  for (const { kind, time, facts } of history.filter((entry) => entry.machine === machine)) {
-    if (kind === 'membership.formed') {
-      from = facts.left.length > 0 ? time : null;
-      isElected = false;
-    }
-    if (kind === 'pacemaker.dc') isElected = true;
-    if (kind !== 'pacemaker.transition') continue;
-
-    if (from !== null && isElected) bars.push({ kind: 'election', from, to: time });
-    from = null;
-  }
-
-  return bars;
 }

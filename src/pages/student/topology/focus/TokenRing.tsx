@@ -8,7 +8,6 @@ import { useNow } from '../mechanism/StageClock';
 import { Token } from '../mechanism/Token';
 import { Wire, Wires } from '../mechanism/Wire';
 import { Dial } from './Dial';
-import { detectionOn } from './detection';
 import { focusMessages } from './messages';
 
 const DEPTH = 40;
@@ -56,23 +55,13 @@ function Timers() {
   const now = useNow();
 
   const timeouts = layout.units.map(({ key, box, machine }) => {
-    const detection = machine?.power === 'running' && detectionOn(view, key);
-    if (!detection) return null;
+    const wait = view.mechanism.waits.find((each) => each.machine === key);
+    const isMissed = view.mechanism.rings.some(({ lostAt }) => lostAt?.to === key);
+    if (machine?.power !== 'running' || isMissed || (wait?.kind !== 'token' && wait?.kind !== 'consensus')) return null;
 
-    const { since, until, phase, consensusShare } = detection;
-    const share = Math.max(0, until - now) / (until - since);
-    return (
-      <Dial
-        key={key}
-        over={box}
-        tone="warn"
-        time={until - now}
-        share={share}
-        notch={consensusShare}
-        name={t.phase[phase]}
-        isNamed
-      />
-    );
+    const left = Math.max(0, wait.until - now);
+    const share = left / (wait.until - wait.since);
+    return <Dial key={key} over={box} tone="warn" time={left} share={share} name={t.phase[wait.kind]} isNamed />;
   });
 
   const pauses = view.mechanism.focus?.pauses?.map(({ machine, since }) => {
