@@ -10,6 +10,7 @@ export const FOCUSES = [
   'members',
   'sites',
   'ticket',
+  'placement',
   'orders',
 ] as const;
 

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { TOOL_SETS } from '../world/tool-set';
 import { FOCUSES } from './focus';
+import { PLACEMENT_PARTS } from './placement-parts';
 
 /* Schemas of content/course/contents.yaml and the chapter files. docs/contributors/chapters.md explains them to authors. */
 
@@ -54,7 +55,10 @@ const explainer = z.strictObject({
   /** The knob's positions, in order. They include the value of each setting. By default they are those values. */
   stops: z.optional(z.array(stop).check(z.minLength(3))),
   /** What the picture draws besides the machines, the service and its data, or the one mechanism that it shows. */
-  draws: z._default(z.array(z.enum(['votes', 'networks', 'fencing', 'storage', 'lanes', ...FOCUSES])), []),
+  draws: z._default(
+    z.array(z.enum(['votes', 'networks', 'fencing', 'storage', 'lanes', ...FOCUSES, ...PLACEMENT_PARTS])),
+    [],
+  ),
   /** False if no picture shows why the result changes. The explainer is then a question about its commands' output. */
   picture: z.optional(z.literal(false)),
   /** Scripts: `prepare` runs unseen, then `play` is shown. */

@@ -3,6 +3,7 @@ import type { Language } from '../text/translated';
 import type { World } from '../world/world';
 import type { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
+import type { PlacementFeed } from './feeds/placement-feed';
 import type { Projector } from './feeds/projector';
 import type { Refusals } from './feeds/refusals';
 import type { StageFeed } from './feeds/stage-feed';
@@ -40,6 +41,7 @@ export interface EngineContext {
   readonly policy: AttemptPolicy;
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
+  readonly placement: PlacementFeed;
   readonly stage: StageFeed;
   readonly typedLines: TypedLines;
   readonly refusals: Refusals;

@@ -14,6 +14,7 @@ import type { WorkerPool } from './exam/protocol';
 import { workStamp } from './exam/tested-work';
 import { keepReplayCurrent } from './explain/keep-up';
 import type { TrialHost } from './feeds/health-trials';
+import { PlacementFeed } from './feeds/placement-feed';
 import { Projector } from './feeds/projector';
 import { publicViewOf } from './feeds/public-view';
 import { Publisher } from './feeds/publisher';
@@ -98,6 +99,7 @@ export class Engine implements EngineContext {
   readonly persistence: Persistence;
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
+  readonly placement = new PlacementFeed(() => this.wake());
   readonly stage: StageFeed;
   readonly refusals = new Refusals(
     () => this.wake(),

@@ -74,6 +74,7 @@ export function clientsOf(
       ...(!problem && answers.some(({ expected }) => (expected?.status ?? 0) >= 400) && { hasErrorPage: true }),
       ...(state.isUnverified && { isUnverified: true }),
       holders,
+      ...(problem?.kind === 'no-answer' && problem.how === 'prohibited' && { isRejected: true }),
       problem: problem && {
         kind: problem.kind === 'storage' && problem.awaitsLocks ? 'locks' : problem.kind,
         text: problemText(problem),

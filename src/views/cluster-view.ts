@@ -148,6 +148,8 @@ export interface ClientView {
   readonly holders: readonly string[];
   /** What is wrong, if nothing is served. */
   readonly problem: { readonly kind: Problem['kind'] | 'locks'; readonly text: Translated } | null;
+  /** A firewall rejects its connections. */
+  readonly isRejected?: boolean;
   /** When the present outage began; null if there is none, or if the client has never had an answer. */
   readonly downSince: Millis | null;
   readonly lastOutage: { readonly from: Millis; readonly to: Millis } | null;

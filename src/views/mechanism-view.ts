@@ -1,6 +1,7 @@
 import type { FencingAction } from '../world/fencing';
 import type { Millis } from '../world/time';
 import type { FocusView } from './focus-view';
+import type { PlacementView } from './placement/placement-view';
 import type { VotingView } from './voting-view';
 
 /** A running timer. It has no remaining time, so that the view stays the same while the clock advances. */
@@ -108,6 +109,8 @@ export interface MechanismView {
   readonly voting?: VotingView;
   /** Only in the frames of a figure about one mechanism. */
   readonly focus?: FocusView;
+  /** Only in a figure or a lab about the scheduler's reasons. */
+  readonly placement?: PlacementView;
 }
 
 export const NO_MECHANISM: MechanismView = { rings: [], waits: [], shots: [], steps: [], unnoticed: [] };

@@ -148,6 +148,7 @@ explainers:
       - {value: "", label: {ko: 없음, en: Nothing}}
       - {value: rm -f /etc/httpd/conf.d/server-status.conf, label: {ko: 상태 페이지, en: Status page}}
       - {value: firewall-cmd --remove-service=http, label: {ko: 방화벽 규칙, en: Firewall rule}}
+    draws: [bans]
     play: |
       node2# {{knob}}
       node1# pcs node standby node1

@@ -104,8 +104,10 @@ explainers:
       - {value: utilization, label: utilization}
       - {value: balanced, label: balanced}
       - {value: minimal, label: minimal}
+    draws: [scores, capacity]
     prepare: |
       node1# for n in 1 2 3; do pcs node utilization node$n cpu=$((2 ** n)); done; pcs resource utilization web cpu=4
+      node1# pcs resource meta web resource-stickiness=0
     play: |
       node1# pcs property set placement-strategy={{knob}}
       wait# 5

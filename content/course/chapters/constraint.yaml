@@ -119,11 +119,12 @@ explainers:
       - {value: web with db, label: {ko: web이 의존, en: web depends}}
       - {value: db with web, label: {ko: db가 의존, en: db depends}}
       - {value: web with db score=500, label: {ko: 점수 500, en: Score 500}}
+    draws: [scores, colocation]
     prepare: |
-      node1# pcs resource create db ocf:pacemaker:Dummy
-    play: |
+      node1# pcs resource create db ocf:pacemaker:Dummy op_sleep=1 --wait; pcs resource update web op_sleep=1 meta resource-stickiness=0 --wait
       node1# pcs constraint colocation add {{knob}}
-      wait# 3
+    play: |
+      wait# 1
       node1# pcs resource disable db
       wait# 5
     question:
@@ -158,10 +159,12 @@ explainers:
       - {value: web then db, label: {ko: web 먼저, en: web first}}
       - {value: db then web symmetrical=false, label: {ko: 비대칭, en: Asymmetrical}}
       - {value: db then web kind=Optional, label: Optional}
+    draws: [placement, order]
     prepare: |
-      node1# pcs resource create db ocf:pacemaker:Dummy --wait
-    play: |
+      node1# pcs resource create db ocf:pacemaker:Dummy op_sleep=1 --wait; pcs resource update web op_sleep=1 --wait
       node1# pcs constraint order {{knob}}
+    play: |
+      wait# 1
       node1# pcs resource disable db
       wait# 5
     question:

@@ -99,16 +99,17 @@ explainers:
       - {value: "0s", label: {ko: 0초, en: 0 s}}
       - {value: "1s", label: {ko: 1초, en: 1 s}}
       - {value: "3s", label: {ko: 3초, en: 3 s}}
+      - {value: "4s", label: {ko: 4초, en: 4 s}}
       - {value: "8s", label: {ko: 8초, en: 8 s}}
       - {value: "10s", label: {ko: 10초, en: 10 s}}
       - {value: "15s", label: {ko: 15초, en: 15 s}}
-    draws: [race]
+    draws: [race, priority, lanes]
     prepare: |
       node1# pcs resource meta web priority=10; pcs resource move web node2
       node1# pcs property set priority-fencing-delay={{knob}}
     play: |
       split# node1
-      wait# 40
+      wait# 17
     question:
       ko: 어느 노드가 펜싱됩니까?
       en: Which node is fenced?

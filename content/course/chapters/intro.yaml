@@ -116,6 +116,7 @@ explainers:
       - {value: "2", label: "2"}
       - {value: "3", label: "3"}
       - {value: INFINITY, label: {ko: 없음, en: none}}
+    draws: [placement, failures, bans]
     prepare: |
       node1# pcs resource meta web migration-threshold={{knob}}
     play: |

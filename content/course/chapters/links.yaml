@@ -134,9 +134,11 @@ explainers:
       - {value: "1", label: "1"}
       - {value: "50", label: "50"}
       - {value: "90", label: "90"}
-      - {value: "110", label: "110"}
+      - {value: "100", label: "100"}
+      - {value: "101", label: "101"}
       - {value: "500", label: "500"}
       - {value: "1000", label: "1000"}
+    draws: [scores, uplink]
     prepare: |
       node1# pcs resource create gateway ocf:pacemaker:ping host_list=192.168.90.1 op monitor interval=10s clone
       node1# pcs resource update gateway multiplier={{knob}}
@@ -160,6 +162,11 @@ explainers:
         because:
           ko: node2는 1000점이고 node1에는 스티키니스 100만 남습니다.
           en: node2 scores 1000, and node1 has only the stickiness of 100 left.
+      - value: "101"
+        gives: node2
+        because:
+          ko: 동점이면 머물러 있으므로 스티키니스보다 1점 많은 101이 가장 작은 값입니다.
+          en: In a tie, web stays. The smallest value is therefore 101, one more than the stickiness.
       - value: "50"
         gives: node1
         because:

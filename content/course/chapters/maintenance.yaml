@@ -106,6 +106,9 @@ explainers:
       - {value: pcs node standby node1, label: standby}
       - {value: pcs node maintenance node1, label: maintenance}
       - {value: pcs cluster disable node1, label: disable}
+    draws: [placement, bans, boot]
+    prepare: |
+      node1# pcs cluster enable --all
     play: |
       node2# {{knob}}
       wait# 5

@@ -114,6 +114,7 @@ explainers:
       - {value: "stonith-enabled=false", label: {ko: "없음", en: "none"}}
       - {value: "stonith-enabled=true", label: {ko: "펜싱", en: "fencing"}}
       - {value: "stonith-enabled=false no-quorum-policy=demote", label: {ko: "쿼럼 정책", en: "quorum policy"}}
+    draws: [votes, promoted]
     prepare: |
       node1# pcs property set {{knob}}
     play: |

@@ -97,6 +97,8 @@ explainers:
       - {value: "INFINITY -999999", label: "∞−999999"}
       - {value: "INFINITY -INFINITY", label: "∞−∞"}
     draws: [scores]
+    prepare: |
+      node1# pcs resource meta web resource-stickiness=0
     play: |
       node1# for s in {{knob}}; do pcs constraint location web rule score=$s '#uname' eq node3 --force; done
       wait# 5
@@ -141,11 +143,12 @@ explainers:
       - {value: "0", label: "0"}
       - {value: "20", label: "20"}
       - {value: "40", label: "40"}
+      - {value: "49", label: "49"}
       - {value: "50", label: "50"}
       - {value: "60", label: "60"}
       - {value: "100", label: "100"}
       - {value: "200", label: "200"}
-    draws: [scores]
+    draws: [scores, bans]
     prepare: |
       node1# pcs resource update web op_sleep=1 --wait
       node1# pcs resource meta web resource-stickiness={{knob}}
@@ -171,6 +174,12 @@ explainers:
         because:
           ko: 50 + 200이 100보다 높으므로 그대로 머뭅니다.
           en: 50 + 200 beats 100, so web stays.
+      - value: "50"
+        gives: node2
+        shows: "node2: 100"
+        because:
+          ko: 50 + 50은 node1과 같은 100입니다. 동점이면 실행 중인 노드에 머물므로 50이 가장 작은 값입니다.
+          en: 50 + 50 equals node1's 100. In a tie, web stays where it runs, so 50 is the smallest value.
       - value: "60"
         gives: node2
         shows: "node2: 110"

@@ -124,6 +124,7 @@ explainers:
       - {value: node1, label: node1}
       - {value: node2, label: node2}
       - {value: node1 node3, label: "node1, node3"}
+    draws: [scores, promoted]
     prepare: |
       node1# pcs resource create db ocf:pacemaker:Stateful promotable
       node1# pcs constraint location db-clone rule role=Promoted score=100 '#uname' eq node1

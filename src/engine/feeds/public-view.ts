@@ -104,9 +104,10 @@ export function publicViewOf(engine: EngineContext): PublicView {
   };
 
   const orders = policy.showsOrders && !hidesLosses ? engine.orders.viewOf(view) : NO_ORDERS;
-  return concealed(
+  const shown = concealed(
     engine.world,
     { ...view, ...orders, lab: view.lab && withBlamedTicks(view.lab, orders.orders?.orders ?? []) },
     policy,
   );
+  return engine.placement.addTo(shown, world);
 }

@@ -1,7 +1,10 @@
 import { type Focus, focusOf } from '../../course/focus';
+import { placementPartsOf } from '../../course/placement-parts';
 import { entriesBetween, type Moments } from '../../course/run';
 import type { Explainer } from '../../course/schema';
 import { focusViewOf } from '../../views/focus';
+import { placementOf } from '../../views/placement/placement';
+import { withTrail } from '../../views/placement/trail';
 import { NO_STORAGE } from '../../views/storage/storage-view';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -24,6 +27,15 @@ function withFocus(view: PublicView, world: World, focus: Focus | undefined): Pu
   return { ...view, mechanism: { ...view.mechanism, focus: focusViewOf(world, view.machines, focus) } };
 }
 
+function withPlacement(view: PublicView, previous: PublicView | null, start: World, world: World, draws: string[]) {
+  const parts = placementPartsOf(draws);
+  const present = parts.length > 0 && placementOf(world, view.machines, parts);
+  if (!present) return view;
+
+  const placement = withTrail(present, previous?.mechanism.placement, entriesBetween(start, world));
+  return { ...view, mechanism: { ...view.mechanism, placement } };
+}
+
 /** `draws` is the explainer's. A picture of one mechanism needs more than the ordinary view. */
 export function framesOf(moments: Moments, draws: Explainer['draws'] = []): Frame[] {
   const worlds = moments.map(({ world }) => world);
@@ -39,7 +51,8 @@ export function framesOf(moments: Moments, draws: Explainer['draws'] = []): Fram
     const previous = frames.at(-1)?.view ?? null;
     const scene = sceneViewOf(world, worlds.slice(0, at));
     const storage = draws.includes('storage') ? scene.storage : NO_STORAGE;
-    const view = withFocus({ ...scene, storage }, world, focusOf(draws));
+    const focused = withFocus({ ...scene, storage }, world, focusOf(draws));
+    const view = withPlacement(focused, previous, start, world, draws);
     // A view that differs only by its clock is unchanged, since the page keeps the time itself.
     const { clock } = previous ?? view;
     const same = diffViews(previous, { ...view, clock }) ? null : previous;

@@ -43,7 +43,7 @@ function priorityDelayMeta({ cluster }: Draft, node: Node): Action['meta'] {
  * The total priority of the resources active on a node and its guests. A promoted instance adds 1 to a non-zero
  * priority.
  */
-function priorityOf({ active }: Node): number {
+export function priorityOf({ active }: Node): number {
   let sum = 0;
   for (const { priority, status, remoteNode } of active) {
     if (priority !== 0) sum += priority + (status.role === Role.Promoted ? 1 : 0);

@@ -1,3 +1,4 @@
+import { Placement } from '../placement/Placement';
 import { Topology, type TopologyProps } from '../Topology';
 import { CutHandle } from './CutHandle';
 import { Mechanism } from './Mechanism';
@@ -7,6 +8,7 @@ export function FigureTopology({ view, aspects }: Pick<TopologyProps, 'view' | '
   return (
     <Topology view={view} level="overview" headline={false} aspects={aspects}>
       <Mechanism />
+      <Placement />
       <CutHandle />
     </Topology>
   );

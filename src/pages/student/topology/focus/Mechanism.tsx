@@ -1,9 +1,7 @@
 import { useDrawing } from '../drawing';
 import { Beliefs } from './Beliefs';
 import { DisabledServices } from './DisabledServices';
-import { MemberStack } from './MemberStack';
 import { Race } from './Race';
-import { ScoreBars } from './ScoreBars';
 import { StoppedServices } from './StoppedServices';
 import { Tallies } from './Tallies';
 import { TicketRule } from './TicketRule';
@@ -48,10 +46,6 @@ export function Mechanism() {
       );
     case 'watchdog':
       return <Watchdogs />;
-    case 'scores':
-      return <ScoreBars />;
-    case 'members':
-      return <MemberStack />;
     default:
       return null;
   }

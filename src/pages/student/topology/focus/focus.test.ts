@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { FOCUSES, type Focus } from '../../../../course/focus';
 import type { PublicView } from '../../../../engine/view';
-import { INFINITY } from '../../../../pacemaker/scheduler/model/score';
 import type { MachineView } from '../../../../views/cluster-view';
-import type { ScoreView } from '../../../../views/focus-view';
 import type { MechanismView } from '../../../../views/mechanism-view';
 import { bottomOf, rightOf, type Size } from '../layout/geometry';
 import { layOut } from '../layout/layout';
@@ -12,7 +10,6 @@ import { clusterView, nodeNames } from '../testing';
 import { beliefAbout } from './belief';
 import { cutPlaces, nearestPlace } from './cut-places';
 import { detectionOn } from './detection';
-import { scoreBarsOf, scoreText } from './score-bars';
 
 const PAIR = nodeNames(2);
 const FOUR = nodeNames(4);
@@ -85,50 +82,6 @@ test('the token and consensus timeouts make one timer, which goes on where the f
   expect(during('token', 1000, 4000)).toMatchObject({ phase: 'token', since: 1000, until: 7600 });
   expect(during('consensus', 4000, 7600)).toMatchObject({ phase: 'consensus', since: 1000, until: 7600 });
   expect(during('election', 0, 1000)).toBeNull();
-});
-
-describe('score bars', () => {
-  const barsOf = (...pairs: (readonly [base: number, stickiness: number])[]) => {
-    const scores = pairs.map(
-      ([base, stickiness], at): ScoreView => ({
-        resource: 'web',
-        machine: `node${at + 1}`,
-        base,
-        stickiness,
-        isRuledOut: false,
-        hasLeft: at === 1,
-      }),
-    );
-    return scoreBarsOf(withMechanism(clusterView(PAIR), { focus: { scores } }));
-  };
-
-  test('stack the stickiness on the base, at one scale', () => {
-    expect(barsOf([100, 0], [50, 60])).toMatchObject([
-      { total: 100, heights: { base: 0.5, stickiness: 0 } },
-      { total: 110, heights: { base: 0.25, stickiness: 0.3 } },
-    ]);
-  });
-
-  test('keep the stickiness that the resource had on the node that it left', () => {
-    expect(barsOf([100, 40], [50, 0]).map(({ departed }) => departed)).toEqual([0, 40]);
-  });
-
-  test('but not if it would have kept the resource there', () => {
-    expect(barsOf([50, 200], [100, 0]).map(({ departed }) => departed)).toEqual([0, 0]);
-  });
-
-  test('shrink together when a total is too high', () => {
-    expect(barsOf([100, 0], [100, 300]).map(({ heights }) => heights)).toMatchObject([
-      { base: 0.25 },
-      { base: 0.25, stickiness: 0.75 },
-    ]);
-  });
-
-  test('draw INFINITY above every finite score, and nothing for a ban', () => {
-    const bars = barsOf([500, 0], [INFINITY, 1], [-INFINITY, 1]);
-    expect(bars.map(({ heights }) => heights.base + heights.stickiness)).toEqual([0.625, 1, 0]);
-    expect(bars.map(({ total }) => scoreText(total))).toEqual(['500', '∞', '−∞']);
-  });
 });
 
 describe('a cut', () => {

@@ -8,8 +8,6 @@ const en = {
   },
   phase: { token: 'token', consensus: 'consensus' },
   paused: 'paused',
-  score: (node: string, total: string, stickiness: string) =>
-    `${node} scores ${total}, of which ${stickiness} is stickiness.`,
 };
 
 const ko: typeof en = {
@@ -20,7 +18,6 @@ const ko: typeof en = {
   },
   phase: { token: '토큰', consensus: 'consensus' },
   paused: '멈춤',
-  score: (node, total, stickiness) => `${node}의 점수는 ${total}이고 그중 스티키니스는 ${stickiness}입니다.`,
 };
 
 export const focusMessages: Catalog<typeof en> = { en, ko };

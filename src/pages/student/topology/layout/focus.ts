@@ -1,12 +1,13 @@
 /** A figure of one mechanism: the nodes in a row at any width, with the mechanism above and below them. */
 import type { Focus } from '../../../../course/focus';
+import type { PlacementFocus } from '../placement/arrangement';
 import { equipmentIn, type Scene } from '../scene/scene';
 import { type Arrangement, fitRanges, PADDING, type Range, railsOf, type Unit } from './arrangement';
 import type { Size } from './geometry';
 import { panelOf } from './ports';
 
 /** Orders lie on disks, which the ordinary row has room for. */
-type RowFocus = Exclude<Focus, 'orders'>;
+type RowFocus = Exclude<Focus, 'orders' | PlacementFocus>;
 
 const MARGIN = 10;
 const CARD_WIDTH: Range = [60, 170];
@@ -26,8 +27,6 @@ const ROOM: Record<RowFocus, readonly [above: Range, below: number]> = {
   sites: [[44, 70], 8],
   ticket: [[110, 130], 44],
   watchdog: [[38, 44], 134],
-  scores: [[120, 190], 8],
-  members: [[140, 160], 8],
 };
 
 /** The votes with no-quorum-policy above them, and the stopped services below the network. */

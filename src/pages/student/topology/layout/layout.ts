@@ -1,5 +1,6 @@
 /** Places a scene in a box: in a row where that fits, and otherwise in a column. */
 import type { PublicView } from '../../../../engine/view';
+import { arrangePlacement, isPlacementFocus } from '../placement/arrangement';
 import type { Section } from '../scene/equipment';
 import { equipmentIn, type Scene } from '../scene/scene';
 import { serviceMessages } from '../services/messages';
@@ -66,10 +67,16 @@ export function layOut(view: PublicView, scene: Scene, size: Size): Layout {
   }
 
   if (scene.focus && scene.focus !== 'orders') {
-    const least = arrangeFocus(scene, scene.focus, { ...size, height: 0 }).height;
+    const { focus } = scene;
+    const arrange = (room: Size) =>
+      isPlacementFocus(focus)
+        ? arrangePlacement(scene, view.mechanism.placement, room)
+        : arrangeFocus(scene, focus, room);
+
+    const least = arrange({ ...size, height: 0 }).height;
     const scale = scaleFor(size, { ...FOCUS, height: Math.max(FOCUS.height, least) });
     const room = roomIn(size, scale);
-    return placed(arrangeFocus(scene, scene.focus, room), room, scale);
+    return placed(arrange(room), room, scale);
   }
 
   const [least, most] = rowWidth(scene);

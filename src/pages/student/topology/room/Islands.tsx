@@ -105,6 +105,7 @@ function PartitionVotes({ partition, side, box }: LabelProps) {
   const look = lookOf(view, partition);
   const verdict = belief.quorate ? t.quorate : t.inquorate;
   const count = t.votes(belief.votes, belief.expectedVotes);
+  const decidesPromotion = view.mechanism.placement?.parts.includes('promoted');
   const isShort = look !== 'is-stale' && 2 * belief.votes <= belief.expectedVotes;
   return (
     <div className={`hull-label ${look}`} data-side={side} style={box}>
@@ -115,7 +116,7 @@ function PartitionVotes({ partition, side, box }: LabelProps) {
           onClick={actions.explainQuorum}
         >
           <Votes partition={partition} />
-          <span className={layout.isRow && !scene.isDetailed ? 'spoken' : undefined}>
+          <span className={layout.isRow && !scene.isDetailed && !decidesPromotion ? 'spoken' : undefined}>
             {verdict}
             <span className={scene.isDetailed ? undefined : 'spoken'}> · {count}</span>
           </span>

@@ -4,6 +4,7 @@ import { ConstraintTags } from '../constraints/ConstraintTags';
 import { classes, useDrawing } from '../drawing';
 import type { Unit } from '../layout/arrangement';
 import { Countdown, waitOn } from '../mechanism/Countdown';
+import { PlacementTags } from '../placement/PlacementTags';
 import { withSbdTimers } from '../sbd/fencing';
 import { shownChips } from '../scene/services';
 import { partitionsIn } from '../scene/sides';
@@ -98,6 +99,7 @@ function Server({ unit, machine }: ServerProps) {
           <FaultTags unit={unit} machine={machine} />
           <FenceTags unit={unit} machine={machine} />
           <ConstraintTags machine={name} />
+          <PlacementTags machine={name} />
           <ReplicaTags machine={name} />
           {!scene.hasStacks && <DiskUse machine={name} />}
           <WitnessTags witness={machine} />

@@ -1,4 +1,5 @@
 import type { Focus } from '../../../../course/focus';
+import type { PlacementPart } from '../../../../course/placement-parts';
 import type { PublicView } from '../../../../engine/view';
 
 const TERMS = {
@@ -8,7 +9,7 @@ const TERMS = {
 };
 
 /** A part of the cluster that the overview draws only for a lesson about it. */
-export type Aspect = keyof typeof TERMS | 'storage' | Focus;
+export type Aspect = keyof typeof TERMS | 'storage' | PlacementPart | Focus;
 
 /** What the open lab is about. Only the goals that the student can read count, so the picture tells no more than they do. */
 export function aspectsOf(view: PublicView): Aspect[] {

@@ -5,7 +5,7 @@ import type { Equipment, Section } from './equipment';
 import { networksOf } from './networks';
 import { type Side, sidesOf } from './sides';
 
-const WITH_SERVICES: readonly Focus[] = ['ticket', 'beliefs', 'watchdog', 'scores'];
+const WITH_SERVICES: readonly Focus[] = ['ticket', 'beliefs', 'watchdog'];
 const WITH_LINKS: readonly Focus[] = ['beliefs', 'race', 'witness', 'watchdog'];
 const WITH_VOTES: readonly Focus[] = ['majority', 'witness'];
 /** These are about two nodes that act against each other, so each has its colour from the start. */
@@ -36,6 +36,8 @@ export function changesForFocus(view: PublicView, whole: readonly Section[], foc
   const nodes = sections.flatMap(({ equipment }) => equipment).filter(({ site }) => site);
   const rivals = nodes.map(({ key }, at): [string, Side] => [key, at === 0 ? 'a' : 'b']);
   const networks = focus === 'majority' ? networksOf(view).needed.slice(0, 1) : [];
+  // A priority belongs to a service, and a promotion needs quorum.
+  const parts = view.mechanism.placement?.parts ?? [];
 
   return {
     focus,
@@ -47,7 +49,8 @@ export function changesForFocus(view: PublicView, whole: readonly Section[], foc
     hasLinks: WITH_LINKS.includes(focus),
     hasCords: false,
     hasTitles: false,
-    hasServices: WITH_SERVICES.includes(focus) || (focus === 'majority' && hasService(view)),
-    hasVotes: WITH_VOTES.includes(focus),
+    hasServices:
+      WITH_SERVICES.includes(focus) || (focus === 'majority' && hasService(view)) || parts.includes('priority'),
+    hasVotes: WITH_VOTES.includes(focus) || parts.includes('promoted'),
   };
 }
