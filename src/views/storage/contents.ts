@@ -22,8 +22,9 @@ function typeOf(content: Content | undefined): string {
   return content && 'signature' in content ? content.signature.type : '';
 }
 
+/** Hidden files are left out, as ls does: the exportfs agent keeps one in each directory. */
 export function latestFiles({ entries }: Directory): string[] {
-  const files = Object.entries(entries).filter(([, { kind }]) => kind === 'file');
+  const files = Object.entries(entries).filter(([name, { kind }]) => kind === 'file' && !name.startsWith('.'));
   const latest = files.sort(([, a], [, b]) => b.mtime - a.mtime).slice(0, FILES_MAX);
   return latest.map(([name]) => name).sort();
 }

@@ -78,9 +78,7 @@ node4# ls /mnt`,
   const layers = drawn(await viewOf(world)).storage.parts.flatMap((part) => (part.kind === 'layer' ? part.layer : []));
 
   expect(await checkWorlds([world])).toBe(1);
-  expect(layers.flatMap(({ machine, kind, files }) => (files?.includes('note') ? `${machine} ${kind}` : []))).toEqual([
-    place,
-  ]);
+  expect(layers.flatMap(({ machine, kind, files }) => (files?.length ? `${machine} ${kind}` : []))).toEqual([place]);
 });
 
 async function drillView(id: string): Promise<PublicView> {

@@ -2,10 +2,10 @@
 import type { PublicView } from '../../../../../engine/view';
 import { entryOf } from '../../../../../kernel/records';
 import type { PlacedStore, Unit } from '../../layout/arrangement';
-import { type Box, centreOf, grown, middleOf, type Point, rightOf } from '../../layout/geometry';
+import { type Box, bottomOf, centreOf, grown, middleOf, type Point, rightOf } from '../../layout/geometry';
 import { partId } from '../facts/ids';
 import type { StorageScene } from '../scene/scene';
-import { boxAround, type Line, type Part, type Pieces, slotIn } from './parts';
+import { boxAround, joined, type Line, type Part, type Pieces, slotIn } from './parts';
 
 const COPY_WIDTH = 156;
 const FILE = { height: 26, widthMin: 60, widthMax: 96 } as const;
@@ -49,6 +49,21 @@ function replicationLine(view: PublicView, left: PlacedStore, right: PlacedStore
   return isConnected ? [{ points, tone: 'plain' }] : [];
 }
 
+/** Copies with orders have the ordinary picture's lines, in the colours of their orders. */
+function wayTo({ storage, machines }: PublicView, { machine, box }: PlacedStore, top: number): Partial<Pieces> {
+  const isWritten =
+    entryOf(machines, machine)?.power === 'running' &&
+    storage.layers.some((layer) => layer.machine === machine && layer.kind === 'drbd' && layer.state === 'used');
+  const x = centreOf(box);
+  const points: Point[] = [
+    [x, top],
+    [x, box.top + GAP],
+  ];
+
+  if (!isWritten) return { lines: [{ points, tone: 'idle' }] };
+  return { lines: [{ points, tone: 'writes' }], marks: [{ kind: 'write', at: [x, (top + box.top) / 2] }] };
+}
+
 export function placeCopies(view: PublicView, { scene }: StorageScene, nodes: readonly Unit[], shelf: Box) {
   const placed = scene.stores.flatMap((store): PlacedStore[] => {
     const owner = store.kind === 'copy' && nodes.find(({ key }) => key === store.machine)?.box;
@@ -59,10 +74,12 @@ export function placeCopies(view: PublicView, { scene }: StorageScene, nodes: re
   });
 
   const [left, right] = placed;
-  const pieces: Partial<Pieces> = {
+  const top = bottomOf(nodes[0]?.box ?? shelf);
+  const ways = placed.some(({ orders }) => orders) ? [] : placed.map((store) => wayTo(view, store, top));
+  const pieces = joined(...ways, {
     parts: placed.flatMap((store) => placeFiles(store, filesOn(view, store) ?? [])),
     lines: left && right && placed.length === 2 ? replicationLine(view, left, right) : [],
-  };
+  });
 
   // The files take the place of the stripes that stand for any data.
   const stores = placed.map((store) =>

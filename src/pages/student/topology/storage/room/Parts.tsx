@@ -17,25 +17,29 @@ const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, A
 const ENDS: Readonly<Record<string, number>> = { Home: 0, End: -1 };
 
 /** What has failed, what doesn't answer and what another machine owns each look different from what is only inactive. */
-function layerLook({ state, obstacle }: StackLayer): string {
+function layerLook({ machines }: PublicView, { machine, state, obstacle }: StackLayer): string {
+  // A frozen machine keeps its mounts, but does nothing with them.
+  if (state === 'used' && entryOf(machines, machine)?.power === 'paused') return 'present';
   if (state !== 'unusable' || obstacle === 'inactive' || obstacle === 'secondary') return state;
   if (obstacle === 'foreign') return 'barred';
 
   return obstacle === 'blocked' ? 'waiting' : 'failed';
 }
 
-function lookOf({ storage }: PublicView, part: Part): string | undefined {
+function lookOf(view: PublicView, part: Part): string | undefined {
+  const { storage } = view;
+
   switch (part.kind) {
     case 'layer': {
       const { kind, machine, region } = part.layer;
       const isAwaited = storage.locks.some((lock) => !lock.file && lock.holder === machine && lock.volume === region);
-      return kind === 'mount' && isAwaited ? 'held' : layerLook(part.layer);
+      return kind === 'mount' && isAwaited ? 'held' : layerLook(view, part.layer);
     }
     case 'volume': {
       const users = storage.layers.filter(
         (layer) => isUser(layer) && layer.region === part.volume.id && layer.disks.includes(part.disk),
       );
-      return users.some(({ state }) => state === 'used') ? 'used' : 'present';
+      return users.some((layer) => layerLook(view, layer) === 'used') ? 'used' : 'present';
     }
     case 'area':
       return classes(part.area.partition !== undefined && 'partition', part.area.group && 'group');

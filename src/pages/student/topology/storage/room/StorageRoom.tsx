@@ -49,7 +49,7 @@ export function StorageRoom({ pieces }: { pieces: Pieces }) {
     <>
       <Sites />
       <Islands />
-      {layout.stores.some(({ kind }) => kind === 'copy') && <StoreLines />}
+      {layout.stores.some(({ kind, orders }) => kind === 'copy' && orders) && <StoreLines />}
       <Clients />
       {scene.hasVotes && !hasShots && <IslandVotes />}
       {scene.hasLinks && <Links />}

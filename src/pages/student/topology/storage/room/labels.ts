@@ -47,10 +47,14 @@ function wholeForms(part: Part, name: string): string[] {
   return [name, ...names.slice(2).map((_, at) => `…/${names.slice(at + 2).join('/')}`)];
 }
 
+const sortOf = (part: Part): string => (part.kind === 'layer' ? `${part.kind} ${part.layer.kind}` : part.kind);
+
 export function labelOf(part: Part, all: readonly Part[]): string {
   const name = nameOf(part);
   const width = part.box.width - (MARGINS[part.kind] ?? 0);
-  const peers = all.flatMap((other) => (other.kind === part.kind ? nameOf(other) : [])).filter((each) => each !== name);
+  const peers = all
+    .flatMap((other) => (sortOf(other) === sortOf(part) ? nameOf(other) : []))
+    .filter((each) => each !== name);
 
   const whole = wholeForms(part, name).find(
     (form) => textWidth(form, FONT_SIZE) <= width && !peers.some((peer) => couldMean(form, peer)),
