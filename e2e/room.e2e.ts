@@ -48,6 +48,20 @@ test('a DRBD split brain shows both promotions, and the cut on the cables', asyn
   await expect(page.locator('.machine-list')).toContainText(/drops packets.*promoted twice/s);
 });
 
+test('one click cuts all links between two sites, and another restores them', async ({ page }) => {
+  await new Student(page).open('en', { address: '/#cluster=sites' });
+  const votes = page.locator('[data-site=siteA] .votes');
+  await expect(votes).toHaveAccessibleName('Votes for webticket: 3. Needed: 2.');
+
+  await page.getByRole('button', { name: 'Cut the link siteA – siteB' }).press('Enter');
+  await expect(votes).toHaveAccessibleName(/About to expire: 1/);
+  await expect(page.locator('.link-cut')).toHaveCount(1);
+
+  await page.getByRole('button', { name: 'Restore the link siteA – siteB' }).press('Enter');
+  await expect(votes).toHaveAccessibleName('Votes for webticket: 3. Needed: 2.');
+  await expect(page.locator('.link-cut')).toHaveCount(0);
+});
+
 test('sites stand apart, and a crowded machine counts every resource that it hides', async ({ page }) => {
   const type = await openCluster(page, 'sites');
   await expect(page.locator('.site-ground')).toHaveCount(2);

@@ -138,8 +138,8 @@ explainers:
       - value: node2,qdevice
         gives: node2
         because:
-          ko: 장치와 통신할 수 있는 노드는 node2뿐이므로 노드 ID와 관계없이 node2가 표를 받습니다.
-          en: Only node2 can still reach the device, so it gets the vote despite its higher node ID.
+          ko: 장치와 통신할 수 있는 노드는 node2뿐이므로 노드 ID와 관계없이 node2가 표를 받습니다. node1은 장치의 응답이 끊긴 것을 알아챌 때까지 예전 표를 계속 세므로 몇 초 동안은 양쪽 모두 쿼럼이 있다고 보고합니다.
+          en: Only node2 can still reach the device, so it gets the vote despite its higher node ID. node1 counts its stale vote until it notices that the device is silent, so both report quorum for a few seconds.
       - value: node2
         gives: node1
         because:

@@ -115,6 +115,16 @@ test('a split is one gap between each two sites, and moves no machine', async ()
   expect(boxes()).toEqual(before);
 });
 
+test('a cut between only some of their machines leaves the link between two sites poor', async () => {
+  const { view, isolate } = await watch('after-booth');
+  isolate('node4');
+
+  const scene = sceneOf(view());
+  const arcs = linkArcsOf(view(), scene, layOut(view(), scene, COLUMN));
+  expect(cutsIn(view())).toEqual(['node3 – node4']);
+  expect(arcs.find(({ from, to }) => from === 'siteA' && to === 'siteB')?.state).toBe('poor');
+});
+
 test.each([COLUMN, { width: 330, height: 320 }])('the arbitrator stands above the sites in $width px', async (size) => {
   const view = (await watch('after-booth')).view();
   const { units, grounds, fits, width } = layOut(view, sceneOf(view, { aspects: ['sites'] }), size);

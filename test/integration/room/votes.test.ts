@@ -69,9 +69,15 @@ test("a cut-off node keeps the device's vote until its ring has run down", async
   expect(await checkedOn('node2')).toBe('cast device | missing');
 });
 
-test('a drill does not point at the vote of its quorum device', async () => {
-  const shown = (await watch('after-witnessed-pair')).view();
-  expect(sceneOf({ ...shown, policy: { ...shown.policy, showsFaults: false } }).hasVotes).toBe(false);
+test('a drill does not point at the missing vote of its quorum device', async () => {
+  const { run, view, checkedOn } = await watch('after-witnessed-pair');
+  await run('host', 'virsh destroy qdevice; sleep 40');
+  expect(await checkedOn('node1')).toBe('cast cast | missing-device');
+
+  const drill = { ...view(), policy: { ...view().policy, showsFaults: false } };
+  const [partition = expect.unreachable()] = groupByPartition(drill).partitions;
+  expect(sceneOf(drill).hasVotes).toBe(false);
+  expect(voteSlotsOf(drill, partition).map(({ kind }) => kind)).toEqual(['cast', 'cast', 'missing']);
 });
 
 test('the star is on the node whose half keeps quorum', async () => {

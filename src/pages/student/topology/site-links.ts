@@ -28,7 +28,7 @@ function isBoothCut({ mechanism }: PublicView, a: Section, b: Section): boolean 
 
 function stateOf(links: readonly Link[]): Link['state'] {
   const states = new Set(links.map(({ state }) => state));
-  if (states.has('up')) return states.has('poor') ? 'poor' : 'up';
+  if (states.has('up')) return states.has('poor') || states.has('cut') ? 'poor' : 'up';
   if (states.has('poor')) return 'poor';
   return states.has('cut') ? 'cut' : 'idle';
 }

@@ -1,4 +1,5 @@
 import type { PublicView } from '../../../../engine/view';
+import type { ClusterView } from '../../../../views/cluster-view';
 import type { Timer, WaitKind } from '../../../../views/mechanism-view';
 import type { Partition } from '../../../shared/state/cluster';
 
@@ -20,8 +21,12 @@ function timerOf({ mechanism }: PublicView, { members, belief }: Partition, kind
 
 /** A partition's votes in the order in which they are drawn. */
 export function voteSlotsOf(view: PublicView, partition: Partition): VoteSlot[] {
-  const { votes, expectedVotes, quorum, quorate, waitsForAll, deviceVotes = 0, droppedVotes = 0 } = partition.belief;
-  const missingFromDevice = (partition.belief.expectedDeviceVotes ?? 0) - deviceVotes;
+  const { votes, expectedVotes, quorum, quorate, deviceVotes = 0 } = partition.belief;
+  // In a drill, these would point at the device or the option that is at fault.
+  const causes: Partial<ClusterView> = view.policy.showsFaults ? partition.belief : {};
+  const { waitsForAll, droppedVotes = 0, expectedDeviceVotes = deviceVotes } = causes;
+
+  const missingFromDevice = expectedDeviceVotes - deviceVotes;
   const needed = waitsForAll && votes >= quorum ? expectedVotes : quorum;
   const hasTieBreaker = partition.members.some(({ name }) => view.mechanism.voting?.tieBreakers.includes(name));
   const hasWonTie = hasTieBreaker && quorate && votes + 1 === quorum;
