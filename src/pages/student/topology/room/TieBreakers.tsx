@@ -5,34 +5,25 @@ import { bottomOf, centreOf } from '../layout/geometry';
 import { unitOf } from '../layout/layout';
 import { mechanismMessages } from '../mechanism/messages';
 
-/** A narrower machine has only the star. */
-const NAMED_FROM = 110;
-/** In a column, the link between two machines meets the middle of their edges. */
-const COLUMN_SHIFT = 0.22;
+/** A smaller machine has only the star, on its corner. */
+const NAMED_FROM = { width: 110, height: 56 } as const;
 
-/** A star on the node whose side wins an even split. */
+/** A star on the node whose side wins an even split. Its upper edge is left to its timers. */
 export function TieBreakers() {
   const t = useMessages(mechanismMessages);
-  const { view, layout } = useDrawing();
+  const { view, scene, layout } = useDrawing();
 
   return view.mechanism.voting?.tieBreakers.map((name) => {
     const box = unitOf(layout, name)?.box;
     if (!box) return null;
 
-    const place = layout.isRow
-      ? { left: centreOf(box), top: bottomOf(box) }
-      : { left: centreOf(box) + COLUMN_SHIFT * box.width, top: box.top };
+    const isNamed = !scene.isDetailed && box.width >= NAMED_FROM.width && box.height >= NAMED_FROM.height;
+    const place = isNamed ? { left: centreOf(box), top: bottomOf(box) } : { left: box.left + 2, top: box.top };
+    const label = t.breaksTies(name);
     return (
-      <span
-        key={name}
-        className="tie-breaker"
-        role="img"
-        aria-label={t.breaksTies(name)}
-        title={t.breaksTies(name)}
-        style={place}
-      >
+      <span key={name} className="tie-breaker" role="img" aria-label={label} title={label} style={place}>
         <Glyph name="star" />
-        {box.width >= NAMED_FROM && t.tieBreaker}
+        {isNamed && t.tieBreaker}
       </span>
     );
   });
