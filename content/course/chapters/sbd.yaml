@@ -155,7 +155,7 @@ explainers:
     story:
       ko: 워치독의 타임아웃은 5초입니다. node1의 sbd가 잠시 멈춰 워치독을 갱신하지 못합니다. node1이 얼마나 버티는지 찾아보십시오.
       en: Each node's watchdog has a timeout of five seconds. sbd on node1 hangs for a while, and can't restart it. Find out how long a hang node1 survives.
-    knob: {ko: 멈추는 시간, en: sbd hangs}
+    knob: {ko: 멈추는 시간, en: Hang}
     control: slider
     stops:
       - {value: "1", label: {ko: 1초, en: 1 s}}
@@ -171,9 +171,9 @@ explainers:
       - {value: "10", label: {ko: 10초, en: 10 s}}
     draws: [watchdog, lanes]
     play: |
-      wait# 3
+      wait# 1
       node1# pkill -STOP sbd; sleep {{knob}}; pkill -CONT sbd
-      wait# 24
+      wait# 25
     question:
       ko: 마지막에 사이트는 어디에서 실행됩니까?
       en: Where does the site run afterwards?

@@ -6,10 +6,13 @@ import type { LaneTimer } from './timers';
 export function withSbd(waits: readonly WaitView[], sbd: SbdView | undefined): readonly LaneTimer[] {
   if (!sbd) return waits;
 
-  const { nodes, msgwaits } = sbd;
-  const others = waits.filter(
-    (wait) => wait.kind !== 'watchdog' || !nodes.some(({ machine }) => machine === wait.machine),
-  );
+  const { nodes, disks, msgwaits } = sbd;
+  const slots = disks.flatMap((disk) => disk.slots);
+  const isReplaced = ({ kind, machine, subject }: WaitView) =>
+    kind === 'watchdog'
+      ? nodes.some((node) => node.machine === machine)
+      : kind === 'fence-agent' && slots.some((slot) => slot.machine === subject && slot.message);
+
   const own = nodes.flatMap(({ machine, watchdog, resetAt }): LaneTimer[] => {
     if (resetAt !== undefined) return [{ kind: 'reset', machine, since: resetAt, until: Number.POSITIVE_INFINITY }];
     if (watchdog?.until === undefined) return [];
@@ -17,5 +20,5 @@ export function withSbd(waits: readonly WaitView[], sbd: SbdView | undefined): r
   });
   const messages = msgwaits.map(({ target, ...wait }): LaneTimer => ({ ...wait, kind: 'msgwait', subject: target }));
 
-  return [...others, ...own, ...messages];
+  return [...waits.filter((wait) => !isReplaced(wait)), ...own, ...messages];
 }

@@ -47,6 +47,10 @@ function routeBetween(daemon: Box, disk: Box): Point[] {
 export function Watchdogs() {
   const { view, layout } = useDrawing();
   const { nodes = [], disks: [disk] = [], msgwaits = [] } = view.roles.sbd ?? {};
+  // One name serves all watchdogs. It stands at the one that matters.
+  const named =
+    nodes.find(({ watchdog, resetAt }) => watchdog?.until !== undefined || resetAt !== undefined) ??
+    nodes.find(({ watchdog }) => watchdog);
   const box = { ...DISK, left: (layout.width - DISK.width) / 2, top: layout.floor.top + STEM };
 
   return (
@@ -70,7 +74,7 @@ export function Watchdogs() {
           <Fragment key={node.machine}>
             {reader && <DiskWire reader={reader} route={routeBetween(places.daemon, box)} />}
             <Daemon node={node} box={places.daemon} ring={places.ring} />
-            <Watchdog node={node} centre={places.ring} />
+            <Watchdog node={node} centre={places.ring} isNamed={node === named} />
             {msgwait && <Msgwait msgwait={msgwait} card={card} />}
           </Fragment>
         );
@@ -100,22 +104,29 @@ function Daemon({ node: { machine, daemon, watchdog }, box, ring: [x] }: { node:
       <p className="sbd-daemon" role="img" aria-label={t.daemon[daemon](machine)} data-state={daemon} style={box}>
         {daemon === 'hanging' && <Glyph name="frost" />}
         {daemon === 'withholding' && <Glyph name="cross" />}
-        sbd
+        {daemon !== 'stopped' && 'sbd'}
       </p>
     </>
   );
 }
 
-function Watchdog({ node: { machine, watchdog, resetAt }, centre }: { node: SbdNodeView; centre: Point }) {
+interface WatchdogProps {
+  readonly node: SbdNodeView;
+  readonly centre: Point;
+  readonly isNamed: boolean;
+}
+
+function Watchdog({ node: { machine, watchdog, resetAt }, centre, isNamed }: WatchdogProps) {
   const t = useMessages(sbdMessages);
   const now = useNow();
   const place = { centre, size: RING };
+  const name = isNamed && <span className="sbd-name">{t.watchdog}</span>;
 
   if (resetAt !== undefined)
     return (
       <Ring {...place} state="reset" share={1} label={t.wasReset(machine)}>
         <Glyph name="reset" />
-        <span className="sbd-name">{t.reset}</span>
+        {name}
       </Ring>
     );
   if (!watchdog) return null;
@@ -127,7 +138,7 @@ function Watchdog({ node: { machine, watchdog, resetAt }, centre }: { node: SbdN
   return (
     <Ring {...place} state={isFed ? 'fed' : 'unfed'} share={left / timeoutMs} label={label}>
       <strong>{seconds(left)}</strong>
-      <span className="sbd-name">{t.watchdog}</span>
+      {name}
     </Ring>
   );
 }
@@ -140,7 +151,6 @@ function Msgwait({ msgwait: { machine, target, since, until }, card }: { msgwait
   return (
     <Ring centre={centre} size={RING} state="msgwait" share={left / (until - since)} label={t.msgwait(machine, target)}>
       <strong>{seconds(left)}</strong>
-      <span className="sbd-name">msgwait</span>
     </Ring>
   );
 }

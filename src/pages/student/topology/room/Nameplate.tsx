@@ -87,7 +87,9 @@ export function Nameplate({ unit, machine }: ServerProps) {
   const stateText = isOffline ? t.topology.offline : isOnlyVoting ? corosyncOnly : core.state[state];
   const isOrdinary = state === 'member' || (state === 'running' && !isOffline);
   // A dark or frozen machine needs no word for it.
-  const isDrawn = !scene.isDetailed && (!scene.hasServices || ['off', 'paused', 'crashed'].includes(state));
+  const isDrawn =
+    !scene.isDetailed &&
+    (!scene.hasServices || scene.focus === 'watchdog' || ['off', 'paused', 'crashed'].includes(state));
   const isDc = cluster !== null && cluster.dc === cluster.nodeName;
   const label = `${name}: ${[purpose !== stateText && purpose, stateText, isDc && 'DC', fence && fenceText(fence, t).who].filter(Boolean).join(', ')}`;
   return (

@@ -2,7 +2,6 @@ import type { Catalog } from '../../../../text/translated';
 
 const en = {
   watchdog: 'watchdog',
-  reset: 'reset',
   fed: (node: string, seconds: number) => `sbd feeds the watchdog of ${node}, whose timeout is ${seconds} s.`,
   unfed: (node: string) => `Nothing feeds the watchdog of ${node}.`,
   wasReset: (node: string) => `${node} was reset.`,
@@ -20,7 +19,6 @@ const en = {
 
 const ko: typeof en = {
   watchdog: '워치독',
-  reset: '리셋',
   fed: (node, seconds) => `sbd가 ${node}의 워치독을 갱신합니다. 타임아웃은 ${seconds}초입니다.`,
   unfed: (node) => `${node}의 워치독이 갱신되지 않습니다.`,
   wasReset: (node) => `${node} 노드가 리셋되었습니다.`,
