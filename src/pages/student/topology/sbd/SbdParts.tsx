@@ -65,7 +65,8 @@ interface WatchdogProps {
 /** While it is fed it stands still, like the rest of an idle cluster. */
 function Watchdog({ node: { machine }, watchdog: { timeoutMs, until }, unit }: WatchdogProps) {
   const t = useMessages(sbdMessages);
-  const place = watchdogPlace(useDrawing().layout, unit);
+  const { layout, scene } = useDrawing();
+  const place = watchdogPlace(layout, unit, scene.hasStacks);
   const now = useNow();
 
   if (until === undefined)

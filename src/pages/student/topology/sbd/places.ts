@@ -8,11 +8,15 @@ const RING = { min: 22, max: 32 } as const;
 const LANE = { first: 3, pitch: 6, count: 3 } as const;
 const LID = 18;
 
-/** A watchdog is on a lower corner of its machine: the left one in a column, where the wire to the disk leaves. */
-export function watchdogPlace({ isRow }: Layout, { box }: Unit): { centre: Point; size: number } {
+/**
+ * A watchdog is on a lower corner of its machine. That is the left one in a column, where the wire to the disk leaves,
+ * and below a stack, whose spare plugs are on the right.
+ */
+export function watchdogPlace({ isRow }: Layout, { box }: Unit, hasStack = false): { centre: Point; size: number } {
   const size = clamp(box.height, RING.min, RING.max);
   const y = Math.max(middleOf(box), bottomOf(box) - size / 2 - 4);
-  return { centre: isRow ? [rightOf(box) - 12, bottomOf(box) + 8] : [box.left - size / 4, y], size };
+  const x = hasStack ? box.left + 12 : rightOf(box) - 12;
+  return { centre: isRow ? [x, bottomOf(box) + 8] : [box.left - size / 4, y], size };
 }
 
 /** In a column each node has a lane of its own, so that a lost wire doesn't hide behind a sound one. */
