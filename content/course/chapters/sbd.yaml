@@ -173,7 +173,7 @@ explainers:
     play: |
       wait# 1
       node1# pkill -STOP sbd; sleep {{knob}}; pkill -CONT sbd
-      wait# 26
+      wait# 22
     question:
       ko: 마지막에 사이트는 어디에서 실행됩니까?
       en: Where does the site run afterwards?
