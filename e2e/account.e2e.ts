@@ -13,12 +13,7 @@ test('a typed fence race is compared with the split brain that it prevents', asy
   await student.type('iptables -A INPUT -i eth1 -j DROP; iptables -A OUTPUT -o eth1 -j DROP', 'node1');
   await student.type('sleep 20', 'node1');
   await student.showTime();
-  await expect(page.locator('.timeline-panel ol[aria-label] > li')).toContainText([
-    'iptables',
-    '토큰 타임아웃',
-    'consensus',
-    '펜싱',
-  ]);
+  await expect(page.locator('.lanes-box > ol > li')).toContainText(['iptables', '토큰 타임아웃', 'consensus', '펜싱']);
   await expect(page.locator('.lanes [data-bar="fence-delay"]')).toHaveText('지연 5초');
   await page.screenshot({ path: info.outputPath('race.png') });
 
@@ -67,12 +62,12 @@ test('a passed lab that loses a node shows no recovery before its fencing, and a
   await student.focusTerminal('node2');
   await student.type('sleep 20', 'node2');
   await student.showTime();
-  await expect(page.locator('.timeline-panel ol[aria-label] > li').last()).toHaveText(/^fencing .* so far$/);
+  await expect(page.locator('.lanes-box > ol > li').last()).toHaveText(/^fencing .* so far$/);
   await expect(result).toContainText('Out of date');
   await page.screenshot({ path: info.outputPath('fencing.png') });
 
   await student.focusTerminal('node2');
   await student.type('sleep 70', 'node2');
-  await expect(page.locator('.timeline-panel ol[aria-label] > li').last()).toContainText('recovery');
+  await expect(page.locator('.lanes-box > ol > li').last()).toContainText('recovery');
   await page.screenshot({ path: info.outputPath('recovered.png') });
 });

@@ -34,7 +34,7 @@ test('in a failover the machines keep their order, the resource slides, and the 
   await expect(page.locator('.client')).toContainText(/last outage took [\d.]+ m?s/);
   await expect(page.locator('[data-shot=node1]')).toContainText(/Fenced by node[23] \(kvm\)/);
   await student.showTime();
-  await expect(page.locator('.timeline-panel ol[aria-label] > li')).toContainText([
+  await expect(page.locator('.lanes-box > ol > li')).toContainText([
     'fault',
     'token timeout',
     'consensus',

@@ -153,8 +153,8 @@ explainers:
       - value: pcs stonith update kill-node2 pcmk_delay_base=10s
         gives: node2
         because:
-          ko: 지연은 그 장치의 대상 노드를 보호합니다. node2가 살아남아 web을 넘겨받습니다.
-          en: A delay protects the device's target. node2 survives and takes over web.
+          ko: node2는 곧바로 펜싱합니다. node1은 DC 선출을 마치고도 10초를 더 기다려야 하므로, node2가 살아남아 web을 넘겨받습니다.
+          en: node2 fences at once. node1 would have to finish its election and then wait ten seconds, so node2 survives and takes over web.
   - id: silence
     title: {ko: "죽었을까, 조용할 뿐일까", en: Dead or only silent?}
     after: pair

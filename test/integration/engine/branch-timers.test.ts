@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { branchTimers } from '../../../src/engine/timeline/branch-timers';
+import type { World } from '../../../src/world/world';
+import { practise } from './learner';
+
+test('the timeline is told a fencing’s delay, but not in a drill', () =>
+  practise('trio', async ({ engine, type }) => {
+    await type('node2', 'pcs stonith update kvm pcmk_delay_base=7s');
+    await engine.fault({ kind: 'power', machine: 'node1', action: 'crash' });
+    await type('node2', 'sleep 30');
+
+    const delays = (await branchTimers(engine)).present.filter(({ kind }) => kind === 'fence-delay');
+    expect(delays.map(({ subject, from, to }) => [subject, Math.round((to - from) / 1000)])).toEqual([['node1', 7]]);
+
+    const drill: World = { ...engine.world, lab: { id: 'drill', reached: {}, locked: ['causes'] } };
+    expect(await branchTimers({ world: drill, simulation: engine.simulation, timeline: engine.timeline })).toEqual({
+      present: [],
+      other: [],
+    });
+  }));
