@@ -2,7 +2,7 @@ import { create } from 'zustand';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import type { LabFiles } from '../../../lab/format/files';
 import { getMessages } from '../../messages';
-import { withoutManual } from '../../shared/manual/address';
+import { manualLink, placeIn } from '../../shared/manual/address';
 import { requestPersistence } from '../../shared/storage/eviction';
 import { studioMessages } from '../messages';
 import { showNotice } from '../notices';
@@ -44,13 +44,21 @@ function save(): Promise<void> {
   return writing;
 }
 
+/** Puts the key in the URL, so that a reload reopens this draft. An open manual stays open. */
+function showInAddress(key: string): void {
+  const draft = `#draft=${key}`;
+  const place = placeIn(location.hash);
+  const address = place ? manualLink(place, draft) : draft;
+
+  if (location.hash !== address) history.replaceState(null, '', address);
+}
+
 async function write(): Promise<void> {
   const { files, generated } = useDraft.getState();
   const { key } = stored;
   if (files !== stored.files) stored = await draftStore.put({ ...stored, files, generated });
   if (stored.key !== key) showNotice(getMessages(studioMessages).editConflict);
-  // Put the key in the URL, so that a reload reopens this draft.
-  if (withoutManual(location.hash) !== `#draft=${stored.key}`) history.replaceState(null, '', `#draft=${stored.key}`);
+  showInAddress(stored.key);
   if (files === useDraft.getState().files) useDraft.setState({ saving: 'saved' });
 }
 
