@@ -1,3 +1,4 @@
+import { placeIn } from '../shared/manual/address';
 import { act } from '../shared/state/actions';
 import { useSession } from '../shared/state/session';
 import { prove } from './checks';
@@ -22,7 +23,8 @@ export async function startProof(): Promise<void> {
 
 /** The studio's shortcuts. The student page's would take Ctrl+K and Ctrl+Shift+Z away from the editor. */
 export function handleShortcut(event: KeyboardEvent): void {
-  const action = event.isComposing || document.querySelector('dialog[open]') ? null : actionOf(event);
+  const isCovered = document.querySelector('dialog[open]') !== null || placeIn(location.hash) !== null;
+  const action = event.isComposing || isCovered ? null : actionOf(event);
   if (!action) return;
   event.preventDefault();
   event.stopPropagation();
