@@ -133,6 +133,19 @@ test('a challenge draws no ACL as unfit, since it withholds whom each one fits',
   expect(sparesIn(challenge)).toEqual([false, false]);
 });
 
+test('a challenge gives no partial list of the machines that have an ACL', async () => {
+  const world = await after(
+    loggedIn,
+    `node4# ${GROUP}/acls create ${IQN}:two
+node2# dnf -y install iscsi-initiator-utils; echo InitiatorName=${IQN}:two > /etc/iscsi/initiatorname.iscsi`,
+  );
+  const view = await viewOf(world);
+  const challenge = concealed(world, view, attemptPolicy({ progress: world.lab, mode: 'challenge' }));
+
+  expect(factsAbout(view, 'iSCSI target')?.[1]).toMatch(/^It has ACLs for node[12], node[12]\.$/);
+  expect(factsAbout(challenge, 'iSCSI target')).toEqual([`node4 serves the target ${IQN}:san.`]);
+});
+
 test('a disk whose target is off is not said to be exported', async () => {
   const view = await viewAfter('host# virsh destroy node4; sleep 20');
 

@@ -79,9 +79,10 @@ function sessionFacts({ id, machine, server, iscsi, state }: SessionView, t: Fac
   };
 }
 
-function targetFacts(target: TargetView, t: FactMessages): Facts[] {
+function targetFacts({ policy }: PublicView, target: TargetView, t: FactMessages): Facts[] {
   const { name, server, isOpen, acls } = target;
-  const admitted = acls.flatMap(({ machines }) => machines);
+  // A challenge names only the machines that are logged in, so its list would make the others' ACLs seem missing.
+  const admitted = policy.showsDiagnosis ? acls.flatMap(({ machines }) => machines) : [];
   const look = { machine: server, command: `targetcli ls ${quoteIfNeeded(`/iscsi/${name}`)}` };
 
   return [
@@ -239,7 +240,7 @@ export function factsOf(view: PublicView, t: FactMessages): Map<string, Facts> {
   const all = [
     ...layers.map((layer) => layerFacts(view, layer, t)),
     ...sessions.map((session) => sessionFacts(session, t)),
-    ...targets.flatMap((target) => targetFacts(target, t)),
+    ...targets.flatMap((target) => targetFacts(view, target, t)),
     ...disks.flatMap((disk) => diskFacts(view, disk, t)),
     ...locks.map((lock) => lockFacts(view, lock, t)),
     ...mirrors.flatMap((copy) => mirrorFacts(copy, t)),
