@@ -5,10 +5,12 @@ import { compareAccounts, type Stretch } from '../../../views/account/account-vi
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { preciseDuration } from '../../shared/time-text';
 import { askPlayback } from '../finale/ask';
 import { Glyph } from '../topology/Glyph';
+import { fencingGlyphOf } from '../topology/sbd/fencing';
 import styles from './retry.module.css';
 import { retryMessages } from './retry-messages';
 import { costsText, factsText, runHeadline, runTone } from './run-text';
@@ -100,6 +102,10 @@ function Comparison({ changes, ...runs }: Extract<RetryView, { kind: 'compared' 
   );
 }
 
+function FencedGlyph({ target }: { target: string }) {
+  return <Glyph name={useSession(({ view }) => fencingGlyphOf(view, target))} />;
+}
+
 /** `scale` turns a time since the fault into a percentage of the width. */
 function Track({ run: { account }, scale }: { run: RunView; scale: (time: Millis) => number }) {
   const place = ({ from, to }: Stretch) => ({
@@ -116,7 +122,7 @@ function Track({ run: { account }, scale }: { run: RunView; scale: (time: Millis
       ))}
       {account.fencings.map(({ target, time, state }) => (
         <b key={target} data-state={state} style={{ left: `${scale(time - account.from)}%` }}>
-          <Glyph name={state === 'done' ? 'bolt' : 'cross'} />
+          {state === 'done' ? <FencedGlyph target={target} /> : <Glyph name="cross" />}
         </b>
       ))}
     </div>

@@ -38,13 +38,11 @@ const PILLS_A_LINE = 2.5;
 function tallest({ kind, disks, machine, site }: Equipment, scene: Scene, services: number): number {
   if (scene.isDetailed) return { node: 170, array: 100, witness: 76, spare: 40 }[kind];
   if (kind !== 'node') return disks?.length || !machine || (kind === 'witness' && scene.hasVotes) ? 80 : 46;
-  // Behind keepalived, a machine is only a backend. Its routers need the room.
-  if (
-    !site &&
-    !machine?.roles &&
-    equipmentIn(scene.sections).some((each) => each.machine?.roles?.includes('keepalived'))
-  )
-    return 46;
+
+  // A router needs a line for its state, and the machines behind it are only backends.
+  const hasRouters = equipmentIn(scene.sections).some((each) => each.machine?.roles?.includes('keepalived'));
+  if (hasRouters && !site) return machine?.roles ? 106 : 46;
+
   return scene.hasServices ? 54 + PILL_LINE * clamp(Math.ceil(services / PILLS_A_LINE), 1, 3) : 64;
 }
 

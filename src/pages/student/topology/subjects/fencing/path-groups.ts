@@ -1,7 +1,7 @@
 import { groupBy } from '../../../../../kernel/group';
 import type { FencedNode, FencePath, HopKind } from '../../../../../views/stage/fencing/path-view';
 
-export const PATH_GLYPHS = { good: 'check', bad: 'cross', warn: 'warning', plain: 'bolt' } as const;
+export const PATH_GLYPHS = { good: 'check', bad: 'cross', warn: 'warning', plain: 'dash' } as const;
 
 export interface TargetedPath extends FencePath {
   /** The machine that it should fence. */
