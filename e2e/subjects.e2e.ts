@@ -53,6 +53,8 @@ test('DLM is drawn waiting for the fencing of the node that holds a lock', async
   await expect(locks.locator('[data-machine=node1]')).toContainText('waits for fencing of node3');
   await expect(locks.locator('[data-machine=node3]')).toContainText('locks not released');
   await page.screenshot({ path: info.outputPath('dlm.png') });
+  await expect(page.getByRole('button', { name: /^Lock: The others have lost node3/ })).toBeInViewport();
+  await locks.scrollIntoViewIfNeeded();
   await expect(locks).toBeInViewport({ ratio: 0.95 });
   await expect(page.locator('.topology [data-resource=kvm]')).toContainText('disabled');
 });
