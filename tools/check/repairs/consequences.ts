@@ -8,10 +8,15 @@ import type { FaultKind } from '../../../src/analysis/stress/scenarios';
 import type { World } from '../../../src/world/world';
 
 const NETWORK_FAULTS: readonly FaultKind[] = ['isolate', 'split', 'link', 'uplink'];
+/** What follows when a node can't reach its fence device. */
+const UNFENCED: readonly Finding['kind'][] = ['not-fenced', 'not-recovered'];
 
 /** The stress test knows no cause for these weaknesses, so their effects are recognised instead. */
 const EFFECTS = new Map<string, (finding: Finding, faults: readonly FaultKind[]) => boolean>([
-  ['fenceNetwork', (_, faults) => faults.some((kind) => NETWORK_FAULTS.includes(kind))],
+  [
+    'fenceNetwork',
+    ({ kind }, faults) => UNFENCED.includes(kind) && faults.some((each) => NETWORK_FAULTS.includes(each)),
+  ],
   ['fence-race', ({ kind }) => kind === 'fence-race'],
   ['writeBack', ({ kind }) => kind === 'lost-writes'],
   ['asynchronous-replication', ({ kind }) => kind === 'lost-writes'],
