@@ -267,7 +267,7 @@ selinux-off:
     enforcing 모드를 유지하고, 거부가 생기면 그 원인을 고치십시오.
   en: >-
     Relaxing SELinux makes a denial go away at once.
-    But it only hides any cause, such as a wrong label, and leaves the server unprotected.
+    But a wrong label, for example, is then only hidden, and the server is left unprotected.
     Keep it enforcing, and correct the cause of each denial.
 
 storage-not-ordered:

@@ -12,13 +12,6 @@ stonith:
     ko: "`stonith-enabled=false`이면 응답 없는 노드를 펜싱하지 않고 죽었다고 가정하므로, 리소스가 두 곳에서 실행될 수 있습니다."
     en: "With `stonith-enabled=false`, a silent node is assumed dead without being fenced, so its resources can run twice."
 
-  - key: agent
-    agent: fence_(?!sbd).*
-    has: ""
-    when: more-targets
-    ko: 사라진 노드의 리소스는 펜싱이 끝나야 복구되므로, 노드마다 그 노드를 펜싱할 장치가 필요합니다.
-    en: A lost node's resources are recovered only after it is fenced, so each node needs a device that can fence it.
-
   - key: meta target-role
     agent: fence_.*
     review: fence-device-disabled
@@ -183,12 +176,6 @@ fencing:
     en: With `provides=unfencing`, a node registers its key with the disks before it starts any resource.
 
 sbd:
-  - key: agent
-    agent: fence_sbd
-    has: ""
-    ko: SBD는 디스크에서 리셋 메시지를 읽으면 자기 노드를 리셋합니다. Pacemaker가 이 메시지를 쓰려면 `fence_sbd` 장치가 필요합니다.
-    en: SBD resets its node when a message on its disk says so. Pacemaker needs a `fence_sbd` device to write that message.
-
   - key: parameter devices|setting sbd SBD_DEVICE
     agent: "|fence_sbd"
     ko: SBD는 디스크에 쓴 메시지로 펜싱하므로, `fence_sbd`와 모든 노드의 SBD가 같은 공유 디스크를 써야 합니다.
@@ -219,8 +206,3 @@ sbd:
     wants: .+
     ko: SBD는 모든 노드에서 활성화해야 하며, 클러스터를 재시작할 때 함께 시작됩니다.
     en: SBD must be enabled on every node, and starts when the cluster is restarted.
-
-  - cure: (sbd .*create|pcs stonith sbd device setup).*
-    seen: .*(msgwait|timeout).*
-    ko: SBD 디스크의 타임아웃은 초기화할 때 정해집니다. `msgwait`가 지나면 펜싱된 것으로 간주하므로 워치독 타임아웃보다 길어야 합니다.
-    en: An SBD disk gets its timeouts when it is initialized. A node counts as fenced after `msgwait`, which must outlast the watchdog.

@@ -171,8 +171,3 @@ keepalived:
   - key: setting keepalived */(interface|virtual_ipaddress|unicast_peer)
     ko: 마스터는 `interface`에 `virtual_ipaddress`를 추가하며, 다른 라우터는 그 네트워크에서 마스터의 광고를 받아야 합니다.
     en: The master adds `virtual_ipaddress` to `interface`, where its peers must also hear its advertisements.
-
-  - cure: .*vrrp_strict.*
-    seen: .*(vrrp_strict|drops|answer).*
-    ko: "`vrrp_strict`를 켜면 가상 IP의 소유자가 아닌 마스터는 그 주소로 오는 패킷을 버립니다."
-    en: With `vrrp_strict`, a master that doesn't own the virtual IP drops the packets addressed to it.

@@ -181,9 +181,6 @@ score:
     ko: "`node-health-strategy`를 설정하면 `#health` 속성이 red인 노드는 모든 리소스를 잃을 수 있습니다."
     en: Under a `node-health-strategy`, a node with a red `#health` attribute can lose all its resources.
 
-  - cure: .*#health.*
-    review: node-unhealthy
-
 cluster:
   - key: property placement-strategy
     ko: "`placement-strategy`가 `default`인 동안에는 용량과 사용량이 무시됩니다."
@@ -248,9 +245,3 @@ booth:
   - key: service booth* running
     ko: Booth는 과반수로 티켓을 부여하므로, 두 사이트 중 하나에 장애가 나면 중재자의 표가 필요합니다.
     en: Booth grants a ticket by majority, so after one of two sites fails, it needs the arbitrator's vote.
-
-dr:
-  - cure: pcs dr .*
-    seen: .*(site|primary|recovery).*
-    ko: "`set-recovery-site`를 입력한 클러스터가 주 사이트가 되고, 지정한 노드의 클러스터가 복구 사이트가 됩니다."
-    en: "`set-recovery-site` makes the cluster where it is typed the primary site, and the named node's the recovery site."

@@ -2,12 +2,6 @@
 
 resource:
   - key: agent
-    agent: (?!fence_).*
-    has: ""
-    ko: 클러스터는 리소스로 정의된 것만 시작하고 감시하고 옮깁니다.
-    en: The cluster starts, watches and moves only what is defined as a resource.
-
-  - key: agent
     wants: ""
     ko: 리소스는 삭제할 때까지 설정에 남습니다. 다른 리소스를 만들어도 대체되지 않습니다.
     en: "A resource stays in the configuration until it is deleted: creating another one doesn't replace it."
@@ -165,11 +159,6 @@ move:
     ko: 기본적으로 시작에 한 번 실패하면 그 노드가 금지됩니다. `start-failure-is-fatal=false`이면 `migration-threshold`를 따릅니다.
     en: By default one failed start bans the node. With `start-failure-is-fatal=false`, `migration-threshold` decides.
 
-  - cure: pcs (resource|stonith) (cleanup|refresh).*
-    seen: .*(fail|clean).*
-    ko: 클러스터는 기록된 작업 결과에 따라 동작합니다. `cleanup`이나 `refresh`를 해야 기록을 지우고 다시 확인합니다.
-    en: The cluster acts on a resource's recorded results. `cleanup` or `refresh` makes it forget them, and look again.
-
 stack:
   - key: cloned
     has: .+
@@ -235,11 +224,6 @@ acl:
     en: Roles count only after `pcs acl enable`. Until then, every member of `haclient` may change everything.
 
   - key: (acl|role) **
-    when: unused
-    ko: 역할은 사용자나 그룹에 할당해야 권한을 줍니다.
-    en: A role gives no rights until it is assigned to a user or a group.
-
-  - key: (acl|role) **
     has: .*write.*
     ko: "`write` 권한은 선택한 요소와 그 안의 모든 것을 바꿀 수 있게 합니다. `read`는 보여 주기만 합니다."
     en: "`write` lets a user change the selected element and everything inside it. `read` only shows it."
@@ -260,13 +244,6 @@ acl:
     en: ACLs never restrict root, so they don't restrict a user who can become root with sudo.
 
 alert:
-  - key: alert *
-    when: recipient-of-other
-    has: ""
-    command: ""
-    ko: 알림은 수신자가 여럿이어도 `path`의 에이전트 하나만 실행합니다. 다른 에이전트에는 알림이 따로 필요합니다.
-    en: An alert runs only the agent in its `path`, for all its recipients. Another agent needs an alert of its own.
-
   - key: alert *
     wants: ""
     ko: 알림은 삭제할 때까지 남아 있으며, `path`에 적힌 바로 그 파일을 실행합니다.

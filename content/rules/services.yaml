@@ -46,12 +46,6 @@ nfs:
     ko: "`options`는 그 내보내기의 모든 클라이언트에 적용됩니다. `rw`가 없으면 읽기 전용이고, `no_root_squash`가 없으면 root가 nobody로 바뀝니다."
     en: "`options` applies to all of an export's clients. Without `rw` they only read, and without `no_root_squash` root becomes nobody."
 
-  - key: agent
-    agent: exportfs
-    has: ""
-    ko: "`exportfs` 리소스는 자신의 `directory`만 한 가지 `clientspec`과 옵션으로 내보냅니다. 클라이언트나 권한이 다르면 리소스가 더 필요합니다."
-    en: An `exportfs` resource exports only its `directory`, with one `clientspec` and one set of options. Other clients or rights need another resource.
-
   - key: parameter directory
     seen: .*(volume|shared|failover|takeover).*
     agent: exportfs
@@ -104,11 +98,6 @@ databases:
     ko: pg_hba.conf에서는 처음 맞는 줄이 적용되고, 맞는 줄이 없으면 거부됩니다. 복제에는 별도의 줄이 필요합니다.
     en: The first matching line of pg_hba.conf decides, and without one PostgreSQL refuses. Replication needs a line of its own.
 
-  - cure: (mysql|mariadb) .*(grant|create user) .*
-    seen: .*(denied|not allowed|log in|account|user).*
-    ko: MariaDB 계정은 이름과 호스트의 쌍이며, 계정마다 암호가 따로 있고 부여받은 권한만 가집니다.
-    en: A MariaDB account is a name and a host together, with its own password and only the rights granted.
-
   - key: file /var/lib/tomcat/webapps/*
     ko: Tomcat은 `webapps` 디렉터리의 아카이브를 그 이름의 경로로 제공하며, ROOT.war는 `/`로 제공합니다.
     en: Tomcat serves each archive in its `webapps` folder under that archive's name, and ROOT.war as `/`.
@@ -160,11 +149,6 @@ guests:
   - key: meta allow-migrate
     ko: 게스트는 `allow-migrate=true`일 때만 라이브 마이그레이션됩니다. 아니면 옮길 때마다 종료했다가 다시 부팅합니다.
     en: A guest migrates live only with `allow-migrate=true`. Otherwise each move shuts it down and boots it again.
-
-  - cure: virsh resume .*
-    seen: .*(paused|answer|serve).*
-    ko: 일시 정지된 게스트는 서비스를 하지 못해도 에이전트에는 실행 중으로 보입니다.
-    en: A paused guest still counts as running for the agent, although it serves nobody.
 
   - key: guest *
     wants: ""

@@ -40,9 +40,6 @@ iscsi-server:
     ko: 타깃은 포털의 주소와 포트에서만 로그인을 받습니다.
     en: A target accepts logins only at its portals' addresses and ports.
 
-  - cure: targetcli \S+ enable.*
-    review: target-disabled
-
   - key: target * (generate_node_acls|cache_dynamic_acls|demo_mode_write_protect)
     ko: "`generate_node_acls=1`이면 포털에 닿는 모든 이니시에이터가 ACL 없이 로그인할 수 있습니다."
     en: With `generate_node_acls=1`, any initiator that reaches the portal may log in without an ACL.
@@ -84,11 +81,6 @@ multipath:
     ko: "`failover`는 한 번에 경로 하나를 쓰고, `multibus`는 모든 경로를 함께 씁니다."
     en: "`failover` uses one path at a time, and `multibus` all of them together."
 
-  - cure: .*(multipathd? (-r|reconfigure)|(restart|reload) multipathd).*
-    seen: .*(multipath|mapper|path).*
-    ko: 편집한 multipath.conf는 노드마다 multipathd가 다시 읽어야 적용됩니다.
-    en: multipathd applies an edited multipath.conf only when it is reloaded, on each node.
-
   - key: setting multipath */(alias|wwid|user_friendly_names)
     ko: multipath.conf의 항목과 그 `alias`는 `wwid`가 정확히 같은 디스크에만 적용됩니다.
     en: An entry of multipath.conf, with its `alias`, applies only to the disk with exactly that `wwid`.
@@ -114,17 +106,6 @@ lvm:
     ko: 볼륨 그룹은 만들 때 그 노드의 시스템 ID를 받습니다. 시스템 ID가 없으면 어느 노드나 활성화할 수 있습니다.
     en: A volume group gets its node's system ID when it is created. Without one, any node can activate it.
 
-  - key: volume **
-    when: seen-elsewhere
-    cure: lvmdevices .*
-    ko: 디스크가 보이는 것만으로는 부족합니다. 각 노드의 LVM은 자기 장치 파일에 있는 디스크만 사용합니다.
-    en: Seeing a disk isn't enough. Each node's LVM uses only the disks in its own devices file.
-  - key: volume **
-    when: seen-elsewhere
-    cure: (?!lvmdevices ).*
-    ko: 각 노드의 LVM은 그 노드에 보이는 디스크와 파티션만 씁니다.
-    en: Each node's LVM uses only the disks and partitions that it sees.
-
   - key: file /etc/lvm/devices**|setting lvm devices/use_devicesfile
     review: disk-not-in-devices-file
 
@@ -149,12 +130,6 @@ lvm:
   - key: (disk|volume) * (format|filesystem)|parameter fstype
     ko: 마운트는 포맷을 하지 않습니다. 마운트에 지정한 종류의 파일 시스템을 `mkfs`로 미리 만들어 두어야 합니다.
     en: "Mounting formats nothing: `mkfs` must have made a file system there, of the type that the mount names."
-
-  - key: agent
-    agent: LVM-activate
-    has: ""
-    ko: 볼륨은 활성화된 노드에서만 마운트할 수 있습니다. 클러스터에서는 `LVM-activate` 리소스가 활성화를 맡습니다.
-    en: A volume can be mounted only where it is active. In a cluster, an `LVM-activate` resource activates it.
 
   - key: parameter (vgname|lvname)
     ko: "`LVM-activate`는 `{name}` 값을 `lvs`에 나오는 이름 그대로 찾으며, 없으면 시작에 실패합니다."
@@ -193,17 +168,6 @@ lvm:
     when: outside-mount
     ko: 파일은 그 순간 볼륨이 마운트된 노드에서 써야 볼륨에 저장됩니다. 아니면 그 노드의 로컬 디스크에 남습니다.
     en: A file reaches the volume only where that is mounted at the time. Otherwise it lands on the node's own disk.
-
-  - cure: .*setautoactivation.*
-    review: volume-autoactivation
-
-  - cure: lvmdevices .*
-    review: disk-not-in-devices-file
-
-  - cure: xfs_repair .*
-    seen: .*(damage|corrupt|needs cleaning).*
-    ko: 어느 노드도 마운트하지 않은 상태에서 `xfs_repair`를 실행합니다. 구조는 복구되지만 덮어쓴 데이터는 돌아오지 않습니다.
-    en: Run `xfs_repair` while no node has the XFS mounted. It repairs the structure, but can't restore overwritten data.
 
 storage-changes:
   - key: volume * unused
@@ -262,16 +226,6 @@ drbd:
   - key: parameter drbd_resource
     ko: "`drbd_resource`는 파일이나 장치의 이름이 아니라 DRBD 설정에서 `resource` 뒤에 적은 이름입니다."
     en: "`drbd_resource` is the name after `resource` in DRBD's configuration, not that of its file or device."
-
-  - cure: drbdadm adjust.*
-    seen: .*(running|applied|in effect|adjust).*
-    ko: 실행 중인 DRBD 리소스에는 노드마다 `drbdadm adjust`를 실행해야 편집한 설정이 적용됩니다.
-    en: A running DRBD resource takes over an edited configuration only with `drbdadm adjust`, on each node.
-
-  - cure: drbdadm .*create-md.*
-    seen: .*(meta|diskless|not up|attach|connect).*
-    ko: DRBD는 노드마다 `create-md`로 메타데이터를 만든 뒤에야 디스크를 연결할 수 있습니다.
-    en: DRBD can attach a disk only after `create-md` has written its metadata, on each node.
 
 drbd-cluster:
   - key: drbd * connection

@@ -191,5 +191,8 @@ node1-2# chmod g+r /srv/site/index
   const solutions = [...lab.solutions, ...readLab(null, { ...FILES, 'solution.sh': otherWay }).solutions];
   const steps = expandRanges(parseScript(SOLUTION.replace('640', '600')));
   const work = await Replay.of({ ...lab, solutions }, workOfScript(await startWorld('bare', 1), steps));
-  expect((await explain(work, { goal: 'page' }))?.cause?.text.en).toMatch(/is 600\./);
+  const [card] = (await explain(work, { goal: 'page' }))?.cards ?? [];
+
+  expect(card).toMatchObject({ kind: 'missing', lines: [], note: undefined, fact: undefined, rule: undefined });
+  expect(card?.repair?.commands[0]?.text).toContain('640');
 });

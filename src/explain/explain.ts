@@ -13,9 +13,9 @@ import { historyOf } from './chain/history';
 import { type Inquiry, isMeantAsFinished } from './chain/inquiry';
 import { causeWithoutCure } from './chain/obstacles';
 import { confirmationIn } from './confirmation';
+import { doesHarm } from './evidence/harm';
 import { ideaBehind } from './evidence/idea';
 import { isSoundCorrection, isSoundRepair, isSoundStep } from './evidence/repair';
-import { freesFromTicket } from './evidence/tickets';
 import { type Verified, verify } from './evidence/verify';
 import type { Explanation } from './explanation';
 import { answerTo, chainOf } from './find-answer';
@@ -187,7 +187,7 @@ async function isSound(
 ): Promise<boolean> {
   const { commands } = remedyOf(explanation);
   if (commands.length === 0) return true;
-  if (explanation.repair && (await freesFromTicket(inquiry, commands))) return false;
+  if (explanation.repair && (await doesHarm(told, commands))) return false;
 
   // A step of a lab that is still in progress has no mistake to remove.
   if (explanation.cause?.kind === 'next' && !isMeantAsFinished(inquiry)) return isSoundStep(inquiry, commands);

@@ -25,7 +25,7 @@ const CASES: readonly Case[] = [
   },
   { name: 'lvm.wrong.cloned', says: /unclone/, never: /start of ha_lvm_sdc.*DANGER/ },
   { name: 'alerts-2025.wrong.log-folder-open', says: /log is missing/, never: /can't write|must be able/ },
-  { name: 'alerts-2025.wrong.one-alert-two-recipients', says: /an alert of its own/, never: /must be executable/ },
+  { name: 'alerts-2025.wrong.one-alert-two-recipients', says: /pcs alert create/, never: /must be executable|Cause:/ },
   { name: 'failure-response-51.wrong.meta-on-fail', says: /line \d+: .*meta settlement.*monitor/s },
   {
     name: 'nfs-vdo.wrong.firewall-stopped',
@@ -72,7 +72,7 @@ const CASES: readonly Case[] = [
     says: /systemctl status target.*only the service `target`.*node4# systemctl enable target/s,
     never: /line \d+:|iscsid|Undo/,
   },
-  { name: 'lvm.wrong.vgscan-not-partprobe', says: /partitions that it sees.*partprobe/s, never: /devices file/ },
+  { name: 'lvm.wrong.vgscan-not-partprobe', says: /partprobe/, never: /devices file/ },
   { name: 'alert-smtp.wrong.recipient-as-option', says: /owner of \S+ is root.*chown/s, never: /can execute/ },
   {
     name: 'alert-smtp.wrong.script-in-root-home',
@@ -87,12 +87,12 @@ const CASES: readonly Case[] = [
     says: /iscsiadm -m session.*didn't get this change/s,
     never: /volume group/,
   },
-  { name: 'grow-volume.wrong.pvscan-not-lvmdevices', says: /devices file.*lvmdevices/s, never: /that it sees/ },
+  { name: 'grow-volume.wrong.pvscan-not-lvmdevices', says: /lvmdevices --adddev/, never: /Cause:/ },
   { name: 'debian-crm.wrong.key-per-node', says: /keygen.*need the same file/s, never: /has the line|cat \S*authkey/ },
   { name: 'nfs-2025.wrong.exports-line-deleted', says: /doesn't end its export/, never: /Remove the line/ },
   { name: 'debian-crm.wrong.password-without-delay', says: /line \d+: [^\n]*password=secret/, never: /at once/ },
-  { name: 'iscsi.wrong.web-port-opened', says: /3260/, never: /line \d+:|Try/ },
-  { name: 'alert-smtp.wrong.alert-at-old-path', says: /no alert that runs/, never: /Another agent/ },
+  { name: 'iscsi.wrong.web-port-opened', says: /add-service=iscsi-target/, never: /line \d+:|Try/ },
+  { name: 'alert-smtp.wrong.alert-at-old-path', says: /pcs alert create/, never: /Cause:/ },
   {
     name: 'booth.wrong.frozen-on-loss',
     says: /line \d+: [^\n]*loss-policy=freeze/,

@@ -31,6 +31,8 @@ export interface Blame {
   readonly idea?: Misconception;
   /** What the student's world has. */
   readonly fact?: Translated;
+  /** The fact is the diagnosis of the check's own symptom. */
+  readonly isDiagnosed?: true;
   /** The quotes and the note make the fact plain, so the card leaves it out. */
   readonly isEvident?: boolean;
   readonly note?: Translated;

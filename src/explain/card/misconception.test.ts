@@ -46,7 +46,11 @@ test('the card has the written explanation, its line, and a repair that ends the
 });
 
 test('commands that pass the check, but leave the effect, are no repair', async () => {
-  expect(await cardsFor(MISPLACED)).toEqual([{ rule: TEXT, lines: [2], hasRepair: false }]);
+  expect(await cardsFor('node1# cp /etc/hosts /tmp/a\n')).toEqual([{ rule: TEXT, lines: [1], hasRepair: false }]);
+});
+
+test('the line after which the effect shows is not named if the effect comes without it too', async () => {
+  expect(await cardsFor(MISPLACED, { solution: 'node1# true\n' })).toMatchObject([{ rule: TEXT, lines: [] }]);
 });
 
 test('it needs no repair', async () => {
@@ -79,7 +83,11 @@ test.each([
     'node1# touch /rot/a\n',
     { when: "file('node1', '/root/a') == ''" },
   ],
-  ["where the author's attempt passes this check", MISPLACED, { append: 'node1# echo 1 > /tmp/a' }],
+  [
+    "where the author's attempt passes this check",
+    'node1# cp /etc/hosts /tmp/a\n',
+    { append: 'node1# echo 1 > /tmp/a' },
+  ],
   ['where the check passes with its effect, and no line has caused that', 'node1# true\n', { when: 'true' }],
   ['beside a line that is at fault', `${MISPLACED}node1# touch /root/a\nnode1# rm -f /root/a\n`, { command: 'cp' }],
   ['from a faulty file', MISPLACED, { when: '(' }],

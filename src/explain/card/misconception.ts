@@ -9,6 +9,8 @@ import { observedCause } from '../chain/observed-causes';
 import { openFailures } from '../chain/open-failures';
 import { straysOf } from '../chain/provenance';
 import { typeLines } from '../repair/typing';
+import { resourcesOf } from '../rules/difference';
+import { experiment } from '../work/experiment';
 import { isCommand, isWait, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import type { Account, Blame, Quote } from './blame';
@@ -16,11 +18,25 @@ import { sentencesOf } from './heading';
 
 const LINES_MAX = 3;
 
-const removedBy = ({ command }: Line) => /^pcs (\S+) (?:delete|remove) /.exec(command)?.[1];
+const removedBy = ({ command }: Line) => /^pcs (\S+) (?:delete|remove) (\S+)/.exec(command)?.slice(1) ?? [];
 
-/** The model removes such a thing too, if under another name. The effect then only shows what is still missing. */
-const isDueRemoval = (line: Line, { nearest }: Inquiry['model']): boolean =>
-  removedBy(line) !== undefined && nearest.steps.some((step) => removedBy(step) === removedBy(line));
+/** The model removes this too, or its counterpart of what the student has made. The effect then only shows what is still missing. */
+function isDueRemoval(line: Line, { model, work }: Inquiry): boolean {
+  const [kind, id] = removedBy(line);
+  const isOwn = !resourcesOf(work.start).some((resource) => resource.id === id);
+
+  return model.nearest.steps.map(removedBy).some(([other, name]) => other && other === kind && (isOwn || name === id));
+}
+
+/** The lines that the entry's own pattern matches. A later restart of the cluster only brings the effect back into view. */
+function matchedLines({ isIn }: Misconception, command: string, { work: { played } }: Inquiry): Line[] {
+  const first = played.findIndex(({ after }) => isIn(after));
+  const before = first < 0 ? played : played.slice(0, first + 1);
+  const typed = before.filter(({ line, status }) => status === 0 && line.command.includes(command));
+  const effective = typed.filter(({ hasEffect }) => hasEffect);
+
+  return (effective.length > 0 ? effective : typed.slice(-1)).map(({ line }) => line);
+}
 
 /** All that is left of the line, the model has too. */
 const isLikeModel = (inquiry: Inquiry, played: PlayedLine): boolean =>
@@ -28,23 +44,27 @@ const isLikeModel = (inquiry: Inquiry, played: PlayedLine): boolean =>
   straysOf(inquiry, played).length === 0 &&
   mainEffectsOf(played).every(({ key }) => !key.startsWith('file '));
 
-/** Ends at the first line with the effect, since a later restart of the cluster only brings it back into view. */
-function linesOf({ isIn, command }: Misconception, inquiry: Inquiry): Line[] {
-  const { model } = inquiry;
-  const { played } = inquiry.work;
-  const first = played.find(({ after }) => isIn(after));
-  const before = first ? played.slice(0, played.indexOf(first) + 1) : played;
-  if (command) {
-    const typed = before.filter(({ line, status }) => status === 0 && line.command.includes(command));
-    const effective = typed.filter(({ hasEffect }) => hasEffect);
-    return (effective.length > 0 ? effective.slice(-LINES_MAX) : typed.slice(-1)).map(({ line }) => line);
-  }
+/** The effect is gone in a replay without the line, in which all else still works. A mere prerequisite fails that. */
+async function endsWithout({ isIn }: Misconception, { command }: Line, { work, beforeExperiment }: Inquiry) {
+  const worked = work.played.filter(({ status }) => status === 0).map(({ line }) => line);
+  const rest = work.lines.filter((line) => line.command !== command);
 
-  const isFirst = first?.hasEffect && isCommand(first.line) && !isWait(first.line) && !isIn(first.started);
-  if (!isFirst || model.vouchesFor(first.line) || isDueRemoval(first.line, model)) return [];
+  await beforeExperiment();
+  return experiment(false, async () => {
+    const replay = await work.with(rest, ({ line, status }) => status !== 0 && worked.includes(line));
+    return !!replay && !isIn(await replay.end());
+  });
+}
 
-  // A right line in the student's own spelling may only have brought the effect to light.
-  return isLikeModel(inquiry, first) ? [] : [first.line];
+/** The line after which the effect was there is only a suspect. */
+async function provenLines(idea: Misconception, inquiry: Inquiry): Promise<Line[]> {
+  const { work, model } = inquiry;
+  const first = work.played.find(({ after }) => idea.isIn(after));
+  if (!first?.hasEffect || !isCommand(first.line) || isWait(first.line) || idea.isIn(first.started)) return [];
+
+  const { line } = first;
+  const isRight = model.vouchesFor(line) || isDueRemoval(line, inquiry) || isLikeModel(inquiry, first);
+  return !isRight && (await endsWithout(idea, line, inquiry)) ? [line] : [];
 }
 
 const settingIn = (line: Line, { command }: Misconception) =>
@@ -53,7 +73,8 @@ const settingIn = (line: Line, { command }: Misconception) =>
 /** Null if the effect may as well be that of a command that has failed. */
 async function causeBy(idea: Misconception, inquiry: Inquiry): Promise<Account | null> {
   const { model } = inquiry;
-  const blamed = linesOf(idea, inquiry);
+  const lines = idea.command ? matchedLines(idea, idea.command, inquiry) : await provenLines(idea, inquiry);
+  const blamed = lines.slice(-LINES_MAX);
   if (idea.command && blamed.length === 0) return null;
 
   // Of two delays, only one may have to change.
@@ -73,7 +94,7 @@ async function causeBy(idea: Misconception, inquiry: Inquiry): Promise<Account |
     blames: [{ kind: line ? 'line' : 'missing', quotes, idea }],
     machines: [],
     corrected: [],
-    undoBefore: undoPoint(inquiry, line),
+    undoBefore: undoPoint(inquiry, loss?.line ?? lines[0]),
   };
 }
 

@@ -30,10 +30,6 @@ export const NOTES = {
   given: { ko: '작업을 시작하기 전부터 그랬습니다.', en: 'It was like this before you began.' },
 
   failed: (error: string) => ({ ko: `이 명령은 실패했습니다: “${error}”`, en: `This command failed: “${error}”` }),
-  refused: (name: string, on: string, error: string) => ({
-    ko: `${on}에서 \`${name}\` 명령이 실패했고, 다시 실행해도 같은 오류가 납니다: “${error}”`,
-    en: `\`${name}\` failed on ${on}, and still does: “${error}”`,
-  }),
   worksNow: { ko: '지금 다시 실행하면 성공합니다.', en: 'It would work if you ran it again now.' },
   onlyDefault: { ko: '이 줄은 모든 리소스의 기본값을 정합니다.', en: 'This line sets the default for all resources.' },
   harmful: { ko: '이 단계가 없으면 검사를 통과합니다.', en: 'The check passes without this step.' },
@@ -45,10 +41,6 @@ export const NOTES = {
     en: 'The first line overwrote what the second had set.',
   },
   leftover: { ko: '첫째 줄로 만든 것이 그대로 남아 있습니다.', en: 'What the first line made is still there.' },
-  unused: (name: string) => ({
-    ko: `\`${name}\` 항목을 만들었지만 이후 어느 명령에서도 사용하지 않았습니다.`,
-    en: `You created \`${name}\`, but no later command uses it.`,
-  }),
 
   temporary: {
     ko: '적용은 되었지만, 재부팅 뒤에는 이 줄만으로 부족합니다.',

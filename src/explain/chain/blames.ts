@@ -31,7 +31,7 @@ import { correctionOf, overridesDefault } from './wrong-word';
 type Links = readonly [Link, ...Link[]];
 
 /** With these, the line and its note say what the fact is. */
-const EVIDENT = /^(temporary|pending|discarded|hidden|unread|failed|replaced|misplaced|elsewhere|unused|scope)$/;
+const EVIDENT = /^(temporary|pending|discarded|hidden|unread|failed|replaced|misplaced|elsewhere|scope)$/;
 
 /** That one of `lines` is one of the skipped `steps`, typed on a machine for which the lab doesn't give it. */
 function machineNote(model: Model, lines: readonly PlayedLine[], steps: readonly Line[]): Translated | undefined {
@@ -117,8 +117,6 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
       return [NOTES.misplaced(nameOf(line), line.machine, typedOn || link.step.machine)];
     case 'unread':
       return [asTyped(line).includes(thing) ? undefined : NOTES.writtenTo(thing), pathNote(thing, link.step)];
-    case 'unused':
-      return [NOTES.unused(thing)];
     default:
       return [NOTES[kind]];
   }
@@ -126,8 +124,8 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
 
 function quotesOf(inquiry: Inquiry, cure: Cure, link: Link, advice: readonly Advice[]): Quote[] {
   const { origin, wanted } = link;
-  // These lines are right. What is missing comes after them.
-  if (!origin || origin.kind === 'unused' || origin.kind === 'unnoticed') return [];
+  // That line is right. What is missing comes after it.
+  if (!origin || origin.kind === 'unnoticed') return [];
 
   const { kind, played, other, thing } = origin;
   const correction = correctionOf(inquiry, cure, link, origin);

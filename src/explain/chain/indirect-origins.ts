@@ -2,11 +2,9 @@
 
 import { findNode } from '../../analysis/facts/clusters';
 import { type Effect, factOf } from '../../lab/effects';
-import { nameIn } from '../../lab/effects/fact';
 import { configuredLevelsFor } from '../../pacemaker/fencer/topology';
-import { hasValue } from '../edits/tokens';
 import type { Line } from '../work/line';
-import { effectsOf, historyOf } from './history';
+import { historyOf } from './history';
 import type { Inquiry } from './inquiry';
 import type { Origin } from './origin';
 
@@ -20,25 +18,6 @@ export function onlyInReplay({ work }: Inquiry, wanted: Effect): Origin | undefi
 
   if (!isSteady || now === was.now || last?.effect.now !== now || replayed.now !== now) return undefined;
   return { kind: 'ineffective', played: last.played, isMistake: true };
-}
-
-/** Finds the line that created a backstore or an ACL role which only the cure uses, such as a backstore that never became a LUN. */
-export function unusedThing({ model, world }: Inquiry, step: Line): Origin | undefined {
-  for (const [at, played] of model.attempts.entries()) {
-    const later = model.attempts.slice(at + 1);
-    const mayBeUsed = (name: string) =>
-      later.some(({ line }) => hasValue(line.command, name) || line.command.includes('$'));
-    const made = effectsOf(played).find(
-      ({ subject, key, was }) =>
-        /^(backstore|role) \S+$/.test(key) &&
-        was.now === false &&
-        factOf(world, subject, key).now !== false &&
-        hasValue(step.command, nameIn(key)) &&
-        !mayBeUsed(nameIn(key)),
-    );
-    if (made && later.length > 0) return { kind: 'unused', played, thing: nameIn(made.key), isMistake: false };
-  }
-  return undefined;
 }
 
 /** The student has given the device a level by a pattern or an attribute, but the node doesn't use that level. */

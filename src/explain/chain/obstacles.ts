@@ -4,19 +4,14 @@ import { type Cause as Diagnosis, keyOf } from '../../analysis/diagnosis/cause';
 import { experiment } from '../../analysis/diagnosis/experiment';
 import type { World } from '../../world/world';
 import { failedLine } from '../added-step';
-import type { Account, Blame } from '../card/blame';
-import { NOTES } from '../card/notes';
-import { commandOf, placeOf } from '../cause';
+import type { Account } from '../card/blame';
+import { commandOf } from '../cause';
 import { isSamePlace } from '../edits/likeness';
-import { nameOf } from '../line-names';
-import { LABELS } from '../messages';
 import { directDiagnosisOf } from '../observation';
 import { errorOf } from '../quotation';
 import type { Typed } from '../repair/typing';
-import { failureIn, isCostly } from '../subject';
 import type { PlayedLine } from '../work/replay';
 import { quotedSetting } from './breaking-line';
-import { isInEffect, mainEffectsOf } from './history';
 import type { Inquiry } from './inquiry';
 import { openFailures } from './open-failures';
 
@@ -39,43 +34,18 @@ export async function obstaclesIn({ failure, work }: Inquiry, world: World): Pro
   return closed.filter((each) => !atStart.includes(keyOf(each)));
 }
 
-/** The first step that the model takes before it passes the check, and that the student has tried in vain. */
-async function refusedStep(inquiry: Inquiry): Promise<PlayedLine | undefined> {
-  const { model, check, world } = inquiry;
-
-  for (const { played, step } of openFailures(model)) {
-    const inModel = step && model.replay?.played[model.nearest.steps.indexOf(step)];
-    if (!inModel || played.isSkipped) continue;
-    if (!isCostly(check) && !(await failureIn(check, inModel.started))) continue;
-
-    const isLacked = mainEffectsOf(inModel).some((effect) => !isInEffect(effect, world));
-    if (isLacked && (await isRefusedIn(played, world))) return played;
-  }
-  return undefined;
-}
-
 /** Null if nothing is refused. Without a cure, a line is blamed only for a setting that the diagnosis quotes. */
 export async function causeWithoutCure(inquiry: Inquiry): Promise<Account | null> {
   const [obstacle] = await obstaclesIn(inquiry, inquiry.graded);
-  const refused = await refusedStep(inquiry);
-  const label = refused ? LABELS.refused(nameOf(refused.line), placeOf([refused.line])) : obstacle?.text;
-  if (!label) return null;
+  if (!obstacle) return null;
 
-  const blames: Blame[] = [];
-  if (obstacle) {
-    const quotes = quotedSetting(inquiry, obstacle.text.en)?.blames[0]?.quotes ?? [];
-    blames.push({ kind: quotes.length > 0 ? 'line' : 'unknown', quotes, fact: obstacle.text, look: obstacle.look });
-  }
-  if (refused) {
-    const { line } = refused;
-    blames.push({ kind: 'unknown', quotes: [], fact: NOTES.refused(nameOf(line), line.machine, errorOf(refused)) });
-  }
-
+  const { text, look, machine } = obstacle;
+  const quotes = quotedSetting(inquiry, text.en)?.blames[0]?.quotes ?? [];
   return {
     kind: 'refused',
-    label,
-    blames,
-    machines: [...new Set([obstacle?.machine ?? [], refused?.line.machine ?? []].flat())],
+    label: text,
+    blames: [{ kind: quotes.length > 0 ? 'line' : 'unknown', quotes, fact: text, isDiagnosed: true, look }],
+    machines: machine === undefined ? [] : [machine],
     corrected: [],
   };
 }

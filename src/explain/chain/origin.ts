@@ -17,7 +17,6 @@ export interface Origin {
     | 'failed'
     | 'early'
     | 'ineffective'
-    | 'unused'
     | 'replaced'
     | 'unnoticed'
     | 'idle'

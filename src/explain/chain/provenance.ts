@@ -10,7 +10,7 @@ import { isCommand, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
 import { hiddenFile, missedMount, otherFile } from './file-origins';
 import { type Change, effectsOf, haveSameValues, historyOf, idOf, isInEffect, mainEffectsOf, telling } from './history';
-import { hiddenLevel, onlyInReplay, unsynced, unusedThing } from './indirect-origins';
+import { hiddenLevel, onlyInReplay, unsynced } from './indirect-origins';
 import type { Inquiry } from './inquiry';
 import type { Origin } from './origin';
 import { restatement } from './restatement';
@@ -346,6 +346,6 @@ export function originOf(inquiry: Inquiry, wanted: Effect, step: Line): Origin |
     if (attempts.indexOf(attempted.played) >= attempts.indexOf(omitted.played)) return attempted;
   }
   return omitted?.isMistake || !attempted?.isMistake
-    ? (omitted ?? attempted ?? restatement(inquiry, wanted) ?? unusedThing(inquiry, step))
+    ? (omitted ?? attempted ?? restatement(inquiry, wanted))
     : attempted;
 }

@@ -49,7 +49,7 @@ const isRetried = ({ blame: { steps = [] }, played: { line, status } }: Suspect)
 
 /** The line names the very thing that the cure sets, but has failed, or has put it where it isn't read. */
 function isMisdirected({ inquiry: { world }, blame: { kind, wanted = [] }, played }: Suspect): boolean {
-  if (kind !== 'line' && played.status === 0) return false;
+  if (kind !== 'line') return false;
 
   const namesOf = ({ key, now }: Effect) => [
     key.split(/[ /.]/).at(-1) ?? '',

@@ -8,6 +8,7 @@ import type { Inquiry } from '../chain/inquiry';
 import { authorsReason } from '../chain/mechanism';
 import { errorOf } from '../quotation';
 import { ruleFor } from '../rules';
+import { isProven } from './proven-cause';
 import type { Observation } from './seen';
 
 /** The chapter about checking a configuration. */
@@ -64,6 +65,9 @@ function hintedReason({ origin }: Blame, { inquiry, cured = inquiry.world, isOnl
 export function reasonFor(blame: Blame, context: Context): Reason | undefined {
   const { idea } = blame;
   if (idea?.isIn(context.inquiry.world)) return { text: idea.text };
+
+  // These two come with the finding itself.
+  if (!isProven(blame)) return reviewedReason(context) ?? checkedReason(context);
 
   return (
     reviewedReason(context) ?? writtenRule(blame, context) ?? checkedReason(context) ?? hintedReason(blame, context)

@@ -52,10 +52,11 @@ async function weaknessesAddedIn(inquiry: Inquiry, repaired: World): Promise<Fur
   await beforeExperiment();
 
   // Most repairs add nothing, which is known without playing the whole solution.
-  if ((await furtherWeaknesses(repaired, graded)).length === 0) return [];
+  const added = await furtherWeaknesses(repaired, graded);
+  if (added.length === 0) return [];
 
   const solved = await (await modelFor(work)).replay?.end();
-  if (!solved) return [];
+  if (!solved) return added;
 
   // A later step may take down what a latched goal has asked for.
   const isReached = ({ lab }: World) => 'goal' in subject && Object.hasOwn(lab?.reached ?? {}, subject.goal.id);

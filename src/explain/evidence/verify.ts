@@ -9,9 +9,11 @@
  *
  * - What was seen is the check's own finding, and is always there (seen.ts).
  * - A line is named if correcting or dropping it removes this finding, or a written misconception recognises it (lines.ts).
+ * - Without such a line, nothing is derived: no fact, no note and no general rule (proven-cause.ts).
  * - A reason is given if its condition holds in this cluster, and it is about this finding (reason.ts). So is a
  *   misconception (idea.ts).
  * - A repair is offered if it removes the mistake everywhere, and adds no weakness that the model lacks (repair.ts).
+ *   None of its steps may do harm (harm.ts).
  *
  * Cards are made from `Verified` alone, and only `verify` makes one. The repair comes later, since the card is shown
  * while it is looked for.
@@ -20,6 +22,7 @@ import type { World } from '../../world/world';
 import type { Account, Blame } from '../card/blame';
 import type { Inquiry } from '../chain/inquiry';
 import { withProvenLines } from './lines';
+import { isProven, toldCauses } from './proven-cause';
 import { type Reason, reasonFor } from './reason';
 import { lookAtLine, type Observation, observationOf, observedAmong } from './seen';
 
@@ -48,7 +51,7 @@ const UNKNOWN: Blame = { kind: 'unknown', quotes: [] };
 /** `cured` is the copy in which the check has passed, if there is one. */
 export async function verify(inquiry: Inquiry, proposed: Account | null, cured?: World): Promise<Verified> {
   const proven = proposed && (await withProvenLines(inquiry, proposed, cured));
-  const causes = proven?.blames ?? [UNKNOWN];
+  const causes = proven ? toldCauses(proven.blames) : [UNKNOWN];
 
   const observation = await observationOf(inquiry, causes, cured);
   const observed = observedAmong(causes, observation);
@@ -56,7 +59,8 @@ export async function verify(inquiry: Inquiry, proposed: Account | null, cured?:
   const blames = causes.map((blame) => {
     const isObserved = blame === observed;
     const context = { inquiry, cured, observation: isObserved ? observation : undefined, isOnly: causes.length === 1 };
-    const look = blame.look ?? (observation.look ? undefined : lookAtLine(inquiry, blame));
+    const own = isProven(blame) || !observation.look ? blame.look : undefined;
+    const look = own ?? (observation.look ? undefined : lookAtLine(inquiry, blame));
     return { ...blame, look, isObserved, reason: reasonFor(blame, context) };
   });
 

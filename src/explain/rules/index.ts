@@ -89,17 +89,9 @@ function ruleOfFacts(mistake: Mistake): Rule | undefined {
   return { text, chapter: entry.chapter, look: lookAtDifference(difference, mistake.world) };
 }
 
-function ruleOfCommand(mistake: Mistake, cure?: string): Rule | undefined {
-  const entry = TABLE.find((each) => !each.key && fits(each, { cure }, mistake));
+function ruleOfCommand(mistake: Mistake): Rule | undefined {
+  const entry = TABLE.find((each) => !each.key && fits(each, {}, mistake));
   return entry && { text: entry.text, chapter: entry.chapter };
-}
-
-/** For a cure that changes no fact with a rule. All its commands must be of one kind, apart from a cleanup at its end. */
-function ruleOfCure(mistake: Mistake): Rule | undefined {
-  const { steps = [] } = mistake;
-  const main = steps.filter((step) => !/^pcs \S+ (cleanup|refresh)/.test(step));
-  const [first, ...others] = (main.length > 0 ? main : steps).map((cure) => ruleOfCommand(mistake, cure));
-  return others.every((other) => other?.text === first?.text) ? first : undefined;
 }
 
 /** Undefined if no rule's condition holds. */
@@ -109,8 +101,5 @@ export function ruleFor(mistake: Mistake): Rule | undefined {
   if (ofLine) return { ...ofLine, look: ofFacts?.look };
 
   // Why a line was refused has nothing to do with what it would have set.
-  if (mistake.line?.error !== undefined) return undefined;
-
-  // The cure's commands tell what a missing step is for, but not what is wrong with a line.
-  return ofFacts ?? (mistake.origin === 'set' ? undefined : ruleOfCure(mistake));
+  return mistake.line?.error === undefined ? ofFacts : undefined;
 }

@@ -93,16 +93,6 @@ test('a refused line gets the rule of its error', async () => {
   );
 });
 
-test('a cure that changes no fact gets the rule of its command, if the finding is about that', () => {
-  const chapterOf = (seen: string, ...steps: string[]) =>
-    ruleFor({ world: start, cured: start, wanted: [], steps, seen })?.chapter;
-
-  expect(chapterOf('The protocol is not in effect.', 'drbdadm adjust r0', 'pcs resource cleanup')).toBe('drbd');
-  expect(chapterOf('An order is missing.', 'drbdadm adjust r0')).toBeUndefined();
-  expect(chapterOf('a has failed.', 'touch /root/note', 'pcs resource cleanup')).toBeUndefined();
-  expect(chapterOf('a has failed.', 'pcs resource cleanup')).toBe('move');
-});
-
 test("an option's meaning is no reason, unless the option alone decides or the finding names it", async () => {
   const meaningOf = async (evidence: Partial<Mistake>) =>
     (await ruleOf('pcs resource meta a failure-timeout=5', 'pcs resource meta a failure-timeout=60', evidence))

@@ -59,11 +59,6 @@ const addressOfNode: Mechanism = ({ has }, { world }) =>
     ),
   );
 
-/** A node of the cluster has no device yet. A second device for a node is another matter. */
-const moreTargets: Mechanism = (_, { world, cured }) =>
-  devicesOf(world).length === 0 ||
-  [...targetsIn(cured)].some((target) => !targetsIn(world).has(target) && findNode(world, target) !== undefined);
-
 export const FENCING_MECHANISMS: Mechanisms = {
   'pattern-hidden': patternHidden,
   'level-shared': levelShared,
@@ -73,5 +68,4 @@ export const FENCING_MECHANISMS: Mechanisms = {
   lowered,
   'address-of-node': addressOfNode,
   'no-fence-device': (_, { world }) => devicesOf(world).length === 0,
-  'more-targets': moreTargets,
 };

@@ -6,7 +6,6 @@ import { pathIn } from '../../../lab/effects/files';
 import { exists, parentPath, peekInode, readFileIfThere } from '../../../machine/files';
 import { isUnder } from '../../../storage/mounts';
 import type { World } from '../../../world/world';
-import { hasValue } from '../../edits/tokens';
 import { fileWrittenBy } from '../../line-names';
 import { type Difference, resourcesOf } from '../difference';
 import type { Mistake } from '../rule';
@@ -95,12 +94,6 @@ const exportedByHand: Mechanism = (_, { world }) => {
 
 const alertKeys = (world: World) => factsOf(world, 'cluster', 'alert').map(({ key }) => key);
 
-/** The finding names a recipient that the student has given to another alert. */
-const recipientOfOther: Mechanism = (_, { world, seen = '' }) =>
-  alertKeys(world)
-    .flatMap((key) => / recipient (.+)$/.exec(key)?.[1] ?? [])
-    .some((recipient) => hasValue(seen, recipient));
-
 const unrunnableAgent: Mechanism = ({ subject, key }, { world, cured }) => {
   const machine = entryOf(world.machines, subject);
   const path = pathIn(key);
@@ -129,7 +122,6 @@ export const MACHINE_MECHANISMS: Mechanisms = {
   'only-running': ({ was }) => Boolean(was.now) && !was.boot,
   'exported-by-hand': exportedByHand,
   'outside-mount': outsideMount,
-  'recipient-of-other': recipientOfOther,
   'alert-agent': unrunnableAgent,
   'alert-recipient': unwritableLog,
   'firewall-returns': firewallReturns,
@@ -138,7 +130,6 @@ export const MACHINE_MECHANISMS: Mechanisms = {
   'named-by-resource': ({ key, has }, { cured }) =>
     has === '' && resourcesOf(cured).some(({ parameters }) => Object.values(parameters).includes(pathIn(key))),
   replaced: from('replaced'),
-  unused: from('unused'),
   misplaced: from('misplaced'),
   commented,
   unmatched,
@@ -147,6 +138,5 @@ export const MACHINE_MECHANISMS: Mechanisms = {
   unapplied: ({ now, was }, { origin }) =>
     origin === 'pending' || (now !== false && was.now !== now && was.boot === now),
   'other-zone': otherZone,
-  'seen-elsewhere': (difference, { world }) => /(disks|size)$/.test(difference.key) && isOnPeer(difference, world),
   'one-node': oneNode,
 };
