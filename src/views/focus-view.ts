@@ -14,6 +14,5 @@ export interface TicketRuleView {
 export interface FocusView {
   readonly quorumPolicy?: LossPolicy;
   readonly ticketRules?: readonly TicketRuleView[];
-  readonly timeouts?: { readonly token: Millis; readonly consensus: Millis };
   readonly pauses?: readonly { readonly machine: string; readonly since: Millis }[];
 }

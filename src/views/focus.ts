@@ -4,11 +4,6 @@ import type { MachineView } from './cluster-view';
 import type { FocusView } from './focus-view';
 import { lossPoliciesOf } from './loss-policies';
 
-function timeoutsOf({ machines }: World): FocusView['timeouts'] {
-  const totem = Object.values(machines).find(({ corosync }) => corosync)?.corosync?.settings.totem;
-  return totem && { token: totem.token, consensus: totem.consensus };
-}
-
 const pausesOf = ({ machines, history }: World): FocusView['pauses'] =>
   Object.values(machines).flatMap(({ name, power }) => {
     const pause = history.findLast(({ kind, machine }) => kind === 'power.paused' && machine === name);
@@ -22,7 +17,7 @@ export function focusViewOf(world: World, machines: Readonly<Record<string, Mach
     case 'ticket':
       return lossPoliciesOf(world, machines);
     case 'token':
-      return { timeouts: timeoutsOf(world), pauses: pausesOf(world) };
+      return { pauses: pausesOf(world) };
     default:
       return {};
   }

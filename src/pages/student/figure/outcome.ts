@@ -12,7 +12,7 @@ const SLACK_MS = 100;
 /** What is kept of a run that the reader has seen. */
 export type Tried = Pick<FigureRun, 'reading' | 'account'>;
 
-export interface Outcome {
+interface Outcome {
   readonly tone: Extract<Tone, 'good' | 'waiting' | 'right' | 'bad'>;
   readonly word?: string;
 }

@@ -5,7 +5,7 @@ import { layered } from './layers';
 import { recordedBars } from './recorded';
 import { stateBars } from './states';
 
-export interface LaneSources {
+interface LaneSources {
   readonly history: readonly HistoryEntry[];
   readonly end: Millis;
   /** The machines that have quorum at the end. */

@@ -12,15 +12,13 @@ interface DialProps {
   readonly time: Millis;
   /** How much of the ring is left, from 0 to 1. */
   readonly share: number;
-  /** The share at which a second timeout takes over from the first. */
-  readonly notch?: number;
   readonly name: string;
   readonly isNamed?: boolean;
   readonly side?: string;
 }
 
 /** A timer that a figure is about: a large ring with its seconds. */
-export function Dial({ over, tone, time, share, notch, name, isNamed, side }: DialProps) {
+export function Dial({ over, tone, time, share, name, isNamed, side }: DialProps) {
   const box = { left: centreOf(over) - SIZE / 2, top: over.top - SIZE - CLEARANCE, width: SIZE, height: SIZE };
 
   return (
@@ -28,7 +26,6 @@ export function Dial({ over, tone, time, share, notch, name, isNamed, side }: Di
       <svg viewBox="-12 -12 24 24" aria-hidden="true">
         <circle r={10} />
         <circle r={10} pathLength={1} strokeDasharray={`${share} 1`} />
-        {notch !== undefined && <path d="M8 0h4" transform={`rotate(${360 * notch})`} />}
       </svg>
       <span className={isNamed ? 'focus-dial-name' : 'spoken'}>{name}</span>
       <strong>{(Math.max(0, time) / 1000).toFixed(1)}</strong>

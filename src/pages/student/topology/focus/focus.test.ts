@@ -9,7 +9,6 @@ import { sceneOf } from '../scene/scene';
 import { clusterView, nodeNames } from '../testing';
 import { beliefAbout } from './belief';
 import { cutPlaces, nearestPlace } from './cut-places';
-import { detectionOn } from './detection';
 
 const PAIR = nodeNames(2);
 const FOUR = nodeNames(4);
@@ -70,18 +69,6 @@ test('a node believes the same of a peer that is off and of one that is cut off'
   expect(beliefIn(off)).toBe('dead');
   expect(beliefIn(clusterView(PAIR, [['node1'], ['node2']]))).toBe('dead');
   expect(beliefAbout(off, machineIn(off, 'node1'), 'node2')).toBeNull();
-});
-
-test('the token and consensus timeouts make one timer, which goes on where the first ends', () => {
-  const during = (kind: 'token' | 'consensus' | 'election', since: number, until: number) => {
-    const focus = { timeouts: { token: 3000, consensus: 3600 } };
-    const waits = [{ kind, machine: 'node1', since, until }];
-    return detectionOn(withMechanism(clusterView(PAIR), { focus, waits }), 'node1');
-  };
-
-  expect(during('token', 1000, 4000)).toMatchObject({ phase: 'token', since: 1000, until: 7600 });
-  expect(during('consensus', 4000, 7600)).toMatchObject({ phase: 'consensus', since: 1000, until: 7600 });
-  expect(during('election', 0, 1000)).toBeNull();
 });
 
 describe('a cut', () => {
