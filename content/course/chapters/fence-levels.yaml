@@ -93,7 +93,7 @@ explainers:
     story:
       ko: 우선순위가 10인 web이 node2에서 실행됩니다. node1을 펜싱하는 장치에는 고정된 지연 5초가 있습니다. 두 노드 사이의 링크가 끊어집니다.
       en: web has priority 10 and runs on node2. The device that fences node1 has a fixed delay of 5 seconds. The link between the nodes is cut.
-    knob: {ko: 우선순위 지연, en: Delay by priority}
+    knob: {ko: 우선순위 지연, en: Priority delay}
     control: slider
     stops:
       - {value: "0s", label: {ko: 0초, en: 0 s}}

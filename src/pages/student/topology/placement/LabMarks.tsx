@@ -3,15 +3,22 @@ import type { PlacementView, RankingView } from '../../../../views/placement/pla
 import { useMessages } from '../../../messages';
 import { classes, useDrawing } from '../drawing';
 import { DETAIL } from '../room/detail';
-import { placementMessages } from './messages';
+import { type PlacementMessages, placementMessages } from './messages';
 import { Sign } from './Sign';
-import { barText, scoreBarsOf, scoreText, termName } from './score-bars';
+import { barText, type Segment, scoreBarsOf, scoreText, termName } from './score-bars';
 import { banSigns } from './signs';
 import { Weight } from './Weight';
 import './marks.css';
 
-/** A shorter segment has no room for its name. */
-const NAMED_FROM = 0.2;
+/** How long a segment must be to have room for its number, and for its name too. */
+const ROOM_FOR = { number: 0.2, name: 0.6 } as const;
+
+function segmentText(segment: Segment, t: PlacementMessages): string {
+  if (segment.length < ROOM_FOR.number) return '';
+
+  const value = scoreText(segment.value);
+  return segment.length < ROOM_FOR.name ? value : `${termName(segment, t)} ${value}`;
+}
 
 /** What a lab draws inside a node: its bans, its priority and its score. */
 export default function LabMarks({ placement, machine }: { placement: PlacementView; machine: string }) {
@@ -58,7 +65,7 @@ function ScoreStrip({ ranking, machine }: { ranking: RankingView; machine: strin
             data-term={segment.kind}
             style={{ width: `${100 * segment.length}%` }}
           >
-            {bar.isChosen && segment.length >= NAMED_FROM && <span>{termName(segment, t)}</span>}
+            {bar.segments.length > 1 && <span>{segmentText(segment, t)}</span>}
           </span>
         ))}
       </span>

@@ -23,7 +23,7 @@ export function Weight({ priority, isFormer, detail }: Props) {
         </svg>
         <b>{scoreText(priority)}</b>
       </span>
-      {t.priority}
+      <small className={isFormer ? 'spoken' : undefined}>{isFormer ? t.formerPriority : t.priority}</small>
     </p>
   );
 }

@@ -40,6 +40,7 @@ const en = {
   firewall: 'firewall',
   notAtBoot: 'no start at boot',
   priority: 'priority',
+  formerPriority: 'former priority',
   failures: 'failures',
   failCount: (node: string, count: string, threshold: string) =>
     `Failures on ${node}: ${count}. The limit is ${threshold}.`,
@@ -92,6 +93,7 @@ const ko: typeof en = {
   firewall: '방화벽',
   notAtBoot: '부팅 시 시작 안 함',
   priority: '우선순위',
+  formerPriority: '이전 우선순위',
   failures: '실패',
   failCount: (node, count, threshold) => `${node}의 실패 횟수는 ${count}이고 한도는 ${threshold}입니다.`,
   capacity: (node, name, size, used) => `${node}의 ${name} 용량은 ${size}이고 리소스에 필요한 양은 ${used}입니다.`,
