@@ -6,7 +6,7 @@ import { recordFigure } from '../../../src/engine/figures/figure-run';
 import { unpackFrames } from '../../../src/engine/figures/recording';
 import type { PublicView } from '../../../src/engine/view';
 import { startWorld } from '../../../src/lab/worlds/worlds';
-import { fencingGlyphOf, fencingWayOf } from '../../../src/pages/student/topology/sbd/fencing';
+import { fencingGlyphOf, fencingWayOf, withSbdTimers } from '../../../src/pages/student/topology/sbd/fencing';
 import { courseLab } from '../changes/attempt';
 import { printed } from './printed';
 import { after, solutionOf, viewOf } from './storage/play-lab';
@@ -84,6 +84,26 @@ test('only a power device strikes with a bolt', async () => {
   const powered = await startWorld('after-practice-qdevice', 1);
   const fenced = await viewOf(await after(powered, 'node1# pcs stonith fence node2'));
   expect(fencingGlyphOf(fenced, 'node2')).toBe('bolt');
+});
+
+test('without a fence device, a fencing is a reset only where SBD does it', async () => {
+  const script =
+    "node1# pcs stonith delete $(pcs stonith config | awk '/Resource:/ {print $2}')\nnode1# pcs stonith fence node2";
+  const bare = await viewOf(await after(await startWorld('after-practice-pair', 1), script));
+  expect(Object.values(bare.resources).filter(({ isFenceDevice }) => isFenceDevice)).toEqual([]);
+  expect(bare.machines.node2?.fence?.state).toBe('failed');
+  expect(fencingGlyphOf(bare, 'node2')).toBe('bolt');
+
+  const diskless = await viewOf((await solutionOf('self-fencing')).at(-1) ?? expect.unreachable());
+  expect(fencingGlyphOf(diskless, 'node3')).toBe('reset');
+});
+
+test('a fence agent’s timer becomes the msgwait of its own target only', async () => {
+  const view = await viewOf(await pairAfter('host# virsh destroy node1\nwait# 9'));
+  const wait = view.mechanism.waits.find(({ kind }) => kind === 'fence-agent') ?? expect.unreachable();
+
+  expect(withSbdTimers(view, wait, false)?.kind).toBe('self-fence');
+  expect(withSbdTimers(view, { ...wait, subject: 'node3' }, false)?.kind).toBe('fence-agent');
 });
 
 test('where faults are withheld, SBD shows no lost disk, and still no bolt', async () => {

@@ -1,5 +1,6 @@
 /** Tells SBD from power fencing. Every page downloads this file; the rest of the folder is loaded with SBD. */
 import type { PublicView } from '../../../../engine/view';
+import { entryOf } from '../../../../kernel/records';
 import type { ResourceView } from '../../../../views/cluster-view';
 import type { WaitView } from '../../../../views/mechanism-view';
 import type { SbdDiskView } from '../../../../views/sbd-view';
@@ -9,15 +10,22 @@ import type { GlyphName } from '../Glyph';
 export const isSbdDevice = ({ isFenceDevice, agent }: ResourceView): boolean =>
   isFenceDevice && /[_/]sbd$/.test(agent ?? '');
 
+const isFencedByWatchdog = ({ sites }: PublicView, target: string): boolean =>
+  sites.some(
+    ({ fencing }) =>
+      fencing && fencing !== 'off' && entryOf(fencing, target)?.some(({ device }) => device === 'watchdog'),
+  );
+
 /** How a machine is fenced. While its device is unknown or withheld, the devices that the cluster has tell. */
-export function fencingWayOf({ resources, mechanism }: PublicView, target: string): 'power' | 'message' | 'watchdog' {
+export function fencingWayOf(view: PublicView, target: string): 'power' | 'message' | 'watchdog' {
+  const { resources, mechanism } = view;
   const used = mechanism.shots.find((shot) => shot.target === target)?.device?.split(', ');
   if (used?.at(-1) === 'watchdog') return 'watchdog';
 
   const devices = Object.values(resources).filter(
     ({ id, kind, isFenceDevice }) => isFenceDevice && kind !== 'group' && (used?.includes(plainId(id)) ?? true),
   );
-  if (devices.length === 0) return used ? 'power' : 'watchdog';
+  if (devices.length === 0) return !used && isFencedByWatchdog(view, target) ? 'watchdog' : 'power';
   return devices.every(isSbdDevice) ? 'message' : 'power';
 }
 
@@ -34,7 +42,7 @@ export function withSbdTimers(
   isDetailed: boolean,
 ): WaitView | undefined {
   if (wait?.kind === 'fence-agent') {
-    const msgwait = sbd?.msgwaits.find(({ machine }) => machine === wait.machine);
+    const msgwait = sbd?.msgwaits.find(({ machine, target }) => machine === wait.machine && target === wait.subject);
     return msgwait ? { ...wait, kind: 'self-fence', since: msgwait.since, until: msgwait.until } : wait;
   }
 
