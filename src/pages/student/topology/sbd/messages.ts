@@ -5,7 +5,7 @@ const en = {
   fed: (node: string, seconds: number) => `sbd feeds the watchdog of ${node}, whose timeout is ${seconds} s.`,
   unfed: (node: string) => `Nothing feeds the watchdog of ${node}.`,
   wasReset: (node: string) => `${node} was reset.`,
-  msgwait: (node: string, target: string) => `${node} waits for msgwait until ${target} must have reset.`,
+  msgwait: (node: string, target: string) => `${node} waits for msgwait to pass. By then, ${target} must have reset.`,
   daemon: {
     feeding: (node: string) => `sbd runs on ${node}.`,
     hanging: (node: string) => `sbd hangs on ${node}.`,
