@@ -17,10 +17,21 @@ interface Server {
   readonly isUp?: boolean;
 }
 
+/** A server without a port gets its requests on the port that the client has used. */
+function serversIn({ proxies }: HaproxyConfig): Server[] {
+  return proxies.flatMap(({ name, binds, servers }) => {
+    const frontend = proxies.find(
+      ({ defaultBackend, routes }) => defaultBackend === name || routes.some(({ backend }) => backend === name),
+    );
+    const clientPort = (binds[0] ?? frontend?.binds[0])?.port ?? 0;
+    return servers.map((server) => ({ ...server, port: server.port || clientPort }));
+  });
+}
+
 function runningProxy(machine: Machine): { servers: Server[]; isHung: boolean } | undefined {
   for (const { pid, command, state } of processesOf(machine)) {
     const config = /^\S*haproxy\b/.test(command) ? recall<HaproxyConfig>(machine, pid) : undefined;
-    if (config) return { servers: config.proxies.flatMap(({ servers }) => servers), isHung: state === 'T' };
+    if (config) return { servers: serversIn(config), isHung: state === 'T' };
   }
   return undefined;
 }

@@ -44,6 +44,16 @@ describe('keepalived with HAProxy', () => {
     expect((await expectAsPrinted(world)).routers).toEqual(['MASTER 150 node2', 'MASTER 100']);
   });
 
+  test('a server without a port is looked for on the port of its frontend', async () => {
+    const script = `node1# printf 'frontend in\\nbind *:80\\ndefault_backend web\\nbackend web\\nserver node3 192.168.90.130\\n' > /etc/haproxy/haproxy.cfg
+node1# systemctl restart haproxy`;
+    const world = await played(await solved('keepalived'), script);
+    const { proxies } = (await viewOf(world)).roles;
+
+    expect(await printed(world, 'node1', 'curl -sI localhost')).toContain('200 OK');
+    expect(proxies[0]?.backends).toEqual([{ machine: 'node3', isListening: true, isUp: true }]);
+  });
+
   test('a stopped HAProxy is a fault, and the other one avoids a dead backend', async () => {
     const script = 'host# virsh destroy node3\nnode1# systemctl stop haproxy; sleep 15';
     const world = await played(await solved('keepalived'), script);
