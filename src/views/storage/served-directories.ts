@@ -1,5 +1,6 @@
 /** Where the directories that NFS clients have mounted lie: on a shared volume, or on a server's own disk. */
-import { peekInode, volumeAt } from '../../machine/files';
+import { COROSYNC_CONF } from '../../corosync/config';
+import { exists, peekInode, volumeAt } from '../../machine/files';
 import { isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import { latestFiles } from './contents';
@@ -10,8 +11,14 @@ export interface Served {
   readonly path: string;
 }
 
-export const servedBy = (machines: readonly Machine[]): Served[] =>
-  machines.flatMap(({ volumes = {} }) => Object.values(volumes).flatMap(({ nfs }) => nfs?.served ?? []));
+/** Those of the cluster's nodes. NFSv4's root is left out, since it only leads to the exports. */
+export function servedBy(machines: readonly Machine[]): Served[] {
+  const isNode = (name: string) => machines.some((each) => each.name === name && exists(each, COROSYNC_CONF));
+
+  return machines
+    .flatMap(({ volumes = {} }) => Object.values(volumes).flatMap(({ nfs }) => nfs?.served ?? []))
+    .filter(({ machine, path }) => path !== '/' && isNode(machine));
+}
 
 function filesIn(machine: Machine, path: string): string[] {
   const inode = peekInode(machine, path);

@@ -81,6 +81,22 @@ node4# ls /mnt`,
   expect(layers.flatMap(({ machine, kind, files }) => (files?.length ? `${machine} ${kind}` : []))).toEqual([place]);
 });
 
+test.for([
+  { source: 'the root of an NFSv4 server', script: 'node4# mount 192.168.90.250:/ /mnt', local: ['/opt'] },
+  {
+    source: 'a server outside the cluster',
+    script: `node4# systemctl stop firewalld; systemctl start nfs-server; exportfs '*:/media'
+node1# mount 192.168.90.140:/media /mnt
+node2# touch /media/own`,
+    local: [],
+  },
+])('after a mount of $source, a node has only the local directories that it exports', async ({ script, local }) => {
+  const { layers } = (await viewOf(await after(await startWorld('after-exports', 1), script))).storage;
+
+  expect(layers.filter(({ kind }) => kind === 'share')).toMatchObject([{ path: '/mnt', state: 'used' }]);
+  expect(layers.flatMap(({ kind, path }) => (kind === 'directory' ? path : []))).toEqual(local);
+});
+
 async function drillView(id: string): Promise<PublicView> {
   const cause = builtInCauses().find((each) => each.id === id) ?? expect.unreachable();
   const drill = formsOf(cause, 1).find(({ base }) => base === 'san') ?? expect.unreachable();
