@@ -429,13 +429,20 @@ export class Engine implements EngineContext {
     if (playback?.inject) return playback.inject(request);
     if (this.timeline.shown) await this.fork();
     return this.act(() => {
-      const before = this.world;
       const { log } = this.timeline;
-      const { moment } = log;
-      log.write({ kind: 'fault', request });
-      const problem = this.simulation.runtime.transact((world) => injectFault(world, request));
-      if (problem === null) this.persistence.checkpoints.push(faultLabel(request), before, moment);
-      return problem;
+      const { checkpoints } = this.persistence;
+
+      // Each part has its own checkpoint, since a retry reads the faults from them.
+      for (const [at, part] of (request.parts ?? [request]).entries()) {
+        const before = this.world;
+        const { moment } = log;
+        log.write({ kind: 'fault', request: part });
+        const problem = this.simulation.runtime.transact((world) => injectFault(world, part));
+        if (problem !== null) return problem;
+
+        checkpoints.push(faultLabel(request), before, moment, at > 0);
+      }
+      return null;
     });
   }
 

@@ -38,8 +38,11 @@ import type { Checked } from './worlds/own-site';
  * `postMessage` can clone.
  */
 
-/** A fault to inject. `undo` reverts it. */
-export type FaultRequest = Fault;
+/**
+ * A fault to inject. `undo` reverts it. If it has `parts`, such as the links between two sites, they are injected instead,
+ * and it only names them.
+ */
+export type FaultRequest = Fault & { readonly parts?: readonly Fault[] };
 export type { PowerAction };
 
 /** Requests by name: parameters and answer. */

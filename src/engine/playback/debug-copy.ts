@@ -1,4 +1,3 @@
-import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
 import { entryOf } from '../../kernel/records';
 import type { LabHost } from '../../lab/lab-command';
@@ -9,6 +8,7 @@ import type { World } from '../../world/world';
 import { RunLoop } from '../clock/run-loop';
 import type { Engine } from '../engine';
 import type { SimulationPort } from '../ports';
+import type { FaultRequest } from '../protocol';
 import { Terminals } from '../terminals/terminals';
 import type { Transfer, Upload } from '../terminals/transfer-types';
 import { TimelineBranch } from '../timeline/branch';
@@ -108,12 +108,16 @@ export class DebugCopy implements Playback {
     this.terminals.input(terminal, data);
   }
 
-  inject(fault: Fault): Promise<string | null> {
+  inject(request: FaultRequest): Promise<string | null> {
     return this.act(() => {
-      const before = this.world;
-      const problem = this.#simulation.runtime.transact((world) => injectFault(world, fault));
-      if (problem === null) this.#checkpoints.push(faultLabel(fault), before);
-      return problem;
+      for (const [at, part] of (request.parts ?? [request]).entries()) {
+        const before = this.world;
+        const problem = this.#simulation.runtime.transact((world) => injectFault(world, part));
+        if (problem !== null) return problem;
+
+        if (at === 0) this.#checkpoints.push(faultLabel(request), before);
+      }
+      return null;
     });
   }
 

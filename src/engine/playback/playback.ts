@@ -1,6 +1,6 @@
-import type { Fault } from '../../faults/fault';
 import type { Outcome, Visit } from '../../programs/network/browser/page';
 import type { World } from '../../world/world';
+import type { FaultRequest } from '../protocol';
 import type { Transfer, Upload } from '../terminals/transfer-types';
 import type { PlaybackView, Speed } from '../view';
 
@@ -17,7 +17,7 @@ export interface Playback {
   /** If it has a clock, the page's time controls act on that. */
   readonly clock?: { readonly speed: Speed; setSpeed(speed: Speed): void; step(): void | Promise<void> };
   /** Only in a copy that runs. Answers as the request `fault` does. */
-  inject?(fault: Fault): Promise<string | null>;
+  inject?(request: FaultRequest): Promise<string | null>;
   undo?(): Promise<string | null>;
   visit?(visit: Visit | null): Promise<Outcome | null>;
   upload?(terminal: number, file: Upload): Promise<Transfer>;

@@ -18,6 +18,8 @@ export class Checkpoints {
   #stack: Checkpoint[] = [];
   /** Cache of each checkpoint's file content that the next one doesn't share. */
   readonly #sizes = new WeakMap<Checkpoint, number>();
+  /** Those that are undone together with the one before them. This is not stored. */
+  readonly #joined = new WeakSet<Checkpoint>();
 
   get newest(): Checkpoint | null {
     return this.#stack.at(-1) ?? null;
@@ -27,9 +29,12 @@ export class Checkpoints {
     return this.#stack.length;
   }
 
-  push(label: string, world: World, moment?: Moment): void {
+  push(label: string, world: World, moment?: Moment, isJoined = false): void {
     if (this.newest?.world === world) return;
-    this.#stack.push({ label, world, ...(moment && { moment }) });
+
+    const checkpoint = { label, world, ...(moment && { moment }) };
+    if (isJoined) this.#joined.add(checkpoint);
+    this.#stack.push(checkpoint);
     if (this.#stack.length > CHECKPOINTS_MAX) this.#stack.shift();
   }
 
@@ -48,7 +53,8 @@ export class Checkpoints {
   }
 
   pop(): Checkpoint | undefined {
-    return this.#stack.pop();
+    const checkpoint = this.#stack.pop();
+    return checkpoint && this.#joined.has(checkpoint) ? (this.pop() ?? checkpoint) : checkpoint;
   }
 
   get all(): readonly Checkpoint[] {

@@ -15,14 +15,14 @@ export function liveActions(onCut: (cut: Cut | null) => void) {
     setCustomers: act.customers,
     async toggleLink({ network, from, to, repairs, parts }, oneWay) {
       const link = { kind: 'link', ...(network !== undefined && { network }), from, to, oneWay } as const;
-      for (const repair of repairs) await act.fault(repair);
       if (parts) {
-        // The note's undo would take back only one of these cuts. A second click repairs them all.
-        for (const part of repairs.length === 0 ? parts : [])
-          await act.fault({ ...link, from: part.from, to: part.to, cut: true });
+        const cut = repairs.length === 0;
+        const cuts = parts.map((part) => ({ ...link, from: part.from, to: part.to, cut: true }));
+        await act.fault({ ...link, cut, parts: cut ? cuts : repairs });
         return onCut(null);
       }
 
+      for (const repair of repairs) await act.fault(repair);
       const isCut = repairs.length === 0 && (await act.fault({ ...link, cut: true })) === 'done';
       onCut(isCut ? link : null);
     },
