@@ -3,9 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { loadChapter } from '../../../src/course/chapters';
 import { entriesBetween, playScenario } from '../../../src/course/run';
 import { type FigureRun, recordFigure } from '../../../src/engine/figures/figure-run';
-import { ghostOf, totalOf } from '../../../src/pages/student/figure/ghost';
+import { ghostOf, ghostText, totalOf } from '../../../src/pages/student/figure/ghost';
 import { figureMessages } from '../../../src/pages/student/figure/messages';
 import { outcomeOf, outcomeText } from '../../../src/pages/student/figure/outcome';
+import { barText } from '../../../src/pages/student/lanes/bar-text';
 import { laneMessages } from '../../../src/pages/student/lanes/messages';
 import type { BarKind } from '../../../src/views/account/lanes/lane-view';
 import type { HistoryKind } from '../../../src/world/history';
@@ -108,4 +109,26 @@ test('a loop keeps both of its rounds', async () => {
 
   expect(lanes.strikes.map(({ by, target }) => `${by} → ${target}`)).toEqual(['node1 → node2', 'node2 → node1']);
   expect(barOf('node2', 'booting').to).toBe(timeOf('node2', 'power.booted'));
+});
+
+test('a watchdog that is restarted just in time is not said to have run out', async () => {
+  const survived = await play('sbd', 'watchdog', '4.9');
+  const reset = await play('sbd', 'watchdog', '5.1');
+
+  expect(textOf(survived.run)).toBe('On node1, the watchdog timer still had 0.1 s to go. The service stayed up.');
+  expect(textOf(reset.run)).toContain('On node1, the watchdog timer ran out after 5 s.');
+});
+
+test('a ghost gives the length that its bar had', async () => {
+  const { lanes, barOf } = await play('qdevice', 'third-vote', 'qdevice');
+  const ghost = ghostOf(lanes, lanes) ?? expect.unreachable();
+  const length = barText(barOf('node1', 'qnetd'), laneMessages.en).replace('stale vote ', '');
+
+  expect(ghostText(ghost, figureMessages.en, laneMessages.en)).toBe(`before: ${length}`);
+});
+
+test.each(['node1 node2', 'node3 node4'])("only booth's members have lanes when %s are isolated", async (island) => {
+  const { lanes } = await play('booth', 'arbitrator', island);
+
+  expect(lanes.lanes.map(({ machine }) => machine)).toEqual(['node1', 'node3', 'arbitrator', null]);
 });

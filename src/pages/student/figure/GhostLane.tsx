@@ -1,11 +1,10 @@
 import { textWidth } from '../../../text/width';
 import { useMessages } from '../../messages';
 import { BAR_GAP, LABEL_SIZE, type Track } from '../lanes/bar-labels';
-import { barName, barText, lengthText } from '../lanes/bar-text';
-import { type LaneMessages, laneMessages } from '../lanes/messages';
-import { type Ghost, totalOf } from './ghost';
+import { laneMessages } from '../lanes/messages';
+import { type Ghost, ghostText } from './ghost';
 import styles from './lanes.module.css';
-import { type FigureMessages, figureMessages } from './messages';
+import { figureMessages } from './messages';
 
 const THICKNESS = 6;
 const GAP = 8;
@@ -15,16 +14,6 @@ interface Props {
   readonly track: Track;
   /** Its middle. */
   readonly y: number;
-}
-
-function ghostText({ kind, bars }: Ghost, t: FigureMessages, names: LaneMessages): string {
-  const [first] = bars;
-  const harm = bars.find((bar) => bar.kind === 'harm');
-  if (!first) return t.before(t.noOutage);
-  if (harm) return t.before(barName(harm, names));
-  if (kind === 'pause') return t.before(barText(first, names));
-
-  return t.before(bars.some(({ isOpen }) => isOpen) ? t.stayedDown : lengthText(totalOf(bars), names));
 }
 
 /** The previous setting, as a thin line under the lanes. */

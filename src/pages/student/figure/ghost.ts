@@ -1,5 +1,8 @@
 import { BAR_TONES, type Bar, type Lane, type RunLanes } from '../../../views/account/lanes/lane-view';
 import type { Millis } from '../../../world/time';
+import { barName, barText, lengthText } from '../lanes/bar-text';
+import type { LaneMessages } from '../lanes/messages';
+import type { FigureMessages } from './messages';
 
 /** Runs differ by this much just because a fault strikes at another point of a round. */
 const SAME_MS = 300;
@@ -47,4 +50,16 @@ export function ghostOf(previous: RunLanes, present: RunLanes): Ghost | undefine
   const differs = ({ bars }: Ghost, at: number) => Math.abs(totalOf(bars) - totalOf(now[at]?.bars ?? [])) > SAME_MS;
 
   return before.find((ghost, at) => isTelling(ghost) && differs(ghost, at)) ?? before.find(isTelling);
+}
+
+export function ghostText({ kind, bars }: Ghost, t: FigureMessages, names: LaneMessages): string {
+  const [first] = bars;
+  const harm = bars.find((bar) => bar.kind === 'harm');
+  if (!first) return t.before(t.noOutage);
+  if (harm) return t.before(barName(harm, names));
+  if (kind === 'pause') return t.before(barText(first, names));
+  if (bars.some(({ isOpen }) => isOpen)) return t.before(t.stayedDown);
+
+  // Rounded like the bars beside it, so that equal lengths read the same.
+  return t.before(lengthText(totalOf(bars), names, kind === 'timeouts'));
 }

@@ -6,8 +6,8 @@ import { barName, lengthText } from '../lanes/bar-text';
 import type { LaneMessages } from '../lanes/messages';
 import type { FigureMessages } from './messages';
 
-/** A timeout with less than this left has run out. */
-const SLACK_MS = 100;
+/** A timeout with less than this left has run out. Nodes that wait together end within a few milliseconds. */
+const SLACK_MS = 30;
 
 /** What is kept of a run that the reader has seen. */
 export type Tried = Pick<FigureRun, 'reading' | 'account'>;

@@ -33,6 +33,14 @@ function shifted({ from, to, timeout, ...bar }: Bar, by: Millis): Bar {
   return timeout ? { ...moved, timeout: { since: timeout.since + by, until: timeout.until + by } } : moved;
 }
 
+/** Between sites, the actors are booth's members. The other nodes only stand by, unless something happens to them. */
+function isBystander({ machine, bars }: Lane, start: World): boolean {
+  const members = Object.values(start.machines).filter(({ booth }) => booth?.length);
+  if (members.length === 0 || members.some(({ name }) => name === machine)) return false;
+
+  return bars.every(({ to }) => to <= start.now);
+}
+
 /** The lanes of a recorded run: one for each node or other machine that waits, and one for the service if there is one. */
 export function lanesOfRun(
   worlds: readonly [World, ...World[]],
@@ -50,10 +58,11 @@ export function lanesOfRun(
 
   const lanes = machines
     .filter(
-      ({ name, corosync }) =>
-        corosync || first.machines[name]?.corosync || bars.some(({ machine }) => machine === name),
+      ({ name, corosync, booth }) =>
+        corosync || booth?.length || first.machines[name]?.corosync || bars.some(({ machine }) => machine === name),
     )
-    .map(({ name }): Lane => ({ machine: name, bars: machineBars(name, { history, end: last.now, quorate, bars }) }));
+    .map(({ name }): Lane => ({ machine: name, bars: machineBars(name, { history, end: last.now, quorate, bars }) }))
+    .filter((lane) => !isBystander(lane, first));
   if (served && account.outages) lanes.push({ machine: null, bars: serviceBars([account], serving, last.now) });
 
   return {
