@@ -41,7 +41,10 @@ const NO_CLIENTS: ClientViews = { clients: [], services: [], serviceCheck: UNCHE
 const LOADING: ClientViews = { ...NO_CLIENTS, health: { ...NO_CLUSTER, state: 'checking' } };
 
 const mayHaveRole = (machine: Machine) =>
-  machine.keepalived || machine.qemu || usesSbd(machine) || [HAPROXY_CONF, '/var/lib/pgsql', '/var/lib/postgresql'].some((path) => exists(machine, path));
+  machine.keepalived ||
+  machine.qemu ||
+  usesSbd(machine) ||
+  [HAPROXY_CONF, '/var/lib/pgsql', '/var/lib/postgresql'].some((path) => exists(machine, path));
 
 /** Derives the views of machines, resources, disks and networks. Unchanged views keep their identity. */
 export class Projector {
