@@ -1,7 +1,7 @@
 /** Where the directories that NFS clients have mounted lie: on a shared volume, or on a server's own disk. */
 import { COROSYNC_CONF } from '../../corosync/config';
 import { exists, peekInode, volumeAt } from '../../machine/files';
-import { isUnder } from '../../storage/mounts';
+import { mountOf, mountTable } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import { latestFiles } from './contents';
 import type { StackLayer } from './storage-view';
@@ -27,8 +27,10 @@ function filesIn(machine: Machine, path: string): string[] {
 
 /** A mount that clients use gets its files. */
 export function withServedFiles(machine: Machine, layer: StackLayer, served: readonly Served[]): StackLayer {
-  const directory = served.find(({ path }) => layer.kind === 'mount' && isUnder(path, layer.path));
-  return directory && !layer.obstacle ? { ...layer, files: filesIn(machine, directory.path) } : layer;
+  if (layer.kind !== 'mount' || layer.obstacle) return layer;
+
+  const directory = served.find(({ path }) => mountOf(mountTable(machine), path)?.target === layer.path);
+  return directory ? { ...layer, files: filesIn(machine, directory.path) } : layer;
 }
 
 /** Those on a cluster node's own disk: where it serves them now, or where files have stayed behind. */
@@ -36,7 +38,8 @@ export function directoryLayers(machine: Machine, served: readonly Served[]): St
   const paths = machine.corosync ? [...new Set(served.map(({ path }) => path))] : [];
 
   return paths.flatMap((path) => {
-    if (volumeAt(machine, path)) return [];
+    // A failed volume has no directories, so a path into it leads to no volume either.
+    if (volumeAt(machine, path) || !exists(machine, path)) return [];
 
     const isServing =
       machine.nfsd !== undefined && served.some((each) => each.machine === machine.name && each.path === path);

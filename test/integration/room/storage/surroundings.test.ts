@@ -97,6 +97,30 @@ node2# touch /media/own`,
   expect(layers.flatMap(({ kind, path }) => (kind === 'directory' ? path : []))).toEqual(local);
 });
 
+test('a directory deep in a failed volume is not taken for a local one', async () => {
+  const world = await after(
+    await startWorld('after-exports', 1),
+    `node1# mkdir -p /srv/a/b; sync
+node4# mount 192.168.90.250:/srv/a/b /mnt
+node1# pcs property set maintenance-mode=true; echo 1 > /sys/block/sdb/device/delete; touch /srv/new; sync`,
+  );
+  const { layers } = (await viewOf(world)).storage;
+
+  expect(layers.filter(({ kind }) => kind === 'mount')).toMatchObject([{ path: '/srv', obstacle: 'io-error' }]);
+  expect(layers.filter(({ kind }) => kind === 'directory')).toEqual([]);
+});
+
+test('of two nested mounts, only the inner one has the clients’ files', async () => {
+  const world = await after(
+    await startWorld('after-exports', 1),
+    `node1# mkdir /srv/inner; mkfs.xfs -f /dev/sdc; mount /dev/sdc /srv/inner; exportfs -o rw,no_root_squash '*:/srv/inner'
+node4# mount -o vers=4 192.168.90.250:/srv/inner /mnt; touch /mnt/note; sync`,
+  );
+  const { layers } = (await viewOf(world)).storage;
+
+  expect(layers.flatMap(({ path, files }) => (files?.includes('note') ? path : []))).toEqual(['/srv/inner']);
+});
+
 async function drillView(id: string): Promise<PublicView> {
   const cause = builtInCauses().find((each) => each.id === id) ?? expect.unreachable();
   const drill = formsOf(cause, 1).find(({ base }) => base === 'san') ?? expect.unreachable();
