@@ -21,6 +21,13 @@ const DELAY_EVENTS: Readonly<Record<string, Delay>> = {
   'unit.restart': 'restart',
 };
 
+interface DelayPayload {
+  readonly unit?: string;
+  readonly node?: string;
+  readonly timer?: string;
+  readonly sid?: number;
+}
+
 function corosyncWait({ corosync }: Machine, { type, key, time }: PendingEvent): Wait | null {
   if (!corosync) return null;
   const { totem, settings, quorum } = corosync;
@@ -35,16 +42,20 @@ function corosyncWait({ corosync }: Machine, { type, key, time }: PendingEvent):
   return type === 'corosync.synchronized' && awaitsDevice ? { kind: 'qdevice', since } : null;
 }
 
-function machineWait({ history }: World, { name, power, qdevice }: Machine, event: PendingEvent): Wait | null {
+function machineWait({ history }: World, { name, power, qdevice, iscsi }: Machine, event: PendingEvent): Wait | null {
   if (event.type === 'qdevice.silent' && qdevice?.link.state === 'connected')
     return { kind: 'qnetd', since: qdevice.link.cutSince ?? event.time };
   if (event.type === 'watchdog.expired') {
     const crash = history.findLast((entry) => entry.kind === 'power.crash' && entry.machine === name);
     return { kind: 'watchdog', since: power === 'crashed' && crash ? crash.time : event.time - HEARTBEAT_MS };
   }
-  const { unit, node, timer } = (event.payload ?? {}) as { unit?: string; node?: string; timer?: string };
+  const { unit, node, timer, sid } = (event.payload ?? {}) as DelayPayload;
   const kind = entryOf(DELAY_EVENTS, timer ? `${event.type} ${timer}` : event.type);
   if (!kind) return null;
+
+  const session = kind === 'iscsi' ? iscsi?.sessions.find((each) => each.sid === sid) : undefined;
+  if (session) return { kind, since: session.since };
+
   // An event doesn't record when it was scheduled, but its cause has a time.
   return { kind, subject: unit ?? node, since: history.findLast(({ id }) => id === event.cause)?.time ?? 0 };
 }

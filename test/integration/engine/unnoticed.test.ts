@@ -56,4 +56,7 @@ test('lost storage waits for the iSCSI timeouts, and a fence device’s monitor 
   const views = viewsOf(await playScene({ cluster: 'san', faults, seconds: 20 }));
   const kinds = views.flatMap(({ mechanism }) => mechanism.waits.map(({ kind }) => kind));
   expect([...new Set(kinds)]).toEqual(['iscsi-ping', 'iscsi']);
+
+  const replacements = views.flatMap(({ mechanism }) => mechanism.waits.filter(({ kind }) => kind === 'iscsi'));
+  expect([...new Set(replacements.map(({ since, until }) => until - since))]).toEqual([120_000]);
 });

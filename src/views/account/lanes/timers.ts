@@ -16,6 +16,9 @@ export interface WaitSample {
 /** These end when their work is done. Their timer is only a limit, which is rarely reached. */
 const LIMITS: readonly LaneTimer['kind'][] = ['reset', 'fence-agent', 'qdevice', 'election'];
 
+/** These are known only to have begun after their cause, so their lengths are not those of their settings. */
+const UNTIMED: readonly LaneTimer['kind'][] = ['vrrp', 'grace'];
+
 const isDrawn = (wait: LaneTimer): wait is LaneTimer & { kind: BarKind } => Object.hasOwn(BAR_TONES, wait.kind);
 
 const keyOf = ({ machine, kind, subject, since }: LaneTimer) => `${machine} ${kind} ${subject} ${since}`;
@@ -30,7 +33,7 @@ export function timerBars(samples: readonly WaitSample[]): MachineBar[] {
     for (const wait of waits.filter(isDrawn)) {
       const { machine, kind, subject, since, until } = wait;
       const to = Math.min(until, next?.now ?? now);
-      const timeout = LIMITS.includes(kind) ? undefined : { since, until };
+      const timeout = LIMITS.includes(kind) || UNTIMED.includes(kind) ? undefined : { since, until };
       bars.set(keyOf(wait), { machine, kind, subject, from: since, to, timeout, isOpen: !next });
     }
   }
