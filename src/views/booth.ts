@@ -8,7 +8,7 @@ import type { BoothDaemon, Ticket } from '../world/booth';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { MachineView } from './cluster-view';
-import type { Timer } from './mechanism-view';
+import type { Timer } from './timer-view';
 import type { BallotView, BoothView } from './voting-view';
 
 interface Member {

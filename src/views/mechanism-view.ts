@@ -1,14 +1,8 @@
 import type { FencingAction } from '../world/fencing';
-import type { Millis } from '../world/time';
 import type { FocusView } from './focus-view';
 import type { PlacementView } from './placement/placement-view';
+import type { Timer } from './timer-view';
 import type { VotingView } from './voting-view';
-
-/** A running timer. It has no remaining time, so that the view stays the same while the clock advances. */
-export interface Timer {
-  readonly since: Millis;
-  readonly until: Millis;
-}
 
 export type Operation = 'start' | 'stop' | 'promote' | 'demote';
 

@@ -1,5 +1,5 @@
 import type { Millis } from '../world/time';
-import type { Timer } from './mechanism-view';
+import type { Timer } from './timer-view';
 
 /** `hanging`: sbd is stopped or its kernel is. `withholding`: it runs, but has lost both its disks and its cluster. */
 export type SbdDaemonState = 'feeding' | 'hanging' | 'withholding' | 'stopped';

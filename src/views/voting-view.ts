@@ -1,4 +1,4 @@
-import type { Timer } from './mechanism-view';
+import type { Timer } from './timer-view';
 
 /** A booth member's support for one site. */
 export interface TicketVoteView {

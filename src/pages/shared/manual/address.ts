@@ -13,9 +13,10 @@ export const FIRST_PAGE = 'docs/instructors/README.md';
 
 export const tutorialFor = (reader: 'students' | 'instructors'): string => `docs/${reader}/tutorial.md`;
 
+const EXTENSIONS: Readonly<Record<Language, string>> = { en: '.md', ko: '.ko.md' };
+
 /** Where the translation of an English page is, if it has one. */
-export const translationOf = (path: string, language: Language): string =>
-  language === 'en' ? path : path.replace(/\.md$/, `.${language}.md`);
+export const translationOf = (path: string, language: Language): string => path.replace(/\.md$/, EXTENSIONS[language]);
 
 /** `beside` is a fragment that the link keeps, such as the studio's `#draft=KEY`. */
 export function manualLink({ path, section }: Place, beside = ''): string {

@@ -1,5 +1,5 @@
 /** Colours nodes' names in text. Highlights leave the text's elements and its layout as they are. */
-import './name-colours.css';
+import './name-highlights.css';
 
 /** Each machine's side, as the drawing's `data-side` names it. */
 export type Sides = ReadonlyMap<string, string>;

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../world/time';
-import type { Timer, WaitKind } from '../../mechanism-view';
+import type { WaitKind } from '../../mechanism-view';
+import type { Timer } from '../../timer-view';
 
 export type Tone = 'waiting' | 'right' | 'good' | 'bad' | 'off' | 'paused' | 'idle';
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
@@ -59,7 +60,10 @@ export function lanesOfRun(
   const lanes = machines
     .filter(
       ({ name, corosync, booth }) =>
-        corosync || booth?.length || first.machines[name]?.corosync || bars.some(({ machine }) => machine === name),
+        corosync ||
+        booth?.length ||
+        entryOf(first.machines, name)?.corosync ||
+        bars.some(({ machine }) => machine === name),
     )
     .map(({ name }): Lane => ({ machine: name, bars: machineBars(name, { history, end: last.now, quorate, bars }) }))
     .filter((lane) => !isBystander(lane, first));

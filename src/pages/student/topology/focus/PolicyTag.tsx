@@ -1,7 +1,7 @@
 import type { LossPolicy } from '../../../../views/focus-view';
 import { classes } from '../drawing';
 import { Glyph, type GlyphName } from '../Glyph';
-import './tallies.css';
+import './vote-tally.css';
 
 const GLYPHS: Record<LossPolicy, GlyphName> = {
   stop: 'power',

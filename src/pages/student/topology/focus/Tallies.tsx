@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { Timer } from '../../../../views/mechanism-view';
+import type { Timer } from '../../../../views/timer-view';
 import { useMessages } from '../../../messages';
 import type { Partition } from '../../../shared/state/cluster';
 import { classes, useDrawing } from '../drawing';
@@ -13,7 +13,7 @@ import { lookOf } from '../room/Islands';
 import { votingMessages } from '../voting/messages';
 import { PolicyTag } from './PolicyTag';
 import { type TallyPlace, talliesOf } from './tally-layout';
-import './tallies.css';
+import './vote-tally.css';
 
 /** Each partition's votes, large, with its verdict and a line from each node to its vote. */
 export function Tallies({ place }: { place: TallyPlace }) {

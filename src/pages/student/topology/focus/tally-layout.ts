@@ -27,7 +27,7 @@ export interface Tally {
 const HEIGHT = 96;
 const WIDTH = 104;
 const LINE_HEIGHT = 30;
-/** The gap between two votes is half their size, as in tallies.css. */
+/** The gap between two votes is half their size, as in vote-tally.css. */
 const PITCH = 1.5;
 const VOTE_SIZE = { small: 15, large: 22 } as const;
 const LARGE_FROM = 480;

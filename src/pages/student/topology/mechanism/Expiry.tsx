@@ -1,4 +1,4 @@
-import type { Timer } from '../../../../views/mechanism-view';
+import type { Timer } from '../../../../views/timer-view';
 import { clamp } from '../layout/geometry';
 import { useNow } from './StageClock';
 

@@ -1,6 +1,7 @@
 import type { PublicView } from '../../../../engine/view';
 import type { ClusterView } from '../../../../views/cluster-view';
-import type { Timer, WaitKind } from '../../../../views/mechanism-view';
+import type { WaitKind } from '../../../../views/mechanism-view';
+import type { Timer } from '../../../../views/timer-view';
 import type { Partition } from '../../../shared/state/cluster';
 
 /** The place for one of a partition's votes. */

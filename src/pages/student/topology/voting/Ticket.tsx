@@ -1,4 +1,4 @@
-import type { Timer } from '../../../../views/mechanism-view';
+import type { Timer } from '../../../../views/timer-view';
 import type { BallotView } from '../../../../views/voting-view';
 import { useMessages } from '../../../messages';
 import { classes, useDrawing } from '../drawing';
