@@ -18,7 +18,7 @@ export default function Legend() {
   const core = useMessages();
   const { topology, resource } = useMessages(topologyMessages);
   const t = useMessages(legendMessages);
-  const hasDisks = useSession(({ view }) => view.disks.length > 0);
+  const hasDisks = useSession(({ view }) => view.disks.length + view.storage.mirrors.length > 0);
   const section = (title: string, items: readonly (readonly [ReactNode, string])[], isShort = false) => (
     <>
       <h3>{title}</h3>

@@ -17,8 +17,10 @@ export default function GuestChips({ machine, chips }: { machine: string; chips:
   const resources = chips
     .flatMap((chip) => [chip, ...chip.members])
     .filter(({ resource }) => isGuestResource(resource));
-  // A resource need not have its guest's name, so any other is taken to stand for one of the rest.
-  const unnamed = resources.filter(({ label }) => !guests.some(({ name }) => name === label)).length;
+  // A resource need not have its guest's name, so any other that runs is taken to stand for one of the rest.
+  const unnamed = resources.filter(
+    ({ label, state }) => state === 'started' && !guests.some(({ name }) => name === label),
+  ).length;
   const others = guests.filter(({ name }) => !resources.some(({ label }) => label === name)).slice(unnamed);
 
   return others.map(({ name, state, isDuplicate }) => (
