@@ -50,6 +50,15 @@ test('a guest has a chip of its own only on a host where no resource stands for 
   expect((await screen.findAllByRole('img', { name: 'Guest shop: Running' })).map(hostOf)).toEqual(['node2']);
 });
 
+test('a resource that has failed stands for no guest of another name', async () => {
+  const guests: GuestView[] = [{ machine: 'node1', name: 'shop', state: 'running', isDuplicate: false }];
+  const vm = resourceOn('node1', 'vm', { agent: 'ocf:heartbeat:VirtualDomain' });
+  const places = vm.places.map((place) => ({ ...place, state: 'failed' as const }));
+  render(roomOf({ guests }, { resources: { vm: { ...vm, places } } }));
+
+  expect(hostOf(await screen.findByRole('img', { name: 'Guest shop: Running' }))).toBe('node1');
+});
+
 test('each master’s advertisement is drawn as heard or lost', async () => {
   const master = { address: '10.0.0.9', state: 'MASTER', tracks: [{ name: 'web', hasFailed: false }] };
   const routers = [
