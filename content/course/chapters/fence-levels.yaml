@@ -105,11 +105,11 @@ explainers:
       - {value: "15s", label: {ko: 15초, en: 15 s}}
     draws: [race, priority, lanes]
     prepare: |
-      node1# pcs resource meta web priority=10; pcs resource move web node2
+      node1# pcs resource meta web priority=10; pcs resource move web node2; pcs property set stonith-action=off
       node1# pcs property set priority-fencing-delay={{knob}}
     play: |
       split# node1
-      wait# 17
+      wait# 14
     question:
       ko: 어느 노드가 펜싱됩니까?
       en: Which node is fenced?
