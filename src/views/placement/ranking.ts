@@ -5,7 +5,7 @@ import type { Resource } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
 import { activeNodes, primitivesOf } from '../../pacemaker/scheduler/model/tree';
 import { type ScoreTerm, sumOfTerms, type TermKind } from '../../pacemaker/scheduler/placement/terms';
-import { walk } from '../../xml/walk';
+import { descendant } from '../../xml/walk';
 import type { RankingView, ScoreView, TermView } from './placement-view';
 
 const KINDS: Partial<Record<TermKind, TermView['kind']>> = {
@@ -20,7 +20,8 @@ const KINDS: Partial<Record<TermKind, TermView['kind']>> = {
 
 /** The node attribute from which a location constraint takes its score, if it does. */
 function scoreAttributeOf({ cib }: Cluster, id: string | null): string | undefined {
-  const constraint = [...walk(cib)].find(({ name, attributes }) => name === 'rsc_location' && attributes.id === id);
+  const constraints = descendant(cib, 'configuration', 'constraints')?.children ?? [];
+  const constraint = constraints.find(({ attributes }) => attributes.id === id);
 
   return constraint?.children.map(({ attributes }) => attributes['score-attribute']).find(Boolean);
 }
