@@ -4,6 +4,7 @@ export const PLACEMENT_PARTS = [
   'members',
   'colocation',
   'order',
+  'constraints',
   'capacity',
   'failures',
   'uplink',
@@ -11,6 +12,7 @@ export const PLACEMENT_PARTS = [
   'bans',
   'promoted',
   'boot',
+  'held-writes',
 ] as const;
 
 export type PlacementPart = (typeof PLACEMENT_PARTS)[number];

@@ -115,7 +115,7 @@ explainers:
       - {value: dont-care, label: dont-care}
       - {value: resource-only, label: resource-only}
       - {value: resource-and-stonith, label: resource-and-stonith}
-    draws: [bans, promoted]
+    draws: [bans, promoted, held-writes]
     prepare: |
       node1-2# sed -i '/^resource/a\  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res
       node1-2# sed -i '/^resource/a net { fencing {{knob}}; }' /etc/drbd.d/r0.res

@@ -5,8 +5,10 @@ import type { PublicView } from '../view';
 
 const TOPICS: readonly (readonly [PlacementPart, RegExp])[] = [
   ['scores', /\b(scores?|stickiness|gateway)\b|점수|스티키니스|게이트웨이/i],
+  ['constraints', /\b(colocat\w+|same node|move together|apart from|follows the promoted)\b|코로케이션/i],
+  ['constraints', /\b(starts? (only )?(after|before)|and then (mounts|starts))\b|(다음|뒤|후)에 시작/i],
   ['priority', /\bfenc.*\bpriority\b|\bpriority\b.*\bfenc|우선순위.*펜싱/i],
-  ['bans', /\b(promot\w+|primary|the standby)\b|승격/i],
+  ['bans', /\b(promot\w+|the standby)\b|승격/i],
 ];
 
 /** What a lab's picture shows of the scheduler's reasons. Only the goals that the student can read count. */
@@ -15,7 +17,8 @@ function labPartsOf({ lab, policy, locked }: PublicView): PlacementPart[] {
   if (!lab || policy.kind !== 'lab' || isWithheld) return [];
 
   const texts = lab.goals.flatMap(({ hidden, guard, text }) => (hidden || guard ? [] : [text.en, text.ko]));
-  return TOPICS.flatMap(([part, topic]) => (texts.some((text) => topic.test(text)) ? part : []));
+  const parts = TOPICS.flatMap(([part, topic]) => (texts.some((text) => topic.test(text)) ? part : []));
+  return [...new Set(parts)];
 }
 
 /** Derives the scheduler's reasons. Their code is loaded with the first lab that is about them. */

@@ -10,6 +10,7 @@ import type { Node, Resource } from '../../pacemaker/scheduler/model/resource';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import { primitivesOf } from '../../pacemaker/scheduler/model/tree';
 import { priorityOf } from '../../pacemaker/scheduler/plan/fencing';
+import { suspension } from '../../storage/drbd/states';
 import type { World } from '../../world/world';
 import { machineNamed } from '../fence-view';
 import { bansOn } from './bans';
@@ -67,6 +68,12 @@ function startsAtBoot(world: World, name: string): boolean | undefined {
   return machine && enablementOf(machine, 'pacemaker.service') === 'enabled';
 }
 
+function heldWritesOn(world: World, name: string): NodeView['heldWrites'] {
+  const volumes = Object.values(entryOf(world.machines, name)?.drbd ?? {});
+
+  return volumes.some((volume) => suspension(volume) === 'fencing') ? 'now' : undefined;
+}
+
 /** What counts for or against each node, as far as `parts` ask for it. */
 export function nodesOf(
   world: World,
@@ -87,6 +94,7 @@ export function nodesOf(
       ...(parts.includes('capacity') && first && { capacity: capacityOf(result, first, node) }),
       ...(parts.includes('uplink') && { hasUplink: hasUplink(world, cluster, node, machine) }),
       ...(parts.includes('boot') && { startsAtBoot: startsAtBoot(world, machine) }),
+      ...(parts.includes('held-writes') && { heldWrites: heldWritesOn(world, machine) }),
     };
   });
 }

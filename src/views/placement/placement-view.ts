@@ -44,6 +44,8 @@ export interface ArrowView {
   readonly isMandatory: boolean;
   /** Of a colocation. */
   readonly score?: number;
+  /** The role in which the other resource is needed: a colocation's `to`, or an order's `from`. */
+  readonly role?: 'promoted' | 'unpromoted';
 }
 
 /** Why a node may not run a resource, or not promote it. */
@@ -76,6 +78,8 @@ export interface NodeView {
   /** Whether the hosts of the ping resource answer now, which the cluster may not know yet. */
   readonly hasUplink?: boolean;
   readonly startsAtBoot?: boolean;
+  /** DRBD holds its writes until the peer is fenced. Only a figure remembers that it did so earlier. */
+  readonly heldWrites?: 'now' | 'earlier';
 }
 
 /** A top-level resource that is neither a fence device nor a ping. */

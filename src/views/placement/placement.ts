@@ -9,7 +9,7 @@ import type { Element } from '../../world/xml';
 import type { MachineView } from '../cluster-view';
 import { machineNamed } from '../fence-view';
 import { leadingCibs } from '../resources';
-import { colocationArrows, orderArrows } from './arrows';
+import { colocationArrows, constraintArrows, orderArrows } from './arrows';
 import { isPing, nodesOf } from './nodes';
 import type { PlacementView } from './placement-view';
 import { rankingOf } from './ranking';
@@ -62,6 +62,7 @@ export function placementOf(
     arrows: [
       ...(parts.includes('colocation') ? colocationArrows(cluster) : []),
       ...(parts.includes('order') ? orderArrows(cluster) : []),
+      ...(parts.includes('constraints') ? constraintArrows(cluster) : []),
     ],
     ranking: ranked && rankingOf(result, ranked, machineOf),
   };

@@ -15,6 +15,10 @@ function withFormerPriority(node: NodeView, before: NodeView | undefined): NodeV
   return node.priority === 0 ? { ...node, formerPriority: before?.priority || before?.formerPriority } : node;
 }
 
+function withEarlierHold(node: NodeView, before: NodeView | undefined): NodeView {
+  return before?.heldWrites && !node.heldWrites ? { ...node, heldWrites: 'earlier' } : node;
+}
+
 function lostScoreOf({ scores }: RankingView, before: LostScore | undefined): LostScore | undefined {
   const holder = scores.find((each) => stickinessIn(each) > 0);
   if (holder && !holder.isChosen && !holder.isRuledOut && holder.total >= 0)
@@ -41,7 +45,7 @@ export function withTrail(
   return {
     ...placement,
     services: services.map((service) => withLeft(service, serviceBefore(service))),
-    nodes: nodes.map((node) => withFormerPriority(node, nodeBefore(node))),
+    nodes: nodes.map((node) => withEarlierHold(withFormerPriority(node, nodeBefore(node)), nodeBefore(node))),
     ranking: ranking && { ...ranking, lost: lostScoreOf(ranking, before?.ranking?.lost) },
     turns: { start: resourcesIn(entries, 'resource.started'), stop: resourcesIn(entries, 'resource.stopped') },
   };

@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { loadChapter } from '../../../../src/course/chapters';
 import { playScenario } from '../../../../src/course/run';
-import { framesOf } from '../../../../src/engine/figures/frames';
+import { type Frame, framesOf } from '../../../../src/engine/figures/frames';
 import { scoreText } from '../../../../src/pacemaker/scheduler/model/score';
 import { placementMessages } from '../../../../src/pages/student/topology/placement/messages';
 import { figureSigns } from '../../../../src/pages/student/topology/placement/signs';
@@ -14,11 +14,13 @@ vi.setConfig({ testTimeout: 120_000 });
 async function endOf(chapter: string, id: string, value: string) {
   const explainer = (await loadChapter(chapter)).explainers.find((each) => each.id === id) ?? expect.unreachable();
   const { moments, end } = await playScenario(explainer, value);
-  const view = framesOf(moments, explainer.draws).at(-1)?.view ?? expect.unreachable();
+  const frames = framesOf(moments, explainer.draws);
+  const view = frames.at(-1)?.view ?? expect.unreachable();
   const placement = view.mechanism.placement ?? expect.unreachable();
   const signs = placement.nodes.map((node) => figureSigns(view, node, placementMessages.en).map(({ text }) => text));
+  const run = (command: string, machine?: string) => printed(end, command, machine);
 
-  return { placement, signs, world: end, run: (command: string, machine?: string) => printed(end, command, machine) };
+  return { placement, signs, frames, moments, world: end, run };
 }
 
 describe('scores', () => {
@@ -152,6 +154,21 @@ describe('signs', () => {
 
     expect((await run('pcs constraint --full')).includes('drbd-fence-by-handler')).toBe(isBarred);
     expect(signs).toEqual([['standby'], [sign]]);
+  });
+
+  test('resource-and-stonith also holds the writes, for as long as DRBD reports it', async () => {
+    const { signs, frames, moments } = await endOf('drbd-cluster', 'fence-peer', 'resource-and-stonith');
+    const holdOf = ({ view }: Frame) => view.mechanism.placement?.nodes[0]?.heldWrites;
+    const statusAt = ({ view }: Frame) =>
+      printed(
+        moments.findLast(({ world }) => world.now <= view.clock.now)?.world ?? expect.unreachable(),
+        'drbdadm status',
+      );
+    const firstWith = (hold: string) => frames.find((frame) => holdOf(frame) === hold) ?? expect.unreachable();
+
+    expect(await statusAt(firstWith('now'))).toContain('suspended:fencing');
+    expect(await statusAt(firstWith('earlier'))).not.toContain('suspended:fencing');
+    expect(signs).toEqual([['standby', 'writes waited'], ['no promotion']]);
   });
 });
 

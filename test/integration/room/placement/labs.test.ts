@@ -4,6 +4,8 @@ import { PlacementFeed } from '../../../../src/engine/feeds/placement-feed';
 import { sceneViewOf } from '../../../../src/engine/feeds/scene-view';
 import { type Attempt, attemptPolicy } from '../../../../src/engine/policy/attempt-policy';
 import type { PublicView } from '../../../../src/engine/view';
+import { perform } from '../../../../src/simulation/scripts/perform';
+import { Simulation } from '../../../../src/simulation/simulation';
 import type { World } from '../../../../src/world/world';
 import { courseLab } from '../../changes/attempt';
 import { solutionOf } from '../storage/play-lab';
@@ -18,14 +20,16 @@ async function viewIn(id: string, world: World, attempt: Partial<Attempt> = {}):
   return { ...sceneViewOf(world), policy, lab: { id, goals, machines, verdicts: [], hints: [], exam: null } };
 }
 
-async function placementIn(id: string, world: World, attempt?: Partial<Attempt>) {
-  const view = await viewIn(id, world, attempt);
+async function placementOfView(view: PublicView, world: World) {
   const feed = new PlacementFeed(() => {});
 
   feed.addTo(view, world);
   await vi.dynamicImportSettled();
   return feed.addTo(view, world).mechanism.placement;
 }
+
+const placementIn = async (id: string, world: World, attempt?: Partial<Attempt>) =>
+  placementOfView(await viewIn(id, world, attempt), world);
 
 const solved = async (id: string) => (await solutionOf(id)).at(-1) ?? expect.unreachable();
 
@@ -34,10 +38,39 @@ test("score has A's scores, with the share of B", async () => {
   const placement = (await placementIn('score', world)) ?? expect.unreachable();
   const chosen = placement.ranking?.scores.find(({ isChosen }) => isChosen);
 
-  expect(placement.parts).toEqual(['scores']);
+  expect(placement.parts).toEqual(['scores', 'constraints']);
+  expect(placement.arrows).toMatchObject([{ kind: 'with', from: 'B', to: 'A', isMandatory: true }]);
   expect(placement.ranking?.resource).toBe('A');
   expect(chosen?.terms).toContainEqual({ kind: 'resource', name: 'B', value: 1500 });
   await expectScoresAsPrinted(placement, world);
+});
+
+test('a lab about constraints has one arrow for each, and none that would misstate its order', async () => {
+  const simulation = Simulation.ofFork(await solved('score'));
+  const command = 'pcs constraint order A then B kind=Optional; pcs constraint order stop B then start A kind=Optional';
+  await perform(simulation, { machines: ['node1'], command });
+
+  expect(await printed(simulation.world, 'pcs constraint order')).toMatch(/stop.*B.*then start.*A/);
+  expect((await placementIn('score', simulation.world))?.arrows).toMatchObject([
+    { kind: 'with', from: 'B', to: 'A' },
+    { kind: 'start', from: 'A', to: 'B', isMandatory: false },
+  ]);
+});
+
+test("drbd's arrows tell that the web site needs the promoted copy", async () => {
+  const world = await solved('drbd');
+
+  expect((await placementIn('drbd', world))?.arrows).toMatchObject([
+    { kind: 'with', from: 'web', to: 'data-clone', role: 'promoted' },
+    { kind: 'start', from: 'data-clone', to: 'web', role: 'promoted' },
+  ]);
+});
+
+test('a lab that locks `why` has none', async () => {
+  const world = await solved('score');
+  const view: PublicView = { ...(await viewIn('score', world)), locked: ['why'] };
+
+  expect(await placementOfView(view, world)).toBeUndefined();
 });
 
 test('priority-fencing has the weight on the node of the database', async () => {

@@ -38,9 +38,10 @@ function contentsOf(view: PublicView, { isDetailed, hasServices, hasFenceDevices
   const floorHeight = isDetailed ? lines * FLOOR.line : PILL_LINE;
   // In a row, a router's state, its address and its proxy each take a line.
   const pills = isRow && view.roles.routers.length + view.roles.proxies.length > 0 ? 3 : 0;
-  // A score's bar is as wide as two pills.
-  const bar = view.mechanism.placement?.parts.includes('scores') ? 2 : 0;
-  return { services: Math.max(services.length + bar, pills), floorHeight: hasServices ? floorHeight : 0 };
+  // A score's bar and a constraint's arrow are each as wide as two pills.
+  const parts = view.mechanism.placement?.parts ?? [];
+  const marks = 2 * parts.filter((part) => part === 'scores' || part === 'constraints').length;
+  return { services: Math.max(services.length + marks, pills), floorHeight: hasServices ? floorHeight : 0 };
 }
 
 const roomIn = ({ width, height }: Size, scale: number): Size => ({

@@ -3,9 +3,10 @@ import type { PlacementView, RankingView } from '../../../../views/placement/pla
 import { useMessages } from '../../../messages';
 import { classes, useDrawing } from '../drawing';
 import { DETAIL } from '../room/detail';
+import { ConstraintLines } from './ConstraintLines';
 import { type PlacementMessages, placementMessages } from './messages';
 import { Sign } from './Sign';
-import { barText, type Segment, scoreBarsOf, scoreText, termName } from './score-bars';
+import { barText, cancelledPart, type Segment, scoreBarsOf, scoreText, termName } from './score-bars';
 import { banSigns } from './signs';
 import { Weight } from './Weight';
 import './marks.css';
@@ -20,7 +21,7 @@ function segmentText(segment: Segment, t: PlacementMessages): string {
   return segment.length < ROOM_FOR.name ? value : `${termName(segment, t)} ${value}`;
 }
 
-/** What a lab draws inside a node: its bans, its priority and its score. */
+/** What a lab draws inside a node: its bans, its priority, its resources' constraints and its score. */
 export default function LabMarks({ placement, machine }: { placement: PlacementView; machine: string }) {
   const t = useMessages(placementMessages);
   const { view } = useDrawing();
@@ -33,6 +34,7 @@ export default function LabMarks({ placement, machine }: { placement: PlacementV
         <Sign key={sign.text} sign={sign} detail={DETAIL.trouble} />
       ))}
       {node.priority ? <Weight priority={node.priority} detail={DETAIL.fault} /> : null}
+      <ConstraintLines arrows={placement.arrows} machine={machine} />
       {placement.ranking && <ScoreStrip ranking={placement.ranking} machine={machine} />}
     </>
   );
@@ -68,6 +70,7 @@ function ScoreStrip({ ranking, machine }: { ranking: RankingView; machine: strin
             {bar.segments.length > 1 && <span>{segmentText(segment, t)}</span>}
           </span>
         ))}
+        {bar.cancelled > 0 && <i className="score-cancelled" style={cancelledPart(bar)} />}
       </span>
       <b className={bar.total < 0 ? 'score-deduction' : undefined}>{scoreText(bar.total)}</b>
     </p>

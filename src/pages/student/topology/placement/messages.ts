@@ -22,6 +22,7 @@ const en = {
     start: (from: string, to: string) => `${to} starts after ${from}.`,
     stop: (from: string, to: string) => `${to} stops after ${from}.`,
   },
+  inRole: { promoted: (id: string) => `promoted ${id}`, unpromoted: (id: string) => `unpromoted ${id}` },
   turn: { start: 'start', stop: 'stop' },
   turnOf: {
     start: (resource: string, turn: number) => `${resource} was number ${turn} to start.`,
@@ -39,6 +40,7 @@ const en = {
   promoted: 'promoted',
   firewall: 'firewall',
   notAtBoot: 'no start at boot',
+  heldWrites: { now: 'writes wait', earlier: 'writes waited' },
   priority: 'priority',
   formerPriority: 'former priority',
   failures: 'failures',
@@ -75,6 +77,7 @@ const ko: typeof en = {
     start: (from, to) => `${to} 리소스는 ${from} 다음에 시작됩니다.`,
     stop: (from, to) => `${to} 리소스는 ${from} 다음에 중지됩니다.`,
   },
+  inRole: { promoted: (id) => `승격된 ${id}`, unpromoted: (id) => `승격되지 않은 ${id}` },
   turn: { start: '시작', stop: '중지' },
   turnOf: {
     start: (resource, turn) => `${resource} 리소스는 ${turn}번째로 시작되었습니다.`,
@@ -92,6 +95,7 @@ const ko: typeof en = {
   promoted: '승격됨',
   firewall: '방화벽',
   notAtBoot: '부팅 시 시작 안 함',
+  heldWrites: { now: '쓰기 대기 중', earlier: '쓰기 대기했음' },
   priority: '우선순위',
   formerPriority: '이전 우선순위',
   failures: '실패',

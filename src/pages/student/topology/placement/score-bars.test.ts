@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { addScores, INFINITY } from '../../../../pacemaker/scheduler/model/score';
 import type { LostScore, TermView } from '../../../../views/placement/placement-view';
-import { scoreBarsOf, scoreText } from './score-bars';
+import { cancelledPart, scoreBarsOf, scoreText } from './score-bars';
 
 const location = (value: number): TermView => ({ kind: 'preference', value });
 const stickiness = (value: number): TermView => ({ kind: 'stickiness', value });
@@ -34,6 +34,10 @@ test('a deduction cancels its share of the bar, and -INFINITY all of it', () => 
   ]);
 
   expect(bars.map(({ cancelled }) => cancelled)).toEqual([0.75, 0.5]);
+  expect(bars.map(cancelledPart)).toEqual([
+    { left: '25%', width: '75%' },
+    { left: '0%', width: '50%' },
+  ]);
   expect(bars.map(({ deduction }) => scoreText(deduction?.value ?? 0))).toEqual(['−150', '−∞']);
 });
 

@@ -75,3 +75,10 @@ export function scoreBarsOf(ranking: RankingView): ScoreBar[] {
     };
   });
 }
+
+/** Where the deduction covers a bar that lies on its side. */
+export function cancelledPart({ segments, cancelled }: ScoreBar): { left: string; width: string } {
+  const end = segments.reduce((total, { length }) => total + length, 0);
+
+  return { left: `${100 * (end - cancelled)}%`, width: `${100 * cancelled}%` };
+}

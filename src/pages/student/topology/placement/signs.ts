@@ -4,7 +4,7 @@ import type { PlacementMessages } from './messages';
 
 /** A short statement about a node, with its symbol. */
 export interface NodeSign {
-  readonly kind: 'barred' | 'locked' | 'promoted' | 'boot' | 'firewall';
+  readonly kind: 'barred' | 'locked' | 'promoted' | 'boot' | 'firewall' | 'holding' | 'held';
   readonly text: string;
 }
 
@@ -28,7 +28,7 @@ const rejectsClients = ({ clients }: PublicView, machine: string) =>
 
 /** A figure has no details to turn to, so it states everything that keeps a node from serving. */
 export function figureSigns(view: PublicView, node: NodeView, t: PlacementMessages): NodeSign[] {
-  const { machine, hold, capacity, startsAtBoot } = node;
+  const { machine, hold, capacity, startsAtBoot, heldWrites } = node;
   const parts = view.mechanism.placement?.parts ?? [];
   const signs: NodeSign[] = [];
 
@@ -36,6 +36,7 @@ export function figureSigns(view: PublicView, node: NodeView, t: PlacementMessag
   if (hold) signs.push({ kind: hold === 'standby' ? 'barred' : 'locked', text: t.hold[hold] });
   if (capacity?.refused) signs.push({ kind: 'barred', text: t.tooSmall });
   if (startsAtBoot === false) signs.push({ kind: 'boot', text: t.notAtBoot });
+  if (heldWrites) signs.push({ kind: heldWrites === 'now' ? 'holding' : 'held', text: t.heldWrites[heldWrites] });
   if (parts.includes('bans') && rejectsClients(view, machine)) signs.push({ kind: 'firewall', text: t.firewall });
 
   return [...signs, ...banSigns(node, t)];
