@@ -42,7 +42,11 @@ const CASES: readonly Case[] = [
     says: /All devices of a level must succeed \(here fence-daegu3, spare\).*level add 2 daegu3 spare/s,
     never: /fence_virsh/,
   },
-  { name: 'fence-fallback-23.wrong.name-hides-pattern', says: /pattern/, never: /no 2nd fencing level/ },
+  {
+    name: 'fence-fallback-23.wrong.name-hides-pattern',
+    says: /level delete 2.*level add 2 daegu1 spare/s,
+    never: /no 2nd fencing level/,
+  },
   {
     name: 'recovery-policy-21.wrong.off-by-one',
     line: 2,
@@ -168,12 +172,13 @@ test("a drill's planted fault goes before the standby that brought it to light",
   expect(isRepaired).toBe(true);
 });
 
-test('each missing setting gets one card, however many nodes lack it', RELEASE_ONLY, async () => {
-  const { cards, isRepaired } = await explained('web-port-1.wrong.only-one-firewall');
+test(
+  'a setting gets one card however many nodes lack it, and a step that no line concerns gets none',
+  RELEASE_ONLY,
+  async () => {
+    const { cards, isRepaired } = await explained('web-port-1.wrong.only-one-firewall');
 
-  expect(cards.map(({ rule, title }) => (rule ?? title).en.match(/firewall|Listen/)?.[0])).toEqual([
-    'firewall',
-    'Listen',
-  ]);
-  expect(isRepaired).toBe(true);
-});
+    expect(cards.map(({ rule }) => rule?.en)).toEqual([expect.stringContaining('firewall')]);
+    expect(isRepaired).toBe(true);
+  },
+);

@@ -38,7 +38,7 @@ const CASES: readonly Case[] = [
     says: /^(?=.*cut off from this network)(?=.*update kill-node1 ip=192.168.122.1).*update kill-node2 ip=192.168.122.1/s,
     never: /not to the node/,
   },
-  { name: 'apache.wrong.mode-for-label', says: /SELinux lets.*restorecon/s, never: /doesn't copy/ },
+  { name: 'apache.wrong.mode-for-label', says: /ausearch.*restorecon/s, never: /doesn't copy/ },
   { name: 'apache.wrong.address-of-node', says: /Try `ip=192.168.90.254`/, never: /none of the node's networks/ },
   { name: 'keepalived.wrong.protocol-as-port', says: /^(?=.*node1# [^\n]*remove-port).*node2# [^\n]*remove-port/s },
   { name: 'torn-disk.wrong.everything-from-backup', says: /line 1: node1# rm .*Undo to before `rm/s },

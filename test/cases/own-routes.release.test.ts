@@ -30,14 +30,14 @@ const CASES: readonly Case[] = [
   {
     name: 'acl.own-role-writes',
     goal: 'refused',
-    says: /role create viewers write.*Seen: enable-acl.*meets the goal/s,
+    says: /role create viewers write.*only while ACLs are enabled.*meets the goal/s,
     never: /monitor-ro/,
   },
   {
     name: 'acl.own-role-unassigned',
     goal: 'role',
     isStudentEdition: true,
-    says: /You created `ops`, but no later command uses it.*meets the goal.* ops/s,
+    says: /No role is assigned.*meets the goal.* ops/s,
     never: /monitor-ro/,
   },
   {
@@ -179,7 +179,7 @@ const CASES: readonly Case[] = [
     says: /has fstype=xfs, but \S+ holds ext4/,
     never: /fstype=ext4/,
   },
-  { name: 'apache.mount-failed', goal: 'service', says: /index.html does not exist.*only where that is mounted/ },
+  { name: 'apache.mount-failed', goal: 'service', says: /403.*meets the goal.*> \/var\/www\/html\/index.html/s },
   {
     name: 'lvm-2025.own-type-mkfs-failed',
     goal: 'mounted',
@@ -189,16 +189,16 @@ const CASES: readonly Case[] = [
   {
     name: 'lvm-2025.own-type-unformatted',
     goal: 'mounted',
-    says: /is not formatted.*meets the goal.*# mkfs.ext4/s,
+    says: /lsblk -f.*meets the goal.*# mkfs.ext4/s,
     never: /fstype=|xfs/,
   },
   {
     name: 'lvm.forbidden-type-unformatted',
     goal: 'group',
-    says: /is not formatted.*meets the goal.*# mkfs.xfs/s,
-    never: /mkfs.ext4/,
+    says: /No file system is found.*meets the goal.*# mkfs.xfs/s,
+    never: /mkfs.ext4|Remove the resources/,
   },
-  { name: 'nfs-2025.unformatted', goal: 'mounted', says: /is not formatted.*meets the goal/s },
+  { name: 'nfs-2025.unformatted', goal: 'mounted', says: /lsblk -f.*meets the goal.*# mkfs.xfs/s },
   {
     name: 'nfs-2025.other-network',
     goal: 'export',
@@ -226,7 +226,7 @@ const CASES: readonly Case[] = [
   {
     name: 'drbd-by-hand.other-port-opened',
     goal: 'mirror',
-    says: /7790\/tcp is closed.*meets the goal/s,
+    says: /meets the goal.*add-port=7790\/tcp/s,
     never: /line \d+: .*mine\.res/,
   },
   {
@@ -248,7 +248,7 @@ const CASES: readonly Case[] = [
   {
     name: 'cluster-logging.facility-left-in',
     goal: 'pacemaker',
-    says: /PCMK_logfacility = none/,
+    says: /meets the goal.*sed -i '\/\^PCMK_log/s,
     never: /line 1: /,
   },
   {
@@ -269,7 +269,7 @@ const CASES: readonly Case[] = [
   {
     name: 'grow-volume.size-without-plus',
     goal: 'space',
-    says: /2560M.*With `\+`/s,
+    says: /too small.*meets the goal.*lvextend -r -l \+100%FREE/s,
   },
   {
     name: 'cluster-lab.misspelled-domain',

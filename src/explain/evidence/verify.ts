@@ -52,13 +52,14 @@ const UNKNOWN: Blame = { kind: 'unknown', quotes: [] };
 export async function verify(inquiry: Inquiry, proposed: Account | null, cured?: World): Promise<Verified> {
   const proven = proposed && (await withProvenLines(inquiry, proposed, cured));
   const causes = proven ? toldCauses(proven.blames) : [UNKNOWN];
+  const isOnly = (proven?.blames ?? causes).length === 1;
 
   const observation = await observationOf(inquiry, causes, cured);
   const observed = observedAmong(causes, observation);
 
   const blames = causes.map((blame) => {
     const isObserved = blame === observed;
-    const context = { inquiry, cured, observation: isObserved ? observation : undefined, isOnly: causes.length === 1 };
+    const context = { inquiry, cured, observation: isObserved ? observation : undefined, isOnly };
     const own = isProven(blame) || !observation.look ? blame.look : undefined;
     const look = own ?? (observation.look ? undefined : lookAtLine(inquiry, blame));
     return { ...blame, look, isObserved, reason: reasonFor(blame, context) };
