@@ -22,7 +22,7 @@ for (const [name = '', ...patterns] of rows)
       if (pattern.startsWith('!')) expect(stdout).not.toMatch(new RegExp(pattern.slice(1)));
       else if (pattern.startsWith('>')) expect(stdout).toMatch(new RegExp(pattern.slice(1)));
       else expect(cause).toMatch(new RegExp(pattern));
-    if (!patterns.some((pattern) => pattern.includes('more remains')))
+    if (!patterns.some((pattern) => /more remains|next step/.test(pattern)))
       expect(stdout).toMatch(/^(Caution: .* )?This (meets the goal|repairs it) from where you are now:/m);
   });
 
