@@ -26,14 +26,16 @@ interface LoadedChapter {
 }
 
 const chapters = new Map<string, Promise<LoadedChapter>>();
-/** React suspends even for a settled promise that it hasn't seen, and then keeps its fallback for 300 ms. */
-const arrived = new Map<string, LoadedChapter>();
 
-async function download(id: string): Promise<LoadedChapter> {
-  const [chapter, outputs] = await Promise.all([loadChapter(id), loadOutputs(id)]);
-  const loaded = { chapter, outputs };
-  arrived.set(id, loaded);
-  return loaded;
+function download(id: string): Promise<LoadedChapter> {
+  const loading: Promise<LoadedChapter> = Promise.all([loadChapter(id), loadOutputs(id)]).then(([chapter, outputs]) => {
+    const value = { chapter, outputs };
+    // Without these fields, React suspends even for a settled promise, and then keeps its fallback for 300 ms.
+    Object.assign(loading, { status: 'fulfilled', value });
+    return value;
+  });
+
+  return loading;
 }
 
 function chapterOf({ id }: Entry): Promise<LoadedChapter> {
@@ -67,4 +69,4 @@ routeFromUrl();
 window.addEventListener('hashchange', routeFromUrl);
 
 /** Suspends until the chapter has loaded. */
-export const useChapter = (entry: Entry): LoadedChapter => arrived.get(entry.id) ?? use(chapterOf(entry));
+export const useChapter = (entry: Entry): LoadedChapter => use(chapterOf(entry));
