@@ -31,6 +31,9 @@ interface Claim {
 const ALL = new Intl.ListFormat('en');
 const ANY = new Intl.ListFormat('en', { type: 'disjunction' });
 
+const ALL_GOALS: Translated = { ko: '목표', en: 'the goals' };
+const SOME_GOALS: Translated = { ko: '이 테스트가 확인하는 목표', en: 'the goals that this test checks' };
+
 const withArticle = (name: string) => `${/^[aeiou]/.test(name) ? 'an' : 'a'} ${name}`;
 
 function claimsOf(promise: PromiseFile): Claim[] {
@@ -43,6 +46,7 @@ function claimsOf(promise: PromiseFile): Claim[] {
     final: { ko: `${start}${final}.`, en },
   });
   const isSame = oneHolder === served;
+  const goals = keepsGoals === 'all' ? ALL_GOALS : SOME_GOALS;
   const claims = [
     served && claim(`${served} still answers`, `${served} 서비스가 `, '응답하고', '응답합니다'),
     oneHolder &&
@@ -63,7 +67,8 @@ function claimsOf(promise: PromiseFile): Claim[] {
     keepsQuorum && claim('one partition has quorum', '한 파티션이 쿼럼을 ', '유지하고', '유지합니다'),
     fencedBy && claim(`${fencedBy} does the fencing`, `${fencedBy} 장치로 `, '펜싱하고', '펜싱합니다'),
     succeeds && claim('the lab’s own checks pass', '확인용 명령이 ', '성공하고', '성공합니다'),
-    keepsGoals && claim('the goals are met again afterwards', '복구한 뒤 목표를 다시 ', '충족하고', '충족합니다'),
+    keepsGoals &&
+      claim(`${goals.en} are met again afterwards`, `복구한 뒤 ${goals.ko}를 다시 `, '충족하고', '충족합니다'),
   ];
   return claims.flatMap((each) => each || []);
 }

@@ -31,6 +31,7 @@ export const FAULT_NAMES: Readonly<Record<Exclude<FaultPicture, 'command' | 'rev
 };
 
 export const NAMES = {
+  briefPowerCut: { ko: '일시적인 전원 차단', en: 'A brief power cut' },
   weaknesses: { ko: '구성 검토', en: 'A review' },
   samples: { ko: '목표 재확인', en: 'Goals rechecked' },
   stressTest: { ko: '스트레스 테스트', en: 'A stress test' },
@@ -56,6 +57,10 @@ export const OUTCOMES = {
     seconds < 1
       ? { ko: '서비스 중단', en: 'service down' }
       : { ko: `${seconds}초 뒤에도 중단`, en: `not back in ${seconds} s` },
+  endedDown: (services: readonly string[]): Translated =>
+    services.length === 1
+      ? { ko: `${services[0]} 중단된 채 끝남`, en: `ends with ${services[0]} down` }
+      : { ko: '서비스가 중단된 채 끝남', en: 'ends with services down' },
   fenced: (machines: readonly string[]): Translated =>
     machines.length === 1
       ? { ko: `${machines[0]} 펜싱됨`, en: `${machines[0]} was fenced` }
@@ -67,6 +72,8 @@ export const OUTCOMES = {
   someFailed: (count: number): Translated => ({ ko: `${count}개 실패`, en: `${count} failed` }),
   somePassed: (count: number): Translated => ({ ko: `${count}개 통과`, en: `${count} passed` }),
   backAfterRepair: { ko: '장애 해제 뒤 복구', en: 'back after the repair' },
+  backAfterPower: { ko: '전원이 들어온 뒤 복구', en: 'back after power returned' },
+  writesStopped: { ko: '쓰기 멈춤 또는 실패', en: 'writes hang or fail' },
   wrongMachine: { ko: '다른 머신이 꺼짐', en: 'wrong machine hit' },
   fencingFailed: { ko: '펜싱 실패', en: 'fencing failed' },
   noOutage: { ko: '중단 없음', en: 'no outage' },

@@ -7,9 +7,10 @@ import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { type Account, downtimeAt } from '../account/account-view';
 import { accountOfRun } from '../account/accounts';
+import { sightingsOf } from '../account/sightings';
 import { isDown } from '../fencings';
 import { harmOutcome, OUTCOMES } from './messages';
-import { hasUnseenFaults } from './pictures';
+import { hasUnseenFaults, restoresPower } from './pictures';
 import type { FaultPicture, TestTile } from './tile-view';
 
 type Moments = Attempt['moments'];
@@ -31,23 +32,42 @@ function harmOf({ harms: [worst], misses }: Account): Translated | undefined {
   return misses.some(({ victim }) => victim) ? OUTCOMES.wrongMachine : undefined;
 }
 
-/** Whether the trial restored a link while clients were still waiting. Their wait then measures the trial, not the cluster. */
-function outlastedFault({ outages }: Account, { history }: World): boolean {
-  const repairs = history.filter(({ kind }) => kind === 'fault.removed' || kind === 'link.plugged');
+/** If the trial undid its fault while clients were still waiting, their wait measures the trial, not the cluster. */
+function outlastedFault(trial: Trial, { outages }: Account, { history }: World): Translated | undefined {
   const isDuringOutage = (time: number) => outages?.some(({ from, to }) => from < time && to !== null && time <= to);
+  const kinds = history.filter(({ time }) => isDuringOutage(time)).map(({ kind }) => kind);
 
-  return repairs.some(({ time }) => isDuringOutage(time));
+  if (kinds.includes('fault.removed') || kinds.includes('link.plugged')) return OUTCOMES.backAfterRepair;
+  return restoresPower(trial) && kinds.includes('power.on') ? OUTCOMES.backAfterPower : undefined;
+}
+
+/** A server without its disk may still answer from its cache, and calling it down would contradict `curl`. */
+function lacksOnlyDisk(moments: Moments): boolean {
+  const { services } = sightingsOf(endOf(moments), moments.slice(0, -1).reverse()).observation;
+  const { down } = accountOfRun(moments);
+
+  return down.every((id) => services.find(({ service }) => service.id === id)?.problem?.kind === 'storage');
+}
+
+/** The outage that lasts at the end of a run. */
+function lastingOutage(moments: Moments): Translated | undefined {
+  const downtime = downtimeIn(moments);
+  if (!downtime?.isDown) return undefined;
+
+  return lacksOnlyDisk(moments) ? OUTCOMES.writesStopped : OUTCOMES.notBack(secondsOf(downtime.ms));
 }
 
 /** The harm, the outage that has ended, or the fencing in a run that didn't fail. */
-function measuredPass(picture: FaultPicture, moments: Moments): Outcome | undefined {
+function measuredPass(trial: Trial, picture: FaultPicture, moments: Moments): Outcome | undefined {
   const account = accountOfRun(moments);
   const harm = harmOf(account);
   if (harm) return { outcome: harm };
 
   const downtime = downtimeIn(moments);
   if (downtime && downtime.ms > 0 && !downtime.isDown) {
-    if (outlastedFault(account, endOf(moments))) return { outcome: OUTCOMES.backAfterRepair };
+    const outlasted = outlastedFault(trial, account, endOf(moments));
+    if (outlasted) return { outcome: outlasted };
+
     return { outcome: OUTCOMES.back(secondsOf(downtime.ms)), outageMs: downtime.ms };
   }
 
@@ -58,16 +78,23 @@ function measuredPass(picture: FaultPicture, moments: Moments): Outcome | undefi
 const isSearch = (trial: Trial, picture: FaultPicture): boolean =>
   Boolean(trial.samples ?? trial.noWorse ?? picture === 'timing');
 
-/** Its commands may stop a service on purpose, so an outage would say nothing about the student's work. */
+/** Its commands may stop a service on purpose, so an outage that has ended would say nothing about the student's work. */
 const claimsNoFault = (picture: FaultPicture): boolean => picture === 'command' || picture === 'review';
 
 export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
   // The review leaves out what the lab began with, and what it tolerates.
   if (trial.weaknesses) return { outcome: OUTCOMES.noNewWeakness };
   if (isSearch(trial, picture)) return { outcome: OUTCOMES.nothingFound };
+
+  // A trial needn't ask for the service, but its replay shows it.
+  const account = accountOfRun(moments);
+  if (account.down.length > 0) {
+    const end = lacksOnlyDisk(moments) ? OUTCOMES.writesStopped : OUTCOMES.endedDown(account.down);
+    return { outcome: harmOf(account) ?? end };
+  }
   if (claimsNoFault(picture)) return { outcome: OUTCOMES.asExpected };
 
-  const measured = measuredPass(picture, moments);
+  const measured = measuredPass(trial, picture, moments);
   if (measured) return measured;
 
   const downtime = downtimeIn(moments);
@@ -79,10 +106,10 @@ export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Mome
 export function unscoredOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
   if (trial.weaknesses || isSearch(trial, picture) || claimsNoFault(picture)) return { outcome: OUTCOMES.unjudged };
 
-  const downtime = downtimeIn(moments);
-  if (downtime?.isDown) return { outcome: harmOf(accountOfRun(moments)) ?? OUTCOMES.notBack(secondsOf(downtime.ms)) };
+  const outage = lastingOutage(moments);
+  if (outage) return { outcome: harmOf(accountOfRun(moments)) ?? outage };
 
-  return measuredPass(picture, moments) ?? { outcome: OUTCOMES.unjudged };
+  return measuredPass(trial, picture, moments) ?? { outcome: OUTCOMES.unjudged };
 }
 
 /** The machines whose fencing has ended the trial. */
@@ -102,8 +129,8 @@ function measuredFailure(picture: FaultPicture, moments: Moments): Translated | 
   const fenced = FATAL.includes(picture) ? [] : justFenced(account, endOf(moments));
   if (fenced.length > 0) return OUTCOMES.fenced(fenced);
 
-  const downtime = downtimeIn(moments);
-  if (downtime?.isDown) return OUTCOMES.notBack(secondsOf(downtime.ms));
+  const outage = lastingOutage(moments);
+  if (outage) return outage;
 
   const hasFailed = picture !== 'bmc' && account.fencings.some(({ state }) => state === 'failed');
   return hasFailed ? OUTCOMES.fencingFailed : undefined;

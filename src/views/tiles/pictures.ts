@@ -144,6 +144,15 @@ function pictureOfChecks({ expect }: Trial): FaultPicture | undefined {
 /** The clients of the trial's own copy don't see what such a check does. */
 export const hasUnseenFaults = (trial: Trial): boolean => pictureOfChecks(trial) !== undefined;
 
+/** Whether the trial ends its own power cut. In a restart, or where a machine was off before, switching on is the fault. */
+export function restoresPower({ actions }: Trial): boolean {
+  const switches = faultsIn(actions).flatMap((fault) => (fault.kind === 'power' ? fault : []));
+  const isOffBefore = (machine: string, at: number) =>
+    switches.slice(0, at).some((earlier) => earlier.machine === machine && POWER[earlier.action] === 'power');
+
+  return switches.some(({ machine, action }, at) => action === 'on' && isOffBefore(machine, at));
+}
+
 /** Of any trial but a promise, whose faults are derived. */
 export function pictureOfTrial(trial: Trial): FaultPicture {
   const { actions } = trial;

@@ -4,7 +4,7 @@ import type { Trial } from '../../lab/format/model';
 import type { DerivedKind } from '../../lab/grading/promises/derived-kind';
 import { inBoth, type Translated } from '../../text/translated';
 import { FAULT_NAMES, NAMES } from './messages';
-import { PICTURE_OF_KIND, pictureOfTrial } from './pictures';
+import { PICTURE_OF_KIND, pictureOfTrial, restoresPower } from './pictures';
 import type { FaultPicture, TestTile } from './tile-view';
 
 export type PlannedTile = Pick<TestTile, 'id' | 'picture' | 'name' | 'trials'>;
@@ -51,7 +51,8 @@ function nameOf(trial: Trial, picture: FaultPicture, others: readonly PlannedTil
   if (trial.noWorse && trial.noWorse.after.length > 0)
     return inBoth((language) => title[language].replace(REPAIRED, ''));
 
-  const name = trial.noWorse ? NAMES.stressTest : nameOfFault(picture);
+  const fault = picture === 'power' && restoresPower(trial) ? NAMES.briefPowerCut : nameOfFault(picture);
+  const name = trial.noWorse ? NAMES.stressTest : fault;
   const isTaken = others.some((other) => other.name === name);
 
   return !name || title.en.length <= (isTaken ? LONG_TITLE : SHORT_TITLE) ? title : name;

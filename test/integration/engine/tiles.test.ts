@@ -88,6 +88,25 @@ describe('the fence race', () => {
   });
 });
 
+test('a pass says so if its run ends with the service down', PATIENT, async () => {
+  const expected = [{ holds: 'true', text: 'E', within: 20 }];
+  const exam = [
+    { id: 'a', title: 'Fault', do: [{ powerOff: 'node1' }, { powerOff: 'node2' }], expect: expected },
+    {
+      id: 'b',
+      title: 'Command',
+      do: [{ run: { machine: 'node1', command: 'pcs cluster stop --all' } }],
+      expect: expected,
+    },
+  ];
+  const lab = tinyLab([{ checks: [condition(true)] }], { world: 'after-practice-pair', tolerated: 'all', exam });
+
+  expect((await tested(lab, await startWorld('after-practice-pair', 1))).tiles.slice(0, 2)).toEqual([
+    'Fault: passed, ends with web down',
+    'Command: passed, ends with web down',
+  ]);
+});
+
 describe('unfinished work', () => {
   const UNMET = [{ checks: [condition(false)] }];
   const labWith = (fields: object) => tinyLab(UNMET, { world: 'after-practice-pair', tolerated: 'all', ...fields });
@@ -137,6 +156,26 @@ describe('unfinished work', () => {
     const exam = [{ id: 'a', title: 'Healed', do: actions, expect: [{ holds: 'true', text: 'E', within: 20 }] }];
 
     expect((await tested(labWith({ exam }), pair)).tiles[0]).toMatch(/: unjudged, back after the repair$/);
+  });
+
+  test('isn’t credited with a recovery that came only once the trial had switched the node on', PATIENT, async () => {
+    const actions = [{ powerOff: 'node1' }, { wait: 10 }, { powerOn: 'node1' }];
+    const title = 'The only node that may serve loses power for ten seconds';
+    const exam = [{ id: 'a', title, do: actions, expect: [{ holds: 'true', text: 'E', within: 120 }] }];
+    const world = await typed(pair, 'pcs cluster enable --all; pcs resource ban web node2');
+
+    expect((await tested(labWith({ exam }), world)).tiles[0]).toBe(
+      'A brief power cut: unjudged, back after power returned',
+    );
+  });
+
+  test('is told that writes hang, where its server still answers from the cache', PATIENT, async () => {
+    const promises = [{ id: 'web', served: 'web', under: ['storage-path'], within: 40 }];
+    const lab = labWith({ world: 'after-practice-san', promises });
+
+    expect((await tested(lab, await startWorld('after-practice-san', 1))).tiles[0]).toBe(
+      'A lost disk path: failed, writes hang or fail',
+    );
   });
 
   test('has no tiles before there is a cluster', PATIENT, async () => {
