@@ -6,12 +6,13 @@ import { clustersOf } from '../analysis/facts/clusters';
 import { findResources, type Primitive } from '../analysis/facts/primitives';
 import { serversIn } from '../analysis/judge/clusters';
 import { clientsFor } from '../analysis/judge/endpoints';
+import { defaultPort, isSocketOf } from '../analysis/judge/listeners';
 import { problemText } from '../analysis/judge/messages';
 import type { Observation } from '../analysis/judge/observe';
 import { type Answer, ask } from '../analysis/judge/request';
 import { weakMemoize } from '../kernel/memoize';
 import { entryOf } from '../kernel/records';
-import type { DeclaredService, Lack } from './service-check-view';
+import type { DeclaredService, EndpointView, Lack } from './service-check-view';
 
 export interface LabService {
   /** From the endpoints that the judge doesn't ask. */
@@ -56,12 +57,36 @@ function lackAt({ addresses }: Observation, { address, port, problem }: Answer):
   ];
 }
 
+/** The judge takes a closed port beside an open one to be for local use, unless it has seen it answer. */
+function unaskedEndpoints({ world, services, addresses }: Observation, { id, type }: Primitive): EndpointView[] {
+  const service = services.find((each) => each.service.primitives.some((member) => member.id === id))?.service;
+
+  return addresses.flatMap(({ address, answers, holders }) => {
+    const sockets = holders.flatMap((name) => entryOf(world.machines, name)?.network.sockets ?? []);
+    const ports = sockets.filter((socket) => isSocketOf(type, socket)).map(({ port }) => port);
+    const port = ports.find((each) => each === defaultPort(type)) ?? ports[0] ?? defaultPort(type);
+
+    const isUsedHere = answers.some((answer) => answer.service === service?.id);
+    const isAsked = answers.some((answer) => answer.port !== null && ports.includes(answer.port));
+    return isUsedHere && !isAsked && port !== undefined ? { address, port } : [];
+  });
+}
+
+function endpointsOf(
+  observation: Observation,
+  { endpoints, reachable }: DeclaredService,
+): DeclaredService['endpoints'] {
+  const servers = reachable.flatMap((selector) => findResources(observation.world, selector)?.primitives ?? []);
+  return [...endpoints, ...servers.flatMap((server) => unaskedEndpoints(observation, server))];
+}
+
 /** The judge keeps its list of addresses while nothing has changed that a client could see. */
 const knownAnswers = weakMemoize((_: Observation['addresses']) => new Map<DeclaredService, Answer[]>());
 
 function answersOf(observation: Observation, declared: DeclaredService): Answer[] {
   const known = knownAnswers(observation.addresses);
-  const answers = known.get(declared) ?? declared.endpoints.flatMap((endpoint) => answerAt(observation, endpoint));
+  const answers =
+    known.get(declared) ?? endpointsOf(observation, declared).flatMap((endpoint) => answerAt(observation, endpoint));
   known.set(declared, answers);
   return answers;
 }

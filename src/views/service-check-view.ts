@@ -12,6 +12,8 @@ export interface DeclaredService {
   readonly endpoints: readonly (EndpointView & { readonly client?: string })[];
   /** Selectors of resources. */
   readonly resources: readonly string[];
+  /** Those of them whose servers clients must reach, at whatever address and port the student has chosen. */
+  readonly reachable: readonly string[];
   /** The addresses of which the lab asks only a ping. */
   readonly pinged: readonly string[];
 }
@@ -37,6 +39,6 @@ export interface ServiceCheck {
   readonly lacks: readonly Lack[];
 }
 
-export const NO_DECLARED_SERVICE: DeclaredService = { endpoints: [], resources: [], pinged: [] };
+export const NO_DECLARED_SERVICE: DeclaredService = { endpoints: [], resources: [], reachable: [], pinged: [] };
 
 export const UNCHECKED: ServiceCheck = { isAnswered: false, lacks: [] };

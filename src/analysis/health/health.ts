@@ -5,6 +5,7 @@ import type { Machine } from '../../world/machine';
 import { isIdle } from '../facts/clusters';
 import { nodesIn } from '../judge/clusters';
 import type { Observation } from '../judge/observe';
+import { mountRequirements } from './mounts';
 import { isLive, machineRequirements, nodeRequirements } from './nodes';
 import { resourceRequirements } from './resources';
 import { sitesOf } from './sites';
@@ -16,10 +17,8 @@ import { violationsOf } from './violations';
 const isMember = (machine: Machine): boolean =>
   !machine.pacemaker?.remote && !/^\s*ring0_addr: 127\./m.test(readFileIfThere(machine, COROSYNC_CONF) ?? '');
 
-function* requirementsOf(
-  { world, services, addresses, kills }: Observation,
-  members: Machine[],
-): Iterable<Requirement> {
+function* requirementsOf(observation: Observation, members: Machine[]): Iterable<Requirement> {
+  const { world, services, addresses, kills } = observation;
   const sites = sitesOf(world);
   for (const machine of members) yield* machineRequirements(machine, members);
   for (const site of sites) {
@@ -29,6 +28,7 @@ function* requirementsOf(
       sites.flatMap((other) => (other === site ? [] : other.model)),
     );
   }
+  yield* mountRequirements(observation);
   // The cluster learns of a death only at the next monitor.
   for (const { resource, machine } of kills)
     yield [

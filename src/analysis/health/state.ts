@@ -13,6 +13,7 @@ export const ISSUE_KINDS = [
   'partitioned',
   'hung',
   'unhealthy',
+  'read-only',
   'maintenance-mode',
   'maintenance',
   'standby',
@@ -41,7 +42,7 @@ export const ISSUE_KINDS = [
 
 export interface Issue {
   readonly kind: (typeof ISSUE_KINDS)[number];
-  /** The resource, address or volume concerned. */
+  /** The resource, address, volume or mount point concerned. */
   readonly subject?: string;
   readonly node?: string;
 }

@@ -106,6 +106,7 @@ const HIDDEN_ISSUES: readonly Issue['kind'][] = [
   ...NETWORK_ISSUES,
   'banned',
   'hung',
+  'read-only',
   'address-conflict',
   'error-page',
   'not-replicating',

@@ -49,6 +49,7 @@ export const declaredServiceOf = weakMemoizeBy((lab: Lab, showsTrials: boolean):
   return {
     endpoints: [...endpoints.values()],
     resources: [...new Set(named.filter((name) => !ADDRESS.test(name)))],
+    reachable: [...new Set(named)].filter((name) => checks.some(({ behaviour }) => behaviour?.reachable === name)),
     pinged,
   };
 }, String);

@@ -125,6 +125,11 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
   withheld: async () => false,
   violation: ({ violation, subject }, terminal) => isViolated(violation, subject, terminal),
   'orders-lost': async ({ count }, terminal) => [count, undefined].includes(await lostOrders(terminal)),
+  'orders-missing': ({ subject }, terminal, { orders }) =>
+    every(subject, async (node) => {
+      const listed = await terminal.output(node, orders?.command ?? '');
+      return orders?.orders.some(({ number }) => !listed.includes(String(number))) ?? false;
+    }),
   async 'files-lost'(_, terminal) {
     const list = 'timeout 1 ls /srv/* /var/www/html';
     const now = (await terminal.everywhere(list)).join('\n');
@@ -216,6 +221,8 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
 
     return (await terminal.output('host', request)) !== (await terminal.before().output('host', request));
   },
+  'order-refused': ({ subject }, terminal, { orders }) =>
+    every(subject, async (node) => (await terminal.run(node, `echo x > ${orders?.place}/probe`))?.status !== 0),
   unconfigured: async (_, terminal) =>
     !(await every(terminal.scene.resources ?? [], (id) => terminal.statusShows(`[ :]${id}\\b`))),
   'service-stopped': ({ subject }, terminal) => every(subject, (id) => terminal.statusShows(`${id}\\b.*disabled`)),

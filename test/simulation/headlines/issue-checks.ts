@@ -111,6 +111,10 @@ export const ISSUE_CHECKS: Record<IssueWording, IssueCheck> = {
       new RegExp(`<rsc_location(?=.*"${node}\\b)(?=.*-INFINITY)`),
     ),
   ),
+  'read-only': ({ subject, nodes }, terminal) =>
+    every(nodes, (node) =>
+      every(subject, async (path) => /Read-only/.test(await terminal.output(node, `touch ${path}/probe 2>&1`))),
+    ),
   'address-conflict': ({ subject: [address], nodes }, terminal) =>
     every(nodes, async (node) => (await terminal.output(node, 'ip -o address')).includes(`${address}/`)),
   unanswered: async (_, terminal) => (await terminal.serviceReplies()).some((reply) => reply !== 'right'),

@@ -22,7 +22,7 @@ export const SANDBOXES: readonly Scene[] = [
   { name: 'after-practice-pair', endpoints: WEB },
   { name: 'after-practice-trio', endpoints: WEB },
   { name: 'after-practice-unfenced', endpoints: WEB },
-  { name: 'after-practice-san', endpoints: WEB },
+  { name: 'after-practice-san', endpoints: WEB, slips: ['mount -o remount,ro /var/www/html'] },
   { name: 'after-practice-drbd', endpoints: WEB },
   { name: 'after-practice-qdevice', endpoints: WEB },
 ];
@@ -76,4 +76,5 @@ export const LABS: readonly Scene[] = [
       'iscsiadm -m node --logout; echo InitiatorName=iqn.2027-01.com.example:new > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid; iscsiadm -m node --login',
     ],
   },
+  { name: 'two-node', endpoints: ['192.168.90.250:80', '192.168.90.250:3306'] },
 ];

@@ -39,6 +39,9 @@ const en = {
     demote: ({ resource, machine }: StepView) => `${resource} is being demoted on ${machine}`,
   },
   ordersLost: (count: number) => (count === 1 ? 'A confirmed order is lost' : `${count} confirmed orders are lost`),
+  ordersMissing: (nodes: Names, count: number) =>
+    `${count === 1 ? 'A confirmed order is' : `${count} confirmed orders are`} missing on ${and(nodes)}`,
+  orderRefused: (nodes: Names) => `The last order failed on ${and(nodes)}`,
   awaitsVote: 'The nodes are waiting for the quorum device’s vote',
   race: (nodes: Names) => `${and(nodes)} are trying to fence each other`,
   unnoticed: (nodes: Names) => `${are(nodes)} down, and the cluster hasn’t noticed yet`,
@@ -100,6 +103,8 @@ const ko: SentenceMessages = {
     demote: ({ resource, machine }) => `${machine}에서 ${resource} 리소스를 강등하고 있습니다`,
   },
   ordersLost: (count) => `확정된 주문 ${count}건이 유실되었습니다`,
+  ordersMissing: (nodes, count) => `확정된 주문 ${count}건이 ${list(nodes)}에 없습니다`,
+  orderRefused: (nodes) => `${list(nodes)}에서 마지막 주문이 실패했습니다`,
   awaitsVote: '노드들이 쿼럼 장치의 표를 기다립니다',
   race: (nodes) => plain`${list(nodes)} 노드가 서로를 펜싱하려 합니다`,
   unnoticed: (nodes) => plain`${list(nodes)} 노드가 멈췄지만 클러스터는 아직 모릅니다`,

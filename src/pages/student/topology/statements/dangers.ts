@@ -2,18 +2,20 @@
 import type { PublicView } from '../../../../engine/view';
 import { groupBy } from '../../../../kernel/group';
 import { entryOf } from '../../../../kernel/records';
-import { type Account, leavesHarm } from '../../../../views/account/account-view';
+import type { Account } from '../../../../views/account/account-view';
 import { awaitsFencing } from '../../../shared/state/health';
 import { isLossRecent, recentAccount } from '../../timeline/account-text';
-import { earlierHarmful } from '../aftermath';
+import { earlierHarmful, lastingHarm } from '../aftermath';
 import { phaseOf } from '../mechanism/shot-phase';
+import { missingOrders } from './orders';
 import type { Statement } from './statement';
 
 export const dangers = (view: PublicView): Statement[] => [
   ...(awaitsFencing(view) ? [] : violations(view)),
   ...(isLossRecent(view) || isUnsafe(view) ? lostOrders(view, 'danger') : []),
+  ...missingOrders(view),
   ...lostFiles(view),
-  ...harmOf(recentAccount(view)),
+  ...harmOf(view, recentAccount(view)),
   ...misfires(view),
   ...whyDangerLasts(view),
   ...mastersOf(view).flatMap((subject): Statement[] =>
@@ -22,7 +24,7 @@ export const dangers = (view: PublicView): Statement[] => [
 ];
 
 export function earlierHarm(view: PublicView): Statement[] {
-  return harmOf(recentAccount(view)).length > 0 ? [] : harmOf(earlierHarmful(view));
+  return harmOf(view, recentAccount(view)).length > 0 ? [] : harmOf(view, earlierHarmful(view));
 }
 
 /** An earlier loss yields to any news, but not to a clean bill of health. */
@@ -64,8 +66,8 @@ function lostFiles(view: PublicView): Statement[] {
 }
 
 /** Harm that is over has still been done. */
-function harmOf(account: Account | null): Statement[] {
-  const [worst] = account?.outages && leavesHarm(account) ? account.harms : [];
+function harmOf(view: PublicView, account: Account | null): Statement[] {
+  const worst = account?.outages && lastingHarm(view, account);
   return account && worst ? [{ kind: 'harm', tone: 'bad', subject: [worst.subject], harm: worst.kind, account }] : [];
 }
 

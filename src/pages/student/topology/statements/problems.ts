@@ -11,7 +11,7 @@ import { formed, isFencingBesideThePoint } from './verdict';
 type Issue = Statement<'issue'>;
 
 /** Failures of what still runs. The judge ranks them below a node's absence, which the picture already shows. */
-const LIVE_FAILURES: readonly IssueWording[] = ['hung', 'unhealthy', 'address-conflict', 'error-page'];
+const LIVE_FAILURES: readonly IssueWording[] = ['hung', 'unhealthy', 'read-only', 'address-conflict', 'error-page'];
 
 const ABSENCES: readonly IssueWording[] = ['offline', 'fenced'];
 

@@ -22,6 +22,8 @@ interface HeadlineFacts {
   /** Resources, disks, tickets or volumes. */
   violation: { violation: Violation['kind']; machines: Names; isSplitBrain: boolean };
   'orders-lost': { count: number };
+  /** The machines whose mounted copies lack them. */
+  'orders-missing': { count: number };
   /** Services. */
   'files-lost': None;
   /** What was harmed. */
@@ -65,6 +67,8 @@ interface HeadlineFacts {
   unanswered: { isStarted: boolean; problem?: Translated };
   /** An address with its port, unless that is withheld. */
   'wrong-answer': { problem?: Translated };
+  /** The machine that refused it. */
+  'order-refused': None;
   unconfigured: None;
   /** The lab's resources. */
   'service-stopped': None;

@@ -7,6 +7,7 @@ import { weakMemoize } from '../../../../kernel/memoize';
 import { lastingConditions, quorumConditions } from './conditions';
 import { dangers, earlierHarm, earlierLoss } from './dangers';
 import { failedFencings, finishedFencings, pendingFencings } from './fencings';
+import { refusedOrders } from './orders';
 import { outcomes } from './outcomes';
 import { problems } from './problems';
 import type { Statement } from './statement';
@@ -18,6 +19,9 @@ const isBad = ({ tone }: Statement) => tone === 'bad';
 
 /** The storage's own statement about a lost path says more, but any other problem comes first. */
 const isOfPath = (statement: Statement) => statement.kind === 'issue' && statement.issue === 'path-down';
+
+/** It says more than the orders that fail because of it. */
+const isReadOnly = (statement: Statement) => statement.kind === 'issue' && statement.issue === 'read-only';
 
 /** Danger to data comes first, then what the cluster is waiting for, then how a fault ended, and last its health. */
 export const statementsOf = weakMemoize((view: PublicView): readonly Statement[] => {
@@ -42,8 +46,10 @@ export const statementsOf = weakMemoize((view: PublicView): readonly Statement[]
     ...stoppedWrites(view),
     ...(pressing.every(isOfPath) ? storageProblems(view) : []),
     ...pressing.filter((each) => !isBad(each)),
+    ...minor.filter(isReadOnly),
+    ...refusedOrders(view),
     ...outcomes(view),
-    ...minor,
+    ...minor.filter((each) => !isReadOnly(each)),
     ...(hasFencingFailed ? fencings : []),
     ...failedFencings(view),
     ...(awaitsFencing ? recovery : []),

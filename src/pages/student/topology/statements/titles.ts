@@ -29,6 +29,7 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
   withheld: (_, { health }) => health.noVerdict,
   violation: ({ violation, subject, machines }, { t }) => t.danger[violation](subject, machines),
   'orders-lost': ({ count }, { t }) => t.ordersLost(count),
+  'orders-missing': ({ subject, count }, { t }) => t.ordersMissing(subject, count),
   'files-lost': (_, { health }) => health.dataLost,
   harm: ({ harm, subject: [what = ''] }, { t }) => t.harm[harm](what),
   misfire: ({ phase, shot }, { t }) => t.shot[phase](shot),
@@ -64,6 +65,7 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
   },
   'wrong-answer': ({ subject: [endpoint] }, { t }) =>
     endpoint === undefined ? t.serviceFails : t.wrongAnswer(endpoint),
+  'order-refused': ({ subject }, { t }) => t.orderRefused(subject),
   unconfigured: (_, { t }) => t.unconfigured,
   'service-stopped': ({ subject }, { health }) => health.issue.stopped([], subject),
 

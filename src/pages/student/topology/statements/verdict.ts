@@ -10,7 +10,9 @@ import type { Headline, Statement } from './statement';
 /** Whether clients are known to be served. What is disabled isn't tried, and may be what they came for. */
 export function isServing({ health, resources, serviceCheck }: PublicView): boolean {
   const isDoubtful = ({ kind, subject = '' }: Issue) =>
-    kind === 'unanswered' || (kind === 'disabled' && !entryOf(resources, subject)?.isFenceDevice);
+    kind === 'unanswered' ||
+    kind === 'read-only' ||
+    (kind === 'disabled' && !entryOf(resources, subject)?.isFenceDevice);
 
   return serviceCheck.isAnswered && health.down.length === 0 && !health.issues.some(isDoubtful);
 }
