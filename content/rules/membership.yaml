@@ -101,7 +101,11 @@ split:
     ko: "`auto_tie_breaker`를 켜면 정확히 절반의 표라도 지정한 노드(기본값은 ID가 가장 낮은 노드)가 있는 쪽은 쿼럼을 유지합니다."
     en: With `auto_tie_breaker`, exactly half the votes keep quorum if they include the chosen node, by default the lowest id.
 
-  - key: setting corosync quorum.last_man_standing(_window)?
+  - key: setting corosync quorum.last_man_standing_window
+    ko: "기대 표 수는 노드가 빠진 뒤 `last_man_standing_window` 밀리초가 지나야 낮아집니다. 그 전에 다음 노드가 빠지면 쿼럼을 잃을 수 있습니다."
+    en: "The expected votes fall only `last_man_standing_window` milliseconds after a node has left. Losing the next one sooner can cost quorum."
+
+  - key: setting corosync quorum.last_man_standing
     ko: "`last_man_standing`은 노드가 하나씩 빠질 때 기대 표 수를 낮춥니다. 둘에서 하나가 될 때는 `auto_tie_breaker`도 필요합니다."
     en: "`last_man_standing` lowers the expected votes as nodes leave one by one. The step from two to one needs `auto_tie_breaker`."
 

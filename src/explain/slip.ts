@@ -28,6 +28,8 @@ import type { PlayedLine } from './work/replay';
 const LINES_MAX = 400;
 /** With a cure in hand, only the likeliest slips are worth a replay. */
 const SUSPECTS_MAX = 4;
+/** In lines. */
+const MOVE_MAX = 12;
 
 export type IsSuspect = (edit: Edit) => boolean;
 
@@ -62,13 +64,22 @@ function onlyTakesPlace({ work, world }: Inquiry, { kind, line, word, replaced }
   return !(word && isTypo(word.from, word.to)) && !haveSamePurpose(played.line.command, step.command, world);
 }
 
+/** Of the many lines that a move passes, nothing tells which one matters, unless the first has failed. */
+function isLongMove({ work: { played, lines } }: Inquiry, { line, before }: Edit): boolean {
+  if (!line || !before || played[lines.indexOf(before)]?.status !== 0) return false;
+
+  return lines.indexOf(line) - lines.indexOf(before) > MOVE_MAX;
+}
+
+const GUESSES = [onlyMisses, onlyTakesPlace, isLongMove];
+
 async function findSlip(inquiry: Inquiry, isSuspect?: IsSuspect): Promise<Finding | null> {
   const { work, model, subject, standing, failure, graded, confirm, beforeExperiment } = inquiry;
   const diagnosis = await diagnosisOf(failure, graded);
   const clues = [cluesOf(inquiry), ...diagnosis.flatMap(({ text, fix }) => [text.en, fix?.text])].join(' ');
 
   const candidates = await candidatesOf(work, model, clues);
-  const likely = candidates.edits.filter((edit) => !onlyMisses(inquiry, edit) && !onlyTakesPlace(inquiry, edit));
+  const likely = candidates.edits.filter((edit) => !GUESSES.some((isGuess) => isGuess(inquiry, edit)));
   const edits = isSuspect ? likely.filter(isSuspect).slice(0, SUSPECTS_MAX) : likely;
   const remaining = await upToGoal(inquiry, candidates.remaining);
   if ((isSuspect && edits.length === 0) || !(await isFaithful(inquiry))) return null;

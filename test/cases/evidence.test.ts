@@ -98,6 +98,17 @@ const CASES: readonly Case[] = [
     says: /line \d+: [^\n]*loss-policy=freeze/,
     never: /# (pcs constraint delete|cibadmin)/,
   },
+  { name: 'node-add-remove.wrong.only-forgotten', says: /still expected.*node remove/s, never: /after a reboot/ },
+  { name: 'alert-smtp.wrong.link-to-sample', says: /no executable/, never: /didn't get this change/ },
+  { name: 'rolling-maintenance.wrong.maintenance-ended', says: /was down/, never: /# reboot|without this step/ },
+  { name: 'ipmi-fencing.wrong.both-in-each-list', says: /line \d+: .*pcmk_host_list/, never: /either address/ },
+  { name: 'fence-loop.wrong.startup-fencing-off', says: /never fenced/, never: /Cause: [^\n]*fence the survivor/ },
+  {
+    name: 'last-man.wrong.long-window',
+    says: /fall only `last_man_standing_window`/,
+    never: /60 s\. Its length|two to one/,
+  },
+  { name: 'booth.wrong.key-pulled-late', says: /Failed trial/, never: /must come first|host auth/ },
 ];
 
 for (const { name, says, never } of CASES)

@@ -45,6 +45,7 @@
 - when: >-
     file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*wait_for_all:\s*0')
     && size(machines.node1.cluster.online) == 2 && same(option('stonith-action'), 'reboot')
+    && !same(option('startup-fencing'), 'false')
     && !same(option('stonith-enabled'), 'false')
   ko: >-
     네트워크를 고쳤으니 루프도 끝난 것 같습니다.

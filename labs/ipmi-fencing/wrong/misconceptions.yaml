@@ -1,5 +1,6 @@
 - when: >-
     fenceDevices('node1').exists(d, d.ip == '10.0.0.12') && fenceDevices('node2').exists(d, d.ip == '10.0.0.11')
+    && fenceDevices('node1').all(a, fenceDevices('node2').all(b, a.id != b.id))
   ko: >-
     장치는 어느 주소로든 시작되므로 둘 다 맞아 보입니다.
     그러나 그것은 어떤 BMC가 응답한다는 뜻일 뿐이며, 지금 장치들은 엉뚱한 서버의 전원을 끊습니다.

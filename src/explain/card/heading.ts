@@ -53,6 +53,12 @@ function splitOutput(sentence: Translated): { title: Translated; output?: Transl
   };
 }
 
+/** The last sentence, with the one before it if it refers to that. */
+function lastOf(sentences: readonly Translated[]): Translated | undefined {
+  const last = sentences.at(-1);
+  return last && /^Its? /.test(last.en) ? joined(...sentences.slice(-2)) : last;
+}
+
 /** `obstacle` is where a request is refused, or why a resource fails. It says more than the rest of `seen`. */
 export function headingOf(seen: Translated, obstacle?: Translated): Heading {
   const sentences = sentencesOf(seen);
@@ -62,7 +68,8 @@ export function headingOf(seen: Translated, obstacle?: Translated): Heading {
   const others = sentences.filter((each) => each !== main);
   const setup = others.find(({ en }) => SETUP.test(en));
   const detail = obstacle && joined(...sentencesOf(obstacle).slice(0, BARE_FAILURE.test(obstacle.en) ? 2 : 1));
-  const outcome = detail && !covers(title, detail) ? detail : (output ?? others.findLast((each) => each !== setup));
+  const outcome =
+    detail && !covers(title, detail) ? detail : (output ?? lastOf(others.filter((each) => each !== setup)));
 
   const below = [setup, outcome].filter((each) => each !== undefined);
   return below.length > 0 ? { title, seen: joined(...below) } : { title };

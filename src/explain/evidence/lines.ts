@@ -6,10 +6,10 @@ import type { World } from '../../world/world';
 import type { Account, Blame, Quote } from '../card/blame';
 import { passesAsEdited } from '../chain/edited-work';
 import { effectsOf, idOf } from '../chain/history';
-import { type Inquiry, isInvariant } from '../chain/inquiry';
+import { cluesOf, type Inquiry, isInvariant } from '../chain/inquiry';
 import { straysOf } from '../chain/provenance';
 import { isSameAction, isThing } from '../edits/purpose';
-import { hasValue, valuesIn } from '../edits/tokens';
+import { hasValue, renamed, valuesIn } from '../edits/tokens';
 import { stepName } from '../line-names';
 import { LABELS } from '../messages';
 import { errorOf } from '../quotation';
@@ -24,6 +24,8 @@ interface Suspect {
   /** The ids of the facts that the cure changes. */
   readonly changed: ReadonlySet<string>;
 }
+
+const AFTER_BOOT = /boot|restart|permanent|enabled|save|reload|automatic|surviv|lasts?\b|persist/i;
 
 const isFileText = ({ key }: Effect) => /^file .* content$/.test(key);
 
@@ -74,7 +76,7 @@ const isCompleted = ({ blame: { kind, wanted = [] }, played }: Suspect): boolean
 async function isDispensable({ inquiry, played }: Suspect): Promise<boolean> {
   const { work, model, check, failure } = inquiry;
   const { line } = played;
-  const isOwn = isInvariant(inquiry) || (!model.vouchesFor(line) && straysOf(inquiry, played).length > 0);
+  const isOwn = !model.vouchesFor(line) && (isInvariant(inquiry) || straysOf(inquiry, played).length > 0);
   if (!isOwn) return false;
 
   const rest = work.lines.filter((each) => each.command !== line.command || (isInvariant(inquiry) && each !== line));
@@ -91,6 +93,31 @@ async function isDispensable({ inquiry, played }: Suspect): Promise<boolean> {
   });
 }
 
+/** A cure may also change what happens at boot, although the check asks about now. */
+function isAboutBoot(inquiry: Inquiry): boolean {
+  const { subject } = inquiry;
+  const text = 'goal' in subject ? `${subject.goal.text.en} ${cluesOf(inquiry)}` : '';
+
+  return 'trial' in subject || inquiry.work.lab.gradeAfterRestart || AFTER_BOOT.test(text);
+}
+
+/** The line isn't what the other machines lack if its own fails in the same way, and the cure does something else. */
+function failsThereToo({ inquiry: { standing, failure }, blame: { wanted = [], steps = [] }, played }: Suspect) {
+  const { machine, command } = played.line;
+  const reason = renamed(failure.reason.en, wanted[0]?.subject ?? machine, machine);
+  const isFailing = reason !== failure.reason.en && [...standing.values()].some((each) => each?.reason.en === reason);
+
+  return isFailing && !steps.some((step) => isSameAction(command, step.command));
+}
+
+/** These notes say why a right line wasn't enough. */
+function hasFalseNote(suspect: Suspect): boolean {
+  const { origin } = suspect.blame;
+  return (
+    (origin === 'temporary' && !isAboutBoot(suspect.inquiry)) || (origin === 'elsewhere' && failsThereToo(suspect))
+  );
+}
+
 const BY_CURE = [isCorrected, isRepeated, isRetried, isMisdirected, isCompleted];
 
 /** The program has refused the word, or it gave the one value that the cure has to change. */
@@ -105,6 +132,7 @@ function mustChange(word: string, { blame, played }: Suspect): boolean {
 
 async function provenQuote(quote: Quote, suspect: Suspect): Promise<Quote | undefined> {
   if (quote.evidence) return quote;
+  if (hasFalseNote(suspect)) return undefined;
 
   const isCured = suspect.changed.size > 0 || !!suspect.blame.steps?.length;
   const isProven = isCured ? BY_CURE.some((holds) => holds(suspect)) : await isDispensable(suspect);
