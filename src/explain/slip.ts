@@ -28,8 +28,6 @@ import type { PlayedLine } from './work/replay';
 const LINES_MAX = 400;
 /** With a cure in hand, only the likeliest slips are worth a replay. */
 const SUSPECTS_MAX = 4;
-/** In lines. */
-const MOVE_MAX = 12;
 
 export type IsSuspect = (edit: Edit) => boolean;
 
@@ -64,11 +62,12 @@ function onlyTakesPlace({ work, world }: Inquiry, { kind, line, word, replaced }
   return !(word && isTypo(word.from, word.to)) && !haveSamePurpose(played.line.command, step.command, world);
 }
 
-/** Of the many lines that a move passes, nothing tells which one matters, unless the first has failed. */
+/** Of several lines that a move passes, nothing tells which one matters, unless the first has failed. */
 function isLongMove({ work: { played, lines } }: Inquiry, { line, before }: Edit): boolean {
   if (!line || !before || played[lines.indexOf(before)]?.status !== 0) return false;
 
-  return lines.indexOf(line) - lines.indexOf(before) > MOVE_MAX;
+  const between = lines.slice(lines.indexOf(before), lines.indexOf(line));
+  return between.some(({ source }) => ![before, line].some((each) => each.source.number === source.number));
 }
 
 const GUESSES = [onlyMisses, onlyTakesPlace, isLongMove];

@@ -15,7 +15,7 @@
 
 - when: >-
     fenceDevices('node1').exists(a, fenceDevices('node2').exists(b, a.id == b.id && a.ip != ''))
-    && resources('stonith').all(d, has(d.parameters.pcmk_host_list))
+    && size(resources('stonith')) == 1 && resources('stonith').all(d, has(d.parameters.pcmk_host_list))
   ko: >-
     하이퍼바이저에서는 장치 하나로 두 노드를 펜싱하므로 여기서도 될 것 같습니다.
     그러나 BMC는 펜싱 대상이 어느 노드든 자기 서버의 전원만 끊습니다.

@@ -29,7 +29,7 @@ export function cardsOf({ inquiry, observation, blames }: Verified): Card[] {
       note: notes.length > 0 ? joined(...notes) : undefined,
       fact: isInHead ? undefined : fact,
       rule: reason?.text,
-      look: reason?.look ?? blame.look ?? observation.look,
+      look: blame.look ?? observation.look,
       reading: reason?.chapter,
     };
   });

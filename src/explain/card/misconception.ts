@@ -8,6 +8,7 @@ import type { Inquiry } from '../chain/inquiry';
 import { observedCause } from '../chain/observed-causes';
 import { openFailures } from '../chain/open-failures';
 import { straysOf } from '../chain/provenance';
+import { assignmentsIn, hasValue } from '../edits/tokens';
 import { typeLines } from '../repair/typing';
 import { resourcesOf } from '../rules/difference';
 import { experiment } from '../work/experiment';
@@ -140,12 +141,24 @@ async function isBehind({ isIn }: Misconception, blame: Blame, { cause, cured }:
   return !!alone && !isIn(alone);
 }
 
+/** Another wrong setting can have the idea's effect. */
+function mentionsMark({ text, command, conditions }: Misconception, { quotes }: Blame): boolean {
+  const [setting] = assignmentsIn(quotes[0]?.word ?? '');
+  const terms = `${text.en} ${conditions}`;
+
+  return (
+    !setting ||
+    [setting.name, setting.value].some((word) => hasValue(terms, word)) ||
+    (!!command && setting.text.includes(command))
+  );
+}
+
 /** The search has found the causes, and the author knows why one of them seemed right. */
 export async function explainedBy(idea: Misconception, answer: Answer, inquiry: Inquiry): Promise<Account> {
   const { cause } = answer;
 
   for (const [at, blame] of cause.blames.entries()) {
-    if (!(await isBehind(idea, blame, answer, inquiry))) continue;
+    if (!mentionsMark(idea, blame) || !(await isBehind(idea, blame, answer, inquiry))) continue;
 
     const label = at === 0 ? sentencesOf(idea.text)[0] : cause.label;
     return { ...cause, label, blames: cause.blames.with(at, { ...blame, idea }) };

@@ -56,7 +56,6 @@ export const NOTES = {
     en: `This line changed only the file \`${file}\`, which wasn't pushed afterwards.`,
   }),
 
-  early: { ko: '지금 다시 실행해야 합니다.', en: 'Run this command again now.' },
   premature: (name: string) => ({
     ko: `\`${name}\` 단계를 너무 일찍 실행했습니다.`,
     en: `\`${name}\` came too early.`,

@@ -109,6 +109,7 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
       return [NOTES[kind], missedNote(model, links, played)];
     case 'elsewhere':
       return [NOTES.elsewhere(wantedOn)];
+    case 'early':
     case 'unnoticed':
       return [];
     case 'hidden':
@@ -125,7 +126,7 @@ function notesOf({ model }: Inquiry, cure: Cure, links: Links, origin: Origin, a
 function quotesOf(inquiry: Inquiry, cure: Cure, link: Link, advice: readonly Advice[]): Quote[] {
   const { origin, wanted } = link;
   // That line is right. What is missing comes after it.
-  if (!origin || origin.kind === 'unnoticed') return [];
+  if (!origin || origin.kind === 'early' || origin.kind === 'unnoticed') return [];
 
   const { kind, played, other, thing } = origin;
   const correction = correctionOf(inquiry, cure, link, origin);

@@ -38,10 +38,14 @@ function mayBeShortcut({ cause }: Foreseen, answer: Answer, { subject }: Inquiry
 
 /** Of the ideas whose effects the work has, the one that is behind this failure. `answer` is the search's. */
 export async function ideaBehind(
-  ideas: readonly Foreseen[],
+  foreseen: readonly Foreseen[],
   answer: Answer | null,
   inquiry: Inquiry,
 ): Promise<Foreseen | undefined> {
+  // A text about a missing step assumes that the student has done nothing else in its place.
+  const typed = foreseen.filter(({ cause }) => linesIn(cause).length > 0);
+  const ideas = typed.length > 0 ? typed : foreseen;
+
   const cure = answer && answer.cured !== inquiry.graded ? answer : undefined;
   const ended = cure && ideas.find(({ idea }) => !idea.isIn(cure.cured));
   if (ended) return ended;

@@ -6,6 +6,7 @@ import type { World } from '../../world/world';
 import type { Blame } from '../card/blame';
 import type { Inquiry } from '../chain/inquiry';
 import { authorsReason } from '../chain/mechanism';
+import { assignmentsIn, hasValue } from '../edits/tokens';
 import { errorOf } from '../quotation';
 import { ruleFor } from '../rules';
 import { isProven } from './proven-cause';
@@ -37,11 +38,17 @@ function reviewedReason({ inquiry: { check, graded }, observation }: Context): R
   return found && { text: found.reason, chapter: REVIEW_CHAPTER };
 }
 
+/** One rule may serve several options, and speak only of another than the marked one. */
+function isAboutOtherOption({ en }: Translated, { quotes }: Blame): boolean {
+  const [marked] = assignmentsIn(quotes[0]?.word ?? '');
+  return !!marked && /`[a-z]+[_-]\w/.test(en) && !hasValue(en, marked.name) && !hasValue(en, marked.value);
+}
+
 function writtenRule(blame: Blame, { inquiry: { work, world }, cured = world, observation }: Context) {
   const { wanted = [], origin, quotes, isOnlyChange } = blame;
   const played = work.played.find(({ line }) => line === quotes[0]?.line);
 
-  return ruleFor({
+  const rule = ruleFor({
     world,
     cured,
     wanted,
@@ -51,6 +58,7 @@ function writtenRule(blame: Blame, { inquiry: { work, world }, cured = world, ob
     seen: observation && `${observation.seen.en} ${observation.obstacle?.en ?? ''}`.trim(),
     isDecisive: isOnlyChange || quotes.some(({ evidence, word }) => evidence === 'replay' && word),
   });
+  return rule && !isAboutOtherOption(rule.text, blame) ? rule : undefined;
 }
 
 function checkedReason({ inquiry: { failure }, observation }: Context): Reason | undefined {

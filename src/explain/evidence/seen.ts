@@ -1,5 +1,6 @@
 /** What was seen: the check's finding, and what an experiment shows to be in its way. */
 import type { Command } from '../../analysis/diagnosis/cause';
+import { experiment } from '../../analysis/diagnosis/experiment';
 import { entryOf } from '../../kernel/records';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -57,6 +58,22 @@ export async function observationOf(inquiry: Inquiry, blames: readonly Blame[], 
     isAfterActions: !obstacle && 'behaviour' in check && Boolean(check.after?.check.behaviour),
     look: await lookAt(check, failure, graded),
   };
+}
+
+/** The first of the commands that prints something else once the finding is gone. */
+export async function firstTelling(
+  looks: readonly (Command | undefined)[],
+  { world, graded }: Inquiry,
+  cured = graded,
+): Promise<Command | undefined> {
+  for (const look of cured === graded ? [] : looks) {
+    if (!look) continue;
+
+    const failing = await experiment(world, look);
+    const passing = await experiment(cured, look);
+    if (failing?.stdout !== passing?.stdout || failing?.stderr !== passing?.stderr) return look;
+  }
+  return undefined;
 }
 
 /** A command that shows what the blamed line has left, for a check that has no command of its own. */

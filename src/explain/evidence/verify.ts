@@ -7,7 +7,8 @@
  *
  * So the searches only propose, and each part of a card needs evidence of its own, or is left out:
  *
- * - What was seen is the check's own finding, and is always there (seen.ts).
+ * - What was seen is the check's own finding, and is always there. A command to see it is the check's own, or prints
+ *   something else in the cured copy (seen.ts).
  * - A line is named if correcting or dropping it removes this finding, or a written misconception recognises it (lines.ts).
  * - Without such a line, nothing is derived: no fact, no note and no general rule (proven-cause.ts).
  * - A reason is given if its condition holds in this cluster, and it is about this finding (reason.ts). So is a
@@ -24,7 +25,7 @@ import type { Inquiry } from '../chain/inquiry';
 import { withProvenLines } from './lines';
 import { isProven, toldCauses } from './proven-cause';
 import { type Reason, reasonFor } from './reason';
-import { lookAtLine, type Observation, observationOf, observedAmong } from './seen';
+import { firstTelling, lookAtLine, type Observation, observationOf, observedAmong } from './seen';
 
 declare const VERIFIED: unique symbol;
 
@@ -57,13 +58,16 @@ export async function verify(inquiry: Inquiry, proposed: Account | null, cured?:
   const observation = await observationOf(inquiry, causes, cured);
   const observed = observedAmong(causes, observation);
 
-  const blames = causes.map((blame) => {
+  const blames: VerifiedBlame[] = [];
+  for (const blame of causes) {
     const isObserved = blame === observed;
-    const context = { inquiry, cured, observation: isObserved ? observation : undefined, isOnly };
-    const own = isProven(blame) || !observation.look ? blame.look : undefined;
-    const look = own ?? (observation.look ? undefined : lookAtLine(inquiry, blame));
-    return { ...blame, look, isObserved, reason: reasonFor(blame, context) };
-  });
+    const reason = reasonFor(blame, { inquiry, cured, observation: isObserved ? observation : undefined, isOnly });
+
+    const own = isProven(blame) ? [reason?.look, blame.look] : [];
+    const looks = observation.look ? own : [...own, blame.look, lookAtLine(inquiry, blame)];
+    const look = blame.isDiagnosed ? blame.look : await firstTelling(looks, inquiry, cured);
+    blames.push({ ...blame, look, isObserved, reason });
+  }
 
   const parts: Parts = { inquiry, observation, account: proven && withoutBlames(proven), blames };
   return parts as Verified;

@@ -28,6 +28,8 @@ export interface Misconception {
   readonly isIn: (world: World) => boolean;
   /** A part of the lines that are to blame, if that isn't just the first one with the effect. */
   readonly command?: string;
+  /** Its conditions as they are written, which name what it is about. */
+  readonly conditions: string;
   /** Ids of goals and trials. */
   readonly explains: readonly string[];
   readonly attempts: readonly Variation[];
@@ -73,7 +75,9 @@ function compile(written: z.output<typeof entry>, { goals, exam }: Lab): Omit<Mi
   const either = ko ?? en;
   if (either === undefined) throw missing('en');
 
-  return { text: { ko: ko ?? either, en: en ?? either }, isIn: effectOf(descriptions), command, explains, attempts };
+  const text = { ko: ko ?? either, en: en ?? either };
+  const conditions = descriptions.flatMap(({ when, review }) => [when, review]).join(' ');
+  return { text, isIn: effectOf(descriptions), command, conditions, explains, attempts };
 }
 
 /** Throws LabError. */
