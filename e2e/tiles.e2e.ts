@@ -87,3 +87,20 @@ test('a pass is its tiles, and the keyboard plays each', async ({ page }, info) 
   await expect(column.tile('링크 단절')).toBeInViewport({ ratio: 1 });
   await page.screenshot({ path: info.outputPath('phone.png') });
 });
+
+test('a machine that is off only in the played copy still has its shell', async ({ page }) => {
+  const student = new Student(page);
+  const column = new LabColumn(page);
+  await student.open('en', { lab: 'priority-fencing' });
+  await student.focusTerminal('node1');
+  await student.type('pcs resource meta web priority=10; pcs property set priority-fencing-delay=15s', 'node1');
+  await student.type('pcs stonith update fence pcmk_delay_base=; crm_resource --wait', 'node1');
+  await student.showWholeText();
+
+  await column.runTest('failed');
+  await expect(column.tile('A cut link')).toHaveAccessibleName(/node2 was fenced/);
+  await expect(page.getByText('This is a copy, at the moment of failure.')).toBeVisible(SLOW);
+
+  await student.focusTerminal('node2');
+  expect(await student.type('echo "on $(hostname -s)"', 'node2')).toContain('on node2');
+});

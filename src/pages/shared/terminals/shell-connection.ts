@@ -73,8 +73,10 @@ export class ShellConnection {
     return this.#state === 'ready' && !useSession.getState().entering;
   }
 
+  /** A playback shows a copy's machines. The engine then decides, by refusing a shell on one that is off. */
   get isRunning(): boolean {
-    return entryOf(useSession.getState().view.machines, this.#machine)?.power === 'running';
+    const { playback, machines } = useSession.getState().view;
+    return playback !== null || entryOf(machines, this.#machine)?.power === 'running';
   }
 
   /** Catches up with the current world, and opens a shell if the machine is running and none is open. */
