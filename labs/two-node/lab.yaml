@@ -97,13 +97,13 @@ goals:
 promises:
   - id: web-failover
     title:
-      ko: 어느 노드의 전원이 꺼져도 웹 서버와, 같은 그룹의 리소스가 모두 복구됩니다.
+      ko: 어느 노드의 전원이 꺼져도 웹 서버가 같은 그룹의 모든 리소스와 함께 복구됩니다.
       en: The web server and everything in its group return, whichever node loses power.
     served: *web
     under: [power-off]
   - id: database-failover
     title:
-      ko: 어느 노드의 전원이 꺼져도 데이터베이스와, 같은 그룹의 리소스가 모두 복구됩니다.
+      ko: 어느 노드의 전원이 꺼져도 데이터베이스가 같은 그룹의 모든 리소스와 함께 복구됩니다.
       en: The database and everything in its group return, whichever node loses power.
     served: *database
     under: [power-off]
