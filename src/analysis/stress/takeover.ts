@@ -35,7 +35,7 @@ async function attempt(baseline: Baseline, resource: string, machine: string, pa
   const entrance = observation.addresses.find(({ answers }) => answers.some((each) => each.service === service.id));
   const moved = (service.kind === 'clone' && topology.services.find(({ id }) => id === entrance?.owner)) || service;
   const fork = new Fork(baseline);
-  fork.sandbox.runtime.pause = pause;
+  fork.sandbox.runtime.pause = pause ?? baseline.pause;
   const { observer } = fork;
   const holds = (each = service) => observer.stateOf(each).holders.includes(machine);
   try {

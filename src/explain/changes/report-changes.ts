@@ -77,7 +77,7 @@ export async function reportCautions(work: Replay, start: World, options: Cautio
   const references = model ? [await restedEnd(model), start] : [start];
   const cautions = [
     // These have no command, and would seem to belong to the one before them.
-    ...(await toleratedRemarks(work.lab, await restedEnd(work), references, own)),
+    ...(await toleratedRemarks(work.lab, await restedEnd(work), references, own, pause)),
     ...own,
   ];
 

@@ -1,5 +1,6 @@
 /** A weakness that the student has added is a caution wherever it doesn't fail the lab. */
 import { groupBy } from '../../kernel/group';
+import type { Pause } from '../../kernel/runtime';
 import type { CautionId } from '../../lab/effects/cautions/messages';
 import type { Lab } from '../../lab/format/model';
 import { addedAfterFaults } from '../../lab/grading/weaknesses/after-faults';
@@ -23,7 +24,12 @@ const TOLD_BY: Partial<Record<CautionRemark['id'], readonly CautionId[]>> = {
 export const isToldBy = (cautions: readonly CautionRemark[], weakness: CautionRemark['id']): boolean =>
   cautions.some(({ id }) => id === weakness || TOLD_BY[weakness]?.some((caution) => caution === id));
 
-async function toleratedIn({ exam }: Lab, end: World, references: readonly World[]): Promise<Weakness[]> {
+async function toleratedIn(
+  { exam }: Lab,
+  end: World,
+  references: readonly World[],
+  pause?: Pause,
+): Promise<Weakness[]> {
   const tolerated = exam.find(({ weaknesses }) => weaknesses)?.weaknesses?.tolerated;
   if (tolerated?.length === 0 || exam.some(({ noWorse }) => noWorse)) return [];
 
@@ -31,7 +37,7 @@ async function toleratedIn({ exam }: Lab, end: World, references: readonly World
   if (!tolerated) return added;
 
   const quick = added.filter((weakness) => isTolerated(tolerated, weakness, end));
-  return [...quick, ...(await addedAfterFaults(end, references, tolerated))];
+  return [...quick, ...(await addedAfterFaults(end, references, tolerated, pause))];
 }
 
 /** One for each kind that none of the `references` has, and that isn't among the cautions `told`. */
@@ -40,8 +46,9 @@ export async function toleratedRemarks(
   end: World,
   references: readonly World[],
   told: readonly CautionRemark[],
+  pause?: Pause,
 ): Promise<CautionRemark[]> {
-  const untold = (await toleratedIn(lab, end, references)).filter(({ id }) => !isToldBy(told, id));
+  const untold = (await toleratedIn(lab, end, references, pause)).filter(({ id }) => !isToldBy(told, id));
 
   return [...groupBy(untold, ({ id }) => id)].map(([id, alike]) => {
     const texts = new Map(alike.map(({ text }) => [text.en, text]));
