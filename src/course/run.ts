@@ -1,4 +1,6 @@
 import { worldFacts } from '../analysis/facts/world-facts';
+import type { Observation } from '../analysis/judge/observe';
+import { watch } from '../analysis/judge/watch';
 import { holdingsOf } from '../analysis/orders/holdings';
 import { entryOf } from '../kernel/records';
 import { startWorld } from '../lab/worlds/worlds';
@@ -7,6 +9,7 @@ import { mustPerform, outputOf, perform } from '../simulation/scripts/perform';
 import { type Step, stepsOf } from '../simulation/scripts/steps';
 import { Simulation } from '../simulation/simulation';
 import type { HistoryEntry } from '../world/history';
+import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import type { Explainer, Gauge } from './schema';
 
@@ -35,7 +38,7 @@ const SETTLE: Step = { wait: 5 };
 
 export async function runExplainer(explainer: Explainer, knob: string): Promise<Run> {
   const { moments, end, last } = await playScenario(explainer, knob);
-  return { moments, reading: readGauge(explainer.gauge, moments[0].world, end, last) };
+  return { moments, reading: readGauge(explainer.gauge, moments, end, last) };
 }
 
 /** Plays a scenario in its own world, with `knob` as the value of its setting. `last` is its last command's result. */
@@ -86,7 +89,21 @@ function countLacking(world: World, machine: string): number {
   ).length;
 }
 
-function readGauge(gauge: Gauge, start: World, end: World, last: CommandResult | undefined): string {
+/** Clients are answered again a moment before the agent reports its start, so no history entry marks an outage's end. */
+function firstOutageLength(moments: Moments): Millis | undefined {
+  let observation: Observation | undefined;
+
+  for (const { world } of moments) {
+    observation = watch(world, observation);
+    const [outage] = observation.services.flatMap(({ outages }) => outages);
+    if (outage) return outage.to - outage.from;
+  }
+
+  return undefined;
+}
+
+function readGauge(gauge: Gauge, moments: Moments, end: World, last: CommandResult | undefined): string {
+  const [{ world: start }] = moments;
   const entriesOfKind = (event: string) => entriesBetween(start, end).filter(({ kind }) => kind === event);
   const clusters = () => Object.entries(worldFacts(end).machines).map(([name, { cluster }]) => ({ ...cluster, name }));
   switch (gauge.kind) {
@@ -109,8 +126,10 @@ function readGauge(gauge: Gauge, start: World, end: World, last: CommandResult |
         ),
       );
     case 'seconds': {
-      const [first] = entriesOfKind(gauge.event);
-      return first ? ((first.time - start.now) / 1000).toFixed(1) : '';
+      const [length] = gauge.event
+        ? entriesOfKind(gauge.event).map(({ time }) => time - start.now)
+        : [firstOutageLength(moments)];
+      return length === undefined ? '' : (length / 1000).toFixed(1);
     }
     case 'order':
       return entriesOfKind(gauge.event)

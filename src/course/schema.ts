@@ -15,8 +15,11 @@ const gauge = z.union([
   /** The machines on which a resource is active at the end. */
   z.strictObject({ kind: z.enum(['runs', 'promoted']), resource: z.string(), nodes }),
   z.strictObject({ kind: z.enum(['quorate', 'fenced']), nodes }),
-  /** Seconds until the first history entry of this kind. `yearly`: outages per year, to show as availability. */
-  z.strictObject({ kind: z.literal('seconds'), event: z.string(), yearly: z.optional(z.number()) }),
+  /**
+   * Seconds until the first history entry of the kind `event`, or without one the length of the first outage.
+   * `yearly`: outages per year, to show as availability.
+   */
+  z.strictObject({ kind: z.literal('seconds'), event: z.optional(z.string()), yearly: z.optional(z.number()) }),
   /** The resources named in history entries of this kind, in order. */
   z.strictObject({ kind: z.literal('order'), event: z.string() }),
   /** How many of the customers' confirmed orders are not on this machine's copy at the end. */

@@ -8,6 +8,7 @@ import type { BoothDaemon, Ticket } from '../world/booth';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { MachineView } from './cluster-view';
+import type { WaitView } from './mechanism-view';
 import type { Timer } from './timer-view';
 import type { BallotView, BoothView } from './voting-view';
 
@@ -46,10 +47,48 @@ const choiceOf = ({ isLost, vote, lease }: Ticket) => (isLost ? vote?.site : lea
 const leaseOf = ({ isLost, rules, lease }: Ticket): Timer | undefined =>
   isLost || rules.isManual ? undefined : { since: lease.since, until: lease.expires };
 
+const runningMembers = (world: World): Member[] =>
+  Object.values(world.machines).flatMap((machine) =>
+    machine.power === 'running' ? (machine.booth ?? []).map((daemon) => ({ machine, daemon })) : [],
+  );
+
+function votersByTicket(members: readonly Member[]) {
+  const voters = members.flatMap((member) => member.daemon.tickets.map((ticket): Voter => ({ ...member, ticket })));
+  return [...groupBy(voters, ({ ticket }) => ticket.rules.name)];
+}
+
+/** The voters with whom the site at `address` can renew a lease. Without a majority, it can't even renew its own. */
+function renewedBy(world: World, all: readonly Voter[], address: string): readonly Voter[] {
+  const site = all.find(({ daemon }) => daemon.address === address);
+  if (!site) return [];
+
+  const inTouch = all.filter((voter) => areInTouch(world, site, voter));
+  return 2 * inTouch.length > site.daemon.config.members.length ? inTouch : [];
+}
+
+/** A ticket's lease always runs, but it only runs out where its holder can't renew it. */
+export function leaseWaitsOf(world: World): WaitView[] {
+  return votersByTicket(runningMembers(world)).flatMap(([subject, all]) =>
+    all.flatMap((voter): WaitView[] => {
+      const { rules, lease } = voter.ticket;
+      if (!lease.leader || !leaseOf(voter.ticket) || renewedBy(world, all, lease.leader).includes(voter)) return [];
+
+      return [
+        {
+          kind: 'lease',
+          machine: voter.machine.name,
+          subject,
+          since: lease.expires - rules.expire,
+          until: lease.expires,
+        },
+      ];
+    }),
+  );
+}
+
 function ballotOf(world: World, all: readonly Voter[], address: string, voters: number) {
   const candidate = all.find(({ daemon }) => daemon.address === address);
-  const inTouch = candidate ? all.filter((voter) => areInTouch(world, candidate, voter)) : [];
-  const renewed = 2 * inTouch.length > voters ? inTouch : [];
+  const renewed = renewedBy(world, all, address);
 
   const backers = all.filter(({ ticket }) => choiceOf(ticket) === address);
   const votes = backers.map((voter) => ({
@@ -65,13 +104,10 @@ function ballotOf(world: World, all: readonly Voter[], address: string, voters: 
 
 /** Whom each running boothd reaches, and which site it backs. */
 export function boothOf(world: World, machines: Readonly<Record<string, MachineView>>): BoothView | undefined {
-  const members = Object.values(world.machines).flatMap((machine) =>
-    machine.power === 'running' ? (machine.booth ?? []).map((daemon) => ({ machine, daemon })) : [],
-  );
+  const members = runningMembers(world);
   if (members.length === 0) return undefined;
 
-  const voters = members.flatMap((member) => member.daemon.tickets.map((ticket): Voter => ({ ...member, ticket })));
-  const ballots = [...groupBy(voters, ({ ticket }) => ticket.rules.name)].flatMap(([ticket, all]) => {
+  const ballots = votersByTicket(members).flatMap(([ticket, all]) => {
     const configured = all[0].daemon.config.members;
     return configured.flatMap(({ kind, address }): BallotView[] => {
       const site = kind === 'site' && siteAt(world, machines, address);

@@ -35,6 +35,7 @@ export type WaitKind =
   | 'fence-agent'
   | 'self-fence'
   | 'monitor'
+  | 'monitoring'
   | 'dampen'
   | 'action'
   | Delay

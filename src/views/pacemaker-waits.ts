@@ -36,15 +36,15 @@ export function pacemakerWait(
   const { key = '', name = '', callId } = (payload ?? {}) as { key?: string; name?: string; callId?: number };
   const lasting = (kind: Wait['kind'], length: number, subject?: string): Wait | null =>
     length >= NOTICEABLE_MS ? { kind, subject, since: time - length } : null;
-  const monitoring = (id: string, length: number) =>
+  const withNews = (kind: Wait['kind'], id: string, length: number): Wait | null =>
     unnoticed.some((each) => each.machine === machine.name && each.resource === primitiveId(id))
-      ? { kind: 'monitor' as const, subject: primitiveId(id), since: time - length }
+      ? { kind, subject: primitiveId(id), since: time - length }
       : null;
   switch (type) {
     case 'pacemaker.recurring': {
       const monitor = entryOf(executor.recurring, key);
       if (!monitor || executor.running.some(({ resource }) => resource === monitor.resource)) return null;
-      return monitoring(monitor.resource, monitor.intervalMs);
+      return withNews('monitor', monitor.resource, monitor.intervalMs);
     }
     case 'pacemaker.operation': {
       const run = executor.running.find((each) => each.callId === callId);
@@ -52,7 +52,7 @@ export function pacemakerWait(
       const length = time - (run.startedAt ?? time);
       const isHanging = length >= run.timeoutMs && world.now - (time - length) >= HANGING_MS;
       return run.repeated && !isHanging
-        ? monitoring(run.resource, length)
+        ? withNews('monitoring', run.resource, length)
         : lasting('action', length, `${run.resource} ${run.operation}`);
     }
     case 'pacemaker.start-delay': {

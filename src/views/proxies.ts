@@ -3,6 +3,7 @@ import { groupBy } from '../kernel/group';
 import { readFileIfThere } from '../machine/files';
 import { processesOf } from '../machine/process-records';
 import { listenerAt } from '../network/sockets';
+import { inOrder } from '../servers/frontend/proxy';
 import { recall } from '../servers/frontend/server';
 import type { HaproxyConfig } from '../servers/haproxy/config';
 import type { Machine } from '../world/machine';
@@ -15,6 +16,7 @@ interface Server {
   readonly address: string;
   readonly port: number;
   readonly isUp?: boolean;
+  readonly isSpare?: boolean;
 }
 
 /** A server without a port gets its requests on the port that the client has used. */
@@ -24,7 +26,17 @@ function serversIn({ proxies }: HaproxyConfig): Server[] {
       ({ defaultBackend, routes }) => defaultBackend === name || routes.some(({ backend }) => backend === name),
     );
     const clientPort = (binds[0] ?? frontend?.binds[0])?.port ?? 0;
-    return servers.map((server) => ({ ...server, port: server.port || clientPort }));
+
+    const tried = inOrder(
+      servers.filter(({ isUp }) => isUp),
+      0,
+    );
+    const used = tried.filter(({ backup }, at) => !backup || at === 0);
+    return servers.map((server) => ({
+      ...server,
+      port: server.port || clientPort,
+      isSpare: server.isUp && !used.includes(server),
+    }));
   });
 }
 
@@ -45,14 +57,14 @@ function configuredServers(machine: Machine): Server[] {
 }
 
 /** A machine that is off has no addresses, but HAProxy's servers are usually named after their machines. */
-function backendOf(machines: readonly Machine[], { name, address, port, isUp }: Server): BackendView[] {
+function backendOf(machines: readonly Machine[], { name, address, port, isUp, isSpare }: Server): BackendView[] {
   const hasAddress = ({ network }: Machine) =>
     network.nics.some(({ addresses }) => addresses.some((each) => each.address === address));
   const owner = machines.find(hasAddress) ?? machines.find((each) => each.power !== 'running' && each.name === name);
   if (!owner) return [];
 
   const isListening = owner.power === 'running' && listenerAt(owner, address, port, 'tcp') !== undefined;
-  return [{ machine: owner.name, isListening, isUp: isUp ?? null }];
+  return [{ machine: owner.name, isListening, isUp: isUp ?? null, ...(isSpare && { isSpare }) }];
 }
 
 /** Only proxies with a backend on another machine: the package's own example has none. */
@@ -65,7 +77,10 @@ export function proxiesIn(world: World): ProxyView[] {
     const all = (running?.servers ?? configuredServers(machine)).flatMap((server) => backendOf(others, server));
     // A machine can be several servers. One that works stands for it.
     const backends = [...groupBy(all, (each) => each.machine).values()].map(
-      (same) => same.find(({ isUp, isListening }) => isUp ?? isListening) ?? same[0],
+      (same) =>
+        same.find(({ isUp, isSpare }) => isUp && !isSpare) ??
+        same.find(({ isUp, isListening }) => isUp ?? isListening) ??
+        same[0],
     );
     const isRunning = machine.power === 'running' && running !== undefined && !running.isHung;
     return backends.length > 0 ? { machine: machine.name, isRunning, backends } : [];

@@ -43,6 +43,8 @@ export interface BackendView {
   readonly isListening: boolean;
   /** What HAProxy's health check says; null while HAProxy doesn't run. */
   readonly isUp: boolean | null;
+  /** It is up but gets no requests, as a `backup` does while another server is up. */
+  readonly isSpare?: true;
 }
 
 /** HAProxy on one machine. */

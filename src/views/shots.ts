@@ -1,19 +1,35 @@
 import { entryOf } from '../kernel/records';
 import { maxAttempts } from '../pacemaker/controller/fencing';
 import { hasPacemaker } from '../pacemaker/peers';
+import type { Machine } from '../world/machine';
+import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import type { MachineView } from './cluster-view';
 import { effectOf, isRejoin, machineNamed } from './fence-view';
 import { type Fencing, fencingsOf } from './fencings';
 import type { ShotView, WaitView } from './mechanism-view';
 
+/** A run doesn't record when its delay began, but the fencer logs that. A later level's begins long after the request. */
+function delayStartOn({ log }: Machine, { request }: Fencing, device: string): Millis {
+  const notice = `targeting ${request.facts.node} using ${device} for `;
+  const entry = log.findLast(({ time, message }) => time < request.time || message.includes(notice));
+
+  return Math.max(request.time, entry?.time ?? 0);
+}
+
 /** Who is working on an unfinished fencing, with which device, and what they are waiting for. */
-function progressOf(world: World, { request, target }: Fencing): { device: string; wait: WaitView } | null {
+function progressOf(world: World, fencing: Fencing): { device: string; wait: WaitView } | null {
+  const { request, target } = fencing;
   const base = { subject: target, since: request.time };
-  for (const { name: machine, pacemaker } of Object.values(world.machines))
-    for (const { task, device, startedAt, dueAt, timeoutMs } of pacemaker?.fencer?.runs ?? []) {
+  for (const executor of Object.values(world.machines))
+    for (const { task, device, startedAt, dueAt, timeoutMs } of executor.pacemaker?.fencer?.runs ?? []) {
       if (task.kind !== 'fence' || task.leader !== request.machine || task.target !== request.facts.node) continue;
-      if (startedAt === null) return { device, wait: { ...base, kind: 'fence-delay', machine, until: dueAt } };
+
+      const machine = executor.name;
+      if (startedAt === null) {
+        const since = delayStartOn(executor, fencing, device);
+        return { device, wait: { ...base, kind: 'fence-delay', machine, since, until: dueAt } };
+      }
       return {
         device,
         wait: { ...base, kind: 'fence-agent', machine, since: startedAt, until: startedAt + timeoutMs },

@@ -1,10 +1,10 @@
 import { entryOf } from '../kernel/records';
 import { HEARTBEAT_MS } from '../machine/watchdog';
-import { reach } from '../network/reach';
 import { hasPacemaker } from '../pacemaker/peers';
 import type { PendingEvent } from '../world/event';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { leaseWaitsOf } from './booth';
 import type { Delay, UnnoticedView, Wait, WaitView } from './mechanism-view';
 import { pacemakerWait } from './pacemaker-waits';
 import { isOperation } from './steps';
@@ -72,16 +72,6 @@ function ownWaits({ name: machine, sbd, pacemaker, power }: Machine): WaitView[]
   return [{ kind: 'watchdog', machine, since, until: since + sbd.watchdogMs }, ...waits];
 }
 
-/** A ticket's lease always runs, but it only runs out when its holder is out of reach. */
-const leaseWaits = (world: World, { name, booth = [] }: Machine): WaitView[] =>
-  booth
-    .flatMap(({ tickets }) => tickets)
-    .flatMap(({ rules, isLost, lease: { leader, expires } }) =>
-      leader && !isLost && reach(world, name, leader).kind !== 'connected'
-        ? { kind: 'lease' as const, machine: name, subject: rules.name, since: expires - rules.expire, until: expires }
-        : [],
-    );
-
 /** The running timers. A card shows its machine's first, so membership comes before resources. */
 export function waitsOf(world: World, unnoticed: readonly UnnoticedView[]): WaitView[] {
   const queued = (read: (machine: Machine, event: PendingEvent) => Wait | null) =>
@@ -95,6 +85,6 @@ export function waitsOf(world: World, unnoticed: readonly UnnoticedView[]): Wait
     ...Object.values(world.machines).flatMap(ownWaits),
     ...queued((machine, event) => (hasPacemaker(machine) ? pacemakerWait(world, machine, event, unnoticed) : null)),
     ...queued((machine, event) => machineWait(world, machine, event)),
-    ...Object.values(world.machines).flatMap((machine) => leaseWaits(world, machine)),
+    ...leaseWaitsOf(world),
   ];
 }

@@ -127,9 +127,9 @@ explainers:
       node1# pkill -9 httpd
       wait# 310
     question:
-      ko: 다시 실행될 때까지 몇 초가 걸립니까?
-      en: How many seconds until it runs again?
-    gauge: {kind: seconds, event: resource.started, yearly: 12}
+      ko: 몇 초 동안 중단됩니까?
+      en: For how many seconds is it down?
+    gauge: {kind: seconds, yearly: 12}
     settings:
       - value: 300s
         gives: "295"

@@ -3,9 +3,11 @@ import type { Runtime } from '../../kernel/runtime';
 import { isLocked } from '../../simulation/locks';
 import { accountsOf } from '../../views/account/accounts';
 import type { MachineBar } from '../../views/account/lanes/lane-view';
+import { withSbd } from '../../views/account/lanes/sbd';
 import { timerBars, type WaitSample } from '../../views/account/lanes/timers';
 import { endOf } from '../../views/account/span';
 import { mechanismOf } from '../../views/mechanism';
+import { sbdOf } from '../../views/sbd';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
@@ -18,7 +20,10 @@ const FIRST_SAMPLE_MS = 250;
 const READ_MS_MAX = 600_000;
 
 /** The waits don't depend on the machines' views, which are costly. */
-const sampleOf = (world: World): WaitSample => ({ now: world.now, waits: mechanismOf(world, {}).waits });
+const sampleOf = (world: World): WaitSample => ({
+  now: world.now,
+  waits: withSbd(mechanismOf(world, {}).waits, sbdOf(world)),
+});
 
 /** By snapshot and by the time since it. */
 const knownSamples = weakMemoize((_snapshot: World) => new Map<Millis, WaitSample>());

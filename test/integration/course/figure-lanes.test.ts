@@ -100,7 +100,7 @@ test.each([10, 120])('a crashed server is down until a monitor interval of %i s 
 
   expect(timeoutOf('node1', 'monitor')).toBe(1000 * seconds);
   expect(timeOf('node1', 'resource.failed') - barOf('node1', 'monitor').to).toSatisfy((gap) => gap >= 0 && gap < 500);
-  expect(Math.abs((outage.to - outage.from) / 1000 - Number(run.reading))).toBeLessThan(0.5);
+  expect(barText(outage, laneMessages.en)).toBe(`down ${Number(run.reading)} s`);
   expect(Math.abs(Number(run.reading) - (seconds - 5))).toBeLessThan(1);
 });
 
@@ -131,4 +131,11 @@ test.each(['node1 node2', 'node3 node4'])("only booth's members have lanes when 
   const { lanes } = await play('booth', 'arbitrator', island);
 
   expect(lanes.lanes.map(({ machine }) => machine)).toEqual(['node1', 'node3', 'arbitrator', null]);
+});
+
+test('an isolated ticket holder has its own lease running out', async () => {
+  const { barOf, timeoutOf } = await play('booth', 'arbitrator', 'node1 node2');
+
+  expect(timeoutOf('node1', 'lease')).toBe(timeoutOf('node3', 'lease'));
+  expect(Math.abs(barOf('node1', 'lease').to - barOf(null, 'down').from)).toBeLessThan(2000);
 });

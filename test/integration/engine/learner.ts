@@ -18,10 +18,13 @@ export async function practise(cluster: string, work: (learner: Awaited<ReturnTy
 
 export async function open(
   cluster: string,
-  { store = memoryStore(), lab = null }: { store?: WorldStore; lab?: string | null } = {},
+  {
+    store = memoryStore(),
+    lab = null,
+    world = `after-practice-${cluster}`,
+  }: { store?: WorldStore; lab?: string | null; world?: string } = {},
 ) {
   const { factory, labs } = courseStage();
-  const world = `after-practice-${cluster}`;
   const engine = new Engine({
     factory,
     labs,

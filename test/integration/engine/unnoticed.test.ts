@@ -35,7 +35,7 @@ test('a lost gateway waits for the monitor, the dampening and the transition del
     seconds: 30,
   });
   const kinds = viewsOf(worlds).flatMap(({ mechanism }) => mechanism.waits.map(({ kind }) => kind));
-  expect([...new Set(kinds)]).toEqual(['monitor', 'dampen', 'transition-delay']);
+  expect([...new Set(kinds)]).toEqual(['monitor', 'monitoring', 'dampen', 'transition-delay']);
 });
 
 test('a fence race is no split brain, and its winner’s lane keeps quorum without the earlier history', async () => {

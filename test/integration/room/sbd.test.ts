@@ -4,10 +4,12 @@ import { loadChapter } from '../../../src/course/chapters';
 import { concealed } from '../../../src/engine/feeds/concealment';
 import { recordFigure } from '../../../src/engine/figures/figure-run';
 import { unpackFrames } from '../../../src/engine/figures/recording';
+import { branchTimers } from '../../../src/engine/timeline/branch-timers';
 import type { PublicView } from '../../../src/engine/view';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { fencingGlyphOf, fencingWayOf, withSbdTimers } from '../../../src/pages/student/topology/sbd/fencing';
 import { courseLab } from '../changes/attempt';
+import { open } from '../engine/learner';
 import { printed } from './printed';
 import { after, solutionOf, viewOf } from './storage/play-lab';
 
@@ -40,6 +42,16 @@ test('the slots and timeouts are those that sbd lists and dumps', async () => {
   expect(msgwait).toMatchObject({ machine: 'node2', target: 'node1' });
   expect(msgwait && msgwait.until - msgwait.since).toBe(timeoutOf('msgwait'));
   expect(fencingWayOf(view, 'node1')).toBe('message');
+});
+
+test('a lab’s timeline has a bar for msgwait', async () => {
+  const { engine, type } = await open('sbd-disk', { world: 'after-sbd-disk' });
+  await engine.fault({ kind: 'power', machine: 'node1', action: 'off' });
+  await type('node2', 'sleep 30');
+  const { present } = await branchTimers(engine);
+  await engine.close();
+
+  expect(present.filter(({ kind }) => kind === 'msgwait')).toMatchObject([{ machine: 'node2', subject: 'node1' }]);
 });
 
 test('a wire is lost where sbd cannot read the disk, and that watchdog is still fed', async () => {

@@ -54,6 +54,16 @@ node1# systemctl restart haproxy`;
     expect(proxies[0]?.backends).toEqual([{ machine: 'node3', isListening: true, isUp: true }]);
   });
 
+  test('a backup server is spare until the other one is down', async () => {
+    const sparesIn = async (world: World) =>
+      (await viewOf(world)).roles.proxies[0]?.backends.flatMap(({ machine, isSpare }) => (isSpare ? machine : []));
+    const script = `node1# sed -i '/server node4/s/$/ backup/' /etc/haproxy/haproxy.cfg; systemctl restart haproxy`;
+    const world = await played(await solved('keepalived'), script);
+
+    expect(await sparesIn(world)).toEqual(['node4']);
+    expect(await sparesIn(await played(world, 'host# virsh destroy node3\nwait# 15'))).toEqual([]);
+  });
+
   test('a stopped HAProxy is a fault, and the other one avoids a dead backend', async () => {
     const script = 'host# virsh destroy node3\nnode1# systemctl stop haproxy; sleep 15';
     const world = await played(await solved('keepalived'), script);

@@ -1,7 +1,7 @@
 import { BAR_TONES, type Bar } from '../../../views/account/lanes/lane-view';
 import { useMessages } from '../../messages';
 import { BAR_GAP, type BarLabel, isVisible, TAG_GAP, type Track } from './bar-labels';
-import { barText } from './bar-text';
+import { barTooltip } from './bar-text';
 import styles from './bars.module.css';
 import { laneMessages } from './messages';
 
@@ -49,7 +49,7 @@ export function Bars({ bars, labels, track, top, height }: Props) {
           height={height}
           rx={RADIUS}
         >
-          <title>{barText(bar, t)}</title>
+          <title>{barTooltip(bar, t)}</title>
         </rect>
       ))}
 

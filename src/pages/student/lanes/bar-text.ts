@@ -26,3 +26,9 @@ export function barText(bar: Bar, t: LaneMessages): string {
     ? t.timed(name, lengthText(to - from, t))
     : name;
 }
+
+/** Services share a lane, so an outage's tooltip says whose it is. */
+export function barTooltip(bar: Bar, t: LaneMessages): string {
+  const text = barText(bar, t);
+  return bar.kind === 'down' && bar.subject ? `${bar.subject}: ${text}` : text;
+}

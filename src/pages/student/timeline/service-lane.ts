@@ -41,10 +41,16 @@ interface ServiceSources {
 
 /** All services share one lane, which names a machine only if there is just one service. */
 export function serviceLane({ accounts, serving, view, seen, end }: ServiceSources): Bar[] {
-  const stops = seen ? view.services.flatMap((service) => outagesSince([service], ...seen)) : [];
-  const bars = serviceBars(accounts, serving, end, stops);
+  const stops = view.services.flatMap((service) =>
+    seen ? outagesSince([service], ...seen).map((outage) => ({ ...outage, id: service.id })) : [],
+  );
+  const isSingle = servedIn(view).length === 1;
 
-  return servedIn(view).length === 1
-    ? bars
-    : bars.map((bar) => (bar.kind === 'serving' ? { ...bar, subject: undefined } : bar));
+  return serviceBars(accounts, serving, end, stops).map((bar) => {
+    if (bar.kind === 'serving') return isSingle ? bar : { ...bar, subject: undefined };
+    if (bar.kind !== 'down') return bar;
+
+    const missed = stops.filter(({ from, to }) => from < bar.to && to > bar.from).map(({ id }) => id);
+    return { ...bar, subject: [...new Set(missed)].join(', ') };
+  });
 }

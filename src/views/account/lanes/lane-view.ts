@@ -30,6 +30,7 @@ export const BAR_TONES = {
   qdevice: 'waiting',
   election: 'waiting',
   monitor: 'waiting',
+  monitoring: 'waiting',
   dampen: 'waiting',
   lease: 'right',
   vrrp: 'waiting',
@@ -63,7 +64,7 @@ export interface Bar {
   readonly to: Millis;
   /** The timeout as it was set. It outlasts the bar if something ended the wait early. */
   readonly timeout?: Timer;
-  /** The machine that serves or is fenced, or the kind of harm. */
+  /** The machine that serves or is fenced, the services that are down, or the kind of harm. */
   readonly subject?: string;
   /** It had not ended by the end of the run. */
   readonly isOpen?: boolean;

@@ -14,7 +14,7 @@ export interface WaitSample {
 }
 
 /** These end when their work is done. Their timer is only a limit, which is rarely reached. */
-const LIMITS: readonly LaneTimer['kind'][] = ['reset', 'fence-agent', 'qdevice', 'election'];
+const LIMITS: readonly LaneTimer['kind'][] = ['reset', 'fence-agent', 'qdevice', 'election', 'monitoring'];
 
 /** These are known only to have begun after their cause, so their lengths are not those of their settings. */
 const UNTIMED: readonly LaneTimer['kind'][] = ['vrrp', 'grace'];

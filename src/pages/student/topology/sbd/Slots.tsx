@@ -15,6 +15,7 @@ export function Slots({ disk, box }: { disk: SbdDiskView; box: Box }) {
   const room = Math.max(1, Math.floor(box.width / SLOT.width));
   const kept = disk.slots.toSorted((a, b) => Number(!a.message) - Number(!b.message)).slice(0, room);
   const slots = kept.toSorted((a, b) => a.machine.localeCompare(b.machine));
+  const unseen = disk.slots.filter((slot) => !kept.includes(slot));
 
   return (
     <div className={classes('sbd-slots', box.height >= SLOT.tall && 'is-tall')} style={box}>
@@ -30,6 +31,9 @@ export function Slots({ disk, box }: { disk: SbdDiskView; box: Box }) {
           {(message || !scene.focus) && <span>{machine}</span>}
         </p>
       ))}
+      {unseen.length > 0 && (
+        <span className="spoken">{unseen.map(({ node, message }) => t.slot(node, message)).join(' ')}</span>
+      )}
     </div>
   );
 }

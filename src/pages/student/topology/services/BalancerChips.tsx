@@ -18,7 +18,8 @@ export default function BalancerChips({ machine: { name, site } }: { machine: Ma
     : proxies.flatMap(({ backends }) => backends).find(({ machine }) => machine === name);
   const servers = scene.clients.flatMap(({ targets, isServed }) => (isServed ? targets : []));
   const isUsed = proxies.some(
-    ({ machine, backends }) => servers.includes(machine) && backends.some((each) => each.machine === name && each.isUp),
+    ({ machine, backends }) =>
+      servers.includes(machine) && backends.some((each) => each.machine === name && each.isUp && !each.isSpare),
   );
 
   return (

@@ -1,4 +1,4 @@
-import type { RouterView } from '../../../../views/role-view';
+import type { BackendView, RouterView } from '../../../../views/role-view';
 import { useMessages } from '../../../messages';
 import { useDrawing } from '../drawing';
 import type { Unit } from '../layout/arrangement';
@@ -26,15 +26,8 @@ export default function BalancerLines() {
         .flatMap(({ machine, backends }) =>
           // The ways share a stretch, and those in use are drawn on top.
           backends
-            .toSorted((a, b) => Number(a.isUp) - Number(b.isUp))
-            .map((backend) => (
-              <Forward
-                key={`${machine} ${backend.machine}`}
-                proxy={machine}
-                backend={backend.machine}
-                isUp={backend.isUp === true}
-              />
-            )),
+            .toSorted((a, b) => Number(a.isUp && !a.isSpare) - Number(b.isUp && !b.isSpare))
+            .map((backend) => <Forward key={`${machine} ${backend.machine}`} proxy={machine} backend={backend} />),
         )}
       {masters.flatMap((master) =>
         routers
@@ -110,27 +103,28 @@ function forwardRoute(layout: Layout, from: Unit, to: Unit): Point[] {
   ];
 }
 
-function Forward({ proxy, backend, isUp }: { proxy: string; backend: string; isUp: boolean }) {
+function Forward({ proxy, backend }: { proxy: string; backend: BackendView }) {
   const t = useMessages(balancerMessages);
   const { scene, layout } = useDrawing();
   const from = unitOf(layout, proxy);
-  const to = unitOf(layout, backend);
+  const to = unitOf(layout, backend.machine);
   if (!from || !to) return null;
 
   const route = forwardRoute(layout, from, to);
+  const isUp = backend.isUp === true;
   return (
     <svg
       className="wires"
       role="img"
-      aria-label={t.forwards(proxy, backend, isUp)}
+      aria-label={backend.isSpare ? t.spares(proxy, backend.machine) : t.forwards(proxy, backend.machine, isUp)}
       data-side={scene.sides.get(proxy)}
-      data-backend={backend}
+      data-backend={backend.machine}
       data-up={isUp}
     >
-      {isUp ? (
+      {isUp && !backend.isSpare ? (
         <Wire points={route} tone="service" end="arrow" />
       ) : (
-        <Wire points={route} tone="plain" end="cross" isDashed />
+        <Wire points={route} tone="plain" end={isUp ? 'arrow' : 'cross'} isDashed />
       )}
     </svg>
   );

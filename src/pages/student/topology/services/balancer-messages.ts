@@ -12,6 +12,7 @@ const en = {
     `${node} ${isHeard ? 'gets' : 'does not get'} the advertisements of ${master}.`,
   forwards: (proxy: string, backend: string, isUp: boolean) =>
     `HAProxy on ${proxy} counts ${backend} as ${isUp ? 'UP' : 'DOWN'}.`,
+  spares: (proxy: string, backend: string) => `HAProxy on ${proxy} counts ${backend} as UP, but sends it no requests.`,
 };
 
 const ko: typeof en = {
@@ -23,6 +24,7 @@ const ko: typeof en = {
   listens: (isListening) => (isListening ? '이 백엔드는 연결을 받습니다.' : '이 백엔드는 연결을 받지 않습니다.'),
   hears: (node, master, isHeard) => `${node} 노드가 ${master}의 광고를 ${isHeard ? '받습니다' : '받지 못합니다'}.`,
   forwards: (proxy, backend, isUp) => `${proxy}의 HAProxy는 ${backend} 노드를 ${isUp ? 'UP' : 'DOWN'} 상태로 봅니다.`,
+  spares: (proxy, backend) => `${proxy}의 HAProxy는 ${backend} 노드를 UP 상태로 보지만 요청은 보내지 않습니다.`,
 };
 
 export const balancerMessages: Catalog<typeof en> = { en, ko };

@@ -51,6 +51,7 @@ const TOLD_WAITS: readonly ToldWait[] = [
   'start',
   'action',
   'dampen',
+  'monitoring',
   'monitor',
   'last-man',
 ];

@@ -18,8 +18,12 @@ export default function SiteTitle({ site, ground }: { site: string; ground: Box 
   const { view, scene, layout } = useDrawing();
   const role = view.mechanism.voting?.siteRoles.find((each) => each.site === site)?.role;
   const tickets = ticketsAt(view, site);
-  const [first] = tickets;
   const shown = tickets.filter(({ isGranted, ballot }) => isGranted || ballot?.expiry);
+
+  // There is room for the votes of one ticket. Those that are changing matter most.
+  const ballots = tickets.flatMap(({ ballot }) => ballot ?? []);
+  const drawn = ballots.find(({ expiry }) => expiry) ?? ballots.find(({ votes }) => votes.length > 0) ?? ballots[0];
+  const others = ballots.filter((ballot) => ballot !== drawn);
 
   const { left, top, width } = ground;
   const isLarge = layout.grounds?.has(site);
@@ -31,8 +35,15 @@ export default function SiteTitle({ site, ground }: { site: string; ground: Box 
     >
       <div className="site-name">
         <strong title={siteName(site)}>{siteName(site)}</strong>
-        {first?.ballot && isLarge && width >= VOTES_NAMED_FROM && <small aria-hidden="true">{t.votes}</small>}
-        {first?.ballot && <TicketVotes ballot={first.ballot} />}
+        {drawn && (others.length > 0 || (isLarge && width >= VOTES_NAMED_FROM)) && (
+          <small aria-hidden="true">{others.length > 0 ? drawn.ticket : t.votes}</small>
+        )}
+        {drawn && <TicketVotes ballot={drawn} />}
+        {others.map((ballot) => (
+          <span key={ballot.ticket} className="spoken">
+            <TicketVotes ballot={ballot} />
+          </span>
+        ))}
       </div>
       <div className="site-rights">
         {role && (
@@ -43,7 +54,7 @@ export default function SiteTitle({ site, ground }: { site: string; ground: Box 
         {shown.map((ticket) => (
           <Ticket key={ticket.name} site={site} ticket={ticket} />
         ))}
-        {scene.isDetailed && first && shown.length === 0 && <span className="site-note">{noTicket}</span>}
+        {scene.isDetailed && tickets.length > 0 && shown.length === 0 && <span className="site-note">{noTicket}</span>}
       </div>
     </div>
   );
