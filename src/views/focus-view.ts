@@ -13,6 +13,7 @@ export interface TicketRuleView {
 /** What only a figure about one mechanism draws. Each part is present with its focus. */
 export interface FocusView {
   readonly quorumPolicy?: LossPolicy;
+  readonly hasLastManStanding?: boolean;
   readonly ticketRules?: readonly TicketRuleView[];
   readonly pauses?: readonly { readonly machine: string; readonly since: Millis }[];
 }

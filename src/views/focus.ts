@@ -10,10 +10,14 @@ const pausesOf = ({ machines, history }: World): FocusView['pauses'] =>
     return power === 'paused' && pause ? { machine: name, since: pause.time } : [];
   });
 
+const hasLastManStanding = ({ machines }: World): boolean =>
+  Object.values(machines).some(({ corosync }) => corosync?.settings.quorum.lastManStanding);
+
 /** Reads what a figure with this focus needs besides the ordinary view. */
 export function focusViewOf(world: World, machines: Readonly<Record<string, MachineView>>, focus: Focus): FocusView {
   switch (focus) {
     case 'majority':
+      return { ...lossPoliciesOf(world, machines), hasLastManStanding: hasLastManStanding(world) };
     case 'ticket':
       return lossPoliciesOf(world, machines);
     case 'token':

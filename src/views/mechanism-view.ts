@@ -73,6 +73,8 @@ export interface ShotView {
   readonly hit: string | null;
   /** stonith-max-attempts, once the failures have reached it. They can exceed it, since each new transition tries once more. */
   readonly reachedLimit?: number;
+  /** It is pending, and the attempt before it has failed. */
+  readonly isRetry?: true;
 }
 
 /** A resource action that a DC has planned and that has not finished. */

@@ -132,9 +132,11 @@ function partsOf(resource: Resource): string[] {
   return resource.kind === 'bundle' ? [] : below.map(({ baseId }) => baseId);
 }
 
+export const isDisabled = ({ meta }: Resource): boolean => parseRole(meta.get('target-role')) === Role.Stopped;
+
 function idleState(primitives: readonly Resource[], failed: boolean): IdleState {
   if (primitives.some(({ blocked }) => blocked)) return 'blocked';
-  if (primitives.every(({ meta }) => parseRole(meta.get('target-role')) === Role.Stopped)) return 'disabled';
+  if (primitives.every(isDisabled)) return 'disabled';
   return failed ? 'failed' : 'stopped';
 }
 

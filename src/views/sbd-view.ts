@@ -20,6 +20,8 @@ export interface SbdNodeView {
   readonly watchdog?: WatchdogView;
   /** When it was reset, by whatever, unless sbd has started since. */
   readonly resetAt?: Millis;
+  /** When it was up again after that. sbd may still fail to start. */
+  readonly bootedAt?: Millis;
 }
 
 export interface SlotView {

@@ -56,12 +56,17 @@ function nodeOf(world: World, machine: Machine, headers: readonly SbdDisk[]): Sb
     : world.history.findLast(
         (entry) => entry.machine === name && ['power.off', 'power.crash', 'quorum.gained'].includes(entry.kind),
       );
+  const reset = last?.kind === 'power.off' && last.facts.how === 'reset' ? last : undefined;
+  const boot =
+    reset &&
+    world.history.find((entry) => entry.id > reset.id && entry.machine === name && entry.kind === 'power.booted');
 
   return {
     machine: name,
     daemon: daemonOn(machine),
     ...(watchdog && { watchdog }),
-    ...(last?.kind === 'power.off' && last.facts.how === 'reset' && { resetAt: last.time }),
+    ...(reset && { resetAt: reset.time }),
+    ...(boot && { bootedAt: boot.time }),
   };
 }
 

@@ -17,12 +17,19 @@ function delayStartOn({ log }: Machine, { request }: Fencing, device: string): M
   return Math.max(request.time, entry?.time ?? 0);
 }
 
+interface Progress {
+  readonly device: string;
+  readonly wait: WaitView;
+  /** The fencer has started the agent again, after it failed. */
+  readonly isRerun?: boolean;
+}
+
 /** Who is working on an unfinished fencing, with which device, and what they are waiting for. */
-function progressOf(world: World, fencing: Fencing): { device: string; wait: WaitView } | null {
+function progressOf(world: World, fencing: Fencing): Progress | null {
   const { request, target } = fencing;
   const base = { subject: target, since: request.time };
   for (const executor of Object.values(world.machines))
-    for (const { task, device, startedAt, dueAt, timeoutMs } of executor.pacemaker?.fencer?.runs ?? []) {
+    for (const { task, device, startedAt, dueAt, timeoutMs, begun } of executor.pacemaker?.fencer?.runs ?? []) {
       if (task.kind !== 'fence' || task.leader !== request.machine || task.target !== request.facts.node) continue;
 
       const machine = executor.name;
@@ -33,6 +40,7 @@ function progressOf(world: World, fencing: Fencing): { device: string; wait: Wai
       return {
         device,
         wait: { ...base, kind: 'fence-agent', machine, since: startedAt, until: startedAt + timeoutMs },
+        isRerun: begun > 1,
       };
     }
   const machine = request.machine ?? '';
@@ -74,6 +82,8 @@ export function shotsOf(world: World, machines: Readonly<Record<string, MachineV
     if (!isCurrent && !progress) continue;
 
     const { by, device, victim: hit } = effectOf(world, fencing);
+    const before = fencings.findLast((each) => each.target === target && each !== fencing);
+    const isRetry = progress?.isRerun || (state === 'pending' && before && stateOf(before) === 'failed');
     if (progress) waits.push(progress.wait);
     shots.push({
       by: progress?.wait.machine ?? by,
@@ -82,6 +92,7 @@ export function shotsOf(world: World, machines: Readonly<Record<string, MachineV
       action: request.facts.action === 'off' ? 'off' : 'reboot',
       device: progress?.device ?? device?.ids.join(', ') ?? null,
       hit: state === 'failed' && hit === target ? null : hit,
+      ...(isRetry && { isRetry }),
       ...(state === 'failed' && entryOf(machines, target)?.state === 'unclean' && exhaustion(world, fencing)),
     });
   }

@@ -152,7 +152,7 @@ explainers:
     play: |
       node2# {{knob}}
       node1# pcs node standby node1
-      wait# 60
+      wait# 7
       host# curl -sS -m 5 http://192.168.90.210/
     question:
       ko: website는 어디에서 실행됩니까?

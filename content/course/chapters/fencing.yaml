@@ -95,8 +95,8 @@ explainers:
     title: {ko: 복구보다 펜싱이 먼저, en: Fencing comes before recovery}
     after: web
     story:
-      ko: 노드가 정말로 꺼졌을 때도 그런지 확인해 봅니다. web을 실행 중인 node1의 전원이 나갑니다. 다음 후보는 node2입니다. 전원을 제어하는 펜스 장치의 설정을 바꾸어 보십시오.
-      en: Does that hold even if the node really is off? node1 runs web and loses power; the second choice is node2. Change the settings of the fence device that controls its power.
+      ko: 노드가 정말로 꺼졌을 때도 그런지 확인해 봅니다. web을 실행 중인 node1의 전원이 나갑니다. 다음 후보는 node2입니다. 전원을 제어하는 펜스 장치의 설정을 바꾸어 보십시오. 여기서 장치의 타임아웃은 5초입니다.
+      en: Does that hold even if the node really is off? node1 runs web and loses power; the second choice is node2. Change the settings of the fence device that controls its power. Its timeout here is five seconds.
     knob: {ko: 펜스 장치, en: Fence device}
     stops:
       - {value: password=centos, label: {ko: 정상, en: Working}}
@@ -104,6 +104,7 @@ explainers:
       - {value: "pcmk_host_list=node2,node3", label: {ko: node1 누락, en: node1 unlisted}}
     draws: [fencing, lanes]
     prepare: |
+      node1# pcs stonith update kvm pcmk_reboot_timeout=5s
       node1# pcs stonith update kvm {{knob}}
     play: |
       host# virsh destroy node1

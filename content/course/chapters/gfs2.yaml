@@ -205,8 +205,8 @@ explainers:
     title: {ko: 죽은 노드의 잠금, en: The locks of a failed node}
     after: locking
     story:
-      ko: 얼마나 오래 멈추는지는 펜스 장치에 달려 있습니다. node1이 파일을 쓴 뒤 전원이 나가고, node2가 같은 파일에 쓰면서 최대 30초를 기다립니다. 장치의 설정을 바꾸어 보십시오.
-      en: How long the pause lasts is up to the fence device. node1 writes a file and loses power. node2 then writes to the same file, and waits up to 30 seconds. Change the device's settings.
+      ko: 얼마나 오래 멈추는지는 펜스 장치에 달려 있습니다. node1이 파일을 쓴 뒤 전원이 나가고, node2가 같은 파일에 쓰면서 최대 30초를 기다립니다. 여기서 장치의 타임아웃은 5초입니다. 장치의 설정을 바꾸어 보십시오.
+      en: How long the pause lasts is up to the fence device. node1 writes a file and loses power. node2 then writes to the same file, and waits up to 30 seconds. Change the settings of the device, whose timeout here is five seconds.
     knob: {ko: 펜스 장치, en: Fence device}
     stops:
       - {value: password=centos, label: {ko: 정상, en: Working}}
@@ -215,6 +215,7 @@ explainers:
     prepare: |
       node1# mkfs.gfs2 -O -j3 -p lock_dlm -t trio:data /dev/sdb
       node1-3# mount /dev/sdb /mnt
+      node1# pcs stonith update kvm pcmk_reboot_timeout=5s
       node1# pcs stonith update kvm {{knob}}
     draws: [storage]
     play: |

@@ -115,7 +115,7 @@ explainers:
     play: |
       node3# {{knob}}
       host# virsh shutdown node2
-      wait# 30
+      wait# 7
     question:
       ko: web은 어디에서 실행됩니까?
       en: Where does web run?

@@ -123,7 +123,7 @@ explainers:
     knob: {ko: 잃는 것, en: Lost}
     stops:
       - {value: "virsh destroy node1", label: "node1"}
-      - {value: "virsh detach-disk node1 vdc", label: {ko: "디스크", en: "disk"}}
+      - {value: "virsh detach-disk node2 vdc", label: {ko: "node2의 디스크", en: "node2’s disk"}}
       - {value: "virsh detach-disk node2 vdc; virsh destroy node1", label: {ko: "둘 다", en: "both"}}
     draws: [watchdog, lanes]
     play: |
@@ -139,7 +139,7 @@ explainers:
         because:
           ko: node2가 메시지를 쓰고 msgwait만큼 기다린 뒤 이어받았습니다. node1이 메시지를 읽을 필요는 없습니다.
           en: node2 wrote the message, waited for msgwait and took over. node1 needn't read it.
-      - value: virsh detach-disk node1 vdc
+      - value: virsh detach-disk node2 vdc
         gives: node1
         because:
           ko: 클러스터가 정상이므로 sbd는 디스크 없이도 워치독을 계속 갱신했습니다.

@@ -130,11 +130,11 @@ explainers:
     draws: [lanes]
     prepare: |
       node1# for n in node1 node2; do pcs stonith create kill-$n fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_list=$n; done
-      node1# pcs property set stonith-enabled=true; pcs cluster disable --all
+      node1# pcs property set stonith-enabled=true stonith-action=off
       node1# {{knob}}
     play: |
       split# node1
-      wait# 30
+      wait# 18
     question:
       ko: 마지막에 web은 어디에서 실행됩니까?
       en: Where does web run at the end?

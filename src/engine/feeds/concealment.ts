@@ -75,7 +75,7 @@ const concealMechanism = ({ waits, shots, steps }: MechanismView): MechanismView
   rings: [],
   unnoticed: [],
   waits: waits.filter(({ kind }) => SHOWN_WAITS.includes(kind)),
-  shots: shots.flatMap(({ reachedLimit: _reachedLimit, ...shot }) =>
+  shots: shots.flatMap(({ reachedLimit: _reachedLimit, isRetry: _isRetry, ...shot }) =>
     shot.state === 'abandoned' ? [] : { ...shot, device: null, hit: null },
   ),
   steps,

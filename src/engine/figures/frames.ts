@@ -2,8 +2,10 @@ import { type Focus, focusOf } from '../../course/focus';
 import { placementPartsOf } from '../../course/placement-parts';
 import { entriesBetween, type Moments } from '../../course/run';
 import type { Explainer } from '../../course/schema';
+import { weakMemoize } from '../../kernel/memoize';
 import { focusViewOf } from '../../views/focus';
 import { placementOf } from '../../views/placement/placement';
+import { fullScoreOf } from '../../views/placement/score-scale';
 import { withTrail } from '../../views/placement/trail';
 import { NO_STORAGE } from '../../views/storage/storage-view';
 import type { Millis } from '../../world/time';
@@ -36,6 +38,21 @@ function withPlacement(view: PublicView, previous: PublicView | null, start: Wor
   return { ...view, mechanism: { ...view.mechanism, placement } };
 }
 
+/** A score that stays the same must keep its height while the others change. */
+function onOneScale(frames: readonly Frame[]): Frame[] {
+  const fullScore = fullScoreOf(...frames.flatMap(({ view }) => view.mechanism.placement?.ranking ?? []));
+  // Frames that shared a view still do.
+  const scaled = weakMemoize((view: PublicView): PublicView => {
+    const { placement } = view.mechanism;
+    if (!placement?.ranking) return view;
+
+    const ranking = { ...placement.ranking, fullScore };
+    return { ...view, mechanism: { ...view.mechanism, placement: { ...placement, ranking } } };
+  });
+
+  return frames.map(({ elapsed, view }) => ({ elapsed, view: scaled(view) }));
+}
+
 /** `draws` is the explainer's. A picture of one mechanism needs more than the ordinary view. */
 export function framesOf(moments: Moments, draws: Explainer['draws'] = []): Frame[] {
   const worlds = moments.map(({ world }) => world);
@@ -58,5 +75,5 @@ export function framesOf(moments: Moments, draws: Explainer['draws'] = []): Fram
     const same = diffViews(previous, { ...view, clock }) ? null : previous;
     if (isNotable || !same) frames.push({ elapsed: world.now - start.now, view: same ?? view });
   }
-  return frames;
+  return onOneScale(frames);
 }

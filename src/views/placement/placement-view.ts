@@ -34,6 +34,8 @@ export interface RankingView {
   readonly scores: readonly ScoreView[];
   /** Only in a figure. */
   readonly lost?: LostScore;
+  /** Only in a figure, all of whose frames share a scale: the score of the longest bar. */
+  readonly fullScore?: number;
 }
 
 /** `from` is placed with `to`, or `to` is started or stopped after `from`. */
@@ -94,6 +96,8 @@ export interface PlacedService {
 export interface PlacementView {
   readonly parts: readonly PlacementPart[];
   readonly services: readonly PlacedService[];
+  /** The primitives that are disabled, even if they have yet to stop. */
+  readonly disabled: readonly string[];
   readonly nodes: readonly NodeView[];
   readonly arrows: readonly ArrowView[];
   readonly ranking?: RankingView;

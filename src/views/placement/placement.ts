@@ -8,7 +8,7 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import type { MachineView } from '../cluster-view';
 import { machineNamed } from '../fence-view';
-import { leadingCibs } from '../resources';
+import { isDisabled, leadingCibs } from '../resources';
 import { colocationArrows, constraintArrows, orderArrows } from './arrows';
 import { isPing, nodesOf } from './nodes';
 import type { PlacementView } from './placement-view';
@@ -58,6 +58,7 @@ export function placementOf(
   return {
     parts,
     services: services.map((each) => ({ id: each.id, machines: activeNodes(each).map(({ name }) => machineOf(name)) })),
+    disabled: services.flatMap(primitivesOf).flatMap((each) => (isDisabled(each) ? each.id : [])),
     nodes: nodesOf(world, result, services, parts),
     arrows: [
       ...(parts.includes('colocation') ? colocationArrows(cluster) : []),

@@ -122,7 +122,7 @@ test('a watchdog that is restarted just in time is not said to have run out', as
 test('a ghost gives the length that its bar had', async () => {
   const { lanes, barOf } = await play('qdevice', 'third-vote', 'qdevice');
   const ghost = ghostOf(lanes, lanes) ?? expect.unreachable();
-  const length = barText(barOf('node1', 'qnetd'), laneMessages.en).replace('stale vote ', '');
+  const length = barText(barOf('node1', 'qnetd'), laneMessages.en);
 
   expect(ghostText(ghost, figureMessages.en, laneMessages.en)).toBe(`before: ${length}`);
 });
@@ -138,4 +138,27 @@ test('an isolated ticket holder has its own lease running out', async () => {
 
   expect(timeoutOf('node1', 'lease')).toBe(timeoutOf('node3', 'lease'));
   expect(Math.abs(barOf('node1', 'lease').to - barOf(null, 'down').from)).toBeLessThan(2000);
+});
+
+test('a ghost is of the same thing as the lanes above it, or is left out', async () => {
+  const killed = await play('stonith', 'reasons', 'pkill -9 corosync');
+  const cut = await play('stonith', 'reasons', 'ip link set eth1 down');
+  expect(ghostOf(killed.lanes, cut.lanes)).toEqual({ kind: 'service', bars: killed.barsOf(null, 'down') });
+
+  const withoutPeer = await play('qdevice', 'third-vote', 'node2');
+  const withoutDevice = await play('qdevice', 'third-vote', 'qdevice');
+  expect(ghostOf(withoutPeer.lanes, withoutDevice.lanes)).toBeUndefined();
+});
+
+test('a pause that was cut short is no ghost', async () => {
+  const early = await play('token', 'false-alarm', '1000');
+  const late = await play('token', 'false-alarm', '3000');
+
+  expect(ghostOf(early.lanes, late.lanes)?.kind).toBe('timeouts');
+});
+
+test('a reset lasts until its node has booted', async () => {
+  const { barOf, timeOf } = await play('sbd', 'sbd-disk', 'virsh detach-disk node2 vdc; virsh destroy node1');
+
+  expect(barOf('node2', 'reset').to).toBe(timeOf('node2', 'power.booted'));
 });

@@ -52,6 +52,18 @@ describe('the mechanism in the topology', () => {
     ]);
   });
 
+  it('remembers that fencing has failed while it is tried again, except in a drill', async () => {
+    const setup = [['node1', 'pcs stonith update kvm password=wrong pcmk_reboot_timeout=5s']] as const;
+    const { views, inDrill } = await watch({ ...SCENES['power-loss'], setup, seconds: 40 });
+    const retriesIn = (all: typeof views) =>
+      all
+        .flatMap(({ mechanism }) => mechanism.shots.filter(({ state }) => state === 'pending'))
+        .map(({ isRetry }) => isRetry);
+
+    expect([...new Set(retriesIn(views))]).toEqual([undefined, true]);
+    expect(retriesIn(inDrill)).not.toContain(true);
+  });
+
   it('counts down to the moment at which the watchdog resets its node', async () => {
     const { last, timer, timeOf } = await watch(SCENES.sbd);
     expect(timer('watchdog', 'node1')?.until).toBe(timeOf('power.off', 'node1') ?? Number.NaN);

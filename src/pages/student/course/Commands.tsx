@@ -23,8 +23,9 @@ export function Commands({ script, ...rest }: Props) {
     machines: expandRanges([step]).map(({ machine }) => machine),
     command: step.command,
   }));
-  return steps.map(({ machines, command }) => (
-    <Command key={`${machines} ${command}`} machines={machines} written={command} {...rest} />
+  return steps.map(({ machines, command }, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: a script can repeat a command
+    <Command key={`${at} ${command}`} machines={machines} written={command} {...rest} />
   ));
 }
 

@@ -24,7 +24,6 @@ export default function FigureScene({ explainer, recording, position, isPlaying,
   const language = useSettings((settings) => settings.language);
   const frames = useMemo(() => unpackFrames(recording), [recording]);
   const frame = figureFrameAt(frames, position);
-  const aspects = useMemo(() => explainer.draws.filter((each) => each !== 'lanes'), [explainer]);
 
   const stops = stopsOf(explainer).map(({ value, label }) => ({
     value,
@@ -35,7 +34,7 @@ export default function FigureScene({ explainer, recording, position, isPlaying,
 
   return (
     <>
-      <RecordedScene frame={frame} position={position} aspects={aspects} cut={cut} />
+      <RecordedScene frame={frame} position={position} aspects={explainer.draws} cut={cut} />
 
       {/* The picture changes faster than a screen reader speaks, so it is described once time stands still. */}
       <p className="spoken" role="status">

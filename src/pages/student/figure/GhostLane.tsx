@@ -22,7 +22,7 @@ export function GhostLane({ ghost, track: { x, right }, y }: Props) {
   const width = textWidth(text, LABEL_SIZE);
   const end = x(ghost.bars.at(-1)?.to ?? Number.NEGATIVE_INFINITY);
   const isBelow = end + GAP + width > right;
-  const start = isBelow ? end - width : end + GAP;
+  const start = isBelow ? Math.max(0, end - width) : end + GAP;
 
   return (
     <g className={styles.ghost} data-ghost>

@@ -25,7 +25,14 @@ export function KnobMarks({ explainer, tried }: Props) {
   const stops = stopsOf(explainer);
   const marks = stops.flatMap(({ value }, at) => {
     const run = tried.get(value);
-    return run ? { at, share: at / (stops.length - 1), reading: run.reading, ...outcomeOf(run, t, names) } : [];
+    return run
+      ? {
+          at,
+          share: at / (stops.length - 1),
+          reading: run.reading,
+          ...outcomeOf(run, t, names, explainer.gauge.kind === 'runs'),
+        }
+      : [];
   });
 
   const isAmount = explainer.gauge.kind === 'seconds' || explainer.gauge.kind === 'lacks';

@@ -28,15 +28,19 @@ function firstTimeouts({ bars }: Lane): Bar[] {
   return chain;
 }
 
-/** In the order of their interest to the reader. */
+/** A pause that fencing has cut short would read as a shorter setting. */
+const wholePauses = ({ bars }: Lane): Bar[] =>
+  bars.filter(({ kind }, at) => kind === 'paused' && bars[at + 1]?.kind !== 'off');
+
+/** In the order of their interest to the reader. The service's lane is the last, so a ghost below it is read as its own. */
 function candidatesOf({ lanes }: RunLanes, names: readonly (string | null)[]): Ghost[] {
   const named = (name: string | null) => lanes.find(({ machine }) => machine === name) ?? { machine: name, bars: [] };
   const machines = names.filter((name) => name !== null).map(named);
   const troubles = named(null).bars.filter(({ kind, to }) => BAR_TONES[kind] === 'bad' && to > 0);
+  if (names.includes(null)) return [{ kind: 'service', bars: troubles }];
 
   return [
-    ...(names.includes(null) ? [{ kind: 'service', bars: troubles } as const] : []),
-    ...machines.map((lane): Ghost => ({ kind: 'pause', bars: lane.bars.filter(({ kind }) => kind === 'paused') })),
+    ...machines.map((lane): Ghost => ({ kind: 'pause', bars: wholePauses(lane) })),
     ...machines.map((lane): Ghost => ({ kind: 'timeouts', bars: firstTimeouts(lane) })),
   ];
 }
@@ -46,10 +50,12 @@ export function ghostOf(previous: RunLanes, present: RunLanes): Ghost | undefine
   const now = candidatesOf(present, names);
   const before = candidatesOf(previous, names);
 
-  const isTelling = ({ kind, bars }: Ghost) => kind === 'service' || bars.length > 0;
+  // Other timeouts than those in the lanes would be compared with nothing.
+  const isTelling = ({ kind, bars: [first] }: Ghost, at: number) =>
+    kind === 'service' || (first !== undefined && first.kind === now[at]?.bars[0]?.kind);
   const differs = ({ bars }: Ghost, at: number) => Math.abs(totalOf(bars) - totalOf(now[at]?.bars ?? [])) > SAME_MS;
 
-  return before.find((ghost, at) => isTelling(ghost) && differs(ghost, at)) ?? before.find(isTelling);
+  return before.find((ghost, at) => isTelling(ghost, at) && differs(ghost, at)) ?? before.find(isTelling);
 }
 
 export function ghostText({ kind, bars }: Ghost, t: FigureMessages, names: LaneMessages): string {
@@ -60,6 +66,7 @@ export function ghostText({ kind, bars }: Ghost, t: FigureMessages, names: LaneM
   if (kind === 'pause') return t.before(barText(first, names));
   if (bars.some(({ isOpen }) => isOpen)) return t.before(t.stayedDown);
 
+  const name = kind === 'timeouts' && bars.length > 1 ? t.timeouts : barName(first, names);
   // Rounded like the bars beside it, so that equal lengths read the same.
-  return t.before(lengthText(totalOf(bars), names, kind === 'timeouts'));
+  return t.before(names.timed(name, lengthText(totalOf(bars), names, kind === 'timeouts')));
 }

@@ -21,6 +21,8 @@ const en = {
   barFrom: (bar: string, seconds: string) => `${bar} from ${seconds} s`,
   before: (result: string) => `before: ${result}`,
   noOutage: 'no outage',
+  timeouts: 'timeouts',
+  unreachable: 'unreachable',
   stayedDown: 'stayed down',
   fenced: (machines: string) => `${machines} fenced`,
   outcome: {
@@ -77,6 +79,8 @@ const ko: FigureMessages = {
   barFrom: (bar, seconds) => `${seconds}초부터 ${bar}`,
   before: (result) => `이전: ${result}`,
   noOutage: '중단 없음',
+  timeouts: '타임아웃',
+  unreachable: '접속 불가',
   stayedDown: '복구되지 않음',
   fenced: (machines) => `${machines} 펜싱됨`,
   outcome: {

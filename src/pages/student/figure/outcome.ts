@@ -19,17 +19,24 @@ interface Outcome {
 
 const fencedIn = ({ fencings }: Account) => fencings.flatMap(({ target, state }) => (state === 'done' ? target : []));
 
-export function outcomeOf({ account }: Tried, t: FigureMessages, names: LaneMessages): Outcome {
+/** `isPlace`: the reading tells where the service runs at the end. */
+export function outcomeOf(
+  { account, reading }: Tried,
+  t: FigureMessages,
+  names: LaneMessages,
+  isPlace = false,
+): Outcome {
   if (!account) return { tone: 'good' };
 
   const [harm] = account.harms;
   const fenced = fencedIn(account);
+  const place = isPlace && reading !== '' ? reading : undefined;
   if (harm) return { tone: 'bad', word: names.harm[harm.kind] };
-  if (account.down.length > 0) return { tone: 'bad', word: names.bar.down };
+  if (account.down.length > 0) return { tone: 'bad', word: place ? t.unreachable : names.bar.down };
   if (fenced.length > 0) return { tone: 'right', word: t.fenced(fenced.join(', ')) };
 
   const isQuiet = account.outcome === 'unaffected' || account.outcome === 'unknown';
-  return { tone: isQuiet ? 'good' : 'waiting' };
+  return isQuiet ? { tone: 'good' } : { tone: 'waiting', word: place && names.on(place) };
 }
 
 function serviceSentence(account: Account, t: FigureMessages, names: LaneMessages): string | undefined {

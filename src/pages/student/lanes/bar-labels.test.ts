@@ -30,3 +30,10 @@ test('a short outage is labelled beside its bar, and one that lasts has no lengt
   expect(labelsOf(600, [down])).toEqual([['down 0.3 s (left)']]);
   expect(labelsOf(600, [{ ...down, from: 0, isOpen: true }])).toEqual([['down']]);
 });
+
+test('a label beside its bar is left out rather than hide a boot', () => {
+  const delay: Bar = { kind: 'fence-delay', from: 0, to: 200, timeout: { since: 0, until: 5000 } };
+
+  expect(labelsOf(600, [delay, { kind: 'booting', from: 200, to: 1700 }])).toEqual([['boot']]);
+  expect(labelsOf(600, [delay, { kind: 'off', from: 200, to: 10_000 }])).toEqual([['delay 5 s (right)', 'off']]);
+});

@@ -41,6 +41,15 @@ const lengthOf = ({ from, to }: Bar) => to - from;
 const overlap = (a: Extent, b: Extent) => a.left < b.right && b.left < a.right;
 const extentOf = ({ from, to }: Bar, { x }: Track): Extent => ({ left: x(from), right: x(to) });
 
+/** A label is taken for the name of the bar that it stands on, unless that is a long and lasting state. */
+function obscures(label: Extent, bar: Bar, track: Track): boolean {
+  const { left, right } = extentOf(bar, track);
+  const hidden = Math.min(label.right, right) - Math.max(label.left, left);
+  if (hidden <= 0 || bar.kind === 'serving') return false;
+
+  return !isCalm(bar) || bar.kind === 'booting' || 2 * hidden > right - left;
+}
+
 const widthOf = (text: string) => textWidth(text, LABEL_SIZE) + 2 * PADDING;
 
 function placesInside(bar: Bar, text: string, track: Track, taken: readonly Extent[]): BarLabel[] {
@@ -70,7 +79,10 @@ function isDecisive(bar: Bar, lane: readonly Bar[]): boolean {
 
   const endsInPowerCut = lane.some(({ kind, from }) => kind === 'off' && from === bar.to);
   return (
-    bar.timeout !== undefined || tone === 'right' || bar.kind === 'paused' || (tone === 'waiting' && endsInPowerCut)
+    bar.timeout !== undefined ||
+    tone === 'right' ||
+    ['paused', 'reconnect'].includes(bar.kind) ||
+    (tone === 'waiting' && endsInPowerCut)
   );
 }
 
@@ -111,7 +123,7 @@ export function labelBars(lanes: readonly (readonly Bar[])[], track: Track, t: L
       place.left >= track.left &&
       place.right <= track.right &&
       !labels.some((other) => overlap(place, other)) &&
-      !(place.side && busy.some((other) => overlap(place, extentOf(other, track))));
+      !(place.side && bars.some((other) => obscures(place, other, track)));
 
     for (const bar of [...busy, ...bars.filter(isCalm)]) {
       const isObvious = bar.kind === 'serving' && !bar.subject;

@@ -37,3 +37,11 @@ test('a group with a disabled member runs only in part', () => {
   expect(shareWith({})).toBe(1);
   expect(shareWith({ places: [], idle: 'disabled' })).toBe(0.5);
 });
+
+test('a group is starting for as long as one of its members is', () => {
+  const group = resourceOn('node1', 'web', { kind: 'group', parts: ['website'] });
+  const places = [{ machine: 'node1', state: 'starting', instances: 1, managed: true }] as const;
+  const website = resourceOn('node1', 'website', { parent: 'web', places });
+
+  expect(on([group, website], null).chips[0]?.state).toBe('starting');
+});

@@ -45,6 +45,9 @@ export function chipOf(view: PublicView, resource: ResourceView, machine: string
     view.mechanism.unnoticed.some(
       (each) => each.kind === 'failure' && each.machine === machine && ids.includes(each.resource),
     );
+  // Between the starts of two members, the group itself has no pending action.
+  const isStarting = members.some(({ state }) => state === 'starting') && !members.some((each) => isPinned(each, null));
+  const state = place && isStarting ? 'starting' : (place?.state ?? resource.idle ?? 'stopped');
   const words: readonly string[] = view.lab?.requests?.match(/[\w-]+/g) ?? [];
 
   return {
@@ -54,7 +57,7 @@ export function chipOf(view: PublicView, resource: ResourceView, machine: string
     key: place && (isInstance || place !== resource.places[0]) ? `${resource.id} ${machine}` : resource.id,
     resource,
     machine,
-    state: isUnnoticed ? 'failed' : (place?.state ?? resource.idle ?? 'stopped'),
+    state: isUnnoticed ? 'failed' : state,
     managed: place?.managed ?? true,
     label: machine === null ? resource.id : plainId(resource.id),
     members,

@@ -16,7 +16,7 @@ export const BAR_TONES = {
   watchdog: 'waiting',
   crashed: 'off',
   paused: 'paused',
-  reconnect: 'paused',
+  reconnect: 'waiting',
   killed: 'paused',
   booting: 'idle',
   'fence-delay': 'waiting',

@@ -2,7 +2,7 @@ import type { WaitView } from '../../mechanism-view';
 import type { SbdView } from '../../sbd-view';
 import type { LaneTimer } from './timers';
 
-/** The timers of a moment, with SBD's under their own names: the watchdogs, msgwait, and the time since a reset. */
+/** The timers of a moment, with SBD's under their own names: the watchdogs, msgwait, and a reset until its boot is over. */
 export function withSbd(waits: readonly WaitView[], sbd: SbdView | undefined): readonly LaneTimer[] {
   if (!sbd) return waits;
 
@@ -13,8 +13,8 @@ export function withSbd(waits: readonly WaitView[], sbd: SbdView | undefined): r
       ? nodes.some((node) => node.machine === machine)
       : kind === 'fence-agent' && slots.some((slot) => slot.machine === subject && slot.message);
 
-  const own = nodes.flatMap(({ machine, watchdog, resetAt }): LaneTimer[] => {
-    if (resetAt !== undefined) return [{ kind: 'reset', machine, since: resetAt, until: Number.POSITIVE_INFINITY }];
+  const own = nodes.flatMap(({ machine, watchdog, resetAt, bootedAt = Number.POSITIVE_INFINITY }): LaneTimer[] => {
+    if (resetAt !== undefined) return [{ kind: 'reset', machine, since: resetAt, until: bootedAt }];
     if (watchdog?.until === undefined) return [];
     return [{ kind: 'watchdog', machine, since: watchdog.until - watchdog.timeoutMs, until: watchdog.until }];
   });

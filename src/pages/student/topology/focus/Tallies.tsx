@@ -48,12 +48,20 @@ export function Tallies({ place }: { place: TallyPlace }) {
 }
 
 /** What decides the verdict, in a few words. */
-function Rule({ partition: { belief }, slots }: { partition: Partition; slots: readonly VoteSlot[] }) {
+function Rule({ partition: { belief, members }, slots }: { partition: Partition; slots: readonly VoteSlot[] }) {
   const t = useMessages(votingMessages);
+  const { focus } = useDrawing().view.mechanism;
   const { kind, timer } = slots.find((slot) => slot.timer) ?? {};
   if (timer) return <TimeLeft timer={timer} text={kind === 'device' ? t.voteExpires : t.recount} />;
+
+  const counter = members.find(({ cluster }) => cluster === belief);
+  const isDisputed = members.some(({ cluster }) => cluster && cluster.deviceVotes !== belief.deviceVotes);
+  if (counter && isDisputed) return <small>{t.countedBy(counter.name)}</small>;
+
   if (slots.some((slot) => slot.kind === 'tie')) return <small>{t.wonTie}</small>;
   if (belief.droppedVotes) return <small>{t.expectsOnly(belief.expectedVotes, belief.quorum)}</small>;
+  // last_man_standing lowers the expected votes only in a partition that has quorum.
+  if (focus?.hasLastManStanding && !belief.quorate) return <small>{t.noRecount}</small>;
 
   return <small>{belief.waitsForAll && belief.votes >= belief.quorum ? t.waitsForAll : t.needs(belief.quorum)}</small>;
 }

@@ -4,7 +4,6 @@ import { Wires } from '../mechanism/Wire';
 
 /** How far the vote travels towards the nodes that get it, as a share of their connections. */
 const REACH = 0.62;
-const CLEARANCE = 8;
 
 /** The quorum device's connection to each node, and its vote on the way to those that get it. */
 export function WitnessVote() {
@@ -20,7 +19,7 @@ export function WitnessVote() {
 
     const x = centreOf(box);
     const start = middle + (x - middle) / 6;
-    const end = box.top - CLEARANCE;
+    const end = box.top;
     const bend = (top + end) / 2;
     return { key, state: machine.qdevice.state, route: curve([start, top], [start, bend], [x, bend], [x, end]) };
   });

@@ -59,6 +59,9 @@ export function talliesOf(view: PublicView, layout: Layout, place: TallyPlace): 
       if (!slot || slot.kind === 'dropped') return [];
 
       const from = centreOf(node.box);
+      // Missing votes come last, so this line would cross a member's, and the two would be confused.
+      if (absent.includes(node) && members.some(({ box }) => centreOf(box) > from)) return [];
+
       const to = middle + (slot.at - (slots.length - 1) / 2) * PITCH * voteSize;
       const bend = (edge + end) / 2;
       const route = curve([from, edge], [from, bend], [to, bend], [to, end]);

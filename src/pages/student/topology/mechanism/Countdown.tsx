@@ -33,13 +33,17 @@ export function waitOn({ mechanism: { waits } }: PublicView, { name, cluster }: 
 export function Countdown({ wait }: { wait: WaitView }) {
   const t = useMessages(mechanismMessages);
   const language = useSettings((settings) => settings.language);
-  const { isDetailed } = useDrawing().scene;
+  const { scene, actions } = useDrawing();
+  const { isDetailed } = scene;
   const { kind, since, until, subject = '' } = wait;
   const length = Math.max(1, until - since);
   const left = Math.min(length, Math.max(0, until - useNow()));
   const isLimit = LIMITS.includes(kind);
   const hasSeconds = !isLimit && left <= DIAL_MAX_MS;
   const shown = isLimit ? length - left : left;
+  // A figure has no details that would explain an empty ring.
+  if (isLimit && !isDetailed && !actions.selectResource) return null;
+
   return (
     <div
       className={classes('countdown', kind === 'watchdog' ? 'tone-bad' : 'tone-warn', !isDetailed && 'is-dial')}

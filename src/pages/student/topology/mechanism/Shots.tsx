@@ -33,6 +33,9 @@ const PROGRESS: Partial<Record<ShotPhase, number>> = {
   failed: 0.4,
 };
 
+/** The agent has cut the power, and has yet to report that. */
+const HIT = 0.94;
+
 /** Each fencing as an arrow from the node that fences to the machine that it hits. */
 export function Shots() {
   const { view, scene } = useDrawing();
@@ -64,8 +67,19 @@ function Shot({ shot, lane }: { shot: ShotView; lane: number }) {
   const isStopped = phase === 'firing' && stopOfShot(view, shot);
   if (!base) {
     const route = arcRoute(layout, from, to, lane % 2 === 0 ? 0.95 : 0.5);
+    const hasHit = shot.hit === shot.target;
+    // Until a retry gets further than the attempt before it, the fencing is still failing.
+    const isFailing = isStopped || (shot.isRetry && phase !== 'astray' && !hasHit);
     if (PROGRESS[phase] !== undefined)
-      return <Bolt route={route} phase={isStopped ? 'failed' : phase} isMessage={way === 'message'} />;
+      return (
+        <Bolt
+          route={route}
+          phase={isFailing ? 'failed' : phase}
+          share={hasHit ? HIT : undefined}
+          isMessage={way === 'message'}
+        />
+      );
+
     return scene.isDetailed && <Wire points={route} {...LOOKS[phase]} />;
   }
 

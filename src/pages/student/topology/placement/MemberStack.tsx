@@ -25,6 +25,8 @@ export function MemberStack({ placement }: { placement: PlacementView }) {
   if (!group || !box) return null;
 
   const members = group.parts.flatMap((id) => entryOf(view.resources, id) ?? []);
+  // Disabling the whole group is only how the figure holds it back until it begins.
+  const isUnstarted = !placement.turns?.start.length;
   const bottom = box.top - CLEARANCE;
   const up = box.left - ARROW_OFFSET;
   const down = rightOf(box) + ARROW_OFFSET;
@@ -35,8 +37,10 @@ export function MemberStack({ placement }: { placement: PlacementView }) {
       <ol className="member-stack" style={{ ...box, top: HEADROOM, height: bottom - HEADROOM }}>
         {members.map((member) => (
           <li key={member.id}>
-            <ResourceChip chip={chipOf(view, member, member.places[0]?.machine ?? null)} />
-            {member.idle === 'disabled' && group.idle !== 'disabled' && <small>{t.disabled}</small>}
+            <ResourceChip
+              chip={chipOf(view, isUnstarted ? { ...member, idle: null } : member, member.places[0]?.machine ?? null)}
+            />
+            {placement.disabled.includes(member.id) && !isUnstarted && <small>{t.disabled}</small>}
             <Turn placement={placement} action="start" resource={member.id} />
             <Turn placement={placement} action="stop" resource={member.id} />
           </li>

@@ -2,6 +2,8 @@ import type { NodeView } from '../../../../views/placement/placement-view';
 import { useMessages } from '../../../messages';
 import { classes, useDrawing } from '../drawing';
 import { unitOf } from '../layout/layout';
+import { isPlacementFocus } from './arrangement';
+import { DetectionWait } from './DetectionWait';
 import { FailureMarks } from './FailureMarks';
 import { placementMessages } from './messages';
 import { Sign } from './Sign';
@@ -20,7 +22,10 @@ export function NodeMarks({ node }: { node: NodeView }) {
   const signs = unit.machine?.power === 'running' ? figureSigns(view, node, t) : [];
   const isBarred = signs.some(({ kind }) => kind === 'barred');
   // Where a node lists its services, its nameplate has the word.
-  const shown = signs.filter(({ text }) => !(scene.hasServices && hold && text === t.hold[hold]));
+  const unsaid = signs.filter(({ text }) => !(scene.hasServices && hold && text === t.hold[hold]));
+  // The clients come from above, and the cluster's link from below.
+  const firewall = unsaid.find(({ kind }) => kind === 'firewall');
+  const shown = unsaid.filter((sign) => sign !== firewall);
   const weight = priority || formerPriority;
 
   return (
@@ -33,12 +38,14 @@ export function NodeMarks({ node }: { node: NodeView }) {
       {capacity && <Slots machine={machine} capacity={capacity} />}
       {failures && <FailureMarks machine={machine} failures={failures} />}
       <div className="node-signs">
-        {shown.length > 0 && <span className="spoken">{machine}</span>}
+        {unsaid.length > 0 && <span className="spoken">{machine}</span>}
         {shown.map((sign) => (
           <Sign key={sign.text} sign={sign} />
         ))}
+        {isPlacementFocus(scene.focus) && <DetectionWait machine={machine} />}
         {weight ? <Weight priority={weight} isFormer={!priority} /> : null}
       </div>
+      {firewall && <Sign sign={firewall} />}
     </div>
   );
 }

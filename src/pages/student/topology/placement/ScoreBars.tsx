@@ -4,7 +4,7 @@ import { classes, useDrawing } from '../drawing';
 import { type Box, bottomOf, centreOf } from '../layout/geometry';
 import { unitOf } from '../layout/layout';
 import { placementMessages } from './messages';
-import { barText, type ScoreBar, scoreBarsOf, scoreText, termName } from './score-bars';
+import { barText, nameLifts, type ScoreBar, scoreBarsOf, scoreText, termName } from './score-bars';
 
 const WIDTH = 38;
 /** Under a narrower node, the bar stands at the left, which leaves room for its names. */
@@ -29,10 +29,14 @@ export function ScoreBars({ ranking }: { ranking: RankingView }) {
   // A colour is named once.
   const named = terms.filter((term) => term === terms.find((each) => termName(each, t) === termName(term, t)));
 
+  // Stickiness is counted only where the resource runs.
+  const holder = bars.find(({ isChosen, segments }) => isChosen && segments.some(({ kind }) => kind === 'stickiness'));
+  const isTie = holder && bars.some((bar) => bar !== holder && !bar.isRuledOut && bar.total === holder.total);
+
   return (
     <>
       <p className="score-axis" style={{ ...floor, top: bottomOf(area), height: FOOT }}>
-        {(ranking.isPromotion ? t.promotionScores : t.scores)(ranking.resource)}
+        {isTie ? t.tie(ranking.resource) : (ranking.isPromotion ? t.promotionScores : t.scores)(ranking.resource)}
       </p>
       {bars.map((bar) => {
         const node = unitOf(layout, bar.machine)?.box;
@@ -60,6 +64,9 @@ function Bar({ bar, resource, box, room, named }: BarProps) {
   const t = useMessages(placementMessages);
   const { machine, total, segments, deduction, cancelled, lost, isChosen, isRuledOut } = bar;
   const isSum = segments.length > 1 || deduction !== undefined || lost !== undefined;
+  const lifts = nameLifts([...segments, ...(lost ? [lost] : [])].map(({ length }) => length * room));
+  // "was 100" is wider than its bar, so it has to stand above the highest name.
+  const clearance = lost && Math.max(0, (lifts.at(-1) ?? 0) + (NUMBER_HEIGHT - lost.length * room) / 2);
 
   return (
     <div
@@ -76,14 +83,25 @@ function Bar({ bar, resource, box, room, named }: BarProps) {
             key={`${segment.kind} ${at}`}
             kind={segment.kind}
             height={segment.length * room}
+            lift={lifts[at]}
             value={isSum ? segment.value : undefined}
             name={named.includes(segment) ? termName(segment, t) : undefined}
           />
         ))}
         {cancelled > 0 && <i className="score-cancelled" style={{ height: cancelled * room }} />}
-        {lost && <Block kind="lost" height={lost.length * room} value={lost.stickiness} name={t.term.stickiness} />}
+        {lost && (
+          <Block
+            kind="lost"
+            height={lost.length * room}
+            lift={lifts.at(-1)}
+            value={lost.stickiness}
+            name={t.term.stickiness}
+          />
+        )}
       </div>
-      {(segments.length > 0 || !deduction) && <b>{lost ? t.was(scoreText(lost.total)) : scoreText(total)}</b>}
+      {(segments.length > 0 || !deduction) && (
+        <b style={{ marginBottom: clearance }}>{lost ? t.was(scoreText(lost.total)) : scoreText(total)}</b>
+      )}
       {deduction && (
         <span className="score-deduction">
           {scoreText(deduction.value)}
@@ -97,18 +115,19 @@ function Bar({ bar, resource, box, room, named }: BarProps) {
 interface BlockProps {
   readonly kind: TermView['kind'] | 'lost';
   readonly height: number;
+  readonly lift?: number;
   readonly value?: number;
   readonly name?: string;
 }
 
-function Block({ kind, height, value, name }: BlockProps) {
+function Block({ kind, height, lift = 0, value, name }: BlockProps) {
   const number = value === undefined ? '' : scoreText(value);
   const isInside = height >= NUMBER_HEIGHT;
 
   return (
     <span className="score-segment" data-term={kind} style={{ height }}>
       {isInside && <span>{number}</span>}
-      <small>{[!isInside && number, name].filter(Boolean).join(' ')}</small>
+      <small style={{ marginTop: -lift }}>{[!isInside && number, name].filter(Boolean).join(' ')}</small>
     </span>
   );
 }

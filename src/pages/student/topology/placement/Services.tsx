@@ -48,6 +48,7 @@ function Service({ placement, service: { id, left } }: { placement: PlacementVie
               style={box}
             >
               <ResourceChip chip={{ ...chipOf(view, resource, machine), label }} />
+              {placement.disabled.includes(id) && <p className="placed-note">{t.disabled}</p>}
             </div>
           )
         );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { addScores, INFINITY } from '../../../../pacemaker/scheduler/model/score';
 import type { LostScore, TermView } from '../../../../views/placement/placement-view';
-import { cancelledPart, scoreBarsOf, scoreText } from './score-bars';
+import { cancelledPart, nameLifts, scoreBarsOf, scoreText } from './score-bars';
 
 const location = (value: number): TermView => ({ kind: 'preference', value });
 const stickiness = (value: number): TermView => ({ kind: 'stickiness', value });
@@ -56,4 +56,9 @@ test('the stickiness that was not enough stays on the node that lost', () => {
   });
 
   expect(bars.map(({ lost }) => lost?.length)).toEqual([undefined, 0.25]);
+});
+
+test('names keep clear of the line and of each other', () => {
+  expect(nameLifts([40, 40])).toEqual([0, 0]);
+  expect(nameLifts([1, 4])).toEqual([8, 22.5]);
 });

@@ -1,11 +1,8 @@
 import { addScores, INFINITY } from '../../../../pacemaker/scheduler/model/score';
 import type { LostScore, RankingView, ScoreView, TermView } from '../../../../views/placement/placement-view';
+import { fullScoreOf } from '../../../../views/placement/score-scale';
 import type { PlacementMessages } from './messages';
 
-/** The score that fills a bar's room unless one is higher, so that most settings of a figure share one scale. */
-const FULL = 150;
-/** Leaves the finite scores well below an infinite one. */
-const BESIDE_INFINITY = 1.6;
 /** From the line upwards. Stickiness comes last, since it moves with the resource. */
 const STACKING: readonly TermView['kind'][] = ['preference', 'attribute', 'agent', 'other', 'resource', 'stickiness'];
 
@@ -49,16 +46,9 @@ function deductionOf({ terms }: ScoreView): TermView | undefined {
   return losses[0] && { ...losses[0], value: totalOf(losses) };
 }
 
-function fullScoreOf({ scores, lost }: RankingView): number {
-  const tops = [...scores.map((score) => totalOf(gainsOf(score))), lost?.total ?? 0];
-  const highest = Math.max(0, ...tops.filter((top) => top < INFINITY));
-
-  return Math.max(FULL, tops.some((top) => top >= INFINITY) ? BESIDE_INFINITY * highest : highest);
-}
-
 export function scoreBarsOf(ranking: RankingView): ScoreBar[] {
   const { scores, lost } = ranking;
-  const full = fullScoreOf(ranking);
+  const full = ranking.fullScore ?? fullScoreOf(ranking);
   const lengthOf = (score: number) => Math.min(1, Math.max(0, score) / full);
 
   return scores.map((score) => {
@@ -81,4 +71,21 @@ export function cancelledPart({ segments, cancelled }: ScoreBar): { left: string
   const end = segments.reduce((total, { length }) => total + length, 0);
 
   return { left: `${100 * (end - cancelled)}%`, width: `${100 * cancelled}%` };
+}
+
+/** In pixels. */
+const NAME_HEIGHT = 17;
+
+/** How far each name is raised above the middle of its segment, to keep clear of the line and of the name below it. */
+export function nameLifts(heights: readonly number[]): number[] {
+  let base = 0;
+  let lowest = NAME_HEIGHT / 2;
+
+  return heights.map((height) => {
+    const middle = base + height / 2;
+    const place = Math.max(middle, lowest);
+    base += height;
+    lowest = place + NAME_HEIGHT;
+    return place - middle;
+  });
 }

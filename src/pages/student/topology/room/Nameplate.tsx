@@ -95,7 +95,7 @@ export function Nameplate({ unit, machine }: ServerProps) {
   return (
     <div className="card-head">
       <Control className="card-face" aria-label={label} title={label} onClick={select && onClick}>
-        <StateMark state={state} />
+        <StateMark state={isOnlyVoting && !scene.hasServices ? 'member' : state} />
         <span className="card-name">{scene.hasStacks ? briefName(view, unit) : name}</span>
       </Control>
       {scene.hasServices && <RouterStates machine={name} />}

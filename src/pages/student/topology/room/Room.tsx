@@ -41,7 +41,7 @@ export function Room() {
       <Shelf />
       <ReplicationArrows />
       <ServerLines />
-      {scene.hasServices && !scene.focus && <Moves />}
+      {scene.hasServices && !scene.focus && !scene.hasLanes && <Moves />}
       {scene.focus !== 'race' && scene.focus !== 'orders' && scene.focus !== 'ticket' && <Shots />}
       {scene.hasServices && !scene.focus && <Floor box={layout.floor} />}
     </>

@@ -10,7 +10,7 @@ import { orderMessages } from '../orders/messages';
 import { batchesOn } from '../orders/placement';
 import { rowsOf } from '../orders/rows';
 import { sbdDiskOf } from '../sbd/fencing';
-import { compareCopies, isMirrorBroken } from '../scene/stores';
+import { compareCopies, mirrorLinkOf } from '../scene/stores';
 import { roomMessages } from './messages';
 import { Store } from './Store';
 
@@ -48,7 +48,7 @@ export function Shelf() {
           <ComparisonSign key={store.key} left={stores[at] ?? first} right={store} />
         ))}
         {stores.slice(1).map((store, at) => (
-          <BrokenMirror key={store.key} left={stores[at] ?? first} right={store} />
+          <MirrorLink key={store.key} left={stores[at] ?? first} right={store} />
         ))}
       </div>
     </section>
@@ -75,20 +75,29 @@ function ComparisonSign({ left, right }: { left: PlacedStore; right: PlacedStore
   );
 }
 
-function BrokenMirror({ left, right }: { left: PlacedStore; right: PlacedStore }) {
+function MirrorLink({ left, right }: { left: PlacedStore; right: PlacedStore }) {
   const t = useMessages(roomMessages);
-  if (!isMirrorBroken(useDrawing().view, left, right)) return null;
+  const { view, scene } = useDrawing();
+  const state = mirrorLinkOf(view, left, right);
+  if (!state) return null;
 
   const y = left.box.top + left.box.height / 5;
+  const route = [
+    [rightOf(left.box), y],
+    [right.box.left, y],
+  ] as const;
+  if (state === 'connected')
+    return (
+      !scene.isDetailed && (
+        <Wires>
+          <Wire points={route} tone="idle" />
+        </Wires>
+      )
+    );
+
   return (
     <svg className="wires" role="img" aria-label={t.notReplicating(left.machine, right.machine)}>
-      <path
-        className="broken-mirror"
-        d={severedPath([
-          [rightOf(left.box), y],
-          [right.box.left, y],
-        ])}
-      />
+      <path className="broken-mirror" d={severedPath(route)} />
     </svg>
   );
 }

@@ -9,7 +9,7 @@ const TERMS = {
 };
 
 /** A part of the cluster that the overview draws only for a lesson about it. */
-export type Aspect = keyof typeof TERMS | 'storage' | PlacementPart | Focus;
+export type Aspect = keyof typeof TERMS | 'storage' | 'lanes' | PlacementPart | Focus;
 
 /** What the open lab is about. Only the goals that the student can read count, so the picture tells no more than they do. */
 export function aspectsOf(view: PublicView): Aspect[] {

@@ -5,7 +5,7 @@ import { copyOn, numbered, ordersView } from '../orders/testing';
 import { clusterView, nodeNames, resourceOn } from '../testing';
 import { equipmentIn, sceneOf } from './scene';
 import { shownChips } from './services';
-import { compareCopies, isMirrorBroken } from './stores';
+import { compareCopies, mirrorLinkOf } from './stores';
 
 const pair = clusterView(nodeNames(2));
 const trio = clusterView(nodeNames(3));
@@ -157,7 +157,7 @@ test.each([
   const view = { ...mirrorWith(peers), faults };
   const [a, b] = sceneOf(view).stores;
 
-  expect(a && b && isMirrorBroken(view, a, b)).toBe(isBroken);
+  expect(a && b && mirrorLinkOf(view, a, b) === 'broken').toBe(isBroken);
 });
 
 test.each([

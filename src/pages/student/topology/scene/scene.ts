@@ -34,6 +34,8 @@ export interface SceneOptions {
 export interface Scene {
   /** The one mechanism that a figure shows. */
   readonly focus?: Focus;
+  /** A figure's lanes tell where the service went, so no arrow has to. */
+  readonly hasLanes?: boolean;
   readonly isDetailed: boolean;
   readonly sections: readonly Section[];
   /** The overview of several sites, which has links between them instead of cables. */
@@ -164,6 +166,7 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
     hasLinks: isCluster && !isNetworkHidden(view),
     hasCords: hasCables && (hasFencePaths || isAboutPower || hasDeadCord(equipment)),
     hasControllers: hasFencePaths && controllersOf(view).length > 0,
+    hasLanes: aspects.includes('lanes'),
     hasFenceDevices: aspects.includes('fencing'),
     hasServices: isCluster && !isToldByOrders,
     hasVotes:

@@ -111,11 +111,12 @@ export function compareCopies({ machines, roles }: PublicView, a: Store, b: Stor
   return isMirrored || isStreamed ? 'same' : 'unknown';
 }
 
-/** Both sides of a mirror are up and could reach each other, but they don't replicate. */
-export function isMirrorBroken(view: PublicView, a: Store, b: Store): boolean {
+/** `broken`: both sides are up and could reach each other, but they don't replicate. */
+export function mirrorLinkOf(view: PublicView, a: Store, b: Store): 'connected' | 'broken' | undefined {
   const first = entryOf(view.machines, a.machine);
   const second = entryOf(view.machines, b.machine);
-  if (b.kind !== 'copy' || !first?.drbd?.length || !second?.drbd?.length) return false;
+  if (b.kind !== 'copy' || !first?.drbd?.length || !second?.drbd?.length) return undefined;
+  if (linkBetween(view, first, second).state !== 'up') return undefined;
 
-  return first.drbd.some(({ peers }) => !peers.includes(b.machine)) && linkBetween(view, first, second).state === 'up';
+  return first.drbd.every(({ peers }) => peers.includes(b.machine)) ? 'connected' : 'broken';
 }

@@ -14,6 +14,8 @@ const en = {
   wonTie: 'wins the tie',
   voteExpires: (seconds: number) => `vote expires in ${seconds} s`,
   recount: (seconds: number) => `recount in ${seconds} s`,
+  noRecount: 'too few to recount',
+  countedBy: (node: string) => `${node}’s count`,
   ticketLost: 'ticket lost',
 };
 
@@ -31,6 +33,8 @@ const ko: typeof en = {
   wonTie: '동수에서 승리',
   voteExpires: (seconds) => `${seconds}초 뒤 표 만료`,
   recount: (seconds) => `${seconds}초 뒤 재집계`,
+  noRecount: '표가 모자라 재집계 불가',
+  countedBy: (node) => `${node}의 집계`,
   ticketLost: '티켓 잃음',
 };
 
