@@ -34,7 +34,7 @@ const en = {
     iscsi: 'replacement_timeout',
     grace: 'grace',
     inquorate: 'no quorum',
-    outside: 'no cluster',
+    outside: 'offline',
   } satisfies Record<Exclude<BarKind, 'harm' | 'serving'>, string>,
   /** For a bar that is too short for its name. */
   short: { election: 'election', monitor: 'monitor' } as Partial<Record<BarKind, string>>,

@@ -23,14 +23,14 @@ export function NodeMarks({ node }: { node: NodeView }) {
   const isBarred = signs.some(({ kind }) => kind === 'barred');
   // Where a node lists its services, its nameplate has the word.
   const unsaid = signs.filter(({ text }) => !(scene.hasServices && hold && text === t.hold[hold]));
-  // The clients come from above, and the cluster's link from below.
+  // It stands where the clients arrive, and not on the cluster's link.
   const firewall = unsaid.find(({ kind }) => kind === 'firewall');
   const shown = unsaid.filter((sign) => sign !== firewall);
   const weight = priority || formerPriority;
 
   return (
     <div
-      className={classes('node-marks', isBarred && 'is-barred')}
+      className={classes('node-marks', isBarred && 'is-barred', !layout.isRow && 'is-in-column')}
       data-machine={machine}
       data-side={scene.sides.get(machine)}
       style={unit.box}
