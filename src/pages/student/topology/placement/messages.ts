@@ -99,7 +99,7 @@ const ko: typeof en = {
   firewall: '방화벽',
   wait: { monitor: '다음 모니터', monitoring: '모니터 실행', dampen: 'dampen' },
   notAtBoot: '부팅 시 시작 안 함',
-  heldWrites: { now: '쓰기 대기 중', earlier: '쓰기 대기했음' },
+  heldWrites: { now: '쓰기 대기 중', earlier: '쓰기 대기 끝남' },
   priority: '우선순위',
   formerPriority: '이전 우선순위',
   failures: '실패',
