@@ -98,7 +98,7 @@ test('a machine that is off only in the played copy still has its shell', async 
   await student.showWholeText();
 
   await column.runTest('failed');
-  await expect(column.tile('A cut link')).toHaveAccessibleName(/node2 was fenced/);
+  await expect(column.tile('A cut link').first()).toHaveAccessibleName(/node2 was fenced/);
   await expect(page.getByText('This is a copy, at the moment of failure.')).toBeVisible(SLOW);
 
   await student.focusTerminal('node2');
