@@ -70,7 +70,7 @@ test('a layout that the user has arranged survives a reload and a fault, until i
   await expect.poll(width).toBe(fitted);
 });
 
-test('at 150 % zoom the goal and the machines are in view, and the storage’s table scrolls', async ({ page }) => {
+test('at 150 % zoom the goal and all of the disks are in view', async ({ page }) => {
   await page.setViewportSize({ width: 911, height: 512 });
   const screen = new LabScreen(page);
   await screen.student.open('ko', { lab: 'lvm', machine: 'node3', details: true });
@@ -79,9 +79,7 @@ test('at 150 % zoom the goal and the machines are in view, and the storage’s t
   await expect(column.goal('identity')).toBeInViewport();
   await expect(column.nextButton).toBeInViewport({ ratio: 1 });
   await page.getByRole('tab', { name: '구성도' }).click();
-  await screen.tableRows().last().scrollIntoViewIfNeeded();
   await expect(screen.tableRows().last()).toBeInViewport({ ratio: 0.95 });
-  await expect(page.locator('.drawing .card[data-machine="node1"]')).toBeInViewport({ ratio: 0.95 });
 });
 
 test('the terminals keep their order when a machine comes back', async ({ page }) => {

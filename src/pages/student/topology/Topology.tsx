@@ -6,7 +6,7 @@ import { NOTHING_PLANNED } from '../outline/tally';
 import type { TopologyActions } from './actions';
 import { classes, type Drawing, DrawingContext } from './drawing';
 import { Headline } from './Headline';
-import { layOut } from './layout/layout';
+import { type Layout, layOut } from './layout/layout';
 import { Narration } from './mechanism/Narration';
 import { LazyOrders } from './orders/LazyOrders';
 import { Room } from './room/Room';
@@ -36,11 +36,14 @@ export interface TopologyProps
   readonly narration?: boolean;
   /** Set by a panel with a headline of its own: whether it also shows why something has failed. */
   readonly hasCause?: boolean;
-  /** Draws nothing where it would have to be scrolled. */
+  /** A table beside it tells the same, so it draws less, or nothing, where it would have to be scrolled. */
   readonly isOptional?: boolean;
   /** Drawn over the room. */
   readonly children?: ReactNode;
 }
+
+/** `fits` goes by the steady height, which can be less than the box has. */
+const isWhole = (layout: Layout, boxHeight: number) => layout.fits || layout.height * layout.scale <= boxHeight;
 
 /** Draws the scene of a view. It needs no engine: `sceneViewOf` makes a view of any world. */
 export function Topology(props: TopologyProps) {
@@ -58,6 +61,9 @@ function Picture(props: TopologyProps) {
   const keepsStores = selectedMachine === null && selectedResource === null;
   const storage = isAboutStorage(view, { ...props, keepsStores }) ? use(loadStoragePicture()) : undefined;
 
+  // A lab's own orders are worth their room, and so is a selected part.
+  const isOptional = props.isOptional && !(subject === 'cluster' && (view.orders?.customers === 'lab' || selectedPart));
+
   const { landmarks } = useMessages();
   const [box, size] = useSize<HTMLDivElement>();
   const root = useRef<HTMLDivElement>(null);
@@ -74,7 +80,7 @@ function Picture(props: TopologyProps) {
   const { drawing, pieces } = useMemo(() => {
     const isFigure = !actions.selectResource;
     const ordinary = sceneOf(view, { level, subject, plan, isTrimmed, keepsStores, isFigure, aspects });
-    const picture = storage?.layOutStorage(
+    const stacked = storage?.layOutStorage(
       view,
       ordinary,
       { width, height },
@@ -83,10 +89,16 @@ function Picture(props: TopologyProps) {
         selectedDisk,
         keepsAll: selectedPart !== undefined,
         mayScroll: actions.selectPart !== undefined && !isTrimmed,
+        hasTable: isOptional,
         isFigure: aspects !== undefined,
       },
     );
-    const { scene, layout } = picture ?? { scene: ordinary, layout: layOut(view, ordinary, { width, height }) };
+    const plain = { scene: ordinary, layout: layOut(view, ordinary, { width, height }) };
+
+    // The storage is scrolled only for a selected part, or where the ordinary picture would be too.
+    const isKept = stacked && (selectedPart || isWhole(stacked.layout, size.height) || !plain.layout.fits);
+    const picture = isKept ? stacked : undefined;
+    const { scene, layout } = picture ?? plain;
 
     const selection = { selectedMachine, selectedResource, selectedPart, selectedOrder, selectOrder };
     const drawing: Drawing = { view, actions, scene, layout, subject, plan, fencePaths, ...selection };
@@ -100,6 +112,8 @@ function Picture(props: TopologyProps) {
     actions,
     width,
     height,
+    size.height,
+    isOptional,
     level,
     isTrimmed,
     aspects,
@@ -113,11 +127,9 @@ function Picture(props: TopologyProps) {
 
   const { layout } = drawing;
   const spare = Math.floor(size.height / layout.scale) - layout.margin - layout.height;
-  // Above a table, only a lab's own orders are worth their room.
-  const hasOrders = subject === 'cluster' && (!props.isOptional || view.orders?.customers === 'lab');
-  const isDrawn = width > 0 && (layout.fits || !props.isOptional || hasOrders);
+  const isDrawn = width > 0 && (!isOptional || isWhole(layout, size.height));
   return (
-    <div className="topology" data-orders={hasOrders || undefined} style={{ height: props.height }}>
+    <div className="topology" style={{ height: props.height }}>
       {headline && <Headline view={view} level={level} />}
       {/* biome-ignore lint/a11y/useSemanticElements: a drawing, not a form */}
       <div
@@ -142,7 +154,7 @@ function Picture(props: TopologyProps) {
           </div>
         )}
       </div>
-      {hasOrders && (!isTrimmed || selectedOrder) && (
+      {subject === 'cluster' && (!isTrimmed || selectedOrder) && (
         <LazyOrders view={view} actions={actions} level={level} selected={selectedOrder} select={selectOrder} />
       )}
       {props.narration && (level === 'details' || !headline) && (

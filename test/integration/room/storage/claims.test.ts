@@ -77,8 +77,10 @@ test('an ACL for a name that iscsid has yet to read is not said to be missing', 
 });
 
 test('a refused login is still drawn in the room that its card leaves on a laptop', async () => {
-  const pieces = pictureOf(await viewAfter(RENAMED), { width: 428, height: 310 })?.storage;
+  const picture = pictureOf(await viewAfter(RENAMED), { width: 428, height: 310 });
+  const pieces = picture?.storage;
 
+  expect(picture?.fits).toBe(true);
   expect(pieces?.marks.map(({ kind }) => kind)).toEqual(['cross']);
   expect(pieces?.parts.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['session', 'door', 'lun']));
 });

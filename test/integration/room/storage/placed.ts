@@ -6,6 +6,7 @@ import { factsOf } from '../../../../src/pages/student/topology/storage/facts/fa
 import { factMessages } from '../../../../src/pages/student/topology/storage/facts/messages';
 import { layOutStorage } from '../../../../src/pages/student/topology/storage/layout/layout';
 import { boxAround, type Part } from '../../../../src/pages/student/topology/storage/layout/parts';
+import { PLUG } from '../../../../src/pages/student/topology/storage/layout/plugs';
 
 const LAPTOP = { width: 403, height: 570 };
 /** With a phone, the enlarged picture and a low panel. */
@@ -30,7 +31,7 @@ export function expectWellPlaced(view: PublicView): void {
   const facts = factsOf(view, factMessages.en);
 
   for (const size of SIZES) {
-    const { width, units, stores, clients, storage } = pictureOf(view, size) ?? expect.unreachable();
+    const { width, height, units, stores, clients, storage } = pictureOf(view, size) ?? expect.unreachable();
     const { parts, frames, plugs } = storage;
     const machines = Object.values(view.machines).filter(
       ({ name, kind, site }) =>
@@ -51,6 +52,7 @@ export function expectWellPlaced(view: PublicView): void {
 
     const sockets = plugs.map(({ at: [x, y], isUpward }) => ({ box: boxAround([x, y + (isUpward ? -8 : 8)], 16) }));
     expect(overlapping(sockets)).toEqual([]);
+    expect(plugs.filter(({ at: [, y], isUpward }) => !isUpward && y + PLUG > height)).toEqual([]);
 
     for (const part of parts) {
       const card =

@@ -50,7 +50,7 @@ interface SubjectProps extends PictureProps {
 const hasBrokenPath = ({ fencing }: Diagram): boolean =>
   fencing?.nodes.some(({ paths }) => paths.some(({ problem }) => problem)) ?? false;
 
-/** A subject other than the cluster: the room with its part lit, and its details. A long table leaves the room no space, except the storage's. */
+/** A subject other than the cluster: the room with its part lit, and its details. A long table can leave the room no space. */
 export default function SubjectPicture({ diagram, plan, selection, ...props }: SubjectProps) {
   const [frame, { height }] = useSize<HTMLDivElement>();
   const hasDetails = props.level === 'details';
@@ -72,14 +72,7 @@ export default function SubjectPicture({ diagram, plan, selection, ...props }: S
               <FencePicture level={props.level} view={props.view} plan={plan} fencing={diagram.fencing} />
             ) : (
               <>
-                <Topology
-                  {...props}
-                  {...room}
-                  actions={roomActions}
-                  plan={plan}
-                  headline={false}
-                  isOptional={!isStorage}
-                />
+                <Topology {...props} {...room} actions={roomActions} plan={plan} headline={false} isOptional />
                 {hasDetails ? (
                   <DiagramTable {...props} diagram={diagram} height={height} />
                 ) : (

@@ -11,6 +11,7 @@ import { placeCabling } from './cabling';
 import { placeCopies } from './copies';
 import { columnsOf } from './nodes';
 import { joined, type Pieces } from './parts';
+import { PLUG } from './plugs';
 import { placeShelf, shelfBands } from './shelf';
 import { CONSUMER, NO_PANEL, placeSky } from './sky';
 import { placeStack, withLocks, wrapDevices } from './stacks';
@@ -84,6 +85,14 @@ function pillsRange({ resources }: PublicView, { scene: { hasServices }, isClose
   return [26, 2 + (PILL_LINE - 2) * clamp(pills, 1, 3)];
 }
 
+const withoutArrays = (storage: StorageScene): StorageScene => ({
+  ...storage,
+  arrays: [],
+  connections: [],
+  networks: [],
+  hasSwitches: false,
+});
+
 function arrange(view: PublicView, storage: StorageScene, size: Size) {
   const { scene, nodes, arrays } = storage;
   const width = Math.min(size.width, WIDTH_MAX);
@@ -92,8 +101,7 @@ function arrange(view: PublicView, storage: StorageScene, size: Size) {
 
   const stacks = nodes.map(({ key }) => stackOf(view, storage, key));
   const areas = arrays.flatMap(({ disks }) => disks.flatMap((disk) => (disk.isOpen ? disk.areas : [])));
-  const { ranges, isAnyOpen } = shelfBands(view, storage);
-  const isBlank = arrays.length > 0 && !isAnyOpen;
+  const isBlank = arrays.length > 0 && !arrays.some(({ disks }) => disks.some(({ isOpen }) => isOpen));
   const fewestRows = storage.isClosed ? 0 : isBlank && storage.isTight ? 1 : FEWEST_ROWS;
   const rows =
     isBlank || storage.isAbridged
@@ -106,10 +114,14 @@ function arrange(view: PublicView, storage: StorageScene, size: Size) {
 
   const sky = skyRange(view, storage);
   const pills = pillsRange(view, storage);
-  const zone = zoneRange(storage);
+  const below = storage.isNodesOnly ? withoutArrays(storage) : storage;
+  const zone = zoneRange(below);
+  const { ranges } = shelfBands(view, below);
   const floorHeight = scene.hasServices && Object.keys(view.resources).length > 0 ? FLOOR : 0;
+  const hasLowPlugs = below.hasAllPlugs && below.arrays.some(({ equipment }) => equipment?.machine);
+  const foot = Math.max(PADDING + floorHeight, hasLowPlugs ? PLUG : 0);
   const bands = [sky, pills, ...Array<Range>(rows).fill(PITCH), zone, ...Object.values(ranges)];
-  const sized = fitRanges(bands, size.height - CARD_HEAD - INSET - floorHeight - PADDING);
+  const sized = fitRanges(bands, size.height - CARD_HEAD - INSET - foot);
 
   const stackHeight = rows * sized(PITCH);
   const card = { top: sized(sky), height: CARD_HEAD + sized(pills) + stackHeight + INSET };
@@ -140,16 +152,16 @@ function arrange(view: PublicView, storage: StorageScene, size: Size) {
   const between: Box = { left, width: width - 2 * left, top: card.top + card.height, height: sized(zone) };
   const shelfBox = { ...between, top: bottomOf(between), height: sum(Object.values(ranges).map(sized)) };
   const initiators = units.filter(({ kind }) => kind !== 'witness');
-  const shelf = placeShelf(view, storage, initiators, shelfBox, sized);
+  const shelf = placeShelf(view, below, initiators, shelfBox, sized);
   const copies = placeCopies(view, storage, units, shelfBox);
   const above = placeSky(storage, units, width);
-  const cabling = placeCabling(view, storage, { box: between, units, arrays: shelf.arrays });
+  const cabling = placeCabling(view, below, { box: between, units, arrays: shelf.arrays });
   const floor = { ...between, top: bottomOf(shelfBox) + PADDING, height: floorHeight };
 
   return {
     isRow: true,
     width,
-    height: bottomOf(floor),
+    height: bottomOf(shelfBox) + foot,
     units: [...units, ...shelf.units, ...above.units],
     rails: [],
     clients: above.clients,
@@ -186,14 +198,15 @@ export function layOutStorage(
   const scale = clamp(Math.floor(10 * Math.min(size.width / fairWidth, size.height / FAIR.height)) / 10, 1, SCALE_MAX);
   const room = { width: Math.floor(size.width / scale), height: Math.floor(size.height / scale) };
 
-  // The contents of the disks give way first, then the middle of the stacks, and last the spare room.
+  // The contents of the disks give way first, then the middle of the stacks, the spare room, and what a table repeats.
   const brief = withoutContents(storage);
   const short = { ...brief, isAbridged: true };
   const tight = { ...short, isTight: true };
-  for (const each of [storage, brief, short, tight]) {
+  const forms = [storage, brief, short, tight, ...(options.hasTable ? [{ ...tight, isNodesOnly: true }] : [])];
+  for (const each of forms) {
     const arrangement = arrange(view, each, room);
     const fits = arrangement !== undefined && arrangement.height <= room.height;
-    if (arrangement && (fits || options.keepsAll || (options.mayScroll && each === tight)))
+    if (arrangement && (fits || options.keepsAll || (options.mayScroll && each === forms.at(-1))))
       return { scene: storage.scene, layout: { ...arrangement, scale, margin: 0, fits } };
   }
   return undefined;

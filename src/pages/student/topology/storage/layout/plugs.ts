@@ -5,7 +5,8 @@ import { cabledNics } from '../../layout/ports';
 import type { StorageScene } from '../scene/scene';
 import { type Plug, slotIn } from './parts';
 
-const PITCH = 24;
+/** The square around a plug that takes its clicks. */
+export const PLUG = 24;
 const CORNER = 13;
 
 /** The cables of a bond are side by side. */
@@ -16,7 +17,7 @@ export function plugsAt({ machine }: Pick<Unit, 'machine'>, network: string, [x,
   return nics.map((each, at) => ({
     ...each,
     machine: machine.name,
-    at: [x + (at - (nics.length - 1) / 2) * PITCH, y],
+    at: [x + (at - (nics.length - 1) / 2) * PLUG, y],
     isUpward,
   }));
 }
@@ -31,7 +32,7 @@ function freePlaces(box: Box, taken: readonly number[]): number[] {
   const places: number[] = [];
 
   for (let x = rightOf(box) - CORNER; x >= box.left + CORNER; x--)
-    if ([...taken, ...places].every((other) => Math.abs(other - x) >= PITCH)) places.push(x);
+    if ([...taken, ...places].every((other) => Math.abs(other - x) >= PLUG)) places.push(x);
 
   return places;
 }

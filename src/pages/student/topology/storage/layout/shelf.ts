@@ -38,7 +38,7 @@ export function shelfBands(view: PublicView, { scene, arrays, isTight, isClosed 
   const hasNameplate = isClosed || arrays.some(({ equipment, targets }) => equipment?.machine || targets.length > 0);
 
   const { contents, orders } = bandRanges(view, disks);
-  const approach: Range = disks.some(isGuarded) ? [54, 66] : isAnyOpen ? [32, 42] : [50, 64];
+  const approach: Range = disks.some(isGuarded) ? [54, 66] : isAnyOpen ? [32, 42] : [isTight ? 38 : 50, 64];
   const foot = (hasNameplate ? NAMEPLATE : GAP) + (hasFooter ? FOOTER : 0);
   const drum = diskHeight({ contents: 0, orders: 0 }, isAnyOpen, isTight);
   const hasCopies = scene.stores.some(({ kind }) => kind === 'copy');

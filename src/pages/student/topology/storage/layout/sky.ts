@@ -11,6 +11,7 @@ export const CONSUMER = { width: 170, height: 64, row: 23 } as const;
 /** A wire to a server that nobody runs ends in the air. */
 const LOOSE_LENGTH = 50;
 const COUNT_SIZE = 40;
+const ADDRESS_WIDTH = 112;
 
 export const NO_PANEL = { pitch: 0, ports: [], cords: [] } as const;
 
@@ -55,9 +56,11 @@ export function placeSky({ scene, consumers, hiddenConsumers }: StorageScene, no
       : [],
   );
 
+  // Several people are told apart by their addresses, so each steps aside for its caption.
+  const aside = scene.clients.length > 1 ? Math.min(ADDRESS_WIDTH, share - PERSON - 2 * PADDING) / 2 : 0;
   const clients = scene.clients.map((client, at): PlacedClient => {
     const home = consumers.length === 0 && nodes.find(({ key }) => key === client.home);
-    const x = home ? centreOf(home.box) : slotIn(area, taken + at, count);
+    const x = home ? centreOf(home.box) : slotIn(area, taken + at, count) - aside;
     const box = { left: x - PERSON / 2, top: PADDING, width: PERSON, height: PERSON };
     const left = rightOf(box) + PADDING;
     const room = Math.min(width - left, share - PERSON - 2 * PADDING);

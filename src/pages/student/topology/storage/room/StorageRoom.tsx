@@ -16,11 +16,10 @@ import { isInDanger } from '../../scene/stores';
 import { ServerLines } from '../../services/ServerRoles';
 import { factMessages } from '../facts/messages';
 import { boxAround, type Pieces } from '../layout/parts';
+import { PLUG } from '../layout/plugs';
 import { Lines, Marks } from './Lines';
 import { Parts } from './Parts';
 import './storage.css';
-
-const PLUG = 24;
 
 /** Every part of the picture of storage, from the back to the front. */
 export function StorageRoom({ pieces }: { pieces: Pieces }) {

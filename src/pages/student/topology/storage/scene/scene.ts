@@ -60,6 +60,8 @@ export interface StorageScene {
   readonly isAbridged?: boolean;
   /** No room is kept for what may come later. */
   readonly isTight?: boolean;
+  /** The arrays and the wires to them are left to a table. */
+  readonly isNodesOnly?: boolean;
 }
 
 export interface StorageOptions {
@@ -68,8 +70,10 @@ export interface StorageOptions {
   readonly isFigure?: boolean;
   /** Nothing is left out for lack of room, since a selected part must stay. */
   readonly keepsAll?: boolean;
-  /** In a box that is too low for even the briefest picture, that is scrolled. */
+  /** In a box that is too low for even the briefest picture, that is returned all the same. */
   readonly mayScroll?: boolean;
+  /** A table beside the picture tells of the arrays too. */
+  readonly hasTable?: boolean;
 }
 
 const CONSUMERS_MAX = 3;
