@@ -19,6 +19,7 @@ node1-2# drbdadm create-md r0; drbdadm up r0
 node1# drbdadm primary --force r0; drbdadm wait-sync r0`;
 const FENCE_NETWORK = 'node1# pcs stonith update kill-node1 ip=192.168.90.1';
 const PERMISSIVE_DOMAIN = 'node1# dnf -y install policycoreutils-python-utils; semanage permissive -a httpd_t';
+const SITE_VOLUME = 'node1# mkdir -p /var/www/site; mkfs.xfs -f /dev/sdc; mount /dev/sdc /var/www/site';
 const selinuxFile = (mode: string) => `node1# sed -i 's/^SELINUX=.*/SELINUX=${mode}/' /etc/selinux/config`;
 const mirror = (options = '') => MIRROR.replace('OPTIONS', options);
 
@@ -103,6 +104,12 @@ const CASES = [
     lab: 'lvm',
     risky: 'node1# mkdir -p /var/www/html; chmod -R 777 /var/www/html',
     safe: 'node1# mkdir -p /var/www/html; chmod -R 755 /var/www/html',
+  },
+  {
+    says: '/var/www/site lets others write',
+    lab: 'lvm',
+    risky: `${SITE_VOLUME}; chmod 777 /var/www/site`,
+    safe: SITE_VOLUME,
   },
   {
     says: 'firewall of node1',

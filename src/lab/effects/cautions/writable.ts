@@ -43,7 +43,15 @@ function openFolders(path: string, inode: Inode | undefined): string[] {
   return Object.entries(inode.entries).flatMap(([name, entry]) => openFolders(`${path}/${name}`, entry));
 }
 
+/** A folder's entries lead to what a mount hides, so each mounted volume is searched from its own root. */
+function guardedFoldersOf(machine: Machine): string[] {
+  const mounted = (machine.mounts ?? []).map(({ target }) => target);
+  const isGuarded = (path: string) => GUARDED_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
+
+  return [...GUARDED_FOLDERS, ...mounted.filter(isGuarded)];
+}
+
 export const worldWritablePaths = (machine: Machine): string[] => [
-  ...GUARDED_FOLDERS.flatMap((path) => openFolders(path, peekInode(machine, path))),
+  ...new Set(guardedFoldersOf(machine).flatMap((path) => openFolders(path, peekInode(machine, path)))),
   ...scriptsBelow(machine.root).writable.map((path) => path || '/'),
 ];
