@@ -2,12 +2,14 @@
 
 resource:
   - key: agent
+    when: left-over
     wants: ""
     ko: 리소스는 삭제할 때까지 설정에 남습니다. 다른 리소스를 만들어도 대체되지 않습니다.
     en: "A resource stays in the configuration until it is deleted: creating another one doesn't replace it."
 
   - key: agent
     has: .+
+    wants: .+
     ko: 리소스가 무엇을 관리하는지는 에이전트가 정합니다. 에이전트를 바꾸려면 리소스를 다시 만들거나 CIB에서 유형을 고칩니다.
     en: The agent decides what a resource manages. To change it, create the resource again, or edit its type in the CIB.
 

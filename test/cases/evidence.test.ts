@@ -109,6 +109,20 @@ const CASES: readonly Case[] = [
     never: /60 s\. Its length|two to one/,
   },
   { name: 'booth.wrong.key-pulled-late', says: /Failed trial/, never: /must come first|host auth/ },
+  { name: 'booth-2025.wrong.disabled-at-second-site', says: /node[34]# pcs resource enable ip/, never: /undid/ },
+  { name: 'alert-smtp.wrong.postfix-as-resource', says: /delete mailer/, never: /replace it|agent decides/ },
+  {
+    name: 'rolling-maintenance.wrong.one-rebooted',
+    says: /node2 is not running/,
+    never: /node3# reboot|get this change/,
+  },
+  {
+    name: 'rolling-maintenance.wrong.active-not-rebooted',
+    says: /node1 is not running/,
+    never: /# reboot|get this change/,
+  },
+  { name: 'two-node.wrong.no-fence-device', says: /has no fence device/, never: /no such resource/ },
+  { name: 'bonded-link.wrong.one-port', says: /`nmcli connection show` on node1/, never: /show bond0-eth1/ },
 ];
 
 for (const { name, says, never } of CASES)

@@ -1,7 +1,8 @@
 /** From a fact that the failing check depends on to the line that left it so. */
 
 import { type Effect, type Fact, factOf } from '../../lab/effects';
-import { nameIn, topicOf } from '../../lab/effects/fact';
+import { clusterNameOf } from '../../lab/effects/cibs';
+import { isOfCluster, nameIn, topicOf } from '../../lab/effects/fact';
 import { isSamePlace } from '../edits/likeness';
 import { assignmentsIn, hasValue, isTypo, namesIn, pathsIn, programOf, verbOf } from '../edits/tokens';
 import { fileWrittenBy } from '../line-names';
@@ -53,6 +54,15 @@ const isDefault = ({ played, effect }: Change): boolean =>
   effect.was.now === false &&
   !played.line.command.includes(String(effect.now));
 
+function clusterOf({ played: { line, after } }: Change): string | undefined {
+  const machine = after.machines[line.machine];
+  return machine && clusterNameOf(machine);
+}
+
+/** Two clusters may each have a resource of the same name, and those share one history. */
+const areInOneCluster = (one: Change, other: Change): boolean =>
+  !isOfCluster(one.effect.subject) || clusterOf(one) === clusterOf(other);
+
 function lastChange(inquiry: Inquiry, wanted: Effect): Origin | undefined {
   const { work, model } = inquiry;
   const { was } = wanted;
@@ -88,7 +98,7 @@ function lastChange(inquiry: Inquiry, wanted: Effect): Origin | undefined {
     /^(setting|file) /.test(wanted.key)
   )
     return { kind: 'replaced', played, other: previous.played, isMistake: true };
-  if (previous && haveSameValues(previous.effect, wanted) && isOwn)
+  if (previous && haveSameValues(previous.effect, wanted) && isOwn && areInOneCluster(previous, last))
     return { kind: 'overwritten', played, other: previous.played, isMistake: true };
 
   // Taking back a constraint that was wrong anyway is no mistake.

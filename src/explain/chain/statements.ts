@@ -98,6 +98,9 @@ export function lookFor(world: World, difference: Effect): Command | undefined {
   // These are queried in their files, which don't show that a daemon still has an older value.
   if (/^(initiator|setting) /.test(key) && now !== was.now && difference.boot === was.now) return undefined;
 
+  // To ask for a profile that the machine lacks is an error.
+  if (/^profile \S+$/.test(key) && now === false) return { machine: subject, text: 'nmcli connection show' };
+
   const text = now === was.now ? BOOT_QUERIES.get(topicOf(key)) : undefined;
   const look = text === undefined ? queryOf(world, difference) : { machine: subject, text };
   return look && nativeIn(world, look);

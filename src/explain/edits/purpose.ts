@@ -25,3 +25,5 @@ export function haveSamePurpose(one: string, other: string, world: World): boole
 
   return isSameAction(one, other) || thingsIn(one).some((name) => others.includes(name));
 }
+
+export const isReboot = (command: string): boolean => /(^|[;&] *)(systemctl )?reboot *$/.test(command);

@@ -1,10 +1,12 @@
 /** A student types a repair one command at a time, and the cluster acts in between. Its end may be sound and its way not. */
 import type { Command } from '../../analysis/diagnosis/cause';
+import { selectedResources } from '../../analysis/facts/selected-resources';
 import { damagedData, fencedNodes, usedTwice } from '../../lab/effects/cautions/incidents';
 import type { World } from '../../world/world';
+import { isReboot } from '../edits/purpose';
 import { hasValue } from '../edits/tokens';
 import { modelFor } from '../model/model';
-import { lineOn, typeLines } from '../repair/typing';
+import { lineOn, type Typed, typeLines } from '../repair/typing';
 import { resourcesOf } from '../rules/difference';
 import { cameToRest } from '../work/replay';
 import { hasFreedFromTicket } from './tickets';
@@ -35,6 +37,17 @@ function deletesOwnWork(told: readonly [Verified, ...Verified[]], end: World): b
   return resourcesOf(world).some(({ id }) => !kept.includes(id) && !texts.some((text) => hasValue(text, id)));
 }
 
+/** Whether a node is rebooted while it runs a service, in a lab whose solution puts it in standby for that. */
+function skipsStandby({ inquiry: { work } }: Verified, { line, before }: Typed): boolean {
+  if (!isReboot(line.command) || /standby|cluster stop/.test(line.command)) return false;
+  if (!/\bstandby\b.*\breboot\b/.test(work.lab.files['solution.sh'] ?? '')) return false;
+
+  return resourcesOf(before)
+    .filter((resource) => resource.class !== 'stonith')
+    .flatMap(({ id }) => selectedResources(before, id))
+    .some(({ machines }) => machines.includes(line.machine));
+}
+
 /** Whether the cluster would come to harm if the student paused after any of the commands. */
 export async function doesHarm(
   told: readonly [Verified, ...Verified[]],
@@ -46,7 +59,7 @@ export async function doesHarm(
   const typed = await typeLines(work.lab, world, lines);
 
   for (const step of typed) {
-    if (hasFreedFromTicket(world, step.world)) return true;
+    if (hasFreedFromTicket(world, step.world) || skipsStandby(first, step)) return true;
 
     await beforeExperiment();
     for (const incident of incidentsBetween(world, await cameToRest(work.lab, step.world)))

@@ -8,7 +8,7 @@ import { passesAsEdited } from '../chain/edited-work';
 import { effectsOf, idOf } from '../chain/history';
 import { cluesOf, type Inquiry, isInvariant } from '../chain/inquiry';
 import { straysOf } from '../chain/provenance';
-import { isSameAction, isThing } from '../edits/purpose';
+import { isReboot, isSameAction, isThing } from '../edits/purpose';
 import { hasValue, renamed, valuesIn } from '../edits/tokens';
 import { stepName } from '../line-names';
 import { LABELS } from '../messages';
@@ -118,6 +118,10 @@ function hasFalseNote(suspect: Suspect): boolean {
   );
 }
 
+/** A reboot only puts into effect what its machine already has, so it is no change that the others lack. */
+const isRebootElsewhere = ({ blame, played }: Suspect): boolean =>
+  blame.origin === 'elsewhere' && isReboot(played.line.command);
+
 const BY_CURE = [isCorrected, isRepeated, isRetried, isMisdirected, isCompleted];
 
 /** The program has refused the word, or it gave the one value that the cure has to change. */
@@ -131,6 +135,7 @@ function mustChange(word: string, { blame, played }: Suspect): boolean {
 }
 
 async function provenQuote(quote: Quote, suspect: Suspect): Promise<Quote | undefined> {
+  if (isRebootElsewhere(suspect)) return undefined;
   if (quote.evidence) return quote;
   if (hasFalseNote(suspect)) return undefined;
 

@@ -6,6 +6,7 @@ test.each([
   ['heartbeat:tomcat|systemd:tomcat', 'The cluster has no tomcat resource or equivalent.'],
   ['Filesystem directory~/srv', 'No Filesystem resource has directory=/srv.'],
   ['apache testregex=a|b', 'No apache resource has testregex=a|b.'],
+  ['stonith', 'The cluster has no fence device.'],
 ])('the missing resource %s is reported as: %s', (selector, reason) => {
   expect(noResource(selector).reason.en).toBe(reason);
 });

@@ -42,6 +42,10 @@ export const noNode = (name: string): Failure => ({
 });
 
 export function noResource(selector: string): Failure {
+  // This selector is a class, and no resource's name.
+  if (selector === 'stonith')
+    return { reason: { ko: '클러스터에 펜스 장치가 없습니다.', en: 'The cluster has no fence device.' } };
+
   const hasAlternatives = /^\S+\|/.test(selector);
   // Where several agents would do, the first one's class and provider mean nothing to the student.
   const first = hasAlternatives ? selectorName(selector).replace(/^\S+:/, '') : selectorName(selector);

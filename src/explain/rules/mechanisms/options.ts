@@ -55,6 +55,7 @@ export const OPTION_MECHANISMS: Mechanisms = {
   'given-as-parameter': givenAs('parameter', 'meta'),
   'given-as-meta': givenAs('meta', 'parameter'),
   'wrong-scope': (_, { origin }) => origin === 'scope',
+  'left-over': (_, { origin, isDecisive }) => origin === 'leftover' && Boolean(isDecisive),
   'default-overridden': defaultOverridden,
   'default-removed': ({ wants }) => wants === '',
   counted,
