@@ -54,13 +54,16 @@ export function talliesOf(view: PublicView, layout: Layout, place: TallyPlace): 
     const ofNodes = slots.flatMap(({ kind }, at) =>
       kind === 'device' || kind === 'missing-device' ? [] : { kind, at },
     );
-    const lines = [...members, ...absent].flatMap((node, index): VoteLine[] => {
+
+    // A node that has just died keeps its vote, and its place, until the others notice.
+    const areAllCounted = ofNodes.filter(({ kind }) => kind === 'cast').length === spanned.length;
+    const lines = (areAllCounted ? spanned : [...members, ...absent]).flatMap((node, index): VoteLine[] => {
       const slot = ofNodes[index];
       if (!slot || slot.kind === 'dropped') return [];
 
       const from = centreOf(node.box);
       // Missing votes come last, so this line would cross a member's, and the two would be confused.
-      if (absent.includes(node) && members.some(({ box }) => centreOf(box) > from)) return [];
+      if (!areAllCounted && absent.includes(node) && members.some(({ box }) => centreOf(box) > from)) return [];
 
       const to = middle + (slot.at - (slots.length - 1) / 2) * PITCH * voteSize;
       const bend = (edge + end) / 2;
