@@ -9,6 +9,15 @@ import { effectOf, isRejoin, machineNamed } from './fence-view';
 import { type Fencing, fencingsOf } from './fencings';
 import type { ShotView, WaitView } from './mechanism-view';
 
+/** The cluster tries again at once. A later request is a new fencing, perhaps with a repaired device. */
+const RETRY_MS = 5_000;
+
+function followsFailure({ request }: Fencing, before: Fencing | undefined): boolean {
+  if (!before?.end || stateOf(before) !== 'failed') return false;
+
+  return request.time - before.end.time <= RETRY_MS;
+}
+
 /** A run doesn't record when its delay began, but the fencer logs that. A later level's begins long after the request. */
 function delayStartOn({ log }: Machine, { request }: Fencing, device: string): Millis {
   const notice = `targeting ${request.facts.node} using ${device} for `;
@@ -83,7 +92,7 @@ export function shotsOf(world: World, machines: Readonly<Record<string, MachineV
 
     const { by, device, victim: hit } = effectOf(world, fencing);
     const before = fencings.findLast((each) => each.target === target && each !== fencing);
-    const isRetry = progress?.isRerun || (state === 'pending' && before && stateOf(before) === 'failed');
+    const isRetry = progress?.isRerun || (state === 'pending' && followsFailure(fencing, before));
     if (progress) waits.push(progress.wait);
     shots.push({
       by: progress?.wait.machine ?? by,

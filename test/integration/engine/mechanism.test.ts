@@ -64,6 +64,18 @@ describe('the mechanism in the topology', () => {
     expect(retriesIn(inDrill)).not.toContain(true);
   });
 
+  it('forgets a failed fencing once its device has been repaired', async () => {
+    const setup = [
+      ['node1', 'pcs stonith update kvm password=wrong pcmk_reboot_timeout=5s'],
+      ['node2', 'for node in $(crm_node -p); do pcs stonith fence $node; done; sleep 20'],
+      ['node1', 'pcs stonith update kvm password=centos; crm_resource --wait'],
+    ] as const;
+    const { views } = await watch({ ...SCENES['power-loss'], setup, seconds: 40 });
+    const pending = views.flatMap(({ mechanism }) => mechanism.shots.filter(({ state }) => state === 'pending'));
+
+    expect([...new Set(pending.map(({ isRetry }) => isRetry))]).toEqual([undefined]);
+  });
+
   it('counts down to the moment at which the watchdog resets its node', async () => {
     const { last, timer, timeOf } = await watch(SCENES.sbd);
     expect(timer('watchdog', 'node1')?.until).toBe(timeOf('power.off', 'node1') ?? Number.NaN);
