@@ -27,7 +27,7 @@ const en = {
     'last-man': 'last_man_standing',
     election: 'DC election',
     monitor: 'monitor interval',
-    monitoring: 'monitor runs',
+    monitoring: 'monitoring',
     dampen: 'dampen',
     lease: 'expire',
     vrrp: 'master down',
@@ -85,7 +85,7 @@ const ko: LaneMessages = {
     iscsi: 'replacement_timeout',
     grace: '유예 기간',
     inquorate: '쿼럼 없음',
-    outside: '클러스터 밖',
+    outside: '오프라인',
   },
   short: { election: '선출', monitor: '모니터' },
   harm: {

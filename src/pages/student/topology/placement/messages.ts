@@ -40,7 +40,7 @@ const en = {
   tooSmall: 'too small',
   promoted: 'promoted',
   firewall: 'firewall',
-  wait: { monitor: 'next monitor', monitoring: 'monitor runs', dampen: 'dampen' },
+  wait: { monitor: 'next monitor', monitoring: 'monitoring', dampen: 'dampen' },
   notAtBoot: 'no start at boot',
   heldWrites: { now: 'writes wait', earlier: 'writes waited' },
   priority: 'priority',
