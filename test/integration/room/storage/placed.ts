@@ -30,6 +30,15 @@ export function expectWellPlaced(view: PublicView): void {
   const { layers, sessions, locks } = view.storage;
   const facts = factsOf(view, factMessages.en);
 
+  const mounts = layers.filter(({ kind, machine }) => kind === 'mount' && view.machines[machine]?.site);
+  const isSharedDiskMounted = mounts.some(({ disks }) => disks.length > 0);
+
+  // Only the ordinary picture has both.
+  if (isSharedDiskMounted && mounts.some(({ disks }) => disks.length === 0) && !pictureOf(view)) {
+    expect(new Set(sceneOf(view).stores.map(({ kind }) => kind)).size).toBe(2);
+    return;
+  }
+
   for (const size of SIZES) {
     const { width, height, units, stores, clients, storage } = pictureOf(view, size) ?? expect.unreachable();
     const { parts, frames, plugs } = storage;
@@ -40,7 +49,9 @@ export function expectWellPlaced(view: PublicView): void {
     expect(units.map(({ key }) => key)).toEqual(expect.arrayContaining(machines.map(({ name }) => name)));
 
     const nodes = units.filter(({ kind }) => kind !== 'array').map(({ key }) => key);
-    const devices = layers.filter(({ machine, session }) => session && nodes.includes(machine));
+    // Beside a mirror, a shared disk that nobody has mounted is left out.
+    const isLeftOut = stores.some(({ kind }) => kind === 'copy') && !isSharedDiskMounted;
+    const devices = layers.filter(({ machine, session }) => session && nodes.includes(machine) && !isLeftOut);
     expect(parts.map(({ id }) => id)).toEqual(
       expect.arrayContaining(devices.flatMap(({ id, session = '' }) => [id, session])),
     );

@@ -187,23 +187,41 @@ const isInTrouble = (view: PublicView): boolean =>
   view.storage.layers.some((layer) => isUser(layer) && layer.obstacle) ||
   view.disks.some((disk) => isInDanger(view, disk));
 
+/** The layers above the hypervisor's shared images. */
+function layersOnImages({ storage: { layers, sessions } }: PublicView): StackLayer[] {
+  const images = layers.flatMap(({ session, disks }) =>
+    sessions.some(({ id, iscsi }) => id === session && !iscsi) ? disks : [],
+  );
+  return layers.filter(({ kind, disks }) => kind !== 'device' && disks.some((id) => images.includes(id)));
+}
+
+/** A mirror that nobody uses gives way to a shared image that has a volume or a mount. */
+function isMirrorAside(view: PublicView): boolean {
+  const usesMirror = view.storage.layers.some((layer) => isUser(layer) && layer.disks.length === 0);
+  return layersOnImages(view).length > 0 && !usesMirror && !view.disks.some((disk) => isInDanger(view, disk));
+}
+
 /** Undefined where the ordinary picture has more to tell, as of power cords while the storage is in order. */
 export function storageSceneOf(view: PublicView, scene: Scene, options: StorageOptions): StorageScene | undefined {
   const sections = sectionsOf(view, options.plan);
   const whole = equipmentIn(sections);
   if (scene.hasCords && !isInTrouble(view)) return undefined;
 
-  const copies = scene.stores.filter(({ kind }) => kind === 'copy');
+  const stores = isMirrorAside(view) ? scene.stores.filter(({ kind }) => kind !== 'copy') : scene.stores;
+  const copies = stores.filter(({ kind }) => kind === 'copy');
   const isClosed = !view.policy.showsSettings;
   const found = isClosed ? closedArrays(whole) : arraysOf(view, whole, options.selectedDisk);
   if (copies.length > 0 && found.some(({ equipment }) => equipment?.machine)) return undefined;
+  if (copies.length > 0 && layersOnImages(view).some(isUser)) return undefined;
 
   // What a mirrored pair exports lies on its copies.
   const arrays = copies.length > 0 ? [] : found.map((array) => (options.isFigure ? forFigure(array) : array));
   const all = isClosed
     ? arrays.flatMap((array) => whole.flatMap(({ key, site }) => (site ? unknownConnection(key, array.key) : [])))
     : connectionsOf(view, (session) => arrayOf(view, arrays, session));
-  const consumers = consumersOf(view, arrays.length > 0 ? [] : all);
+  // The hypervisor's images lead to no target, so their nodes are no clients of one.
+  const isImage = ({ id }: Connection) => view.storage.sessions.some((session) => session.id === id && !session.iscsi);
+  const consumers = consumersOf(view, arrays.length > 0 ? [] : all.filter((each) => !isImage(each)));
   const connections = arrays.length > 0 ? all : [];
 
   // A figure of a disk's contents has no room for machines that have nothing to do with it.
@@ -228,6 +246,7 @@ export function storageSceneOf(view: PublicView, scene: Scene, options: StorageO
     scene: {
       ...scene,
       sections: rows,
+      stores,
       clients: scene.clients.filter(({ probe }) => ![...mounted, ...served].includes(probe?.address ?? '')),
       networks: cutsBetween(view, nodes),
       hasLabels: false,
