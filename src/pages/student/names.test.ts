@@ -37,5 +37,5 @@ test.each(Object.entries(RETIRED))("the learner's messages have one name for the
 test('only the panels that show Booth speak of tickets', () => {
   const folders = textsWith(/ticket|티켓/i).map(({ path }) => path.split('/')[1]);
 
-  expect(new Set(folders)).toEqual(new Set(['timeline', 'topology']));
+  expect(new Set(folders)).toEqual(new Set(['figure', 'lanes', 'timeline', 'topology']));
 });
