@@ -95,6 +95,8 @@ export class LabScreen {
   /** Shows the picture's details during a check, and then its overview again. */
   async withDetails(check: () => Promise<void>): Promise<void> {
     await this.student.showDetails();
+    // A subject that is still loading is empty, and would fit anywhere.
+    await expect(this.page.locator('.subject-picture[aria-busy=true], .topology:empty')).toHaveCount(0);
     await check();
     await this.page.locator('.details-switch').click();
   }

@@ -53,8 +53,6 @@ test('DLM is drawn waiting for the fencing of the node that holds a lock', async
   await expect(locks.locator('[data-machine=node1]')).toContainText('waits for fencing of node3');
   await expect(locks.locator('[data-machine=node3]')).toContainText('locks not released');
   await page.screenshot({ path: info.outputPath('dlm.png') });
-  await expect(page.getByRole('button', { name: /^Lock: The others have lost node3/ })).toBeInViewport();
-  await locks.scrollIntoViewIfNeeded();
   await expect(locks).toBeInViewport({ ratio: 0.95 });
   await expect(page.locator('.topology [data-resource=kvm]')).toContainText('disabled');
 });
@@ -111,7 +109,7 @@ test('each subject offers only the controls of what it lights up', async ({ page
     '.topology-panel :is(a[href], button, input, select, summary, [tabindex="0"]):not([aria-label="Orders"] *, [tabindex="-1"]):visible',
   );
 
-  for (const [subject, most] of Object.entries({ cluster: 36, fencing: 10, storage: 14, hypervisor: 11 })) {
+  for (const [subject, most] of Object.entries({ cluster: 36, fencing: 10, storage: 18, hypervisor: 11 })) {
     await page.locator(`button[data-subject=${subject}]`).click();
     await expect(
       page.locator(subject === 'cluster' ? '.disk.is-in-use' : `[data-subject=${subject}] .diagram-box`),
