@@ -24,7 +24,10 @@ async function solutionAfterSharedDevice(release: string) {
 test('the proof fails for a judge that tries only the first fence device', SLOW, async () => {
   expect(await solutionAfterSharedDevice('1.3.0')).toMatchObject({
     passes: true,
-    untold: ['false-fencing: The cluster may use bmc-node1 to fence node2, and that hits node1.'],
+    untold: [
+      'false-fencing: The cluster may use bmc-node1 to fence node2, and that hits node1.',
+      "web doesn't come back. The test ran the scenario “node2 loses power”.",
+    ],
   });
 });
 
