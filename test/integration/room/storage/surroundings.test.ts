@@ -9,7 +9,10 @@ import { readLab } from '../../../../src/lab/format/read-lab';
 import { labWorld } from '../../../../src/lab/worlds/lab-world';
 import { startWorld } from '../../../../src/lab/worlds/worlds';
 import { cabledNics } from '../../../../src/pages/student/topology/layout/ports';
+import { sceneOf } from '../../../../src/pages/student/topology/scene/scene';
 import { isAboutStorage } from '../../../../src/pages/student/topology/storage/load';
+import { storageSceneOf } from '../../../../src/pages/student/topology/storage/scene/scene';
+import type { MachineView } from '../../../../src/views/cluster-view';
 import type { StackLayer } from '../../../../src/views/storage/storage-view';
 import { expectWellPlaced, pictureOf } from './placed';
 import { after, checkWorlds, viewOf } from './play-lab';
@@ -32,6 +35,20 @@ test.for(['qdevice', 'sites'])('a shared disk is drawn with every machine of the
   expect(await checkWorlds([world])).toBe(1);
   expect(drawn(view).storage.marks.map(({ kind }) => kind)).toEqual(['write']);
   expect(drawn(view).units.map(({ key }) => key)).toEqual(expect.arrayContaining(members.map(({ name }) => name)));
+});
+
+test('an idle mirror gives way to a volume on a shared image, unless its copies have diverged', async () => {
+  const script = `${SHARE_DISK.split('\n')[0]}
+node1# pcs property set stop-all-resources=true; sleep 30
+node1# dnf -y install lvm2; vgcreate g /dev/vdc; lvcreate -L 100M -n data g`;
+  const view = await viewOf(await after(await startWorld('after-practice-drbd', 1), script));
+  const volume = { hasDiverged: true } as NonNullable<MachineView['drbd']>[number];
+  const node1 = { ...(view.machines.node1 as MachineView), drbd: [volume] };
+  const kindsIn = (each: PublicView) => storageSceneOf(each, sceneOf(view), {})?.scene.stores.map(({ kind }) => kind);
+
+  expect(drawn(view).storage.parts.filter(({ kind }) => kind === 'volume')).toHaveLength(1);
+  expect(kindsIn(view)).not.toContain('copy');
+  expect(kindsIn({ ...view, machines: { ...view.machines, node1 } })).toContain('copy');
 });
 
 test('every cable of a node and of its target has a plug', async () => {

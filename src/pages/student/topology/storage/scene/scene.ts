@@ -197,6 +197,9 @@ function layersOnImages({ storage: { layers, sessions } }: PublicView): StackLay
 
 /** A mirror that nobody uses gives way to a shared image that has a volume or a mount. */
 function isMirrorAside(view: PublicView): boolean {
+  const hasDiverged = Object.values(view.machines).some(({ drbd = [] }) => drbd.some((each) => each.hasDiverged));
+  if (hasDiverged || view.roles.copies.length > 0) return false;
+
   const usesMirror = view.storage.layers.some((layer) => isUser(layer) && layer.disks.length === 0);
   return layersOnImages(view).length > 0 && !usesMirror && !view.disks.some((disk) => isInDanger(view, disk));
 }
