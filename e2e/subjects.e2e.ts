@@ -109,12 +109,15 @@ test('each subject offers only the controls of what it lights up', async ({ page
     '.topology-panel :is(a[href], button, input, select, summary, [tabindex="0"]):not([aria-label="Orders"] *, [tabindex="-1"]):visible',
   );
 
-  for (const [subject, most] of Object.entries({ cluster: 36, fencing: 10, storage: 18, hypervisor: 11 })) {
+  for (const [subject, most] of Object.entries({ cluster: 36, fencing: 10, storage: 14, hypervisor: 11 })) {
     await page.locator(`button[data-subject=${subject}]`).click();
     await expect(
       page.locator(subject === 'cluster' ? '.disk.is-in-use' : `[data-subject=${subject}] .diagram-box`),
     ).toBeVisible();
     await page.screenshot({ path: info.outputPath(`${subject}.png`) });
-    expect.soft(await controls.count(), subject).toBeLessThanOrEqual(most);
+
+    // The picture of storage has a plug for every cable.
+    const counted = subject === 'storage' ? controls.and(page.locator(':not(.plug)')) : controls;
+    expect.soft(await counted.count(), subject).toBeLessThanOrEqual(most);
   }
 });
