@@ -1,0 +1,129 @@
+/** A failure scenario, and what is found out about it. Everything here is plain data, which workers can send. */
+import type { Fault } from '../../faults/fault';
+import type { Language, Translated } from '../../text/translated';
+import type { FaultPicture } from '../../views/tiles/tile-view';
+
+/** The cluster before it is broken. */
+export interface Cluster {
+  /** A start world, such as `after-practice-pair`, or the name of `saved`. */
+  readonly world: string;
+  /** The machines that get a terminal. */
+  readonly machines: readonly string[];
+  /** A script that leads from the start world to the author's own cluster. */
+  readonly lines?: string;
+  /** A packed world, as a lab's file, if no lines lead to the author's cluster. */
+  readonly saved?: string;
+}
+
+export interface Ticket {
+  readonly title: string;
+  /** Markdown, without the title. */
+  readonly text: string;
+}
+
+export interface Scenario {
+  readonly id: string;
+  readonly cluster: Cluster;
+  /** The script that breaks the cluster. It is empty for a lab that builds something. */
+  readonly damage: string;
+  readonly repair: string;
+  /** Faults that the author has tried or added. They are played besides the common ones. */
+  readonly faults: readonly Fault[];
+  /** The ids of the demands that the author has chosen, by row. Other rows have their defaults. */
+  readonly choices: Readonly<Record<string, readonly string[]>>;
+  /** The part of `lab.yaml` that grades. It is empty until the clusters have been compared. */
+  readonly tests: string;
+  readonly tickets: Readonly<Partial<Record<Language, Ticket>>>;
+}
+
+/** The two parts that are recorded. */
+export type Part = 'damage' | 'repair';
+
+export type Side = 'broken' | 'repaired';
+
+export interface Outcome {
+  readonly isGood: boolean;
+  /** A few words: "Both nodes go off". */
+  readonly text: Translated;
+}
+
+/** Something that students could be asked to achieve. The repaired cluster achieves it. */
+export interface Demand {
+  readonly id: string;
+  readonly text: Translated;
+  readonly isDefault: boolean;
+  /** The broken cluster doesn't achieve it. */
+  readonly differs: boolean;
+  /** Its fields in `lab.yaml`. */
+  readonly fields: Readonly<Record<string, unknown>>;
+}
+
+/**
+ * `differs`: the repair achieves something that the broken cluster doesn't. `kept`: both do well, which must go on.
+ * `fails`: the repaired cluster does badly, so nothing is demanded by default.
+ */
+export type RowGroup = 'differs' | 'kept' | 'fails';
+
+/** A fault on both clusters, or both clusters at rest. */
+export interface Row {
+  readonly id: string;
+  readonly group: RowGroup;
+  readonly picture: FaultPicture;
+  readonly name: Translated;
+  readonly broken: Outcome;
+  readonly repaired: Outcome;
+  readonly demands: readonly Demand[];
+  /** The actions of its trial in `lab.yaml`. A row without them is about the cluster at rest, and has no replay. */
+  readonly actions?: readonly Readonly<Record<string, unknown>>[];
+  /** The author's own fault that it plays. */
+  readonly fault?: Fault;
+}
+
+export interface ComparisonProgress {
+  readonly done: number;
+  readonly of: number;
+  /** All rows so far. */
+  readonly rows: readonly Row[];
+}
+
+/** A recorded line that can't be played, as after the cluster or the damage was changed. */
+export interface LineProblem {
+  readonly part: Part | 'cluster';
+  readonly line: string;
+  readonly message: Translated;
+}
+
+export interface Comparison {
+  readonly rows: readonly Row[];
+  /** With `nothing`, no row differs, and the scenario can't be proved. */
+  readonly differs: 'under-faults' | 'at-rest' | 'in-settings' | 'nothing';
+  /** "Your repair makes a difference when the link is cut". */
+  readonly headline: Translated;
+  readonly problems: readonly LineProblem[];
+}
+
+/** A repairing line that the tests don't hold students to. */
+export interface LooseLine {
+  readonly line: string;
+  /** What passes in its place. Absent if the line can be left out. */
+  readonly instead?: string;
+}
+
+export interface ScenarioProof {
+  /** The broken start fails, and the repair passes. */
+  readonly holds: boolean;
+  readonly startFails: boolean;
+  readonly repairPasses: boolean;
+  /** What the repair fails, or why the lab can't be read. */
+  readonly failures: readonly Translated[];
+  readonly loose: readonly LooseLine[];
+  /** How many changed repairs were graded. */
+  readonly tried: number;
+}
+
+export interface ProofProgress {
+  readonly done: number;
+  readonly of: number;
+  /** Known as soon as the start and the repair are graded. `loose` and `tried` grow afterwards. */
+  readonly proof?: ScenarioProof;
+}
