@@ -38,6 +38,7 @@ const IMAGES = {
     variant: 'kernels',
   },
   course: { ...CONTAINER, variant: 'bookworm' },
+  labs: { ...CONTAINER, script: 'cluster/build-labs-root.sh', variant: 'labs' },
   current: { ...CONTAINER, variant: 'trixie' },
   agents: { ...GUEST, variant: 'agents' },
   daemons: { ...GUEST, variant: 'daemons' },

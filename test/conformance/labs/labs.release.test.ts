@@ -1,20 +1,28 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
 import type { Lab } from '../../../src/lab/format/model';
-import { type Play, readPlays, recordedCheckpoints, recordedLabs } from '../../../tools/recorder/labs/plays';
+import { unmetClaims } from '../../../tools/recorder/labs/claims';
+import { readPlay, recordedCheckpoints, recordedPlays } from '../../../tools/recorder/labs/plays';
 import { compareLab } from '../../../tools/recorder/labs/simulate';
 
 const catalogue = labCatalogue();
 const find = (id: string) => catalogue.lab(id);
 
-test.each(recordedLabs())('%s has the outcomes that the real nodes had', async (id, play) => {
+const recorded = recordedPlays().map((play) => [play.id, play] as const);
+const wrongAttempts = recorded.filter(([, { wrong }]) => wrong);
+
+test.each(recorded)('%s has the outcomes that the real nodes had', async (id, play) => {
   const real = recordedCheckpoints(id);
   // A solution may end by removing what it has built.
   const duringSolution = Object.entries(real).filter(([name]) => name === 'solved' || name.startsWith('step-'));
   const seen = duringSolution.flatMap(([, { nodes }]) => Object.values(nodes).flatMap((lines) => lines.slice(1)));
   expect(seen).not.toEqual([]);
 
-  expect(await compareLab(id, play, real, find)).toEqual(play.differs?.lines ?? []);
+  expect(await compareLab(play, real, find)).toEqual(play.differs?.lines ?? []);
+});
+
+test.each(wrongAttempts)('%s failed on the real nodes as the student is told', async (id, play) => {
+  expect(await unmetClaims(play, recordedCheckpoints(id), find)).toEqual([]);
 });
 
 test('a solution that lets the other node win the fence race is noticed', async () => {
@@ -26,6 +34,6 @@ test('a solution that lets the other node win the fence race is noticed', async 
   }));
   const changed: Lab = { ...lab, solutions, variant: () => changed };
 
-  const lines = await compareLab(lab.id, readPlays()[lab.id] as Play, recordedCheckpoints(lab.id), async () => changed);
+  const lines = await compareLab(readPlay(lab.id), recordedCheckpoints(lab.id), async () => changed);
   expect(lines).toContain('1-exam-race: simulated node1: rebooted');
 });

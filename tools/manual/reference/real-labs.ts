@@ -1,60 +1,76 @@
 import { labCatalogue } from '../../../src/cli/labs';
-import { type Play, readPlays, recordedCheckpoints, recordedLabs } from '../../recorder/labs/plays';
+import { type Play, readEntries, recordedCheckpoints, recordedPlays } from '../../recorder/labs/plays';
 import { labScenario } from '../../recorder/labs/scenario';
-import { readStandIns, type StandIn } from '../../recorder/labs/stand-ins';
 import { code, codes, page, table } from '../markdown';
 
 const catalogue = labCatalogue();
 
-function playedRow(id: string, play: Play, standIns: readonly StandIn[]): string[] {
-  const result = [play.differs ? `Differs. ${play.differs.reason}` : 'Agrees.', play.corrected ?? []].flat();
+const resultOf = ({ differs, corrected }: Play): string =>
+  [differs ? `Differs. ${differs.reason}` : 'Agrees.', corrected ?? []].flat().join(' ');
+
+async function standInsOf(play: Play): Promise<string[][]> {
+  const { standIns } = await labScenario(play, (id) => catalogue.lab(id));
+  return standIns.flatMap(({ name, note }) => (name && note ? [[name, note]] : []));
+}
+
+async function playedRow(play: Play): Promise<string[]> {
   return [
-    code(id),
+    code(play.id),
     play.kernels ? 'real kernels' : 'containers',
     play.faults ? codes(play.faults) : 'those of its solution',
-    String(Object.keys(recordedCheckpoints(id)).length),
-    standIns.flatMap(({ name }) => name ?? []).join(', '),
-    result.join(' '),
+    String(Object.keys(recordedCheckpoints(play.id)).length),
+    (await standInsOf(play)).map(([name]) => name).join(', '),
+    resultOf(play),
   ];
 }
 
-export async function realLabsPage(): Promise<string> {
-  const played = recordedLabs().sort(([one], [other]) => one.localeCompare(other));
-  const agreeing = played.filter(([, { differs }]) => !differs);
-  const uncorrected = agreeing.filter(([, { corrected }]) => !corrected);
-  const others = Object.entries(readPlays()).filter(([id]) => !played.some(([each]) => each === id));
-  const onKernels = agreeing.filter(([, { kernels }]) => kernels);
-  const abandoned = others.filter(([, why]) => typeof why === 'object' && why.obstacle);
+const wrongRow = (play: Play): string[] => [
+  code(play.id),
+  play.faults ? codes(play.faults) : 'none',
+  `“${play.wrong?.says}”`,
+  resultOf(play),
+];
 
-  const rows: string[][] = [];
-  const used = new Set<string | undefined>();
-  for (const [id, play] of played) {
-    const { standIns } = await labScenario(id, play, (other) => catalogue.lab(other));
-    rows.push(playedRow(id, play, standIns));
-    for (const { note } of standIns) used.add(note);
-  }
+async function standInRows(plays: readonly Play[]): Promise<string[][]> {
+  const rows = (await Promise.all(plays.map(standInsOf))).flat();
+  const distinct = new Map(rows.map((row) => [row.join(), row]));
+  return [...distinct.values()].sort((one, other) => one.join().localeCompare(other.join(), 'en'));
+}
+
+function unplayedRows(played: readonly Play[]): string[][] {
+  return Object.entries(readEntries())
+    .filter(([id]) => !played.some((play) => play.id === id))
+    .sort(([one], [other]) => one.localeCompare(other))
+    .map(([id, why]) => [code(id), typeof why === 'string' ? why : (why.obstacle ?? 'It has not been recorded yet.')]);
+}
+
+function agreement(plays: readonly Play[]): string {
+  const agreeing = plays.filter(({ differs }) => !differs);
+  const uncorrected = agreeing.filter(({ corrected }) => !corrected);
+  return `${agreeing.length} agree with the simulator at every checkpoint, and ${uncorrected.length} of them did before any correction.`;
+}
+
+export async function realLabsPage(): Promise<string> {
+  const recorded = recordedPlays().sort((one, other) => one.id.localeCompare(other.id));
+  const played = recorded.filter(({ wrong }) => !wrong);
+  const attempts = recorded.filter(({ wrong }) => wrong);
+  const onKernels = played.filter(({ kernels }) => kernels);
+  const failed = played.flatMap(({ id, solutionFailed }) => (solutionFailed ? id : []));
+  const unplayed = unplayedRows(played);
 
   return page('Labs on real software', [
-    `${played.length} of the ${played.length + others.length} labs were played on real Pacemaker and Corosync, on Debian 12. ${agreeing.length} agree with the simulator at every checkpoint, and ${uncorrected.length} of them did before any correction.`,
-    `${onKernels.length} of those that agree ran on real kernels. Attempts at ${abandoned.length} more labs did not reach their end, for the reasons under *Not played*.`,
+    `${played.length} of the ${played.length + unplayed.length} labs were played on real Pacemaker and Corosync, on Debian 12, ${onKernels.length} of them on real kernels. ${agreement(played)}`,
+    `The lab's own solution failed at first in ${codes(failed)}.`,
     'The real nodes played the commands of the start world, the first solution and the faults below, with stand-ins. The simulator plays the lab as students get it, with none.',
-    'A checkpoint compares power, reboots, votes, who was fenced, what runs where, virtual IPs, the number of failed commands, and some outputs and files. It compares no durations. [The recordings](../../test/recordings/labs/README.md) say more.',
+    'A checkpoint compares power, reboots, votes, who was fenced (and how often, except in the earliest recordings), what runs where, virtual IPs, the number of failed commands, and some outputs and files. It compares no durations. [The recordings](../../test/recordings/labs/README.md) say more.',
     '## Played',
-    table(['lab', 'nodes', 'faults', 'checkpoints', 'stand-ins', 'result'], rows),
+    table(['lab', 'nodes', 'faults', 'checkpoints', 'stand-ins', 'result'], await Promise.all(played.map(playedRow))),
+    '## Wrong attempts',
+    `${attempts.length} wrong attempts were played in place of the solution. ${agreement(attempts)} A test finds what the student is told in the real checkpoints.`,
+    table(['attempt', 'faults', 'the student is told', 'result'], attempts.map(wrongRow)),
     '## Stand-ins',
-    table(
-      ['stand-in', 'what differs from the lab'],
-      readStandIns().flatMap(({ name, note }) => (name && note && used.has(note) ? [[name, note]] : [])),
-    ),
+    table(['stand-in', 'what differs from the lab'], await standInRows(recorded)),
     '## Not played',
-    table(
-      ['lab', 'reason'],
-      others
-        .sort(([one], [other]) => one.localeCompare(other))
-        .map(([id, why]) => [
-          code(id),
-          typeof why === 'string' ? why : (why.obstacle ?? 'It has not been recorded yet.'),
-        ]),
-    ),
+    table(['lab', 'reason'], unplayed),
   ]);
 }

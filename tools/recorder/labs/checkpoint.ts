@@ -2,6 +2,8 @@
 export interface Checkpoint {
   /** The steps that have failed since the previous checkpoint. */
   readonly failed: readonly string[];
+  /** How often each node has been fenced since the first checkpoint. Early recordings lack it. */
+  readonly fencings?: Readonly<Record<string, number>>;
   /** For each node `off`, `frozen`, `up` or `rebooted`, followed by the lines that the probe printed. */
   readonly nodes: Readonly<Record<string, readonly string[]>>;
 }
@@ -16,10 +18,23 @@ export const outputLines = (text: string): string[] =>
         .trim() || [],
   );
 
+const countLines = ({ fencings = {} }: Checkpoint): string[] =>
+  Object.entries(fencings).map(([node, count]) => `${node}: fenced ${count === 1 ? 'once' : `${count} times`}`);
+
+/** All that a checkpoint shows, each line beginning with its node or with `failed`. */
+export const checkpointLines = (checkpoint: Checkpoint): string[] => [
+  ...checkpoint.failed.map((step) => `failed: ${step}`),
+  ...countLines(checkpoint),
+  ...Object.entries(checkpoint.nodes).flatMap(([node, lines]) => lines.map((line) => `${node}: ${line}`)),
+];
+
 /** Lists what only one side shows. Failed steps are only counted, since stand-ins change their text. */
 export function differences(real: Checkpoint, simulated: Checkpoint): string[] {
   const only = (side: string, one: Checkpoint, other: Checkpoint) => [
     ...(one.failed.length > other.failed.length ? one.failed.map((step) => `${side} failed: ${step}`) : []),
+    ...(real.fencings ? countLines(one) : []).flatMap((line) =>
+      countLines(other).includes(line) ? [] : `${side} ${line}`,
+    ),
     ...Object.entries(one.nodes).flatMap(([node, lines]) => {
       const unmatched = [...(other.nodes[node] ?? [])];
       return lines.flatMap((line) => {

@@ -4,6 +4,7 @@ import { injectionsOf } from '../../../src/analysis/stress/injections';
 import type { Fault } from '../../../src/faults/fault';
 import type { Lab } from '../../../src/lab/format/model';
 import type { ActionFile } from '../../../src/lab/format/schema';
+import { variedScript } from '../../../src/lab/prover/requirements/attempt';
 import { parseScript, type ScriptStep } from '../../../src/simulation/scripts/script';
 import type { Play } from './plays';
 
@@ -46,11 +47,18 @@ export function movesOf(lab: Lab, play: Play): Move[] {
 
 const ending = (wait: number, checkpoint: string): Move[] => [{ action: { wait } }, { rest: true }, { checkpoint }];
 
-function solutionMoves({ id, solutions }: Lab, { checkAfter = [] }: Play): Move[] {
-  const steps = solutions[0]?.steps ?? [];
+/** The steps of the wrong attempt, or else of the first solution. */
+export function stepsOf(lab: Lab, { id, wrong }: Play): readonly ScriptStep[] {
+  const script = wrong ? variedScript(wrong.attempt, lab, { file: id, line: 1 }) : lab.solutions[0];
+  return script?.steps ?? [];
+}
+
+function solutionMoves(lab: Lab, play: Play): Move[] {
+  const { id, checkAfter = [] } = play;
+  const steps = stepsOf(lab, play);
   const lines = steps.map(({ machine, command }) => `${machine}# ${command}`);
   const missing = checkAfter.find((line) => !lines.includes(line));
-  if (missing) throw new Error(`${id}: the solution has no step "${missing}"`);
+  if (missing) throw new Error(`${id}: the script has no step "${missing}"`);
 
   return steps.flatMap((step, at): Move[] =>
     checkAfter.includes(lines[at] as string) ? [{ step }, { checkpoint: `step-${at + 1}` }] : [{ step }],

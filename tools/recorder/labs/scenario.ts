@@ -11,12 +11,12 @@ const STEP_LIMIT_SECONDS = 900;
 const LINE_START = /\n(?=![a-z]|(?:[\w-]+@)?(?:node\d|host|wait|rest|fault)#)/;
 
 /** Makes the scenario that plays a lab on real nodes, and tells which stand-ins it needs. */
-export async function labScenario(id: string, play: Play, find: FindLab) {
-  const lab = (await find(id)).variant(1);
+export async function labScenario(play: Play, find: FindLab) {
+  const lab = (await find(play.lab)).variant(1);
   const start = await startLines(lab, play, find);
   const moves = movesOf(lab, play).map((move) => moveLine(move, play));
   const probe = probeOf(play);
-  const standIns: StandIn[] = standInsFor(id, play, [...start, ...moves, probe]);
+  const standIns: StandIn[] = standInsFor(play, [...start, ...moves, probe]);
 
   const translate = (lines: readonly string[]) =>
     lines.flatMap((line) => rewrite(line, standIns).split(LINE_START)).filter((line) => line.trim() !== '');
@@ -45,7 +45,7 @@ function scenarioLines(lines: readonly string[], booted: readonly string[], play
     if (line.startsWith('!')) return line;
 
     const [, user = '', node, command = ''] = /^([\w-]+@)?(node\d)# ?(.*)$/s.exec(line) ?? [];
-    if (!node) throw new Error(`stand-ins.yaml has nothing for: ${line}`);
+    if (!node) throw new Error(`No stand-in translates: ${line}`);
     if (!booted.includes(node) || command === '') return [];
     if (isRequired && user === '') return `!require ${node} ${oneLine(command)}`;
     return `${user}${node}[${STEP_LIMIT_SECONDS}]$ ${oneLine(command)}`;

@@ -4,6 +4,7 @@ import { type FindLab, labWorld } from '../../../src/lab/worlds/lab-world';
 import { Sandbox } from '../../../src/simulation/scripts/sandbox';
 import type { World } from '../../../src/world/world';
 import { type Checkpoint, differences, outputLines } from './checkpoint';
+import { countFencings } from './fencings';
 import { moveLine } from './lab-lines';
 import { type Move, movesOf, probeOf } from './moves';
 import type { Play } from './plays';
@@ -18,6 +19,11 @@ async function stateOf(world: World, before: World, node: string, probe: string)
   const { stdout } = await new Sandbox(world).command(node, probe);
   return [machine.boot === before.machines[node]?.boot ? 'up' : 'rebooted', ...outputLines(stdout)];
 }
+
+const fencedSince = ({ sequence }: World, { history }: World): string[] =>
+  history.flatMap(({ id, kind, facts }) =>
+    id >= sequence && kind === 'pacemaker.fenced' && facts.ok && facts.action !== 'on' ? facts.node : [],
+  );
 
 /** Like `!rest`, it gives a cluster that is still busy another minute. */
 async function rest(sandbox: Sandbox, { nodes }: Play): Promise<void> {
@@ -41,10 +47,11 @@ async function perform(sandbox: Sandbox, move: Move, play: Play): Promise<number
   return undefined;
 }
 
-export async function simulatedCheckpoints(id: string, play: Play, find: FindLab) {
-  const lab = (await find(id)).variant(1);
+export async function simulatedCheckpoints(play: Play, find: FindLab) {
+  const lab = (await find(play.lab)).variant(1);
   const checkpoints: Record<string, Checkpoint> = {};
   const failed: string[] = [];
+  const fenced: string[] = [];
   let before = await labWorld(lab, 1, find);
   let sandbox = new Sandbox(before);
   // The real nodes rest after their set-up too.
@@ -56,7 +63,8 @@ export async function simulatedCheckpoints(id: string, play: Play, find: FindLab
 
     const nodes: Record<string, string[]> = {};
     for (const node of play.nodes) nodes[node] = await stateOf(sandbox.world, before, node, probeOf(play));
-    checkpoints[move.checkpoint] = { failed: failed.splice(0), nodes };
+    if (move.checkpoint !== 'start') fenced.push(...fencedSince(before, sandbox.world));
+    checkpoints[move.checkpoint] = { failed: failed.splice(0), fencings: countFencings(fenced), nodes };
     before = sandbox.world;
     // Each leg gets a script's budget of work.
     sandbox = new Sandbox(before);
@@ -65,8 +73,8 @@ export async function simulatedCheckpoints(id: string, play: Play, find: FindLab
 }
 
 /** Each line names its checkpoint, the side that shows it, and the node. */
-export async function compareLab(id: string, play: Play, real: Record<string, Checkpoint>, find: FindLab) {
-  const simulated = await simulatedCheckpoints(id, play, find);
+export async function compareLab(play: Play, real: Record<string, Checkpoint>, find: FindLab) {
+  const simulated = await simulatedCheckpoints(play, find);
   return Object.entries(simulated).flatMap(([name, checkpoint]) =>
     differences(real[name] ?? { failed: [], nodes: {} }, checkpoint).map((line) => `${name}: ${line}`),
   );

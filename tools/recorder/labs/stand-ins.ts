@@ -2,7 +2,10 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { PLAYS_FOLDER, type Play } from './plays';
 
-/** A row of stand-ins.yaml, whose head explains the fields. */
+/** The files of the folder `stand-ins`, in the order in which their rows apply. */
+const TABLES = ['general', 'kernels', 'notation'];
+
+/** A row of a table or of a lab's entry. The README in PLAYS_FOLDER explains the fields. */
 export interface StandIn {
   readonly name?: string;
   readonly note?: string;
@@ -13,16 +16,18 @@ export interface StandIn {
   readonly replace?: Readonly<Record<string, string>>;
 }
 
-export const readStandIns = (): StandIn[] => parse(readFileSync(`${PLAYS_FOLDER}stand-ins.yaml`, 'utf8'));
+export const readStandIns = (): StandIn[] =>
+  TABLES.flatMap((name) => parse(readFileSync(`${PLAYS_FOLDER}stand-ins/${name}.yaml`, 'utf8')));
 
 /** The rows that apply to a lab, whose lines are given. */
-export function standInsFor(id: string, play: Play, lines: readonly string[]): StandIn[] {
+export function standInsFor(play: Play, lines: readonly string[]): StandIn[] {
   const rig = play.kernels ? 'kernels' : 'containers';
   const occurs = (pattern: string) => lines.some((line) => new RegExp(pattern, 'm').test(line));
-  return readStandIns().filter(
-    ({ only = rig, labs = [id], when, replace = {} }) =>
-      only === rig && labs.includes(id) && (when === undefined ? Object.keys(replace) : [when]).some(occurs),
+  const general = readStandIns().filter(
+    ({ only = rig, labs = [play.lab], when, replace = {} }) =>
+      only === rig && labs.includes(play.lab) && (when === undefined ? Object.keys(replace) : [when]).some(occurs),
   );
+  return [...(play.standIns ?? []), ...general];
 }
 
 export function rewrite(line: string, rows: readonly StandIn[]): string {

@@ -3,6 +3,7 @@ import { dropAtSite } from '../cluster/network';
 import type { ClusterNode } from '../cluster/node';
 import type { Checkpoint } from '../labs/checkpoint';
 import { outputLines } from '../labs/checkpoint';
+import { countFencings, FENCING_LOG, type Fencing, withLogged } from '../labs/fencings';
 import { waitUntil } from '../processes';
 import { IS_SETTLED } from './command-directives';
 import type { Recording } from './recording';
@@ -15,6 +16,8 @@ const PROBE_LIMIT_SECONDS = 300;
 export function labDirectives(cluster: Cluster, recording: Recording) {
   const checkpoints: Record<string, Checkpoint> = {};
   const lastPids = new Map<ClusterNode, number | undefined>();
+  let fencings: Fencing[] = [];
+  let firstCheckpointAt: number | undefined;
   const nodesOf = (list: string) => list.split(',').map((name) => cluster.node(name));
 
   async function stateOf(node: ClusterNode, command: string): Promise<string[]> {
@@ -25,6 +28,16 @@ export function labDirectives(cluster: Cluster, recording: Recording) {
 
     const { stdout } = await node.run(command, { limit: PROBE_LIMIT_SECONDS });
     return [hasRebooted ? 'rebooted' : 'up', ...outputLines(stdout)];
+  }
+
+  async function fencingCounts(nodes: readonly ClusterNode[]): Promise<Record<string, number>> {
+    const since = firstCheckpointAt;
+    firstCheckpointAt ??= Date.now() / 1000;
+    if (since === undefined) return {};
+
+    for (const node of nodes.filter((each) => each.pid && !each.isFrozen))
+      fencings = withLogged(fencings, (await node.run(FENCING_LOG, { limit: PROBE_LIMIT_SECONDS })).stdout);
+    return countFencings(fencings.flatMap(({ time, target }) => (time > since ? target : [])));
   }
 
   async function rest(node: ClusterNode, seconds: number) {
@@ -52,10 +65,8 @@ export function labDirectives(cluster: Cluster, recording: Recording) {
 
     async checkpoint(name: string, list: string, command: string) {
       const states = nodesOf(list).map(async (node) => [node.name, await stateOf(node, command)]);
-      checkpoints[name] = {
-        failed: recording.failures.splice(0),
-        nodes: Object.fromEntries(await Promise.all(states)),
-      };
+      const nodes = Object.fromEntries(await Promise.all(states));
+      checkpoints[name] = { failed: recording.failures.splice(0), fencings: await fencingCounts(nodesOf(list)), nodes };
       console.log(JSON.stringify(checkpoints[name]));
 
       const digest = { recorded: new Date().toISOString().slice(0, 10), checkpoints };

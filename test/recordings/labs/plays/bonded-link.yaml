@@ -1,0 +1,1 @@
+It is about NetworkManager, which the nodes lack.

@@ -1,0 +1,1 @@
+It needs six nodes, and the rig has five.

@@ -1,0 +1,2 @@
+nodes: [node1, node2]
+checkAfter: [wait# 40, wait# 90]

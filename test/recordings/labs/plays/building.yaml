@@ -1,0 +1,1 @@
+It builds the hypervisor and its guests, which the rig replaces.

@@ -1,0 +1,1 @@
+"It needs a third network. `dr` covers its commands."

@@ -1,0 +1,10 @@
+kernels: true
+nodes: [node1, node2]
+checkAfter:
+  - node1# echo hello > /mnt/note
+  - node2# cat /mnt/note
+show:
+  - drbdadm role resource0 | cut -d/ -f1
+  - drbdadm dstate resource0
+  - findmnt -no SOURCE,FSTYPE /mnt
+  - cat /mnt/note

@@ -1,0 +1,8 @@
+kernels: true
+nodes: [node1, node2, node3, node4]
+faults:
+  - node2# echo before > /gfs2-share/note; sync
+  - exam frozen
+show:
+  - dlm_tool ls | grep -E '^(name|members)' | sort
+  - grep -rs . /gfs2-share | sort

@@ -1,0 +1,1 @@
+It needs guests with an operating system inside the nodes.

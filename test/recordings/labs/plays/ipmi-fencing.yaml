@@ -1,0 +1,2 @@
+nodes: [node1, node2]
+faults: [freeze node1, split node1]

@@ -1,0 +1,8 @@
+kernels: true
+corrected: In a first recording on a much slower kernel, the target didn't log in to itself after its reboot. Only the rig has changed since.
+nodes: [node1, node2, node3, node4]
+faults: [exam storage-reboot]
+show:
+  - iscsiadm -m session | cut -d' ' -f3,4
+  - lsblk --scsi -no VENDOR,MODEL,SIZE | grep LIO | sort
+  - for disk in /dev/disk/by-id/wwn-0x6001405*; do dd if=$disk bs=4k count=1 iflag=direct | grep -a kept; done

@@ -1,0 +1,2 @@
+nodes: [node1, node2, node3, node4]
+faults: [exam one-by-one, repair, exam at-once]

@@ -1,0 +1,12 @@
+kernels: true
+nodes: [node1, node2, node3, node4]
+faults:
+  - node3# echo kept > /mnt/ha_sdc_lvm/note; sync
+  - power-off node3
+  # The group returns to node3, so only this shows that another node can take the volume.
+  - node1# pcs node standby node3.example.com --wait=120
+  - repair
+show:
+  - vgs --noheadings -o vg_name,systemid
+  - ls /dev/mapper | grep ha_lvm
+  - cat /mnt/ha_sdc_lvm/note /home/lvm_directory/notes.txt

@@ -1,0 +1,12 @@
+kernels: true
+solutionFailed: true
+corrected: The first solution got node1 fenced and left the website stopped. Real multipath made its device under the active volume too, and `lvmdevices --adddev` added nothing. The simulator and the lab were corrected.
+nodes: [node1, node2, node3, node4]
+faults:
+  - storage-path node1 internal
+  - node1# echo kept > /var/www/html/note; sync
+  - repair
+show:
+  - multipath -ll | grep -oE '^mpath[a-z]|(active ready|failed faulty)' | sort
+  - pvs --foreign --noheadings -o pv_name,vg_name | grep mpath
+  - curl -sm 20 192.168.90.200/ 192.168.90.200/note | grep -E 'shared disk|kept'

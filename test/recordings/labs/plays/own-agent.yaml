@@ -1,0 +1,1 @@
+Its service exists only in the simulator. Its agents were compared [on a real node](../../test/integration/own-agents).

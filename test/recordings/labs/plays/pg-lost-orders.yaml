@@ -1,0 +1,1 @@
+Its script drives the hypervisor's cables between two queries, which the rig can't do.

@@ -1,0 +1,4 @@
+kernels: true
+nodes: [node1, node2, node3]
+faults: [split node3, repair]
+show: [systemctl is-active sbd]

@@ -1,0 +1,2 @@
+nodes: [node1, node2]
+faults: [split node1, repair, power-off node1]

@@ -1,0 +1,1 @@
+The nodes have no Tomcat.

@@ -1,0 +1,7 @@
+kernels: true
+corrected: In the set-up, node2 first wrote 70 s after node1. Real XFS refused that write, so other orders were lost than the lab says. It now writes at once.
+nodes: [node1, node2, node4]
+faults: [power-off node1]
+show:
+  - grep -rsa . /srv/orders | sort
+  - tar -tf /root/backup.tar

@@ -1,0 +1,2 @@
+nodes: [node1, node2]
+faults: [power-off node1]
