@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, test } from 'vitest';
 import type { Fault } from '../faults/fault';
-import type { PromiseFile } from '../lab/format/promise-schema';
+import type { PromisedFault, PromiseFile } from '../lab/format/promise-schema';
 import type { Language } from '../text/translated';
 import type { ToolSetName } from '../world/tool-set';
 import * as library from '.';
@@ -26,6 +26,6 @@ test('the library has exactly the classes and methods that it declares', () => {
   expectTypeOf<Api.CreateOptions['tools']>().toEqualTypeOf<ToolSetName | undefined>();
   expectTypeOf<Fault>().toExtend<Api.Fault>();
   expectTypeOf<Exclude<Api.Fault, Api.SplitFault>>().toExtend<Fault>();
-  expectTypeOf<Api.PromisedFault[]>().toEqualTypeOf<NonNullable<PromiseFile['under']>>();
+  expectTypeOf<Api.PromisedFault[]>().toEqualTypeOf<PromisedFault[]>();
   expectTypeOf<Api.PairedFault[]>().toEqualTypeOf<NonNullable<PromiseFile['underBoth']>>();
 });

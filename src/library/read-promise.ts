@@ -10,8 +10,8 @@ import { checkFields } from './arguments';
 import { ClusterError } from './cluster-error';
 import { machineNamed } from './machines';
 
-/** These mean nothing without a lab's goals and points. */
-const LAB_FIELDS = ['id', 'title', 'weight', 'keepsGoals'];
+/** These mean nothing without a lab's goals, points and customers. */
+const LAB_FIELDS = ['id', 'title', 'weight', 'keepsGoals', 'keepsOrders', 'chapter'];
 const FIELDS = Object.keys(labPromiseSchema.shape).filter((field) => !LAB_FIELDS.includes(field));
 
 const LAB_MACHINES_MAX = 32;

@@ -1,5 +1,5 @@
 id: promises
-format: 13
+format: 14
 title: A website that fails over
 world: after-trio
 machines: [node1, node2, node3, host]

@@ -1,5 +1,5 @@
 id: small
-format: 13
+format: 14
 title:
   ko: 머신에 이름 붙이기
   en: Name a machine

@@ -1,5 +1,5 @@
 id: test
-format: 13
+format: 14
 title:
   ko: 제한 시간이 있는 평가
   en: A timed test

@@ -23,6 +23,7 @@ const lab = tinyLab(undefined, {
   exam: [trial('kill', 'pkill -9 httpd'), trial('stop', 'pcs resource disable web'), trial('look', 'true')],
 });
 const ids = lab.exam.map(({ id }) => id);
+const failed = (id: string) => ({ id, verdict: 'failed' }) as const;
 const EDITS = ['true', 'pcs resource op remove website monitor; crm_resource --wait', 'sleep 7'];
 
 let pair: World;
@@ -40,7 +41,7 @@ for (const { size, options } of sampleSizes(1, 6))
       for (const count of [1, several]) {
         const workers = Array.from({ length: count }, detachedWorker);
         const { promise: released, resolve: release } = signal();
-        const run = await examineAhead({ lab, world, failedBefore }, { workers, release });
+        const run = await examineAhead({ lab, world, earlier: failedBefore.map(failed) }, { workers, release });
         await released;
         expect(await run?.finish(() => {}, realWallClock())).toEqual(alone);
       }
@@ -57,7 +58,7 @@ function signal() {
 }
 
 test('what failed last time is tried first, and a failed worker leaves its trial to the engine', async () => {
-  const run = new ExamRun(lab, pair, ['look']);
+  const run = new ExamRun(lab, pair, [failed('look')]);
   const broken: ExamWorker = async (request) => ('open' in request ? {} : { error: 'broken' });
   await run.employ(broken);
   const order: string[] = [];

@@ -1,4 +1,6 @@
 import type { Lab, Trial } from '../../lab/format/model';
+import type { Played } from '../../lab/grading/disasters/stages';
+import { unlockedTrials } from '../../lab/grading/disasters/stages';
 import { type ExamProgress, type ExamResult, examResult, explained } from '../../lab/grading/exam';
 import { type Attempt, attemptTrial, type TriedTrial } from '../../lab/grading/trial';
 import type { World } from '../../world/world';
@@ -12,21 +14,37 @@ const POLL_MS = 25;
 export class ExamRun {
   readonly #lab: Lab;
   readonly #examined: World;
-  /** The indexes of the trials that nobody has taken. */
-  readonly #waiting: number[];
+  readonly #earlier: readonly Played[];
+  /** The indexes of the trials that this test plays. In a staged lab, more are added as disasters are survived. */
+  #unlocked: number[] = [];
+  /** Those that nobody has taken. */
+  readonly #waiting: number[] = [];
   readonly #outcomes = new Map<number, TrialOutcome>();
   /** What the student has not been told yet. */
   readonly #news: { readonly attempt?: Attempt; readonly tried?: TriedTrial }[] = [];
 
-  /** The trials that failed last time come first. Then come the promises, which take longest. */
-  constructor(lab: Lab, examined: World, failedBefore: readonly string[]) {
+  /** `earlier` has the results of the last test. */
+  constructor(lab: Lab, examined: World, earlier: readonly Played[]) {
     this.#lab = lab;
     this.#examined = examined;
+    this.#earlier = earlier;
+    this.#unlock();
+  }
+
+  /** The trials that failed last time come first. Then come the promises, which take longest. */
+  #unlock(): void {
+    const { exam } = this.#lab;
+    const results = [...this.#outcomes.values()].map(({ explained }) => explained);
+    const unlocked = unlockedTrials(exam, this.#earlier, results).map((trial) => exam.indexOf(trial));
+
     const rank = (index: number) => {
-      const { id, promise } = lab.exam[index] as Trial;
-      return failedBefore.includes(id) ? 0 : promise ? 1 : 2;
+      const { id, promise } = exam[index] as Trial;
+      const hasFailed = this.#earlier.some((result) => result.id === id && result.verdict !== 'passed');
+      return hasFailed ? 0 : promise ? 1 : 2;
     };
-    this.#waiting = [...lab.exam.keys()].sort((a, b) => rank(a) - rank(b));
+    const added = unlocked.filter((index) => !this.#unlocked.includes(index));
+    this.#waiting.push(...added.sort((a, b) => rank(a) - rank(b)));
+    this.#unlocked = unlocked;
   }
 
   /** Has a worker run trials until none is waiting. One that fails leaves its trial to `finish`, which reports errors. */
@@ -42,25 +60,24 @@ export class ExamRun {
 
   /** Runs trials in this thread too, until all have ended. What `progress` throws cancels that. */
   async finish(progress: ExamProgress, wallClock: WallClock): Promise<ExamResult> {
-    const { exam } = this.#lab;
     let done = 0;
     const report = async () => {
       do {
         const { attempt, tried } = this.#news.shift() ?? {};
         await loadCodeOf((attempt ?? tried)?.moments ?? []);
         if (attempt) done++;
-        await progress(done, exam.length, attempt, tried);
+        await progress(done, this.#unlocked.length, attempt, tried);
       } while (this.#news.length > 0);
     };
 
     await report();
-    while (done < exam.length) {
+    while (done < this.#unlocked.length) {
       const trial = this.#waiting.shift();
       if (trial !== undefined) await this.#runHere(trial, report);
       else if (this.#news.length === 0) await wallClock.sleep(POLL_MS).done;
       await report();
     }
-    return examResult(exam.map((_, index) => (this.#outcomes.get(index) as TrialOutcome).explained));
+    return examResult(this.#unlocked.map((index) => (this.#outcomes.get(index) as TrialOutcome).explained));
   }
 
   async #runHere(trial: number, report: () => Promise<void>): Promise<void> {
@@ -76,5 +93,6 @@ export class ExamRun {
   #record(trial: number, outcome: TrialOutcome): void {
     this.#outcomes.set(trial, outcome);
     this.#news.push({ attempt: outcome.attempt });
+    this.#unlock();
   }
 }

@@ -118,8 +118,8 @@ export class Examiner {
   get #order(): ExamOrder | undefined {
     const { world, labSession, persistence } = this.#engine;
     const lab = labSession.lab?.variantFor?.(world);
-    const failedBefore = persistence.exam?.faults.flatMap(({ id, verdict }) => (verdict === 'passed' ? [] : id)) ?? [];
-    return lab && { lab, world, failedBefore };
+    const earlier = persistence.exam?.unscored ?? persistence.exam?.faults ?? [];
+    return lab && { lab, world, earlier };
   }
 
   #hasSameMarks({ marks }: Work): boolean {

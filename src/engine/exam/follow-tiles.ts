@@ -13,7 +13,8 @@ export function followTiles(
   const board = new TileBoard(lab.variantFor?.(world).exam ?? []);
   let hasBegun = false;
 
-  const follow: ExamProgress = (_done, _of, attempt, tried) => {
+  const follow: ExamProgress = (_done, of, attempt, tried) => {
+    board.unlock(of);
     if (tried) board.addDerived(tried);
     if (attempt) board.add(attempt);
 

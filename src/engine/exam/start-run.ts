@@ -1,4 +1,5 @@
 import type { Lab } from '../../lab/format/model';
+import type { Played } from '../../lab/grading/disasters/stages';
 import { type ExamProgress, type ExamResult, meetsRequiredGoals, settledWorld } from '../../lab/grading/exam';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
@@ -8,15 +9,15 @@ import type { Lease, WorkerPool } from './protocol';
 export interface ExamOrder {
   readonly lab: Lab;
   readonly world: World;
-  /** The ids of the trials that failed in the last test. */
-  readonly failedBefore: readonly string[];
+  /** The results of the last test. */
+  readonly earlier: readonly Played[];
   /** The trials run without points if a required goal is unmet. */
   readonly triesUnfinishedWork?: boolean;
 }
 
 /** Examines a world now. This thread has the code loaded and compiled already, so it takes the first trial. */
 export async function examineNow(
-  { lab, world, failedBefore, triesUnfinishedWork }: ExamOrder,
+  { lab, world, earlier, triesUnfinishedWork }: ExamOrder,
   pool: WorkerPool,
   progress: ExamProgress,
   wallClock: WallClock,
@@ -26,10 +27,10 @@ export async function examineNow(
     if (!triesUnfinishedWork) return { passed: false, faults: [] };
 
     const { runUnscored } = await import('../../lab/grading/unscored-trials');
-    return { passed: false, faults: [], unscored: await runUnscored(lab, examined, progress) };
+    return { passed: false, faults: [], unscored: await runUnscored(lab, examined, progress, earlier) };
   }
 
-  const run = new ExamRun(lab, examined, failedBefore);
+  const run = new ExamRun(lab, examined, earlier);
   const lease = pool.lease(Math.max(0, Math.min(pool.spareWorkers, lab.exam.length - 1)));
   try {
     for (const worker of lease.workers) void run.employ(worker);
@@ -44,12 +45,12 @@ export async function examineNow(
  * undefined if they can't be run ahead. The workers are released when they have nothing left to do.
  */
 export async function examineAhead(
-  { lab, world, failedBefore }: ExamOrder,
+  { lab, world, earlier }: ExamOrder,
   { workers: [first, ...others], release }: Lease,
 ): Promise<ExamRun | undefined> {
   const { examined } = (await first?.({ prepare: { lab: lab.id, files: lab.files, world } })) ?? {};
   if (!first || !examined) return void release();
-  const run = new ExamRun(lab, examined, failedBefore);
+  const run = new ExamRun(lab, examined, earlier);
   void Promise.all([run.employ(first, true), ...others.map((worker) => run.employ(worker))]).then(release);
   return run;
 }

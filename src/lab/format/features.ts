@@ -54,6 +54,8 @@ const OF_GRADING = {
   distributions: 13,
   /** A `topology` may have PDUs, a vCenter, VirtualBox, and what an installer leaves. */
   siteEquipment: 13,
+  /** A lab may have `customers`, promises about them, and stages. */
+  customers: 14,
 } as const;
 
 /** The prover's demands. Where a lab lacks the feature, an unmet one is only a warning. */

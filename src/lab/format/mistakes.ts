@@ -353,6 +353,16 @@ export const FIELDS = {
       ko: ['무엇이 유지되어야 하는지 빠져 있습니다.', `다음 중 하나 이상을 씁니다: ${fields.join(', ')}`],
       en: ["the promise doesn't say what must hold", `add at least one of ${fields.join(', ')}`],
     }),
+  onlyWithOrders: (name: string) =>
+    say({
+      ko: [`${name} 항목은 고객에 대한 보장 조건에만 쓸 수 있습니다.`, '보장 조건에 keepsOrders: true를 씁니다.'],
+      en: [`${name} is only for a promise about customers`, 'give the promise keepsOrders: true'],
+    }),
+  notWithOrders: (field: string) =>
+    say({
+      ko: [`${field} 필드는 keepsOrders와 함께 쓸 수 없습니다.`, '보장 조건을 따로 만들어 씁니다.'],
+      en: [`${field} doesn't go with keepsOrders`, 'move it to a promise of its own'],
+    }),
   claimNotTried: (field: string) =>
     say({
       ko: [`이 장애로는 ${field} 조건을 시험하지 않습니다.`, 'under에 power-off나 split 같은 장애를 추가합니다.'],

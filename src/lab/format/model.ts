@@ -5,9 +5,11 @@ import type { Lock } from '../../world/lab';
 import type { ToolSetName } from '../../world/tool-set';
 import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
+import type { DisasterKind } from './disaster-kinds';
 import type { Features } from './features';
 import type { LabFiles } from './files';
 import type { PromiseFile } from './promise-schema';
+import type { PromisedFault } from './promised-faults';
 import type { Path, Source } from './reading/source';
 import type {
   ActionFile,
@@ -130,11 +132,23 @@ export interface Tolerance {
 export interface LabPromise extends PromiseFile {
   /** Its place in `lab.yaml`. */
   readonly path: Path;
-  readonly under: NonNullable<PromiseFile['under']>;
+  readonly under: PromisedFault[];
   readonly within: number;
   /** The probes of `succeeds`. */
   readonly commands: readonly Check[];
   readonly ruleset: Ruleset;
+  readonly lab: () => Lab;
+}
+
+/** A promise about the lab's customers: they lose no order, and don't wait for long. */
+export interface Disaster {
+  /** Its place in `lab.yaml`. */
+  readonly path: Path;
+  readonly under: readonly DisasterKind[];
+  readonly within: number;
+  readonly chapter?: string;
+  /** The student's own test plays it only once the earlier disasters were survived. */
+  readonly isStaged: boolean;
   readonly lab: () => Lab;
 }
 
@@ -154,6 +168,8 @@ export interface Trial {
   readonly ruleset?: Ruleset;
   /** The trial stands for those that are derived from a promise, and has no actions or expectations. */
   readonly promise?: LabPromise;
+  /** The trial stands for the faults that are aimed at the shop, and has no actions or expectations. */
+  readonly disaster?: Disaster;
   /** The trial compares the cluster with that of `lab` before its faults, and has no actions or expectations. */
   readonly noWorse?: {
     readonly lab: () => Lab;

@@ -1,26 +1,9 @@
 import * as z from 'zod/mini';
+import { DISASTER_KINDS } from './disaster-kinds';
 import { LIMITS } from './limits';
+import { FAULT_KINDS } from './promised-faults';
 import { list, machine, optional, translated } from './schema-fields';
 import { SEARCH_KINDS } from './search-kinds';
-
-const FAULT_KINDS = [
-  'power-off',
-  'freeze',
-  'panic',
-  'reboot',
-  'standby',
-  'kill',
-  'corosync',
-  'isolate',
-  'split',
-  'link',
-  'uplink',
-  'storage-path',
-  'quorum-device',
-  'restart',
-] as const;
-
-export type PromisedFault = (typeof FAULT_KINDS)[number];
 
 const selector = z.string().check(z.minLength(1), z.maxLength(LIMITS.expression));
 
@@ -40,6 +23,10 @@ export const promise = z.strictObject({
     en: 'Its points; default 1. Even with 0 it must be kept to pass a lab without passMark.',
     ko: '배점입니다. 기본값은 1이며, passMark가 없으면 0이어도 지켜야 실습을 통과합니다.',
   }),
+  chapter: optional(z.string().check(z.regex(/^[a-z0-9-]+$/), z.maxLength(100)), {
+    en: "The id of the course's chapter that its tile links to. Only with keepsOrders.",
+    ko: '타일에서 연결할 과정의 장(chapter) id입니다. keepsOrders와 함께만 씁니다.',
+  }),
   served: optional(selector, {
     en: 'A virtual IP or a resource, whose clients get their answers again.',
     ko: '가상 IP 또는 리소스입니다. 클라이언트가 다시 응답을 받아야 합니다.',
@@ -51,6 +38,10 @@ export const promise = z.strictObject({
   keepsWrites: optional(selector, {
     en: 'A virtual IP or a resource, whose clients lose no confirmed write and can go on writing.',
     ko: '가상 IP 또는 리소스입니다. 완료 응답을 받은 쓰기가 사라지지 않고, 계속 쓸 수 있어야 합니다.',
+  }),
+  keepsOrders: optional(z.literal(true), {
+    en: "The lab's customers lose no confirmed order, and wait no longer than within. The promise is one tile, and has no other claim.",
+    ko: '실습의 고객(customers)이 확정된 주문을 잃지 않고, within보다 오래 기다리지 않습니다. 이 보장 조건은 타일 하나가 되며, 다른 조건과 함께 쓸 수 없습니다.',
   }),
   staysUp: optional(list(machine, 1), {
     en: 'Machines that are neither fenced nor reset, unless the fault itself takes them down.',
@@ -72,7 +63,7 @@ export const promise = z.strictObject({
     en: "The ids of goals that are met again once the fault is over, or all for the required ones that aren't latched.",
     ko: '장애가 끝난 뒤에도 이루어져 있어야 하는 목표의 id입니다. all은 latched가 아닌 모든 필수 목표입니다.',
   }),
-  under: optional(list(z.enum(FAULT_KINDS), 1), {
+  under: optional(list(z.enum([...FAULT_KINDS, ...DISASTER_KINDS]), 1), {
     en: 'The kinds of faults, which are tried one at a time (docs/reference/promises.md).',
     ko: '하나씩 시험할 장애의 종류입니다(docs/reference/promises.md).',
   }),
@@ -90,4 +81,5 @@ export const promise = z.strictObject({
   }),
 });
 
+export type { PromisedFault } from './promised-faults';
 export type PromiseFile = z.infer<typeof promise>;

@@ -1,9 +1,11 @@
 import type { Translated } from '../../text/translated';
-import type { PromisedFault, PromiseFile } from './promise-schema';
+import type { DisasterKind } from './disaster-kinds';
+import type { PromiseFile } from './promise-schema';
+import type { PromisedFault } from './promised-faults';
 import type { SearchKind } from './search-kinds';
 import { selectorName } from './selector-name';
 
-export const FAULT_NAMES: Readonly<Record<PromisedFault | SearchKind, Translated>> = {
+export const FAULT_NAMES: Readonly<Record<PromisedFault | DisasterKind | SearchKind, Translated>> = {
   'power-off': { ko: '전원 차단', en: 'power loss' },
   reset: { ko: '리셋', en: 'reset' },
   reboot: { ko: '재부팅', en: 'reboot' },
@@ -20,6 +22,14 @@ export const FAULT_NAMES: Readonly<Record<PromisedFault | SearchKind, Translated
   corosync: { ko: 'corosync 강제 종료', en: 'killed corosync' },
   'fence-outage': { ko: '펜싱 실패', en: 'failing fence device' },
   restart: { ko: '모든 머신 재시작', en: 'restart of all machines' },
+  hang: { ko: '웹 서버 멈춤', en: 'hung web server' },
+  'kill-database': { ko: '데이터베이스 강제 종료', en: 'killed database' },
+  switch: { ko: '스위치 고장', en: 'dead switch' },
+  bmc: { ko: 'BMC 고장', en: 'dead BMC' },
+  pdu: { ko: 'PDU 고장', en: 'dead PDU' },
+  disk: { ko: '디스크 고장', en: 'dead disk' },
+  replication: { ko: '복제 단절 뒤 전원 차단', en: 'power loss after replication is cut' },
+  blackout: { ko: '전체 정전', en: 'blackout' },
 };
 
 /** A Korean clause ends differently in the middle of a sentence and at its end. */
@@ -57,6 +67,13 @@ function claimsOf(promise: PromiseFile): Claim[] {
         '실행됩니다',
       ),
     keepsWrites && claim('no confirmed write is lost', '완료된 쓰기가 ', '보존되고', '보존됩니다'),
+    promise.keepsOrders &&
+      claim(
+        'customers can order and lose no order',
+        '고객이 주문을 잃지 않고 계속 ',
+        '주문할 수 있고',
+        '주문할 수 있습니다',
+      ),
     staysUp &&
       claim(
         `${ALL.format(staysUp)} ${staysUp.length > 1 ? 'stay' : 'stays'} up`,

@@ -27,14 +27,14 @@ const HASHED = [
   'everySample',
   'oneAssessment',
 ] as const;
-const PROSE = ['title', 'text', 'otherwise', 'topic'];
+const PROSE = ['title', 'text', 'otherwise', 'topic', 'chapter'];
 
 /** Grading a class asks about the same few labs for every result. */
 const parseLabFile = memoize((text: string) => new Source(text).value as LabFile, 8);
 
 /** Throws LabError. */
 export function gradingDefinition(all: LabFiles): GradingDefinition {
-  const { exercise, duration, difficulty, subject, edition, hints, unaided, symptoms, exempt, files, ...rest } =
+  const { exercise, duration, difficulty, subject, edition, hints, unaided, symptoms, exempt, staged, files, ...rest } =
     parseLabFile(all['lab.yaml'] ?? '');
   const handouts = files?.filter(({ machine }) => machine !== undefined) ?? [];
   const paths = ['before.sh', rest.world, ...handouts.map(({ from }) => from)];

@@ -199,6 +199,10 @@ export const labSchema = z.strictObject({
     en: "What must hold under which faults. The trials are derived from the student's cluster.",
     ko: '어떤 장애에서 무엇이 유지되어야 하는지 정하는 보장 조건입니다. 시험은 학생의 클러스터에 맞추어 만들어집니다.',
   }),
+  staged: optional(z.boolean(), {
+    en: 'The promises open one at a time, in their order, as the earlier ones are kept. Each needs keepsOrders.',
+    ko: '앞의 보장 조건을 지키면 다음 보장 조건이 순서대로 하나씩 열립니다. 모든 보장 조건에 keepsOrders가 있어야 합니다.',
+  }),
   exam: optional(list(trial), {
     en: "Scripted trials on copies of the student's cluster, for what no promise can say.",
     ko: '학생 클러스터의 복사본에 장애를 일으키는 시험입니다.',

@@ -2,6 +2,7 @@ import type { Command, Symptom } from '../../analysis/diagnosis/cause';
 import type { ReviewFinding } from '../../analysis/review/rule';
 import type { FaultKind } from '../../analysis/stress/scenarios';
 import type { Translated } from '../../text/translated';
+import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { ActionFile } from '../format/schema';
 import { selectorName } from '../format/selector-name';
@@ -85,6 +86,10 @@ export interface Comparison {
   /** The kind of derived trial that broke a promise. */
   readonly derivedKind?: DerivedKind;
   readonly lostWrites?: number;
+  /** Of a disaster: the design has nothing that it could hit. */
+  readonly isUnneeded?: true;
+  /** Of a disaster: what came of it in a few words, and the customers' longest wait if it was survived. */
+  readonly summary?: { readonly outcome: Translated; readonly outageMs?: Millis };
   /** The derived trials that were passed. */
   readonly tried?: readonly Translated[];
   /** The faults that `moments` show. */

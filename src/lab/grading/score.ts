@@ -29,7 +29,7 @@ export interface WeightedTrial {
 }
 
 interface ExamGrade {
-  readonly faults: readonly { readonly id: string; readonly verdict: string }[];
+  readonly faults: readonly { readonly id: string; readonly verdict: string; readonly isUnneeded?: true }[];
 }
 
 export interface Score {
@@ -64,8 +64,12 @@ export function scoreOf(
     leastLost = Math.max(leastLost, minimumLoss);
   }
   const results = passed && exam ? exam.faults : [];
+  const passOf = (id: string) => results.find((result) => result.id === id && result.verdict === 'passed');
+  // A design may lack a part because it is sound without it, or because it is unfinished. Only the other trials can tell.
+  const isSound = trials.every(({ id }) => passOf(id)) && trials.some(({ id }) => !passOf(id)?.isUnneeded);
   for (const { id, weight } of trials) {
-    const isPassed = results.some((result) => result.id === id && result.verdict === 'passed');
+    const pass = passOf(id);
+    const isPassed = pass !== undefined && (isSound || !pass.isUnneeded);
     points += isPassed ? weight : 0;
     of += weight;
     // A test that was stored before the lab gained this trial still stands.

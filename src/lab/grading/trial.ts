@@ -28,12 +28,15 @@ export interface TrialResult {
   readonly headline?: Translated;
   /** How long the trial ran, in simulated time. */
   readonly watchedMs: Millis;
+  /** Of a disaster that didn't fail: the design has nothing that it could hit. */
+  readonly isUnneeded?: true;
 }
 
 type Told = Pick<TrialResult, 'headline' | 'detail'>;
 
 /** One run of a trial. */
-export interface Attempt extends Pick<Comparison, 'isUnjudged' | 'scenarioKind' | 'derivedKind' | 'lostWrites'> {
+export interface Attempt
+  extends Pick<Comparison, 'isUnjudged' | 'scenarioKind' | 'derivedKind' | 'lostWrites' | 'summary'> {
   readonly result: TrialResult;
   /** The actions that were performed, with machines in place of `runs(…)` and `spare(…)`. */
   readonly actions: readonly ActionFile[];
@@ -70,7 +73,7 @@ export const runTrial = async (trial: Trial, world: World): Promise<TrialResult>
 
 /** Undefined unless the trial compares the cluster with an earlier one, or with a promise. */
 async function comparison(
-  { id, title, noWorse, weaknesses, samples, promise }: Trial,
+  { id, title, noWorse, weaknesses, samples, promise, disaster }: Trial,
   world: World,
   explains: boolean,
   { progress }: TrialOptions = {},
@@ -78,11 +81,12 @@ async function comparison(
   const report = (passed?: PassedTrial) => progress?.(passed && { ...passed, trial: id });
   const compared =
     (promise && (await (await import('./promises')).judgePromise(promise, world, explains, report))) ??
+    (disaster && (await import('./disasters')).judgeDisaster(world)) ??
     (noWorse && (await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains))) ??
     (samples && (await (await import('./weaknesses/goal-samples')).compareSamples(samples(), world))) ??
     (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains)));
   if (!compared) return undefined;
-  const { isWorse, detail, actions = [], ...seen } = compared;
+  const { isWorse, isUnneeded, detail, actions = [], ...seen } = compared;
   const { moments } = seen;
   const watchedMs = (moments.at(-1) as World).now - moments[0].now;
   return {
@@ -92,6 +96,7 @@ async function comparison(
       verdict: isWorse ? 'failed' : 'passed',
       detail,
       watchedMs,
+      ...(isUnneeded && { isUnneeded }),
       ...(isWorse && { headline: firstSentence(detail) }),
     },
     actions,

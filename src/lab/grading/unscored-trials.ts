@@ -4,6 +4,7 @@ import { serversIn } from '../../analysis/judge/clusters';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import type { Lab, Trial } from '../format/model';
+import { type Played, unlockedTrials } from './disasters/stages';
 import { type ExamProgress, type ExplainedTrial, explained, settledWorld } from './exam';
 import { grade } from './goals';
 import { type Attempt, attemptTrial, type TrialOptions } from './trial';
@@ -37,18 +38,20 @@ export async function runUnscored(
   lab: Lab,
   world: World,
   progress: ExamProgress,
+  earlier: readonly Played[] = [],
 ): Promise<ExplainedTrial[] | undefined> {
-  if (serversIn(world).length === 0) return undefined;
+  // A disaster needs no cluster. Nothing is survived without points, so no further one opens.
+  if (serversIn(world).length === 0 && !lab.exam.some(({ disaster }) => disaster)) return undefined;
+  const exam = unlockedTrials(lab.exam, earlier, []);
 
   const results: ExplainedTrial[] = [];
-  await progress(0, lab.exam.length);
-  for (const trial of lab.exam) {
+  await progress(0, exam.length);
+  for (const trial of exam) {
     const attempt = await attemptUnscored(trial, lab, world, {
-      progress: (tried) =>
-        progress(results.length, lab.exam.length, undefined, tried && { ...tried, isUnscored: true }),
+      progress: (tried) => progress(results.length, exam.length, undefined, tried && { ...tried, isUnscored: true }),
     });
     results.push(await explained(attempt));
-    await progress(results.length, lab.exam.length, { ...attempt, isUnscored: true });
+    await progress(results.length, exam.length, { ...attempt, isUnscored: true });
   }
 
   return results;

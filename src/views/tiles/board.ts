@@ -1,6 +1,8 @@
 import type { Trial } from '../../lab/format/model';
+import { stagedIn } from '../../lab/grading/disasters/stages';
 import type { Attempt, TrialResult, TriedTrial } from '../../lab/grading/trial';
 import type { Translated } from '../../text/translated';
+import { disasterTile, withOpenTile } from './disaster-tile';
 import { OUTCOMES } from './messages';
 import { failedOutcome, passedOutcome, unscoredOutcome } from './outcome';
 import { PICTURE_OF_KIND } from './pictures';
@@ -49,14 +51,23 @@ export class TileBoard {
   readonly #trials: readonly Trial[];
   readonly #slots: Slot[];
   readonly #ended = new Map<string, Attempt>();
+  #locked: readonly Trial[];
 
   constructor(trials: readonly Trial[]) {
     this.#trials = trials;
     this.#slots = planTiles(trials).map(slotOf);
+    this.#locked = stagedIn(trials).slice(1);
   }
 
   get tiles(): TestTile[] {
-    return this.#slots.map((slot) => this.#tileOf(slot));
+    const tiles = this.#slots.map((slot) => this.#disasterTile(slot) ?? this.#tileOf(slot));
+    return withOpenTile(tiles, stagedIn(this.#trials));
+  }
+
+  /** The test plays this many of the lab's trials, as far as it knows yet. The last disasters are the ones left out. */
+  unlock(count: number): void {
+    const staged = stagedIn(this.#trials);
+    this.#locked = staged.slice(staged.length - (this.#trials.length - count));
   }
 
   /** By the id of a tile, or of a trial that has ended. */
@@ -84,6 +95,7 @@ export class TileBoard {
   add(attempt: Attempt): void {
     const trial = this.#trial(attempt.result.id);
     this.#ended.set(trial.id, attempt);
+    if (trial.disaster) return;
 
     if (attempt.result.verdict === 'failed')
       for (const slot of this.#slotsOfFailure(trial, attempt)) this.#addFailure(slot, trial, attempt);
@@ -175,6 +187,11 @@ export class TileBoard {
     if (crosses > 0) return OUTCOMES.someFailed(crosses);
 
     return passed?.isUnscored ? passed.outcome : OUTCOMES.somePassed(passes);
+  }
+
+  #disasterTile({ plan }: Slot): TestTile | undefined {
+    const trial = this.#trials.find(({ id, disaster }) => disaster && id === plan.id);
+    return trial && disasterTile(plan, this.#ended.get(trial.id), this.#locked.includes(trial));
   }
 
   #tileOf(slot: Slot): TestTile {

@@ -2,6 +2,7 @@
 
 import type { FaultKind } from '../../analysis/stress/scenarios';
 import type { Fault, PowerAction, PresetName } from '../../faults/fault';
+import type { DisasterKind } from '../../lab/format/disaster-kinds';
 import type { Trial } from '../../lab/format/model';
 import type { ActionFile } from '../../lab/format/schema';
 import { faultOf } from '../../lab/grading/actions';
@@ -36,6 +37,21 @@ export const PICTURE_OF_KIND: Readonly<Record<DerivedKind | FaultKind, FaultPict
   pairs: 'timing',
   'rule-time': 'timing',
   dependency: 'review',
+};
+
+export const PICTURE_OF_DISASTER: Readonly<Record<DisasterKind, FaultPicture>> = {
+  kill: 'kill',
+  hang: 'hang',
+  'kill-database': 'kill',
+  'power-off': 'power',
+  freeze: 'freeze',
+  uplink: 'cable',
+  switch: 'link',
+  bmc: 'bmc',
+  pdu: 'powers',
+  disk: 'disk',
+  replication: 'timing',
+  blackout: 'powers',
 };
 
 const POWER: Readonly<Record<PowerAction, FaultPicture | undefined>> = {
@@ -155,6 +171,9 @@ export function restoresPower({ actions }: Trial): boolean {
 
 /** Of any trial but a promise, whose faults are derived. */
 export function pictureOfTrial(trial: Trial): FaultPicture {
-  const { actions } = trial;
+  const { actions, disaster } = trial;
+  const [kind] = disaster?.under ?? [];
+  if (kind) return PICTURE_OF_DISASTER[kind];
+
   return pictureOfFaults(faultsIn(actions)) ?? pictureOfCommands(actions) ?? pictureOfChecks(trial) ?? 'review';
 }

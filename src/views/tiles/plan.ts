@@ -7,7 +7,7 @@ import { FAULT_NAMES, NAMES } from './messages';
 import { PICTURE_OF_KIND, pictureOfTrial, restoresPower } from './pictures';
 import type { FaultPicture, TestTile } from './tile-view';
 
-export type PlannedTile = Pick<TestTile, 'id' | 'picture' | 'name' | 'trials'>;
+export type PlannedTile = Pick<TestTile, 'id' | 'picture' | 'name' | 'trials' | 'chapter'>;
 
 /** An author's title of up to so many characters says more than the name of its fault, and still fits. */
 const SHORT_TITLE = 28;
@@ -48,6 +48,7 @@ function nameOf(trial: Trial, picture: FaultPicture, others: readonly PlannedTil
   if (trial.samples) return NAMES.samples;
 
   const title = inBoth((language) => trial.title[language].trim().replace(/\.$/, ''));
+  if (trial.disaster && title.en.length <= LONG_TITLE) return title;
   if (trial.noWorse && trial.noWorse.after.length > 0)
     return inBoth((language) => title[language].replace(REPAIRED, ''));
 
@@ -74,8 +75,15 @@ export function planTiles(trials: readonly Trial[]): PlannedTile[] {
       authored.push({ id: '#checks', picture, name: NAMES.checks(grouped.length), trials: grouped });
     if (grouped.includes(id)) continue;
 
+    const chapter = trial.disaster?.chapter;
     const name = nameOf(trial, picture, [...derived, ...authored]);
-    (trial.weaknesses || trial.samples ? reviews : authored).push({ id, picture, name, trials: [id] });
+    (trial.weaknesses || trial.samples ? reviews : authored).push({
+      id,
+      picture,
+      name,
+      trials: [id],
+      ...(chapter && { chapter }),
+    });
   }
 
   return [...authored, ...derived, ...reviews];

@@ -30,8 +30,11 @@ export type FaultPicture =
   | 'command'
   | 'review';
 
-/** `running`: some of its trials have passed, and more may come. `unjudged` is neither a tick nor a cross. */
-export type TileState = 'waiting' | 'running' | 'passed' | 'failed' | 'unjudged';
+/**
+ * `running`: some of its trials have passed, and more may come. `unjudged` is neither a tick nor a cross, and nor is
+ * `unneeded`: the design has nothing that this disaster could hit. `locked`: an earlier disaster comes first.
+ */
+export type TileState = 'waiting' | 'running' | 'passed' | 'failed' | 'unjudged' | 'unneeded' | 'locked';
 
 /** A fault, and what came of it. */
 export interface TileView {
@@ -55,4 +58,8 @@ export interface TestTile extends TileView {
   readonly played?: string;
   /** The outage that a passed tile tells of. */
   readonly outageMs?: Millis;
+  /** The id of the chapter that helps with it. */
+  readonly chapter?: string;
+  /** In a staged lab, the disaster to work on: the first that isn't survived. */
+  readonly isOpen?: true;
 }

@@ -26,7 +26,7 @@ async function tested(lab: Lab, world: World, triesUnfinishedWork = true) {
     shown.push(board.tiles);
   };
 
-  const order = { lab, world, failedBefore: [], triesUnfinishedWork };
+  const order = { lab, world, earlier: [], triesUnfinishedWork };
   const result = await examineNow(order, NO_WORKERS, progress, realWallClock());
   return { result, board, shown, tiles: board.tiles.map(told) };
 }

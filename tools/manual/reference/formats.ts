@@ -11,6 +11,8 @@ import { codes, page, table } from '../markdown';
 
 /** What a lab without the feature does, in an author's terms. The type demands a text for each new feature. */
 const WITHOUT: Readonly<Record<Feature, string>> = {
+  customers:
+    'A lab has no `customers` and no [disasters](promises.md#disasters): `keepsOrders`, `chapter` and `staged` don’t exist.',
   distributions: 'A [`topology`](sites.md) has no `distribution`: its machines run CentOS.',
   siteEquipment:
     'A `topology` has no `pdus`, `vcenter`, `virtualbox`, `installer` or `volumeGroup`. A machine has no `uuid`, and a BMC has no `lan`.',
@@ -76,6 +78,7 @@ const CORRECTIONS: Readonly<Record<Correction, string>> = {
 };
 
 const NEEDED_RELEASES = [
+  ['14', '1.4.0'],
   ['13', '1.2.0'],
   ['12', '1.1.0'],
   ['11', '1.0.0'],

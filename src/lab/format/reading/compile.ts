@@ -4,15 +4,18 @@ import { compilePattern, type Pattern } from '../../expressions/pattern';
 import { compileFormula, conditionOf, type Formula, type Predicate } from '../../expressions/predicate';
 import { answerPredicate } from '../../grading/question';
 import { mayBeRepeated } from '../../grading/samples/repeatable';
+import { isDisasterKind } from '../disaster-kinds';
 import { FIRST_FORMAT, featuresOf, rulesetsOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Repair, Trial } from '../model';
 import type { Problem } from '../problem';
 import type { PromiseFile } from '../promise-schema';
 import { promiseTitle } from '../promise-title';
+import { isPromisedFault } from '../promised-faults';
 import type { BehaviourFile, CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
 import { allStressKinds, LATEST_KINDS } from '../stress-kinds';
 import { probesOfLine } from './command-line';
+import { disasterMistakes } from './disasters';
 import { withGuard } from './guards';
 import { pointsMistakes } from './points';
 import { promiseMistakes } from './promises';
@@ -87,6 +90,7 @@ export class Compiler {
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
     if (file.promises && !this.#features.promises)
       this.#note(['promises'], FIELDS.needsFormat('promises', FIRST_FORMAT.promises));
+    for (const [path, mistake] of disasterMistakes(file, features)) this.#note(path, mistake);
     const ids = file.goals.map(({ id }) => id);
     const topics = file.topics?.map(({ id }) => id) ?? [];
     for (const [at, id] of topics.entries())
@@ -133,7 +137,7 @@ export class Compiler {
           ...this.#trial(trial, ['exam', at]),
           ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
         })),
-        ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at)),
+        ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at, file.staged ?? false)),
         ...this.#weaknessTrial(file),
         ...this.#sampleTrial(file, goals),
       ].map((trial) => ({ ...trial, flushesFirst: this.#flushesFirst })),
@@ -233,22 +237,29 @@ export class Compiler {
     });
   }
 
-  #promise(file: PromiseFile, at: number): Trial {
+  #promise(file: PromiseFile, at: number, isStaged: boolean): Trial {
     const path = ['promises', at];
     for (const mistake of promiseMistakes(file)) this.#note(path, mistake);
     const { id = `promise-${at + 1}`, title = promiseTitle(file), weight = 1 } = file;
     const { under = [], within = DEFAULT_WITHIN_SECONDS } = file;
+    const trial = { id, title, weight, actions: [], expect: [], always: null };
+    if (file.keepsOrders) {
+      const { chapter } = file;
+      const disaster = { path, under: under.filter(isDisasterKind), within, chapter, isStaged, lab: this.lab };
+      return { ...trial, disaster };
+    }
+
     const commands = this.#commands(file.succeeds, [...path, 'succeeds']);
     const promise = {
       ...file,
       path,
-      under,
+      under: under.filter(isPromisedFault),
       within,
       commands,
       lab: this.lab,
       ruleset: rulesetsOf(this.#features).promises,
     };
-    return { id, title, weight, actions: [], expect: [], always: null, promise };
+    return { ...trial, promise };
   }
 
   #hasOne(check: CheckFile, ways: readonly (keyof CheckFile)[], path: Path): boolean {
@@ -385,7 +396,9 @@ export class Compiler {
 
   /** The goals are repeated by the trial `weaknesses`, unless `tolerated: all` has removed that. */
   #sampleTrial({ tolerated, exam = [], promises = [], gradeAfterRestart }: LabFile, goals: readonly Goal[]): Trial[] {
-    const hasTest = exam.length + promises.length > 0 && !exam.some(({ noWorse }) => noWorse);
+    // Disasters accept any design, so the goals needn't hold on every node.
+    const promised = promises.filter(({ keepsOrders }) => !keepsOrders);
+    const hasTest = exam.length + promised.length > 0 && !exam.some(({ noWorse }) => noWorse);
     if (tolerated !== 'all' || !this.#features.everySample || gradeAfterRestart || !hasTest) return [];
 
     return goals.some(mayBeRepeated) ? [{ ...SAMPLE_TRIAL, samples: this.lab }] : [];
