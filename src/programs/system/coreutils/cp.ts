@@ -193,6 +193,7 @@ async function copyDirectory(
     process.transact((_, machine) => {
       if (preserves(options, 'ownership'))
         changeOwner(machine, absolute(process, to), inode.uid, inode.gid, { time: unixNow(process) });
+      if (preserves(options, 'mode')) stat(machine, absolute(process, to)).mode = inode.mode;
       if (preserves(options, 'timestamps')) stat(machine, absolute(process, to)).mtime = inode.mtime;
     });
   }
