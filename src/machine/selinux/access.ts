@@ -65,6 +65,7 @@ export function mayAccess(subject: Subject, path: string, access: 'read' | 'writ
 const PORT_TYPES: Readonly<Record<number, string>> = {
   80: 'http_port_t',
   3306: 'mysqld_port_t',
+  5432: 'postgresql_port_t',
   8080: 'http_cache_port_t',
 };
 

@@ -1,8 +1,11 @@
+import { notSimulated } from '../../kernel/support';
 import { readFileIfThere } from '../../machine/files';
 import { globFiles } from '../../shell/fnmatch';
 import type { Machine } from '../../world/machine';
+import { StalledError } from '../sql/errors';
 import { wordpress } from '../wordpress/wordpress';
 import { mysqli } from './mysqli';
+import { pgsql } from './pgsql';
 import { Exit, type Script } from './script';
 import { standard } from './standard';
 import { compile } from './statement';
@@ -26,8 +29,21 @@ function configure(script: Script): void {
     if (name === 'extension') script.extensions.add(value.replace(/\.so$/, ''));
     else script.settings.set(name, value);
   }
-  const functions = { ...standard, ...(script.extensions.has('mysqli') ? mysqli() : {}), quorate_wordpress: wordpress };
+  const functions = {
+    ...standard,
+    ...(script.extensions.has('mysqli') ? mysqli() : {}),
+    ...(script.extensions.has('pgsql') ? pgsql() : {}),
+    quorate_wordpress: wordpress,
+  };
   for (const [name, each] of Object.entries(functions)) script.functions.set(name, each);
+}
+
+/** A script takes no simulated time. One that would wait for its database ends at once as Apache ends it after a minute. */
+function giveUp(script: Script): void {
+  script.report('Fatal error', notSimulated('waiting for a database that does not answer'));
+  script.exitStatus = 255;
+  script.status = 504;
+  if (script.request) script.output = '';
 }
 
 /** Runs a source, or only reads it. What comes of it stands in the script. */
@@ -39,6 +55,11 @@ export function runPhp(script: Script, file: string, source: string, onlyReads =
     if (!onlyReads) run(script);
   } catch (caught) {
     if (caught instanceof Exit) return;
+    if (caught instanceof StalledError) {
+      giveUp(script);
+      return;
+    }
+
     // Brackets without end use up the stack.
     const error = caught instanceof RangeError ? new PhpError('memory exhausted') : caught;
     if (!(error instanceof PhpError)) throw error;

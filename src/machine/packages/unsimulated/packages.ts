@@ -33,7 +33,7 @@ export const UNSIMULATED_PACKAGES = `
   nvme-cli nvmetcli oddjob open-vm-tools OpenIPMI openldap-clients openldap-servers openscap-scanner openssl-devel openvpn openvswitch
   p7zip pacemaker-cts pacemaker-doc pacemaker-libs-devel pacemaker-nagios-plugins-metadata pam pam-devel parallel pciutils pcp
   pcp-system-tools pcp-zeroconf pcs-snmp pdsh perf perl perl-core pgbouncer php-bcmath php-devel php-ldap php-pear php-pecl-zip
-  php-pgsql php-process php-snmp php-soap phpMyAdmin pigz pkgconf podman podman-compose podman-docker policycoreutils-devel polkit
+  php-process php-snmp php-soap phpMyAdmin pigz pkgconf podman podman-compose podman-docker policycoreutils-devel polkit
   postgresql-upgrade powertop procmail proftpd psacct pssh pv pwgen python3-lxml python3-libvirt
   python3-dnf-plugin-versionlock python3-psycopg2 python3-PyMySQL python3-pyyaml python3-requests python3-setuptools python3.11 python3.12
   qemu-guest-agent quota rabbitmq-server radvd rclone rdma-core realmd rear redis resource-agents-cloud resource-agents-paf

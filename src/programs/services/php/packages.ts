@@ -75,6 +75,7 @@ export const packages: readonly Package[] = [
     provides: ['php-mysqli'],
     files: loading('mysqlnd', 'mysqli'),
   }),
+  part('php-pgsql', 120, 'PostgreSQL for PHP', { requires: ['php-pdo'], files: loading('pgsql') }),
   ...Object.entries({ gd: 40, intl: 150, mbstring: 470, opcache: 510, pdo: 83, xml: 132 }).map(([name, size]) =>
     part(`php-${name}`, size, `The ${name} module of PHP`, { files: loading(name) }),
   ),
