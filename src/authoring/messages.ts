@@ -155,6 +155,17 @@ export const IMPORT = {
         'prepare every node or, if you intend this, put broken: [failover] under quorate in the front matter',
       ],
     }),
+  unkept: (source: string) =>
+    say({
+      ko: [
+        `풀이가 이 장애를 견디는 것을 확인하지 못해 테스트에 넣지 않았습니다: ${source}`,
+        '테스트하려면 이 장애에서도 서비스가 유지되도록 명령을 고치고 다시 가져옵니다.',
+      ],
+      en: [
+        `the solution was not seen to survive this fault, so no test plays it: ${source}`,
+        'to test it, correct the commands so that a service outlasts it, and import again',
+      ],
+    }),
   tolerated: (weakness: Translated) =>
     say({
       ko: [

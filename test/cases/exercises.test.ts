@@ -29,6 +29,7 @@ const REPAIRS: Readonly<Record<string, string>> = {
 };
 
 const PROMISES: Readonly<Record<string, string>> = {
+  'crossed-fence.md': 'staysUp: [node1]',
   'nfs-ko.md': 'served: 10.0.7.100',
   'racks.txt': 'served: 10.61.8.53',
 };

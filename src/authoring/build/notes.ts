@@ -52,11 +52,12 @@ export const visibleAnswerNotes = (file: string, passages: readonly Passage[], i
 export function gradingNotes(
   file: string,
   { idle, unwritten, unsimulated }: Rehearsal,
-  { unnoticed, unchecked, weaknesses, waived }: Proposed,
+  { unnoticed, unchecked, unkept, weaknesses, waived }: Proposed,
 ): Problem[] {
   return [
     ...[...unsimulated].map(([entry, said]) => problemIn(file, IMPORT.unsimulated(listOf([entry]), said), entry.line)),
     ...waived.map((each) => problemIn(file, IMPORT.waived(each.file, each.text))),
+    ...unkept.map((source) => problemIn(file, IMPORT.unkept(source))),
     ...weaknesses.map((text) => problemIn(file, IMPORT.tolerated(text))),
     ...[...groupBy(unnoticed, ({ line, command }) => `${line} ${command}`).values()].map((alike) => {
       const [{ user, command, line }] = alike;

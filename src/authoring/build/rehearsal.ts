@@ -1,8 +1,8 @@
 /** Collects what playing an exercise has shown. */
-import { isIdle } from '../../analysis/facts/clusters';
 import { effectsBetween } from '../../lab/effects';
 import type { World } from '../../world/world';
 import type { ExerciseStep } from '../explicit/model';
+import { atRest } from '../run-step';
 import type { Command } from './command';
 import type { Commands } from './passages';
 import { afterNoticing, type PlayedStep, type ScriptLine, waitBetween } from './play-step';
@@ -43,11 +43,11 @@ export async function rehearsalOf(
     })),
   );
 
-  // Grading waits for a cluster to come to rest, but not for a mirror to connect or for keepalived's election.
+  // Grading waits for a cluster to come to rest, but not for a mirror, keepalived's election or a dampened attribute.
   const world = played.at(-1)?.after.world ?? start;
   const end = await afterNoticing(world);
   const last = steps.at(-1);
-  if (last && isIdle(world) && effectsBetween(world, end).length > 0)
+  if (last && effectsBetween(await atRest(world), end).length > 0)
     steps.push(...waitBetween(world, end).map((wait) => ({ ...wait, line: last.line, index: last.index })));
 
   const byCommand = <Value>(read: (step: PlayedStep) => Value | undefined) =>

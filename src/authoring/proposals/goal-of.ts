@@ -1,4 +1,5 @@
 import type { GoalFile } from '../../lab/format/schema';
+import { isReference } from '../../lab/grading/machine-references';
 import { inBoth, type Translated } from '../../text/translated';
 import { promptsFor } from '../script-text';
 import type { Effect } from './effect';
@@ -32,7 +33,8 @@ function otherwiseOf(holds: string, usesCrm: boolean): Translated {
 
 /** The goal that demands some effects of one name. */
 export function goalOf(effects: readonly [Effect, ...Effect[]], usesCrm = false): ProposedGoal {
-  const subjects = [...new Set(effects.map(({ subject }) => subject))].join(', ');
+  const names = [...new Set(effects.map(({ subject }) => subject))];
+  const subjects = { ko: names.join(', '), en: new Intl.ListFormat('en-GB').format(names) };
   const observations = effects.map(({ seen }) => seen);
 
   const runs = observations.filter((seen) => 'run' in seen);
@@ -53,7 +55,7 @@ export function goalOf(effects: readonly [Effect, ...Effect[]], usesCrm = false)
   ];
 
   return {
-    text: inBoth((language) => effects[0].text(subjects)[language]),
+    text: inBoth((language) => effects[0].text(subjects[language])[language]),
     ...(lines.length > 0 && { succeeds: lines.length === 1 ? lines[0] : lines }),
     ...(checks.length > 0 && { checks }),
     // A cluster needs a moment to act, which `succeeds` allows by itself.
@@ -63,4 +65,5 @@ export function goalOf(effects: readonly [Effect, ...Effect[]], usesCrm = false)
 
 const dependsOnCluster = (check: NonNullable<GoalFile['checks']>[number]) =>
   Boolean(check.running ?? check.fenceable ?? check.takesOver) ||
+  isReference(check.probe?.machine ?? '') ||
   /\b(runs|resource)\(|\.cluster\./.test(check.holds ?? '');

@@ -45,6 +45,8 @@ export interface Proposed {
   readonly unnoticed: readonly ScriptStep[];
   readonly unchecked: readonly Unchecked[];
   readonly untested: readonly Untested[];
+  /** The text's sentences and commands that have a fault, for which the solution keeps no promise. */
+  readonly unkept: readonly string[];
   readonly waived: readonly Waived[];
   /** For `exempt` in lab.yaml: the changes to the solution that pass because of what is waived. */
   readonly exempt: readonly string[];

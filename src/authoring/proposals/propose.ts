@@ -14,7 +14,7 @@ import { addProposals } from './add-proposals';
 import { attemptOf } from './attempt';
 import { GoalChooser } from './choose-goals';
 import { exemptionsFor } from './exemptions';
-import { proposeForFaults } from './fault-promises';
+import { proposeForFaults, proposeForText } from './fault-promises';
 import type { ChosenGoal } from './goal-of';
 import { PromiseChooser } from './promises';
 import type { Proposal, Proposed } from './proposal';
@@ -104,14 +104,17 @@ export async function propose(
   const chooser = new PromiseChooser(solved.end, withGoals, selectorOf, right);
   const usual = lacksPromises ? await chooser.usual() : [];
   const { promises, untested } = await proposeForFaults(faults, chooser, usual);
+  const commands = `${context.typed}\n${context.shown}`;
+  const described = await proposeForText({ prose, commands }, chooser, [...usual, ...promises]);
 
   const waived = [...state.waived(), ...right.waived];
   const exempt = lab ? await exemptionsFor(lab, steps, solved, right) : [];
   return {
-    proposals: [...proposals, ...usual, ...promises],
+    proposals: [...proposals, ...usual, ...promises, ...described.promises],
     unnoticed,
     unchecked,
     untested,
+    unkept: described.unkept,
     waived,
     exempt,
     ...tolerances,

@@ -4,6 +4,16 @@ import type { Change } from './state-changes';
 
 type Wording = (value: string, label: string, ...names: string[]) => Translated;
 
+const FENCED = { ko: '스스로를 펜싱합니다', en: 'fence themselves' };
+const WITHOUT_QUORUM = new Map<string, Translated>([
+  ['stop', { ko: '리소스를 중지합니다', en: 'stop their resources' }],
+  ['freeze', { ko: '실행 중인 리소스만 유지합니다', en: 'keep their resources, and take over no others' }],
+  ['ignore', { ko: '쿼럼이 있는 것처럼 계속 동작합니다', en: 'go on as if they had it' }],
+  ['demote', { ko: '승격된 리소스를 강등하고 나머지를 중지합니다', en: 'demote what they can, and stop the rest' }],
+  ['suicide', FENCED],
+  ['fence', FENCED],
+]);
+
 /** Each pattern is for `key=value`. */
 const PURPOSES: readonly (readonly [RegExp, Wording])[] = [
   [
@@ -39,6 +49,55 @@ const PURPOSES: readonly (readonly [RegExp, Wording])[] = [
   [
     /^property stonith-enabled=false/,
     () => ({ ko: '펜싱이 꺼져 있습니다', en: 'the cluster has fencing switched off' }),
+  ],
+  [
+    /^parameter host_list=\S/,
+    (hosts, label) => ({
+      ko: `${label} 리소스가 ${hosts} 주소에 도달할 수 있는지 감시합니다`,
+      en: `${label} watches whether ${hosts} can be reached`,
+    }),
+  ],
+  [
+    /^property no-quorum-policy=(stop|freeze|ignore|demote|suicide|fence)$/,
+    (policy) => ({
+      ko: `쿼럼을 잃은 노드는 ${WITHOUT_QUORUM.get(policy)?.ko}`,
+      en: `the nodes that lose quorum ${WITHOUT_QUORUM.get(policy)?.en}`,
+    }),
+  ],
+  [
+    /^property maintenance-mode=(true|false)$/,
+    (value) =>
+      value === 'true'
+        ? { ko: '클러스터가 유지보수 모드입니다', en: 'the cluster is in maintenance mode' }
+        : { ko: '클러스터가 유지보수 모드가 아닙니다', en: 'the cluster is not in maintenance mode' },
+  ],
+  [
+    /^property priority-fencing-delay=[1-9]/,
+    (time) => ({
+      ko: `우선순위가 높은 노드에 대한 펜싱은 ${time} 늦게 시작됩니다`,
+      en: `the node with the higher priority gets a head start of ${time} in a fence race`,
+    }),
+  ],
+  [
+    /^(?:default|meta) resource-stickiness=[1-9I]/,
+    (score, label) => ({
+      ko: `${label && `${label} `}리소스가 실행 중인 노드에 머무릅니다(stickiness ${score})`,
+      en: `${label ? `${label} stays on its node` : 'the resources stay on their nodes'}, with a stickiness of ${score}`,
+    }),
+  ],
+  [
+    /^op (start|stop|monitor|promote|demote) timeout=[1-9]/,
+    (time, label, operation) => ({
+      ko: `${label} 리소스의 ${operation} 작업 제한 시간이 ${time}입니다`,
+      en: `the ${operation} operation of ${label} may take ${time}`,
+    }),
+  ],
+  [
+    /^op (start|stop|monitor) on-fail=[a-z]/,
+    (reaction, label, operation) => ({
+      ko: `${label} 리소스의 ${operation} 작업이 실패하면 클러스터가 ${reaction} 정책으로 대응합니다`,
+      en: `the cluster answers a failed ${operation} of ${label} with "${reaction}"`,
+    }),
   ],
   [
     /^setting corosync totem\.token=\d/,

@@ -174,7 +174,7 @@ function* placement(resource: Named, { world, start, typed, prescribed, prose }:
       `${celText(service)} in ${celCall('resource', selector)}.parents`,
       (all) => ({
         ko: `다음 이름의 그룹이 있습니다: ${all}`,
-        en: `The resources are grouped as ${all}.`,
+        en: `The resources form the group ${all}.`,
       }),
     );
   const isSticky = typed.includes('resource-stickiness');

@@ -29,6 +29,8 @@ type Place = Omit<Change, 'value'>;
 const LINES_MAX = 10;
 /** Every new thing has these, so they count only if the solution gives them. */
 const DETAIL = /^op |^meta globally-unique$|^(file|user|group) \S+ (mode|owner|group|uid|gid|shell|home)$/;
+/** Its default changes when fencing is switched on or off. */
+const FOLLOWS_FENCING = 'op stop on-fail';
 const SHOWN_BY_BEHAVIOUR = /^(meta promotable|parameter fstype)$/;
 const PLACEMENT = /^(prefers|avoids|banned|score|rule) /;
 
@@ -163,8 +165,9 @@ export function changesFrom(from: World, context: Context): Change[] {
         each.key !== key &&
         (each.key === 'agent' || (key.startsWith(`${each.key} `) && /^(file|user|group|mount|target) /.test(key))),
     );
+  const isNewDetail = ({ subject, key }: Change) => DETAIL.test(key) && valueIn(from, subject, key) === false;
   const isIncidental = (change: Change) =>
-    DETAIL.test(change.key) && valueIn(from, change.subject, change.key) === false && !isTyped(change, context);
+    (isNewDetail(change) || change.key === FOLLOWS_FENCING) && !isTyped(change, context);
   return changes.filter(
     (change) =>
       !isGone(change) &&

@@ -40,8 +40,14 @@ function* initiator(on: string, { initiator: { targets, disks } }: MachineFacts,
       `session ${name.replace(/.*:/, '')}`,
       on,
       `iscsiadm -m session | grep -F ${quoteIfNeeded(name)}`,
-      (all) => ({ ko: `${all}에서 ${name} 타깃에 로그인되어 있습니다.`, en: `${all}: logged in to ${name}.` }),
-      (all) => ({ ko: `${all}에서 ${name} 타깃의 세션이 없습니다.`, en: `${all}: logged out of ${name}.` }),
+      (all) => ({
+        ko: `${all}에서 ${name} 타깃에 로그인되어 있습니다.`,
+        en: `On ${all}, there is a session with the target ${name}.`,
+      }),
+      (all) => ({
+        ko: `${all}에서 ${name} 타깃의 세션이 없습니다.`,
+        en: `On ${all}, there is no session with the target ${name}.`,
+      }),
     );
     const isNew = !entryOf(worldFacts(start).machines, on)?.initiator.targets.includes(name);
     const node = `iscsiadm -m node -T ${quoteIfNeeded(name)}`;
@@ -62,7 +68,7 @@ function* initiator(on: string, { initiator: { targets, disks } }: MachineFacts,
       `size(machines${celMember(on)}.initiator.disks) >= ${disks.length}`,
       (all) => ({
         ko: `${all}에서 iSCSI 디스크 ${disks.length}개가 보입니다.`,
-        en: `${all}: ${disks.length === 1 ? 'an iSCSI disk is' : `${disks.length} iSCSI disks are`} attached.`,
+        en: `On ${all}, ${disks.length === 1 ? 'an iSCSI disk is' : `${disks.length} iSCSI disks are`} attached.`,
       }),
     );
 }
