@@ -74,6 +74,26 @@ async function expectSecretsKept(
     expect([paper.files['en.md'], 'root:x:0:0'].filter((part) => !text.includes(part))).toEqual([]);
 }
 
+/** `review` is what the student's own review says of the planted fault. */
+async function expectOwnPaper(page: Page, review: string) {
+  const paper = page.locator('.paper');
+  const fault = paper.getByRole('heading', { name: 'The planted fault' });
+
+  await button(page, 'Details').click();
+  await button(page, 'Paper').click();
+  await expect(paper).toContainText(/Student A.*Repair the cluster/s);
+  await expect(fault).toHaveCount(0);
+  await button(page, 'Back to the class').click();
+
+  await show(page, 'Gradebook');
+  await button(page, 'Student A').click();
+  await page.locator('summary', { hasText: 'Midterm' }).click();
+  await button(page, 'Answer key').click();
+  expect(review).toContain((await fault.innerText()).replace('The planted fault: ', ''));
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await button(page, 'Back to the class').click();
+}
+
 test('an exam is set up in six actions, and an invited student’s browser gets none of its secrets', async ({
   page,
   browser,
@@ -121,6 +141,10 @@ test('an exam is set up in six actions, and an invited student’s browser gets 
 
   await expect(student.locator('[data-answer="fault"]')).toBeVisible(PATIENT);
   await expect(rowOf(page, 'Student A')).toContainText('Not passed');
+
+  await expectOwnPaper(page, await student.locator('[data-answer="fault"]').innerText());
+  await show(page, 'Live');
+  await expect(rowOf(page, 'Student A')).toContainText('Finished');
 });
 
 test('an own lab keeps its checks, answers and other files on the server', async ({ browser }) => {

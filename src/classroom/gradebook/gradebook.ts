@@ -6,12 +6,14 @@ import { asTranslated, type Language } from '../../text/translated';
 import { classResults } from '../grades/class-results';
 import { heldResultsIn } from '../grades/held';
 import { type Override, overridesIn, overridesOf } from '../grades/overrides';
+import { summariesIn } from '../grades/sitting-results';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
-import { newestFirst, notesOf, type Row, sittingText } from '../roster/roster';
+import { newestFirst, notesOf, type Row, sittingText, standingNames } from '../roster/roster';
 import { isChecked, type Submission } from '../roster/submissions';
-import { commentKey, type Entries } from './entries';
+import { commentKey, type Entries, membersIn } from './entries';
 import { gradebookMessages } from './messages';
+import { type SharedBrowser, sharedBrowserNotes, sharedBrowsersOf } from './shared-browsers';
 import { nameKey, type Student } from './students';
 
 export interface Column extends Summary {
@@ -49,6 +51,8 @@ export interface GradebookRow {
   readonly overrides: readonly Override[];
   /** The exams for which this student has sent a result without a sitting, as far as they are known. */
   readonly heldExams: readonly Column[];
+  /** Only for those who have sat an exam. */
+  readonly sharedBrowsers: readonly SharedBrowser[];
   readonly flags: readonly ('absent' | 'nothing' | 'held' | 'unlisted' | 'namesake' | Gap)[];
 }
 
@@ -86,6 +90,7 @@ export function gradebookOf(
   const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
   const names = groupBy(students, ([{ name }]) => nameKey(name));
   const hasRoster = students.some(([{ listed }]) => listed);
+  const shared = sharedBrowsersInExams(entries);
   const rows = students.map((student): GradebookRow => {
     const [{ name, listed }] = student;
     const own = student.flatMap((person) => person.submissions.flatMap((each) => compared.get(each) ?? []));
@@ -110,10 +115,17 @@ export function gradebookOf(
       comment: student.flatMap(({ key }) => entries.get(commentKey(key)) || []).join(' '),
       overrides: overridesOf(student, overrides),
       heldExams: summed.filter(({ id }) => held.some(({ lab }) => lab === id)),
+      sharedBrowsers: shared.filter((each) => student.some(({ sender }) => sender === each.student)),
       flags,
     };
   });
   return { columns, rows };
+}
+
+function sharedBrowsersInExams(entries: Entries): SharedBrowser[] {
+  const examinees = new Map(summariesIn(entries).map(({ student, name }) => [student, name]));
+  const people = new Map([...examinees, ...membersIn(entries).map(({ sender, name }) => [sender, name] as const)]);
+  return sharedBrowsersOf(people, (key) => entries.get(key)).filter(({ student }) => examinees.has(student));
 }
 
 /** *New exam* makes such a course for a class that has none. It says nothing about which other labs count. */
@@ -176,7 +188,8 @@ export function cellNotes({ best, latest, earned, sittings }: Cell, column: Colu
   return notes.filter(Boolean).join(' ');
 }
 
-export function studentNotes({ flags, heldExams, student }: GradebookRow, language: Language): string[] {
+export function studentNotes(row: GradebookRow, language: Language): string[] {
+  const { flags, heldExams, sharedBrowsers, student } = row;
   const words = gradebookMessages[language];
   const senders = student.filter(({ sender }) => sender).length;
   const formerNames = student[0].listed?.formerNames;
@@ -186,6 +199,7 @@ export function studentNotes({ flags, heldExams, student }: GradebookRow, langua
     ...flags.flatMap((flag) => (flag === 'held' && onHeld.length > 0 ? onHeld : words[flag])),
     ...(senders > 1 ? [words.merged(senders)] : []),
     ...(formerNames ? [words.formerly(formerNames.join(', '))] : []),
+    ...sharedBrowserNotes(sharedBrowsers, language),
   ];
 }
 
@@ -202,10 +216,7 @@ export function allNotes(row: GradebookRow, columns: readonly Column[], language
 /** The maximum is given for each student, since each has their own drill of a set. */
 export function gradebookCsv({ columns, rows }: Gradebook, language: Language): string {
   const words = gradebookMessages[language];
-  const {
-    columns: { name, points, of, standing, notes },
-    standings,
-  } = rosterMessages[language];
+  const { name, points, of, standing, notes } = rosterMessages[language].columns;
   const titles = columns.map(({ title }) => title[language]);
   const headings = titles.flatMap((title, at) => {
     const unique = titles.indexOf(title) === titles.lastIndexOf(title) ? title : `${title} (${columns[at]?.id})`;
@@ -217,7 +228,11 @@ export function gradebookCsv({ columns, rows }: Gradebook, language: Language): 
       const [{ name, listed }] = row.student;
       const cells = row.cells.flatMap((cell) => {
         const score = cell?.best.grade;
-        return [score?.points, score?.of, cell && standings[cell.best.standing]];
+        return [
+          score?.points,
+          score?.of,
+          cell && standingNames(language, cell.sittings.length > 0)[cell.best.standing],
+        ];
       });
       return [
         name,

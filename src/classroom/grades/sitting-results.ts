@@ -74,13 +74,13 @@ function withoutSitting(submission: Submission): Submission {
 }
 
 function submissionOf(summary: SittingSummary, result?: Submission): Submission {
-  const { student, name, lab, number, endedAt, refused } = summary;
+  const { id, student, name, lab, number, endedAt, refused } = summary;
   const date = endedAt === undefined ? '' : new Date(endedAt).toISOString();
   return {
     ...(result ?? { source: '', text: '', refused }),
     label: { release: '', ...result?.label, name, sender: student, lab, date },
     // The server drew the paper, so it is never that of the student's name.
     verified: result?.verified && { ...result.verified, otherValues: false },
-    sitting: { number, isRunning: endedAt === undefined },
+    sitting: { id, number, isRunning: endedAt === undefined },
   };
 }

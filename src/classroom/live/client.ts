@@ -1,7 +1,7 @@
 import type { Part, RecordIndex } from '../record/parts';
 import type { ExamChange } from '../sittings/changes';
 import type { ExamsOverview } from '../sittings/overview';
-import type { Input, InputReceipt, Opening, SittingWork, StudentExams } from '../sittings/protocol';
+import type { Input, InputReceipt, Opening, SatPaper, SittingWork, StudentExams } from '../sittings/protocol';
 import type { Version } from '../sittings/sitting';
 import type { Application, Decision, Renewal } from './joining';
 import {
@@ -97,6 +97,7 @@ export function classClient(page: string, credential: string, send: (request: Re
     changeExam: (change: ExamChange) => call<null>('POST class/exams/changes', JSON.stringify(change)),
     sittingInput: (sitting: string, { branch, length }: Version) =>
       call<unknown[]>(`GET class/sittings/${sitting}/input?branch=${branch}&length=${length}`),
+    sittingPaper: (sitting: string) => call<SatPaper>(`GET class/sittings/${sitting}/paper`),
     /** Entries for a backup. `saveEntry` restores them. */
     examArchive: () => call<[string, string][]>('GET class/exams/archive'),
   };

@@ -2,7 +2,7 @@ import type { Goal } from '../../engine/ports';
 import type { Topic } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import { rosterMessages } from './messages';
-import { modeText, namesTools, notesOf, type Row, toolsText } from './roster';
+import { modeText, namesTools, notesOf, type Row, standingNames, toolsText } from './roster';
 
 /** Only results that count have points, so a column can be summed or looked up by name. */
 export function csvOf(
@@ -37,13 +37,13 @@ export function csvOf(
     ...(hasTools ? [words.columns.tools] : []),
   ];
   const lines = roster.map((row) => {
-    const { verified, label, source } = row.submission;
+    const { verified, label, source, sitting } = row.submission;
     const claimed = Object.entries(row.submission.recorded?.verdicts ?? {});
     const counted = row.superseded ? undefined : verified;
     const earned = new Map(Object.entries(counted?.points ?? {}));
     return [
       row.name,
-      row.superseded ? words.supersededStanding : words.standings[row.standing],
+      row.superseded ? words.supersededStanding : standingNames(language, sitting !== undefined)[row.standing],
       row.grade?.points,
       row.grade?.of,
       ...goals.map(({ id }) => earned.get(id)),

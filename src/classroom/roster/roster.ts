@@ -49,6 +49,12 @@ function standingOf({ verified, refused, pending, sitting }: Submission, grade?:
   return verified.score.passed ? 'passed' : 'open';
 }
 
+/** A lab is complete, and an exam is passed. */
+export function standingNames(language: Language, isExam = false): Record<Standing, string> {
+  const { standings, examStandings } = rosterMessages[language];
+  return isExam ? { ...standings, ...examStandings } : standings;
+}
+
 /** The text decides between results of one instant, so that the order of arrival never matters. */
 export const newestFirst = (a: Submission, b: Submission): number =>
   (b.sitting?.number ?? 0) - (a.sitting?.number ?? 0) ||

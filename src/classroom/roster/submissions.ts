@@ -42,7 +42,7 @@ export interface Submission {
   /** Its replay ran out of time, at a limit of `seconds`. It is tried `retries` more times without being asked. */
   readonly pending?: { readonly seconds: number; readonly retries: number };
   /** It stands for a sitting on the class server. */
-  readonly sitting?: { readonly number: number; readonly isRunning: boolean };
+  readonly sitting?: { readonly id: string; readonly number: number; readonly isRunning: boolean };
   /** It is work on an exam that has such sittings, but is none of them. */
   readonly isUntimed?: boolean;
   /** Nothing was handed in. It only carries a grade from the instructor. */

@@ -1,8 +1,7 @@
 import { suppress } from '../../kernel/expected-errors';
-import { groupBy } from '../../kernel/group';
 import { browsersKey, uninvitedBrowsersKey } from '../gradebook/entries';
+import { type SharedBrowser, sharedBrowsersOf } from '../gradebook/shared-browsers';
 import { ClassError } from '../live/protocol';
-import type { SharedBrowser } from '../sittings/overview';
 import type { ClassStore } from './store';
 
 const BROWSERS_PER_STUDENT = 100;
@@ -37,19 +36,5 @@ export function sharedBrowsers(store: ClassStore): SharedBrowser[] {
   const people = new Map(store.sittings.all().map(({ student, name }) => [student, name]));
   for (const { id, name } of store.members()) people.set(id, name);
 
-  const uses = [...people].flatMap(([student, name]) => {
-    const own = browsersIn(store, browsersKey(student));
-    const all = new Set([...own, ...browsersIn(store, uninvitedBrowsersKey(student))]);
-    return [...all].map((browser) => ({ student, name, browser, isOwn: own.includes(browser) }));
-  });
-  const byBrowser = groupBy(uses, ({ browser }) => browser);
-
-  return [...groupBy(uses, ({ student }) => student)].flatMap(([student, used]) => {
-    const others = used
-      .flatMap(({ browser, isOwn }) => (isOwn && byBrowser.get(browser)) || [])
-      .filter((use) => use.student !== student);
-    const namesOf = (isOwn: boolean) => [...new Set(others.flatMap((use) => (use.isOwn === isOwn ? use.name : [])))];
-
-    return others.length > 0 ? { student, names: namesOf(true), typedNames: namesOf(false) } : [];
-  });
+  return sharedBrowsersOf(people, (key) => store.entry(key));
 }

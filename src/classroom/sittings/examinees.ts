@@ -2,7 +2,9 @@ import type { Score } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import type { Cell, Gradebook } from '../gradebook/gradebook';
 import { gradebookMessages } from '../gradebook/messages';
+import { sharedBrowserNotes } from '../gradebook/shared-browsers';
 import { listedNames } from '../gradebook/students';
+import { unjoinedIn } from '../gradebook/unjoined';
 import { MEMBER_PREFIX } from '../live/protocol';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
@@ -40,15 +42,16 @@ export function examineesOf(exam: ExamOverview, { rows, columns }: Gradebook): E
     exam.sittings.map(({ student, name }) => [student, { name, hasJoined: true }]),
   );
   for (const { student, cells, flags } of rows) {
-    const [{ key, listed }] = student;
+    const [{ listed }] = student;
     const common = { listedId: listed?.id, cell: cells[column], isUnlisted: hasRoster && !listed };
     const members = student.flatMap(({ sender, name }) => (sender?.startsWith(MEMBER_PREFIX) ? { sender, name } : []));
     const hasNamesake = members.length > 1 || (!listed && flags.includes('namesake'));
 
     for (const { sender, name } of members)
       people.set(sender, { ...common, name: names.get(sender) ?? name, hasJoined: true, hasNamesake });
-    if (listed && members.length === 0) people.set(key, { ...common, name: listed.name, hasJoined: false });
   }
+  for (const { student, cells, name } of unjoinedIn(rows))
+    people.set(student[0].key, { listedId: student[0].listed?.id, cell: cells[column], name, hasJoined: false });
 
   return [...people]
     .map(([id, person]) => ({ ...person, id, sittings: exam.sittings.filter(({ student }) => student === id) }))
@@ -124,10 +127,9 @@ export function examineeNotes(
   const words = sittingMessages[language];
   const { extraMinutes, granted, isApproved } = rulesOf(changes, id);
   const heldCount = held.find(({ student }) => student === id)?.count ?? 0;
-  const { names = [], typedNames = [] } = sharedBrowsers.find(({ student }) => student === id) ?? {};
+  const shared = sharedBrowsers.filter(({ student }) => student === id);
   const notes = [
-    names.length > 0 && words.sharedBrowser(names.join(', ')),
-    ...typedNames.map(words.typedName),
+    ...sharedBrowserNotes(shared, language),
     isApproved && words.approved,
     extraMinutes !== rulesOf(changes).extraMinutes && words.extraTime(extraMinutes),
     granted > sittings.length && words.allowed(granted),

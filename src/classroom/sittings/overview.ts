@@ -1,4 +1,5 @@
 import type { Translated } from '../../text/translated';
+import type { SharedBrowser } from '../gradebook/shared-browsers';
 import type { LoggedChange } from './changes';
 import type { Sitting } from './sitting';
 
@@ -15,14 +16,6 @@ export interface DrawingProgress {
   readonly of: number;
   /** Why none can be drawn. */
   readonly failure?: string;
-}
-
-/** The other names that have signed in at a student's browsers. */
-export interface SharedBrowser {
-  readonly student: string;
-  readonly names: readonly string[];
-  /** These were only typed there. Their owners have since used their invitations elsewhere. */
-  readonly typedNames: readonly string[];
 }
 
 /** An activity of the course that is an exam or can be made one, or a former one that has sittings. */

@@ -95,6 +95,14 @@ export interface SittingWork {
   readonly entries: readonly unknown[];
 }
 
+/** What the instructor gets to print a student's paper. Drawn papers are drawn already. */
+export interface SatPaper {
+  readonly paper: Paper;
+  /** Gives the student's values. */
+  readonly seed: number;
+  readonly startedAt: number;
+}
+
 const originSchema = z.object({ parent: requestId, inherited: whole });
 export type BranchOrigin = z.infer<typeof originSchema>;
 

@@ -63,6 +63,9 @@ export const answers = {
   changes: async (files: LabFiles, text: string) =>
     (await import('./result-changes')).changesOfResult(stage, files, text),
   studentEdition: async (files: LabFiles) => studentEdition(files),
+  /** `source` is drawn already. */
+  paper: async (source: string | LabFiles, name: string, seed: number) =>
+    sheetOf(readLab(null, await filesOf(source)), name, 'guided', seed),
   sheets: async (source: string | LabFiles, names: readonly string[], mode?: LabMode) => {
     const files = await filesOf(source);
     const lab = readLab(null, files);

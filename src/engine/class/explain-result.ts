@@ -1,3 +1,4 @@
+import { TASK_KEY } from '../../drills/lab-files';
 import type { Card } from '../../explain/card/card';
 import { explain, firstQuestion } from '../../explain/explain';
 import type { Cause } from '../../explain/explanation';
@@ -8,6 +9,7 @@ import type { Lab } from '../../lab/format/model';
 import { readLab } from '../../lab/format/read-lab';
 import { offerStart } from '../../lab/worlds/starts';
 import { MistakeError } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { gradedWork } from '../explain/graded-work';
 import { labIdOf, stageWithLab } from '../replay/lab-stage';
@@ -45,6 +47,11 @@ export async function workOfResult(
   return { lab, work, present: gradedWork(closed) };
 }
 
+const unfinishedTask = ({ ko, en }: Translated): Translated => ({
+  ko: `끝내지 않은 과제: ${ko}`,
+  en: `task not finished: ${en}`,
+});
+
 export interface ResultCause extends Cause {
   readonly cards: readonly Card[];
 }
@@ -56,7 +63,12 @@ export async function causeOfResult(stage: Stage, files: LabFiles, text: string)
     const replay = await Replay.of(lab, work);
     const question = await firstQuestion(lab, await cameToRest(lab, present));
     const found = question && (await explain(replay, question, { present, withoutRepair: true }));
-    return found?.cause ? { ...found.cause, cards: found.cards } : null;
+    if (!found?.cause) return null;
+
+    // Tasks may be done in any order, so one that was skipped has no next step.
+    const isSkipped = found.cause.kind === 'next' && TASK_KEY in lab.files;
+    const label = isSkipped ? unfinishedTask(found.subject.title) : found.cause.label;
+    return { ...found.cause, label, cards: found.cards };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;

@@ -1,15 +1,27 @@
+import { readAnswerKey } from '../../drills/answer-key';
 import { SET_FILE } from '../../drills/lab-files';
+import { readTaskKey } from '../../drills/tasks/key';
+import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import { withPictures } from '../../lab/format/pictures';
 import { studentSeed } from '../../lab/format/variables';
 import type { LabMode } from '../../lab/grading/display';
 import { inBoth } from '../../text/translated';
 
+/** What a drawn paper's tasks were about, and the fault that was planted in it or in a drill. */
+function answersIn(files: LabFiles) {
+  const { tasks = [], fault } = readTaskKey(files) ?? {};
+  const planted = fault ? [fault] : (readAnswerKey(files)?.causes ?? []);
+
+  return [
+    ...tasks.map(({ title, explanation }) => ({ title, explanation, isFault: false })),
+    ...planted.map(({ title, explanation }) => ({ title, explanation, isFault: true })),
+  ];
+}
+
 /** The content of a lab's printed sheet, with one student's values. */
-export function sheetOf(general: Lab, name: string, mode: LabMode = 'guided') {
-  const { title, text, challenge, files, goals, minutes, solutions, hints, values } = general.variant(
-    studentSeed(name),
-  );
+export function sheetOf(general: Lab, name: string, mode: LabMode = 'guided', seed = studentSeed(name)) {
+  const { title, text, challenge, files, goals, minutes, solutions, hints, values } = general.variant(seed);
   return {
     name,
     title,
@@ -28,6 +40,7 @@ export function sheetOf(general: Lab, name: string, mode: LabMode = 'guided') {
       question,
       hints: hints.filter(({ goal }) => goal === id).map(({ diagnosis }) => diagnosis),
     })),
+    answers: answersIn(files),
     solutions,
   };
 }

@@ -20,6 +20,12 @@ import { StandingMark, StudentRow } from './StudentRow';
 import { setSubmissions, stop, useClass } from './state';
 import { TopicTable } from './TopicTable';
 
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
+/** For the goals of drawn papers, where a number would be taken for that of a task. */
+const columnLetters = (at: number): string =>
+  (at < ALPHABET.length ? '' : columnLetters(Math.floor(at / ALPHABET.length) - 1)) + ALPHABET[at % ALPHABET.length];
+
 /** The class's totals, a summary for each goal, and the table of results. */
 export function Overview({ lab }: { lab: ClassLab }) {
   const words = useMessages(classMessages);
@@ -30,6 +36,8 @@ export function Overview({ lab }: { lab: ClassLab }) {
   const checked = submissions.filter((submission) => !isDue(submission)).length;
   const { columns } = words;
   const goals = goalColumnsOf(lab.goals, roster);
+  const isDrawn = goals !== lab.goals;
+  const markOf = (at: number) => (isDrawn ? columnLetters(at) : at + 1);
   const hasTools = namesTools(roster);
   const gradedEarlier = countGradedByEarlierGoals(roster);
   const saveCsv = (gap?: Gap) => {
@@ -84,7 +92,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
       <ol className="class-card hurdles" aria-label={words.goals}>
         {goalSummaryOf(goals, roster).map(({ goal, met, of, held, reason }, at) => (
           <li key={goal.id} data-goal={goal.id}>
-            <b>{at + 1}</b>
+            <b>{markOf(at)}</b>
             <div>
               <GoalText text={goal.text[language]} />{' '}
               {goal.level === 'extended' && lab.passMark === undefined && <small>{words.extended}</small>}
@@ -109,7 +117,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
               <th>{columns.points}</th>
               {goals.map(({ id, text }, at) => (
                 <th key={id} className="roll-goal" title={text[language]}>
-                  {at + 1}
+                  {markOf(at)}
                 </th>
               ))}
               <th>{words.test}</th>

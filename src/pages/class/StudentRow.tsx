@@ -5,6 +5,7 @@ import {
   notesOf,
   type Row,
   type Standing,
+  standingNames,
   toolsText,
   verdictOf,
 } from '../../classroom/roster/roster';
@@ -34,11 +35,11 @@ export const STANDINGS = {
 } as const;
 const VERDICTS = { met: '✓', unmet: '○', unsettled: '…' };
 
-/** A lab is complete, and an exam is passed. */
-export function useStandingNames(isExam = false): Record<Standing, string> {
-  const { standings, examStandings } = useMessages(classMessages);
-  return isExam ? { ...standings, ...examStandings } : standings;
-}
+export const useStandingNames = (isExam = false): Record<Standing, string> =>
+  standingNames(
+    useSettings((settings) => settings.language),
+    isExam,
+  );
 
 export function StandingMark({ standing, isExam }: { standing: Standing; isExam?: boolean }) {
   const [mark, className] = STANDINGS[standing];
@@ -158,15 +159,23 @@ export function StudentRow({
   );
 }
 
-export function Replayed({ verdicts, exam, steps, goals }: VerifiedResult & { goals: Goals }) {
+export function Replayed({ verdicts, exam, steps, goals, ownGoals }: VerifiedResult & { goals: Goals }) {
   const language = useSettings((settings) => settings.language);
+  // A drawn paper numbers its tasks in its own way, so they go by their titles.
+  const nameOf = (goal: string) =>
+    ownGoals?.find(({ id }) => id === goal)?.text[language] ??
+    String(goals.findIndex(({ id }) => id === goal) + 1 || goal);
+
   return (
     <>
       {verdicts.map(
         ({ goal, verdict, reason }) =>
           verdict !== 'met' && (
             <p key={goal}>
-              <b>{goals.findIndex(({ id }) => id === goal) + 1 || goal}</b> <GoalText text={reason[language]} />
+              <b>
+                <GoalText text={nameOf(goal)} />
+              </b>{' '}
+              <GoalText text={reason[language]} />
             </p>
           ),
       )}

@@ -82,6 +82,7 @@ const en = {
   example: 'Names and addresses differ for each student. Use the ones on your screen.',
   exampleDraw: 'Don’t hand this out. Each student gets a draw of their own, which this example may give away.',
   solution: 'Solution',
+  plantedFault: 'The planted fault',
 };
 
 const ko: typeof en = {
@@ -165,6 +166,7 @@ const ko: typeof en = {
   example: '이름과 주소는 학생마다 다릅니다. 자기 화면에 나온 값을 쓰십시오.',
   exampleDraw: '배포하지 마십시오. 할 일은 학생마다 다르지만, 이 예시로 내용이 미리 드러날 수 있습니다.',
   solution: '풀이',
+  plantedFault: '심어 둔 장애',
 };
 
 export const classMessages: Catalog<typeof en> = { en, ko };

@@ -1,13 +1,14 @@
 import { Hono } from 'hono';
 import { ClassError, LIMITS, type Member } from '../../live/protocol';
 import { changeSchema } from '../../sittings/changes';
-import { inputSchema, openingSchema } from '../../sittings/protocol';
+import { inputSchema, openingSchema, type SatPaper } from '../../sittings/protocol';
 import { noteBrowser } from '../browsers';
 import type { Allowances } from '../guards';
 import { numberIn, parse } from '../requests';
 import type { ClassStore } from '../store';
 import { archiveOf } from './archive';
 import type { Exams } from './exams';
+import { paperForReview } from './papers/draw-paper';
 
 interface Services {
   readonly store: ClassStore;
@@ -48,6 +49,12 @@ export function instructorExamRoutes({ store, exams, allowances }: Services) {
     .post('/exams/changes', async (context) => {
       await exams.change(parse(changeSchema, await allowances.body(context, LIMITS.statusBytes)));
       return context.json(null);
+    })
+    .get('/sittings/:id/paper', async (context) => {
+      const sitting = store.sittings.get(context.req.param('id'));
+      const { seed, startedAt } = sitting;
+      const paper = await paperForReview({ paper: store.sittings.paperOf(sitting), seed });
+      return context.json({ paper, seed, startedAt } satisfies SatPaper);
     })
     .get('/sittings/:id/input', (context) => {
       const version = { branch: context.req.query('branch') ?? '', length: numberIn(context, 'length') };

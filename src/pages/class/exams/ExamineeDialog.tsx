@@ -18,6 +18,7 @@ import { ChangeGradeButton } from '../gradebook/ChangeGrade';
 import { ChangeButton } from './ChangeButton';
 import { FixedGradeWarning } from './FixedGradeWarning';
 import { examMessages } from './messages';
+import PaperButtons from './PaperButtons';
 import { TypedLines } from './TypedLines';
 
 interface Props {
@@ -44,7 +45,7 @@ export function ExamineeDialog({ exam, examinee, now, close }: Props) {
       {hasOverruledSitting(exam, examinee, now) && <FixedGradeWarning examinee={examinee} />}
       {sittings.length === 0 && <p>{words.noSitting}</p>}
       {sittings.map((sitting) => (
-        <SittingDetails key={sitting.id} examinee={examinee} sitting={sitting} now={now} />
+        <SittingDetails key={sitting.id} examinee={examinee} sitting={sitting} now={now} close={close} />
       ))}
       <div className="dialog-buttons">
         {exam.held.some((held) => held.student === student) && (
@@ -77,7 +78,7 @@ export function ExamineeDialog({ exam, examinee, now, close }: Props) {
   );
 }
 
-function SittingDetails({ examinee, sitting, now }: { examinee: Examinee; sitting: Sitting; now: number }) {
+function SittingDetails({ examinee, sitting, now, close }: Omit<Props, 'exam'> & { sitting: Sitting }) {
   const words = useMessages(examMessages);
   const { states } = useMessages(sittingMessages);
   const language = useSettings((settings) => settings.language);
@@ -93,6 +94,7 @@ function SittingDetails({ examinee, sitting, now }: { examinee: Examinee; sittin
       <small>
         {dateText(startedAt, language)} – {dateText(end?.at ?? deadline, language)}
       </small>
+      <PaperButtons sitting={sitting.id} name={examinee.name} close={close} />
       {versionsOf(sitting).map((version) => {
         const { branch, length, isLate } = version;
         const isCounted = isSameVersion(version, countedVersion(sitting));

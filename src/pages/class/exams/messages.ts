@@ -122,6 +122,7 @@ const en = {
     about: 'The sitting is graded again from this work, even if that lowers the grade. You can switch back.',
     aboutLate: 'The server knows when input arrived, but not when it was typed.',
   },
+  paper: { paper: 'Paper', key: 'Answer key' },
   typed: {
     title: 'Typed lines',
     about: 'This shows what was typed, not whether each command finished or succeeded.',
@@ -249,6 +250,7 @@ const ko: typeof en = {
     about: '이 작업으로 다시 채점하며, 점수가 낮아질 수도 있습니다. 나중에 되돌릴 수 있습니다.',
     aboutLate: '서버는 입력이 도착한 시각만 알고, 실제로 입력한 시각은 알 수 없습니다.',
   },
+  paper: { paper: '시험지', key: '정답지' },
   typed: {
     title: '입력한 내용',
     about: '입력한 내용만 보여 주며, 명령이 끝까지 실행되었거나 성공했다는 뜻은 아닙니다.',

@@ -1,3 +1,4 @@
+import { lazy, Suspense } from 'react';
 import { assignmentKey } from '../../../classroom/gradebook/entries';
 import { cellNotes, type Gradebook, type GradebookRow } from '../../../classroom/gradebook/gradebook';
 import type { Person } from '../../../classroom/gradebook/students';
@@ -5,6 +6,7 @@ import { bestGrade, improves } from '../../../lab/grading/grade';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
+import { SECRET } from '../live/secret';
 import { ResultChanges } from '../ResultChanges';
 import { SaveResult } from '../SaveResult';
 import { AsRecorded, Replayed, StandingMark } from '../StudentRow';
@@ -12,6 +14,8 @@ import { ChangeGradeButton } from './ChangeGrade';
 import { storedEntry, storeEntries } from './entry-store';
 import { bookMessages } from './messages';
 import { storedLabs } from './tables';
+
+const PaperButtons = lazy(() => import('../exams/PaperButtons'));
 
 interface Props extends Gradebook {
   readonly row: GradebookRow;
@@ -42,7 +46,7 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
 
           const { grade } = cell.best;
           const claim = bestGrade(cell.results.map(({ submission }) => submission.recorded?.score));
-          const { verified, recorded, label, source, text } = cell.best.submission;
+          const { verified, recorded, label, source, text, sitting } = cell.best.submission;
           const { goals = [], files } = storedLabs().find((stored) => stored.lab.id === column.id)?.lab ?? {};
           return (
             <details key={column.id} open={column.id === lab}>
@@ -60,6 +64,11 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
                 {claim && (!grade || improves(claim, grade)) && <ChangeGradeButton {...target} claim={claim} />}{' '}
                 <SaveResult submission={cell.best.submission} />
               </p>
+              {SECRET && sitting && (
+                <Suspense>
+                  <PaperButtons sitting={sitting.id} name={row.student[0].name} close={close} />
+                </Suspense>
+              )}
               {verified && files && <ResultChanges files={files} text={text} />}
               {verified && <Replayed {...verified} goals={verified.ownGoals ?? goals} />}
               {recorded && <AsRecorded {...recorded} />}

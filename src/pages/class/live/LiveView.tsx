@@ -1,6 +1,8 @@
 import { useState } from 'react';
 import { listedNames } from '../../../classroom/gradebook/students';
+import { unjoinedIn } from '../../../classroom/gradebook/unjoined';
 import { bottlenecksOf, byNeed, STATES, stateOf } from '../../../classroom/live/attention';
+import { withEndedExam } from '../../../classroom/live/ended-exams';
 import type { LiveStudent } from '../../../classroom/live/protocol';
 import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -41,7 +43,10 @@ export default function LiveView() {
   if (!view) return null;
   const { links, requests } = view;
   const names = listedNames(gradebook.rows.map(({ student }) => student));
-  const students = numberNamesakes(view.students.map((each) => ({ ...each, name: names.get(each.id) ?? each.name })));
+  const students = numberNamesakes(
+    view.students.map((each) => withEndedExam({ ...each, name: names.get(each.id) ?? each.name }, exams)),
+  );
+  const unjoined = unjoinedIn(gradebook.rows).map(({ name }) => name);
   const opened = students.find(({ id }) => id === openId);
   return (
     <>
@@ -90,6 +95,12 @@ export default function LiveView() {
           </table>
         )}
       </div>
+      {unjoined.length > 0 && (
+        <details>
+          <summary>{words.notJoined(unjoined.length)}</summary>
+          <p>{unjoined.join(', ')}</p>
+        </details>
+      )}
       <NewOwnLink />
       {opened && <MemberDialog student={opened} close={() => setOpenId(null)} />}
       {isInviting && (

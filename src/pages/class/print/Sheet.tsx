@@ -13,10 +13,12 @@ interface Props {
   readonly withKey: boolean;
   /** The tool set that students are to use, if the lab or the instructor has named one. */
   readonly tools?: ToolSetName;
+  /** When it was sat, in ms since 1970. */
+  readonly date?: number;
 }
 
 /** A lab on paper. */
-export function Sheet({ sheet, withKey, tools }: Props) {
+export function Sheet({ sheet, withKey, tools, date }: Props) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   return (
@@ -29,7 +31,9 @@ export function Sheet({ sheet, withKey, tools }: Props) {
         <span>
           {words.columns.name}: {sheet.name}
         </span>
-        <span>{words.date}:</span>
+        <span>
+          {words.date}: {date !== undefined && new Date(date).toLocaleDateString(language)}
+        </span>
       </header>
       {tools && <p>{`${words.columns.tools}: ${versionsText(tools)}`}</p>}
       {sheet.minutes !== null && <p>{words.minutes(sheet.minutes)}</p>}
@@ -37,7 +41,7 @@ export function Sheet({ sheet, withKey, tools }: Props) {
       {sheet.isExampleDraw && <p>{words.exampleDraw}</p>}
       <PaperText text={sheet.text[language]} withKey={withKey} />
       <h2>{words.goals}</h2>
-      <ol className="paper-goals">
+      <ol className="paper-goals" data-drawn={sheet.answers.length > 0}>
         {sheet.goals.map(({ id, text, hidden, isOptional, weight, question, hints }) => (
           <li key={id}>
             <GoalText text={hidden && !withKey ? words.hidden : text[language]} />{' '}
@@ -60,6 +64,16 @@ export function Sheet({ sheet, withKey, tools }: Props) {
           </li>
         ))}
       </ol>
+      {withKey &&
+        sheet.answers.map(({ title, explanation, isFault }) => (
+          <section key={title.en}>
+            <h2>
+              {isFault && `${words.plantedFault}: `}
+              <GoalText text={title[language]} />
+            </h2>
+            <PaperText text={explanation[language]} withKey />
+          </section>
+        ))}
       {withKey &&
         sheet.solutions.map(({ file, steps }) => (
           <section key={file}>
