@@ -12,6 +12,10 @@ import { hashOf, storedClasses, storedWork } from './stored';
 
 /** 1.0.0 wrote this note although nobody had regraded. */
 const FALSE_NOTE = /"[^"]*: Regraded with the current goals\."/g;
+const BROWSER_NOTE = /(; )?(Same browser as|Somebody joined as) [^;"]*/g;
+/** Until 1.4.0, the CSV worded an exam's standing like a lab's, and left out the notes on shared browsers. */
+const inEarlierWords = (csv: string) =>
+  csv.replaceAll('"Not passed"', '"Not complete"').replaceAll('"Passed"', '"Complete"').replace(BROWSER_NOTE, '');
 const rowsOf = (csv: string) => Papa.parse(csv, { header: true, skipEmptyLines: true }).data;
 
 /** Opening a class file may migrate it, so the command gets a copy. */
@@ -39,5 +43,7 @@ for (const { name, folder, args, csv } of storedClasses())
     const copies = args.map((argument) => (argument.startsWith('--') ? argument : copyOf(folder, argument)));
     const { rc, stdout, stderr } = await grade(...copies, '--csv');
     expect(rc, stderr).toBe(0);
-    expect(rowsOf(stdout)).toMatchObject(rowsOf(readFileSync(join(folder, csv), 'utf8').replace(FALSE_NOTE, '')));
+    expect(rowsOf(inEarlierWords(stdout))).toMatchObject(
+      rowsOf(readFileSync(join(folder, csv), 'utf8').replace(FALSE_NOTE, '')),
+    );
   });
