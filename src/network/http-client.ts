@@ -1,5 +1,6 @@
 import { observerOf } from '../kernel/observer';
 import type { World } from '../world/world';
+import { hopListener } from './hops';
 import { type HttpRequest, type HttpResponse, type Responder, responderOf } from './http';
 import { type Arrival, connect } from './reach';
 import { resolveHost } from './resolve';
@@ -10,6 +11,12 @@ import { hostHeader, type Target } from './url';
 export type Message = Pick<HttpRequest, 'method' | 'headers' | 'body'>;
 
 export const WGET: Message = { method: 'GET', headers: { 'User-Agent': 'Wget/1.21.1' }, body: '' };
+
+/** The socket that accepts a connection, at the address and port on which it arrives. */
+export function listenerOf(world: World, way: Arrival, { address, port }: Pick<HttpRequest, 'address' | 'port'>) {
+  const machine = world.machines[way.machine];
+  return machine && listenerAt(machine, address, port, 'tcp');
+}
 
 /**
  * Returns the server that accepts a connection to the address `called`, and the HTTP request as that server sees it.
@@ -22,8 +29,7 @@ export function incomingRequest(
   message: Message,
 ): { server: Responder | undefined; request: HttpRequest } {
   const { address, port } = way.redirected ?? { address: called, port: target.port };
-  const machine = world.machines[way.machine];
-  const server = responderOf((machine && listenerAt(machine, address, port, 'tcp'))?.process ?? '');
+  const server = responderOf(listenerOf(world, way, { address, port })?.process ?? '');
   const host = message.headers.Host ?? hostHeader(target);
   const tls = server?.isTls ?? false;
   return { server, request: { ...message, host, path: target.path, tls, address, port, client: way.source } };
@@ -45,6 +51,8 @@ export function fetchAtOnce(world: World, from: string, target: Target, message 
   if (way.kind !== 'connected') return null;
 
   const { server, request } = incomingRequest(world, way, address, target, message);
+  hopListener()?.({ role: 'web', from, machine: way.machine, pid: listenerOf(world, way, request)?.pid ?? 0, address });
+
   const response = server?.respond?.(world, way.machine, request) ?? null;
   observerOf(world)?.(`fetch ${target.path}`, response ? `HTTP ${response.status}` : 'no answer');
   return response;

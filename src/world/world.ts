@@ -10,6 +10,7 @@ import type { OwnSite } from './own-site';
 import type { SteadyMonitor } from './pacemaker';
 import type { Rack, Vcenter } from './rack';
 import type { Rehearsal } from './rehearsal';
+import type { ShopCustomers } from './shop';
 import type { Millis } from './time';
 import type { ToolSetName } from './tool-set';
 
@@ -68,6 +69,8 @@ export interface World {
   ownSite?: OwnSite;
   /** Present once customers have been started. */
   orders?: Customers;
+  /** Only in the copies in which a lab's shop is tried. */
+  shop?: ShopCustomers;
   /** Progress in the open lab, if there is one. */
   lab?: LabProgress<World>;
 }

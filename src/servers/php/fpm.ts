@@ -7,6 +7,7 @@ import type { ServiceBehaviour } from '../../machine/service';
 import { strftime } from '../../machine/strftime';
 import { unitProcesses } from '../../machine/systemd/processes';
 import { serviceExited } from '../../machine/units';
+import { hopListener } from '../../network/hops';
 import type { HttpRequest, HttpResponder } from '../../network/http';
 import { closeSockets, isForeignAddress, listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
@@ -119,6 +120,7 @@ export const respond: HttpResponder = (world, name, request) => {
   const user = worker && findUser(machine, worker.uid);
   if (!worker || !user) return null;
   const { file } = request.script;
+  hopListener()?.({ role: 'script', from: name, machine: name, pid: machine.units[UNIT]?.mainPid ?? worker.pid, file });
   const account = { user: user.name, uid: user.uid, gid: user.gid, groups: groupsOf(machine, user) };
   const subject = { world, machine, pid: worker.pid, domain: 'httpd_t' } as const;
   const powered = { 'X-Powered-By': `PHP/${PHP_VERSION}` };

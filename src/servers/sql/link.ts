@@ -2,6 +2,7 @@ import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import { peekInode, realPath } from '../../machine/files';
 import { isAddress } from '../../network/addresses';
+import { hopListener } from '../../network/hops';
 import { checkEstablished, connect, type Failure } from '../../network/reach';
 import { lookup } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
@@ -56,5 +57,7 @@ export function peerOf<S extends Server>(world: World, link: Link): { machine: M
   if (way && way.kind !== 'connected') throw new StalledError();
   if (!machine || !server || (way && way.machine !== link.machine)) return undefined;
   if (machine.processes[link.pid]?.state === 'T') throw new StalledError();
+
+  hopListener()?.({ role: 'database', from: link.from, machine: link.machine, pid: link.pid, address: link.address });
   return { machine, server };
 }
