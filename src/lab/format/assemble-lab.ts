@@ -95,6 +95,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
     gradeAfterRestart: file.gradeAfterRestart ?? false,
     passMark: file.passMark,
     topics: file.topics ?? [],
+    customers: file.customers,
     locked: file.locked ?? [],
     isStudentEdition: file.edition === 'student',
     handouts,

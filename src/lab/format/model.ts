@@ -236,6 +236,7 @@ export interface Lab {
   /** The percentage of the points that passes. */
   readonly passMark: number | undefined;
   readonly topics: NonNullable<LabFile['topics']>;
+  readonly customers?: LabFile['customers'];
   readonly locked: readonly Lock[];
   /** A copy for students, which has no solutions. */
   readonly isStudentEdition: boolean;

@@ -3,6 +3,7 @@ import { LOCKS } from '../../simulation/locks';
 import { TOOL_SETS } from '../../world/tool-set';
 import { action } from './action-schema';
 import type { behaviour, check, probe } from './check-schema';
+import { customersSchema } from './customers-schema';
 import { LAB_FORMAT } from './features';
 import { goal, hint } from './goal-schema';
 import { LIMITS } from './limits';
@@ -194,6 +195,10 @@ export const labSchema = z.strictObject({
   unaided: optional(z.boolean(), {
     en: 'No hints are given but those that you write, as in a test.',
     ko: '평가처럼, 직접 쓴 힌트 외에는 힌트를 주지 않습니다.',
+  }),
+  customers: optional(customersSchema, {
+    en: "How customers use the lab's shop over HTTP. A promise with keepsOrders needs them.",
+    ko: '고객이 실습의 쇼핑몰을 HTTP로 이용하는 방법입니다. keepsOrders가 있는 보장 조건에 필요합니다.',
   }),
   promises: optional(list(promise), {
     en: "What must hold under which faults. The trials are derived from the student's cluster.",

@@ -13,6 +13,11 @@ type Placed = [Path, Mistake];
 /** A disaster finds its own targets, and asks only the customers. */
 const OF_CLUSTERS = [...CLAIMS, 'underBoth', 'on'] as const;
 
+const WHO_ORDERS = {
+  ko: 'keepsOrders는 고객의 주문으로 판정합니다.',
+  en: "keepsOrders is judged by the customers' orders.",
+};
+
 function ofDisaster(promise: PromiseFile, path: Path): Placed[] {
   const fields = OF_CLUSTERS.filter((field) => promise[field] !== undefined);
   const kinds = (promise.under ?? []).filter((kind) => !isDisasterKind(kind));
@@ -34,13 +39,16 @@ function ofOtherPromise({ under = [], chapter }: PromiseFile, path: Path, isStag
 }
 
 /** Finds what doesn't fit in promises about customers, and their fields in other promises. */
-export function disasterMistakes({ promises = [], staged = false }: LabFile, features: Features): Placed[] {
+export function disasterMistakes({ promises = [], staged = false, customers }: LabFile, features: Features): Placed[] {
+  if (customers && !features.customers)
+    return [[['customers'], FIELDS.needsFormat('customers', FIRST_FORMAT.customers)]];
   if (staged && promises.length === 0) return [[['staged'], FIELDS.onlyWithOrders('staged')]];
 
   return promises.flatMap((promise, at): Placed[] => {
     const path = ['promises', at];
     if (!promise.keepsOrders) return ofOtherPromise(promise, path, staged);
-    if (features.customers) return ofDisaster(promise, path);
+    if (customers) return ofDisaster(promise, path);
+    if (features.customers) return [[[...path, 'keepsOrders'], FIELDS.missing('customers', WHO_ORDERS)]];
 
     return [[[...path, 'keepsOrders'], FIELDS.needsFormat('keepsOrders', FIRST_FORMAT.customers)]];
   });

@@ -1,0 +1,64 @@
+/** The designs of the lab Keep the shop open, for the tests of its customers. */
+import { readFileSync } from 'node:fs';
+import { keepOrdering, startOrdering } from '../../../src/analysis/shop/customers';
+import { memoize } from '../../../src/kernel/memoize';
+import { mustPerform } from '../../../src/simulation/scripts/perform';
+import { stepsOf } from '../../../src/simulation/scripts/steps';
+import { Simulation } from '../../../src/simulation/simulation';
+import type { Shop } from '../../../src/world/shop';
+import type { World } from '../../../src/world/world';
+import { courseLab } from '../changes/attempt';
+
+export const SHOP: Shop = {
+  order: 'http://192.168.90.200/',
+  form: 'item=ORDER',
+  list: 'http://192.168.90.200/',
+  earlier: ['1001-tea', '1002-rice', '1003-soap'],
+};
+
+const solution = (name: string) => readFileSync(`labs/keep-shop-open/${name}.sh`, 'utf8');
+
+/** The page of a shop that keeps its orders in a file. */
+export const filePage = (path: string) => `cat > /var/www/html/index.php <<'END'
+<?php
+if (isset($_POST['item'])) {
+  if (file_put_contents('${path}', $_POST['item'] . "\\n", FILE_APPEND)) echo $_POST['item'];
+} else echo file_get_contents('${path}');
+END`;
+
+const DESIGNS = {
+  server: '',
+  file: `node1# setenforce 0; echo 1001-tea 1002-rice 1003-soap > /var/www/orders; chown apache /var/www/orders
+node1# ${filePage('/var/www/orders')}
+node1# sync`,
+  hidden: `node1# systemctl disable --now postgresql; scp -rq /var/lib/pgsql/data node3:/var/lib/pgsql/
+node3# cd /var/lib/pgsql/data; chown -R postgres: .; chmod 700 .; echo "listen_addresses = '*'" >> postgresql.conf
+node3# echo 'host shop apache 10.1.0.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf
+node3# firewall-cmd --add-service=postgresql; systemctl enable --now postgresql
+node1# sed -i 's/dbname=shop/host=10.1.0.13 user=apache &/' /var/www/html/index.php; setsebool httpd_can_network_connect_db on`,
+  drbd: solution('solution'),
+  unfenced: solution('solution').replace(/# Stage: fencing.*/s, ''),
+  san: solution('solution-san'),
+  replication: solution('solution-replication'),
+};
+
+export type Design = keyof typeof DESIGNS;
+
+export const play = (simulation: Simulation, script: string) => mustPerform(simulation, stepsOf(script));
+
+export const worldOf = memoize(async (design: Design): Promise<World> => {
+  const simulation = Simulation.ofFork((await courseLab('keep-shop-open')).start);
+  await play(simulation, `${DESIGNS[design]}\nwait# 30`);
+  return simulation.world;
+});
+
+/** A design whose customers have ordered for ten seconds, and go on. */
+export async function openShop(design: Design): Promise<Simulation> {
+  const simulation = Simulation.ofFork(await worldOf(design));
+  await simulation.runtime.run(simulation.world.now);
+
+  startOrdering(simulation.runtime, SHOP);
+  keepOrdering(simulation.runtime);
+  await play(simulation, 'wait# 10');
+  return simulation;
+}
