@@ -38,7 +38,10 @@ export function managementPortAt(world: World, address: string): ManagementPort 
   if (world.vcenter?.address === address) return world.vcenter;
 
   const { bmcs = [], pdus = [] } = world.rack ?? {};
-  return [...bmcs.filter(({ machine }) => hasMains(world, machine)), ...pdus].find((each) => each.address === address);
+  return (
+    bmcs.find((bmc) => bmc.address === address && hasMains(world, bmc.machine)) ??
+    pdus.find((pdu) => pdu.address === address && !pdu.isDead)
+  );
 }
 
 /** The address that DNS has for the name of a PDU or vCenter. */

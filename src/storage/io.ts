@@ -110,6 +110,8 @@ const clipped = ({ device }: Place, { start, end }: Range): Range => ({
 });
 
 function imageOf({ world, device: { backing } }: Place<'file'>): readonly Extent[] | undefined {
+  if (world.deadDisks?.includes(backing.path)) return undefined;
+
   const holder = world.machines[backing.machine];
   return holder && readMedium(holder, backing.path);
 }

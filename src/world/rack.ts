@@ -29,6 +29,8 @@ export interface Bmc extends ManagementPort {
 export interface Pdu extends ManagementPort {
   /** The SNMP community that may switch outlets, if not the factory's. */
   readonly community?: string;
+  /** Set in a disaster's copy: it doesn't answer. */
+  isDead?: true;
   /** Numbered from 1. An unused one has an empty `machine`. */
   readonly outlets: { readonly machine: string; on: boolean }[];
 }

@@ -58,6 +58,8 @@ export interface World {
   tools?: Exclude<ToolSetName, 'course'>;
   /** Set in a throwaway copy in which nobody can type: it keeps no journal, cluster log files or scheduler inputs. */
   discardsLogs?: true;
+  /** Set in a disaster's copy: the images of the disks that have died. */
+  deadDisks?: string[];
   /** Set in a throwaway copy in which every random fencing delay is at one end of its range. */
   fenceDelay?: 'shortest' | 'longest';
   watch?: Watch;

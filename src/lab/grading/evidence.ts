@@ -61,15 +61,16 @@ function experienceOf(state: ServiceState): Translated[] {
   ];
 }
 
-export async function evidenceOf({ actions, scenario, moments }: Omit<Attempt, 'result'>): Promise<Evidence> {
+export async function evidenceOf({ actions, scenario, summary, moments }: Omit<Attempt, 'result'>): Promise<Evidence> {
+  const done = [...actions.map(actionText), ...(scenario ? [scenario] : [])];
+  const status = await statusText(moments.at(-1) as World);
+  // A disaster's result already tells what its customers saw, which a service's own clients might contradict.
+  if (summary) return { done, client: [], status };
+
   const [first, ...later] = moments;
   const { services } = later.reduce((before, world) => watch(world, before), watch(first));
   const client = services.filter(({ service }) => !service.isDisabled).flatMap(experienceOf);
   // The judge doesn't follow a disabled service, so it can't vouch for one.
   const wereAllWatched = services.length > 0 && services.every(({ service }) => !service.isDisabled);
-  return {
-    done: [...actions.map(actionText), ...(scenario ? [scenario] : [])],
-    client: client.length === 0 && wereAllWatched ? [NO_OUTAGE] : client,
-    status: await statusText(moments.at(-1) as World),
-  };
+  return { done, client: client.length === 0 && wereAllWatched ? [NO_OUTAGE] : client, status };
 }

@@ -81,7 +81,7 @@ async function comparison(
   const report = (passed?: PassedTrial) => progress?.(passed && { ...passed, trial: id });
   const compared =
     (promise && (await (await import('./promises')).judgePromise(promise, world, explains, report))) ??
-    (disaster && (await import('./disasters')).judgeDisaster(world)) ??
+    (disaster && (await (await import('./disasters')).judgeDisaster(disaster, world, async () => progress?.()))) ??
     (noWorse && (await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains))) ??
     (samples && (await (await import('./weaknesses/goal-samples')).compareSamples(samples(), world))) ??
     (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains)));

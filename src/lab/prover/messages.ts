@@ -87,6 +87,16 @@ export const PROOFS = {
       ko: [`${goal} 목표가 처음부터 이루어져 있습니다.`, '학생이 바꾸는 것을 확인하는 검사를 추가합니다.'],
       en: [`goal ${goal} is met before anything is typed`, 'add a check of something that the student changes'],
     }),
+  survivesAll: () =>
+    say({
+      ko: ['시작 상태가 이미 모든 재난을 견딥니다.', '시작 상태가 견디지 못하는 재난을 추가합니다.'],
+      en: ['the start already survives every disaster', "add a disaster that it doesn't survive"],
+    }),
+  unjudgedStart: (id: string, detail: Translated) =>
+    say({
+      ko: [`시작 상태에서 ${id} 재난을 판정하지 못합니다. ${detail.ko}`, 'customers의 주소와 before.sh를 확인합니다.'],
+      en: [`${id} can't be judged at the start. ${detail.en}`, 'check the addresses in customers, and before.sh'],
+    }),
   restless: (goal: string) =>
     say({
       ko: [`${goal} 목표가 끝없이 대기 상태입니다.`, "settling에는 '!idle'처럼 저절로 끝나는 조건을 씁니다."],

@@ -26,6 +26,7 @@ import { weaknessesLeft } from '../grading/weaknesses';
 import { misconceptionsOf } from '../misconceptions/read';
 import { type FindLab, labWorld, withChosenTools } from '../worlds/lab-world';
 import { deadServices } from './dead-services';
+import { FRAGILE_START, hasDisasters, isVaried, startProblems } from './disasters';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
 import { type FindRepair, followHints, followHintsAfter, promisesHints, type Way } from './follow-hints';
@@ -128,7 +129,10 @@ class Prover {
 
   async nothing(): Promise<void> {
     const { lab } = this;
-    const verdicts = await grade(lab, await settle(lab, this.start));
+    const settled = await settle(lab, this.start);
+    if (hasDisasters(lab)) return this.#find('nothing', FRAGILE_START, await startProblems(lab, settled));
+
+    const verdicts = await grade(lab, settled);
     const met = verdicts.flatMap(({ goal, verdict, reason }, at) => {
       const isGuard = lab.goals[at]?.guard;
       if ((verdict === 'met') === isGuard) return [];
@@ -167,7 +171,7 @@ class Prover {
     const { log } = this;
     const dependent = [
       ...(isFirst && log.wants('expressions') ? [passed((end) => this.#expressions(end))] : []),
-      ...(log.wants('omission', 'hints') ? solution.steps : []).map((_, at) =>
+      ...(log.wants('omission', 'hints') && isVaried(this.lab, solution) ? solution.steps : []).map((_, at) =>
         passed((_end, states) => this.#omission(solution, at, states)),
       ),
       ...(log.wants('exam') ? [passed((end) => this.#exam(end, isFirst ? '' : ` (${solution.file})`))] : []),
@@ -404,7 +408,9 @@ class Prover {
   }
 
   mutants(kind: MutantKind, options: ProverOptions): Promise<void> {
-    const solutions = [...this.#played].map(([script, states]) => ({ script, states }));
+    const solutions = [...this.#played]
+      .filter(([script]) => isVaried(this.lab, script))
+      .map(([script, states]) => ({ script, states }));
     return proveMutants(kind, this.lab, solutions, this.log, options);
   }
 
@@ -436,7 +442,7 @@ class Prover {
       } else if (verdict === 'failed') {
         const situation = situationOf(solved, attempt.moments.at(-1) as World);
         problems.push({
-          ...source.place(trial.promise?.path ?? ['exam', at, 'expect']),
+          ...source.place((trial.promise ?? trial.disaster)?.path ?? ['exam', at, 'expect']),
           ...PROOFS.trial(id, detail, situation),
         });
       }
@@ -453,6 +459,8 @@ class Prover {
     // The panel doesn't call the work done while a fault may be latent, and with a pass mark it doesn't offer the exam.
     if (lab.exam.length === 0 || lab.gradeAfterRestart || lab.passMark || lab.goals.some(({ latent }) => latent))
       return;
+    // Disasters are the task itself, and the test is offered from the start.
+    if (hasDisasters(lab)) return;
     // Without hints nobody is led from goal to goal, and the promises are a part of the task.
     if (!promisesHints(lab) && lab.exam.some(({ promise }) => promise)) return;
     this.#find(

@@ -8,7 +8,7 @@ export const SAME_FENCING_MS = 1_000;
 export function isFault({ kind, facts }: HistoryEntry): boolean {
   if (kind === 'power.off') return facts.how === 'plug' || facts.how === 'reset';
   if (kind === 'fault.process') return facts.signal !== 'CONT';
-  if (kind === 'fault.disk') return facts.action === 'fill' || facts.action === 'slow';
+  if (kind === 'fault.disk') return facts.action !== 'free' && facts.action !== 'fast';
   return matchesKind(kind, ['fault.injected', 'fault.resource', 'link.unplugged', 'power.crash', 'power.paused']);
 }
 

@@ -12,7 +12,7 @@ import { codes, page, table } from '../markdown';
 /** What a lab without the feature does, in an author's terms. The type demands a text for each new feature. */
 const WITHOUT: Readonly<Record<Feature, string>> = {
   customers:
-    'A lab has no `customers` and no [disasters](promises.md#disasters): `keepsOrders`, `chapter` and `staged` don’t exist.',
+    'A lab has no `customers` and no [disasters](disasters.md): `keepsOrders`, `chapter` and `staged` don’t exist.',
   distributions: 'A [`topology`](sites.md) has no `distribution`: its machines run CentOS.',
   siteEquipment:
     'A `topology` has no `pdus`, `vcenter`, `virtualbox`, `installer` or `volumeGroup`. A machine has no `uuid`, and a BMC has no `lan`.',

@@ -92,6 +92,7 @@ export class Compiler {
       this.#note(['promises'], FIELDS.needsFormat('promises', FIRST_FORMAT.promises));
     for (const [path, mistake] of disasterMistakes(file, features)) this.#note(path, mistake);
     const ids = file.goals.map(({ id }) => id);
+    const hinted = [...ids, ...(file.promises ?? []).flatMap(({ id, keepsOrders }) => (keepsOrders && id) || [])];
     const topics = file.topics?.map(({ id }) => id) ?? [];
     for (const [at, id] of topics.entries())
       if (topics.indexOf(id) < at) this.#note(['topics', at, 'id'], FIELDS.sameId(id));
@@ -123,7 +124,7 @@ export class Compiler {
       goals,
       repairs: file.goals.flatMap((goal, at) => this.#repair(goal, ['goals', at, 'repair'])),
       hints: (file.hints ?? []).flatMap((hint, at): HintLadder[] => {
-        if (!ids.includes(hint.goal)) this.#note(['hints', at, 'goal'], unknown('goal', hint.goal, ids));
+        if (!hinted.includes(hint.goal)) this.#note(['hints', at, 'goal'], unknown('goal', hint.goal, hinted));
         if (!hint.command === !hint.do) this.#note(['hints', at], FIELDS.oneOf(['command', 'do']));
         return repeated(hint).map(({ when, ...rest }) => ({
           ...rest,

@@ -35,7 +35,13 @@ function ofFields({ goals, exam, values, passMark }: Lab, source: Source): Probl
     return text;
   });
   const isLatent = goals.some(({ latent }) => latent) && exam.some(({ weight }) => weight !== null);
-  if (passMark === undefined && !isLatent && goals.every(({ level, guard }) => level !== 'required' || guard))
+  const hasDisasters = exam.some(({ disaster }) => disaster);
+  if (
+    passMark === undefined &&
+    !isLatent &&
+    !hasDisasters &&
+    goals.every(({ level, guard }) => level !== 'required' || guard)
+  )
     problems.push(source.problem(['goals', 0, 'level'], FIELDS.noneRequired()));
   for (const [at, { id, expect, always, noWorse, weaknesses, samples, promise, disaster }] of exam.entries()) {
     if (exam.findIndex((other) => other.id === id) < at)

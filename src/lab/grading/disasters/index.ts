@@ -1,11 +1,107 @@
+/** Judges a promise about a lab's customers. docs/reference/disasters.md lists the faults of each kind. */
+
+import { scenarioText } from '../../../analysis/stress/scenario-text';
+import { groupBy } from '../../../kernel/group';
+import type { Pause } from '../../../kernel/runtime';
+import { decisiveSettings } from '../../../simulation/support/decisive';
+import { MistakeError } from '../../../text/mistake';
+import { joined, type Translated } from '../../../text/translated';
+import type { Shop } from '../../../world/shop';
+import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
+import type { DisasterKind } from '../../format/disaster-kinds';
+import type { Disaster } from '../../format/model';
 import type { Comparison } from '../failure';
+import { MESSAGES, NOTHING_TO_HIT, OUTCOMES, TITLES } from './messages';
+import { openShop, takenOver } from './open-shop';
+import { playScenario } from './play';
+import { SCENARIOS, type Scenario } from './scenarios';
+import { ShopCopy } from './shop-copy';
+import { allTargets, newTargets, type OpenShop } from './targets';
+import { type Breach, unjudged } from './watch';
 
-const NOT_SIMULATED = { ko: '이 재난은 시뮬레이션하지 않습니다.', en: 'This disaster is not simulated.' };
+/** These hit all machines alike, so it hardly matters which of them serves. */
+const OF_THE_ROOM: readonly DisasterKind[] = ['pdu', 'blackout'];
 
-export const judgeDisaster = (world: World): Comparison => ({
-  isWorse: true,
-  isUnjudged: true,
-  detail: NOT_SIMULATED,
-  moments: [world],
-});
+interface Survived {
+  readonly scenario: Scenario;
+  readonly waitedMs: Millis;
+  readonly moments: Comparison['moments'];
+}
+
+/** Each scenario, with the world that it begins in. The takeover is played only if the shop gets that far. */
+async function* scenariosOf(kinds: readonly DisasterKind[], shop: OpenShop): AsyncGenerator<[Scenario, World]> {
+  const scenarios = kinds.flatMap((kind) => SCENARIOS[kind](allTargets(shop)));
+  for (const scenario of scenarios) yield [scenario, shop.world];
+
+  const aimed = kinds.filter((kind) => !OF_THE_ROOM.includes(kind));
+  if (aimed.length === 0 || scenarios.length === 0) return;
+
+  const later = await takenOver(shop);
+  for (const scenario of aimed.flatMap((kind) => SCENARIOS[kind](newTargets(later, shop))))
+    yield [{ ...scenario, title: TITLES.afterTakeover(scenario.title) }, later.world];
+}
+
+function broken({ outcome, reason, isUnjudged }: Breach, moments: Comparison['moments'], scenario?: Translated) {
+  const detail = scenario ? joined(reason, scenarioText(scenario)) : reason;
+  return { isWorse: true, isUnjudged, detail, scenario, summary: { outcome }, moments };
+}
+
+function unneeded([kind]: Disaster['under'], world: World): Comparison {
+  const outcome = NOTHING_TO_HIT[kind as DisasterKind];
+  return { isWorse: false, isUnneeded: true, detail: MESSAGES.unneeded, summary: { outcome }, moments: [world] };
+}
+
+function kept({ scenario, waitedMs, moments }: Survived, tried: readonly Translated[]): Comparison {
+  const seconds = Math.round(waitedMs / 1000);
+  const outage = scenario.mayStayClosed ? OUTCOMES.backAfterPower(seconds) : OUTCOMES.back(seconds);
+
+  return {
+    isWorse: false,
+    detail: MESSAGES.kept(tried.length, seconds),
+    tried,
+    scenario: scenario.title,
+    summary: waitedMs > 0 ? { outcome: outage, outageMs: waitedMs } : { outcome: OUTCOMES.noOutage },
+    moments,
+  };
+}
+
+/** Settings that could decide a failover on real machines, and do nothing here. */
+function blindSpots(shop: OpenShop): Translated[] {
+  const { machines } = allTargets(shop);
+  const settings = decisiveSettings(shop.world).filter(({ machine }) => machines.some(({ name }) => name === machine));
+
+  return [...groupBy(settings, ({ what }) => what).keys()].map(MESSAGES.notSimulated);
+}
+
+async function judge({ under, within, lab }: Disaster, world: World, pause?: Pause): Promise<Comparison> {
+  const shop = await openShop(world, lab().customers as Shop);
+  if ('reason' in shop) return broken(shop, [world]);
+
+  const tried: Translated[] = [];
+  let worst: Survived | undefined;
+  for await (const [scenario, start] of scenariosOf(under, shop)) {
+    const copy = new ShopCopy(start, pause);
+    const breach = await playScenario(scenario, copy, within);
+    if (breach) return broken(breach, copy.moments, scenario.title);
+
+    tried.push(scenario.title);
+    if (!worst || copy.longestWaitMs > worst.waitedMs)
+      worst = { scenario, waitedMs: copy.longestWaitMs, moments: copy.moments };
+  }
+  if (!worst) return unneeded(under, shop.world);
+
+  // This comes last, because a scenario that fails says more.
+  const unknown = blindSpots(shop);
+  return unknown.length > 0 ? broken(unjudged(joined(...unknown)), worst.moments) : kept(worst, tried);
+}
+
+/** Stops at the first scenario that fails. What `pause` throws cancels it. */
+export async function judgeDisaster(disaster: Disaster, world: World, pause?: Pause): Promise<Comparison> {
+  try {
+    return await judge(disaster, world, pause);
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return broken(unjudged(joined(MESSAGES.unfinished, error.mistake.message)), [world]);
+  }
+}

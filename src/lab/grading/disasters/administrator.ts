@@ -1,0 +1,91 @@
+/** What the test does in an administrator's place. */
+
+import { settingsOf } from '../../../agents/ocf/pgsql/settings';
+import { lockedOut } from '../../../analysis/diagnosis/pgsql';
+import { clustersOf } from '../../../analysis/facts/clusters';
+import { primitivesIn } from '../../../analysis/facts/primitives';
+import { unitFacts } from '../../../analysis/facts/units';
+import { failedCalls, promotedOn } from '../../../analysis/judge/roles';
+import { setPduDead } from '../../../faults/hardware';
+import { entryOf } from '../../../kernel/records';
+import { switchOutlet } from '../../../machine/mains';
+import { quoteIfNeeded as quote } from '../../../shell/bash/quote';
+import type { World } from '../../../world/world';
+import type { ShopCopy } from './shop-copy';
+
+const primitivesOf = (world: World) => clustersOf(world).flatMap(({ cib }) => primitivesIn(cib));
+
+/** Mends the hardware, and switches on what ran before. It types no command, and a dead disk stays dead. */
+export function repairHardware(copy: ShopCopy, lostMachine?: string): void {
+  const { start } = copy;
+  for (const machine of copy.dead) if (machine !== lostMachine) copy.dead.delete(machine);
+
+  copy.change((world) => {
+    for (const { address, isDead } of world.rack?.pdus ?? []) if (isDead) setPduDead(world, address, false);
+  });
+  copy.inject({ kind: 'heal' });
+
+  // Fencing with the action `off` leaves a PDU's outlets off, and without them no power button works.
+  for (const { address, outlets } of start.rack?.pdus ?? [])
+    for (const [index, outlet] of outlets.entries())
+      if (outlet.on) copy.change((world) => switchOutlet(world, address, index + 1, true));
+
+  for (const { name: machine, power: earlier } of Object.values(start.machines)) {
+    const power = entryOf(copy.world.machines, machine)?.power;
+    if (earlier !== 'running' || machine === lostMachine) continue;
+
+    if (power === 'paused') copy.inject({ kind: 'power', machine, action: 'thaw' });
+    else if (power === 'off' || power === 'crashed') copy.inject({ kind: 'power', machine, action: 'on' });
+  }
+}
+
+/**
+ * A PostgreSQL primary that lost its power is meant to wait for a person. If no standby was fit to take over, the primary
+ * still has the latest data, and that person lets it start. Returns whether it did.
+ */
+export async function unlockLastPrimary(copy: ShopCopy, name: string): Promise<boolean> {
+  const { world } = copy;
+  const machine = entryOf(world.machines, name);
+  if (!machine) return false;
+
+  const locked = primitivesOf(world).find(
+    (primitive) =>
+      failedCalls(machine, primitive).length > 0 &&
+      promotedOn(world, primitive.id).length === 0 &&
+      lockedOut(world, primitive, machine).length > 0,
+  );
+  if (!locked) return false;
+
+  const { lockFile } = settingsOf({ machine, parameters: locked.parameters });
+  await copy.type(name, `rm ${quote(lockFile)} && crm_resource --cleanup`);
+  return true;
+}
+
+/** Starts the cluster on machines that have returned without it. Returns whether there were any. */
+export async function startClusters(copy: ShopCopy): Promise<boolean> {
+  const absent = Object.values(copy.world.machines).filter(
+    (machine) =>
+      machine.power === 'running' &&
+      !machine.corosync &&
+      entryOf(copy.start.machines, machine.name)?.corosync &&
+      !unitFacts(machine, 'pacemaker').enabled,
+  );
+
+  for (const { name } of absent) await copy.type(name, 'systemctl start --no-block pacemaker');
+  return absent.length > 0;
+}
+
+/** Gives each former PostgreSQL primary the present one's data, and forgets the failures. Returns whether there were any. */
+export async function clearFailures(copy: ShopCopy): Promise<boolean> {
+  const primitives = primitivesOf(copy.world);
+  const failed = Object.values(copy.world.machines).filter(
+    (machine) => machine.power === 'running' && primitives.some((each) => failedCalls(machine, each).length > 0),
+  );
+
+  for (const machine of failed) {
+    const causes = primitives.flatMap((primitive) => lockedOut(copy.world, primitive, machine));
+    for (const { text } of causes.flatMap(({ commands = [] }) => commands)) await copy.type(machine.name, text);
+    await copy.type(machine.name, 'crm_resource --cleanup');
+  }
+  return failed.length > 0;
+}

@@ -1,0 +1,162 @@
+import type { Translated } from '../../../text/translated';
+import type { OrderFailure } from '../../../world/shop';
+import type { DisasterKind } from '../../format/disaster-kinds';
+
+const NAMES_SHOWN = 3;
+
+const orders = (count: number) => `${count} ${count === 1 ? 'order' : 'orders'}`;
+const some = (names: readonly string[]) =>
+  `${names.slice(0, NAMES_SHOWN).join(', ')}${names.length > NAMES_SHOWN ? ', …' : ''}`;
+
+/** What happens in a scenario. */
+export const TITLES = {
+  kill: (process: string, machine: string): Translated => ({
+    ko: `${machine}의 ${process} 강제 종료`,
+    en: `${process} is killed on ${machine}`,
+  }),
+  stop: (process: string, machine: string): Translated => ({
+    ko: `${machine}의 ${process} 멈춤`,
+    en: `${process} hangs on ${machine}`,
+  }),
+  power: (machine: string): Translated => ({ ko: `${machine} 전원 차단`, en: `${machine} loses its power` }),
+  freeze: (machine: string): Translated => ({
+    ko: `${machine} 멈췄다가 나중에 깨어남`,
+    en: `${machine} freezes, and wakes later`,
+  }),
+  cable: (machine: string, nic: string, network: string): Translated => ({
+    ko: `${machine}의 ${nic}(${network}) 케이블 분리`,
+    en: `${machine} loses the cable of ${nic} (${network})`,
+  }),
+  switch: (network: string): Translated => ({
+    ko: `${network} 네트워크의 스위치 고장`,
+    en: `The switch of ${network} dies`,
+  }),
+  deadWithBmc: (machine: string): Translated => ({
+    ko: `${machine} 머신과 BMC의 전원 동시 차단`,
+    en: `${machine} dies together with its BMC`,
+  }),
+  frozenWithBmc: (machine: string): Translated => ({
+    ko: `BMC가 응답하지 않는 ${machine} 멈췄다가 나중에 깨어남`,
+    en: `${machine} freezes while its BMC is silent, and wakes later`,
+  }),
+  pdu: (address: string): Translated => ({ ko: `PDU ${address} 고장`, en: `The PDU at ${address} dies` }),
+  disk: (machine: string, device: string): Translated => ({
+    ko: `${machine}의 ${device} 디스크 고장`,
+    en: `The disk ${device} of ${machine} dies`,
+  }),
+  systemDisk: (machine: string): Translated => ({
+    ko: `${machine}의 시스템 디스크 고장`,
+    en: `The system disk of ${machine} dies`,
+  }),
+  replication: (machine: string, isSudden: boolean): Translated => ({
+    ko: `복제 링크가 끊기고 ${isSudden ? '곧바로' : '한참 뒤'} ${machine} 전원 차단`,
+    en: `Replication is cut, and ${machine} loses its power ${isSudden ? 'a moment' : 'a while'} later`,
+  }),
+  blackout: { ko: '모든 머신의 전원이 나갔다가 들어옴', en: 'All machines lose their power, and get it back' },
+  afterTakeover: ({ ko, en }: Translated): Translated => ({
+    ko: `페일오버와 복구를 한 번 거친 뒤 ${ko}`,
+    en: `${en}, after an earlier takeover and repair`,
+  }),
+};
+
+/** A tile's few words. */
+export const OUTCOMES = {
+  back: (seconds: number): Translated => ({ ko: `${seconds}초 만에 복구`, en: `back in ${seconds} s` }),
+  backAfterPower: (seconds: number): Translated => ({
+    ko: `전원 복구 ${seconds}초 뒤 재개`,
+    en: `open ${seconds} s after power`,
+  }),
+  noOutage: { ko: '중단 없음', en: 'no outage' },
+  lost: (count: number): Translated => ({ ko: `주문 ${count}건 유실`, en: `${orders(count)} lost` }),
+  closed: { ko: '계속 닫혀 있음', en: 'stayed closed' },
+  late: (seconds: number): Translated => ({ ko: `${seconds}초 동안 닫힘`, en: `closed for ${seconds} s` }),
+  noList: { ko: '주문 조회 불가', en: 'no list of orders' },
+  closedAlready: { ko: '이미 닫혀 있음', en: 'already closed' },
+  missingAlready: (count: number): Translated => ({
+    ko: `이미 주문 ${count}건 없음`,
+    en: `${orders(count)} already missing`,
+  }),
+  unjudged: { ko: '판정하지 못함', en: 'not judged' },
+};
+
+const NO_WEB_SERVER = { ko: '웹 서버 없음', en: 'no web server to hit' };
+const NO_MACHINE = { ko: '대상 머신 없음', en: 'no machine to hit' };
+
+export const NOTHING_TO_HIT: Readonly<Record<DisasterKind, Translated>> = {
+  kill: NO_WEB_SERVER,
+  hang: NO_WEB_SERVER,
+  'kill-database': { ko: '데이터베이스 없음', en: 'no database to hit' },
+  'power-off': NO_MACHINE,
+  freeze: NO_MACHINE,
+  uplink: { ko: '끊을 케이블 없음', en: 'no cable to pull' },
+  switch: { ko: '고객망만 사용', en: 'no switch of its own' },
+  bmc: { ko: 'BMC 없음', en: 'no BMC to hit' },
+  pdu: { ko: 'PDU 없음', en: 'no PDU to hit' },
+  disk: { ko: '대상 디스크 없음', en: 'no disk to hit' },
+  replication: { ko: '끊을 복제 없음', en: 'no replication to cut' },
+  blackout: NO_MACHINE,
+};
+
+/** What the last customer met. */
+export function turnedAway({ kind, machine, status }: Partial<OrderFailure> = {}): Translated {
+  if (machine === undefined)
+    return { ko: '쇼핑몰 주소에 응답하는 머신이 없었습니다.', en: "No machine answered at the shop's address." };
+
+  if (kind === 'refused' || kind === 'prohibited')
+    return { ko: `${machine} 머신이 연결을 거부했습니다.`, en: `${machine} refused the connection.` };
+  if (kind === 'http-error')
+    return {
+      ko: `${machine} 머신이 HTTP ${status} 오류로 응답했습니다.`,
+      en: `${machine} answered with HTTP ${status}.`,
+    };
+  if (kind === 'not-confirmed')
+    return { ko: `${machine} 머신이 주문을 확정하지 않았습니다.`, en: `${machine} didn't confirm the order.` };
+
+  return { ko: `${machine} 머신이 응답하지 않았습니다.`, en: `${machine} didn't answer.` };
+}
+
+export const MESSAGES = {
+  lost: (names: readonly string[]): Translated => ({
+    ko: `확정된 주문 ${names.length}건이 쇼핑몰의 목록에서 사라졌습니다: ${some(names)}.`,
+    en: `The shop no longer listed ${orders(names.length)} that it had confirmed: ${some(names)}.`,
+  }),
+  closed: (within: number, seen: Translated): Translated => ({
+    ko: `${within}초가 지나도 주문할 수 없었습니다. ${seen.ko}`,
+    en: `After ${within} s, customers still couldn't order. ${seen.en}`,
+  }),
+  late: (seconds: number, within: number): Translated => ({
+    ko: `고객이 ${seconds}초를 기다렸습니다. 허용 시간은 ${within}초입니다.`,
+    en: `Customers waited for ${seconds} s, and ${within} s are allowed.`,
+  }),
+  noList: { ko: '고객이 주문 목록을 받지 못했습니다.', en: "Customers didn't get the list of their orders." },
+  closedAlready: (seen: Translated): Translated => ({
+    ko: `장애를 일으키기 전부터 주문할 수 없었습니다. ${seen.ko}`,
+    en: `Customers couldn't order even before any fault. ${seen.en}`,
+  }),
+  fickle: {
+    ko: '장애를 일으키기 전부터 첫 주문 뒤로는 주문을 받지 않았습니다.',
+    en: 'Even before any fault, the shop took no order after the first.',
+  },
+  missingAlready: (names: readonly string[]): Translated => ({
+    ko: `장애를 일으키기 전부터 확정된 주문 ${names.length}건이 목록에 없었습니다: ${some(names)}.`,
+    en: `Even before any fault, the shop didn't list ${orders(names.length)} that it had confirmed: ${some(names)}.`,
+  }),
+  restless: {
+    ko: '쇼핑몰이 닫혔다 열리기를 반복해서 판정하지 못했습니다.',
+    en: 'The shop kept closing and opening, so the outcome is not judged.',
+  },
+  impossible: { ko: '이 장애는 시뮬레이션하지 못했습니다.', en: 'This fault could not be simulated.' },
+  unfinished: { ko: '시험을 끝내지 못했습니다.', en: 'The trial could not be finished.' },
+  notSimulated: (what: string): Translated => ({
+    ko: `페일오버의 결과를 바꿀 수 있는 설정이 시뮬레이션되지 않아 판정하지 않았습니다: ${what}.`,
+    en: `The outcome is not judged, because ${what} could decide a failover and is not simulated.`,
+  }),
+  unneeded: {
+    ko: '이 설계에는 이 재난이 덮칠 대상이 없습니다. 나머지 재난을 모두 견디면 점수를 받습니다.',
+    en: 'This design has nothing that this disaster could hit. It earns its points once all the others are survived.',
+  },
+  kept: (trials: number, seconds: number): Translated => ({
+    ko: `${trials}번 시도하는 동안 확정된 주문을 잃지 않았고, 고객은 최대 ${seconds}초를 기다렸습니다.`,
+    en: `In ${trials} ${trials === 1 ? 'trial' : 'trials'}, no confirmed order was lost, and customers waited ${seconds} s at most.`,
+  }),
+};
