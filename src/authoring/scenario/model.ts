@@ -1,7 +1,7 @@
 /** A failure scenario, and what is found out about it. Everything here is plain data, which workers can send. */
 import type { Fault } from '../../faults/fault';
+import type { ActionFile, CheckFile, LabFile } from '../../lab/format/schema';
 import type { Language, Translated } from '../../text/translated';
-import type { FaultPicture } from '../../views/tiles/tile-view';
 
 /** The cluster before it is broken. */
 export interface Cluster {
@@ -54,9 +54,44 @@ export interface Demand {
   readonly isDefault: boolean;
   /** The broken cluster doesn't achieve it. */
   readonly differs: boolean;
-  /** Its fields in `lab.yaml`. */
-  readonly fields: Readonly<Record<string, unknown>>;
+  readonly test: Test;
 }
+
+/** How a lab holds students to a demand. */
+export type Test =
+  | { readonly kind: 'goal'; readonly checks: readonly CheckFile[]; readonly settles?: boolean }
+  /** In the row's trial: checks that pass so many seconds after its last action, and a condition for every moment. */
+  | { readonly kind: 'trial'; readonly expect: readonly Expectation[]; readonly always?: string }
+  /** A trial without a fault. Unlike a goal, it doesn't say what is wrong before the student asks. */
+  | { readonly kind: 'inspection'; readonly checks: readonly CheckFile[] }
+  | { readonly kind: 'weaknesses'; readonly tolerated: NonNullable<LabFile['tolerated']> };
+
+export type Expectation = CheckFile & { readonly within: number };
+
+/** Those of the tiles' pictures that a row can have. */
+export type RowPicture =
+  | 'power'
+  | 'powers'
+  | 'reboot'
+  | 'restart'
+  | 'freeze'
+  | 'panic'
+  | 'standby'
+  | 'move'
+  | 'kill'
+  | 'corosync'
+  | 'hang'
+  | 'link'
+  | 'split'
+  | 'isolate'
+  | 'bad-link'
+  | 'cable'
+  | 'bmc'
+  | 'disk'
+  | 'disk-path'
+  | 'quorum-device'
+  | 'command'
+  | 'review';
 
 /**
  * `differs`: the repair achieves something that the broken cluster doesn't. `kept`: both do well, which must go on.
@@ -68,13 +103,13 @@ export type RowGroup = 'differs' | 'kept' | 'fails';
 export interface Row {
   readonly id: string;
   readonly group: RowGroup;
-  readonly picture: FaultPicture;
+  readonly picture: RowPicture;
   readonly name: Translated;
   readonly broken: Outcome;
   readonly repaired: Outcome;
   readonly demands: readonly Demand[];
   /** The actions of its trial in `lab.yaml`. A row without them is about the cluster at rest, and has no replay. */
-  readonly actions?: readonly Readonly<Record<string, unknown>>[];
+  readonly actions?: readonly ActionFile[];
   /** The author's own fault that it plays. */
   readonly fault?: Fault;
 }

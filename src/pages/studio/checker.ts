@@ -1,3 +1,4 @@
+import type { ComparisonProgress, ProofProgress, Row, Scenario, Side } from '../../authoring/scenario/model';
 import { findRepair } from '../../explain/script-repair';
 import type { LabFiles } from '../../lab/format/files';
 import { problemsOf } from '../../lab/format/read-lab';
@@ -7,7 +8,7 @@ import { findBuiltInLab } from './built-in';
 
 export type Progress = { readonly finding: Finding } | { readonly done: number; readonly of: number };
 
-/** The stages of `quorate lab check`. They run in workers that may be terminated at any time. */
+/** The stages of `quorate lab check`, and those of a scenario. They run in workers that may be terminated at any time. */
 export const checker = {
   read: problemsOf,
   review: (files: LabFiles) => reviewLab(files, { find: findBuiltInLab }),
@@ -22,6 +23,13 @@ export const checker = {
       progress: (done, of) => tell({ done, of }),
     });
   },
+  compareScenario: async (scenario: Scenario, tell: (progress: ComparisonProgress) => void) =>
+    (await import('../../authoring/scenario/compare')).compareScenario(scenario, tell),
+  proveScenario: async (scenario: Scenario, tell: (progress: ProofProgress) => void) =>
+    (await import('../../authoring/scenario/prove')).proveScenario(scenario, tell),
+  ownCluster: async () => (await import('./own-cluster')).ownCluster(),
+  watchScenario: async (scenario: Scenario, row: Row, side: Side) =>
+    (await import('./scenario-replay')).replayOf(scenario, row, side),
 };
 
 export type Checker = typeof checker;

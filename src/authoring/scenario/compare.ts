@@ -1,0 +1,77 @@
+/** Finds a scenario's tests in the difference between its broken and its repaired cluster. */
+import { weakMemoize } from '../../kernel/memoize';
+import { isRepair } from '../recorded-faults';
+import { commonFaults, type PlannedFault } from './common-faults';
+import { faultRow } from './fault-row';
+import { HEADLINES } from './messages';
+import type { Comparison, ComparisonProgress, Row, Scenario } from './model';
+import { ownFault } from './own-faults';
+import { restRow } from './rest-row';
+import { settingsRow } from './settings-row';
+import { shortcutsRow } from './shortcuts-row';
+import { type Subject, subjectOf } from './subject';
+import { LineError, repairOf } from './worlds';
+
+/** Adding a fault plays only that one. */
+const knownRows = weakMemoize((_subject: Subject) => new Map<string, Promise<Row>>());
+
+function remembered(subject: Subject, key: string, play: () => Promise<Row>): Promise<Row> {
+  const row = knownRows(subject).get(key) ?? play();
+  knownRows(subject).set(key, row);
+  return row;
+}
+
+/** The author's own come first, and take the place of a common one that is the same. */
+function faultsOf({ faults, damage, repair }: Scenario, { repaired, services }: Subject): PlannedFault[] {
+  const own = faults.filter((fault) => !isRepair(fault)).map((fault) => ownFault(fault, repaired));
+  const all = [...own, ...commonFaults(repaired, services, `${repair}\n${damage}`)];
+
+  return all.filter(({ id }, at) => all.findIndex((other) => other.id === id) === at);
+}
+
+function verdictOf(rows: readonly Row[]): Pick<Comparison, 'differs' | 'headline'> {
+  const differing = rows.filter(({ group }) => group === 'differs');
+  const fault = differing.find(({ actions }) => actions);
+  if (fault) return { differs: 'under-faults', headline: HEADLINES.underFault(fault.name) };
+  if (differing.some(({ id }) => id === 'at-rest')) return { differs: 'at-rest', headline: HEADLINES.atRest };
+
+  return differing.length > 0
+    ? { differs: 'in-settings', headline: HEADLINES.inSettings }
+    : { differs: 'nothing', headline: HEADLINES.nothing };
+}
+
+async function compared(scenario: Scenario, tell: (progress: ComparisonProgress) => unknown): Promise<Comparison> {
+  const repair = await repairOf(scenario);
+  const subject = await subjectOf(repair);
+  const rows: Row[] = [];
+
+  const tasks: (() => Promise<Row | undefined>)[] = faultsOf(scenario, subject).map(
+    (fault) => () => remembered(subject, JSON.stringify(fault), () => faultRow(fault, subject)),
+  );
+  tasks.splice(subject.isDown ? 0 : 1, 0, () => remembered(subject, 'at rest', () => restRow(subject)));
+  tasks.push(
+    () => settingsRow(scenario, rows, subject),
+    () => remembered(subject, 'shortcuts', () => shortcutsRow(subject)),
+  );
+
+  await tell({ done: 0, of: tasks.length, rows: [] });
+  for (const [at, task] of tasks.entries()) {
+    const row = await task();
+    if (row) rows.push(row);
+    await tell({ done: at + 1, of: tasks.length, rows: [...rows] });
+  }
+
+  return { rows, ...verdictOf(rows), problems: repair.problems };
+}
+
+export async function compareScenario(
+  scenario: Scenario,
+  tell: (progress: ComparisonProgress) => unknown = () => {},
+): Promise<Comparison> {
+  try {
+    return await compared(scenario, tell);
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    return { rows: [], differs: 'nothing', headline: HEADLINES.unplayable, problems: [error.problem] };
+  }
+}

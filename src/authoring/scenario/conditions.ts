@@ -1,0 +1,39 @@
+/** The conditions of demands, in CEL. */
+import { celCall, celMember, celText } from '../proposals/effect';
+
+const listOf = (names: readonly string[]) => `[${names.map(celText).join(', ')}]`;
+
+const each = (machines: readonly string[], condition: string) => `${listOf(machines)}.all(m, ${condition})`;
+
+export const HAS_QUORUM = 'machines.exists(m, machines[m].running && machines[m].cluster.quorate)';
+
+export const areRunning = (machines: readonly string[]): string => each(machines, 'machines[m].running');
+
+/** A node's name in the cluster may have a domain. */
+export const areOnline = (machines: readonly string[]): string =>
+  each(machines, "machines[m].cluster.quorate && machines[m].cluster.online.exists(n, (n + '.').startsWith(m + '.'))");
+
+export const hasOneHolder = (address: string): string =>
+  `machines.filter(m, machines[m].running && machines[m].addresses.exists(n, ${celText(address)} in machines[m].addresses[n])).size() < 2`;
+
+export const runsOn = (selector: string, machine: string): string =>
+  `${celCall('runs', selector)} == ${celText(machine)}`;
+
+export const isServed = (selector: string): string => celCall('serves', selector);
+
+export const isMirrored = (machines: readonly string[], resource: string): string =>
+  each(machines, `${celText(resource)} in machines[m].drbd.replicating`);
+
+export const hasDisks = (machine: string, count: number): string =>
+  `machines${celMember(machine)}.initiator.disks.size() >= ${count}`;
+
+export const fileStartsWith = (selector: string, path: string, text: string): string =>
+  `file(${celCall('runs', selector)}, ${celText(path)}).startsWith(${celText(text)})`;
+
+/** No random delay can decide the race: the loser's is over before the winner's can be, or the two have none. */
+export function winsEveryDraw(winner: string, loser: string): string {
+  const headStart = "w.minDelay + seconds(option('priority-fencing-delay')) > l.maxDelay";
+  const isFixed = 'w.minDelay == w.maxDelay && l.minDelay == l.maxDelay';
+
+  return `${celCall('fenceDevices', winner)}.all(w, ${celCall('fenceDevices', loser)}.all(l, ${headStart} || ${isFixed}))`;
+}

@@ -1,0 +1,69 @@
+/** The changes that the author makes to a scenario. None of them runs the simulator. */
+import { entryOf } from '../../kernel/records';
+import type { Cluster, Row, Scenario } from './model';
+import { testsText } from './tests-text';
+
+const NODES = ['node1', 'node2', 'node3', 'node4'];
+
+/** The machines of the Sandbox's clusters. */
+const PRACTICE_MACHINES = {
+  pair: NODES.slice(0, 2),
+  trio: NODES.slice(0, 3),
+  qdevice: [...NODES.slice(0, 2), 'qdevice'],
+  san: NODES,
+  drbd: NODES.slice(0, 2),
+  sites: [...NODES, 'arbitrator'],
+};
+
+export const practiceCluster = (id: keyof typeof PRACTICE_MACHINES): Cluster => ({
+  world: `after-practice-${id}`,
+  machines: PRACTICE_MACHINES[id],
+});
+
+export const newScenario = (id: string, cluster: Cluster): Scenario => ({
+  id,
+  cluster,
+  damage: '',
+  repair: '',
+  faults: [],
+  choices: {},
+  tests: '',
+  tickets: {},
+});
+
+const defaultsOf = ({ demands }: Row) => demands.flatMap(({ id, isDefault }) => (isDefault ? id : []));
+
+/** The ids of the demands that students must meet. A row without any is not tested. */
+export function chosenOf({ choices }: Scenario, row: Row): string[] {
+  const wanted = entryOf(choices, row.id);
+  if (!wanted) return defaultsOf(row);
+
+  // After another repair, a row may no longer offer what was chosen.
+  const offered = row.demands.flatMap(({ id }) => (wanted.includes(id) ? id : []));
+  return offered.length === 0 && wanted.length > 0 ? defaultsOf(row) : offered;
+}
+
+export const withChoice = (scenario: Scenario, row: Row, ids: readonly string[]): Scenario => ({
+  ...scenario,
+  choices: { ...scenario.choices, [row.id]: ids },
+});
+
+export function withRowTicked(scenario: Scenario, row: Row, isTicked: boolean): Scenario {
+  const defaults = defaultsOf(row);
+  const ids = defaults.length > 0 ? defaults : row.demands.slice(0, 1).map(({ id }) => id);
+  return withChoice(scenario, row, isTicked ? ids : []);
+}
+
+/** Writes the chosen demands of a comparison's rows into the scenario. */
+export function withTests(scenario: Scenario, rows: readonly Row[]): Scenario {
+  const chosen = rows.map((row) => {
+    const ids = chosenOf(scenario, row);
+    return { ...row, demands: row.demands.filter(({ id }) => ids.includes(id)) };
+  });
+
+  return { ...scenario, tests: testsText(chosen) };
+}
+
+/** Changes whenever the clusters have to be compared again. */
+export const comparedKey = ({ cluster, damage, repair, faults }: Scenario): string =>
+  JSON.stringify([cluster, damage, repair, faults]);

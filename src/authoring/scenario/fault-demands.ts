@@ -1,0 +1,259 @@
+/** What students could be asked to achieve under one fault. Whether a cluster achieves it is found by looking at its run. */
+import { votersOf } from '../../analysis/stress/faults';
+import type { CheckFile } from '../../lab/format/schema';
+import type { Translated } from '../../text/translated';
+import { uniqueId } from '../lab-yaml';
+import { isTrue, passes } from './checks';
+import type { PlannedFault } from './common-faults';
+import * as cel from './conditions';
+import { DEMANDS, OUTCOMES } from './messages';
+import type { Test } from './model';
+import { mirrorChecks, takeoverChecks } from './rest-demands';
+import type { Run } from './run';
+import type { WatchedService } from './services';
+import { isPreferred, type Subject } from './subject';
+
+export interface Candidate {
+  readonly id: string;
+  readonly text: Translated;
+  readonly test: Extract<Test, { kind: 'trial' }>;
+  /** `always`: a right repair can't do without it. `if-changed`: it is part of the task only if the repair brings it about. */
+  readonly demanded: 'always' | 'if-changed' | 'on-request';
+  readonly isMetBy: (run: Run) => boolean | Promise<boolean>;
+  /** What is seen in a run that misses it. */
+  readonly missed: (run: Run) => Translated;
+  /** What is seen in one that meets it, if that says more than the outage does. */
+  readonly met?: Translated;
+}
+
+/** Another right repair may well have a fence delay of half a minute, or monitor once a minute. */
+const GENEROUS_S = 90;
+const LIMITS_S = [15, 20, 30, 45, 60, 90, 120, 180, 240, 300];
+
+const limitAbove = (seconds: number) => LIMITS_S.find((limit) => limit >= seconds) ?? Math.ceil(seconds);
+
+/** The file that a client saves just before its node is lost. */
+export const SAVED = { name: '.saved-before-the-fault', text: 'saved' };
+
+interface Trial {
+  readonly subject: Subject;
+  readonly fault: PlannedFault;
+  readonly repaired: Run;
+  readonly broken: Run | null;
+}
+
+type Wording = Pick<Candidate, 'id' | 'text' | 'demanded' | 'missed' | 'met'>;
+
+const atEnd = (wording: Wording, checks: readonly CheckFile[], { repaired }: Trial): Candidate => ({
+  ...wording,
+  test: { kind: 'trial', expect: checks.map((check) => ({ ...check, within: repaired.seconds })) },
+  isMetBy: ({ end }) => passes(checks, end),
+});
+
+/** The expectation keeps the trial running, even if it is the only demand. */
+const throughout = (wording: Wording, always: string, { repaired }: Trial, last = always): Candidate => ({
+  ...wording,
+  test: { kind: 'trial', always, expect: [{ holds: last, within: repaired.seconds }] },
+  isMetBy: ({ moments, end }) => isTrue(last, end) && moments.every((world) => isTrue(always, world)),
+});
+
+const outageText = (service: WatchedService, run: Run, isFirst: boolean): Translated => {
+  const outage = run.outageOf(service);
+  if (outage !== null) return OUTCOMES.backIn(Math.ceil(outage));
+  return isFirst ? OUTCOMES.staysDown : OUTCOMES.missing(service.name);
+};
+
+/** A generous limit, unless the repair only makes the recovery faster. Then it lies between the two. */
+function limitsOf(service: WatchedService, { repaired, broken }: Trial, back: number) {
+  const slow = broken?.backAfter(service) ?? null;
+  const generous = Math.min(limitAbove(Math.max(GENEROUS_S, back * 1.5)), repaired.seconds);
+  const between =
+    slow !== null && slow >= 2 * back + 15 && LIMITS_S.findLast((limit) => limit <= (back + 2 * slow) / 3);
+  const usual = between && between > back + 5 ? Math.min(between, generous) : generous;
+  const tight = limitAbove(Math.max(30, back + 10));
+
+  return { usual, tight: back > 0 && tight < usual ? tight : undefined };
+}
+
+function recoveries(service: WatchedService, trial: Trial): Candidate[] {
+  const { repaired, subject } = trial;
+  const back = repaired.backAfter(service);
+  if (back === null) return [];
+
+  const { usual, tight } = limitsOf(service, trial, back);
+  const within = (id: string, seconds: number, demanded: Candidate['demanded']): Candidate => ({
+    id: uniqueId(`${id} ${service.id}`, []),
+    text: DEMANDS.within(service.text, seconds),
+    demanded,
+    test: {
+      kind: 'trial',
+      expect: [...new Set([seconds, repaired.seconds])].map((within) => ({ ...service.check, within })),
+    },
+    isMetBy: async (run) => (run.backAfter(service) ?? Infinity) <= seconds && (await passes([service.check], run.end)),
+    missed: (run) => outageText(service, run, service === subject.services[0]),
+  });
+
+  return [within('back', usual, 'always'), ...(tight ? [within('soon', tight, 'on-request')] : [])];
+}
+
+function staying(service: WatchedService, trial: Trial): Candidate {
+  const wording: Wording = {
+    id: uniqueId(`stays ${service.id}`, []),
+    text: DEMANDS.staysPut(service.name),
+    demanded: 'if-changed',
+    missed: () => OUTCOMES.movesBack,
+    met: OUTCOMES.staysPut,
+  };
+  return atEnd(wording, [{ holds: `!(${cel.runsOn(service.selector, service.holder as string)})` }], trial);
+}
+
+/** Where a service ends up is the task only if the repair changes what decides that. */
+function placements(service: WatchedService, trial: Trial): Candidate[] {
+  const { subject, fault, repaired, broken } = trial;
+  const holder = service.holder && repaired.holderOf(service);
+  if (!holder || fault.rivals || fault.picture === 'restart') return [];
+
+  const elsewhere = broken?.holderOf(service);
+  const isTask = isPreferred(service, holder, repaired.end, subject);
+  if (!isTask && fault.picture === 'standby' && holder !== service.holder) return [staying(service, trial)];
+  if (!isTask && (elsewhere ?? holder) === holder) return [];
+
+  const wording: Wording = {
+    id: uniqueId(`on ${service.id}`, []),
+    text: DEMANDS.runsOn(service.name, holder),
+    demanded: isTask ? 'always' : 'on-request',
+    missed: (run) => {
+      const other = run.holderOf(service);
+      return other ? OUTCOMES.endsOn(other) : OUTCOMES.staysDown;
+    },
+    met: OUTCOMES.endsOn(holder),
+  };
+  return [atEnd(wording, [{ holds: cel.runsOn(service.selector, holder) }], trial)];
+}
+
+const wentOff = (machine: string, { moments }: Run) =>
+  moments.some((world) => !isTrue(cel.areRunning([machine]), world));
+
+function survivals(trial: Trial): Candidate[] {
+  const { subject, fault, repaired } = trial;
+  const healthy = votersOf(subject.repaired).filter((name) => !fault.victims.includes(name));
+  const missed = (run: Run) => {
+    const off = healthy.filter((name) => wentOff(name, run));
+    if (off.length === 2 && healthy.length === 2) return OUTCOMES.bothOff;
+    return off[0] ? OUTCOMES.goesOff(off[0]) : OUTCOMES.byChance;
+  };
+
+  const survivors = healthy.filter((name) => !wentOff(name, repaired));
+  const [winner] = survivors;
+  if (winner === undefined) return [];
+
+  if (survivors.length === healthy.length) {
+    const wording: Wording = { id: 'nobody-fenced', text: DEMANDS.nobodyFenced, demanded: 'always', missed };
+    return [throughout(wording, cel.areRunning(healthy), trial)];
+  }
+
+  const loser = fault.rivals?.find((name) => name !== winner);
+  const wording: Wording = { id: 'survives', text: DEMANDS.survives(survivors.join(', ')), demanded: 'always', missed };
+  const always = cel.areRunning(survivors);
+  // One run can't tell a head start from a lucky draw. A quorum device leaves no race.
+  const isRace = loser !== undefined && subject.repaired.topology.quorumDevices.length === 0;
+  return [throughout(wording, always, trial, isRace ? cel.winsEveryDraw(winner, loser) : always)];
+}
+
+function memberships(trial: Trial): Candidate[] {
+  const { subject, fault, repaired } = trial;
+  const [service] = subject.services;
+  const quorum: Wording = {
+    id: 'quorum',
+    text: DEMANDS.quorum,
+    demanded: service ? 'if-changed' : 'always',
+    missed: () => OUTCOMES.noQuorum,
+  };
+
+  const fallen = votersOf(subject.repaired).filter((name) => wentOff(name, repaired));
+  const rejoining: Wording = {
+    id: 'rejoins',
+    text: fault.picture === 'restart' ? DEMANDS.online : DEMANDS.rejoins(fallen),
+    demanded: fault.picture === 'restart' ? 'always' : 'if-changed',
+    missed: ({ end }) => OUTCOMES.staysOut(fallen.filter((name) => !isTrue(cel.areOnline([name]), end))),
+  };
+
+  return [
+    atEnd(quorum, [{ holds: cel.HAS_QUORUM }], trial),
+    ...(fallen.length > 0 ? [atEnd(rejoining, [{ holds: cel.areOnline(fallen) }], trial)] : []),
+  ];
+}
+
+function safeties(trial: Trial): Candidate[] {
+  const { subject, fault, repaired } = trial;
+  const [service] = subject.services;
+  const candidates: Candidate[] = [];
+
+  if (service?.address && fault.picture !== 'kill' && fault.picture !== 'restart' && !fault.isFinal) {
+    const wording: Wording = {
+      id: 'one-holder',
+      text: DEMANDS.oneHolder,
+      demanded: 'always',
+      missed: () => OUTCOMES.twoHolders,
+    };
+    candidates.push(throughout(wording, cel.hasOneHolder(service.address), trial));
+  }
+
+  if (service && !isTrue(cel.HAS_QUORUM, repaired.end)) {
+    const wording: Wording = {
+      id: 'stops',
+      text: DEMANDS.stops(service.name),
+      demanded: 'if-changed',
+      missed: () => OUTCOMES.runsWithoutQuorum,
+      met: OUTCOMES.stopsWithoutQuorum,
+    };
+    candidates.push(atEnd(wording, [{ holds: `!${cel.isServed(service.selector)}` }], trial));
+  }
+
+  return candidates;
+}
+
+function data(trial: Trial): Candidate[] {
+  const { subject, fault } = trial;
+  const { mount } = subject;
+  if (!mount || !savesFile(fault, subject)) return [];
+
+  const wording: Wording = { id: 'writes', text: DEMANDS.writes, demanded: 'always', missed: () => OUTCOMES.lostFile };
+  const holds = cel.fileStartsWith(mount.selector, `${mount.directory}/${SAVED.name}`, SAVED.text);
+  return [atEnd(wording, [{ holds }], trial)];
+}
+
+export const savesFile = ({ picture, victims }: PlannedFault, { mount }: Subject): boolean =>
+  picture === 'power' && mount !== undefined && victims.includes(mount.holder);
+
+/** A cure that lasts only until a reboot shows on the nodes that have to take over afterwards. */
+function lastingCures(trial: Trial): Candidate[] {
+  const { subject, fault } = trial;
+  const [service] = subject.services;
+  if (fault.picture !== 'restart') return [];
+
+  const mirrors = mirrorChecks(subject.repaired);
+  const takeover = service && takeoverChecks(service, subject.repaired);
+  const lasting = (id: string, text: Translated, missed: Translated, checks: readonly CheckFile[]) =>
+    atEnd({ id, text, demanded: 'always', missed: () => missed }, checks, trial);
+
+  return [
+    ...(mirrors.length > 0 ? [lasting('mirrored', DEMANDS.mirrored, OUTCOMES.notMirrored, mirrors)] : []),
+    ...(takeover ? [lasting('takeover', takeover.text, takeover.missed, takeover.checks)] : []),
+  ];
+}
+
+/** The gravest come first, since the first that a run misses names its outcome. */
+export function candidatesFor(trial: Trial): Candidate[] {
+  const { services } = trial.subject;
+
+  return [
+    ...safeties(trial),
+    ...survivals(trial),
+    ...services.flatMap((service) => recoveries(service, trial)),
+    ...data(trial),
+    ...memberships(trial),
+    ...services.flatMap((service) => placements(service, trial)),
+    ...lastingCures(trial),
+  ];
+}

@@ -1,0 +1,30 @@
+/** Grades a world with a scenario's tests, as a student's is graded. */
+import type { Lab } from '../../lab/format/model';
+import { readLab } from '../../lab/format/read-lab';
+import { grade } from '../../lab/grading/goals';
+import { settle } from '../../lab/grading/settle';
+import { failedTrial } from '../../lab/prover/play';
+import { MistakeError } from '../../text/mistake';
+import { joined, type Translated } from '../../text/translated';
+import type { World } from '../../world/world';
+import { filesOf } from './files';
+import type { Scenario } from './model';
+
+/** Throws LabError. */
+export const labOf = (scenario: Scenario): Lab => readLab(null, filesOf(scenario));
+
+/** The first goal or trial that the world fails; null if it passes the lab. */
+export async function failureIn(lab: Lab, world: World): Promise<Translated | null> {
+  try {
+    const settled = await settle(lab, world);
+    const unmet = (await grade(lab, settled)).find(({ verdict }) => verdict !== 'met');
+    const goal = lab.goals.find(({ id }) => id === unmet?.goal);
+    if (unmet && goal) return joined(goal.text, unmet.reason);
+
+    const trial = await failedTrial(lab, settled);
+    return trial ? { ko: `${trial.title.ko}: ${trial.detail.ko}`, en: `${trial.title.en}: ${trial.detail.en}` } : null;
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return error.mistake.message;
+  }
+}

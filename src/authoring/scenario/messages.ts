@@ -1,0 +1,132 @@
+/** The words of rows and demands. Students read those of demands too, so none of them speaks of the damage. */
+import type { Translated } from '../../text/translated';
+
+const list = (names: readonly string[]) => names.join(', ');
+
+export const MESSAGES = {
+  notYet: { ko: '아직 그렇지 않습니다.', en: 'This is not yet the case.' },
+  clusterRuns: { ko: '클러스터가 실행 중입니다.', en: 'The cluster runs.' },
+  review: { ko: '구성 검토', en: 'The configuration is reviewed' },
+  atRest: { ko: '장애가 없을 때', en: 'Without any fault' },
+  settings: { ko: '복구로 바뀐 설정', en: 'The settings that you changed' },
+  shortcuts: { ko: '편법 방지', en: 'No shortcuts' },
+  website: { ko: '웹사이트', en: 'The website' },
+};
+
+export const HEADLINES = {
+  underFault: (fault: Translated) => ({
+    ko: `복구로 결과가 달라지는 장애: ${fault.ko}`,
+    en: `Your repair makes a difference when ${fault.en.replace(/^(The|All|A) /, (word) => word.toLowerCase())}`,
+  }),
+  atRest: { ko: '장애가 없어도 복구 전후가 다릅니다', en: 'Your repair makes a difference without any fault' },
+  inSettings: {
+    ko: '결과가 달라지는 장애가 없어 설정을 검사합니다',
+    en: 'No fault ends differently, so the settings are checked',
+  },
+  nothing: { ko: '복구 전후의 차이를 찾지 못했습니다', en: 'No difference was found between the two clusters' },
+  unplayable: { ko: '실행할 수 없는 줄이 있습니다', en: "A recorded line can't be played" },
+};
+
+export const DEMANDS = {
+  answers: (name: Translated) => ({ ko: `${name.ko} 응답`, en: `${name.en} answers` }),
+  runs: (name: Translated) => ({ ko: `${name.ko} 실행`, en: `${name.en} runs` }),
+  within: (text: Translated, seconds: number) => ({
+    ko: `${seconds}초 안에 ${text.ko}`,
+    en: `${text.en} within ${seconds} s`,
+  }),
+  staysPut: (name: Translated) => ({ ko: `${name.ko} 페일백 없음`, en: `${name.en} doesn't move back` }),
+  runsOn: (name: Translated, machine: string) => ({
+    ko: `${machine}에서 ${name.ko} 실행`,
+    en: `${name.en} runs on ${machine}`,
+  }),
+  stops: (name: Translated) => ({ ko: `쿼럼이 없으면 ${name.ko} 중지`, en: `${name.en} stops without quorum` }),
+  oneHolder: { ko: '두 노드에서 동시에 실행되지 않음', en: 'Never on two nodes at once' },
+  survives: (machine: string) => ({ ko: `${machine} 생존`, en: `${machine} survives` }),
+  nobodyFenced: { ko: '정상 노드는 펜싱되지 않음', en: 'No healthy node is fenced' },
+  quorum: { ko: '쿼럼 유지', en: 'The cluster has quorum' },
+  rejoins: (machines: readonly string[]) => ({
+    ko: `${list(machines)} 재합류`,
+    en: `${list(machines)} ${machines.length > 1 ? 'rejoin' : 'rejoins'}`,
+  }),
+  online: { ko: '모든 노드 온라인', en: 'Every node is online' },
+  resources: { ko: '모든 리소스 실행', en: 'Every resource runs' },
+  fenceable: { ko: '모든 노드 펜싱 가능', en: 'Every node can be fenced' },
+  takesOver: (name: Translated) => ({
+    ko: `모든 노드에서 ${name.ko} 인수 가능`,
+    en: `${name.en} can move to every node`,
+  }),
+  movesOnlyTo: (name: Translated, machines: readonly string[]) => ({
+    ko: `${list(machines)}에서만 ${name.ko} 인수 가능`,
+    en: `${name.en} can run only on ${list(machines)}`,
+  }),
+  mirrored: { ko: '미러 동기화', en: 'The mirror is in sync' },
+  disks: { ko: '모든 노드에 iSCSI 디스크 연결', en: 'Every node has its iSCSI disks' },
+  data: { ko: '기존 데이터 보존', en: 'The data is kept' },
+  writes: { ko: '저장한 파일 유실 없음', en: 'No saved file is lost' },
+  reviewed: { ko: '구성 검토 통과', en: 'The configuration passes the review' },
+  noWeakness: { ko: '펜싱 끄기 같은 새 약점 없음', en: 'No new weakness, such as fencing off' },
+};
+
+export const OUTCOMES = {
+  bothOff: { ko: '두 노드 모두 꺼짐', en: 'Both nodes go off' },
+  twoHolders: { ko: '두 노드에서 동시 실행', en: 'Runs on two nodes' },
+  staysDown: { ko: '서비스 복구 안 됨', en: 'The service stays down' },
+  downBefore: { ko: '장애 전부터 중단', en: 'Down before the fault' },
+  noQuorum: { ko: '쿼럼 상실', en: 'No quorum' },
+  hasQuorum: { ko: '쿼럼 유지', en: 'Quorum is kept' },
+  runsWithoutQuorum: { ko: '쿼럼 없이 계속 실행', en: 'Runs without quorum' },
+  stopsWithoutQuorum: { ko: '쿼럼이 없어 중지', en: 'Stops without quorum' },
+  impossible: { ko: '일으킬 수 없는 장애', en: "Can't be tried here" },
+  movesBack: { ko: '원래 노드로 돌아감', en: 'Moves back' },
+  staysPut: { ko: '옮겨 간 노드에 머묾', en: 'Stays where it is' },
+  byChance: { ko: '결과가 우연에 달림', en: 'Ends by chance' },
+  lostFile: { ko: '저장한 파일 유실', en: 'A saved file is lost' },
+  goesOff: (machine: string) => ({ ko: `${machine} 꺼짐`, en: `${machine} goes off` }),
+  staysOut: (machines: readonly string[]) => ({
+    ko: `${list(machines)} 합류 못 함`,
+    en: `${list(machines)} ${machines.length > 1 ? 'stay' : 'stays'} out`,
+  }),
+  keepsServing: (machine: string) => ({ ko: `${machine}에서 계속 서비스`, en: `${machine} keeps serving` }),
+  backIn: (seconds: number) => ({ ko: `${seconds}초 만에 복구`, en: `Back in ${seconds} s` }),
+  endsOn: (machine: string) => ({ ko: `${machine}에서 실행`, en: `Runs on ${machine}` }),
+  missing: (name: Translated) => ({ ko: `${name.ko} 중단`, en: `${name.en} is down` }),
+  offline: { ko: '오프라인 노드 있음', en: 'A node is offline' },
+  elsewhere: { ko: '다른 노드에서 실행', en: 'Runs on another node' },
+  stopped: { ko: '멈춘 리소스 있음', en: 'A resource is stopped' },
+  unfenceable: { ko: '펜싱 안 됨', en: "Fencing doesn't work" },
+  noTakeover: { ko: '인수 못 하는 노드 있음', en: "A node can't take over" },
+  otherNodes: { ko: '실행 가능한 노드가 다름', en: 'Other nodes can run it' },
+  notMirrored: { ko: '미러 동기화 안 됨', en: 'The mirror is not in sync' },
+  noDisk: { ko: '빠진 디스크 있음', en: 'A disk is missing' },
+  noData: { ko: '데이터를 읽을 수 없음', en: "The data can't be read" },
+  findings: { ko: '검토에서 문제 발견', en: 'The review finds a weakness' },
+  works: { ko: '정상 동작', en: 'Works' },
+  asBefore: { ko: '이전 설정', en: 'As they were' },
+  changed: (count: number) => ({ ko: `${count}개 변경`, en: `${count} changed` }),
+  isReference: { ko: '비교 기준', en: 'The reference' },
+  noneNew: { ko: '새 약점 없음', en: 'No new weakness' },
+  allowed: (count: number) => ({ ko: `새 약점 ${count}개 허용`, en: `${count} new, and allowed` }),
+};
+
+export const FAULTS = {
+  linkCut: { ko: '노드 사이 링크 단절', en: 'The link is cut' },
+  cutAfterMove: (machine: string) => ({
+    ko: `${machine}에서 서비스 중에 링크 단절`,
+    en: `The link is cut while ${machine} serves`,
+  }),
+  cutOff: (machines: readonly string[]) => ({
+    ko: `${list(machines)} 고립`,
+    en: `${list(machines)} ${machines.length > 1 ? 'are' : 'is'} cut off`,
+  }),
+  twoOff: (first: string, second: string) => ({
+    ko: `${first}, ${second} 차례로 전원 차단`,
+    en: `${first} and then ${second} lose power`,
+  }),
+  dies: (name: string) => ({ ko: `${name} 강제 종료`, en: `${name} dies` }),
+  returns: (machine: string) => ({ ko: `${machine} 스탠바이 후 복귀`, en: `${machine} returns from standby` }),
+  restart: { ko: '전체 재시작', en: 'All machines restart' },
+  fencingFails: (machine: string) => ({
+    ko: `펜싱이 안 되는 ${machine} 멈춤`,
+    en: `${machine} freezes and its fencing fails`,
+  }),
+};

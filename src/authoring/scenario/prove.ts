@@ -1,0 +1,64 @@
+/** Grades a scenario's start, its repair, and each variant of the repair, with the lab that students get. */
+import { votersOf } from '../../analysis/stress/faults';
+import type { Lab } from '../../lab/format/model';
+import { LabError } from '../../lab/format/problem';
+import { rememberStart } from '../../lab/worlds/starts';
+import type { ScriptStep } from '../../simulation/scripts/script';
+import type { Translated } from '../../text/translated';
+import type { World } from '../../world/world';
+import { stepText } from '../script-text';
+import { failureIn, labOf } from './grading';
+import type { ProofProgress, Scenario, ScenarioProof } from './model';
+import { subjectOf } from './subject';
+import { endOf, variantsOf } from './variants';
+import { LineError, type Repair, repairOf } from './worlds';
+
+type Tell = (progress: ProofProgress) => unknown;
+
+const unproved = (failures: readonly Translated[]): ScenarioProof => ({
+  holds: false,
+  startFails: false,
+  repairPasses: false,
+  failures,
+  loose: [],
+  tried: 0,
+});
+
+async function proved(lab: Lab, repair: Repair, tell: Tell): Promise<ScenarioProof> {
+  const start = repair.states[0] as World;
+  const variants = variantsOf(repair, votersOf((await subjectOf(repair)).repaired));
+  const of = variants.length + 2;
+  rememberStart(lab, start);
+
+  await tell({ done: 0, of });
+  const startFails = (await failureIn(lab, start)) !== null;
+
+  await tell({ done: 1, of });
+  const failure = await failureIn(lab, repair.end);
+  const repairPasses = failure === null;
+  let proof = { ...unproved(failure ? [failure] : []), holds: startFails && repairPasses, startFails, repairPasses };
+  if (!proof.holds) return proof;
+
+  for (const variant of variants) {
+    await tell({ done: proof.tried + 2, of, proof });
+
+    // Of a line that can be left out, the parts need no trying.
+    const line = stepText(repair.steps[variant.at] as ScriptStep);
+    if (proof.loose.some((each) => each.line === line && !each.instead)) continue;
+
+    const passes = (await failureIn(lab, await endOf(repair, variant))) === null;
+    const loose = passes ? [{ line, ...(variant.instead && { instead: stepText(variant.instead) }) }] : [];
+    proof = { ...proof, loose: [...proof.loose, ...loose], tried: proof.tried + 1 };
+  }
+  return proof;
+}
+
+export async function proveScenario(scenario: Scenario, tell: Tell = () => {}): Promise<ScenarioProof> {
+  try {
+    return await proved(labOf(scenario), await repairOf(scenario), tell);
+  } catch (error) {
+    if (error instanceof LineError) return unproved([error.problem.message]);
+    if (error instanceof LabError) return unproved(error.problems.map(({ message }) => message));
+    throw error;
+  }
+}

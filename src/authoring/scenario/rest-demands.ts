@@ -1,0 +1,147 @@
+/** What students could be asked to achieve without any fault. */
+import { worldFacts } from '../../analysis/facts/world-facts';
+import type { Baseline } from '../../analysis/stress/baseline';
+import { votersOf } from '../../analysis/stress/faults';
+import { isRestricted } from '../../analysis/stress/restrictions';
+import { machinesOf } from '../../analysis/stress/topology';
+import { entryOf } from '../../kernel/records';
+import type { CheckFile } from '../../lab/format/schema';
+import { isDatabase } from '../../lab/grading/kept/files';
+import { filesBelow } from '../../machine/file-tree';
+import type { Translated } from '../../text/translated';
+import type { Machine } from '../../world/machine';
+import { uniqueId } from '../lab-yaml';
+import * as cel from './conditions';
+import { DEMANDS, OUTCOMES } from './messages';
+import { selectorOf, type WatchedService } from './services';
+import { isPreferred, type Subject } from './subject';
+
+export interface RestCandidate {
+  readonly id: string;
+  readonly text: Translated;
+  readonly checks: readonly CheckFile[];
+  /** What is seen in a cluster that misses it. */
+  readonly missed: Translated;
+  /** It is a guard by default, if the broken cluster meets it too. */
+  readonly isGuard?: boolean;
+}
+
+/** Enough to tell the data from a file system that was made again. */
+const FILES_MAX = 4;
+const CHARACTERS_MAX = 80;
+
+export function mirrorChecks({ world }: Baseline): CheckFile[] {
+  const machines = Object.values(world.machines).filter(({ drbd, power }) => drbd && power === 'running');
+  const resources = new Set(machines.flatMap(({ drbd = {} }) => Object.keys(drbd)));
+
+  return [...resources].map((resource) => {
+    const peers = machines.flatMap(({ name, drbd }) => (entryOf(drbd, resource) ? name : []));
+    return { holds: cel.isMirrored(peers, resource) };
+  });
+}
+
+/** The nodes that the author allows the service on can take it over, and no others can. */
+export function takeoverChecks(service: WatchedService, baseline: Baseline): RestCandidate | undefined {
+  const { nodes } = baseline.topology;
+  const cluster = nodes.find(({ machine }) => machine === service.holder)?.cluster;
+  if (cluster === undefined) return undefined;
+
+  const all = nodes.flatMap((node) => (node.cluster === cluster ? node.machine : []));
+  const on = all.filter((machine) => !isRestricted(baseline, service.id, machine));
+  const only = on.length < all.length;
+
+  return {
+    id: uniqueId(`takeover ${service.id}`, []),
+    text: only ? DEMANDS.movesOnlyTo(service.name, on) : DEMANDS.takesOver(service.name),
+    checks: [{ takesOver: { resource: service.selector, on, ...(only && { only }) } }],
+    missed: only ? OUTCOMES.otherNodes : OUTCOMES.noTakeover,
+  };
+}
+
+function diskChecks({ world, topology }: Baseline): CheckFile[] {
+  const conditions = machinesOf(topology, world).flatMap(({ name }) => {
+    const count = entryOf(worldFacts(world).machines, name)?.initiator.disks.length ?? 0;
+    return count > 0 ? cel.hasDisks(name, count) : [];
+  });
+
+  return conditions.length > 0 ? [{ holds: conditions.join(' && ') }] : [];
+}
+
+/** Files that the repair itself wrote are left out, since students can't know their text. */
+function dataChecks({ mount, repaired, repair }: Subject): CheckFile[] {
+  if (!mount) return [];
+
+  const holder = entryOf(repaired.world.machines, mount.holder) as Machine;
+  const typed = repair.steps.map(({ command }) => command).join('\n');
+  const conditions = [...filesBelow(holder, mount.directory, (below) => isDatabase(holder, mount.directory + below))]
+    .map(([below, { content }]) => ({
+      path: mount.directory + below,
+      text: content.trimEnd().slice(0, CHARACTERS_MAX),
+    }))
+    .filter(({ text }) => text !== '' && !typed.includes(text.split('\n')[0] as string) && !text.includes('{{'))
+    .slice(0, FILES_MAX)
+    .map(({ path, text }) => cel.fileStartsWith(mount.selector, path, text));
+
+  return conditions.length > 0 ? [{ holds: conditions.join(' && ') }] : [];
+}
+
+function placement(service: WatchedService, subject: Subject): RestCandidate[] {
+  const { id, name, selector, holder } = service;
+  if (holder === undefined || !isPreferred(service, holder, subject.repaired.world, subject)) return [];
+
+  const checks = [{ holds: cel.runsOn(selector, holder) }];
+  return [{ id: uniqueId(`place ${id}`, []), text: DEMANDS.runsOn(name, holder), checks, missed: OUTCOMES.elsewhere }];
+}
+
+/** The gravest come first, since the first that the broken cluster misses names its outcome. */
+export function restCandidates(subject: Subject): RestCandidate[] {
+  const { repaired, services } = subject;
+  const { world, topology } = repaired;
+  const voters = votersOf(repaired);
+  const selectors = new Set(topology.primitives.map((primitive) => selectorOf(primitive, world)));
+  const ifClustered = (check: CheckFile) => (voters.length > 0 ? [check] : []);
+
+  const all: RestCandidate[] = [
+    { id: 'quorum', text: DEMANDS.quorum, checks: ifClustered({ holds: cel.HAS_QUORUM }), missed: OUTCOMES.noQuorum },
+    ...services.map(({ id, name, text, check }) => ({
+      id: uniqueId(`service ${id}`, []),
+      text,
+      checks: [check],
+      missed: OUTCOMES.missing(name),
+      isGuard: true,
+    })),
+    {
+      id: 'online',
+      text: DEMANDS.online,
+      checks: ifClustered({ holds: cel.areOnline(voters) }),
+      missed: OUTCOMES.offline,
+      isGuard: true,
+    },
+    {
+      id: 'resources',
+      text: DEMANDS.resources,
+      checks: [...selectors].map((running) => ({ running })),
+      missed: OUTCOMES.stopped,
+      isGuard: true,
+    },
+    {
+      id: 'mirror',
+      text: DEMANDS.mirrored,
+      checks: mirrorChecks(repaired),
+      missed: OUTCOMES.notMirrored,
+      isGuard: true,
+    },
+    { id: 'disks', text: DEMANDS.disks, checks: diskChecks(repaired), missed: OUTCOMES.noDisk, isGuard: true },
+    { id: 'data', text: DEMANDS.data, checks: dataChecks(subject), missed: OUTCOMES.noData, isGuard: true },
+    {
+      id: 'fencing',
+      text: DEMANDS.fenceable,
+      checks: ifClustered({ fenceable: 'all' }),
+      missed: OUTCOMES.unfenceable,
+      isGuard: true,
+    },
+    ...services.flatMap((service) => [...placement(service, subject), takeoverChecks(service, repaired) ?? []].flat()),
+  ];
+
+  return all.filter(({ checks }) => checks.length > 0);
+}

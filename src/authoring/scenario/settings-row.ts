@@ -1,0 +1,109 @@
+/** The settings that the repair changes. Only those that no outcome depends on are demanded by default. */
+import { votersOf } from '../../analysis/stress/faults';
+import { groupBy } from '../../kernel/group';
+import { isHeld, selectorIn } from '../../lab/grading/state';
+import { inBoth, joined } from '../../text/translated';
+import type { World } from '../../world/world';
+import { uniqueId } from '../lab-yaml';
+import { attemptOf } from '../proposals/attempt';
+import { loosened } from '../proposals/given';
+import { type Change, changesFrom } from '../proposals/state-changes';
+import { stateGoals } from '../proposals/state-goals';
+import { afterIdling } from '../run-step';
+import { withTests } from './edit';
+import { failureIn, labOf } from './grading';
+import { MESSAGES, OUTCOMES } from './messages';
+import type { Demand, Row, Scenario } from './model';
+import { contextOf } from './services';
+import type { Subject } from './subject';
+import { endOf, variantsOf } from './variants';
+
+/** One way among others to an effect, a student's own choice, or a trace of the work. */
+const MEANS = /^(file|disk|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
+
+/** Long enough to change a timestamp's minutes and seconds. */
+const DELAY_MS = 61_000;
+const SETTINGS_MAX = 12;
+
+/** Without timestamps and random names, which the same repair has otherwise when it is typed later. */
+async function lastingChanges({ repair }: Subject): Promise<Change[]> {
+  const start = repair.states[0] as World;
+  const typed = repair.steps.map(({ command }) => command).join('\n');
+  const delayed = await attemptOf([await afterIdling(start, DELAY_MS)], repair.steps);
+
+  return changesFrom(start, contextOf(repair.end, start, typed))
+    .filter((change) => isHeld(delayed.end, change) && !change.isAccidental)
+    .map((change) => loosened(change, start));
+}
+
+/** The changes that some variant of the repair lacks, although it shows all the behaviour that the rows demand. */
+async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: readonly Row[], subject: Subject) {
+  const differing = rows.filter(({ group, actions }) => group === 'differs' || !actions);
+  const lab = labOf(withTests({ ...scenario, choices: {} }, differing));
+  const found = new Set<Change>();
+
+  for (const variant of variantsOf(subject.repair, votersOf(subject.repaired))) {
+    if (changes.every((change) => found.has(change))) break;
+
+    const end = await endOf(subject.repair, variant);
+    const lacking = changes.filter((change) => !found.has(change) && !isHeld(end, change));
+    if (lacking.length > 0 && !(await failureIn(lab, end))) for (const change of lacking) found.add(change);
+  }
+  return found;
+}
+
+function demandOf(alike: readonly Change[], isDefault: boolean): Demand {
+  const [{ subject, key }] = alike as [Change];
+  const goals = stateGoals(
+    alike.map((change) => ({ ...change, kind: 'plain', step: 0 })),
+    [],
+  ).map(({ goal }) => goal);
+  const sentences = joined(...goals.map(({ text }) => text));
+
+  return {
+    id: uniqueId(`set ${selectorIn(subject) ?? ''} ${key}`, []),
+    text: inBoth((language) => sentences[language].replace(/\.$/, '')),
+    isDefault,
+    differs: true,
+    test: { kind: 'goal', checks: goals.flatMap(({ checks = [] }) => checks) },
+  };
+}
+
+/** `rows` are those of the faults and of the clusters at rest. Undefined if the repair changes no setting. */
+export async function settingsRow(
+  scenario: Scenario,
+  rows: readonly Row[],
+  subject: Subject,
+): Promise<Row | undefined> {
+  const changes = await lastingChanges(subject);
+  const ends = changes.filter(({ key }) => !MEANS.test(key));
+
+  // If only a file tells the two clusters apart, that file is the task.
+  const isAlike = rows.every(({ group }) => group !== 'differs');
+  const needed = isAlike ? new Set(ends.length > 0 ? ends : changes) : await unnoticed(ends, scenario, rows, subject);
+
+  const bySetting = groupBy(changes, ({ subject: owner, key }) => `${selectorIn(owner) ?? ''} ${key}`);
+  const all = [...bySetting.values()]
+    .map((alike) =>
+      demandOf(
+        alike,
+        alike.some((change) => needed.has(change)),
+      ),
+    )
+    .filter(({ text }) => text.en !== '')
+    .toSorted((one, other) => Number(other.isDefault) - Number(one.isDefault));
+  const demands = [...new Map(all.map((each) => [each.id, each])).values()].filter(
+    ({ isDefault }, at) => isDefault || at < SETTINGS_MAX,
+  );
+  if (demands.length === 0) return undefined;
+
+  return {
+    id: 'settings',
+    group: 'differs',
+    picture: 'review',
+    name: MESSAGES.settings,
+    broken: { isGood: false, text: OUTCOMES.asBefore },
+    repaired: { isGood: true, text: OUTCOMES.changed(all.length) },
+    demands,
+  };
+}

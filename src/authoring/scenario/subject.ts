@@ -1,0 +1,68 @@
+/** The two clusters that are compared, and what every row needs to know of them. */
+
+import { machineRunning } from '../../analysis/facts/selected-resources';
+import type { Baseline } from '../../analysis/stress/baseline';
+import { baselineOf } from '../../analysis/stress/baseline';
+import { votersOf } from '../../analysis/stress/faults';
+import { weakMemoize } from '../../kernel/memoize';
+import { effectsBetween, entriesOf } from '../../lab/effects';
+import { preferenceOf } from '../../lab/expressions/constraints';
+import { flushed } from '../../lab/grading/flush';
+import { INFINITY } from '../../pacemaker/scheduler/model/score';
+import type { World } from '../../world/world';
+import { isTrue, passes } from './checks';
+import { areOnline } from './conditions';
+import { selectorOf, servicesIn, type WatchedService } from './services';
+import type { Repair } from './worlds';
+
+export interface Subject {
+  readonly repair: Repair;
+  /** The worlds that trials begin in. */
+  readonly starts: { readonly broken: World; readonly repaired: World };
+  readonly repaired: Baseline;
+  readonly services: readonly WatchedService[];
+  /** The first service doesn't work in the broken cluster, so no fault can be tried there. */
+  readonly isDown: boolean;
+  /** A file system that the cluster mounts. */
+  readonly mount?: { readonly selector: string; readonly directory: string; readonly holder: string };
+  readonly changesPreference: boolean;
+}
+
+const PREFERENCE = /^(prefers|score|rule) /;
+
+function mountIn({ world, topology }: Baseline): Subject['mount'] {
+  const primitive = topology.primitives.find(({ directory }) => directory);
+  if (!primitive?.directory) return undefined;
+
+  const selector = selectorOf(primitive, world);
+  const holder = machineRunning(world, selector);
+  return holder === undefined ? undefined : { selector, directory: primitive.directory, holder };
+}
+
+export const subjectOf = weakMemoize(async (repair: Repair): Promise<Subject> => {
+  const broken = repair.states[0] as World;
+  const repaired = await baselineOf(repair.end);
+  const services = servicesIn(repaired);
+
+  const effects = effectsBetween(broken, repair.end).flatMap(entriesOf);
+
+  return {
+    repair,
+    starts: { broken: await flushed(broken), repaired: await flushed(repair.end) },
+    repaired,
+    services,
+    isDown: services[0] !== undefined && !(await passes([services[0].check], broken)),
+    mount: mountIn(repaired),
+    changesPreference: effects.some(({ key }) => PREFERENCE.test(key)),
+  };
+});
+
+/** Whether the repair has put a service on its node, and not the order of the nodes' names or the lack of another. */
+export function isPreferred({ selector }: WatchedService, holder: string, world: World, subject: Subject): boolean {
+  const scoreOn = (machine: string) => preferenceOf(world, machine, selector);
+  const others = votersOf(subject.repaired).filter(
+    (name) => name !== holder && isTrue(areOnline([name]), world) && scoreOn(name) > -INFINITY,
+  );
+
+  return subject.changesPreference && others.length > 0 && others.every((name) => scoreOn(name) < scoreOn(holder));
+}
