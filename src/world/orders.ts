@@ -2,8 +2,8 @@ import type { HistoryEntry } from './history';
 import type { Millis } from './time';
 
 /** What clients were told about their orders. What a copy holds is not stored here, but read from the copy. */
-export interface OrderLedger {
-  readonly place: OrderPlace;
+export interface OrderLedger<Place extends AnyPlace = OrderPlace> {
+  readonly place: Place;
   readonly copies: readonly DataCopy[];
   /** Oldest first. */
   readonly orders: readonly Order[];
@@ -33,6 +33,16 @@ export type OrderPlace =
   | { readonly kind: 'files'; readonly directory: string }
   | { readonly kind: 'postgres' | 'mysql'; readonly directory: string; readonly database: string };
 
+/** The orders of a shop that is used over HTTP are found by their names, in whatever file it keeps them. */
+export interface NamesPlace {
+  readonly kind: 'names';
+  readonly file: string;
+  /** The URL of the page that lists them. */
+  readonly list: string;
+}
+
+export type AnyPlace = OrderPlace | NamesPlace;
+
 export interface DataCopy {
   readonly id: string;
   readonly kind: 'mirror' | 'shared' | 'local';
@@ -41,7 +51,7 @@ export interface DataCopy {
   readonly disk?: CopyDisk;
   /** Where its file system begins on that disk. */
   readonly offset?: number;
-  /** The place's directory, from the top of that file system. */
+  /** The place's directory or file, from the top of that file system. */
   readonly path: string;
   /** A mirror's key among the machine's DRBD resources. */
   readonly resource?: string;

@@ -41,8 +41,8 @@ export interface Receipt {
   /** Absent from an earlier order. */
   readonly server?: string;
   readonly time?: Millis;
-  /** When the shop's list first lacked it. */
-  readonly missedAt?: Millis;
+  /** When the shop's list first lacked it, and which machine answered then. */
+  readonly missed?: { readonly time: Millis; readonly server: string };
 }
 
 export interface OrderFailure {

@@ -8,7 +8,8 @@ import { SqlError } from '../../servers/sql/errors';
 import { type Cell, rowsOf, tableIn } from '../../servers/sql/table';
 import type { WaitingCommit } from '../../world/database';
 import type { Directory, Inode, RegularFile } from '../../world/file';
-import type { Order, OrderPlace } from '../../world/orders';
+import type { AnyPlace, Order, OrderPlace } from '../../world/orders';
+import { namesIn, numberOf } from '../shop/order-names';
 
 /** By id. */
 export type Contents = ReadonlyMap<string, Pick<Order, 'number' | 'item'>>;
@@ -54,6 +55,11 @@ const filesIn = weakMemoize(
         return [[fileOrderId(number, inode), { number: Number(number), item }] as const];
       }),
     ),
+);
+
+const namedIn = weakMemoize(
+  ({ content }: RegularFile): Contents =>
+    new Map(namesIn(content).map((name) => [name, { number: numberOf(name), item: name }])),
 );
 
 const tableOf = weakMemoize(({ content }: RegularFile) => recover(SqlError, undefined, () => tableIn(content, ORDERS)));
@@ -112,10 +118,11 @@ export function hasForeignTable(place: OrderPlace, directory: Inode | undefined)
 
 /** Undefined if the table's file is corrupt. Like SELECT, it leaves out the commits that are `waiting`. */
 export function contentsOf(
-  place: OrderPlace,
+  place: AnyPlace,
   directory: Inode | undefined,
   waiting: readonly WaitingCommit[] = [],
 ): Contents | undefined {
+  if (place.kind === 'names') return directory?.kind === 'file' ? namedIn(directory) : EMPTY;
   if (directory?.kind !== 'directory') return EMPTY;
   if (place.kind === 'files') return filesIn(directory);
 

@@ -8,7 +8,7 @@ import { hasClashed, withDiskData } from '../../storage/two-writers';
 import type { Directory } from '../../world/file';
 import type { Filesystem } from '../../world/filesystem';
 import type { Machine } from '../../world/machine';
-import type { DataCopy, OrderLedger, OrderPlace } from '../../world/orders';
+import type { AnyPlace, DataCopy, OrderLedger } from '../../world/orders';
 import type { World } from '../../world/world';
 import { type Contents, contentsOf, EMPTY, inodeAt } from './contents';
 import { openDisk } from './copies';
@@ -40,7 +40,7 @@ const savableRoots = weakMemoize((filesystem: Filesystem) =>
   weakMemoizeBy((root: Directory, id: number) => withDiskData(filesystem, id, { root }).root, String),
 );
 
-function cachesOf(machine: Machine, place: OrderPlace, path: string, filesystem: Filesystem): Cache[] {
+function cachesOf(machine: Machine, place: AnyPlace, path: string, filesystem: Filesystem): Cache[] {
   const contentsBelow = (root: Directory) => contentsOf(place, inodeAt(root, path), waitingOn(machine, place)) ?? EMPTY;
 
   return Object.values(machine.volumes ?? {})
@@ -53,10 +53,10 @@ function cachesOf(machine: Machine, place: OrderPlace, path: string, filesystem:
     }));
 }
 
-const waitingOn = (machine: Machine | undefined, { kind }: OrderPlace) =>
+const waitingOn = (machine: Machine | undefined, { kind }: AnyPlace) =>
   machine && kind === 'postgres' ? serversOn<Postmaster>(machine, kind).flatMap(({ waiting = [] }) => waiting) : [];
 
-function holdingOf(world: World, place: OrderPlace, copy: DataCopy): Holding {
+function holdingOf(world: World, place: AnyPlace, copy: DataCopy): Holding {
   const disk = copy.disk && openDisk(world, copy.disk);
   const owner = (copy.kind === 'shared' && disk?.machine) || entryOf(world.machines, copy.machine);
   const content = disk?.extents.find(({ offset }) => offset === copy.offset)?.content;
@@ -102,7 +102,10 @@ function areSame(before: readonly Holding[], after: readonly Holding[]): boolean
 const latest = new WeakMap<OrderLedger['copies'], { machines: World['machines']; holdings: readonly Holding[] }>();
 
 /** Gives the same list as last time if nothing in it has changed, so that callers can skip their work. */
-export function holdingsOf(world: World, { place, copies }: OrderLedger): readonly Holding[] {
+export function holdingsOf(
+  world: World,
+  { place, copies }: Pick<OrderLedger<AnyPlace>, 'place' | 'copies'>,
+): readonly Holding[] {
   const last = latest.get(copies);
   if (last?.machines === world.machines) return last.holdings;
 

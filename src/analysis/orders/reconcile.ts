@@ -8,7 +8,7 @@ import { trackOrder } from './losses';
 export const LISTED_MAX = 2000;
 
 /** Orders that someone wrote by hand, or restored from a backup. */
-function unlistedOrders(orders: readonly Order[], holdings: readonly Holding[]): Order[] {
+export function unlistedOrders(orders: readonly Order[], holdings: readonly Holding[]): Order[] {
   const listed = new Set(orders.map(({ id }) => id));
   const sources = holdings.flatMap(({ written, unreadable, caches }) => [
     ...(written && unreadable !== 'off' ? [written] : []),
@@ -40,7 +40,8 @@ function completed(order: Order, holdings: readonly Holding[]): Order {
   return found && (found.item !== order.item || found.number !== order.number) ? { ...order, ...found } : order;
 }
 
-const byNumber = (a: Order, b: Order) => (a.number ?? Number.MAX_SAFE_INTEGER) - (b.number ?? Number.MAX_SAFE_INTEGER);
+export const byNumber = (a: Order, b: Order) =>
+  (a.number ?? Number.MAX_SAFE_INTEGER) - (b.number ?? Number.MAX_SAFE_INTEGER);
 
 /** Returns the same ledger if it is up to date. `cause` is the history entry behind the world's last change. */
 export function reconcile<Ledger extends OrderLedger>(ledger: Ledger, world: World, cause: number | null): Ledger {

@@ -74,7 +74,7 @@ export function reportOf(world: World): ShopReport {
     longestWaitMs: Math.max(longestWaitMs, world.now - (waitingSince ?? world.now)),
     waitingSince,
     confirmed: orders.length,
-    lost: orders.filter(({ missedAt }) => missedAt !== undefined).map(({ name }) => name),
+    lost: orders.filter(({ missed }) => missed).map(({ name }) => name),
     unverified: orders.length - verified,
     servers,
     everServed: [...new Set(orders.flatMap(({ server }) => server ?? []))],

@@ -83,8 +83,9 @@ function checkList(copy: WorldCopy, customers: ShopCustomers, server: string): S
   if (failure) return customers;
 
   const listed = new Set(names);
+  const missed = { time: copy.world.now, server };
   const orders = customers.orders.map((order) =>
-    listed.has(order.name) || order.missedAt !== undefined ? order : { ...order, missedAt: copy.world.now },
+    listed.has(order.name) || order.missed ? order : { ...order, missed },
   );
   return { ...customers, orders, verified: orders.length };
 }

@@ -7,6 +7,7 @@ import type { OrderLedger } from '../../world/orders';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { OrderViews } from '../view';
+import { ShopWatch } from './shop-watch';
 
 /** The orders of the displayed world: the customers' in the Sandbox, and in a lab the lab's own. */
 export class OrdersWatch {
@@ -14,6 +15,7 @@ export class OrdersWatch {
   /** A lab's ledger is kept beside its worlds, so that it can't change a grade or a replay. */
   #ledgers = new WeakMap<World['machines'], OrderLedger | undefined>();
   #timelineStart = Infinity;
+  readonly #shop = new ShopWatch();
 
   constructor(engine: EngineContext) {
     this.#engine = engine;
@@ -21,6 +23,8 @@ export class OrdersWatch {
 
   get view(): OrderViews {
     const { displayedWorld: world, labSession, timeline } = this.#engine;
+    const shop = labSession.lab?.variantFor(this.#engine.world).customers;
+    if (shop) return { orders: this.#shop.ordersIn(world, shop, labSession.playback), canStartCustomers: false };
     if (world.lab) return { orders: this.#labOrders(world), canStartCustomers: false };
 
     const isIdle = !world.orders?.isRunning && !labSession.playback;

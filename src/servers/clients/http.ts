@@ -75,7 +75,8 @@ function get(
       if (!response) return 'closed';
       const { status, body } = response;
       const isDenied = status === 403 && auditLog(entryOf(draft.machines, server.name)) !== auditLog(server);
-      return { path, status, text: withoutNames(world, body), ...(isDenied && { isDenied }) };
+      // Where customers order, the page changes with each order, and they judge it themselves.
+      return { path, status, text: world.shop ? '' : withoutNames(world, body), ...(isDenied && { isDenied }) };
     }),
   );
 }

@@ -1,10 +1,13 @@
 import type { OrderAttempt, OrderLoss } from '../../world/orders';
+import type { OrderFailure } from '../../world/shop';
 import type { Millis } from '../../world/time';
 
 /** The orders of one service: what the clients were told, and what each copy of the data holds now. */
 export interface OrdersView {
   /** `lab`: the orders are a lab's own, and no customers write. */
   readonly customers: 'running' | 'stopped' | 'lab';
+  /** Present if the lab's customers use a shop over HTTP. */
+  readonly shop?: ShopView;
   /** The customers have paused, because too many orders are not known to be on every copy. */
   readonly isBacklogFull?: boolean;
   /** The directory, or `database.table`. */
@@ -17,6 +20,18 @@ export interface OrdersView {
   /** The latest attempts, oldest first. */
   readonly attempts: readonly AttemptView[];
   readonly costs: CostsView;
+}
+
+/** What the customers of a lab's shop find there now. */
+export interface ShopView {
+  readonly address: string;
+  /** The machines that take orders. */
+  readonly servers: readonly string[];
+  /** Why none does. */
+  readonly failure?: OrderFailure;
+  /** How many confirmed orders its list has lacked, and on which machines. */
+  readonly missed: number;
+  readonly missedOn: readonly string[];
 }
 
 /** One copy of the data: a side of a DRBD mirror, a shared disk, or a database server's own directory. */

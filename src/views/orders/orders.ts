@@ -2,7 +2,7 @@ import { isBacklogFull } from '../../analysis/orders/archive';
 import { ORDERS } from '../../analysis/orders/contents';
 import { type Holding, holdingsOf, isSavable } from '../../analysis/orders/holdings';
 import { weakMemoize } from '../../kernel/memoize';
-import type { Customers, Order, OrderLedger } from '../../world/orders';
+import type { AnyPlace, Customers, Order, OrderLedger } from '../../world/orders';
 import type { World } from '../../world/world';
 import type { CopyView, CostsView, OrderState, OrdersView, OrderView } from './order-view';
 
@@ -51,7 +51,11 @@ function copyView(holding: Holding, orders: readonly Order[]): CopyView {
   };
 }
 
-function costsOf(ledger: OrderLedger, customers: Customers | undefined, orders: readonly OrderView[]): CostsView {
+function costsOf(
+  ledger: OrderLedger<AnyPlace>,
+  customers: Customers | undefined,
+  orders: readonly OrderView[],
+): CostsView {
   const count = (state: OrderState) => orders.filter((order) => order.state === state).length;
   const lostEarlier = customers?.lostEarlier ?? 0;
 
@@ -72,7 +76,9 @@ function costsOf(ledger: OrderLedger, customers: Customers | undefined, orders: 
   };
 }
 
-function commandFor({ place, orders }: OrderLedger): string {
+function commandFor({ place, orders }: OrderLedger<AnyPlace>): string {
+  if (place.kind === 'names') return `curl '${place.list}'`;
+
   // The name of an overwritten order can remain, with another order's data.
   const kept = new Set(orders.flatMap(({ loss, number }) => (loss ? [] : number)));
   const isOverwritten = orders.some(({ loss, number }) => loss && (loss.how === 'overwritten' || kept.has(number)));
@@ -83,7 +89,12 @@ function commandFor({ place, orders }: OrderLedger): string {
   return `su - postgres -c "psql ${place.database} -c ${select}"`;
 }
 
-function viewOf(ledger: OrderLedger | Customers, holdings: readonly Holding[]): OrdersView {
+function placeName(place: AnyPlace): string {
+  if (place.kind === 'names') return place.file;
+  return place.kind === 'files' ? place.directory : `${place.database}.${ORDERS}`;
+}
+
+export function viewOf(ledger: OrderLedger<AnyPlace> | Customers, holdings: readonly Holding[]): OrdersView {
   const { place } = ledger;
   const customers = 'isRunning' in ledger ? ledger : undefined;
   const activity = customers?.isRunning ? 'running' : 'stopped';
@@ -92,7 +103,7 @@ function viewOf(ledger: OrderLedger | Customers, holdings: readonly Holding[]): 
   return {
     customers: customers ? activity : 'lab',
     isBacklogFull: customers?.isRunning && isBacklogFull(customers),
-    place: place.kind === 'files' ? place.directory : `${place.database}.${ORDERS}`,
+    place: placeName(place),
     command: commandFor(ledger),
     copies: holdings.map((holding) => copyView(holding, ledger.orders)),
     orders,

@@ -19,7 +19,7 @@ export const SHOP: Shop = {
 const solution = (name: string) => readFileSync(`labs/keep-shop-open/${name}.sh`, 'utf8');
 
 /** The page of a shop that keeps its orders in a file. */
-export const filePage = (path: string) => `cat > /var/www/html/index.php <<'END'
+const filePage = (path: string) => `cat > /var/www/html/index.php <<'END'
 <?php
 if (isset($_POST['item'])) {
   if (file_put_contents('${path}', $_POST['item'] . "\\n", FILE_APPEND)) echo $_POST['item'];
@@ -28,7 +28,8 @@ END`;
 
 const DESIGNS = {
   server: '',
-  file: `node1# setenforce 0; echo 1001-tea 1002-rice 1003-soap > /var/www/orders; chown apache /var/www/orders
+  file: `node1# echo 1001-tea 1002-rice 1003-soap > /var/www/orders; chown apache /var/www/orders
+node1# chcon -t httpd_sys_rw_content_t /var/www/orders
 node1# ${filePage('/var/www/orders')}
 node1# sync`,
   hidden: `node1# systemctl disable --now postgresql; scp -rq /var/lib/pgsql/data node3:/var/lib/pgsql/
@@ -36,6 +37,13 @@ node3# cd /var/lib/pgsql/data; chown -R postgres: .; chmod 700 .; echo "listen_a
 node3# echo 'host shop apache 10.1.0.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf
 node3# firewall-cmd --add-service=postgresql; systemctl enable --now postgresql
 node1# sed -i 's/dbname=shop/host=10.1.0.13 user=apache &/' /var/www/html/index.php; setsebool httpd_can_network_connect_db on`,
+  proxy: `node1# ip addr del 192.168.90.200/24 dev eth0
+node2# echo 'ProxyPass / http://10.1.0.11/' > /etc/httpd/conf.d/proxy.conf; setsebool httpd_can_network_connect on
+node2# ip addr add 192.168.90.200/24 dev eth0; systemctl start httpd`,
+  nfs: `node3# dnf -qy install nfs-utils; mkdir -m 777 /srv/shop; echo '/srv/shop *(rw)' > /etc/exports
+node3# firewall-cmd --add-service=nfs; systemctl start nfs-server
+node1# dnf -qy install nfs-utils; mount 10.1.0.13:/srv/shop /mnt; setenforce 0
+node1# ${filePage('/mnt/orders')}`,
   drbd: solution('solution'),
   unfenced: solution('solution').replace(/# Stage: fencing.*/s, ''),
   san: solution('solution-san'),
@@ -43,6 +51,8 @@ node1# sed -i 's/dbname=shop/host=10.1.0.13 user=apache &/' /var/www/html/index.
 };
 
 export type Design = keyof typeof DESIGNS;
+
+export const CUT = 'fault# {kind: link, from: node1, to: node2, cut: true}';
 
 export const play = (simulation: Simulation, script: string) => mustPerform(simulation, stepsOf(script));
 

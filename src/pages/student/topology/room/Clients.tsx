@@ -57,7 +57,7 @@ function ClientLine({ client, target }: { client: PlacedClient; target?: string 
         tone={isDoubtful ? 'warn' : client.isOnlyPinged ? 'plain' : 'service'}
         isDashed={isDoubtful}
       />
-      {view.orders?.customers === 'running' && target && (client.home ?? target) === target && (
+      {(view.orders?.customers === 'running' || view.orders?.shop) && target && (client.home ?? target) === target && (
         <Parcel route={route} server={target} />
       )}
     </g>

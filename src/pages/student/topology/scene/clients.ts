@@ -1,6 +1,7 @@
 import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import type { ClientView } from '../../../../views/cluster-view';
+import type { ShopView } from '../../../../views/orders/order-view';
 import { affects, isDropping } from '../links';
 import { networkOfAddress } from './networks';
 import type { Store } from './stores';
@@ -55,8 +56,19 @@ function customersOf({ orders }: PublicView, stores: readonly Store[]): Client[]
   return [{ key: 'customers', targets, isServed: targets.length > 0 && !orders.costs.isWaiting }];
 }
 
+/** Where two machines take orders, each has a customer of its own. */
+function shopCustomersOf(view: PublicView, { address, servers, failure }: ShopView): Client[] {
+  const targets = failure?.machine ? [failure.machine] : servers;
+  const customer = { key: address, network: networkOfAddress(view, address), targets, isServed: !failure };
+  if (servers.length !== 2) return [customer];
+
+  return servers.toSorted().map((home) => ({ ...customer, key: `${address} ${home}`, targets: [home], home }));
+}
+
 /** One person for each address, those without an answer first. Where two machines can serve one address, each has its own. */
 export function clientsOf(view: PublicView, stores: readonly Store[]): Client[] {
+  if (view.orders?.shop) return shopCustomersOf(view, view.orders.shop);
+
   const all = view.clients.length > 0 ? view.clients.map((probe) => clientOf(view, probe)) : customersOf(view, stores);
   if (all.length > SHOWN_MAX) return all.sort((a, b) => Number(a.isServed) - Number(b.isServed)).slice(0, SHOWN_MAX);
 

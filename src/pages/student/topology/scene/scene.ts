@@ -68,6 +68,7 @@ function isInUse(view: PublicView, { key }: Equipment, stores: readonly Store[])
     (Boolean(view.lab?.machines.includes(key)) && stores.every((store) => store.kind === 'shared')) ||
     stores.some(({ machine, writers }) => machine === key || writers.includes(key)) ||
     view.clients.some(({ holders }) => holders.includes(key)) ||
+    Boolean(view.orders?.shop?.servers.includes(key)) ||
     view.mechanism.shots.some(({ hit }) => hit === key) ||
     (!isNetworkHidden(view) && view.repairs.some((repair) => 'machine' in repair && repair.machine === key))
   );
@@ -83,11 +84,14 @@ function shownSections(
   const large = stores.flatMap(({ disk }) => disk ?? []);
   const sections = sectionsOf(view, plan);
   const hasCluster = sections.some(({ kind }) => kind === 'cluster');
+  // A shop's spare machines and disks wait out of sight, also before there is a cluster.
+  const isShop = view.orders?.shop !== undefined && stores.length > 0;
 
   const shown = (section: Section, each: Equipment): Equipment[] => {
-    const disks = each.disks?.filter((disk) => (isWhole ? !large.includes(disk) : large.length === 0));
+    const disks = each.disks?.filter((disk) => (isWhole ? !large.includes(disk) : large.length === 0 && !isShop));
     const isEmptied = !each.machine && Boolean(each.disks?.length) && disks?.length === 0;
-    const isOutside = each.kind === 'spare' || (hasCluster && section.kind === 'standalone' && each.machine);
+    const isOutside =
+      each.kind === 'spare' || ((hasCluster || isShop) && section.kind === 'standalone' && each.machine);
     return !isEmptied && (isWhole || !isOutside || isInUse(view, each, stores)) ? [{ ...each, disks }] : [];
   };
 

@@ -3,7 +3,7 @@ import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import { byName } from '../../../../views/by-name';
 import type { DiskView } from '../../../../views/disk-view';
-import type { CopyView } from '../../../../views/orders/order-view';
+import type { CopyView, OrdersView } from '../../../../views/orders/order-view';
 import { rivalWriters } from '../../disks/disk-state';
 import { linkBetween } from '../links';
 
@@ -28,18 +28,32 @@ export const writersOf = ({ users }: DiskView): string[] =>
 export const isInDanger = (view: PublicView, disk: DiskView): boolean =>
   disk.damage !== undefined || rivalWriters(view, disk).length > 0;
 
+/** A machine that takes orders writes them to its own copy. Without one, it writes to the only copy or to the primary. */
+function shopWriters(orders: OrdersView | null, copy: CopyView | undefined, isPrimary: boolean): string[] {
+  if (!orders?.shop || !copy) return [];
+
+  const { shop, copies } = orders;
+  const isRemote = (server: string) => copies.every(({ machine }) => machine !== server);
+  return shop.servers.filter((server) =>
+    isRemote(server) ? isPrimary || copies.length === 1 : server === copy.machine,
+  );
+}
+
 function copiesOf({ machines, orders, roles }: PublicView): Store[] {
   return Object.values(machines)
     .sort(byName)
     .flatMap(({ name, drbd = [], roles: purposes = [] }) => {
       const copy = orders?.copies.find(({ kind, machine }) => kind !== 'shared' && machine === name);
       const database = roles.copies.find(({ machine }) => machine === name);
-      if (!copy && !database && !purposes.includes('drbd')) return [];
+      // A shop's database may only have the orders mounted, or have nothing to do with them.
+      const isDatabaseShown = database && !orders?.shop;
+      if (!copy && !isDatabaseShown && !purposes.includes('drbd')) return [];
 
       const isPrimary = database
         ? database.isRunning && database.role === 'primary'
         : drbd.some(({ role }) => role === 'Primary') || Boolean(copy?.users.length);
-      return { key: `copy ${name}`, kind: 'copy', machine: name, writers: isPrimary ? [name] : [], orders: copy };
+      const writers = [...(isPrimary ? [name] : []), ...shopWriters(orders, copy, isPrimary)];
+      return { key: `copy ${name}`, kind: 'copy', machine: name, writers: [...new Set(writers)], orders: copy };
     });
 }
 
@@ -53,7 +67,10 @@ function sharedDisksOf(view: PublicView): Store[] {
 
   const urgent = view.disks.filter(isUrgent);
   const others = view.disks.filter((disk) => hasData(disk) && !isUrgent(disk));
-  const chosen = [...urgent, ...others].slice(0, Math.max(urgent.length, copies.length > 0 ? 0 : SHARED_MAX));
+  // The mirror behind a shop's LUN stands for it.
+  const isMirrored = view.orders?.shop && view.orders.copies.some(({ kind }) => kind === 'mirror');
+  const room = copies.length > 0 || isMirrored ? 0 : SHARED_MAX;
+  const chosen = [...urgent, ...others].slice(0, Math.max(urgent.length, room));
   const disks = view.disks
     .filter((disk) => chosen.includes(disk))
     .map((disk) => ({ key: disk.id, machine: disk.server, writers: writersOf(disk), disk, orders: ordersOn(disk) }));

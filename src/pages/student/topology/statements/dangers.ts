@@ -8,12 +8,14 @@ import { isLossRecent, recentAccount } from '../../timeline/account-text';
 import { earlierHarmful, lastingHarm } from '../aftermath';
 import { phaseOf } from '../mechanism/shot-phase';
 import { missingOrders } from './orders';
+import { missedOrders, splitOrders } from './shop';
 import type { Statement } from './statement';
 
 export const dangers = (view: PublicView): Statement[] => [
+  ...splitOrders(view),
   ...(awaitsFencing(view) ? [] : violations(view)),
-  ...(isLossRecent(view) || isUnsafe(view) ? lostOrders(view, 'danger') : []),
-  ...missingOrders(view),
+  ...(isLossUrgent(view) ? lostOrders(view, 'danger') : []),
+  ...(view.orders?.shop ? missedOrders(view) : missingOrders(view)),
   ...lostFiles(view),
   ...harmOf(view, recentAccount(view)),
   ...misfires(view),
@@ -28,8 +30,7 @@ export function earlierHarm(view: PublicView): Statement[] {
 }
 
 /** An earlier loss yields to any news, but not to a clean bill of health. */
-export const earlierLoss = (view: PublicView): Statement[] =>
-  isLossRecent(view) || isUnsafe(view) ? [] : lostOrders(view, 'plain');
+export const earlierLoss = (view: PublicView): Statement[] => (isLossUrgent(view) ? [] : lostOrders(view, 'plain'));
 
 /** The VRRP masters of each address. */
 export function mastersOf({ roles }: PublicView): string[][] {
@@ -38,6 +39,9 @@ export function mastersOf({ roles }: PublicView): string[][] {
 }
 
 const isUnsafe = ({ health }: PublicView) => health.state === 'unsafe';
+
+/** A shop that has lost an order survives no disaster until it has it again. */
+const isLossUrgent = (view: PublicView) => isLossRecent(view) || isUnsafe(view) || view.orders?.shop !== undefined;
 
 function violations({ health, clients }: PublicView): Statement[] {
   const [worst] = health.violations;

@@ -3,6 +3,7 @@ import type { Issue, Violation } from '../../../../analysis/health/state';
 import type { Translated } from '../../../../text/translated';
 import type { Account, Harm } from '../../../../views/account/account-view';
 import type { Delay, ShotView, StepView } from '../../../../views/mechanism-view';
+import type { OrderFailure } from '../../../../world/shop';
 import type { Millis } from '../../../../world/time';
 import type { MechanismMessages } from '../mechanism/messages';
 import type { ShotPhase } from '../mechanism/shot-phase';
@@ -21,6 +22,8 @@ interface HeadlineFacts {
   withheld: None;
   /** Resources, disks, tickets or volumes. */
   violation: { violation: Violation['kind']; machines: Names; isSplitBrain: boolean };
+  /** The machines that each confirmed orders which the other's copy lacks. */
+  'orders-split': None;
   'orders-lost': { count: number };
   /** The machines whose mounted copies lack them. */
   'orders-missing': { count: number };
@@ -69,6 +72,7 @@ interface HeadlineFacts {
   'wrong-answer': { problem?: Translated };
   /** The machine that refused it. */
   'order-refused': None;
+  'shop-closed': { failure: OrderFailure };
   unconfigured: None;
   /** The lab's resources. */
   'service-stopped': None;
@@ -101,6 +105,8 @@ interface HeadlineFacts {
   'came-back': { waitedMs: Millis; outages: number };
   formed: { nodes: number };
 
+  /** The machines that take orders. */
+  'shop-open': None;
   healthy: None;
   /** A lab that doesn't use fencing is passed. */
   serving: None;

@@ -10,6 +10,7 @@ import { failedFencings, finishedFencings, pendingFencings } from './fencings';
 import { refusedOrders } from './orders';
 import { outcomes } from './outcomes';
 import { problems } from './problems';
+import { closedShop } from './shop';
 import type { Statement } from './statement';
 import { lockWaits, stoppedWrites, storageProblems, storageProgress } from './storage';
 import { verdict } from './verdict';
@@ -45,6 +46,7 @@ export const statementsOf = weakMemoize((view: PublicView): readonly Statement[]
     ...earlierHarm(view),
     ...stoppedWrites(view),
     ...(pressing.every(isOfPath) ? storageProblems(view) : []),
+    ...closedShop(view),
     ...pressing.filter((each) => !isBad(each)),
     ...minor.filter(isReadOnly),
     ...refusedOrders(view),

@@ -6,6 +6,7 @@ import { accountMessages } from '../../timeline/account-messages';
 import { type HealthMessages, healthMessages } from '../health-messages';
 import { mechanismMessages } from '../mechanism/messages';
 import { type SentenceMessages, sentenceMessages } from '../sentence-messages';
+import { type ShopMessages, shopMessages } from '../shop-messages';
 import type { Headline, HeadlineKind, Statement } from './statement';
 import { type StorageMessages, storageMessages } from './storage-messages';
 
@@ -13,6 +14,7 @@ interface Words {
   readonly t: SentenceMessages;
   readonly health: HealthMessages;
   readonly storage: StorageMessages;
+  readonly shop: ShopMessages;
   readonly language: Language;
 }
 
@@ -28,6 +30,9 @@ export const clauseOf = ({ issue, nodes, subject }: Statement<'issue'>, t: Healt
 const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => string } = {
   withheld: (_, { health }) => health.noVerdict,
   violation: ({ violation, subject, machines }, { t }) => t.danger[violation](subject, machines),
+  'orders-split': ({ subject }, { shop }) => shop.split(subject),
+  'shop-closed': ({ failure }, { shop }) => shop.closed[failure.kind](failure),
+  'shop-open': ({ subject }, { shop }) => shop.open(subject),
   'orders-lost': ({ count }, { t }) => t.ordersLost(count),
   'orders-missing': ({ subject, count }, { t }) => t.ordersMissing(subject, count),
   'files-lost': (_, { health }) => health.dataLost,
@@ -109,6 +114,7 @@ export function titleOf<K extends HeadlineKind>(statement: Statement<K>, languag
     t: sentenceMessages[language],
     health: healthMessages[language],
     storage: storageMessages[language],
+    shop: shopMessages[language],
     language,
   });
 }

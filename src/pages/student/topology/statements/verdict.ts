@@ -62,6 +62,10 @@ export function verdict(view: PublicView): Headline {
   const plain = { tone: 'plain', subject: [] } as const;
   const isAnswered = isServing(view);
 
+  // Its customers have tried more than the judge's client, which only reads.
+  const servers = view.orders?.shop?.servers ?? [];
+  if (servers.length > 0) return { kind: 'shop-open', tone: 'good', subject: servers };
+
   if (health.state === 'no-cluster') {
     // A drill hides its clients.
     if (!answer) return isAnswered ? { kind: 'answers', ...plain, isFinal: false } : { kind: 'no-cluster', ...plain };
