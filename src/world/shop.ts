@@ -21,14 +21,9 @@ export interface ShopCustomers {
   readonly servers: readonly string[];
   /** The latest ones. Failures that repeat are listed once. */
   readonly attempts: readonly OrderAttempt[];
-  /** The first failed round since the last confirmed order. */
+  /** Since when some customers have been turned away in every round. */
   readonly waitingSince: Millis | null;
-  /** Of the waits that have ended. */
-  readonly longestWaitMs: Millis;
-  readonly waitedMs: Millis;
   readonly lastFailure?: OrderFailure;
-  /** Two machines have confirmed orders in one round. */
-  readonly wasSplit: boolean;
   /** How many of the orders had been placed when the list last answered. */
   readonly verified: number;
   /** Where orders were seen to arrive. Only the picture reads these: customers can't see a disk. */

@@ -20,9 +20,6 @@ export const newCustomers = (shop: Shop): ShopCustomers => ({
   servers: [],
   attempts: [],
   waitingSince: null,
-  longestWaitMs: 0,
-  waitedMs: 0,
-  wasSplit: false,
   verified: 0,
   copies: [],
 });
@@ -37,21 +34,9 @@ function turnedAway(customers: ShopCustomers, failure: OrderFailure, time: Milli
   const { waitingSince, lastFailure } = customers;
   if (waitingSince !== null && JSON.stringify(failure) === JSON.stringify(lastFailure)) return customers;
 
-  const waiting = { ...customers, servers: [], waitingSince: waitingSince ?? time, lastFailure: failure };
+  const waiting = { ...customers, waitingSince: waitingSince ?? time, lastFailure: failure };
   const error = failure.status === undefined ? undefined : `HTTP ${failure.status}`;
   return withAttempt(waiting, { time, server: failure.machine ?? null, outcome: 'refused', error });
-}
-
-function served(customers: ShopCustomers, servers: readonly string[], time: Millis): ShopCustomers {
-  const waitMs = time - (customers.waitingSince ?? time);
-  return {
-    ...customers,
-    servers,
-    waitingSince: null,
-    longestWaitMs: Math.max(customers.longestWaitMs, waitMs),
-    waitedMs: customers.waitedMs + waitMs,
-    wasSplit: customers.wasSplit || servers.length > 1,
-  };
 }
 
 function placeOrder(copy: WorldCopy, customers: ShopCustomers, entrance: Entrance): ShopCustomers | OrderFailure {
@@ -109,10 +94,12 @@ export function playRound(copy: WorldCopy, before: ShopCustomers, asksForList = 
     }
   }
 
-  const [first] = servers;
-  if (first === undefined) return turnedAway(before, failures[0] as OrderFailure, now);
-
   const hasChanged = [...servers].join() !== before.servers.join();
-  customers = served(customers, [...servers], now);
-  return asksForList || hasChanged ? checkList(copy, customers, first) : customers;
+  if (hasChanged) customers = { ...customers, servers: [...servers] };
+
+  const [first] = servers;
+  if (first !== undefined && (asksForList || hasChanged)) customers = checkList(copy, customers, first);
+
+  // Where two machines have the address, the customers of the one that fails keep reaching it.
+  return failures[0] ? turnedAway(customers, failures[0], now) : { ...customers, waitingSince: null };
 }

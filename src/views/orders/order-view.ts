@@ -27,7 +27,7 @@ export interface ShopView {
   readonly address: string;
   /** The machines that take orders. */
   readonly servers: readonly string[];
-  /** Why none does. */
+  /** Why some or all customers are turned away. */
   readonly failure?: OrderFailure;
   /** How many confirmed orders its list has lacked, and on which machines. */
   readonly missed: number;

@@ -8,7 +8,9 @@ async function reportAfter(design: Parameters<typeof openShop>[0], script: strin
   const simulation = await openShop(design);
   await play(simulation, script);
   askForOrders(simulation.runtime);
-  return reportOf(simulation.world);
+
+  const { servers = [], orders = [] } = simulation.world.shop ?? {};
+  return { ...reportOf(simulation.world), servers, confirmed: orders.length, now: simulation.world.now };
 }
 
 const page = (source: string) => `node1# echo '${source}' > /var/www/html/index.php`;
@@ -22,7 +24,8 @@ describe('on one server', () => {
     );
 
     expect(stdout.trim().split('\n')).toEqual(simulation.world.shop?.orders.map(({ name }) => name));
-    expect(reportOf(simulation.world)).toMatchObject({ confirmed: 6, servers: ['node1'], longestWaitMs: 0, lost: [] });
+    expect(reportOf(simulation.world)).toMatchObject({ waitingSince: null, lost: [] });
+    expect(simulation.world.shop?.orders).toHaveLength(6);
   });
 
   test.each([
@@ -38,14 +41,17 @@ describe('on one server', () => {
     expect(await reportAfter('server', `${script}\nwait# 6`)).toMatchObject({ servers: [], lastFailure: { kind } });
   });
 
-  test('a wait is measured to the second', async () => {
-    const report = await reportAfter(
-      'server',
-      'node1# systemctl stop httpd; sleep 20; systemctl start httpd\nwait# 10',
-    );
+  test('a wait counts from the first order that fails', async () => {
+    const { now, waitingSince } = await reportAfter('server', 'node1# systemctl stop httpd\nwait# 30');
 
-    expect(report.waitingSince).toBeNull();
-    expect(Math.abs(report.longestWaitMs - 20_000)).toBeLessThanOrEqual(2000);
+    expect(now - (waitingSince ?? now)).toBeGreaterThan(25_000);
+  });
+
+  test('a second machine with the address closes the shop for those who reach it', async () => {
+    const report = await reportAfter('server', 'node2# ip addr add 192.168.90.200/24 dev eth0');
+
+    expect(report).toMatchObject({ servers: ['node1'], lastFailure: { kind: 'refused', machine: 'node2' } });
+    expect(report.waitingSince).not.toBeNull();
   });
 
   test('a page that confirms orders without keeping them loses all but those that it lists', async () => {
@@ -103,14 +109,13 @@ describe('in a cluster', () => {
   test.each(['drbd', 'san', 'replication'] as const)('%s keeps every order over a power cut', async (design) => {
     const report = await reportAfter(design, 'host# virsh destroy node1\nwait# 60');
 
-    expect(report).toMatchObject({ servers: ['node2'], everServed: ['node1', 'node2'], lost: [], unverified: 0 });
-    expect(report.longestWaitMs).toBeGreaterThan(5000);
+    expect(report).toMatchObject({ servers: ['node2'], waitingSince: null, lost: [], unverified: 0 });
+    expect(report.confirmed).toBeGreaterThan(10);
   });
 
   test('without fencing, both sides of a cut take orders, and one side’s are missing', async () => {
     const report = await reportAfter('unfenced', `${CUT}\nwait# 60`);
 
-    expect(report.wasSplit).toBe(true);
     expect(report.servers.toSorted()).toEqual(['node1', 'node2']);
     expect(report.lost.length).toBeGreaterThan(0);
   });

@@ -1,6 +1,6 @@
 /** The designs of the lab Keep the shop open, for the tests of its customers. */
 import { readFileSync } from 'node:fs';
-import { keepOrdering, startOrdering } from '../../../src/analysis/shop/customers';
+import { placeOrders, startOrdering } from '../../../src/analysis/shop/customers';
 import { memoize } from '../../../src/kernel/memoize';
 import { mustPerform } from '../../../src/simulation/scripts/perform';
 import { stepsOf } from '../../../src/simulation/scripts/steps';
@@ -15,6 +15,8 @@ export const SHOP: Shop = {
   list: 'http://192.168.90.200/',
   earlier: ['1001-tea', '1002-rice', '1003-soap'],
 };
+
+const ROUND_MS = 4000;
 
 const solution = (name: string) => readFileSync(`labs/keep-shop-open/${name}.sh`, 'utf8');
 
@@ -68,7 +70,12 @@ export async function openShop(design: Design): Promise<Simulation> {
   await simulation.runtime.run(simulation.world.now);
 
   startOrdering(simulation.runtime, SHOP);
-  keepOrdering(simulation.runtime);
+  simulation.runtime.spawn('customers', async (task) => {
+    for (;;) {
+      await task.sleep(ROUND_MS);
+      placeOrders(simulation.runtime);
+    }
+  });
   await play(simulation, 'wait# 10');
   return simulation;
 }

@@ -123,6 +123,10 @@ const PROGRESS = {
 export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
   // No scene is an exam.
   withheld: async () => false,
+  // Nor has one a shop with HTTP customers. test/integration/shop checks these headlines.
+  'orders-split': async () => false,
+  'shop-closed': async () => false,
+  'shop-open': async () => false,
   violation: ({ violation, subject }, terminal) => isViolated(violation, subject, terminal),
   'orders-lost': async ({ count }, terminal) => [count, undefined].includes(await lostOrders(terminal)),
   'orders-missing': ({ subject }, terminal, { orders }) =>

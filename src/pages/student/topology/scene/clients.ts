@@ -56,13 +56,19 @@ function customersOf({ orders }: PublicView, stores: readonly Store[]): Client[]
   return [{ key: 'customers', targets, isServed: targets.length > 0 && !orders.costs.isWaiting }];
 }
 
-/** Where two machines take orders, each has a customer of its own. */
+/** Where two machines have the shop's address, each has a customer of its own. */
 function shopCustomersOf(view: PublicView, { address, servers, failure }: ShopView): Client[] {
-  const targets = failure?.machine ? [failure.machine] : servers;
-  const customer = { key: address, network: networkOfAddress(view, address), targets, isServed: !failure };
-  if (servers.length !== 2) return [customer];
+  const holders = [...servers, ...(failure?.machine ? [failure.machine] : [])].sort();
+  const customer = { key: address, network: networkOfAddress(view, address), targets: holders, isServed: !failure };
+  if (holders.length !== 2) return [customer];
 
-  return servers.toSorted().map((home) => ({ ...customer, key: `${address} ${home}`, targets: [home], home }));
+  return holders.map((home) => ({
+    ...customer,
+    key: `${address} ${home}`,
+    targets: [home],
+    isServed: servers.includes(home),
+    home,
+  }));
 }
 
 /** One person for each address, those without an answer first. Where two machines can serve one address, each has its own. */
