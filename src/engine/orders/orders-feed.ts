@@ -31,7 +31,7 @@ export class OrdersFeed {
 
   #isWanted({ isOutsideLabs, services, disks, roles, machines }: PublicView): boolean {
     if (isOutsideLabs) return services.length > 0 || this.#engine.displayedWorld.orders !== undefined;
-    if (this.#engine.labSession.lab?.customers) return true;
+    if (this.#engine.labSession.lab?.variantFor?.(this.#engine.world).customers) return true;
 
     return disks.length > 0 || roles.copies.length > 0 || Object.values(machines).some(({ drbd }) => drbd);
   }

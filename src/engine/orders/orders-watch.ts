@@ -23,7 +23,7 @@ export class OrdersWatch {
 
   get view(): OrderViews {
     const { displayedWorld: world, labSession, timeline } = this.#engine;
-    const shop = labSession.lab?.variantFor(this.#engine.world).customers;
+    const shop = labSession.lab?.variantFor?.(this.#engine.world).customers;
     if (shop) return { orders: this.#shop.ordersIn(world, shop, labSession.playback), canStartCustomers: false };
     if (world.lab) return { orders: this.#labOrders(world), canStartCustomers: false };
 
