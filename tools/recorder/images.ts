@@ -30,7 +30,7 @@ const IMAGES = {
     script: 'vm/build-node.sh',
     packagesByProgram: {
       mmdebstrap: 'mmdebstrap',
-      'linux.uml': 'user-mode-linux',
+      patchelf: 'patchelf',
       'mkfs.ext4': 'e2fsprogs',
       nft: 'nftables',
       ip: 'iproute2',

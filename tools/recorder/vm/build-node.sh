@@ -6,25 +6,26 @@ root=$folder/root
 here=$(dirname "$0")
 
 mkdir "$folder"
-# The simulated nodes that replay the recordings read the same list.
-packages=$(xargs < "$here/../../../src/lab/worlds/debian/storage-packages.txt")
+kernel=$folder/kernel
+bash "$here/fetch-kernel.sh" "$kernel"
+
+# The simulated nodes that replay the recordings read the first list too.
+packages=$(cat "$here/../../../src/lab/worlds/debian/storage-packages.txt" "$here/server-packages.txt" | xargs)
 bash "$here/../cluster/build-root.sh" bookworm "$root" "$packages"
 
-# The kernel is copied too, so that it still fits its modules after the computer's next upgrade.
-kernel=${QUORATE_KERNEL_DIR:-}
-cp "$kernel/usr/bin/linux.uml" "$folder/linux"
-cp -a "$kernel/usr/lib/uml/modules" "$root/usr/lib/"
-if [ -n "$kernel" ]; then
-  # A kernel from a later Debian needs that release's C library.
-  libraries=$kernel/usr/lib/x86_64-linux-gnu
-  patchelf --set-interpreter "$libraries/ld-linux-x86-64.so.2" --set-rpath "$libraries" "$folder/linux"
-fi
+mv "$kernel/usr/bin/linux.uml" "$folder/linux"
+mv "$kernel/usr/lib/uml/modules" "$root/usr/lib/"
+# The kernel runs with its own release's C library. It is started beside a link to that, since this folder will move.
+mv "$kernel/usr/lib/x86_64-linux-gnu" "$folder/libraries"
+patchelf --set-interpreter libraries/ld-linux-x86-64.so.2 --set-rpath libraries "$folder/linux"
+rm -r "$kernel"
 
 echo softdog > "$root/etc/modules-load.d/watchdog.conf"
 # The timeout of the watchdog that a simulated guest has.
 echo 'options softdog soft_margin=30' > "$root/etc/modprobe.d/watchdog.conf"
 echo 'KERNEL=="ubdb", SYMLINK+="vdb"
-KERNEL=="ubdc", SYMLINK+="vdc"' > "$root/etc/udev/rules.d/disks.rules"
+KERNEL=="ubdc", SYMLINK+="vdc"
+KERNEL=="ubdd", SYMLINK+="vdd"' > "$root/etc/udev/rules.d/disks.rules"
 
 # The host name and the addresses come from the kernel's command line.
 rm -f "$root/etc/hostname"
@@ -45,11 +46,11 @@ UNIT
 bash "$here/install-agent.sh" "$root" /dev/ttyS0
 
 chroot "$root" systemctl --quiet enable addresses
-chroot "$root" systemctl --quiet unmask multipathd
-chroot "$root" systemctl --quiet disable multipathd.service multipathd.socket
+chroot "$root" systemctl --quiet unmask multipathd iscsid.socket
+chroot "$root" systemctl --quiet disable multipathd.service multipathd.socket iscsid.socket
 
 bash "$here/trim-system.sh" "$root"
 echo DefaultTimeoutStartSec=600 >> "$root/etc/systemd/system.conf"
 
-mkfs.ext4 -qF -d "$root" "$folder/disk.img" 4G
+mkfs.ext4 -qF -d "$root" "$folder/disk.img" 8G
 rm -r "$root"

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, symlinkSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
@@ -50,7 +50,12 @@ export class KernelNode extends ClusterNode {
   constructor(name: string, workspace: Workspace) {
     super(name, workspace);
     createTaps(name);
-    system('truncate', ['--size=1G', ...DATA_DISKS.map((disk) => join(this.folder, disk))]);
+    symlinkSync(join(workspace.root, 'libraries'), join(this.folder, 'libraries'));
+    system('truncate', ['--size=1G', this.#sharedDisk, ...DATA_DISKS.map((disk) => join(this.folder, disk))]);
+  }
+
+  get #sharedDisk(): string {
+    return join(this.workspace.scratch, 'shared.img');
   }
 
   get pid(): number | undefined {
@@ -109,6 +114,8 @@ export class KernelNode extends ClusterNode {
       ...KERNEL_OPTIONS,
       `ubda=ubda,${root}/disk.img`,
       ...DATA_DISKS.map((disk) => `${disk}=${disk}`),
+      // With `c`, the kernel doesn't lock the file.
+      `ubddc=${this.#sharedDisk}`,
       ...tapsOf(this.name).flatMap(({ nic, tap, mac, address }) => [
         // Without `gro`, TCP carries 1 MB/s instead of 70.
         `vec${nic}:transport=tap,ifname=${tap},mac=${mac},gro=1`,

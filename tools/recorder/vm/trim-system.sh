@@ -5,9 +5,9 @@ root=$1
 units=$root/lib/systemd/system
 settings=$root/etc/systemd/system
 
-chroot "$root" systemctl --quiet disable pcsd pcsd-ruby nfs-client.target
+chroot "$root" systemctl --quiet disable pcsd pcsd-ruby nfs-client.target php8.2-fpm phpsessionclean.timer
 chroot "$root" systemctl --quiet mask modprobe@{drm,efi_pstore,fuse,loop}
-echo PCSD_WORKER_COUNT=1 >> "$root/etc/default/pcsd"
+printf '%s\n' PCSD_WORKER_COUNT=1 PCSD_CHECK_INTERVAL_MS=2000 >> "$root/etc/default/pcsd"
 
 mkdir -p "$settings-generators"
 for name in booth postgresql systemd-{cryptsetup,debug,getty,gpt-auto,hibernate-resume,integritysetup} \
@@ -20,7 +20,7 @@ rm -f "$root"/etc/init.d/{corosync,corosync-qdevice,pacemaker,pcsd,pcsd-ruby,sbd
 
 # pcs often lists the unit files, and systemd then reads every link once for each unit.
 unused=(
-  apache-htcacheclean apache2@ booth chrony drbd- drbd@ haproxy keepalived logd nginx ocf.ra pg_ postgresql
+  apache-htcacheclean apache2@ booth chrony drbd- drbd@ haproxy keepalived logd mariadb@ nginx ocf.ra pg_ phpsessionclean postgresql
   apt-daily dpkg-db e2scrub fstrim logrotate man-db
   autovt console-getty container-getty ctrl-alt-del debug-shell getty rescue serial-getty
   bluetooth printer smartcard sound usb-gadget
