@@ -5,7 +5,8 @@ import { KernelNode } from '../vm/kernel-node';
 import type { Recording } from './recording';
 
 export const IS_SETTLED = [
-  'crmadmin -q -D 2>&1 | grep -q .',
+  // While there is no DC, the crmadmin of Pacemaker 2.1.5 takes a whole processor.
+  "crm_mon -1 | grep -q 'Current DC: node'",
   'crmadmin -q -S $(crmadmin -q -D) 2>&1 | grep -q S_IDLE',
   'crm_resource --wait --timeout=20',
 ].join(' && ');
