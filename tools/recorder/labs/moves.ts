@@ -5,7 +5,7 @@ import type { Fault } from '../../../src/faults/fault';
 import type { Lab } from '../../../src/lab/format/model';
 import type { ActionFile } from '../../../src/lab/format/schema';
 import { variedScript } from '../../../src/lab/prover/requirements/attempt';
-import { parseScript, type ScriptStep } from '../../../src/simulation/scripts/script';
+import { expandRanges, parseScript, type ScriptStep } from '../../../src/simulation/scripts/script';
 import type { Play } from './plays';
 
 export type Move =
@@ -30,11 +30,12 @@ export function probeOf({ show = [] }: Play): string {
 
 export function movesOf(lab: Lab, play: Play): Move[] {
   const faults = (play.faults ?? []).flatMap((fault, at): Move[] => {
-    if (/^node\d# /.test(fault)) return parseScript(fault).map((step) => ({ step }));
+    if (/^[\w-]+# /.test(fault)) return expandRanges(parseScript(fault)).map((step) => ({ step }));
+    if (fault === 'look') return [{ checkpoint: `look-${at + 1}` }];
 
     const { moves, seconds } = faultMoves(lab, play, fault);
     const name = `${at + 1}-${fault.replace(/\W+/g, '-')}`;
-    return [...moves, ...ending(Math.max(seconds, AFTER_FAULT_SECONDS), name)];
+    return [...moves, ...ending(play.recovery ?? Math.max(seconds, AFTER_FAULT_SECONDS), name)];
   });
   const { patience } = play;
   return [

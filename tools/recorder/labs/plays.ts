@@ -14,7 +14,9 @@ interface Setting {
   readonly nodes: readonly string[];
   readonly checkAfter?: readonly string[];
   readonly patience?: number;
+  readonly recovery?: number;
   readonly faults?: readonly string[];
+  readonly epilogue?: string;
   readonly references?: Readonly<Record<string, string>>;
   readonly show?: readonly string[];
   readonly standIns?: readonly StandIn[];
@@ -54,8 +56,8 @@ export function readEntries(): Record<string, Entry | string> {
 }
 
 function playsOf(lab: string, { wrong = {}, ...solution }: Entry): Play[] {
-  const { kernels, nodes, patience, references, show, standIns } = solution;
-  const inherited = { kernels, nodes, patience, references, show, standIns };
+  const { kernels, nodes, patience, recovery, references, show, standIns } = solution;
+  const inherited = { kernels, nodes, patience, recovery, references, show, standIns };
 
   const attempts = Object.entries(wrong).map(([name, entry]): Play => {
     const { attempt = { from: `wrong/${name}.sh` }, fails, says, seen, unseen, ...own } = entry;

@@ -35,6 +35,7 @@ export async function labScenario(play: Play, find: FindLab) {
     ...setup.map((script) => `!all ${booted} ${oneLine(script)}`),
     ...(play.kernels ? inParallel(required) : required),
     ...scenarioLines(rest, booted, play, false),
+    ...(play.epilogue ? [play.epilogue.trimEnd()] : []),
   ];
   return { text: `${lines.join('\n')}\n`, standIns };
 }

@@ -11,6 +11,7 @@ export interface StandIn {
   readonly note?: string;
   readonly only?: 'containers' | 'kernels';
   readonly labs?: readonly string[];
+  readonly except?: readonly string[];
   readonly when?: string;
   readonly setup?: string;
   readonly replace?: Readonly<Record<string, string>>;
@@ -23,9 +24,10 @@ export const readStandIns = (): StandIn[] =>
 export function standInsFor(play: Play, lines: readonly string[]): StandIn[] {
   const rig = play.kernels ? 'kernels' : 'containers';
   const occurs = (pattern: string) => lines.some((line) => new RegExp(pattern, 'm').test(line));
+  const isIn = (names: readonly string[]) => names.includes(play.lab) || names.includes(play.id);
   const general = readStandIns().filter(
-    ({ only = rig, labs = [play.lab], when, replace = {} }) =>
-      only === rig && labs.includes(play.lab) && (when === undefined ? Object.keys(replace) : [when]).some(occurs),
+    ({ only = rig, labs = [play.lab], except = [], when, replace = {} }) =>
+      only === rig && isIn(labs) && !isIn(except) && (when === undefined ? Object.keys(replace) : [when]).some(occurs),
   );
   return [...(play.standIns ?? []), ...general];
 }

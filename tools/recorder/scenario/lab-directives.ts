@@ -51,6 +51,7 @@ export function labDirectives(cluster: Cluster, recording: Recording) {
 
   return {
     drop: dropAtSite,
+    rack: () => cluster.installRack(),
     repair: () => cluster.repair(),
     freeze: (node: string) => cluster.node(node).setFrozen(true),
     thaw: (node: string) => cluster.node(node).setFrozen(false),

@@ -77,7 +77,8 @@ function checkOrder(instruction: Instruction, before: readonly Instruction[]): v
   if (hasStart([instruction])) return;
 
   if (!hasStart(before)) throw new Error('a scenario starts with !up, !kernels or !nodes');
-  if (instruction.kind === 'directive' && Object.hasOwn(RACK_SYNTAX, instruction.name) && !uses(before, 'nodes'))
+  const hasRack = uses(before, 'nodes') || uses(before, 'rack');
+  if (instruction.kind === 'directive' && Object.hasOwn(RACK_SYNTAX, instruction.name) && !hasRack)
     throw new Error(`!${instruction.name} needs a scenario that starts with !nodes`);
 
   const booted = before.flatMap(nodesBootedBy);

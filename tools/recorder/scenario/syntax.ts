@@ -57,6 +57,7 @@ const LAB_SYNTAX = {
   thaw: syntax('NODE', `(${NODE})`),
   drop: syntax('MATCH', '(.+)'),
   repair: syntax('', ''),
+  rack: syntax('', ''),
 };
 
 export const SYNTAX = { ...REPLAYED_SYNTAX, ...RACK_SYNTAX, ...LAB_SYNTAX };

@@ -1,1 +1,10 @@
-It needs disks or a watchdog, and has not been recorded on real kernels.
+kernels: true
+nodes: [node1, node2, node3, node4]
+recovery: 30
+faults: [power-off node1]
+show: [curl -sm 5 192.168.90.254 | grep 'Hello Apache']
+wrong:
+  local-page:
+    faults: [power-off node1]
+    fails: page
+    says: Apache reads them from its document root, which isn't on that volume

@@ -8,3 +8,8 @@ show:
   - drbdadm dstate resource0
   - findmnt -no SOURCE,FSTYPE /mnt
   - cat /mnt/note
+wrong:
+  one-side:
+    checkAfter: [node2# cat /mnt/note]
+    fails: removed
+    says: one node still has its DRBD device

@@ -1,1 +1,25 @@
-It needs disks or a watchdog, and has not been recorded on real kernels.
+kernels: true
+nodes: [node1, node2]
+checkAfter: ["node2# echo '1 lamp for Park' > /var/www/html/orders/1004"]
+faults: [exam stale, node1# iptables -F; pcs node unstandby --wait, wait# 40, exam healed]
+show:
+  - drbdadm role r0 | cut -d/ -f1
+  - drbdadm cstate r0
+  - drbdadm dstate r0
+  - grep -rs . /var/www/html/orders | sort
+  - cibadmin -Q -o constraints | grep -o 'id="drbd-fence-by-handler' | sort -u
+standIns:
+  - name: replication port
+    note: A routing rule closes DRBD's port, in place of firewalld and iptables.
+    replace:
+      # firewalld would leave the open connection alone.
+      '^\S+# firewall-cmd --permanent --remove-port=7788/tcp.*': ''
+      '^(node1# drbdadm disconnect r0); (drbdadm connect r0)$': "$1\n!all {nodes} ip rule add ipproto tcp dport 7788 prohibit\nnode1# $2"
+      firewall-cmd --permanent --add-port=7788/tcp$: ip rule del ipproto tcp dport 7788 prohibit
+      iptables -I INPUT .*? DROP; iptables -I OUTPUT .*? DROP: ip rule add ipproto tcp dport 7788 prohibit; ip rule add ipproto tcp sport 7788 prohibit
+      iptables -F: ip rule del ipproto tcp dport 7788 prohibit; ip rule del ipproto tcp sport 7788 prohibit
+references: {runs(fs): node1}
+wrong:
+  wrong-victim:
+    fails: orders
+    says: a victim's own changes are overwritten

@@ -11,3 +11,7 @@ show:
   - drbdadm dstate r0
   - grep -rs . /var/www/html/orders | sort
   - curl -sm 20 192.168.90.200/orders/1001
+wrong:
+  after-start:
+    fails: site
+    says: it starts as a Secondary, and promotion is a separate, later action

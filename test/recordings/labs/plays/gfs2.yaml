@@ -6,3 +6,8 @@ faults:
 show:
   - dlm_tool ls | grep -E '^(name|members)' | sort
   - grep -rs . /gfs2-share | sort
+wrong:
+  two-journals:
+    show: [findmnt -no FSTYPE /gfs2-share]
+    fails: mounted
+    says: a node that finds none can't mount

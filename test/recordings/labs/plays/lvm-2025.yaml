@@ -10,3 +10,9 @@ show:
   - vgs --noheadings -o vg_name,systemid
   - ls /dev/mapper | grep ha_lvm
   - cat /mnt/ha_sdc_lvm/note /home/lvm_directory/notes.txt
+wrong:
+  unknown-disk:
+    attempt: {without: node2# lvmdevices}
+    faults: [node1# pcs node standby node1.example.com node3.example.com, wait# 40, look]
+    fails: volume
+    says: each node's LVM uses only the disks in its own devices file

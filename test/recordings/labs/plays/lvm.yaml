@@ -7,3 +7,9 @@ show:
   - vgs --noheadings -o vg_name,systemid
   - ls /dev/mapper | grep ha_lvm
   - cat /ha_sdc/note
+wrong:
+  mount-first:
+    attempt: {replace: {fstype=xfs --group ha_sdc_group: fstype=xfs --group ha_sdc_group --before ha_lvm_sdc}}
+    faults: [node1# pcs node standby node3.example.com, wait# 40, look]
+    fails: group
+    says: only a mandatory order makes one wait for the storage that it needs

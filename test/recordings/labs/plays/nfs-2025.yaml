@@ -7,3 +7,11 @@ faults:
 show:
   - exportfs | xargs -r
   - grep -rs . /home/nfs_directory/nfs_data /mnt /home/lvm_directory
+wrong:
+  etc-exports:
+    attempt:
+      without: nfs_exports
+      append: node1# echo '/home/nfs_directory/nfs_data 192.168.90.0/24(rw,sync)' >> /etc/exports
+    faults: [node1# exportfs -r, look, node1# pcs node standby --wait=120, wait# 10, look]
+    fails: export
+    says: the cluster neither moves nor watches the exports in it

@@ -1,1 +1,11 @@
-It needs disks or a watchdog, and has not been recorded on real kernels.
+kernels: true
+nodes: [node1, node2]
+checkAfter: [node1# sleep 5]
+recovery: 90
+# The trial `crash`.
+faults: ['fault# {kind: power, machine: node1, action: off}', wait# 10, repair]
+show: [systemctl is-active sbd, curl -sm 5 192.168.90.200]
+wrong:
+  default-sync-timeout:
+    fails: diskless
+    says: sbd refuses to start

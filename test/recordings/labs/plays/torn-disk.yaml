@@ -5,3 +5,8 @@ faults: [power-off node1]
 show:
   - grep -rsa . /srv/orders | sort
   - tar -tf /root/backup.tar
+wrong:
+  whole-backup:
+    attempt: {replace: {tar -xf: rm /srv/orders/*; tar -xf, /srv/orders 1002.txt: /srv/orders}}
+    fails: found
+    says: this one lacks the orders that node2 took, and now they are lost too

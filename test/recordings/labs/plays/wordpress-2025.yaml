@@ -1,1 +1,15 @@
-The nodes have no MariaDB or PHP.
+kernels: true
+nodes: [node1, node2, node3, node4]
+recovery: 30
+faults:
+  - &post node2# mysql -e 'create database blog; create table blog.posts (id int primary key); insert into blog.posts values (1001)'
+  - power-off node2
+show:
+  - mysql -Ne 'select id from blog.posts'
+  - curl -sm 5 192.168.90.210 | grep WordPress
+  - grep -so lost /var/lib/pacemaker/pcs-alert.log | sort -u
+wrong:
+  local-database:
+    faults: [*post, power-off node2]
+    fails: database
+    says: by default MariaDB keeps its data in `/var/lib/mysql`, and the volume is mounted elsewhere

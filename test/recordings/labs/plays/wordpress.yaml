@@ -1,1 +1,24 @@
-The nodes have no MariaDB or PHP.
+kernels: true
+nodes: [node1, node2, node3, node4]
+recovery: 30
+faults: [exam database, power-off node2]
+references: {runs(wp_web): node2}
+show:
+  - test $(hostname -s) = node4 && curl -sm 60 192.168.90.250 | grep -oE 'Still here|Hello world!|Error establishing a database connection' | sort -u
+  - grep -so 'monitor.* for .wp_db' /var/log/pcs-alert.log | sed 's/.*/alert for wp_db/' | sort -u
+  - test $(hostname -s) != node4 && sg_persist -n -i -k /dev/sdb | grep -E '^ +0x' | sort -u | sed 's/0x.*/key/'
+standIns:
+  - name: WordPress
+    note: >-
+      Debian's WordPress stands in for the download. The lab's `curl` commands are shortcuts that only the simulator takes, as it says,
+      so the password is given twice, and the post goes through the REST API.
+    replace:
+      curl -sL https://wordpress.org/latest.tar.gz \| tar xz: tar -chC /usr/share wordpress | tar x
+      admin_password=centos: $&&admin_password2=centos
+      curl -sb jar -d 'post_title=(\S+)' (\S+)/wp-admin/post-new.php: >-
+        curl -sfb jar -H "X-WP-Nonce: $$(curl -sb jar $2/wp-admin/admin-ajax.php?action=rest-nonce)" -d 'status=publish&title=$1' $2/?rest_route=/wp/v2/posts
+wrong:
+  local-database:
+    faults: [power-off node2]
+    fails: power
+    says: '?'

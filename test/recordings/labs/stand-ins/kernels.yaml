@@ -1,6 +1,29 @@
 # Stand-ins for real kernels. ../README.md explains the fields.
 
+- name: quick start
+  note: The start's cluster is set up without pcsd, which would take half of the rig's time. Each node's pcs writes its `corosync.conf`.
+  only: kernels
+  labs: &withoutPcsd [
+    apache, apache-2025, break-mirror, drbd-split-brain, gfs2-2025, grow-volume, ha-target, mariadb-drbd, nfs-vdo, pgsql-drbd, tomcat,
+    drbd.after-start, gfs2.two-journals, lvm.mount-first, lvm-2025.unknown-disk, nfs-2025.etc-exports,
+  ]
+  setup: |
+    cat > /usr/local/bin/join-cluster <<'JOIN'
+    #!/bin/bash -e
+    [[ " ${*//.example.com} " == *" ${HOSTNAME%%.*} "* ]] || exit 0
+    pcs cluster setup $(sed 's/ --enable\| --start//g' <<< $*) --no-cluster-uuid --corosync_conf /etc/corosync/corosync.conf
+    seq 100 > /etc/corosync/authkey
+    [[ $* != *--enable* ]] || ln -s /lib/systemd/system/{corosync,pacemaker}.service /etc/systemd/system/multi-user.target.wants
+    systemctl start pacemaker
+    JOIN
+    chmod +x /usr/local/bin/join-cluster
+  replace:
+    '^node\d# pcs host auth .*': ''
+    '^(node\d)# pcs cluster setup (.*?) --wait=\d+': "!all {booted} join-cluster $2\n$1# sleep 22; timeout 120 sh -c 'until crm_mon -1 | grep -q DC:.node; do sleep 3; done'"
+    '^(node\d)# pcs cluster enable --all;': "!all {booted} test ! -e /etc/corosync/corosync.conf || systemctl enable corosync pacemaker\n$1#"
+
 - only: kernels
+  except: *withoutPcsd
   when: \bpcs host auth\b
   setup: systemctl start pcsd
 
@@ -20,6 +43,12 @@
     '^iscsiadm -m discovery .*': systemctl start iscsid; $&
     (?<=^node\d# echo InitiatorName=\S+:)node\d: $${HOSTNAME%%.*}
     '^node\d# iscsiadm -m (discovery .*--login|session --rescan)$': $&; udevadm settle
+
+- only: kernels
+  replace:
+    targetcli backstores/fileio create \S+ (\S+(?:\.raw|/vdo\.img|/new\.img)) (\dG): truncate -s $2 $1 && $&
+    (?<=ssh \$n ')iscsiadm -m session --rescan: $&; udevadm settle
+    systemctl start target\b: systemctl start rtslib-fb-targetctl
 
 - name: disk names
   note: A LUN is named by its path, because `sdX` doesn't follow the LUNs' order.
@@ -43,10 +72,14 @@
     \blvmdevices\b: lvm $&
 
 - name: NFS
-  note: The socket of rpcbind is enabled, as it is on CentOS. The agents get longer timeouts, since a monitor took over 20 s on these slow nodes.
+  note: The socket of rpcbind is enabled, as it is on CentOS.
   only: kernels
   when: \bnfsserver\b
   setup: rm /etc/systemd/system/rpcbind.socket; ln -s /lib/systemd/system/rpcbind.socket /etc/systemd/system/sockets.target.wants; systemctl daemon-reload; systemctl start rpcbind.socket
+
+- name: NFS timeouts
+  note: The agents of NFS get longer timeouts, since a monitor took over 20 s on a slow computer.
+  labs: [nfs-2025]
   replace:
     '( (?:nfsserver|exportfs) .*) (--group )': $1 op start timeout=180 stop timeout=180 monitor interval=60 timeout=180 $2
 
@@ -54,7 +87,8 @@
   note: >-
     The storage network is the power controller's. A file stands in for `mpathconf`, and turns off ALUA, for which the kernel has no handler.
   only: kernels
-  labs: [multipath]
+  labs: [mock-exam, multipath]
+  when: mpathconf
   setup: |
     printf '%s\n' 'defaults {' 'user_friendly_names yes' 'find_multipaths yes' '}' 'devices {' 'device {' 'vendor LIO-ORG' 'product .*' 'hardware_handler 0' 'prio const' 'detect_prio no' '}' '}' > /root/multipath.conf
   replace:
@@ -78,6 +112,68 @@
     drbdadm cstate r0: $& | sed s/WFConnection/Connecting/
     systemctl enable --now drbd: systemctl start drbd
     systemctl disable --now drbd: systemctl stop drbd
+
+- name: DRBD 8.4's fencing
+  note: DRBD 8.4 takes `fencing` in the section `disk`, and has handlers of its own for Pacemaker.
+  only: kernels
+  replace:
+    net \{ (fencing [\w-]+;) \}: disk { $1 }
+    (crm-(?:un)?fence-peer)\.9\.sh: $1.sh
+
+- name: two copies
+  note: DRBD 8.4 joins only two nodes, so node3 and node4 have no copy of the mirror.
+  labs: [mariadb-drbd, pgsql-drbd]
+  replace:
+    '^  (on node[34]|connection-mesh).*\n': ''
+    ' node-id \d;': ''
+    disk /dev/sdd;: disk /dev/vdb;
+    node\{2\.\.4\}(?=; do scp): node2
+    node\{1\.\.4\}(?=; do ssh \$n '?drbdadm): node{1,2}
+
+- name: shared disk
+  note: A disk that all the rig's nodes have stands in for the one that the hypervisor attaches.
+  labs: [lone-survivor, mariadb-drbd, sbd]
+  replace:
+    '^host# .*virsh attach-disk .*': ''
+    /dev/(sdb|vdc): /dev/vdd
+
+- name: SELinux
+  note: There is no SELinux, so the commands for its labels do nothing.
+  only: kernels
+  when: '# restorecon|\bsemanage\b|\bchcon\b'
+  setup: for tool in restorecon semanage chcon; do ln -s /bin/true /usr/local/bin/$tool; done
+
+- only: kernels
+  replace:
+    configfile=/etc/httpd/conf/httpd\.conf: configfile=/etc/apache2/apache2.conf
+    /etc/httpd/conf/httpd\.conf: /etc/apache2/{apache2.conf,sites-available/000-default.conf}
+
+- name: MariaDB as on CentOS
+  note: Debian's MariaDB is made to read `/etc/my.cnf.d`, to listen on all addresses, and to initialise an empty data directory when it starts.
+  only: kernels
+  when: systemd:mariadb
+  setup: |
+    rm -r /var/lib/mysql/*
+    mkdir /etc/my.cnf.d; printf '[mysqld]\ndatadir=/var/lib/mysql\n' > /etc/my.cnf.d/mariadb-server.cnf
+    echo '!includedir /etc/my.cnf.d/' >> /etc/mysql/mariadb.cnf
+    sed -i /^bind-address/d /etc/mysql/mariadb.conf.d/50-server.cnf
+    echo 'test -d $(my_print_defaults --mysqld | sed -n s/--datadir=//p | tail -1)/mysql || mariadb-install-db' > /usr/local/bin/prepare-database
+    sed -i 's#^ExecStartPost=.*#ExecStartPre=sh /usr/local/bin/prepare-database#' /lib/systemd/system/mariadb.service
+
+- name: PHP as on CentOS
+  note: Debian's Apache is made to hand PHP to `php8.2-fpm`. Its account is `www-data`.
+  only: kernels
+  when: php-fpm
+  setup: a2enmod -q proxy_fcgi; a2enconf -q php8.2-fpm
+  replace:
+    (?<=systemctl [^;\n]*|systemd:)php-fpm: php8.2-fpm
+    apache:apache: www-data:www-data
+
+- name: operator
+  note: The account `operator`, which CentOS has, is created first.
+  only: kernels
+  when: -aG haclient operator
+  setup: useradd -g operator operator
 
 - name: SBD
   note: The watchdog is `softdog`, which pcs is told to accept.
