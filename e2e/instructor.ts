@@ -18,9 +18,9 @@ export class Instructor {
     return this.page.locator('.editor .view-lines');
   }
 
-  async startDraft(choice = /^An empty lab/): Promise<void> {
+  async startDraft(): Promise<void> {
     await this.page.goto('./studio.html');
-    await this.button(choice).click();
+    await this.button(/^An empty lab/).click();
     await expect(this.editor).toContainText('id:');
   }
 

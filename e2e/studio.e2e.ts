@@ -21,23 +21,17 @@ test('a lab is written from nothing, proved, handed out, solved and checked', { 
   await instructor.startDraft();
   await instructor.append('en.md', '\nCall node1 **web1**.');
   await expect(instructor.panel('Preview').locator('strong')).toHaveText('web1');
-  await instructor.button('Record').click();
-  await expect(instructor.button('Stop')).toBeEnabled();
-  await instructor.type('node1', 'hostnamctl', ...solution);
-  await instructor.type('node1', 'touch undone');
-  await page.keyboard.press('Control+Shift+Z');
+  await instructor.append('solution.sh', solution.map((line) => `node1# ${line}\n`).join(''));
+  await instructor.type('node1', ...solution);
   await page.keyboard.press('Control+F6');
-  await expect(instructor.button('Stop')).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(instructor.editor).toContainText('# This failed:');
-  await expect(instructor.editor).not.toContainText('undone');
+  await expect(instructor.button('Propose goals')).toBeFocused();
 
   // With one goal missing, the prover reports the step that no goal detects.
   await instructor.button('Propose goals').click();
   await page.getByRole('checkbox', { name: '/etc/motd' }).uncheck();
   await instructor.button('Add 1 to lab.yaml').click();
   expect(await instructor.prove()).toBe(false);
-  await expect(page.locator('tr[data-holds="false"]')).toContainText([/echo welcome.*solution\.sh:4.*no goal/]);
+  await expect(page.locator('tr[data-holds="false"]')).toContainText([/echo welcome.*solution\.sh:2.*no goal/]);
   await instructor.button('Propose goals').click();
   await instructor.button('Add 1 to lab.yaml').click();
   await expect(page.locator('[data-verdict="met"]')).toHaveCount(2);
@@ -73,7 +67,7 @@ test('the editor completes a goal from schema and world, and marks a mistake in 
     await keyboard.press('Tab');
   };
   await instructor.startDraft();
-  await expect(instructor.button('Record')).toBeEnabled();
+  await expect(instructor.button('Propose goals')).toBeEnabled();
   await instructor.append('solution.sh', 'node1# hostname web1');
   await instructor.append('lab.yaml', '');
   await keyboard.press('Shift+ArrowUp');
@@ -164,7 +158,9 @@ test("a lab begins in the student's cluster, which stays as it is", async ({ pag
   await student.type('touch of-student', 'node1');
   await expect(page.locator('.status-line')).toContainText('Saved');
   const instructor = new Instructor(page);
-  await instructor.startDraft(/^My current cluster/);
+  await page.goto('./studio.html');
+  await instructor.button('Make a scenario').click();
+  await instructor.button(/^My current cluster/).click();
   await instructor.type('node1', 'mv of-student of-studio');
   expect(await student.type('ls', 'node1')).toContain('of-studio');
   expect.soft(await accessibilityProblems(page)).toEqual([]);

@@ -251,8 +251,8 @@ export const FIELDS = {
     }),
   noGoals: () =>
     say({
-      ko: ['아직 목표가 없습니다.', '목표를 씁니다. 스튜디오에서는 풀이를 녹화한 뒤 목표 제안을 누르면 됩니다.'],
-      en: ['the lab has no goals yet', 'write one; in the studio, record a solution and press Propose goals'],
+      ko: ['아직 목표가 없습니다.', '목표를 씁니다. 스튜디오에서는 풀이를 작성한 뒤 목표 제안을 누르면 됩니다.'],
+      en: ['the lab has no goals yet', 'write one; in the studio, write a solution and press Propose goals'],
     }),
   sameId: (id: string) =>
     say({

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { lazy, Suspense, useEffect, useState } from 'react';
 import { useMessages } from '../messages';
 import { placeIn, useFragment } from '../shared/manual/address';
 import { EvictionWarning } from '../shared/storage/EvictionWarning';
@@ -21,9 +21,11 @@ import { showErrorNotice, showNotice, useNotice } from './notices';
 import { LinkDialog } from './panels/LinkDialog';
 import { StartPage } from './panels/StartPage';
 import { ManualButton, StudioManual } from './StudioManual';
-import { stopRecording } from './sandbox-client';
+import { StepsSwitch } from './scenario/StepsSwitch';
 import { handleShortcut, startProof } from './shortcuts';
 import { Workspace } from './Workspace';
+
+const ScenarioView = lazy(() => import('./scenario/ScenarioView'));
 
 /** Shows the start page, or the workspace if a draft is open. */
 export function Studio() {
@@ -61,6 +63,13 @@ function DraftView() {
   const { session } = useDraftSession();
   const view = useDraft((draft) => draft.view);
   const opening = useDraft((draft) => draft.generation);
+  if (view === 'steps')
+    return (
+      <Suspense>
+        <ScenarioView key={opening} />
+      </Suspense>
+    );
+
   return session && view !== 'files' ? <NotebookView key={opening} session={session} /> : <Workspace />;
 }
 
@@ -69,6 +78,7 @@ function DraftTools() {
   const { asMarkdown } = useMessages(exerciseMessages);
   const { session } = useDraftSession();
   const showsFiles = useDraft(({ view }) => view === 'files');
+  const showsSteps = useDraft(({ view }) => view === 'steps');
   const saving = useDraft((draft) => draft.saving);
   const [linking, setLinking] = useState(false);
   useEffect(() => {
@@ -88,13 +98,17 @@ function DraftTools() {
   ];
   return (
     <>
-      <button type="button" className="bar-button" onClick={() => void stopRecording().then(closeDraft)}>
+      <button type="button" className="bar-button" onClick={() => void closeDraft()}>
         {t.newOrOpen}
       </button>
-      <MenuButton label={t.save} items={saveOptions} />
-      <button type="button" className="button primary" title="Ctrl+Enter" onClick={startProof}>
-        {t.prove}
-      </button>
+      {!showsSteps && (
+        <>
+          <MenuButton label={t.save} items={saveOptions} />
+          <button type="button" className="button primary" title="Ctrl+Enter" onClick={startProof}>
+            {t.prove}
+          </button>
+        </>
+      )}
       <span
         className={saving === 'failed' ? 'is-bad' : 'soft'}
         data-saving={saving}
@@ -106,6 +120,7 @@ function DraftTools() {
       {showsFiles && <Clock />}
       {showsFiles && <FaultMenu open={showFaults} />}
       {session && <ViewSwitch />}
+      <StepsSwitch />
       {linking && <LinkDialog close={() => setLinking(false)} />}
     </>
   );

@@ -18,12 +18,12 @@ import { importDraft, openFromUrl } from './drafts/sources';
 import { followDraft } from './notebook/draft-session';
 import { Studio } from './Studio';
 import { loadManual } from './StudioManual';
-import { launchSandbox, useSandbox } from './sandbox-client';
+import { launchSandbox } from './sandbox-client';
 
 applySettings();
 
 addEventListener('beforeunload', (event) => {
-  if (useDraft.getState().saving !== 'saved' || useSandbox.getState().recording !== null) event.preventDefault();
+  if (useDraft.getState().saving !== 'saved') event.preventDefault();
 });
 addEventListener('hashchange', ({ oldURL, newURL }) => {
   // Reading the manual leaves the draft as it is.

@@ -1,29 +1,23 @@
 import { create } from 'zustand';
 import { textAt } from '../../authoring/lab-yaml';
 import type { Proposed } from '../../authoring/proposals/proposal';
-import { entryOf } from '../../kernel/records';
 import type { Mistake } from '../../text/mistake';
 import type { World } from '../../world/world';
-import { getMessages } from '../messages';
-import { act } from '../shared/state/actions';
 import { engine, launchEngine } from '../shared/state/engine';
 import { enterFirstWorld } from '../shared/state/entry';
 import { usePredictions } from '../shared/state/predictions';
 import { remote } from '../shared/state/remote';
-import { connectSession, sessionActions, useSession } from '../shared/state/session';
-import { useSettings } from '../shared/state/settings';
+import { connectSession, sessionActions } from '../shared/state/session';
 import { screenText, syncTerminals } from '../shared/terminals/pool';
 import { screens } from '../shared/terminals/screens';
-import { onDraftChange, showFile, updateFiles, useDraft } from './drafts/draft';
-import { showPanel } from './layout';
-import { studioMessages } from './messages';
-import { showErrorNotice, showNotice } from './notices';
+import { onDraftChange, useDraft } from './drafts/draft';
+import { showErrorNotice } from './notices';
 import type { DraftStatus, Sandbox } from './sandbox/sandbox';
 import { startWorker } from './workers';
 
 const DEBOUNCE_MS = 500;
 
-type Task = 'starting' | 'playing' | 'rehearsing' | 'proposing';
+type Task = 'starting' | 'playing' | 'proposing';
 
 /** The page's view of the sandbox. */
 interface SandboxState {
@@ -31,8 +25,6 @@ interface SandboxState {
   /** Why the start world could not be built. */
   readonly startError: Mistake | null;
   readonly task: Task | null;
-  /** The script being recorded into. */
-  readonly recording: string | null;
   readonly proposed: Proposed | null;
 }
 
@@ -40,7 +32,6 @@ const INITIAL_STATE = {
   status: { outdated: false, readable: false },
   startError: null,
   task: null,
-  recording: null,
   proposed: null,
 } as const;
 
@@ -54,7 +45,7 @@ let actionsAtStart: number | null = null;
 let tasks: Promise<unknown> = Promise.resolve();
 
 /** Queues a task. Each one first sends the latest files to the sandbox. */
-function enqueue(task: Task | null, work: () => Promise<unknown>): Promise<unknown> {
+export function enqueue(task: Task | null, work: () => Promise<unknown>): Promise<unknown> {
   tasks = tasks
     .then(async () => {
       useSandbox.setState({ task });
@@ -77,38 +68,13 @@ async function begin(script: string | null): Promise<boolean> {
   return true;
 }
 
-/** The script to play or record into: the open file if it is a script, or else the solution. */
+/** The script to play: the open file if it is a script, or else the solution. */
 export const scriptFor = (file: string): string =>
   /^(?:before|solution[\w-]*|wrong\/.+)\.sh$/.test(file) ? file : 'solution.sh';
 
 export const restart = () => enqueue('starting', () => begin(null));
 
 export const play = (script: string) => enqueue('playing', () => begin(script));
-
-/** Plays the script first, so that the recorded steps continue from its end. */
-export const record = (script: string) =>
-  enqueue('playing', async () => {
-    if (!(await begin(script))) return;
-    await sandbox.record();
-    useSandbox.setState({ recording: script });
-    act.showTerminal(useSession.getState().activeMachine);
-  });
-
-export async function stopRecording(): Promise<void> {
-  if (useSandbox.getState().recording === null) return;
-  await enqueue('rehearsing', async () => {
-    const file = useSandbox.getState().recording;
-    if (file === null) return;
-    const added = await sandbox.stop(useSettings.getState().language, file === 'solution.sh');
-    useSandbox.setState({ recording: null });
-    if (added === '') return showNotice(getMessages(studioMessages).nothingRecorded);
-    const existing = (entryOf(useDraft.getState().files, file) ?? '').replace(/[^\n]$/, '$&\n');
-    updateFiles({ [file]: existing + added });
-    showFile({ file, line: existing.split('\n').length });
-    // After a recorded fault, the Faults tab covers the script.
-    showPanel('files');
-  });
-}
 
 /** Replaces the machines by a copy from the notebook, and records what is typed on them. */
 export const recordIn = (world: World) => enqueue('starting', () => sandbox.recordIn(world));
@@ -136,7 +102,7 @@ export function launchSandbox(): void {
   engine().begin();
   let wasHidden = false;
   onDraftChange(DEBOUNCE_MS, (files, isNewDraft) => {
-    // The notebook brings its own machines.
+    // The notebook and a scenario bring their own machines.
     const startsAfresh = isNewDraft || wasHidden;
     wasHidden = useDraft.getState().view !== 'files';
     if (wasHidden) return;

@@ -45,6 +45,8 @@ function actionOf({ code, altKey, ctrlKey, metaKey, shiftKey, target }: Keyboard
       inTerminal
         ? document.querySelector<HTMLElement>('.terminals button:enabled')?.focus()
         : act.showTerminal(useSession.getState().activeMachine);
+  // The steps prove and save in their last step, and their lines are removed in the list.
+  if (useDraft.getState().view === 'steps') return null;
   if (inTerminal) return code === 'KeyZ' && shiftKey ? act.undo : null;
   if (code === 'KeyS') return () => (canSaveFolder ? saveFolder() : saveZip()).catch(showErrorNotice);
   return code === 'Enter' ? startProof : null;

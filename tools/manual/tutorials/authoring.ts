@@ -3,15 +3,21 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { Instructor } from '../../../e2e/instructor';
+import { followTutorial } from '../../../e2e/scenario-tutorial';
+import type { Language } from '../../../e2e/student';
 import { parsePage } from '../pages';
 import { button, expect } from './steps';
-import { writePicture } from './write';
+import { localised, writePicture } from './write';
 
 /** The guide's own example, so that the picture belongs to it. */
 function firstBlockOf(guide: string): string {
   const [block] = parsePage(guide, readFileSync(guide, 'utf8')).fences;
   if (!block) throw new Error(`${guide} has no example`);
   return block.text;
+}
+
+export async function playScenario(page: Page, language: Language): Promise<void> {
+  await followTutorial(page, language, () => writePicture(localised('scenario', language), page));
 }
 
 export async function playStudio(page: Page): Promise<void> {

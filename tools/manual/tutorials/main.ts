@@ -6,7 +6,7 @@ import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import type { Language } from '../../../e2e/student';
 import { findChromium, findHeadlessShell } from '../../browsers.mjs';
-import { playEmbedding, playStudio } from './authoring';
+import { playEmbedding, playScenario, playStudio } from './authoring';
 import { playClass } from './class';
 import { playEngineer, playStress } from './engineer';
 import { playExam, playLiveClass } from './live-class';
@@ -23,6 +23,7 @@ const ENGLISH = ['en'] as const;
 
 const SCENES: Record<string, Scene> = {
   class: { play: playClass, languages: BOTH },
+  scenario: { play: playScenario, languages: BOTH },
   figure: { play: playFigure, languages: BOTH },
   hint: { play: playHint, languages: BOTH },
   task: { play: playTask, languages: BOTH },

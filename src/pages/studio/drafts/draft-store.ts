@@ -1,5 +1,6 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 import type { LabFiles } from '../../../lab/format/files';
+import type { ScenarioSteps } from '../scenario/steps';
 
 /** A lab being written, as stored in IndexedDB. */
 export interface Draft {
@@ -10,6 +11,8 @@ export interface Draft {
    * Before its first build there are none, or only the exercise of an imported lab.
    */
   readonly generated?: LabFiles;
+  /** Only a draft that is made in the six steps has this. */
+  readonly steps?: ScenarioSteps;
   /** Incremented on every write, so that a tab can detect another tab's changes. */
   readonly revision: number;
   /** Unix ms. */

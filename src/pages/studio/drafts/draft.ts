@@ -13,10 +13,11 @@ interface OpenDraft {
   readonly generation: number;
   readonly files: LabFiles;
   readonly generated?: Draft['generated'];
+  readonly steps?: Draft['steps'];
   /** The name under which its exercise was dropped on the page. */
   readonly formerName?: string;
   /** `text` is the notebook's Markdown. */
-  readonly view: 'notebook' | 'text' | 'files';
+  readonly view: 'notebook' | 'text' | 'steps' | 'files';
   /** The file in the editor. Setting a value with a line moves the cursor there. */
   readonly shown: { readonly file: string; readonly line?: number; readonly column?: number };
   readonly saving: 'saved' | 'saving' | 'failed';
@@ -54,12 +55,15 @@ function showInAddress(key: string): void {
 }
 
 async function write(): Promise<void> {
-  const { files, generated } = useDraft.getState();
+  const { files, generated, steps } = useDraft.getState();
   const { key } = stored;
-  if (files !== stored.files) stored = await draftStore.put({ ...stored, files, generated });
+  if (files !== stored.files || steps !== stored.steps)
+    stored = await draftStore.put({ ...stored, files, generated, steps });
   if (stored.key !== key) showNotice(getMessages(studioMessages).editConflict);
   showInAddress(stored.key);
-  if (files === useDraft.getState().files) useDraft.setState({ saving: 'saved' });
+
+  const latest = useDraft.getState();
+  if (files === latest.files && steps === latest.steps) useDraft.setState({ saving: 'saved' });
 }
 
 /** Resolves to true if the draft is saved or the author agrees to discard it. */
@@ -73,9 +77,9 @@ async function open(saved: typeof stored, files: LabFiles, formerName?: string):
   if (!(await mayLeave())) return;
   stored = saved;
   showNotice('');
-  const { generated } = saved;
-  const view = generated && EXERCISE_FILE in files ? 'notebook' : 'files';
-  useDraft.setState({ generation: ++generations, files, generated, formerName, view, shown: INITIAL_FILE });
+  const { generated, steps } = saved;
+  const view = steps ? 'steps' : generated && EXERCISE_FILE in files ? 'notebook' : 'files';
+  useDraft.setState({ generation: ++generations, files, generated, steps, formerName, view, shown: INITIAL_FILE });
   await save();
 }
 
@@ -84,6 +88,15 @@ export const openDraft = (draft: Draft): Promise<void> => open(draft, draft.file
 /** Opens the files as a new draft, so that an import never overwrites anything. */
 export function beginDraft(files: LabFiles, generated?: LabFiles, formerName?: string): Promise<void> {
   return open({ key: newKey(), files: {}, generated, revision: 0 }, files, formerName);
+}
+
+export function beginScenario(steps: Draft['steps'], files: LabFiles = {}): Promise<void> {
+  return open({ key: newKey(), files: {}, steps, revision: 0 }, files);
+}
+
+export function updateSteps(steps: Draft['steps']): void {
+  useDraft.setState({ steps });
+  void save();
 }
 
 export async function closeDraft(): Promise<void> {

@@ -9,10 +9,9 @@ const en = {
   wildcards: (file: string, max: number) => `the pattern ${file} has more than ${max} wildcards`,
   wildcardsCure: 'write it as several simpler patterns',
   tasks: {
-    noGoal:
-      'No step has a verify script. Replace the placeholder goal in lab.yaml, by hand or with Record and Propose.',
+    noGoal: 'No step has a verify script. Replace the placeholder goal in lab.yaml, by hand or with Propose goals.',
     unchecked: (steps: string) => `These steps have no verify script, and so no goal: ${steps}.`,
-    noSolution: 'No command is marked {{exec}}. Write or record solution.sh.',
+    noSolution: 'No command is marked {{exec}}. Write solution.sh.',
     disabled: (commands: string) =>
       `before.sh: these commands don't exist on the machine and were disabled with ":": ${commands}. Install packages with dnf.`,
     foreign: (file: string, commands: string) =>
@@ -34,10 +33,9 @@ const ko: typeof en = {
   wildcards: (file, max) => `와일드카드가 ${max}개를 넘는 패턴입니다: ${file}`,
   wildcardsCure: '더 단순한 패턴으로 나누어 씁니다.',
   tasks: {
-    noGoal:
-      'verify 스크립트가 있는 단계가 없습니다. lab.yaml의 임시 목표를 직접 고치거나 녹화와 목표 제안으로 바꾸십시오.',
+    noGoal: 'verify 스크립트가 있는 단계가 없습니다. lab.yaml의 임시 목표를 직접 고치거나 목표 제안으로 바꾸십시오.',
     unchecked: (steps) => `다음 단계는 verify 스크립트가 없어 목표가 없습니다: ${steps}`,
-    noSolution: '{{exec}} 표시가 있는 명령이 없습니다. solution.sh를 작성하거나 녹화하십시오.',
+    noSolution: '{{exec}} 표시가 있는 명령이 없습니다. solution.sh를 작성하십시오.',
     disabled: (commands) =>
       `before.sh: 머신에 없는 다음 명령을 ":"로 비활성화했습니다: ${commands}. 패키지는 dnf로 설치하십시오.`,
     foreign: (file, commands) => `${file}: 머신에 없는 다음 명령을 바꾸십시오: ${commands}`,

@@ -5,4 +5,4 @@ import { newKey } from './draft-store';
 /** Courses and results know a lab by its id, so no two new labs may share one, even if different authors made them. */
 export const newLabId = (): string => `lab-${newKey().slice(-6)}`;
 
-export const newLab = (world?: string, machines?: string[]): LabFiles => blankLab(world, machines, newLabId());
+export const newLab = (): LabFiles => blankLab(undefined, undefined, newLabId());

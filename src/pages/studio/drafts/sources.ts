@@ -1,18 +1,17 @@
 import { textAt } from '../../../authoring/lab-yaml';
 import { entryOf } from '../../../kernel/records';
-import { bytesOf, contentOf, filesOf, type LabFiles } from '../../../lab/format/files';
+import { bytesOf, filesOf, type LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { studioMessages } from '../messages';
 import { showErrorNotice, showNotice } from '../notices';
-import { sandbox, stopRecording } from '../sandbox-client';
-import { beginDraft, openDraft, showFile, updateFiles, useDraft } from './draft';
+import { reopenedSteps } from '../scenario/reopened-steps';
+import { beginDraft, beginScenario, openDraft, showFile, updateFiles, useDraft } from './draft';
 import { draftStore } from './draft-store';
 import { asExercise, sourceOf } from './exercise';
 import { fromKillercoda } from './killercoda';
 import { tasksIn } from './killercoda-tasks';
-import { newLab } from './new-lab';
 
 /** Opens a lab, an exercise or a Killercoda scenario as a new draft, or shows why it can't. */
 export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise<void> {
@@ -22,14 +21,13 @@ export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise
     if (!isLab && !('index.json' in files)) {
       const exercise = asExercise(files);
       if (!exercise) return showErrorNotice(getMessages(studioMessages).noLab);
-      await stopRecording();
       return await beginDraft(exercise.files, {}, exercise.name);
     }
     if (isLab && textAt(files['lab.yaml'], 'edition') === 'student')
       return showErrorNotice(getMessages(studioMessages).isStudentEdition);
     const lab = isLab ? files : fromKillercoda(files, useSettings.getState().language);
-    await stopRecording();
-    await beginDraft(lab, sourceOf(lab));
+    const steps = reopenedSteps(lab);
+    await (steps ? beginScenario(steps, lab) : beginDraft(lab, sourceOf(lab)));
     if (!isLab) showNotice([getMessages(studioMessages).converted, ...tasksIn(lab['lab.yaml'] ?? '')].join('\n• '));
   } catch (error) {
     showErrorNotice(error);
@@ -48,17 +46,6 @@ export function pickFiles(
 }
 
 export const fromLink = async (link: string): Promise<LabFiles> => unpackLink(link.trim());
-
-const START = 'start.json.gz';
-
-async function fromWorld(source: 'student' | 'sandbox'): Promise<LabFiles> {
-  const world = await sandbox.pack(source);
-  if (!world) throw new Error(getMessages(studioMessages).noCluster);
-  return { ...newLab(START, world.machines), [START]: contentOf(START, world.bytes) };
-}
-
-export const fromStudentsPage = () => fromWorld('student');
-export const fromSandbox = () => fromWorld('sandbox');
 
 /** Adds images or handouts to the draft. Throws LabError and adds nothing if the lab would exceed the limits. */
 export async function attach(chosen: readonly File[]): Promise<void> {
@@ -81,6 +68,5 @@ export async function openFromUrl(): Promise<void> {
   if (key === null) return;
   const draft = await draftStore.find(key).catch(() => undefined);
   if (!draft) return showErrorNotice(getMessages(studioMessages).noSuchDraft);
-  await stopRecording();
   await openDraft(draft);
 }

@@ -9,7 +9,6 @@ import { machineToInspect } from '../../shared/notebook/readings';
 import { focusStep } from '../../shared/notebook/StepLink';
 import type { NotebookSession } from '../../shared/notebook/session';
 import { act } from '../../shared/state/actions';
-import { useSettings } from '../../shared/state/settings';
 import { showErrorNotice, showNotice } from '../notices';
 import { MachineTerminals } from '../panels/Terminals';
 import { recordIn, sandbox } from '../sandbox-client';
@@ -59,7 +58,7 @@ export function StepTerminal({ step }: { step?: number }) {
   const button = (label: string, use: (script: string) => void) => {
     const take = async () => {
       setReplaying(true);
-      const script = await sandbox.recorded(useSettings.getState().language).finally(() => setReplaying(false));
+      const script = await sandbox.recorded().finally(() => setReplaying(false));
       if (stepsOf(script).length === 0) showNotice(t.nothingTyped);
       else use(script);
     };

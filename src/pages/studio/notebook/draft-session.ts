@@ -9,7 +9,6 @@ import { NotebookSession } from '../../shared/notebook/session';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { newLabId } from '../drafts/new-lab';
 import { showErrorNotice } from '../notices';
-import { stopRecording } from '../sandbox-client';
 import { showDrawer } from './drawer-state';
 import { withReopenedPlan } from './edited-text';
 import { changeGoals } from './grading';
@@ -73,7 +72,6 @@ export function showNotebook(): void {
   if (!session || view === 'notebook') return;
 
   showDrawer(null);
-  void stopRecording();
   useDraft.setState({ view: 'notebook' });
   if (storedText() !== session.state.text) openEditedText(session);
   else if (session.state.stage === 'done') changeGoals(session, mergeBuild(generated, files, generated).goals);

@@ -1,27 +1,12 @@
 import { useMemo, useState } from 'react';
 import { isSecretExam } from '../../../course/syllabus/secret-exam';
-import type { LabFiles } from '../../../lab/format/files';
-import { packLink, SAFE_LINK_LENGTH } from '../../../lab/format/pack';
-import { LabError } from '../../../lab/format/problem';
-import { studentEdition } from '../../../lab/format/student-edition';
 import { useMessages } from '../../messages';
 import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
+import { editionOf, linkTo, linkWarnings } from '../drafts/links';
 import { studioMessages } from '../messages';
-
-const linkTo = (page: string, files: LabFiles) => new URL(`./${page}#${packLink(files)}`, location.href).href;
-
-/** Null while the lab can't be read. */
-function editionOf(files: LabFiles): LabFiles | null {
-  try {
-    return studentEdition(files);
-  } catch (error) {
-    if (!(error instanceof LabError)) throw error;
-    return null;
-  }
-}
 
 /** Shows a link to the student page that embeds the lab, with or without its solutions. */
 export function LinkDialog({ close }: { close: () => void }) {
@@ -36,8 +21,7 @@ export function LinkDialog({ close }: { close: () => void }) {
   const [copied, setCopied] = useState(false);
   const warnings = [
     problems.length > 0 ? t.linkProblems : (proof?.files !== files || proof.state !== 'holds') && t.linkUnproved,
-    link.length > SAFE_LINK_LENGTH && t.linkLong(link.length),
-    /^(localhost|127\.|\[::1\])/.test(location.hostname) && t.linkLocal,
+    ...linkWarnings(link, t),
   ];
 
   if (isSecretExam(files))

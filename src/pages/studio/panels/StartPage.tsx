@@ -5,14 +5,16 @@ import { TEMPLATES } from '../../../lab/format/templates';
 import { useMessages, useTranslate } from '../../messages';
 import { chosenFiles } from '../../shared/files/dropped-files';
 import { useSettings } from '../../shared/state/settings';
-import { openDraft } from '../drafts/draft';
+import { beginScenario, openDraft } from '../drafts/draft';
 import { type Draft, draftStore } from '../drafts/draft-store';
 import { draftTitle } from '../drafts/draft-title';
 import { newLab, newLabId } from '../drafts/new-lab';
-import { fromLink, fromStudentsPage, importDraft, pickFiles } from '../drafts/sources';
+import { fromLink, importDraft, pickFiles } from '../drafts/sources';
 import { studioMessages } from '../messages';
 import { exerciseMessages } from '../notebook/messages';
 import { showErrorNotice } from '../notices';
+import { scenarioMessages } from '../scenario/messages';
+import { newSteps, titleOf } from '../scenario/steps';
 
 function Choice({ title, note, pick }: { title: string; note?: string; pick: () => unknown }) {
   return (
@@ -35,21 +37,22 @@ function FoldedChoices({ title, children }: { title: string; children: ReactNode
 export function StartPage() {
   const t = useMessages(studioMessages);
   const { paste, choiceNote } = useMessages(exerciseMessages);
+  const scenario = useMessages(scenarioMessages);
   const translate = useTranslate();
   return (
     <div className="start-page">
       <div className="start-intro">
         <div>
           <h2>{t.newLab}</h2>
-          <p>{choiceNote}</p>
+          <p>{scenario.lead}</p>
         </div>
-        <button type="button" className="button primary large" onClick={() => importDraft({ [EXERCISE_FILE]: '' })}>
-          {paste}
+        <button type="button" className="button primary large" onClick={() => beginScenario(newSteps(newLabId()))}>
+          {scenario.begin}
         </button>
       </div>
       <div className="start-choices">
+        <Choice title={paste} note={choiceNote} pick={() => importDraft({ [EXERCISE_FILE]: '' })} />
         <Choice title={t.blank} note={t.blankNote} pick={() => importDraft(newLab())} />
-        <Choice title={t.cluster} note={t.clusterNote} pick={() => importDraft(fromStudentsPage())} />
       </div>
       <FoldedChoices title={t.templates}>
         {TEMPLATES.map(({ name, title, files }) => (
@@ -82,6 +85,7 @@ export function StartPage() {
 
 function Drafts() {
   const t = useMessages(studioMessages);
+  const { untitled } = useMessages(scenarioMessages);
   const language = useSettings((settings) => settings.language);
   const [drafts, setDrafts] = useState<readonly Draft[] | null>([]);
   useEffect(() => void draftStore.list().then(setDrafts, () => setDrafts(null)), []);
@@ -92,7 +96,9 @@ function Drafts() {
       <h2>{t.drafts}</h2>
       {!drafts && <p>{t.notKept}</p>}
       {drafts?.map((draft) => {
-        const name = draftTitle(draft.files, language) || t.newLab;
+        const name = draft.steps
+          ? titleOf(draft.steps, language) || untitled
+          : draftTitle(draft.files, language) || t.newLab;
         const remove = () =>
           confirm(t.removeFor(name)) &&
           draftStore.remove(draft.key).then(draftStore.list).then(setDrafts, showErrorNotice);

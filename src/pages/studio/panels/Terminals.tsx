@@ -7,12 +7,11 @@ import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
 import { MachineTerminal } from '../../student/dock/MachineTerminal';
 import { useDraft } from '../drafts/draft';
-import { fromSandbox, importDraft } from '../drafts/sources';
 import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
-import { play, propose, record, restart, scriptFor, stopRecording, useSandbox } from '../sandbox-client';
+import { play, propose, restart, scriptFor, useSandbox } from '../sandbox-client';
 
-/** The sandbox's terminals and recording controls. */
+/** The sandbox's terminals and their controls. */
 export const Terminals = () => (
   <MachineTerminals>
     <Controls />
@@ -43,48 +42,37 @@ export function MachineTerminals({ children }: { children: ReactNode }) {
 
 function showProposals(): void {
   showPanel('proposals');
-  void stopRecording().then(propose);
+  void propose();
 }
 
 function Controls() {
   const t = useMessages(studioMessages);
   const { undo } = useMessages();
   const translate = useTranslate();
-  const { task, recording, status, startError } = useSandbox();
+  const { task, status, startError } = useSandbox();
   const warning = startError
     ? `${translate(startError.message)} ${translate(startError.cure)}`
     : status.outdated && t.startChanged;
   const script = useDraft(({ shown }) => scriptFor(shown.file));
   const busy = task !== null;
-  const locked = busy || recording !== null;
   const more = () => [
     { label: undo.action, run: act.undo, disabled: !useSession.getState().view.undo },
-    { label: t.play(script), run: () => play(script), disabled: locked },
-    { label: t.fromSandbox, run: () => importDraft(fromSandbox()), disabled: locked },
+    { label: t.play(script), run: () => play(script), disabled: busy },
   ];
   return (
     <div className="pane-head">
-      <button
-        type="button"
-        className={`button record ${recording ? 'is-recording' : ''}`}
-        disabled={busy}
-        title={t.recordInto(recording ?? script)}
-        onClick={() => (recording ? stopRecording() : record(script))}
-      >
-        {recording ? t.stop : t.record}
-      </button>
       <button type="button" className="button" disabled={busy} onClick={showProposals}>
         {t.propose}
       </button>
-      <button type="button" className="button" disabled={locked} onClick={restart}>
+      <button type="button" className="button" disabled={busy} onClick={restart}>
         {t.restart}
       </button>
       <MenuButton label={t.moreOfWorld} items={more}>
         <MoreIcon />
       </MenuButton>
       {busy && <span className="spinner" />}
-      <span role="status" className={locked ? 'soft' : 'is-warn'}>
-        {task ? t.tasks[task] : recording ? t.recording(recording) : warning}
+      <span role="status" className={busy ? 'soft' : 'is-warn'}>
+        {task ? t.tasks[task] : warning}
       </span>
     </div>
   );

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { stringify } from 'yaml';
 import { useMessages, useTranslate } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
 import { studioMessages } from '../messages';
@@ -50,7 +51,7 @@ export function Tester() {
     <Pane name="tester" head={head}>
       {value && (
         <pre className={`value ${'error' in value ? 'is-bad' : ''}`}>
-          {'error' in value ? translate(value.error) : JSON.stringify(value.value, null, 2)}
+          {'error' in value ? translate(value.error) : stringify(value.value)}
         </pre>
       )}
       {!readable && <p className="soft">{t.noGoals}</p>}

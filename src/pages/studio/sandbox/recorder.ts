@@ -16,6 +16,8 @@ export interface RecordedStep extends Step {
   /** Simulated ms since the previous command ended. */
   readonly pause: number;
   readonly fault?: Fault;
+  /** The author has said that the fault is only tried, or that it isn't. */
+  readonly isTest?: boolean;
 }
 
 interface Line extends Step {
@@ -26,10 +28,16 @@ interface Line extends Step {
   readonly fault?: Fault;
   /** The input typed while the command ran. */
   keys: string;
+  /** What targetcli made of that input. */
+  readonly subcommands: string[];
   end: { readonly world: World; readonly status: number } | null;
 }
 
 const EDITOR = /^(?:sudo )?(?:vim?|nano) /;
+/** These open a file that their arguments don't name. */
+const INDIRECT_EDITOR = /^(?:sudo )?(?:visudo(?! -c)|crontab .*-e|systemctl edit)\b/;
+/** Completion and the arrow keys make a line differ from its keys. */
+const EDITING_KEY = /[\t\x1b]/;
 const ASSIGNMENT = /^(?:export )?(\w+)=(?:\$\([^()]*\)|"[^"]*"|'[^']*'|[^\s;&|"'()])*$/;
 
 /**
@@ -42,6 +50,9 @@ export class Recorder {
 
   #simulation: Simulation | null = null;
 
+  /** Called whenever `steps` may have changed. */
+  onChange: () => void = () => {};
+
   constructor(readonly start: World) {}
 
   /** Starts recording in `simulation`. After an undo, the commands that were undone are dropped. */
@@ -50,16 +61,32 @@ export class Recorder {
     // Several faults can share an instant, if the clock is paused.
     this.#lines = this.#lines.filter(({ before, fault }) => (fault ? before.sequence < sequence : before.now < now));
     this.#simulation = simulation;
-    simulation.processes.onTyped = (shell, line) => this.#record(shell, line);
-  }
 
-  stop(): void {
-    if (this.#simulation) this.#simulation.processes.onTyped = undefined;
+    const { processes } = simulation;
+    processes.onTyped = alongside(processes.onTyped, (shell, line) => this.#record(shell, line));
+    processes.onSubcommand = alongside(processes.onSubcommand, (program, command) => {
+      const device = deviceOf(program.tty);
+      this.#lines.findLast((line) => line.end === null && line.device === device)?.subcommands.push(command);
+      return () => this.onChange();
+    });
+    this.onChange();
   }
 
   recordFault(fault: Fault, before: World): void {
+    this.#add({ ...faultStep(fault), fault }, before);
+  }
+
+  recordUpload(before: World, after: World): void {
+    for (const [machine, changed] of Object.entries(after.machines))
+      for (const { path, after: text = '' } of changedFiles(entryOf(before.machines, machine), changed))
+        this.#add({ machine, user: 'root', command: withInput(`cat > ${quoteIfNeeded(path)}`, text) }, before);
+  }
+
+  #add(step: Step & { readonly fault?: Fault }, before: World): void {
     const end = { world: before, status: 0 };
-    this.#lines.push({ ...faultStep(fault), fault, device: null, prelude: [], before, keys: '', end });
+
+    this.#lines.push({ ...step, device: null, prelude: [], before, keys: '', subcommands: [], end });
+    this.onChange();
   }
 
   /** Called before a shell runs a line. Returns the callback for its exit status. */
@@ -75,7 +102,8 @@ export class Recorder {
       ...neededAssignments(assignments, command),
     ];
     const machine = shell.machineName;
-    const line: Line = { machine, user, command, device, prelude, before: shell.world, keys: '', end: null };
+    const before = shell.world;
+    const line: Line = { machine, user, command, device, prelude, before, keys: '', subcommands: [], end: null };
     const name = ASSIGNMENT.exec(command)?.[1];
     if (name !== undefined) this.#assignments.set(shell, assignments.set(name, command));
     else if (!/^(?:cd(?: [^;&|]*)?|clear|(?:exit|logout)\b.*)$/.test(command)) this.#lines.push(line);
@@ -83,22 +111,42 @@ export class Recorder {
       device.hooks.keys = (keys) => {
         // If no program is reading, the keys are type-ahead for the shell.
         if (line.end === null && device.waiting > 0) line.keys += keys;
+        if (line.end === null && keys.includes('\r')) this.onChange();
       };
+    this.onChange();
+
     return (status) => {
       line.end = { world: shell.world, status };
+      this.onChange();
     };
   }
 
   get steps(): RecordedStep[] {
+    const present = this.#simulation?.world ?? this.start;
     let ended = this.start.now;
+
     return this.#lines.flatMap((line) => {
       const { machine, user, before, end, fault } = line;
       const pause = before.now - ended;
       ended = (end?.world ?? before).now;
       // A line that never ended killed its shell, as `reboot` does.
-      return commandsOf(line).map((command) => ({ machine, user, command, pause, fault, status: end?.status ?? 0 }));
+      const status = end?.status ?? 0;
+      return commandsOf(line, present).map((command) => ({ machine, user, command, pause, fault, status }));
     });
   }
+}
+
+type LineHook = (process: Process, line: string) => (status: number) => void;
+
+/** The engine follows the typed lines too, for the picture. */
+function alongside(other: LineHook | undefined, own: LineHook): LineHook {
+  return (process, line) => {
+    const endings = [other?.(process, line), own(process, line)];
+
+    return (status) => {
+      for (const ended of endings) ended?.(status);
+    };
+  };
 }
 
 /** Returns the assignments that a command depends on, directly or indirectly. */
@@ -111,14 +159,22 @@ function neededAssignments(assignments: ReadonlyMap<string, string>, command: st
   return lines;
 }
 
-function commandsOf({ machine, command, prelude, keys, before, end }: Line): string[] {
-  if (EDITOR.test(command)) {
-    const after = entryOf(end?.world.machines, machine);
+function commandsOf({ machine, command, prelude, keys, subcommands, before, end }: Line, present: World): string[] {
+  const isIndirect = INDIRECT_EDITOR.test(command);
+  if (isIndirect || EDITOR.test(command)) {
+    // An editor that is still open may have saved its file.
+    const after = entryOf((end?.world ?? present).machines, machine);
     const write = command.startsWith('sudo ') ? 'sudo tee' : 'cat >';
-    return (after ? changedFiles(entryOf(before.machines, machine), after) : [])
-      .filter(({ path }) => command.includes(baseName(path)))
-      .map(({ path, after: text = '' }) => withInput(`${write} ${quoteIfNeeded(path)}`, text));
+    const writes = (after ? changedFiles(entryOf(before.machines, machine), after) : [])
+      .filter(({ path }) => (isIndirect ? /^\/(?:etc|var\/spool)\//.test(path) : command.includes(baseName(path))))
+      .map(({ path, after: text = '' }) => {
+        const folder = command.includes('systemctl') ? `mkdir -p ${quoteIfNeeded(path.replace(/\/[^/]*$/, ''))}; ` : '';
+        return withInput(`${folder}${write} ${quoteIfNeeded(path)}`, text);
+      });
+    return writes.length > 0 && command.includes('systemctl edit') ? [...writes, 'systemctl daemon-reload'] : writes;
   }
+  if (subcommands.length > 0 && EDITING_KEY.test(keys)) return [...subcommands, 'targetcli saveconfig'];
+
   const answers = linesOf(keys);
   const whole = /[;&|\n]/.test(command) ? `bash -c ${quoteIfNeeded(command)}` : command;
   return [[...prelude, answers === '' ? command : withInput(whole, answers)].join('; ')];

@@ -6,14 +6,15 @@ import { injectFault } from '../../../faults/inject';
 import { startWorld } from '../../../lab/worlds/worlds';
 import { TerminalSession } from '../../../shell/terminal';
 import { Simulation } from '../../../simulation/simulation';
+import { scenarioScript } from './recorded-script';
 import { Recorder } from './recorder';
-import { recordingToScript } from './recording-to-script';
+import { replay } from './replay';
 import { testGoals } from './tester';
 
 const CLUSTER = 'after-first-cluster';
 
-/** Types the lines on node1 and injects the faults, with a pause after each. Returns the recorded script. */
-async function recorded(world: string, ...lines: (string | Fault)[]) {
+/** Types the lines on node1 and injects the faults, with a pause after each. */
+async function record(world: string, ...lines: (string | Fault)[]) {
   const start = await startWorld(world, 1);
   const simulation = Simulation.ofFork(start);
   const recorder = new Recorder(start);
@@ -27,14 +28,19 @@ async function recorded(world: string, ...lines: (string | Fault)[]) {
     }
     await simulation.runtime.run(simulation.world.now + 40_000);
   }
-  return recordingToScript(start, recorder.steps, 'en', true);
+  return recorder;
+}
+
+async function recorded(...args: Parameters<typeof record>): Promise<string> {
+  const { start, steps } = await record(...args);
+  return scenarioScript((await replay(start, steps)).lines);
 }
 
 const commands = (script: string) =>
   stepsOf(script).map(({ user, machine, command }) => `${user}@${machine} ${command}`);
 
 describe('recording', () => {
-  it('comments out failed and read-only commands', async () => {
+  it('leaves out failed, interrupted and read-only commands', async () => {
     const looks = [
       'pcs status',
       'pcs config',
@@ -44,10 +50,26 @@ describe('recording', () => {
       'firewall-cmd --list-all',
       'lsblk',
     ];
-    const script = await recorded(CLUSTER, ...looks, 'pcs resorce', 'ping node2', '\x03', 'pcs node standby');
-    expect(commands(script)).toEqual(['root@node1 pcs node standby']);
-    expect(script).toContain('# This failed:\n# node1# pcs resorce\n');
-    expect(script).toContain('# This changed nothing:\n# node1# pcs status\n');
+    const { start, steps } = await record(
+      CLUSTER,
+      ...looks,
+      'pcs resorce',
+      'ping node2',
+      '\x03',
+      'sleep 99',
+      '\x03',
+      'pcs node standby',
+    );
+    const { lines } = await replay(start, steps);
+
+    expect(scenarioScript(lines)).toBe('node1# pcs node standby\n');
+    expect(lines.map(({ remark }) => remark)).toEqual([
+      ...looks.map(() => 'looked'),
+      'failed',
+      'looked',
+      'interrupted',
+      undefined,
+    ]);
   });
 
   it('gives each step its directory, variables and user', async () => {
@@ -97,24 +119,54 @@ describe('recording', () => {
       'pcs cluster start',
       'crm_mon -1 | grep -q "with quorum" && touch up',
     );
-    expect(commands(script).at(-1)).toMatch(/^root@node1 sleep \d+; crm_mon/);
+    expect(script).toMatch(/pcs cluster start\nwait# \d+\nnode1# crm_mon/);
   });
 
   it('keeps a fault that commands follow, and its repair, at their times', async () => {
     const cut: Fault = { kind: 'link', from: 'node1', cut: true };
 
     expect(await recorded('ready', cut, 'touch a', { kind: 'heal' })).toBe(
-      'wait# 40\nfault# {kind: link, from: node1, cut: true}\nwait# 40\nnode1# touch a\nwait# 40\nfault# {kind: heal}\n',
+      'fault# {kind: link, from: node1, cut: true}\nwait# 40\nnode1# touch a\nwait# 40\nfault# {kind: heal}\n',
     );
   });
 
-  it("leaves a fault after a solution's last command for the test", async () => {
+  it('takes a fault after a command for a test, unless the author says that it is damage', async () => {
     const off: Fault = { kind: 'power', machine: 'node2', action: 'off' };
-    const script = await recorded('ready', 'touch a', off, 'sleep 5', 'ls', { ...off, action: 'on' });
+    const { start, steps } = await record('ready', 'touch a', off, { ...off, action: 'on' }, { kind: 'heal' });
+    const remarksOf = async (recording: typeof steps) =>
+      (await replay(start, recording, 'after-a-command')).lines.map(({ remark }) => remark ?? 'kept');
 
-    expect(commands(script)).toEqual(['root@node1 touch a']);
-    expect(script).toContain('make a test of it:\n# fault# {kind: power, machine: node2, action: off}\n');
+    expect(await remarksOf(steps)).toEqual(['kept', 'test', 'looked', 'looked']);
+    expect(await remarksOf(steps.slice(1, 3))).toEqual(['kept', 'kept']);
+    expect(await remarksOf(steps.map((step) => ({ ...step, isTest: false })))).toEqual([
+      'kept',
+      'kept',
+      'kept',
+      'looked',
+    ]);
   });
+
+  it('keeps a failing command that has an effect, in a form that a set-up accepts', async () => {
+    expect(await recorded('ready', 'touch a /missing/b')).toBe('node1# touch a /missing/b || true\n');
+  });
+
+  it('keeps what an editor has saved, while it is still open', async () => {
+    expect(await recorded('ready', 'vi note', 'ia\x1b:w')).toBe("node1# cat > /root/note <<'EOF'\na\nEOF\n");
+  });
+
+  it('keeps what targetcli made of a completed line', async () => {
+    const lines = ['dnf -y install targetcli', 'targetcli', '/backstores/ramd\t create scratch 1M', 'exit'];
+
+    expect(await recorded('ready', ...lines)).toContain('node1# targetcli /backstores/ramdisk create scratch 1M\n');
+  });
+});
+
+it('shows a check of behaviour as lab.yaml has it', async () => {
+  const goals = 'goals: [{id: fencing, text: Fencing works., checks: [{fenceable: all}]}]';
+  const lab = gradableLab({ 'lab.yaml': `id: a\nformat: 13\ntitle: A\nworld: ready\nmachines: [node1]\n${goals}` });
+  const [goal] = lab ? await testGoals(lab, await startWorld('ready', 1)) : [];
+
+  expect(goal?.checks[0]?.source).toBe('fenceable: all');
 });
 
 it('tests goals with the facts that fail them, and the hint that is due', async () => {

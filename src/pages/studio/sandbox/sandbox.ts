@@ -4,16 +4,16 @@ import { DRAFT_ID, gradableLab, setupOnlyLab } from '../../../authoring/partial-
 import type { Proposed } from '../../../authoring/proposals/proposal';
 import { propose } from '../../../authoring/proposals/propose';
 import { recordedFaults } from '../../../authoring/recorded-faults';
+import { atRest } from '../../../authoring/run-step';
+import type { Cluster, Part } from '../../../authoring/scenario/model';
 import { stepsOf } from '../../../authoring/script-text';
 import { realWallClock } from '../../../engine/clock/wall-clock';
 import { Engine, type EngineOptions } from '../../../engine/engine';
 import { EngineHost } from '../../../engine/host';
 import { portOf } from '../../../engine/labs/lab-registry';
-import { readStoredWork, recoverWork } from '../../../engine/persistence/saved-work';
-import { indexedDbStore, memoryStore } from '../../../engine/persistence/stores';
-import { packWorld } from '../../../engine/persistence/world-file';
+import { memoryStore } from '../../../engine/persistence/stores';
 import type { LabPort, LabSummary } from '../../../engine/ports';
-import type { FaultRequest, FromEngine } from '../../../engine/protocol';
+import type { FaultRequest, FromEngine, ToEngine } from '../../../engine/protocol';
 import { simulations } from '../../../engine/simulations';
 import { sameExceptTime } from '../../../engine/timeline/checkpoints';
 import { entryOf } from '../../../kernel/records';
@@ -25,7 +25,6 @@ import { readLab } from '../../../lab/format/read-lab';
 import { filled, type Values } from '../../../lab/format/variables';
 import { play } from '../../../lab/prover/play';
 import { labWorld } from '../../../lab/worlds/lab-world';
-import { withoutTypedHistory } from '../../../lab/worlds/typed-history';
 import { expandRanges, parseScript, ScriptError } from '../../../simulation/scripts/script';
 import { Simulation } from '../../../simulation/simulation';
 import type { Mistake } from '../../../text/mistake';
@@ -33,8 +32,10 @@ import type { Language } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { builtIn, findBuiltInLab } from '../built-in';
 import type { Vocabulary } from '../editor/completion';
-import { Recorder } from './recorder';
-import { recordingToScript } from './recording-to-script';
+import { notebookScript } from './recorded-script';
+import { type RecordedStep, Recorder } from './recorder';
+import { replay } from './replay';
+import { type Recordings, type Replays, replayPart, replayParts } from './scenario-replay';
 import { evaluate, type GoalTest, type Test, testGoals, type Value } from './tester';
 import { vocabularyOf } from './vocabulary';
 
@@ -62,14 +63,14 @@ export class Sandbox {
   /** The port of the most recent valid draft. */
   #port: LabPort | null = null;
   #start: { readonly setup: string; readonly world: World } | null = null;
-  /** The world that `begin` last loaded. */
-  #loaded: World | null = null;
   #recorder: Recorder | null = null;
+  /** Ends the call that reports the recording's changes. */
+  #stopFollowing = () => {};
   #tested: { readonly lab: Lab; readonly world: World; readonly goals: Promise<GoalTest[]> } | null = null;
 
   constructor(send: (message: FromEngine) => void) {
     const options: EngineOptions = {
-      factory: { ...simulations, run: (world, lab) => this.#attachRecorder(simulations.run(world, lab)) },
+      factory: simulations,
       labs: this.#labs,
       store: memoryStore(),
       wallClock: realWallClock(),
@@ -78,8 +79,15 @@ export class Sandbox {
       emit: (notice) => send({ notice }),
     };
     const begin = () => this.begin(null);
-    const onFault = (fault: FaultRequest, before: World) => this.#recorder?.recordFault(fault, before);
-    this.#engine = new (class extends Engine {
+    const recorder = () => this.#recorder;
+    const attachRecorder = () => this.#attachRecorder();
+
+    const engine = new (class extends Engine {
+      override install(...args: Parameters<Engine['install']>) {
+        super.install(...args);
+        attachRecorder();
+      }
+
       /** The base class caches a lab's start world, but a draft's start changes as it is edited. */
       override async reset() {
         await begin();
@@ -90,16 +98,26 @@ export class Sandbox {
 
         const before = this.world;
         const problem = await super.fault(request);
-        if (problem === null) onFault(request, before);
+        if (problem === null) for (const part of request.parts ?? [request]) recorder()?.recordFault(part, before);
         return problem;
       }
     })(options);
-    this.host = new EngineHost(this.#engine, options, send);
+    this.#engine = engine;
+
+    this.host = new (class extends EngineHost {
+      override async receive(message: ToEngine) {
+        if (!('request' in message && message.request === 'file.upload')) return super.receive(message);
+
+        const before = engine.world;
+        await super.receive(message);
+        recorder()?.recordUpload(before, engine.world);
+      }
+    })(engine, options, send);
   }
 
-  #attachRecorder<Running>(simulation: Running): Running {
+  #attachRecorder(): void {
+    const { simulation } = this.#engine;
     if (simulation instanceof Simulation) this.#recorder?.listen(simulation);
-    return simulation;
   }
 
   /** Updates the draft. The world keeps running and is graded against the new goals. */
@@ -124,11 +142,12 @@ export class Sandbox {
         script === null || script === 'before.sh'
           ? []
           : parseScript(filled(entryOf(this.#files, script) ?? '', this.#values));
-      this.#loaded = (
+      const played = (
         await play(this.#lab ?? bare, start, expandRanges(steps, new Set(Object.keys(start.machines))))
       ).at(-1) as World;
       this.#start = { setup, world: start };
-      await this.#engine.replace(this.#loaded, 'reset');
+      this.stopRecording();
+      await this.#engine.replace(played, 'reset');
       return null;
     } catch (error) {
       if (error instanceof ScriptError) return error.mistake;
@@ -137,28 +156,44 @@ export class Sandbox {
     }
   }
 
-  record(): void {
-    this.#recorder = new Recorder(this.#loaded ?? this.#engine.world);
-    this.#attachRecorder(this.#engine.simulation);
+  async recordIn(world: World): Promise<void> {
+    this.stopRecording();
+    await this.#engine.replace(world, 'reset');
+    this.#recorder = new Recorder(world);
+    this.#attachRecorder();
   }
 
-  async recordIn(world: World): Promise<void> {
-    this.#loaded = world;
-    await this.#engine.replace(world, 'reset');
-    this.record();
+  /** Loads the cluster as a part of a scenario has left it so far, and records what follows. */
+  async recordPart(cluster: Cluster, recordings: Recordings, part: Part): Promise<void> {
+    // The lab's locks are meant for students.
+    const { lab: _lab, ...world } = (await replayPart(cluster, recordings, part)).world;
+    await this.recordIn(await atRest(world));
+  }
+
+  /** Reports all recorded steps after each change, and resolves when the recording stops. */
+  followRecording(tell: (steps: readonly RecordedStep[]) => void): Promise<void> {
+    const recorder = this.#recorder;
+    if (!recorder) return Promise.resolve();
+
+    recorder.onChange = () => tell(recorder.steps);
+    return new Promise((resolve) => {
+      this.#stopFollowing = resolve;
+    });
+  }
+
+  stopRecording(): void {
+    if (this.#recorder) this.#recorder.onChange = () => {};
+    this.#recorder = null;
+    this.#stopFollowing();
+  }
+
+  replayParts(cluster: Cluster, recordings: Recordings): Promise<Replays> {
+    return replayParts(cluster, recordings);
   }
 
   /** The commands that have been recorded so far, as a script. */
-  async recorded(language: Language, isSolution = false): Promise<string> {
-    return this.#recorder ? recordingToScript(this.#recorder.start, this.#recorder.steps, language, isSolution) : '';
-  }
-
-  /** Stops recording and returns the recorded commands as a script. */
-  async stop(language: Language, isSolution: boolean): Promise<string> {
-    const script = await this.recorded(language, isSolution);
-    this.#recorder?.stop();
-    this.#recorder = null;
-    return script;
+  async recorded(): Promise<string> {
+    return this.#recorder ? notebookScript((await replay(this.#recorder.start, this.#recorder.steps)).lines) : '';
   }
 
   /** Proposes goals for what the solution does and the draft doesn't check yet. */
@@ -195,18 +230,6 @@ export class Sandbox {
       ...vocabularyOf(this.#engine.world, language),
       labs: builtIn.labs.map(({ id }) => id),
       variables: [...this.#values.keys()],
-    };
-  }
-
-  /** Packs a world for use as a lab's start: the sandbox's, or the one saved by the student page (opened read-only). */
-  async pack(source: 'student' | 'sandbox'): Promise<{ bytes: Uint8Array; machines: string[] } | null> {
-    const saved = source === 'student' ? recoverWork(await readStoredWork(indexedDbStore()), simulations) : undefined;
-    if (saved === null) return null;
-    const { lab: _lab, ...world } = saved === undefined ? this.#engine.simulation.closed() : saved.world;
-    const guests = Object.values(world.machines).flatMap(({ name, kind }) => (kind === 'guest' ? name : []));
-    return {
-      bytes: packWorld(withoutTypedHistory(world)),
-      machines: guests.length > 0 ? guests : Object.keys(world.machines),
     };
   }
 }

@@ -1,3 +1,4 @@
+import { stringify } from 'yaml';
 import { worldFacts } from '../../../analysis/facts/world-facts';
 import { compileFormula, holds, PredicateError, plainValue } from '../../../lab/expressions/predicate';
 import type { Check, HintLadder, Lab } from '../../../lab/format/model';
@@ -66,7 +67,7 @@ export async function testGoals(lab: Lab, world: World): Promise<GoalTest[]> {
       if (check.probe) outcomes.push({ holds: !failure, ...(await probeOutcome(check.probe, world, allowance)) });
       else if (check.expression !== null) outcomes.push(outcomeOf(check.expression, !failure, world));
       else {
-        const source = JSON.stringify(check.behaviour, (key, value) => (key === 'pattern' ? undefined : value));
+        const source = behaviourText(check);
         outcomes.push({ source, holds: !failure, evidence: failure?.reason ?? untranslated('') });
       }
     }
@@ -82,6 +83,15 @@ export async function testGoals(lab: Lab, world: World): Promise<GoalTest[]> {
     });
   }
   return tests;
+}
+
+/** A check as `lab.yaml` has it, without what reading the lab has added. */
+function behaviourText({ behaviour, after }: Check): string {
+  const added = ['pattern', 'ruleset', 'lab', 'isJudged', 'restoresPrograms'];
+  const written = (key: string, value: unknown) => (added.includes(key) ? undefined : value);
+  const fields = JSON.parse(JSON.stringify(behaviour ?? { after: after?.actions }, written));
+
+  return stringify(fields, { lineWidth: 0 }).trim();
 }
 
 function outcomeOf(source: string, passed: boolean, world: World): Outcome {

@@ -1,0 +1,47 @@
+import { useCallback } from 'react';
+import { isRepair } from '../../../authoring/recorded-faults';
+import { useMessages } from '../../messages';
+import { TopologyPanel } from '../../student/topology/TopologyPanel';
+import { Faults } from './Faults';
+import { scenarioMessages } from './messages';
+import styles from './ScenarioView.module.css';
+import { Screen } from './Screen';
+import { changeSteps } from './step-actions';
+import { type RecordingListener, useRecording } from './use-recording';
+import { Waiting } from './Waiting';
+
+/** The repaired cluster. The first fault that is injected into it joins the comparison. */
+export function AddFault({ close }: { close: () => void }) {
+  const t = useMessages(scenarioMessages);
+
+  const add = useCallback<RecordingListener>(
+    (_part, _earlier, added) => {
+      const faults = added.flatMap(({ fault }) => (fault && !isRepair(fault) ? fault : []));
+      if (faults.length === 0) return;
+
+      changeSteps(({ addedFaults }) => ({ addedFaults: [...addedFaults, ...faults] }));
+      close();
+    },
+    [close],
+  );
+  const loaded = useRecording('repair', add);
+
+  const back = (
+    <button type="button" className="button" onClick={close}>
+      {t.backToTests}
+    </button>
+  );
+
+  return (
+    <Screen title={t.whichFault} tools={back}>
+      {loaded === null ? (
+        <Waiting text={t.preparing} />
+      ) : (
+        <div className={styles.bench}>
+          <Faults />
+          <TopologyPanel />
+        </div>
+      )}
+    </Screen>
+  );
+}

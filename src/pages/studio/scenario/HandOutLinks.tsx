@@ -1,0 +1,57 @@
+import { useMemo, useState } from 'react';
+import { useMessages } from '../../messages';
+import { copyText } from '../../shared/terminals/clipboard';
+import { useDraft } from '../drafts/draft';
+import { editionOf, linkTo, linkWarnings } from '../drafts/links';
+import { saveZip } from '../drafts/saving';
+import { studioMessages } from '../messages';
+import { showErrorNotice } from '../notices';
+import { scenarioMessages } from './messages';
+import styles from './ScenarioView.module.css';
+
+/** A lab that isn't proved can be tried and saved, but has no link for students. */
+export function HandOutLinks({ isProved }: { isProved: boolean }) {
+  const t = useMessages(scenarioMessages);
+  const studio = useMessages(studioMessages);
+  const { app } = useMessages();
+  const files = useDraft((draft) => draft.files);
+  const edition = useMemo(() => editionOf(files), [files]);
+  const link = useMemo(() => edition && linkTo('', edition), [edition]);
+  const classLink = useMemo(() => linkTo('class.html', files), [files]);
+  const [isCopied, setCopied] = useState(false);
+
+  return (
+    <>
+      {isProved && link && (
+        <>
+          <div className={styles.actions}>
+            <input readOnly aria-label={studio.link} value={link} onFocus={({ target }) => target.select()} />
+            <button type="button" className="button primary large" onClick={() => void copyText(link).then(setCopied)}>
+              {isCopied ? app.copied : t.copyLink}
+            </button>
+          </div>
+          {linkWarnings(link, studio).map((warning) => (
+            <p key={warning} className={styles.hint}>
+              {warning}
+            </p>
+          ))}
+        </>
+      )}
+      <div className={styles.actions}>
+        {link && (
+          <a className="button large" href={link} target="_blank" rel="noreferrer">
+            {t.tryAsStudent}
+          </a>
+        )}
+        <button type="button" className="button large" onClick={() => saveZip().catch(showErrorNotice)}>
+          {t.saveZip}
+        </button>
+        {isProved && (
+          <a className="button large" href={classLink} target="_blank" rel="noreferrer">
+            {t.openClassPage}
+          </a>
+        )}
+      </div>
+    </>
+  );
+}

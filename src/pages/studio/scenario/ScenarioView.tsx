@@ -1,0 +1,56 @@
+import { useEffect } from 'react';
+import { useMessages } from '../../messages';
+import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { useDraft } from '../drafts/draft';
+import { ClusterStep } from './ClusterStep';
+import { HandEdits } from './HandEdits';
+import { HandOutStep } from './HandOutStep';
+import { scenarioMessages } from './messages';
+import { RecordStep } from './RecordStep';
+import styles from './ScenarioView.module.css';
+import { Screen } from './Screen';
+import { StepList } from './StepList';
+import { isBefore, type ScenarioSteps } from './steps';
+import { TestStep } from './TestStep';
+import { TicketStep } from './TicketStep';
+import { useComparison } from './use-comparison';
+import { useAreFilesCurrent } from './use-files-current';
+import { useLab } from './use-lab';
+import { useReplays } from './use-replays';
+
+/** The six steps of a scenario: their list, and the screen of the open one. */
+export default function ScenarioView() {
+  const steps = useDraft((draft) => draft.steps);
+  return steps && <Steps steps={steps} />;
+}
+
+function Steps({ steps }: { steps: ScenarioSteps }) {
+  const t = useMessages(scenarioMessages);
+  const { step, scenario } = steps;
+  const { replays, isCurrent } = useReplays(steps);
+  const isRecorded = isBefore('repair', step);
+  const lacksRepair = isCurrent && scenario.repair === '';
+  const comparing = useComparison(steps, isRecorded && isCurrent && !lacksRepair);
+  const complete = useLab(scenario, comparing.comparison);
+
+  useEffect(() => useAreFilesCurrent.setState(complete !== undefined, true), [complete]);
+
+  const screen = () => {
+    if (step === 'cluster') return <ClusterStep chosen={steps.reached === 'cluster' ? undefined : scenario.cluster} />;
+    if (step === 'damage' || step === 'repair') return <RecordStep part={step} lines={replays[step]} />;
+    if (step === 'ticket') return <TicketStep tickets={scenario.tickets} />;
+    if (lacksRepair) return <Screen title={t.noRepair} />;
+    if (step === 'test') return <TestStep scenario={scenario} {...comparing} />;
+    return <HandOutStep steps={steps} complete={complete} comparing={comparing} />;
+  };
+
+  return (
+    <div className={styles.view} data-step={step} aria-busy={!isCurrent}>
+      <StepList steps={steps} replays={replays} />
+      <div className={styles.main}>
+        {isRecorded && <HandEdits written={steps.written} />}
+        <PanelBoundary key={step}>{screen()}</PanelBoundary>
+      </div>
+    </div>
+  );
+}

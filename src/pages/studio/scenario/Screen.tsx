@@ -1,0 +1,27 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import styles from './ScenarioView.module.css';
+
+interface Props {
+  readonly title: string;
+  /** Beside the title. */
+  readonly tools?: ReactNode;
+  readonly children?: ReactNode;
+}
+
+/** The frame of a step. Its title takes the focus, so that the keyboard goes on from there. */
+export function Screen({ title, tools, children }: Props) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+
+  return (
+    <section className={styles.screen} aria-label={title}>
+      <header>
+        <h2 ref={heading} tabIndex={-1} aria-live="polite">
+          {title}
+        </h2>
+        {tools}
+      </header>
+      {children}
+    </section>
+  );
+}

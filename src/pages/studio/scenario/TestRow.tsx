@@ -1,0 +1,82 @@
+import { useState } from 'react';
+import { chosenOf, withChoice, withRowTicked } from '../../../authoring/scenario/edit';
+import type { Row, Scenario } from '../../../authoring/scenario/model';
+import { useMessages, useTranslate } from '../../messages';
+import { FaultDrawing } from '../../shared/tiles/FaultDrawing';
+import '../../shared/tiles/tiles.css';
+import { Icon, PlayIcon } from '../../shared/ui/icons';
+import { scenarioMessages } from './messages';
+import { StatusMark } from './StatusMark';
+import { changeScenario } from './step-actions';
+import styles from './TestStep.module.css';
+
+export const SIDES = ['broken', 'repaired'] as const;
+
+export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row; watch: () => void }) {
+  const t = useMessages(scenarioMessages);
+  const translate = useTranslate();
+  const name = translate(row.name);
+  const chosen = chosenOf(scenario, row);
+  const [showsDemands, setShowsDemands] = useState(row.group === 'differs' && chosen.length > 0);
+  const hasDemands = row.demands.length > 0;
+
+  const tick = (isTicked: boolean) => {
+    changeScenario((latest) => withRowTicked(latest, row, isTicked));
+    setShowsDemands(isTicked);
+  };
+
+  const toggleDemand = (id: string) => {
+    const ids = chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id];
+    changeScenario((latest) => withChoice(latest, row, ids));
+  };
+
+  return (
+    <li aria-label={name}>
+      <div className={styles.row} data-chosen={chosen.length > 0}>
+        <input
+          type="checkbox"
+          aria-label={name}
+          checked={chosen.length > 0}
+          disabled={!hasDemands}
+          onChange={({ target }) => tick(target.checked)}
+        />
+        <FaultDrawing picture={row.picture} />
+        <button
+          type="button"
+          className={styles.name}
+          disabled={!hasDemands}
+          aria-expanded={hasDemands && showsDemands}
+          onClick={() => setShowsDemands(!showsDemands)}
+        >
+          {name}
+          {hasDemands && (
+            <Icon>
+              <path d={showsDemands ? 'M4 10l4-4 4 4' : 'M4 6l4 4 4-4'} />
+            </Icon>
+          )}
+        </button>
+        {SIDES.map((side) => (
+          <span key={side} className={styles.outcome}>
+            <StatusMark status={row[side].isGood ? 'good' : 'bad'} label={t.sides[side]} />
+            {translate(row[side].text)}
+          </span>
+        ))}
+        {row.actions && (
+          <button type="button" className={`icon-button ${styles.watch}`} aria-label={t.watch(name)} onClick={watch}>
+            <PlayIcon />
+          </button>
+        )}
+      </div>
+      {hasDemands && showsDemands && (
+        <p className={styles.demands}>
+          {t.mustAchieve}
+          {row.demands.map(({ id, text }) => (
+            <button key={id} type="button" aria-pressed={chosen.includes(id)} onClick={() => toggleDemand(id)}>
+              {translate(text)}
+            </button>
+          ))}
+        </p>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,103 @@
+import { useEffect, useMemo, useState } from 'react';
+import type { Row, Scenario, Side } from '../../../authoring/scenario/model';
+import { frameAt, type Recording, unpackFrames } from '../../../engine/figures/recording';
+import { useMessages, useTranslate } from '../../messages';
+import { TimeStrip } from '../../shared/ui/TimeStrip';
+import { RecordedScene } from '../../student/figure/RecordedScene';
+import { usePlayhead } from '../../student/figure/use-playhead';
+import { prefersStills } from '../../student/finale/stills';
+import { showErrorNotice } from '../notices';
+import { scenarioMessages } from './messages';
+import { Screen } from './Screen';
+import { StatusMark } from './StatusMark';
+import { runInWorker } from './scenario-worker';
+import { SIDES } from './TestRow';
+import styles from './TestStep.module.css';
+import { Waiting } from './Waiting';
+
+/** Simulated milliseconds per real one. */
+const RATE = 2;
+
+type Films = Readonly<Record<Side, Recording>>;
+
+/** One fault on both clusters, side by side. */
+export function Watch({ scenario, row, close }: { scenario: Scenario; row: Row; close: () => void }) {
+  const t = useMessages(scenarioMessages);
+  const translate = useTranslate();
+  const [films, setFilms] = useState<Films>();
+
+  useEffect(() => {
+    const fail = (error: unknown) => {
+      showErrorNotice(error);
+      close();
+    };
+    return runInWorker(async (calls) => {
+      const broken = await calls.watchScenario(scenario, row, 'broken');
+      const repaired = await calls.watchScenario(scenario, row, 'repaired');
+      setFilms({ broken, repaired });
+    }, fail);
+  }, [scenario, row, close]);
+
+  const back = (
+    <button type="button" className="button" onClick={close}>
+      {t.backToTests}
+    </button>
+  );
+
+  return (
+    <Screen title={translate(row.name)} tools={back}>
+      {films ? <Player row={row} films={films} /> : <Waiting text={t.preparing} />}
+    </Screen>
+  );
+}
+
+function Player({ row, films }: { row: Row; films: Films }) {
+  const t = useMessages(scenarioMessages);
+  const { clock } = useMessages();
+  const translate = useTranslate();
+  const frames = useMemo(
+    () => ({ broken: unpackFrames(films.broken), repaired: unpackFrames(films.repaired) }),
+    [films],
+  );
+  const events = useMemo(
+    () => SIDES.flatMap((side) => films[side].changes.map(({ elapsed }) => elapsed)).sort((one, other) => one - other),
+    [films],
+  );
+  const duration = Math.max(films.broken.duration, films.repaired.duration);
+  const initial = prefersStills() ? duration : 0;
+  const { position, isPlaying, playFrom, seek, togglePlay } = usePlayhead({ duration, initial, rate: RATE, events });
+  const time = t.seconds(Math.round(position / 1000));
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it starts once
+  useEffect(() => playFrom(initial), []);
+
+  return (
+    <>
+      <div className={styles.films}>
+        {SIDES.map((side) => (
+          <section key={side} aria-label={t.sides[side]}>
+            <h3>{t.sides[side]}</h3>
+            <p className={styles.outcome}>
+              <StatusMark status={row[side].isGood ? 'good' : 'bad'} />
+              {translate(row[side].text)}
+            </p>
+            <div className={styles.film}>
+              <RecordedScene frame={frameAt(frames[side], position)} position={position} />
+            </div>
+          </section>
+        ))}
+      </div>
+      <TimeStrip
+        from={0}
+        to={duration}
+        position={position}
+        isPlaying={isPlaying}
+        names={{ pause: clock.pause, slider: clock.title, position: time }}
+        onTogglePlay={togglePlay}
+        onSeek={seek}
+      >
+        <span className={styles.time}>{time}</span>
+      </TimeStrip>
+    </>
+  );
+}

@@ -1,0 +1,51 @@
+import { useEffect, useState } from 'react';
+import { comparedKey } from '../../../authoring/scenario/edit';
+import { useDraft } from '../drafts/draft';
+import { showErrorNotice } from '../notices';
+import { scenarioScript } from '../sandbox/recorded-script';
+import type { Replays } from '../sandbox/scenario-replay';
+import { sandbox } from '../sandbox-client';
+import { changeScenario } from './step-actions';
+import type { ScenarioSteps } from './steps';
+
+/** Most commands end within this time, and are then replayed only once. */
+const DEBOUNCE_MS = 150;
+
+const NOTHING: Replays = { damage: [], repair: [] };
+
+/** Judges the recorded lines, and keeps the scenario's scripts and faults in step with them. */
+export function useReplays({ scenario: { cluster }, recordings, addedFaults }: ScenarioSteps) {
+  const [judged, setJudged] = useState<{ readonly replays: Replays; readonly inputs: readonly unknown[] }>();
+
+  useEffect(() => {
+    let isWanted = true;
+
+    const judge = async () => {
+      const replays = await sandbox.replayParts(cluster, recordings);
+      if (!isWanted) return;
+
+      const tried = [...replays.damage, ...replays.repair].flatMap(({ fault, remark }) =>
+        fault && remark === 'test' ? fault : [],
+      );
+      const faults = new Map([...tried, ...addedFaults].map((fault) => [JSON.stringify(fault), fault]));
+
+      const damage = scenarioScript(replays.damage);
+      const repair = scenarioScript(replays.repair);
+      const scenario = useDraft.getState().steps?.scenario;
+      const next = scenario && { ...scenario, damage, repair, faults: [...faults.values()] };
+
+      // Merely opening a draft must not count as a change, which another tab would conflict with.
+      if (next && comparedKey(next) !== comparedKey(scenario)) changeScenario(() => next);
+      setJudged({ replays, inputs: [cluster, recordings, addedFaults] });
+    };
+
+    const timer = setTimeout(() => judge().catch(showErrorNotice), DEBOUNCE_MS);
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [cluster, recordings, addedFaults]);
+
+  const isCurrent = [cluster, recordings, addedFaults].every((input, at) => input === judged?.inputs[at]);
+  return { replays: judged?.replays ?? NOTHING, isCurrent };
+}
