@@ -271,6 +271,10 @@ export async function explain(
   if ('goal' in subject && subject.goal.question)
     return unrepaired({ ...explanationOf(await verify(inquiry, null)), isQuestion: true });
 
+  // Many designs survive a disaster, and one that passes in a copy needn't be the student's.
+  if ('trial' in subject && subject.trial.disaster)
+    return unrepaired({ ...explanationOf(await verify(inquiry, null)), isDisaster: true });
+
   const answer = await answerTo(inquiry);
   const foreseen = await ideaBehind(await foreseenIn(inquiry), answer, inquiry);
 

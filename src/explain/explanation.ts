@@ -44,6 +44,8 @@ export interface Explanation {
   readonly isRepaired?: boolean;
   /** The goal is a question. It isn't searched, since the cause would be its answer. */
   readonly isQuestion?: true;
+  /** The trial is a disaster. It isn't searched, since any design is allowed. */
+  readonly isDisaster?: true;
   /** How many experiments it took. */
   readonly replays: number;
 }

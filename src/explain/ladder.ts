@@ -10,7 +10,7 @@ import { namesIn } from './edits/tokens';
 import type { Explanation } from './explanation';
 import { MESSAGES } from './messages';
 import { lookAt, seenOf } from './observation';
-import { causeText, remedyOf, seenText } from './report';
+import { causeText, remedyOf, seenText, withoutCauseText } from './report';
 import { standingOf } from './subject';
 
 export interface Rung extends Hint {
@@ -103,7 +103,7 @@ export function rungsOf(first: Hint, state: SearchState): Rung[] {
   const cause = explanation?.cause;
   const cards = explanation?.cards.map(({ repair: _, ...card }) => card);
   if (!explanation || !cause) {
-    const last = { ...rung(goal, 1, isSolved ? MESSAGES.solved : MESSAGES.noCause), cards };
+    const last = { ...rung(goal, 1, isSolved ? MESSAGES.solved : withoutCauseText(explanation ?? {})), cards };
     return [first, last].map((each) => ({ ...each, steps: 2 }));
   }
 

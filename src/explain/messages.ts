@@ -65,6 +65,10 @@ export const MESSAGES = {
     en: 'No commands were found that make the check pass, so there may be another cause. Deal with this first, then look again.',
   },
   unanswered: { ko: '아직 답하지 않았습니다.', en: 'There is no answer yet.' },
+  disaster: {
+    ko: '이 장애를 견디는 설계는 여러 가지입니다. 힌트는 지금까지 만든 설계에 맞춰 안내합니다.',
+    en: 'Many designs survive this disaster. The hints follow the one that you have begun.',
+  },
   question: {
     ko: '이 목표는 질문이므로 답은 보여 주지 않습니다.',
     en: "This goal is a question, so its answer isn't shown.",

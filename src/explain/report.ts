@@ -73,10 +73,19 @@ export function causeText({ text, mechanism, look }: Cause, offered?: Command): 
 const ERASES =
   /\b(mkfs\S*(?= .*-[fFO]\b)|wipefs|lvremove|vgremove|userdel -r|pcs cluster destroy|nmcli con delete|rm -f|mklabel|create-md|primary --force)/;
 
+/** Why an explanation has no cause. */
+export function withoutCauseText({
+  isQuestion,
+  isDisaster,
+}: Pick<Explanation, 'isQuestion' | 'isDisaster'>): Translated {
+  if (isQuestion) return MESSAGES.question;
+  return isDisaster ? MESSAGES.disaster : MESSAGES.noCause;
+}
+
 /** The third rung of the ladder: a sentence, and what to type. */
 export function remedyOf(explanation: Explanation): CardRepair {
   const { subject, cause, repair, isRepaired } = explanation;
-  if (!cause) return { text: explanation.isQuestion ? MESSAGES.question : MESSAGES.noCause, commands: [] };
+  if (!cause) return { text: withoutCauseText(explanation), commands: [] };
   if (cause.kind === 'refused') return { text: MESSAGES.noCure, commands: [] };
 
   const next = cause.kind === 'next' && !isRepaired ? (repair ?? cause.corrected) : [];

@@ -1,10 +1,10 @@
 import type { World } from '../../world/world';
 import type { Model } from '../model/model';
+import { modelSolutions } from '../model/solutions';
 import { fileIn } from '../work/files';
 import type { Line } from '../work/line';
 import type { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
-import { workOfScript } from '../work/script-work';
 import { Agreements } from './agreements';
 import { type Edit, newLinesOf, standalone } from './edit';
 import { editsFromSolution, remainingSteps } from './from-solution';
@@ -32,11 +32,7 @@ const UNGUIDED_PENALTY = 1;
 export async function candidatesOf(replay: Replay, model: Model, clues: string): Promise<Candidates> {
   const { lab, start } = replay;
   const { attempts: work, alignments, nearest: best } = model;
-  const task = new Task(
-    lab,
-    start,
-    lab.solutions.flatMap(({ steps }) => workOfScript(start, steps).lines),
-  );
+  const task = new Task(lab, start, modelSolutions(lab, start).flat());
   const agreements = new Agreements(work, task);
 
   const solved = await model.replay?.end();

@@ -15,6 +15,7 @@ import { modelFor } from '../model/model';
 import { lineOn, typeLines } from '../repair/typing';
 import type { Line } from '../work/line';
 import { cameToRest } from '../work/replay';
+import { addsFalseFencing } from './false-fencing';
 import type { Verified } from './verify';
 
 /** These lines were right, but typed at the wrong time or place. To type them again corrects them. */
@@ -68,7 +69,7 @@ async function weaknessesAddedIn(inquiry: Inquiry, repaired: World): Promise<Fur
 
 /** `corrected` is the copy in which the work was replayed with the commands that the card offers after an undo. */
 export const isSoundCorrection = async (inquiry: Inquiry, corrected: World): Promise<boolean> =>
-  (await weaknessesAddedIn(inquiry, corrected)).length === 0;
+  !(await addsFalseFencing(inquiry.graded, corrected)) && (await weaknessesAddedIn(inquiry, corrected)).length === 0;
 
 /** A step of unfinished work may leave a weakness open, but only one that the model's later steps remove. */
 export async function isSoundStep(inquiry: Inquiry, commands: readonly Command[]): Promise<boolean> {
@@ -100,5 +101,7 @@ export async function isSoundRepair(told: readonly [Verified, ...Verified[]], re
     for (const blame of each.blames) if (await leavesMistake(each, blame, repaired)) return false;
 
   const [{ inquiry }] = told;
+  if (await addsFalseFencing(inquiry.graded, repaired)) return false;
+
   return !(await leavesOff(inquiry, repaired)) && (await weaknessesAddedIn(inquiry, repaired)).length === 0;
 }

@@ -5,12 +5,12 @@ import type { Goal } from '../../lab/format/model';
 import { isSamePlace } from '../edits/likeness';
 import { isAnswer, isWait, type Line } from '../work/line';
 import type { PlayedLine, Replay } from '../work/replay';
-import { workOfScript } from '../work/script-work';
 import { type Alignment, align, withNames } from './alignment';
 import { guideLines } from './guide';
 import { playedSteps } from './played-steps';
 import { withoutRetried } from './retries';
 import { isDemanded, namesByRole } from './roles';
+import { modelSolutions } from './solutions';
 
 export interface Model {
   /** The student's lines that still count. Answers are left out here and in the steps, so that none is given away. */
@@ -36,7 +36,7 @@ export async function modelFor(work: Replay, goal?: Goal): Promise<Model> {
   const { lab, start } = work;
   const attempts = withoutRetried(work).filter(({ line }) => !isAnswer(line));
   const guide = guideLines(lab, start);
-  const solutions = lab.solutions.map(({ steps }) => workOfScript(start, steps).lines);
+  const solutions = modelSolutions(lab, start);
   const ways = (solutions.length > 0 ? solutions : [guide]).map((lines) => lines.filter((line) => !isAnswer(line)));
 
   const groups = ways.flat().flatMap(({ command }) => /--group[ =](\S+)/.exec(command)?.[1] ?? []);
