@@ -47,6 +47,8 @@ const fits = ({ when }: HintLadder, world: World) => when === null || holds(when
 export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | undefined =>
   lab.hints.find((hint) => hint.goal === goal && fits(hint, world));
 
+export const asPrerequisite = (advice: Advice): Advice => ({ ...advice, nudge: joined(PREREQUISITE, advice.nudge) });
+
 /** The advice for a latent goal that is met. Nothing shows whether a command helps, so the hint's `when` alone decides. */
 export async function latentAdvice(lab: Lab, world: World, goal: string): Promise<Advice | null> {
   const ladder = ladderFor(lab, world, goal);
@@ -69,12 +71,8 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
     if (!ladder || !command) return undefined;
     if (lab.features.provenHints && !(await helps(lab, world, ladder.goal, command)))
       return waitForReset(lab, world, command);
-    return {
-      ...ladder,
-      ladder,
-      command,
-      nudge: ladder.goal === goal ? ladder.nudge : joined(PREREQUISITE, ladder.nudge),
-    };
+    const advice = { ...ladder, ladder, command };
+    return ladder.goal === goal ? advice : asPrerequisite(advice);
   };
   // The author knows best what is still to be built. A hint without a condition is a guess, so a known cause goes before it.
   const position = (id: string) => lab.goals.findIndex((each) => each.id === id);
@@ -201,7 +199,8 @@ async function helps(lab: Lab, world: World, goal: string, command: Command): Pr
   return (await causes(world)).some((cause) => !remaining.includes(cause));
 }
 
-async function tried(lab: Lab, world: World, command: Command): Promise<World | null> {
+/** Null if the command can't be typed. */
+export async function tried(lab: Lab, world: World, command: Command): Promise<World | null> {
   try {
     return await afterTyping(lab, world, command);
   } catch (error) {

@@ -13,18 +13,24 @@ const NO_COMMAND: Translated = {
   en: 'No command is certain to fix this. Correct the cause yourself, or undo to before the mistake.',
 };
 
-/** One step of the hint that fits the world, or null. A null `goal` means the first unmet one. */
+/** One step of the hint that fits the world, or null. `goal` may be a disaster's id, and null means the first unmet goal. */
 export async function hintFor(lab: Lab, world: World, goal: string | null, step: number): Promise<Hint | null> {
   if (world.lab?.handedIn || !lab.hasHints) return null;
   const open = (await unmetVisibleGoals(lab, world)).map((verdict) => verdict.goal);
   const latent = lab.goals.flatMap(({ id, latent }) => (latent ? id : []));
   const wanted = goal ?? open[0] ?? latent[0];
-  if (wanted === undefined || ![...open, ...latent].includes(wanted)) return null;
-  const advice = open.includes(wanted)
+  if (wanted === undefined) return null;
+
+  const isAsked = open.includes(wanted) || isDisaster(lab, wanted);
+  if (!isAsked && !latent.includes(wanted)) return null;
+
+  const advice = isAsked
     ? await latestAdvice(lab, world, wanted)
     : await (await import('./advice')).latentAdvice(lab, world, wanted);
   return advice && hintStep(advice, wanted, Math.min(Math.max(step, 0), LAST_HINT_STEP));
 }
+
+const isDisaster = ({ exam }: Lab, id: string) => exam.some((trial) => trial.id === id && trial.disaster);
 
 const latest = new WeakMap<Lab, Map<string, { situation: readonly unknown[]; advice: Advice | null }>>();
 
@@ -48,7 +54,9 @@ async function latestAdvice(lab: Lab, world: World, goal: string): Promise<Advic
   const known = latest.get(lab)?.get(goal);
   if (known?.situation.length === situation.length && known.situation.every((part, at) => part === situation[at]))
     return known.advice;
-  const advice = await adviceFor(lab, world, goal);
+  const advice = isDisaster(lab, goal)
+    ? await (await import('./hint-for-disaster')).disasterAdvice(lab, world, goal)
+    : await adviceFor(lab, world, goal);
   latest.set(lab, (latest.get(lab) ?? new Map()).set(goal, { situation, advice }));
   return advice;
 }
