@@ -23,8 +23,8 @@ resource r0 {
   device /dev/drbd0;
   disk /dev/sdb;
   meta-disk internal;
-  on node3.example.com { address 10.1.0.13:7788; }
-  on node4.example.com { address 10.1.0.14:7788; }
+  on node3 { address 10.1.0.13:7788; }
+  on node4 { address 10.1.0.14:7788; }
 }
 END
 node3-4# drbdadm create-md r0; drbdadm up r0
@@ -61,9 +61,14 @@ node3# pcs property set stonith-enabled=true
 
 # Stage: mirror-fencing
 node3-4# sed -i '/^resource/a\  net { fencing resource-and-stonith; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
+node1-2# iscsiadm -m node -o update -n node.session.timeo.replacement_timeout -v 900
+node1-2# echo 900 | tee /sys/class/iscsi_session/*/recovery_tmo
 
 # Stage: pdus
 node1# for p in 1 2; do pcs stonith create pdu$p fence_apc ip=10.0.0.2$p username=apc password=apc pcmk_host_map='node1:1;node2:2'; done
 node1# for n in 1 2; do pcs stonith level add 1 node$n bmc$n; pcs stonith level add 2 node$n pdu1 pdu2; done
 node3# for p in 1 2; do pcs stonith create pdu$p fence_apc ip=10.0.0.2$p username=apc password=apc pcmk_host_map='node3:3;node4:4'; done
 node3# for n in 3 4; do pcs stonith level add 1 node$n bmc$n; pcs stonith level add 2 node$n pdu1 pdu2; done
+
+# Stage: retries
+node1# pcs resource meta fs failure-timeout=20s

@@ -22,8 +22,8 @@ resource r0 {
   device /dev/drbd0;
   disk /dev/sdb;
   meta-disk internal;
-  on node1.example.com { address 10.1.0.11:7788; }
-  on node2.example.com { address 10.1.0.12:7788; }
+  on node1 { address 10.1.0.11:7788; }
+  on node2 { address 10.1.0.12:7788; }
 }
 END
 node1-2# drbdadm create-md r0; drbdadm up r0
