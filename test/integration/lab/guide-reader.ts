@@ -63,8 +63,17 @@ export class GuideReader {
 
     this.#screens.delete(terminal.machine);
     terminal.input('\r');
+    await this.#interruptIfLive(terminal);
     await this.#waitForPrompt(terminal);
     return stripVTControlCharacters(this.#screens.get(terminal.machine) ?? '').replaceAll('\r', '');
+  }
+
+  /** A reader watches an endless ping for a while, and then presses Ctrl+C. */
+  async #interruptIfLive(terminal: TerminalSession): Promise<void> {
+    const { sandbox } = this;
+    await sandbox.wait(1);
+    await sandbox.runtime.run(sandbox.world.now + STEP_LIMIT_MS, () => terminal.state !== 'realtime');
+    if (terminal.state === 'realtime') terminal.input('\x03');
   }
 
   async #waitForPrompt(terminal: TerminalSession): Promise<void> {
