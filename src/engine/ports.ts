@@ -114,6 +114,8 @@ export interface LabSummary {
   readonly enforcesLabels?: boolean;
   /** The lab's own tool set, if it leaves no choice. */
   readonly tools?: ToolSetName;
+  /** The disasters of a built-in staged lab, in their order. */
+  readonly disasters?: readonly { readonly id: string; readonly title: Translated }[];
   /** Whether an imported lab is a drawn task or exam. Absent if a release before 1.3.0 imported it. */
   readonly hasTasks?: boolean;
   /** The hashes that work in an imported lab records in its `Start`, and a sitting's seed. */
@@ -161,6 +163,8 @@ export interface LabPort {
   readonly goals: readonly Goal[];
   /** The trials of the exam that count towards points and passing. */
   readonly trials?: LabDisplay['trials'];
+  /** Only of a staged lab: its tiles before any test. */
+  readonly plannedTiles?: readonly TestTile[];
   readonly passMark?: number;
   readonly topics?: LabDisplay['topics'];
   /** The goals, answers and deadline to display, with the variables of this world's student filled in. */

@@ -25,6 +25,7 @@ import { type ServiceCheck, UNCHECKED } from '../views/service-check-view';
 import type { SiteView } from '../views/site-view';
 import type { StageView } from '../views/stage/stage-view';
 import { NO_STORAGE, type StorageView } from '../views/storage/storage-view';
+import type { TestTile } from '../views/tiles/tile-view';
 import type { HistoryEntry } from '../world/history';
 import type { Lock } from '../world/lab';
 import type { Millis } from '../world/time';
@@ -60,6 +61,8 @@ export interface LabView extends LabDisplay {
   /** When a running exam ends by the real clock, in ms since 1970. */
   readonly endsAt?: number;
   readonly withheld?: Withheld;
+  /** The tiles before any test. Only a lab whose disasters open one at a time has them. */
+  readonly plannedTiles?: readonly TestTile[];
   /** The latest exam result in this world. */
   readonly exam: ExamResult | null;
   /** The student has changed or broken something since that test. */

@@ -9,10 +9,17 @@ import { readText } from './content-files.mjs';
 const INDEX = 'virtual:labs';
 const ONE = 'virtual:lab/';
 
+type Title = { ko: string; en: string };
+
+interface Disaster {
+  id: string;
+  title: Title;
+}
+
 interface Summary {
   id: string;
   exercise?: string;
-  title: { ko: string; en: string };
+  title: Title;
   duration?: number;
   difficulty?: 'beginner' | 'intermediate' | 'advanced';
   subject?: 'cluster' | 'storage' | 'hypervisor';
@@ -21,9 +28,10 @@ interface Summary {
   prepared: boolean;
   enforcesLabels?: boolean;
   tools?: 'course' | 'current';
+  disasters?: Disaster[];
 }
 
-type LabYaml = Summary & { format?: number; goals: { checks?: object[] }[] };
+type LabYaml = Summary & { format?: number; goals: { checks?: object[] }[]; staged?: boolean; promises?: Disaster[] };
 
 /** The labs' folders as modules: `virtual:labs` lists them, and reads each from a chunk of its own. */
 export function labs(folder = 'labs'): Plugin {
@@ -79,6 +87,7 @@ export function summaries(folder: string): Summary[] {
         prepared,
         enforcesLabels: enforcesLabels(rest),
         tools: rest.tools,
+        disasters: rest.staged ? rest.promises?.map(({ id, title }) => ({ id, title })) : undefined,
       };
     });
   // A letter behind `ex01` and its like: languages sort marks before letters.

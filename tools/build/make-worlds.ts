@@ -37,9 +37,9 @@ async function previewOf(loaded: LoadedLab, world: World): Promise<LabPreview<Se
   const file: LabFile = JSON.parse(JSON.stringify(labFileOf(files)));
   // Graded as the page will read it.
   const lab = portOf(new LoadedLab(labOfFile(file, files), loaded.catalogue));
-  const { id, machines, goals } = lab;
+  const { id, machines, goals, plannedTiles } = lab;
   const start = { ...world, lab: world.lab ?? { id, reached: {} } };
-  const display = { id, machines, goals, ...lab.display?.(start) };
+  const display = { id, machines, goals, plannedTiles, ...lab.display?.(start) };
   const verdicts = await lab.grade(start);
   return {
     file,

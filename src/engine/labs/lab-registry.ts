@@ -5,6 +5,7 @@ import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import type { LabDisplay } from '../../lab/grading/display';
 import { gradeQuickly, latchedGoalsMet, probeLatchedGoals } from '../../lab/grading/goals';
+import { stagedTiles } from '../../views/tiles/staged-tiles';
 import type { LabPort, LabRegistryPort, LabSummary, SittingTerms } from '../ports';
 
 /** All labs that an engine can open: the built-in ones, followed by the imported ones. */
@@ -87,6 +88,7 @@ export function portOf(loaded: LoadedLab): LabPort {
     machines: loaded.lab.machines,
     goals: displayOf(loaded.lab).goals,
     trials: displayOf(loaded.lab).trials,
+    plannedTiles: stagedTiles(loaded.lab.exam),
     passMark: loaded.lab.passMark,
     topics: loaded.lab.topics,
     display(world) {

@@ -93,7 +93,7 @@ export class LabSession {
   get view(): Omit<LabView, 'exam'> | null {
     if (this.preview && this.#verdicts.length === 0) return this.preview;
     if (!this.#lab) return null;
-    const { id, machines, goals } = this.#lab;
+    const { id, machines, goals, plannedTiles } = this.#lab;
     // Use the graded world, so that a new answer is never shown beside the verdict on the previous one.
     const world = this.#verdictWorld ?? this.#latest;
     const latest = this.#latest?.lab;
@@ -101,6 +101,7 @@ export class LabSession {
       id,
       machines,
       goals,
+      ...(plannedTiles && { plannedTiles }),
       ...(world && this.#lab.display?.(world)),
       deadline: latest?.deadline,
       isGrading: latest?.handedIn !== undefined && world?.lab?.handedIn === undefined,

@@ -48,12 +48,15 @@ export class LabProgress {
   /** Updates a lab's mark, and returns whether it changed. */
   mark(lab: string, current: Mark): boolean {
     const before = entryOf(this.#marks, lab);
+    const survived = [...new Set([...(before?.survived ?? []), ...(current.survived ?? [])])];
+
     return this.#set(lab, {
       ...before,
       ...current,
       done: current.done || before?.done === true,
       examPassed: current.examPassed || before?.examPassed === true,
       best: bestGrade([current.best, before?.best]),
+      ...(survived.length > 0 && { survived }),
     });
   }
 

@@ -1,5 +1,6 @@
 import type { LabMode } from '../../lab/grading/display';
 import type { Score } from '../../lab/grading/score';
+import type { TileView } from '../../views/tiles/tile-view';
 import type { World } from '../../world/world';
 
 /** A student's progress in one lab, shown in the lab list. */
@@ -12,6 +13,12 @@ export interface Mark {
   readonly examPassed: boolean;
   /** The best score that this browser has seen. Marks from before 1.1.0 have none. */
   readonly best?: Score;
+  /** The tiles of a staged lab's latest test. */
+  readonly tiles?: readonly (TileView & { readonly id: string })[];
+  /** The cluster has been changed since that test. */
+  readonly areTilesOutdated?: true;
+  /** The ids of the disasters that were survived, or had nothing to hit, at some point. */
+  readonly survived?: readonly string[];
   /** Another version of this lab has been opened from a course, a link or a file since. */
   readonly isEarlier?: true;
   /** This version holds the work of another learner than the one who last opened the lab. */

@@ -8,6 +8,7 @@ import { type Branch, isCopy, isUntouched } from '../replay/input-log';
 import { type Checkpoint, Checkpoints } from '../timeline/checkpoints';
 import type { LabView, SavingView } from '../view';
 import { Autosave, type WorkStamp, type WriteKind } from './autosave';
+import { disasterMarks } from './disaster-marks';
 import { JournalWriter } from './journal-writer';
 import { LabProgress } from './lab-progress';
 import { examineeOf, type Marks } from './marks';
@@ -123,7 +124,7 @@ export class Persistence {
 
   /** Records the progress in the open lab. */
   mark(
-    lab: Pick<LabView, 'id' | 'goals' | 'verdicts' | 'trials' | 'passMark'> | null,
+    lab: Pick<LabView, 'id' | 'goals' | 'verdicts' | 'trials' | 'passMark' | 'plannedTiles'> | null,
     log: Branch,
     tools?: World['tools'],
   ): void {
@@ -141,6 +142,7 @@ export class Persistence {
       examPassed: this.exam?.passed ?? false,
       ...(!isUntouched(log) && !isCopy(log) && { best: score }),
       ...(isChallenge && { challenge: true }),
+      ...(lab.plannedTiles && this.#isRestored && disasterMarks(this.exam, this.checkpoints)),
       ...(done && !isUntouched(log) && toolsField(tools)),
     });
   }

@@ -25,6 +25,7 @@ export const markSchema = z.object({
   done: z.boolean(),
   examPassed: z.boolean(),
   best: z.optional(z.object({ points: z.number(), of: z.number(), passed: z.boolean() })),
+  survived: z.optional(z.readonly(z.array(z.string()))),
   challenge: z.optional(z.literal(true)),
   tools: z.optional(z.literal('current')),
 });

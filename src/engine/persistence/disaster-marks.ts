@@ -1,0 +1,19 @@
+import type { TestTile } from '../../views/tiles/tile-view';
+import { isOutdated } from '../exam/tested-work';
+import type { ExamResult } from '../ports';
+import type { Checkpoints } from '../timeline/checkpoints';
+import type { Mark } from './marks';
+
+const isBehind = ({ state }: TestTile) => state === 'passed' || state === 'unneeded';
+
+/** What the mark of a staged lab keeps of its latest test, for the pages that show it without opening the lab. */
+export function disasterMarks(
+  exam: ExamResult | null,
+  checkpoints: Checkpoints,
+): Pick<Mark, 'tiles' | 'areTilesOutdated' | 'survived'> {
+  return {
+    tiles: exam?.tiles?.map(({ id, picture, name, state, outcome }) => ({ id, picture, name, state, outcome })),
+    areTilesOutdated: (exam !== null && isOutdated(exam, checkpoints)) || undefined,
+    survived: exam?.tiles?.filter(isBehind).map(({ id }) => id),
+  };
+}
