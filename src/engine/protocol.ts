@@ -203,6 +203,8 @@ export interface RunbookAnswer {
   readonly text: string;
   /** Its lines were played on the lab's start, and passed the lab. */
   readonly passes: boolean;
+  /** How many disasters they survived, if they got only part of the way through a staged lab. */
+  readonly survived?: number;
 }
 
 export type ImportAnswer =

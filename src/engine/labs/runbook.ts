@@ -28,5 +28,7 @@ export async function answerRunbook(
   const work = await workOfSession(moment, stageOf(engine, factory), { withChecks: true });
   const runbook = await runbookOf(lab, work, language, pause);
   const isEmpty = runbook.sections.every(({ entries }) => entries.length === 0);
-  return isEmpty ? null : { text: runbookText(lab, runbook, language), passes: runbook.passes };
+  if (isEmpty) return null;
+
+  return { text: runbookText(lab, runbook, language), passes: runbook.passes, survived: runbook.survived?.length };
 }

@@ -7,6 +7,8 @@ const en = {
     "Names, addresses, disks and passwords are the lab's. Real machines need their own, and may need steps that the lab doesn't check.",
   passes: "Played on the lab's start in the simulator, these lines and your answers pass the lab.",
   fails: "Played on the lab's start in the simulator, these lines alone do not pass the lab.",
+  survives: (disasters: readonly string[]) =>
+    `Played on the lab's start in the simulator, these lines survive the following disasters, but not the next: ${disasters.join('; ')}`,
   missing: (goal: string) => `Not reached: ${goal}`,
   keys: (typed: string) => `The next command asks for input. You typed: ${typed}`,
   hasExperiments:
@@ -30,6 +32,8 @@ const ko: typeof en = {
     '이름, 주소, 디스크, 암호는 실습의 값입니다. 실제 서버에서는 값을 바꿔야 하고, 실습이 검사하지 않는 작업이 더 필요할 수 있습니다.',
   passes: '시뮬레이터에서 질문의 답과 함께 처음부터 다시 실행하여 실습을 통과하는 것을 확인했습니다.',
   fails: '시뮬레이터에서 처음부터 다시 실행해 보니 이 명령만으로는 실습을 통과하지 못했습니다.',
+  survives: (disasters) =>
+    `시뮬레이터에서 처음부터 다시 실행해 보니 다음 재난까지 견디고, 그다음 재난은 견디지 못했습니다: ${disasters.join('; ')}`,
   missing: (goal) => `달성하지 못한 목표: ${goal}`,
   keys: (typed) => `다음 명령은 입력을 요구합니다. 입력했던 내용: ${typed}`,
   hasExperiments:

@@ -1,7 +1,8 @@
 import type { Pause } from '../../kernel/runtime';
 import type { Caution } from '../../lab/effects/cautions';
 import type { Change } from '../../lab/effects/lasting/change';
-import type { Lab } from '../../lab/format/model';
+import type { Lab, Trial } from '../../lab/format/model';
+import { stagedIn } from '../../lab/grading/disasters/stages';
 import { grade } from '../../lab/grading/goals';
 import { runTrial } from '../../lab/grading/trial';
 import type { Language } from '../../text/translated';
@@ -36,6 +37,8 @@ export interface Runbook {
   readonly unmetGoals: readonly string[];
   /** Played on the lab's start, with the student's answers, the lines pass the lab. */
   readonly passes: boolean;
+  /** Of a staged lab that they don't pass yet: the disasters that they survive before the first that they don't. */
+  readonly survived?: readonly Trial[];
 }
 
 function withPauseAsWait({ pause = 0, ...line }: Line): Line[] {
@@ -43,12 +46,19 @@ function withPauseAsWait({ pause = 0, ...line }: Line): Line[] {
   return pause > 0 ? [wait, line] : [line];
 }
 
-async function passesTrials(replay: Replay, pause?: Pause): Promise<boolean> {
+/** Stops at the first trial that fails. */
+async function triedOn(replay: Replay, pause?: Pause): Promise<Pick<Runbook, 'passes' | 'survived'>> {
+  const staged = stagedIn(replay.lab.exam);
+  const survived: Trial[] = [];
+
   for (const trial of replay.lab.exam.filter(({ weight }) => weight !== null)) {
     await pause?.();
-    if ((await runTrial(trial, await replay.end())).verdict !== 'passed') return false;
+    const { verdict, isUnneeded } = await runTrial(trial, await replay.end());
+    if (verdict !== 'passed') return { passes: false, ...(survived.length > 0 && { survived }) };
+    if (staged.includes(trial) && !isUnneeded) survived.push(trial);
   }
-  return true;
+
+  return { passes: true };
 }
 
 async function sectionsOf(replay: Replay, steps: readonly GuideStep[], pause?: Pause): Promise<Section[]> {
@@ -84,8 +94,8 @@ async function judged(replay: Replay, steps: readonly GuideStep[], pause?: Pause
   const isMet = (id: string) => verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
   const unmetGoals = lab.goals.flatMap(({ id, level }) => (level === 'required' && !isMet(id) ? id : []));
 
-  const passes = unmetGoals.length === 0 && (await passesTrials(replay, pause));
-  return { sections: await sectionsOf(replay, steps, pause), unmetGoals, passes };
+  const tried = unmetGoals.length === 0 ? await triedOn(replay, pause) : { passes: false };
+  return { sections: await sectionsOf(replay, steps, pause), unmetGoals, ...tried };
 }
 
 /** The student's work as a procedure, without what failed or was undone. Throws MistakeError if the lines do too much work. */
@@ -99,5 +109,6 @@ export async function runbookOf(lab: Lab, work: Work, language: Language, pause?
 
   // Pruning tries no trial, because they are slow. So it may have removed what one of them needs.
   const unpruned = await judged(whole, steps, pause);
-  return unpruned.passes ? unpruned : runbook;
+  const survivesMore = (unpruned.survived?.length ?? 0) > (runbook.survived?.length ?? 0);
+  return unpruned.passes || survivesMore ? unpruned : runbook;
 }

@@ -88,16 +88,18 @@ function sectionText(section: Section, lab: Lab, language: Language): string[] {
 }
 
 /** In the format of a lab's scripts, so that `quorate run` plays it too. */
-export function runbookText(lab: Lab, { sections, unmetGoals, passes }: Runbook, language: Language): string {
+export function runbookText(lab: Lab, runbook: Runbook, language: Language): string {
+  const { sections, unmetGoals, passes, survived } = runbook;
   const t = messages[language];
   const worked = sections.filter(({ entries }) => entries.length > 0);
   const hasExperiments = worked.some(({ entries }) => entries.some(({ isExperiment }) => isExperiment));
+  const verdict = passes ? t.passes : t.fails;
 
   const head = [
     t.title(lab.title[language]),
     t.start,
     t.adapt,
-    passes ? t.passes : t.fails,
+    survived ? t.survives(survived.map(({ title }) => title[language])) : verdict,
     ...lab.goals.flatMap(({ id, text }) => (unmetGoals.includes(id) ? t.missing(text[language]) : [])),
     ...(hasExperiments ? [t.hasExperiments] : []),
     ...sections.filter((section) => !worked.includes(section)).flatMap((section) => cautionsOf(section, t)),

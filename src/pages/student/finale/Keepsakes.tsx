@@ -59,10 +59,11 @@ function Runbook({ name }: { name: string }) {
         <span className="spinner" /> {t.working}
       </p>
     );
-  const { text, passes } = runbook;
+  const { text, passes, survived } = runbook;
+  const verdict = passes ? t.passes : t.incomplete;
   return (
     <>
-      <p role="status">{passes ? t.passes : t.incomplete}</p>
+      <p role="status">{survived ? t.survives(survived) : verdict}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       <pre className={styles.text} tabIndex={0}>
         {text}
