@@ -55,7 +55,7 @@ test('the next step leads from the first lab to a chapter, a task with its secon
   await press('Undo skip');
   await expect(step).toContainText(/min read.*Reading pcs status/);
   await press('Skip');
-  await press('Start: Find and repair a fault');
+  await press('Start: Find and repair a fault: Reading pcs status');
   await expect(page.getByRole('button', { name: 'Give up…' })).toBeVisible(SLOW);
   await expect(page.getByText('There is one cause.').first()).toBeVisible();
   await expect(page.getByText('What to keep')).toHaveCount(0);

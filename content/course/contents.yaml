@@ -7,13 +7,14 @@ topics:
   operation: {ko: 클러스터 운영, en: Operating a cluster}
   storage: {ko: 공유 스토리지, en: Shared storage}
   services: {ko: 서비스, en: Services}
-# The learning order: a chapter relies only on those before it. A part ends in its `tasks`, the last of which is from an
-# earlier part, and in a drill with one of the causes in `ticket`.
+# The learning order: a chapter relies only on those before it. A part ends in its `tasks`, in the `disasters` of the
+# learner's own shop (labs/keep-shop-open), and in a drill with one of the causes in `ticket`. A part without disasters
+# repeats some tasks instead, the last of which is from an earlier part.
 parts:
   - title: {ko: 클러스터의 기본, en: Cluster basics}
     ticket: [wrong-interface]
     formerTicket: [disabled-dependency]
-    tasks: [recovery-policy, second-address, several-copies]
+    disasters: [web-crash]
     newChapters: [spof]
     chapters:
       - id: intro
@@ -78,7 +79,7 @@ parts:
         newQuestions: [nines-worst-case, nines-unmonitored]
   - title: {ko: 클러스터 구축, en: Building a cluster}
     ticket: [not-enabled, missing-authkey]
-    tasks: [operation-timing]
+    disasters: [web-hang]
     chapters:
       - id: net
         title: {ko: "주소, 호스트 이름, 시간", en: "Addresses, host names and time"}
@@ -180,7 +181,8 @@ parts:
   - title: {ko: 리소스 배치, en: Placing resources}
     ticket: [anti-colocation, fail-count]
     formerTicket: [forgotten-ban]
-    tasks: [start-order, home-node, recovery-policy]
+    tasks: [home-node]
+    disasters: [db-crash]
     chapters:
       - id: constraint
         title: {ko: "제약 조건: 위치, 코로케이션, 순서", en: "Constraints: location, colocation, order"}
@@ -330,7 +332,8 @@ parts:
         labs: [fence-loop]
   - title: {ko: 스토리지, en: Storage}
     ticket: [portal-group-disabled, volume-renamed, never-promoted]
-    tasks: [failover-volume, split-mirror, fence-devices]
+    tasks: [split-mirror]
+    disasters: [power-cut, freeze, dead-disk, stale-copy]
     chapters:
       - id: iscsi-server
         title: {ko: iSCSI 타깃, en: The iSCSI target}
@@ -451,7 +454,8 @@ parts:
         labs: [ha-target]
   - title: {ko: 장애에서 살아남기, en: Surviving failures}
     ticket: [fence-level, ping-attribute, shutdown-lock]
-    tasks: [fence-fallback, node-rule, quorum-loss]
+    tasks: [fence-fallback]
+    disasters: [dead-bmc, cut-cable, dark-room]
     chapters:
       - id: fence-levels
         title: {ko: 펜싱 레벨과 우선순위, en: Fencing levels and priorities}

@@ -195,6 +195,8 @@ const part = {
   formerTicket: names,
   /** The kinds of task that come before the last drill, to be solved without help. */
   tasks: names,
+  /** The disasters of the learner's own shop that this part has taught enough for. */
+  disasters: names,
   /** Chapters that this part lacked up to release 1.2. Whoever ended it by then needn't do them or their labs. */
   newChapters: names,
 };

@@ -5,6 +5,7 @@ import { loadChapter } from '../../../src/course/chapters';
 import { ENTRIES, PARTS, SLIDE_PARTS } from '../../../src/course/contents';
 import { PRACTICE } from '../../../src/course/practice';
 import type { Chapter } from '../../../src/course/schema';
+import { SHOP_LAB } from '../../../src/course/shop';
 import { builtInCauses } from '../../../src/drills/library';
 import { builtInKinds } from '../../../src/drills/tasks/library';
 import { allCommands } from '../../../src/simulation/families';
@@ -61,6 +62,8 @@ function taughtBy({ text }: Chapter): string[] {
 
 const taught = await Promise.all(ENTRIES.map(async ({ id }) => taughtBy(await loadChapter(id))));
 const labs = ENTRIES.flatMap(({ labs }, chapter) => labs.map((lab) => ({ lab, chapter })));
+const shopChapters = PARTS.flatMap(({ chapters, disasters }) => (disasters.length > 0 ? chapters : []));
+const shop = { lab: SHOP_LAB, chapter: ENTRIES.findLastIndex((entry) => shopChapters.includes(entry)) };
 
 test('commands are found in loops, in quotes and behind ssh', () => {
   expect(commandsIn("node1# for n in a b; do ssh $n 'dnf -y install pcs && pcs cluster node add x'; done")).toEqual([
@@ -70,11 +73,11 @@ test('commands are found in loops, in quotes and behind ssh', () => {
   ]);
 });
 
-test('every lab belongs to one chapter', () => {
-  expect(labs.map(({ lab }) => lab).sort()).toEqual(listFolder('labs'));
+test('every lab belongs to one chapter, but the shop, which runs through the course', () => {
+  expect([...labs.map(({ lab }) => lab), SHOP_LAB].sort()).toEqual(listFolder('labs'));
 });
 
-test.each(labs)('the commands that solve $lab are taught before it', ({ lab, chapter }) => {
+test.each([...labs, shop])('the commands that solve $lab are taught before it', ({ lab, chapter }) => {
   const known = new Set(taught.slice(0, chapter + 1).flat());
   const needed = new Set(commandsIn(readFileSync(`labs/${lab}/solution.sh`, 'utf8')));
   expect(needed.size).toBeGreaterThan(0);

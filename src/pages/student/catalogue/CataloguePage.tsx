@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 import { ENTRIES } from '../../../course/contents';
+import { SHOP_LAB } from '../../../course/shop';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
@@ -24,6 +25,8 @@ import { UnitList } from './UnitList';
 import './catalogue.css';
 
 /** The map of the course: where the learner is, what they can do, and a way to everything. */
+const isOfCourse = (lab: string) => lab === SHOP_LAB || ENTRIES.some(({ labs }) => labs.includes(lab));
+
 export default function CataloguePage() {
   const t = useMessages(catalogueMessages);
   const { pages } = useMessages(courseMessages);
@@ -38,7 +41,7 @@ export default function CataloguePage() {
   const { marks, progress } = record;
   const units = unitsOf(record, labs);
   const { done, of } = tally(units.flatMap(countedItems));
-  const imported = labs.filter(({ id }) => !isReplaced(marks, id) && !ENTRIES.some((entry) => entry.labs.includes(id)));
+  const imported = labs.filter(({ id }) => !isReplaced(marks, id) && !isOfCourse(id));
 
   const showBackup = () => {
     backup.current?.scrollIntoView();

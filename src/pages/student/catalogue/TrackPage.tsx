@@ -1,5 +1,5 @@
 import { ENTRIES } from '../../../course/contents';
-import { TRACK } from '../../../course/track';
+import { TRACK, TRACK_INTRODUCTION } from '../../../course/track';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
@@ -9,9 +9,6 @@ import { PAGES } from '../pages';
 import { catalogueMessages } from './messages';
 import { LabRow } from './rows';
 import './catalogue.css';
-
-/** The chapter that defines split brain and fencing. */
-const INTRODUCTION = 'spof';
 
 /** The labs about split brain and fencing in their order, with the user's progress and the next one to do. */
 export default function TrackPage() {
@@ -36,7 +33,7 @@ export default function TrackPage() {
         <ToolChoice />
       </div>
       <p className="site-lead">
-        {t.track.definition} <a href={`#course=${INTRODUCTION}`}>{t.track.introduction}</a>
+        {t.track.definition} <a href={`#course=${TRACK_INTRODUCTION}`}>{t.track.introduction}</a>
       </p>
       <p className="site-lead">
         {t.track.lead} {done === 0 && <a href="#lab=first-cluster">{t.track.basics}</a>}

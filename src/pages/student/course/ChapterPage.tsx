@@ -1,12 +1,13 @@
 import { blocksOf } from '../../../course/blocks';
 import { labsOf, questionsOf } from '../../../course/contents';
 import type { CommandQuestion, Entry } from '../../../course/schema';
+import { TRACK_INTRODUCTION } from '../../../course/track';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { openTerminal } from '../article/chapter-terminal';
 import { NextStep } from '../next/NextStep';
-import { navigate } from '../pages';
+import { navigate, PAGES } from '../pages';
 import { WithMarks } from '../site/WithMarks';
 import { ChapterText } from './ChapterText';
 import { courseMessages } from './messages';
@@ -22,6 +23,7 @@ export function ChapterPage({ entry }: { entry: Entry }) {
   const edition = useProgress((progress) => progress.edition);
   const isOpening = useIsOpening();
   const labs = labsOf(entry, edition);
+  const leadsToTrack = entry.id === TRACK_INTRODUCTION;
   const inText = blocksOf(chapter).flatMap((block) =>
     'question' in block ? block.question : 'figure' in block ? block.figure : [],
   );
@@ -54,7 +56,8 @@ export function ChapterPage({ entry }: { entry: Entry }) {
           ))}
           <WithMarks>
             <NextStep chapter={{ id: entry.id, showQuestions }} />
-            {labs.length > 0 && <h3>{t.labs}</h3>}
+            {(labs.length > 0 || leadsToTrack) && <h3>{t.labs}</h3>}
+            {leadsToTrack && <TrackRow />}
             {labs.map((id) => (
               <LabRow key={id} id={id} />
             ))}
@@ -62,6 +65,16 @@ export function ChapterPage({ entry }: { entry: Entry }) {
         </>
       )}
     </>
+  );
+}
+
+function TrackRow() {
+  const translate = useTranslate();
+
+  return (
+    <button type="button" className="course-row" onClick={() => navigate('#track')}>
+      <span>{translate(PAGES.track.title)}</span>
+    </button>
   );
 }
 

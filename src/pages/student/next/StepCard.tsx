@@ -12,9 +12,8 @@ import { recordSkip, recordStep } from '../course/progress';
 import { prefetchLab } from '../offline/prefetch-world';
 import { keyOf } from '../path/items';
 import { useRecord } from '../skills/use-record';
-import { isLabOf } from '../syllabus/activity-status';
 import { nextMessages } from './messages';
-import type { Target } from './step';
+import { isWorkIn, type Target } from './step';
 import { takeStep } from './take-step';
 import { useStep } from './use-step';
 import './next-step.css';
@@ -31,13 +30,6 @@ function kindOf(target: Target) {
   if (target.kind === 'questions') return undefined;
 
   return target.kind === 'lab' ? kindOfLab(target.lab) : target.kind;
-}
-
-function isWorkIn(target: Target, lab: string): boolean {
-  if (target.kind === 'activity') return isLabOf(target.activity, lab);
-  if (target.kind === 'challenge' && !target.isStarted) return false;
-
-  return 'lab' in target && target.lab.id === lab;
 }
 
 export default function StepCard({ isAfterResult = false, chapter }: NextStepProps) {

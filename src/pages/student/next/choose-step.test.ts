@@ -1,6 +1,7 @@
 import { labs } from 'virtual:labs';
 import { describe, expect, test } from 'vitest';
 import { ENTRIES, questionsOf } from '../../../course/contents';
+import { SHOP_LAB } from '../../../course/shop';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { RELEASE } from '../../../kernel/release';
 import { mergeProgress, type Progress, parseProgress } from '../course/progress';
@@ -97,6 +98,16 @@ test('the labs on split brain follow each other for a learner who came by their 
   expect(next({ marks, progress: readUpTo('stonith', { recent }) })).toBe('lab:self-fencing');
 });
 
+test.each([
+  ['own-agent', 'lab:wordpress'],
+  ['apache', 'lab:nfs-vdo'],
+  ['iscsi', 'lab:ha-target'],
+])('after the chosen lab %s comes another on its subject, and no first chapter', (lab, expected) => {
+  const step = stepOf({ marks: { [lab]: DONE }, progress: stored({ recent: [`lab:${lab}`] }) });
+
+  expect(step).toMatchObject({ target: { key: expected }, reason: 'sameSubject' });
+});
+
 test('the first lab comes back as a challenge only after the chapter that teaches its commands', () => {
   const marks = { 'first-cluster': DONE, 'cluster-lab': DONE };
 
@@ -148,20 +159,37 @@ describe("a unit's ending", () => {
   const lessons = ['recovery-policy', 'second-address', 'several-copies', 'operation-timing'].map((kind) =>
     task(kind, 'solved'),
   );
-  const nextAfter = (...tasks: TaskAttempt[]) => next({ progress, tasks: [...lessons, ...tasks] });
+  const surviving = (...survived: string[]) => ({ [SHOP_LAB]: { ...BEGUN, survived } });
 
-  test('asks again for what was solved after its lesson', () => {
-    expect(nextAfter()).toBe('ownUnit:recovery-policy');
-    expect(nextAfter(task('recovery-policy', 'solved', 'ownUnit'))).toBe('ownUnit:second-address');
+  test('returns to the shop, and goes on although that is open and unfinished', () => {
+    const situation = { open: { id: SHOP_LAB, hasWork: true } };
+
+    expect(stepOf({ progress, tasks: lessons })).toMatchObject({
+      target: { key: 'shop:web-crash' },
+      reason: 'newShop',
+    });
+    expect(next({ progress, tasks: lessons, marks: surviving('web-crash') }, situation)).toBe('drill:wrong-interface');
+  });
+
+  test('names the disaster that is really open, and skips all of its unit’s at once', () => {
+    const storage = readUpTo('ha-target', { skipped: ['lab:ha-target', 'ownUnit:split-mirror'], recent: ['task:a'] });
+    const step = stepOf({ progress: storage, marks: surviving('web-crash') });
+    const open = labs.find(({ id }) => id === SHOP_LAB)?.disasters?.[1];
+
+    expect(step?.target).toMatchObject({ key: 'shop:power-cut', title: { en: `Your shop: ${open?.title.en}` } });
+    expect(step?.alsoSkips).toEqual(['shop:power-cut', 'shop:freeze', 'shop:dead-disk', 'shop:stale-copy']);
   });
 
   test('gives one second chance after a hint or a failure', () => {
-    const hinted = { ...task('recovery-policy', 'solved', 'ownUnit'), isHinted: true };
-    const failed = task('recovery-policy', 'failed', 'ownUnit');
+    const placing = readUpTo('move', { skipped: ['drill:forgotten-ban'], recent: ['drill:forgotten-ban'] });
+    const nextAfter = (...tasks: TaskAttempt[]) => next({ progress: placing, tasks });
+    const hinted = { ...task('home-node', 'solved', 'ownUnit'), isHinted: true };
+    const failed = task('home-node', 'failed', 'ownUnit');
 
-    expect(nextAfter(hinted)).toBe('again:ownUnit:recovery-policy:1');
-    expect(nextAfter(failed)).toBe('again:ownUnit:recovery-policy:1');
-    expect(nextAfter(hinted, failed)).toBe('ownUnit:second-address');
+    expect(nextAfter(task('home-node', 'solved'))).toBe('ownUnit:home-node');
+    expect(nextAfter(hinted)).toBe('again:ownUnit:home-node:1');
+    expect(nextAfter(failed)).toBe('again:ownUnit:home-node:1');
+    expect(nextAfter(hinted, failed)).toBe('shop:db-crash');
   });
 
   test('gives its drill a second chance too', () => {

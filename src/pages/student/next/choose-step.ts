@@ -1,3 +1,4 @@
+import { SHOP_LAB } from '../../../course/shop';
 import { challengeItem, type Item, labItem, type PracticeItem } from '../path/items';
 import { hasEnded, isUnfinishedAttempt } from '../path/unfinished';
 import type { LearnerRecord } from '../skills/record';
@@ -14,6 +15,8 @@ function openStep(learner: Learner, { open, labs }: Situation): Step | undefined
   const { record, path, practice, isBehind } = learner;
   const lab = labs.find(({ id }) => id === open?.id);
   if (!open || !lab || open.isOver || hasEnded(lab.id, record)) return undefined;
+  // The shop stays unfinished for most of the course, and has its own places on the path.
+  if (lab.id === SHOP_LAB) return undefined;
 
   const plain = labItem(lab, record);
   const challenge = challengeItem(lab, record);

@@ -1,12 +1,23 @@
 /** How the built-in course goes on from where a learner is. */
 import type { Entry } from '../../../course/schema';
-import { TRACK } from '../../../course/track';
 import { lacksOnlyPrediction } from '../course/statistics';
-import { type Item, keyOf } from '../path/items';
+import type { Item } from '../path/items';
 import type { Learner } from './learner';
 import type { Step } from './step';
+import { subjectStep } from './subject-step';
 
-const TRACK_KEYS = TRACK.flatMap(({ labs }) => labs).map((id) => keyOf('lab', id));
+/** The shop's disasters open one at a time, so one that was skipped earlier is still the one to work on. */
+function shopStep(target: Item, { path }: Learner): Step {
+  const disasters = path.filter(({ kind }) => kind === 'shop');
+  const open = disasters.find(({ isDone }) => !isDone) ?? target;
+  const ofSameUnit = disasters.filter(({ lessons }) => lessons === target.lessons);
+
+  return {
+    target: { ...target, title: open.title },
+    reason: open === disasters[0] ? 'newShop' : 'ownShop',
+    alsoSkips: ofSameUnit.map(({ key }) => key),
+  };
+}
 
 /** Why an item follows in its ordinary place. */
 export function stepTo(target: Item, learner: Learner): Step {
@@ -26,6 +37,7 @@ export function stepTo(target: Item, learner: Learner): Step {
     return { target, reason: 'nextChapter' };
   }
 
+  if (target.kind === 'shop') return shopStep(target, learner);
   if (target.isStarted) return { target, reason: 'unfinished' };
   if (target.kind === 'challenge') return { target, reason: 'fromMemory' };
   if ('choices' in target && target.unit) return { target, reason: 'endsUnit', subject: target.unit };
@@ -67,22 +79,13 @@ function missingBefore(wanted: Item, learner: Learner): Item | undefined {
   return earlier.find((item) => unknown.includes(item));
 }
 
-/** Whoever does a lab on split brain without its chapter came by that subject's list, whose labs need only each other. */
-function trackStep({ path, visited, isTaught, isBehind }: Learner): Step | undefined {
-  const latest = visited.at(-1);
-  if (!latest || !TRACK_KEYS.includes(latest.key) || isTaught(latest)) return undefined;
-
-  const target = TRACK_KEYS.flatMap((key) => path.filter((item) => item.key === key)).find((lab) => !isBehind(lab));
-  return target && { target, reason: 'track' };
-}
-
 /** The first open item from the learner's position, or what that builds on. After the last one comes what they jumped over. */
 export function courseStep(learner: Learner): Step | undefined {
   const { path, isBehind, isTaught } = learner;
-  const onTrack = trackStep(learner);
-  if (onTrack) return onTrack;
+  const onSubject = subjectStep(learner);
+  if (onSubject) return onSubject;
 
-  const mustWait = (item: Item) => 'choices' in item && !isTaught(item);
+  const mustWait = (item: Item) => ('choices' in item || item.kind === 'shop') && !isTaught(item);
   const next = [...path.slice(positionOf(learner)), ...path].find((item) => !isBehind(item) && !mustWait(item));
   if (!next) return undefined;
 

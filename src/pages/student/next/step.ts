@@ -2,6 +2,7 @@ import type { Activity } from '../../../course/syllabus/model';
 import type { LabSummary } from '../../../engine/ports';
 import type { Translated } from '../../../text/translated';
 import type { Item } from '../path/items';
+import { isLabOf } from '../syllabus/activity-status';
 import type { Reason } from './messages';
 
 /** What the next step depends on, besides the learner's record. */
@@ -31,4 +32,11 @@ export interface Step {
   readonly passage?: { readonly link: string; readonly chapter: Translated };
   /** The keys of whatever else is skipped with it. */
   readonly alsoSkips?: readonly string[];
+}
+
+export function isWorkIn(target: Target, lab: string): boolean {
+  if (target.kind === 'activity') return isLabOf(target.activity, lab);
+  if (target.kind === 'challenge' && !target.isStarted) return false;
+
+  return 'lab' in target && target.lab.id === lab;
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { labs } from 'virtual:labs';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { loadChapter } from '../../../course/chapters';
-import { ENTRIES, labsOf, type Order, questionsOf } from '../../../course/contents';
+import { ENTRIES, labsOf, type Order, PARTS, questionsOf } from '../../../course/contents';
 import { COURSE_EDITIONS, type CourseEdition } from '../../../course/editions';
 import type { Entry } from '../../../course/schema';
 import { drawn } from '../../../drills/site';
@@ -70,6 +70,10 @@ function walk({ edition, order = 'learning', seed = 0, fails = 0, skips = 0, jum
     } else if (target.kind === 'questions') {
       for (const { id } of dueQuestions(useProgress.getState(), Date.now())) recordAnswer(id, 0, succeeds());
       recordStep(target.key);
+    } else if (target.kind === 'shop') {
+      const survived = [...(marks[target.lab.id]?.survived ?? []), target.disaster];
+      if (succeeds()) marks[target.lab.id] = { ...DONE, done: false, survived };
+      else recordSkip([target.key]);
     } else if ('lab' in target) {
       recordStep(keyOf('lab', target.lab.id));
       // A lab has no failure of its own: whoever can't finish it skips it.
@@ -106,6 +110,8 @@ function walk({ edition, order = 'learning', seed = 0, fails = 0, skips = 0, jum
 
 const chaptersIn = (turns: Turn[]) => turns.flatMap(({ target }) => (target.kind === 'chapter' ? target.entry : []));
 const labsIn = (turns: Turn[]) => turns.flatMap(({ target }) => (target.kind === 'lab' ? target.lab.id : []));
+
+const disastersIn = (turns: Turn[]) => turns.flatMap(({ target }) => (target.kind === 'shop' ? target.disaster : []));
 
 function wordsIn(content: unknown): number {
   if (typeof content !== 'object' || content === null) return 0;
@@ -167,6 +173,7 @@ describe.each(COURSE_EDITIONS)('the edition of %i', (edition) => {
 
       expect(chaptersIn(turns)).toEqual(ENTRIES);
       expect(labsIn(turns)).toEqual(allLabs);
+      expect(disastersIn(turns)).toEqual(PARTS.flatMap(({ disasters }) => disasters));
       expect(await longReadings(turns)).toEqual([]);
       expect(offeredEarly(turns)).toEqual([]);
       expect(offeredTwice(turns)).toEqual([]);
@@ -208,7 +215,7 @@ test('whoever fails everything gets every task of the course twice in a row', ()
   const keys = walk({ edition: 2023, fails: 100 }).map(({ target }) => target.key);
   const tasks = keys.filter((key) => /^(task|ownUnit|laterUnit):/.test(key));
 
-  expect(tasks.length).toBeGreaterThan(40);
+  expect(tasks.length).toBeGreaterThan(30);
   expect(tasks.map((key) => keys[keys.indexOf(key) + 1])).toEqual(tasks.map((key) => `again:${key}:1`));
 });
 

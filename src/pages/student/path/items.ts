@@ -45,6 +45,13 @@ interface LabItem extends Common {
   readonly lab: LabSummary;
 }
 
+/** A disaster of the learner's own shop. */
+export interface ShopItem extends Common {
+  readonly kind: 'shop';
+  readonly lab: LabSummary;
+  readonly disaster: string;
+}
+
 /** It is done once one has been solved without help, wherever that was opened. */
 export interface PracticeItem extends Common {
   readonly kind: 'task' | 'drill';
@@ -57,7 +64,7 @@ export interface PracticeItem extends Common {
   readonly unit?: Translated;
 }
 
-export type Item = ChapterItem | LabItem | PracticeItem;
+export type Item = ChapterItem | LabItem | ShopItem | PracticeItem;
 
 export const keyOf = (kind: string, id: string): string => `${kind}:${id}`;
 
@@ -143,7 +150,7 @@ export function drillItem(
     kind: 'drill',
     key: keyOf('drill', causes.join()),
     choices,
-    title: inBoth((language) => catalogueMessages[language].drill),
+    title: inBoth((language) => catalogueMessages[language].drill(choices[0]?.lesson.title[language] ?? '')),
     round: 'lesson',
     minutes: DRILL_MINUTES,
     lessons: [...choices.map(({ lesson }) => lesson), ...DRILL_BASICS],

@@ -45,6 +45,7 @@ export async function openItem(item: Item): Promise<void> {
     case 'chapter':
       return navigate(`#course=${item.entry.id}`);
     case 'lab':
+    case 'shop':
       return openLab(item.lab.id);
     case 'challenge':
       return openChallenge(item.lab.id);

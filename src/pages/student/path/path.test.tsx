@@ -1,9 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { labs } from 'virtual:labs';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { ENTRIES, EXERCISES_2025, labsOf, ORDERS, PARTS, questionsOf } from '../../../course/contents';
 import { PRACTICE } from '../../../course/practice';
 import type { Entry } from '../../../course/schema';
+import { SHOP_LAB } from '../../../course/shop';
 import { RELEASE } from '../../../kernel/release';
 import type { Language } from '../../../text/translated';
 import { UnitList } from '../catalogue/UnitList';
@@ -28,14 +31,6 @@ const drill = (cause: string, outcome: Attempt['outcome'], isHinted = false): At
   release: RELEASE,
 });
 
-const EARLIER_TASK: TaskAttempt = {
-  lab: `task-operation-timing-${seedIn('laterUnit', 1)}@1`,
-  kind: 'operation-timing',
-  skill: 'resources',
-  isHinted: false,
-  outcome: 'solved',
-};
-
 function learner(done: readonly string[], attempts: readonly Attempt[] = [], stored: object = {}): LearnerRecord {
   const marks = Object.fromEntries(done.map((id) => [id, DONE]));
   return { progress: parseProgress(JSON.stringify(stored)), marks, attempts, predictions: [] };
@@ -47,14 +42,15 @@ function having(chapters: readonly Entry[]) {
   return { cards: Object.fromEntries(chapters.flatMap(questionsOf).map((id) => [id, card])) };
 }
 
-const afterTwoUnits = (attempts: readonly Attempt[] = [], tasks = [EARLIER_TASK]) => ({
-  ...learner(SECOND_UNIT, attempts, {
+function afterTwoUnits(attempts: readonly Attempt[] = [], survived = ['web-crash', 'web-hang']): LearnerRecord {
+  const record = learner(SECOND_UNIT, attempts, {
     ...having(PARTS.slice(0, 2).flatMap(({ chapters }) => chapters)),
     skipped: ['challenge:first-cluster'],
     recent: attempts.map(({ lab }) => `lab:${lab}`),
-  }),
-  tasks,
-});
+  });
+
+  return { ...record, marks: { ...record.marks, [SHOP_LAB]: { ...DONE, done: false, survived } } };
+}
 
 const textOf = (html: string) => html.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ');
 
@@ -75,25 +71,25 @@ describe('the course page', () => {
   test('unfolds only the unit that the learner is in, and counts what is left of each', () => {
     const { units, open, current } = page(learner(['first-cluster']));
     expect(units).toHaveLength(PARTS.length);
-    expect(open).toEqual([expect.stringMatching(/^ 1 .* 1\/17 .*min left/)]);
+    expect(open).toEqual([expect.stringMatching(/^ 1 .* 1\/15 .*min left/)]);
     expect(current).toContain(ENTRIES[0]?.title.en);
     expect(page(learner([]), 'en', true).open).toHaveLength(PARTS.length);
   });
 
   test.each(['en', 'ko'] as const)('ends every unit in a drill (%s)', (language) => {
-    const ending = language === 'en' ? /without hints 10 min drill $/ : /힌트 없이 고치기 드릴 10분 $/;
+    const ending = language === 'en' ? /broken cluster 10 min drill $/ : /클러스터 고치기 드릴 10분 $/;
     for (const unit of page(learner([]), language).units) expect(unit).toMatch(ending);
   });
 
-  test('leads to its tasks and its last drill once the chapters and labs of a unit are done', () => {
-    expect(page(afterTwoUnits([], [])).current).toContain('Without hints: Tune an operation');
+  test('leads to the shop and its last drill once the chapters and labs of a unit are done', () => {
+    expect(page(afterTwoUnits([], ['web-crash'])).current).toContain('Your shop: ');
     expect(page(learner(SECOND_UNIT)).current).not.toContain('min drill');
     expect(page(afterTwoUnits()).current).toContain('min drill');
     expect(page(afterTwoUnits([drill('not-enabled', 'open')])).current).toContain('min drill');
   });
 
   test.each([
-    [drill('not-enabled', 'solved'), '6/6', 'hints ✓ Completed'],
+    [drill('not-enabled', 'solved'), '6/6', 'cluster ✓ Completed'],
     [drill('not-enabled', 'solved', true), '5/9', 'Done with help'],
     [drill('not-enabled', 'gave-up'), '5/9', 'Not solved'],
   ])(
@@ -114,14 +110,17 @@ describe('the course page', () => {
     const unitAfter = (attempt: Attempt) => page(learner(FIRST_EDITION_LABS, [attempt], having(ENTRIES))).units[at];
     const solved = { ...drill(cause, 'solved'), release: undefined };
 
-    expect(unitAfter(solved)).toMatch(/^ ✓ .*Optional.*without hints ✓ Completed/);
-    expect(unitAfter({ ...solved, release: '1.2.0' })).toMatch(/^ \d .*without hints 10 min drill $/);
+    expect(unitAfter(solved)).toMatch(/^ ✓ .*Optional.*broken cluster ✓ Completed/);
+    expect(unitAfter({ ...solved, release: '1.2.0' })).toMatch(/^ \d .*broken cluster 10 min drill $/);
   });
 
   test('does not complete a unit whose task was failed', () => {
-    const record = afterTwoUnits([drill('not-enabled', 'solved')], [{ ...EARLIER_TASK, outcome: 'failed' }]);
+    const lab = `task-home-node-${seedIn('ownUnit', 1)}@1`;
+    const failed: TaskAttempt = { lab, kind: 'home-node', skill: '', isHinted: false, outcome: 'failed' };
+    const record = learner(FIRST_EDITION_LABS, [drill('fail-count', 'solved')], having(ENTRIES));
 
-    expect(page(record).units[1]).toMatch(/^ 2 .*Without hints: Tune an operation in service Not solved/);
+    expect(page({ ...record, tasks: [failed] }).units[3]).toMatch(/^ 4 .*Closing task: .* Not solved/);
+    expect(page({ ...record, tasks: [{ ...failed, outcome: 'solved' }] }).units[3]).toMatch(/^ ✓ /);
   });
 
   test('does not count a drill on another subject', () => {
@@ -130,7 +129,9 @@ describe('the course page', () => {
 
   test('lists every chapter and lab in the order of the slides too', () => {
     const items = unitsOf(learner([], [], { order: 'slides' }), labs).flatMap((unit) => unit.items);
-    expect(items.filter(({ kind }) => kind !== 'drill')).toHaveLength(ENTRIES.length + FIRST_EDITION_LABS.length);
+    expect(items.filter(({ kind }) => kind !== 'drill' && kind !== 'shop')).toHaveLength(
+      ENTRIES.length + FIRST_EDITION_LABS.length,
+    );
   });
 });
 
@@ -142,7 +143,7 @@ describe.each(ORDERS)('the editions in the %s order', (order) => {
   const idsIn = (edition?: number) => labsIn(edition).map(({ lab }) => lab.id);
 
   test('list every lab between them, and the 18 exercises of 2025', () => {
-    expect(new Set([...idsIn(2023), ...idsIn(2025)]).size).toBe(labs.length);
+    expect(new Set([...idsIn(2023), ...idsIn(2025), SHOP_LAB]).size).toBe(labs.length);
     expect(EXERCISES_2025.filter(({ lab }) => idsIn(2025).includes(lab))).toHaveLength(18);
   });
 
@@ -166,20 +167,28 @@ test('the order of the slides has the exercises of 2025 by page', () => {
   expect(ids.filter((id) => exercises.includes(id))).toEqual(exercises);
 });
 
-test('a unit ends with tasks of its own, if it has any, and one from an earlier unit, and no two endings share one', () => {
+test('no two endings share a task, and one that returns to the shop repeats none from the path', () => {
   const units = unitsOf(learner([]), labs);
-  const tasksOf = (at: number) => units[at]!.items.filter((item) => item.kind === 'task' && item.unit);
-  const keys = units.flatMap((_, at) => tasksOf(at).map(({ key }) => key));
+  const keys = units
+    .flatMap(({ items }) => items)
+    .flatMap((item) => (item.kind === 'task' && item.unit ? item.key : []));
+  const onPath = PRACTICE.filter(({ isOnPath }) => isOnPath).map(({ id }) => id);
+  const besideShop = PARTS.flatMap(({ tasks, disasters }) => (disasters.length > 0 ? tasks : []));
 
-  expect(new Set(keys).size).toBe(keys.length);
-  for (const [at, { chapters, tasks }] of PARTS.entries()) {
-    const hasOwn = PRACTICE.some(({ form, lesson }) => form === 'task' && chapters.includes(lesson));
-    const rounds = tasksOf(at).map(({ key }) => key.split(':')[0]);
+  expect(new Set(keys).size).toBe(PARTS.flatMap(({ tasks }) => tasks).length);
+  expect(besideShop.filter((id) => onPath.includes(id))).toEqual([]);
+});
 
-    expect(rounds).toHaveLength(tasks.length);
-    expect(rounds.filter((round) => round === 'laterUnit')).toHaveLength(at === 0 ? 0 : 1);
-    expect(rounds.filter((round) => round === 'ownUnit').length).toBeGreaterThanOrEqual(hasOwn ? 2 : 0);
-  }
+test('the units have each of the shop’s disasters once, in its order, and not before its chapter', () => {
+  const { promises } = parse(readFileSync(`labs/${SHOP_LAB}/lab.yaml`, 'utf8')) as {
+    promises: { id: string; chapter: string }[];
+  };
+  const unitOfChapter = (id: string) => PARTS.findIndex(({ chapters }) => chapters.some((entry) => entry.id === id));
+  const unitOfDisaster = (id: string) => PARTS.findIndex(({ disasters }) => disasters.includes(id));
+
+  expect(PARTS.flatMap(({ disasters }) => disasters)).toEqual(promises.map(({ id }) => id));
+  expect(promises.filter(({ chapter }) => unitOfChapter(chapter) < 0)).toEqual([]);
+  expect(promises.filter(({ id, chapter }) => unitOfDisaster(id) < unitOfChapter(chapter))).toEqual([]);
 });
 
 test('every unit has a chapter and a lab', () => {

@@ -1,11 +1,13 @@
-/** What a unit ends with: some of its tasks, one from an earlier unit, and a drill. Only a solution without help counts. */
+/** What a unit ends with: tasks, the learner's shop, and a drill. Only a task or drill that was solved without help counts. */
 import type { PARTS } from '../../../course/contents';
 import { PRACTICE, type Practice } from '../../../course/practice';
+import type { LabSummary } from '../../../engine/ports';
 import { isBefore, UNVERSIONED_RELEASE } from '../../../kernel/release';
 import { inBoth } from '../../../text/translated';
 import { catalogueMessages } from '../catalogue/messages';
 import type { LearnerRecord } from '../skills/record';
-import { drillItem, isUnaided, type PracticeItem, practiceItem } from './items';
+import { drillItem, type Item, isUnaided, type PracticeItem, practiceItem } from './items';
+import { shopItems } from './shop-items';
 
 type Part = (typeof PARTS)[number];
 
@@ -36,7 +38,7 @@ export const wasEndedEarlier = (part: Part, record: LearnerRecord): boolean =>
     return isUnaided(attempt) && isBefore(release, FIRST_RELEASE_WITH_TASKS);
   });
 
-export function endingOf(part: Part, record: LearnerRecord): PracticeItem[] {
+export function endingOf(part: Part, record: LearnerRecord, labs: readonly LabSummary[]): Item[] {
   if (part.ticket.length === 0) return [];
 
   const tasks = practiceNamed('task', wasEndedEarlier(part, record) ? [] : part.tasks).map((practice) => {
@@ -45,5 +47,7 @@ export function endingOf(part: Part, record: LearnerRecord): PracticeItem[] {
     return { ...ending(task, part), title };
   });
 
-  return [...tasks, lastDrillOf(part, record)];
+  const shop = shopItems(labs, record, part.chapters).filter(({ disaster }) => part.disasters.includes(disaster));
+
+  return [...tasks, ...shop, lastDrillOf(part, record)];
 }

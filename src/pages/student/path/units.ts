@@ -7,6 +7,7 @@ import { catalogueMessages } from '../catalogue/messages';
 import { FIRST_LAB } from '../first-lab';
 import type { LearnerRecord } from '../skills/record';
 import { challengeItem, chapterItem, type Item, keyOf, labItem, practiceItem } from './items';
+import { shopItems } from './shop-items';
 import { endingOf, wasEndedEarlier } from './unit-ending';
 
 const FURTHER_LABS = inBoth((language) => catalogueMessages[language].furtherLabs);
@@ -50,11 +51,12 @@ export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Uni
   const units = partsOf(progress.order).map(
     (part): Unit => ({
       title: part.title,
-      items: [...part.chapters.flatMap(itemsOf).map(waive), ...endingOf(part, record)],
+      items: [...part.chapters.flatMap(itemsOf).map(waive), ...endingOf(part, record, labs)],
     }),
   );
 
-  const further = labItems(furtherLabs(progress)).map(waive);
+  const shop = progress.order === 'slides' ? shopItems(labs, record, ENTRIES) : [];
+  const further = [...labItems(furtherLabs(progress)).map(waive), ...shop];
   return further.length > 0 ? [...units, { title: FURTHER_LABS, items: further }] : units;
 }
 

@@ -47,6 +47,7 @@ export default function PracticePage() {
         </LinkOpener>
       </div>
       <div className="site-heading site-note">
+        <a href="#track">{translate(PAGES.track.title)}</a>
         <a href="#session">{translate(PAGES.session.title)}</a>
         <ToolChoice />
       </div>

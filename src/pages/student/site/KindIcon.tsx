@@ -4,6 +4,7 @@ import { ClockIcon, FlagIcon, PencilIcon } from './icons';
 const ICONS = {
   chapter: BookIcon,
   lab: TypeIcon,
+  shop: TypeIcon,
   challenge: FlagIcon,
   task: PencilIcon,
   drill: SearchIcon,
