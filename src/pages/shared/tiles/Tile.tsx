@@ -21,6 +21,8 @@ const MARKS: Partial<Record<TileState, string>> = {
   unjudged: 'M5 8h6',
 };
 
+const UNMARKED: readonly TileState[] = ['waiting', 'locked', 'unneeded'];
+
 /** A trial: its fault in miniature, its name, and what came of it. It belongs in a `TileGrid`. */
 export function Tile({ tile: { picture, name, state, outcome, tries = 1 }, isSelected = false, onSelect }: Props) {
   const t = useMessages(tileMessages);
@@ -42,7 +44,7 @@ export function Tile({ tile: { picture, name, state, outcome, tries = 1 }, isSel
         onClick={onSelect}
       >
         <FaultDrawing picture={picture} />
-        {state !== 'waiting' && (
+        {!UNMARKED.includes(state) && (
           <svg className="tile-mark" viewBox="0 0 16 16" aria-hidden="true">
             <circle cx="8" cy="8" r="7.25" />
             <path d={MARKS[state]} />

@@ -3,11 +3,12 @@ import { SETUPS } from '../../../course/home-experiment';
 import type { HomeRecordings } from '../../../engine/figures/record';
 import { frameAt, unpackFrames } from '../../../engine/figures/recording';
 import type { PublicView } from '../../../engine/view';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { TimeStrip } from '../../shared/ui/TimeStrip';
 import { RecordedScene } from '../figure/RecordedScene';
 import { usePlayhead } from '../figure/use-playhead';
+import { PAGES } from '../pages';
 import { reducedMotion } from '../topology/mechanism/StageClock';
 import { captionOf, isCut, isNoticed } from './caption';
 import styles from './experiment.module.css';
@@ -29,6 +30,7 @@ function timelineOf({ unfenced, fenced }: HomeRecordings) {
 /** Two clusters side by side, on one clock. */
 export function Experiment() {
   const t = useMessages(homeMessages);
+  const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const root = useRef<HTMLElement>(null);
   const recordings = use(loadRecordings());
@@ -84,8 +86,8 @@ export function Experiment() {
           />
         </div>
       </div>
-      <a className={styles.learn} href="#course=spof">
-        {t.learn} <span aria-hidden="true">→</span>
+      <a className={styles.learn} href="#track">
+        {translate(PAGES.track.title)} <span aria-hidden="true">→</span>
       </a>
 
       {/* The captions change faster than a screen reader speaks, so it hears them once time stands still. */}

@@ -8,7 +8,9 @@ import { Experiment } from './Experiment';
 import styles from './home.module.css';
 import { homeMessages } from './messages';
 import { useIsReturning } from './use-returning';
+import { useShopMark } from './use-shop-mark';
 
+const YourShop = lazy(() => import('./YourShop'));
 const SyllabusHome = lazy(() => import('../syllabus/SyllabusHome'));
 
 export default function HomePage() {
@@ -24,7 +26,8 @@ export default function HomePage() {
 
 function Welcome() {
   const t = useMessages(homeMessages);
-  const isReturning = useIsReturning();
+  const shop = useShopMark();
+  const isReturning = useIsReturning() || shop?.tiles !== undefined;
 
   return (
     <div className={styles.home}>
@@ -44,7 +47,7 @@ function Welcome() {
       </div>
       <PanelBoundary>
         <Suspense fallback={<span className="spinner site-waiting" role="status" aria-label={t.loading} />}>
-          <Experiment />
+          {shop !== undefined && (shop?.tiles ? <YourShop mark={shop} /> : <Experiment />)}
         </Suspense>
       </PanelBoundary>
     </div>

@@ -13,7 +13,6 @@ const en = {
   setups: { unfenced: 'Without fencing', fenced: 'With fencing' },
   cut: 'Cut the link',
   cutAgain: 'Cut the link again',
-  learn: 'How split brain happens',
   time: {
     pause: 'Pause',
     slider: 'Time',
@@ -54,7 +53,6 @@ const ko: typeof en = {
   setups: { unfenced: '펜싱이 없을 때', fenced: '펜싱이 있을 때' },
   cut: '링크 끊기',
   cutAgain: '링크 다시 끊기',
-  learn: '스플릿 브레인이 생기는 이유',
   time: {
     pause: '일시 정지',
     slider: '시간',

@@ -8,8 +8,8 @@ import { useMessages, useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Answer } from './Answer';
 import { asTask } from './as-task';
-import { GoalHelp } from './GoalHelp';
 import { awaitsTest, isChecking, tickOn, verdictOn } from './goal-state';
+import { HintLadder } from './HintLadder';
 import { labMessages } from './messages';
 import { isAnswered } from './steps/plan';
 import { TickNote } from './TickNote';
@@ -93,7 +93,7 @@ export function GoalRow({ goal, lab, isShown = true, onUse }: Props) {
         {isUntested && <p className="goal-reason goal-advice">{t.testDecides}</p>}
         <TickNote goal={goal} lab={lab} />
         <Suspense>{goal.puzzle && <PuzzleWin goal={goal} verdict={verdict?.verdict} />}</Suspense>
-        {needsWork && <GoalHelp goal={goal} lab={lab} />}
+        {needsWork && <HintLadder subject={goal.id} lab={lab} isOffered={verdict !== undefined && !goal.hidden} />}
       </div>
     </li>
   );

@@ -1,4 +1,5 @@
 import { lazy, Suspense } from 'react';
+import type { LabView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
@@ -13,6 +14,7 @@ import './column.css';
 import './goal-rows.css';
 import './lab-column.css';
 
+const ShopPanel = lazy(() => import('../shop/ShopPanel'));
 const DrillActions = lazy(() => import('../drills/DrillActions'));
 const TaskActions = lazy(() => import('../tasks/TaskActions'));
 const SandboxNotes = lazy(() => import('../sandbox/SandboxNotes'));
@@ -33,8 +35,20 @@ export function LabPanel() {
         <Suspense>{lab && kind === 'drill' && <DrillActions key={lab.id} lab={lab} />}</Suspense>
         <Suspense>{lab && kind === 'task' && <TaskActions key={lab.id} lab={lab} />}</Suspense>
       </header>
-      {lab ? <Lab key={lab.id} lab={lab} /> : <NoLab />}
+      {lab ? <OpenLab key={lab.id} lab={lab} /> : <NoLab />}
     </section>
+  );
+}
+
+function OpenLab({ lab }: { lab: LabView }) {
+  const { plannedTiles, gradeAfterRestart, deadline } = lab;
+  // Work that ends, by a button or a clock, needs the ordinary result.
+  if (!plannedTiles || gradeAfterRestart || deadline !== undefined) return <Lab lab={lab} />;
+
+  return (
+    <Suspense>
+      <ShopPanel lab={lab} plannedTiles={plannedTiles} />
+    </Suspense>
   );
 }
 

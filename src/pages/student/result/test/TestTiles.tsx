@@ -43,7 +43,7 @@ export function TestTiles({ tiles, isCompact = false }: Props) {
             key={tile.id}
             tile={tile}
             isSelected={tile === selected}
-            onSelect={tile.state === 'waiting' ? undefined : () => choose(tile)}
+            onSelect={tile.state === 'waiting' || tile.state === 'locked' ? undefined : () => choose(tile)}
           />
         ))}
       </TileGrid>

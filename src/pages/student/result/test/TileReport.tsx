@@ -55,7 +55,7 @@ function Trials({ tile, result }: { tile: TestTile; result: ExamResult }) {
       <FailedTrial key={trial.id} trial={trial} isJudged={state === 'failed'} hasFault={played !== undefined} />
     ));
 
-  if (state !== 'passed') {
+  if (state !== 'passed' && state !== 'unneeded') {
     const hasRunThrough = resultsOf(trials).every(({ verdict }) => verdict === 'passed');
     return <p className="trial">{result.unscored && hasRunThrough ? t.noVerdictYet : t.stoppedEarlier}</p>;
   }

@@ -1,16 +1,21 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { verdictOn } from './goal-state';
 import { Hints, hasCard, PendingHint } from './Hints';
 import { useIsChallenge } from './Mode';
 import { labMessages } from './messages';
 import { reveal } from './scrolling';
 
-/** An open goal's hints. They take room from the text, so they can be put away. */
-export function GoalHelp({ goal, lab }: { goal: Goal; lab: LabView }) {
+interface Props {
+  /** The id of a goal or a disaster. */
+  readonly subject: string;
+  readonly lab: LabView;
+  readonly isOffered: boolean;
+}
+
+/** The hints for an open goal or disaster. They take room from the text, so they can be put away. */
+export function HintLadder({ subject, lab, isOffered }: Props) {
   const { hint: firstHint } = useMessages().lab;
   const t = useMessages(labMessages);
   const isChallenge = useIsChallenge(lab);
@@ -18,10 +23,10 @@ export function GoalHelp({ goal, lab }: { goal: Goal; lab: LabView }) {
   const [awaitedStep, setAwaitedStep] = useState<number>();
   const [isFolded, setFolded] = useState(false);
 
-  const hints = lab.hints.filter((hint) => hint.goal === goal.id);
+  const hints = lab.hints.filter((hint) => hint.goal === subject);
   const steps = hints.length;
   const stepsLeft = hints.some(hasCard) ? 0 : (hints[0]?.steps ?? Number.POSITIVE_INFINITY) - steps;
-  const mayAsk = verdictOn(goal, lab) && !goal.hidden && !lab.isOver && !lab.without?.hints && stepsLeft > 0;
+  const mayAsk = isOffered && !lab.isOver && !lab.without?.hints && stepsLeft > 0;
 
   const buttons = useRef<HTMLSpanElement>(null);
   const shownSteps = useRef(steps);
@@ -33,7 +38,7 @@ export function GoalHelp({ goal, lab }: { goal: Goal; lab: LabView }) {
   const requestHint = async () => {
     setFolded(false);
     setAwaitedStep(steps);
-    const hint = await act.hint(goal.id, steps).finally(() => setAwaitedStep(undefined));
+    const hint = await act.hint(subject, steps).finally(() => setAwaitedStep(undefined));
     setNoHint(hint === null);
   };
 
