@@ -116,6 +116,13 @@ async function typingMeanwhile(page: Page): Promise<number> {
   return Number(median(await timeCommands(page, machine ?? '', 'pcs status', COMMANDS)).toFixed(1));
 }
 
+/** The ms from pressing the test at once until its verdict, on a checkout's own solution. */
+export async function verdictMs(browser: Browser, checkout: string, lab: string): Promise<number> {
+  const [world = ''] = await solve(checkout, [lab]);
+
+  return whenSolved(browser, { url: await serve(checkout), lab, world }, pressToVerdict);
+}
+
 export async function compareVerdicts({ browser, baseline, isShort, only }: Comparison): Promise<Figure[]> {
   const isExercise = (lab: string) => /^exercise: ex/m.test(readFileSync(`labs/${lab}/lab.yaml`, 'utf8'));
   const labs = only ?? (isShort ? SHORT_LABS : readdirSync('labs').filter(isExercise));
