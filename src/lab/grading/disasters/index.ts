@@ -7,7 +7,6 @@ import { decisiveSettings } from '../../../simulation/support/decisive';
 import { MistakeError } from '../../../text/mistake';
 import { joined, type Translated } from '../../../text/translated';
 import type { Shop } from '../../../world/shop';
-import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 import type { DisasterKind } from '../../format/disaster-kinds';
 import type { Disaster } from '../../format/model';
@@ -16,7 +15,7 @@ import { MESSAGES, NOTHING_TO_HIT, OUTCOMES, TITLES } from './messages';
 import { openShop, takenOver } from './open-shop';
 import { playScenario } from './play';
 import { SCENARIOS, type Scenario } from './scenarios';
-import { ShopCopy } from './shop-copy';
+import { type Outage, ShopCopy, worseOf } from './shop-copy';
 import { allTargets, newTargets, type OpenShop } from './targets';
 import { type Breach, unjudged } from './watch';
 
@@ -25,7 +24,7 @@ const OF_THE_ROOM: readonly DisasterKind[] = ['pdu', 'blackout'];
 
 interface Survived {
   readonly scenario: Scenario;
-  readonly waitedMs: Millis;
+  readonly outage: Outage;
   readonly moments: Comparison['moments'];
 }
 
@@ -52,16 +51,16 @@ function unneeded([kind]: Disaster['under'], world: World): Comparison {
   return { isWorse: false, isUnneeded: true, detail: MESSAGES.unneeded, summary: { outcome }, moments: [world] };
 }
 
-function kept({ scenario, waitedMs, moments }: Survived, tried: readonly Translated[]): Comparison {
-  const seconds = Math.round(waitedMs / 1000);
-  const outage = scenario.mayStayClosed ? OUTCOMES.backAfterPower(seconds) : OUTCOMES.back(seconds);
+function kept({ scenario, outage: { ms, neededRepair }, moments }: Survived, tried: readonly Translated[]): Comparison {
+  const seconds = Math.round(ms / 1000);
+  const outcome = neededRepair ? OUTCOMES.backAfterPower(seconds) : OUTCOMES.back(seconds);
 
   return {
     isWorse: false,
-    detail: MESSAGES.kept(tried.length, seconds),
+    detail: joined(MESSAGES.kept(tried.length), (neededRepair ? MESSAGES.waitedForPower : MESSAGES.waited)(seconds)),
     tried,
     scenario: scenario.title,
-    summary: waitedMs > 0 ? { outcome: outage, outageMs: waitedMs } : { outcome: OUTCOMES.noOutage },
+    summary: ms > 0 || neededRepair ? { outcome, outageMs: ms } : { outcome: OUTCOMES.noOutage },
     moments,
   };
 }
@@ -86,8 +85,8 @@ async function judge({ under, within, lab }: Disaster, world: World, pause?: Pau
     if (breach) return broken(breach, copy.moments, scenario.title);
 
     tried.push(scenario.title);
-    if (!worst || copy.longestWaitMs > worst.waitedMs)
-      worst = { scenario, waitedMs: copy.longestWaitMs, moments: copy.moments };
+    const { outage } = copy;
+    if (!worst || worseOf(worst.outage, outage) === outage) worst = { scenario, outage, moments: copy.moments };
   }
   if (!worst) return unneeded(under, shop.world);
 

@@ -70,6 +70,7 @@ export const OUTCOMES = {
   lost: (count: number): Translated => ({ ko: `주문 ${count}건 유실`, en: `${orders(count)} lost` }),
   closed: { ko: '계속 닫혀 있음', en: 'stayed closed' },
   late: (seconds: number): Translated => ({ ko: `${seconds}초 동안 닫힘`, en: `closed for ${seconds} s` }),
+  torn: { ko: '파일 시스템 손상', en: 'file system damaged' },
   noList: { ko: '주문 조회 불가', en: 'no list of orders' },
   closedAlready: { ko: '이미 닫혀 있음', en: 'already closed' },
   missingAlready: (count: number): Translated => ({
@@ -128,6 +129,14 @@ export const MESSAGES = {
     ko: `고객이 ${seconds}초를 기다렸습니다. 허용 시간은 ${within}초입니다.`,
     en: `Customers waited for ${seconds} s, and ${within} s are allowed.`,
   }),
+  wokeAlone: (machine: string): Translated => ({
+    ko: `${machine} 머신은 실제로 꺼진 적이 없어서, 클러스터와 단절된 채 깨어났습니다.`,
+    en: `Nothing had really switched ${machine} off, so it woke, cut off from its cluster.`,
+  }),
+  torn: (machine: string): Translated => ({
+    ko: `${machine} 머신이 마운트한 사이에 내용이 바뀐 디스크에 그대로 썼습니다. 주문은 캐시에만 온전히 남아 있습니다.`,
+    en: `${machine} wrote to a disk that had changed under its mount. Only a cache still had the orders whole.`,
+  }),
   noList: { ko: '고객이 주문 목록을 받지 못했습니다.', en: "Customers didn't get the list of their orders." },
   closedAlready: (seen: Translated): Translated => ({
     ko: `장애를 일으키기 전부터 주문할 수 없었습니다. ${seen.ko}`,
@@ -155,8 +164,16 @@ export const MESSAGES = {
     ko: '이 설계에는 이 재난이 덮칠 대상이 없습니다. 나머지 재난을 모두 견디면 점수를 받습니다.',
     en: 'This design has nothing that this disaster could hit. It earns its points once all the others are survived.',
   },
-  kept: (trials: number, seconds: number): Translated => ({
-    ko: `${trials}번 시도하는 동안 확정된 주문을 잃지 않았고, 고객은 최대 ${seconds}초를 기다렸습니다.`,
-    en: `In ${trials} ${trials === 1 ? 'trial' : 'trials'}, no confirmed order was lost, and customers waited ${seconds} s at most.`,
+  kept: (trials: number): Translated => ({
+    ko: `${trials}번 시험하는 동안 확정된 주문을 하나도 잃지 않았습니다.`,
+    en: `In ${trials} ${trials === 1 ? 'trial' : 'trials'}, no confirmed order was lost.`,
+  }),
+  waited: (seconds: number): Translated => ({
+    ko: `고객은 최대 ${seconds}초를 기다렸습니다.`,
+    en: `Customers waited for ${seconds} s at most.`,
+  }),
+  waitedForPower: (seconds: number): Translated => ({
+    ko: `쇼핑몰은 전원이 들어오고 ${seconds}초 뒤에 다시 열렸습니다.`,
+    en: `The shop opened again ${seconds} s after the power had returned.`,
   }),
 };

@@ -18,6 +18,8 @@ export interface Scenario {
   readonly strike: Strike;
   /** This machine then loses its power: a moment later, or once the shop is at rest. */
   readonly powerCut?: { readonly machine: string; readonly isSudden: boolean };
+  /** It wakes once the shop is at rest, unless something has reset it. */
+  readonly sleeper?: string;
   /** The wait counts only from the repair. */
   readonly mayStayClosed?: true;
   /** It never returns. */
@@ -98,6 +100,7 @@ function bmcs({ world, needs, machines }: Targets): Scenario[] {
     ...active.map((machine) => ({
       title: TITLES.frozenWithBmc(machine.name),
       strike: injecting({ kind: 'fence', machine: machine.name, state: 'fails' }, frozen(machine)),
+      sleeper: machine.name,
     })),
   ];
 }
@@ -144,12 +147,14 @@ function disks(targets: Targets): Scenario[] {
 
 /** The sudden power cut finds orders that weren't sent yet. The later one finds a stale copy that may take over. */
 function replication(targets: Targets): Scenario[] {
-  const links = targets.needs.links.filter(({ purpose, from }) => purpose === 'replication' && isTarget(targets, from));
+  const { needs } = targets;
+  const sources = activeMachines(needs).filter((machine) => isTarget(targets, machine));
 
-  return [...new Set(links.map(({ from }) => from))].flatMap((machine) => {
-    const cuts = links
-      .filter(({ from }) => from === machine)
+  return sources.flatMap((machine) => {
+    const cuts = needs.links
+      .filter(({ purpose, from, to }) => purpose === 'replication' && (from === machine || to === machine))
       .map(({ network, from, to }): Fault => ({ kind: 'link', network, from, to, cut: true }));
+    if (cuts.length === 0) return [];
 
     return [false, true].map(
       (isSudden): Scenario => ({
@@ -175,7 +180,11 @@ export const SCENARIOS: Readonly<Record<DisasterKind, (targets: Targets) => Scen
   'kill-database': (targets) => signals(targets, 'database', 'kill'),
   'power-off': ({ machines }) => machines.map(({ name }) => powerLoss(name)),
   freeze: ({ machines }) =>
-    machines.map((machine) => ({ title: TITLES.freeze(machine.name), strike: injecting(frozen(machine)) })),
+    machines.map((machine) => ({
+      title: TITLES.freeze(machine.name),
+      strike: injecting(frozen(machine)),
+      sleeper: machine.name,
+    })),
   uplink: cables,
   switch: switches,
   bmc: bmcs,

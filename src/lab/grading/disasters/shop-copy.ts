@@ -1,12 +1,14 @@
-import { placeOrders, reportOf } from '../../../analysis/shop/customers';
+import { placeOrders } from '../../../analysis/shop/customers';
 import { forkOf } from '../../../analysis/stress/baseline';
 import { faultsToKeepDead, nextBoot } from '../../../analysis/stress/dead-machines';
 import type { Fault } from '../../../faults/fault';
 import { injectFault } from '../../../faults/inject';
+import { newEntries } from '../../../faults/watchers/watcher';
 import { entryOf } from '../../../kernel/records';
 import type { Pause } from '../../../kernel/runtime';
 import { powerOff } from '../../../machine/power';
 import type { Sandbox } from '../../../simulation/scripts/sandbox';
+import type { Machine } from '../../../world/machine';
 import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 import { keepMoment } from '../moments';
@@ -15,13 +17,35 @@ import { restorePrograms } from '../packaged-programs';
 /** Outages are told in seconds. */
 const LOOK_MS = 1_000;
 const LOOKS_PER_STEP = 5;
-/** An order costs far more than a look, so an open shop in which nothing happens gets fewer. */
+/** An order costs far more than a look, so an open shop gets fewer, and fewer still while nothing happens. */
+const BUSY_ROUND_MS = 5_000;
 const QUIET_ROUND_MS = 15_000;
 
-/** A server that opens or closes its port leaves no history. */
-const hasNews = (before: World, world: World): boolean =>
-  world.history !== before.history ||
-  Object.values(world.machines).some(({ name, network }) => network !== entryOf(before.machines, name)?.network);
+/** What a cluster says and plans. Its deeds have entries of their own. */
+const DELIBERATION = /^(pacemaker|membership|token|unit\.start)/;
+
+/** Whether customers may get another answer. A server that opens or closes its port leaves no history. */
+function mayHaveClosed(before: World, world: World): boolean {
+  const hasNewPorts = ({ name, network }: Machine) =>
+    network.sockets !== entryOf(before.machines, name)?.network.sockets;
+
+  return (
+    Object.values(world.machines).some(hasNewPorts) ||
+    newEntries(before, world).some(({ kind }) => !DELIBERATION.test(kind))
+  );
+}
+
+export interface Outage {
+  readonly ms: Millis;
+  /** The shop was allowed to stay closed until the repair, and did. */
+  readonly neededRepair: boolean;
+}
+
+/** Waiting for a repair is worse than any outage that ends by itself. Of equals, the first is returned. */
+export function worseOf(one: Outage, other: Outage): Outage {
+  if (one.neededRepair !== other.neededRepair) return one.neededRepair ? one : other;
+  return other.ms > one.ms ? other : one;
+}
 
 /** A copy of the student's machines, whose customers order while time passes. */
 export class ShopCopy {
@@ -29,11 +53,10 @@ export class ShopCopy {
   readonly sandbox: Sandbox;
   /** Machines that stay off, even if fencing switches them on. Their return would hide that no other can take over. */
   readonly dead = new Set<string>();
-  /** The longest wait that has ended. */
-  #longestWaitMs: Millis = 0;
+  /** Those that have ended. */
+  readonly #waits: { readonly from: Millis; readonly to: Millis }[] = [];
   /** Waiting counts only from this time on. */
   #countsFrom: Millis = 0;
-  #openSince: Millis;
   #lastRound: World;
   readonly #moments: [World, ...World[]];
   readonly #pause: Pause | undefined;
@@ -45,7 +68,6 @@ export class ShopCopy {
     this.sandbox.runtime.onLeave = (world) => this.#record(world);
     this.#pause = pause;
     this.#moments = [start];
-    this.#openSince = start.now;
     this.#lastRound = start;
   }
 
@@ -64,17 +86,25 @@ export class ShopCopy {
 
   /** How long the shop has taken every order. */
   get openForMs(): Millis {
-    return this.isOpen ? this.world.now - this.#openSince : 0;
+    return this.isOpen ? this.world.now - (this.#waits.at(-1)?.to ?? this.start.now) : 0;
   }
 
-  /** Includes a wait that hasn't ended. */
+  /** The longest wait that counts against the promise, even if it hasn't ended. */
   get longestWaitMs(): Millis {
-    return Math.max(this.#longestWaitMs, this.#waitedMs);
+    const { now, shop } = this.world;
+    const waits = [...this.#waits, { from: shop?.waitingSince ?? now, to: now }];
+
+    return Math.max(0, ...waits.map(({ from, to }) => to - Math.max(from, this.#countsFrom)));
   }
 
-  get #waitedMs(): Millis {
-    const { now } = this.world;
-    return now - Math.max(reportOf(this.world).waitingSince ?? now, Math.min(this.#countsFrom, now));
+  /** The longest wait that has ended, excused or not. One that only the repair could end is measured from there. */
+  get outage(): Outage {
+    const outages = this.#waits.map(({ from, to }) => {
+      const neededRepair = from < this.#countsFrom && this.#countsFrom <= to;
+      return { ms: to - (neededRepair ? this.#countsFrom : from), neededRepair };
+    });
+
+    return outages.reduce(worseOf, { ms: 0, neededRepair: false });
   }
 
   #record(world: World): void {
@@ -109,23 +139,32 @@ export class ShopCopy {
   }
 
   order(): void {
-    const { isOpen } = this;
-    const waitedMs = this.#waitedMs;
+    const from = this.world.shop?.waitingSince ?? null;
     placeOrders(this.sandbox.runtime);
     this.#lastRound = this.world;
-    if (isOpen || !this.isOpen) return;
 
-    this.#longestWaitMs = Math.max(this.#longestWaitMs, waitedMs);
-    this.#openSince = this.world.now;
+    if (from !== null && this.isOpen) this.#waits.push({ from, to: this.world.now });
+  }
+
+  get #isOrderDue(): boolean {
+    const { world } = this;
+    const last = this.#lastRound;
+    if (!this.isOpen || mayHaveClosed(last, world)) return true;
+
+    return world.now - last.now >= (world.history === last.history ? QUIET_ROUND_MS : BUSY_ROUND_MS);
+  }
+
+  /** Lets a second pass, and places an order. */
+  async orderLater(): Promise<void> {
+    await this.#runUntil(this.world.now + LOOK_MS);
+    this.order();
   }
 
   /** Lets a few seconds pass. */
-  async advance(looks = LOOKS_PER_STEP): Promise<World> {
-    for (let look = 0; look < looks; look++) {
-      await this.runUntil(this.world.now + LOOK_MS);
-
-      const isQuiet = this.isOpen && !hasNews(this.#lastRound, this.world);
-      if (!isQuiet || this.world.now - this.#lastRound.now >= QUIET_ROUND_MS) this.order();
+  async advance(): Promise<World> {
+    for (let look = 0; look < LOOKS_PER_STEP; look++) {
+      await this.#runUntil(this.world.now + LOOK_MS);
+      if (this.#isOrderDue) this.order();
     }
 
     await this.#pause?.();
@@ -133,7 +172,7 @@ export class ShopCopy {
   }
 
   /** Lets time pass without customers. A step must be no longer than a dead machine's firmware takes. */
-  async runUntil(time: Millis): Promise<void> {
+  async #runUntil(time: Millis): Promise<void> {
     const { runtime } = this.sandbox;
     const boot = nextBoot(this.world, [...this.dead]);
     if (boot <= time) {

@@ -30,7 +30,7 @@ export function activeMachines({ front, servers, links }: Needs): string[] {
 const heartbeatsOf = ({ corosync }: Machine) => Object.values(corosync?.links ?? {}).flatMap(Object.values);
 
 /** No order shows that a machine is needed for quorum, or has to be fenced before the shop may go on. */
-function clusterPeers(world: World, machine: Machine): Machine[] {
+export function clusterPeers(world: World, machine: Machine): Machine[] {
   const addresses = heartbeatsOf(machine).map(({ remoteAddress }) => remoteAddress);
   return Object.values(world.machines).filter((other) =>
     heartbeatsOf(other).some(({ localAddress }) => addresses.includes(localAddress)),
