@@ -12,7 +12,7 @@ import type { World } from '../../world/world';
 const CHECKS_KEPT = 200;
 
 const compiled = memoize((json: string) => {
-  const goals = [{ id: 'goal', text: '-', checks: [JSON.parse(json)] }];
+  const goals = [{ id: 'goal', text: '-', checks: [{ otherwise: '-', ...JSON.parse(json) }] }];
   const lab = {
     id: 'check',
     format: FIRST_FORMAT.separatePoints,

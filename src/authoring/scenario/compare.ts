@@ -29,9 +29,19 @@ function faultsOf({ faults, damage, repair }: Scenario, { repaired, services }: 
   return all.filter(({ id }, at) => all.findIndex((other) => other.id === id) === at);
 }
 
-function verdictOf(rows: readonly Row[]): Pick<Comparison, 'differs' | 'headline'> {
+type Verdict = Pick<Comparison, 'differs' | 'headline'>;
+
+function verdictOf(rows: readonly Row[]): Verdict {
+  const isDown = rows.some(({ id, repaired }) => id === 'at-rest' && !repaired.isGood);
+  const verdict = differenceIn(rows);
+
+  return isDown ? { ...verdict, headline: HEADLINES.stillDown } : verdict;
+}
+
+function differenceIn(rows: readonly Row[]): Verdict {
   const differing = rows.filter(({ group }) => group === 'differs');
-  const fault = differing.find(({ actions }) => actions);
+  const faults = differing.filter(({ actions }) => actions);
+  const fault = faults.find(({ repaired }) => repaired.isGood) ?? faults[0];
   if (fault) return { differs: 'under-faults', headline: HEADLINES.underFault(fault.name) };
   if (differing.some(({ id }) => id === 'at-rest')) return { differs: 'at-rest', headline: HEADLINES.atRest };
 
@@ -50,8 +60,8 @@ async function compared(scenario: Scenario, tell: (progress: ComparisonProgress)
   );
   tasks.splice(subject.isDown ? 0 : 1, 0, () => remembered(subject, 'at rest', () => restRow(subject)));
   tasks.push(
-    () => settingsRow(scenario, rows, subject),
     () => remembered(subject, 'shortcuts', () => shortcutsRow(subject)),
+    () => settingsRow(scenario, rows, subject),
   );
 
   await tell({ done: 0, of: tasks.length, rows: [] });

@@ -30,10 +30,15 @@ export const hasDisks = (machine: string, count: number): string =>
 export const fileStartsWith = (selector: string, path: string, text: string): string =>
   `file(${celCall('runs', selector)}, ${celText(path)}).startsWith(${celText(text)})`;
 
-/** No random delay can decide the race: the loser's is over before the winner's can be, or the two have none. */
+/**
+ * One run can't tell a head start from luck. Where both nodes keep quorum, the loser's longest delay must be shorter than the
+ * winner's shortest.
+ */
 export function winsEveryDraw(winner: string, loser: string): string {
-  const headStart = "w.minDelay + seconds(option('priority-fencing-delay')) > l.maxDelay";
-  const isFixed = 'w.minDelay == w.maxDelay && l.minDelay == l.maxDelay';
+  const cluster = `machines${celMember(winner)}.cluster`;
+  const hasPriority = `${cluster}.resources.exists(r, 'priority' in ${cluster}.resources[r].meta)`;
+  const bonus = `(${hasPriority} ? seconds(option('priority-fencing-delay')) : 0.0)`;
+  const devices = [winner, loser].map((machine) => celCall('fenceDevices', machine));
 
-  return `${celCall('fenceDevices', winner)}.all(w, ${celCall('fenceDevices', loser)}.all(l, ${headStart} || ${isFixed}))`;
+  return `!('two_node' in ${cluster}.quorumOptions) || ${devices[0]}.all(w, ${devices[1]}.all(l, w.minDelay + ${bonus} > l.maxDelay))`;
 }

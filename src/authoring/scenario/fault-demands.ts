@@ -1,4 +1,6 @@
 /** What students could be asked to achieve under one fault. Whether a cluster achieves it is found by looking at its run. */
+import { machineRunning } from '../../analysis/facts/selected-resources';
+import type { World } from '../../world/world';
 import { votersOf } from '../../analysis/stress/faults';
 import type { CheckFile } from '../../lab/format/schema';
 import type { Translated } from '../../text/translated';
@@ -35,7 +37,8 @@ const limitAbove = (seconds: number) => LIMITS_S.find((limit) => limit >= second
 /** The file that a client saves just before its node is lost. */
 export const SAVED = { name: '.saved-before-the-fault', text: 'saved' };
 
-interface Trial {
+/** One fault on both clusters. It can't be played on a broken one that is down already. */
+export interface Played {
   readonly subject: Subject;
   readonly fault: PlannedFault;
   readonly repaired: Run;
@@ -44,14 +47,14 @@ interface Trial {
 
 type Wording = Pick<Candidate, 'id' | 'text' | 'demanded' | 'missed' | 'met'>;
 
-const atEnd = (wording: Wording, checks: readonly CheckFile[], { repaired }: Trial): Candidate => ({
+const atEnd = (wording: Wording, checks: readonly CheckFile[], { repaired }: Played): Candidate => ({
   ...wording,
   test: { kind: 'trial', expect: checks.map((check) => ({ ...check, within: repaired.seconds })) },
   isMetBy: ({ end }) => passes(checks, end),
 });
 
 /** The expectation keeps the trial running, even if it is the only demand. */
-const throughout = (wording: Wording, always: string, { repaired }: Trial, last = always): Candidate => ({
+const throughout = (wording: Wording, always: string, { repaired }: Played, last = always): Candidate => ({
   ...wording,
   test: { kind: 'trial', always, expect: [{ holds: last, within: repaired.seconds }] },
   isMetBy: ({ moments, end }) => isTrue(last, end) && moments.every((world) => isTrue(always, world)),
@@ -64,7 +67,7 @@ const outageText = (service: WatchedService, run: Run, isFirst: boolean): Transl
 };
 
 /** A generous limit, unless the repair only makes the recovery faster. Then it lies between the two. */
-function limitsOf(service: WatchedService, { repaired, broken }: Trial, back: number) {
+function limitsOf(service: WatchedService, { fault, repaired, broken }: Played, back: number) {
   const slow = broken?.backAfter(service) ?? null;
   const generous = Math.min(limitAbove(Math.max(GENEROUS_S, back * 1.5)), repaired.seconds);
   const between =
@@ -72,15 +75,15 @@ function limitsOf(service: WatchedService, { repaired, broken }: Trial, back: nu
   const usual = between && between > back + 5 ? Math.min(between, generous) : generous;
   const tight = limitAbove(Math.max(30, back + 10));
 
-  return { usual, tight: back > 0 && tight < usual ? tight : undefined };
+  return { usual, tight: back > 0 && fault.picture !== 'restart' && tight < usual ? tight : undefined };
 }
 
-function recoveries(service: WatchedService, trial: Trial): Candidate[] {
-  const { repaired, subject } = trial;
+function recoveries(service: WatchedService, played: Played): Candidate[] {
+  const { repaired, subject } = played;
   const back = repaired.backAfter(service);
   if (back === null) return [];
 
-  const { usual, tight } = limitsOf(service, trial, back);
+  const { usual, tight } = limitsOf(service, played, back);
   const within = (id: string, seconds: number, demanded: Candidate['demanded']): Candidate => ({
     id: uniqueId(`${id} ${service.id}`, []),
     text: DEMANDS.within(service.text, seconds),
@@ -96,26 +99,30 @@ function recoveries(service: WatchedService, trial: Trial): Candidate[] {
   return [within('back', usual, 'always'), ...(tight ? [within('soon', tight, 'on-request')] : [])];
 }
 
-function staying(service: WatchedService, trial: Trial): Candidate {
+function staying(service: WatchedService, played: Played): Candidate {
+  // A service that never left its node didn't move back.
+  const isAway = (world: World) => (machineRunning(world, service.selector) ?? service.holder) !== service.holder;
+  const hasMoved = played.broken?.moments.some(isAway);
+
   const wording: Wording = {
     id: uniqueId(`stays ${service.id}`, []),
     text: DEMANDS.staysPut(service.name),
-    demanded: 'if-changed',
+    demanded: hasMoved ? 'if-changed' : 'on-request',
     missed: () => OUTCOMES.movesBack,
     met: OUTCOMES.staysPut,
   };
-  return atEnd(wording, [{ holds: `!(${cel.runsOn(service.selector, service.holder as string)})` }], trial);
+  return atEnd(wording, [{ holds: `!(${cel.runsOn(service.selector, service.holder as string)})` }], played);
 }
 
 /** Where a service ends up is the task only if the repair changes what decides that. */
-function placements(service: WatchedService, trial: Trial): Candidate[] {
-  const { subject, fault, repaired, broken } = trial;
+function placements(service: WatchedService, played: Played): Candidate[] {
+  const { subject, fault, repaired, broken } = played;
   const holder = service.holder && repaired.holderOf(service);
   if (!holder || fault.rivals || fault.picture === 'restart') return [];
 
   const elsewhere = broken?.holderOf(service);
   const isTask = isPreferred(service, holder, repaired.end, subject);
-  if (!isTask && fault.picture === 'standby' && holder !== service.holder) return [staying(service, trial)];
+  if (!isTask && fault.picture === 'standby' && holder !== service.holder) return [staying(service, played)];
   if (!isTask && (elsewhere ?? holder) === holder) return [];
 
   const wording: Wording = {
@@ -128,14 +135,14 @@ function placements(service: WatchedService, trial: Trial): Candidate[] {
     },
     met: OUTCOMES.endsOn(holder),
   };
-  return [atEnd(wording, [{ holds: cel.runsOn(service.selector, holder) }], trial)];
+  return [atEnd(wording, [{ holds: cel.runsOn(service.selector, holder) }], played)];
 }
 
 const wentOff = (machine: string, { moments }: Run) =>
   moments.some((world) => !isTrue(cel.areRunning([machine]), world));
 
-function survivals(trial: Trial): Candidate[] {
-  const { subject, fault, repaired } = trial;
+function survivals(played: Played): Candidate[] {
+  const { subject, fault, repaired } = played;
   const healthy = votersOf(subject.repaired).filter((name) => !fault.victims.includes(name));
   const missed = (run: Run) => {
     const off = healthy.filter((name) => wentOff(name, run));
@@ -149,19 +156,17 @@ function survivals(trial: Trial): Candidate[] {
 
   if (survivors.length === healthy.length) {
     const wording: Wording = { id: 'nobody-fenced', text: DEMANDS.nobodyFenced, demanded: 'always', missed };
-    return [throughout(wording, cel.areRunning(healthy), trial)];
+    return [throughout(wording, cel.areRunning(healthy), played)];
   }
 
   const loser = fault.rivals?.find((name) => name !== winner);
   const wording: Wording = { id: 'survives', text: DEMANDS.survives(survivors.join(', ')), demanded: 'always', missed };
   const always = cel.areRunning(survivors);
-  // One run can't tell a head start from a lucky draw. A quorum device leaves no race.
-  const isRace = loser !== undefined && subject.repaired.topology.quorumDevices.length === 0;
-  return [throughout(wording, always, trial, isRace ? cel.winsEveryDraw(winner, loser) : always)];
+  return [throughout(wording, always, played, loser ? cel.winsEveryDraw(winner, loser) : always)];
 }
 
-function memberships(trial: Trial): Candidate[] {
-  const { subject, fault, repaired } = trial;
+function memberships(played: Played): Candidate[] {
+  const { subject, fault, repaired } = played;
   const [service] = subject.services;
   const quorum: Wording = {
     id: 'quorum',
@@ -179,13 +184,13 @@ function memberships(trial: Trial): Candidate[] {
   };
 
   return [
-    atEnd(quorum, [{ holds: cel.HAS_QUORUM }], trial),
-    ...(fallen.length > 0 ? [atEnd(rejoining, [{ holds: cel.areOnline(fallen) }], trial)] : []),
+    atEnd(quorum, [{ holds: cel.HAS_QUORUM }], played),
+    ...(fallen.length > 0 ? [atEnd(rejoining, [{ holds: cel.areOnline(fallen) }], played)] : []),
   ];
 }
 
-function safeties(trial: Trial): Candidate[] {
-  const { subject, fault, repaired } = trial;
+function safeties(played: Played): Candidate[] {
+  const { subject, fault, repaired } = played;
   const [service] = subject.services;
   const candidates: Candidate[] = [];
 
@@ -196,7 +201,7 @@ function safeties(trial: Trial): Candidate[] {
       demanded: 'always',
       missed: () => OUTCOMES.twoHolders,
     };
-    candidates.push(throughout(wording, cel.hasOneHolder(service.address), trial));
+    candidates.push(throughout(wording, cel.hasOneHolder(service.address), played));
   }
 
   if (service && !isTrue(cel.HAS_QUORUM, repaired.end)) {
@@ -207,35 +212,35 @@ function safeties(trial: Trial): Candidate[] {
       missed: () => OUTCOMES.runsWithoutQuorum,
       met: OUTCOMES.stopsWithoutQuorum,
     };
-    candidates.push(atEnd(wording, [{ holds: `!${cel.isServed(service.selector)}` }], trial));
+    candidates.push(atEnd(wording, [{ holds: `!${cel.isServed(service.selector)}` }], played));
   }
 
   return candidates;
 }
 
-function data(trial: Trial): Candidate[] {
-  const { subject, fault } = trial;
+function data(played: Played): Candidate[] {
+  const { subject, fault } = played;
   const { mount } = subject;
   if (!mount || !savesFile(fault, subject)) return [];
 
   const wording: Wording = { id: 'writes', text: DEMANDS.writes, demanded: 'always', missed: () => OUTCOMES.lostFile };
   const holds = cel.fileStartsWith(mount.selector, `${mount.directory}/${SAVED.name}`, SAVED.text);
-  return [atEnd(wording, [{ holds }], trial)];
+  return [atEnd(wording, [{ holds }], played)];
 }
 
 export const savesFile = ({ picture, victims }: PlannedFault, { mount }: Subject): boolean =>
   picture === 'power' && mount !== undefined && victims.includes(mount.holder);
 
 /** A cure that lasts only until a reboot shows on the nodes that have to take over afterwards. */
-function lastingCures(trial: Trial): Candidate[] {
-  const { subject, fault } = trial;
+function lastingCures(played: Played): Candidate[] {
+  const { subject, fault } = played;
   const [service] = subject.services;
   if (fault.picture !== 'restart') return [];
 
   const mirrors = mirrorChecks(subject.repaired);
   const takeover = service && takeoverChecks(service, subject.repaired);
   const lasting = (id: string, text: Translated, missed: Translated, checks: readonly CheckFile[]) =>
-    atEnd({ id, text, demanded: 'always', missed: () => missed }, checks, trial);
+    atEnd({ id, text, demanded: 'always', missed: () => missed }, checks, played);
 
   return [
     ...(mirrors.length > 0 ? [lasting('mirrored', DEMANDS.mirrored, OUTCOMES.notMirrored, mirrors)] : []),
@@ -244,16 +249,16 @@ function lastingCures(trial: Trial): Candidate[] {
 }
 
 /** The gravest come first, since the first that a run misses names its outcome. */
-export function candidatesFor(trial: Trial): Candidate[] {
-  const { services } = trial.subject;
+export function candidatesFor(played: Played): Candidate[] {
+  const { services } = played.subject;
 
   return [
-    ...safeties(trial),
-    ...survivals(trial),
-    ...services.flatMap((service) => recoveries(service, trial)),
-    ...data(trial),
-    ...memberships(trial),
-    ...services.flatMap((service) => placements(service, trial)),
-    ...lastingCures(trial),
+    ...safeties(played),
+    ...survivals(played),
+    ...services.flatMap((service) => recoveries(service, played)),
+    ...data(played),
+    ...memberships(played),
+    ...services.flatMap((service) => placements(service, played)),
+    ...lastingCures(played),
   ];
 }

@@ -3,7 +3,7 @@ import type { ActionFile } from '../../lab/format/schema';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { Translated } from '../../text/translated';
 import type { PlannedFault } from './common-faults';
-import { type Candidate, candidatesFor, SAVED, savesFile } from './fault-demands';
+import { type Candidate, candidatesFor, type Played, SAVED, savesFile } from './fault-demands';
 import { OUTCOMES } from './messages';
 import type { Demand, Outcome, Row } from './model';
 import { Run, WATCHED_MAX_S } from './run';
@@ -48,11 +48,14 @@ async function reliable(met: readonly Candidate[], actions: readonly ActionFile[
 }
 
 /** The outcome of a run that misses nothing. */
-function goodText(run: Run, met: readonly Candidate[], { services: [service] }: Subject): Translated {
+function goodText(run: Run, met: readonly Candidate[], { fault: { picture }, subject }: Played): Translated {
+  const [service] = subject.services;
   const told = met.find((each) => each.met)?.met;
   const outage = service && run.outageOf(service);
   const holder = service && run.holderOf(service);
   if (told) return told;
+  // Most of a restart's outage is the trial's own waiting.
+  if (outage && picture === 'restart') return OUTCOMES.comesBack;
   if (outage) return OUTCOMES.backIn(Math.ceil(outage));
 
   if (!service) return OUTCOMES.hasQuorum;
@@ -65,14 +68,14 @@ const bad = (text: Translated): Outcome => ({ isGood: false, text });
 const isEssential = ({ id }: Candidate, { services }: Subject) =>
   services.length === 0 ? id === 'quorum' : /^(one-holder|back-)/.test(id);
 
-async function outcomeOf(run: Run, judged: readonly Candidate[], telling: readonly Candidate[], subject: Subject) {
+async function outcomeOf(run: Run, judged: readonly Candidate[], telling: readonly Candidate[], played: Played) {
   const met = await metBy(judged, run);
   const missed = judged.filter((each) => !met.includes(each));
   if (missed[0]) return { missed, outcome: bad(missed[0].missed(run)) };
 
-  const [service] = subject.services;
+  const [service] = played.subject.services;
   const isDown = service !== undefined && run.outageOf(service) === null && !telling.some((each) => each.met);
-  const outcome = isDown ? bad(OUTCOMES.staysDown) : { isGood: true, text: goodText(run, telling, subject) };
+  const outcome = isDown ? bad(OUTCOMES.staysDown) : { isGood: true, text: goodText(run, telling, played) };
   return { missed, outcome };
 }
 
@@ -93,7 +96,8 @@ export async function faultRow(fault: PlannedFault, subject: Subject): Promise<R
   }
 
   const broken = subject.isDown ? null : await Run.of(subject.starts.broken, actions, repaired.seconds);
-  const candidates = candidatesFor({ subject, fault, repaired, broken });
+  const played = { subject, fault, repaired, broken };
+  const candidates = candidatesFor(played);
   const once = await metBy(candidates, repaired);
   const met = fault.rivals ? await reliable(once, actions, repaired.seconds, subject) : once;
 
@@ -101,12 +105,12 @@ export async function faultRow(fault: PlannedFault, subject: Subject): Promise<R
   const changed = lacking.filter(({ demanded }) => demanded !== 'on-request');
 
   const essential = candidates.filter((each) => isEssential(each, subject));
-  const after = await outcomeOf(repaired, essential, changed, subject);
+  const after = await outcomeOf(repaired, essential, changed, played);
   const isChance = essential.some((each) => once.includes(each) && !met.includes(each));
   const isGood = after.outcome.isGood && !isChance;
 
   const judged = candidates.filter((each) => essential.includes(each) || changed.includes(each));
-  const before = broken && (await outcomeOf(broken, judged, [], subject)).outcome;
+  const before = broken && (await outcomeOf(broken, judged, [], played)).outcome;
 
   const demands = met.map(
     (candidate): Demand => ({

@@ -4,14 +4,19 @@ import { readLab } from '../../lab/format/read-lab';
 import { grade } from '../../lab/grading/goals';
 import { settle } from '../../lab/grading/settle';
 import { failedTrial } from '../../lab/prover/play';
+import { rememberStart } from '../../lab/worlds/starts';
 import { MistakeError } from '../../text/mistake';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { filesOf } from './files';
 import type { Scenario } from './model';
 
-/** Throws LabError. */
-export const labOf = (scenario: Scenario): Lab => readLab(null, filesOf(scenario));
+/** `start` is the broken cluster, which the lab then needn't build again. Throws LabError. */
+export function labOf(scenario: Scenario, start: World): Lab {
+  const lab = readLab(null, filesOf(scenario));
+  rememberStart(lab, start);
+  return lab;
+}
 
 /** The first goal or trial that the world fails; null if it passes the lab. */
 export async function failureIn(lab: Lab, world: World): Promise<Translated | null> {

@@ -3,8 +3,14 @@ import type { Translated } from '../../text/translated';
 
 const list = (names: readonly string[]) => names.join(', ');
 
+/** In Korean, a phrase that ends in a noun takes no full stop. */
+export const sentence = ({ ko, en }: Translated): Translated => ({
+  ko: ko.replace(/다$/, '다.'),
+  en: en.replace(/[^.]$/, '$&.'),
+});
+
 export const MESSAGES = {
-  notYet: { ko: '아직 그렇지 않습니다.', en: 'This is not yet the case.' },
+  noCluster: { ko: '실행 중인 클러스터가 없습니다.', en: 'No cluster runs.' },
   clusterRuns: { ko: '클러스터가 실행 중입니다.', en: 'The cluster runs.' },
   review: { ko: '구성 검토', en: 'The configuration is reviewed' },
   atRest: { ko: '장애가 없을 때', en: 'Without any fault' },
@@ -24,6 +30,7 @@ export const HEADLINES = {
     en: 'No fault ends differently, so the settings are checked',
   },
   nothing: { ko: '복구 전후의 차이를 찾지 못했습니다', en: 'No difference was found between the two clusters' },
+  stillDown: { ko: '복구한 뒤에도 서비스가 동작하지 않습니다', en: 'The service is still down after your repair' },
   unplayable: { ko: '실행할 수 없는 줄이 있습니다', en: "A recorded line can't be played" },
 };
 
@@ -60,6 +67,7 @@ export const DEMANDS = {
     en: `${name.en} can run only on ${list(machines)}`,
   }),
   mirrored: { ko: '미러 동기화', en: 'The mirror is in sync' },
+  synchronous: { ko: '두 디스크에 기록한 뒤 쓰기 완료', en: 'Writes wait for both disks' },
   disks: { ko: '모든 노드에 iSCSI 디스크 연결', en: 'Every node has its iSCSI disks' },
   data: { ko: '기존 데이터 보존', en: 'The data is kept' },
   writes: { ko: '저장한 파일 유실 없음', en: 'No saved file is lost' },
@@ -79,6 +87,7 @@ export const OUTCOMES = {
   impossible: { ko: '일으킬 수 없는 장애', en: "Can't be tried here" },
   movesBack: { ko: '원래 노드로 돌아감', en: 'Moves back' },
   staysPut: { ko: '옮겨 간 노드에 머묾', en: 'Stays where it is' },
+  comesBack: { ko: '서비스 복구됨', en: 'The service comes back' },
   byChance: { ko: '결과가 우연에 달림', en: 'Ends by chance' },
   lostFile: { ko: '저장한 파일 유실', en: 'A saved file is lost' },
   goesOff: (machine: string) => ({ ko: `${machine} 꺼짐`, en: `${machine} goes off` }),
@@ -97,8 +106,9 @@ export const OUTCOMES = {
   noTakeover: { ko: '인수 못 하는 노드 있음', en: "A node can't take over" },
   otherNodes: { ko: '실행 가능한 노드가 다름', en: 'Other nodes can run it' },
   notMirrored: { ko: '미러 동기화 안 됨', en: 'The mirror is not in sync' },
+  asynchronous: { ko: '비동기 복제', en: 'The mirror is asynchronous' },
   noDisk: { ko: '빠진 디스크 있음', en: 'A disk is missing' },
-  noData: { ko: '데이터를 읽을 수 없음', en: "The data can't be read" },
+  noData: { ko: '없거나 읽을 수 없는 데이터 있음', en: 'Some data is missing' },
   findings: { ko: '검토에서 문제 발견', en: 'The review finds a weakness' },
   works: { ko: '정상 동작', en: 'Works' },
   asBefore: { ko: '이전 설정', en: 'As they were' },
@@ -117,6 +127,10 @@ export const FAULTS = {
   cutOff: (machines: readonly string[]) => ({
     ko: `${list(machines)} 고립`,
     en: `${list(machines)} ${machines.length > 1 ? 'are' : 'is'} cut off`,
+  }),
+  isolated: (machines: readonly string[]) => ({
+    ko: `${list(machines)} 네트워크 연결 끊김`,
+    en: `${list(machines)} ${machines.length > 1 ? 'lose' : 'loses'} the network`,
   }),
   twoOff: (first: string, second: string) => ({
     ko: `${first}, ${second} 차례로 전원 차단`,

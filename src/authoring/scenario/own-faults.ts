@@ -46,7 +46,13 @@ function asCommon(fault: Fault, first: Fault, baseline: Baseline): PlannedFault 
   if (kind !== 'split' && kind !== 'isolate') return undefined;
 
   const island = voters.length === 2 ? voters.slice(0, 1) : first.kind === 'split' ? first.island : [machine];
-  return { ...split([island, voters.filter((name) => !island.includes(name))]), actions: [{ fault }] };
+  const cut = { ...split([island, voters.filter((name) => !island.includes(name))]), actions: [{ fault }] };
+  const isAmongNodes = first.kind === 'link' ? first.to !== undefined : baseline.topology.quorumDevices.length === 0;
+  if (isAmongNodes) return cut;
+
+  // This one also parts the node from its clients or its quorum device, so it may well end otherwise.
+  const lost = first.kind === 'split' ? first.island : [machine];
+  return { ...cut, id: `isolate-${lost.join('-')}`, picture: 'isolate', name: FAULTS.isolated(lost) };
 }
 
 export function ownFault(fault: Fault, baseline: Baseline): PlannedFault {

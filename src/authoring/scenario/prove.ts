@@ -1,8 +1,7 @@
 /** Grades a scenario's start, its repair, and each variant of the repair, with the lab that students get. */
 import { votersOf } from '../../analysis/stress/faults';
-import type { Lab } from '../../lab/format/model';
+import { effectsBetween } from '../../lab/effects';
 import { LabError } from '../../lab/format/problem';
-import { rememberStart } from '../../lab/worlds/starts';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -11,7 +10,7 @@ import { failureIn, labOf } from './grading';
 import type { ProofProgress, Scenario, ScenarioProof } from './model';
 import { subjectOf } from './subject';
 import { endOf, variantsOf } from './variants';
-import { LineError, type Repair, repairOf } from './worlds';
+import { LineError, repairOf } from './worlds';
 
 type Tell = (progress: ProofProgress) => unknown;
 
@@ -24,11 +23,12 @@ const unproved = (failures: readonly Translated[]): ScenarioProof => ({
   tried: 0,
 });
 
-async function proved(lab: Lab, repair: Repair, tell: Tell): Promise<ScenarioProof> {
+async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
+  const repair = await repairOf(scenario);
   const start = repair.states[0] as World;
+  const lab = labOf(scenario, start);
   const variants = variantsOf(repair, votersOf((await subjectOf(repair)).repaired));
   const of = variants.length + 2;
-  rememberStart(lab, start);
 
   await tell({ done: 0, of });
   const startFails = (await failureIn(lab, start)) !== null;
@@ -39,14 +39,18 @@ async function proved(lab: Lab, repair: Repair, tell: Tell): Promise<ScenarioPro
   let proof = { ...unproved(failure ? [failure] : []), holds: startFails && repairPasses, startFails, repairPasses };
   if (!proof.holds) return proof;
 
-  for (const variant of variants) {
-    await tell({ done: proof.tried + 2, of, proof });
+  for (const [index, variant] of variants.entries()) {
+    await tell({ done: index + 2, of, proof });
 
     // Of a line that can be left out, the parts need no trying.
     const line = stepText(repair.steps[variant.at] as ScriptStep);
     if (proof.loose.some((each) => each.line === line && !each.instead)) continue;
 
-    const passes = (await failureIn(lab, await endOf(repair, variant))) === null;
+    // An option that only spells out its default is no part of the repair.
+    const end = await endOf(repair, variant);
+    if (variant.dropsOption && effectsBetween(end, repair.end).every(({ isAutomatic }) => isAutomatic)) continue;
+
+    const passes = (await failureIn(lab, end)) === null;
     const loose = passes ? [{ line, ...(variant.instead && { instead: stepText(variant.instead) }) }] : [];
     proof = { ...proof, loose: [...proof.loose, ...loose], tried: proof.tried + 1 };
   }
@@ -55,7 +59,7 @@ async function proved(lab: Lab, repair: Repair, tell: Tell): Promise<ScenarioPro
 
 export async function proveScenario(scenario: Scenario, tell: Tell = () => {}): Promise<ScenarioProof> {
   try {
-    return await proved(labOf(scenario), await repairOf(scenario), tell);
+    return await proved(scenario, tell);
   } catch (error) {
     if (error instanceof LineError) return unproved([error.problem.message]);
     if (error instanceof LabError) return unproved(error.problems.map(({ message }) => message));

@@ -10,6 +10,7 @@ import { isDatabase } from '../../lab/grading/kept/files';
 import { filesBelow } from '../../machine/file-tree';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
 import * as cel from './conditions';
 import { DEMANDS, OUTCOMES } from './messages';
@@ -30,14 +31,23 @@ export interface RestCandidate {
 const FILES_MAX = 4;
 const CHARACTERS_MAX = 80;
 
+const mirrorsIn = ({ machines }: World) =>
+  Object.values(machines).filter(({ drbd, power }) => drbd && power === 'running');
+
 export function mirrorChecks({ world }: Baseline): CheckFile[] {
-  const machines = Object.values(world.machines).filter(({ drbd, power }) => drbd && power === 'running');
+  const machines = mirrorsIn(world);
   const resources = new Set(machines.flatMap(({ drbd = {} }) => Object.keys(drbd)));
 
   return [...resources].map((resource) => {
     const peers = machines.flatMap(({ name, drbd }) => (entryOf(drbd, resource) ? name : []));
     return { holds: cel.isMirrored(peers, resource) };
   });
+}
+
+/** In the kernel and in the files. Protocol C is also the default, so it needn't be written anywhere. */
+function protocolChecks({ world }: Baseline): CheckFile[] {
+  const run = "! { drbdsetup show; drbdadm dump all; } | grep -E 'protocol[[:space:]]+[AB];'";
+  return mirrorsIn(world).map(({ name }) => ({ probe: { machine: name, run } }));
 }
 
 /** The nodes that the author allows the service on can take it over, and no others can. */
@@ -131,6 +141,7 @@ export function restCandidates(subject: Subject): RestCandidate[] {
       missed: OUTCOMES.notMirrored,
       isGuard: true,
     },
+    { id: 'protocol', text: DEMANDS.synchronous, checks: protocolChecks(repaired), missed: OUTCOMES.asynchronous },
     { id: 'disks', text: DEMANDS.disks, checks: diskChecks(repaired), missed: OUTCOMES.noDisk, isGuard: true },
     { id: 'data', text: DEMANDS.data, checks: dataChecks(subject), missed: OUTCOMES.noData, isGuard: true },
     {

@@ -1,7 +1,7 @@
 /** The settings that the repair changes. Only those that no outcome depends on are demanded by default. */
 import { votersOf } from '../../analysis/stress/faults';
 import { groupBy } from '../../kernel/group';
-import { isHeld, selectorIn } from '../../lab/grading/state';
+import { isHeld, selectorIn, valueIn } from '../../lab/grading/state';
 import { inBoth, joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
@@ -21,6 +21,9 @@ import { endOf, variantsOf } from './variants';
 /** One way among others to an effect, a student's own choice, or a trace of the work. */
 const MEANS = /^(file|disk|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
 
+/** Authors write these out by habit, among the options that matter. */
+const DETAIL = /^(op|parameter) /;
+
 /** Long enough to change a timestamp's minutes and seconds. */
 const DELAY_MS = 61_000;
 const SETTINGS_MAX = 12;
@@ -36,23 +39,25 @@ async function lastingChanges({ repair }: Subject): Promise<Change[]> {
     .map((change) => loosened(change, start));
 }
 
-/** The changes that some variant of the repair lacks, although it shows all the behaviour that the rows demand. */
+/** The changes that a variant of the repair leaves undone, although it passes all that the other rows demand. */
 async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: readonly Row[], subject: Subject) {
-  const differing = rows.filter(({ group, actions }) => group === 'differs' || !actions);
-  const lab = labOf(withTests({ ...scenario, choices: {} }, differing));
+  const start = subject.repair.states[0] as World;
+  const lab = labOf(withTests({ ...scenario, choices: {} }, rows), start);
   const found = new Set<Change>();
 
   for (const variant of variantsOf(subject.repair, votersOf(subject.repaired))) {
-    if (changes.every((change) => found.has(change))) break;
+    const open = changes.filter((change) => !found.has(change) && !(variant.dropsOption && DETAIL.test(change.key)));
+    if (open.length === 0) continue;
 
     const end = await endOf(subject.repair, variant);
-    const lacking = changes.filter((change) => !found.has(change) && !isHeld(end, change));
-    if (lacking.length > 0 && !(await failureIn(lab, end))) for (const change of lacking) found.add(change);
+    const undone = open.filter(({ subject, key }) => valueIn(end, subject, key) === valueIn(start, subject, key));
+    if (undone.length > 0 && !(await failureIn(lab, end))) for (const change of undone) found.add(change);
   }
   return found;
 }
 
-function demandOf(alike: readonly Change[], isDefault: boolean): Demand {
+/** A goal would tell students where the damage is, so only a lab without one has its settings as goals. */
+function demandOf(alike: readonly Change[], isDefault: boolean, { damage }: Scenario): Demand {
   const [{ subject, key }] = alike as [Change];
   const goals = stateGoals(
     alike.map((change) => ({ ...change, kind: 'plain', step: 0 })),
@@ -65,7 +70,7 @@ function demandOf(alike: readonly Change[], isDefault: boolean): Demand {
     text: inBoth((language) => sentences[language].replace(/\.$/, '')),
     isDefault,
     differs: true,
-    test: { kind: 'goal', checks: goals.flatMap(({ checks = [] }) => checks) },
+    test: { kind: damage.trim() === '' ? 'goal' : 'inspection', checks: goals.flatMap(({ checks = [] }) => checks) },
   };
 }
 
@@ -82,12 +87,15 @@ export async function settingsRow(
   const isAlike = rows.every(({ group }) => group !== 'differs');
   const needed = isAlike ? new Set(ends.length > 0 ? ends : changes) : await unnoticed(ends, scenario, rows, subject);
 
-  const bySetting = groupBy(changes, ({ subject: owner, key }) => `${selectorIn(owner) ?? ''} ${key}`);
+  // A file's whole text can be asked for only if the ticket gives it.
+  const offered = changes.filter((change) => needed.has(change) || !/^file \S+ digest /.test(change.key));
+  const bySetting = groupBy(offered, ({ subject: owner, key }) => `${selectorIn(owner) ?? ''} ${key}`);
   const all = [...bySetting.values()]
     .map((alike) =>
       demandOf(
         alike,
         alike.some((change) => needed.has(change)),
+        scenario,
       ),
     )
     .filter(({ text }) => text.en !== '')

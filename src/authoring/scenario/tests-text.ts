@@ -1,14 +1,9 @@
 /** Writes chosen demands as the goals and trials of `lab.yaml`. */
 import type { CheckFile } from '../../lab/format/schema';
-import { inBoth, joined, type Translated } from '../../text/translated';
+import { inBoth } from '../../text/translated';
 import { yamlText } from '../lab-yaml';
-import { MESSAGES } from './messages';
+import { MESSAGES, sentence } from './messages';
 import type { Demand, Row } from './model';
-
-const sentence = (text: Translated): Translated => inBoth((language) => text[language].replace(/[^.]$/, '$&.'));
-
-const withReason = (check: CheckFile) =>
-  check.holds && !check.otherwise ? { ...check, otherwise: MESSAGES.notYet } : check;
 
 /** An expectation has its own text in place of a reason. */
 const withoutReason = ({ otherwise: _otherwise, ...check }: CheckFile) => check;
@@ -19,7 +14,7 @@ function goalsOf({ id, text, differs, test }: Demand) {
   return {
     id,
     text: sentence(text),
-    checks: test.checks.map(withReason),
+    checks: test.checks,
     ...(test.settles && { settling: '!idle' }),
     ...(!differs && { guard: true }),
   };
@@ -28,12 +23,12 @@ function goalsOf({ id, text, differs, test }: Demand) {
 /** What already works earns nothing, but must still pass. */
 const weightOf = (demands: readonly Demand[]) => Number(demands.some(({ differs }) => differs));
 
-function inspectionsOf(demand: Demand) {
-  const { id, text, test } = demand;
-  if (test.kind !== 'inspection') return [];
+function inspectionOf(demands: readonly Demand[]) {
+  const expect = demands.flatMap(({ text, test }) =>
+    test.kind === 'inspection' ? test.checks.map((check) => ({ text, ...withoutReason(check) })) : [],
+  );
 
-  const expect = test.checks.map((check) => ({ text, ...withoutReason(check) }));
-  return { id, title: MESSAGES.review, weight: weightOf([demand]), expect };
+  return expect.length > 0 ? [{ id: 'review', title: MESSAGES.review, weight: 1, expect }] : [];
 }
 
 function trialsOf({ id, name, actions, demands }: Row) {
@@ -42,7 +37,7 @@ function trialsOf({ id, name, actions, demands }: Row) {
 
   const conditions = tests.filter(({ always }) => always);
   const always = {
-    text: joined(...conditions.map(({ text }) => sentence(text))),
+    text: inBoth((language) => conditions.map(({ text }) => text[language]).join('; ')),
     holds: conditions.map((each) => each.always).join(' && '),
   };
 
@@ -60,11 +55,11 @@ function trialsOf({ id, name, actions, demands }: Row) {
 export function testsText(rows: readonly Row[]): string {
   const demands = rows.flatMap((row) => row.demands);
   const goals = demands.flatMap(goalsOf);
-  const exam = [...rows.flatMap(trialsOf), ...demands.flatMap(inspectionsOf)];
+  const exam = [...rows.flatMap(trialsOf), ...inspectionOf(demands)];
   const [tolerated = 'all'] = demands.flatMap(({ test }) => (test.kind === 'weaknesses' ? [test.tolerated] : []));
 
   // A lab needs a goal, even if its author cares only about trials.
-  const running = { holds: 'machines.exists(m, machines[m].cluster.running)', otherwise: MESSAGES.notYet };
+  const running = { holds: 'machines.exists(m, machines[m].cluster.running)', otherwise: MESSAGES.noCluster };
   const fallback = { id: 'cluster', text: MESSAGES.clusterRuns, checks: [running], guard: true };
 
   return yamlText({

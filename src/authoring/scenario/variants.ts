@@ -12,6 +12,7 @@ export interface Variant {
   readonly at: number;
   /** What is typed in its place. Absent if it is left out. */
   readonly instead?: ScriptStep;
+  readonly dropsOption?: boolean;
 }
 
 /** Each takes a second or so to grade. */
@@ -49,7 +50,7 @@ export function variantsOf({ steps, states }: Repair, nodes: readonly string[]):
         .filter(({ omitted }) => !/^(sleep|cd) /.test(omitted.command))
         .map(({ rest: [instead] }) => ({ at, instead })),
     ),
-    ...droppedOptions(steps).map(({ at, steps: [instead] }) => ({ at, instead })),
+    ...droppedOptions(steps).map(({ at, steps: [instead] }) => ({ at, instead, dropsOption: true })),
   ].slice(0, VARIANTS_MAX);
 }
 

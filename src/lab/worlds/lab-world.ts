@@ -29,7 +29,7 @@ import { machinesOf, performAction } from '../grading/actions';
 import { invariantsOf } from '../grading/invariants';
 import { rememberStart } from './starts';
 import { storedWorld } from './store';
-import { withoutTypedHistory } from './typed-history';
+import { withoutSetupTraces, withoutTypedHistory } from './typed-history';
 import { allWorldNames, startWorld, UnknownWorldError } from './worlds';
 
 const SETTLE_MS = 60_000;
@@ -91,7 +91,7 @@ export async function labWorld(
     ...(locked.length > 0 && { locked: [...locked] }),
     ...(locked.includes('causes') && { began: prepared.sequence }),
   };
-  const world = { ...prepared, lab: progress };
+  const world = { ...(hidesSetup(lab) ? withoutSetupTraces(base, prepared) : prepared), lab: progress };
   if (lab.features.effects) rememberStart(lab, world);
   if (minutes === null) return world;
   const limit = { deadline: world.now + Math.ceil(minutes * 60_000), ...(lab.freeWaits && { freeWaits: true }) };
@@ -99,6 +99,10 @@ export async function labWorld(
   timed.runtime.transact(approachDeadline);
   return timed.world;
 }
+
+/** Students are to find what is wrong by themselves. A drill keeps the record for its debrief, and hides it with `causes`. */
+const hidesSetup = ({ features, locked }: Lab): boolean =>
+  features.emptyHistories && locked.includes('diagnosis') && !locked.includes('causes');
 
 /** After a reload such a lab's start is built again, and even its random values, such as passwords' salts, must be the same. */
 const comparesWithStart = ({ goals }: Lab): boolean =>

@@ -33,3 +33,7 @@ export function withoutTypedHistory(world: World): World {
   const history = world.history.filter(({ kind }) => kind !== 'command.typed');
   return withFields(withEmptyHistories(world) as World, { history });
 }
+
+/** A lab's start without the simulator's own record of its set-up. What real machines would log stays. */
+export const withoutSetupTraces = (base: World, prepared: World): World =>
+  withoutTypedHistory(withFields(prepared, { history: prepared.history.filter(({ id }) => id < base.sequence) }));

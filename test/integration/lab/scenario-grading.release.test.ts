@@ -1,0 +1,27 @@
+import { describe, expect, it } from 'vitest';
+import { compareScenario } from '../../../src/authoring/scenario/compare';
+import { newScenario, practiceCluster, withTests } from '../../../src/authoring/scenario/edit';
+import { failureIn, labOf } from '../../../src/authoring/scenario/grading';
+import { repairOf, worldOf } from '../../../src/authoring/scenario/worlds';
+import { SCENARIO_CASES } from './scenario-cases';
+
+describe('the tests that a scenario gets by default', () => {
+  it.each(SCENARIO_CASES)(
+    'tell right repairs from wrong ones: $name',
+    async ({ cluster, damage, repair, right, wrong }) => {
+      const scenario = { ...newScenario('case', practiceCluster(cluster)), damage, repair };
+      const { rows } = await compareScenario(scenario);
+      const lab = labOf(withTests(scenario, rows), await worldOf(scenario, 'broken'));
+
+      const failureOf = async (attempt: string) => {
+        const { end, problems } = await repairOf({ ...scenario, repair: attempt });
+        expect(problems).toEqual([]);
+        return failureIn(lab, end);
+      };
+
+      for (const attempt of [repair, ...right]) expect(await failureOf(attempt), attempt).toBeNull();
+      for (const attempt of ['', ...wrong]) expect(await failureOf(attempt), attempt).not.toBeNull();
+    },
+    300_000,
+  );
+});

@@ -1,0 +1,128 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { compareScenario } from '../../../src/authoring/scenario/compare';
+import { chosenOf, newScenario, practiceCluster, withChoice, withTests } from '../../../src/authoring/scenario/edit';
+import { filesOf, scenarioOf } from '../../../src/authoring/scenario/files';
+import type { Comparison, Row, Scenario } from '../../../src/authoring/scenario/model';
+import { proveScenario } from '../../../src/authoring/scenario/prove';
+import { packLink } from '../../../src/lab/format/pack';
+import { problemsOf, readLab } from '../../../src/lab/format/read-lab';
+import { studentEdition } from '../../../src/lab/format/student-edition';
+import { missesOf } from '../../../src/lab/prover/misses';
+import { labWorld } from '../../../src/lab/worlds/lab-world';
+import { parseScript } from '../../../src/simulation/scripts/script';
+import { CROSSED_FENCE } from './scenario-cases';
+
+const TIMEOUT_MS = 120_000;
+
+const onPair = (damage: string, repair: string): Scenario => ({
+  ...newScenario('ticket', practiceCluster('pair')),
+  damage,
+  repair,
+  tickets: { en: { title: 'A ticket', text: 'When the link is cut, node1 must go on serving.' } },
+});
+
+async function studentsLab(scenario: Scenario) {
+  const lab = readLab(null, studentEdition(filesOf(scenario)));
+  return { lab, start: await labWorld(lab, 7, async () => lab) };
+}
+
+describe('a crossed fence device', { timeout: TIMEOUT_MS }, () => {
+  const recorded = onPair(`${CROSSED_FENCE.damage}\n`, CROSSED_FENCE.repair);
+  const streamed: Row[][] = [];
+  let comparison: Comparison;
+  let scenario: Scenario;
+
+  beforeAll(async () => {
+    comparison = await compareScenario(recorded, ({ rows }) => streamed.push([...rows]));
+    scenario = withTests(recorded, comparison.rows);
+  }, TIMEOUT_MS);
+
+  it('gets the cut link first, with the survivor among its demands', () => {
+    const [cut] = streamed[1] as [Row];
+
+    expect(streamed[1]).toHaveLength(1);
+    expect([cut.group, cut.broken.text.en, cut.repaired.text.en]).toEqual([
+      'differs',
+      'Runs on two nodes',
+      'node1 keeps serving',
+    ]);
+    expect(chosenOf(scenario, cut)).toContain('survives');
+    expect(comparison.headline.en).toBe('Your repair makes a difference when the link is cut');
+  });
+
+  it('is an ordinary lab with a short link, and opens again from its files', () => {
+    const files = filesOf(scenario);
+
+    expect(problemsOf(files)).toEqual([]);
+    expect(packLink(files).length).toBeLessThan(5_000);
+    expect(scenarioOf(files)).toEqual(scenario);
+    expect(scenarioOf(studentEdition(files))).toBeNull();
+    expect(JSON.stringify(studentEdition(files))).not.toContain('node1:5s');
+  });
+
+  it("passes another right repair in the students' edition, and fails a head start for node2", async () => {
+    const { lab, start } = await studentsLab(scenario);
+    const missed = async (script = '') =>
+      (await missesOf(lab, start, { file: 'attempt.sh', steps: parseScript(script) })).map(({ id }) => id);
+
+    expect(await missed(CROSSED_FENCE.right[0])).toEqual([]);
+    expect(await missed(CROSSED_FENCE.wrong[0])).toEqual(['cut-node1']);
+  });
+
+  it('is proved, with no line that could be left out or reversed', async () => {
+    expect(await proveScenario(scenario)).toMatchObject({ holds: true, loose: [] });
+  });
+
+  it('tells of the reversed head start once the survivor is no longer demanded', async () => {
+    const cut = comparison.rows[0] as Row;
+    const ids = chosenOf(scenario, cut).filter((id) => id !== 'survives');
+    const { loose } = await proveScenario(withTests(withChoice(scenario, cut, ids), comparison.rows));
+
+    expect(loose.map(({ instead }) => instead)).toContainEqual(expect.stringContaining('"node2:5s;node1:0s"'));
+  });
+});
+
+describe('a scenario', { timeout: TIMEOUT_MS }, () => {
+  it('gets goals from the state if no fault ends differently', async () => {
+    const scenario = onPair('', 'node1# pcs property set cluster-recheck-interval=2min');
+    const { differs, rows } = await compareScenario(scenario);
+
+    expect(differs).toBe('in-settings');
+    expect(withTests(scenario, rows).tests).toContain('property cluster-recheck-interval');
+  });
+
+  it('is not proved if its repair changes nothing', async () => {
+    const scenario = onPair('', 'node1# pcs status');
+    const { differs, rows } = await compareScenario(scenario);
+
+    expect(differs).toBe('nothing');
+    expect(await proveScenario(withTests(scenario, rows))).toMatchObject({ holds: false, startFails: false });
+  });
+
+  it("plays the author's cut beside the common one, if it also parts a node from its clients", async () => {
+    const fault = { kind: 'link', from: 'node1', network: 'internal', cut: true } as const;
+    const { rows } = await compareScenario({ ...onPair(CROSSED_FENCE.damage, CROSSED_FENCE.repair), faults: [fault] });
+
+    expect(rows[0]).toMatchObject({ fault, name: { en: 'node1 loses the network' } });
+    expect(rows.map(({ id }) => id)).toContain('cut-node1');
+  });
+
+  it('names a line of the damage that fails', async () => {
+    const { problems } = await compareScenario(onPair('node1# pcs resource disable nothing', 'node1# true'));
+
+    expect(problems).toMatchObject([{ part: 'damage', line: 'node1# pcs resource disable nothing' }]);
+  });
+
+  it("leaves no record of its damage in the students' start", async () => {
+    const damage = `node2# targetcli version; true unmistakable
+fault# {kind: process, machine: node1, name: httpd, action: kill}
+node1# pcs resource ban web node2`;
+    const scenario = onPair(damage, 'node1# true');
+    const { start } = await studentsLab(withTests(scenario, []));
+    const healthy = await studentsLab(withTests({ ...scenario, damage: '' }, []));
+
+    expect(start.history).toEqual(healthy.start.history);
+    expect(JSON.stringify(start)).toContain('cli-ban-web-on-node2');
+    expect(JSON.stringify(start)).not.toMatch(/unmistakable|resource ban|"fault\./);
+  });
+});
