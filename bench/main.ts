@@ -12,8 +12,8 @@ import { confirmed, medians } from './confirmed';
 import { lastRelease } from './last-release';
 
 /** These take many minutes each, and run in full only when they are named. */
-const WAITS = ['verdict', 'prompts', 'start', 'shop'];
-/** `start`, `shop`, `grading`, `hangs`, and `stacks`, which has no limit, have no short form. */
+const WAITS = ['verdict', 'prompts', 'start', 'shop', 'scenario'];
+/** `start`, `shop`, `scenario`, `grading`, `hangs`, and `stacks`, which has no limit, have no short form. */
 const DEFAULTS = [
   'page',
   'course',

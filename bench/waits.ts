@@ -1,11 +1,12 @@
 /*
- * `node tools/run.mjs bench/waits.ts verdict|prompts|start|shop --baseline CHECKOUT [--only ID,… | --short]`: measures a wait that
+ * `node tools/run.mjs bench/waits.ts verdict|prompts|start|shop|scenario --baseline CHECKOUT [--only ID,… | --short]`: measures a wait that
  * people meet, beside a built checkout of the last release. `npm run bench -- NAME` builds both and calls this.
  */
 import { parseArgs } from 'node:util';
 import { launchBrowser } from './page/site';
 import { report } from './report';
 import { comparePrompts } from './waits/prompts';
+import { measureScenario } from './waits/scenario';
 import { measureShop } from './waits/shop';
 import { compareStarts } from './waits/start';
 import { compareVerdicts } from './waits/verdict';
@@ -14,6 +15,7 @@ const WAITS = new Map([
   ['verdict', compareVerdicts],
   ['prompts', comparePrompts],
   ['start', compareStarts],
+  ['scenario', measureScenario],
   ['shop', measureShop],
 ]);
 

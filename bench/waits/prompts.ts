@@ -33,7 +33,7 @@ const allVisits = () => ({
 });
 
 /** An even sample of the labs for their median, and of the others those with large worlds or many services. */
-const shortVisits = () => ({
+export const shortVisits = () => ({
   labs: readdirSync('labs').filter((_, at) => at % SHORT_LAB_STRIDE === 0),
   clusters: ['sites', 'nfs'],
   chapters: ['apache', 'drbd-cluster', 'final', 'guests', 'replication'],

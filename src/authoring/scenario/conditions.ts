@@ -24,6 +24,12 @@ export const isServed = (selector: string): string => celCall('serves', selector
 export const isMirrored = (machines: readonly string[], resource: string): string =>
   each(machines, `${celText(resource)} in machines[m].drbd.replicating`);
 
+export const areSynchronous = (machines: readonly string[]): string =>
+  each(
+    machines,
+    "machines[m].drbd.options.all(r, !('protocol' in machines[m].drbd.options[r]) || machines[m].drbd.options[r].protocol == 'C')",
+  );
+
 export const hasDisks = (machine: string, count: number): string =>
   `machines${celMember(machine)}.initiator.disks.size() >= ${count}`;
 

@@ -1,9 +1,9 @@
 /** What students could be asked to achieve under one fault. Whether a cluster achieves it is found by looking at its run. */
 import { machineRunning } from '../../analysis/facts/selected-resources';
-import type { World } from '../../world/world';
 import { votersOf } from '../../analysis/stress/faults';
 import type { CheckFile } from '../../lab/format/schema';
 import type { Translated } from '../../text/translated';
+import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
 import { isTrue, passes } from './checks';
 import type { PlannedFault } from './common-faults';

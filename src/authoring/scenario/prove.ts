@@ -1,7 +1,7 @@
 /** Grades a scenario's start, its repair, and each variant of the repair, with the lab that students get. */
 import { votersOf } from '../../analysis/stress/faults';
-import { effectsBetween } from '../../lab/effects';
 import { LabError } from '../../lab/format/problem';
+import { changedEffect } from '../../lab/prover/mutants/effects';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -48,7 +48,7 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
 
     // An option that only spells out its default is no part of the repair.
     const end = await endOf(repair, variant);
-    if (variant.dropsOption && effectsBetween(end, repair.end).every(({ isAutomatic }) => isAutomatic)) continue;
+    if (variant.dropsOption && changedEffect(repair.end, end) === undefined) continue;
 
     const passes = (await failureIn(lab, end)) === null;
     const loose = passes ? [{ line, ...(variant.instead && { instead: stepText(variant.instead) }) }] : [];

@@ -46,8 +46,11 @@ export function mirrorChecks({ world }: Baseline): CheckFile[] {
 
 /** In the kernel and in the files. Protocol C is also the default, so it needn't be written anywhere. */
 function protocolChecks({ world }: Baseline): CheckFile[] {
-  const run = "! { drbdsetup show; drbdadm dump all; } | grep -E 'protocol[[:space:]]+[AB];'";
-  return mirrorsIn(world).map(({ name }) => ({ probe: { machine: name, run } }));
+  const machines = mirrorsIn(world).map(({ name }) => name);
+  const run = "! drbdadm dump all | grep -E 'protocol[[:space:]]+[AB];'";
+  const saved = machines.map((machine) => ({ probe: { machine, run } }));
+
+  return machines.length > 0 ? [{ holds: cel.areSynchronous(machines) }, ...saved] : [];
 }
 
 /** The nodes that the author allows the service on can take it over, and no others can. */

@@ -57,7 +57,7 @@ async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: r
 }
 
 /** A goal would tell students where the damage is, so only a lab without one has its settings as goals. */
-function demandOf(alike: readonly Change[], isDefault: boolean, { damage }: Scenario): Demand {
+function demandOf(alike: readonly Change[], isDefault: boolean, { damage }: Scenario, taken: string[]): Demand {
   const [{ subject, key }] = alike as [Change];
   const goals = stateGoals(
     alike.map((change) => ({ ...change, kind: 'plain', step: 0 })),
@@ -66,7 +66,7 @@ function demandOf(alike: readonly Change[], isDefault: boolean, { damage }: Scen
   const sentences = joined(...goals.map(({ text }) => text));
 
   return {
-    id: uniqueId(`set ${selectorIn(subject) ?? ''} ${key}`, []),
+    id: uniqueId(`set ${selectorIn(subject) ?? ''} ${key}`, taken),
     text: inBoth((language) => sentences[language].replace(/\.$/, '')),
     isDefault,
     differs: true,
@@ -90,19 +90,22 @@ export async function settingsRow(
   // A file's whole text can be asked for only if the ticket gives it.
   const offered = changes.filter((change) => needed.has(change) || !/^file \S+ digest /.test(change.key));
   const bySetting = groupBy(offered, ({ subject: owner, key }) => `${selectorIn(owner) ?? ''} ${key}`);
-  const all = [...bySetting.values()]
-    .map((alike) =>
-      demandOf(
-        alike,
-        alike.some((change) => needed.has(change)),
-        scenario,
-      ),
-    )
-    .filter(({ text }) => text.en !== '')
-    .toSorted((one, other) => Number(other.isDefault) - Number(one.isDefault));
-  const demands = [...new Map(all.map((each) => [each.id, each])).values()].filter(
-    ({ isDefault }, at) => isDefault || at < SETTINGS_MAX,
-  );
+  const all: Demand[] = [];
+  const isNeeded = (alike: readonly Change[]) => alike.some((change) => needed.has(change));
+
+  for (const alike of [...bySetting.values()].toSorted(
+    (one, other) => Number(isNeeded(other)) - Number(isNeeded(one)),
+  )) {
+    const demand = demandOf(
+      alike,
+      isNeeded(alike),
+      scenario,
+      all.map(({ id }) => id),
+    );
+    if (demand.text.en !== '' && !all.some(({ text }) => text.en === demand.text.en)) all.push(demand);
+  }
+
+  const demands = all.filter(({ isDefault }, at) => isDefault || at < SETTINGS_MAX);
   if (demands.length === 0) return undefined;
 
   return {

@@ -202,7 +202,8 @@ node1# pcs constraint location web avoids node3`,
   {
     name: 'a job that is to keep away from the website',
     cluster: 'trio',
-    damage: 'node1# pcs resource create batch ocf:pacemaker:Dummy; pcs constraint colocation add batch with web INFINITY',
+    damage:
+      'node1# pcs resource create batch ocf:pacemaker:Dummy; pcs constraint colocation add batch with web INFINITY',
     repair: `node1# pcs constraint remove colocation-batch-web-INFINITY
 node1# pcs constraint colocation add batch with web -INFINITY`,
     right: [
