@@ -12,6 +12,6 @@ node1# for n in node{2..4}; do scp /var/www/html/index.php $n:/var/www/html/; do
 node1# postgresql-setup --initdb; systemctl enable --now postgresql httpd
 node1# su - postgres -c "createuser apache; createdb -O apache shop"
 node1# runuser -u apache -- psql shop -c 'CREATE TABLE orders (id serial PRIMARY KEY, item text NOT NULL)'
-node1# nmcli connection modify eth0 +ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0
+node1# nmcli connection modify eth0 +ipv4.addresses 192.168.90.200/24; nmcli connection up eth0
 host# for item in 1001-tea 1002-rice 1003-soap; do curl -fsS -d item=$item http://192.168.90.200/; done
 node1-4# sync

@@ -111,7 +111,7 @@ hints:
     when: size(resources('IPaddr2 ip=192.168.90.200')) == 0 && !('192.168.90.200' in machines.node1.addresses.eth0) && !('keepalived' in machines.node1.packages)
     nudge: {ko: 192.168.90.200 주소는 어느 머신에 있습니까?, en: Which machine has the address 192.168.90.200?}
     diagnosis: {ko: 주소를 맡은 리소스가 없고 node1에도 주소가 없습니다., en: 'No resource provides the address, and node1 no longer has it.'}
-    command: {machine: node1, type: nmcli connection modify eth0 +ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0}
+    command: {machine: node1, type: nmcli connection modify eth0 +ipv4.addresses 192.168.90.200/24; nmcli connection up eth0}
   - goal: open
     when: size(resources('Filesystem')) == 0 && size(resources('pgsql').filter(r, 'rep_mode' in r.parameters)) == 0 && !(runs('apache|httpd') in ['', 'node1'])
     nudge: {ko: 웹 서버는 어느 노드에서 실행되고 주문은 어디에 있습니까?, en: 'Where does the web server run, and where are the orders?'}
@@ -127,6 +127,24 @@ hints:
     nudge: {ko: 웹 서버는 누가 시작합니까?, en: Who starts the web server?}
     diagnosis: {ko: 클러스터도 systemd도 Apache를 실행하지 않습니다., en: Neither the cluster nor systemd runs Apache.}
     command: {machine: node1, type: systemctl enable --now httpd}
+  - goal: open
+    when: >-
+      idle && machines.node1.running && machines.node2.running && size(resources('Filesystem')) > 0 &&
+      resources('drbd').exists(r, r.id in machines.node1.cluster.resources && r.promoted == [])
+    nudge: {ko: drbdadm status에 UpToDate인 디스크가 있습니까?, en: Does drbdadm status show a disk that is UpToDate?}
+    diagnosis: {ko: 미러가 승격되지 않습니다. 한 번도 동작한 적이 없다면 node1의 시스템 디스크로 돌아가서 미러부터 완성합니다., en: "The mirror isn't promoted. If it has never worked, go back to node1's system disk, and finish the mirror first."}
+    command: {machine: node1, type: pcs resource delete resource(Filesystem); pcs resource delete resource(drbd); pcs resource cleanup; sleep 30}
+  - goal: open
+    when: >-
+      idle && machines.node1.running && size(resources('Filesystem')) > 0 && runs('postgresql|pgsql') == '' &&
+      resources('Filesystem|postgresql|pgsql').exists(r, r.failed)
+    nudge: {ko: pcs status에서 실패 이유를 읽습니다. 새 디스크에 주문이 있습니까?, en: Read in pcs status what failed. Does the new disk have the orders?}
+    diagnosis: {ko: 그 디스크에서는 데이터베이스가 시작되지 않습니다. 한 번도 동작한 적이 없다면 node1의 시스템 디스크로 돌아가서 다시 복사합니다., en: "The database doesn't start from that disk. If it never has, go back to node1's system disk, and copy the orders again."}
+    command: {machine: node1, type: pcs resource delete resource(Filesystem); pcs resource cleanup; sleep 30}
+  - goal: open
+    nudge: {ko: pcs status에서 실패 기록을 읽습니다., en: Read the failed actions in pcs status.}
+    diagnosis: {ko: 시작에 실패한 리소스는 원인을 고친 뒤에도 기록을 지워야 다시 시작됩니다., en: 'After a failed start, correct the cause and then clear the failure.'}
+    command: {machine: node1, type: pcs resource cleanup; sleep 30}
 
   - goal: web-crash
     when: &keepalived "['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].units.keepalived.active)"
@@ -189,7 +207,7 @@ hints:
     diagnosis: *keepalived-limits
     command: *keepalived-log
   - goal: db-crash
-    when: size(resource('apache|httpd').parents) == 0
+    when: resources('apache|httpd').exists(r, r.parents == [])
     nudge: {ko: 웹 서버와 데이터베이스는 같은 노드에 있어야 합니다., en: The web server and its database belong on one node.}
     diagnosis: {ko: 그룹이 가장 간단합니다. 웹 서버부터 그룹에 넣습니다., en: A group is the simplest way. Begin it with the web server.}
     command: {machine: node1, type: pcs resource group add shop resource(apache|httpd)}
@@ -211,24 +229,24 @@ hints:
     diagnosis: *keepalived-limits
     command: *keepalived-log
   - goal: power-cut
-    when: size(machines.node1.cluster.nodes) == 1 && !machines.node2.cluster.configured
-    nudge: {ko: 다른 머신이 넘겨받아야 합니다. 그 머신에는 주소와 주문이 필요합니다., en: Another machine must take over. It will need the address and the orders.}
-    diagnosis: {ko: 먼저 node2를 추가합니다. 스티키니스가 있으면 그동안 쇼핑몰은 node1에 머뭅니다., en: Add node2 first. Stickiness keeps the shop on node1 meanwhile.}
-    command: {machine: node1, type: pcs resource defaults update resource-stickiness=100; pcs cluster node add node2 --enable --start --wait=120}
-  - goal: power-cut
     when: size(resources('IPaddr2 ip=192.168.90.200')) == 0
-    nudge: {ko: node1이 꺼지면 192.168.90.200은 누가 맡습니까?, en: Who has 192.168.90.200 once node1 is off?}
+    nudge: {ko: 다른 머신이 넘겨받아야 합니다. 그 머신에는 주소와 주문이 필요합니다., en: Another machine must take over. It will need the address and the orders.}
     diagnosis: {ko: 주소를 node1의 연결에서 빼고 쇼핑몰 그룹의 리소스로 만듭니다., en: "Take the address out of node1's connection, and make it a resource of the shop's group."}
     command:
       machine: node1
       type: >-
-        nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0;
+        nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli connection up eth0;
         pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd); sleep 10
   - goal: power-cut
     when: files('node1', '/etc/NetworkManager/system-connections').contains('192.168.90.200')
     nudge: {ko: node1은 부팅할 때 어떤 주소를 올립니까?, en: Which addresses does node1 bring up at boot?}
     diagnosis: {ko: 연결에 쇼핑몰의 주소가 남아 있어서 두 머신이 같은 주소를 갖게 됩니다., en: "Its connection still has the shop's address, so two machines would answer there."}
-    command: {machine: node1, type: nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0; sleep 20}
+    command: {machine: node1, type: nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli connection up eth0; sleep 20}
+  - goal: power-cut
+    when: size(machines.node1.cluster.nodes) == 1 && !machines.node2.cluster.configured
+    nudge: {ko: 클러스터에 넘겨받을 노드가 있습니까?, en: Does the cluster have a node that can take over?}
+    diagnosis: {ko: node2를 추가합니다. 스티키니스가 있으면 그동안 쇼핑몰은 node1에 머뭅니다., en: Add node2. Stickiness keeps the shop on node1 meanwhile.}
+    command: {machine: node1, type: pcs resource defaults update resource-stickiness=100; pcs cluster node add node2 --enable --start --wait=120}
 
   # A replicated database: pg_hba.conf admits another machine's replication.
   - goal: power-cut
@@ -516,16 +534,10 @@ hints:
         sed -i '/^resource/a\  net { fencing resource-and-stonith; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/*.res;
         drbdadm adjust all
   - goal: stale-copy
-    each: *pair
-    when: machines.$node.initiator.disks != [] && file('$node', '/etc/iscsi/iscsid.conf').contains('replacement_timeout = 120')
-    nudge: {ko: 타깃은 최신 사본이 돌아올 때까지 기다립니다. $node의 이니시에이터는 얼마나 기다립니까?, en: The target waits for its good copy. How long does the initiator of $node wait?}
-    diagnosis: {ko: "replacement_timeout이 지나면 파일 시스템에 오류가 납니다. 설정 파일과 노드 레코드, 현재 세션에서 모두 늘립니다.", en: "After replacement_timeout, the file system gets errors. Raise it in the defaults, the node's record and the open session."}
-    command:
-      machine: $node
-      type: >-
-        sed -i 's/replacement_timeout = 120/replacement_timeout = 900/' /etc/iscsi/iscsid.conf;
-        iscsiadm -m node -o update -n node.session.timeo.replacement_timeout -v 900;
-        echo 900 | tee /sys/class/iscsi_session/*/recovery_tmo
+    when: machines.node1.initiator.disks != [] && resources('Filesystem').exists(r, !('failure-timeout' in r.meta))
+    nudge: {ko: 타깃은 최신 사본이 돌아올 때까지 기다립니다. 그동안 쇼핑몰의 리소스는 어떻게 됩니까?, en: The target waits for its good copy. What happens to the shop's resources meanwhile?}
+    diagnosis: {ko: 디스크가 없어서 시작에 실패하면 클러스터는 다시 시도하지 않습니다. 실패 기록이 만료되게 합니다., en: "They fail to start without their disk, and the cluster doesn't try again. Let failures expire."}
+    command: {machine: node1, type: pcs resource defaults update failure-timeout=20s}
   - goal: stale-copy
     nudge: {ko: 타일을 눌러 장애를 다시 봅니다. 어느 사본이 넘겨받습니까?, en: Press the tile to watch it again. Which copy takes over?}
     diagnosis: {ko: 뒤처진 사본으로 문을 여느니 닫혀 있는 편이 낫습니다., en: The shop had better stay closed than open with a stale copy.}
@@ -577,11 +589,6 @@ hints:
     nudge: {ko: 전원이 돌아오면 $node에서 무엇이 저절로 시작됩니까?, en: What starts by itself on $node when the power returns?}
     diagnosis: {ko: 클러스터가 부팅할 때 시작되지 않습니다., en: The cluster doesn't start at boot.}
     command: {machine: $node, type: pcs cluster enable --all}
-  - goal: dark-room
-    when: machines.node1.initiator.disks != [] && !('failure-timeout' in resource('Filesystem').meta)
-    nudge: {ko: 전원이 돌아오면 쇼핑몰과 타깃 가운데 어느 쪽이 먼저 시작됩니까?, en: 'When the power returns, which starts first: the shop or its target?'}
-    diagnosis: {ko: 디스크가 나타나기 전에 마운트가 실패하면 클러스터는 다시 시도하지 않습니다. 실패 기록이 만료되게 합니다., en: "The mount fails before the disk is there, and the cluster doesn't try again. Let that failure expire."}
-    command: {machine: node1, type: pcs resource meta resource(Filesystem) failure-timeout=20s}
   - goal: dark-room
     nudge: {ko: 직접 입력한 명령 가운데 재부팅하면 사라지는 것이 있습니까?, en: Which of your commands don't outlast a reboot?}
     diagnosis: {ko: "방화벽 규칙과 주소, iSCSI 로그인은 영구 설정이어야 합니다. 클러스터가 맡은 서비스는 systemd가 시작하면 안 됩니다.", en: "Firewall rules, addresses and iSCSI logins must be permanent. systemd must not start the cluster's services."}

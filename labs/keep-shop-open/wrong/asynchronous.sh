@@ -13,9 +13,10 @@ node1# echo 'host replication postgres 10.1.0.0/24 trust' >> /var/lib/pgsql/data
 node1# pcs resource restart db
 node2# su - postgres -c 'pg_basebackup -h 10.1.0.11 -D /var/lib/pgsql/data'
 node1# pcs resource disable shop --wait
+node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24
+node1# nmcli connection up eth0
 node1# pcs resource defaults update resource-stickiness=100
 node1# pcs cluster node add node2 --enable --start --wait=120
-node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0
 node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group shop --before web
 node1# pcs resource delete db
 node1# pcs resource create source IPaddr2 ip=10.1.0.201 cidr_netmask=24 --group shop --before vip
@@ -27,4 +28,5 @@ node1# pcs stonith create bmc1 fence_ipmilan ip=10.0.0.11 username=admin passwor
 node1# pcs stonith create bmc2 fence_ipmilan ip=10.0.0.12 username=admin password=centos lanplus=1 pcmk_host_list=node2
 node1# pcs property set stonith-enabled=true
 node1# for p in 1 2; do pcs stonith create pdu$p fence_apc ip=10.0.0.2$p username=apc password=apc pcmk_host_map='node1:1;node2:2'; done
-node1# for n in 1 2; do pcs stonith level add 1 node$n bmc$n; pcs stonith level add 2 node$n pdu1 pdu2; done
+node1# for n in 1 2; do pcs stonith level add 1 node$n bmc$n; done
+node1# for n in 1 2; do pcs stonith level add 2 node$n pdu1 pdu2; done

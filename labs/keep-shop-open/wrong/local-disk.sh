@@ -8,9 +8,10 @@ node1# pcs resource create web apache statusurl=http://127.0.0.1/server-status o
 node1# systemctl disable --now postgresql
 node1# pcs resource create db systemd:postgresql op monitor interval=10s --group shop --before web --wait
 node1# pcs resource disable shop --wait
+node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24
+node1# nmcli connection up eth0
 node1# pcs resource defaults update resource-stickiness=100
 node1# pcs cluster node add node2 --enable --start --wait=120
-node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0
 node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group shop --before web
 node1# tar -C /var/lib/pgsql/data -cf - . | ssh node2 'tar -C /var/lib/pgsql/data -xf -; restorecon -R /var/lib/pgsql'
 node1# pcs resource enable shop --wait
@@ -18,4 +19,5 @@ node1# pcs stonith create bmc1 fence_ipmilan ip=10.0.0.11 username=admin passwor
 node1# pcs stonith create bmc2 fence_ipmilan ip=10.0.0.12 username=admin password=centos lanplus=1 pcmk_host_list=node2
 node1# pcs property set stonith-enabled=true
 node1# for p in 1 2; do pcs stonith create pdu$p fence_apc ip=10.0.0.2$p username=apc password=apc pcmk_host_map='node1:1;node2:2'; done
-node1# for n in 1 2; do pcs stonith level add 1 node$n bmc$n; pcs stonith level add 2 node$n pdu1 pdu2; done
+node1# for n in 1 2; do pcs stonith level add 1 node$n bmc$n; done
+node1# for n in 1 2; do pcs stonith level add 2 node$n pdu1 pdu2; done

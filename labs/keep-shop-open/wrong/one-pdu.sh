@@ -18,16 +18,18 @@ resource r0 {
   on node2 { address 10.1.0.12:7788; }
 }
 END
-node1-2# drbdadm create-md r0; drbdadm up r0
+node1-2# drbdadm create-md r0
+node1-2# drbdadm up r0
 node1# drbdadm primary --force r0; drbdadm wait-sync r0
 node1# pcs resource disable shop --wait
+node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24
+node1# nmcli connection up eth0
 node1# pcs resource defaults update resource-stickiness=100
 node1# pcs cluster node add node2 --enable --start --wait=120
-node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0
 node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group shop --before web
 node1# mkfs.xfs /dev/drbd0
-node1# mount /dev/drbd0 /mnt; cp -a /var/lib/pgsql/data/. /mnt/; umount /mnt
-node1# drbdadm secondary r0
+node1# mount /dev/drbd0 /mnt; cp -a /var/lib/pgsql/data/. /mnt/
+node1# umount /mnt
 node1# pcs resource create mirror ocf:linbit:drbd drbd_resource=r0 op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted promotable notify=true
 node1# pcs resource create fs Filesystem device=/dev/drbd0 directory=/var/lib/pgsql/data fstype=xfs --group shop --before db
 node1# pcs constraint colocation add shop with Promoted mirror-clone

@@ -13,16 +13,19 @@ node3# for n in node1 node2; do targetcli iscsi/iqn.2026-01.com.example:shop/tpg
 node1-2# dnf -qy install iscsi-initiator-utils; echo InitiatorName=iqn.2026-01.com.example:$(hostname -s) > /etc/iscsi/initiatorname.iscsi
 node1-2# iscsiadm -m discovery -t sendtargets -p 192.168.90.13 --login; sleep 2
 node1# pcs resource disable shop --wait
+node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24
+node1# nmcli connection up eth0
 node1# pcs resource defaults update resource-stickiness=100
 node1# pcs cluster node add node2 --enable --start --wait=120
-node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0
 node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group shop --before web
 node1# mkfs.xfs /dev/disk/by-path/ip-192.168.90.13:3260-iscsi-iqn.2026-01.com.example:shop-lun-0
-node1# mount /dev/disk/by-path/ip-192.168.90.13:3260-iscsi-iqn.2026-01.com.example:shop-lun-0 /mnt; cp -a /var/lib/pgsql/data/. /mnt/; umount /mnt
+node1# mount /dev/disk/by-path/ip-192.168.90.13:3260-iscsi-iqn.2026-01.com.example:shop-lun-0 /mnt; cp -a /var/lib/pgsql/data/. /mnt/
+node1# umount /mnt
 node1# pcs resource create fs Filesystem device=/dev/disk/by-path/ip-192.168.90.13:3260-iscsi-iqn.2026-01.com.example:shop-lun-0 directory=/var/lib/pgsql/data fstype=xfs --group shop --before db
 node1# pcs resource enable shop --wait
 node1# pcs stonith create bmc1 fence_ipmilan ip=10.0.0.11 username=admin password=centos lanplus=1 pcmk_host_list=node1 pcmk_delay_base=5s
 node1# pcs stonith create bmc2 fence_ipmilan ip=10.0.0.12 username=admin password=centos lanplus=1 pcmk_host_list=node2
 node1# pcs property set stonith-enabled=true
 node1# for p in 1 2; do pcs stonith create pdu$p fence_apc ip=10.0.0.2$p username=apc password=apc pcmk_host_map='node1:1;node2:2'; done
-node1# for n in 1 2; do pcs stonith level add 1 node$n bmc$n; pcs stonith level add 2 node$n pdu1 pdu2; done
+node1# for n in 1 2; do pcs stonith level add 1 node$n bmc$n; done
+node1# for n in 1 2; do pcs stonith level add 2 node$n pdu1 pdu2; done
