@@ -309,8 +309,14 @@ hints:
   - goal: power-cut
     when: parameter('pgsql', 'rep_mode') == 'async'
     nudge: {ko: "주문은 대기 서버에 도착하기 전에 확정됩니까, 도착한 뒤에 확정됩니까?", en: Is an order confirmed before the standby has it or after?}
-    diagnosis: {ko: 동기 복제에서는 대기 서버가 받았거나 승격에서 제외될 때까지 주문이 기다립니다., en: 'With synchronous replication, an order waits until the standby has it or is barred from promotion.'}
-    command: {machine: node1, type: pcs resource update resource(pgsql) rep_mode=sync; sleep 60}
+    diagnosis: {ko: 동기 복제에서는 대기 서버가 받았거나 승격에서 제외될 때까지 주문이 기다립니다. 바꾸려면 대기 서버부터 중지합니다., en: 'With synchronous replication, an order waits until the standby has it or is barred from promotion. To switch, stop the standby first.'}
+    command:
+      machine: node1
+      type: >-
+        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 20;
+        pcs resource disable fact(resource('pgsql').parents[0]); sleep 30;
+        pcs resource update resource(pgsql) rep_mode=sync; pcs resource enable fact(resource('pgsql').parents[0]); sleep 30;
+        pcs node unstandby --all; sleep 30
   - goal: power-cut
     when: >-
       file('node1', '/var/lib/pgsql/data/pg_hba.conf').matches('(?m)^host\\s+replication\\s+\\S+\\s+(10|192|0|all|node|samenet)')
