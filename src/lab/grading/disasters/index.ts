@@ -1,9 +1,7 @@
 /** Judges a promise about a lab's customers. docs/reference/disasters.md lists the faults of each kind. */
 
 import { scenarioText } from '../../../analysis/stress/scenario-text';
-import { groupBy } from '../../../kernel/group';
 import type { Pause } from '../../../kernel/runtime';
-import { decisiveSettings } from '../../../simulation/support/decisive';
 import { MistakeError } from '../../../text/mistake';
 import { joined, type Translated } from '../../../text/translated';
 import type { Shop } from '../../../world/shop';
@@ -11,6 +9,7 @@ import type { World } from '../../../world/world';
 import type { DisasterKind } from '../../format/disaster-kinds';
 import type { Disaster } from '../../format/model';
 import type { Comparison } from '../failure';
+import { blindSpots } from './blind-spots';
 import { MESSAGES, NOTHING_TO_HIT, OUTCOMES, TITLES } from './messages';
 import { openShop, takenOver } from './open-shop';
 import { playScenario } from './play';
@@ -65,14 +64,6 @@ function kept({ scenario, outage: { ms, neededRepair }, moments }: Survived, tri
   };
 }
 
-/** Settings that could decide a failover on real machines, and do nothing here. */
-function blindSpots(shop: OpenShop): Translated[] {
-  const { machines } = allTargets(shop);
-  const settings = decisiveSettings(shop.world).filter(({ machine }) => machines.some(({ name }) => name === machine));
-
-  return [...groupBy(settings, ({ what }) => what).keys()].map(MESSAGES.notSimulated);
-}
-
 async function judge({ under, within, lab }: Disaster, world: World, pause?: Pause): Promise<Comparison> {
   const shop = await openShop(world, lab().customers as Shop);
   if ('reason' in shop) return broken(shop, [world]);
@@ -91,7 +82,7 @@ async function judge({ under, within, lab }: Disaster, world: World, pause?: Pau
   if (!worst) return unneeded(under, shop.world);
 
   // This comes last, because a scenario that fails says more.
-  const unknown = blindSpots(shop);
+  const unknown = blindSpots(shop, under);
   return unknown.length > 0 ? broken(unjudged(joined(...unknown)), worst.moments) : kept(worst, tried);
 }
 
