@@ -118,8 +118,8 @@ export function turnedAway({ kind, machine, status }: Partial<OrderFailure> = {}
 
 export const MESSAGES = {
   lost: (names: readonly string[]): Translated => ({
-    ko: `확정된 주문 ${names.length}건이 쇼핑몰의 목록에서 사라졌습니다: ${some(names)}.`,
-    en: `The shop no longer listed ${orders(names.length)} that it had confirmed: ${some(names)}.`,
+    ko: `확정된 주문 ${names.length}건이 쇼핑몰의 목록에서 사라졌습니다(${some(names)}).`,
+    en: `The shop no longer listed ${orders(names.length)} that it had confirmed (${some(names)}).`,
   }),
   closed: (within: number, seen: Translated): Translated => ({
     ko: `${within}초가 지나도 주문할 수 없었습니다. ${seen.ko}`,
@@ -147,8 +147,8 @@ export const MESSAGES = {
     en: 'Even before any fault, the shop took no order after the first.',
   },
   missingAlready: (names: readonly string[]): Translated => ({
-    ko: `장애를 일으키기 전부터 확정된 주문 ${names.length}건이 목록에 없었습니다: ${some(names)}.`,
-    en: `Even before any fault, the shop didn't list ${orders(names.length)} that it had confirmed: ${some(names)}.`,
+    ko: `장애를 일으키기 전부터 확정된 주문 ${names.length}건이 목록에 없었습니다(${some(names)}).`,
+    en: `Even before any fault, the shop didn't list ${orders(names.length)} that it had confirmed (${some(names)}).`,
   }),
   restless: {
     ko: '쇼핑몰이 닫혔다 열리기를 반복해서 판정하지 못했습니다.',
