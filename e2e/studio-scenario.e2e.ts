@@ -142,7 +142,7 @@ test('a fault is watched and added, and edits in Files are kept, also in a zip',
 
   await author.button('Files').click();
   await expect(instructor.panel('Preview')).toContainText('From the steps. By hand.');
-  await author.button('lab.yaml').click();
+  await author.button(/^lab\.yaml/).click();
   await expect(instructor.editor).toContainText('Second title');
 
   const [zip] = await Promise.all([page.waitForEvent('download'), instructor.saveAs('Zip file')]);

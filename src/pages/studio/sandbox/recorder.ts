@@ -9,6 +9,7 @@ import type { Process } from '../../../shell/process';
 import { deviceOf, type TerminalDevice } from '../../../shell/tty';
 import type { Simulation } from '../../../simulation/simulation';
 import type { World } from '../../../world/world';
+import { remoteSteps } from './remote-steps';
 
 /** A recorded command or fault, rewritten as a self-contained script step. */
 export interface RecordedStep extends Step {
@@ -35,7 +36,7 @@ interface Line extends Step {
 
 const EDITOR = /^(?:sudo )?(?:vim?|nano) /;
 /** These open a file that their arguments don't name. */
-const INDIRECT_EDITOR = /^(?:sudo )?(?:visudo(?! -c)|crontab .*-e|systemctl edit)\b/;
+const INDIRECT_EDITOR = /^(?:sudo )?(?:\w+=\S+ )*(?:visudo(?! -c)|crontab .*-e|systemctl edit)\b/;
 /** Completion and the arrow keys make a line differ from its keys. */
 const EDITING_KEY = /[\t\x1b]/;
 const ASSIGNMENT = /^(?:export )?(\w+)=(?:\$\([^()]*\)|"[^"]*"|'[^']*'|[^\s;&|"'()])*$/;
@@ -131,6 +132,10 @@ export class Recorder {
       ended = (end?.world ?? before).now;
       // A line that never ended killed its shell, as `reboot` does.
       const status = end?.status ?? 0;
+
+      const remote = end?.status === 0 && line.keys !== '' ? remoteSteps(line, before, end.world) : [];
+      if (remote.length > 0) return remote.map((step) => ({ ...step, pause, status }));
+
       return commandsOf(line, present).map((command) => ({ machine, user, command, pause, fault, status }));
     });
   }
@@ -176,7 +181,9 @@ function commandsOf({ machine, command, prelude, keys, subcommands, before, end 
   if (subcommands.length > 0 && EDITING_KEY.test(keys)) return [...subcommands, 'targetcli saveconfig'];
 
   const answers = linesOf(keys);
-  const whole = /[;&|\n]/.test(command) ? `bash -c ${quoteIfNeeded(command)}` : command;
+  // Without a terminal, the client would stop at a mistyped statement.
+  const tolerant = command.replace(/^(?:sudo )?(?:mysql|mariadb)(?= |$)/, '$& --force');
+  const whole = /[;&|\n]/.test(command) ? `bash -c ${quoteIfNeeded(tolerant)}` : tolerant;
   return [[...prelude, answers === '' ? command : withInput(whole, answers)].join('; ')];
 }
 

@@ -82,7 +82,13 @@ function playOnce(world: World, recorded: RecordedStep, waited: number, previous
 }
 
 async function play(world: World, recorded: RecordedStep, waited: number, previous?: ReplayedLine): Promise<Played> {
-  if (recorded.status === INTERRUPTED) return { line: { step: recorded, remark: 'interrupted' } };
+  if (recorded.status === INTERRUPTED) {
+    // Ctrl+C takes back none of the lines that a program with its own prompt has already carried out.
+    const hasInput = recorded.command.includes('\n');
+    const session = hasInput ? await play(world, { ...recorded, status: 0 }, waited, previous) : undefined;
+    return session?.after ? session : { line: { step: recorded, remark: 'interrupted' } };
+  }
+
   if (recorded.status === 0 && WATCHER.test(recorded.command)) return { line: { step: recorded, remark: 'looked' } };
 
   const wait = previous ? await secondsToWait(world, waited, Boolean(recorded.fault ?? previous.fault)) : 0;

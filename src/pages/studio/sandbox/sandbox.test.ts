@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { gradableLab } from '../../../authoring/partial-lab';
+import { runStep } from '../../../authoring/run-step';
 import { stepsOf } from '../../../authoring/script-text';
 import type { Fault } from '../../../faults/fault';
 import { injectFault } from '../../../faults/inject';
@@ -21,7 +22,7 @@ async function record(world: string, ...lines: (string | Fault)[]) {
   recorder.listen(simulation);
   const terminal = new TerminalSession(simulation.processes, { machine: 'node1', columns: 80, rows: 24, output() {} });
   for (const line of ['', ...lines]) {
-    if (typeof line === 'string') terminal.input(`${line}\r`);
+    if (typeof line === 'string') terminal.input(line === '\x03' ? line : `${line}\r`);
     else {
       recorder.recordFault(line, simulation.world);
       simulation.runtime.transact((draft) => injectFault(draft, line));
@@ -152,6 +153,40 @@ describe('recording', () => {
 
   it('keeps what an editor has saved, while it is still open', async () => {
     expect(await recorded('ready', 'vi note', 'ia\x1b:w')).toBe("node1# cat > /root/note <<'EOF'\na\nEOF\n");
+  });
+
+  it('keeps the statements after a mistyped one', async () => {
+    const session = ['mysql', 'craete database shop;', 'create database shop;', 'exit'];
+    const { start, steps } = await record(
+      'ready',
+      'dnf -y install mariadb-server',
+      'systemctl start mariadb',
+      ...session,
+    );
+    const { world } = await replay(start, steps);
+    const shown = await runStep(world, { machine: 'node1', user: 'root', command: 'mysql -e "show databases"' });
+
+    expect(shown.stdout).toContain('shop');
+  });
+
+  it('keeps what a program did before Ctrl+C ended it', async () => {
+    expect(await recorded('ready', 'cat > note', 'a', '\x03')).toBe("node1# cat > note <<'EOF'\na\nEOF\n");
+  });
+
+  it('does on the other machine what ssh and scp did with a password', async () => {
+    const lines = ['ssh node2 "echo a > b"', 'yes', 'centos', 'echo c > note', 'scp note node2:/tmp/', 'centos'];
+
+    expect(commands(await recorded('ready', ...lines))).toEqual([
+      'root@node2 echo a > b',
+      'root@node1 echo c > note',
+      "root@node2 cat > /tmp/note <<'EOF'\nc\nEOF",
+    ]);
+  });
+
+  it('keeps what visudo wrote', async () => {
+    const script = await recorded('ready', 'EDITOR=vi visudo', 'Go# mine\x1b:wq');
+
+    expect(script).toMatch(/^node1# cat > \/etc\/sudoers <<'EOF'\n.*# mine\nEOF\n$/s);
   });
 
   it('keeps what targetcli made of a completed line', async () => {

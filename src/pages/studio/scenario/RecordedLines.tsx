@@ -58,7 +58,7 @@ export function RecordedLines({ part, lines, isOpen }: Props) {
 function Line({ part, at, line, isOpen }: { part: Part; at: number; line: ReplayedLine; isOpen: boolean }) {
   const t = useMessages(scenarioMessages);
   const language = useSettings((settings) => settings.language);
-  const { step, fault, remark } = line;
+  const { step, fault, remark, fails } = line;
   const text = fault ? faultName(fault, language) : step.command;
   const hasChoice = isOpen && fault && !isRepair(fault);
   const isTest = remark === 'test';
@@ -91,6 +91,7 @@ function Line({ part, at, line, isOpen }: { part: Part; at: number; line: Replay
             </button>
           </span>
         )}
+        {fails && <span className={styles.warning}>{t.keptFailure}</span>}
         {remark && !(hasChoice && isTest) && (
           <span className={isTest || isRoutine(line) ? undefined : styles.warning}>{t.remarks[remark]}</span>
         )}
