@@ -87,17 +87,19 @@ function Player({ row, films }: { row: Row; films: Films }) {
           </section>
         ))}
       </div>
-      <TimeStrip
-        from={0}
-        to={duration}
-        position={position}
-        isPlaying={isPlaying}
-        names={{ pause: clock.pause, slider: clock.title, position: time }}
-        onTogglePlay={togglePlay}
-        onSeek={seek}
-      >
-        <span className={styles.time}>{time}</span>
-      </TimeStrip>
+      <div>
+        <TimeStrip
+          from={0}
+          to={duration}
+          position={position}
+          isPlaying={isPlaying}
+          names={{ pause: clock.pause, slider: clock.title, position: time }}
+          onTogglePlay={togglePlay}
+          onSeek={seek}
+        >
+          <span className={styles.time}>{time}</span>
+        </TimeStrip>
+      </div>
     </>
   );
 }
