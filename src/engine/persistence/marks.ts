@@ -5,6 +5,7 @@ import type { World } from '../../world/world';
 
 /** A student's progress in one lab, shown in the lab list. */
 export interface Mark {
+  /** Its goals, or a staged lab's disasters. */
   readonly met: number;
   readonly of: number;
   /** All required goals have been met at some point. */

@@ -240,6 +240,27 @@ describe("a lab's mark", () => {
     });
   });
 
+  test('of a staged lab has the latest tiles, and keeps what was survived when they are gone', async () => {
+    const tile = (id: string, state: string) => ({ id, state, picture: 'kill', name: { en: id, ko: id } });
+    const plannedTiles = [tile('crash', 'waiting'), tile('disk', 'locked'), tile('power', 'locked')];
+    const tiles = [tile('crash', 'passed'), tile('disk', 'unneeded'), tile('power', 'failed')];
+    const lab = { id: 'a', goals, verdicts: [{ goal: 'must', verdict: 'met' }], plannedTiles } as unknown as LabView;
+
+    function markAfter(exam: object | null) {
+      tab.persistence.setExam(exam && { ...PASSED, ...exam });
+      tab.persistence.mark(lab, worked);
+      return tab.persistence.progress.marks.a;
+    }
+
+    await tab.start();
+    await tab.persistence.restore('a');
+
+    const survived = ['crash', 'disk'];
+    expect(markAfter({ tiles })).toMatchObject({ met: 1, of: 2, tiles, survived, areTilesOutdated: undefined });
+    expect(markAfter({ tiles, work: 'earlier' })).toMatchObject({ tiles, areTilesOutdated: true });
+    expect(markAfter(null)).toMatchObject({ met: 0, of: 3, tiles: undefined, survived });
+  });
+
   test('is not made before the goals have been graded', () => {
     tab.persistence.mark(null, worked);
     tab.persistence.mark({ id: 'a', goals, verdicts: [] } as unknown as LabView, worked);

@@ -129,6 +129,9 @@ export class Persistence {
     tools?: World['tools'],
   ): void {
     if (!lab || lab.verdicts.length === 0) return;
+    // Until the stored test has been read, its tiles would seem gone.
+    if (lab.plannedTiles && !this.#isRestored) return;
+
     const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
     const goals = countedGoals(lab.goals);
     const score = scoreOf(lab.goals, lab.verdicts, lab.trials, this.exam, lab.passMark);
@@ -142,7 +145,7 @@ export class Persistence {
       examPassed: this.exam?.passed ?? false,
       ...(!isUntouched(log) && !isCopy(log) && { best: score }),
       ...(isChallenge && { challenge: true }),
-      ...(lab.plannedTiles && this.#isRestored && disasterMarks(this.exam, this.checkpoints)),
+      ...(lab.plannedTiles && disasterMarks(lab.plannedTiles, this.exam, this.checkpoints)),
       ...(done && !isUntouched(log) && toolsField(tools)),
     });
   }

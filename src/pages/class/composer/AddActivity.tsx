@@ -1,6 +1,7 @@
 import { labs } from 'virtual:labs';
 import { labsOf, PARTS } from '../../../course/contents';
 import type { Entry } from '../../../course/schema';
+import { SHOP_LAB } from '../../../course/shop';
 import { type Activity, activitiesOf, type Summary, type Syllabus } from '../../../course/syllabus/model';
 import type { ActivityEntry } from '../../../course/syllabus/schema';
 import { TOPIC_IDS, TOPICS } from '../../../drills/topics';
@@ -34,9 +35,13 @@ export function AddActivity({ syllabus, day, edit, report }: Props) {
     ));
   const options = {
     chapter: byPart('chapter', (chapter) => [chapter]),
-    lab: byPart('lab', (chapter) =>
-      labsOf(chapter, syllabus.slides).flatMap((id) => labs.filter((lab) => lab.id === id)),
-    ),
+    lab: [
+      // The shop runs through the course, so it is in no part.
+      ...labs.filter(({ id }) => id === SHOP_LAB).map((shop) => option('lab', shop)),
+      ...byPart('lab', (chapter) =>
+        labsOf(chapter, syllabus.slides).flatMap((id) => labs.filter((lab) => lab.id === id)),
+      ),
+    ],
     drills: TOPIC_IDS.map((id) => option('drills', { id, title: TOPICS[id] })),
   };
   return (

@@ -5,7 +5,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { asTask } from '../lab/as-task';
-import { isOpen } from '../lab/goal-state';
+import { isOpen, openDisaster, progressOf } from '../lab/goal-state';
 import { openPrediction } from '../lab/steps/questions';
 
 /** The progress and the next goal, for a screen on which the terminal hides the lab. */
@@ -23,13 +23,14 @@ export function GoalStrip() {
     if (asked?.heldBack.includes(goal)) return translate(asked.prediction.text);
     return isConcealed(goal, 'unmet', lab) ? translate(HIDDEN) : asTask(translate(goal.text), language);
   };
-  const met = goals.length - open.length;
+  const { met, of } = lab.plannedTiles ? progressOf(lab) : { met: goals.length - open.length, of: goals.length };
+  const disaster = openDisaster(lab);
   return (
     <p className="goal-strip" role="status">
       <b key={met} data-met={met}>
-        {progress(met, goals.length)}
+        {progress(met, of)}
       </b>{' '}
-      {next && textOf(next)}
+      {next ? textOf(next) : disaster && translate(disaster.name)}
     </p>
   );
 }

@@ -3,6 +3,8 @@ import type { LabView } from '../../../engine/view';
 import { awaitsGrading, hasScoreCard, shownVerdicts, type Tick } from '../../../lab/grading/display';
 import type { Verdict } from '../../../lab/grading/goals';
 import { countedGoals, scoreOf } from '../../../lab/grading/score';
+import { survivalOf } from '../../../views/tiles/survival';
+import type { TestTile } from '../../../views/tiles/tile-view';
 
 export const verdictOn = ({ id }: Goal, { verdicts }: LabView): Verdict | undefined =>
   verdicts.find(({ goal }) => goal === id);
@@ -50,8 +52,13 @@ export function mayHaveResult(lab: LabView): boolean {
   return lab.exam !== null || lab.isDrill || hasScoreCard(lab) || scoreOf(lab.goals, standingVerdicts(lab)).passed;
 }
 
+/** In a staged lab, the disaster to work on. */
+export const openDisaster = ({ exam, plannedTiles }: LabView): TestTile | undefined =>
+  (exam?.tiles ?? plannedTiles)?.find((tile) => tile.isOpen);
+
 /** What the count of goals shows. Most goals of a drill are met from the start, so its progress is the causes repaired. */
 export function progressOf(lab: LabView): { met: number; of: number } {
+  if (lab.plannedTiles) return survivalOf(lab.exam?.tiles ?? lab.plannedTiles);
   if (lab.isDrill || lab.hasTasks) {
     const { points, of } = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);
     return { met: points, of };

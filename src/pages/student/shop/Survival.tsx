@@ -1,3 +1,4 @@
+import { survivalOf } from '../../../views/tiles/survival';
 import type { TileView } from '../../../views/tiles/tile-view';
 import { useMessages } from '../../messages';
 import { shopMessages } from './messages';
@@ -7,13 +8,12 @@ interface Props {
   readonly isOutdated: boolean;
 }
 
-/** How many disasters the shop survives. One that has nothing to hit isn't counted either way. */
+/** The sentence above the tiles. */
 export function Survival({ tiles, isOutdated }: Props) {
   const t = useMessages(shopMessages);
 
-  const of = tiles.filter(({ state }) => state !== 'unneeded').length;
+  const { met, of } = survivalOf(tiles);
   if (tiles.every(({ state }) => state === 'waiting' || state === 'locked')) return t.untested(of);
 
-  const survived = tiles.filter(({ state }) => state === 'passed').length;
-  return isOutdated ? t.outdated(survived, of) : t.survives(survived, of);
+  return isOutdated ? t.outdated(met, of) : t.survives(met, of);
 }

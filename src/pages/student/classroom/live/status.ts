@@ -10,7 +10,7 @@ import { engine } from '../../../shared/state/engine';
 import { useSession } from '../../../shared/state/session';
 import { useRoute } from '../../course/route';
 import { isOpen as isPanelOpen } from '../../dock/panels';
-import { isChecking, isOpen, progressOf, verdictOn } from '../../lab/goal-state';
+import { isChecking, isOpen, openDisaster, progressOf, verdictOn } from '../../lab/goal-state';
 import { PAGES, usePage } from '../../pages';
 import { updateOf } from '../../syllabus/lab-update';
 import { useSyllabus } from '../../syllabus/state';
@@ -106,7 +106,9 @@ function goalIn(lab: LabView, grade?: ToldGrade): Pick<Status, 'goal' | 'isDone'
     return { goal: { id: 'update', text, age: timeOn(`${lab.id} update`) } };
   }
   if (lab.isOver || !(next || isTestOpen)) return { isDone: !next };
-  const age = timeOn(`${lab.id}/${next?.id ?? ''}`);
+  const disaster = openDisaster(lab);
+  const age = timeOn(`${lab.id}/${(next ?? disaster)?.id ?? ''}`);
+  if (!next && disaster) return { goal: { id: short(disaster.id), text: shortInBoth(disaster.name), age } };
   if (!next) return { goal: { id: '', text: inBoth((language) => liveMessages[language].passTest), age } };
   const verdict = verdictOn(next, lab);
   // Students can read what is shared.
