@@ -37,6 +37,7 @@ test('a learner sees a disaster, survives it, and finds the same shop after othe
   await shop.test();
   await expect(tiles.first()).toHaveAccessibleName(/Passed, back in \d+ s/);
   await expect(tiles.nth(1)).toHaveAttribute('data-state', 'failed');
+  await expect(panel.getByRole('button', { name: 'Next step: Your first cluster in a minute' })).toBeVisible();
   await page.screenshot({ path: info.outputPath('one-survived.png') });
 
   await test.step('another lab, a sandbox and a chapter’s terminal leave it alone', async () => {

@@ -31,14 +31,17 @@ export class Shop {
   /** Unlike `Student.type`, this works once the terminal has begun to drop its oldest lines. */
   async enter({ machine, command }: Pick<ScriptStep, 'machine' | 'command'>): Promise<void> {
     const { page, student } = this;
-    const ending = command.replace(/\s/g, '').slice(-3);
-    const hasEchoed = async () => (await student.screen(machine)).replace(/\s/g, '').endsWith(ending);
-
+    const withoutSpaces = (text: string) => text.replace(/\s/g, '');
     await student.focusTerminal(machine);
-    await page.keyboard.insertText(command);
-    await expect.poll(hasEchoed, { intervals: [10, 30, 100] }).toBe(true);
 
-    await page.keyboard.press('Enter');
+    for (const line of command.split('\n')) {
+      const hasEchoed = async () => withoutSpaces(await student.screen(machine)).endsWith(withoutSpaces(line));
+
+      await page.keyboard.insertText(line);
+      await expect.poll(hasEchoed, { intervals: [10, 30, 100] }).toBe(true);
+      await page.keyboard.press('Enter');
+    }
+
     await student.waitForPrompt(machine, SLOW.timeout);
   }
 

@@ -41,11 +41,11 @@ async function visit(page: Page, url: string, lab: string): Promise<number> {
   await untilPrompt(page);
   // The last visit's screen, which ends in a prompt, is shown before there is a shell.
   await page.keyboard.type('echo $((6 * 7))up\n');
-  const answered = await page.waitForFunction(
-    () => /42up\s*\[[^\]]+\]#\s*$/.test(document.querySelector('.xterm-rows')?.textContent ?? '') && performance.now(),
-    null,
-    { polling: 20 },
-  );
+  const hasAnswered = () =>
+    [...document.querySelectorAll('.xterm-rows')].some(({ textContent }) => /42up.*[#$]\s*$/.test(textContent)) &&
+    performance.now();
+
+  const answered = await page.waitForFunction(hasAnswered, null, { polling: 20 });
   return (await answered.jsonValue()) as number;
 }
 
