@@ -15,7 +15,7 @@ const en = {
   assignments: 'Assignments',
   studio: {
     title: 'Studio',
-    text: 'Write a lab by recording its solution. The studio proposes goals and tests that they grade correctly.',
+    text: 'Make a lab by breaking and repairing a cluster. The studio proposes the test and proves it.',
   },
   class: {
     title: 'Class',
@@ -49,7 +49,7 @@ const ko: typeof en = {
   assignments: '과제',
   studio: {
     title: '스튜디오',
-    text: '풀이를 녹화해 실습을 만듭니다. 스튜디오가 목표를 제안하고 채점이 정확한지 검증합니다.',
+    text: '클러스터를 고장 내고 복구해 실습을 만듭니다. 스튜디오가 테스트를 제안하고 검증합니다.',
   },
   class: {
     title: '수업',
