@@ -2,6 +2,8 @@ import { expect, test } from '@playwright/test';
 import { SHOP_LAB } from '../src/course/shop';
 import { accessibilityProblems } from './axe';
 import { checkResults, handIn, rowOf } from './class';
+import { startClassServer } from './class-server';
+import { button, rowOf as rowOfStudent, show } from './live-class';
 import { Shop, STAGES } from './shop';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -86,6 +88,36 @@ test('an unfinished shop gives a runbook, and earns part of the points', async (
 
   await checkResults(page, `${baseURL}#lab=${SHOP_LAB}`, { 'kim.json': file });
   await expect(rowOf(page, 'kim.json')).toContainText(new RegExp(`${points} ?/ ?${of}`));
+});
+
+test('an instructor assigns the shop, sees the open disaster, and gets its grade', async ({ page, browser }, info) => {
+  const server = await startClassServer(info.outputPath('class.db'));
+  const shop = new Shop(await browser.newPage());
+
+  try {
+    await page.goto(server.instructor);
+    await show(page, 'Course');
+    await button(page, 'New course').click();
+    await page.getByLabel('Add a lab').selectOption(SHOP_LAB);
+    await expect(page.locator('.composer-day li')).toHaveCount(1);
+    await show(page, 'Live');
+
+    await shop.page.goto(server.students);
+    await shop.page.getByRole('dialog').getByLabel('Your name').fill('Ann');
+    await shop.page.keyboard.press('Enter');
+    await shop.page.locator('.syllabus').getByText('Keep the shop open').last().click(SLOW);
+    await expect(shop.panel).toBeVisible(SLOW);
+    await shop.build(FIRST_STAGE);
+    await shop.test();
+    await expect(rowOfStudent(page, 'Ann')).toContainText('Apache hangs', SLOW);
+
+    await handIn(shop.page);
+    await show(page, 'Gradebook');
+    await expect(page.locator(`td[data-lab="${SHOP_LAB}"]`)).toHaveText(/[1-9]\d* \/ \d+/, SLOW);
+  } finally {
+    await shop.page.context().close();
+    await server.kill();
+  }
 });
 
 test('all ten tiles fit in Korean, and work by keyboard and on a phone', async ({ page }, info) => {

@@ -120,7 +120,8 @@ function gradingSeconds(result: string): number {
 
     const began = performance.now();
     const grades = quorate('grade', SHOP_LAB, join(folder, 'result.json'));
-    console.log(grades);
+    if (!grades.includes('Exam: passed')) throw new Error(`the finished shop was not passed: ${grades}`);
+
     return (performance.now() - began) / 1000;
   } finally {
     rmSync(folder, { recursive: true });

@@ -36,11 +36,11 @@ export function AddActivity({ syllabus, day, edit, report }: Props) {
   const options = {
     chapter: byPart('chapter', (chapter) => [chapter]),
     lab: [
-      // The shop runs through the course, so it is in no part.
-      ...labs.filter(({ id }) => id === SHOP_LAB).map((shop) => option('lab', shop)),
       ...byPart('lab', (chapter) =>
         labsOf(chapter, syllabus.slides).flatMap((id) => labs.filter((lab) => lab.id === id)),
       ),
+      // The shop runs through the course, so it is in no part.
+      ...labs.filter(({ id }) => id === SHOP_LAB).map((shop) => option('lab', shop)),
     ],
     drills: TOPIC_IDS.map((id) => option('drills', { id, title: TOPICS[id] })),
   };
