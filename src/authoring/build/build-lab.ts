@@ -1,12 +1,12 @@
 /** Builds a lab from explicit Markdown. */
 
-import { LAB_FORMAT } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import { deadByName } from '../../lab/prover/dead-services';
 import { exemptionOf } from '../../lab/prover/unchecked';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
+import { AUTHORED_FORMAT } from '../authored-format';
 import { isGuessed } from '../explicit/checksum';
 import { EXERCISE_FILE, type ExplicitExercise, FAILOVER } from '../explicit/model';
 import { stampOf } from '../explicit/open-questions';
@@ -66,7 +66,7 @@ function ungradedLab(exercise: ExplicitExercise, commands: Commands, id: string,
   const machines = unique([...guests, ...[...commands.values()].flatMap((command) => command.machines)]);
   const tolerated = settings.broken?.includes(FAILOVER) ? ['takeover-fails'] : undefined;
 
-  const fields = { id, format: LAB_FORMAT, title, duration, world, topology, machines, tolerated };
+  const fields = { id, format: AUTHORED_FORMAT, title, duration, world, topology, machines, tolerated };
   return `${stampOf(exercise)}\n${yamlText(fields)}\ngoals: []\n`;
 }
 

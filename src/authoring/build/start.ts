@@ -1,7 +1,8 @@
 /** The part of a lab that an exercise's front matter states. */
-import { LAB_FORMAT } from '../../lab/format/features';
+
 import type { LabFiles } from '../../lab/format/files';
 import { readSite } from '../../lab/format/site/read-site';
+import { AUTHORED_FORMAT } from '../authored-format';
 import type { Settings } from '../explicit/model';
 import { yamlText } from '../lab-yaml';
 
@@ -11,6 +12,6 @@ export const siteOf = ({ site }: Settings) => site && readSite(yamlText(site), '
 export const startFields = (settings: Settings) => ({ world: settings.world ?? 'ready', topology: siteOf(settings) });
 
 export const startFiles = (settings: Settings): LabFiles => ({
-  'lab.yaml': yamlText({ format: LAB_FORMAT, ...startFields(settings) }),
+  'lab.yaml': yamlText({ format: AUTHORED_FORMAT, ...startFields(settings) }),
   ...(settings.before && { 'before.sh': settings.before }),
 });
