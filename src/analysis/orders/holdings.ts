@@ -57,7 +57,8 @@ const waitingOn = (machine: Machine | undefined, { kind }: AnyPlace) =>
   machine && kind === 'postgres' ? serversOn<Postmaster>(machine, kind).flatMap(({ waiting = [] }) => waiting) : [];
 
 function holdingOf(world: World, place: AnyPlace, copy: DataCopy): Holding {
-  const disk = copy.disk && openDisk(world, copy.disk);
+  const isDead = copy.disk?.kind === 'image' && world.deadDisks?.includes(copy.disk.path);
+  const disk = copy.disk && !isDead ? openDisk(world, copy.disk) : undefined;
   const owner = (copy.kind === 'shared' && disk?.machine) || entryOf(world.machines, copy.machine);
   const content = disk?.extents.find(({ offset }) => offset === copy.offset)?.content;
   const filesystem = content?.kind === 'filesystem' ? content : undefined;
@@ -73,6 +74,7 @@ function holdingOf(world: World, place: AnyPlace, copy: DataCopy): Holding {
   );
 
   const obstacle = (): Holding['unreadable'] => {
+    if (isDead) return 'damaged';
     if (owner && !isUp(owner)) return 'off';
     if (!owner || !isThere) return 'missing';
     if (isInconsistent) return 'syncing';
@@ -99,7 +101,9 @@ function areSame(before: readonly Holding[], after: readonly Holding[]): boolean
   return old.length === parts.length && parts.every((part, at) => part === old[at]);
 }
 
-const latest = new WeakMap<OrderLedger['copies'], { machines: World['machines']; holdings: readonly Holding[] }>();
+type Reading = Pick<World, 'machines' | 'deadDisks'> & { readonly holdings: readonly Holding[] };
+
+const latest = new WeakMap<OrderLedger['copies'], Reading>();
 
 /** Gives the same list as last time if nothing in it has changed, so that callers can skip their work. */
 export function holdingsOf(
@@ -107,11 +111,11 @@ export function holdingsOf(
   { place, copies }: Pick<OrderLedger<AnyPlace>, 'place' | 'copies'>,
 ): readonly Holding[] {
   const last = latest.get(copies);
-  if (last?.machines === world.machines) return last.holdings;
+  if (last?.machines === world.machines && last.deadDisks === world.deadDisks) return last.holdings;
 
   const read = copies.map((copy) => holdingOf(world, place, copy));
   const holdings = last && areSame(last.holdings, read) ? last.holdings : read;
-  latest.set(copies, { machines: world.machines, holdings });
+  latest.set(copies, { machines: world.machines, deadDisks: world.deadDisks, holdings });
   return holdings;
 }
 

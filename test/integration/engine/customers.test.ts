@@ -178,3 +178,13 @@ test('a lab that asks for a count shows its orders once that is answered', async
   await answer(engine, 'diverged', '3');
   expect((await ordersIn(engine)).orders.map(({ item }) => item)).toContain('toothbrush');
 });
+
+test('the customers of a lab’s shop are drawn, and write nothing to the student’s machines', async () => {
+  const { engine } = await paused('keep-shop-open');
+  await wait(engine, 30);
+  const { shop, copies } = await ordersIn(engine);
+
+  expect(shop?.servers).toEqual(['node1']);
+  expect(copies.map(({ written }) => written)).toEqual([['1001-tea', '1002-rice', '1003-soap']]);
+  expect(engine.world.shop).toBeUndefined();
+});

@@ -113,6 +113,13 @@ describe('in a cluster', () => {
     expect(report.confirmed).toBeGreaterThan(10);
   });
 
+  test('keepalived keeps the shop open, but a database on each machine loses the orders', async () => {
+    const report = await reportAfter('keepalived', 'host# virsh destroy node1\nwait# 20');
+
+    expect(report).toMatchObject({ servers: ['node2'], waitingSince: null });
+    expect(report.lost).toHaveLength(6);
+  });
+
   test('without fencing, both sides of a cut take orders, and one side’s are missing', async () => {
     const report = await reportAfter('unfenced', `${CUT}\nwait# 60`);
 

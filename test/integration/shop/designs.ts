@@ -42,6 +42,11 @@ node1# sed -i 's/dbname=shop/host=10.1.0.13 user=apache &/' /var/www/html/index.
   proxy: `node1# ip addr del 192.168.90.200/24 dev eth0
 node2# echo 'ProxyPass / http://10.1.0.11/' > /etc/httpd/conf.d/proxy.conf; setsebool httpd_can_network_connect on
 node2# ip addr add 192.168.90.200/24 dev eth0; systemctl start httpd`,
+  keepalived: `node1# nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli device reapply eth0
+node2# postgresql-setup --initdb; systemctl start postgresql httpd; su - postgres -c "createuser apache; createdb -O apache shop"
+node2# runuser -u apache -- psql shop -c 'CREATE TABLE orders (id serial PRIMARY KEY, item text)'
+node1-2# dnf -qy install keepalived; firewall-cmd --add-protocol=vrrp
+node1-2# printf 'vrrp_instance shop {\\ninterface eth0\\nvirtual_router_id 51\\npriority %s\\nvirtual_ipaddress {\\n192.168.90.200/24\\n}\\n}\\n' $((110 - $(hostname -s | tr -dc 0-9))) > /etc/keepalived/keepalived.conf; systemctl start keepalived`,
   nfs: `node3# dnf -qy install nfs-utils; mkdir -m 777 /srv/shop; echo '/srv/shop *(rw)' > /etc/exports
 node3# firewall-cmd --add-service=nfs; systemctl start nfs-server
 node1# dnf -qy install nfs-utils; mount 10.1.0.13:/srv/shop /mnt; setenforce 0

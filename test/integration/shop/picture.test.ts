@@ -3,6 +3,7 @@ import { askForOrders } from '../../../src/analysis/shop/customers';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { ShopWatch } from '../../../src/engine/orders/shop-watch';
 import type { PublicView } from '../../../src/engine/view';
+import { breakDisk } from '../../../src/faults/hardware';
 import { equipmentIn, sceneOf } from '../../../src/pages/student/topology/scene/scene';
 import { statementsOf } from '../../../src/pages/student/topology/statements/statements';
 import { isHeadline, titleOf } from '../../../src/pages/student/topology/statements/titles';
@@ -73,6 +74,16 @@ test('both sides of a split have their own customer', async () => {
     headline: 'Both nodes took orders',
     customers: ['node1', 'node2'],
   });
+});
+
+test('a dead disk is unreadable, and its mirror still has the orders', async () => {
+  const simulation = await openShop('drbd');
+  simulation.runtime.transact((world) => breakDisk(world, 'node1', 'sdb'));
+  await play(simulation, 'wait# 20');
+
+  const { copies, costs } = new ShopWatch().ordersIn(simulation.world, SHOP, null);
+  expect(copies.map(({ unreadable }) => unreadable)).toEqual(['damaged', undefined]);
+  expect(costs).toMatchObject({ lost: 0, unknown: 0 });
 });
 
 test('a list that has grown over a failover is no wrong page', async () => {

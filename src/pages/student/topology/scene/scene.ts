@@ -107,10 +107,13 @@ function essentialNetworks(view: PublicView, equipment: readonly Equipment[], ha
   const isPair =
     hasLinks && equipment.length === 2 && equipment.every(({ kind, remote }) => kind === 'node' && !remote);
 
+  // A shop's only server has no other machine to be cabled to.
+  const isAlone = equipment.length === 1 && view.orders?.shop !== undefined;
+
   return [...needed, ...others].filter((name, at) => {
     const isDown =
       !entryOf(view.networks, name)?.active || nics.some(({ network, plugged }) => network === name && !plugged);
-    return isDown || (at === 0 ? !isPair : view.faults.some(({ network }) => network === name));
+    return isDown || (at === 0 ? !isPair && !isAlone : view.faults.some(({ network }) => network === name));
   });
 }
 
