@@ -180,7 +180,7 @@ test('a lab that asks for a count shows its orders once that is answered', async
 });
 
 test('the customers of a lab’s shop are drawn, and write nothing to the student’s machines', async () => {
-  const { engine } = await paused('keep-shop-open');
+  const { engine } = await paused('drbd', { lab: 'keep-shop-open' });
   await wait(engine, 30);
   const { shop, copies } = await ordersIn(engine);
 
