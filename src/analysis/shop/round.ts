@@ -39,13 +39,15 @@ function turnedAway(customers: ShopCustomers, failure: OrderFailure, time: Milli
   return withAttempt(waiting, { time, server: failure.machine ?? null, outcome: 'refused', error });
 }
 
-function placeOrder(copy: WorldCopy, customers: ShopCustomers, entrance: Entrance): ShopCustomers | OrderFailure {
+function placeOrder(copy: WorldCopy, customers: ShopCustomers, entrance: Entrance): [ShopCustomers, OrderFailure?] {
   const before = copy.world;
   const name = newName(before, customers.nextNumber);
   const { failure, hops } = sendOrder(copy, entrance, customers.shop, name);
-  if (failure) return failure;
 
+  // An order that got no answer may have been written all the same, and then its number is taken.
   const files = filesWith(name, hops, before, copy.world);
+  if (failure) return [files.length > 0 ? { ...customers, nextNumber: customers.nextNumber + 1 } : customers, failure];
+
   const receipt = { name, server: entrance.holder as string, time: before.now };
   const confirmed = {
     ...customers,
@@ -57,7 +59,7 @@ function placeOrder(copy: WorldCopy, customers: ShopCustomers, entrance: Entranc
       files.flatMap((file) => copiesOfFile(copy.world, file)),
     ),
   };
-  return withAttempt(confirmed, { time: receipt.time, server: receipt.server, outcome: 'confirmed', order: name });
+  return [withAttempt(confirmed, { time: receipt.time, server: receipt.server, outcome: 'confirmed', order: name })];
 }
 
 /** An order that comes back later, as after a failback, was still lost to the customer who asked for it. */
@@ -86,12 +88,11 @@ export function playRound(copy: WorldCopy, before: ShopCustomers, asksForList = 
 
   let customers = before;
   for (const entrance of entrancesOf(copy.world, targetOf(before.shop.order))) {
-    const result = placeOrder(copy, customers, entrance);
-    if ('kind' in result) failures.push(result);
-    else {
-      customers = result;
-      servers.add(entrance.holder as string);
-    }
+    const [next, failure] = placeOrder(copy, customers, entrance);
+    customers = next;
+
+    if (failure) failures.push(failure);
+    else servers.add(entrance.holder as string);
   }
 
   const hasChanged = [...servers].join() !== before.servers.join();

@@ -54,6 +54,19 @@ describe('on one server', () => {
     expect(report.waitingSince).not.toBeNull();
   });
 
+  test('an order that is written but not confirmed keeps its number', async () => {
+    const simulation = await openShop('file');
+    await play(
+      simulation,
+      `node1# sed -i 's/echo $_POST.*/http_response_code(500);/' /var/www/html/index.php\nwait# 20`,
+    );
+
+    const { stdout } = await simulation.command('node1', 'cat /var/www/orders');
+    const numbers = stdout.match(/\d+/g) ?? [];
+    expect(numbers.length).toBeGreaterThan(simulation.world.shop?.orders.length ?? 0);
+    expect(new Set(numbers).size).toBe(numbers.length);
+  });
+
   test('a page that confirms orders without keeping them loses all but those that it lists', async () => {
     const report = await reportAfter('server', page('<?php echo "1001-tea ", $_POST["item"] ?? "";'));
 

@@ -29,7 +29,7 @@ test.each([
   ['file', ['node1'], ['node1: 3 from node1']],
   ['hidden', ['node1', 'node3'], ['node3: 3 from node3,node1']],
   ['drbd', ['node1', 'node2'], ['node1: 3 from node1', 'node2: 3 from ']],
-  ['san', ['node1', 'node2', 'node3', 'node4'], ['node3: 3 from node3,node1', 'node4: 3 from ']],
+  ['san', ['node1', 'node2', 'node3', 'node4'], ['node3: 3 from node3', 'node4: 3 from ']],
   ['replication', ['node1', 'node2'], ['node1: 3 from node1', 'node2: 3 from ']],
 ] as const)(
   'the live picture of %s has the real orders on the disks that hold them',
