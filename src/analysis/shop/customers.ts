@@ -6,7 +6,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { newCustomers, playRound } from './round';
 
-export interface ShopReport {
+interface ShopReport {
   /** Null while the shop takes every order. */
   readonly waitingSince: Millis | null;
   /** The confirmed orders that the list has lacked. */

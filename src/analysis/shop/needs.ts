@@ -31,7 +31,7 @@ export interface NeededServer extends Pick<Hop, 'role' | 'machine' | 'pid'> {
   readonly unit: string | null;
 }
 
-export interface NeededDisk {
+interface NeededDisk {
   readonly machine: string;
   readonly device: string;
   readonly isSystem: boolean;
@@ -39,7 +39,7 @@ export interface NeededDisk {
   readonly holdsOrders: boolean;
 }
 
-export interface NeededLink {
+interface NeededLink {
   readonly network: string;
   readonly from: string;
   readonly to: string;
