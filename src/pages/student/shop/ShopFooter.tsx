@@ -37,6 +37,7 @@ export function ShopFooter({ lab, tiles, isTesting, view, onView }: Props) {
 
   return (
     <footer className="lab-footer shop-footer">
+      <Suspense>{hasSurvived && <OnwardButton lab={lab.id} />}</Suspense>
       <Suspense>{chapter && <ChapterLink id={chapter} />}</Suspense>
       <div className="shop-links">
         {VIEWS.map((each) => (
@@ -63,7 +64,6 @@ export function ShopFooter({ lab, tiles, isTesting, view, onView }: Props) {
       ) : (
         <TestButton look="main" />
       )}
-      <Suspense>{hasSurvived && <OnwardButton lab={lab.id} />}</Suspense>
     </footer>
   );
 }
