@@ -97,7 +97,7 @@ export type RowPicture =
  * `differs`: the repair achieves something that the broken cluster doesn't. `kept`: both do well, which must go on.
  * `fails`: the repaired cluster does badly, so nothing is demanded by default.
  */
-export type RowGroup = 'differs' | 'kept' | 'fails';
+type RowGroup = 'differs' | 'kept' | 'fails';
 
 /** A fault on both clusters, or both clusters at rest. */
 export interface Row {
@@ -138,7 +138,7 @@ export interface Comparison {
 }
 
 /** A repairing line that the tests don't hold students to. */
-export interface LooseLine {
+interface LooseLine {
   readonly line: string;
   /** What passes in its place. Absent if the line can be left out. */
   readonly instead?: string;

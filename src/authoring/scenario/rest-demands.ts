@@ -17,7 +17,7 @@ import { DEMANDS, OUTCOMES } from './messages';
 import { selectorOf, type WatchedService } from './services';
 import { isPreferred, type Subject } from './subject';
 
-export interface RestCandidate {
+interface RestCandidate {
   readonly id: string;
   readonly text: Translated;
   readonly checks: readonly CheckFile[];

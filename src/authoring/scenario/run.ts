@@ -13,7 +13,7 @@ import type { World } from '../../world/world';
 import { stateOf, type WatchedService } from './services';
 
 /** Seconds after the last action. The first is long enough for a fenced node to boot and strike back. */
-export const WATCHED_S = 120;
+const WATCHED_S = 120;
 export const WATCHED_MAX_S = 300;
 
 export class Run {

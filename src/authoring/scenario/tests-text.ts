@@ -61,9 +61,11 @@ export function testsText(rows: readonly Row[]): string {
   // A lab needs a goal, even if its author cares only about trials.
   const running = { holds: 'machines.exists(m, machines[m].cluster.running)', otherwise: MESSAGES.noCluster };
   const fallback = { id: 'cluster', text: MESSAGES.clusterRuns, checks: [running], guard: true };
+  const [first = fallback, ...others] = goals;
 
   return yamlText({
-    goals: goals.length > 0 ? goals : [fallback],
+    // A latent goal tells the page and the prover that the work isn't done until the trials have passed.
+    goals: [{ ...first, ...(exam.length > 0 && { latent: true }) }, ...others],
     ...(exam.length > 0 && { exam: exam.toSorted((one, other) => other.weight - one.weight) }),
     ...(tolerated.length > 0 && { tolerated }),
   });

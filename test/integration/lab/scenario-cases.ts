@@ -1,7 +1,7 @@
 /** Scenarios as instructors might record them, each with other right repairs and plausible wrong ones. Model-labelled. */
 import type { practiceCluster } from '../../../src/authoring/scenario/edit';
 
-export interface ScenarioCase {
+interface ScenarioCase {
   readonly name: string;
   readonly cluster: Parameters<typeof practiceCluster>[0];
   readonly damage: string;

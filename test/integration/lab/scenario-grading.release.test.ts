@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { compareScenario } from '../../../src/authoring/scenario/compare';
 import { newScenario, practiceCluster, withTests } from '../../../src/authoring/scenario/edit';
+import { filesOf } from '../../../src/authoring/scenario/files';
 import { failureIn, labOf } from '../../../src/authoring/scenario/grading';
 import { repairOf, worldOf } from '../../../src/authoring/scenario/worlds';
+import { problemsOf } from '../../../src/lab/format/read-lab';
 import { SCENARIO_CASES } from './scenario-cases';
 
 describe('the tests that a scenario gets by default', () => {
@@ -11,7 +13,10 @@ describe('the tests that a scenario gets by default', () => {
     async ({ cluster, damage, repair, right, wrong }) => {
       const scenario = { ...newScenario('case', practiceCluster(cluster)), damage, repair };
       const { rows } = await compareScenario(scenario);
-      const lab = labOf(withTests(scenario, rows), await worldOf(scenario, 'broken'));
+      const tested = withTests(scenario, rows);
+      expect(problemsOf(filesOf(tested))).toEqual([]);
+
+      const lab = labOf(tested, await worldOf(scenario, 'broken'));
 
       const failureOf = async (attempt: string) => {
         const { end, problems } = await repairOf({ ...scenario, repair: attempt });

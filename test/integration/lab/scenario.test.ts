@@ -91,6 +91,15 @@ describe('a scenario', { timeout: TIMEOUT_MS }, () => {
     expect(withTests(scenario, rows).tests).toContain('property cluster-recheck-interval');
   });
 
+  it('is a lab without problems, even if only a trial tells the repair from the start', async () => {
+    const update = 'node1# pcs stonith update fence pcmk_delay_base=';
+    const scenario = onPair(update, `${update}node1:5s`);
+    const { rows } = await compareScenario(scenario);
+
+    expect(rows.find(({ id }) => id === 'at-rest')?.group).toBe('kept');
+    expect(problemsOf(filesOf(withTests(scenario, rows)))).toEqual([]);
+  });
+
   it('is not proved if its repair changes nothing', async () => {
     const scenario = onPair('', 'node1# pcs status');
     const { differs, rows } = await compareScenario(scenario);
