@@ -2,12 +2,12 @@
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { memoize } from '../../kernel/memoize';
 import { compilePredicate, holds } from '../../lab/expressions/predicate';
-import { FIRST_FORMAT } from '../../lab/format/features';
 import { readLab } from '../../lab/format/read-lab';
 import type { CheckFile } from '../../lab/format/schema';
 import { failureOf } from '../../lab/grading/checks';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
+import { AUTHORED_FORMAT } from '../authored-format';
 
 const CHECKS_KEPT = 200;
 
@@ -15,7 +15,7 @@ const compiled = memoize((json: string) => {
   const goals = [{ id: 'goal', text: '-', checks: [{ otherwise: '-', ...JSON.parse(json) }] }];
   const lab = {
     id: 'check',
-    format: FIRST_FORMAT.separatePoints,
+    format: AUTHORED_FORMAT,
     title: '-',
     world: 'bare',
     machines: ['node1'],

@@ -3,10 +3,10 @@ import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
 import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
-import { FIRST_FORMAT } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { BLANK_TITLE } from '../../lab/format/languages';
 import { LANGUAGES } from '../../text/translated';
+import { AUTHORED_FORMAT } from '../authored-format';
 import { fieldsOf, yamlText } from '../lab-yaml';
 import type { Cluster, Scenario } from './model';
 
@@ -50,7 +50,7 @@ export function filesOf(scenario: Scenario): LabFiles {
 
   const head = yamlText({
     id,
-    format: FIRST_FORMAT.separatePoints,
+    format: AUTHORED_FORMAT,
     title: tickets.length === 1 ? tickets[0]?.title : titles,
     world: cluster.world,
     machines: cluster.machines,
