@@ -1,16 +1,17 @@
 // `npm run record:lab`: makes a lab's scenario, plays it on the real tools, and compares the simulator with that.
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { labCatalogue } from '../../src/cli/labs';
 import { runCommand } from './command-line';
 import { keep } from './files';
 import { runJob } from './job';
 import { unmetClaims } from './labs/claims';
-import { type Play, readPlay, recordedCheckpoints, recordingPath, scenarioPath } from './labs/plays';
+import { type Play, readPlay, readPlays, recordedCheckpoints, recordingPath, scenarioPath } from './labs/plays';
 import { labScenario } from './labs/scenario';
 import { compareLab, simulatedCheckpoints } from './labs/simulate';
 import { readScenario } from './scenario/read';
 
-const USAGE = 'npm run record:lab -- [scenario|simulate|compare] LAB[.ATTEMPT]…';
+const USAGE = 'npm run record:lab -- [scenario|simulate|compare] LAB[.ATTEMPT]…\nnpm run record:lab -- pending';
 const LOGS = 'test-results/real-labs';
 
 const catalogue = labCatalogue();
@@ -27,6 +28,17 @@ async function record(play: Play): Promise<void> {
   keep(scenarioPath(id), Buffer.from(text));
 }
 
+/** Prints the plays that have no recording, or one of another scenario. Solutions come first. */
+async function listPending(): Promise<void> {
+  const plays = readPlays();
+
+  for (const play of [...plays.filter(({ wrong }) => !wrong), ...plays.filter(({ wrong }) => wrong)]) {
+    const path = scenarioPath(play.id);
+    const isCurrent = existsSync(path) && readFileSync(path, 'utf8') === (await labScenario(play, find)).text;
+    if (!isCurrent) console.log(play.id);
+  }
+}
+
 const VERBS: Record<string, (play: Play) => Promise<string>> = {
   scenario: async (play) => (await labScenario(play, find)).text,
   simulate: async (play) => JSON.stringify(await simulatedCheckpoints(play, find), null, 2),
@@ -39,6 +51,8 @@ const VERBS: Record<string, (play: Play) => Promise<string>> = {
 };
 
 await runCommand(USAGE, async (operands) => {
+  if (operands[0] === 'pending') return listPending();
+
   const verb = VERBS[operands[0] as string];
   for (const id of operands.slice(verb ? 1 : 0)) {
     const play = readPlay(id);

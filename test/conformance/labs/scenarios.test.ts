@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
 import { differences } from '../../../tools/recorder/labs/checkpoint';
 import { missingEvidence } from '../../../tools/recorder/labs/claims';
-import { readEntries, recordedPlays, scenarioPath } from '../../../tools/recorder/labs/plays';
+import { readEntries, readPlays, recordedPlays, scenarioPath } from '../../../tools/recorder/labs/plays';
 import { labScenario } from '../../../tools/recorder/labs/scenario';
+import { readScenario } from '../../../tools/recorder/scenario/read';
 
 const catalogue = labCatalogue();
 
@@ -17,6 +18,15 @@ const recorded = recordedPlays().map((play) => [play.id, play] as const);
 test.each(recorded)('%s is as it was recorded (`npm run record:lab` records it again)', async (id, play) => {
   const { text } = await labScenario(play, (other) => catalogue.lab(other));
   expect(text).toBe(readFileSync(scenarioPath(id), 'utf8'));
+});
+
+const unrecorded = readPlays().filter(({ id }) => !recorded.some(([other]) => other === id));
+
+test('each play that awaits its recording gives a scenario that the recorder accepts', async () => {
+  for (const play of unrecorded) {
+    const { text } = await labScenario(play, (other) => catalogue.lab(other));
+    expect(() => readScenario(play.id, text)).not.toThrow();
+  }
 });
 
 test('checkpoints differ by what only one side shows, in any order', () => {

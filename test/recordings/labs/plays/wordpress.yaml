@@ -20,5 +20,5 @@ standIns:
 wrong:
   local-database:
     faults: [power-off node2]
-    fails: power
-    says: '?'
+    fails: servers
+    says: is not /wp/mysql
