@@ -5,18 +5,21 @@ import { join } from 'node:path';
 import { system } from '../processes';
 import type { Workspace } from '../workspace';
 import { Container } from './container';
-import { addGateway, CONTROLLER_ADDRESS, createNetwork, heal, repairSite } from './network';
+import { addGateway, CONTROLLER_ADDRESS, createNetwork, heal, repairSite, setLink } from './network';
 import type { ClusterNode } from './node';
 import { PowerSwitch, Rack } from './power';
 import { createSharedStorage } from './shared-storage';
 
+/** The power switch always lists these. A sixth node exists only in a scenario that begins with it. */
 const NODE_NAMES = ['node1', 'node2', 'node3', 'node4', 'node5'];
 const CONTROLLER_PORT = 7400;
 const POWER_REQUEST = /^(list|status|on|off|reboot) (\S+)/;
+/** For a script that pulls a node's cable between two of its own commands. */
+const CABLE_REQUEST = /^(up|down) (node\d)/;
 
 type NodeKind = new (name: string, workspace: Workspace) => ClusterNode;
 
-/** Five nodes with their networks and power hardware. It exists only inside the sandbox. */
+/** The nodes with their networks and power hardware. It exists only inside the sandbox. */
 export class Cluster {
   readonly #nodes = new Map<string, ClusterNode>();
   readonly powerSwitch = new PowerSwitch(this.#nodes);
@@ -52,7 +55,8 @@ export class Cluster {
   async reset(names: readonly string[], Kind: NodeKind = Container): Promise<void> {
     this.repair();
     for (const node of this.#nodes.values()) await node.powerOff();
-    for (const name of NODE_NAMES) this.#nodes.set(name, new Kind(name, this.workspace));
+    this.#nodes.clear();
+    for (const name of new Set([...NODE_NAMES, ...names])) this.#nodes.set(name, new Kind(name, this.workspace));
 
     const nodes = names.map((name) => this.node(name));
     for (const node of nodes) node.powerOn();
@@ -76,9 +80,18 @@ export class Cluster {
     // The node that asked may lose power before it gets its answer.
     socket.on('error', () => {});
     socket.once('data', async (request) => {
-      const [, action, plug] = POWER_REQUEST.exec(String(request)) ?? [];
-      const answer = action && plug ? await this.#hardware.answer(action, plug) : 'ERR Failed: Unrecognised action';
-      socket.end(`${answer}\n.\n`);
+      socket.end(`${await this.#answer(String(request))}\n.\n`);
     });
+  }
+
+  async #answer(request: string): Promise<string> {
+    const [, state, node] = CABLE_REQUEST.exec(request) ?? [];
+    if (state && node) {
+      setLink(node, 1, state);
+      return 'ok';
+    }
+
+    const [, action, plug] = POWER_REQUEST.exec(request) ?? [];
+    return action && plug ? this.#hardware.answer(action, plug) : 'ERR Failed: Unrecognised action';
   }
 }

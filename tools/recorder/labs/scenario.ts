@@ -22,8 +22,8 @@ export async function labScenario(play: Play, find: FindLab) {
     lines.flatMap((line) => rewrite(line, standIns).split(LINE_START)).filter((line) => line.trim() !== '');
   const [first = '', ...preparation] = translate(start);
   const rest = translate(moves);
-  const needsExtraNode = [...preparation, ...rest].some((line) => line.includes(EXTRA_NODE));
-  const booted = needsExtraNode ? [...play.nodes, EXTRA_NODE] : play.nodes;
+  const isNeeded = [...preparation, ...rest].some((line) => line.includes(EXTRA_NODE));
+  const booted = isNeeded && !play.nodes.includes(EXTRA_NODE) ? [...play.nodes, EXTRA_NODE] : play.nodes;
 
   const setup = [
     ...standIns.flatMap((row) => row.setup?.trimEnd() ?? []),

@@ -61,7 +61,10 @@ export function labDirectives(cluster: Cluster, recording: Recording) {
       const { rc, stdout, stderr } = await recording.step(cluster.node(node), command, {
         limit: REQUIRED_LIMIT_SECONDS,
       });
-      if (rc !== 0) throw new Error(`"${command}" ended with status ${rc} on ${node}:\n${stdout}${stderr}`);
+      if (rc === 0) return;
+
+      const log = (await cluster.node(node).run('journalctl --no-pager --lines=60')).stdout;
+      throw new Error(`${log}\n"${command}" ended with status ${rc} on ${node}:\n${stdout}${stderr}`);
     },
 
     async checkpoint(name: string, list: string, command: string) {

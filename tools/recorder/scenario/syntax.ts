@@ -1,6 +1,6 @@
 // The arguments of each directive. docs/contributors/recording.md says what the directives do.
 
-const NODE = 'node[1-5]';
+const NODE = 'node[1-6]';
 const NODES = `${NODE}(?:,${NODE})*`;
 const SECONDS = String.raw`\d+(?:\.\d+)?`;
 /** It may become part of a file name. */

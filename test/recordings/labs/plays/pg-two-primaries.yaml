@@ -1,1 +1,14 @@
-It has not been recorded yet, and needs stand-ins for the paths of CentOS's PostgreSQL.
+nodes: [node1, node2]
+faults: [split node1]
+show:
+  - psql -h $(hostname -s) -U postgres shop -Atc 'SELECT pg_is_in_recovery()' | sed 's/^t/standby/; s/^f/primary/'
+  - psql -h $(hostname -s) -U postgres shop -Atc 'SELECT sync_state FROM pg_stat_replication'
+  - psql -h $(hostname -s) -U postgres shop -Atc 'SELECT item FROM orders ORDER BY item' | sed 's/-[0-9]*$//' | xargs -r echo orders
+wrong:
+  unfenced:
+    attempt: {without: stonith-enabled}
+    faults: [split node1]
+    fails: prevent
+    says: nothing stops a primary that is only cut off, and the other is promoted beside it
+    seen:
+      1-split-node1: ['node1: primary', 'node2: primary']

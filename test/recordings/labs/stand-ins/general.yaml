@@ -71,9 +71,49 @@
 
 - name: no MariaDB
   note: A unit that only sleeps stands in for MariaDB.
-  only: containers
+  labs: [two-node]
   when: systemd:mariadb
   setup: printf '[Service]\nExecStart=sleep infinity\n' > /etc/systemd/system/mariadb.service
+
+- name: MySQL
+  note: MariaDB stands in for MySQL, under its alias `mysqld`.
+  labs: [mysql]
+  replace:
+    /etc/my\.cnf\.d/: /etc/mysql/mariadb.conf.d/
+
+- name: PostgreSQL
+  note: Debian's PostgreSQL 15 gets the paths, the unit and the `postgresql-setup` that CentOS has.
+  only: containers
+  when: \bpostgresql-setup\b
+  setup: |
+    ln -sf /usr/lib/postgresql/15/bin/* /usr/bin
+    rm -r /etc/postgresql/15
+    install -d -m 700 -o postgres -g postgres /var/lib/pgsql{,/data}
+    usermod -d /var/lib/pgsql postgres
+    install /dev/stdin /usr/bin/postgresql-setup <<'SETUP'
+    #!/bin/sh
+    su - postgres -c 'initdb -D data --auth=ident --no-sync'
+    SETUP
+    cat > /etc/systemd/system/postgresql.service <<'UNIT'
+    [Service]
+    Type=notify
+    User=postgres
+    ExecStart=/usr/bin/postgres -D /var/lib/pgsql/data
+    ExecReload=kill -HUP $MAINPID
+    KillMode=mixed
+    KillSignal=SIGINT
+    [Install]
+    WantedBy=multi-user.target
+    UNIT
+    systemctl daemon-reload
+
+- name: third network
+  note: The network 192.168.10.0/24 shares the power controller's cable.
+  labs: [booth-2025, dr-2025]
+  when: 192\.168\.10\.
+  setup: |
+    printf '[Service]\nExecStart=ip address add 192.168.10.1%s0/24 dev eth0\n[Install]\nWantedBy=multi-user.target\n' ${HOSTNAME:4:1} > /etc/systemd/system/third-network.service
+    systemctl enable --now third-network
 
 - name: sysctl
   note: A container's `/proc/sys` is read-only, so only the lab's own file is applied, through a second mount.
