@@ -38,7 +38,11 @@ const IMAGES = {
     variant: 'kernels',
   },
   course: { ...CONTAINER, variant: 'bookworm' },
-  labs: { ...CONTAINER, script: 'cluster/build-labs-root.sh', variant: 'labs' },
+  labs: {
+    script: 'cluster/build-labs-root.sh',
+    packagesByProgram: { ...CONTAINER.packagesByProgram, patchelf: 'patchelf', cc: 'gcc' },
+    variant: 'labs',
+  },
   current: { ...CONTAINER, variant: 'trixie' },
   agents: { ...GUEST, variant: 'agents' },
   daemons: { ...GUEST, variant: 'daemons' },

@@ -1,6 +1,10 @@
 nodes: [node1, node2, node3, node4]
 faults: [exam standby, power-off node4]
 show: ["su - cluster-monitor -c 'crm_resource --locate -r web; crm_attribute -n maintenance-mode -v false || echo refused'"]
+standIns:
+  - name: search path
+    note: Users get `/usr/sbin` on their path, as they do on CentOS.
+    setup: echo 'PATH=$PATH:/usr/sbin' > /etc/profile.d/sbin.sh
 wrong:
   not-enabled:
     attempt: {without: acl enable}

@@ -3,6 +3,21 @@ faults: [power-off node3]
 show:
   - grep -os "Node 'node3.example.com' is now 'lost'" /var/spool/mail/root | sort -u | sed 's/^/mail /'
   - grep -os "Node 'node3.example.com' is now 'lost'" /var/log/pcmk_alert_file.log | sort -u | sed 's/^/file /'
+standIns:
+  - name: no volume
+    note: The lab's volume plays no part in it. There is no SAN, and the agents `LVM-activate` and `Filesystem` only keep a state file.
+    setup: |
+      mkdir /home/lvm_directory
+      cd /usr/lib/ocf/resource.d/heartbeat
+      for agent in LVM-activate Filesystem; do
+        mv $agent .$agent
+        printf '#!/bin/sh\n[ $1 = meta-data ] && exec %s $1\nexec /usr/lib/ocf/resource.d/pacemaker/Dummy $1\n' $PWD/.$agent > $agent
+        chmod +x $agent
+      done
+    replace:
+      '^world# san$': '!up {booted}'
+      '^node\d# [^]*\b(iscsiadm|vgcreate|lvcreate|lvmdevices|system_id_source)\b[^]*': ''
+      (?<=pcs host auth .*)node\{1\.\.4\}: node{1..3}
 wrong:
   one-node:
     attempt: {without: [node2# install, node3# install]}

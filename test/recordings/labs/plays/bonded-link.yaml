@@ -1,1 +1,1 @@
-It is about NetworkManager, which the nodes lack.
+Containers use the recording computer's kernel, which had no bonding driver. The real kernels have one, but can't lose the carrier of an interface.

@@ -5,3 +5,12 @@ differs:
   lines:
     - '3-isolate-node1: real node1: Node node2.example.com: UNCLEAN (offline)'
     - '3-isolate-node1: simulated node1: OFFLINE: [ node2.example.com ]'
+wrong:
+  not-enabled:
+    attempt:
+      replace: {' --enable --start': ' --start'}
+    faults: [power-off node2, repair]
+    fails: boot
+    says: a node stays out after a reboot
+    seen:
+      2-repair: ['node2: rebooted', 'node1: OFFLINE: \[ node2']

@@ -107,6 +107,10 @@
     UNIT
     systemctl daemon-reload
 
+- name: booth
+  note: "`boothd` is that of Debian 13, because Debian 12's hangs on a recent Linux. Its unit has no alias, with which it could not be enabled."
+  when: \bpcs booth\b
+
 - name: third network
   note: The network 192.168.10.0/24 shares the power controller's cable.
   labs: [booth-2025, dr-2025]
