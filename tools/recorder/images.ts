@@ -53,14 +53,24 @@ const IMAGES = {
 
 export type ImageName = keyof typeof IMAGES;
 
-export function checkHost(image: ImageName): void {
+export const isImage = (name: string): name is ImageName => Object.hasOwn(IMAGES, name);
+
+/** The packages that the computer lacks for an image. */
+export function missingPackages(image: ImageName): string[] {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) throw new Error('Recording needs root on Debian.');
 
   const isInstalled = (program: string) => SYSTEM_PATH.split(':').some((folder) => existsSync(join(folder, program)));
   const needed = Object.entries(IMAGES[image].packagesByProgram);
-  const missing = needed.flatMap(([program, name]) => (isInstalled(program) ? [] : name));
+  return needed.flatMap(([program, name]) => (isInstalled(program) ? [] : name));
+}
+
+export function checkHost(image: ImageName): void {
+  const missing = missingPackages(image);
   if (missing.length > 0) throw new Error(`Recording needs more packages: apt-get install ${missing.join(' ')}`);
 }
+
+export const removeImage = (image: ImageName): void =>
+  rmSync(join(RECORDER_FOLDER, IMAGES[image].variant), { recursive: true, force: true });
 
 /** The folder of an image, which is built at its first use. */
 export async function ensureImage(image: ImageName): Promise<string> {
