@@ -12,3 +12,13 @@ chroot "$root" systemctl --quiet disable postfix
 echo '192.168.90.160 node6.example.com node6' >> "$root/etc/hosts"
 
 bash "$here/trim-root.sh" "$root"
+
+# A container sees the whole computer's load, under which Pacemaker would run one action at a time.
+echo '0.00 0.00 0.00 1/100 1' > "$root/etc/loadavg"
+cat > "$root/etc/systemd/system/own-load.service" <<'UNIT'
+[Service]
+ExecStart=mount --bind /etc/loadavg /proc/loadavg
+[Install]
+WantedBy=multi-user.target
+UNIT
+chroot "$root" systemctl --quiet enable own-load
