@@ -4,9 +4,20 @@ import { fileURLToPath } from 'node:url';
 import { parse } from 'yaml';
 import type { Variation } from '../../../src/lab/format/variation-schema';
 import type { Checkpoint } from './checkpoint';
-import type { StandIn } from './stand-ins';
 
 export const PLAYS_FOLDER = fileURLToPath(new URL('../../../test/recordings/labs/', import.meta.url));
+
+/** A row of a table of stand-ins, or of a lab's entry. The README in PLAYS_FOLDER explains the fields. */
+export interface StandIn {
+  readonly name?: string;
+  readonly note?: string;
+  readonly only?: 'containers' | 'kernels';
+  readonly labs?: readonly string[];
+  readonly except?: readonly string[];
+  readonly when?: string;
+  readonly setup?: string;
+  readonly replace?: Readonly<Record<string, string>>;
+}
 
 /** How a script of a lab is played. The README in PLAYS_FOLDER explains the fields. */
 interface Setting {

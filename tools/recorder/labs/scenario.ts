@@ -1,8 +1,8 @@
 import type { FindLab } from '../../../src/lab/worlds/lab-world';
 import { moveLine, startLines } from './lab-lines';
 import { movesOf, probeOf } from './moves';
-import type { Play } from './plays';
-import { rewrite, type StandIn, standInsFor } from './stand-ins';
+import type { Play, StandIn } from './plays';
+import { rewrite, standInsFor } from './stand-ins';
 
 /** Stands for the host, the quorum device or the arbitrator. It runs only if a line needs it, and is not observed. */
 const EXTRA_NODE = 'node5';

@@ -1,21 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { PLAYS_FOLDER, type Play } from './plays';
+import { PLAYS_FOLDER, type Play, type StandIn } from './plays';
 
 /** The files of the folder `stand-ins`, in the order in which their rows apply. */
 const TABLES = ['general', 'kernels', 'notation'];
-
-/** A row of a table or of a lab's entry. The README in PLAYS_FOLDER explains the fields. */
-export interface StandIn {
-  readonly name?: string;
-  readonly note?: string;
-  readonly only?: 'containers' | 'kernels';
-  readonly labs?: readonly string[];
-  readonly except?: readonly string[];
-  readonly when?: string;
-  readonly setup?: string;
-  readonly replace?: Readonly<Record<string, string>>;
-}
 
 export const readStandIns = (): StandIn[] =>
   TABLES.flatMap((name) => parse(readFileSync(`${PLAYS_FOLDER}stand-ins/${name}.yaml`, 'utf8')));
