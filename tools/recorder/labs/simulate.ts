@@ -52,8 +52,8 @@ export async function simulatedCheckpoints(play: Play, find: FindLab) {
   const checkpoints: Record<string, Checkpoint> = {};
   const failed: string[] = [];
   const fenced: string[] = [];
-  let before = await labWorld(lab, 1, find);
-  let sandbox = new Sandbox(before);
+  let sandbox = new Sandbox(await labWorld(lab, 1, find));
+  let before: World | undefined;
   // The real nodes rest after their set-up too.
   await rest(sandbox, play);
 
@@ -61,9 +61,11 @@ export async function simulatedCheckpoints(play: Play, find: FindLab) {
     if (await perform(sandbox, move, play)) failed.push(moveLine(move, play));
     if (!('checkpoint' in move)) continue;
 
+    // As on the real nodes, reboots and fencings count from the first checkpoint.
+    before ??= sandbox.world;
     const nodes: Record<string, string[]> = {};
     for (const node of play.nodes) nodes[node] = await stateOf(sandbox.world, before, node, probeOf(play));
-    if (move.checkpoint !== 'start') fenced.push(...fencedSince(before, sandbox.world));
+    fenced.push(...fencedSince(before, sandbox.world));
     checkpoints[move.checkpoint] = { failed: failed.splice(0), fencings: countFencings(fenced), nodes };
     before = sandbox.world;
     // Each leg gets a script's budget of work.

@@ -1,4 +1,5 @@
 nodes: [node1, node2, node3]
+corrected: At first the stand-in for the volume started on another node. Only the rig has changed since.
 faults: [power-off node3]
 show:
   - grep -os "Node 'node3.example.com' is now 'lost'" /var/spool/mail/root | sort -u | sed 's/^/mail /'
@@ -16,6 +17,8 @@ standIns:
       done
     replace:
       '^world# san$': '!up {booted}'
+      # The probe finds a new volume active where it was created.
+      '^node1# lvcreate .*': node1# touch /run/Dummy-lvm_ha_iscsi.state
       '^node\d# [^]*\b(iscsiadm|vgcreate|lvcreate|lvmdevices|system_id_source)\b[^]*': ''
       (?<=pcs host auth .*)node\{1\.\.4\}: node{1..3}
 wrong:

@@ -19,3 +19,19 @@ standIns:
       VIRSH
     replace:
       '^host# (install .*rush-hour|rush-hour$)': node5# $1
+wrong:
+  local-commit:
+    attempt: {without: synchronous_commit}
+    faults:
+      - 'fault# {kind: link, network: internal, from: node1, to: node2, cut: true}'
+      - node2# timeout 2 psql -h node2 -U postgres shop -c "INSERT INTO orders (item) VALUES ('confirmed')"
+      - 'fault# {kind: power, machine: node2, action: off}'
+      - 'fault# {kind: heal}'
+      - wait# 90
+      - look
+    fails: zero
+    says: here it still lets the primary confirm alone
+    seen:
+      look-6: ['node1: primary', 'node1: orders ']
+    unseen:
+      look-6: ['^failed', 'node1: orders .*confirmed']

@@ -82,7 +82,7 @@
     /etc/my\.cnf\.d/: /etc/mysql/mariadb.conf.d/
 
 - name: PostgreSQL
-  note: Debian's PostgreSQL 15 gets the paths, the unit and the `postgresql-setup` that CentOS has.
+  note: Debian's PostgreSQL 15 gets the paths, the unit and the `postgresql-setup` that CentOS has. `createdb` copies files, as version 13 does.
   only: containers
   when: \bpostgresql-setup\b
   setup: |
@@ -106,6 +106,23 @@
     WantedBy=multi-user.target
     UNIT
     systemctl daemon-reload
+  replace:
+    \bcreatedb\b: $& --strategy=file_copy
+
+- name: pgsql
+  note: >-
+    Two bugs of Debian 12 would keep the agent from starting. It takes the host name for the node's, so the hosts get their short names.
+    And `crm_attribute` reads `-v -INFINITY` as options, so a wrapper joins the two words.
+  only: containers
+  when: ocf:heartbeat:pgsql
+  setup: |
+    hostname -s > /etc/hostname; hostname -F /etc/hostname
+    mv /usr/sbin/crm_attribute /usr/libexec
+    install /dev/stdin /usr/sbin/crm_attribute <<'WRAPPER'
+    #!/bin/bash
+    for word; do [[ $word = -INFINITY ]] && words[-1]=--update=$word || words+=("$word"); done
+    exec /usr/libexec/crm_attribute "${words[@]}"
+    WRAPPER
 
 - name: booth
   note: "`boothd` is that of Debian 13, because Debian 12's hangs on a recent Linux. Its unit has no alias, with which it could not be enabled."
