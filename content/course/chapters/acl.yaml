@@ -29,11 +29,11 @@ text:
   - ko: |
       ### 읽기 전용 사용자 만들기
 
-      모든 노드에 계정을 만듭니다. 이미 있는 계정이라면 `usermod -aG haclient 이름`으로 그룹에 추가합니다. 그런 다음 역할을 정의해 사용자에게 부여하고 ACL을 켭니다.
+      모든 노드에 계정을 만듭니다. 이미 있는 계정이라면 `usermod -aG haclient 이름`으로 그룹에 추가합니다. 그런 다음 역할을 정의해 사용자에게 부여하고 ACL을 켭니다. 명령줄의 암호는 셸 기록에 남으므로, 운영 환경에서는 `passwd`가 물을 때 입력합니다.
     en: |
       ### Create a read-only user
 
-      Create the account on every node. For an account that already exists, use `usermod -aG haclient NAME` instead. Then define the role, assign it, and enable ACLs.
+      Create the account on every node. For an account that already exists, use `usermod -aG haclient NAME` instead. Then define the role, assign it, and enable ACLs. A password on the command line stays in the shell's history, so in production let `passwd` ask for it.
   - type: |
       node1-4# adduser -G haclient rouser; echo centos | passwd --stdin rouser
       node4# pcs acl role create read-only description="Read access" read xpath /cib

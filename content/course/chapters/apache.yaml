@@ -32,11 +32,11 @@ text:
   - ko: |
       ### 공유 볼륨에 페이지 두기
 
-      HA-LVM 장에서처럼 볼륨을 만듭니다. 잠깐 마운트해 페이지를 쓴 다음 마운트를 해제하고 비활성화합니다. 볼륨을 마운트하기 전에 `/var/www/html`에 쓴 페이지는 그 노드의 로컬 디스크에 남아 마운트 아래에 가려집니다.
+      HA-LVM 장에서처럼 볼륨을 만듭니다. 잠깐 마운트해 페이지를 쓴 다음 마운트를 해제하고 비활성화합니다. 볼륨을 마운트하기 전에 `/var/www/html`에 쓴 페이지는 그 노드의 로컬 디스크에 남아 마운트 아래에 가려집니다. 이 명령들은 디스크를 덮어쓰므로, 의도한 디스크이고 비어 있는지 모든 노드에서 `lsblk -o +WWN,FSTYPE` 결과로 먼저 확인하십시오.
     en: |
       ### Put the pages on a shared volume
 
-      Create the volume as in the HA-LVM chapter. Mount it briefly to write a page, then unmount and deactivate it. A page written to `/var/www/html` before the volume is mounted there would stay on one node's own disk, hidden under the mount.
+      Create the volume as in the HA-LVM chapter. Mount it briefly to write a page, then unmount and deactivate it. A page written to `/var/www/html` before the volume is mounted there would stay on one node's own disk, hidden under the mount. These commands overwrite the disk, so check with `lsblk -o +WWN,FSTYPE` on all nodes that it is the one you mean, and unused.
   - type: |
       node1# vgcreate --setautoactivation n vg_httpd /dev/sdd; lvcreate -l 100%FREE -n lv_httpd vg_httpd; mkfs.xfs /dev/vg_httpd/lv_httpd
       node1# mount /dev/vg_httpd/lv_httpd /mnt; echo Hello Pacemaker > /mnt/index.html; umount /mnt; vgchange -an vg_httpd

@@ -33,13 +33,13 @@ text:
 
       ### 장애 일으키기
 
-      가벼운 시험에서 가혹한 시험으로 나아갑니다. 시험 전에는 예상 결과를 적어 두고, 시험 중에는 클라이언트에서 서비스를 사용하면서 중단 시간을 잽니다.
+      가벼운 시험에서 가혹한 시험으로 나아갑니다. 시험 전에는 예상 결과를 적어 두고, 시험 중에는 클라이언트에서 서비스를 사용하면서 중단 시간을 잽니다. 이 시험들은 서비스를 중단시키고 저장되지 않은 데이터를 잃게 할 수 있으므로, 운영을 시작하기 전에 하거나 백업을 해 두고 작업 시간을 정해서 하십시오.
     en: |
       Also look for leftovers: bans in `pcs constraint`, nodes in standby, and old fail counts.
 
       ### Cause failures
 
-      Go from gentle tests to harsh ones. Before each, write down what you expect. During each, use the service from a client, and measure the outage.
+      Go from gentle tests to harsh ones. Before each, write down what you expect. During each, use the service from a client, and measure the outage. These tests interrupt the service and can lose unsaved data, so run them before going live, or in a maintenance window with a backup.
   - diagram:
       ko: 각 시험은 앞의 시험으로는 알 수 없는 것을 확인합니다.
       en: Each test proves something that the previous one doesn't.

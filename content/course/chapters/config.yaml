@@ -70,11 +70,11 @@ text:
   - ko: |
       ### 전체 백업
 
-      `pcs config backup`은 corosync.conf와 비밀 키까지 담은 압축 파일을 만듭니다. 클러스터 밖의 안전한 곳에 보관하십시오. 복원은 클러스터를 중지한 상태에서만 할 수 있습니다.
+      `pcs config backup`은 corosync.conf와 비밀 키까지 담은 압축 파일을 만듭니다. 클러스터 밖의 안전한 곳에 보관하십시오. 복원은 클러스터를 중지한 상태에서만 할 수 있습니다. 따라서 아래 둘째 줄은 모든 서비스를 중지하고 모든 노드의 설정을 교체합니다.
     en: |
       ### Full backups
 
-      `pcs config backup` writes an archive that also contains corosync.conf and the secret keys. Store it safely, outside the cluster. It can be restored only while the cluster is stopped.
+      `pcs config backup` writes an archive that also contains corosync.conf and the secret keys. Store it safely, outside the cluster. It can be restored only while the cluster is stopped. The second line below therefore stops every service, and replaces the configuration of all nodes.
   - type: |
       node1# pcs config backup /root/cluster
       node1# pcs cluster stop --all; pcs config restore /root/cluster.tar.bz2; pcs cluster start --all --wait

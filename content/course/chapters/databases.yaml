@@ -33,9 +33,9 @@ text:
       node1-3# dnf -y install policycoreutils-python-utils; semanage fcontext -a -t mysqld_db_t '/srv/mysql(/.*)?'
       node1# restorecon -Rv /srv
   - ko: |
-      아직 없는 주소에는 보통 바인드할 수 없으므로 가상 IP가 먼저입니다. 로그 재생에 시간이 걸리므로 시작 타임아웃은 넉넉히 줍니다. MySQL이라면 패키지는 mysql-server, 리소스는 `systemd:mysqld`입니다.
+      아직 없는 주소에는 보통 바인드할 수 없으므로 가상 IP가 먼저입니다. 로그 재생에 시간이 걸리므로 시작 타임아웃은 넉넉히 줍니다. MySQL이라면 패키지는 mysql-server, 리소스는 `systemd:mysqld`입니다. 실제 클라이언트가 접속하기 전에 `mariadb-secure-installation`을 실행하십시오.
     en: |
-      A server normally can't bind to an address that doesn't exist yet, so the virtual IP comes first. Give the start a generous timeout, because replaying the log takes time. For MySQL, the package is mysql-server and the resource is `systemd:mysqld`.
+      A server normally can't bind to an address that doesn't exist yet, so the virtual IP comes first. Give the start a generous timeout, because replaying the log takes time. For MySQL, the package is mysql-server and the resource is `systemd:mysqld`. Run `mariadb-secure-installation` before real clients can connect.
   - type: |
       node1# pcs resource create vip IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group shop
       node1# pcs resource create db systemd:mariadb op start timeout=120s --group shop --wait
@@ -43,11 +43,11 @@ text:
   - ko: |
       ### PostgreSQL과 Tomcat
 
-      PostgreSQL은 `initdb`로 데이터 디렉터리를 한 번만 초기화하고 pgsql 에이전트를 씁니다. SELinux 타입은 `postgresql_db_t`입니다. 여기의 Tomcat처럼 자체 데이터가 없는 애플리케이션 서버는 옮길 필요가 없으므로 클론으로 모든 노드에서 실행합니다.
+      PostgreSQL은 `initdb`로 데이터 디렉터리를 한 번만 초기화하고 pgsql 에이전트를 씁니다. SELinux 타입은 `postgresql_db_t`입니다. 여기의 Tomcat처럼 자체 데이터가 없는 애플리케이션 서버는 옮길 필요가 없으므로 클론으로 모든 노드에서 실행합니다. `initdb`의 기본 설정은 모든 로컬 사용자를 슈퍼유저로 접속하게 하므로, 운영 환경에서는 `--auth-local=peer --auth-host=scram-sha-256`을 붙입니다.
     en: |
       ### PostgreSQL and Tomcat
 
-      For PostgreSQL, initialize the data directory once with `initdb`, and use the agent pgsql. Its SELinux type is `postgresql_db_t`. An application server that keeps no data of its own, like Tomcat here, doesn't need to move at all. A clone runs it on every node.
+      For PostgreSQL, initialize the data directory once with `initdb`, and use the agent pgsql. Its SELinux type is `postgresql_db_t`. An application server that keeps no data of its own, like Tomcat here, doesn't need to move at all. A clone runs it on every node. By default `initdb` lets every local user in as the superuser, so in production add `--auth-local=peer --auth-host=scram-sha-256`.
   - type: |
       node1-3# dnf -y install postgresql-server tomcat; semanage fcontext -a -t postgresql_db_t '/srv/pgsql(/.*)?'
       node1# mkdir /srv/pgsql; chown postgres:postgres /srv/pgsql; restorecon /srv/pgsql; su - postgres -c 'initdb -D /srv/pgsql'

@@ -88,7 +88,7 @@ text:
       | `pcs resource defaults update NAME=VALUE` | `crm configure rsc_defaults NAME=VALUE` |
       | `pcs constraint delete ID` | `crm configure delete ID` |
 
-      한 줄짜리 명령은 바로 적용됩니다. `crm configure`만 입력하면 프롬프트가 열리고, 여기서 바꾼 내용은 `commit`할 때 한꺼번에 적용됩니다. `pcs -f`와 `pcs cluster cib-push`를 쓰는 것과 같습니다. 프롬프트는 `quit`으로 끝냅니다. 같은 내용을 스크립트로 줄 수도 있습니다.
+      한 줄짜리 명령은 바로 적용됩니다. `crm configure`만 입력하면 프롬프트가 열리고, 여기서 바꾼 내용은 `commit`할 때 한꺼번에 적용됩니다. `pcs -f`와 `pcs cluster cib-push`를 쓰는 것과 같습니다. 프롬프트는 `quit`으로 끝냅니다. 같은 내용을 스크립트로 줄 수도 있습니다. 설정을 읽을 수 있는 사람은 펜스 장치의 암호도 볼 수 있으므로, 운영 환경에서는 이 머신들의 전원만 제어하는 계정을 씁니다.
     en: |
       ### Configuring
 
@@ -108,7 +108,7 @@ text:
       | `pcs resource defaults update NAME=VALUE` | `crm configure rsc_defaults NAME=VALUE` |
       | `pcs constraint delete ID` | `crm configure delete ID` |
 
-      A command on one line takes effect at once. `crm configure` alone opens a prompt, which collects your changes until you `commit` them, like `pcs -f` with `pcs cluster cib-push`. `quit` leaves it. The same lines can come from a script.
+      A command on one line takes effect at once. `crm configure` alone opens a prompt, which collects your changes until you `commit` them, like `pcs -f` with `pcs cluster cib-push`. `quit` leaves it. The same lines can come from a script. Whoever can read the configuration sees the fence devices' password, so in production use an account that can only switch these machines.
   - type: |
       node1# crm configure <<END
       primitive kill-node1 stonith:fence_virsh params ip=192.168.122.1 username=root password=centos pcmk_host_list=node1 pcmk_delay_base=5s op monitor interval=60s

@@ -88,13 +88,13 @@ text:
   - ko: |
       ### 새 미러 만들기
 
-      모든 노드에 같은 설정 파일을 두고, 노드마다 `drbdadm create-md`로 메타데이터를 만든 뒤 `drbdadm up`으로 미러를 올립니다. 한 노드에서 `drbdadm primary --force`를 실행하면 첫 동기화가 시작되고 `drbdadm wait-sync`는 끝날 때까지 기다립니다. 미러는 `drbdadm down`으로 내립니다.
+      모든 노드에 같은 설정 파일을 두고, 노드마다 `drbdadm create-md`로 메타데이터를 만든 뒤 `drbdadm up`으로 미러를 올립니다. 한 노드에서 `drbdadm primary --force`를 실행하면 첫 동기화가 시작되고 `drbdadm wait-sync`는 끝날 때까지 기다립니다. 미러는 `drbdadm down`으로 내립니다. `create-md`는 디스크에 쓰고 `primary --force`는 다른 사본을 덮어쓰므로, 강제 승격은 데이터를 남길 노드에서 한 번만 합니다.
 
       실제 머신에서는 준비할 것이 더 있습니다. ELRepo의 DRBD 모듈은 CentOS Stream 커널을 지원하지 않으므로 RHEL, AlmaLinux, Rocky Linux를 쓰십시오. SELinux가 DRBD의 핸들러를 막을 수 있으므로 DRBD용 정책을 설치하거나 `semanage permissive -a drbd_t`를 실행하십시오. DRBD 펜싱 정책에는 Corosync 링크가 두 개 필요합니다. 핸들러가 실패하면 쓰기가 멈춘 채 남을 수 있으므로 운영 전에 복제를 끊어 핸들러를 시험하십시오.
     en: |
       ### Make a new mirror
 
-      Give every node the same configuration file. On each, write the metadata with `drbdadm create-md`, and start the mirror with `drbdadm up`. `drbdadm primary --force` on one node begins the first synchronization, and `drbdadm wait-sync` waits for its end. `drbdadm down` stops the mirror.
+      Give every node the same configuration file. On each, write the metadata with `drbdadm create-md`, and start the mirror with `drbdadm up`. `drbdadm primary --force` on one node begins the first synchronization, and `drbdadm wait-sync` waits for its end. `drbdadm down` stops the mirror. `create-md` writes to the disk, and `primary --force` overwrites the other copies, so force only once, on the node whose data you keep.
 
       Real machines need more. ELRepo's DRBD module doesn't support CentOS Stream's kernels, so use RHEL, AlmaLinux or Rocky Linux. SELinux can block DRBD's handlers: install a policy for DRBD, or run `semanage permissive -a drbd_t`. A DRBD fencing policy needs two Corosync links. A handler that fails can leave writes frozen, so cut the replication and test it before production.
 mistakes:

@@ -25,11 +25,11 @@ text:
   - ko: |
       ### 장치 만들기
 
-      `devices`에는 데이터가 있는 공유 디스크를 모두 적어야 하며, 모든 노드에서 똑같은 WWN 경로를 씁니다. `meta provides=unfencing`은 Pacemaker가 키를 등록하게 합니다. 이 에이전트는 접근을 끊고 허용하는 것만 할 수 있어서 `pcmk_reboot_action=off`를 명시하기도 합니다. 실제 클러스터에서는 처음부터 `key_value=hash`도 지정합니다. 키를 노드 목록의 순서 대신 노드 이름에서 만들므로, 클러스터를 다시 시작하지 않고도 노드를 제거할 수 있습니다.
+      `devices`에는 데이터가 있는 공유 디스크를 모두 적어야 하며, 모든 노드에서 똑같은 WWN 경로를 씁니다. `meta provides=unfencing`은 Pacemaker가 키를 등록하게 합니다. 이 에이전트는 접근을 끊고 허용하는 것만 할 수 있어서 `pcmk_reboot_action=off`를 명시하기도 합니다. 실제 클러스터에서는 처음부터 `key_value=hash`도 지정합니다. 키를 노드 목록의 순서 대신 노드 이름에서 만들므로, 클러스터를 다시 시작하지 않고도 노드를 제거할 수 있습니다. 실제 서버에서는 아래의 `ls`가 서버 자체의 디스크까지 고르므로 공유 디스크를 직접 적습니다.
     en: |
       ### Create the device
 
-      `devices` must list every shared disk that holds data. Use the WWN paths, which are the same on all nodes. `meta provides=unfencing` tells Pacemaker to register the keys. This agent can only turn access off and on, so some configurations also set `pcmk_reboot_action=off` explicitly. On a real cluster, also set `key_value=hash` from the start. Keys then come from the nodes' names instead of their order, so you can remove a node without restarting the cluster.
+      `devices` must list every shared disk that holds data. Use the WWN paths, which are the same on all nodes. `meta provides=unfencing` tells Pacemaker to register the keys. This agent can only turn access off and on, so some configurations also set `pcmk_reboot_action=off` explicitly. On a real cluster, also set `key_value=hash` from the start. Keys then come from the nodes' names instead of their order, so you can remove a node without restarting the cluster. The `ls` below would also pick a real server's own disks, so there name the shared ones by hand.
   - type: |
       node1-4# dnf --enablerepo=highavailability -y install fence-agents-scsi
       node4# pcs stonith create scsi-shooter fence_scsi pcmk_host_list="$(echo node{1..4}.example.com)" devices=$(ls /dev/disk/by-id/wwn-* | paste -sd,) meta provides=unfencing --wait

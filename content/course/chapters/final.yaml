@@ -32,7 +32,7 @@ text:
       - 모든 노드에 httpd, php, php-fpm, php-mysqlnd, mariadb-server가 필요합니다. php-fpm은 데이터가 없으므로 모든 노드에서 자동 시작으로 두면 됩니다.
       - Apache의 `DocumentRoot`와 MariaDB의 `datadir`가 모두 공유 볼륨 안을 가리켜야 합니다.
       - `curl -sL https://wordpress.org/latest.tar.gz | tar xz --strip-components=1 -C 디렉터리`로 WordPress를 그곳에 한 번만 풀고 소유자를 apache로 바꿉니다.
-      - `mysql -e "create database wordpress; grant all on wordpress.* to wp@localhost identified by 'centos'"`로 데이터베이스와 사용자를 만듭니다.
+      - `mysql -e "create database wordpress; grant all on wordpress.* to wp@localhost identified by 'centos'"`로 데이터베이스와 사용자를 만듭니다. 명령줄의 암호는 다른 사용자도 볼 수 있으므로, 운영 환경에서는 `mysql`의 프롬프트에서 입력합니다.
       - `wp-config-sample.php`를 `wp-config.php`로 복사하고 데이터베이스 이름, 사용자, 암호를 적습니다.
       - 가상 IP로 사이트에 접속해 설치를 마칩니다.
 
@@ -47,7 +47,7 @@ text:
       - Every node needs httpd, php, php-fpm, php-mysqlnd and mariadb-server. php-fpm keeps no data, so it can simply be enabled everywhere.
       - Apache's `DocumentRoot` and MariaDB's `datadir` must both point into the shared volume.
       - Unpack WordPress there once, with `curl -sL https://wordpress.org/latest.tar.gz | tar xz --strip-components=1 -C DIRECTORY`, and give the files to the user apache.
-      - Create a database and a user for it: `mysql -e "create database wordpress; grant all on wordpress.* to wp@localhost identified by 'centos'"`.
+      - Create a database and a user for it: `mysql -e "create database wordpress; grant all on wordpress.* to wp@localhost identified by 'centos'"`. Other users can see a password on the command line, so in production type it at the prompt of `mysql`.
       - Copy `wp-config-sample.php` to `wp-config.php`, and enter the database's name, user and password.
       - Open the site at the virtual IP to finish the installation.
 

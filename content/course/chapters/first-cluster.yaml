@@ -81,9 +81,9 @@ text:
       node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait
       host# ping -c 2 192.168.90.200
   - ko: |
-      `pcs cluster stop --all`은 설정을 남겨 둔 채 클러스터를 정상 종료합니다. 처음부터 다시 하려면 `pcs cluster destroy --all`로 모든 노드의 설정을 지웁니다.
+      `pcs cluster stop --all`은 설정을 남겨 둔 채 클러스터를 정상 종료합니다. `pcs cluster destroy --all`은 모든 노드의 설정을 영구히 지우므로, 먼저 백업하고 중지하십시오.
     en: |
-      `pcs cluster stop --all` shuts the cluster down in an orderly way and keeps its configuration. `pcs cluster destroy --all` deletes the configuration from every node, so that you can start over.
+      `pcs cluster stop --all` shuts the cluster down in an orderly way and keeps its configuration. `pcs cluster destroy --all` deletes every node's configuration for good, so back up and stop first.
   - slides:
       ko: '`--all`을 붙인 명령은 클러스터에 속한 노드에서 실행합니다. node4는 아직 클러스터에 속하지 않아 "all"이 어느 노드인지 모릅니다.'
       en: Run the `--all` commands on a node of the cluster. node4 isn't one yet, so it doesn't know which nodes "all" refers to.

@@ -85,13 +85,13 @@ text:
 
       ### 공유 볼륨 만들기
 
-      한 노드에서 디스크 전체를 물리 볼륨으로 삼아 `--shared` 볼륨 그룹을 만듭니다. `--activate sy`는 새 논리 볼륨을 공유 잠금으로 활성화합니다. 기본값인 배타 잠금으로는 다른 노드가 쓸 수 없습니다.
+      한 노드에서 디스크 전체를 물리 볼륨으로 삼아 `--shared` 볼륨 그룹을 만듭니다. `--activate sy`는 새 논리 볼륨을 공유 잠금으로 활성화합니다. 기본값인 배타 잠금으로는 다른 노드가 쓸 수 없습니다. `vgcreate` 명령은 디스크를 덮어쓰므로, 의도한 디스크이고 비어 있는지 모든 노드에서 `lsblk -o +WWN,FSTYPE` 결과로 먼저 확인하십시오.
     en: |
       Red Hat supports the DLM only with a single Corosync link, so use a bond for a redundant network.
 
       ### Build the shared volume
 
-      On one node, create a `--shared` volume group. `vgcreate` makes the whole disk a physical volume on the way. `--activate sy` activates the new logical volume with a shared lock. The default, an exclusive one, would keep the other nodes out.
+      On one node, create a `--shared` volume group. `vgcreate` makes the whole disk a physical volume on the way. `--activate sy` activates the new logical volume with a shared lock. The default, an exclusive one, would keep the other nodes out. `vgcreate` overwrites the disk, so check with `lsblk -o +WWN,FSTYPE` on all nodes that it is the one you mean, and unused.
   - type: |
       node1# vgcreate --shared vg_gfs2 /dev/sdd
       node1# lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2

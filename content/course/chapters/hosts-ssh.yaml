@@ -7,7 +7,7 @@ text:
 
       클러스터가 DNS 서버에 의존하지 않도록 노드 이름을 모든 노드의 `/etc/hosts`에 적습니다. Pacemaker 자체는 SSH를 쓰지 않지만, 키로 로그인할 수 있게 해 두면 터미널 하나에서 모든 노드를 준비할 수 있습니다. 여기서는 node4에서 작업합니다.
 
-      `ssh-keygen`은 RSA 키(`-t rsa`)를 암호 없이(`-N ''`) 만들어 `-f`에 적은 파일에 저장합니다. `ssh-copy-id`가 이 키를 각 노드에 설치하고, 그때 필요한 root 암호는 `sshpass -p centos`가 대신 입력합니다. `StrictHostKeyChecking=no`는 처음 접속하는 호스트를 확인하는 질문을 생략하므로 시험 환경에서만 쓰십시오. ssh와 scp의 `-o` 뒤에 적어도 됩니다. `scp`는 파일을 복사하며, 다른 노드의 파일은 `노드:경로`로 적습니다.
+      `ssh-keygen`은 RSA 키(`-t rsa`)를 암호 없이(`-N ''`) 만들어 `-f`에 적은 파일에 저장합니다. `ssh-copy-id`가 이 키를 각 노드에 설치하고, 그때 필요한 root 암호는 `sshpass -p centos`가 대신 입력합니다. `-o StrictHostKeyChecking=no`는 처음 접속하는 호스트를 확인하는 질문을 생략하므로 시험 환경에서만 쓰십시오. ssh와 scp에도 쓸 수 있습니다. `scp`는 파일을 복사하며, 다른 노드의 파일은 `노드:경로`로 적습니다. `sshpass -p`의 암호는 다른 사용자도 볼 수 있고 마지막 줄은 각 노드의 `/etc/hosts`를 교체하므로, 운영 환경에서는 암호를 직접 입력하고 그 파일에는 줄만 추가합니다.
     en: |
       Freshly installed machines can't form a cluster yet, even if they reach each other. Each one must know the others' addresses, have the cluster software installed, and accept commands from the other nodes. If one node lacks one of these, the setup fails, so it pays to prepare all nodes in the same way.
 
@@ -15,11 +15,11 @@ text:
 
       A cluster shouldn't depend on a DNS server, so the node names go into `/etc/hosts` on every node. Pacemaker itself doesn't need SSH, but logging in with a key lets you prepare all nodes from one terminal. Here that is node4.
 
-      `ssh-keygen` makes an RSA key (`-t rsa`) without a passphrase (`-N ''`), in the file after `-f`. `ssh-copy-id` installs it on each node, while `sshpass -p centos` supplies the root password. `StrictHostKeyChecking=no` skips the question about an unknown host, so use it only in a test environment. ssh and scp also take it after `-o`. `scp` copies a file, where `node:path` names one on another node.
+      `ssh-keygen` makes an RSA key (`-t rsa`) without a passphrase (`-N ''`), in the file after `-f`. `ssh-copy-id` installs it on each node, while `sshpass -p centos` supplies the root password. `-o StrictHostKeyChecking=no` skips the question about an unknown host, so use it only in a test environment. ssh and scp take it too. `scp` copies a file, where `node:path` names one on another node. Other users can see the password of `sshpass -p`, and the last line replaces each node's `/etc/hosts`, so in production type the password and add to that file.
   - type: |
       node4# for i in 1 2 3 4; do echo 192.168.90.1${i}0 node$i.example.com node$i; done >> /etc/hosts
-      node4# dnf -y install sshpass; ssh-keygen -t rsa -N '' -f ~/.ssh/id_rsa; echo StrictHostKeyChecking=no > ~/.ssh/config
-      node4# for n in node{1..4}; do sshpass -p centos ssh-copy-id $n; done
+      node4# dnf -y install sshpass; ssh-keygen -t rsa -N '' -f ~/.ssh/id_rsa
+      node4# for n in node{1..4}; do sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no $n; done
       node4# for n in node{1..3}; do scp /etc/hosts $n:/etc/hosts; done
   - ko: |
       ### 패키지, pcsd, 방화벽
@@ -41,9 +41,9 @@ text:
       - {from: a, to: b, text: TCP 2224}
       - {from: c, to: d, style: both, text: UDP 5405}
   - ko: |
-      어느 포트가 닫혔는지에 따라 문제가 드러나는 단계가 다릅니다. TCP 2224가 닫혀 있으면 각 노드의 pcsd에 계정(`-u`)과 암호(`-p`)로 로그인하는 첫 명령 `pcs host auth`부터 분명한 오류를 냅니다. UDP 통신만 차단되면 구성은 성공하지만 각 노드가 자기만 보고 나머지를 모두 오프라인으로 표시합니다.
+      어느 포트가 닫혔는지에 따라 문제가 드러나는 단계가 다릅니다. TCP 2224가 닫혀 있으면 각 노드의 pcsd에 계정(`-u`)과 암호(`-p`)로 로그인하는 첫 명령 `pcs host auth`부터 분명한 오류를 냅니다. 운영 환경에서는 `-p`를 빼고 pcs가 물을 때 암호를 입력합니다. UDP 통신만 차단되면 구성은 성공하지만 각 노드가 자기만 보고 나머지를 모두 오프라인으로 표시합니다.
     en: |
-      A closed port shows up at a different step depending on which one it is. If TCP 2224 is closed, the very first command fails with a clear error: `pcs host auth`, which logs in to each node's pcsd with a user (`-u`) and a password (`-p`). If only the UDP traffic is blocked, the setup succeeds, but each node then sees itself alone and reports all the others as offline.
+      A closed port shows up at a different step depending on which one it is. If TCP 2224 is closed, the very first command fails with a clear error: `pcs host auth`, which logs in to each node's pcsd with a user (`-u`) and a password (`-p`). In production, leave out `-p`, and pcs asks for the password. If only the UDP traffic is blocked, the setup succeeds, but each node then sees itself alone and reports all the others as offline.
   - ko: |
       패키지는 기본적으로 꺼져 있는 highavailability 저장소에 있으므로 `--enablerepo`로 켭니다. `-y`는 확인 질문을 생략하고, `passwd --stdin`은 암호를 파이프에서 읽습니다. `systemctl enable --now`는 서비스를 지금 시작하고 부팅할 때도 시작되게 합니다.
     en: |

@@ -51,11 +51,11 @@ text:
   - ko: |
       ### 가상 머신
 
-      `virt-builder`는 운영체제가 설치되고 root 암호가 설정된 디스크 이미지를 만듭니다. `virt-install --import`는 그 이미지로 머신을 정의하고 부팅합니다. `-w`마다 네트워크 인터페이스가 하나씩 추가됩니다. 여기서는 첫 번째가 eth0, 두 번째가 eth1이 되지만 이미지에 따라 enp1s0 같은 이름이 붙기도 합니다.
+      `virt-builder`는 운영체제가 설치되고 root 암호가 설정된 디스크 이미지를 만듭니다. `virt-install --import`는 그 이미지로 머신을 정의하고 부팅합니다. `-w`마다 네트워크 인터페이스가 하나씩 추가됩니다. 여기서는 첫 번째가 eth0, 두 번째가 eth1이 되지만 이미지에 따라 enp1s0 같은 이름이 붙기도 합니다. 명령줄의 암호는 다른 사용자도 볼 수 있으므로, 실제 호스트에서는 `--root-password file:PATH`를 씁니다.
     en: |
       ### The virtual machines
 
-      `virt-builder` creates a disk image with an installed system and a root password. `virt-install --import` defines a machine around that image and boots it. Each `-w` adds a network interface. Here the first becomes eth0 and the second eth1, but other images use names such as enp1s0.
+      `virt-builder` creates a disk image with an installed system and a root password. `virt-install --import` defines a machine around that image and boots it. Each `-w` adds a network interface. Here the first becomes eth0 and the second eth1, but other images use names such as enp1s0. Other users can see a password on the command line, so on a real host use `--root-password file:PATH`.
   - type: |
       host# for n in node{1..4}; do virt-builder --size 10G --format qcow2 --root-password password:centos -o /var/lib/libvirt/images/$n.qcow2 centosstream-9; done
       host# for n in node{1..4}; do virt-install -n $n --memory 4096 --vcpus 2 --disk /var/lib/libvirt/images/$n.qcow2,bus=virtio -w network=default -w network=internal --graphics none --autostart --noautoconsole --import --osinfo centos-stream9; done

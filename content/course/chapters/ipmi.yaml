@@ -25,11 +25,11 @@ text:
   - ko: |
       ### VirtualBMC로 연습하기
 
-      VirtualBMC는 가상 머신에 BMC를 달아 줍니다. 호스트에서 실행되면서 IPMI 명령을 libvirt 호출로 바꿉니다. 실제 BMC는 고유한 주소의 UDP 623 포트를 쓰지만 여기서는 머신마다 호스트의 포트를 하나씩 배정합니다.
+      VirtualBMC는 가상 머신에 BMC를 달아 줍니다. 호스트에서 실행되면서 IPMI 명령을 libvirt 호출로 바꿉니다. 실제 BMC는 고유한 주소의 UDP 623 포트를 쓰지만 여기서는 머신마다 호스트의 포트를 하나씩 배정합니다. VirtualBMC는 시험용으로만 만든 도구이므로 운영 클러스터의 펜싱에는 쓰지 마십시오.
     en: |
       ### Practice with VirtualBMC
 
-      VirtualBMC gives a virtual machine a BMC. It runs on the host, and translates IPMI commands into libvirt calls. A real BMC has its own address and listens on UDP port 623. Here each machine gets a different port on the host.
+      VirtualBMC gives a virtual machine a BMC. It runs on the host, and translates IPMI commands into libvirt calls. A real BMC has its own address and listens on UDP port 623. Here each machine gets a different port on the host. Its authors intend it for tests only, so never fence a production cluster with it.
   - type: |
       host# dnf -y --enablerepo=crb install libvirt-devel python3-devel python3-pip gcc ipmitool
       host# pip3 install virtualbmc; vbmcd
@@ -43,14 +43,14 @@ text:
         ko: 전원이 켜져 있습니다. 운영체제가 정상이라는 뜻은 아닙니다.
         en: The power is on. That doesn't mean that the system is working.
   - ko: |
-      `power off`는 전원을 즉시 끊고, `power on`은 다시 켜고, `power reset`은 리셋 버튼처럼 동작하고, `power soft`는 운영체제에 종료를 요청하기만 합니다. `-I lanplus`는 IPMI 2.0을 쓰겠다는 뜻입니다.
+      `power off`는 전원을 즉시 끊고, `power on`은 다시 켜고, `power reset`은 리셋 버튼처럼 동작하고, `power soft`는 운영체제에 종료를 요청하기만 합니다. `-I lanplus`는 IPMI 2.0을 쓰겠다는 뜻입니다. 명령줄의 암호는 다른 사용자도 볼 수 있으므로, 실제 머신에서는 `ipmitool`에 `-P` 대신 `-f`로 암호 파일을 지정합니다.
     en: |
-      `power off` cuts the power immediately, `power on` restores it, `power reset` acts like the reset button, and `power soft` only asks the operating system to shut down. `-I lanplus` selects IPMI 2.0.
+      `power off` cuts the power immediately, `power on` restores it, `power reset` acts like the reset button, and `power soft` only asks the operating system to shut down. `-I lanplus` selects IPMI 2.0. Other users can see a password on the command line, so on real machines give `ipmitool` a file with `-f` instead of `-P`.
   - figure: bmc
   - ko: |
-      클러스터에서는 서버마다 `fence_ipmilan` 장치를 하나씩 만들고 같은 값을 `ip`, `ipport`, `username`, `password`, `lanplus=1`로 넘깁니다. 대상 노드는 `pcmk_host_list`로 지정합니다.
+      클러스터에서는 서버마다 `fence_ipmilan` 장치를 하나씩 만들고 같은 값을 `ip`, `ipport`, `username`, `password`, `lanplus=1`로 넘깁니다. 대상 노드는 `pcmk_host_list`로 지정합니다. 실제 서버에서는 `/etc/systemd/logind.conf`에 `HandlePowerKey=ignore`를 설정해야 펜싱이 느린 종료 절차를 거치지 않고 바로 전원을 끊습니다.
     en: |
-      In a cluster, create one `fence_ipmilan` device for each server, with the same values: `ip`, `ipport`, `username`, `password` and `lanplus=1`, plus `pcmk_host_list` to name the node.
+      In a cluster, create one `fence_ipmilan` device for each server, with the same values: `ip`, `ipport`, `username`, `password` and `lanplus=1`, plus `pcmk_host_list` to name the node. On real servers, set `HandlePowerKey=ignore` in `/etc/systemd/logind.conf`, or fencing may begin a slow shutdown instead of cutting the power.
   - ko: |
       장치가 `Started`라는 것은 한 노드가 BMC에 로그인했다는 뜻일 뿐입니다. 그 BMC가 어느 서버의 것인지, 다른 노드도 접속할 수 있는지는 알 수 없습니다. 운영에 들어가기 전에 `pcs stonith fence`로 모든 노드를 한 번씩 펜싱해 봅니다.
     en: |

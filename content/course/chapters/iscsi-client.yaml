@@ -65,11 +65,11 @@ text:
   - ko: |
       ### CHAP으로 암호 요구하기
 
-      node1의 이름은 어느 머신이든 내세울 수 있습니다. **CHAP**을 쓰면 이니시에이터가 암호를 안다는 것도 증명해야 합니다. node1의 ACL에 암호를 저장하고 포털 그룹이 인증을 요구하게 합니다. 인증은 로그인할 때 하므로 node1을 로그아웃해 결과를 확인합니다.
+      node1의 이름은 어느 머신이든 내세울 수 있습니다. **CHAP**을 쓰면 이니시에이터가 암호를 안다는 것도 증명해야 합니다. node1의 ACL에 암호를 저장하고 포털 그룹이 인증을 요구하게 합니다. 인증은 로그인할 때 하므로 node1을 로그아웃해 결과를 확인합니다. `-T`로 타깃을 지정하지 않으면 이 `iscsiadm` 명령들은 모든 타깃에 적용되며, 로그아웃하면 사용 중인 디스크도 사라집니다.
     en: |
       ### Require a password with CHAP
 
-      Any machine can claim node1's name. With **CHAP**, an initiator must also prove that it knows a password. Store one in node1's ACL, and make the portal group demand authentication. It is checked at login, so log node1 out to see the effect.
+      Any machine can claim node1's name. With **CHAP**, an initiator must also prove that it knows a password. Store one in node1's ACL, and make the portal group demand authentication. It is checked at login, so log node1 out to see the effect. Without `-T` and a target's name, these `iscsiadm` commands affect all targets, and a logout takes away even disks that are in use.
   - type: |
       node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls/iqn.2023-02.com.example:node1.init set auth userid=node1 password=practice-only
       node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1 set attribute authentication=1

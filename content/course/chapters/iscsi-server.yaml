@@ -42,9 +42,9 @@ text:
       node4# dnf -y install targetcli; systemctl enable --now target; mkdir -p /var/lib/iscsi_disks
       node4# firewall-cmd --permanent --add-service=iscsi-target; firewall-cmd --reload
   - ko: |
-      디스크 하나부터 시작합니다. 데이터는 백스토어에 담깁니다. 백스토어의 이름은 이니시에이터에 디스크의 모델명으로 보이므로 용도에 맞게 짓습니다. 이어서 타깃을 만들고, 백스토어를 번호가 붙은 디스크인 **LUN**으로 연결합니다.
+      디스크 하나부터 시작합니다. 데이터는 백스토어에 담깁니다. 백스토어의 이름은 이니시에이터에 디스크의 모델명으로 보이므로 용도에 맞게 짓습니다. 이어서 타깃을 만들고, 백스토어를 번호가 붙은 디스크인 **LUN**으로 연결합니다. fileio 백스토어는 쓰기를 캐시해 서버가 갑자기 멈추면 그 내용을 잃으므로, 운영 환경에서는 `write_back=false`를 붙이거나 블록 장치를 내보냅니다.
     en: |
-      Begin with one disk. A backstore holds its data: name it after its purpose, since initiators see that name as the model of the disk. Then create the target, and attach the backstore as a **LUN**, a numbered disk.
+      Begin with one disk. A backstore holds its data: name it after its purpose, since initiators see that name as the model of the disk. Then create the target, and attach the backstore as a **LUN**, a numbered disk. A fileio backstore caches writes, which a crash of the server then loses, so in production add `write_back=false` or export a block device.
   - type: |
       node4# targetcli backstores/fileio create data /var/lib/iscsi_disks/data.img 2G
       node4# targetcli iscsi/ create iqn.2023-02.com.example:blocks

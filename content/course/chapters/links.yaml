@@ -85,11 +85,11 @@ text:
   - ko: |
       ### 인터페이스 본딩
 
-      **본드**(bond)는 같은 네트워크의 인터페이스 여러 개를 주소 하나로 묶습니다. 케이블이 끊어지면 커널이 포트를 바꾸므로 Corosync와 클라이언트가 모두 보호됩니다. `active-backup` 모드는 어떤 스위치에서도 동작하지만 `802.3ad`와 기본값인 `balance-rr`은 스위치 설정이 필요합니다. node2에 케이블을 하나 더 연결하고 주소를 본드로 옮깁니다.
+      **본드**(bond)는 같은 네트워크의 인터페이스 여러 개를 주소 하나로 묶습니다. 케이블이 끊어지면 커널이 포트를 바꾸므로 Corosync와 클라이언트가 모두 보호됩니다. `active-backup` 모드는 어떤 스위치에서도 동작하지만 `802.3ad`와 기본값인 `balance-rr`은 스위치 설정이 필요합니다. node2에 케이블을 하나 더 연결하고 주소를 본드로 옮깁니다. 프로필을 지우면 그 주소로 접속한 SSH 세션도 끊어지므로, 실제 노드에서는 콘솔에서 작업하십시오.
     en: |
       ### Bond two interfaces
 
-      A **bond** puts several interfaces on one network behind one address. When a cable fails, the kernel changes ports, which protects both Corosync and the clients. The mode `active-backup` works with any switch; `802.3ad` and the default, `balance-rr`, need switches that are configured for them. Give node2 another cable, and move its address to a bond.
+      A **bond** puts several interfaces on one network behind one address. When a cable fails, the kernel changes ports, which protects both Corosync and the clients. The mode `active-backup` works with any switch; `802.3ad` and the default, `balance-rr`, need switches that are configured for them. Give node2 another cable, and move its address to a bond. On a real node, work at its console, because deleting the profile also cuts an SSH session to that address.
   - type: |
       host# virsh attach-interface node2 network internal --model virtio --live --config
       node2# pcs cluster stop; nmcli con delete eth1

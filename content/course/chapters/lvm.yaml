@@ -62,11 +62,11 @@ text:
   - ko: |
       ### 볼륨 만들기
 
-      볼륨 그룹의 소유자는 만들 때 정해집니다. 그러므로 먼저 모든 노드가 호스트 이름을 시스템 ID로 쓰게 합니다.
+      볼륨 그룹의 소유자는 만들 때 정해집니다. 그러므로 먼저 모든 노드가 호스트 이름을 시스템 ID로 쓰게 합니다. 시스템 ID가 같은 두 노드는 볼륨을 함께 활성화할 수 있으므로 호스트 이름이 서로 달라야 합니다.
     en: |
       ### Build the volume
 
-      A volume group gets its owner when it is created. So first make every node use its host name as its system ID.
+      A volume group gets its owner when it is created. So first make every node use its host name as its system ID. Two nodes with the same system ID can both activate the volume, so their host names must differ.
   - type: |
       node1-4# sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf; lvm systemid
   - ko: |

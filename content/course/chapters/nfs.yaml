@@ -40,20 +40,20 @@ text:
   - ko: |
       ### 구성
 
-      모든 노드를 준비하고, 공유 볼륨과 그 안에 내보낼 디렉터리를 만듭니다.
+      모든 노드를 준비하고, 공유 볼륨과 그 안에 내보낼 디렉터리를 만듭니다. 이 명령들은 디스크를 덮어쓰므로, 의도한 디스크이고 비어 있는지 모든 노드에서 `lsblk -o +WWN,FSTYPE` 결과로 먼저 확인하십시오.
     en: |
       ### Build it
 
-      Prepare all nodes, and create a shared volume with a directory to export.
+      Prepare all nodes, and create a shared volume with a directory to export. These commands overwrite the disk, so check with `lsblk -o +WWN,FSTYPE` on all nodes that it is the one you mean, and unused.
   - type: |
       node1-4# dnf -y install nfs-utils; firewall-cmd --permanent --add-service={nfs,nfs3,mountd,rpc-bind}; firewall-cmd --reload
       node1# vgcreate --setautoactivation n vg_nfs /dev/sdc; lvcreate -l 100%FREE -n lv_nfs vg_nfs; mkfs.xfs /dev/vg_nfs/lv_nfs
       node1# mount /dev/vg_nfs/lv_nfs /mnt; mkdir /mnt/exports; umount /mnt; vgchange -an vg_nfs
       node2-4# lvmdevices --adddev /dev/sdc
   - ko: |
-      `nfs_shared_infodir`는 잠금 기록을 볼륨에 둡니다. exportfs 리소스는 `/etc/exports`를 대신합니다. `clientspec`은 마운트를 허용할 클라이언트이고, `fsid=0`은 이 디렉터리를 NFSv4의 루트로 만듭니다. nfsnotify는 주소가 올라온 뒤 NFSv3 클라이언트에 잠금을 다시 요청하라고 알립니다. 그래서 서버 자체의 통지는 끕니다.
+      `nfs_shared_infodir`는 잠금 기록을 볼륨에 둡니다. exportfs 리소스는 `/etc/exports`를 대신합니다. `clientspec`은 마운트를 허용할 클라이언트이고, `fsid=0`은 이 디렉터리를 NFSv4의 루트로 만듭니다. nfsnotify는 주소가 올라온 뒤 NFSv3 클라이언트에 잠금을 다시 요청하라고 알립니다. 그래서 서버 자체의 통지는 끕니다. `no_root_squash`가 있으면 그 네트워크에 있는 모든 머신의 root가 모든 파일을 바꿀 수 있으므로, 운영 환경에서는 클라이언트를 지정하거나 이 옵션을 뺍니다.
     en: |
-      `nfs_shared_infodir` puts the lock records on the volume. The exportfs resource replaces `/etc/exports`: `clientspec` says who may mount, and `fsid=0` makes this directory the root for NFSv4. nfsnotify tells NFSv3 clients to reclaim their locks once the address is up, which is why the server's own notification is turned off.
+      `nfs_shared_infodir` puts the lock records on the volume. The exportfs resource replaces `/etc/exports`: `clientspec` says who may mount, and `fsid=0` makes this directory the root for NFSv4. nfsnotify tells NFSv3 clients to reclaim their locks once the address is up, which is why the server's own notification is turned off. With `no_root_squash`, root on any machine of that network can change every file, so in production name the clients or leave it out.
   - type: |
       node1# pcs resource create nfs_lvm LVM-activate vgname=vg_nfs vg_access_mode=system_id --group nfs_group
       node1# pcs resource create nfs_fs Filesystem device=/dev/vg_nfs/lv_nfs directory=/nfs-share fstype=xfs --group nfs_group

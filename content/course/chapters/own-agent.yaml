@@ -40,7 +40,7 @@ text:
 
       한 노드에서 같은 프로그램이 여러 개 실행될 수 있으므로 인스턴스마다 PID 파일을 따로 둡니다. 그 파일의 프로세스는 확인한 뒤에 믿습니다. `pgrep -F PIDFILE -x stockd`로 이름을, `ps -o args= -p PID`로 명령줄을 확인합니다.
 
-      클러스터에 맡기기 전에 `ocf-tester`로 시험합니다. 이 도구는 동작을 차례로 호출할 뿐이므로, 서비스를 죽이거나 멈추는 시험은 직접 해야 합니다.
+      클러스터에 맡기기 전에 `ocf-tester`로 시험합니다. 이 도구는 동작을 차례로 호출할 뿐이므로, 서비스를 죽이거나 멈추는 시험은 직접 해야 합니다. 이 도구는 서비스를 실제로 중지하므로 사용 중인 인스턴스에는 실행하지 마십시오.
     en: |
       ### Four rules
 
@@ -53,7 +53,7 @@ text:
 
       A node may run the same program more than once, so give each instance its own pid file. Check the process in that file before you trust it: its name with `pgrep -F PIDFILE -x stockd`, and its command line with `ps -o args= -p PID`.
 
-      Try an agent with `ocf-tester` before the cluster depends on it. That only calls the actions in turn, so kill and suspend the service yourself as well.
+      Try an agent with `ocf-tester` before the cluster depends on it. That only calls the actions in turn, so kill and suspend the service yourself as well. It really stops the service, so never point it at an instance that is in use.
 mistakes:
   ko: |
     - **이름만으로 프로세스 찾기.** `pkill stockd`는 다른 인스턴스까지 중지합니다.

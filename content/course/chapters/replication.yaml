@@ -7,7 +7,7 @@ text:
 
       PostgreSQL은 일반 테이블의 변경을 먼저 **WAL**(write-ahead log)에 기록합니다. **주 서버**(primary)가 이 로그를 보내면 **대기 서버**(standby)가 재생합니다. 대기 서버는 읽기 전용이며 Pacemaker의 스탠바이 노드와는 관계가 없습니다.
 
-      주 서버의 `pg_hba.conf`에 `host replication postgres 192.168.90.0/24 trust` 같은 줄을 넣고 `systemctl reload postgresql`을 실행한 뒤, `su - postgres`로 계정을 바꿔 `pg_basebackup`으로 복사합니다. 데이터 디렉터리에 `standby.signal`이 있으면 대기 서버로 시작합니다. 이 장의 클러스터는 이미 복제 중입니다.
+      주 서버의 `pg_hba.conf`에 `host replication postgres 192.168.90.0/24 trust` 같은 줄을 넣고 `systemctl reload postgresql`을 실행한 뒤, `su - postgres`로 계정을 바꿔 `pg_basebackup`으로 복사합니다. 데이터 디렉터리에 `standby.signal`이 있으면 대기 서버로 시작합니다. 이 장의 클러스터는 이미 복제 중입니다. `trust`는 그 네트워크의 누구나 데이터베이스 전체를 복사할 수 있게 하므로, 운영 환경에서는 `scram-sha-256`과 복제 전용 계정을 씁니다.
     en: |
       A database on a shared disk has one copy. With replication, each node has its own, and the two can differ. A failover must then ask not only which node is alive, but which has the newest data.
 
@@ -15,7 +15,7 @@ text:
 
       PostgreSQL first records changes to ordinary tables in its **WAL** (write-ahead log). The **primary** sends that log to a **standby server**, which replays it. Such a server is read-only, and has nothing to do with a Pacemaker node on standby.
 
-      To make one, add a line such as `host replication postgres 192.168.90.0/24 trust` to the primary's `pg_hba.conf`, and run `systemctl reload postgresql`. Then, after `su - postgres`, copy the data with `pg_basebackup`. A server starts as a standby if its data directory has the file `standby.signal`. This chapter's cluster already replicates.
+      To make one, add a line such as `host replication postgres 192.168.90.0/24 trust` to the primary's `pg_hba.conf`, and run `systemctl reload postgresql`. Then, after `su - postgres`, copy the data with `pg_basebackup`. A server starts as a standby if its data directory has the file `standby.signal`. This chapter's cluster already replicates. `trust` lets anyone on that network copy the whole database, so in production use `scram-sha-256` and an account for replication alone.
   - diagram:
       ko: 동기 복제에서는 대기 서버가 로그를 받은 뒤에야 커밋이 확정됩니다.
       en: A synchronous commit is confirmed only when the standby has its log.
@@ -81,9 +81,9 @@ text:
         ko: 승격할 때 만든 잠금 파일 때문에 node1의 서버는 관리자가 확인하기 전까지 시작되지 않습니다.
         en: The lock file from its promotion keeps node1 out until someone has looked at its data.
   - ko: |
-      필요한 행이 있으면 `pg_ctl`로 서버를 클러스터 밖에서 시작해 먼저 꺼냅니다. 그다음 데이터를 새로 복사하거나 `pg_rewind`로 갈라진 지점까지 되감습니다. 되감으려면 `wal_log_hints`나 데이터 체크섬이 미리 켜져 있어야 합니다. 아래 명령은 `pg_ctl status`의 종료 코드가 3일 때, 즉 서버가 중지되어 있을 때만 진행합니다. `pg_isready`는 실행 중인 서버가 복구하는 동안에도 실패하므로 안전장치가 되지 못합니다.
+      필요한 행이 있으면 `pg_ctl`로 서버를 클러스터 밖에서 시작해 먼저 꺼냅니다. 그다음 데이터를 새로 복사하거나 `pg_rewind`로 갈라진 지점까지 되감습니다. 되감으려면 `wal_log_hints`나 데이터 체크섬이 미리 켜져 있어야 합니다. 아래 명령은 `pg_ctl status`의 종료 코드가 3일 때, 즉 서버가 중지되어 있을 때만 진행합니다. `pg_isready`는 실행 중인 서버가 복구하는 동안에도 실패하므로 안전장치가 되지 못합니다. `pg_rewind`가 도중에 실패하면 데이터 디렉터리를 대개 복구할 수 없으므로 먼저 복사해 두십시오.
     en: |
-      If it has rows that you need, start it outside the cluster with `pg_ctl` and save them first. Then copy the data afresh, or take it back to the fork with `pg_rewind`, which needs `wal_log_hints` or data checksums to have been on. The command below goes on only if `pg_ctl status` exits with 3, which means that the server is stopped. `pg_isready` would be no guard: it also fails while a running server is recovering.
+      If it has rows that you need, start it outside the cluster with `pg_ctl` and save them first. Then copy the data afresh, or take it back to the fork with `pg_rewind`, which needs `wal_log_hints` or data checksums to have been on. The command below goes on only if `pg_ctl status` exits with 3, which means that the server is stopped. `pg_isready` would be no guard: it also fails while a running server is recovering. If `pg_rewind` fails midway, the data directory is usually beyond repair, so copy it first.
   - type: |
       node1# su - postgres -c 'pg_ctl status -D data; test $? = 3 && pg_basebackup -h node2 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'
       node1# pcs resource cleanup db; sleep 20

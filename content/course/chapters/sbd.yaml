@@ -31,11 +31,11 @@ text:
   - ko: |
       실제 타이머는 마지막 갱신부터 줄어들고 있으므로, 실제 노드는 그림보다 최대 1초 일찍 리셋됩니다.
 
-      `device setup`은 디스크의 앞부분을 덮어쓰고, `--force`를 붙이면 묻지도 않습니다. 빈 디스크가 맞는지 `lsblk -f`로 먼저 확인하십시오.
+      `device setup`은 디스크의 앞부분을 덮어쓰고, `--force`를 붙이면 묻지도 않습니다. 빈 디스크가 맞는지 `lsblk -f`로 먼저 확인하십시오. pcs는 워치독을 열어서 검사하는데 드라이버에 `nowayout`이 설정된 머신은 이때 리셋되므로, 실제 서비스는 먼저 다른 곳으로 옮기십시오.
     en: |
       A real timer has been running down since its last restart, so a real node resets up to a second earlier than here.
 
-      `device setup` overwrites the start of the disk, and with `--force` it doesn't ask. Check with `lsblk -f` first that you have named an empty one.
+      `device setup` overwrites the start of the disk, and with `--force` it doesn't ask. Check with `lsblk -f` first that you have named an empty one. pcs opens the watchdog to check it, which resets a machine whose driver has `nowayout` set, so move real services away first.
   - type: |
       node1# pcs stonith sbd device setup device=/dev/vdc --force; pcs stonith sbd enable device=/dev/vdc SBD_DELAY_START=yes
       node1# pcs cluster stop --all; pcs cluster start --all --wait=120

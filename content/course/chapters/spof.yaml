@@ -42,13 +42,13 @@ text:
 
       ### 직접 일으켜 보기
 
-      이 장의 클러스터는 노드가 두 대이고 node1에서 web을 실행합니다. `pcs property set`은 클러스터 전체의 설정인 **클러스터 속성**(cluster property)을 바꾸며, `stonith-enabled=false`는 첫 실습에서처럼 펜싱을 끕니다. `ip link set eth1 down`은 클러스터 통신에 쓰는 인터페이스를 내려 링크를 끊습니다. 그런 다음 양쪽에서 상태를 봅니다.
+      이 장의 클러스터는 노드가 두 대이고 node1에서 web을 실행합니다. `pcs property set`은 클러스터 전체의 설정인 **클러스터 속성**(cluster property)을 바꾸며, `stonith-enabled=false`는 첫 실습에서처럼 펜싱을 끕니다. `ip link set eth1 down`은 클러스터 통신에 쓰는 인터페이스를 내려 링크를 끊습니다. 그런 다음 양쪽에서 상태를 봅니다. 실제 서비스라면 공유 데이터가 손상되므로 시험용 클러스터에서만 하십시오.
     en: |
       When a two-node cluster splits, both sides keep quorum, which leaves fencing as its only safeguard.
 
       ### Cause it
 
-      This chapter's cluster has two nodes, and runs web on node1. `pcs property set` changes a **cluster property**, a setting of the whole cluster: `stonith-enabled=false` turns fencing off, as in the first lab. `ip link set eth1 down` cuts the link, by taking down the interface that the cluster uses. Then ask both sides.
+      This chapter's cluster has two nodes, and runs web on node1. `pcs property set` changes a **cluster property**, a setting of the whole cluster: `stonith-enabled=false` turns fencing off, as in the first lab. `ip link set eth1 down` cuts the link, by taking down the interface that the cluster uses. Then ask both sides. Do this only on a test cluster, because a real service would corrupt its shared data.
   - type: |
       node1# pcs property set stonith-enabled=false
       node2# ip link set eth1 down; sleep 20

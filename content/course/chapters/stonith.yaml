@@ -27,21 +27,21 @@ text:
   - ko: |
       전원 장치에는 주소와 인증 정보, 그리고 펜싱할 수 있는 노드를 알려 주어야 합니다. 장치가 아는 이름이 노드 이름과 같으면 `pcmk_host_list`를 씁니다. 다르면 `pcmk_host_map`으로 `"node1.example.com:node1;node2.example.com:node2"`처럼 노드 이름과 장치 쪽 이름을 짝지어 줍니다.
 
-      이 클러스터에는 `kvm` 장치가 이미 있습니다. 삭제한 뒤 직접 다시 만들어 봅니다.
+      이 클러스터에는 `kvm` 장치가 이미 있습니다. 삭제한 뒤 직접 다시 만들어 봅니다. 클러스터 설정을 읽을 수 있는 사람은 이 암호도 볼 수 있으므로, 운영 환경에서는 이 머신들의 전원만 제어하는 계정을 씁니다.
     en: |
       A power device needs its address and credentials, and must know which nodes it can fence. Use `pcmk_host_list` if the device knows them by their node names. Otherwise use `pcmk_host_map`, which maps each node name to the device's name for it, as in `"node1.example.com:node1;node2.example.com:node2"`.
 
-      This cluster already has a device, `kvm`. Delete it, so that you can create it yourself.
+      This cluster already has a device, `kvm`. Delete it, so that you can create it yourself. Whoever can read the cluster's configuration sees this password, so in production use an account that can only switch these machines.
   - type: |
       node1# pcs stonith delete kvm; pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_list=node1,node2,node3 --wait
   - ko: |
       ### 펜싱 시험
 
-      `pcs status`의 `Started`는 장치가 마지막 검사를 통과했다는 뜻일 뿐입니다. 에이전트를 수동으로 실행해 인증 정보와 머신 이름을 점검하고, 틀린 값은 `pcs stonith update`로 고칩니다. 에이전트의 `--ip`, `--username`, `--password`, `--action`은 `-a`, `-l`, `-p`, `-o`로 줄여 쓸 수 있고, `stonith_admin --list node2`는 node2를 펜싱할 수 있는 장치를 보여 줍니다. 그런 다음 노드마다 한 번씩 실제로 펜싱해 봅니다.
+      `pcs status`의 `Started`는 장치가 마지막 검사를 통과했다는 뜻일 뿐입니다. 에이전트를 수동으로 실행해 인증 정보와 머신 이름을 점검하고, 틀린 값은 `pcs stonith update`로 고칩니다. 에이전트의 `--ip`, `--username`, `--password`, `--action`은 `-a`, `-l`, `-p`, `-o`로 줄여 쓸 수 있고, `stonith_admin --list node2`는 node2를 펜싱할 수 있는 장치를 보여 줍니다. 그런 다음 노드마다 한 번씩 실제로 펜싱해 봅니다. 펜싱은 종료 절차 없이 전원을 끊으므로, 운영 환경에서는 먼저 그 노드를 스탠바이로 전환합니다.
     en: |
       ### Test it
 
-      `Started` in `pcs status` proves only that the device passed its last check. Run the agent by hand to check the credentials and the machine's name, and correct mistakes with `pcs stonith update`. The agent's `--ip`, `--username`, `--password` and `--action` have the short forms `-a`, `-l`, `-p` and `-o`, and `stonith_admin --list node2` names the devices that can fence node2. Then really fence each node once.
+      `Started` in `pcs status` proves only that the device passed its last check. Run the agent by hand to check the credentials and the machine's name, and correct mistakes with `pcs stonith update`. The agent's `--ip`, `--username`, `--password` and `--action` have the short forms `-a`, `-l`, `-p` and `-o`, and `stonith_admin --list node2` names the devices that can fence node2. Then really fence each node once. That cuts its power without a shutdown, so in production put the node in standby first.
   - type: |
       node1# fence_virsh --ip=192.168.122.1 --username=root --password=centos --plug=node2 --action=status
       node1# pcs stonith update kvm password=centos; pcs stonith fence node2
@@ -73,11 +73,11 @@ text:
   - ko: |
       ### SBD를 이용한 자체 펜싱
 
-      전원 장치가 없으면 노드가 스스로를 펜싱하게 할 수 있습니다. **워치독**(watchdog)은 소프트웨어가 계속 갱신하지 않으면 머신을 리셋하는 타이머입니다. 공유 디스크를 쓰지 않는 SBD 데몬은 노드가 쿼럼을 잃거나 멈추면 갱신을 중단합니다. 다른 노드는 `stonith-watchdog-timeout`이 지나면 그 노드가 리셋되었다고 간주합니다. 이 값은 보통 SBD 자체 타임아웃(5초)의 두 배로 잡습니다. 쿼럼에 의존하는 방식이므로 2노드에서는 타이브레이커나 쿼럼 장치, 또는 SBD용 공유 디스크가 더 필요합니다. SBD를 켜려면 클러스터를 재시작해야 합니다.
+      전원 장치가 없으면 노드가 스스로를 펜싱하게 할 수 있습니다. **워치독**(watchdog)은 소프트웨어가 계속 갱신하지 않으면 머신을 리셋하는 타이머입니다. 공유 디스크를 쓰지 않는 SBD 데몬은 노드가 쿼럼을 잃거나 멈추면 갱신을 중단합니다. 다른 노드는 `stonith-watchdog-timeout`이 지나면 그 노드가 리셋되었다고 간주합니다. 이 값은 보통 SBD 자체 타임아웃(5초)의 두 배로 잡습니다. 쿼럼에 의존하는 방식이므로 2노드에서는 타이브레이커나 쿼럼 장치, 또는 SBD용 공유 디스크가 더 필요합니다. SBD를 켜려면 클러스터를 재시작해야 합니다. 클러스터는 리셋되었는지 확인하지 않으므로, 실제 노드에서는 SBD를 켜기 전에 그 노드의 클러스터를 중지하고 `pcs stonith sbd watchdog test`로 리셋되는지 시험하십시오.
     en: |
       ### Self-fencing with SBD
 
-      Without a power device, a node can fence itself. A **watchdog** is a timer that resets the machine unless software keeps restarting it. Without a shared disk, the SBD daemon stops doing so when its node loses quorum or hangs. After `stonith-watchdog-timeout`, typically twice SBD's own timeout of five seconds, the other nodes assume that the node has reset. This relies on quorum, so two nodes also need a tie-breaker, a quorum device or a shared SBD disk. Enabling SBD requires a cluster restart.
+      Without a power device, a node can fence itself. A **watchdog** is a timer that resets the machine unless software keeps restarting it. Without a shared disk, the SBD daemon stops doing so when its node loses quorum or hangs. After `stonith-watchdog-timeout`, typically twice SBD's own timeout of five seconds, the other nodes assume that the node has reset. This relies on quorum, so two nodes also need a tie-breaker, a quorum device or a shared SBD disk. Enabling SBD requires a cluster restart. The cluster never checks that the reset happened, so before you enable SBD on a real node, stop the cluster there and let `pcs stonith sbd watchdog test` reset it.
   - type: |
       node1-3# dnf -y --enablerepo=highavailability install sbd
       node1# pcs cluster stop --all; pcs stonith sbd enable; pcs cluster start --all --wait

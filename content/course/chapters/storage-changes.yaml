@@ -5,13 +5,13 @@ text:
 
       ### 모든 노드에 새 LUN 알리기
 
-      여기서는 node1이 볼륨 그룹 `data`로 웹 사이트를 제공합니다. node4가 LUN을 하나 추가하면 각 노드는 세션을 끊지 않고 다시 스캔해서 찾습니다.
+      여기서는 node1이 볼륨 그룹 `data`로 웹 사이트를 제공합니다. node4가 LUN을 하나 추가하면 각 노드는 세션을 끊지 않고 다시 스캔해서 찾습니다. `pvcreate` 명령은 디스크를 덮어쓰므로, 의도한 디스크이고 비어 있는지 모든 노드에서 `lsblk -o +WWN,FSTYPE` 결과로 먼저 확인하십시오.
     en: |
       Disks fill up, and arrays grow old. Neither has to stop a service whose LVM volume is active on one node. A cluster adds one concern: you type the commands on the active node, but **every node** must be able to use the result. The service's monitors don't check whether a passive node sees the disks.
 
       ### Show a new LUN to every node
 
-      Here node1 serves a website from the volume group `data`. node4 adds a LUN, and each node finds it with a rescan, which leaves its session open.
+      Here node1 serves a website from the volume group `data`. node4 adds a LUN, and each node finds it with a rescan, which leaves its session open. `pvcreate` overwrites the disk, so check with `lsblk -o +WWN,FSTYPE` on all nodes that it is the one you mean, and unused.
   - type: |
       node4# targetcli backstores/fileio create more /var/lib/iscsi_disks/more.img 4G
       node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/more; targetcli saveconfig
