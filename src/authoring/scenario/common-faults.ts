@@ -23,6 +23,8 @@ export interface PlannedFault {
   readonly victims: readonly string[];
   /** The two nodes that try to fence each other. */
   readonly rivals?: readonly [string, string];
+  /** The node that comes back from standby. */
+  readonly returns?: string;
   /** The node that is hit stays off, so the cluster can't wait for it. */
   readonly isFinal?: boolean;
   /** The author's own. */
@@ -74,13 +76,16 @@ export function split(sides: readonly [readonly string[], readonly string[]]): P
   return { ...about, picture: 'link', name: FAULTS.linkCut, victims: [], rivals };
 }
 
-/** Priority goes with the service, which a cut at rest can't tell from a head start for one node. */
-function splitAfterMove(cut: PlannedFault, holder: string): PlannedFault[] {
-  const other = cut.rivals?.find((name) => name !== holder);
-  if (other === undefined) return [];
+/** Priority goes with the service, so a race is played with the service on each node, wherever a student has left it. */
+export function withServiceOnEachRival(fault: PlannedFault, holder: string): PlannedFault[] {
+  const other = fault.rivals?.find((name) => name !== holder);
+  if (other === undefined) return [fault];
 
-  const actions = [...standbyAndBack(holder), { wait: STEP_S }, ...cut.actions];
-  return [{ ...cut, id: `${cut.id}-moved`, name: FAULTS.cutAfterMove(other), actions }];
+  const after = (emptied: string) => [...standbyAndBack(emptied), { wait: STEP_S }, ...fault.actions];
+  return [
+    { ...fault, actions: after(other) },
+    { ...fault, id: `${fault.id}-moved`, name: FAULTS.whileServing(fault.name, other), actions: after(holder) },
+  ];
 }
 
 function twoPowerCuts(voters: readonly string[], holder: string): PlannedFault[] {
@@ -115,6 +120,7 @@ const returning = (machine: string): PlannedFault => ({
   name: FAULTS.returns(machine),
   actions: standbyAndBack(machine),
   victims: [],
+  returns: machine,
 });
 
 /** Servers boot before the nodes that need them. A cluster that the author starts by hand is started for students too. */
@@ -191,13 +197,14 @@ export function commonFaults(
     .filter(({ sides }) => sides[0].includes(holder) || (sides[1].length === 1 && sides[1].includes(holder)))
     .map(({ sides }) => split(sides));
 
+  const holderFirst = [holder, ...voters.filter((name) => name !== holder)];
   const all = [
-    ...[holder, ...voters.filter((name) => name !== holder)].map(powerCut),
+    ...holderFirst.map(powerCut),
     ...cuts,
-    ...(/priority/.test(subjects) ? cuts.flatMap((cut) => splitAfterMove(cut, holder)) : []),
     freeze(holder),
     ...services.flatMap(kills),
-    returning(holder),
+    // A student's service may be drawn back to another node than the author's.
+    ...(/stickiness/.test(subjects) ? holderFirst : [holder]).map(returning),
     ...lostConnections(baseline, holder, subjects),
     ...(/quorum|votes/.test(subjects) ? twoPowerCuts(voters, holder) : []),
     restart(baseline),

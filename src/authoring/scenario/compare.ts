@@ -1,7 +1,10 @@
 /** Finds a scenario's tests in the difference between its broken and its repaired cluster. */
 import { weakMemoize } from '../../kernel/memoize';
+import { uniqueId } from '../lab-yaml';
 import { isRepair } from '../recorded-faults';
-import { commonFaults, type PlannedFault } from './common-faults';
+import { checkRow } from './check-row';
+import { commonFaults, type PlannedFault, withServiceOnEachRival } from './common-faults';
+import { isStillDown } from './edit';
 import { faultRow } from './fault-row';
 import { HEADLINES } from './messages';
 import type { Comparison, ComparisonProgress, Row, Scenario } from './model';
@@ -21,21 +24,31 @@ function remembered(subject: Subject, key: string, play: () => Promise<Row>): Pr
   return row;
 }
 
-/** The author's own come first, and take the place of a common one that is the same. */
+/** The author's own come first, and take the place of a common one with the same id. */
 function faultsOf({ faults, damage, repair }: Scenario, { repaired, services }: Subject): PlannedFault[] {
-  const own = faults.filter((fault) => !isRepair(fault)).map((fault) => ownFault(fault, repaired));
-  const all = [...own, ...commonFaults(repaired, services, `${repair}\n${damage}`)];
+  const own: PlannedFault[] = [];
+  const ids: string[] = [];
+  for (const fault of faults.filter((each) => !isRepair(each))) {
+    const planned = ownFault(fault, repaired);
+    if (own.some(({ actions }) => JSON.stringify(actions) === JSON.stringify(planned.actions))) continue;
 
-  return all.filter(({ id }, at) => all.findIndex((other) => other.id === id) === at);
+    const id = uniqueId(planned.id, ids);
+    own.push({ ...planned, id });
+    ids.push(id);
+  }
+
+  const subjects = `${repair}\n${damage}`;
+  const all = [...own, ...commonFaults(repaired, services, subjects).filter(({ id }) => !ids.includes(id))];
+
+  const holder = services[0]?.holder;
+  return holder && /priority/.test(subjects) ? all.flatMap((fault) => withServiceOnEachRival(fault, holder)) : all;
 }
 
 type Verdict = Pick<Comparison, 'differs' | 'headline'>;
 
 function verdictOf(rows: readonly Row[]): Verdict {
-  const isDown = rows.some(({ id, repaired }) => id === 'at-rest' && !repaired.isGood);
   const verdict = differenceIn(rows);
-
-  return isDown ? { ...verdict, headline: HEADLINES.stillDown } : verdict;
+  return isStillDown(rows) ? { ...verdict, headline: HEADLINES.stillDown } : verdict;
 }
 
 function differenceIn(rows: readonly Row[]): Verdict {
@@ -43,7 +56,8 @@ function differenceIn(rows: readonly Row[]): Verdict {
   const faults = differing.filter(({ actions }) => actions);
   const fault = faults.find(({ repaired }) => repaired.isGood) ?? faults[0];
   if (fault) return { differs: 'under-faults', headline: HEADLINES.underFault(fault.name) };
-  if (differing.some(({ id }) => id === 'at-rest')) return { differs: 'at-rest', headline: HEADLINES.atRest };
+  if (differing.some(({ id, check }) => id === 'at-rest' || check))
+    return { differs: 'at-rest', headline: HEADLINES.atRest };
 
   return differing.length > 0
     ? { differs: 'in-settings', headline: HEADLINES.inSettings }
@@ -60,6 +74,7 @@ async function compared(scenario: Scenario, tell: (progress: ComparisonProgress)
   );
   tasks.splice(subject.isDown ? 0 : 1, 0, () => remembered(subject, 'at rest', () => restRow(subject)));
   tasks.push(
+    ...(scenario.checks ?? []).map((check) => () => checkRow(check, subject)),
     () => remembered(subject, 'shortcuts', () => shortcutsRow(subject)),
     () => settingsRow(scenario, rows, subject),
   );

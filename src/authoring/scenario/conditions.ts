@@ -36,6 +36,27 @@ export const hasDisks = (machine: string, count: number): string =>
 export const fileStartsWith = (selector: string, path: string, text: string): string =>
   `file(${celCall('runs', selector)}, ${celText(path)}).startsWith(${celText(text)})`;
 
+/** The size of its file system, if it has one. A node sees a shared volume as it was when the node last used it. */
+export function holdsAtLeast(group: string, volume: string, mib: number): string {
+  const groups = 'lvm(m).vgs';
+  const volumes = `${groups}${celMember(group)}.lvs`;
+  const own = `${volumes}${celMember(volume)}`;
+  const size = `(${own}.filesystemMib > 0 ? ${own}.filesystemMib : ${own}.mib)`;
+
+  return `machines.exists(m, machines[m].running && ${celText(group)} in ${groups} && ${celText(volume)} in ${volumes} && ${size} >= ${mib})`;
+}
+
+export const isTwoNode = (machine: string): string =>
+  `'two_node' in machines${celMember(machine)}.cluster.quorumOptions`;
+
+/** Either node has a head start, or a random delay gives it to one of them. */
+export const hasOneWinner = (one: string, other: string): string =>
+  [
+    winsEveryDraw(one, other),
+    winsEveryDraw(other, one),
+    ...[one, other].map((machine) => `${celCall('fenceDevices', machine)}.exists(d, d.maxDelay > d.minDelay)`),
+  ].join(' || ');
+
 /**
  * One run can't tell a head start from luck. Where both nodes keep quorum, the loser's longest delay must be shorter than the
  * winner's shortest.
@@ -46,5 +67,5 @@ export function winsEveryDraw(winner: string, loser: string): string {
   const bonus = `(${hasPriority} ? seconds(option('priority-fencing-delay')) : 0.0)`;
   const devices = [winner, loser].map((machine) => celCall('fenceDevices', machine));
 
-  return `!('two_node' in ${cluster}.quorumOptions) || ${devices[0]}.all(w, ${devices[1]}.all(l, w.minDelay + ${bonus} > l.maxDelay))`;
+  return `!(${isTwoNode(winner)}) || ${devices[0]}.all(w, ${devices[1]}.all(l, w.minDelay + ${bonus} > l.maxDelay))`;
 }

@@ -1,6 +1,6 @@
 /** The changes that the author makes to a scenario. None of them runs the simulator. */
 import { entryOf } from '../../kernel/records';
-import type { Cluster, Row, Scenario } from './model';
+import type { Cluster, OwnCheck, Row, Scenario } from './model';
 import { testsText } from './tests-text';
 
 const NODES = ['node1', 'node2', 'node3', 'node4'];
@@ -54,16 +54,38 @@ export function withRowTicked(scenario: Scenario, row: Row, isTicked: boolean): 
   return withChoice(scenario, row, isTicked ? ids : []);
 }
 
-/** Writes the chosen demands of a comparison's rows into the scenario. */
-export function withTests(scenario: Scenario, rows: readonly Row[]): Scenario {
-  const chosen = rows.map((row) => {
+const isSameCheck = (one: OwnCheck, other: OwnCheck) => JSON.stringify(one) === JSON.stringify(other);
+
+export const withoutCheck = (scenario: Scenario, check: OwnCheck): Scenario => ({
+  ...scenario,
+  checks: scenario.checks?.filter((other) => !isSameCheck(check, other)),
+});
+
+export const withCheck = (scenario: Scenario, check: OwnCheck): Scenario => ({
+  ...scenario,
+  checks: [...(withoutCheck(scenario, check).checks ?? []), check],
+});
+
+/** The rows with only their chosen demands. */
+export const chosenRows = (scenario: Scenario, rows: readonly Row[]): Row[] =>
+  rows.map((row) => {
     const ids = chosenOf(scenario, row);
     return { ...row, demands: row.demands.filter(({ id }) => ids.includes(id)) };
   });
 
-  return { ...scenario, tests: testsText(chosen) };
-}
+/** Writes the chosen demands of a comparison's rows into the scenario. */
+export const withTests = (scenario: Scenario, rows: readonly Row[]): Scenario => ({
+  ...scenario,
+  tests: testsText(chosenRows(scenario, rows)),
+});
+
+export const isStillDown = (rows: readonly Row[]): boolean =>
+  rows.some(({ id, repaired }) => id === 'at-rest' && !repaired.isGood);
+
+/** The author's own faults and checks that the lab leaves out. */
+export const untestedRows = (scenario: Scenario, rows: readonly Row[]): Row[] =>
+  chosenRows(scenario, rows).filter(({ fault, check, demands }) => (fault ?? check) && demands.length === 0);
 
 /** Changes whenever the clusters have to be compared again. */
-export const comparedKey = ({ cluster, damage, repair, faults }: Scenario): string =>
-  JSON.stringify([cluster, damage, repair, faults]);
+export const comparedKey = ({ cluster, damage, repair, faults, checks = [] }: Scenario): string =>
+  JSON.stringify([cluster, damage, repair, faults, checks]);

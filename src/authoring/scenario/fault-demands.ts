@@ -99,19 +99,19 @@ function recoveries(service: WatchedService, played: Played): Candidate[] {
   return [within('back', usual, 'always'), ...(tight ? [within('soon', tight, 'on-request')] : [])];
 }
 
-function staying(service: WatchedService, played: Played): Candidate {
+function staying(service: WatchedService, returning: string, played: Played): Candidate {
   // A service that never left its node didn't move back.
-  const isAway = (world: World) => (machineRunning(world, service.selector) ?? service.holder) !== service.holder;
+  const isAway = (world: World) => (machineRunning(world, service.selector) ?? returning) !== returning;
   const hasMoved = played.broken?.moments.some(isAway);
 
   const wording: Wording = {
     id: uniqueId(`stays ${service.id}`, []),
     text: DEMANDS.staysPut(service.name),
-    demanded: hasMoved ? 'if-changed' : 'on-request',
+    demanded: played.subject.raisesStickiness ? 'always' : hasMoved ? 'if-changed' : 'on-request',
     missed: () => OUTCOMES.movesBack,
     met: OUTCOMES.staysPut,
   };
-  return atEnd(wording, [{ holds: `!(${cel.runsOn(service.selector, service.holder as string)})` }], played);
+  return atEnd(wording, [{ holds: `!(${cel.runsOn(service.selector, returning)})` }], played);
 }
 
 /** Where a service ends up is the task only if the repair changes what decides that. */
@@ -122,7 +122,8 @@ function placements(service: WatchedService, played: Played): Candidate[] {
 
   const elsewhere = broken?.holderOf(service);
   const isTask = isPreferred(service, holder, repaired.end, subject);
-  if (!isTask && fault.picture === 'standby' && holder !== service.holder) return [staying(service, played)];
+  if (fault.returns && holder !== fault.returns && (!isTask || subject.raisesStickiness))
+    return [staying(service, fault.returns, played)];
   if (!isTask && (elsewhere ?? holder) === holder) return [];
 
   const wording: Wording = {
@@ -160,9 +161,32 @@ function survivals(played: Played): Candidate[] {
   }
 
   const loser = fault.rivals?.find((name) => name !== winner);
-  const wording: Wording = { id: 'survives', text: DEMANDS.survives(survivors.join(', ')), demanded: 'always', missed };
+  const text = DEMANDS.survives(survivors.join(', '));
   const always = cel.areRunning(survivors);
-  return [throughout(wording, always, played, loser ? cel.winsEveryDraw(winner, loser) : always)];
+  if (!loser) return [throughout({ id: 'survives', text, demanded: 'always', missed }, always, played)];
+
+  // Unless the repair decides who wins, either winner is right.
+  const wording: Wording = { id: 'survives', text, demanded: 'if-changed', missed };
+  return [throughout(wording, always, played, cel.winsEveryDraw(winner, loser))];
+}
+
+/** It is read off the delays at the moment of the cut, since a run without any can end well by luck. */
+function oneWinner({ fault: { rivals }, subject }: Played): Candidate[] {
+  if (!rivals || !isTrue(cel.isTwoNode(rivals[0]), subject.starts.repaired)) return [];
+
+  const holds = cel.hasOneWinner(...rivals);
+  const missed = (run: Run) => (rivals.every((name) => wentOff(name, run)) ? OUTCOMES.bothOff : OUTCOMES.byChance);
+
+  return [
+    {
+      id: 'one-winner',
+      text: DEMANDS.oneWinner,
+      demanded: 'always',
+      test: { kind: 'trial', expect: [{ holds, within: 0 }] },
+      isMetBy: ({ moments }) => isTrue(holds, moments[0]),
+      missed,
+    },
+  ];
 }
 
 function memberships(played: Played): Candidate[] {
@@ -255,6 +279,7 @@ export function candidatesFor(played: Played): Candidate[] {
   return [
     ...safeties(played),
     ...survivals(played),
+    ...oneWinner(played),
     ...services.flatMap((service) => recoveries(service, played)),
     ...data(played),
     ...memberships(played),

@@ -3,9 +3,11 @@ import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
 import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
+import { toolsField } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { BLANK_TITLE } from '../../lab/format/languages';
 import { LANGUAGES } from '../../text/translated';
+import type { ToolSetName } from '../../world/tool-set';
 import { AUTHORED_FORMAT } from '../authored-format';
 import { fieldsOf, yamlText } from '../lab-yaml';
 import type { Cluster, Scenario } from './model';
@@ -19,8 +21,22 @@ const REST = 'wait# 60\n';
 
 const NO_TESTS = 'goals: []\n';
 
+const checkSchema = z.object({
+  text: z.string(),
+  command: z.string(),
+  on: z.union([z.enum(['nodes', 'service']), z.object({ machine: z.string() })]),
+});
+
 /** What a lab has no field for. */
-const notesSchema = z.object({ faults: z.array(faultSchema), choices: z.record(z.string(), z.array(z.string())) });
+const notesSchema = z.object({
+  faults: z.array(faultSchema),
+  checks: z.optional(z.array(checkSchema)),
+  choices: z.record(z.string(), z.array(z.string())),
+});
+
+/** An author's own cluster may have been broken before the scenario began. */
+export const mayHaveDamage = ({ damage, cluster: { lines, saved } }: Scenario): boolean =>
+  damage.trim() !== '' || lines !== undefined || saved !== undefined;
 
 const ended = (script: string) => script.replace(/[^\n]$/, '$&\n');
 
@@ -43,7 +59,7 @@ function ticketsOf({ tickets }: Scenario) {
 }
 
 export function filesOf(scenario: Scenario): LabFiles {
-  const { id, cluster, damage, repair, faults, choices, tests } = scenario;
+  const { id, cluster, repair, faults, checks, choices, tests } = scenario;
   const tickets = ticketsOf(scenario);
   const titles = Object.fromEntries(tickets.map(({ language, title }) => [language, title]));
   const before = beforeText(scenario);
@@ -53,13 +69,14 @@ export function filesOf(scenario: Scenario): LabFiles {
     format: AUTHORED_FORMAT,
     title: tickets.length === 1 ? tickets[0]?.title : titles,
     world: cluster.world,
+    tools: cluster.tools,
     machines: cluster.machines,
     // Hints and the diagnosis would name the damage.
-    ...(damage.trim() !== '' && { unaided: true, locked: ['diagnosis'] }),
+    ...(mayHaveDamage(scenario) && { unaided: true, locked: ['diagnosis'] }),
   });
 
   return {
-    'lab.yaml': `${NOTES}${JSON.stringify({ faults, choices })}\n${head}\n${tests || NO_TESTS}`,
+    'lab.yaml': `${NOTES}${JSON.stringify({ faults, checks, choices })}\n${head}\n${tests || NO_TESTS}`,
     ...Object.fromEntries(tickets.map(({ language, title, text }) => [`${language}.md`, `# ${title}\n\n${text}`])),
     ...(before !== '' && { 'before.sh': before }),
     'solution.sh': repair,
@@ -88,7 +105,7 @@ export function scenarioOf(files: LabFiles): Scenario | null {
     notesSchema,
     recover(SyntaxError, null, () => JSON.parse(json)),
   ).data;
-  const { id, world, machines } = fieldsOf(source);
+  const { id, world, tools, machines } = fieldsOf(source);
   if (!notes || typeof id !== 'string' || typeof world !== 'string' || !Array.isArray(machines)) return null;
 
   const before = files['before.sh'] ?? '';
@@ -102,6 +119,7 @@ export function scenarioOf(files: LabFiles): Scenario | null {
     machines: machines.map(String),
     ...(lines !== '' && { lines }),
     ...(saved !== undefined && { saved }),
+    ...toolsField(tools as ToolSetName | undefined),
   };
   const tests = /^goals:[\s\S]*/m.exec(source)?.[0] ?? NO_TESTS;
 

@@ -16,6 +16,7 @@ export const MESSAGES = {
   atRest: { ko: '장애가 없을 때', en: 'Without any fault' },
   settings: { ko: '복구로 바뀐 설정', en: 'The settings that you changed' },
   shortcuts: { ko: '편법 방지', en: 'No shortcuts' },
+  notSo: { ko: '이 조건을 충족하지 못했습니다.', en: 'This is not the case.' },
   website: { ko: '웹사이트', en: 'The website' },
 };
 
@@ -49,6 +50,7 @@ export const DEMANDS = {
   stops: (name: Translated) => ({ ko: `쿼럼이 없으면 ${name.ko} 중지`, en: `${name.en} stops without quorum` }),
   oneHolder: { ko: '두 노드에서 동시에 실행되지 않음', en: 'Never on two nodes at once' },
   survives: (machine: string) => ({ ko: `${machine} 생존`, en: `${machine} survives` }),
+  oneWinner: { ko: '두 노드가 서로를 펜싱하지 않음', en: "The nodes can't fence each other at once" },
   nobodyFenced: { ko: '정상 노드는 펜싱되지 않음', en: 'No healthy node is fenced' },
   quorum: { ko: '쿼럼 유지', en: 'The cluster has quorum' },
   rejoins: (machines: readonly string[]) => ({
@@ -57,6 +59,7 @@ export const DEMANDS = {
   }),
   online: { ko: '모든 노드 온라인', en: 'Every node is online' },
   resources: { ko: '모든 리소스 실행', en: 'Every resource runs' },
+  neededResources: { ko: '필요한 리소스 실행', en: 'The resources that are needed run' },
   fenceable: { ko: '모든 노드 펜싱 가능', en: 'Every node can be fenced' },
   takesOver: (name: Translated) => ({
     ko: `모든 노드에서 ${name.ko} 인수 가능`,
@@ -71,6 +74,10 @@ export const DEMANDS = {
   disks: { ko: '모든 노드에 iSCSI 디스크 연결', en: 'Every node has its iSCSI disks' },
   data: { ko: '기존 데이터 보존', en: 'The data is kept' },
   writes: { ko: '저장한 파일 유실 없음', en: 'No saved file is lost' },
+  holdsAtLeast: (volume: string, size: string) => ({
+    ko: `${volume} 용량 ${size} 이상`,
+    en: `${volume} holds at least ${size}`,
+  }),
   reviewed: { ko: '구성 검토 통과', en: 'The configuration passes the review' },
   noWeakness: { ko: '펜싱 끄기 같은 새 약점 없음', en: 'No new weakness, such as fencing off' },
 };
@@ -110,6 +117,9 @@ export const OUTCOMES = {
   noDisk: { ko: '빠진 디스크 있음', en: 'A disk is missing' },
   noData: { ko: '없거나 읽을 수 없는 데이터 있음', en: 'Some data is missing' },
   findings: { ko: '검토에서 문제 발견', en: 'The review finds a weakness' },
+  succeeds: { ko: '명령 성공', en: 'The command succeeds' },
+  fails: { ko: '명령 실패', en: 'The command fails' },
+  tooSmall: { ko: '용량 부족', en: 'It is smaller' },
   works: { ko: '정상 동작', en: 'Works' },
   asBefore: { ko: '이전 설정', en: 'As they were' },
   changed: (count: number) => ({ ko: `${count}개 변경`, en: `${count} changed` }),
@@ -120,9 +130,9 @@ export const OUTCOMES = {
 
 export const FAULTS = {
   linkCut: { ko: '노드 사이 링크 단절', en: 'The link is cut' },
-  cutAfterMove: (machine: string) => ({
-    ko: `${machine}에서 서비스 중에 링크 단절`,
-    en: `The link is cut while ${machine} serves`,
+  whileServing: (fault: Translated, machine: string) => ({
+    ko: `${machine}에서 서비스 중에 ${fault.ko}`,
+    en: `${fault.en} while ${machine} serves`,
   }),
   cutOff: (machines: readonly string[]) => ({
     ko: `${list(machines)} 고립`,

@@ -2,6 +2,7 @@
 import type { Fault } from '../../faults/fault';
 import type { ActionFile, CheckFile, LabFile } from '../../lab/format/schema';
 import type { Language, Translated } from '../../text/translated';
+import type { ToolSetName } from '../../world/tool-set';
 
 /** The cluster before it is broken. */
 export interface Cluster {
@@ -13,6 +14,17 @@ export interface Cluster {
   readonly lines?: string;
   /** A packed world, as a lab's file, if no lines lead to the author's cluster. */
   readonly saved?: string;
+  /** Absent for the course's tools. */
+  readonly tools?: ToolSetName;
+}
+
+/** A command of the author's that must succeed, for what no difference shows. */
+export interface OwnCheck {
+  /** What students read of it. */
+  readonly text: string;
+  readonly command: string;
+  /** `service` is the node that runs the first service. */
+  readonly on: 'nodes' | 'service' | { readonly machine: string };
 }
 
 export interface Ticket {
@@ -29,6 +41,7 @@ export interface Scenario {
   readonly repair: string;
   /** Faults that the author has tried or added. They are played besides the common ones. */
   readonly faults: readonly Fault[];
+  readonly checks?: readonly OwnCheck[];
   /** The ids of the demands that the author has chosen, by row. Other rows have their defaults. */
   readonly choices: Readonly<Record<string, readonly string[]>>;
   /** The part of `lab.yaml` that grades. It is empty until the clusters have been compared. */
@@ -112,6 +125,8 @@ export interface Row {
   readonly actions?: readonly ActionFile[];
   /** The author's own fault that it plays. */
   readonly fault?: Fault;
+  /** The author's own check that it runs. */
+  readonly check?: OwnCheck;
 }
 
 export interface ComparisonProgress {
@@ -147,8 +162,9 @@ interface LooseLine {
 export interface ScenarioProof {
   /** The broken start fails, and the repair passes. */
   readonly holds: boolean;
-  readonly startFails: boolean;
-  readonly repairPasses: boolean;
+  /** Both are absent if nothing could be graded. */
+  readonly startFails?: boolean;
+  readonly repairPasses?: boolean;
   /** What the repair fails, or why the lab can't be read. */
   readonly failures: readonly Translated[];
   readonly loose: readonly LooseLine[];

@@ -11,6 +11,7 @@ import { promisedFault } from '../proposals/promised-fault';
 import { freeze, type PlannedFault, powerCut, split } from './common-faults';
 import { FAULTS } from './messages';
 import type { RowPicture } from './model';
+import { selectorOf } from './services';
 
 function pictureOf(fault: Fault): RowPicture {
   switch (fault.kind) {
@@ -73,6 +74,13 @@ export function ownFault(fault: Fault, baseline: Baseline): PlannedFault {
   if (fault.kind === 'fence') {
     const actions = [{ fault }, ...freeze(fault.machine).actions];
     return { id, picture, name: FAULTS.fencingFails(fault.machine), actions, victims: hit, fault };
+  }
+
+  // A student may have left the resource on another node.
+  const target = fault.kind === 'process' && baseline.topology.primitives.find((each) => each.id === fault.resource);
+  if (target && picture === 'kill') {
+    const actions = [{ fault: { ...fault, machine: `runs(${selectorOf(target, baseline.world)})` } }];
+    return { id, picture, name: FAULTS.dies(target.id), actions, victims: [], fault };
   }
 
   const text = actionText({ fault: first });

@@ -3,7 +3,7 @@ import { votersOf } from '../../analysis/stress/faults';
 import { LabError } from '../../lab/format/problem';
 import { changedEffect } from '../../lab/prover/mutants/effects';
 import type { ScriptStep } from '../../simulation/scripts/script';
-import type { Translated } from '../../text/translated';
+import { asTranslated, joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { stepText } from '../script-text';
 import { failureIn, labOf } from './grading';
@@ -16,8 +16,6 @@ type Tell = (progress: ProofProgress) => unknown;
 
 const unproved = (failures: readonly Translated[]): ScenarioProof => ({
   holds: false,
-  startFails: false,
-  repairPasses: false,
   failures,
   loose: [],
   tried: 0,
@@ -61,7 +59,8 @@ export async function proveScenario(scenario: Scenario, tell: Tell = () => {}): 
   try {
     return await proved(scenario, tell);
   } catch (error) {
-    if (error instanceof LineError) return unproved([error.problem.message]);
+    if (error instanceof LineError)
+      return unproved([joined(asTranslated(`${error.problem.line}:`), error.problem.message)]);
     if (error instanceof LabError) return unproved(error.problems.map(({ message }) => message));
     throw error;
   }

@@ -1,4 +1,5 @@
 /** What students could be asked to achieve without any fault. */
+import { machineRunning } from '../../analysis/facts/selected-resources';
 import { worldFacts } from '../../analysis/facts/world-facts';
 import type { Baseline } from '../../analysis/stress/baseline';
 import { votersOf } from '../../analysis/stress/faults';
@@ -112,6 +113,7 @@ export function restCandidates(subject: Subject): RestCandidate[] {
   const { world, topology } = repaired;
   const voters = votersOf(repaired);
   const selectors = new Set(topology.primitives.map((primitive) => selectorOf(primitive, world)));
+  const running = [...selectors].filter((selector) => machineRunning(world, selector) !== undefined);
   const ifClustered = (check: CheckFile) => (voters.length > 0 ? [check] : []);
 
   const all: RestCandidate[] = [
@@ -132,8 +134,8 @@ export function restCandidates(subject: Subject): RestCandidate[] {
     },
     {
       id: 'resources',
-      text: DEMANDS.resources,
-      checks: [...selectors].map((running) => ({ running })),
+      text: running.length < selectors.size ? DEMANDS.neededResources : DEMANDS.resources,
+      checks: running.map((selector) => ({ running: selector })),
       missed: OUTCOMES.stopped,
       isGuard: true,
     },

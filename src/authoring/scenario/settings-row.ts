@@ -2,24 +2,25 @@
 import { votersOf } from '../../analysis/stress/faults';
 import { groupBy } from '../../kernel/group';
 import { isHeld, selectorIn, valueIn } from '../../lab/grading/state';
-import { inBoth, joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
 import { attemptOf } from '../proposals/attempt';
 import { loosened } from '../proposals/given';
 import { type Change, changesFrom } from '../proposals/state-changes';
-import { stateGoals } from '../proposals/state-goals';
 import { afterIdling } from '../run-step';
 import { withTests } from './edit';
+import { mayHaveDamage } from './files';
 import { failureIn, labOf } from './grading';
 import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Row, Scenario } from './model';
 import { contextOf } from './services';
+import { settingChecks } from './setting-checks';
 import type { Subject } from './subject';
 import { endOf, variantsOf } from './variants';
 
 /** One way among others to an effect, a student's own choice, or a trace of the work. */
-const MEANS = /^(file|disk|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
+const MEANS =
+  /^(file|disk|volume \S+ disks|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
 
 /** Authors write these out by habit, among the options that matter. */
 const DETAIL = /^(op|parameter) /;
@@ -57,20 +58,22 @@ async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: r
 }
 
 /** A goal would tell students where the damage is, so only a lab without one has its settings as goals. */
-function demandOf(alike: readonly Change[], isDefault: boolean, { damage }: Scenario, taken: string[]): Demand {
+function demandOf(
+  alike: readonly Change[],
+  isDefault: boolean,
+  scenario: Scenario,
+  start: World,
+  taken: string[],
+): Demand {
   const [{ subject, key }] = alike as [Change];
-  const goals = stateGoals(
-    alike.map((change) => ({ ...change, kind: 'plain', step: 0 })),
-    [],
-  ).map(({ goal }) => goal);
-  const sentences = joined(...goals.map(({ text }) => text));
+  const { text, checks } = settingChecks(alike, start);
 
   return {
     id: uniqueId(`set ${selectorIn(subject) ?? ''} ${key}`, taken),
-    text: inBoth((language) => sentences[language].replace(/\.$/, '')),
+    text,
     isDefault,
     differs: true,
-    test: { kind: damage.trim() === '' ? 'goal' : 'inspection', checks: goals.flatMap(({ checks = [] }) => checks) },
+    test: { kind: mayHaveDamage(scenario) ? 'inspection' : 'goal', checks },
   };
 }
 
@@ -100,6 +103,7 @@ export async function settingsRow(
       alike,
       isNeeded(alike),
       scenario,
+      subject.starts.broken,
       all.map(({ id }) => id),
     );
     if (demand.text.en !== '' && !all.some(({ text }) => text.en === demand.text.en)) all.push(demand);

@@ -8,6 +8,8 @@ import { weakMemoize } from '../../kernel/memoize';
 import { effectsBetween, entriesOf } from '../../lab/effects';
 import { preferenceOf } from '../../lab/expressions/constraints';
 import { flushed } from '../../lab/grading/flush';
+import { valueIn } from '../../lab/grading/state';
+import { amountOf } from '../../lab/grading/state/amount';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { World } from '../../world/world';
 import { isTrue, passes } from './checks';
@@ -25,7 +27,10 @@ export interface Subject {
   readonly isDown: boolean;
   /** A file system that the cluster mounts. */
   readonly mount?: { readonly selector: string; readonly directory: string; readonly holder: string };
+  /** The repair changes a preference, or gives one more weight by a lower stickiness. */
   readonly changesPreference: boolean;
+  /** The repair makes the first service keep to its node more firmly. */
+  readonly raisesStickiness: boolean;
 }
 
 const PREFERENCE = /^(prefers|score|rule) /;
@@ -39,12 +44,16 @@ function mountIn({ world, topology }: Baseline): Subject['mount'] {
   return holder === undefined ? undefined : { selector, directory: primitive.directory, holder };
 }
 
+const stickinessIn = (world: World, service?: WatchedService): number =>
+  (service && amountOf(valueIn(world, `resource ${service.selector}`, 'meta resource-stickiness'))) ?? 0;
+
 export const subjectOf = weakMemoize(async (repair: Repair): Promise<Subject> => {
   const broken = repair.states[0] as World;
   const repaired = await baselineOf(repair.end);
   const services = servicesIn(repaired);
 
   const effects = effectsBetween(broken, repair.end).flatMap(entriesOf);
+  const [before, after] = [stickinessIn(broken, services[0]), stickinessIn(repair.end, services[0])];
 
   return {
     repair,
@@ -53,7 +62,8 @@ export const subjectOf = weakMemoize(async (repair: Repair): Promise<Subject> =>
     services,
     isDown: services[0] !== undefined && !(await passes([services[0].check], broken)),
     mount: mountIn(repaired),
-    changesPreference: effects.some(({ key }) => PREFERENCE.test(key)),
+    changesPreference: after < before || effects.some(({ key }) => PREFERENCE.test(key)),
+    raisesStickiness: after > before,
   };
 });
 

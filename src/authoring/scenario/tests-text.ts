@@ -8,7 +8,8 @@ import type { Demand, Row } from './model';
 /** An expectation has its own text in place of a reason. */
 const withoutReason = ({ otherwise: _otherwise, ...check }: CheckFile) => check;
 
-function goalsOf({ id, text, differs, test }: Demand) {
+function goalsOf(demand: Demand) {
+  const { id, text, test } = demand;
   if (test.kind !== 'goal') return [];
 
   return {
@@ -16,12 +17,9 @@ function goalsOf({ id, text, differs, test }: Demand) {
     text: sentence(text),
     checks: test.checks,
     ...(test.settles && { settling: '!idle' }),
-    ...(!differs && { guard: true }),
+    ...(!demand.differs && { guard: true }),
   };
 }
-
-/** What already works earns nothing, but must still pass. */
-const weightOf = (demands: readonly Demand[]) => Number(demands.some(({ differs }) => differs));
 
 function inspectionOf(demands: readonly Demand[]) {
   const expect = demands.flatMap(({ text, test }) =>
@@ -31,7 +29,11 @@ function inspectionOf(demands: readonly Demand[]) {
   return expect.length > 0 ? [{ id: 'review', title: MESSAGES.review, weight: 1, expect }] : [];
 }
 
-function trialsOf({ id, name, actions, demands }: Row) {
+const differs = ({ demands }: Row) => demands.some((demand) => demand.differs);
+
+/** A trial that the start would get points for has none, but must still pass. */
+function trialsOf(row: Row, startEarnsNothing: boolean) {
+  const { id, name, actions, demands } = row;
   const tests = demands.flatMap(({ text, test }) => (test.kind === 'trial' ? { text, ...test } : []));
   if (!actions || tests.length === 0) return [];
 
@@ -44,7 +46,7 @@ function trialsOf({ id, name, actions, demands }: Row) {
   return {
     id,
     title: name,
-    weight: weightOf(demands),
+    weight: Number(startEarnsNothing || differs(row)),
     do: actions,
     expect: tests.flatMap(({ text, expect }) => expect.map((check) => ({ text, ...withoutReason(check) }))),
     ...(conditions.length > 0 && { always }),
@@ -55,7 +57,15 @@ function trialsOf({ id, name, actions, demands }: Row) {
 export function testsText(rows: readonly Row[]): string {
   const demands = rows.flatMap((row) => row.demands);
   const goals = demands.flatMap(goalsOf);
-  const exam = [...rows.flatMap(trialsOf), ...inspectionOf(demands)];
+
+  // No trial earns anything while a goal is open.
+  const hasOpenGoal = goals.some(({ guard }) => !guard);
+  const trialsIn = (some: readonly Row[]) => some.flatMap((row) => trialsOf(row, hasOpenGoal));
+  const exam = [
+    ...trialsIn(rows.filter(differs)),
+    ...inspectionOf(demands),
+    ...trialsIn(rows.filter((row) => !differs(row))),
+  ];
   const [tolerated = 'all'] = demands.flatMap(({ test }) => (test.kind === 'weaknesses' ? [test.tolerated] : []));
 
   // A lab needs a goal, even if its author cares only about trials.
@@ -66,7 +76,7 @@ export function testsText(rows: readonly Row[]): string {
   return yamlText({
     // A latent goal tells the page and the prover that the work isn't done until the trials have passed.
     goals: [{ ...first, ...(exam.length > 0 && { latent: true }) }, ...others],
-    ...(exam.length > 0 && { exam: exam.toSorted((one, other) => other.weight - one.weight) }),
+    ...(exam.length > 0 && { exam }),
     ...(tolerated.length > 0 && { tolerated }),
   });
 }

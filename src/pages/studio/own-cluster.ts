@@ -11,11 +11,13 @@ import { replay as replayInput } from '../../engine/replay/replay';
 import type { Stage } from '../../engine/replay/stage';
 import { simulations } from '../../engine/simulations';
 import { entryOf } from '../../kernel/records';
+import { toolsField } from '../../kernel/tool-set';
 import { effectsBetween } from '../../lab/effects';
 import { contentOf } from '../../lab/format/files';
 import { withoutTypedHistory } from '../../lab/worlds/typed-history';
 import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
+import { withToolSet } from '../../simulation/tool-set';
 import type { World } from '../../world/world';
 import { scenarioScript } from './sandbox/recorded-script';
 import { Recorder } from './sandbox/recorder';
@@ -31,16 +33,18 @@ function machinesOf({ machines }: World): string[] {
   return guests.length > 0 ? guests : Object.keys(machines);
 }
 
-/** Undefined unless a lab can name it: work in a lab, on a site of one's own or with other tools begins elsewhere. */
+const commonFields = (world: World) => ({ machines: machinesOf(world), ...toolsField(world.tools) });
+
+/** Undefined unless a lab can name it: work in a lab or on a site of one's own begins elsewhere. */
 function plainStartOf(moment: Moment): Start | undefined {
   const [{ origin }] = branchesOf(moment);
   const start = 'start' in origin ? origin.start : undefined;
-  return start?.lab === null && !start.site && !start.tools ? start : undefined;
+  return start?.lab === null && !start.site ? start : undefined;
 }
 
 /** Plays the input log again, and records it as the studio would have. */
-async function linesOf(moment: Moment, { world, seed }: Start): Promise<string | undefined> {
-  const start = await startWorld(world, seed);
+async function linesOf(moment: Moment, { world, seed, tools }: Start): Promise<string | undefined> {
+  const start = await withToolSet(await startWorld(world, seed), tools);
   const recorder = new Recorder(start);
   const observer: ReplayObserver = {
     onSimulation: (simulation) => simulation instanceof Simulation && recorder.listen(simulation),
@@ -77,7 +81,7 @@ async function recordedCluster({ world, moment }: SavedWork): Promise<Cluster | 
     const lines = await linesOf(moment, start);
     if (lines === undefined) return undefined;
 
-    const cluster = { world: start.world, machines: machinesOf(world), ...(lines !== '' && { lines }) };
+    const cluster = { ...commonFields(world), world: start.world, ...(lines !== '' && { lines }) };
     return isSameCluster(await worldOf(newScenario('own', cluster), 'healthy'), world) ? cluster : undefined;
   } catch (error) {
     if (!(error instanceof ReplayError || error instanceof LineError)) throw error;
@@ -88,7 +92,7 @@ async function recordedCluster({ world, moment }: SavedWork): Promise<Cluster | 
 /** The simulator's history would tell students of the faults that the author has injected. */
 function savedCluster({ lab: _lab, ...world }: World): Cluster {
   const bytes = packWorld(withoutTypedHistory({ ...world, history: [] }));
-  return { world: SAVED_WORLD, machines: machinesOf(world), saved: contentOf(SAVED_WORLD, bytes) };
+  return { ...commonFields(world), world: SAVED_WORLD, saved: contentOf(SAVED_WORLD, bytes) };
 }
 
 /** Its start world and lines where its log allows that, since a whole world makes a long link. */

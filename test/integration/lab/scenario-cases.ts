@@ -52,11 +52,29 @@ node1# pcs property set priority-fencing-delay=15`,
     right: [
       `node1# pcs resource defaults update priority=1
 node1# pcs property set priority-fencing-delay=20s`,
+      `node1# pcs resource meta web priority=5; pcs property set priority-fencing-delay=15
+node1# pcs node standby node1 --wait; pcs node unstandby node1 --wait`,
     ],
     wrong: [
       'node1# pcs property set priority-fencing-delay=15',
       'node1# pcs stonith update fence pcmk_delay_base="node1:5s;node2:0s"',
     ],
+  },
+  {
+    name: 'a race that a random delay decides',
+    cluster: 'pair',
+    damage: 'node1# pcs stonith update fence pcmk_delay_base=',
+    repair: 'node1# pcs stonith update fence pcmk_delay_max=30',
+    right: ['node1# pcs stonith update fence pcmk_delay_base=node2:10s'],
+    wrong: ['node1# pcs stonith update fence pcmk_delay_base=10s'],
+  },
+  {
+    name: 'a deleted fence device',
+    cluster: 'pair',
+    damage: 'node1# pcs stonith delete fence',
+    repair: `node1# pcs stonith create fence ${FENCE} ${HOST_MAP} pcmk_delay_base=node1:5s`,
+    right: [`node1# pcs stonith create virsh ${FENCE} pcmk_host_list=node1,node2 pcmk_delay_base=node2:10s`],
+    wrong: [`node1# pcs stonith create virsh ${FENCE} pcmk_host_list=node1`],
   },
   {
     name: 'a wrong password of the fence device',
@@ -165,7 +183,16 @@ node2# pcs constraint location web prefers node1=50`,
     wrong: [
       'node1# pcs resource defaults update resource-stickiness=10',
       'node1# pcs constraint location web avoids node1',
+      'node1# pcs constraint location web prefers node2=200',
     ],
+  },
+  {
+    name: 'a service that is to fail back',
+    cluster: 'pair',
+    damage: 'node1# pcs resource defaults update resource-stickiness=500; pcs constraint location web prefers node2=50',
+    repair: 'node1# pcs resource defaults update resource-stickiness=0',
+    right: ['node1# pcs constraint location vip prefers node2=INFINITY'],
+    wrong: ['node1# pcs node standby node1 --wait; pcs node unstandby node1 --wait'],
   },
   {
     name: 'an address without its server',
@@ -304,6 +331,8 @@ node3# echo Welcome > /var/www/html/index.html; restorecon -R /var/www/html`,
 node2-3# lvmdevices --adddev /dev/sdc`,
     right: [
       `node1# pvcreate /dev/sdc; vgextend data /dev/sdc; lvextend -L +500M /dev/data/www; xfs_growfs /var/www/html
+node2-3# lvmdevices --adddev /dev/sdc`,
+      `node1# vgextend data /dev/sdc; lvextend -r -l +100%FREE data/www
 node2-3# lvmdevices --adddev /dev/sdc`,
     ],
     wrong: [

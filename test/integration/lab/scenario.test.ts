@@ -1,6 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { compareScenario } from '../../../src/authoring/scenario/compare';
-import { chosenOf, newScenario, practiceCluster, withChoice, withTests } from '../../../src/authoring/scenario/edit';
+import {
+  chosenOf,
+  newScenario,
+  practiceCluster,
+  untestedRows,
+  withChoice,
+  withTests,
+} from '../../../src/authoring/scenario/edit';
 import { filesOf, scenarioOf } from '../../../src/authoring/scenario/files';
 import type { Comparison, Row, Scenario } from '../../../src/authoring/scenario/model';
 import { proveScenario } from '../../../src/authoring/scenario/prove';
@@ -82,6 +89,55 @@ describe('a crossed fence device', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
+describe("the author's own faults and checks", { timeout: TIMEOUT_MS }, () => {
+  const repair = 'node1# pcs resource enable website';
+  const check = { text: 'The notice stays', command: 'test -s /etc/notice', on: 'nodes' } as const;
+  const recorded: Scenario = {
+    ...onPair('node1# pcs resource disable website\nnode1-2# echo open > /etc/notice\n', repair),
+    faults: [
+      { kind: 'process', machine: 'node1', resource: 'website', action: 'kill' },
+      { kind: 'fence', machine: 'node1', state: 'fails' },
+    ],
+    checks: [check, { text: 'Never so', command: 'false', on: 'service' }],
+  };
+  let rows: readonly Row[];
+  let scenario: Scenario;
+
+  beforeAll(async () => {
+    ({ rows } = await compareScenario(recorded));
+    scenario = withTests(recorded, rows);
+  }, TIMEOUT_MS);
+
+  async function missed(script: string) {
+    const { lab, start } = await studentsLab(scenario);
+    return (await missesOf(lab, start, { file: 'attempt.sh', steps: parseScript(script) })).map(({ id }) => id);
+  }
+
+  it('pass a repair that leaves the service on the other node', async () => {
+    expect(await missed(`${repair}; pcs node standby node1 --wait; pcs node unstandby node1 --wait`)).toEqual([]);
+  });
+
+  it('fail a repair that breaks a check on one node', async () => {
+    expect(await missed(`${repair}\nnode2# rm -f /etc/notice`)).toEqual([expect.stringMatching(/^check-/)]);
+  });
+
+  it("are named if the repair doesn't pass them, since the lab leaves them out", () => {
+    const names = untestedRows(scenario, rows).map(({ name }) => name.en);
+
+    expect(names).toEqual(['node1 freezes and its fencing fails', 'Never so']);
+  });
+
+  it('open again from the files', () => {
+    expect(scenarioOf(filesOf(scenario))).toEqual(scenario);
+  });
+
+  it('cost points when they are missed, if the start earns none anyway', () => {
+    const trials = readLab(null, filesOf(scenario)).exam.filter(({ actions }) => actions.length > 0);
+
+    expect(new Set(trials.map(({ weight }) => weight))).toEqual(new Set([1]));
+  });
+});
+
 describe('a scenario', { timeout: TIMEOUT_MS }, () => {
   it('gets goals from the state if no fault ends differently', async () => {
     const scenario = onPair('', 'node1# pcs property set cluster-recheck-interval=2min');
@@ -116,10 +172,21 @@ describe('a scenario', { timeout: TIMEOUT_MS }, () => {
     expect(rows.map(({ id }) => id)).toContain('cut-node1');
   });
 
-  it('names a line of the damage that fails', async () => {
-    const { problems } = await compareScenario(onPair('node1# pcs resource disable nothing', 'node1# true'));
+  it('names a line of the damage that fails, and then says nothing of the start or the repair', async () => {
+    const line = 'node1# pcs resource disable nothing';
+    const scenario = onPair(line, 'node1# true');
+    const { failures, ...proof } = await proveScenario(scenario);
 
-    expect(problems).toMatchObject([{ part: 'damage', line: 'node1# pcs resource disable nothing' }]);
+    expect((await compareScenario(scenario)).problems).toMatchObject([{ part: 'damage', line }]);
+    expect(proof).toEqual({ holds: false, loose: [], tried: 0 });
+    expect(failures[0]?.en).toContain(line);
+  });
+
+  it('locks the diagnosis on an own cluster, which may have been broken beforehand', async () => {
+    const cluster = { ...practiceCluster('pair'), lines: 'node1# pcs resource ban web node2\n' };
+    const { lab } = await studentsLab(withTests({ ...onPair('', 'node1# true'), cluster }, []));
+
+    expect(lab.locked).toEqual(['diagnosis']);
   });
 
   it("leaves no record of its damage in the students' start", async () => {

@@ -33,7 +33,7 @@ import { admitsVrrp } from './vrrp';
 export type { Entry };
 
 /** A partition table or another extent size changes a size a little. */
-const SIZE_TOLERANCE = 0.04;
+export const SIZE_TOLERANCE = 0.04;
 /** For these, `true` is a value. For other keys it means that something is there. */
 const SETTING = /^(property|default|meta|parameter|op|alert|node attribute) /;
 /** These are only connected to, so any name of the host will do. A node's name, in contrast, must be exact. */
@@ -82,7 +82,7 @@ export function valueIn(world: World, subject: string, key: string): Value {
   return state.get(relation ? `${relation} ${findResources(world, other)?.primitives[0]?.id}` : key) ?? false;
 }
 
-const mibOf = (size: string) => Number.parseFloat(size) * (size.endsWith('G') ? 1024 : 1);
+export const mibOf = (size: string) => Number.parseFloat(size) * (size.endsWith('G') ? 1024 : 1);
 
 /** A colocation that only advises pulls or parts its resources whichever of them it names first. */
 function mirroredColocation(world: World, subject: string, key: string): Value {

@@ -23,8 +23,14 @@ const Preview = createContext<(what: string) => void>(() => undefined);
 
 const useAllowedKinds = () => useSession(({ view }) => allowedKinds(view));
 
+interface Props {
+  readonly hasCluster: boolean;
+  /** Of two nodes, a link fault at first hits only the link between them, and spares their clients. */
+  readonly startsWithPeer?: boolean;
+}
+
 /** Every fault that the chosen machine can suffer, or that a puzzle allows, each with a sentence about what it does. */
-export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
+export function FaultChoices({ hasCluster, startsWithPeer }: Props) {
   const t = useMessages(faultMessages);
   const language = useSettings((settings) => settings.language);
   const view = useDrawnView();
@@ -33,13 +39,15 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
   const names = guests.map(({ name }) => name);
   const nodes = guests.filter(({ site }) => site);
   const [chosen, choose] = useState('');
-  const [other, chooseOther] = useState('');
+  const [chosenOther, chooseOther] = useState<string>();
   const [chosenNetwork, chooseNetwork] = useState('');
   const [preview, setPreview] = useState('');
   const target = guests.find(({ name }) => name === chosen) ?? nodes[0] ?? guests[0];
   if (!target) return null;
   const machine = target.name;
   const peers = names.filter((name) => name !== machine);
+  const partners = nodes.filter(({ name, site }) => name !== machine && site === target.site);
+  const other = chosenOther ?? ((startsWithPeer && partners.length === 1 && partners[0]?.name) || '');
   const network = Object.hasOwn(view.networks, chosenNetwork) ? chosenNetwork : (clusterNetwork(view) ?? undefined);
   const link = { kind: 'link', network, from: machine, ...(peers.includes(other) && { to: other }) } as const;
   const servers = Object.values(view.resources).filter(

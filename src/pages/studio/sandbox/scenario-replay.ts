@@ -2,7 +2,7 @@
 
 import { newScenario } from '../../../authoring/scenario/edit';
 import type { Cluster, Part } from '../../../authoring/scenario/model';
-import { worldOf } from '../../../authoring/scenario/worlds';
+import { LineError, worldOf } from '../../../authoring/scenario/worlds';
 import type { World } from '../../../world/world';
 import { scenarioScript } from './recorded-script';
 import type { RecordedStep } from './recorder';
@@ -34,9 +34,19 @@ export async function replayPart(cluster: Cluster, recordings: Recordings, part:
   return replay(await startOf(cluster, scenarioScript(damage.lines)), recordings.repair, 'all');
 }
 
-export async function replayParts(cluster: Cluster, recordings: Recordings): Promise<Replays> {
-  const linesOf = async (part: Part) =>
-    recordings[part].length === 0 ? [] : (await replayPart(cluster, recordings, part)).lines;
+/** If a part's start can't be built, its lines are kept as they were typed. The comparison names the line at fault. */
+async function linesOf(cluster: Cluster, recordings: Recordings, part: Part): Promise<readonly ReplayedLine[]> {
+  if (recordings[part].length === 0) return [];
 
-  return { damage: await linesOf('damage'), repair: await linesOf('repair') };
+  try {
+    return (await replayPart(cluster, recordings, part)).lines;
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    return recordings[part].map((step) => ({ step, fault: step.fault }));
+  }
 }
+
+export const replayParts = async (cluster: Cluster, recordings: Recordings): Promise<Replays> => ({
+  damage: await linesOf(cluster, recordings, 'damage'),
+  repair: await linesOf(cluster, recordings, 'repair'),
+});

@@ -12,7 +12,7 @@ export function Faults() {
   return (
     <section className="fault-panel" aria-label={t.title}>
       <div className="fault-scroll">
-        <FaultChoices hasCluster={hasCluster} />
+        <FaultChoices hasCluster={hasCluster} startsWithPeer />
       </div>
       <ActiveFaults title={t.broken} />
     </section>

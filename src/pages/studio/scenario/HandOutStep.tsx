@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react';
-import type { ProofProgress, Scenario, ScenarioProof } from '../../../authoring/scenario/model';
+import { isStillDown, untestedRows } from '../../../authoring/scenario/edit';
+import { HEADLINES } from '../../../authoring/scenario/messages';
+import type { Comparison, ProofProgress, Scenario, ScenarioProof } from '../../../authoring/scenario/model';
 import { useMessages, useTranslate } from '../../messages';
 import { errorText } from '../../shared/error-text';
 import { useSettings } from '../../shared/state/settings';
@@ -30,7 +32,7 @@ export function HandOutStep({ steps, complete, comparing }: Props) {
 
   if (!titleOf(steps, language)) return <Screen title={t.noTitle} />;
   if (comparing.error) return <Screen title={t.notCompared}>{comparing.error}</Screen>;
-  if (!complete)
+  if (!complete || !comparing.comparison)
     return (
       <Screen title={t.proving}>
         <Waiting text={t.comparing} progress={comparing.progress} />
@@ -39,7 +41,7 @@ export function HandOutStep({ steps, complete, comparing }: Props) {
 
   // The steps' proof knows nothing of such edits. A reworded text changes no grade.
   const isEdited = editedFiles(steps.written, files).some((name) => !name.endsWith('.md'));
-  return isEdited ? <EditedLab /> : <ProvedLab scenario={complete} />;
+  return isEdited ? <EditedLab /> : <ProvedLab scenario={complete} comparison={comparing.comparison} />;
 }
 
 function EditedLab() {
@@ -61,7 +63,7 @@ function EditedLab() {
   );
 }
 
-function ProvedLab({ scenario }: { scenario: Scenario }) {
+function ProvedLab({ scenario, comparison }: { scenario: Scenario; comparison: Comparison }) {
   const t = useMessages(scenarioMessages);
   const [progress, setProgress] = useState<ProofProgress>();
   const [final, setFinal] = useState<ScenarioProof>();
@@ -83,10 +85,33 @@ function ProvedLab({ scenario }: { scenario: Scenario }) {
     <Screen title={proof ? (proof.holds ? t.proved : t.notProved) : t.proving}>
       <div className={styles.proof} data-verdict={final && (final.holds ? 'holds' : 'fails')}>
         {proof && <Findings proof={proof} isFinal={final !== undefined} />}
+        <Omissions scenario={scenario} comparison={comparison} />
         {!final && <Waiting text={proof ? t.varying : t.grading} progress={progress} />}
       </div>
       {proof && <HandOutLinks isProved={proof.holds} />}
     </Screen>
+  );
+}
+
+/** What the author might take for proved, although it isn't. */
+function Omissions({ scenario, comparison: { rows } }: { scenario: Scenario; comparison: Comparison }) {
+  const t = useMessages(scenarioMessages);
+  const translate = useTranslate();
+
+  const notes = [
+    ...(isStillDown(rows) ? [translate(HEADLINES.stillDown)] : []),
+    ...untestedRows(scenario, rows).map(({ name }) => t.untested(translate(name))),
+  ];
+  if (notes.length === 0) return null;
+
+  return (
+    <ul>
+      {[...new Set(notes)].map((note) => (
+        <li key={note} className={styles.finding}>
+          {note}
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -97,12 +122,16 @@ function Findings({ proof, isFinal }: { proof: ScenarioProof; isFinal: boolean }
 
   return (
     <ul>
-      <li>
-        <StatusMark status={startFails ? 'good' : 'bad'} /> {startFails ? t.startFails : t.startPasses}
-      </li>
-      <li>
-        <StatusMark status={repairPasses ? 'good' : 'bad'} /> {repairPasses ? t.repairPasses : t.repairFails}
-      </li>
+      {startFails !== undefined && (
+        <>
+          <li>
+            <StatusMark status={startFails ? 'good' : 'bad'} /> {startFails ? t.startFails : t.startPasses}
+          </li>
+          <li>
+            <StatusMark status={repairPasses ? 'good' : 'bad'} /> {repairPasses ? t.repairPasses : t.repairFails}
+          </li>
+        </>
+      )}
       {failures.map((failure) => (
         <li key={failure.en} className={styles.finding}>
           {translate(failure)}

@@ -3,10 +3,12 @@ import type { Part } from '../../../authoring/scenario/model';
 import { promptFor } from '../../../authoring/script-text';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
-import { Icon } from '../../shared/ui/icons';
+import { useDraft } from '../drafts/draft';
+import type { RecordedStep } from '../sandbox/recorder';
 import type { ReplayedLine } from '../sandbox/replay';
 import { faultName } from './fault-name';
 import { scenarioMessages } from './messages';
+import { RemoveButton } from './RemoveButton';
 import styles from './StepList.module.css';
 import { editRecording } from './step-actions';
 
@@ -29,11 +31,21 @@ export function RecordedLines({ part, lines, isOpen }: Props) {
 
   const redo = () => confirm(t.confirmRedo) && editRecording(part, () => []);
 
+  // Until the replay after a removal has ended, the list still shows the earlier positions.
+  const editorOf =
+    (at: number): LineProps['edit'] =>
+    (change) => {
+      const isOutdated = (useDraft.getState().steps?.recordings[part].length ?? 0) < lines.length;
+      if (isOutdated) return;
+
+      editRecording(part, (recording) => recording.flatMap((each, index) => (index === at ? change(each) : each)));
+    };
+
   return (
     <div className={styles.detail}>
       <ul className={styles.lines} aria-label={t.recorded[part]}>
         {shown.map(([at, line]) => (
-          <Line key={at} part={part} at={at} line={line} isOpen={isOpen} />
+          <Line key={at} part={part} line={line} isOpen={isOpen} edit={editorOf(at)} />
         ))}
       </ul>
       {isOpen && routine.length > 0 && (
@@ -41,7 +53,7 @@ export function RecordedLines({ part, lines, isOpen }: Props) {
           <summary>{t.leftOut(routine.length)}</summary>
           <ul className={styles.lines}>
             {routine.map(([at, line]) => (
-              <Line key={at} part={part} at={at} line={line} isOpen={false} />
+              <Line key={at} part={part} line={line} isOpen={false} edit={editorOf(at)} />
             ))}
           </ul>
         </details>
@@ -55,7 +67,15 @@ export function RecordedLines({ part, lines, isOpen }: Props) {
   );
 }
 
-function Line({ part, at, line, isOpen }: { part: Part; at: number; line: ReplayedLine; isOpen: boolean }) {
+interface LineProps {
+  readonly part: Part;
+  readonly line: ReplayedLine;
+  readonly isOpen: boolean;
+  /** Replaces the recorded step. */
+  readonly edit: (change: (recorded: RecordedStep) => RecordedStep[]) => void;
+}
+
+function Line({ part, line, isOpen, edit }: LineProps) {
   const t = useMessages(scenarioMessages);
   const language = useSettings((settings) => settings.language);
   const { step, fault, remark, fails } = line;
@@ -63,12 +83,8 @@ function Line({ part, at, line, isOpen }: { part: Part; at: number; line: Replay
   const hasChoice = isOpen && fault && !isRepair(fault);
   const isTest = remark === 'test';
 
-  const remove = () => editRecording(part, (recording) => recording.filter((_, index) => index !== at));
-  const setTest = (value: boolean) =>
-    value !== isTest &&
-    editRecording(part, (recording) =>
-      recording.map((each, index) => (index === at ? { ...each, isTest: value } : each)),
-    );
+  const remove = () => edit(() => []);
+  const setTest = (value: boolean) => value !== isTest && edit((recorded) => [{ ...recorded, isTest: value }]);
 
   return (
     <li>
@@ -96,13 +112,7 @@ function Line({ part, at, line, isOpen }: { part: Part; at: number; line: Replay
           <span className={isTest || isRoutine(line) ? undefined : styles.warning}>{t.remarks[remark]}</span>
         )}
       </div>
-      {isOpen && (
-        <button type="button" className="icon-button" aria-label={t.removeLine(text)} onClick={remove}>
-          <Icon>
-            <path d="M4 4l8 8M12 4l-8 8" />
-          </Icon>
-        </button>
-      )}
+      {isOpen && <RemoveButton name={text} remove={remove} />}
     </li>
   );
 }

@@ -38,7 +38,7 @@ function Steps({ steps }: { steps: ScenarioSteps }) {
   const screen = () => {
     if (step === 'cluster') return <ClusterStep chosen={steps.reached === 'cluster' ? undefined : scenario.cluster} />;
     if (step === 'damage' || step === 'repair') return <RecordStep part={step} lines={replays[step]} />;
-    if (step === 'ticket') return <TicketStep tickets={scenario.tickets} />;
+    if (step === 'ticket') return <TicketStep scenario={scenario} comparison={comparing.comparison} />;
     if (lacksRepair) return <Screen title={t.noRepair} />;
     if (step === 'test') return <TestStep scenario={scenario} {...comparing} />;
     return <HandOutStep steps={steps} complete={complete} comparing={comparing} />;

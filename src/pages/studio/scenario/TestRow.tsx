@@ -1,11 +1,12 @@
 import { useState } from 'react';
-import { chosenOf, withChoice, withRowTicked } from '../../../authoring/scenario/edit';
+import { chosenOf, withChoice, withoutCheck, withRowTicked } from '../../../authoring/scenario/edit';
 import type { Row, Scenario } from '../../../authoring/scenario/model';
 import { useMessages, useTranslate } from '../../messages';
 import { FaultDrawing } from '../../shared/tiles/FaultDrawing';
 import '../../shared/tiles/tiles.css';
 import { Icon, PlayIcon } from '../../shared/ui/icons';
 import { scenarioMessages } from './messages';
+import { RemoveButton } from './RemoveButton';
 import { StatusMark } from './StatusMark';
 import { changeScenario } from './step-actions';
 import styles from './TestStep.module.css';
@@ -18,7 +19,10 @@ export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row
   const name = translate(row.name);
   const chosen = chosenOf(scenario, row);
   const [showsDemands, setShowsDemands] = useState(row.group === 'differs' && chosen.length > 0);
+  const { check } = row;
   const hasDemands = row.demands.length > 0;
+  // A check is its own only demand.
+  const hasChoices = hasDemands && !check;
 
   const tick = (isTicked: boolean) => {
     changeScenario((latest) => withRowTicked(latest, row, isTicked));
@@ -44,19 +48,19 @@ export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row
         <button
           type="button"
           className={styles.name}
-          disabled={!hasDemands}
-          aria-expanded={hasDemands && showsDemands}
+          disabled={!hasChoices}
+          aria-expanded={hasChoices && showsDemands}
           onClick={() => setShowsDemands(!showsDemands)}
         >
           {name}
-          {hasDemands && (
+          {hasChoices && (
             <Icon>
               <path d={showsDemands ? 'M4 10l4-4 4 4' : 'M4 6l4 4 4-4'} />
             </Icon>
           )}
         </button>
         {SIDES.map((side) => (
-          <span key={side} className={styles.outcome}>
+          <span key={side} className={styles.outcome} data-side={t.sides[side]}>
             <StatusMark status={row[side].isGood ? 'good' : 'bad'} label={t.sides[side]} />
             {translate(row[side].text)}
           </span>
@@ -66,8 +70,14 @@ export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row
             <PlayIcon />
           </button>
         )}
+        {check && <RemoveButton name={name} remove={() => changeScenario((latest) => withoutCheck(latest, check))} />}
       </div>
-      {hasDemands && showsDemands && (
+      {check && (
+        <p className={styles.demands}>
+          <code>{check.command}</code>
+        </p>
+      )}
+      {hasChoices && showsDemands && (
         <p className={styles.demands}>
           {t.mustAchieve}
           {row.demands.map(({ id, text }) => (

@@ -1,6 +1,7 @@
 import { useCallback, useState } from 'react';
 import type { Row, Scenario } from '../../../authoring/scenario/model';
 import { useMessages, useTranslate } from '../../messages';
+import { AddCheck } from './AddCheck';
 import { AddFault } from './AddFault';
 import { scenarioMessages } from './messages';
 import { Screen } from './Screen';
@@ -16,19 +17,25 @@ const GROUPS = ['differs', 'kept', 'fails'] as const;
 export function TestStep({ scenario, comparison, progress, error }: { scenario: Scenario } & ComparisonState) {
   const t = useMessages(scenarioMessages);
   const translate = useTranslate();
-  const [opened, open] = useState<Row | 'faults' | null>(null);
+  const [opened, open] = useState<Row | 'faults' | 'check' | null>(null);
   const close = useCallback(() => open(null), []);
 
   if (opened === 'faults') return <AddFault close={close} />;
+  if (opened === 'check') return <AddCheck machines={scenario.cluster.machines} close={close} />;
   if (opened) return <Watch scenario={scenario} row={opened} close={close} />;
   if (error) return <Screen title={t.notCompared}>{error}</Screen>;
 
   const rows = (comparison ?? progress)?.rows ?? [];
 
   const tools = comparison ? (
-    <button type="button" className="button" onClick={() => open('faults')}>
-      {t.addFault}
-    </button>
+    <>
+      <button type="button" className="button" onClick={() => open('faults')}>
+        {t.addFault}
+      </button>
+      <button type="button" className="button" onClick={() => open('check')}>
+        {t.addCheck}
+      </button>
+    </>
   ) : (
     <Waiting text={progress ? t.played(progress.done, progress.of) : t.preparing} progress={progress} />
   );

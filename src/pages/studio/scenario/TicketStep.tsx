@@ -1,14 +1,16 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Scenario, Ticket } from '../../../authoring/scenario/model';
+import { chosenRows } from '../../../authoring/scenario/edit';
+import type { Comparison, Row, Scenario, Ticket } from '../../../authoring/scenario/model';
 import { LANGUAGES } from '../../../text/translated';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { scenarioMessages } from './messages';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
 import { changeScenario } from './step-actions';
 
-export function TicketStep({ tickets }: Pick<Scenario, 'tickets'>) {
+export function TicketStep({ scenario, comparison }: { scenario: Scenario; comparison?: Comparison }) {
+  const { tickets } = scenario;
   const t = useMessages(scenarioMessages);
   const [language, setLanguage] = useState(() => {
     const own = useSettings.getState().language;
@@ -22,7 +24,7 @@ export function TicketStep({ tickets }: Pick<Scenario, 'tickets'>) {
   const write = (ticket: Ticket) => {
     const { [language]: _replaced, ...others } = tickets;
     const isEmpty = ticket.title === '' && ticket.text === '';
-    changeScenario((scenario) => ({ ...scenario, tickets: isEmpty ? others : { ...others, [language]: ticket } }));
+    changeScenario((latest) => ({ ...latest, tickets: isEmpty ? others : { ...others, [language]: ticket } }));
   };
 
   const languages = (
@@ -55,6 +57,33 @@ export function TicketStep({ tickets }: Pick<Scenario, 'tickets'>) {
           onChange={({ target }) => write({ title, text: target.value })}
         />
       </div>
+      {comparison && <Demanded rows={chosenRows(scenario, comparison.rows)} />}
     </Screen>
+  );
+}
+
+/** A right repair fails if the test demands something that the ticket doesn't ask for. */
+function Demanded({ rows }: { rows: readonly Row[] }) {
+  const t = useMessages(scenarioMessages);
+  const translate = useTranslate();
+
+  const items = rows.flatMap(({ id, name, actions, demands }) => {
+    const texts = demands.flatMap(({ text, differs }) => (differs ? translate(text) : []));
+    return texts.length > 0 ? { id, fault: actions && translate(name), texts } : [];
+  });
+  if (items.length === 0) return null;
+
+  return (
+    <div className={styles.demanded}>
+      <p className={styles.hint}>{t.demanded}</p>
+      <ul>
+        {items.map(({ id, fault, texts }) => (
+          <li key={id}>
+            {fault && <b>{fault}: </b>}
+            {texts.join(' · ')}
+          </li>
+        ))}
+      </ul>
+    </div>
   );
 }
