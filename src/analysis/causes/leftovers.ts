@@ -5,8 +5,10 @@ import type { Machine } from '../../world/machine';
 import { walk } from '../../xml/walk';
 import { type Cause, on } from '../diagnosis/cause';
 import { clustersOf } from '../facts/clusters';
+import { siteOf } from '../review/machines/site';
 import type { Run } from '../stress/symptoms';
 import { machinesOf } from '../stress/topology';
+import { misnamedNodes } from './replicas';
 
 const DRBD_BAN = 'drbd-fence-by-handler-';
 const ADD_HANDLER = String.raw`s|\bfence-peer\s|unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; &|`;
@@ -17,6 +19,9 @@ export function leftovers({ world, observer: { baseline } }: Run): Cause[] {
     .flatMap(({ cib }) => [...walk(cib)])
     .find(({ name, attributes }) => name === 'rsc_location' && attributes.id?.startsWith(DRBD_BAN));
   if (!ban) return [];
+
+  const misnamed = clustersOf(baseline.world).flatMap((cluster) => misnamedNodes(siteOf(baseline.world, cluster)));
+  if (misnamed.length > 0) return misnamed;
 
   const commands = machinesOf(baseline.topology, baseline.world).flatMap((machine) =>
     filesWithoutUnfencing(machine).map((path) =>

@@ -1,6 +1,7 @@
 /** Why a node may take over without the writes that its peer has confirmed. */
 import { filesBelow } from '../../machine/file-tree';
 import { quoteIfNeeded } from '../../shell/bash/quote';
+import { joined } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import { type Cause, type Command, on, onEach } from '../diagnosis/cause';
 import { namesOf, ofType } from '../review/cib/configuration';
@@ -16,10 +17,33 @@ export const STALE_REPLICA = {
   prepare: `cp /etc/drbd.d/global_common.conf /root/ && echo '${DRBD_FENCING}' > /etc/drbd.d/global_common.conf && drbdadm adjust all`,
 };
 
+const OTHER_NAMES = {
+  ko: 'DRBD의 fence-peer 핸들러는 호스트 이름(uname -n)이 같은 노드에만 승격을 허용합니다. 이 클러스터는 노드 이름이 호스트 이름과 달라서, 핸들러가 모든 노드의 승격을 막습니다.',
+  en: "DRBD's fence-peer handler allows promotion only on the node that has its host's name (uname -n). This cluster's nodes have other names, so the handler bars them all.",
+};
+
+const SAME_NAMES = {
+  ko: '노드 이름과 호스트 이름을 일치시킨 뒤에 핸들러를 사용합니다.',
+  en: 'Give the nodes and their hosts the same names before you use the handler.',
+};
+
 const EARLY_CONFIRMATION = {
   ko: 'DRBD가 프로토콜 C를 사용하지 않아, 상대 디스크에 기록되기 전에 쓰기를 완료합니다.',
   en: "DRBD doesn't use protocol C, so it confirms a write before the peer's disk has it.",
 };
+
+/** DRBD's handlers for Pacemaker work only then. */
+export const isNamedLikeHosts = ({ configuration, members }: Site): boolean =>
+  members.every(({ hostname }) => configuration.members.some(({ name }) => name === hostname));
+
+const hasFenceHandler = ({ drbd = {} }: Machine): boolean =>
+  Object.values(drbd).some(({ options }) => options['fence-peer']?.includes('crm-fence-peer'));
+
+export function misnamedNodes(site: Site): Cause[] {
+  if (isNamedLikeHosts(site) || !site.members.some(hasFenceHandler)) return [];
+
+  return [{ kind: 'drbd-node-names', text: OTHER_NAMES, cure: SAME_NAMES }];
+}
 
 /** A resource's own `protocol` overrides the common one, so it is changed where it is written. */
 function toProtocolC(machine: Machine): Command[] {
@@ -32,7 +56,8 @@ function toProtocolC(machine: Machine): Command[] {
   return paths.length > 0 ? [on(machine, command)] : [];
 }
 
-export function staleReplicas({ configuration, members }: Site): Cause[] {
+export function staleReplicas(site: Site): Cause[] {
+  const { configuration, members } = site;
   const volumes = members.flatMap(({ drbd = {} }) => Object.values(drbd));
   const isExposed = volumes.some(
     ({ options: { fencing = 'dont-care', protocol = 'C' } }) => fencing === 'dont-care' || protocol !== 'C',
@@ -42,6 +67,9 @@ export function staleReplicas({ configuration, members }: Site): Cause[] {
   const edits = members.flatMap(toProtocolC);
   const hasPolicy = volumes.every(({ options: { fencing = 'dont-care' } }) => fencing !== 'dont-care');
   if (hasPolicy && edits.length > 0) return [{ kind: 'drbd-stale-replica', text: EARLY_CONFIRMATION, commands: edits }];
+
+  if (!isNamedLikeHosts(site))
+    return [{ kind: 'drbd-stale-replica', text: joined({ ko, en }, OTHER_NAMES), cure: SAME_NAMES }];
 
   return [{ kind: 'drbd-stale-replica', text: { ko, en }, commands: [...edits, ...onEach(namesOf(members), prepare)] }];
 }

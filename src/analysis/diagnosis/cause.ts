@@ -64,7 +64,14 @@ interface CauseKinds {
   nfs: 'no-directory';
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';
   multipath: 'multipath-member' | 'multipath-off';
-  drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain' | 'drbd-no-unfence' | 'drbd-stale-replica';
+  drbd:
+    | 'drbd-setup'
+    | 'drbd-no-data'
+    | 'drbd-standalone'
+    | 'split-brain'
+    | 'drbd-no-unfence'
+    | 'drbd-node-names'
+    | 'drbd-stale-replica';
   routers: 'vrrp-no-backup' | 'vrrp-blocked' | 'vrrp-router-id' | 'vrrp-no-accept' | 'vrrp-tracking' | 'nonlocal-bind';
   pgsql: 'former-primary' | 'access-rule' | 'unreplicated-commits';
   selinux: 'wrong-label' | 'selinux-boolean';

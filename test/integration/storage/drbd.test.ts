@@ -1,5 +1,8 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { misnamedNodes } from '../../../src/analysis/causes/replicas';
+import { clustersOf } from '../../../src/analysis/facts/clusters';
+import { siteOf } from '../../../src/analysis/review/machines/site';
 import { sampleSizes } from '../../../src/kernel/test-runs';
 import { LENIENT_DRBD_PROBE, withWaiver } from '../../../src/kernel/waivers';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -249,5 +252,25 @@ describe('DRBD', { timeout: 60_000 }, () => {
     expect(await stale.run('node2', 'drbdadm role r0')).toBe('Secondary\n');
     await stale.run('node1', `${HEAL}; pcs node unstandby; sleep 60; pcs node standby; sleep 60`);
     expect(await stale.run('node2', 'ls /mnt')).toBe('a\nb\n');
+  });
+
+  it("bars both nodes from promotion if they aren't named like their hosts", async () => {
+    const { simulation, run, onBoth, configure } = labOf(mirrored);
+    await configure(FENCING);
+    await onBoth('systemctl disable --now drbd');
+    await run(
+      'node1',
+      `set -e; pcs host auth -u hacluster -p centos node1 node2
+      pcs cluster setup duo node1 node2 --start --wait; pcs property set stonith-enabled=false
+      pcs resource create data ocf:linbit:drbd drbd_resource=r0 promotable clone-max=2 notify=true; sleep 60`,
+    );
+    expect((await onBoth('drbdadm role r0')).sort()).toEqual(['Primary\n', 'Secondary\n']);
+
+    await run('node1', `${CUT}; drbdadm disconnect --force r0; drbdadm connect r0; sleep 90`);
+    expect(await onBoth('drbdadm role r0')).toEqual(['Secondary\n', 'Secondary\n']);
+
+    const { world } = simulation;
+    const causes = clustersOf(world).flatMap((cluster) => misnamedNodes(siteOf(world, cluster)));
+    expect(causes).toMatchObject([{ kind: 'drbd-node-names' }]);
   });
 });

@@ -7,7 +7,9 @@ constraint="//rsc_location[@id='$id']"`;
 const FENCE = `#!/bin/bash
 # The peer is gone: have Pacemaker promote this node only, until the peer has caught up.
 ${FIND_CONSTRAINT}
-me=$(crm_node -n)
+
+# The constraint spares the host's name. If the cluster calls this node otherwise, it bars every node.
+me=$(uname -n)
 
 # If the cluster has lost the peer too, its own fencing comes first.
 for ((tries = 45; ; tries--)); do
