@@ -23,5 +23,7 @@ node1# pcs resource enable httpd_fs --wait
 node1# echo 'Hello Apache' > /var/www/html/index.html
 # Precaution: on real machines, SELinux denies the server an unlabelled volume.
 node1# restorecon -R /var/www/html
+# Precaution: until the page is on the disk, a power cut loses it.
+node1# sync
 node1# pcs resource create httpd_vip IPaddr2 ip=192.168.90.254 --group httpd_group
 node1# pcs resource create website apache statusurl=http://127.0.0.1/server-status --group httpd_group --wait
