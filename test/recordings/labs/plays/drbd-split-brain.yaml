@@ -18,6 +18,13 @@ standIns:
       firewall-cmd --permanent --add-port=7788/tcp$: ip rule del ipproto tcp dport 7788 prohibit
       iptables -I INPUT .*? DROP; iptables -I OUTPUT .*? DROP: ip rule add ipproto tcp dport 7788 prohibit; ip rule add ipproto tcp sport 7788 prohibit
       iptables -F: ip rule del ipproto tcp dport 7788 prohibit; ip rule del ipproto tcp sport 7788 prohibit
+differs:
+  reason: >-
+    DRBD 8.4 differs from DRBD 9. Two seconds after the split brain was detected, node1 was connecting again, so the solution's `drbdadm connect` was refused, without harm.
+    And `drbdadm dstate` prints the stored state of a resource that is down.
+  lines:
+    - "solved: real failed: [10] node1$ drbdadm connect r0: Command 'drbdsetup-84 connect r0 ipv4:192.168.90.110:7788 ipv4:192.168.90.120:7788 --ping-timeout=50 --connect-int=16 --ping-int=16 --timeout=150' terminated with exit code 10"
+    - '1-exam-stale: real node1: UpToDate'
 references: {runs(fs): node1}
 wrong:
   wrong-victim:
