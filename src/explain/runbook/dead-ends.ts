@@ -11,6 +11,7 @@ import type { Place } from './placement';
 
 /** They tell nothing about the machines. */
 const READS_MANUAL = /^(man|help|info|apropos) |\s--help\b/;
+const TIDIES_SCREEN = /^(clear|reset)$/;
 
 /** Facts that many unrelated lines change in passing. */
 const BOOKKEEPING = /^(saveconfig|file \/var\/log\/|file \/etc\/target\/)/;
@@ -55,14 +56,15 @@ function isRepeatedCheck({ line, hasEffect }: PlayedLine, later: readonly Played
   return !hasEffect && !isInChain && next?.hasEffect === false && next.status === 0;
 }
 
-/** The lines that failed, that only read a manual, or that check what the next line checks again. */
+/** The lines that failed, that only read a manual or clear the screen, or that check what the next line checks again. */
 export function fruitlessLines({ played }: Replay, places: readonly Place[]): Line[] {
   return played.flatMap((each, at) => {
     const { line, hasEffect } = each;
     if (!isCommand(line) || isWait(line) || isAnswer(line)) return [];
 
     const later = played.slice(at + 1);
-    const isIdle = !hasEffect && (READS_MANUAL.test(line.command) || isRepeatedCheck(each, later));
+    const isAside = READS_MANUAL.test(line.command) || TIDIES_SCREEN.test(line.command);
+    const isIdle = !hasEffect && (isAside || isRepeatedCheck(each, later));
     return isIdle || hasFailed(each, later, places[at]) ? line : [];
   });
 }

@@ -19,7 +19,7 @@ const en = {
     `OTHER CHANGE, not in the lab's text or solution. Check that you need it. ${changes}`,
   untaughtChange: (changes: string) =>
     `OTHER CHANGE, not among the commands of the lab's text. Check that you need it. ${changes}`,
-  reversed: 'A later line reverses the next one. Keep both if it was a precaution, and neither if it was a mistake.',
+  reversed: 'A later line reverses the next one. Leave both out only if it was a mistake.',
   status: (status: number) => `In the lab, the next line ended with status ${status}.`,
   wait: 'Wait until the machines and the cluster have settled. You waited for this many seconds.',
   fault: 'Make or clear this fault by hand.',
@@ -42,7 +42,7 @@ const ko: typeof en = {
   caution: (text) => `주의: ${text}`,
   otherChange: (changes) => `그 밖의 변경: 실습 본문과 모범 답안에 없습니다. 필요한지 확인하십시오. ${changes}`,
   untaughtChange: (changes) => `그 밖의 변경: 실습 본문의 명령에 없습니다. 필요한지 확인하십시오. ${changes}`,
-  reversed: '다음 줄은 뒤에서 되돌립니다. 예방 조치였다면 두 줄을 모두 두고, 실수였다면 모두 빼십시오.',
+  reversed: '다음 줄은 뒤에서 되돌립니다. 실수였을 때만 두 줄을 모두 빼십시오.',
   status: (status) => `실습에서 다음 줄의 종료 상태: ${status}`,
   wait: '머신과 클러스터가 안정될 때까지 기다립니다. 실습에서는 아래 시간(초)만큼 기다렸습니다.',
   fault: '이 장애는 직접 일으키거나 복구합니다.',

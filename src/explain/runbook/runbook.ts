@@ -20,7 +20,7 @@ export interface Entry {
   readonly status: number;
   /** A fault from the page, or a change that the lab's text marks as an experiment. */
   readonly isExperiment: boolean;
-  /** The student's own line, which a later one reverses. It may be a precaution or a mistake. */
+  /** The student's own line, which a later one reverses. It may be a needed step or a mistake. */
   readonly isReversed: boolean;
   /** Its lasting changes that neither the lab's text nor its solutions make. */
   readonly otherChanges: readonly Change[];
@@ -63,7 +63,9 @@ async function triedOn(replay: Replay, pause?: Pause): Promise<Pick<Runbook, 'pa
 
 async function sectionsOf(replay: Replay, steps: readonly GuideStep[], pause?: Pause): Promise<Section[]> {
   const end = await restedEnd(replay);
-  const others = await compareWithLab(replay, replay.start, end, pause);
+  // A staged lab leaves the design to the student, so its solutions are no measure of what is needed.
+  const isOwnDesign = stagedIn(replay.lab.exam).length > 0;
+  const others = isOwnDesign ? undefined : await compareWithLab(replay, replay.start, end, pause);
   const lineCautions = cautionsByLine(replay, end, 'procedure');
   const changes = changesOf(replay);
   const places = placesOf(replay.lines, steps);
@@ -80,7 +82,7 @@ async function sectionsOf(replay: Replay, steps: readonly GuideStep[], pause?: P
       status,
       isExperiment,
       isReversed: !isTaught && !isExperiment && isReversed(line, changes),
-      otherChanges: others.get(played) ?? [],
+      otherChanges: others?.get(played) ?? [],
       cautions: lineCautions.get(played) ?? [],
     });
   }

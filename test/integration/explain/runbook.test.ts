@@ -122,6 +122,22 @@ node4# targetcli saveconfig
   expect(text).toMatch(/# A later line reverses.*\nnode4# systemctl stop chronyd/);
 });
 
+test('clearing the screen is no step', async () => {
+  const lines = await shortened('tie-breaker', (script) => `node1# clear\nnode1# lsblk\n${script}`);
+
+  expect(lines[0]).toBe('node1# lsblk');
+});
+
+test('a design of your own is not compared with the solutions', RELEASE_ONLY, async () => {
+  const loaded = await catalogue.load('keep-shop-open');
+  const own = 'node1# firewall-cmd --permanent --add-port=7790/tcp';
+  const runbook = await runbookOf(loaded.lab, workOfScript(await loaded.start(1), parseScript(own)), 'en');
+  const text = runbookText(loaded.lab, runbook, 'en');
+
+  expect(text).toContain(own);
+  expect(text).not.toContain('OTHER CHANGE');
+});
+
 test('stopping the whole cluster has a caution', async () => {
   expect(await textOf('tie-breaker')).toMatch(/# CAUTION.*stopped on every node.*\nnode1# pcs cluster stop --all/);
 });
