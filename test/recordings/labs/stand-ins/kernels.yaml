@@ -77,6 +77,14 @@
   when: \bnfsserver\b
   setup: rm /etc/systemd/system/rpcbind.socket; ln -s /lib/systemd/system/rpcbind.socket /etc/systemd/system/sockets.target.wants; systemctl daemon-reload; systemctl start rpcbind.socket
 
+- name: NFS agents as on CentOS
+  note: >-
+    Debian's init scripts of NFS are removed, so that the agent works through systemd.
+    The virtual IP gets a name, which `nfsnotify` needs and every local address has on CentOS.
+  labs: [nfs-vdo, nfs-2025.etc-exports]
+  when: \bnfsserver\b
+  setup: rm /etc/init.d/{nfs-kernel-server,nfs-common}; echo 192.168.90.250 nfs.example.com >> /etc/hosts
+
 - name: NFS timeouts
   note: The agents of NFS get longer timeouts, since a monitor took over 20 s on a slow computer.
   labs: [nfs-2025]
