@@ -9,7 +9,7 @@ import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
 import type { EngineContext } from './context';
 import { TaskRecorder } from './drills/task-recorder';
-import { Examiner } from './exam/examiner';
+import { Examiner, NO_WORKERS } from './exam/examiner';
 import type { WorkerPool } from './exam/protocol';
 import { workStamp } from './exam/tested-work';
 import { keepReplayCurrent } from './explain/keep-up';
@@ -481,10 +481,12 @@ export class Engine implements EngineContext {
   async exam(): Promise<ExamResult> {
     const examined = this.lab;
     const work = workStamp(this.persistence.checkpoints);
+    // Without an examiner, a test plays all trials as a grade does.
+    const examiner = this.#examiner ?? (this.labSession.lab?.plannedTiles && new Examiner(this, NO_WORKERS));
     const result = await this.labSession.exam(
       this.world,
       (tiles) => this.lab === examined && this.options.emit({ kind: 'exam.progress', tiles }),
-      this.#examiner?.examine.bind(this.#examiner),
+      examiner?.examine.bind(examiner),
     );
     if (this.lab === examined) this.recordExam(result, work);
     return result;

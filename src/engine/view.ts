@@ -157,6 +157,8 @@ export interface PublicView {
   readonly storage: StorageView;
   /** Null if there are none, or the student is to count them. */
   readonly orders: OrdersView | null;
+  /** The lab has a shop, whose customers haven't tried it yet. */
+  readonly awaitsCustomers?: true;
   readonly canStartCustomers: boolean;
   /** Active network faults. */
   readonly faults: readonly FaultView[];
@@ -199,7 +201,7 @@ export interface PublicView {
   readonly marks: Marks;
 }
 
-export type OrderViews = Pick<PublicView, 'orders' | 'canStartCustomers'>;
+export type OrderViews = Pick<PublicView, 'orders' | 'awaitsCustomers' | 'canStartCustomers'>;
 
 /** The parts that changed. Machines, networks and resources are listed individually; null removes one. */
 export interface ViewDiff extends Partial<Omit<PublicView, 'machines' | 'networks' | 'resources'>> {

@@ -9,6 +9,8 @@ export interface Hop {
   readonly address?: string | undefined;
   /** The script that the server runs. */
   readonly file?: string;
+  /** The setting with which a database has confirmed a commit that a real one might not have on its disk yet. */
+  readonly unsyncedCommit?: string;
 }
 
 /** A request is synchronous, so no other simulation can run while this is set. */

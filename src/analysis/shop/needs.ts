@@ -24,6 +24,8 @@ export interface Needs {
   readonly links: readonly NeededLink[];
   /** The machines whose disks hold orders. */
   readonly keepers: readonly string[];
+  /** The settings with which orders were confirmed before a real disk would have had them. */
+  readonly unsyncedCommits: readonly string[];
 }
 
 export interface NeededServer extends Pick<Hop, 'role' | 'machine' | 'pid'> {
@@ -39,7 +41,7 @@ interface NeededDisk {
   readonly holdsOrders: boolean;
 }
 
-interface NeededLink {
+export interface NeededLink {
   readonly network: string;
   readonly from: string;
   readonly to: string;
@@ -140,5 +142,6 @@ export function needsOf(world: World, shop: Shop): Needs | null {
     disks,
     links,
     keepers: distinct(disks.filter(({ holdsOrders }) => holdsOrders).map(({ machine }) => machine)),
+    unsyncedCommits: distinct(hops.flatMap(({ unsyncedCommit }) => unsyncedCommit ?? [])),
   };
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { rosterOf } from '../../classroom/roster/roster';
 import type { VerifiedResult } from '../../engine/class/check';
 import type { ExamFault } from '../../engine/ports';
-import { textLine } from './report';
+import { jsonLine, textLine } from './report';
 
 const text = (en: string) => ({ ko: en, en });
 const trial = (id: string, verdict: ExamFault['verdict']): ExamFault => ({
@@ -30,6 +30,7 @@ test('a failed trial comes first with what happened, and the passed ones are cou
         trial('A', 'passed'),
         { ...trial('B', 'failed'), headline: text('Seen.'), evidence },
         trial('C', 'passed'),
+        { ...trial('D', 'passed'), isUnneeded: true },
       ],
     },
     elapsed: 0,
@@ -50,6 +51,8 @@ test('a failed trial comes first with what happened, and the passed ones are cou
     '      Cluster name: duo',
     '      web Stopped',
     '  ✓ 2 tests passed',
+    '    1 disaster had nothing to hit',
     '',
   ]);
+  expect(JSON.parse(jsonLine(row!, 'en')).exam.at(-1)).toEqual({ id: 'D', verdict: 'unneeded' });
 });

@@ -15,7 +15,9 @@ export const printable = (text: string): string => text.replace(/[\x00-\x1f\x7f-
 function examLines(trials: readonly ExamFault[], language: Language): string[] {
   const failed = trials.filter(({ verdict }) => verdict === 'failed');
   if (failed.length === 0) return [];
-  const passed = trials.length - failed.length;
+
+  const unneeded = trials.filter(({ isUnneeded }) => isUnneeded).length;
+  const passed = trials.length - failed.length - unneeded;
   return [
     ...failed.flatMap((trial) => {
       const { headline, rest, test } = failureReport(trial, language);
@@ -23,6 +25,7 @@ function examLines(trials: readonly ExamFault[], language: Language): string[] {
       return [`  ✗ ${headline}`, ...lines.map((line) => `    ${line}`)];
     }),
     ...(passed > 0 ? [`  ✓ ${evidenceMessages[language].passed(passed)}`] : []),
+    ...(unneeded > 0 ? [`    ${evidenceMessages[language].unneeded(unneeded)}`] : []),
   ];
 }
 
@@ -61,7 +64,11 @@ export function jsonLine(row: Row, language: Language, hasModes = false): string
       verified?.verdicts.map(({ goal, verdict }) => ({ id: goal, verdict, points: entryOf(verified.points, goal) })) ??
       [],
     ...(topics.length > 0 && { topics }),
-    exam: verified?.exam?.faults.map(({ id, verdict }) => ({ id, verdict })) ?? null,
+    exam:
+      verified?.exam?.faults.map(({ id, verdict, isUnneeded }) => ({
+        id,
+        verdict: isUnneeded ? 'unneeded' : verdict,
+      })) ?? null,
     ...(hasModes && { mode: label?.mode ?? null }),
     tools: label ? toolSetOf(label) : null,
     date: label?.date ?? null,

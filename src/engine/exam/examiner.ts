@@ -14,6 +14,8 @@ const WATCH_MS = 250;
 /** How often the test is run ahead while the student does nothing, if the cluster keeps changing by itself. */
 export const STARTS_MAX = 3;
 
+export const NO_WORKERS: WorkerPool = { spareWorkers: 0, lease: () => ({ workers: [], release() {} }) };
+
 /** The student's work at one moment. */
 interface Work {
   readonly world: World;

@@ -17,7 +17,8 @@ export class OrdersFeed {
 
   viewOf(view: PublicView): OrderViews {
     const engine = this.#engine;
-    if (!this.#isWanted(view) || familyLoader.missing(engine.displayedWorld)) return NO_ORDERS;
+    const meanwhile: OrderViews = view.lab?.plannedTiles ? { ...NO_ORDERS, awaitsCustomers: true } : NO_ORDERS;
+    if (!this.#isWanted(view) || familyLoader.missing(engine.displayedWorld)) return meanwhile;
 
     this.#loading ??= import('./orders-watch').then(
       ({ OrdersWatch }) => {
@@ -26,7 +27,7 @@ export class OrdersFeed {
       },
       (error: unknown) => engine.reportFailure(error),
     );
-    return this.#watch?.view ?? NO_ORDERS;
+    return this.#watch?.view ?? meanwhile;
   }
 
   #isWanted({ isOutsideLabs, services, disks, roles, machines }: PublicView): boolean {

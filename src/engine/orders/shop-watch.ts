@@ -11,7 +11,7 @@ interface Try {
   readonly customers: ShopCustomers;
 }
 
-const isSameRoom = (a: World, b: World) =>
+const isUnchanged = (a: World, b: World) =>
   a.machines === b.machines && a.networks === b.networks && a.faults === b.faults;
 
 /** The orders of a lab's shop. A recorded trial has its own customers; any other world is tried in a throwaway copy. */
@@ -26,7 +26,7 @@ export class ShopWatch {
     const last = playback ? this.#played : this.#own;
     const earlier = last?.shop === shop ? last : undefined;
     const present =
-      earlier && isSameRoom(earlier.world, world)
+      earlier && isUnchanged(earlier.world, world)
         ? earlier
         : { world, shop, customers: tryShop(world, shop, earlier?.customers) };
 

@@ -5,8 +5,6 @@ import type { ExamResult } from '../ports';
 import type { Checkpoints } from '../timeline/checkpoints';
 import type { Mark } from './marks';
 
-const isBehind = ({ state }: TestTile) => state === 'passed' || state === 'unneeded';
-
 /** What the mark of a staged lab keeps of its latest test, for the pages that show it without opening the lab. */
 export function disasterMarks(
   planned: readonly TestTile[],
@@ -17,6 +15,6 @@ export function disasterMarks(
     ...survivalOf(exam?.tiles ?? planned),
     tiles: exam?.tiles?.map(({ id, picture, name, state, outcome }) => ({ id, picture, name, state, outcome })),
     areTilesOutdated: (exam !== null && isOutdated(exam, checkpoints)) || undefined,
-    survived: exam?.tiles?.filter(isBehind).map(({ id }) => id),
+    survived: exam?.tiles?.filter(({ state }) => state === 'passed').map(({ id }) => id),
   };
 }

@@ -18,7 +18,7 @@ export interface Mark {
   readonly tiles?: readonly (TileView & { readonly id: string })[];
   /** The cluster has been changed since that test. */
   readonly areTilesOutdated?: true;
-  /** The ids of the disasters that were survived, or had nothing to hit, at some point. */
+  /** The ids of the disasters that were survived at some point. */
   readonly survived?: readonly string[];
   /** Another version of this lab has been opened from a course, a link or a file since. */
   readonly isEarlier?: true;

@@ -255,7 +255,7 @@ describe("a lab's mark", () => {
     await tab.start();
     await tab.persistence.restore('a');
 
-    const survived = ['crash', 'disk'];
+    const survived = ['crash'];
     expect(markAfter({ tiles })).toMatchObject({ met: 1, of: 2, tiles, survived, areTilesOutdated: undefined });
     expect(markAfter({ tiles, work: 'earlier' })).toMatchObject({ tiles, areTilesOutdated: true });
     expect(markAfter(null)).toMatchObject({ met: 0, of: 3, tiles: undefined, survived });

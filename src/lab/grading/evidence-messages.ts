@@ -9,6 +9,7 @@ const en = {
   client: 'What the client saw',
   noStatus: 'No node runs Pacemaker in that copy.',
   passed: (count: number) => (count === 1 ? '1 test passed' : `${count} tests passed`),
+  unneeded: (count: number) => `${count === 1 ? '1 disaster' : `${count} disasters`} had nothing to hit`,
 };
 
 const ko: typeof en = {
@@ -18,6 +19,7 @@ const ko: typeof en = {
   client: '클라이언트가 본 결과',
   noStatus: '이 복사본에는 Pacemaker를 실행하는 노드가 없습니다.',
   passed: (count) => `통과한 테스트 ${count}개`,
+  unneeded: (count) => `일으킬 대상이 없는 장애 ${count}개`,
 };
 
 export const evidenceMessages: Catalog<typeof en> = { en, ko };

@@ -8,7 +8,7 @@ import { attemptTrial } from '../grading/trial';
 import { PROOFS } from './messages';
 
 export const FRAGILE_START: Translated = {
-  ko: '아무것도 하지 않으면 견디지 못하는 재난이 있습니다',
+  ko: '아무것도 하지 않으면 견디지 못하는 장애가 있습니다',
   en: 'doing nothing fails a disaster',
 };
 

@@ -89,12 +89,12 @@ export const PROOFS = {
     }),
   survivesAll: () =>
     say({
-      ko: ['시작 상태가 이미 모든 재난을 견딥니다.', '시작 상태가 견디지 못하는 재난을 추가합니다.'],
+      ko: ['시작 상태가 이미 모든 장애를 견딥니다.', '시작 상태가 견디지 못하는 장애를 추가합니다.'],
       en: ['the start already survives every disaster', "add a disaster that it doesn't survive"],
     }),
   unjudgedStart: (id: string, detail: Translated) =>
     say({
-      ko: [`시작 상태에서 ${id} 재난을 판정하지 못합니다. ${detail.ko}`, 'customers의 주소와 before.sh를 확인합니다.'],
+      ko: [`시작 상태에서 ${id} 장애를 판정하지 못합니다. ${detail.ko}`, 'customers의 주소와 before.sh를 확인합니다.'],
       en: [`${id} can't be judged at the start. ${detail.en}`, 'check the addresses in customers, and before.sh'],
     }),
   restless: (goal: string) =>

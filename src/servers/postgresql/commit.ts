@@ -1,3 +1,4 @@
+import { hopListener } from '../../network/hops';
 import { lsnText } from './lsn';
 import { replicate } from './replication';
 import type { Session } from './session';
@@ -14,6 +15,11 @@ export function commit(session: Session, query: string): number | undefined {
   const [changes, edits] = [new Map(store.changes), editsOf(store)];
   store.commit();
   const level = session.setting('synchronous_commit');
+  if (level === 'off') {
+    const { from, machine, pid, address } = state.link;
+    hopListener()?.({ role: 'database', from, machine, pid, address, unsyncedCommit: 'synchronous_commit = off' });
+  }
+
   const goal = { position: logCommit(instance, edits), needsReplay: level === 'remote_apply' };
   if (level === 'off' || level === 'local' || isReplicated(instance, goal)) return undefined;
   // A healthy standby answers within the millisecond.

@@ -179,6 +179,15 @@ test('a lab that asks for a count shows its orders once that is answered', async
   expect((await ordersIn(engine)).orders.map(({ item }) => item)).toContain('toothbrush');
 });
 
+test('an engine without workers opens a lab’s disasters one at a time', async () => {
+  const { engine } = await paused('drbd', { lab: 'keep-shop-open' });
+  await engine.labLoaded();
+  const { faults, tiles = [] } = await engine.exam();
+
+  expect(faults.map(({ id }) => id)).toEqual(['web-crash']);
+  expect(tiles.slice(0, 2).map(({ state }) => state)).toEqual(['failed', 'locked']);
+});
+
 test('the customers of a lab’s shop are drawn, and write nothing to the student’s machines', async () => {
   const { engine } = await paused('drbd', { lab: 'keep-shop-open' });
   await wait(engine, 30);

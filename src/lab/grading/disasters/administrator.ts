@@ -2,7 +2,7 @@
 
 import { settingsOf } from '../../../agents/ocf/pgsql/settings';
 import { lockedOut } from '../../../analysis/diagnosis/pgsql';
-import { clustersOf } from '../../../analysis/facts/clusters';
+import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { primitivesIn } from '../../../analysis/facts/primitives';
 import { unitFacts } from '../../../analysis/facts/units';
 import { failedCalls, promotedOn } from '../../../analysis/judge/roles';
@@ -10,12 +10,13 @@ import { setPduDead } from '../../../faults/hardware';
 import { entryOf } from '../../../kernel/records';
 import { switchOutlet } from '../../../machine/mains';
 import { quoteIfNeeded as quote } from '../../../shell/bash/quote';
+import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import type { ShopCopy } from './shop-copy';
 
 const primitivesOf = (world: World) => clustersOf(world).flatMap(({ cib }) => primitivesIn(cib));
 
-/** Mends the hardware, and switches on what ran before. It types no command, and a dead disk stays dead. */
+/** Repairs the hardware, and switches on what ran before. It types no command, and a dead disk stays dead. */
 export function repairHardware(copy: ShopCopy, lostMachine?: string): void {
   const { start } = copy;
   for (const machine of copy.dead) if (machine !== lostMachine) copy.dead.delete(machine);
@@ -61,14 +62,33 @@ export async function unlockLastPrimary(copy: ShopCopy, name: string): Promise<b
   return true;
 }
 
-/** Starts the cluster on machines that have returned without it. Returns whether there were any. */
-export async function startClusters(copy: ShopCopy): Promise<boolean> {
+/** A machine that runs again after a fault, but stays out until an administrator has seen to it. */
+export interface Absentee {
+  readonly machine: string;
+  readonly needs: 'start' | 'rebuild';
+}
+
+const lacksCluster = (start: World, machine: Machine): boolean =>
+  !machine.corosync &&
+  Boolean(entryOf(start.machines, machine.name)?.corosync) &&
+  !unitFacts(machine, 'pacemaker').enabled;
+
+export function absenteesIn(world: World, start: World): Absentee[] {
+  const isLockedOut = (machine: Machine) =>
+    primitivesOf(world).some((primitive) => lockedOut(world, primitive, machine).length > 0);
+
+  return Object.values(world.machines)
+    .filter(({ power }) => power === 'running')
+    .flatMap((machine): Absentee[] => {
+      if (isLockedOut(machine)) return [{ machine: machine.name, needs: 'rebuild' }];
+      return lacksCluster(start, machine) ? [{ machine: machine.name, needs: 'start' }] : [];
+    });
+}
+
+/** Starts the cluster on machines that have returned without it since `start`. Returns whether there were any. */
+export async function startClusters(copy: ShopCopy, start: World): Promise<boolean> {
   const absent = Object.values(copy.world.machines).filter(
-    (machine) =>
-      machine.power === 'running' &&
-      !machine.corosync &&
-      entryOf(copy.start.machines, machine.name)?.corosync &&
-      !unitFacts(machine, 'pacemaker').enabled,
+    (machine) => machine.power === 'running' && lacksCluster(start, machine),
   );
 
   for (const { name } of absent) await copy.type(name, 'systemctl start --no-block pacemaker');
@@ -88,4 +108,15 @@ export async function clearFailures(copy: ShopCopy): Promise<boolean> {
     await copy.type(machine.name, 'crm_resource --cleanup');
   }
   return failed.length > 0;
+}
+
+/** Has the resources of a machine's cluster stay wherever they run. Returns whether it has a cluster. */
+export async function preventFailback(copy: ShopCopy, machine: string): Promise<boolean> {
+  const cib = findNode(copy.world, machine)?.cluster.cib;
+  if (!cib) return false;
+
+  const stickiness = '--meta --set-parameter resource-stickiness --parameter-value INFINITY';
+  for (const { id } of primitivesIn(cib).filter((primitive) => primitive.class !== 'stonith'))
+    await copy.type(machine, `crm_resource --resource ${quote(id)} ${stickiness}`);
+  return true;
 }

@@ -53,9 +53,25 @@ export const TITLES = {
     en: `Replication is cut, and ${machine} loses its power ${isSudden ? 'a moment' : 'a while'} later`,
   }),
   blackout: { ko: '모든 머신의 전원이 나갔다가 들어옴', en: 'All machines lose their power, and get it back' },
-  afterTakeover: ({ ko, en }: Translated): Translated => ({
-    ko: `페일오버와 복구를 한 번 거친 뒤 ${ko}`,
-    en: `${en}, after an earlier takeover and repair`,
+  cutOffCopy: (keeper: string, machine: string, isSudden: boolean): Translated => ({
+    ko: `${keeper}의 사본으로 가는 링크가 끊기고 ${isSudden ? '곧바로' : '한참 뒤'} ${machine} 전원 차단`,
+    en: `The copy on ${keeper} is cut off, and ${machine} loses its power ${isSudden ? 'a moment' : 'a while'} later`,
+  }),
+  afterTakeover: ({ ko, en }: Translated, hadChores = false, isHeld = false): Translated => ({
+    ko: `페일오버와 ${hadChores ? '관리자의 ' : ''}복구를 한 번 거친 뒤${isHeld ? '(페일백은 막아 둠)' : ''} ${ko}`,
+    en: `${en}, after an earlier takeover and ${hadChores ? "an administrator's " : ''}repair${isHeld ? ', with failback prevented' : ''}`,
+  }),
+  afterRestart: ({ ko, en }: Translated, standby: string): Translated => ({
+    ko: `${standby} 머신이 꺼졌다 켜진 뒤 ${ko}`,
+    en: `${en}, after ${standby} has been off and booted again`,
+  }),
+  whileOff: ({ ko, en }: Translated, machine: string): Translated => ({
+    ko: `${machine} 머신이 꺼져 있는 동안 ${ko}`,
+    en: `${en}, while ${machine} is off`,
+  }),
+  withRejoin: ({ ko, en }: Translated): Translated => ({
+    ko: `${ko}, 이어서 관리자가 복구`,
+    en: `${en}, and then an administrator restores the cluster`,
   }),
 };
 
@@ -66,6 +82,8 @@ export const OUTCOMES = {
     ko: `전원 복구 ${seconds}초 뒤 재개`,
     en: `open ${seconds} s after power`,
   }),
+  rescued: { ko: '관리자 조치 후 재개', en: 'reopened by hand' },
+  withChores: ({ ko, en }: Translated): Translated => ({ ko: `${ko}, 수동 재합류`, en: `${en}, manual rejoin` }),
   noOutage: { ko: '중단 없음', en: 'no outage' },
   lost: (count: number): Translated => ({ ko: `주문 ${count}건 유실`, en: `${orders(count)} lost` }),
   closed: { ko: '계속 닫혀 있음', en: 'stayed closed' },
@@ -155,22 +173,40 @@ export const MESSAGES = {
     en: 'The shop kept closing and opening, so the outcome is not judged.',
   },
   impossible: { ko: '이 장애는 시뮬레이션하지 못했습니다.', en: 'This fault could not be simulated.' },
-  unfinished: { ko: '시험을 끝내지 못했습니다.', en: 'The trial could not be finished.' },
+  unfinished: { ko: '테스트를 끝내지 못했습니다.', en: 'The trial could not be finished.' },
   notSimulated: (what: string): Translated => ({
     ko: `페일오버의 결과를 바꿀 수 있는 설정이 시뮬레이션되지 않아 판정하지 않았습니다: ${what}.`,
     en: `The outcome is not judged, because ${what} could decide a failover and is not simulated.`,
   }),
   unneeded: {
-    ko: '이 설계에는 이 재난이 덮칠 대상이 없습니다. 나머지 재난을 모두 견디면 점수를 받습니다.',
+    ko: '이 설계에는 이 장애를 일으킬 대상이 없습니다. 나머지 장애를 모두 견디면 점수를 받습니다.',
     en: 'This design has nothing that this disaster could hit. It earns its points once all the others are survived.',
   },
   kept: (trials: number): Translated => ({
-    ko: `${trials}번 시험하는 동안 확정된 주문을 하나도 잃지 않았습니다.`,
+    ko: `${trials}번 테스트하는 동안 확정된 주문을 하나도 잃지 않았습니다.`,
     en: `In ${trials} ${trials === 1 ? 'trial' : 'trials'}, no confirmed order was lost.`,
   }),
   waited: (seconds: number): Translated => ({
     ko: `고객은 최대 ${seconds}초를 기다렸습니다.`,
     en: `Customers waited for ${seconds} s at most.`,
+  }),
+  rescued: (machine: string, command: string): Translated => ({
+    ko: `쇼핑몰은 테스트가 관리자를 대신해 ${machine}에서 \`${command}\` 명령을 실행한 뒤에야 다시 열렸습니다. 실제로는 사람이 올 때까지 고객이 기다립니다.`,
+    en: `The shop stayed closed until the test, as an administrator, typed \`${command}\` on ${machine}. Real customers would wait for a person.`,
+  }),
+  chores: {
+    rebuild: (machines: readonly string[]): Translated => ({
+      ko: `이전 프라이머리(${machines.join(', ')})는 관리자가 데이터베이스를 다시 복사해 줄 때까지 합류하지 못합니다.`,
+      en: `A former primary (${machines.join(', ')}) stays out until an administrator copies the database to it again.`,
+    }),
+    start: (machines: readonly string[]): Translated => ({
+      ko: `다시 부팅한 노드(${machines.join(', ')})는 관리자가 클러스터를 시작해 줄 때까지 합류하지 못합니다.`,
+      en: `A node that has booted again (${machines.join(', ')}) stays out until an administrator starts its cluster.`,
+    }),
+  },
+  failsBack: (machine: string): Translated => ({
+    ko: `${machine} 머신이 돌아오자마자 서비스를 되찾으므로, 넘겨받은 머신에는 이 장애를 일으켜 보지 못했습니다.`,
+    en: `${machine} takes the shop back as soon as it returns, so this was not tried on a machine that had taken over.`,
   }),
   waitedForPower: (seconds: number): Translated => ({
     ko: `쇼핑몰은 전원이 들어오고 ${seconds}초 뒤에 다시 열렸습니다.`,

@@ -1,14 +1,38 @@
+import { RECOVERY_MS } from '../../../analysis/recovery/watch';
 import { askForOrders, reportOf } from '../../../analysis/shop/customers';
 import type { Fault } from '../../../faults/fault';
 import { newEntries } from '../../../faults/watchers/watcher';
+import { weakMemoize } from '../../../kernel/memoize';
 import { entryOf } from '../../../kernel/records';
+import type { Pause } from '../../../kernel/runtime';
 import { joined } from '../../../text/translated';
-import { repairHardware, unlockLastPrimary } from './administrator';
+import type { World } from '../../../world/world';
+import {
+  type Absentee,
+  absenteesIn,
+  clearFailures,
+  repairHardware,
+  startClusters,
+  unlockLastPrimary,
+} from './administrator';
 import { MESSAGES, OUTCOMES } from './messages';
 import type { Scenario } from './scenarios';
-import type { ShopCopy } from './shop-copy';
+import { type Command, type Outage, ShopCopy, worseOf } from './shop-copy';
 import { clusterPeers } from './targets';
 import { type Breach, lostOrders, unjudged, watchUntilRest } from './watch';
+
+/** What came of a scenario. */
+export interface Run {
+  /** Null if the customers were served throughout. */
+  readonly breach: Breach | null;
+  readonly outage: Outage;
+  readonly longestWaitMs: number;
+  readonly rescues: readonly Command[];
+  readonly absentees: readonly Absentee[];
+  readonly moments: [World, ...World[]];
+  readonly beforeRepair: World;
+  readonly world: World;
+}
 
 /** Orders just before a fault may not have reached every disk yet, and those just after it mark the outage's start. */
 function amidOrders<Result>(copy: ShopCopy, act: () => Result): Result {
@@ -60,24 +84,26 @@ function audit(copy: ShopCopy): Breach | null {
   );
 }
 
-/** Causes a scenario's faults, and repairs them once the shop is at rest. Null if the customers were served throughout. */
-export async function playScenario(scenario: Scenario, copy: ShopCopy, within: number): Promise<Breach | null> {
-  const { strike, powerCut, sleeper, mayStayClosed = false, lostMachine } = scenario;
+/** Causes a scenario's faults, and follows the shop until it is at rest. */
+async function endure(scenario: Scenario, copy: ShopCopy, within: number): Promise<Breach | null> {
+  const { strike, powerCut, sleeper, mayStayClosed = false } = scenario;
   copy.setExcused(mayStayClosed);
   if (!amidOrders(copy, () => strike(copy))) return unjudged(MESSAGES.impossible);
 
-  const breach =
+  return (
     (powerCut && (await cutPower(copy, powerCut, within))) ??
     (await watchUntilRest(copy, { within, mayStayClosed })) ??
     (sleeper === undefined ? null : await wake(copy, sleeper, within)) ??
-    (copy.isOpen ? audit(copy) : null);
-  if (breach) return breach;
+    (copy.isOpen ? audit(copy) : null)
+  );
+}
 
+async function repair({ powerCut, lostMachine }: Scenario, copy: ShopCopy, within: number): Promise<Breach | null> {
   copy.setExcused(false);
   const atRest = copy.world;
   repairHardware(copy, lostMachine);
 
-  // The design has mended everything by itself, or nothing can be mended.
+  // The design has repaired everything by itself, or nothing can be repaired.
   if (copy.isOpen && copy.world.history === atRest.history) return null;
 
   copy.order();
@@ -86,4 +112,43 @@ export async function playScenario(scenario: Scenario, copy: ShopCopy, within: n
     if (powerCut && !copy.isOpen) await unlockLastPrimary(copy, powerCut.machine);
   };
   return (await watchUntilRest(copy, { within, step })) ?? audit(copy);
+}
+
+const sharedRuns = weakMemoize((_: World) => new Map<string, Run>());
+
+/** Plays a scenario's faults and their repair on a copy. What `pause` throws cancels it. */
+export async function playScenario(scenario: Scenario, start: World, within: number, pause?: Pause): Promise<Run> {
+  // A longer limit also has the shop watched for longer.
+  const key = within * 1000 <= RECOVERY_MS ? scenario.sharedAs : undefined;
+  const known = key === undefined ? undefined : sharedRuns(start).get(key);
+  if (known && known.longestWaitMs <= within * 1000) return known;
+
+  const copy = new ShopCopy(start, pause);
+  const early = await endure(scenario, copy, within);
+  const beforeRepair = copy.world;
+  const breach = early ?? (await repair(scenario, copy, within));
+
+  const { outage, longestWaitMs, rescues, moments, world } = copy;
+  const absentees = absenteesIn(world, start);
+  const run = { breach, outage, longestWaitMs, rescues, absentees, moments, beforeRepair, world };
+
+  if (key !== undefined && !breach) sharedRuns(start).set(key, run);
+  return run;
+}
+
+/** Continues a run with an administrator who brings its machines back into service. */
+export async function playRejoin(run: Run, within: number, pause?: Pause): Promise<Run> {
+  const copy = new ShopCopy(run.world, pause);
+  const watch = async (hasTyped: boolean) =>
+    hasTyped ? ((await watchUntilRest(copy, { within })) ?? audit(copy)) : null;
+
+  const breach = (await watch(await startClusters(copy, run.moments[0]))) ?? (await watch(await clearFailures(copy)));
+
+  return {
+    ...run,
+    breach,
+    outage: worseOf(run.outage, copy.outage),
+    moments: [...run.moments, ...copy.moments.slice(1)],
+    world: copy.world,
+  };
 }

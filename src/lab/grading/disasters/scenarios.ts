@@ -1,6 +1,6 @@
 /** The faults that each kind of disaster stands for. docs/reference/disasters.md lists them. */
 
-import type { NeededServer } from '../../../analysis/shop/needs';
+import type { NeededLink, NeededServer } from '../../../analysis/shop/needs';
 import type { Fault } from '../../../faults/fault';
 import { breakDisk, setPduDead } from '../../../faults/hardware';
 import type { Translated } from '../../../text/translated';
@@ -24,6 +24,8 @@ export interface Scenario {
   readonly mayStayClosed?: true;
   /** It never returns. */
   readonly lostMachine?: string;
+  /** Names a scenario that several disasters play in the same world, so that they can share its run. */
+  readonly sharedAs?: string;
 }
 
 const injecting =
@@ -60,7 +62,11 @@ function signals(targets: Targets, role: NeededServer['role'], action: 'kill' | 
   }));
 }
 
-export const powerLoss = (machine: string): Scenario => ({ title: TITLES.power(machine), strike: killing(machine) });
+export const powerLoss = (machine: string): Scenario => ({
+  title: TITLES.power(machine),
+  strike: killing(machine),
+  sharedAs: machine,
+});
 
 function cables(targets: Targets): Scenario[] {
   return targets.machines.flatMap((machine) =>
@@ -146,25 +152,41 @@ function disks(targets: Targets): Scenario[] {
 }
 
 /** The sudden power cut finds orders that weren't sent yet. The later one finds a stale copy that may take over. */
+function staleCopies(links: readonly NeededLink[], machine: string, keeper?: string): Scenario[] {
+  const cuts = links.map(({ network, from, to }): Fault => ({ kind: 'link', network, from, to, cut: true }));
+  if (cuts.length === 0) return [];
+
+  return [false, true].map((isSudden) => ({
+    title: keeper ? TITLES.cutOffCopy(keeper, machine, isSudden) : TITLES.replication(machine, isSudden),
+    strike: injecting(...cuts),
+    powerCut: { machine, isSudden },
+    mayStayClosed: true,
+  }));
+}
+
+/** A machine may write each copy itself, as to an LVM mirror of two targets. Then it, or another copy, loses its power. */
+function writtenCopies(targets: Targets): Scenario[] {
+  const { links, keepers } = targets.needs;
+  const written = keepers.filter(
+    (keeper) => !links.some(({ purpose, to }) => purpose === 'replication' && to === keeper),
+  );
+  if (written.length < 2) return [];
+
+  return written.flatMap((keeper) => {
+    const feeds = links.filter(({ purpose, to }) => purpose !== 'customers' && to === keeper);
+    const others = new Set([...feeds.map(({ from }) => from), ...written.filter((other) => other !== keeper)]);
+
+    return [...others].flatMap((machine) => (isTarget(targets, machine) ? staleCopies(feeds, machine, keeper) : []));
+  });
+}
+
 function replication(targets: Targets): Scenario[] {
   const { needs } = targets;
   const sources = activeMachines(needs).filter((machine) => isTarget(targets, machine));
+  const streamsOf = (machine: string) =>
+    needs.links.filter(({ purpose, from, to }) => purpose === 'replication' && (from === machine || to === machine));
 
-  return sources.flatMap((machine) => {
-    const cuts = needs.links
-      .filter(({ purpose, from, to }) => purpose === 'replication' && (from === machine || to === machine))
-      .map(({ network, from, to }): Fault => ({ kind: 'link', network, from, to, cut: true }));
-    if (cuts.length === 0) return [];
-
-    return [false, true].map(
-      (isSudden): Scenario => ({
-        title: TITLES.replication(machine, isSudden),
-        strike: injecting(...cuts),
-        powerCut: { machine, isSudden },
-        mayStayClosed: true,
-      }),
-    );
-  });
+  return [...sources.flatMap((machine) => staleCopies(streamsOf(machine), machine)), ...writtenCopies(targets)];
 }
 
 function blackout({ world }: Targets): Scenario[] {

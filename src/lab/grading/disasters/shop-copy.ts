@@ -35,6 +35,11 @@ function mayHaveClosed(before: World, world: World): boolean {
   );
 }
 
+export interface Command {
+  readonly machine: string;
+  readonly command: string;
+}
+
 export interface Outage {
   readonly ms: Millis;
   /** The shop was allowed to stay closed until the repair, and did. */
@@ -53,6 +58,8 @@ export class ShopCopy {
   readonly sandbox: Sandbox;
   /** Machines that stay off, even if fencing switches them on. Their return would hide that no other can take over. */
   readonly dead = new Set<string>();
+  /** The administrator's commands that customers had to wait for. */
+  readonly rescues: Command[] = [];
   /** Those that have ended. */
   readonly #waits: { readonly from: Millis; readonly to: Millis }[] = [];
   /** Waiting counts only from this time on. */
@@ -134,6 +141,8 @@ export class ShopCopy {
 
   /** Types an administrator's command. The customers don't order meanwhile. */
   async type(machine: string, command: string): Promise<void> {
+    if (!this.isOpen) this.rescues.push({ machine, command });
+
     restorePrograms(this.sandbox, command);
     await this.sandbox.type({ machine, command });
   }

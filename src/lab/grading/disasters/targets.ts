@@ -44,11 +44,20 @@ export function allTargets(shop: OpenShop): Targets {
   return { ...shop, machines: distinct([...needed, ...needed.flatMap((machine) => clusterPeers(world, machine))]) };
 }
 
-/** The machines that have taken over since `before`. */
-export function newTargets(shop: OpenShop, before: OpenShop): Targets {
-  const known = activeMachines(before.needs);
-  const names = activeMachines(shop.needs).filter((name) => !known.includes(name));
-  return { ...shop, machines: machinesNamed(shop.world, names) };
+export const targetsNamed = (shop: OpenShop, names: readonly string[]): Targets => ({
+  ...shop,
+  machines: machinesNamed(shop.world, names),
+});
+
+/** The machines that have taken something over since `before`, even if they had another part in an order then. */
+export function newMachines({ needs }: OpenShop, { needs: before }: OpenShop): string[] {
+  const hasNewRole = (name: string) =>
+    needs.servers.some(
+      ({ machine, role }) =>
+        machine === name && !before.servers.some((old) => old.machine === name && old.role === role),
+    );
+
+  return activeMachines(needs).filter((name) => !activeMachines(before).includes(name) || hasNewRole(name));
 }
 
 /** The networks that carry a machine's requests, storage, replication or heartbeats. */

@@ -1,5 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import type { Language } from '../../../text/translated';
+import { tileMessages } from '../../shared/tiles/messages';
 import type { Item } from '../path/items';
 import { countedItems, tally, type Unit } from '../path/units';
 import type { LearnerRecord } from '../skills/record';
@@ -20,6 +21,7 @@ interface Props {
 function statusOf(item: Item, language: Language): string | null {
   const t = catalogueMessages[language];
   if (item.isDone) return t.done;
+  if (item.kind === 'shop' && item.isUnneeded) return tileMessages[language].states.unneeded;
   if (item.kind === 'chapter') return item.isStarted ? t.questions(item.questions.done, item.questions.of) : null;
   if (!('attempts' in item) || !item.isTried) return null;
 

@@ -7,6 +7,7 @@ import { RELEASE } from '../../../kernel/release';
 import { mergeProgress, type Progress, parseProgress } from '../course/progress';
 import type { Attempt } from '../drills/attempts';
 import { type Round, seedIn } from '../path/rounds';
+import { shopItems } from '../path/shop-items';
 import type { LearnerRecord } from '../skills/record';
 import type { TaskAttempt } from '../tasks/attempts';
 import { chooseStep } from './choose-step';
@@ -169,6 +170,18 @@ describe("a unit's ending", () => {
       reason: 'newShop',
     });
     expect(next({ progress, tasks: lessons, marks: surviving('web-crash') }, situation)).toBe('drill:wrong-interface');
+  });
+
+  test('goes on after a disaster with nothing to hit, which gets no tick', () => {
+    const name = { en: 'Apache dies', ko: 'Apache 종료' };
+    const tiles = [{ id: 'web-crash', picture: 'kill', name, state: 'unneeded' }] as const;
+    const record = { progress, tasks: lessons, marks: { [SHOP_LAB]: { ...BEGUN, tiles } } };
+
+    expect(next(record, { open: { id: SHOP_LAB, hasWork: true } })).toBe('drill:wrong-interface');
+    expect(shopItems(labs, { ...record, attempts: [], predictions: [] }, [])[0]).toMatchObject({
+      isDone: false,
+      isUnneeded: true,
+    });
   });
 
   test('names the disaster that is really open, and skips all of its unit’s at once', () => {

@@ -9,7 +9,7 @@ import { subjectStep } from './subject-step';
 /** The shop's disasters open one at a time, so one that was skipped earlier is still the one to work on. */
 function shopStep(target: Item, { path }: Learner): Step {
   const disasters = path.filter(({ kind }) => kind === 'shop');
-  const open = disasters.find(({ isDone }) => !isDone) ?? target;
+  const open = disasters.find(({ isTried }) => !isTried) ?? target;
   const ofSameUnit = disasters.filter(({ lessons }) => lessons === target.lessons);
 
   return {

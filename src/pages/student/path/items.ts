@@ -50,6 +50,8 @@ export interface ShopItem extends Common {
   readonly kind: 'shop';
   readonly lab: LabSummary;
   readonly disaster: string;
+  /** The latest test found nothing for it to hit. */
+  readonly isUnneeded: boolean;
 }
 
 /** It is done once one has been solved without help, wherever that was opened. */

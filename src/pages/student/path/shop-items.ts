@@ -21,7 +21,8 @@ export function shopItems(
   const mark = entryOf(marks, SHOP_LAB);
 
   return disasters.map(({ id, title }) => {
-    const isDone = mark?.done === true || mark?.survived?.includes(id) === true;
+    const isUnneeded = mark?.tiles?.some((tile) => tile.id === id && tile.state === 'unneeded') === true;
+    const isDone = !isUnneeded && mark?.survived?.includes(id) === true;
 
     return {
       kind: 'shop',
@@ -31,8 +32,10 @@ export function shopItems(
       title: inBoth((language) => catalogueMessages[language].shop(title[language])),
       minutes: Math.round(duration / disasters.length),
       lessons,
+      isUnneeded,
       isDone,
-      isTried: isDone,
+      // One that has nothing to hit earns no tick, but leaves nothing to work on.
+      isTried: isDone || isUnneeded || mark?.done === true,
       // Each needs all the earlier ones, so a single hard one would keep every later unit open.
       isRequired: false,
     };

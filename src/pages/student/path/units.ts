@@ -62,7 +62,9 @@ export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Uni
 
 /** Its chapters, labs and ending complete a unit, so practice that a release adds never reopens one. */
 export const countedItems = ({ items }: Unit): readonly Item[] =>
-  items.some(({ isRequired, isDone }) => isRequired && !isDone) ? items : items.filter(({ isDone }) => isDone);
+  items.some(({ isRequired, isDone }) => isRequired && !isDone)
+    ? items.filter((item) => item.kind !== 'shop' || !item.isUnneeded)
+    : items.filter(({ isDone }) => isDone);
 
 /** Of a chapter that has been read, only the missed questions are left, at a minute each. */
 const minutesLeftIn = (item: Item) =>

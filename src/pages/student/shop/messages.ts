@@ -13,14 +13,14 @@ const en = {
 };
 
 const ko: typeof en = {
-  disasters: '재난',
-  untested: (of) => `재난 ${of}가지가 기다리고 있습니다.`,
-  survives: (survived, of) => `재난 ${of}가지 중 ${survived}가지를 견딥니다.`,
+  disasters: '장애',
+  untested: (of) => `장애 ${of}가지가 기다리고 있습니다.`,
+  survives: (survived, of) => `장애 ${of}가지 중 ${survived}가지를 견딥니다.`,
   outdated: (survived, of) => `${of}가지 중 ${survived}가지를 견딘 뒤 바뀌었습니다.`,
   testing: '테스트하는 중…',
   read: (chapter) => `“${chapter}” 읽기`,
   next: (step) => `다음 단계: ${step}`,
-  views: { tiles: '재난', help: '결과와 힌트', text: '안내' },
+  views: { tiles: '장애', help: '결과와 힌트', text: '안내' },
   open: '내 쇼핑몰 열기',
 };
 

@@ -87,13 +87,15 @@ export function FailedTrial({
   );
 }
 
-export function PassedTrial({ trial: { title, detail, tried = [] } }: { trial: ExamFault }) {
+export function PassedTrial({ trial: { title, detail, tried = [], isUnneeded } }: { trial: ExamFault }) {
   const words = useMessages(evidenceMessages);
   const translate = useTranslate();
   return (
-    <div className="trial trial-passed">
+    <div className={isUnneeded ? 'trial' : 'trial trial-passed'}>
       <p className="trial-title">{translate(title)}</p>
-      <p className="goal-reason">{translate(detail)}</p>
+      <p className="goal-reason">
+        <InlineCode text={translate(detail)} />
+      </p>
       {tried.length > 1 && (
         <details>
           <summary>{words.done}</summary>

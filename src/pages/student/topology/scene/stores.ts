@@ -71,8 +71,8 @@ function sharedDisksOf(view: PublicView): Store[] {
   const others = view.disks.filter((disk) => hasData(disk) && !isUrgent(disk));
   // The mirror behind a shop's LUN stands for it.
   const isMirrored = view.orders?.shop && view.orders.copies.some(({ kind }) => kind === 'mirror');
-  const room = copies.length > 0 || isMirrored ? 0 : SHARED_MAX;
-  const chosen = [...urgent, ...others].slice(0, Math.max(urgent.length, room));
+  const sharedMax = copies.length > 0 || isMirrored ? 0 : SHARED_MAX;
+  const chosen = [...urgent, ...others].slice(0, Math.max(urgent.length, sharedMax));
   const disks = view.disks
     .filter((disk) => chosen.includes(disk))
     .map((disk) => ({ key: disk.id, machine: disk.server, writers: writersOf(disk), disk, orders: ordersOn(disk) }));

@@ -65,6 +65,7 @@ export function verdict(view: PublicView): Headline {
   // Its customers have tried more than the judge's client, which only reads.
   const servers = view.orders?.shop?.servers ?? [];
   if (servers.length > 0) return { kind: 'shop-open', tone: 'good', subject: servers };
+  if (view.awaitsCustomers) return { kind: 'checking', ...plain };
 
   if (health.state === 'no-cluster') {
     // A drill hides its clients.

@@ -1,0 +1,110 @@
+/** Designs that differ from a sound one in a way that only a particular trial shows. */
+import { describe, expect, test } from 'vitest';
+import type { Trial } from '../../../src/lab/format/model';
+import { attemptTrial } from '../../../src/lab/grading/trial';
+import { Simulation } from '../../../src/simulation/simulation';
+import { TileBoard } from '../../../src/views/tiles/board';
+import { courseLab } from '../changes/attempt';
+import { type Design, play, worldOf } from './designs';
+
+const psql = (sql: string) => `node1# su - postgres -c "psql -c '${sql}'"`;
+
+async function judged(design: Design, change: string, disaster: string) {
+  const simulation = Simulation.ofFork(await worldOf(design));
+  await play(simulation, `${change}\nnode1-4# sync`);
+
+  const { exam } = (await courseLab('keep-shop-open')).lab;
+  const attempt = await attemptTrial(exam.find(({ id }) => id === disaster) as Trial, simulation.world);
+  const board = new TileBoard(exam);
+  board.add(attempt);
+
+  const { state, outcome } = board.tiles.find(({ id }) => id === disaster)!;
+  const tried = attempt.tried?.map(({ en }) => en);
+  return { tile: `${state}: ${outcome?.en}`, detail: attempt.result.detail.en, scenario: attempt.scenario?.en, tried };
+}
+
+describe('an administrator', { timeout: 180_000 }, () => {
+  test('who had to reopen the shop is named on the tile', async () => {
+    const { tile, detail } = await judged('replication', '', 'stale-copy');
+
+    expect(tile).toBe('passed: reopened by hand');
+    expect(detail).toMatch(/typed `rm \S+PGSQL\.lock/);
+  });
+
+  test('who has to bring a machine back is named too', async () => {
+    const { tile, detail, tried } = await judged('replication', '', 'power-cut');
+
+    expect(tile).toMatch(/^passed: back in \d+ s, manual rejoin$/);
+    expect(detail).toContain('A former primary (node1, node2) stays out');
+    expect(tried).toContain("node2 loses its power, after an earlier takeover and an administrator's repair");
+  });
+
+  test('may close the shop by bringing a machine back', async () => {
+    const change = `node1# pcs cluster disable; systemctl disable php-fpm
+node1# pcs constraint location shop prefers node1`;
+    const { tile, scenario } = await judged('drbd', change, 'power-cut');
+
+    expect(tile).toBe('failed: stayed closed');
+    expect(scenario).toBe('node1 loses its power, and then an administrator restores the cluster');
+  });
+});
+
+test.each([
+  ['the server', `${psql('ALTER SYSTEM SET synchronous_commit = off')}; pcs resource restart db`],
+  ['the database', psql('ALTER DATABASE shop SET synchronous_commit = off')],
+  ['the role', psql('ALTER ROLE apache SET synchronous_commit = off')],
+  [
+    "the standby's page",
+    `node2# sed -i '/^if (isset/i pg_query($db, "SET synchronous_commit = off");' /var/www/html/index.php`,
+  ],
+])('commits that %s does not sync get no verdict', { timeout: 180_000 }, async (_, change) => {
+  const { tile, detail } = await judged('drbd', change, 'db-crash');
+
+  expect(tile).toBe('unjudged: not judged');
+  expect(detail).toContain('synchronous_commit = off');
+});
+
+describe('the second direction', { timeout: 180_000 }, () => {
+  test('is tried in a cluster that fails back', async () => {
+    const { tile, tried } = await judged('drbd', 'node1# pcs constraint location shop prefers node1', 'power-cut');
+
+    expect(tile).toMatch(/^passed: back in \d+ s$/);
+    expect(tried).toContain('node2 loses its power, after an earlier takeover and repair, with failback prevented');
+  });
+
+  test('is tried on a stand-in where nothing prevents the failback', async () => {
+    const change = `node1-2# firewall-cmd --permanent --add-protocol=vrrp; systemctl enable keepalived
+node2# runuser -u apache -- psql shop -c "INSERT INTO orders (item) VALUES ('1001-tea 1002-rice 1003-soap')"
+node2# echo "listen_addresses = '*'" >> /var/lib/pgsql/data/postgresql.conf; firewall-cmd --add-service=postgresql
+node2# echo 'host shop apache 10.1.0.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf; systemctl restart postgresql
+node1# sed -i 's/dbname=shop/host=10.1.0.12 &/' /var/www/html/index.php; setsebool -P httpd_can_network_connect_db on
+node1# mkdir /etc/systemd/system/httpd.service.d
+node1# printf '[Service]\\nRestart=always\\n' > /etc/systemd/system/httpd.service.d/restart.conf
+node1# systemctl daemon-reload; systemctl restart httpd`;
+    const { tile, scenario } = await judged('keepalived', change, 'web-crash');
+
+    expect(tile).toBe('failed: stayed closed');
+    expect(scenario).toBe('httpd is killed on node2, while node1 is off');
+  });
+
+  test('finds what the standby has only until it boots', async () => {
+    const { tile, scenario } = await judged('drbd', 'node2# systemctl disable php-fpm', 'power-cut');
+
+    expect(tile).toBe('failed: stayed closed');
+    expect(scenario).toBe('node1 loses its power, after node2 has been off and booted again');
+  });
+});
+
+test('an LVM mirror of two targets has copies to cut off', { timeout: 180_000 }, async () => {
+  const change = `node3-4# dnf -qy install targetcli; firewall-cmd --add-service=iscsi-target; systemctl enable --now target
+node3-4# T=iqn.2026-01.com.example:$(hostname -s); targetcli /backstores/block create disk /dev/sdb; targetcli /iscsi create $T; targetcli /iscsi/$T/tpg1/luns create /backstores/block/disk; targetcli /iscsi/$T/tpg1/acls create iqn.2026-01.com.example:node1; targetcli saveconfig
+node1# dnf -qy install iscsi-initiator-utils; echo InitiatorName=iqn.2026-01.com.example:node1 > /etc/iscsi/initiatorname.iscsi
+node1# for n in 3 4; do iscsiadm -m discovery -t sendtargets -p 10.1.0.1$n --login; done; sleep 2
+node1# vgcreate shop /dev/sdc /dev/sdd; lvcreate -y --type raid1 -m1 -L 500M -n data shop; mkfs.xfs /dev/shop/data
+node1# systemctl stop postgresql; mount /dev/shop/data /mnt; cp -a /var/lib/pgsql/data/. /mnt/; umount /mnt
+node1# mount /dev/shop/data /var/lib/pgsql/data; systemctl start postgresql`;
+  const { tile, scenario } = await judged('server', change, 'stale-copy');
+
+  expect(tile).toMatch(/^failed/);
+  expect(scenario).toBe('The copy on node3 is cut off, and node1 loses its power a while later');
+});
