@@ -85,6 +85,8 @@ test('recorded lines and faults outlive a reload, and a step is redone without t
   await author.button('Faults').click();
   await author.button('Cut the link').click();
   await expect(author.button('Test')).toHaveAttribute('aria-pressed', 'true');
+  await expect(author.lines('damage').last()).toContainText('node1 – node2');
+  await expect(author.button('Make it part of the damage')).toBeVisible();
 
   await page.reload();
   await expect(author.lines('damage')).toContainText(['touch slip', 'disable website', 'Cut the link']);
@@ -92,7 +94,7 @@ test('recorded lines and faults outlive a reload, and a step is redone without t
   await author.type();
   expect.soft(await accessibilityProblems(page)).toEqual([]);
 
-  await author.button('Remove: touch slip').click();
+  await author.button('Remove: touch slip').dblclick();
   await expect(author.lines('damage')).toHaveCount(2);
   await author.type();
   expect(await author.terminal.type('ls slip', 'node1')).toContain('No such file');
@@ -132,7 +134,15 @@ test('a fault is watched and added, and edits in Files are kept, also in a zip',
   await expect(rows).toHaveCount(common + 1, { timeout: 120_000 });
   await author.waitForComparison();
 
+  await author.button('Add a check').click();
+  await page.getByLabel('What students read').fill('Apache stays installed');
+  await page.getByLabel('A command that succeeds only then').fill('rpm -q httpd');
+  await author.button('Add').click();
+  await expect(page.getByRole('checkbox', { name: 'Apache stays installed' })).toBeChecked({ timeout: 120_000 });
+  await author.waitForComparison();
+
   await author.next('ticket');
+  await expect(page.getByText('node1 survives')).toBeVisible();
   await author.writeTicket('First title', 'From the steps.');
   await author.button('Files').click();
   await instructor.append('en.md', ' By hand.');
@@ -149,7 +159,7 @@ test('a fault is watched and added, and edits in Files are kept, also in a zip',
   await author.button('New or open').click();
   await instructor.importZip(readFileSync(await zip.path()));
   await author.waitForComparison();
-  await expect(rows).toHaveCount(common + 1);
+  await expect(rows).toHaveCount(common + 2);
   await expect(author.lines('repair')).toContainText(['node1:5s']);
   await expect(page.getByText('the steps no longer change: lab.yaml')).toBeVisible();
 });

@@ -4,7 +4,6 @@ import { uniqueId } from '../lab-yaml';
 import { isRepair } from '../recorded-faults';
 import { checkRow } from './check-row';
 import { commonFaults, type PlannedFault, withServiceOnEachRival } from './common-faults';
-import { isStillDown } from './edit';
 import { faultRow } from './fault-row';
 import { HEADLINES } from './messages';
 import type { Comparison, ComparisonProgress, Row, Scenario } from './model';
@@ -13,6 +12,7 @@ import { restRow } from './rest-row';
 import { settingsRow } from './settings-row';
 import { shortcutsRow } from './shortcuts-row';
 import { type Subject, subjectOf } from './subject';
+import { isStillDown } from './warnings';
 import { LineError, repairOf } from './worlds';
 
 /** Adding a fault plays only that one. */
@@ -48,7 +48,10 @@ type Verdict = Pick<Comparison, 'differs' | 'headline'>;
 
 function verdictOf(rows: readonly Row[]): Verdict {
   const verdict = differenceIn(rows);
-  return isStillDown(rows) ? { ...verdict, headline: HEADLINES.stillDown } : verdict;
+  if (isStillDown(rows)) return { ...verdict, headline: HEADLINES.stillDown };
+
+  const worse = rows.find(({ group }) => group === 'worse');
+  return worse ? { ...verdict, headline: HEADLINES.worse(worse.name) } : verdict;
 }
 
 function differenceIn(rows: readonly Row[]): Verdict {

@@ -13,6 +13,9 @@ export const areRunning = (machines: readonly string[]): string => each(machines
 export const areOnline = (machines: readonly string[]): string =>
   each(machines, "machines[m].cluster.quorate && machines[m].cluster.online.exists(n, (n + '.').startsWith(m + '.'))");
 
+export const haveDeviceVote = (machines: readonly string[]): string =>
+  each(machines, 'machines[m].cluster.votes > machines[m].cluster.members.size()');
+
 export const hasOneHolder = (address: string): string =>
   `machines.filter(m, machines[m].running && machines[m].addresses.exists(n, ${celText(address)} in machines[m].addresses[n])).size() < 2`;
 

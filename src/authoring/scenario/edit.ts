@@ -79,13 +79,6 @@ export const withTests = (scenario: Scenario, rows: readonly Row[]): Scenario =>
   tests: testsText(chosenRows(scenario, rows)),
 });
 
-export const isStillDown = (rows: readonly Row[]): boolean =>
-  rows.some(({ id, repaired }) => id === 'at-rest' && !repaired.isGood);
-
-/** The author's own faults and checks that the lab leaves out. */
-export const untestedRows = (scenario: Scenario, rows: readonly Row[]): Row[] =>
-  chosenRows(scenario, rows).filter(({ fault, check, demands }) => (fault ?? check) && demands.length === 0);
-
 /** Changes whenever the clusters have to be compared again. */
 export const comparedKey = ({ cluster, damage, repair, faults, checks = [] }: Scenario): string =>
   JSON.stringify([cluster, damage, repair, faults, checks]);

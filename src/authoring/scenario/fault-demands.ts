@@ -10,7 +10,7 @@ import type { PlannedFault } from './common-faults';
 import * as cel from './conditions';
 import { DEMANDS, OUTCOMES } from './messages';
 import type { Test } from './model';
-import { mirrorChecks, takeoverChecks } from './rest-demands';
+import { mirrorChecks, quorumDeviceChecks, takeoverChecks } from './rest-demands';
 import type { Run } from './run';
 import type { WatchedService } from './services';
 import { isPreferred, type Subject } from './subject';
@@ -242,6 +242,17 @@ function safeties(played: Played): Candidate[] {
   return candidates;
 }
 
+/** A resource that the repair adds may be no part of any service that is watched. */
+function additions(played: Played): Candidate[] {
+  const { subject, fault, repaired } = played;
+  const running = subject.added.filter((selector) => machineRunning(repaired.end, selector) !== undefined);
+  if (fault.picture !== 'power' || running.length === 0) return [];
+
+  const wording: Wording = { id: 'added', text: DEMANDS.added, demanded: 'always', missed: () => OUTCOMES.stopped };
+  const checks = running.map((selector) => ({ running: selector }));
+  return [atEnd(wording, checks, played)];
+}
+
 function data(played: Played): Candidate[] {
   const { subject, fault } = played;
   const { mount } = subject;
@@ -262,12 +273,14 @@ function lastingCures(played: Played): Candidate[] {
   if (fault.picture !== 'restart') return [];
 
   const mirrors = mirrorChecks(subject.repaired);
+  const votes = quorumDeviceChecks(subject.repaired);
   const takeover = service && takeoverChecks(service, subject.repaired);
   const lasting = (id: string, text: Translated, missed: Translated, checks: readonly CheckFile[]) =>
     atEnd({ id, text, demanded: 'always', missed: () => missed }, checks, played);
 
   return [
     ...(mirrors.length > 0 ? [lasting('mirrored', DEMANDS.mirrored, OUTCOMES.notMirrored, mirrors)] : []),
+    ...(votes.length > 0 ? [lasting('votes', DEMANDS.deviceVotes, OUTCOMES.noDeviceVote, votes)] : []),
     ...(takeover ? [lasting('takeover', takeover.text, takeover.missed, takeover.checks)] : []),
   ];
 }
@@ -281,6 +294,7 @@ export function candidatesFor(played: Played): Candidate[] {
     ...survivals(played),
     ...oneWinner(played),
     ...services.flatMap((service) => recoveries(service, played)),
+    ...additions(played),
     ...data(played),
     ...memberships(played),
     ...services.flatMap((service) => placements(service, played)),

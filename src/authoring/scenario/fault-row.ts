@@ -124,7 +124,7 @@ export async function faultRow(fault: PlannedFault, subject: Subject): Promise<R
 
   return {
     ...about,
-    group: changed.length > 0 ? 'differs' : isGood ? 'kept' : 'fails',
+    group: changed.length > 0 ? 'differs' : isGood ? 'kept' : before?.isGood ? 'worse' : 'fails',
     broken: before ?? bad(subject.isDown ? OUTCOMES.downBefore : OUTCOMES.impossible),
     repaired: isChance ? bad(OUTCOMES.byChance) : after.outcome,
     demands,

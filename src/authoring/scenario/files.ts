@@ -9,6 +9,7 @@ import { BLANK_TITLE } from '../../lab/format/languages';
 import { LANGUAGES } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
 import { AUTHORED_FORMAT } from '../authored-format';
+import { checksum } from '../explicit/checksum';
 import { fieldsOf, yamlText } from '../lab-yaml';
 import type { Cluster, Scenario } from './model';
 
@@ -64,6 +65,8 @@ export function filesOf(scenario: Scenario): LabFiles {
   const titles = Object.fromEntries(tickets.map(({ language, title }) => [language, title]));
   const before = beforeText(scenario);
 
+  // With the checksum, tests that were edited by hand no longer give the same file again.
+  const notes = { faults, checks, choices, tests: checksum(tests) };
   const head = yamlText({
     id,
     format: AUTHORED_FORMAT,
@@ -76,7 +79,7 @@ export function filesOf(scenario: Scenario): LabFiles {
   });
 
   return {
-    'lab.yaml': `${NOTES}${JSON.stringify({ faults, checks, choices })}\n${head}\n${tests || NO_TESTS}`,
+    'lab.yaml': `${NOTES}${JSON.stringify(notes)}\n${head}\n${tests || NO_TESTS}`,
     ...Object.fromEntries(tickets.map(({ language, title, text }) => [`${language}.md`, `# ${title}\n\n${text}`])),
     ...(before !== '' && { 'before.sh': before }),
     'solution.sh': repair,

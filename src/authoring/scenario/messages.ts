@@ -12,7 +12,7 @@ export const sentence = ({ ko, en }: Translated): Translated => ({
 export const MESSAGES = {
   noCluster: { ko: '실행 중인 클러스터가 없습니다.', en: 'No cluster runs.' },
   clusterRuns: { ko: '클러스터가 실행 중입니다.', en: 'The cluster runs.' },
-  review: { ko: '구성 검토', en: 'The configuration is reviewed' },
+  review: { ko: '설정 확인', en: 'The settings' },
   atRest: { ko: '장애가 없을 때', en: 'Without any fault' },
   settings: { ko: '복구로 바뀐 설정', en: 'The settings that you changed' },
   shortcuts: { ko: '편법 방지', en: 'No shortcuts' },
@@ -20,10 +20,16 @@ export const MESSAGES = {
   website: { ko: '웹사이트', en: 'The website' },
 };
 
+const asClause = ({ en }: Translated) => en.replace(/^(The|All|A|Quorum) /, (word) => word.toLowerCase());
+
 export const HEADLINES = {
+  worse: (fault: Translated) => ({
+    ko: `복구한 뒤에 결과가 나빠지는 장애: ${fault.ko}`,
+    en: `Your repair makes things worse when ${asClause(fault)}`,
+  }),
   underFault: (fault: Translated) => ({
     ko: `복구로 결과가 달라지는 장애: ${fault.ko}`,
-    en: `Your repair makes a difference when ${fault.en.replace(/^(The|All|A) /, (word) => word.toLowerCase())}`,
+    en: `Your repair makes a difference when ${asClause(fault)}`,
   }),
   atRest: { ko: '장애가 없어도 복구 전후가 다릅니다', en: 'Your repair makes a difference without any fault' },
   inSettings: {
@@ -33,6 +39,21 @@ export const HEADLINES = {
   nothing: { ko: '복구 전후의 차이를 찾지 못했습니다', en: 'No difference was found between the two clusters' },
   stillDown: { ko: '복구한 뒤에도 서비스가 동작하지 않습니다', en: 'The service is still down after your repair' },
   unplayable: { ko: '실행할 수 없는 줄이 있습니다', en: "A recorded line can't be played" },
+};
+
+export const WARNINGS = {
+  harmless: {
+    ko: '어떤 장애에서도 고장의 영향이 드러나지 않아 설정만 검사합니다. 의도한 대로 고장 났는지 확인하십시오.',
+    en: 'No fault shows any effect of your damage, so only settings are checked. Is the cluster broken as you intend?',
+  },
+  untested: (name: Translated) => ({
+    ko: `테스트에 포함되지 않았습니다: ${name.ko}`,
+    en: `Not part of the test: ${name.en}`,
+  }),
+  weakness: (text: Translated) => ({
+    ko: `복구로 생긴 약점이며 학생에게도 허용됩니다: ${text.ko}`,
+    en: `Your repair adds a weakness, so students may too: ${text.en}`,
+  }),
 };
 
 export const DEMANDS = {
@@ -60,6 +81,8 @@ export const DEMANDS = {
   online: { ko: '모든 노드 온라인', en: 'Every node is online' },
   resources: { ko: '모든 리소스 실행', en: 'Every resource runs' },
   neededResources: { ko: '필요한 리소스 실행', en: 'The resources that are needed run' },
+  deviceVotes: { ko: '쿼럼 장치가 투표에 참여', en: 'The quorum device votes' },
+  added: { ko: '새 리소스 실행', en: 'The new resources run' },
   fenceable: { ko: '모든 노드 펜싱 가능', en: 'Every node can be fenced' },
   takesOver: (name: Translated) => ({
     ko: `모든 노드에서 ${name.ko} 인수 가능`,
@@ -77,6 +100,14 @@ export const DEMANDS = {
   holdsAtLeast: (volume: string, size: string) => ({
     ko: `${volume} 용량 ${size} 이상`,
     en: `${volume} holds at least ${size}`,
+  }),
+  hasLine: (machines: readonly string[], path: string, line: string) => ({
+    ko: `${list(machines)}의 ${path} 파일에 “${line}” 줄 있음`,
+    en: `On ${list(machines)}, ${path} has the line “${line}”`,
+  }),
+  lacksLine: (machines: readonly string[], path: string, line: string) => ({
+    ko: `${list(machines)}의 ${path} 파일에 “${line}” 줄 없음`,
+    en: `On ${list(machines)}, ${path} lacks the line “${line}”`,
   }),
   reviewed: { ko: '구성 검토 통과', en: 'The configuration passes the review' },
   noWeakness: { ko: '펜싱 끄기 같은 새 약점 없음', en: 'No new weakness, such as fencing off' },
@@ -103,12 +134,13 @@ export const OUTCOMES = {
     en: `${list(machines)} ${machines.length > 1 ? 'stay' : 'stays'} out`,
   }),
   keepsServing: (machine: string) => ({ ko: `${machine}에서 계속 서비스`, en: `${machine} keeps serving` }),
-  backIn: (seconds: number) => ({ ko: `${seconds}초 만에 복구`, en: `Back in ${seconds} s` }),
+  backIn: (seconds: number) => ({ ko: `${seconds}초 중단 후 복구`, en: `Back after ${seconds} s of outage` }),
   endsOn: (machine: string) => ({ ko: `${machine}에서 실행`, en: `Runs on ${machine}` }),
   missing: (name: Translated) => ({ ko: `${name.ko} 중단`, en: `${name.en} is down` }),
   offline: { ko: '오프라인 노드 있음', en: 'A node is offline' },
   elsewhere: { ko: '다른 노드에서 실행', en: 'Runs on another node' },
-  stopped: { ko: '멈춘 리소스 있음', en: 'A resource is stopped' },
+  stopped: { ko: '없거나 멈춘 리소스 있음', en: 'A resource is missing or stopped' },
+  noDeviceVote: { ko: '쿼럼 장치의 표 없음', en: "The quorum device doesn't vote" },
   unfenceable: { ko: '펜싱 안 됨', en: "Fencing doesn't work" },
   noTakeover: { ko: '인수 못 하는 노드 있음', en: "A node can't take over" },
   otherNodes: { ko: '실행 가능한 노드가 다름', en: 'Other nodes can run it' },

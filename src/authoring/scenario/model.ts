@@ -108,9 +108,9 @@ export type RowPicture =
 
 /**
  * `differs`: the repair achieves something that the broken cluster doesn't. `kept`: both do well, which must go on.
- * `fails`: the repaired cluster does badly, so nothing is demanded by default.
+ * `worse`: only the repaired cluster does badly. `fails`: both do. Of these two, nothing is demanded by default.
  */
-type RowGroup = 'differs' | 'kept' | 'fails';
+type RowGroup = 'worse' | 'differs' | 'kept' | 'fails';
 
 /** A fault on both clusters, or both clusters at rest. */
 export interface Row {
@@ -123,6 +123,8 @@ export interface Row {
   readonly demands: readonly Demand[];
   /** The actions of its trial in `lab.yaml`. A row without them is about the cluster at rest, and has no replay. */
   readonly actions?: readonly ActionFile[];
+  /** What the repair itself does badly, and students therefore may too. */
+  readonly warnings?: readonly Translated[];
   /** The author's own fault that it plays. */
   readonly fault?: Fault;
   /** The author's own check that it runs. */

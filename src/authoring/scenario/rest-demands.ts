@@ -45,6 +45,9 @@ export function mirrorChecks({ world }: Baseline): CheckFile[] {
   });
 }
 
+export const quorumDeviceChecks = (baseline: Baseline): CheckFile[] =>
+  baseline.topology.quorumDevices.length > 0 ? [{ holds: cel.haveDeviceVote(votersOf(baseline)) }] : [];
+
 /** In the kernel and in the files. Protocol C is also the default, so it needn't be written anywhere. */
 function protocolChecks({ world }: Baseline): CheckFile[] {
   const machines = mirrorsIn(world).map(({ name }) => name);
@@ -130,6 +133,13 @@ export function restCandidates(subject: Subject): RestCandidate[] {
       text: DEMANDS.online,
       checks: ifClustered({ holds: cel.areOnline(voters) }),
       missed: OUTCOMES.offline,
+      isGuard: true,
+    },
+    {
+      id: 'quorum-device',
+      text: DEMANDS.deviceVotes,
+      checks: quorumDeviceChecks(repaired),
+      missed: OUTCOMES.noDeviceVote,
       isGuard: true,
     },
     {

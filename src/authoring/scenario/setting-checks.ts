@@ -15,18 +15,29 @@ interface SettingChecks {
 
 const VOLUME_SIZE = /^volume (\S+)\/(\S+) size$/;
 
-/** Whoever has to make room may make more of it. */
+/** Whoever has to create or grow a volume may make it larger. */
 function grownVolume({ subject, key, value }: Change, start: World): SettingChecks | undefined {
   const [, group, volume] = VOLUME_SIZE.exec(key) ?? [];
   if (group === undefined || volume === undefined) return undefined;
 
   const least = Math.floor(mibOf(String(value)) * (1 - SIZE_TOLERANCE));
-  if (!(least > mibOf(String(valueIn(start, subject, key))))) return undefined;
+  const earlier = valueIn(start, subject, key);
+  if (value === false || (earlier !== false && least <= mibOf(String(earlier)))) return undefined;
 
   return {
     text: DEMANDS.holdsAtLeast(`${group}/${volume}`, String(value)),
     checks: [{ holds: holdsAtLeast(group, volume, least), otherwise: sentence(OUTCOMES.tooSmall) }],
   };
+}
+
+/** The notebook's wording refers to a task that gives the line, which a ticket doesn't. */
+function lineText(alike: readonly Change[]): Translated | undefined {
+  const [{ key, value }] = alike as [Change];
+  const [, path, line] = /^file (\S+) line (.*)/.exec(key) ?? [];
+  if (path === undefined || line === undefined) return undefined;
+
+  const machines = alike.map(({ subject }) => subject);
+  return (value === false ? DEMANDS.lacksLine : DEMANDS.hasLine)(machines, path, line);
 }
 
 /** `alike` is the same change on one or several machines. */
@@ -39,7 +50,7 @@ export function settingChecks(alike: readonly Change[], start: World): SettingCh
   const sentences = joined(...goals.map(({ text }) => text));
 
   return {
-    text: inBoth((language) => sentences[language].replace(/\.$/, '')),
+    text: lineText(alike) ?? inBoth((language) => sentences[language].replace(/\.$/, '')),
     checks: goals.flatMap(({ checks = [] }) => checks),
   };
 }

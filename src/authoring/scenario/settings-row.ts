@@ -25,9 +25,18 @@ const MEANS =
 /** Authors write these out by habit, among the options that matter. */
 const DETAIL = /^(op|parameter) /;
 
+/** A ticket specifies these, but neither an outcome nor a variant of the repair need show that they are missed. */
+const isSpecified = ({ key, value }: Change) => value !== false && /^(volume \S+ (size|filesystem)$|with )/.test(key);
+
+/** Only the author's very bytes would pass. */
+const WHOLE_FILE = /^file \S+ digest /;
+
 /** Long enough to change a timestamp's minutes and seconds. */
 const DELAY_MS = 61_000;
 const SETTINGS_MAX = 12;
+
+/** The row of the clusters at rest asks for every resource to run. */
+const isCoveredElsewhere = ({ key, value }: Change) => key === 'agent' && value !== false;
 
 /** Without timestamps and random names, which the same repair has otherwise when it is typed later. */
 async function lastingChanges({ repair }: Subject): Promise<Change[]> {
@@ -36,7 +45,7 @@ async function lastingChanges({ repair }: Subject): Promise<Change[]> {
   const delayed = await attemptOf([await afterIdling(start, DELAY_MS)], repair.steps);
 
   return changesFrom(start, contextOf(repair.end, start, typed))
-    .filter((change) => isHeld(delayed.end, change) && !change.isAccidental)
+    .filter((change) => isHeld(delayed.end, change) && !change.isAccidental && !isCoveredElsewhere(change))
     .map((change) => loosened(change, start));
 }
 
@@ -83,18 +92,16 @@ export async function settingsRow(
   rows: readonly Row[],
   subject: Subject,
 ): Promise<Row | undefined> {
-  const changes = await lastingChanges(subject);
+  const changes = (await lastingChanges(subject)).filter(({ key }) => !WHOLE_FILE.test(key));
   const ends = changes.filter(({ key }) => !MEANS.test(key));
 
   // If only a file tells the two clusters apart, that file is the task.
   const isAlike = rows.every(({ group }) => group !== 'differs');
   const needed = isAlike ? new Set(ends.length > 0 ? ends : changes) : await unnoticed(ends, scenario, rows, subject);
 
-  // A file's whole text can be asked for only if the ticket gives it.
-  const offered = changes.filter((change) => needed.has(change) || !/^file \S+ digest /.test(change.key));
-  const bySetting = groupBy(offered, ({ subject: owner, key }) => `${selectorIn(owner) ?? ''} ${key}`);
+  const bySetting = groupBy(changes, ({ subject: owner, key }) => `${selectorIn(owner) ?? ''} ${key}`);
   const all: Demand[] = [];
-  const isNeeded = (alike: readonly Change[]) => alike.some((change) => needed.has(change));
+  const isNeeded = (alike: readonly Change[]) => alike.some((change) => needed.has(change) || isSpecified(change));
 
   for (const alike of [...bySetting.values()].toSorted(
     (one, other) => Number(isNeeded(other)) - Number(isNeeded(one)),

@@ -8,6 +8,7 @@ import type { Subject } from './subject';
 export async function shortcutsRow({ starts }: Subject): Promise<Row> {
   const found = await findWeaknesses(starts.broken, starts.repaired);
   const tolerated = [...new Set(found.map(({ id }) => id))];
+  const warnings = [...new Map(found.map(({ text }) => [text.en, text])).values()];
 
   return {
     id: 'shortcuts',
@@ -15,7 +16,11 @@ export async function shortcutsRow({ starts }: Subject): Promise<Row> {
     picture: 'review',
     name: MESSAGES.shortcuts,
     broken: { isGood: true, text: OUTCOMES.isReference },
-    repaired: { isGood: true, text: tolerated.length > 0 ? OUTCOMES.allowed(tolerated.length) : OUTCOMES.noneNew },
+    repaired: {
+      isGood: found.length === 0,
+      text: found.length > 0 ? OUTCOMES.allowed(warnings.length) : OUTCOMES.noneNew,
+    },
+    warnings,
     demands: [
       {
         id: 'weaknesses',

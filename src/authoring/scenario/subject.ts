@@ -25,6 +25,8 @@ export interface Subject {
   readonly services: readonly WatchedService[];
   /** The first service doesn't work in the broken cluster, so no fault can be tried there. */
   readonly isDown: boolean;
+  /** The selectors of the resources that the repair creates, apart from fence devices and clones. */
+  readonly added: readonly string[];
   /** A file system that the cluster mounts. */
   readonly mount?: { readonly selector: string; readonly directory: string; readonly holder: string };
   /** The repair changes a preference, or gives one more weight by a lower stickiness. */
@@ -44,6 +46,13 @@ function mountIn({ world, topology }: Baseline): Subject['mount'] {
   return holder === undefined ? undefined : { selector, directory: primitive.directory, holder };
 }
 
+const addedIn = ({ world, topology }: Baseline, broken: World): string[] =>
+  topology.primitives
+    .filter((primitive) => primitive.class !== 'stonith')
+    .map((primitive) => selectorOf(primitive, world))
+    .filter((selector) => !valueIn(broken, `resource ${selector}`, 'agent'))
+    .filter((selector) => !valueIn(world, `resource ${selector}`, 'cloned'));
+
 const stickinessIn = (world: World, service?: WatchedService): number =>
   (service && amountOf(valueIn(world, `resource ${service.selector}`, 'meta resource-stickiness'))) ?? 0;
 
@@ -61,6 +70,7 @@ export const subjectOf = weakMemoize(async (repair: Repair): Promise<Subject> =>
     repaired,
     services,
     isDown: services[0] !== undefined && !(await passes([services[0].check], broken)),
+    added: addedIn(repaired, broken),
     mount: mountIn(repaired),
     changesPreference: after < before || effects.some(({ key }) => PREFERENCE.test(key)),
     raisesStickiness: after > before,

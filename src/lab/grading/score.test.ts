@@ -106,6 +106,16 @@ test('a guard counts as progress only if it carries points', () => {
   expect(countedGoals(goals).map(({ id }) => id)).toEqual(['plain', 'scored']);
 });
 
+test('a latent guard counts as progress if nothing else does', () => {
+  const guards = [
+    { id: 'latent', guard: true, latent: true },
+    { id: 'guard', guard: true },
+  ];
+
+  expect(countedGoals(guards).map(({ id }) => id)).toEqual(['latent']);
+  expect(countedGoals([...guards, { id: 'plain', guard: false }]).map(({ id }) => id)).toEqual(['plain']);
+});
+
 test('an optional question counts as progress only if it carries points', () => {
   const goals = [
     { id: 'required', question: {}, level: 'required' },

@@ -103,18 +103,22 @@ export function isScored(
 interface CountedGoal {
   readonly weight?: number;
   readonly guard?: boolean;
+  readonly latent?: boolean;
   readonly level?: string;
   readonly question?: unknown;
 }
 
 /**
  * The goals in "3 of 4". A guard without points holds from the start, and is no achievement. An optional prediction
- * without points may be wrong for good, and mustn't make the lab look unfinished.
+ * without points may be wrong for good, and mustn't make the lab look unfinished. In a lab of nothing but guards, the
+ * latent ones stand for its test.
  */
-export const countedGoals = <Goal extends CountedGoal>(goals: readonly Goal[]): Goal[] =>
-  goals.filter(
+export function countedGoals<Goal extends CountedGoal>(goals: readonly Goal[]): Goal[] {
+  const counted = goals.filter(
     ({ guard, weight, level, question }) => Boolean(weight) || !(guard || (question && level !== 'required')),
   );
+  return counted.length > 0 ? counted : goals.filter(({ latent }) => latent);
+}
 
 /** Orders a browser's results before any replay, to decide which to keep and send. It is stored with them. */
 export const rankOf = ({ passed, points, of }: Score): number => Number(passed) + points / (of || 1);

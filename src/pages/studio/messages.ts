@@ -57,7 +57,7 @@ const en = {
   linkProblems: 'The lab has problems: students may not be able to open or solve it.',
   linkUnproved: 'The current version of the lab hasn’t been proved.',
   linkLong: (length: number) =>
-    `The link has ${length} characters, so email and chat apps may truncate it. A zip is safer.`,
+    `The link has ${length} characters, so email and chat apps may truncate it. A web page or your LMS keeps it whole.`,
   linkLocal: 'This address only works on this computer. Replace the part before # with the address that students use.',
   forClass: 'Class page',
   asStudent: 'Open as a student',
@@ -198,7 +198,8 @@ const ko: StudioMessages = {
     '이 시험의 파일에는 시험지를 뽑는 비밀 값이 들어 있어 링크를 만들 수 없습니다. 학생은 수업 서버에서만 응시할 수 있습니다.',
   linkProblems: '실습에 문제가 있어 학생이 열거나 풀지 못할 수 있습니다.',
   linkUnproved: '지금 내용은 아직 검증되지 않았습니다.',
-  linkLong: (length) => `링크가 ${length}자여서 메일이나 메신저에서 잘릴 수 있습니다. zip이 더 안전합니다.`,
+  linkLong: (length) =>
+    `링크가 ${length}자여서 메일이나 메신저에서 잘릴 수 있습니다. 웹 페이지나 LMS에 게시하면 안전합니다.`,
   linkLocal: '이 주소는 이 컴퓨터에서만 열립니다. # 앞을 학생이 쓰는 주소로 바꾸십시오.',
   forClass: '수업 페이지',
   asStudent: '학생 화면으로 열기',

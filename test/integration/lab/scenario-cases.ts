@@ -126,7 +126,11 @@ qdevice# systemctl restart corosync-qnetd`,
     damage: 'qdevice# systemctl disable --now corosync-qnetd',
     repair: 'qdevice# systemctl enable --now corosync-qnetd',
     right: ['qdevice# pcs qdevice start net; pcs qdevice enable net'],
-    wrong: ['qdevice# systemctl start corosync-qnetd', 'node1# pcs quorum device remove'],
+    wrong: [
+      'qdevice# systemctl start corosync-qnetd',
+      'node1# pcs quorum device remove',
+      'node1# pcs quorum device remove; pcs stonith update fence pcmk_delay_base=node1:5s',
+    ],
   },
   {
     name: 'quorum that is ignored',
@@ -302,6 +306,16 @@ node2# iscsiadm -m node -l`,
   },
 ];
 
+const newVolume = (
+  size: string,
+  type: string,
+  place = 'web --before vip',
+) => `node1# vgcreate --setautoactivation n archive /dev/sdc
+node1# lvcreate -n invoices -L ${size} archive; mkfs.${type} /dev/archive/invoices; vgchange -an archive
+node2-3# lvmdevices --adddev /dev/sdc
+node1# pcs resource create archive LVM-activate vgname=archive vg_access_mode=system_id --group ${place}
+node1# pcs resource create invoices Filesystem device=/dev/archive/invoices directory=/srv/invoices fstype=${type} --group ${place}`;
+
 const LVM: readonly ScenarioCase[] = [
   {
     name: 'nodes without a system ID',
@@ -340,6 +354,14 @@ node2-3# lvmdevices --adddev /dev/sdc`,
 node2-3# lvmdevices --adddev /dev/sdc`,
       'node1# vgextend data /dev/sdc; lvextend -r -L +500M data/www',
     ],
+  },
+  {
+    name: 'a volume that is to be built',
+    cluster: 'san',
+    damage: '',
+    repair: newVolume('1G', 'xfs'),
+    right: [`${newVolume('1200M', 'xfs', 'own')}\nnode1# pcs constraint colocation add own with web`],
+    wrong: [newVolume('500M', 'xfs'), newVolume('1G', 'ext4'), newVolume('1G', 'xfs', 'own')],
   },
   {
     name: 'a disk that the devices file lacks',

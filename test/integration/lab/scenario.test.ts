@@ -1,16 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { compareScenario } from '../../../src/authoring/scenario/compare';
-import {
-  chosenOf,
-  newScenario,
-  practiceCluster,
-  untestedRows,
-  withChoice,
-  withTests,
-} from '../../../src/authoring/scenario/edit';
+import { chosenOf, newScenario, practiceCluster, withChoice, withTests } from '../../../src/authoring/scenario/edit';
 import { filesOf, scenarioOf } from '../../../src/authoring/scenario/files';
 import type { Comparison, Row, Scenario } from '../../../src/authoring/scenario/model';
 import { proveScenario } from '../../../src/authoring/scenario/prove';
+import { warningsOf } from '../../../src/authoring/scenario/warnings';
 import { packLink } from '../../../src/lab/format/pack';
 import { problemsOf, readLab } from '../../../src/lab/format/read-lab';
 import { studentEdition } from '../../../src/lab/format/student-edition';
@@ -100,12 +94,12 @@ describe("the author's own faults and checks", { timeout: TIMEOUT_MS }, () => {
     ],
     checks: [check, { text: 'Never so', command: 'false', on: 'service' }],
   };
-  let rows: readonly Row[];
+  let comparison: Comparison;
   let scenario: Scenario;
 
   beforeAll(async () => {
-    ({ rows } = await compareScenario(recorded));
-    scenario = withTests(recorded, rows);
+    comparison = await compareScenario(recorded);
+    scenario = withTests(recorded, comparison.rows);
   }, TIMEOUT_MS);
 
   async function missed(script: string) {
@@ -122,9 +116,10 @@ describe("the author's own faults and checks", { timeout: TIMEOUT_MS }, () => {
   });
 
   it("are named if the repair doesn't pass them, since the lab leaves them out", () => {
-    const names = untestedRows(scenario, rows).map(({ name }) => name.en);
-
-    expect(names).toEqual(['node1 freezes and its fencing fails', 'Never so']);
+    expect(warningsOf(scenario, comparison).map(({ en }) => en)).toEqual([
+      'Not part of the test: node1 freezes and its fencing fails',
+      'Not part of the test: Never so',
+    ]);
   });
 
   it('open again from the files', () => {
@@ -154,6 +149,28 @@ describe('a scenario', { timeout: TIMEOUT_MS }, () => {
 
     expect(rows.find(({ id }) => id === 'at-rest')?.group).toBe('kept');
     expect(problemsOf(filesOf(withTests(scenario, rows)))).toEqual([]);
+  });
+
+  it('warns of a repair that spoils the failover', async () => {
+    const scenario = onPair('', 'node1# pcs constraint location web avoids node2');
+    const comparison = await compareScenario(scenario);
+    const warnings = warningsOf(scenario, comparison).map(({ en }) => en);
+
+    expect(comparison.headline.en).toBe('Your repair makes things worse when node1 loses power');
+    expect(warnings).toContain(comparison.headline.en);
+    expect(warnings).toContainEqual(expect.stringMatching(/^Your repair adds a weakness.*node2/));
+  });
+
+  it("warns of damage without effect, and doesn't ask for a file's very bytes", async () => {
+    const scenario = onPair(
+      'node1# pcs property set cluster-recheck-interval=2min',
+      'node1# pcs property set cluster-recheck-interval=5min; seq 20 > /etc/motd; echo hello > /etc/notice',
+    );
+    const comparison = await compareScenario(scenario);
+
+    expect(warningsOf(scenario, comparison)).toMatchObject([{ en: expect.stringMatching(/^No fault shows/) }]);
+    expect(JSON.stringify(comparison.rows)).not.toContain('digest');
+    expect(JSON.stringify(comparison.rows)).toContain('On node1, /etc/notice has the line “hello”');
   });
 
   it('is not proved if its repair changes nothing', async () => {

@@ -5,9 +5,11 @@ import { bytesOf, contentOf, type LabFiles } from '../../../lab/format/files';
 import { packZip } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
 import { download } from '../../shared/files/download';
+import { useSettings } from '../../shared/state/settings';
 import { studioMessages } from '../messages';
 import { awaitReadyLab, requireReadyLab } from '../notebook/readiness';
 import { showNotice } from '../notices';
+import { titleOf } from '../scenario/steps';
 import { useDraft } from './draft';
 
 declare global {
@@ -29,8 +31,10 @@ export function saveExercise(): void {
 export async function saveZip(): Promise<void> {
   if (!(await awaitReadyLab())) return;
 
-  const { files } = useDraft.getState();
-  download(`${idOf(files)}.zip`, new Uint8Array(packZip(files)), 'application/zip');
+  // A scenario's id is random.
+  const { files, steps } = useDraft.getState();
+  const title = steps && titleOf(steps, useSettings.getState().language).match(/[\p{L}\p{N}]+/gu);
+  download(`${title?.join('-') ?? idOf(files)}.zip`, new Uint8Array(packZip(files)), 'application/zip');
 }
 
 /** The folder of the last save, and the files written to it. */

@@ -5,6 +5,7 @@ import type { Step } from '../../../authoring/script-text';
 import type { Fault } from '../../../faults/fault';
 import { worldsDiffer } from '../../../lab/prover/world-difference';
 import type { World } from '../../../world/world';
+import { editSummary } from './edit-summary';
 import type { RecordedStep } from './recorder';
 
 /** Delays in seconds to try before a step that fails when it runs immediately. */
@@ -34,6 +35,8 @@ export interface ReplayedLine {
   readonly wait?: number;
   /** It has an effect, although it fails. */
   readonly fails?: boolean;
+  /** What it changes in a file that it writes whole. */
+  readonly edit?: string;
 }
 
 /** Which faults count as tests, unless the author says otherwise. */
@@ -130,8 +133,10 @@ async function typed(world: World, recorded: RecordedStep, waited: number): Prom
   if (recorded.status !== 0 && done.status === 0) return { line: { step, remark: 'failed' } };
 
   const isWait = /^sleep \S+$/.test(recorded.command) && done.world !== world;
-  if (isWait || (await hasEffect(world, done.world, step.command)))
-    return { line: { step, ...(done.status !== 0 && { fails: true }) }, after: done.world };
+  if (isWait || (await hasEffect(world, done.world, step.command))) {
+    const edit = editSummary(step, world, done.world);
+    return { line: { step, ...(edit && { edit }), ...(done.status !== 0 && { fails: true }) }, after: done.world };
+  }
 
   if (recorded.status !== 0) return { line: { step: recorded, remark: 'failed' } };
   // A timeout means a command that is still running.

@@ -41,6 +41,14 @@ const commands = (script: string) =>
   stepsOf(script).map(({ user, machine, command }) => `${user}@${machine} ${command}`);
 
 describe('recording', () => {
+  it('names the lines that differ in a file that is written whole', async () => {
+    const write = (colour: string) => ['cat > /etc/paint <<EOF', 'size 1', `colour ${colour}`, 'EOF'];
+    const { start, steps } = await record(CLUSTER, ...write('red'), ...write('blue'));
+    const { lines } = await replay(start, steps);
+
+    expect(lines.map(({ edit }) => edit)).toEqual([undefined, '/etc/paint\n- colour red\n+ colour blue']);
+  });
+
   it('leaves out failed, interrupted and read-only commands', async () => {
     const looks = [
       'pcs status',

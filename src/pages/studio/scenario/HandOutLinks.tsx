@@ -52,6 +52,7 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
           </a>
         )}
       </div>
+      <p className={styles.hint}>{t.zipNote}</p>
     </>
   );
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { isStillDown, untestedRows } from '../../../authoring/scenario/edit';
-import { HEADLINES } from '../../../authoring/scenario/messages';
-import type { Comparison, ProofProgress, Scenario, ScenarioProof } from '../../../authoring/scenario/model';
+import type { ProofProgress, Scenario, ScenarioProof } from '../../../authoring/scenario/model';
+import { warningsOf } from '../../../authoring/scenario/warnings';
+import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { errorText } from '../../shared/error-text';
 import { useSettings } from '../../shared/state/settings';
@@ -41,7 +41,11 @@ export function HandOutStep({ steps, complete, comparing }: Props) {
 
   // The steps' proof knows nothing of such edits. A reworded text changes no grade.
   const isEdited = editedFiles(steps.written, files).some((name) => !name.endsWith('.md'));
-  return isEdited ? <EditedLab /> : <ProvedLab scenario={complete} comparison={comparing.comparison} />;
+  return isEdited ? (
+    <EditedLab />
+  ) : (
+    <ProvedLab scenario={complete} warnings={warningsOf(complete, comparing.comparison)} />
+  );
 }
 
 function EditedLab() {
@@ -63,7 +67,7 @@ function EditedLab() {
   );
 }
 
-function ProvedLab({ scenario, comparison }: { scenario: Scenario; comparison: Comparison }) {
+function ProvedLab({ scenario, warnings }: { scenario: Scenario; warnings: readonly Translated[] }) {
   const t = useMessages(scenarioMessages);
   const [progress, setProgress] = useState<ProofProgress>();
   const [final, setFinal] = useState<ScenarioProof>();
@@ -81,11 +85,12 @@ function ProvedLab({ scenario, comparison }: { scenario: Scenario; comparison: C
   const proof = final ?? progress?.proof;
   if (error) return <Screen title={t.notProved}>{error}</Screen>;
 
+  const proved = warnings.length > 0 || proof?.loose.length ? t.provedWithWarnings : t.proved;
+
   return (
-    <Screen title={proof ? (proof.holds ? t.proved : t.notProved) : t.proving}>
+    <Screen title={proof ? (proof.holds ? proved : t.notProved) : t.proving}>
       <div className={styles.proof} data-verdict={final && (final.holds ? 'holds' : 'fails')}>
-        {proof && <Findings proof={proof} isFinal={final !== undefined} />}
-        <Omissions scenario={scenario} comparison={comparison} />
+        {proof && <Findings proof={proof} warnings={warnings} isFinal={final !== undefined} />}
         {!final && <Waiting text={proof ? t.varying : t.grading} progress={progress} />}
       </div>
       {proof && <HandOutLinks isProved={proof.holds} />}
@@ -93,29 +98,13 @@ function ProvedLab({ scenario, comparison }: { scenario: Scenario; comparison: C
   );
 }
 
-/** What the author might take for proved, although it isn't. */
-function Omissions({ scenario, comparison: { rows } }: { scenario: Scenario; comparison: Comparison }) {
-  const t = useMessages(scenarioMessages);
-  const translate = useTranslate();
-
-  const notes = [
-    ...(isStillDown(rows) ? [translate(HEADLINES.stillDown)] : []),
-    ...untestedRows(scenario, rows).map(({ name }) => t.untested(translate(name))),
-  ];
-  if (notes.length === 0) return null;
-
-  return (
-    <ul>
-      {[...new Set(notes)].map((note) => (
-        <li key={note} className={styles.finding}>
-          {note}
-        </li>
-      ))}
-    </ul>
-  );
+interface FindingsProps {
+  readonly proof: ScenarioProof;
+  readonly warnings: readonly Translated[];
+  readonly isFinal: boolean;
 }
 
-function Findings({ proof, isFinal }: { proof: ScenarioProof; isFinal: boolean }) {
+function Findings({ proof, warnings, isFinal }: FindingsProps) {
   const t = useMessages(scenarioMessages);
   const translate = useTranslate();
   const { startFails, repairPasses, failures, loose, tried } = proof;
@@ -132,9 +121,9 @@ function Findings({ proof, isFinal }: { proof: ScenarioProof; isFinal: boolean }
           </li>
         </>
       )}
-      {failures.map((failure) => (
-        <li key={failure.en} className={styles.finding}>
-          {translate(failure)}
+      {[...new Set([...failures, ...warnings].map(translate))].map((text) => (
+        <li key={text} className={styles.finding}>
+          {text}
         </li>
       ))}
       {isFinal && tried > 0 && loose.length === 0 && (

@@ -10,9 +10,10 @@ import { MachineTerminals } from '../panels/Terminals';
 import type { ReplayedLine } from '../sandbox/replay';
 import { Faults } from './Faults';
 import { scenarioMessages } from './messages';
+import { RecordingNote } from './RecordingNote';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
-import { rebuildCluster, setRecording } from './step-actions';
+import { setRecording } from './step-actions';
 import { type RecordingListener, useRecording } from './use-recording';
 import { Waiting } from './Waiting';
 
@@ -27,7 +28,6 @@ export function RecordStep({ part, lines }: { part: Part; lines: readonly Replay
   const activeFaults = useSession(({ view }) => view.repairs.length);
   const [showsFaults, setShowsFaults] = useState(false);
   const isLoaded = loaded !== null;
-  const isTesting = isLoaded && lines.slice(loaded).some(({ remark }) => remark === 'test');
 
   useEffect(() => {
     if (isLoaded && firstMachine) act.showTerminal(firstMachine);
@@ -46,14 +46,7 @@ export function RecordStep({ part, lines }: { part: Part; lines: readonly Replay
     <Screen title={t.prompts[part]} tools={tools}>
       {isLoaded ? (
         <>
-          <p className={styles.note} data-testing={isTesting} role="status">
-            {isTesting ? t.testing : t.recording[part]}
-            {isTesting && (
-              <button type="button" className="button" onClick={rebuildCluster}>
-                {t.endTest}
-              </button>
-            )}
-          </p>
+          <RecordingNote part={part} lines={lines} loaded={loaded} />
           <div className={styles.bench}>
             <MachineTerminals>{null}</MachineTerminals>
             <div className={styles.stage}>

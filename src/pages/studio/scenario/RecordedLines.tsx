@@ -79,7 +79,7 @@ function Line({ part, line, isOpen, edit }: LineProps) {
   const t = useMessages(scenarioMessages);
   const language = useSettings((settings) => settings.language);
   const { step, fault, remark, fails } = line;
-  const text = fault ? faultName(fault, language) : step.command;
+  const text = fault ? faultName(fault, language) : (line.edit ?? step.command);
   const hasChoice = isOpen && fault && !isRepair(fault);
   const isTest = remark === 'test';
 

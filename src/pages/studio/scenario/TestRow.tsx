@@ -4,7 +4,9 @@ import type { Row, Scenario } from '../../../authoring/scenario/model';
 import { useMessages, useTranslate } from '../../messages';
 import { FaultDrawing } from '../../shared/tiles/FaultDrawing';
 import '../../shared/tiles/tiles.css';
+import { useSettings } from '../../shared/state/settings';
 import { Icon, PlayIcon } from '../../shared/ui/icons';
+import { faultName } from './fault-name';
 import { scenarioMessages } from './messages';
 import { RemoveButton } from './RemoveButton';
 import { StatusMark } from './StatusMark';
@@ -16,6 +18,7 @@ export const SIDES = ['broken', 'repaired'] as const;
 export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row; watch: () => void }) {
   const t = useMessages(scenarioMessages);
   const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
   const name = translate(row.name);
   const chosen = chosenOf(scenario, row);
   const [showsDemands, setShowsDemands] = useState(row.group === 'differs' && chosen.length > 0);
@@ -72,11 +75,17 @@ export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row
         )}
         {check && <RemoveButton name={name} remove={() => changeScenario((latest) => withoutCheck(latest, check))} />}
       </div>
+      {row.fault && <p className={styles.remark}>{t.ownFault(faultName(row.fault, language))}</p>}
       {check && (
-        <p className={styles.demands}>
+        <p className={styles.remark}>
           <code>{check.command}</code>
         </p>
       )}
+      {row.warnings?.map((warning) => (
+        <p key={warning.en} className={styles.remark}>
+          {translate(warning)}
+        </p>
+      ))}
       {hasChoices && showsDemands && (
         <p className={styles.demands}>
           {t.mustAchieve}

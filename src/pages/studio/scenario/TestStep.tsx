@@ -11,7 +11,7 @@ import type { ComparisonState } from './use-comparison';
 import { Waiting } from './Waiting';
 import { Watch } from './Watch';
 
-const GROUPS = ['differs', 'kept', 'fails'] as const;
+const GROUPS = ['worse', 'differs', 'kept', 'fails'] as const;
 
 /** What each fault does to the broken and to the repaired cluster, and what students must achieve under it. */
 export function TestStep({ scenario, comparison, progress, error }: { scenario: Scenario } & ComparisonState) {
@@ -26,6 +26,7 @@ export function TestStep({ scenario, comparison, progress, error }: { scenario: 
   if (error) return <Screen title={t.notCompared}>{error}</Screen>;
 
   const rows = (comparison ?? progress)?.rows ?? [];
+  const isAnyWorse = rows.some(({ group }) => group === 'worse');
 
   const tools = comparison ? (
     <>
@@ -55,7 +56,7 @@ export function TestStep({ scenario, comparison, progress, error }: { scenario: 
       )}
       {GROUPS.filter((group) => rows.some((row) => row.group === group)).map((group) => (
         <section key={group} className={styles.group} aria-label={t.groups[group]}>
-          {group !== 'differs' && <h3>{t.groups[group]}</h3>}
+          {(group !== 'differs' || isAnyWorse) && <h3>{t.groups[group]}</h3>}
           <ul>
             {rows
               .filter((row) => row.group === group)

@@ -1,5 +1,5 @@
 /** The steps of a scenario that comes back as a zip, a folder or a link. */
-import { scenarioOf } from '../../../authoring/scenario/files';
+import { filesOf, scenarioOf } from '../../../authoring/scenario/files';
 import { stepsOf } from '../../../authoring/script-text';
 import { recover } from '../../../kernel/expected-errors';
 import type { LabFiles } from '../../../lab/format/files';
@@ -30,13 +30,16 @@ export function reopenedSteps(files: LabFiles): ScenarioSteps | undefined {
   const scenario = scenarioOf(files);
   if (!scenario) return undefined;
 
+  // After an edit of lab.yaml, each file that differs from what the steps go on to write counts as edited by hand.
+  const written = filesOf(scenario);
+  const isUnedited = written['lab.yaml'] === files['lab.yaml'];
+
   return recover(ScriptError, undefined, () => ({
     step: 'test',
     reached: 'handOut',
     scenario,
     recordings: { damage: recordingOf(scenario.damage), repair: recordingOf(scenario.repair) },
     addedFaults: scenario.faults,
-    // So a file that differs from what the steps would write counts as edited by hand.
-    written: {},
+    written: isUnedited ? written : {},
   }));
 }

@@ -1,8 +1,11 @@
 import { useEffect, useState } from 'react';
+import { isRepair } from '../../../authoring/recorded-faults';
 import { comparedKey } from '../../../authoring/scenario/edit';
 import { useDraft } from '../drafts/draft';
 import { showErrorNotice } from '../notices';
 import { scenarioScript } from '../sandbox/recorded-script';
+import type { RecordedStep } from '../sandbox/recorder';
+import type { ReplayedLine } from '../sandbox/replay';
 import type { Replays } from '../sandbox/scenario-replay';
 import { sandbox } from '../sandbox-client';
 import { changeScenario } from './step-actions';
@@ -11,10 +14,18 @@ import type { ScenarioSteps } from './steps';
 /** Most commands end within this time, and are then replayed only once. */
 const DEBOUNCE_MS = 150;
 
-const NOTHING: Replays = { damage: [], repair: [] };
+/** Until the first replay has ended, the stored script tells which lines were kept. */
+const asStored = (recording: readonly RecordedStep[], script: string): ReplayedLine[] =>
+  recording.map((step) => {
+    const { fault, command } = step;
+    if (script.includes(command.split('\n', 1).join())) return { step, fault };
+
+    return { step, fault, remark: fault && !isRepair(fault) ? 'test' : 'looked' };
+  });
 
 /** Judges the recorded lines, and keeps the scenario's scripts and faults in step with them. */
-export function useReplays({ scenario: { cluster }, recordings, addedFaults }: ScenarioSteps) {
+export function useReplays({ scenario: stored, recordings, addedFaults }: ScenarioSteps) {
+  const { cluster } = stored;
   const [judged, setJudged] = useState<{ readonly replays: Replays; readonly inputs: readonly unknown[] }>();
 
   useEffect(() => {
@@ -47,5 +58,9 @@ export function useReplays({ scenario: { cluster }, recordings, addedFaults }: S
   }, [cluster, recordings, addedFaults]);
 
   const isCurrent = [cluster, recordings, addedFaults].every((input, at) => input === judged?.inputs[at]);
-  return { replays: judged?.replays ?? NOTHING, isCurrent };
+  const replays = judged?.replays ?? {
+    damage: asStored(recordings.damage, stored.damage),
+    repair: asStored(recordings.repair, stored.repair),
+  };
+  return { replays, isCurrent };
 }

@@ -1,0 +1,43 @@
+import { isRepair } from '../../../authoring/recorded-faults';
+import type { Part } from '../../../authoring/scenario/model';
+import { useMessages } from '../../messages';
+import type { ReplayedLine } from '../sandbox/replay';
+import { scenarioMessages } from './messages';
+import styles from './ScenarioView.module.css';
+import { editRecording, rebuildCluster } from './step-actions';
+
+interface Props {
+  readonly part: Part;
+  readonly lines: readonly ReplayedLine[];
+  /** How many of them the cluster in the terminals was built from. */
+  readonly loaded: number;
+}
+
+/** Says what becomes of the faults that have been injected into this cluster, and offers the other choice. */
+export function RecordingNote({ part, lines, loaded }: Props) {
+  const t = useMessages(scenarioMessages);
+  const injected = lines.slice(loaded).filter(({ fault }) => fault && !isRepair(fault));
+  const isTesting = injected.some(({ remark }) => remark === 'test');
+  const hasChoice = part === 'damage' && injected.length > 0;
+
+  const switchFaults = () =>
+    editRecording(part, (recording) =>
+      recording.map((step, at) => (at >= loaded && step.fault ? { ...step, isTest: !isTesting } : step)),
+    );
+
+  return (
+    <p className={styles.note} data-fault={isTesting || hasChoice} role="status">
+      {isTesting ? t.testing : hasChoice ? t.damaging : t.recording[part]}
+      {hasChoice && (
+        <button type="button" className="button" onClick={switchFaults}>
+          {isTesting ? t.asDamage : t.asTest}
+        </button>
+      )}
+      {isTesting && (
+        <button type="button" className="button" onClick={rebuildCluster}>
+          {t.endTest}
+        </button>
+      )}
+    </p>
+  );
+}
