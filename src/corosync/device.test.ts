@@ -27,7 +27,7 @@ function votes(test: TestCluster, name: string): string {
 describe('quorum device', () => {
   it('counts for the half that it votes for, and holds up the services until it has polled', () => {
     const test = cluster();
-    expect(votes(test, 'node1')).toBe('4 of 5 quorate');
+    expect(votes(test, 'node1')).toBe('4 of 4 quorate');
     for (const name of NAMES) expect(poll(test, name, true)).toBe('CS_OK');
     expect([votes(test, 'node1'), test.flags('node1')]).toEqual(['5 of 5 quorate', 'Quorate Qdevice']);
     test.partition(['node1', 'node2'], ['node3', 'node4']);

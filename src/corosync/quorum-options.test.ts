@@ -1,5 +1,12 @@
 import { expect, it } from 'vitest';
-import { configuredVotes, optionLookup, quorumOptions, quorumRefusal, quorumWarnings } from './quorum-options';
+import {
+  configuredVotes,
+  optionLookup,
+  quorumOptions,
+  quorumRefusal,
+  quorumWarnings,
+  votesAtStart,
+} from './quorum-options';
 
 type Options = Readonly<Record<string, string>>;
 
@@ -74,6 +81,17 @@ it.each<[Options, number]>([
   [{ ...DEVICE, 'device.votes': '1' }, 7],
 ])('with %j, three nodes of two votes expect %d', (options, votes) => {
   expect(configuredVotes(quorumOptions(given(options), nodes(3, 2)), nodes(3, 2))).toBe(votes);
+});
+
+// As corosync 3.1.7 showed on a node that started alone.
+it.each<[Options, number, number]>([
+  [{ ...DEVICE, 'device.votes': '1' }, 2, 2],
+  [{ ...DEVICE, 'device.votes': '1' }, 4, 4],
+  [{ ...DEVICE, 'device.votes': '2' }, 3, 3],
+  [DEVICE, 2, 3],
+  [DEVICE, 4, 7],
+])('with %j, one of %d nodes expects %d votes at its start', (options, count, votes) => {
+  expect(votesAtStart(quorumOptions(given(options), nodes(count)), nodes(count))).toBe(votes);
 });
 
 it.each<[Options, { votes: number }[], string | null]>([

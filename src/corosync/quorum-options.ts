@@ -57,6 +57,7 @@ function deviceOf(given: GivenOption, nodes: number, settings: Record<string, st
     model,
     // By default the device has enough votes to make any single node quorate.
     votes: parseCount(given('device.votes')) ?? Math.max(0, nodes - 1),
+    hasSetVotes: given('device.votes') !== undefined,
     settings,
     timeout: parseCount(given('device.timeout')) ?? DEFAULT.deviceTimeout,
     syncTimeout: parseCount(given('device.sync_timeout')) ?? DEFAULT.deviceSyncTimeout,
@@ -93,6 +94,11 @@ export function configuredVotes(options: QuorumSettings, nodes: readonly Pick<Co
   const ofNodes = nodes.reduce((sum, node) => sum + node.votes, 0);
   const expected = options.expectedVotes ?? ofNodes + (options.device?.votes ?? 0);
   return options.allowDownscale ? Math.max(expected, ofNodes) : expected;
+}
+
+/** Returns the votes that a daemon expects at its start. Those that were set for a device are added only by being cast. */
+export function votesAtStart(options: QuorumSettings, nodes: readonly Pick<CorosyncNode, 'votes'>[]): number {
+  return configuredVotes(options.device?.hasSetVotes ? { ...options, device: null } : options, nodes);
 }
 
 /** Returns the messages that votequorum logs at startup about options that it ignores or disables. */

@@ -14,7 +14,7 @@ import { decideQuorum, type QuorumInputs, votesNeeded } from './decision';
 import { corosyncLog } from './journal';
 import { announce } from './membership';
 import { type CorosyncMachine, clusterDaemons } from './nodes';
-import { configuredVotes } from './quorum-options';
+import { configuredVotes, votesAtStart } from './quorum-options';
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -25,7 +25,7 @@ declare module '../kernel/events' {
 
 /** Returns votequorum's state at daemon startup. */
 export function initialVotes(settings: CorosyncSettings, nodeId: number): VotequorumState {
-  const expectedVotes = configuredVotes(settings.quorum, settings.nodes);
+  const expectedVotes = votesAtStart(settings.quorum, settings.nodes);
   const own = settings.nodes.find((node) => node.nodeId === nodeId)?.votes ?? 1;
   const twoNode = settings.quorum.twoNode;
   return {

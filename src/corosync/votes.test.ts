@@ -318,7 +318,7 @@ describe('expected votes', () => {
 });
 
 describe("a quorum device's daemon", () => {
-  const device = { model: 'net', votes: '1', timeout: '700', sync_timeout: '900' };
+  const device = { model: 'net', timeout: '700', sync_timeout: '900' };
   const register = (test: Voters, node = 1, name = 'Qdevice') =>
     test.on(node, (world, machine) => registerDevice(world, machine, name));
   const poll = (test: Voters, castVote: boolean, { node = 1, name = 'Qdevice', ring = {} } = {}) =>

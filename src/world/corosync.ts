@@ -243,6 +243,8 @@ export interface QuorumSettings {
   device: {
     model: string;
     votes: number;
+    /** `votes` is written in the configuration, and is not the default. */
+    hasSetVotes?: boolean;
     settings: Record<string, string>;
     /** How long a silent device still counts as alive. */
     timeout?: Millis;
