@@ -7,6 +7,13 @@ const run = (cib: string, line: string) => runOnCib(programs, cib, line);
 const running = history('a', entry('a', 'start_0', 1));
 
 describe('crm_mon', () => {
+  test('a missing DC is shown although the summary is excluded', async () => {
+    const cib = twoNodes({ resources: dummy('a') }).replace(' dc-uuid="1"', '');
+
+    const { stdout } = await run(cib, 'crm_mon -1 --exclude=all');
+    expect(stdout).toBe('Cluster Summary:\n  * Current DC: NONE\n');
+  });
+
   test('operations without a call id come last, notifications and probes that found nothing not at all', async () => {
     const entries = [
       entry('a', 'monitor_0', 1, 7),

@@ -146,7 +146,8 @@ function viewOf(tool: Tool, cib: Element, sections: ReadonlySet<Section>): Statu
   return {
     cluster,
     now: tool.now,
-    sections,
+    // That there is no DC is shown even if nobody asked.
+    sections: cluster.dc ? sections : new Set([...sections, 'dc']),
     launcher: tool.isLive && !machine.pacemaker?.remote ? launcherState(machine) : null,
     fencing: tool.isLive && hasPacemaker(machine) ? shownHistory(machine) : null,
     fencerStarts: tool.isLive && hasPacemaker(machine) && isFencerStarting(machine),
