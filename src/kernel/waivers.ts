@@ -48,3 +48,6 @@ export const LENIENT_AGENTS = 'resource agents: lenient in bad states';
 
 /** Apache once took the first virtual host that fitted, even if a later one had the very address. */
 export const FIRST_VIRTUAL_HOST = 'httpd: first virtual host that fits';
+
+/** corosync-qdevice once stayed down after corosync had died, and so did corosync. */
+export const QDEVICE_STAYS_DOWN = 'corosync-qdevice: not restarted';

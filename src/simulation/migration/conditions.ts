@@ -25,6 +25,11 @@ export const WITH_PDU_OR_VCENTER: Condition = {
   holds: ({ rack, vcenter }) => Boolean(rack?.pdus.length || vcenter),
 };
 
+export const WITH_QUORUM_DEVICE: Condition = {
+  text: 'with a running quorum device',
+  holds: onAnyMachine(({ qdevice }) => Boolean(qdevice)),
+};
+
 export const WITH_DRBD_RESOURCE: Condition = {
   text: 'if it creates a DRBD resource',
   holds: (_world, commands) => commands.some((command) => command.includes('linbit:drbd')),

@@ -14,6 +14,7 @@ import {
   MD5_UNDER_SCRAM,
   MILD_DATA_LOSS,
   MILD_MULTIPATH,
+  QDEVICE_STAYS_DOWN,
   SBD_SYNC_TIMEOUT,
   SYSTEM_URI_FOR_USERS,
 } from '../../kernel/waivers';
@@ -32,6 +33,7 @@ import {
   WITH_PDU,
   WITH_PDU_OR_VCENTER,
   WITH_POSTGRESQL,
+  WITH_QUORUM_DEVICE,
   WITH_SERVER,
   WITH_THE_ERROR,
 } from './conditions';
@@ -80,6 +82,16 @@ export interface EarlierBehaviour {
 }
 
 export const EARLIER_BEHAVIOURS: readonly EarlierBehaviour[] = [
+  {
+    name: 'qdevice-stays-down',
+    release: '1.4.0',
+    text: {
+      ko: '강제 종료된 corosync가 멈춘 채로 남지만, 실제 노드에서는 쿼럼 장치의 서비스가 corosync를 다시 시작합니다.',
+      en: 'A killed corosync stays down, while on a real node the quorum device’s service starts it again.',
+    },
+    worlds: { setUp: WITH_QUORUM_DEVICE },
+    waiver: QDEVICE_STAYS_DOWN,
+  },
   {
     name: 'every-plug',
     release: '1.3.0',

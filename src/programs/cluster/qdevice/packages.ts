@@ -23,7 +23,7 @@ export const packages: readonly Package[] = packagesFrom('highavailability', [
       directory('/etc/corosync/qdevice', { mode: 0o770 }),
       unitFile(
         'corosync-qdevice.service',
-        '[Unit]\nDescription=Corosync Qdevice daemon\nDocumentation=man:corosync-qdevice\nConditionKernelCommandLine=!nocluster\nWants=corosync.service\nAfter=corosync.service\n\n[Service]\nEnvironmentFile=-/etc/sysconfig/corosync-qdevice\nExecStart=/usr/sbin/corosync-qdevice -f $COROSYNC_QDEVICE_OPTIONS\nType=notify\nStandardError=null\nRestart=on-abnormal\nRuntimeDirectory=corosync-qdevice\nRuntimeDirectoryMode=0770\n\n[Install]\nWantedBy=multi-user.target\n',
+        '[Unit]\nDescription=Corosync Qdevice daemon\nDocumentation=man:corosync-qdevice\nConditionKernelCommandLine=!nocluster\nRequires=corosync.service\nAfter=corosync.service\n\n[Service]\nEnvironmentFile=-/etc/sysconfig/corosync-qdevice\nExecStart=/usr/sbin/corosync-qdevice -f $COROSYNC_QDEVICE_OPTIONS\nType=notify\nStandardError=null\nRestart=on-failure\nRuntimeDirectory=corosync-qdevice\nRuntimeDirectoryMode=0770\n\n[Install]\nWantedBy=multi-user.target\n',
       ),
     ],
   },

@@ -1,38 +1,16 @@
 nodes: [node1, node2]
 checkAfter: [wait# 90]
-differs:
-  reason: Debian's unit of the quorum device restarted the killed corosync within a second, so node1 came back and nothing ran twice. The simulated unit doesn't, and that of CentOS was not seen.
-  lines:
-    - 'step-4: real node1: Nodes: 2'
-    - 'step-4: real node1: Quorate: Yes'
-    - 'step-4: real node1: Expected votes: 3'
-    - 'step-4: real node1: Total votes: 3'
-    - 'step-4: real node1: Flags: Quorate Qdevice'
-    - 'step-4: real node1: Online: [ node1 node2 ]'
-    - 'step-4: real node1: Resource Group: web:'
-    - 'step-4: real node1: vip (ocf:heartbeat:IPaddr2): Started node1'
-    - 'step-4: real node1: website (ocf:heartbeat:apache): Started node1'
-    - 'step-4: real node1: fence (stonith:fence_virsh): Started node2'
-    - 'step-4: real node2: Nodes: 2'
-    - 'step-4: real node2: Total votes: 3'
-    - 'step-4: real node2: Online: [ node1 node2 ]'
-    - 'step-4: real node2: vip (ocf:heartbeat:IPaddr2): Started node1'
-    - 'step-4: real node2: website (ocf:heartbeat:apache): Started node1'
-    - 'step-4: simulated node2: Nodes: 1'
-    - 'step-4: simulated node2: Total votes: 2'
-    - 'step-4: simulated node2: links down: 1'
-    - 'step-4: simulated node2: Online: [ node2 ]'
-    - 'step-4: simulated node2: OFFLINE: [ node1 ]'
-    - 'step-4: simulated node2: vip (ocf:heartbeat:IPaddr2): Started node2'
-    - 'step-4: simulated node2: website (ocf:heartbeat:apache): Started node2'
-    - 'step-4: simulated node2: 192.168.90.200/24'
-    - 'solved: real node1: vip (ocf:heartbeat:IPaddr2): Started node1'
-    - 'solved: real node1: website (ocf:heartbeat:apache): Started node1'
-    - 'solved: real node1: 192.168.90.200/24'
-    - 'solved: real node2: vip (ocf:heartbeat:IPaddr2): Started node1'
-    - 'solved: real node2: website (ocf:heartbeat:apache): Started node1'
-    - 'solved: simulated node1: vip (ocf:heartbeat:IPaddr2): Started node2'
-    - 'solved: simulated node1: website (ocf:heartbeat:apache): Started node2'
-    - 'solved: simulated node2: vip (ocf:heartbeat:IPaddr2): Started node2'
-    - 'solved: simulated node2: website (ocf:heartbeat:apache): Started node2'
-    - 'solved: simulated node2: 192.168.90.200/24'
+solutionFailed: true
+corrected: The real quorum device's service restarted the killed corosync within a second, so nothing ran twice. The simulated one now does too, and the lab's start turns that off. A simulated node that started alone also expected one vote too many.
+wrong:
+  longer-wait:
+    faults:
+      - 'fault# {kind: process, machine: node2, name: corosync, action: kill}'
+      - wait# 3
+      - 'fault# {kind: power, machine: node1, action: reset}'
+      - wait# 90
+      - look
+    fails: search
+    says: a node whose corosync has died doesn't appear, and may still be running the service
+    seen:
+      look-5: ['node1: 192.168.90.200', 'node2: 192.168.90.200']
