@@ -7,7 +7,7 @@ wrong:
       - node1# systemctl stop corosync-qdevice; pkill -KILL -x corosync
       - wait# 60
       - look
-    fails: search
+    fails: repaired
     says: if that node is alive, the service can run twice
     seen:
       look-3: ['node1: 192.168.90.200', 'node2: 192.168.90.200']

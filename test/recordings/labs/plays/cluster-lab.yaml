@@ -13,4 +13,4 @@ wrong:
     fails: boot
     says: a node stays out after a reboot
     seen:
-      2-repair: ['node2: rebooted', 'node1: OFFLINE: \[ node2']
+      2-repair: ['node2: rebooted', 'node1: Nodes: 2']

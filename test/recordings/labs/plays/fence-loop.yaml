@@ -1,44 +1,14 @@
 nodes: [node1, node2]
 faults: [power-off node1]
-differs:
-  reason: The real nodes were at another point of their loop. node2 was off when the solution's first command came, so that and two later ones failed.
-  lines:
-    - 'start: real node2: off'
-    - 'start: simulated node2: rebooted'
-    - 'start: simulated node2: Nodes: 1'
-    - 'start: simulated node2: Quorate: Yes'
-    - 'start: simulated node2: Expected votes: 2'
-    - 'start: simulated node2: Total votes: 1'
-    - 'start: simulated node2: Flags: 2Node Quorate'
-    - 'start: simulated node2: links down: 1'
-    - 'start: simulated node2: Node node1: UNCLEAN (offline)'
-    - 'start: simulated node2: Node node2: UNCLEAN (offline)'
-    - 'start: simulated node2: Resource Group: web:'
-    - 'start: simulated node2: vip (ocf:heartbeat:IPaddr2): Stopped'
-    - 'start: simulated node2: website (ocf:heartbeat:apache): Stopped'
-    - 'start: simulated node2: fence (stonith:fence_virsh): Stopped'
-    - 'solved: real failed: [255] node2$ pcs cluster disable: '
-    - 'solved: real failed: [1] node1$ pcs cluster stop --all: Error: unable to stop all nodes'
-    - 'solved: real failed: [1] node1$ pcs quorum update wait_for_all=1: Error: Errors have occurred, therefore pcs is unable to continue'
-    - 'solved: real node1: Flags: 2Node Quorate'
-    - 'solved: real node1: vip (ocf:heartbeat:IPaddr2): Started node2'
-    - 'solved: real node1: website (ocf:heartbeat:apache): Started node2'
-    - 'solved: real node1: fenced "node2"'
-    - 'solved: real node2: Flags: 2Node Quorate'
-    - 'solved: real node2: vip (ocf:heartbeat:IPaddr2): Started node2'
-    - 'solved: real node2: website (ocf:heartbeat:apache): Started node2'
-    - 'solved: real node2: fenced "node2"'
-    - 'solved: real node2: 192.168.90.200/24'
-    - 'solved: simulated node1: Flags: 2Node Quorate WaitForAll'
-    - 'solved: simulated node1: vip (ocf:heartbeat:IPaddr2): Started node1'
-    - 'solved: simulated node1: website (ocf:heartbeat:apache): Started node1'
-    - 'solved: simulated node1: 192.168.90.200/24'
-    - 'solved: simulated node2: Flags: 2Node Quorate WaitForAll'
-    - 'solved: simulated node2: vip (ocf:heartbeat:IPaddr2): Started node1'
-    - 'solved: simulated node2: website (ocf:heartbeat:apache): Started node1'
-    - '1-power-off-node1: real node1: Flags: 2Node Quorate'
-    - '1-power-off-node1: real node1: fenced "node2"'
-    - '1-power-off-node1: real node2: Flags: 2Node Quorate'
-    - '1-power-off-node1: real node2: fenced "node2"'
-    - '1-power-off-node1: simulated node1: Flags: 2Node Quorate WaitForAll'
-    - '1-power-off-node1: simulated node2: Flags: 2Node Quorate WaitForAll'
+corrected: At first the real nodes were at another point of their loop, so the solution's first command met a node that was off. The rig now waits for the simulator's point. And `crm_mon` didn't report a missing DC unless it was asked to.
+standIns:
+  - name: point of the loop
+    note: The play begins when node2 has booted and is about to fence node1, as in the simulator.
+    replace:
+      '^checkpoint# start$': "!waitfor node2 180 pgrep -x apache2\n!waitfor node1 180 pgrep -x apache2\n!waitfor node2 180 crm_mon -1 | grep -q 'node2: UNCLEAN' || { sleep 1; false; }\n$&"
+wrong:
+  unfenced:
+    fails: once
+    says: nodes that can't reach each other then both run the site
+    seen:
+      solved: ['node1: 192.168.90.200', 'node2: 192.168.90.200']

@@ -1,4 +1,6 @@
 nodes: [node1, node2]
+# The fenced node must have returned before the start.
+patience: 30
 faults: [exam standby]
 references: {runs(pgsql): node2}
 show:

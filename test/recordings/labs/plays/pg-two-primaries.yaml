@@ -9,6 +9,10 @@ standIns:
     note: The start waits until the standby is synchronous, which took more than its 40 s on a busy computer.
     replace:
       rm db.xml; sleep 40$: $&; until crm_mon -1A | grep -q 'STREAMING|SYNC'; do sleep 3; done
+  - name: server log
+    note: A server that is started by hand logs to a file, as on CentOS. The recorder would wait for the end of its output.
+    replace:
+      pg_ctl start -D data: $& -l server.log
 wrong:
   unfenced:
     attempt: {without: stonith-enabled}
