@@ -62,8 +62,12 @@ text:
       node2# drbdadm primary r0; mount /dev/drbd0 /mnt; cat /mnt/note
   - ko: |
       상대와 연결이 끊긴 동안 Primary는 기본적으로 계속 동작하면서 바뀐 블록을 기억해 두었다가 다시 연결되면 그 블록만 복사합니다. 이 재동기화가 끝날 때까지 상대의 디스크는 `Inconsistent` 상태이며 쓸 수 있는 사본은 하나뿐입니다.
+
+      디스크가 고장 나면 DRBD는 기본적으로 그 디스크를 떼어 내고 `Diskless`로 표시합니다. Primary는 상대의 사본을 네트워크로 읽고 쓰므로 서비스는 계속되지만, 이때도 사본은 하나뿐입니다.
     en: |
       While the peer is unreachable, the Primary by default keeps working and remembers which blocks have changed. After they reconnect, only those blocks are copied. Until that resynchronization finishes, the peer's disk is `Inconsistent`, and you have only one usable copy.
+
+      If a disk fails, DRBD by default detaches it and shows `Diskless`. A Primary then reads and writes its peer's copy over the network, so the service goes on, again with only one copy.
   - figure: mirror
   - ko: |
       ### Pacemaker와 함께 쓰기
@@ -88,13 +92,41 @@ text:
   - ko: |
       ### 새 미러 만들기
 
-      모든 노드에 같은 설정 파일을 두고, 노드마다 `drbdadm create-md`로 메타데이터를 만든 뒤 `drbdadm up`으로 미러를 올립니다. 한 노드에서 `drbdadm primary --force`를 실행하면 첫 동기화가 시작되고 `drbdadm wait-sync`는 끝날 때까지 기다립니다. 미러는 `drbdadm down`으로 내립니다. `create-md`는 디스크에 쓰고 `primary --force`는 다른 사본을 덮어쓰므로, 강제 승격은 데이터를 남길 노드에서 한 번만 합니다.
+      모든 노드에서 `dnf install elrepo-release`와 `dnf install kmod-drbd9x drbd9x-utils`로 DRBD를 설치하고, `/etc/drbd.d/r0.res`에 같은 설정을 둡니다. `on` 뒤에는 `uname -n`이 출력하는 이름을 적습니다.
 
-      실제 머신에서는 준비할 것이 더 있습니다. ELRepo의 DRBD 모듈은 CentOS Stream 커널을 지원하지 않으므로 RHEL, AlmaLinux, Rocky Linux를 쓰십시오. SELinux가 DRBD의 핸들러를 막을 수 있으므로 DRBD용 정책을 설치하거나 `semanage permissive -a drbd_t`를 실행하십시오. DRBD 펜싱 정책에는 Corosync 링크가 두 개 필요합니다. 핸들러가 실패하면 쓰기가 멈춘 채 남을 수 있으므로 운영 전에 복제를 끊어 핸들러를 시험하십시오.
+      ```
+      resource r0 {
+        device /dev/drbd0;
+        disk /dev/sdb;
+        meta-disk internal;
+        on node1 { address 10.1.0.11:7788; }
+        on node2 { address 10.1.0.12:7788; }
+      }
+      ```
     en: |
       ### Make a new mirror
 
-      Give every node the same configuration file. On each, write the metadata with `drbdadm create-md`, and start the mirror with `drbdadm up`. `drbdadm primary --force` on one node begins the first synchronization, and `drbdadm wait-sync` waits for its end. `drbdadm down` stops the mirror. `create-md` writes to the disk, and `primary --force` overwrites the other copies, so force only once, on the node whose data you keep.
+      On every node, run `dnf install elrepo-release` and `dnf install kmod-drbd9x drbd9x-utils`, and write the same `/etc/drbd.d/r0.res`. Each name after `on` is what `uname -n` prints there.
+
+      ```
+      resource r0 {
+        device /dev/drbd0;
+        disk /dev/sdb;
+        meta-disk internal;
+        on node1 { address 10.1.0.11:7788; }
+        on node2 { address 10.1.0.12:7788; }
+      }
+      ```
+  - ko: |
+      `firewall-cmd --permanent --add-port=7788/tcp`와 `firewall-cmd --reload`로 그 포트를 엽니다. 닫혀 있으면 미러가 `Connecting`에 머뭅니다.
+
+      그런 다음 노드마다 `drbdadm create-md`로 메타데이터를 만든 뒤 `drbdadm up`으로 미러를 올립니다. 한 노드에서 `drbdadm primary --force`를 실행하면 첫 동기화가 시작되고 `drbdadm wait-sync`는 끝날 때까지 기다립니다. 미러는 `drbdadm down`으로 내립니다. `create-md`는 디스크에 쓰고 `primary --force`는 다른 사본을 덮어쓰므로, 강제 승격은 데이터를 남길 노드에서 한 번만 합니다.
+
+      실제 머신에서는 준비할 것이 더 있습니다. ELRepo의 DRBD 모듈은 CentOS Stream 커널을 지원하지 않으므로 RHEL, AlmaLinux, Rocky Linux를 쓰십시오. SELinux가 DRBD의 핸들러를 막을 수 있으므로 DRBD용 정책을 설치하거나 `semanage permissive -a drbd_t`를 실행하십시오. DRBD 펜싱 정책에는 Corosync 링크가 두 개 필요합니다. 핸들러가 실패하면 쓰기가 멈춘 채 남을 수 있으므로 운영 전에 복제를 끊어 핸들러를 시험하십시오.
+    en: |
+      Open that port with `firewall-cmd --permanent --add-port=7788/tcp` and `firewall-cmd --reload`, or the mirror stays `Connecting`.
+
+      Then, on each node, write the metadata with `drbdadm create-md`, and start the mirror with `drbdadm up`. `drbdadm primary --force` on one node begins the first synchronization, and `drbdadm wait-sync` waits for its end. `drbdadm down` stops the mirror. `create-md` writes to the disk, and `primary --force` overwrites the other copies, so force only once, on the node whose data you keep.
 
       Real machines need more. ELRepo's DRBD module doesn't support CentOS Stream's kernels, so use RHEL, AlmaLinux or Rocky Linux. SELinux can block DRBD's handlers: install a policy for DRBD, or run `semanage permissive -a drbd_t`. A DRBD fencing policy needs two Corosync links. A handler that fails can leave writes frozen, so cut the replication and test it before production.
 mistakes:

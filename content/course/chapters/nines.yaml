@@ -80,6 +80,18 @@ text:
     en: |
       A resource without a monitor operation stays `Started` even after a crash. To add a missing operation, run `pcs resource op add web monitor interval=10s`.
   - ko: |
+      ### 멈춘 서비스
+
+      멈춘 프로세스는 응답하지 않아도 살아는 있습니다. `systemd:` 리소스는 유닛이 활성 상태인지만 보므로 주기를 아무리 줄여도 이를 감지하지 못합니다. 서비스에 직접 요청을 보내는 에이전트가 필요합니다. `ocf:heartbeat:apache`는 `statusurl`의 페이지를 요청하고, 타임아웃 안에 응답이 없으면 실패합니다.
+
+      에이전트를 바꾸려면 리소스를 `pcs resource delete`로 삭제하고 다시 만듭니다. 예를 들면 `pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s`입니다. 그룹에 있던 리소스는 그 그룹에 다시 넣습니다.
+    en: |
+      ### A service that hangs
+
+      A hung process answers nobody, but it is still there. A `systemd:` resource checks only that its unit is active, so no interval helps. You need an agent that sends the service a request. `ocf:heartbeat:apache` fetches the page at `statusurl`, and fails if no answer comes within the timeout.
+
+      To change a resource's agent, remove it with `pcs resource delete` and create it again, as in `pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s`. If it was in a group, put it back there.
+  - ko: |
       ### HA와 재해 복구
 
       고가용성은 한 사이트 안에서 일어나는 구성 요소의 장애를 다룹니다. 재해 복구(DR)는 사이트 전체를 잃은 경우를 다루며, 보통 사람의 판단과 별도의 데이터 사본이 필요합니다. 재해 복구의 목표는 복구에 허용되는 시간인 RTO와, 잃어도 되는 최근 데이터의 범위인 RPO로 정합니다.

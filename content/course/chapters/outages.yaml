@@ -49,6 +49,22 @@ text:
   - type: |
       node2# pcs quorum unblock --force
   - ko: |
+      ### 전체 정전 뒤
+
+      전원이 돌아오면 모든 머신이 동시에 부팅합니다. 사람이 없어도 서비스가 돌아오려면 다음을 확인합니다.
+
+      - `pcs cluster enable --all`로 클러스터는 부팅할 때 시작되게 하고, 클러스터가 맡은 서비스는 systemd가 시작하지 않게 합니다.
+      - 방화벽 규칙과 주소, iSCSI 로그인은 영구 설정이어야 합니다.
+      - 스토리지가 노드보다 늦게 올라오면 리소스가 시작에 실패하고, 기본적으로 그 노드에서는 다시 시도하지 않습니다. `pcs resource defaults update failure-timeout=20s`처럼 실패 기록이 만료되게 하면 클러스터가 다시 시도합니다.
+    en: |
+      ### After a blackout
+
+      When the power returns, all machines boot at once. For the service to come back unattended, check the following.
+
+      - The cluster starts at boot, after `pcs cluster enable --all`, and systemd starts none of its services.
+      - Firewall rules, addresses and iSCSI logins are permanent.
+      - If the storage comes up later than a node, a resource fails to start there, and by default isn't tried on that node again. Let failures expire, as with `pcs resource defaults update failure-timeout=20s`, and the cluster retries.
+  - ko: |
       ### 롤링 유지보수
 
       계획된 작업에서도 같은 계산이 필요합니다. 세 노드 중에서는 한 번에 하나만 뺄 수 있습니다. 노드마다 다음 순서를 따르고, 서비스를 실행하는 노드를 마지막에 작업하면 서비스를 한 번만 옮겨도 됩니다.

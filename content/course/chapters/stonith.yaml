@@ -35,6 +35,10 @@ text:
   - type: |
       node1# pcs stonith delete kvm; pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_list=node1,node2,node3 --wait
   - ko: |
+      실제 서버에는 BMC마다 장치를 하나씩 만듭니다. 예를 들면 `pcs stonith create bmc1 fence_ipmilan ip=10.0.0.11 username=admin password=centos lanplus=1 pcmk_host_list=node1`입니다. `lanplus=1`은 요즘의 BMC가 대부분 요구하는 IPMI 2.0을 선택합니다. 펜싱을 꺼 두었다면 모든 노드의 장치를 만든 뒤 `pcs property set stonith-enabled=true`로 켭니다.
+    en: |
+      Physical servers get one device for each BMC, as in `pcs stonith create bmc1 fence_ipmilan ip=10.0.0.11 username=admin password=centos lanplus=1 pcmk_host_list=node1`. `lanplus=1` selects IPMI 2.0, which most current BMCs require. If you had turned fencing off, run `pcs property set stonith-enabled=true` once every node has a device.
+  - ko: |
       ### 펜싱 시험
 
       `pcs status`의 `Started`는 장치가 마지막 검사를 통과했다는 뜻일 뿐입니다. 에이전트를 수동으로 실행해 인증 정보와 머신 이름을 점검하고, 틀린 값은 `pcs stonith update`로 고칩니다. 에이전트의 `--ip`, `--username`, `--password`, `--action`은 `-a`, `-l`, `-p`, `-o`로 줄여 쓸 수 있고, `stonith_admin --list node2`는 node2를 펜싱할 수 있는 장치를 보여 줍니다. 그런 다음 노드마다 한 번씩 실제로 펜싱해 봅니다. 펜싱은 종료 절차 없이 전원을 끊으므로, 운영 환경에서는 먼저 그 노드를 스탠바이로 전환합니다.
