@@ -52,6 +52,8 @@ function usagesOf([name = '', ...raw]: readonly string[]): Usage[] {
   // What curl sends is the web application's business.
   const named = given
     .filter((_, at) => program !== 'curl' || given[at - 1] !== '-d')
+    // To nmcli, `-ipv4.addresses` is a property from which a value is removed.
+    .filter((word) => program !== 'nmcli' || !/^-\w+\./.test(word))
     .flatMap((word) => /^--[a-z][\w-]+|^-[a-zA-Z]|^[A-Za-z][\w-]*(?==)/.exec(word)?.[0] ?? []);
   return [...named.map((word) => ({ program, word })), ...usagesIn(inner.join(' '))];
 }
