@@ -14,8 +14,9 @@ export const FRAGILE_START: Translated = {
 
 export const hasDisasters = ({ exam }: Lab): boolean => exam.some(({ disaster }) => disaster);
 
-/** Whether a solution's steps are left out and mutated. Each such copy takes a whole test, so one design stands for all. */
-export const isVaried = (lab: Lab, solution: Script): boolean => !hasDisasters(lab) || solution === lab.solutions[0];
+/** Whether a solution's steps are left out. Each such copy takes a whole test, so the further designs wait for `allMutants`. */
+export const hasOmissions = (lab: Lab, solution: Script, allMutants = false): boolean =>
+  allMutants || !hasDisasters(lab) || solution === lab.solutions[0];
 
 /** The goals may all be met at the start, but the student must see a disaster happen. */
 export async function startProblems({ exam, source }: Lab, start: World): Promise<Problem[]> {

@@ -26,7 +26,7 @@ import { weaknessesLeft } from '../grading/weaknesses';
 import { misconceptionsOf } from '../misconceptions/read';
 import { type FindLab, labWorld, withChosenTools } from '../worlds/lab-world';
 import { deadServices } from './dead-services';
-import { FRAGILE_START, hasDisasters, isVaried, startProblems } from './disasters';
+import { FRAGILE_START, hasDisasters, hasOmissions, startProblems } from './disasters';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
 import { type FindRepair, followHints, followHintsAfter, promisesHints, type Way } from './follow-hints';
@@ -77,7 +77,7 @@ export async function prove(
   const parts = [
     ...(log.wants('nothing') ? [() => prover.nothing()] : []),
     () => prover.hints(prover.start, { ko: '시작 상태', en: 'the start' }),
-    ...lab.solutions.flatMap((solution) => prover.partsOf(solution)),
+    ...lab.solutions.flatMap((solution) => prover.partsOf(solution, options)),
     ...(log.wants('solution') ? lab.rightAttempts : []).map((script) => () => prover.rightAttempt(script)),
     ...(log.wants('near-miss', 'hints') ? lab.nearMisses : []).map((script) => () => prover.nearMiss(script, options)),
     ...(log.wants('requirement') ? requirementsOf(lab) : []).map((each) => () => prover.requirement(each)),
@@ -162,7 +162,7 @@ class Prover {
   }
 
   /** The check of a solution, and the checks that need it to pass. */
-  partsOf(solution: Script): (() => Promise<void>)[] {
+  partsOf(solution: Script, { allMutants }: ProverOptions): (() => Promise<void>)[] {
     const isFirst = solution === this.lab.solutions[0];
     const passed = (part: (end: World, states: World[]) => void | Promise<void>) => async () => {
       const states = this.#played.get(solution);
@@ -171,8 +171,8 @@ class Prover {
     const { log } = this;
     const dependent = [
       ...(isFirst && log.wants('expressions') ? [passed((end) => this.#expressions(end))] : []),
-      ...(log.wants('omission', 'hints') && isVaried(this.lab, solution) ? solution.steps : []).map((_, at) =>
-        passed((_end, states) => this.#omission(solution, at, states)),
+      ...(log.wants('omission', 'hints') && hasOmissions(this.lab, solution, allMutants) ? solution.steps : []).map(
+        (_, at) => passed((_end, states) => this.#omission(solution, at, states)),
       ),
       ...(log.wants('exam') ? [passed((end) => this.#exam(end, isFirst ? '' : ` (${solution.file})`))] : []),
       ...(log.wants('offer') ? [passed((_end, states) => this.#offer(solution, states))] : []),
@@ -408,9 +408,7 @@ class Prover {
   }
 
   mutants(kind: MutantKind, options: ProverOptions): Promise<void> {
-    const solutions = [...this.#played]
-      .filter(([script]) => isVaried(this.lab, script))
-      .map(([script, states]) => ({ script, states }));
+    const solutions = [...this.#played].map(([script, states]) => ({ script, states }));
     return proveMutants(kind, this.lab, solutions, this.log, options);
   }
 
