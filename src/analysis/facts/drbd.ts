@@ -9,6 +9,8 @@ import type { World } from '../../world/world';
 export interface DrbdFacts {
   /** The resources that don't try to connect. */
   readonly standAlone: readonly string[];
+  /** The resources whose local disk is UpToDate. */
+  readonly upToDate: readonly string[];
   /** The resources that are connected, with every copy up to date. */
   readonly replicating: readonly string[];
   /** The resources with writes that a peer lacks. If that is so on both sides, it is a split brain. */
@@ -37,6 +39,7 @@ export function drbdFacts({ drbd = {} }: Machine): DrbdFacts {
   const lagging = withAny((volume) => !isReplicating(volume));
   return {
     standAlone: withAny(({ link }) => !link),
+    upToDate: withAny((volume) => diskState(volume) === 'UpToDate'),
     replicating: withAny(({ name }) => !lagging.includes(name)),
     ahead: withAny(({ disk }) => disk?.meta.base),
     options: Object.fromEntries(volumes.map(({ name, options }) => [name, options])),

@@ -1,6 +1,7 @@
 import { CelScalar, celFunc, listType } from '@bufbuild/cel';
 import { clustersOf, findNode, propertyOf } from '../../analysis/facts/clusters';
 import { secondsOf } from '../../analysis/facts/durations';
+import { hasEmptyDisks } from '../../analysis/facts/empty-disks';
 import { lvmFacts } from '../../analysis/facts/lvm';
 import { includesAll, isSame } from '../../analysis/facts/meaning';
 import { mayLease } from '../../analysis/facts/network';
@@ -54,6 +55,10 @@ export function functions(present: () => World | null) {
       const directory = target && peekInode(target, path);
       const entries = directory?.kind === 'directory' ? Object.values(directory.entries) : [];
       return entries.flatMap((entry) => (entry.kind === 'file' ? entry.content : [])).join('\n');
+    }),
+    celFunc('emptyDisks', [STRING], BOOL, (machine) => {
+      const target = entryOf(present()?.machines, machine);
+      return target !== undefined && hasEmptyDisks(present() as World, target);
     }),
     celFunc('label', [STRING, STRING], STRING, (machine, path) => {
       const target = entryOf(present()?.machines, machine);
@@ -162,6 +167,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   groups: 'groups(machine, user)',
   files: 'files(machine, directory)',
   file: 'file(machine, path)',
+  emptyDisks: 'emptyDisks(machine)',
   label: 'label(machine, path)',
   defaultLabel: 'defaultLabel(machine, path)',
   httpd: 'httpd(machine, configfile)',

@@ -1,8 +1,10 @@
 /**
  * The next step towards surviving a disaster. Any design is allowed, so only the author's conditions know which one the
  * student has begun. To play the disaster after each command would take too long, so a command counts as a step if another
- * hint fits afterwards.
+ * hint fits afterwards. No step is given that would leave a goal unmet.
  */
+import type { Command } from '../../analysis/diagnosis/cause';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import type { HintLadder, Lab } from '../format/model';
 import { type Advice, adviceFor, asPrerequisite, ladderFor, tried } from './advice';
@@ -11,13 +13,16 @@ import { commandOf } from './hint-command';
 
 interface Outcome {
   readonly advice: Advice;
-  /** Null if the command can't be typed. */
+  /** Null if the command can't be typed, or leaves a goal unmet. */
   readonly after: World | null;
 }
 
 async function outcomeOf(lab: Lab, world: World, ladder: HintLadder): Promise<Outcome> {
   const command = await commandOf(ladder, world);
-  return { advice: { ...ladder, ladder, command }, after: command && (await tried(lab, world, command)) };
+  const after = command && (await tried(lab, world, command));
+  const isHarmless = after && (await unmetVisibleGoals(lab, after)).length === 0;
+
+  return { advice: { ...ladder, ladder, command }, after: isHarmless ? after : null };
 }
 
 /** A design grows from one disaster to the next, so a step that an earlier one still lacks comes first. */
@@ -34,11 +39,13 @@ async function nextStep(lab: Lab, world: World, id: string): Promise<Advice | un
   return undefined;
 }
 
+const succeeds = async (world: World, { machine, text }: Command): Promise<boolean> =>
+  (await new Sandbox(world).type({ machine, command: text })).status === 0;
+
 export async function disasterAdvice(lab: Lab, world: World, id: string): Promise<Advice | null> {
   const step = await nextStep(lab, world, id);
   if (step) return step;
 
-  // The steps may close the shop on their way, so it is reopened only after the last.
   const [unmet] = await unmetVisibleGoals(lab, world);
   const repair = unmet && (await adviceFor(lab, world, unmet.goal));
   if (repair) return repair;
@@ -48,6 +55,6 @@ export async function disasterAdvice(lab: Lab, world: World, id: string): Promis
 
   // What is left either only looks, or is a step that fails in this design.
   const { advice, after } = await outcomeOf(lab, world, ladder);
-  const isHarmless = after && (await unmetVisibleGoals(lab, after)).length === 0;
-  return isHarmless ? advice : { ...advice, command: null };
+  const works = after && advice.command && (await succeeds(world, advice.command));
+  return works ? advice : { ...advice, command: null };
 }
