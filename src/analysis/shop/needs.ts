@@ -8,7 +8,7 @@ import type { Machine } from '../../world/machine';
 import type { Shop } from '../../world/shop';
 import type { World } from '../../world/world';
 import { type Entrance, entrancesOf } from './entrances';
-import { filesWith, type OrderFile, replicasOf } from './order-files';
+import { filesWith, logDirectoryOf, type OrderFile, replicasOf } from './order-files';
 import { newName } from './order-names';
 import { CUSTOMERS, fetchList, sendOrder, targetOf } from './requests';
 import { type StoragePart, storagePartsOf } from './storage-parts';
@@ -22,6 +22,8 @@ export interface Needs {
   readonly servers: readonly NeededServer[];
   readonly disks: readonly NeededDisk[];
   readonly links: readonly NeededLink[];
+  /** The files that an order is written to, also on standbys. */
+  readonly files: readonly OrderFile[];
   /** The machines whose disks hold orders. */
   readonly keepers: readonly string[];
   /** The settings with which orders were confirmed before a real disk would have had them. */
@@ -37,7 +39,7 @@ interface NeededDisk {
   readonly machine: string;
   readonly device: string;
   readonly isSystem: boolean;
-  /** Otherwise it holds only the shop's scripts. */
+  /** Otherwise it holds only the shop's scripts, or a database's log. */
   readonly holdsOrders: boolean;
 }
 
@@ -115,7 +117,10 @@ export function needsOf(world: World, shop: Shop): Needs | null {
 
   const orderParts = [...files, ...replicas].flatMap(({ machine, path }) => storagePartsOf(world, machine, path));
   const scriptParts = hops.flatMap(({ machine, file }) => (file ? storagePartsOf(world, machine, file) : []));
-  const parts = [...orderParts, ...scriptParts];
+  const logParts = files
+    .flatMap((file) => logDirectoryOf(world, file) ?? [])
+    .flatMap(({ machine, path }) => storagePartsOf(world, machine, path));
+  const parts = [...orderParts, ...scriptParts, ...logParts];
   const disks = distinct(disksIn(parts, orderParts));
 
   const links = distinct<NeededLink>([
@@ -141,6 +146,7 @@ export function needsOf(world: World, shop: Shop): Needs | null {
     servers: distinct(hops.map((hop) => serverOf(world, hop))),
     disks,
     links,
+    files: [...files, ...replicas],
     keepers: distinct(disks.filter(({ holdsOrders }) => holdsOrders).map(({ machine }) => machine)),
     unsyncedCommits: distinct(hops.flatMap(({ unsyncedCommit }) => unsyncedCommit ?? [])),
   };

@@ -54,6 +54,15 @@ export function filesWith(name: string, hops: readonly Hop[], before: World, aft
   return stores.length > 0 ? stores : files;
 }
 
+const postgresOf = (world: World, { machine, path }: OrderFile) =>
+  serversOn(entryOf(world.machines, machine) as Machine, 'postgres').find(({ datadir }) => isUnder(path, datadir));
+
+/** The write-ahead log of the PostgreSQL server that a file belongs to. It may be a link to another disk. */
+export function logDirectoryOf(world: World, file: OrderFile): OrderFile | undefined {
+  const server = postgresOf(world, file);
+  return server && { machine: file.machine, path: `${server.datadir}/pg_wal` };
+}
+
 export interface Replica extends OrderFile {
   /** The standby's connection to the server that it streams from. */
   readonly link: Link;
@@ -61,9 +70,7 @@ export interface Replica extends OrderFile {
 
 /** The same file on the PostgreSQL standbys that follow its server, also through other standbys. */
 export function replicasOf(world: World, file: OrderFile, seen: readonly string[] = [file.machine]): Replica[] {
-  const upstream = serversOn(entryOf(world.machines, file.machine) as Machine, 'postgres').find(({ datadir }) =>
-    isUnder(file.path, datadir),
-  );
+  const upstream = postgresOf(world, file);
   if (!upstream) return [];
 
   return Object.values(world.machines)

@@ -20,11 +20,13 @@ function shopView({ shop, servers, waitingSince, lastFailure, orders }: ShopCust
   };
 }
 
-/** An order without a receipt is drawn too. In a trial, its customer got no answer. Otherwise someone placed it by hand. */
+/** An order without a receipt is drawn too. One that a trial's customers have numbered got no answer. Someone placed any other by hand. */
 function withShop(customers: ShopCustomers, holdings: readonly Holding[]): OrdersView {
   const ledger = ledgerOf(customers);
-  const outcome = customers.attempts.length > 0 ? 'unconfirmed' : 'confirmed';
-  const others = unlistedOrders(ledger.orders, holdings).map((order): Order => ({ ...order, outcome }));
+  const isUnanswered = ({ number }: Order) => customers.attempts.length > 0 && (number ?? 0) < customers.nextNumber;
+  const others = unlistedOrders(ledger.orders, holdings).map(
+    (order): Order => (isUnanswered(order) ? { ...order, outcome: 'unconfirmed' } : order),
+  );
   const view = viewOf({ ...ledger, orders: [...ledger.orders, ...others].sort(byNumber) }, holdings);
 
   return { ...view, shop: shopView(customers), attempts: customers.attempts };

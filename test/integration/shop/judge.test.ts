@@ -64,6 +64,30 @@ test.each([
   expect(detail).toContain('synchronous_commit = off');
 });
 
+const drbdOption = (text: string) => `node1-2# sed -i '/^resource/a ${text}' /etc/drbd.d/r0.res; drbdadm adjust r0`;
+
+const LOCAL_LOG = `node1# pcs resource disable db --wait; cd /var/lib/pgsql; mv data/pg_wal wal; ln -s $PWD/wal data/pg_wal; cd
+node1# tar -C /var/lib/pgsql -cf - wal | ssh node2 tar -C /var/lib/pgsql -xf -; pcs resource enable db --wait`;
+
+const NO_BARRIERS = `node1# pcs resource disable db --wait; cp -a /var/lib/pgsql/data /root/data; pcs resource disable fs --wait
+node1# mkfs.ext4 -F /dev/drbd0; mount /dev/drbd0 /mnt; cp -a /root/data/. /mnt/; umount /mnt
+node1# pcs resource update fs fstype=ext4 options=barrier=0; pcs resource enable fs db --wait`;
+
+test.each([
+  ['protocol A', drbdOption('net { protocol A; }'), 'power-cut'],
+  ['protocol B', drbdOption('net { protocol B; }'), 'dark-room'],
+  ['disk-flushes no', drbdOption('disk { disk-flushes no; }'), 'dark-room'],
+  ['no-disk-flushes', drbdOption('disk { no-disk-flushes; }'), 'dark-room'],
+  ['barrier', NO_BARRIERS, 'dark-room'],
+  ['pg_wal', LOCAL_LOG, 'power-cut'],
+])('%s gets no verdict where real machines lose orders', { timeout: 180_000 }, async (cause, change, disaster) => {
+  const { tile, detail } = await judged('drbd', change, disaster);
+
+  expect(tile).toBe('unjudged: not judged');
+  expect(detail).toContain(cause);
+  expect((await judged('drbd', change, 'db-crash')).tile).toMatch(/^passed/);
+});
+
 describe('the second direction', { timeout: 180_000 }, () => {
   test('is tried in a cluster that fails back', async () => {
     const { tile, tried } = await judged('drbd', 'node1# pcs constraint location shop prefers node1', 'power-cut');

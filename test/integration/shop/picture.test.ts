@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { askForOrders } from '../../../src/analysis/shop/customers';
+import { askForOrders, reportOf, startOrdering } from '../../../src/analysis/shop/customers';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { ShopWatch } from '../../../src/engine/orders/shop-watch';
 import type { PublicView } from '../../../src/engine/view';
@@ -29,7 +29,7 @@ test.each([
   ['file', ['node1'], ['node1: 3 from node1']],
   ['hidden', ['node1', 'node3'], ['node3: 3 from node3,node1']],
   ['drbd', ['node1', 'node2'], ['node1: 3 from node1', 'node2: 3 from ']],
-  ['san', ['node1', 'node2', 'node3', 'node4'], ['node3: 3 from node3', 'node4: 3 from ']],
+  ['san', ['node1', 'node2', 'node3', 'node4'], ['node3: 3 from node3,node1', 'node4: 3 from ']],
   ['replication', ['node1', 'node2'], ['node1: 3 from node1', 'node2: 3 from ']],
 ] as const)(
   'the live picture of %s has the real orders on the disks that hold them',
@@ -60,6 +60,12 @@ test.each([
   expect(pictureOf(simulation.world, watch)).toMatchObject({ headline, disks: [disk] });
 });
 
+test('until the customers have tried the shop, the headline does not miss a cluster', async () => {
+  const view: PublicView = { ...sceneViewOf(await worldOf('server'), []), awaitsCustomers: true };
+
+  expect(statementsOf(view).find(isHeadline)?.kind).toBe('checking');
+});
+
 async function replayed(design: Design, script: string) {
   const simulation = await openShop(design);
   const start = simulation.world;
@@ -68,6 +74,19 @@ async function replayed(design: Design, script: string) {
 
   return pictureOf(simulation.world, undefined, [start]);
 }
+
+test('an order that was placed by hand is confirmed in a trial too, and missed when it is gone', async () => {
+  const simulation = Simulation.ofFork(await worldOf('server'));
+  await play(simulation, 'host# curl -d item=2001-book http://192.168.90.200/');
+  startOrdering(simulation.runtime, SHOP);
+
+  const { orders } = new ShopWatch().ordersIn(simulation.world, SHOP, null);
+  expect(orders.find(({ id }) => id === '2001-book')).toMatchObject({ state: 'safe' });
+
+  await play(simulation, `node1# su - postgres -c "psql shop -c 'DELETE FROM orders WHERE id = 4'"`);
+  askForOrders(simulation.runtime);
+  expect(reportOf(simulation.world).lost).toEqual(['2001-book']);
+});
 
 test('both sides of a split have their own customer', async () => {
   expect(await replayed('unfenced', `${CUT}\nwait# 60`)).toMatchObject({

@@ -42,8 +42,13 @@ async function judge({ under, within, lab }: Disaster, world: World, pause?: Pau
   }
   if (survived.length === 0) return unneeded(under, open.world);
 
+  const sparesBmcs = under.includes('power-off') && !under.includes('bmc') && Boolean(world.rack?.bmcs.length);
+  const kept = survival(survived, [
+    ...failbacks.map(MESSAGES.failsBack),
+    ...(sparesBmcs ? [MESSAGES.bmcAnswered] : []),
+  ]);
+
   // This comes last, because a scenario that fails says more.
-  const kept = survival(survived, failbacks);
   const unknown = blindSpots([open, ...survived.map(({ shop }) => shop)], under);
   return unknown.length > 0 ? broken(unjudged(joined(...unknown)), kept.moments) : kept;
 }

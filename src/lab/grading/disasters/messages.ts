@@ -178,6 +178,14 @@ export const MESSAGES = {
     ko: `페일오버의 결과를 바꿀 수 있는 설정이 시뮬레이션되지 않아 판정하지 않았습니다: ${what}.`,
     en: `The outcome is not judged, because ${what} could decide a failover and is not simulated.`,
   }),
+  unsafeWrites: (setting: string): Translated => ({
+    ko: `\`${setting}\` 설정에서는 실제 머신이 확정된 주문을 잃을 수 있습니다. 이 손실은 시뮬레이션되지 않아 판정하지 않았습니다.`,
+    en: `With \`${setting}\`, real machines can lose confirmed orders. That loss is not simulated, so the outcome is not judged.`,
+  }),
+  strandedLog: {
+    ko: '`pg_wal`이 데이터와 함께 보존되는 스토리지에 있지 않아, 실제 PostgreSQL은 최근 커밋을 잃거나 시작하지 못합니다. 이 손실은 시뮬레이션되지 않아 판정하지 않았습니다.',
+    en: "`pg_wal` isn't on storage that survives with the data, so a real PostgreSQL would lose its latest commits or refuse to start. That is not simulated, so the outcome is not judged.",
+  },
   unneeded: {
     ko: '이 설계에는 이 장애를 일으킬 대상이 없습니다. 나머지 장애를 모두 견디면 점수를 받습니다.',
     en: 'This design has nothing that this disaster could hit. It earns its points once all the others are survived.',
@@ -203,6 +211,10 @@ export const MESSAGES = {
       ko: `다시 부팅한 노드(${machines.join(', ')})는 관리자가 클러스터를 시작해 줄 때까지 합류하지 못합니다.`,
       en: `A node that has booted again (${machines.join(', ')}) stays out until an administrator starts its cluster.`,
     }),
+  },
+  bmcAnswered: {
+    ko: '전원이 나간 머신의 BMC는 계속 응답했습니다.',
+    en: 'The BMC of a machine without power went on answering.',
   },
   failsBack: (machine: string): Translated => ({
     ko: `${machine} 머신이 돌아오자마자 서비스를 되찾으므로, 넘겨받은 머신에는 이 장애를 일으켜 보지 못했습니다.`,

@@ -40,8 +40,8 @@ function choresAfter(runs: readonly Run[]): Translated[] {
   });
 }
 
-/** `failbacks` are the machines that take the shop back as soon as they return. */
-export function survival(runs: readonly Survived[], failbacks: readonly string[]): Comparison {
+/** `limits` say what the trials don't show. */
+export function survival(runs: readonly Survived[], limits: readonly Translated[]): Comparison {
   const worst = runs.reduce(worseRun);
   const { told, outcome, outageMs } = waitOf(worst);
   const chores = choresAfter(runs);
@@ -49,7 +49,7 @@ export function survival(runs: readonly Survived[], failbacks: readonly string[]
 
   return {
     isWorse: false,
-    detail: joined(MESSAGES.kept(runs.length), told, ...chores, ...failbacks.map(MESSAGES.failsBack)),
+    detail: joined(MESSAGES.kept(runs.length), told, ...chores, ...limits),
     tried: runs.map(({ title }) => title),
     scenario: worst.title,
     summary: { outcome: isChoreUntold ? OUTCOMES.withChores(outcome) : outcome, outageMs },

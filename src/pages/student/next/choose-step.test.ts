@@ -189,7 +189,10 @@ describe("a unit's ending", () => {
     const step = stepOf({ progress: storage, marks: surviving('web-crash') });
     const open = labs.find(({ id }) => id === SHOP_LAB)?.disasters?.[1];
 
-    expect(step?.target).toMatchObject({ key: 'shop:power-cut', title: { en: `Your shop: ${open?.title.en}` } });
+    expect(step?.target).toMatchObject({
+      key: 'shop:power-cut',
+      title: { en: `Keep the shop open: ${open?.title.en}` },
+    });
     expect(step?.alsoSkips).toEqual(['shop:power-cut', 'shop:freeze', 'shop:dead-disk', 'shop:stale-copy']);
   });
 

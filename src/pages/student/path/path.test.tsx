@@ -82,7 +82,7 @@ describe('the course page', () => {
   });
 
   test('leads to the shop and its last drill once the chapters and labs of a unit are done', () => {
-    expect(page(afterTwoUnits([], ['web-crash'])).current).toContain('Your shop: ');
+    expect(page(afterTwoUnits([], ['web-crash'])).current).toContain('Keep the shop open: ');
     expect(page(learner(SECOND_UNIT)).current).not.toContain('min drill');
     expect(page(afterTwoUnits()).current).toContain('min drill');
     expect(page(afterTwoUnits([drill('not-enabled', 'open')])).current).toContain('min drill');

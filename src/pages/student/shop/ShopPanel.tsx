@@ -1,7 +1,8 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
 import type { LabView } from '../../../engine/view';
+import { entryOf } from '../../../kernel/records';
 import type { TestTile } from '../../../views/tiles/tile-view';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { latestView, useSession } from '../../shared/state/session';
 import { Standing } from '../classroom/Standing';
 import { Goals } from '../lab/Goals';
@@ -30,9 +31,10 @@ interface Props {
 /** The column of a lab whose disasters open one at a time. Its tiles take the place of steps, goals and a result. */
 export default function ShopPanel({ lab, plannedTiles }: Props) {
   const t = useMessages(shopMessages);
+  const translate = useTranslate();
   const { unscored } = useMessages(resultMessages);
   const started = useSession(({ exam }) => exam);
-  const [isNew] = useState(() => !latestView().hasWork && !latestView().marks[lab.id]?.tiles);
+  const [isNew] = useState(() => !latestView().hasWork && !entryOf(latestView().marks, lab.id)?.tiles);
   const [view, setView] = useState<ShopView>(isNew ? 'text' : 'tiles');
   useRecordPractice(lab.id);
 
@@ -69,7 +71,13 @@ export default function ShopPanel({ lab, plannedTiles }: Props) {
         {!isTesting && <PendingWorkNote work={result?.untested} heading="untested" />}
         {view === 'tiles' && <TestTiles tiles={tiles} />}
         {view === 'help' && result && <TileReport lab={lab} result={result} />}
-        {view === 'help' && open && <HintLadder key={open.id} subject={open.id} lab={lab} isOffered />}
+        {view === 'help' && open && (
+          <>
+            <h3 className="shop-open">{t.toSurvive(translate(open.name))}</h3>
+            {isOutdated && <p className="goal-reason">{t.testAgain}</p>}
+            <HintLadder key={open.id} subject={open.id} lab={lab} isOffered />
+          </>
+        )}
         {view === 'help' && (
           <div className="result-links">
             <Suspense>{tiles.some(({ state }) => state === 'passed') && <Keepsakes lab={lab} />}</Suspense>

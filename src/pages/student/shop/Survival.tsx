@@ -15,5 +15,7 @@ export function Survival({ tiles, isOutdated }: Props) {
   const { met, of } = survivalOf(tiles);
   if (tiles.every(({ state }) => state === 'waiting' || state === 'locked')) return t.untested(of);
 
-  return isOutdated ? t.outdated(met, of) : t.survives(met, of);
+  if (isOutdated) return t.outdated(met, of);
+
+  return met === of ? t.survivesAll(of) : t.survives(met, of);
 }

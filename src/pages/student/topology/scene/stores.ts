@@ -28,16 +28,13 @@ export const writersOf = ({ users }: DiskView): string[] =>
 export const isInDanger = (view: PublicView, disk: DiskView): boolean =>
   disk.damage !== undefined || rivalWriters(view, disk).length > 0;
 
-/**
- * A machine that takes orders writes them to its own copy. Without one, it writes to the only copy or to the primary.
- * The way to a remote mirror is drawn with the storage.
- */
+/** A machine that takes orders writes them to its own copy. Without one, it writes to the only copy or to the primary. */
 function shopWriters(orders: OrdersView | null, copy: CopyView | undefined, isPrimary: boolean): string[] {
   if (!orders?.shop || !copy) return [];
 
   const { shop, copies } = orders;
   const isRemote = (server: string) => copies.every(({ machine }) => machine !== server);
-  const takesRemoteOrders = copy.kind === 'local' && (isPrimary || copies.length === 1);
+  const takesRemoteOrders = isPrimary || copies.length === 1;
   return shop.servers.filter((server) => (isRemote(server) ? takesRemoteOrders : server === copy.machine));
 }
 

@@ -227,6 +227,10 @@ export function storageSceneOf(view: PublicView, scene: Scene, options: StorageO
   const consumers = consumersOf(view, arrays.length > 0 ? [] : all.filter((each) => !isImage(each)));
   const connections = arrays.length > 0 ? all : [];
 
+  // The nodes that serve a shop would be drawn twice, which leaves no width for its orders.
+  const isInCluster = ({ machine }: Consumer) => whole.some(({ key, site }) => key === machine && site);
+  if (view.orders?.shop && consumers.some(isInCluster)) return undefined;
+
   // A figure of a disk's contents has no room for machines that have nothing to do with it.
   const hasBystanders = !options.isFigure || arrays.every(({ disks }) => disks.every(({ isOpen }) => !isOpen));
   const isArray = ({ key, kind }: Equipment) => kind === 'array' || arrays.some((array) => array.key === key);
