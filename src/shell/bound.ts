@@ -2,6 +2,7 @@ import { InterruptedError, type Task } from '../kernel/tasks';
 import type { Attempt } from '../kernel/trace';
 import { joinAll } from '../machine/bytes';
 import { FileError } from '../machine/errno';
+import { normalizePath } from '../machine/files';
 import { keepWithinDisk } from '../storage/space';
 import type { Translated } from '../text/translated';
 import type { Machine } from '../world/machine';
@@ -347,14 +348,25 @@ export class BoundProcess implements Process, Caller {
   async perform(program: ProgramEntry): Promise<number> {
     const loaded = await loadProgram(program);
     this.running.program = loaded;
-    if (Object.values(this.running.machine?.volumes ?? {}).some(({ nfs }) => nfs)) {
-      const client = { runtime: this.running.table.runtime, machineName: this.machineName };
-      await (await import('./sharewait')).awaitOperands(this, client, this.argv, this.cwd);
-    }
+    if (this.hasShares) await (await import('./sharewait')).awaitOperands(this, this.#nfsClient, this.argv, this.cwd);
     if (this.running.machine?.dlm) await this.lockOperands(this.argv);
     if (mayBeLazy(this.cwd) || this.argv.some(mayBeLazy))
       await (await import('./lazy-files')).refreshLazyFiles(this, this.argv.slice(1));
     return loaded(this);
+  }
+
+  /** Whether its machine has an NFS share mounted. */
+  get hasShares(): boolean {
+    return Object.values(this.running.machine?.volumes ?? {}).some(({ nfs }) => nfs);
+  }
+
+  get #nfsClient() {
+    return { runtime: this.running.table.runtime, machineName: this.machineName };
+  }
+
+  /** If a path is on an NFS share, waits until the server answers. */
+  async awaitLookup(path: string): Promise<void> {
+    await (await import('./sharewait')).awaitShare(this, this.#nfsClient, normalizePath(path, this.cwd), 'lookup');
   }
 
   /** Waits for the locks that a command needs on cluster file systems. */

@@ -94,6 +94,7 @@ async function evaluateTest(shell: Shell, node: TestExpression): Promise<boolean
     case 'TestUnary': {
       const operand = await expandText(shell, node.operand);
       await trace(shell, `${node.operator} ${operand === '' ? "''" : operand}`);
+      if (needsServer(shell, node.operator, operand)) await shell.process.awaitLookup(operand);
       return unaryTest(shell, node.operator, operand);
     }
     case 'TestBinary':
@@ -193,6 +194,14 @@ function statOf(shell: Shell, path: string, follow = true): Inode | undefined {
     if (!shell.process.fd(fd)) return undefined;
     return { kind: 'character', mode: 0o620, uid: 0, gid: 0, mtime: 0, major: 136, minor: 0 };
   }
+}
+
+const NOT_ON_FILES = new Set(['-z', '-n', '-o', '-v', '-R', '-t']);
+
+/** Whether a test may have to ask an NFS server. A client answers from its cache for the names that it knows. */
+export function needsServer(shell: Shell, operator: string, operand: string): boolean {
+  const isOnFile = UNARY.has(operator) && !NOT_ON_FILES.has(operator) && operand !== '';
+  return isOnFile && shell.process.hasShares && !statOf(shell, operand, false);
 }
 
 export function unaryTest(shell: Shell, operator: string, operand: string): boolean {

@@ -1,4 +1,4 @@
-import { BINARY, compareNumbers, fileComparison, UNARY, unaryTest } from '../conditional';
+import { BINARY, compareNumbers, fileComparison, needsServer, UNARY, unaryTest } from '../conditional';
 import type { Builtin, Shell } from '../shell';
 
 class TestError extends Error {}
@@ -133,6 +133,12 @@ class TestEvaluator {
 }
 
 async function run(shell: Shell, name: string, args: readonly string[]): Promise<number> {
+  for (const [at, operand] of args.entries()) {
+    const operator = args[at - 1] ?? '';
+    const isConjunction = operator === '-a' && at > 1 && args[at - 2] !== '!';
+    if (!isConjunction && needsServer(shell, operator, operand)) await shell.process.awaitLookup(operand);
+  }
+
   try {
     return new TestEvaluator(shell, args).run() ? 0 : 1;
   } catch (error) {
