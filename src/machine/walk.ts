@@ -138,6 +138,7 @@ export function walk(
       return last ? { path: here, inode: undefined, parent: directory, name, on } : 'ENOENT';
     const inode = resolveHardLink(on.tree, entry);
     const { kind } = inode;
+    if (kind === 'file' && actor && inode.freed !== undefined) return 'EUCLEAN';
     if (kind === 'symlink' && (!last || trailingSlash || (options.follow ?? true))) {
       const deleted = last && name === 'exe' ? deletedExecutableIn(machine, level.path) : undefined;
       if (deleted) return { path: inode.target, inode: deleted, parent: directory, name, on };

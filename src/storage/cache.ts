@@ -84,7 +84,10 @@ export function writeBack(site: Site, only?: DataFilter): IoFailure | undefined 
   if (isMild || volume.coherent) {
     const damage = isTorn && { damage: { orphans: isMild ? orphans(found.tree, found.tree.root, root) : [] } };
     writeContent(place, { ...found, tree, generation, ...damage });
-  } else writeContent(place, { ...afterWrite(world, found, { id: volume.id, tree, isStale: isTorn }), generation });
+  } else {
+    const write = { id: volume.id, tree, isStale: isTorn, mountedAt: volume.disk.mountedAt };
+    writeContent(place, { ...afterWrite(world, found, write), generation });
+  }
   if (isTorn) record(world, 'filesystem.torn', machine.name, { device });
   volume.disk.generation = generation;
   delete volume.unlinked;
@@ -147,15 +150,22 @@ export function reread(site: Site): void {
 
 /**
  * Writes a volume back for its last unmount. If its recent directories are still only in the log, it overwrites its
- * rival's once more.
+ * rival's once more. On ext4, the last to leave writes the checksums of bitmaps that its rival has changed since.
  */
 export function writeBackAtUnmount(site: Site): void {
   const volume = entryOf(site.machine.volumes, site.device);
-  const isDeferring = volume?.disk && filesystemDriver(volume.type)?.defersDirectories;
-  const found = isDeferring ? readContent(placeAt(site), 'filesystem') : undefined;
-  const lastWrite = entryOf(found?.contention?.rivals, String(volume?.id))?.time;
-  const isRecent = lastWrite !== undefined && site.world.now - lastWrite < DIRTY_MS;
-  if (isRecent && volume && found?.generation !== volume.disk?.generation) volume.dirty = true;
+  const { defersDirectories, hasInodeTable } = (volume?.disk && filesystemDriver(volume.type)) ?? {};
+  const found = defersDirectories || hasInodeTable ? readContent(placeAt(site), 'filesystem') : undefined;
+
+  if (volume && found && found.generation !== volume.disk?.generation) {
+    const lastWrite = entryOf(found.contention?.rivals, String(volume.id))?.time;
+    const isRecent = lastWrite !== undefined && site.world.now - lastWrite < DIRTY_MS;
+    const isLastWriter = found.writers.length === 1 && found.writers[0] === volume.id;
+
+    if (defersDirectories && isRecent) volume.dirty = true;
+    if (hasInodeTable && isLastWriter && hasClashed(found, volume.id) && !volume.failure)
+      writeContent(placeAt(site), { ...found, wrongBitmap: 'block' });
+  }
 
   writeBack(site);
 }

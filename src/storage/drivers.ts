@@ -28,6 +28,8 @@ export interface FilesystemDriver {
   readonly defersDirectories?: boolean;
   /** Whether two kernels that start from the same state put their new files into different blocks. */
   readonly scattersFiles?: boolean;
+  /** Whether inodes are in a fixed table with bitmaps. Otherwise allocation groups make them as they are needed. */
+  readonly hasInodeTable?: boolean;
   /**
    * Called before a device is first mounted on a machine, with the options specific to this file system type. Returns
    * the options for the mount table, or an errno: EINVAL for a bad option or superblock, EUCLEAN for corruption.
@@ -124,6 +126,7 @@ const ext: FilesystemDriver = {
   commitMs: 5000,
   flushesOnRename: true,
   scattersFiles: true,
+  hasInodeTable: true,
   mount(site, { writers, damage, options: own = [] }, options) {
     if (!checkOptions(site, 'ext4', EXT_OPTIONS, options)) return 'EINVAL';
     if (damage) {

@@ -260,7 +260,12 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
       id: world.sequence++,
       type: found,
       ...copyOfTree(tree),
-      disk: { uuid: signature.uuid, generation, space: { ...space } },
+      disk: {
+        uuid: signature.uuid,
+        generation,
+        space: { ...space },
+        ...(driver.hasInodeTable && { mountedAt: generation }),
+      },
       ...(options.includes('sync') && { synchronous: true }),
       ...(mounted.coherent && { coherent: true }),
       ...(mounted.coherent && options.includes('localflocks') && { localLocks: true }),

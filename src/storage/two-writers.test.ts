@@ -89,6 +89,17 @@ test('on ext4, a later write of the first node brings back its new files, in pla
   expect(storedFiles()).toEqual({ ...MIXED, 'node1-a': 'a of node1', 'node1-b': 'b of node1', later: 'later' });
 });
 
+test.each<[Node, Node, string | undefined]>([
+  ['node1', 'node2', undefined],
+  ['node2', 'node1', 'block'],
+])('on ext4, the bitmap that is wrong when %s unmounts before %s', (first, last, bitmap) => {
+  const { unmount, stored } = clashed('ext4');
+  unmount(first);
+  unmount(last);
+
+  expect(stored().wrongBitmap).toBe(bitmap);
+});
+
 test('a file keeps its length when its block is overwritten', () => {
   const { save, storedFiles } = twoWriters();
   save('node1', 'long', 'a long line');

@@ -36,6 +36,8 @@ export interface RegularFile extends InodeBase {
   extents?: readonly Extent[];
   /** A control file under /sys or /proc. A write raises the event `kernel.told` instead of being stored. */
   control?: true;
+  /** The number of the inode that this name refers to, if that inode is free. Every lookup then fails. */
+  freed?: number;
 }
 
 export interface Symlink extends InodeBase {

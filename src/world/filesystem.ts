@@ -30,6 +30,8 @@ export interface Filesystem extends Signed {
   readonly damage?: { readonly orphans: readonly Inode[] };
   /** Present from a write while another machine had it mounted too, until one machine has it to itself again. */
   readonly contention?: Contention;
+  /** The bitmap that two writers have left wrong. It mounts all the same. */
+  readonly wrongBitmap?: 'inode' | 'block';
 }
 
 /** What several kernels that take no cluster locks have written to one file system. */
@@ -37,18 +39,37 @@ export interface Contention {
   /** The files before the first of those writes. */
   readonly base: FileTree;
   /** The data that was written since, by block. A block is known by a pool and number, or by its file's path in `base`. */
-  readonly blocks: Readonly<Record<string, { readonly content: string; readonly writer: number }>>;
+  readonly blocks: Readonly<Record<string, WrittenBlock>>;
   /** By the id of their volume. */
   readonly rivals: Readonly<Record<string, Rival>>;
   /** Present once one has written over another: the first line of each file that the disk has lost. */
   readonly overwritten?: readonly string[];
 }
 
+export interface WrittenBlock {
+  readonly content: string;
+  readonly writer: number;
+  /** It holds inodes or a directory. */
+  readonly isMetadata?: true;
+}
+
+/** How many free blocks a writer has taken, and how many of them for inodes and directories. */
+export interface Taken {
+  blocks: number;
+  metadata: number;
+}
+
 export interface Rival {
   /** Of its last write. */
   readonly time: Millis;
-  /** How many free blocks it has taken. */
-  readonly allocated: number;
+  /** Only in work from 1.3.0, which had one allocation group: how many free blocks it has taken. */
+  readonly allocated?: number;
+  /** By allocation group. */
+  readonly taken?: readonly Taken[];
+  /** On ext4: the paths in `base` of the files that it has deleted. */
+  readonly deleted?: readonly string[];
+  /** On ext4: the generation at which it was mounted. */
+  readonly mountedAt?: number;
   /** By path, where it has written each file, and which version. */
   readonly files: Record<string, { readonly block: string; readonly mtime: number }>;
 }
@@ -67,8 +88,8 @@ export interface Volume extends FileTree {
   /** Unique among all mounts in the world. */
   id: number;
   type: string;
-  /** Absent where there is no disk below it (tmpfs). */
-  disk?: { uuid: string; generation: number; space: Space };
+  /** Absent where there is no disk below it (tmpfs). `mountedAt`, on ext4, is the generation that it first read. */
+  disk?: { uuid: string; generation: number; space: Space; mountedAt?: number };
   /** For an NFS mount, whose files mirror the server's. `space` is that of the server's file system apart from them. */
   nfs?: NfsMount & { space?: Space };
   /** The SELinux type of all its files, from the mount option `context=`. */

@@ -26,7 +26,9 @@ export const NESTED_RECORDS = names(
 );
 
 /** What mounting, activating and fencing write to a disk. */
-export const DISK_RECORDS = names('generation writers contention seqno systemId hint createdAt createdOn slots events');
+export const DISK_RECORDS = names(
+  'generation writers contention wrongBitmap seqno systemId hint createdAt createdOn slots events',
+);
 
 /** A comment in a configuration file. */
 export const COMMENT = /^#(?!!|include)/;

@@ -1,4 +1,5 @@
 import { emptyDirectory } from '../../../storage/filesystem';
+import { danglingEntries, withoutDanglingEntries } from '../../../storage/inode-table';
 import type { Inode } from '../../../world/file';
 import type { Found } from './device';
 
@@ -30,12 +31,13 @@ export function orphansOf(found: Found, first: number, nameOf: (number: number, 
  * which has kept it mounted meanwhile tears it again.
  */
 export function repaired(found: Found, orphans: readonly Orphan[], time: number): Found {
-  const { damage, contention, tree, ...rest } = found;
+  const { damage, contention, wrongBitmap, tree, ...rest } = found;
+  const cleared = danglingEntries(tree).length > 0 ? withoutDanglingEntries(tree.root) : tree.root;
   const home = lostAndFound(found) ?? emptyDirectory(0o755, time);
   const entries = { ...home.entries, ...Object.fromEntries(orphans.map(({ name, inode }) => [name, inode])) };
   const root =
     orphans.length === 0
-      ? tree.root
-      : { ...tree.root, entries: { ...tree.root.entries, 'lost+found': { ...home, entries } } };
+      ? cleared
+      : { ...cleared, entries: { ...cleared.entries, 'lost+found': { ...home, entries } } };
   return { ...rest, tree: { ...tree, root }, writers: [], generation: found.generation + 1 };
 }

@@ -7,6 +7,7 @@ import { RawDevice } from '../../storage-utils/raw-device';
 import { type Found, filesystemOn, timeOf } from '../device';
 import { orphansOf, repaired } from '../repair';
 import { BAD_MAGIC, banner, cannotOpen, describeOccupant } from './messages';
+import { hasKnownErrors, type Problem, problemsOf } from './problems';
 import { FIRST_INODE, inodesOf, superblockOf, usedOf } from './superblock';
 
 const OPTIONS = optionList(
@@ -52,16 +53,20 @@ class Check {
     return this.process.stdout.write(`${line}\n`);
   }
 
-  async #agrees(problem: string, question: string): Promise<boolean> {
+  async #agrees({ text, question, preened }: Problem): Promise<boolean> {
+    if (this.mode === 'p' && preened) {
+      await this.#say(`${this.name}: ${text}${preened}.`);
+      return true;
+    }
     if (this.mode === 'p') {
-      await this.#say(`${this.name}: ${problem}`);
+      await this.#say(`${this.name}: ${text.trimEnd()}`);
       refuse(
         `\n\n${this.name}: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY.\n\t(i.e., without -a or -p options)`,
         UNCORRECTED,
       );
     }
     await this.process.stdout.write(
-      `${problem}\n${question}${this.mode ? `? ${this.mode === 'y' ? 'yes' : 'no'}\n\n` : '<y>? '}`,
+      `${text}${question}${this.mode ? `? ${this.mode === 'y' ? 'yes' : 'no'}\n\n` : '<y>? '}`,
     );
     const answer = this.mode ?? (await this.process.stdin.readLine()) ?? 'n';
     if (answer === 'a') this.mode = 'y';
@@ -76,27 +81,10 @@ class Check {
   /** The file system as it is after the five passes; undefined where a repair was declined. */
   async #passes(): Promise<Found | undefined> {
     const orphans = orphansOf(this.found, FIRST_INODE + 1, (number) => `#${number}`);
-    const lost = (isDirectory: boolean) =>
-      orphans
-        .filter(({ inode }) => (inode.kind === 'directory') === isDirectory)
-        .map(({ number }) => [
-          isDirectory ? `Unconnected directory inode ${number} (was in /)` : `Unattached inode ${number}`,
-          'Connect to /lost+found',
-        ]);
-    const passes = {
-      'inodes, blocks, and sizes': [],
-      'directory structure': this.found.damage
-        ? [['Directory inode 2, block #0: directory passes checks but fails checksum.', 'Fix']]
-        : [],
-      'directory connectivity': lost(true),
-      'reference counts': lost(false),
-      'group summary information': [],
-    };
     let isWhole = true;
-    for (const [index, [what, problems]] of Object.entries(passes).entries()) {
+    for (const [index, [what, problems]] of Object.entries(problemsOf(this.found, orphans)).entries()) {
       if (this.mode !== 'p') await this.#say(`Pass ${index + 1}: Checking ${what}`);
-      for (const [problem = '', question = ''] of problems)
-        if (!(await this.#agrees(problem, question))) isWhole = false;
+      for (const problem of problems) if (!(await this.#agrees(problem))) isWhole = false;
     }
     return isWhole ? repaired(this.found, orphans, timeOf(this.process)) : undefined;
   }
@@ -107,10 +95,10 @@ class Check {
     const now = timeOf(this.process);
     const available = Math.floor(this.disk.device.size / superblock.blockSize);
     if (superblock.blocks > available) {
-      await this.#agrees(
-        `The filesystem size (according to the superblock) is ${superblock.blocks} blocks\nThe physical size of the device is ${available} blocks\nEither the superblock or the partition table is likely to be corrupt!`,
-        'Abort',
-      );
+      await this.#agrees({
+        text: `The filesystem size (according to the superblock) is ${superblock.blocks} blocks\nThe physical size of the device is ${available} blocks\nEither the superblock or the partition table is likely to be corrupt!\n`,
+        question: 'Abort',
+      });
       return FAILED;
     }
     const isDirty = found.writers.length > 0;
@@ -124,7 +112,7 @@ class Check {
     }
     const age = (now - superblock.checked) / 1000;
     const reason = [
-      found.damage && 'contains a file system with errors',
+      hasKnownErrors(found) && 'contains a file system with errors',
       isDirty && superblock.journal === 0 && 'was not cleanly unmounted',
       superblock.interval > 0 &&
         age >= superblock.interval &&
@@ -139,12 +127,13 @@ class Check {
     const whole = await this.#passes();
     if (whole)
       await this.#write({ ...whole, superblock: { ...superblock, checked: now, checkedGeneration: whole.generation } });
-    if (found.damage)
+    const hadErrors = hasKnownErrors(found) || found.wrongBitmap !== undefined;
+    if (hadErrors && this.mode !== 'p')
       await this.#say(
         `\n${name}: ${whole ? '***** FILE SYSTEM WAS MODIFIED *****' : '********** WARNING: Filesystem still has errors **********\n'}`,
       );
     await this.#say(`${name}: ${counts(whole ?? found, ' (0.0% non-contiguous)')}`);
-    return whole ? (found.damage ? CORRECTED : 0) : UNCORRECTED;
+    return whole ? (hadErrors ? CORRECTED : 0) : UNCORRECTED;
   }
 }
 

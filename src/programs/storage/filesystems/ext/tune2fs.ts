@@ -8,6 +8,7 @@ import { program, warn } from '../../../kit/program';
 import type { RawDevice } from '../../storage-utils/raw-device';
 import { type Found, labelled } from '../device';
 import { banner, readUuid, shownTime } from './messages';
+import { hasKnownErrors } from './problems';
 import {
   descriptorBlocks,
   FIRST_INODE,
@@ -45,7 +46,7 @@ function describe({ process, device }: RawDevice, found: Found): string {
     'Filesystem features': journal > 0 ? `has_journal ${features}` : features,
     'Filesystem flags': 'signed_directory_hash ',
     'Default mount options': 'user_xattr acl',
-    'Filesystem state': found.damage ? 'clean with errors' : 'clean',
+    'Filesystem state': hasKnownErrors(found) ? 'clean with errors' : 'clean',
     'Errors behavior': Object.values(BEHAVIOURS)[superblock.errors - 1],
     'Filesystem OS type': 'Linux',
     'Inode count': inodesOf(superblock),
