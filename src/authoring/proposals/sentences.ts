@@ -34,7 +34,13 @@ function clauseOf({ key, value, label, other, range }: Change): Translated {
         };
 
   if (!sign) return statementOf(named, value, label);
-  return { ko: statementOf(named, `${bound} 초과`, label).ko, en: statementOf(named, `more than ${bound}`, label).en };
+
+  const amount = /(timeout|interval)$/.test(key) ? `${bound}s` : bound;
+  const { ko, en } =
+    sign === '<'
+      ? { ko: `${amount} 미만`, en: `less than ${amount}` }
+      : { ko: `${amount} 초과`, en: `more than ${amount}` };
+  return { ko: statementOf(named, ko, label).ko, en: statementOf(named, en, label).en };
 }
 
 const listed = (names: readonly string[]) => new Intl.ListFormat('en-GB').format(names);

@@ -9,6 +9,7 @@ import { HEADLINES } from './messages';
 import type { Comparison, ComparisonProgress, Row, Scenario } from './model';
 import { ownFault } from './own-faults';
 import { restRow } from './rest-row';
+import { setUpRow } from './set-up-row';
 import { settingsRow } from './settings-row';
 import { shortcutsRow } from './shortcuts-row';
 import { type Subject, subjectOf } from './subject';
@@ -78,7 +79,8 @@ async function compared(scenario: Scenario, tell: (progress: ComparisonProgress)
   tasks.splice(subject.isDown ? 0 : 1, 0, () => remembered(subject, 'at rest', () => restRow(subject)));
   tasks.push(
     ...(scenario.checks ?? []).map((check) => () => checkRow(check, subject)),
-    () => remembered(subject, 'shortcuts', () => shortcutsRow(subject)),
+    () => setUpRow(scenario, subject),
+    () => remembered(subject, 'shortcuts', () => shortcutsRow(scenario, subject)),
     () => settingsRow(scenario, rows, subject),
   );
 

@@ -16,6 +16,9 @@ export const areOnline = (machines: readonly string[]): string =>
 export const haveDeviceVote = (machines: readonly string[]): string =>
   each(machines, 'machines[m].cluster.votes > machines[m].cluster.members.size()');
 
+export const haveQuorumOption = (machines: readonly string[], option: string): string =>
+  each(machines, `${celText(option)} in machines[m].cluster.quorumOptions`);
+
 export const hasOneHolder = (address: string): string =>
   `machines.filter(m, machines[m].running && machines[m].addresses.exists(n, ${celText(address)} in machines[m].addresses[n])).size() < 2`;
 

@@ -2,6 +2,7 @@
 import { entryOf } from '../../kernel/records';
 import type { Cluster, OwnCheck, Row, Scenario } from './model';
 import { testsText } from './tests-text';
+import { givesNumber } from './ticket-numbers';
 
 const NODES = ['node1', 'node2', 'node3', 'node4'];
 
@@ -31,16 +32,19 @@ export const newScenario = (id: string, cluster: Cluster): Scenario => ({
   tickets: {},
 });
 
-const defaultsOf = ({ demands }: Row) => demands.flatMap(({ id, isDefault }) => (isDefault ? id : []));
+const defaultsOf = ({ tickets }: Scenario, { demands }: Row) =>
+  demands
+    .filter(({ isDefault, numbers = [] }) => isDefault || numbers.some((number) => givesNumber(tickets, number)))
+    .map(({ id }) => id);
 
 /** The ids of the demands that students must meet. A row without any is not tested. */
-export function chosenOf({ choices }: Scenario, row: Row): string[] {
-  const wanted = entryOf(choices, row.id);
-  if (!wanted) return defaultsOf(row);
+export function chosenOf(scenario: Scenario, row: Row): string[] {
+  const wanted = entryOf(scenario.choices, row.id);
+  if (!wanted) return defaultsOf(scenario, row);
 
   // After another repair, a row may no longer offer what was chosen.
   const offered = row.demands.flatMap(({ id }) => (wanted.includes(id) ? id : []));
-  return offered.length === 0 && wanted.length > 0 ? defaultsOf(row) : offered;
+  return offered.length === 0 && wanted.length > 0 ? defaultsOf(scenario, row) : offered;
 }
 
 export const withChoice = (scenario: Scenario, row: Row, ids: readonly string[]): Scenario => ({
@@ -49,7 +53,7 @@ export const withChoice = (scenario: Scenario, row: Row, ids: readonly string[])
 });
 
 export function withRowTicked(scenario: Scenario, row: Row, isTicked: boolean): Scenario {
-  const defaults = defaultsOf(row);
+  const defaults = defaultsOf(scenario, row);
   const ids = defaults.length > 0 ? defaults : row.demands.slice(0, 1).map(({ id }) => id);
   return withChoice(scenario, row, isTicked ? ids : []);
 }

@@ -90,7 +90,12 @@ function recoveries(service: WatchedService, played: Played): Candidate[] {
     demanded,
     test: {
       kind: 'trial',
-      expect: [...new Set([seconds, repaired.seconds])].map((within) => ({ ...service.check, within })),
+      expect: [
+        { ...service.check, within: seconds },
+        ...(seconds < repaired.seconds
+          ? [{ ...service.check, within: repaired.seconds, text: DEMANDS.atEnd(service.text) }]
+          : []),
+      ],
     },
     isMetBy: async (run) => (run.backAfter(service) ?? Infinity) <= seconds && (await passes([service.check], run.end)),
     missed: (run) => outageText(service, run, service === subject.services[0]),

@@ -15,6 +15,7 @@ export const MESSAGES = {
   review: { ko: '설정 확인', en: 'The settings' },
   atRest: { ko: '장애가 없을 때', en: 'Without any fault' },
   settings: { ko: '복구로 바뀐 설정', en: 'The settings that you changed' },
+  setUp: { ko: '고장 단계에서 바꾸고 그대로 둔 설정', en: 'What you set up and left in place' },
   shortcuts: { ko: '편법 방지', en: 'No shortcuts' },
   notSo: { ko: '이 조건을 충족하지 못했습니다.', en: 'This is not the case.' },
   website: { ko: '웹사이트', en: 'The website' },
@@ -46,13 +47,14 @@ export const WARNINGS = {
     ko: '어떤 장애에서도 고장의 영향이 드러나지 않아 설정만 검사합니다. 의도한 대로 고장 났는지 확인하십시오.',
     en: 'No fault shows any effect of your damage, so only settings are checked. Is the cluster broken as you intend?',
   },
+  noText: { ko: '티켓에 본문이 없습니다.', en: 'The ticket has no text.' },
   untested: (name: Translated) => ({
     ko: `테스트에 포함되지 않았습니다: ${name.ko}`,
     en: `Not part of the test: ${name.en}`,
   }),
   weakness: (text: Translated) => ({
-    ko: `복구로 생긴 약점이며 학생에게도 허용됩니다: ${text.ko}`,
-    en: `Your repair adds a weakness, so students may too: ${text.en}`,
+    ko: `복구한 뒤에 남는 약점이며 학생에게도 허용됩니다: ${text.ko}`,
+    en: `Your repair leaves a weakness, so students may too: ${text.en}`,
   }),
 };
 
@@ -63,6 +65,7 @@ export const DEMANDS = {
     ko: `${seconds}초 안에 ${text.ko}`,
     en: `${text.en} within ${seconds} s`,
   }),
+  atEnd: (text: Translated) => ({ ko: `테스트가 끝날 때 ${text.ko}`, en: `${text.en} at the end` }),
   staysPut: (name: Translated) => ({ ko: `${name.ko} 페일백 없음`, en: `${name.en} doesn't move back` }),
   runsOn: (name: Translated, machine: string) => ({
     ko: `${machine}에서 ${name.ko} 실행`,
@@ -83,6 +86,7 @@ export const DEMANDS = {
   neededResources: { ko: '필요한 리소스 실행', en: 'The resources that are needed run' },
   deviceVotes: { ko: '쿼럼 장치가 투표에 참여', en: 'The quorum device votes' },
   added: { ko: '새 리소스 실행', en: 'The new resources run' },
+  quorumOption: (option: string) => ({ ko: `${option} 옵션 적용`, en: `${option} is in force` }),
   fenceable: { ko: '모든 노드 펜싱 가능', en: 'Every node can be fenced' },
   takesOver: (name: Translated) => ({
     ko: `모든 노드에서 ${name.ko} 인수 가능`,
@@ -153,11 +157,12 @@ export const OUTCOMES = {
   fails: { ko: '명령 실패', en: 'The command fails' },
   tooSmall: { ko: '용량 부족', en: 'It is smaller' },
   works: { ko: '정상 동작', en: 'Works' },
+  asSetUp: { ko: '설정한 그대로', en: 'As you set it up' },
   asBefore: { ko: '이전 설정', en: 'As they were' },
   changed: (count: number) => ({ ko: `${count}개 변경`, en: `${count} changed` }),
   isReference: { ko: '비교 기준', en: 'The reference' },
   noneNew: { ko: '새 약점 없음', en: 'No new weakness' },
-  allowed: (count: number) => ({ ko: `새 약점 ${count}개 허용`, en: `${count} new, and allowed` }),
+  allowed: (count: number) => ({ ko: `약점 ${count}개 남음`, en: `${count} left, and allowed` }),
 };
 
 export const FAULTS = {

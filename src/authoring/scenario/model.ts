@@ -65,6 +65,8 @@ export interface Demand {
   readonly id: string;
   readonly text: Translated;
   readonly isDefault: boolean;
+  /** It is also demanded by default if a ticket has one of these numbers. */
+  readonly numbers?: readonly number[];
   /** The broken cluster doesn't achieve it. */
   readonly differs: boolean;
   readonly test: Test;
@@ -79,7 +81,7 @@ export type Test =
   | { readonly kind: 'inspection'; readonly checks: readonly CheckFile[] }
   | { readonly kind: 'weaknesses'; readonly tolerated: NonNullable<LabFile['tolerated']> };
 
-export type Expectation = CheckFile & { readonly within: number };
+export type Expectation = CheckFile & { readonly within: number; readonly text?: Translated };
 
 /** Those of the tiles' pictures that a row can have. */
 export type RowPicture =

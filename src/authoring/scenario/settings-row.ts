@@ -1,6 +1,5 @@
 /** The settings that the repair changes. Only those that no outcome depends on are demanded by default. */
 import { votersOf } from '../../analysis/stress/faults';
-import { groupBy } from '../../kernel/group';
 import { isHeld, selectorIn, valueIn } from '../../lab/grading/state';
 import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
@@ -8,19 +7,20 @@ import { attemptOf } from '../proposals/attempt';
 import { loosened } from '../proposals/given';
 import { type Change, changesFrom } from '../proposals/state-changes';
 import { afterIdling } from '../run-step';
+import { numbersFor, withLatitude } from './amounts';
 import { withTests } from './edit';
 import { mayHaveDamage } from './files';
 import { failureIn, labOf } from './grading';
 import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Row, Scenario } from './model';
 import { contextOf } from './services';
-import { settingChecks } from './setting-checks';
+import { bySetting, distinct, settingChecks } from './setting-checks';
 import type { Subject } from './subject';
 import { endOf, variantsOf } from './variants';
 
 /** One way among others to an effect, a student's own choice, or a trace of the work. */
 const MEANS =
-  /^(file|disk|volume \S+ disks|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
+  /^(file|disk|volume \S+ disks|follows|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
 
 /** Authors write these out by habit, among the options that matter. */
 const DETAIL = /^(op|parameter) /;
@@ -38,6 +38,12 @@ const SETTINGS_MAX = 12;
 /** The row of the clusters at rest asks for every resource to run. */
 const isCoveredElsewhere = ({ key, value }: Change) => key === 'agent' && value !== false;
 
+/** A node that gets its shared disk back finds volumes that were there all along. */
+const isOnlySeen = (change: Change, start: World) =>
+  change.value !== false &&
+  change.key.startsWith('volume ') &&
+  Object.keys(start.machines).some((subject) => isHeld(start, { ...change, subject }));
+
 /** Without timestamps and random names, which the same repair has otherwise when it is typed later. */
 async function lastingChanges({ repair }: Subject): Promise<Change[]> {
   const start = repair.states[0] as World;
@@ -46,6 +52,7 @@ async function lastingChanges({ repair }: Subject): Promise<Change[]> {
 
   return changesFrom(start, contextOf(repair.end, start, typed))
     .filter((change) => isHeld(delayed.end, change) && !change.isAccidental && !isCoveredElsewhere(change))
+    .filter((change) => !isOnlySeen(change, start))
     .map((change) => loosened(change, start));
 }
 
@@ -66,24 +73,25 @@ async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: r
   return found;
 }
 
-/** A goal would tell students where the damage is, so only a lab without one has its settings as goals. */
-function demandOf(
-  alike: readonly Change[],
-  isDefault: boolean,
-  scenario: Scenario,
-  start: World,
-  taken: string[],
-): Demand {
-  const [{ subject, key }] = alike as [Change];
-  const { text, checks } = settingChecks(alike, start);
+/** A timeout or a limit is offered both as a bound and exactly. */
+function demandsOf(alike: readonly Change[], isNeeded: boolean, scenario: Scenario, start: World): Demand[] {
+  const [change] = alike as [Change];
+  const id = uniqueId(`set ${selectorIn(change.subject) ?? ''} ${change.key}`, []);
 
-  return {
-    id: uniqueId(`set ${selectorIn(subject) ?? ''} ${key}`, taken),
-    text,
-    isDefault,
-    differs: true,
-    test: { kind: mayHaveDamage(scenario) ? 'inspection' : 'goal', checks },
+  // A goal would tell students where the damage is.
+  const kind = mayHaveDamage(scenario) ? 'inspection' : 'goal';
+  const demandOf = (changes: readonly Change[]): Demand => {
+    const { text, checks } = settingChecks(changes, start);
+    return { id, text, isDefault: isNeeded, differs: true, test: { kind, checks } };
   };
+
+  const bounds = alike.flatMap((each) => withLatitude(each, start) ?? []);
+  if (bounds.length < alike.length) return [demandOf(alike)];
+
+  return [
+    { ...demandOf(bounds), id: `${id}-bound` },
+    { ...demandOf(alike), isDefault: false, ...(isNeeded && { numbers: numbersFor(change) }) },
+  ];
 }
 
 /** `rows` are those of the faults and of the clusters at rest. Undefined if the repair changes no setting. */
@@ -99,24 +107,11 @@ export async function settingsRow(
   const isAlike = rows.every(({ group }) => group !== 'differs');
   const needed = isAlike ? new Set(ends.length > 0 ? ends : changes) : await unnoticed(ends, scenario, rows, subject);
 
-  const bySetting = groupBy(changes, ({ subject: owner, key }) => `${selectorIn(owner) ?? ''} ${key}`);
-  const all: Demand[] = [];
   const isNeeded = (alike: readonly Change[]) => alike.some((change) => needed.has(change) || isSpecified(change));
+  const settings = bySetting(changes).toSorted((one, other) => Number(isNeeded(other)) - Number(isNeeded(one)));
+  const all = distinct(settings.flatMap((alike) => demandsOf(alike, isNeeded(alike), scenario, subject.starts.broken)));
 
-  for (const alike of [...bySetting.values()].toSorted(
-    (one, other) => Number(isNeeded(other)) - Number(isNeeded(one)),
-  )) {
-    const demand = demandOf(
-      alike,
-      isNeeded(alike),
-      scenario,
-      subject.starts.broken,
-      all.map(({ id }) => id),
-    );
-    if (demand.text.en !== '' && !all.some(({ text }) => text.en === demand.text.en)) all.push(demand);
-  }
-
-  const demands = all.filter(({ isDefault }, at) => isDefault || at < SETTINGS_MAX);
+  const demands = all.filter(({ isDefault, numbers }, at) => isDefault || numbers || at < SETTINGS_MAX);
   if (demands.length === 0) return undefined;
 
   return {
@@ -125,7 +120,7 @@ export async function settingsRow(
     picture: 'review',
     name: MESSAGES.settings,
     broken: { isGood: false, text: OUTCOMES.asBefore },
-    repaired: { isGood: true, text: OUTCOMES.changed(all.length) },
+    repaired: { isGood: true, text: OUTCOMES.changed(settings.length) },
     demands,
   };
 }

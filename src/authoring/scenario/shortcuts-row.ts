@@ -1,14 +1,21 @@
 /** Guards against cheap cures, such as switching fencing off, with the trial `weaknesses`. */
+
+import { flushed } from '../../lab/grading/flush';
 import { findWeaknesses } from '../../lab/grading/weaknesses';
 import { DEMANDS, MESSAGES, OUTCOMES } from './messages';
-import type { Row } from './model';
+import type { Row, Scenario } from './model';
 import type { Subject } from './subject';
+import { worldOf } from './worlds';
 
 /** Students may leave the weaknesses that the author's repair leaves. */
-export async function shortcutsRow({ starts }: Subject): Promise<Row> {
+export async function shortcutsRow(scenario: Scenario, { starts }: Subject): Promise<Row> {
   const found = await findWeaknesses(starts.broken, starts.repaired);
   const tolerated = [...new Set(found.map(({ id }) => id))];
-  const warnings = [...new Map(found.map(({ text }) => [text.en, text])).values()];
+
+  // What the repair leaves of the damage is allowed too, because the start has it.
+  const healthy = scenario.damage.trim() === '' ? undefined : await flushed(await worldOf(scenario, 'healthy'));
+  const left = healthy ? await findWeaknesses(healthy, starts.repaired) : [];
+  const warnings = [...new Map([...found, ...left].map(({ text }) => [text.en, text])).values()];
 
   return {
     id: 'shortcuts',
@@ -17,8 +24,8 @@ export async function shortcutsRow({ starts }: Subject): Promise<Row> {
     name: MESSAGES.shortcuts,
     broken: { isGood: true, text: OUTCOMES.isReference },
     repaired: {
-      isGood: found.length === 0,
-      text: found.length > 0 ? OUTCOMES.allowed(warnings.length) : OUTCOMES.noneNew,
+      isGood: warnings.length === 0,
+      text: warnings.length > 0 ? OUTCOMES.allowed(warnings.length) : OUTCOMES.noneNew,
     },
     warnings,
     demands: [

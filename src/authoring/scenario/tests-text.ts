@@ -21,12 +21,15 @@ function goalsOf(demand: Demand) {
   };
 }
 
-function inspectionOf(demands: readonly Demand[]) {
+function inspectionOf(demands: readonly Demand[], startEarnsNothing: boolean) {
   const expect = demands.flatMap(({ text, test }) =>
     test.kind === 'inspection' ? test.checks.map((check) => ({ text, ...withoutReason(check) })) : [],
   );
 
-  return expect.length > 0 ? [{ id: 'review', title: MESSAGES.review, weight: 1, expect }] : [];
+  const isTask = demands.some((demand) => demand.differs && demand.test.kind === 'inspection');
+  const weight = Number(startEarnsNothing || isTask);
+
+  return expect.length > 0 ? [{ id: 'review', title: MESSAGES.review, weight, expect }] : [];
 }
 
 const differs = ({ demands }: Row) => demands.some((demand) => demand.differs);
@@ -63,7 +66,7 @@ export function testsText(rows: readonly Row[]): string {
   const trialsIn = (some: readonly Row[]) => some.flatMap((row) => trialsOf(row, hasOpenGoal));
   const exam = [
     ...trialsIn(rows.filter(differs)),
-    ...inspectionOf(demands),
+    ...inspectionOf(demands, hasOpenGoal),
     ...trialsIn(rows.filter((row) => !differs(row))),
   ];
   const [tolerated = 'all'] = demands.flatMap(({ test }) => (test.kind === 'weaknesses' ? [test.tolerated] : []));

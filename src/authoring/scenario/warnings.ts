@@ -19,6 +19,7 @@ export function warningsOf(scenario: Scenario, { rows, differs }: Comparison): T
 
   return [
     ...(isStillDown(rows) ? [HEADLINES.stillDown] : []),
+    ...(Object.values(scenario.tickets).some(({ text }) => text.trim() !== '') ? [] : [WARNINGS.noText]),
     ...(isHarmless ? [WARNINGS.harmless] : []),
     ...chosenRows(scenario, rows).flatMap(warningsOfRow),
   ];

@@ -58,6 +58,7 @@ const en = {
   linkUnproved: 'The current version of the lab hasn’t been proved.',
   linkLong: (length: number) =>
     `The link has ${length} characters, so email and chat apps may truncate it. A web page or your LMS keeps it whole.`,
+  wayOut: 'Ctrl+F6 leaves the terminal.',
   linkLocal: 'This address only works on this computer. Replace the part before # with the address that students use.',
   forClass: 'Class page',
   asStudent: 'Open as a student',
@@ -200,6 +201,7 @@ const ko: StudioMessages = {
   linkUnproved: '지금 내용은 아직 검증되지 않았습니다.',
   linkLong: (length) =>
     `링크가 ${length}자여서 메일이나 메신저에서 잘릴 수 있습니다. 웹 페이지나 LMS에 게시하면 안전합니다.`,
+  wayOut: 'Ctrl+F6을 누르면 터미널에서 나갑니다.',
   linkLocal: '이 주소는 이 컴퓨터에서만 열립니다. # 앞을 학생이 쓰는 주소로 바꾸십시오.',
   forClass: '수업 페이지',
   asStudent: '학생 화면으로 열기',

@@ -44,6 +44,12 @@ test('a fault names one tile, and the author’s titles tell the others apart', 
   ]);
 });
 
+test('a fault doesn’t name a tile after another of its kind that has a title', () => {
+  const exam = [trialOf('a', [{ reboot: 'node1' }], 'node1 reboots'), trialOf('b', [{ reboot: 'node2' }])];
+
+  expect(tilesOf({ exam }).map(({ name }) => name.en)).toEqual(['node1 reboots', TITLE.slice(0, -1), 'A review']);
+});
+
 test('derived trials of one kind share a tile, and so do many commands', () => {
   const exam = ['a', 'b', 'c', 'd'].map((id) => trialOf(id, [run(`try ${id}`)]));
   const promises = [

@@ -54,7 +54,7 @@ function nameOf(trial: Trial, picture: FaultPicture, others: readonly PlannedTil
 
   const fault = picture === 'power' && restoresPower(trial) ? NAMES.briefPowerCut : nameOfFault(picture);
   const name = trial.noWorse ? NAMES.stressTest : fault;
-  const isTaken = others.some((other) => other.name === name);
+  const isTaken = others.some((other) => other.name === name || (name === fault && other.picture === picture));
 
   return !name || title.en.length <= (isTaken ? LONG_TITLE : SHORT_TITLE) ? title : name;
 }

@@ -6,6 +6,7 @@ interface ScenarioCase {
   readonly cluster: Parameters<typeof practiceCluster>[0];
   readonly damage: string;
   readonly repair: string;
+  readonly ticket?: string;
   readonly right: readonly string[];
   readonly wrong: readonly string[];
 }
@@ -97,6 +98,14 @@ node1# pcs stonith delete fence`,
     wrong: [`node1# pcs stonith update fence pcmk_host_list= pcmk_host_map="node1:node1;node2:node1"`],
   },
   {
+    name: 'fencing that times out',
+    cluster: 'pair',
+    damage: 'node1# pcs stonith update fence pcmk_reboot_timeout=1s; pcs property set stonith-timeout=1s',
+    repair: 'node1# pcs stonith update fence pcmk_reboot_timeout=60s; pcs property set stonith-timeout=60s',
+    right: ['node1# pcs stonith update fence pcmk_reboot_timeout=; pcs property set stonith-timeout=120'],
+    wrong: ['node1# pcs property set stonith-timeout=120'],
+  },
+  {
     name: 'fenced nodes that stay off',
     cluster: 'trio',
     damage: 'node1# pcs property set stonith-action=off',
@@ -105,6 +114,9 @@ node1# pcs stonith delete fence`,
     wrong: ['node1# pcs property set stonith-timeout=120'],
   },
 ];
+
+const updateQuorum = (option: string) =>
+  `node1# pcs cluster stop --all; pcs quorum update ${option}; pcs cluster start --all --wait`;
 
 const QUORUM: readonly ScenarioCase[] = [
   {
@@ -149,6 +161,14 @@ qdevice# systemctl restart corosync-qnetd`,
     wrong: ['node1# pcs cluster start --all --wait', 'node1# pcs quorum expected-votes 1'],
   },
   {
+    name: 'a node that starts alone',
+    cluster: 'pair',
+    damage: updateQuorum('wait_for_all=0'),
+    repair: updateQuorum('wait_for_all=1'),
+    right: [updateQuorum('wait_for_all=')],
+    wrong: [updateQuorum('last_man_standing=1')],
+  },
+  {
     name: 'two nodes without two_node',
     cluster: 'pair',
     damage: `node1-2# sed -i '/two_node/d' /etc/corosync/corosync.conf
@@ -165,6 +185,8 @@ node2# pcs cluster sync; pcs cluster reload corosync`,
     ],
   },
 ];
+
+const threshold = (value: string) => `node1# pcs resource meta website migration-threshold=${value}`;
 
 const CONSTRAINTS: readonly ScenarioCase[] = [
   {
@@ -223,6 +245,23 @@ node1# pcs constraint location web avoids node3`,
     ],
   },
   {
+    name: 'a threshold that the ticket leaves open',
+    cluster: 'pair',
+    damage: threshold('1'),
+    repair: threshold('3'),
+    right: [threshold('5'), threshold('')],
+    wrong: ['node1# pcs resource meta website failure-timeout=60s'],
+  },
+  {
+    name: 'a threshold that the ticket gives',
+    cluster: 'pair',
+    damage: threshold('1'),
+    repair: threshold('3'),
+    ticket: 'The website is to move only after its third failure.',
+    right: ['node1# pcs resource update website meta migration-threshold=3'],
+    wrong: [threshold('5')],
+  },
+  {
     name: 'a server that nobody monitors',
     cluster: 'pair',
     damage: 'node1# pcs resource op remove website monitor',
@@ -259,7 +298,23 @@ const TARGET = 'iqn.2023-02.com.example:blocks';
 const ISCSI_MANUAL = 'iscsiadm -m node -o update -n node.startup -v manual';
 const ISCSI_AUTOMATIC = 'iscsiadm -m node -o update -n node.startup -v automatic';
 
+const targetPassword = (user: string, password: string) =>
+  `node4# targetcli /iscsi/${TARGET}/tpg1/acls/iqn.2023-02.com.example:node2.init set auth userid=${user} password=${password}
+node4# targetcli saveconfig`;
+
+const CHAP_LOGIN = `node2# iscsiadm -m node -o update -n node.session.auth.authmethod -v CHAP
+node2# iscsiadm -m node -o update -n node.session.auth.username -v shop
+node2# iscsiadm -m node -o update -n node.session.auth.password -v secret123456`;
+
 const ISCSI: readonly ScenarioCase[] = [
+  {
+    name: 'a target that has begun to ask for a password',
+    cluster: 'san',
+    damage: `${targetPassword('shop', 'secret123456')}\nnode2# iscsiadm -m node -u`,
+    repair: `${CHAP_LOGIN}; iscsiadm -m node -l`,
+    right: [`${CHAP_LOGIN}; systemctl restart iscsi`],
+    wrong: [`${targetPassword('', '')}\nnode2# iscsiadm -m node -l`],
+  },
   {
     name: 'a node that has logged out',
     cluster: 'san',

@@ -10,8 +10,9 @@ import { SCENARIO_CASES } from './scenario-cases';
 describe('the tests that a scenario gets by default', () => {
   it.each(SCENARIO_CASES)(
     'tell right repairs from wrong ones: $name',
-    async ({ cluster, damage, repair, right, wrong }) => {
-      const scenario = { ...newScenario('case', practiceCluster(cluster)), damage, repair };
+    async ({ cluster, damage, repair, ticket = '', right, wrong }) => {
+      const tickets = { en: { title: 'A ticket', text: ticket } };
+      const scenario = { ...newScenario('case', practiceCluster(cluster)), damage, repair, tickets };
       const { rows } = await compareScenario(scenario);
       const tested = withTests(scenario, rows);
       expect(problemsOf(filesOf(tested))).toEqual([]);

@@ -158,7 +158,17 @@ describe('a scenario', { timeout: TIMEOUT_MS }, () => {
 
     expect(comparison.headline.en).toBe('Your repair makes things worse when node1 loses power');
     expect(warnings).toContain(comparison.headline.en);
-    expect(warnings).toContainEqual(expect.stringMatching(/^Your repair adds a weakness.*node2/));
+    expect(warnings).toContainEqual(expect.stringMatching(/^Your repair leaves a weakness.*node2/));
+  });
+
+  it('warns of a repair that leaves part of the damage, and of an empty ticket', async () => {
+    const damage = 'node1# pcs resource disable website; pcs property set startup-fencing=false';
+    const scenario = { ...onPair(damage, 'node1# pcs resource enable website'), tickets: {} };
+
+    expect(warningsOf(scenario, await compareScenario(scenario)).map(({ en }) => en)).toEqual([
+      'The ticket has no text.',
+      expect.stringMatching(/^Your repair leaves a weakness.*startup-fencing/),
+    ]);
   });
 
   it("warns of damage without effect, and doesn't ask for a file's very bytes", async () => {

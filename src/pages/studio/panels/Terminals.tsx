@@ -21,6 +21,7 @@ export const Terminals = () => (
 /** A tab for each machine, below the given controls. */
 export function MachineTerminals({ children }: { children: ReactNode }) {
   const { state, landmarks } = useMessages();
+  const { wayOut } = useMessages(studioMessages);
   const machines = useSession((session) => session.view.machines);
   const active = useSession((session) => session.activeMachine);
   const machine = Object.hasOwn(machines, active) ? active : Object.keys(machines)[0];
@@ -35,7 +36,9 @@ export function MachineTerminals({ children }: { children: ReactNode }) {
           </button>
         ))}
       </nav>
-      <div className="pane-fill">{machine && <MachineTerminal key={machine} machine={machine} visible />}</div>
+      <div className="pane-fill">
+        {machine && <MachineTerminal key={machine} machine={machine} visible wayOut={wayOut} />}
+      </div>
     </div>
   );
 }

@@ -1,6 +1,9 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import styles from './ScenarioView.module.css';
 
+/** As in the style sheet. The list of steps then fills most of the window. */
+const BELOW_THE_STEPS = '(max-width: 900px)';
+
 interface Props {
   readonly title: string;
   /** Beside the title. */
@@ -11,7 +14,11 @@ interface Props {
 /** The frame of a step. Its title takes the focus, so that the keyboard goes on from there. */
 export function Screen({ title, tools, children }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), []);
+
+  useEffect(() => {
+    heading.current?.focus();
+    if (matchMedia(BELOW_THE_STEPS).matches) heading.current?.scrollIntoView();
+  }, []);
 
   return (
     <section className={styles.screen} aria-label={title}>

@@ -94,7 +94,7 @@ const en = {
   provedWithWarnings: 'Proved, but read the warnings first',
   notProved: 'Not proved',
   startFails: 'The start fails the test.',
-  startPasses: 'The start already passes. Choose a test that your repair changes.',
+  startPasses: 'The start already passes. Choose a test that your repair changes, or add a check.',
   repairPasses: 'Your repair passes.',
   repairFails: 'Your repair fails the test.',
   noLooseLine: (tried: number) =>
@@ -210,7 +210,7 @@ const ko: typeof en = {
   provedWithWarnings: '검증되었습니다. 배포하기 전에 경고를 확인하십시오',
   notProved: '검증되지 않았습니다',
   startFails: '시작 상태는 테스트에 실패합니다.',
-  startPasses: '시작 상태가 이미 통과합니다. 복구로 결과가 달라지는 테스트를 선택하십시오.',
+  startPasses: '시작 상태가 이미 통과합니다. 복구로 결과가 달라지는 테스트를 선택하거나 검사를 추가하십시오.',
   repairPasses: '복구하면 통과합니다.',
   repairFails: '복구해도 테스트에 실패합니다.',
   noLooseLine: (tried) => `한 줄이나 그 일부를 빼거나 반대로 바꾼 복구 ${tried}가지는 모두 실패합니다.`,
