@@ -1,6 +1,7 @@
 /** Designs that differ from a sound one in a way that only a particular trial shows. */
 import { describe, expect, test } from 'vitest';
 import type { Trial } from '../../../src/lab/format/model';
+import { absenteesIn } from '../../../src/lab/grading/disasters/administrator';
 import { attemptTrial } from '../../../src/lab/grading/trial';
 import { Simulation } from '../../../src/simulation/simulation';
 import { TileBoard } from '../../../src/views/tiles/board';
@@ -8,6 +9,11 @@ import { courseLab } from '../changes/attempt';
 import { type Design, play, worldOf } from './designs';
 
 const psql = (sql: string) => `node1# su - postgres -c "psql -c '${sql}'"`;
+
+const STANDBY = `node1# cd /var/lib/pgsql/data; echo "listen_addresses = '*'" >> postgresql.conf
+node1# echo 'host replication postgres 10.1.0.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf
+node1# firewall-cmd --add-service=postgresql; systemctl restart postgresql
+node2# su - postgres -c 'pg_basebackup -R -h 10.1.0.11 -D /var/lib/pgsql/data'; systemctl start postgresql; sleep 5`;
 
 async function judged(design: Design, change: string, disaster: string) {
   const simulation = Simulation.ofFork(await worldOf(design));
@@ -37,6 +43,23 @@ describe('an administrator', { timeout: 180_000 }, () => {
     expect(tile).toMatch(/^passed: back in \d+ s, manual rejoin$/);
     expect(detail).toContain('A former primary (node1, node2) stays out');
     expect(tried).toContain("node2 loses its power, after an earlier takeover and an administrator's repair");
+  });
+
+  test('is missed where a cluster does not start at boot', async () => {
+    const { tile, detail } = await judged('drbd', 'node2# pcs cluster disable', 'dark-room');
+
+    expect(tile).toBe('failed: stayed closed');
+    expect(detail).toContain('(node2) stays out until an administrator starts its cluster');
+  });
+
+  test('has to rebuild a primary that goes on beside its promoted standby', async () => {
+    const simulation = Simulation.ofFork(await worldOf('server'));
+    await play(simulation, STANDBY);
+    const start = simulation.world;
+    expect(absenteesIn(start, start)).toEqual([]);
+
+    await play(simulation, `node2# su - postgres -c 'pg_ctl promote -D /var/lib/pgsql/data'`);
+    expect(absenteesIn(simulation.world, start)).toEqual([{ machine: 'node1', needs: 'rebuild' }]);
   });
 
   test('may close the shop by bringing a machine back', async () => {

@@ -9,6 +9,8 @@ import { failedCalls, promotedOn } from '../../../analysis/judge/roles';
 import { setPduDead } from '../../../faults/hardware';
 import { entryOf } from '../../../kernel/records';
 import { switchOutlet } from '../../../machine/mains';
+import type { Postmaster } from '../../../servers/postgresql/postmaster';
+import { serversOn } from '../../../servers/sql/server';
 import { quoteIfNeeded as quote } from '../../../shell/bash/quote';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -73,6 +75,18 @@ const lacksCluster = (start: World, machine: Machine): boolean =>
   Boolean(entryOf(start.machines, machine.name)?.corosync) &&
   !unitFacts(machine, 'pacemaker').enabled;
 
+const databasesOn = (machine?: Machine) => (machine ? serversOn<Postmaster>(machine, 'postgres') : []);
+const hasPrimary = (machine?: Machine) => databasesOn(machine).some(({ isStandby }) => !isStandby);
+
+/** Without Pacemaker, no lock file keeps a former primary from running beside its promoted standby. */
+const isSupersededPrimary = (world: World, start: World, machine: Machine): boolean =>
+  hasPrimary(machine) &&
+  Object.values(start.machines).some(
+    (standby) =>
+      databasesOn(standby).some(({ receiver }) => receiver?.link.machine === machine.name) &&
+      hasPrimary(entryOf(world.machines, standby.name)),
+  );
+
 export function absenteesIn(world: World, start: World): Absentee[] {
   const isLockedOut = (machine: Machine) =>
     primitivesOf(world).some((primitive) => lockedOut(world, primitive, machine).length > 0);
@@ -80,7 +94,8 @@ export function absenteesIn(world: World, start: World): Absentee[] {
   return Object.values(world.machines)
     .filter(({ power }) => power === 'running')
     .flatMap((machine): Absentee[] => {
-      if (isLockedOut(machine)) return [{ machine: machine.name, needs: 'rebuild' }];
+      if (isLockedOut(machine) || isSupersededPrimary(world, start, machine))
+        return [{ machine: machine.name, needs: 'rebuild' }];
       return lacksCluster(start, machine) ? [{ machine: machine.name, needs: 'start' }] : [];
     });
 }

@@ -12,14 +12,20 @@ import type { Comparison } from '../failure';
 import { blindSpots } from './blind-spots';
 import { MESSAGES, NOTHING_TO_HIT } from './messages';
 import { openShop } from './open-shop';
-import { playRejoin, playScenario } from './play';
-import { type Survived, survival } from './survival';
+import { playRejoin, playScenario, type Run } from './play';
+import { choresAfter, type Survived, survival } from './survival';
 import { trialsOf } from './trials';
 import { type Breach, unjudged } from './watch';
 
 function broken({ outcome, reason, isUnjudged }: Breach, moments: Comparison['moments'], scenario?: Translated) {
   const detail = scenario ? joined(reason, scenarioText(scenario)) : reason;
   return { isWorse: true, isUnjudged, detail, scenario, summary: { outcome }, moments };
+}
+
+/** A node that never started its cluster may be why the shop stayed closed. */
+function withChores(breach: Breach, run: Run): Breach {
+  const chores = run.world.shop?.waitingSince === null ? [] : choresAfter([run]);
+  return { ...breach, reason: joined(breach.reason, ...chores) };
 }
 
 function unneeded([kind]: Disaster['under'], world: World): Comparison {
@@ -36,7 +42,7 @@ async function judge({ under, within, lab }: Disaster, world: World, pause?: Pau
   for await (const trial of trialsOf(under, open, { runs: survived, failbacks }, pause)) {
     const played = await playScenario(trial.scenario, trial.shop.world, within, pause);
     const run = trial.hasRejoin && !played.breach ? await playRejoin(played, within, pause) : played;
-    if (run.breach) return broken(run.breach, run.moments, trial.title);
+    if (run.breach) return broken(withChores(run.breach, run), run.moments, trial.title);
 
     survived.push({ ...run, title: trial.title, shop: trial.shop });
   }

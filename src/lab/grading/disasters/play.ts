@@ -137,16 +137,22 @@ export async function playScenario(scenario: Scenario, start: World, within: num
 }
 
 /** Continues a run with an administrator who brings its machines back into service. */
-export async function playRejoin(run: Run, within: number, pause?: Pause): Promise<Run> {
+export async function playRejoin(run: Run, within: number, pause?: Pause): Promise<Run & { hadChores: boolean }> {
   const copy = new ShopCopy(run.world, pause);
-  const watch = async (hasTyped: boolean) =>
-    hasTyped ? ((await watchUntilRest(copy, { within })) ?? audit(copy)) : null;
+  let breach: Breach | null = null;
+  let hadChores = false;
 
-  const breach = (await watch(await startClusters(copy, run.moments[0]))) ?? (await watch(await clearFailures(copy)));
+  for (const chore of [startClusters, clearFailures]) {
+    if (breach || !(await chore(copy, run.moments[0]))) continue;
+
+    hadChores = true;
+    breach = (await watchUntilRest(copy, { within })) ?? audit(copy);
+  }
 
   return {
     ...run,
     breach,
+    hadChores,
     outage: worseOf(run.outage, copy.outage),
     moments: [...run.moments, ...copy.moments.slice(1)],
     world: copy.world,

@@ -31,7 +31,8 @@ function waitOf({ outage: { ms, neededRepair }, rescues: [rescue] }: Run) {
   return ms > 0 ? { outcome: OUTCOMES.back(seconds), told, outageMs: ms } : { outcome: OUTCOMES.noOutage, told };
 }
 
-function choresAfter(runs: readonly Run[]): Translated[] {
+/** What is left for an administrator to do. */
+export function choresAfter(runs: readonly Run[]): Translated[] {
   const absentees = runs.flatMap((run) => run.absentees);
 
   return (['rebuild', 'start'] as const).flatMap((chore) => {

@@ -53,7 +53,7 @@ export async function recovery(world: World, machine: string, pause?: Pause): Pr
 
   const rejoin = await playRejoin(loss, TAKEOVER_SECONDS, pause);
   const shop = rejoin.breach ? null : shopIn(rejoin.world);
-  return shop ? { shop, meanwhile: loss.beforeRepair, hadChores: loss.absentees.length > 0 } : 'return';
+  return shop ? { shop, meanwhile: loss.beforeRepair, hadChores: rejoin.hadChores } : 'return';
 }
 
 const serves = ({ needs }: OpenShop, machine: string) => activeMachines(needs).includes(machine);
