@@ -14,9 +14,11 @@ standIns:
     setup: install -d -o postgres /var/lib/pgsql/data; ln -s /usr/lib/postgresql/15/bin/{initdb,pg_ctl} /usr/bin
     replace:
       postgresql-setup --initdb: su - postgres -c 'initdb /var/lib/pgsql/data'
-  - replace:
-      pcs (resource create pgsql-drbd .*): >-
-        pcs cluster cib new.xml && pcs -f new.xml $1 &&
+  - name: two instances
+    note: With DRBD 8.4, the agent refuses more than two instances. They are kept on the two nodes that have a copy.
+    replace:
+      pcs (resource create pgsql-drbd .*) --disabled: >-
+        pcs cluster cib new.xml && pcs -f new.xml $1 clone-max=2 --disabled &&
         pcs -f new.xml constraint location pgsql-drbd-clone rule resource-discovery=never score=-INFINITY '#uname' gt node2.example.com &&
         pcs cluster cib-push new.xml --config
 wrong:
