@@ -165,7 +165,7 @@ function openPort(world: World, machine: Machine, server: MysqlServer): void {
   if (!Number.isInteger(port) || port < 0 || port > 65535)
     throw new ServerStartError(`Error while setting value '${settings.port}' to 'port'`);
   for (const address of port === 0 ? [] : (settings.bind_address || '*').split(',')) {
-    const obstacle = bind(world, machine, pid, address, port);
+    const obstacle = bind(world, machine, pid, address, port, { isFree: flavourOf(machine).bindsFreely });
     const number = isMariadb(machine) ? `. Got error: ${entryOf(ERRNO, obstacle ?? '') ?? 2}` : '';
     if (obstacle)
       throw new ServerStartError(

@@ -75,13 +75,20 @@ export function obstacleIn(machine: Machine, directory: string, actor: Actor): s
   return inode && permitted(inode, actor, 3) ? null : 'Permission denied';
 }
 
-/** Listens on an address or a host's name. Gives why it can't. */
-export function bind(world: World, machine: Machine, pid: number, host: string, port: number): string | null {
+/** Listens on an address or a host's name, which the machine must have unless `isFree`. Gives why it can't. */
+export function bind(
+  world: World,
+  machine: Machine,
+  pid: number,
+  host: string,
+  port: number,
+  { isFree = false } = {},
+): string | null {
   const isEvery = ['*', '0.0.0.0', '::'].includes(host);
   const address =
     isEvery || isAddress(host) ? host : resolveHost(world, machine.name, host).find((each) => !each.includes(':'));
   if (address === undefined) return 'Name or service not known';
-  if (!isEvery && !holdsAddress(world, machine, address)) return 'Cannot assign requested address';
+  if (!isEvery && !isFree && !holdsAddress(world, machine, address)) return 'Cannot assign requested address';
   const { command = '', unit = null } = machine.processes[pid] ?? {};
   noticePortLabel(world, machine, pid, port);
   return listen(machine, { protocol: 'tcp', address, port, process: commandName(command), pid, unit })

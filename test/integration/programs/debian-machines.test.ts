@@ -54,6 +54,14 @@ describe('Debian machines', () => {
     expect((await Simulation.ofFork(world).command('only', 'apt-get install -y tree')).stdout).toContain('Setting up');
   });
 
+  test('MariaDB starts without the address that it binds', async () => {
+    const { run } = fork();
+    await run('one', 'apt-get install -y mariadb-server');
+    await run('one', 'sed -i s/127.0.0.1/10.0.0.200/ /etc/mysql/mariadb.conf.d/50-server.cnf');
+
+    expect(await run('one', 'systemctl restart mariadb; ss -ltn')).toContain('10.0.0.200:3306');
+  });
+
   test('a fenced node comes back with its address', async () => {
     expect(await fork().run('one', 'pcs stonith fence two && sleep 60 && crm_mon -1')).toContain('Online: [ one two ]');
   });
