@@ -5,11 +5,12 @@ wrong:
     attempt:
       without: [node1# pcs node standby, node1# pcs cluster start, node1# pcs node unstandby --wait]
       append: |
-        node1# pcs node maintenance && reboot
+        node1# pcs node maintenance; sleep 10
+        node1# reboot
         node1# pcs cluster start --wait=120
+    checkAfter: [node1# pcs node maintenance; sleep 10]
     fails: service
-    says: the website is neither moved nor started again
-    unseen:
-      solved: ['192.168.90.200']
+    says: the website is not moved, and goes down with the node
     seen:
+      step-13: ['node1: 192.168.90.200']
       solved: ['node1: rebooted']
