@@ -30,6 +30,7 @@ interface Setting {
   readonly epilogue?: string;
   readonly references?: Readonly<Record<string, string>>;
   readonly show?: readonly string[];
+  readonly uncounted?: boolean;
   readonly standIns?: readonly StandIn[];
   readonly obstacle?: string;
   readonly corrected?: string;

@@ -77,7 +77,10 @@ export async function simulatedCheckpoints(play: Play, find: FindLab) {
 /** Each line names its checkpoint, the side that shows it, and the node. */
 export async function compareLab(play: Play, real: Record<string, Checkpoint>, find: FindLab) {
   const simulated = await simulatedCheckpoints(play, find);
-  return Object.entries(simulated).flatMap(([name, checkpoint]) =>
-    differences(real[name] ?? { failed: [], nodes: {} }, checkpoint).map((line) => `${name}: ${line}`),
-  );
+
+  return Object.entries(simulated).flatMap(([name, checkpoint]) => {
+    const recorded = real[name] ?? { failed: [], nodes: {} };
+    const known = play.uncounted ? { ...recorded, fencings: undefined } : recorded;
+    return differences(known, checkpoint).map((line) => `${name}: ${line}`);
+  });
 }

@@ -1,10 +1,6 @@
 nodes: [node1, node2, node3]
 faults: [power-off node2, repair, isolate node1]
-differs:
-  reason: By chance, the isolated node was the DC in the real run only. A node that is not the DC takes an idle node for cleanly offline when it loses it together with the DC.
-  lines:
-    - '3-isolate-node1: real node1: Node node2.example.com: UNCLEAN (offline)'
-    - '3-isolate-node1: simulated node1: OFFLINE: [ node2.example.com ]'
+corrected: The election went both ways, and nothing was changed. In the first recording the isolated node was the DC, and took both others for unclean. In the second it was not, and took the idle one for offline, as in the simulator.
 wrong:
   not-enabled:
     attempt:
