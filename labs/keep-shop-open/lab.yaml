@@ -28,6 +28,8 @@ machines: [node1, node2, node3, node4, host]
 files:
   - {from: files/index.php, machine: node1, to: /root/index.php}
 tolerated: all
+# No disaster makes a stop fail, and no check reads the configuration.
+exempt: [op stop timeout=100s on-fail=ignore]
 staged: true
 customers:
   order: http://192.168.90.200/
@@ -721,7 +723,7 @@ hints:
     command:
       machine: $node
       type: >-
-        sed -i '/^resource/a\  net { fencing resource-and-stonith; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/*.res &&
+        sed -i 's|^ *resource [^{]*{|&\n  net { fencing resource-and-stonith; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }|' /etc/drbd.d/*.res &&
         drbdadm adjust all
   - goal: stale-copy
     when: machines.node1.initiator.disks != [] && size(resources('iSCSITarget')) > 0 && resources('Filesystem').exists(r, !('failure-timeout' in r.meta))

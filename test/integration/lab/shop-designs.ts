@@ -1,7 +1,8 @@
 /** The designs of keep-shop-open, and what its customers make of them. */
 import { readFileSync } from 'node:fs';
 import { labCatalogue } from '../../../src/cli/labs';
-import { runExam } from '../../../src/lab/grading/exam';
+import { settledWorld } from '../../../src/lab/grading/exam';
+import { attemptTrial } from '../../../src/lab/grading/trial';
 import { play } from '../../../src/lab/prover/play';
 import { expandRanges, parseScript, type ScriptStep } from '../../../src/simulation/scripts/script';
 import type { World } from '../../../src/world/world';
@@ -29,10 +30,17 @@ export async function built(script: string, from = start): Promise<World> {
   return worlds.at(-1) ?? from;
 }
 
-/** Rejects if the shop is closed, since no disaster is played then. */
-export async function failedDisasters(world: World): Promise<string[]> {
-  const { faults } = await runExam(shop.lab, world);
-  if (faults.length === 0) throw new Error('the shop is closed');
+const DISASTERS = shop.lab.exam.map(({ id }) => id);
 
-  return faults.filter(({ verdict }) => verdict !== 'passed').map(({ id }) => id);
+/** The disasters that get a cross. One without a verdict says so, since a design should fail for its own weakness. */
+export async function failedDisasters(world: World, among: readonly string[] = DISASTERS): Promise<string[]> {
+  const settled = await settledWorld(shop.lab, world);
+  const failed: string[] = [];
+
+  for (const trial of shop.lab.exam.filter(({ id }) => among.includes(id))) {
+    const { result, isUnjudged } = await attemptTrial(trial, settled);
+    if (result.verdict !== 'passed') failed.push(isUnjudged ? `${trial.id} has no verdict` : trial.id);
+  }
+
+  return failed;
 }
