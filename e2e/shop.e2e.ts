@@ -127,7 +127,7 @@ test('all ten tiles fit in Korean, and work by keyboard and on a phone', async (
   await shop.build(STAGES.flat());
   await shop.test();
 
-  await expect(shop.survival).toHaveText(/^완료: 장애 \d+가지를 모두 견딥니다\.$/);
+  await expect(shop.survival).toHaveText('완료: 장애 10가지를 모두 견딥니다.');
   await expect(shop.tiles).toHaveCount(10);
   await page.screenshot({ path: info.outputPath('all-survived.png') });
   for (const tile of await shop.tiles.all()) await expect(tile).toBeInViewport({ ratio: 1 });

@@ -488,7 +488,9 @@ export class Engine implements EngineContext {
       (tiles) => this.lab === examined && this.options.emit({ kind: 'exam.progress', tiles }),
       examiner?.examine.bind(examiner),
     );
-    if (this.lab === examined) this.recordExam(result, work);
+    // A test that was refused would lock the disasters that were reached.
+    const isRefusedStage = this.labSession.lab?.plannedTiles !== undefined && !result.tiles;
+    if (this.lab === examined && !isRefusedStage) this.recordExam(result, work);
     return result;
   }
 

@@ -9,7 +9,7 @@ export interface Hop {
   readonly address?: string | undefined;
   /** The script that the server runs. */
   readonly file?: string;
-  /** The setting with which a database has confirmed a commit that a real one might not have on its disk yet. */
+  /** The `synchronous_commit` of a commit that a real server, or its standby, might not have on its disk yet. */
   readonly unsyncedCommit?: string;
 }
 

@@ -26,7 +26,7 @@ export interface Needs {
   readonly files: readonly OrderFile[];
   /** The machines whose disks hold orders. */
   readonly keepers: readonly string[];
-  /** The settings with which orders were confirmed before a real disk would have had them. */
+  /** The values of `synchronous_commit` with which orders were confirmed before a real disk would have had them. */
   readonly unsyncedCommits: readonly string[];
 }
 

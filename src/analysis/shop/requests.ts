@@ -1,19 +1,19 @@
 /** The two requests of a customer: to place an order, and to ask for the list. */
-import { recover } from '../../kernel/expected-errors';
 import { isStalled } from '../../machine/stalled-server';
 import { writingAs } from '../../machine/unsynced';
 import type { WorldCopy } from '../../network/clients';
 import { type Hop, recordingHops } from '../../network/hops';
-import type { HttpResponse } from '../../network/http';
 import { incomingRequest, listenerOf, type Message } from '../../network/http-client';
 import { parseUrl, type Target } from '../../network/url';
-import { StalledError } from '../../servers/sql/errors';
 import type { OrderFailure, Shop } from '../../world/shop';
 import type { Entrance } from './entrances';
 import { namesIn } from './order-names';
 
 /** Stands for them where a machine's name is expected. */
 export const CUSTOMERS = 'customers';
+
+/** A real server sends it only after a minute, when the customer has long given up. */
+const GATEWAY_TIMEOUT = 504;
 
 const GET: Message = { method: 'GET', headers: { 'User-Agent': 'customer' }, body: '' };
 const FORM_HEADERS = { ...GET.headers, 'Content-Type': 'application/x-www-form-urlencoded' };
@@ -49,11 +49,11 @@ function send(copy: WorldCopy, { holder, way }: Entrance, target: Target, messag
 
   // What a page writes without syncing it is still in the page cache when the power fails.
   const writer = { now: copy.world.now, isCached: true, isSession: false, clusterChanges: [] };
-  const response = recover<HttpResponse | null>(StalledError, null, () =>
-    copy.transact((world) => recordingHops(hops, () => writingAs(writer, () => respond(world, way.machine, request)))),
+  const response = copy.transact((world) =>
+    recordingHops(hops, () => writingAs(writer, () => respond(world, way.machine, request))),
   );
 
-  if (!response) return failed({ kind: 'no-answer' });
+  if (!response || response.status === GATEWAY_TIMEOUT) return failed({ kind: 'no-answer' });
   if (response.status < 200 || response.status >= 300) return failed({ kind: 'http-error', status: response.status });
   return { hops, names: namesIn(response.body) };
 }

@@ -36,6 +36,10 @@ const noLab = (language: Language): LabHost => ({
   reset: nothing,
 });
 
+/** A trial's customers don't go on ordering, so they would seem to wait for ever. */
+const withoutWaiting = (world: World): World =>
+  world.shop ? { ...world, shop: { ...world.shop, waitingSince: null } } : world;
+
 /** The end of a recording, running on with terminals and undo steps of its own. Nothing done in it is logged, graded or saved. */
 export class DebugCopy implements Playback {
   readonly clock: RunLoop;
@@ -51,7 +55,7 @@ export class DebugCopy implements Playback {
     const { factory, wallClock, emit } = engine.options;
     this.#recording = recording;
     this.#run = (world) => factory.run(world, noLab(engine.language));
-    this.#simulation = this.#run(factory.without(recording.worldAt(recording.length)));
+    this.#simulation = this.#run(withoutWaiting(factory.without(recording.worldAt(recording.length))));
     this.#branch.follow(this.#simulation.runtime);
     this.terminals = new Terminals(emit);
     this.clock = new RunLoop({

@@ -64,8 +64,8 @@ export const promise = z.strictObject({
     ko: '장애가 끝난 뒤에도 이루어져 있어야 하는 목표의 id입니다. all은 latched가 아닌 모든 필수 목표입니다.',
   }),
   under: optional(list(z.enum([...FAULT_KINDS, ...DISASTER_KINDS]), 1), {
-    en: 'The kinds of faults, which are tried one at a time (docs/reference/promises.md).',
-    ko: '하나씩 시험할 장애의 종류입니다(docs/reference/promises.md).',
+    en: 'The kinds of faults, which are tried one at a time (docs/reference/promises.md), or with keepsOrders the kinds of disasters (docs/reference/disasters.md).',
+    ko: '하나씩 시험할 장애의 종류입니다(docs/reference/promises.md). keepsOrders에는 다른 종류를 씁니다(docs/reference/disasters.md).',
   }),
   underBoth: optional(list(z.enum(SEARCH_KINDS), 2).check(z.maxLength(2)), {
     en: 'Two kinds of faults. One is tried at many moments of the recovery from the other, in both orders where possible.',

@@ -15,9 +15,9 @@ export function commit(session: Session, query: string): number | undefined {
   const [changes, edits] = [new Map(store.changes), editsOf(store)];
   store.commit();
   const level = session.setting('synchronous_commit');
-  if (level === 'off') {
+  if (level === 'off' || (level === 'remote_write' && instance.server.senders?.length)) {
     const { from, machine, pid, address } = state.link;
-    hopListener()?.({ role: 'database', from, machine, pid, address, unsyncedCommit: 'synchronous_commit = off' });
+    hopListener()?.({ role: 'database', from, machine, pid, address, unsyncedCommit: level });
   }
 
   const goal = { position: logCommit(instance, edits), needsReplay: level === 'remote_apply' };

@@ -14,7 +14,16 @@ import { withoutFirstStarts } from './first-starts';
 
 interface Condition {
   /** `unstarted`: a service is down, and hasn't been seen to work with its present members. */
-  readonly kind: 'served' | 'unstarted' | 'outage' | 'cached' | 'quorum' | 'lost-writes' | 'diverged' | 'active-twice';
+  readonly kind:
+    | 'served'
+    | 'unstarted'
+    | 'outage'
+    | 'turned-away'
+    | 'cached'
+    | 'quorum'
+    | 'lost-writes'
+    | 'diverged'
+    | 'active-twice';
   readonly subject: string;
   readonly count?: number;
   /** An outage began while the cluster itself was stopping or moving resources, or as the service was reconfigured. */
@@ -67,6 +76,9 @@ function* conditionsOf(
     }
     if (lostFiles > 0) yield { kind: 'lost-writes', subject: service.id, count: lostFiles };
   }
+
+  // A shop may still answer a client that only reads, while it takes no order.
+  if (world.shop && world.shop.waitingSince !== null) yield { kind: 'turned-away', subject: '' };
 
   const failing = addresses.filter(({ problem }) => problem);
   if (failing.length > 0 && failing.every(cacheServerOf)) yield { kind: 'cached', subject: '' };

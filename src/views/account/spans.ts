@@ -77,6 +77,8 @@ function spansOfSighting({ kind, subject, count, isPlanned, isUnresolved, from, 
       return [];
     case 'outage':
       return [{ name: 'down', from, to, service: subject, isRoutine: isPlanned, isUnresolved }];
+    case 'turned-away':
+      return [{ name: 'down', from, to }];
     case 'quorum':
       return [{ name: 'quorum', from, to, isRoutine: true }];
     case 'lost-writes':

@@ -47,7 +47,7 @@ describe.each([
   ['keep-shop-open', lab.exam.map(({ id }) => id)],
   ['keep-shop-open.no-mirror-fencing', ['cut-cable', 'stale-copy']],
 ])('%s', (id, tiles) => {
-  test.each(tiles)('the tile %s shows what happened on real kernels', async (tile) => {
+  test.each(tiles)('the tile %s has the verdict of real kernels, though not their seconds', async (tile) => {
     const real = Object.entries(recordedCheckpoints(id)).flatMap(([name, checkpoint]) =>
       name.startsWith(`${tile}.`) ? checkpoint : [],
     );

@@ -188,6 +188,17 @@ test('an engine without workers opens a lab’s disasters one at a time', async 
   expect(tiles.slice(0, 2).map(({ state }) => state)).toEqual(['failed', 'locked']);
 });
 
+test('a test that a challenge refuses leaves the tiles of the last one', async () => {
+  const { engine } = await paused('drbd', { lab: 'keep-shop-open' });
+  await showText(engine, 'keep-shop-open', 'challenge');
+  const { tiles } = await engine.exam();
+
+  await engine.fault({ kind: 'power', machine: 'node1', action: 'off' });
+  expect((await engine.exam()).tiles).toBeUndefined();
+  expect(tiles).toBeDefined();
+  expect(engine.persistence.exam?.tiles).toEqual(tiles);
+});
+
 test('the customers of a lab’s shop are drawn, and write nothing to the student’s machines', async () => {
   const { engine } = await paused('drbd', { lab: 'keep-shop-open' });
   await wait(engine, 30);

@@ -41,8 +41,17 @@ describe('an administrator', { timeout: 180_000 }, () => {
     const { tile, detail, tried } = await judged('replication', '', 'power-cut');
 
     expect(tile).toMatch(/^passed: back in \d+ s, manual rejoin$/);
-    expect(detail).toContain('A former primary (node1, node2) stays out');
+    expect(detail).toContain('A former primary (node1 or node2) stays out');
     expect(tried).toContain("node2 loses its power, after an earlier takeover and an administrator's repair");
+  });
+
+  test('who was needed before the test is not put down to a fault', async () => {
+    const change = 'node1# pkill -9 postgres; sleep 60';
+    expect((await judged('replication', change, 'web-crash')).tile).toMatch(/^passed: back in \d+ s$/);
+
+    const { tile, detail } = await judged('replication', change, 'stale-copy');
+    expect(tile).toMatch(/^unneeded/);
+    expect(detail).toContain('Even before any fault, a lock file kept a former primary (node1) out.');
   });
 
   test('is missed where a cluster does not start at boot', async () => {
@@ -52,14 +61,14 @@ describe('an administrator', { timeout: 180_000 }, () => {
     expect(detail).toContain('(node2) stays out until an administrator starts its cluster');
   });
 
-  test('has to rebuild a primary that goes on beside its promoted standby', async () => {
+  test('has to stop a primary that goes on beside its promoted standby', async () => {
     const simulation = Simulation.ofFork(await worldOf('server'));
     await play(simulation, STANDBY);
     const start = simulation.world;
     expect(absenteesIn(start, start)).toEqual([]);
 
     await play(simulation, `node2# su - postgres -c 'pg_ctl promote -D /var/lib/pgsql/data'`);
-    expect(absenteesIn(simulation.world, start)).toEqual([{ machine: 'node1', needs: 'rebuild' }]);
+    expect(absenteesIn(simulation.world, start)).toEqual([{ machine: 'node1', needs: 'demotion' }]);
   });
 
   test('may close the shop by bringing a machine back', async () => {
@@ -109,6 +118,22 @@ test.each([
   expect(tile).toBe('unjudged: not judged');
   expect(detail).toContain(cause);
   expect((await judged('drbd', change, 'db-crash')).tile).toMatch(/^passed/);
+});
+
+test('a standby that confirms before it syncs gets no verdict in a blackout', { timeout: 180_000 }, async () => {
+  const change = psql('ALTER ROLE apache SET synchronous_commit = remote_write');
+  const { tile, detail } = await judged('replication', change, 'dark-room');
+
+  expect(tile).toBe('unjudged: not judged');
+  expect(detail).toContain('remote_write');
+});
+
+test('a loss that no order by hand would show is explained', { timeout: 180_000 }, async () => {
+  const change = psql('ALTER ROLE apache SET synchronous_commit = local');
+  const { tile, detail } = await judged('replication', change, 'db-crash');
+
+  expect(tile).toMatch(/^failed: \d orders? lost$/);
+  expect(detail).toContain('in the instant before the fault');
 });
 
 describe('the second direction', { timeout: 180_000 }, () => {

@@ -8,6 +8,8 @@ import { equipmentIn, sceneOf } from '../../../src/pages/student/topology/scene/
 import { statementsOf } from '../../../src/pages/student/topology/statements/statements';
 import { isHeadline, titleOf } from '../../../src/pages/student/topology/statements/titles';
 import { Simulation } from '../../../src/simulation/simulation';
+import { downtimeAt } from '../../../src/views/account/account-view';
+import { accountOfRun } from '../../../src/views/account/accounts';
 import type { World } from '../../../src/world/world';
 import { CUT, type Design, openShop, play, SHOP, worldOf } from './designs';
 
@@ -86,6 +88,23 @@ test('an order that was placed by hand is confirmed in a trial too, and missed w
   await play(simulation, `node1# su - postgres -c "psql shop -c 'DELETE FROM orders WHERE id = 4'"`);
   askForOrders(simulation.runtime);
   expect(reportOf(simulation.world).lost).toEqual(['2001-book']);
+});
+
+test('a replay counts the time in which the shop can be read but takes no order', async () => {
+  const simulation = await openShop('server');
+  const moments: [World, ...World[]] = [simulation.world];
+
+  for (const value of ['on', 'off']) {
+    await play(
+      simulation,
+      `node1# su - postgres -c "psql shop -c 'ALTER ROLE apache SET default_transaction_read_only = ${value}'"`,
+    );
+    askForOrders(simulation.runtime);
+    moments.push(simulation.world);
+    await play(simulation, 'wait# 20');
+  }
+
+  expect(downtimeAt(accountOfRun(moments), simulation.world.now)?.ms).toBeGreaterThanOrEqual(20_000);
 });
 
 test('both sides of a split have their own customer', async () => {

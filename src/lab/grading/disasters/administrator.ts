@@ -67,7 +67,8 @@ export async function unlockLastPrimary(copy: ShopCopy, name: string): Promise<b
 /** A machine that runs again after a fault, but stays out until an administrator has seen to it. */
 export interface Absentee {
   readonly machine: string;
-  readonly needs: 'start' | 'rebuild';
+  /** `demotion`: it runs as a second primary. */
+  readonly needs: 'start' | 'rebuild' | 'demotion';
 }
 
 const lacksCluster = (start: World, machine: Machine): boolean =>
@@ -94,8 +95,8 @@ export function absenteesIn(world: World, start: World): Absentee[] {
   return Object.values(world.machines)
     .filter(({ power }) => power === 'running')
     .flatMap((machine): Absentee[] => {
-      if (isLockedOut(machine) || isSupersededPrimary(world, start, machine))
-        return [{ machine: machine.name, needs: 'rebuild' }];
+      if (isSupersededPrimary(world, start, machine)) return [{ machine: machine.name, needs: 'demotion' }];
+      if (isLockedOut(machine)) return [{ machine: machine.name, needs: 'rebuild' }];
       return lacksCluster(start, machine) ? [{ machine: machine.name, needs: 'start' }] : [];
     });
 }

@@ -36,7 +36,7 @@ function unsimulatedSettings(shop: OpenShop): Translated[] {
     .map(({ what }) => MESSAGES.notSimulated(what));
 }
 
-function unsyncedCommits(shop: OpenShop): Translated[] {
+function databaseSettings(shop: OpenShop): Translated[] {
   const settingsOn = (machine: Machine) =>
     DATABASE_SETTINGS.flatMap(({ kind, name, values }) =>
       serversOn(machine, kind).flatMap(({ settings }) =>
@@ -44,8 +44,13 @@ function unsyncedCommits(shop: OpenShop): Translated[] {
       ),
     );
 
-  return [...allTargets(shop).machines.flatMap(settingsOn), ...shop.needs.unsyncedCommits].map(MESSAGES.unsafeWrites);
+  return allTargets(shop).machines.flatMap(settingsOn).map(MESSAGES.unsafeWrites);
 }
+
+const commitLevel =
+  (level: string) =>
+  ({ needs }: OpenShop): Translated[] =>
+    needs.unsyncedCommits.includes(level) ? [MESSAGES.unsafeWrites(`synchronous_commit = ${level}`)] : [];
 
 /** A simulated mirror has no send buffer, and a simulated disk has no cache. */
 const mirrorOption =
@@ -79,7 +84,9 @@ function strandedLogs({ world, needs }: OpenShop): Translated[] {
 
 const BLIND_SPOTS: readonly (readonly [readonly DisasterKind[], (shop: OpenShop) => Translated[]])[] = [
   [DISASTER_KINDS, unsimulatedSettings],
-  [HITS_DATABASE, unsyncedCommits],
+  [HITS_DATABASE, databaseSettings],
+  [HITS_DATABASE, commitLevel('off')],
+  [['blackout'], commitLevel('remote_write')],
   [HITS_MACHINE, strandedLogs],
   [HITS_MACHINE, mirrorOption('protocol', 'A')],
   [HITS_EVERY_COPY, mirrorOption('protocol', 'B')],

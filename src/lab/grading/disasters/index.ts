@@ -9,6 +9,7 @@ import type { World } from '../../../world/world';
 import type { DisasterKind } from '../../format/disaster-kinds';
 import type { Disaster } from '../../format/model';
 import type { Comparison } from '../failure';
+import { absenteesIn } from './administrator';
 import { blindSpots } from './blind-spots';
 import { MESSAGES, NOTHING_TO_HIT } from './messages';
 import { openShop } from './open-shop';
@@ -22,15 +23,35 @@ function broken({ outcome, reason, isUnjudged }: Breach, moments: Comparison['mo
   return { isWorse: true, isUnjudged, detail, scenario, summary: { outcome }, moments };
 }
 
-/** A node that never started its cluster may be why the shop stayed closed. */
-function withChores(breach: Breach, run: Run): Breach {
-  const chores = run.world.shop?.waitingSince === null ? [] : choresAfter([run]);
-  return { ...breach, reason: joined(breach.reason, ...chores) };
+function absentAlready(world: World): Translated[] {
+  const machines = absenteesIn(world, world).map(({ machine }) => machine);
+  return machines.length > 0 ? [MESSAGES.outAlready(machines)] : [];
+}
+
+/** Adds what the replay alone wouldn't make plain, such as a node that never started its cluster. */
+function withCauses(breach: Breach, run: Run): Breach {
+  const [start] = run.moments;
+  const { orders = [], waitingSince } = run.world.shop ?? {};
+  const lost = orders.filter(({ missed }) => missed);
+  const wereLast = lost.length > 0 && lost.every(({ time }) => time === start.now);
+
+  const causes = [
+    ...(wereLast ? [MESSAGES.lostLastOrders] : []),
+    ...absentAlready(start),
+    ...(waitingSince === null ? [] : choresAfter([run])),
+  ];
+  return { ...breach, reason: joined(breach.reason, ...causes) };
 }
 
 function unneeded([kind]: Disaster['under'], world: World): Comparison {
   const outcome = NOTHING_TO_HIT[kind as DisasterKind];
-  return { isWorse: false, isUnneeded: true, detail: MESSAGES.unneeded, summary: { outcome }, moments: [world] };
+  return {
+    isWorse: false,
+    isUnneeded: true,
+    detail: joined(MESSAGES.unneeded, ...absentAlready(world)),
+    summary: { outcome },
+    moments: [world],
+  };
 }
 
 async function judge({ under, within, lab }: Disaster, world: World, pause?: Pause): Promise<Comparison> {
@@ -42,7 +63,7 @@ async function judge({ under, within, lab }: Disaster, world: World, pause?: Pau
   for await (const trial of trialsOf(under, open, { runs: survived, failbacks }, pause)) {
     const played = await playScenario(trial.scenario, trial.shop.world, within, pause);
     const run = trial.hasRejoin && !played.breach ? await playRejoin(played, within, pause) : played;
-    if (run.breach) return broken(withChores(run.breach, run), run.moments, trial.title);
+    if (run.breach) return broken(withCauses(run.breach, run), run.moments, trial.title);
 
     survived.push({ ...run, title: trial.title, shop: trial.shop });
   }

@@ -20,7 +20,7 @@ export const TITLES = {
   }),
   power: (machine: string): Translated => ({ ko: `${machine} 전원 차단`, en: `${machine} loses its power` }),
   freeze: (machine: string): Translated => ({
-    ko: `${machine} 멈췄다가 나중에 깨어남`,
+    ko: `${machine} 머신이 멈췄다가 나중에 깨어남`,
     en: `${machine} freezes, and wakes later`,
   }),
   cable: (machine: string, nic: string, network: string): Translated => ({
@@ -36,7 +36,7 @@ export const TITLES = {
     en: `${machine} dies together with its BMC`,
   }),
   frozenWithBmc: (machine: string): Translated => ({
-    ko: `BMC가 응답하지 않는 ${machine} 멈췄다가 나중에 깨어남`,
+    ko: `BMC가 응답하지 않는 ${machine} 머신이 멈췄다가 나중에 깨어남`,
     en: `${machine} freezes while its BMC is silent, and wakes later`,
   }),
   pdu: (address: string): Translated => ({ ko: `PDU ${address} 고장`, en: `The PDU at ${address} dies` }),
@@ -58,7 +58,7 @@ export const TITLES = {
     en: `The copy on ${keeper} is cut off, and ${machine} loses its power ${isSudden ? 'a moment' : 'a while'} later`,
   }),
   afterTakeover: ({ ko, en }: Translated, hadChores = false, isHeld = false): Translated => ({
-    ko: `페일오버와 ${hadChores ? '관리자의 ' : ''}복구를 한 번 거친 뒤${isHeld ? '(페일백은 막아 둠)' : ''} ${ko}`,
+    ko: `${ko}(페일오버와 ${hadChores ? '관리자의 ' : ''}복구를 한 번 거친 상태${isHeld ? ', 페일백은 막아 둠' : ''})`,
     en: `${en}, after an earlier takeover and ${hadChores ? "an administrator's " : ''}repair${isHeld ? ', with failback prevented' : ''}`,
   }),
   afterRestart: ({ ko, en }: Translated, standby: string): Translated => ({
@@ -139,6 +139,14 @@ export const MESSAGES = {
     ko: `확정된 주문 ${names.length}건이 쇼핑몰의 목록에서 사라졌습니다(${some(names)}).`,
     en: `The shop no longer listed ${orders(names.length)} that it had confirmed (${some(names)}).`,
   }),
+  lostLastOrders: {
+    ko: '바쁜 쇼핑몰에서처럼 장애 직전 순간에 확정된 주문입니다. 손으로 넣은 주문은 저장되고 복제될 시간이 있어 재현되지 않을 수 있습니다.',
+    en: 'They were confirmed in the instant before the fault, as in a busy shop. An order that you place by hand may have time to be saved and copied.',
+  },
+  outAlready: (machines: readonly string[]): Translated => ({
+    ko: `장애를 일으키기 전부터 이전 프라이머리(${machines.join(', ')})가 잠금 파일 때문에 합류하지 못하고 있었습니다.`,
+    en: `Even before any fault, a lock file kept a former primary (${machines.join(', ')}) out.`,
+  }),
   closed: (within: number, seen: Translated): Translated => ({
     ko: `${within}초가 지나도 주문할 수 없었습니다. ${seen.ko}`,
     en: `After ${within} s, customers still couldn't order. ${seen.en}`,
@@ -187,11 +195,11 @@ export const MESSAGES = {
     en: "`pg_wal` isn't on storage that survives with the data, so a real PostgreSQL would lose its latest commits or refuse to start. That is not simulated, so the outcome is not judged.",
   },
   unneeded: {
-    ko: '이 설계에는 이 장애를 일으킬 대상이 없습니다. 나머지 장애를 모두 견디면 점수를 받습니다.',
-    en: 'This design has nothing that this disaster could hit. It earns its points once all the others are survived.',
+    ko: '지금 실행 중인 쇼핑몰에는 이 장애를 일으킬 대상이 없습니다. 나머지 장애를 모두 견디면 점수를 받습니다.',
+    en: 'As it runs now, the shop has nothing that this disaster could hit. It earns its points once all the others are survived.',
   },
   kept: (trials: number): Translated => ({
-    ko: `${trials}번 테스트하는 동안 확정된 주문을 하나도 잃지 않았습니다.`,
+    ko: `모두 ${trials}차례의 테스트에서 확정된 주문을 하나도 잃지 않았습니다.`,
     en: `In ${trials} ${trials === 1 ? 'trial' : 'trials'}, no confirmed order was lost.`,
   }),
   waited: (seconds: number): Translated => ({
@@ -199,13 +207,17 @@ export const MESSAGES = {
     en: `Customers waited for ${seconds} s at most.`,
   }),
   rescued: (machine: string, command: string): Translated => ({
-    ko: `쇼핑몰은 테스트가 관리자를 대신해 ${machine}에서 \`${command}\` 명령을 실행한 뒤에야 다시 열렸습니다. 실제로는 사람이 올 때까지 고객이 기다립니다.`,
-    en: `The shop stayed closed until the test, as an administrator, typed \`${command}\` on ${machine}. Real customers would wait for a person.`,
+    ko: `쇼핑몰은 테스트가 관리자를 대신해 ${machine}에서 \`${command}\` 명령을 실행한 뒤에야 다시 열렸습니다. 다른 노드가 승격된 적이 없고 이 노드의 데이터가 최신이어서 안전한 조치입니다. 실제로는 사람이 올 때까지 고객이 기다립니다.`,
+    en: `The shop stayed closed until the test, as an administrator, typed \`${command}\` on ${machine}. That is safe only because no other node was promoted, so this one has the latest data. Real customers would wait for a person.`,
   }),
   chores: {
+    demotion: (machines: readonly string[]): Translated => ({
+      ko: `이전 프라이머리(${machines.join(' 또는 ')})가 계속 프라이머리로 실행됩니다. 관리자가 중지하고 데이터베이스를 다시 복사할 때까지 스플릿 브레인 상태입니다.`,
+      en: `A former primary (${machines.join(' or ')}) still runs as a second primary. That is a split brain, until an administrator stops it and copies the database again.`,
+    }),
     rebuild: (machines: readonly string[]): Translated => ({
-      ko: `이전 프라이머리(${machines.join(', ')})는 관리자가 데이터베이스를 다시 복사해 줄 때까지 합류하지 못합니다.`,
-      en: `A former primary (${machines.join(', ')}) stays out until an administrator copies the database to it again.`,
+      ko: `이전 프라이머리(${machines.join(' 또는 ')})는 관리자가 데이터베이스를 다시 복사해 줄 때까지 합류하지 못합니다.`,
+      en: `A former primary (${machines.join(' or ')}) stays out until an administrator copies the database to it again.`,
     }),
     start: (machines: readonly string[]): Translated => ({
       ko: `다시 부팅한 노드(${machines.join(', ')})는 관리자가 클러스터를 시작해 줄 때까지 합류하지 못합니다.`,

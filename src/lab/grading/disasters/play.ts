@@ -129,7 +129,8 @@ export async function playScenario(scenario: Scenario, start: World, within: num
   const breach = early ?? (await repair(scenario, copy, within));
 
   const { outage, longestWaitMs, rescues, moments, world } = copy;
-  const absentees = absenteesIn(world, start);
+  const earlier = absenteesIn(start, start).map(({ machine }) => machine);
+  const absentees = absenteesIn(world, start).filter(({ machine }) => !earlier.includes(machine));
   const run = { breach, outage, longestWaitMs, rescues, absentees, moments, beforeRepair, world };
 
   if (key !== undefined && !breach) sharedRuns(start).set(key, run);

@@ -35,7 +35,7 @@ function waitOf({ outage: { ms, neededRepair }, rescues: [rescue] }: Run) {
 export function choresAfter(runs: readonly Run[]): Translated[] {
   const absentees = runs.flatMap((run) => run.absentees);
 
-  return (['rebuild', 'start'] as const).flatMap((chore) => {
+  return (['demotion', 'rebuild', 'start'] as const).flatMap((chore) => {
     const machines = new Set(absentees.flatMap(({ machine, needs }) => (needs === chore ? machine : [])));
     return machines.size > 0 ? MESSAGES.chores[chore]([...machines].sort()) : [];
   });

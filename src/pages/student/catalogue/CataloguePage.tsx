@@ -24,9 +24,9 @@ import { LabRow } from './rows';
 import { UnitList } from './UnitList';
 import './catalogue.css';
 
-/** The map of the course: where the learner is, what they can do, and a way to everything. */
 const isOfCourse = (lab: string) => lab === SHOP_LAB || ENTRIES.some(({ labs }) => labs.includes(lab));
 
+/** The map of the course: where the learner is, what they can do, and a way to everything. */
 export default function CataloguePage() {
   const t = useMessages(catalogueMessages);
   const { pages } = useMessages(courseMessages);

@@ -44,7 +44,7 @@ export default function ShopPanel({ lab, plannedTiles }: Props) {
   }, [isTesting]);
 
   // The page has a result a moment before the view does, and only the page's has the evidence.
-  const result = started?.state === 'done' ? started.result : lab.exam;
+  const result = started?.state === 'done' && started.result.tiles ? started.result : lab.exam;
   const tiles = isTesting && started.tiles.length > 0 ? started.tiles : (result?.tiles ?? plannedTiles);
   const open = tiles.find(({ isOpen }) => isOpen);
   const isOutdated = !isTesting && lab.isExamOutdated === true;

@@ -20,7 +20,7 @@ const ko: typeof en = {
   untested: (of) => `장애 ${of}가지가 기다리고 있습니다.`,
   survives: (survived, of) => `장애 ${of}가지 중 ${survived}가지를 견딥니다.`,
   survivesAll: (of) => `완료: 장애 ${of}가지를 모두 견딥니다.`,
-  outdated: (survived, of) => `${of}가지 중 ${survived}가지를 견딘 뒤 바뀌었습니다.`,
+  outdated: (survived, of) => `마지막 테스트(${survived}/${of}) 이후 구성이 바뀌었습니다.`,
   testing: '테스트하는 중…',
   toSurvive: (disaster) => `“${disaster}” 대비하기`,
   testAgain: '테스트한 뒤에 쇼핑몰을 바꿨습니다. 이것으로 충분한지는 다시 테스트해야 알 수 있습니다.',
