@@ -76,7 +76,7 @@ async function compared(scenario: Scenario, tell: (progress: ComparisonProgress)
   const tasks: (() => Promise<Row | undefined>)[] = faultsOf(scenario, subject).map(
     (fault) => () => remembered(subject, JSON.stringify(fault), () => faultRow(fault, subject)),
   );
-  tasks.splice(subject.isDown ? 0 : 1, 0, () => remembered(subject, 'at rest', () => restRow(subject)));
+  tasks.splice(subject.isDown ? 0 : 1, 0, () => remembered(subject, 'at rest', () => restRow(scenario, subject)));
   tasks.push(
     ...(scenario.checks ?? []).map((check) => () => checkRow(check, subject)),
     () => setUpRow(scenario, subject),

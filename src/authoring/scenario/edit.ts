@@ -2,7 +2,7 @@
 import { entryOf } from '../../kernel/records';
 import type { Cluster, OwnCheck, Row, Scenario } from './model';
 import { testsText } from './tests-text';
-import { givesNumber } from './ticket-numbers';
+import { hasCue } from './ticket-cues';
 
 const NODES = ['node1', 'node2', 'node3', 'node4'];
 
@@ -33,9 +33,7 @@ export const newScenario = (id: string, cluster: Cluster): Scenario => ({
 });
 
 const defaultsOf = ({ tickets }: Scenario, { demands }: Row) =>
-  demands
-    .filter(({ isDefault, numbers = [] }) => isDefault || numbers.some((number) => givesNumber(tickets, number)))
-    .map(({ id }) => id);
+  demands.filter(({ isDefault, cue }) => isDefault || hasCue(tickets, cue)).map(({ id }) => id);
 
 /** The ids of the demands that students must meet. A row without any is not tested. */
 export function chosenOf(scenario: Scenario, row: Row): string[] {

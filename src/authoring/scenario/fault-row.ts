@@ -51,7 +51,7 @@ async function reliable(met: readonly Candidate[], actions: readonly ActionFile[
 function goodText(run: Run, met: readonly Candidate[], { fault: { picture }, subject }: Played): Translated {
   const [service] = subject.services;
   const told = met.find((each) => each.met)?.met;
-  const outage = service && run.outageOf(service);
+  const outage = Math.max(0, ...subject.services.map((each) => run.outageOf(each) ?? 0));
   const holder = service && run.holderOf(service);
   if (told) return told;
   // Most of a restart's outage is the trial's own waiting.

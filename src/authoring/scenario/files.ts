@@ -4,11 +4,11 @@ import { faultSchema } from '../../faults/fault';
 import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
 import { toolsField } from '../../kernel/tool-set';
+import { FIRST_FORMAT } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { BLANK_TITLE } from '../../lab/format/languages';
 import { LANGUAGES } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
-import { AUTHORED_FORMAT } from '../authored-format';
 import { checksum } from '../explicit/checksum';
 import { fieldsOf, yamlText } from '../lab-yaml';
 import type { Cluster, Scenario } from './model';
@@ -69,7 +69,7 @@ export function filesOf(scenario: Scenario): LabFiles {
   const notes = { faults, checks, choices, tests: checksum(tests) };
   const head = yamlText({
     id,
-    format: AUTHORED_FORMAT,
+    format: FIRST_FORMAT.trialPenalty,
     title: tickets.length === 1 ? tickets[0]?.title : titles,
     world: cluster.world,
     tools: cluster.tools,

@@ -12,11 +12,12 @@ export const sentence = ({ ko, en }: Translated): Translated => ({
 export const MESSAGES = {
   noCluster: { ko: '실행 중인 클러스터가 없습니다.', en: 'No cluster runs.' },
   clusterRuns: { ko: '클러스터가 실행 중입니다.', en: 'The cluster runs.' },
-  review: { ko: '설정 확인', en: 'The settings' },
+  review: { ko: '클러스터 점검', en: 'The cluster is inspected' },
   atRest: { ko: '장애가 없을 때', en: 'Without any fault' },
   settings: { ko: '복구로 바뀐 설정', en: 'The settings that you changed' },
   setUp: { ko: '고장 단계에서 바꾸고 그대로 둔 설정', en: 'What you set up and left in place' },
   shortcuts: { ko: '편법 방지', en: 'No shortcuts' },
+  failedActions: { ko: '`pcs status`에 실패한 작업이 남아 있습니다.', en: '`pcs status` lists failed actions.' },
   notSo: { ko: '이 조건을 충족하지 못했습니다.', en: 'This is not the case.' },
   website: { ko: '웹사이트', en: 'The website' },
 };
@@ -47,6 +48,10 @@ export const WARNINGS = {
     ko: '어떤 장애에서도 고장의 영향이 드러나지 않아 설정만 검사합니다. 의도한 대로 고장 났는지 확인하십시오.',
     en: 'No fault shows any effect of your damage, so only settings are checked. Is the cluster broken as you intend?',
   },
+  literal: (demand: Translated) => ({
+    ko: `다른 방법으로 올바르게 복구해도 다음 조건 때문에 실패할 수 있습니다. 티켓에 밝히거나 선택을 해제하십시오: ${demand.ko}`,
+    en: `A right repair that differs from yours may fail this. Ask for it in the ticket, or untick it: ${demand.en}`,
+  }),
   noText: { ko: '티켓에 본문이 없습니다.', en: 'The ticket has no text.' },
   untested: (name: Translated) => ({
     ko: `테스트에 포함되지 않았습니다: ${name.ko}`,
@@ -87,6 +92,7 @@ export const DEMANDS = {
   deviceVotes: { ko: '쿼럼 장치가 투표에 참여', en: 'The quorum device votes' },
   added: { ko: '새 리소스 실행', en: 'The new resources run' },
   quorumOption: (option: string) => ({ ko: `${option} 옵션 적용`, en: `${option} is in force` }),
+  cleaned: { ko: '실패 기록 없음', en: 'No failed action is listed' },
   fenceable: { ko: '모든 노드 펜싱 가능', en: 'Every node can be fenced' },
   takesOver: (name: Translated) => ({
     ko: `모든 노드에서 ${name.ko} 인수 가능`,
@@ -155,7 +161,7 @@ export const OUTCOMES = {
   findings: { ko: '검토에서 문제 발견', en: 'The review finds a weakness' },
   succeeds: { ko: '명령 성공', en: 'The command succeeds' },
   fails: { ko: '명령 실패', en: 'The command fails' },
-  tooSmall: { ko: '용량 부족', en: 'It is smaller' },
+  tooSmall: { ko: '볼륨이 없거나 용량 부족', en: 'The volume is missing or smaller' },
   works: { ko: '정상 동작', en: 'Works' },
   asSetUp: { ko: '설정한 그대로', en: 'As you set it up' },
   asBefore: { ko: '이전 설정', en: 'As they were' },

@@ -26,6 +26,8 @@ interface RestCandidate {
   readonly missed: Translated;
   /** It is a guard by default, if the broken cluster meets it too. */
   readonly isGuard?: boolean;
+  /** Its failure names the cause. */
+  readonly isTelling?: boolean;
 }
 
 /** Enough to tell the data from a file system that was made again. */
@@ -72,6 +74,7 @@ export function takeoverChecks(service: WatchedService, baseline: Baseline): Res
     text: only ? DEMANDS.movesOnlyTo(service.name, on) : DEMANDS.takesOver(service.name),
     checks: [{ takesOver: { resource: service.selector, on, ...(only && { only }) } }],
     missed: only ? OUTCOMES.otherNodes : OUTCOMES.noTakeover,
+    isTelling: true,
   };
 }
 
@@ -164,6 +167,7 @@ export function restCandidates(subject: Subject): RestCandidate[] {
       text: DEMANDS.fenceable,
       checks: ifClustered({ fenceable: 'all' }),
       missed: OUTCOMES.unfenceable,
+      isTelling: true,
       isGuard: true,
     },
     ...services.flatMap((service) => [...placement(service, subject), takeoverChecks(service, repaired) ?? []].flat()),

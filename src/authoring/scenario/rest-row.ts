@@ -2,10 +2,12 @@
 import { clustersOf } from '../../analysis/facts/clusters';
 import type { Review } from '../../analysis/review';
 import { reviewWithTrials } from '../../analysis/review/tried-fencing';
+import { votersOf } from '../../analysis/stress/faults';
 import type { Translated } from '../../text/translated';
 import { passes } from './checks';
+import { mayHaveDamage } from './files';
 import { DEMANDS, MESSAGES, OUTCOMES, sentence } from './messages';
-import type { Demand, Row } from './model';
+import type { Demand, Row, Scenario } from './model';
 import { restCandidates } from './rest-demands';
 import type { Subject } from './subject';
 
@@ -27,12 +29,25 @@ async function reviewDemands({ starts }: Subject): Promise<Demand[]> {
   return [{ id: 'review', text: DEMANDS.reviewed, isDefault: true, differs: true, test }];
 }
 
-export async function restRow(subject: Subject): Promise<Row> {
+/** A right repair may leave the record of old failures, unless the ticket says otherwise. */
+async function cleanupDemands({ starts, repaired }: Subject): Promise<Demand[]> {
+  const [machine] = votersOf(repaired);
+  if (machine === undefined) return [];
+
+  const run = "! crm_mon --one-shot | grep -E '^Failed (Resource|Fencing) Actions'";
+  const checks = [{ probe: { machine, run }, otherwise: MESSAGES.failedActions }];
+  if ((await passes(checks, starts.broken)) || !(await passes(checks, starts.repaired))) return [];
+
+  const test = { kind: 'goal', checks, settles: true } as const;
+  return [{ id: 'cleaned', text: DEMANDS.cleaned, isDefault: false, cue: 'failures', differs: true, test }];
+}
+
+export async function restRow(scenario: Scenario, subject: Subject): Promise<Row> {
   const { starts } = subject;
   const demands: Demand[] = [];
   let missed: Translated | undefined;
 
-  for (const { id, text, checks, isGuard = false, ...candidate } of restCandidates(subject)) {
+  for (const { id, text, checks, isGuard = false, isTelling, ...candidate } of restCandidates(subject)) {
     if (!(await passes(checks, starts.repaired))) continue;
 
     const differs = !(await passes(checks, starts.broken));
@@ -42,7 +57,11 @@ export async function restRow(subject: Subject): Promise<Row> {
     const explained = checks.map((check) =>
       check.holds || check.probe ? { ...check, otherwise: sentence(candidate.missed) } : check,
     );
-    demands.push({ id, text, isDefault: true, differs, test: { kind: 'goal', checks: explained, settles: true } });
+    const isSecret = isTelling && differs && mayHaveDamage(scenario);
+    const test: Demand['test'] = isSecret
+      ? { kind: 'inspection', checks }
+      : { kind: 'goal', checks: explained, settles: true };
+    demands.push({ id, text, isDefault: true, differs, test });
   }
 
   const reviewed = await reviewDemands(subject);
@@ -56,6 +75,6 @@ export async function restRow(subject: Subject): Promise<Row> {
     name: MESSAGES.atRest,
     broken: { isGood: !missed && isUp, text: missed ?? (isUp ? OUTCOMES.works : OUTCOMES.stopped) },
     repaired: { isGood: isUp, text: isUp ? OUTCOMES.works : OUTCOMES.stopped },
-    demands: [...demands, ...reviewed],
+    demands: [...demands, ...reviewed, ...(await cleanupDemands(subject))],
   };
 }

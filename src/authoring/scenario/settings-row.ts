@@ -1,22 +1,23 @@
-/** The settings that the repair changes. Only those that no outcome depends on are demanded by default. */
+/**
+ * The settings that the repair changes. Outcomes come first, since they accept any right repair. A setting is demanded by
+ * default only if no outcome depends on it.
+ */
 import { votersOf } from '../../analysis/stress/faults';
-import { isHeld, selectorIn, valueIn } from '../../lab/grading/state';
+import { selectorIn, valueIn } from '../../lab/grading/state';
 import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
-import { attemptOf } from '../proposals/attempt';
-import { loosened } from '../proposals/given';
-import { type Change, changesFrom } from '../proposals/state-changes';
-import { afterIdling } from '../run-step';
+import type { Change } from '../proposals/state-changes';
 import { numbersFor, withLatitude } from './amounts';
 import { withTests } from './edit';
 import { mayHaveDamage } from './files';
 import { failureIn, labOf } from './grading';
+import { lastingChanges } from './lasting-changes';
 import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Row, Scenario } from './model';
-import { contextOf } from './services';
 import { bySetting, distinct, settingChecks } from './setting-checks';
 import type { Subject } from './subject';
 import { endOf, variantsOf } from './variants';
+import { worldOf } from './worlds';
 
 /** One way among others to an effect, a student's own choice, or a trace of the work. */
 const MEANS =
@@ -25,36 +26,13 @@ const MEANS =
 /** Authors write these out by habit, among the options that matter. */
 const DETAIL = /^(op|parameter) /;
 
+/** These hold however a student brings them about: by a group or a constraint, in one step or in several. */
+const isByMeaning = ({ key, value }: Change) => value !== false && /^(after|with|apart from|volume) /.test(key);
+
 /** A ticket specifies these, but neither an outcome nor a variant of the repair need show that they are missed. */
 const isSpecified = ({ key, value }: Change) => value !== false && /^(volume \S+ (size|filesystem)$|with )/.test(key);
 
-/** Only the author's very bytes would pass. */
-const WHOLE_FILE = /^file \S+ digest /;
-
-/** Long enough to change a timestamp's minutes and seconds. */
-const DELAY_MS = 61_000;
 const SETTINGS_MAX = 12;
-
-/** The row of the clusters at rest asks for every resource to run. */
-const isCoveredElsewhere = ({ key, value }: Change) => key === 'agent' && value !== false;
-
-/** A node that gets its shared disk back finds volumes that were there all along. */
-const isOnlySeen = (change: Change, start: World) =>
-  change.value !== false &&
-  change.key.startsWith('volume ') &&
-  Object.keys(start.machines).some((subject) => isHeld(start, { ...change, subject }));
-
-/** Without timestamps and random names, which the same repair has otherwise when it is typed later. */
-async function lastingChanges({ repair }: Subject): Promise<Change[]> {
-  const start = repair.states[0] as World;
-  const typed = repair.steps.map(({ command }) => command).join('\n');
-  const delayed = await attemptOf([await afterIdling(start, DELAY_MS)], repair.steps);
-
-  return changesFrom(start, contextOf(repair.end, start, typed))
-    .filter((change) => isHeld(delayed.end, change) && !change.isAccidental && !isCoveredElsewhere(change))
-    .filter((change) => !isOnlySeen(change, start))
-    .map((change) => loosened(change, start));
-}
 
 /** The changes that a variant of the repair leaves undone, although it passes all that the other rows demand. */
 async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: readonly Row[], subject: Subject) {
@@ -73,6 +51,24 @@ async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: r
   return found;
 }
 
+const firstFilled = (...lists: (readonly Change[])[]) => lists.find((list) => list.length > 0) ?? [];
+
+async function neededChanges(changes: readonly Change[], scenario: Scenario, rows: readonly Row[], subject: Subject) {
+  const ends = changes.filter(({ key }) => !MEANS.test(key));
+
+  // What a repair changes besides the damage is the author's taste.
+  const healthy = await worldOf(scenario, 'healthy');
+  const isDamaged = ({ subject: owner, key }: Change) =>
+    valueIn(healthy, owner, key) !== valueIn(subject.starts.broken, owner, key);
+  const tasks =
+    scenario.damage.trim() === '' ? ends : ends.filter((change) => isDamaged(change) || isByMeaning(change));
+  if (rows.some(({ group }) => group === 'differs')) return unnoticed(tasks, scenario, rows, subject);
+
+  // If only a file tells the two clusters apart, its wrong lines must go. The right ones can be written in many ways.
+  const wrongLines = changes.filter((change) => change.value === false && isDamaged(change));
+  return new Set(firstFilled(tasks, ends, wrongLines, changes));
+}
+
 /** A timeout or a limit is offered both as a bound and exactly. */
 function demandsOf(alike: readonly Change[], isNeeded: boolean, scenario: Scenario, start: World): Demand[] {
   const [change] = alike as [Change];
@@ -86,11 +82,12 @@ function demandsOf(alike: readonly Change[], isNeeded: boolean, scenario: Scenar
   };
 
   const bounds = alike.flatMap((each) => withLatitude(each, start) ?? []);
-  if (bounds.length < alike.length) return [demandOf(alike)];
+  const exact = { ...demandOf(alike), isLiteral: mayHaveDamage(scenario) && !isByMeaning(change) };
+  if (bounds.length < alike.length) return [exact];
 
   return [
     { ...demandOf(bounds), id: `${id}-bound` },
-    { ...demandOf(alike), isDefault: false, ...(isNeeded && { numbers: numbersFor(change) }) },
+    { ...demandOf(alike), isDefault: false, ...(isNeeded && { cue: numbersFor(change) }) },
   ];
 }
 
@@ -100,18 +97,14 @@ export async function settingsRow(
   rows: readonly Row[],
   subject: Subject,
 ): Promise<Row | undefined> {
-  const changes = (await lastingChanges(subject)).filter(({ key }) => !WHOLE_FILE.test(key));
-  const ends = changes.filter(({ key }) => !MEANS.test(key));
-
-  // If only a file tells the two clusters apart, that file is the task.
-  const isAlike = rows.every(({ group }) => group !== 'differs');
-  const needed = isAlike ? new Set(ends.length > 0 ? ends : changes) : await unnoticed(ends, scenario, rows, subject);
+  const changes = await lastingChanges(subject);
+  const needed = await neededChanges(changes, scenario, rows, subject);
 
   const isNeeded = (alike: readonly Change[]) => alike.some((change) => needed.has(change) || isSpecified(change));
   const settings = bySetting(changes).toSorted((one, other) => Number(isNeeded(other)) - Number(isNeeded(one)));
   const all = distinct(settings.flatMap((alike) => demandsOf(alike, isNeeded(alike), scenario, subject.starts.broken)));
 
-  const demands = all.filter(({ isDefault, numbers }, at) => isDefault || numbers || at < SETTINGS_MAX);
+  const demands = all.filter(({ isDefault, cue }, at) => isDefault || cue || at < SETTINGS_MAX);
   if (demands.length === 0) return undefined;
 
   return {

@@ -5,6 +5,9 @@ import { yamlText } from '../lab-yaml';
 import { MESSAGES, sentence } from './messages';
 import type { Demand, Row } from './model';
 
+/** What already works earns nothing, but breaking it costs this much. */
+const PENALTY_PERCENT = 50;
+
 /** An expectation has its own text in place of a reason. */
 const withoutReason = ({ otherwise: _otherwise, ...check }: CheckFile) => check;
 
@@ -17,25 +20,24 @@ function goalsOf(demand: Demand) {
     text: sentence(text),
     checks: test.checks,
     ...(test.settles && { settling: '!idle' }),
-    ...(!demand.differs && { guard: true }),
+    ...(!demand.differs && { guard: true, penalty: PENALTY_PERCENT }),
   };
 }
 
-function inspectionOf(demands: readonly Demand[], startEarnsNothing: boolean) {
+function inspectionOf(demands: readonly Demand[]) {
   const expect = demands.flatMap(({ text, test }) =>
     test.kind === 'inspection' ? test.checks.map((check) => ({ text, ...withoutReason(check) })) : [],
   );
 
   const isTask = demands.some((demand) => demand.differs && demand.test.kind === 'inspection');
-  const weight = Number(startEarnsNothing || isTask);
+  const weight = Number(isTask);
 
   return expect.length > 0 ? [{ id: 'review', title: MESSAGES.review, weight, expect }] : [];
 }
 
 const differs = ({ demands }: Row) => demands.some((demand) => demand.differs);
 
-/** A trial that the start would get points for has none, but must still pass. */
-function trialsOf(row: Row, startEarnsNothing: boolean) {
+function trialsOf(row: Row) {
   const { id, name, actions, demands } = row;
   const tests = demands.flatMap(({ text, test }) => (test.kind === 'trial' ? { text, ...test } : []));
   if (!actions || tests.length === 0) return [];
@@ -49,7 +51,7 @@ function trialsOf(row: Row, startEarnsNothing: boolean) {
   return {
     id,
     title: name,
-    weight: Number(startEarnsNothing || differs(row)),
+    weight: Number(differs(row)),
     do: actions,
     expect: tests.flatMap(({ text, expect }) => expect.map((check) => ({ text, ...withoutReason(check) }))),
     ...(conditions.length > 0 && { always }),
@@ -60,14 +62,10 @@ function trialsOf(row: Row, startEarnsNothing: boolean) {
 export function testsText(rows: readonly Row[]): string {
   const demands = rows.flatMap((row) => row.demands);
   const goals = demands.flatMap(goalsOf);
-
-  // No trial earns anything while a goal is open.
-  const hasOpenGoal = goals.some(({ guard }) => !guard);
-  const trialsIn = (some: readonly Row[]) => some.flatMap((row) => trialsOf(row, hasOpenGoal));
   const exam = [
-    ...trialsIn(rows.filter(differs)),
-    ...inspectionOf(demands, hasOpenGoal),
-    ...trialsIn(rows.filter((row) => !differs(row))),
+    ...rows.filter(differs).flatMap(trialsOf),
+    ...inspectionOf(demands),
+    ...rows.filter((row) => !differs(row)).flatMap(trialsOf),
   ];
   const [tolerated = 'all'] = demands.flatMap(({ test }) => (test.kind === 'weaknesses' ? [test.tolerated] : []));
 
@@ -80,6 +78,7 @@ export function testsText(rows: readonly Row[]): string {
     // A latent goal tells the page and the prover that the work isn't done until the trials have passed.
     goals: [{ ...first, ...(exam.length > 0 && { latent: true }) }, ...others],
     ...(exam.length > 0 && { exam }),
+    trialPenalty: PENALTY_PERCENT,
     ...(tolerated.length > 0 && { tolerated }),
   });
 }

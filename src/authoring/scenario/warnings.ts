@@ -11,7 +11,8 @@ function warningsOfRow({ name, group, fault, check, demands, warnings = [] }: Ro
   if (group === 'worse') return [HEADLINES.worse(name)];
   if ((fault ?? check) && demands.length === 0) return [WARNINGS.untested(name)];
 
-  return warnings.map(WARNINGS.weakness);
+  const literal = demands.filter(({ isLiteral }) => isLiteral).map(({ text }) => WARNINGS.literal(text));
+  return [...warnings.map(WARNINGS.weakness), ...literal];
 }
 
 export function warningsOf(scenario: Scenario, { rows, differs }: Comparison): Translated[] {

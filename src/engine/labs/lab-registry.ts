@@ -66,7 +66,9 @@ function displayOf(lab: Lab): LabDisplay {
         ...(isInvariant && { isInvariant }),
       };
     }),
-    trials: lab.exam.flatMap(({ id, title, weight }) => (weight === null ? [] : { id, title, weight })),
+    trials: lab.exam.flatMap(({ id, title, weight, penalty }) =>
+      weight === null ? [] : { id, title, weight, ...(penalty && { penalty }) },
+    ),
     passMark: lab.passMark,
     topics: lab.topics,
     gradeAfterRestart: lab.gradeAfterRestart,

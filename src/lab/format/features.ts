@@ -56,6 +56,8 @@ const OF_GRADING = {
   siteEquipment: 13,
   /** A lab may have `customers`, promises about them, and stages. */
   customers: 14,
+  /** A trial without points may cost some when it fails. */
+  trialPenalty: 14,
 } as const;
 
 /** The prover's demands. Where a lab lacks the feature, an unmet one is only a warning. */

@@ -158,6 +158,8 @@ export interface Trial {
   readonly title: Translated;
   /** Its points; null if it counts neither towards points nor towards passing. */
   readonly weight: number | null;
+  /** The percentage of the earned points that is lost if it fails. */
+  readonly penalty?: number;
   /** Earlier writes reach the disks before it begins. */
   readonly flushesFirst?: boolean;
   readonly actions: readonly ActionFile[];

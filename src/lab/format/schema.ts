@@ -212,6 +212,10 @@ export const labSchema = z.strictObject({
     en: "Scripted trials on copies of the student's cluster, for what no promise can say.",
     ko: '학생 클러스터의 복사본에 장애를 일으키는 시험입니다.',
   }),
+  trialPenalty: optional(z.number().check(z.positive(), z.maximum(100)), {
+    en: 'The percentage of the earned points that is lost if a trial with the weight 0 fails, such as weaknesses.',
+    ko: 'weaknesses처럼 배점이 0인 시험에 실패하면 얻은 점수에서 깎는 비율(%)입니다.',
+  }),
   tolerated: optional(z.union([z.literal('all'), list(z.union([weakness, tolerance]))]), {
     en: 'The weaknesses that students may leave besides those of the start (docs/reference/weaknesses.md), or all. With all, a lab without exam or promises has no test, and its goals are not repeated.',
     ko: '시작 상태에 있던 것 외에 학생이 남겨도 되는 약점(docs/reference/weaknesses.md) 또는 all입니다. all이면 exam과 promises가 없는 실습에는 시험이 없고 목표도 반복해서 검사하지 않습니다.',

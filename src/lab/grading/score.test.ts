@@ -125,6 +125,18 @@ test('an optional question counts as progress only if it carries points', () => 
   expect(countedGoals(goals).map(({ id }) => id)).toEqual(['required', 'scored']);
 });
 
+test('a trial’s penalty is taken once it has failed', () => {
+  const trials = [
+    { id: 'plug', weight: 4 },
+    { id: 'weaknesses', weight: 0, penalty: 50 },
+  ];
+  const pointsAfter = (verdicts: Record<string, string>) => scoreOf([], [], trials, exam(verdicts)).points;
+
+  expect(pointsAfter({ plug: 'passed', weaknesses: 'failed' })).toBe(2);
+  expect(pointsAfter({ plug: 'passed', weaknesses: 'passed' })).toBe(4);
+  expect(pointsAfter({ plug: 'passed' })).toBe(4);
+});
+
 test('a trial without points must be passed, unless the stored test is older than it', () => {
   const trials = [
     { id: 'plug', weight: 1 },

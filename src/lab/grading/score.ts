@@ -26,6 +26,7 @@ interface GoalGrade {
 export interface WeightedTrial {
   readonly id: string;
   readonly weight: number;
+  readonly penalty?: number;
 }
 
 interface ExamGrade {
@@ -67,11 +68,13 @@ export function scoreOf(
   const passOf = (id: string) => results.find((result) => result.id === id && result.verdict === 'passed');
   // A design may lack a part because it is sound without it, or because it is unfinished. Only the other trials can tell.
   const isSound = trials.every(({ id }) => passOf(id)) && trials.some(({ id }) => !passOf(id)?.isUnneeded);
-  for (const { id, weight } of trials) {
+  for (const { id, weight, penalty = 0 } of trials) {
     const pass = passOf(id);
     const isPassed = pass !== undefined && (isSound || !pass.isUnneeded);
     points += isPassed ? weight : 0;
     of += weight;
+    if (!pass && results.some((result) => result.id === id)) percentLost = Math.max(percentLost, penalty);
+
     // A test that was stored before the lab gained this trial still stands.
     const isNewer = weight === 0 && results.length > 0 && !results.some((result) => result.id === id);
     passed &&= isPassed || isNewer || passMark !== undefined;

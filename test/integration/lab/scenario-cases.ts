@@ -262,6 +262,16 @@ node1# pcs constraint location web avoids node3`,
     wrong: [threshold('5')],
   },
   {
+    name: 'constraints that only advise',
+    cluster: 'trio',
+    damage: `node1# pcs resource create queue IPaddr2 ip=192.168.90.210; pcs resource create worker ocf:heartbeat:Dummy
+node1# pcs constraint colocation add worker with queue 50 id=near; pcs constraint order queue then worker kind=Optional id=later`,
+    repair: `node1# pcs constraint delete near later
+node1# pcs constraint colocation add worker with queue INFINITY; pcs constraint order queue then worker`,
+    right: ['node1# pcs resource group add jobs queue worker'],
+    wrong: ['node1# pcs constraint delete near; pcs constraint colocation add worker with queue INFINITY'],
+  },
+  {
     name: 'a server that nobody monitors',
     cluster: 'pair',
     damage: 'node1# pcs resource op remove website monitor',
@@ -464,6 +474,16 @@ node1-2# drbdadm adjust r0`,
       `node1-2# sed -i 's/protocol A/protocol B/' /etc/drbd.d/r0.res; drbdadm disconnect r0\nnode1-2# drbdadm adjust r0`,
       `node1-2# sed -i 's/protocol A/protocol C/' /etc/drbd.d/r0.res`,
     ],
+  },
+  {
+    name: 'a wrong port that has no effect yet, and a failure to clear',
+    cluster: 'drbd',
+    damage: `node1# pkill -9 httpd; sleep 40
+node2# sed -i s/110:7788/110:7798/ /etc/drbd.d/r0.res`,
+    repair: `node2# sed -i s/7798/7788/ /etc/drbd.d/r0.res\n${CLEANUP}`,
+    ticket: 'Correct the mirror, and clear the failure records.',
+    right: [`node2# sed -i 's/address \\(.*\\):7798;/\\n    address \\1:7788;\\n/' /etc/drbd.d/r0.res\n${CLEANUP}`],
+    wrong: ['node2# sed -i s/7798/7788/ /etc/drbd.d/r0.res', CLEANUP],
   },
   {
     name: 'a split brain',

@@ -68,6 +68,7 @@ describe('a crossed fence device', { timeout: TIMEOUT_MS }, () => {
 
     expect(await missed(CROSSED_FENCE.right[0])).toEqual([]);
     expect(await missed(CROSSED_FENCE.wrong[0])).toEqual(['cut-node1']);
+    expect(lab.goals.map(({ id }) => id)).not.toContain('fencing');
   });
 
   it('is proved, with no line that could be left out or reversed', async () => {
@@ -126,10 +127,11 @@ describe("the author's own faults and checks", { timeout: TIMEOUT_MS }, () => {
     expect(scenarioOf(filesOf(scenario))).toEqual(scenario);
   });
 
-  it('cost points when they are missed, if the start earns none anyway', () => {
-    const trials = readLab(null, filesOf(scenario)).exam.filter(({ actions }) => actions.length > 0);
+  it('cost half the points when they fail, as a shortcut does', () => {
+    const { exam } = readLab(null, studentEdition(filesOf(scenario)));
 
-    expect(new Set(trials.map(({ weight }) => weight))).toEqual(new Set([1]));
+    expect(exam.find(({ title }) => title.en === 'website dies')).toMatchObject({ weight: 0, penalty: 50 });
+    expect(exam.find(({ id }) => id === 'weaknesses')).toMatchObject({ weight: 0, penalty: 50 });
   });
 });
 

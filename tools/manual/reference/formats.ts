@@ -13,6 +13,7 @@ import { codes, page, table } from '../markdown';
 const WITHOUT: Readonly<Record<Feature, string>> = {
   customers:
     'A lab has no `customers` and no [disasters](disasters.md): `keepsOrders`, `chapter` and `staged` don’t exist.',
+  trialPenalty: 'A lab has no `trialPenalty`: a trial with the weight 0 costs no points.',
   distributions: 'A [`topology`](sites.md) has no `distribution`: its machines run CentOS.',
   siteEquipment:
     'A `topology` has no `pdus`, `vcenter`, `virtualbox`, `installer` or `volumeGroup`. A machine has no `uuid`, and a BMC has no `lan`.',

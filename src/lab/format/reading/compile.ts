@@ -90,6 +90,8 @@ export class Compiler {
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
     if (file.promises && !this.#features.promises)
       this.#note(['promises'], FIELDS.needsFormat('promises', FIRST_FORMAT.promises));
+    if (file.trialPenalty && !this.#features.trialPenalty)
+      this.#note(['trialPenalty'], FIELDS.needsFormat('trialPenalty', FIRST_FORMAT.trialPenalty));
     for (const [path, mistake] of disasterMistakes(file, features)) this.#note(path, mistake);
     const ids = file.goals.map(({ id }) => id);
     const hinted = [...ids, ...(file.promises ?? []).flatMap(({ id, keepsOrders }) => (keepsOrders && id) || [])];
@@ -141,7 +143,11 @@ export class Compiler {
         ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at, file.staged ?? false)),
         ...this.#weaknessTrial(file),
         ...this.#sampleTrial(file, goals),
-      ].map((trial) => ({ ...trial, flushesFirst: this.#flushesFirst })),
+      ].map((trial) => ({
+        ...trial,
+        flushesFirst: this.#flushesFirst,
+        ...(trial.weight === 0 && file.trialPenalty && { penalty: file.trialPenalty }),
+      })),
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
         ...symptom,
         pattern: this.#pattern(symptom.shows, ['symptoms', at, 'shows']),

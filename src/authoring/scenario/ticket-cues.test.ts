@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { givesNumber } from './ticket-numbers';
+import { hasCue } from './ticket-cues';
 
 test.each([
   ['Move it after 3 failures.', true],
@@ -9,5 +9,5 @@ test.each([
   ['All three nodes must serve, also node3.', false],
   ['It answers at 10.3.0.3 within 30 s.', false],
 ])('"%s" gives the number 3: %s', (text, isGiven) => {
-  expect(givesNumber({ en: { title: '', text } }, 3)).toBe(isGiven);
+  expect(hasCue({ en: { title: '', text } }, [3])).toBe(isGiven);
 });
