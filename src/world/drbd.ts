@@ -33,6 +33,8 @@ export interface DrbdMetadata {
   size?: number;
   /** The `node-id` under which DRBD 9 first attached it, if the configuration gave one. */
   nodeId?: number;
+  /** The UUID of a file system that was on one disk when the first resync was skipped. A real peer never gets it. */
+  uncopied?: string;
 }
 
 /** One volume's connection to one other host. */

@@ -3,7 +3,7 @@ import { listen } from '../../network/sockets';
 import type { DrbdConnection, DrbdDisk, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { writeContent } from '../io';
+import { readContent, writeContent } from '../io';
 import { addDevices, removeDevices } from '../udev';
 import { closeConnection, handshake, listensAt, standAlone, updateConnectionTimers } from './connection';
 import type { Outcome } from './denials';
@@ -12,6 +12,7 @@ import { updateProcDrbd } from './proc';
 import { scheduleProgress, startResync, startVerify } from './resync';
 import { demote } from './roles';
 import {
+  type Attached,
   drbdLog,
   isAttached,
   isOpen,
@@ -233,6 +234,17 @@ export function pauseResync(side: Side, pauses: boolean): Outcome {
   }
 }
 
+/** A simulated write carries its whole file system to the peer, which hides that the disks differed. */
+function noteUncopied(sides: readonly Attached[]): void {
+  const uuids = sides.map((each) => readContent(lowerOf(each), 'filesystem')?.signature.uuid);
+  if (new Set(uuids).size < 2) return;
+
+  for (const [at, { resource }] of sides.entries()) {
+    const uuid = uuids[at];
+    if (uuid) resource.disk.meta.uncopied = uuid;
+  }
+}
+
 /**
  * Starts a new data generation. With `clearsBitmap`, newly created replicas are declared identical and skip the initial
  * resync.
@@ -247,6 +259,7 @@ export function newGeneration(side: Side, clearsBitmap: boolean): Outcome {
   startGeneration(side.world, meta);
   for (const other of others) markSynchronized(meta, other);
   if (clearsBitmap) meta.outOfSync = 0;
+  if (skipsResync) noteUncopied([side, ...partnersOf(side)].filter(isAttached));
 }
 
 /**

@@ -70,6 +70,7 @@ const initialProgress = (target: Side, total: number) => ({
 export function startResync(source: Attached, target: Attached, least = 0): void {
   const [from, to] = [source.resource.disk.meta, target.resource.disk.meta];
   const total = Math.min(from.size ?? 0, Math.max(least, from.outOfSync, to.outOfSync));
+  if (total === from.size) for (const meta of [from, to]) delete meta.uncopied;
   Object.assign(from, { state: 'UpToDate', outOfSync: total });
   Object.assign(to, { state: 'Inconsistent', outOfSync: total });
   source.connection.sync = { state: 'SyncSource', ...initialProgress(target, total) };

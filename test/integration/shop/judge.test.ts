@@ -50,7 +50,7 @@ describe('an administrator', { timeout: 180_000 }, () => {
     expect((await judged('replication', change, 'web-crash')).tile).toMatch(/^passed: back in \d+ s$/);
 
     const { tile, detail } = await judged('replication', change, 'stale-copy');
-    expect(tile).toMatch(/^unneeded/);
+    expect(tile).toBe('unjudged: already not replicating');
     expect(detail).toContain('Even before any fault, a lock file kept a former primary (node1) out.');
   });
 
@@ -105,12 +105,25 @@ const NO_BARRIERS = `node1# pcs resource disable db --wait; cp -a /var/lib/pgsql
 node1# mkfs.ext4 -F /dev/drbd0; mount /dev/drbd0 /mnt; cp -a /root/data/. /mnt/; umount /mnt
 node1# pcs resource update fs fstype=ext4 options=barrier=0; pcs resource enable fs db --wait`;
 
+const SKIPPED_SYNC = `node1# pcs resource disable shop mirror-clone --wait
+node2# wipefs -a /dev/sdb
+node1-2# drbdadm create-md --force r0; drbdadm up r0
+node1# sleep 5; drbdadm new-current-uuid --clear-bitmap r0/0; mount /dev/drbd0 /mnt; touch /mnt/probe; umount /mnt
+node1# pcs resource enable shop mirror-clone --wait`;
+
+test('a mirror that is disconnected is not taken for a design without one', { timeout: 180_000 }, async () => {
+  const change = 'node1# pcs resource ban mirror-clone node2 --wait';
+
+  expect((await judged('drbd', change, 'stale-copy')).tile).toBe('unjudged: already not replicating');
+});
+
 test.each([
   ['protocol A', drbdOption('net { protocol A; }'), 'power-cut'],
   ['protocol B', drbdOption('net { protocol B; }'), 'dark-room'],
   ['disk-flushes no', drbdOption('disk { disk-flushes no; }'), 'dark-room'],
   ['no-disk-flushes', drbdOption('disk { no-disk-flushes; }'), 'dark-room'],
   ['barrier', NO_BARRIERS, 'dark-room'],
+  ['first resync was skipped', SKIPPED_SYNC, 'power-cut'],
   ['pg_wal', LOCAL_LOG, 'power-cut'],
 ])('%s gets no verdict where real machines lose orders', { timeout: 180_000 }, async (cause, change, disaster) => {
   const { tile, detail } = await judged('drbd', change, disaster);

@@ -3,6 +3,7 @@
 import { logDirectoryOf, type OrderFile } from '../../../analysis/shop/order-files';
 import { storagePartsOf } from '../../../analysis/shop/storage-parts';
 import { entryOf } from '../../../kernel/records';
+import { volumeAt } from '../../../machine/files';
 import { serversOn } from '../../../servers/sql/server';
 import { decisiveSettings } from '../../../simulation/support/decisive';
 import { mountOf, mountTable } from '../../../storage/mounts';
@@ -82,12 +83,21 @@ function strandedLogs({ world, needs }: OpenShop): Translated[] {
   });
 }
 
+function skippedSync({ world, needs }: OpenShop): Translated[] {
+  const uuids = needs.files.flatMap(({ machine, path }) => volumeAt(machineOf(world, machine), path)?.disk?.uuid ?? []);
+
+  return needs.keepers
+    .flatMap((keeper) => Object.values(machineOf(world, keeper).drbd ?? {}))
+    .flatMap(({ disk }) => (uuids.some((uuid) => uuid === disk?.meta.uncopied) ? MESSAGES.skippedSync : []));
+}
+
 const BLIND_SPOTS: readonly (readonly [readonly DisasterKind[], (shop: OpenShop) => Translated[]])[] = [
   [DISASTER_KINDS, unsimulatedSettings],
   [HITS_DATABASE, databaseSettings],
   [HITS_DATABASE, commitLevel('off')],
   [['blackout'], commitLevel('remote_write')],
   [HITS_MACHINE, strandedLogs],
+  [HITS_MACHINE, skippedSync],
   [HITS_MACHINE, mirrorOption('protocol', 'A')],
   [HITS_EVERY_COPY, mirrorOption('protocol', 'B')],
   [HITS_EVERY_COPY, mirrorOption('disk-flushes', 'no')],

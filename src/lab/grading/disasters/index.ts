@@ -1,6 +1,7 @@
 /** Judges a promise about a lab's customers. docs/reference/disasters.md lists the faults of each kind. */
 
 import { scenarioText } from '../../../analysis/stress/scenario-text';
+import { entryOf } from '../../../kernel/records';
 import type { Pause } from '../../../kernel/runtime';
 import { MistakeError } from '../../../text/mistake';
 import { joined, type Translated } from '../../../text/translated';
@@ -11,10 +12,11 @@ import type { Disaster } from '../../format/model';
 import type { Comparison } from '../failure';
 import { absenteesIn } from './administrator';
 import { blindSpots } from './blind-spots';
-import { MESSAGES, NOTHING_TO_HIT } from './messages';
+import { MESSAGES, NOTHING_TO_HIT, OUTCOMES } from './messages';
 import { openShop } from './open-shop';
 import { playRejoin, playScenario, type Run } from './play';
 import { choresAfter, type Survived, survival } from './survival';
+import type { OpenShop } from './targets';
 import { trialsOf } from './trials';
 import { type Breach, unjudged } from './watch';
 
@@ -43,12 +45,26 @@ function withCauses(breach: Breach, run: Run): Breach {
   return { ...breach, reason: joined(breach.reason, ...causes) };
 }
 
+/** A design whose replication is down has no link to cut, but it doesn't do without one. */
+function brokenReplication({ world, needs }: OpenShop): Comparison | null {
+  const absent = absentAlready(world);
+  const hasLoneMirror = needs.disks.some(
+    ({ machine, device, holdsOrders }) =>
+      holdsOrders &&
+      Object.values(entryOf(world.machines, machine)?.drbd ?? {}).some(({ disk }) => disk?.device === device),
+  );
+  if (absent.length === 0 && !hasLoneMirror) return null;
+
+  const reason = joined(MESSAGES.notReplicating, ...absent);
+  return broken({ outcome: OUTCOMES.notReplicating, reason, isUnjudged: true }, [world]);
+}
+
 function unneeded([kind]: Disaster['under'], world: World): Comparison {
   const outcome = NOTHING_TO_HIT[kind as DisasterKind];
   return {
     isWorse: false,
     isUnneeded: true,
-    detail: joined(MESSAGES.unneeded, ...absentAlready(world)),
+    detail: MESSAGES.unneeded,
     summary: { outcome },
     moments: [world],
   };
@@ -67,7 +83,8 @@ async function judge({ under, within, lab }: Disaster, world: World, pause?: Pau
 
     survived.push({ ...run, title: trial.title, shop: trial.shop });
   }
-  if (survived.length === 0) return unneeded(under, open.world);
+  if (survived.length === 0)
+    return (under.includes('replication') && brokenReplication(open)) || unneeded(under, open.world);
 
   const sparesBmcs = under.includes('power-off') && !under.includes('bmc') && Boolean(world.rack?.bmcs.length);
   const kept = survival(survived, [

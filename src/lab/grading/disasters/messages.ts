@@ -91,6 +91,7 @@ export const OUTCOMES = {
   torn: { ko: '파일 시스템 손상', en: 'file system damaged' },
   noList: { ko: '주문 조회 불가', en: 'no list of orders' },
   closedAlready: { ko: '이미 닫혀 있음', en: 'already closed' },
+  notReplicating: { ko: '이미 복제 중단', en: 'already not replicating' },
   missingAlready: (count: number): Translated => ({
     ko: `이미 주문 ${count}건 없음`,
     en: `${orders(count)} already missing`,
@@ -193,6 +194,14 @@ export const MESSAGES = {
   strandedLog: {
     ko: '`pg_wal`이 데이터와 함께 보존되는 스토리지에 있지 않아, 실제 PostgreSQL은 최근 커밋을 잃거나 시작하지 못합니다. 이 손실은 시뮬레이션되지 않아 판정하지 않았습니다.',
     en: "`pg_wal` isn't on storage that survives with the data, so a real PostgreSQL would lose its latest commits or refuse to start. That is not simulated, so the outcome is not judged.",
+  },
+  skippedSync: {
+    ko: '파일 시스템이 이미 있는 디스크에서 DRBD의 첫 동기화를 건너뛰었으므로, 실제 피어에는 쓸 수 있는 사본이 없습니다. 이 상태는 시뮬레이션되지 않아 판정하지 않았습니다.',
+    en: "DRBD's first resync was skipped on a disk that already had the file system, so a real peer would have no usable copy. That is not simulated, so the outcome is not judged.",
+  },
+  notReplicating: {
+    ko: '장애를 일으키기 전부터 주문이 복제되지 않고 있었습니다.',
+    en: 'Even before any fault, the orders were not being replicated.',
   },
   unneeded: {
     ko: '지금 실행 중인 쇼핑몰에는 이 장애를 일으킬 대상이 없습니다. 나머지 장애를 모두 견디면 점수를 받습니다.',

@@ -40,8 +40,8 @@ export default function OrderCard({ view, rows, order, epoch, select }: OrderCar
   const batch = rows.flatMap(({ batches }) => batches).find(({ orders }) => orders.includes(order));
   const alike = batch?.orders ?? [order];
   const facts = [...factsOf(view, order, epoch, language), { name: t.card.check, text: view.command, isCommand: true }];
-  if (alike.length > 1)
-    facts.push({ name: t.card.alike, text: rangesOf(alike.filter((each) => each !== order)).join(', ') });
+  const others = alike.filter((each) => each !== order && each.state === order.state);
+  if (others.length > 0) facts.push({ name: t.card.alike, text: rangesOf(others).join(', ') });
 
   return (
     <div className={styles.card} role="dialog" aria-label={t.card.order} onKeyDown={closeOnEscape}>
