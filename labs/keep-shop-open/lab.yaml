@@ -28,8 +28,8 @@ machines: [node1, node2, node3, node4, host]
 files:
   - {from: files/index.php, machine: node1, to: /root/index.php}
 tolerated: all
-# No disaster makes a stop fail, and no check reads the configuration.
-exempt: [op stop timeout=100s on-fail=ignore]
+# No check reads the configuration. No disaster makes a stop fail, or starts a fence race between nodes whose one link is also their way to the BMCs.
+exempt: [op stop timeout=100s on-fail=ignore, pcs stonith disable]
 staged: true
 customers:
   order: http://192.168.90.200/
@@ -253,7 +253,7 @@ hints:
     diagnosis: {ko: 장애는 다음 모니터에서야 발견됩니다. 주기를 줄입니다., en: A failure is found only by the next monitor. Shorten its interval.}
     command: {machine: node1, type: pcs resource update resource(apache|httpd) op monitor interval=10s}
   - goal: web-crash
-    nudge: &replay {ko: 타일을 눌러 장애를 다시 봅니다. 무엇이 돌아오지 않습니까?, en: Press the tile to watch it again. What doesn't come back?}
+    nudge: &replay {ko: 타일을 눌러 장애를 다시 봅니다. 어디서부터 잘못됩니까?, en: Press the tile to watch it again. What goes wrong first?}
     diagnosis: &by-hand {ko: 같은 장애를 직접 일으키고 클러스터의 상태를 읽어 봅니다. 끝나면 실행 취소할 수 있습니다., en: "Cause the same failure yourself, and read the cluster's status. You can undo it afterwards."}
     command: &status {machine: node1, type: pcs status --full}
 
@@ -294,6 +294,36 @@ hints:
     nudge: *keepalived-idea
     diagnosis: *keepalived-limits
     command: *keepalived-log
+  # A replicated database already fails over when it dies.
+  - goal: db-crash
+    each: *pair
+    when: >-
+      resources('pgsql').exists(r, size(r.promoted) == 1 && !('$node' in r.running)) && label('$node', '/var/lib/pgsql/tmp/PGSQL.lock') != ''
+    nudge: {ko: $node의 대기 서버는 실행 중입니까?, en: Is the standby on $node running?}
+    diagnosis: {ko: 이전 주 서버는 잠금 파일 때문에 합류하지 못합니다. 지금의 주 서버에서 다시 복사합니다. 이전 데이터는 다른 이름으로 남겨 둡니다., en: 'Its lock file keeps a former primary out. Copy the present primary afresh, and keep the old data under another name.'}
+    command:
+      machine: $node
+      type: >-
+        su - postgres -c 'pg_basebackup -h fact(parameter('pgsql', 'master_ip')) -D fresh && mv data data.$(date +%s) && mv fresh data && rm tmp/PGSQL.lock' &&
+        pcs resource cleanup resource(pgsql) && sleep 30
+  - goal: db-crash
+    when: parameter('pgsql', 'rep_mode') == 'async'
+    nudge: {ko: "주문은 대기 서버에 도착하기 전에 확정됩니까, 도착한 뒤에 확정됩니까?", en: Is an order confirmed before the standby has it or after?}
+    diagnosis: {ko: 동기 복제에서는 대기 서버가 받았거나 승격에서 제외될 때까지 주문이 기다립니다. 바꾸려면 대기 서버부터 중지합니다., en: 'With synchronous replication, an order waits until the standby has it or is barred from promotion. To switch, stop the standby first.'}
+    command:
+      machine: node1
+      type: >-
+        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 20;
+        pcs resource disable fact(resource('pgsql').parents[0]); sleep 30;
+        pcs resource update resource(pgsql) rep_mode=sync; pcs resource enable fact(resource('pgsql').parents[0]); sleep 30;
+        pcs node unstandby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 30
+  - goal: db-crash
+    when: resources('pgsql').exists(r, 'rep_mode' in r.parameters)
+    nudge: &standby-ready {ko: 대기 서버가 넘겨받을 준비가 되었습니까?, en: Is the standby ready to take over?}
+    diagnosis: &standby-state
+      ko: 에이전트는 데이터 상태가 STREAMING|SYNC인 대기 서버를 승격합니다. “PostgreSQL 복제” 장에 설명이 있습니다.
+      en: The agent promotes a standby whose data status is STREAMING|SYNC. The chapter “Replicating PostgreSQL” explains this.
+    command: &attributes {machine: node1, type: crm_mon -1A}
   - goal: db-crash
     when: "!file('node1', '/var/www/html/index.php').contains(\"'dbname=shop'\")"
     nudge: {ko: 쇼핑몰의 프로그램을 바꾸었습니다. 지금은 어느 데이터베이스를 씁니까?, en: You have changed the shop's program. Which database does it use now?}
@@ -320,14 +350,17 @@ hints:
   - goal: power-cut
     when: >-
       size(resources('Filesystem')) == 0 && !resources('pgsql').exists(r, 'rep_mode' in r.parameters) &&
-      resources('apache|httpd').exists(web, resources('postgresql|pgsql').exists(db, db.parents == [] || db.parents != web.parents))
+      resources('apache|httpd').exists(r, r.parents == [])
     nudge: *one-node
-    diagnosis: {ko: 둘을 한 그룹에 넣어 함께 옮겨 다니게 합니다., en: 'Put both into one group, so that they move together.'}
-    command:
-      machine: node1
-      type: >-
-        pcs resource group add fact((resource('apache|httpd').parents + resource('postgresql|pgsql').parents + ['shop'])[0])
-        resource(postgresql|pgsql) resource(apache|httpd) && sleep 20
+    diagnosis: &one-group {ko: 둘을 한 그룹에 넣어 함께 옮겨 다니게 합니다., en: 'Put both into one group, so that they move together.'}
+    command: {machine: node1, type: "pcs resource group add fact((resources('postgresql|pgsql').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) resource(apache|httpd) && sleep 20"}
+  - goal: power-cut
+    when: >-
+      size(resources('Filesystem')) == 0 && !resources('pgsql').exists(r, 'rep_mode' in r.parameters) &&
+      resources('apache|httpd').exists(web, resources('postgresql|pgsql').exists(db, db.parents != web.parents))
+    nudge: *one-node
+    diagnosis: *one-group
+    command: {machine: node1, type: "pcs resource group add fact(resource('apache|httpd').parents[0]) resource(postgresql|pgsql) --before resource(apache|httpd) && sleep 20"}
   - goal: power-cut
     when: size(resources('IPaddr2|IPaddr ip=192.168.90.200')) == 0
     nudge: {ko: 다른 머신이 넘겨받아야 합니다. 그 머신에는 주소와 주문이 필요합니다., en: Another machine must take over. It will need the address and the orders.}
@@ -396,21 +429,10 @@ hints:
         pcs constraint colocation add fact(resource('apache|httpd').parents[0]) with Promoted fact(resource('pgsql').parents[0]) &&
         pcs constraint order promote fact(resource('pgsql').parents[0]) then start fact(resource('apache|httpd').parents[0])
   - goal: power-cut
-    when: parameter('pgsql', 'rep_mode') == 'async'
-    nudge: {ko: "주문은 대기 서버에 도착하기 전에 확정됩니까, 도착한 뒤에 확정됩니까?", en: Is an order confirmed before the standby has it or after?}
-    diagnosis: {ko: 동기 복제에서는 대기 서버가 받았거나 승격에서 제외될 때까지 주문이 기다립니다. 바꾸려면 대기 서버부터 중지합니다., en: 'With synchronous replication, an order waits until the standby has it or is barred from promotion. To switch, stop the standby first.'}
-    command:
-      machine: node1
-      type: >-
-        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 20;
-        pcs resource disable fact(resource('pgsql').parents[0]); sleep 30;
-        pcs resource update resource(pgsql) rep_mode=sync; pcs resource enable fact(resource('pgsql').parents[0]); sleep 30;
-        pcs node unstandby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 30
-  - goal: power-cut
     when: resources('pgsql').exists(r, 'rep_mode' in r.parameters)
-    nudge: {ko: 대기 서버가 넘겨받을 준비가 되었습니까?, en: Is the standby ready to take over?}
-    diagnosis: {ko: 에이전트는 데이터 상태가 STREAMING|SYNC인 대기 서버를 승격합니다., en: The agent promotes a standby whose data status is STREAMING|SYNC.}
-    command: {machine: node1, type: crm_mon -1A}
+    nudge: *standby-ready
+    diagnosis: *standby-state
+    command: *attributes
 
   # The shop's cluster manages a mirror.
   - goal: power-cut

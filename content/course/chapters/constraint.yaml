@@ -86,13 +86,13 @@ text:
 
       대부분의 서비스처럼 리소스가 한 노드에서 일렬로 이어진다면 그룹을 씁니다. 읽기 쉽고 절반만 설정되는 일도 없습니다. 모양이 다를 때는 제약 조건을 따로 겁니다. 파일 시스템은 공유하되 서로의 장애에는 영향받지 않아야 하는 두 서비스, 클론에 대한 의존, 서로 다른 노드에 있는 리소스 사이의 순서가 그런 예입니다.
 
-      어느 쪽이든 클러스터는 자기 리소스만 감시합니다. 데이터베이스가 죽어도 웹 서버의 모니터는 성공할 수 있습니다. 그러므로 데이터베이스도 systemd에서 떼어 내 `systemd:postgresql` 같은 리소스로 만들고, `pcs resource group add shop db --before web`처럼 그것을 쓰는 리소스 앞에 넣습니다.
+      어느 쪽이든 클러스터는 자기 리소스만 감시합니다. 데이터베이스가 죽어도 웹 서버의 모니터는 성공할 수 있습니다. 그러므로 데이터베이스도 systemd에서 떼어 내 `systemd:postgresql` 같은 리소스로 만들고, `pcs resource group add shop db --before web`처럼 그룹에서 그것을 쓰는 리소스 앞에 넣습니다.
     en: |
       ### Group or constraints?
 
       Use a group when resources form one chain on one node, as most services do. It is easier to read, and can't be half configured. Use separate constraints when the shape is different: two services that share one file system but not each other's fate, a dependency on a clone, or an order between resources on different nodes.
 
-      Either way, the cluster watches only its own resources. A web server's monitor can succeed while its database is dead. So take the database away from systemd too, make it a resource such as `systemd:postgresql`, and put it before its user: `pcs resource group add shop db --before web`.
+      Either way, the cluster watches only its own resources. A web server's monitor can succeed while its database is dead. So take the database away from systemd too, make it a resource such as `systemd:postgresql`, and put it into a group before its user: `pcs resource group add shop db --before web`.
 mistakes:
   ko: |
     - **코로케이션 없이 순서만 거는 것.** 순서대로 시작하기는 하지만 서로 다른 노드에 배치될 수 있습니다.

@@ -24,37 +24,37 @@ text:
       1. `pcs resource defaults update resource-stickiness=100`으로 그룹을 제자리에 붙잡아 두고 [노드를 추가](#course=nodes)합니다.
       2. 서비스의 주소가 연결에 설정되어 있다면 `nmcli con mod eth0 -ipv4.addresses 주소/24`와 `nmcli con up eth0`으로 빼고, 그룹의 `IPaddr2` 리소스로 만듭니다.
       3. [미러를 만들고](#course=drbd/make-a-new-mirror) Primary에서 `mkfs.xfs /dev/drbd0`으로 포맷합니다. 그 장치에 있던 내용은 지워집니다.
-      4. `pcs resource disable web --wait`로 그룹을 중지합니다. 미러를 `/mnt`에 마운트하고, 소유자와 레이블을 보존하는 `cp -a 디렉터리/. /mnt/`로 데이터를 복사한 뒤 마운트를 해제합니다.
+      4. `pcs resource disable shop --wait`로 그룹을 중지합니다. 미러를 `/mnt`에 마운트하고, 소유자와 레이블을 보존하는 `cp -a 디렉터리/. /mnt/`로 데이터를 복사한 뒤 마운트를 해제합니다.
       5. 다음 명령으로 미러를 클러스터에 맡깁니다. `첫멤버`는 지금 그룹의 맨 앞에 있는 리소스입니다.
 
       ```
       pcs resource create data ocf:linbit:drbd drbd_resource=r0 promotable notify=true
       pcs resource create fs Filesystem device=/dev/drbd0 directory=디렉터리 fstype=xfs --disabled
-      pcs resource group add web fs --before 첫멤버
-      pcs constraint colocation add web with Promoted data-clone
-      pcs constraint order promote data-clone then start web
-      pcs resource enable fs web
+      pcs resource group add shop fs --before 첫멤버
+      pcs constraint colocation add shop with Promoted data-clone
+      pcs constraint order promote data-clone then start shop
+      pcs resource enable fs shop
       ```
 
       미러 대신 [이중화된 iSCSI 타깃](#course=ha-target)의 디스크를 공유하거나 [데이터베이스를 복제](#course=replication)할 수도 있습니다.
     en: |
       ### From one server to two
 
-      Suppose that the group web runs on a single node. To take over, another node needs its address and its data.
+      Suppose that the group shop runs on a single node. To take over, another node needs its address and its data.
 
       1. Keep the group in place with `pcs resource defaults update resource-stickiness=100`, and [add the node](#course=nodes).
       2. If the service's address is part of a connection, remove it with `nmcli con mod eth0 -ipv4.addresses ADDRESS/24` and `nmcli con up eth0`. Make it an `IPaddr2` resource in the group.
       3. [Make a mirror](#course=drbd/make-a-new-mirror), and format it on the Primary with `mkfs.xfs /dev/drbd0`. That erases whatever the device held.
-      4. Stop the group with `pcs resource disable web --wait`. Mount the mirror on `/mnt`, copy the data with `cp -a DIRECTORY/. /mnt/`, which keeps owners and labels, and unmount it.
+      4. Stop the group with `pcs resource disable shop --wait`. Mount the mirror on `/mnt`, copy the data with `cp -a DIRECTORY/. /mnt/`, which keeps owners and labels, and unmount it.
       5. Hand the mirror to the cluster. `FIRST` is the group's first member so far.
 
       ```
       pcs resource create data ocf:linbit:drbd drbd_resource=r0 promotable notify=true
       pcs resource create fs Filesystem device=/dev/drbd0 directory=DIRECTORY fstype=xfs --disabled
-      pcs resource group add web fs --before FIRST
-      pcs constraint colocation add web with Promoted data-clone
-      pcs constraint order promote data-clone then start web
-      pcs resource enable fs web
+      pcs resource group add shop fs --before FIRST
+      pcs constraint colocation add shop with Promoted data-clone
+      pcs constraint order promote data-clone then start shop
+      pcs resource enable fs shop
       ```
 
       Instead of a mirror, the nodes can share a disk of [an iSCSI target that fails over](#course=ha-target), or [replicate the database](#course=replication).

@@ -84,13 +84,13 @@ text:
 
       멈춘 프로세스는 응답하지 않아도 살아는 있습니다. `systemd:` 리소스는 유닛이 활성 상태인지만 보므로 주기를 아무리 줄여도 이를 감지하지 못합니다. 서비스에 직접 요청을 보내는 에이전트가 필요합니다. `ocf:heartbeat:apache`는 `statusurl`의 페이지를 요청하고, 타임아웃 안에 응답이 없으면 실패합니다.
 
-      에이전트를 바꾸려면 리소스를 `pcs resource delete`로 삭제하고 다시 만듭니다. 예를 들면 `pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s`입니다. 그룹에 있던 리소스는 그 그룹에 다시 넣습니다.
+      에이전트를 바꾸려면 리소스를 `pcs resource delete`로 삭제하고 다시 만듭니다. 예를 들면 `pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s --group shop`입니다.
     en: |
       ### A service that hangs
 
       A hung process answers nobody, but it is still there. A `systemd:` resource checks only that its unit is active, so no interval helps. You need an agent that sends the service a request. `ocf:heartbeat:apache` fetches the page at `statusurl`, and fails if no answer comes within the timeout.
 
-      To change a resource's agent, remove it with `pcs resource delete` and create it again, as in `pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s`. If it was in a group, put it back there.
+      To change a resource's agent, remove it with `pcs resource delete` and create it again, as in `pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s --group shop`.
   - ko: |
       ### HA와 재해 복구
 

@@ -7,7 +7,7 @@ text:
 
       PostgreSQL은 일반 테이블의 변경을 먼저 **WAL**(write-ahead log)에 기록합니다. **주 서버**(primary)가 이 로그를 보내면 **대기 서버**(standby)가 재생합니다. 대기 서버는 읽기 전용이며 Pacemaker의 스탠바이 노드와는 관계가 없습니다.
 
-      주 서버의 `pg_hba.conf`에 `host replication postgres 192.168.90.0/24 trust` 같은 줄을 넣고 `systemctl reload postgresql`을 실행한 뒤, `su - postgres`로 계정을 바꿔 `pg_basebackup`으로 복사합니다. 데이터 디렉터리에 `standby.signal`이 있으면 대기 서버로 시작합니다. 이 장의 클러스터는 이미 복제 중입니다. `trust`는 그 네트워크의 누구나 데이터베이스 전체를 복사할 수 있게 하므로, 운영 환경에서는 `scram-sha-256`과 복제 전용 계정을 씁니다.
+      두 노드의 방화벽에서 `postgresql` 서비스를 엽니다. PostgreSQL은 기본적으로 localhost에서만 접속을 받으므로 `postgresql.conf`에 `listen_addresses = '*'`를 넣고 재시작합니다. 이어서 주 서버의 `pg_hba.conf`에 `host replication postgres 192.168.90.0/24 trust` 같은 줄을 넣고 `systemctl reload postgresql`을 실행한 뒤, `su - postgres`로 계정을 바꿔 `pg_basebackup`으로 복사합니다. 데이터 디렉터리에 `standby.signal`이 있으면 대기 서버로 시작합니다. 이 장의 클러스터는 이미 복제 중입니다. `trust`는 그 네트워크의 누구나 데이터베이스 전체를 복사할 수 있게 하므로, 운영 환경에서는 `scram-sha-256`과 복제 전용 계정을 씁니다.
     en: |
       A database on a shared disk has one copy. With replication, each node has its own, and the two can differ. A failover must then ask not only which node is alive, but which has the newest data.
 
@@ -15,7 +15,7 @@ text:
 
       PostgreSQL first records changes to ordinary tables in its **WAL** (write-ahead log). The **primary** sends that log to a **standby server**, which replays it. Such a server is read-only, and has nothing to do with a Pacemaker node on standby.
 
-      To make one, add a line such as `host replication postgres 192.168.90.0/24 trust` to the primary's `pg_hba.conf`, and run `systemctl reload postgresql`. Then, after `su - postgres`, copy the data with `pg_basebackup`. A server starts as a standby if its data directory has the file `standby.signal`. This chapter's cluster already replicates. `trust` lets anyone on that network copy the whole database, so in production use `scram-sha-256` and an account for replication alone.
+      To make one, open the service `postgresql` in both nodes' firewalls. By default the server listens only on localhost, so add `listen_addresses = '*'` to `postgresql.conf` and restart it. Add a line such as `host replication postgres 192.168.90.0/24 trust` to the primary's `pg_hba.conf`, and run `systemctl reload postgresql`. Then, after `su - postgres`, copy the data with `pg_basebackup`. A server starts as a standby if its data directory has the file `standby.signal`. This chapter's cluster already replicates. `trust` lets anyone on that network copy the whole database, so in production use `scram-sha-256` and an account for replication alone.
   - diagram:
       ko: 동기 복제에서는 대기 서버가 로그를 받은 뒤에야 커밋이 확정됩니다.
       en: A synchronous commit is confirmed only when the standby has its log.
@@ -56,6 +56,32 @@ text:
       |---|---|---|
       | `async` | confirmed transactions may be lost | clients notice nothing |
       | `sync` | confirmed transactions survive, if the standby was in sync | commits wait until the agent gives up on it |
+  - ko: |
+      예를 들어 `pcs cluster cib db.xml`로 설정을 복사한 뒤 다음을 입력하고 `pcs cluster cib-push db.xml --config`로 적용합니다. 주 서버와 함께 다닐 리소스는 그룹 shop에 넣습니다.
+
+      ```
+      pcs -f db.xml resource create db pgsql rep_mode=sync node_list='node1 node2' master_ip=192.168.90.201 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true
+      pcs -f db.xml resource create source IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group shop
+      pcs -f db.xml constraint colocation add shop with Promoted db-clone
+      pcs -f db.xml constraint order promote db-clone then start shop
+      ```
+
+      응답 없는 대기 서버는 `wal_sender_timeout`(기본값 60초)이 지나야 포기하므로, 커밋이 기다리는 시간을 줄이려면 `postgresql.conf`에서 이 값을 낮춥니다.
+
+      `rep_mode` 같은 파라미터를 바꾸면 서버가 재시작되며, 그 사이에 페일오버가 일어나 이전 주 서버가 합류하지 못할 수 있습니다. 대기 서버의 노드를 먼저 스탠바이로 전환하고, 클론을 비활성화한 채로 바꾸십시오.
+    en: |
+      For example, copy the configuration with `pcs cluster cib db.xml`, type these lines, and apply them with `pcs cluster cib-push db.xml --config`. The group shop holds whatever must follow the primary.
+
+      ```
+      pcs -f db.xml resource create db pgsql rep_mode=sync node_list='node1 node2' master_ip=192.168.90.201 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true
+      pcs -f db.xml resource create source IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group shop
+      pcs -f db.xml constraint colocation add shop with Promoted db-clone
+      pcs -f db.xml constraint order promote db-clone then start shop
+      ```
+
+      A silent standby server is given up only after `wal_sender_timeout`, 60 seconds by default. To shorten the commits' wait, lower it in `postgresql.conf`.
+
+      Changing a parameter such as `rep_mode` restarts the servers, which can cause a failover and lock the old primary out. Put the standby server's node in standby first, and make the change while the clone is disabled.
   - figure: two-primaries
   - show: node1# crm_mon -1A | sed -n '/Node Attributes/,$p'
     notes:
@@ -89,11 +115,11 @@ text:
       node1# pcs resource cleanup db; sleep 20
 mistakes:
   ko: |
-    - **잠금 파일만 지우기.** 갈라진 사본은 시작되더라도 주 서버를 따라가지 못합니다.
+    - **잠금 파일만 지우기.** 갈라진 사본은 시작되더라도 주 서버를 따라가지 못합니다. 잠금 파일만 지워도 되는 것은 다른 노드가 승격된 적이 없어 그 노드가 여전히 `LATEST`일 때뿐입니다.
     - **동기 복제로 펜싱을 대신하기.** 펜싱 없이 링크가 끊어지면 양쪽 모두 기다리기를 그만두고 주문을 받습니다.
     - **복제를 백업으로 여기기.** 실수로 실행한 `DELETE`도 복제됩니다.
   en: |
-    - **Deleting only the lock file.** A diverged copy may start, but it can't follow the primary.
+    - **Deleting only the lock file.** A diverged copy may start, but it can't follow the primary. That is safe only if no other node was promoted, so that this one is still `LATEST`.
     - **Taking synchronous replication for fencing.** Without fencing, a failed link makes both sides stop waiting and take orders.
     - **Taking replication for a backup.** A mistaken `DELETE` is replicated too.
 summary:

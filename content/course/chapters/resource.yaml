@@ -95,7 +95,7 @@ text:
       1. `pcs cluster setup shop node1 --enable --start --wait`는 node1만으로 shop이라는 클러스터를 만들어 지금 시작하고, 부팅할 때도 시작되게 합니다. 자세한 과정은 [클러스터 구성](#course=first-cluster)에서 다룹니다.
       2. 펜스 장치가 없는 클러스터는 아무것도 시작하지 않습니다. 노드가 하나인 동안에는 `pcs property set stonith-enabled=false`로 펜싱을 꺼 둡니다. 두 번째 노드가 실제 데이터를 맡기 전에 [장치를 만들고](#course=stonith) 다시 켜야 합니다.
       3. `systemctl disable --now httpd`로 systemd가 서비스를 시작하지 않게 합니다.
-      4. `pcs resource create web systemd:httpd op monitor interval=10s`로 클러스터에 맡깁니다.
+      4. `pcs resource create web systemd:httpd op monitor interval=10s --group shop`로 클러스터에 맡깁니다.
     en: |
       ### Take over a running service
 
@@ -104,7 +104,7 @@ text:
       1. `pcs cluster setup shop node1 --enable --start --wait` makes a cluster named shop of node1 alone, and starts it now and at every boot. [Setting up a cluster](#course=first-cluster) has the details.
       2. A cluster without a fence device starts nothing. While it has one node, turn fencing off with `pcs property set stonith-enabled=false`. [Create devices](#course=stonith) and turn it on again before you trust a second node with real data.
       3. `systemctl disable --now httpd` takes the service away from systemd.
-      4. `pcs resource create web systemd:httpd op monitor interval=10s` hands it to the cluster.
+      4. `pcs resource create web systemd:httpd op monitor interval=10s --group shop` hands it to the cluster.
 mistakes:
   ko: |
     - **클러스터가 관리하는 서비스를 `systemctl enable`하는 것.** 그 노드가 부팅할 때 클러스터와 무관하게 서비스를 시작해 버립니다.

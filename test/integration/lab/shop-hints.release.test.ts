@@ -85,6 +85,12 @@ node1# drbdadm primary --force vault`,
     /primary --force/,
   ],
   [
+    'the resources are in no group',
+    `${ONE_SERVER}node1# pcs resource ungroup shop`,
+    /group add shop web.*group add shop db --before web.*ocf:linbit:drbd/s,
+    /pcs resource delete/,
+  ],
+  [
     'a fence device lacks lanplus',
     `${scriptOf('solution.sh', 'pair')}
 node1# pcs stonith create ipmi fence_ipmilan ip=10.0.0.11 username=admin password=centos pcmk_host_list=node1`,
@@ -97,6 +103,13 @@ node1# pcs stonith create ipmi fence_ipmilan ip=10.0.0.11 username=admin passwor
 node2# systemctl disable php-fpm; firewall-cmd --permanent --remove-service=http`,
     /node2# firewall-cmd --runtime-to-permanent.*node2# systemctl enable --now php-fpm/s,
     /pcs resource/,
+  ],
+  [
+    'a change to asynchronous replication has locked the primary out',
+    `${scriptOf('solution-replication.sh')}
+node1# pcs resource update db rep_mode=async; sleep 60`,
+    /pg_basebackup.*rep_mode=sync/s,
+    /pcs resource (create|delete)/,
   ],
   [
     'a DRBD pair has a target beside it',
