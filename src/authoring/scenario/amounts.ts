@@ -4,26 +4,31 @@ import { amountOf } from '../../lab/grading/state/amount';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { World } from '../../world/world';
 import type { Change } from '../proposals/state-changes';
+import type { Demand } from './model';
 
 const TUNABLE = /(timeout|interval|threshold|totem\.token|totem\.consensus)( permanent)?$/;
 
 /** How many times smaller or larger than the author's a student's step in the same direction may end. */
 const LATITUDE = 3;
 
-/** The change as a bound that the start misses. Undefined if it has no amount, or the start's is unlimited. */
-export function withLatitude(change: Change, start: World): Change | undefined {
+/** The change as bounds that the start misses. Empty if it has no amount. */
+export function withLatitude(change: Change, start: World): Change[] {
   const amount = TUNABLE.test(change.key) ? amountOf(change.value) : undefined;
   const earlier = amountOf(valueIn(start, change.subject, change.key)) ?? 0;
-  if (!amount || earlier >= INFINITY) return undefined;
+  if (!amount) return [];
 
-  if (amount < earlier) return { ...change, value: `< ${Math.floor(Math.min(earlier, amount * LATITUDE))}` };
+  const above = (bound: number): Change => ({ ...change, value: `> ${Math.floor(bound)}` });
+  const below = (bound: number): Change => ({ ...change, value: `< ${Math.ceil(bound)}` });
+  if (amount >= INFINITY) return [above(earlier)];
+  if (amount < earlier) return [below(Math.min(earlier, amount * LATITUDE))];
 
-  const share = amount < INFINITY ? amount / LATITUDE : 0;
-  return { ...change, value: `> ${Math.ceil(Math.max(earlier, share))}` };
+  // What is unset gives no direction.
+  return earlier === 0 ? [above(0), below(amount * LATITUDE)] : [above(Math.max(earlier, amount / LATITUDE))];
 }
 
-/** The numbers by which a ticket could give the amount: as it is, in minutes, or milliseconds in seconds. */
-export function numbersFor({ value }: Change): number[] {
+export function cueOf({ key, value }: Change): Demand['cue'] {
   const amount = amountOf(value) ?? 0;
-  return [amount, amount / 60, amount / 1000].filter(Number.isInteger);
+  if (key.includes('threshold')) return { count: amount };
+
+  return { millis: key.includes('totem.') ? amount : amount * 1000 };
 }

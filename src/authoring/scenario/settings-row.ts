@@ -7,7 +7,7 @@ import { selectorIn, valueIn } from '../../lab/grading/state';
 import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
 import type { Change } from '../proposals/state-changes';
-import { numbersFor, withLatitude } from './amounts';
+import { cueOf, withLatitude } from './amounts';
 import { withTests } from './edit';
 import { mayHaveDamage } from './files';
 import { failureIn, labOf } from './grading';
@@ -81,13 +81,13 @@ function demandsOf(alike: readonly Change[], isNeeded: boolean, scenario: Scenar
     return { id, text, isDefault: isNeeded, differs: true, test: { kind, checks } };
   };
 
-  const bounds = alike.flatMap((each) => withLatitude(each, start) ?? []);
+  const bounds = alike.flatMap((each) => withLatitude(each, start));
   const exact = { ...demandOf(alike), isLiteral: mayHaveDamage(scenario) && !isByMeaning(change) };
-  if (bounds.length < alike.length) return [exact];
+  if (bounds.length === 0) return [exact];
 
   return [
     { ...demandOf(bounds), id: `${id}-bound` },
-    { ...demandOf(alike), isDefault: false, ...(isNeeded && { cue: numbersFor(change) }) },
+    { ...demandOf(alike), isDefault: false, ...((isNeeded || !DETAIL.test(change.key)) && { cue: cueOf(change) }) },
   ];
 }
 

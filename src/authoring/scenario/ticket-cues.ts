@@ -1,29 +1,40 @@
 /** Tells whether a ticket asks for a demand that is otherwise only offered. */
+import { COUNTS } from '../proposals/given';
 import type { Demand, Scenario } from './model';
-
-const NUMBER_WORDS = [
-  'one|once|first|a minute|한 ?번|첫',
-  'two|twice|second (time|failure)|두 ?번',
-  'three|third|세 ?번',
-  'four|fourth|네 ?번',
-  'five|fifth|다섯',
-];
 
 const FAILURES =
   /failed (resource )?action|fail(ure)? ?(count|record|histor)|clean ?up|clear\w* .*fail|(실패|장애|오류) ?(기록|이력|내역|횟수)/i;
 
-/** Other than in a name, an address or a count of nodes. */
-function hasNumber(text: string, number: number): boolean {
-  if (text.match(/(?<![\w.])\d+(?!\.?\d)/g)?.includes(String(number))) return true;
+const UNITS: readonly (readonly [RegExp, number])[] = [
+  [/\b(\d+) ?(?:ms\b|milliseconds?|밀리초)/gi, 1],
+  [/\btoken\D{0,20}(\d{3,})/gi, 1],
+  [/\b(\d+) ?(?:s\b|secs?\b|seconds?|초)/gi, 1000],
+  [/(?:timeout|interval)=(\d+)\b/gi, 1000],
+  [/\b(\d+) ?(?:min\b|minutes?|분)/gi, 60_000],
+];
 
-  const words = NUMBER_WORDS[number - 1];
-  return words !== undefined && new RegExp(`(?<![a-z])(${words})(?![a-z]| nodes?)`, 'i').test(text);
+const MINUTES = ['(?:a|one)', 'two', 'three', 'four', 'five'];
+
+function givesTime(text: string, millis: number): boolean {
+  const word = MINUTES[millis / 60_000 - 1];
+  if (word && new RegExp(`\\b${word} minute`, 'i').test(text)) return true;
+
+  return UNITS.some(([pattern, unit]) =>
+    [...text.matchAll(pattern)].some(([, number]) => Number(number) * unit === millis),
+  );
 }
 
-export function hasCue(tickets: Scenario['tickets'], cue: Demand['cue'] = []): boolean {
+const givesCount = (text: string, count: number): boolean =>
+  new RegExp(`\\b${count}(st|nd|rd|th)? ?(fail|time|crash|번|회)|threshold\\D{0,8}${count}\\b`, 'i').test(text) ||
+  Boolean(COUNTS[count - 1]?.test(text));
+
+export function hasCue(tickets: Scenario['tickets'], cue: Demand['cue']): boolean {
+  if (cue === undefined) return false;
+
   const text = Object.values(tickets)
     .map((ticket) => `${ticket.title}\n${ticket.text}`)
     .join('\n');
 
-  return cue === 'failures' ? FAILURES.test(text) : cue.some((number) => hasNumber(text, number));
+  if (cue === 'failures') return FAILURES.test(text);
+  return 'count' in cue ? givesCount(text, cue.count) : givesTime(text, cue.millis);
 }

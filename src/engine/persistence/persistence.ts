@@ -1,6 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import { toolsField } from '../../kernel/tool-set';
-import { countedGoals, scoreOf } from '../../lab/grading/score';
+import { countedGoals, metCount, scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult } from '../ports';
@@ -132,15 +132,13 @@ export class Persistence {
     // Until the stored test has been read, its tiles would seem gone.
     if (lab.plannedTiles && !this.#isRestored) return;
 
-    const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
-    const goals = countedGoals(lab.goals);
     const score = scoreOf(lab.goals, lab.verdicts, lab.trials, this.exam, lab.passMark);
     const done = score.passed;
     // Just after a reset, the verdicts are still those of the previous attempt.
     const isChallenge = done && entryOf(this.progress.marks, lab.id)?.attempt === 'challenge' && !isUntouched(log);
     this.progress.mark(lab.id, {
-      met: goals.filter(({ id }) => met.has(id)).length,
-      of: goals.length,
+      met: metCount(lab.goals, lab.verdicts, this.exam?.passed ?? false),
+      of: countedGoals(lab.goals).length,
       done,
       examPassed: this.exam?.passed ?? false,
       ...(!isUntouched(log) && !isCopy(log) && { best: score }),

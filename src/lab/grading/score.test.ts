@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { countedGoals, covers, isScored, rankOf, scoreOf, topicScores } from './score';
+import { countedGoals, covers, isScored, metCount, rankOf, scoreOf, topicScores } from './score';
 
 const required = (id: string, weight?: number) => ({ id, level: 'required', weight }) as const;
 const extended = (id: string, weight?: number) => ({ id, level: 'extended', weight }) as const;
@@ -113,6 +113,9 @@ test('a latent guard counts as progress if nothing else does', () => {
   ];
 
   expect(countedGoals(guards).map(({ id }) => id)).toEqual(['latent']);
+  expect([false, true].map((isPassed) => metCount(guards, [{ goal: 'latent', verdict: 'met' }], isPassed))).toEqual([
+    0, 1,
+  ]);
   expect(countedGoals([...guards, { id: 'plain', guard: false }]).map(({ id }) => id)).toEqual(['plain']);
 });
 

@@ -123,6 +123,16 @@ export function countedGoals<Goal extends CountedGoal>(goals: readonly Goal[]): 
   return counted.length > 0 ? counted : goals.filter(({ latent }) => latent);
 }
 
+/** How many of the counted goals are met. A latent guard is met from the start, so it waits for the test. */
+export const metCount = (
+  goals: readonly (CountedGoal & { readonly id: string })[],
+  verdicts: readonly GoalGrade[],
+  isTestPassed: boolean,
+): number =>
+  countedGoals(goals)
+    .filter(({ guard, latent }) => isTestPassed || !(guard && latent))
+    .filter(({ id }) => verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met')).length;
+
 /** Orders a browser's results before any replay, to decide which to keep and send. It is stored with them. */
 export const rankOf = ({ passed, points, of }: Score): number => Number(passed) + points / (of || 1);
 

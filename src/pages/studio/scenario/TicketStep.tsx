@@ -68,7 +68,7 @@ function Demanded({ rows }: { rows: readonly Row[] }) {
   const translate = useTranslate();
 
   const items = rows.flatMap(({ id, name, actions, demands }) => {
-    const texts = demands.flatMap(({ text, differs }) => (differs ? translate(text) : []));
+    const texts = demands.flatMap(({ text, differs }) => (differs || id === 'set-up' ? translate(text) : []));
     return texts.length > 0 ? { id, fault: actions && translate(name), texts } : [];
   });
   if (items.length === 0) return null;

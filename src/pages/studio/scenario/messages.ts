@@ -81,7 +81,7 @@ const en = {
 
   whatStudentsRead: 'What do students read?',
   ticketNote: 'Describe the symptom and what must work again, but not the cause. One language is enough.',
-  demanded: 'The test demands this beyond what works at the start. Students must be able to tell it from your ticket.',
+  demanded: 'Students must be able to tell these demands of the test from your ticket.',
   languages: { en: 'English', ko: '한국어' },
   title: 'Title',
   text: 'Text',
@@ -197,7 +197,7 @@ const ko: typeof en = {
 
   whatStudentsRead: '학생이 읽을 내용을 작성하십시오',
   ticketNote: '증상과 복구 목표를 쓰고 원인은 밝히지 마십시오. 한 언어로만 작성해도 됩니다.',
-  demanded: '테스트는 시작 상태에서 충족되지 않는 다음 조건을 요구합니다. 학생이 티켓을 읽고 알 수 있어야 합니다.',
+  demanded: '테스트는 다음 조건을 요구합니다. 학생이 티켓을 읽고 알 수 있어야 합니다.',
   languages: { en: 'English', ko: '한국어' },
   title: '제목',
   text: '본문',
