@@ -141,6 +141,13 @@ test('a standby that confirms before it syncs gets no verdict in a blackout', { 
   expect(detail).toContain('remote_write');
 });
 
+test('a tick says so if only the reset of the frozen machine reopened the shop', { timeout: 180_000 }, async () => {
+  const told = 'When node1 froze, no other machine took over';
+
+  expect((await judged('drbd', 'node1# pcs resource ban shop node2', 'freeze')).detail).toContain(told);
+  expect((await judged('drbd', '', 'freeze')).detail).not.toContain('froze');
+});
+
 test('a loss that no order by hand would show is explained', { timeout: 180_000 }, async () => {
   const change = psql('ALTER ROLE apache SET synchronous_commit = local');
   const { tile, detail } = await judged('replication', change, 'db-crash');

@@ -233,6 +233,10 @@ export const MESSAGES = {
       en: `A node that has booted again (${machines.join(', ')}) stays out until an administrator starts its cluster.`,
     }),
   },
+  unreplaced: (machine: string): Translated => ({
+    ko: `${machine} 머신이 멈췄을 때 다른 머신이 넘겨받지 않았고, 그 머신이 돌아와서 다시 열렸습니다. 실제 서버는 부팅에 몇 분이 걸릴 수 있습니다.`,
+    en: `When ${machine} froze, no other machine took over, and the shop waited for it to return. A real server can take minutes to boot.`,
+  }),
   bmcAnswered: {
     ko: '전원이 나간 머신의 BMC는 계속 응답했습니다.',
     en: 'The BMC of a machine without power went on answering.',

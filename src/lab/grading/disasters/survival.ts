@@ -11,6 +11,8 @@ export interface Survived extends Run {
   readonly title: Translated;
   /** As it was before the trial. */
   readonly shop: OpenShop;
+  /** The machine that froze. */
+  readonly sleeper?: string;
 }
 
 /** Waiting for a person is worse than any outage that ends without one. */
@@ -41,6 +43,14 @@ export function choresAfter(runs: readonly Run[]): Translated[] {
   });
 }
 
+/** The frozen machines that served before and after, so that the shop's return depended on how fast they boot. */
+function unreplaced(runs: readonly Survived[]): Translated[] {
+  const machines = runs.flatMap(({ sleeper = '', shop, beforeRepair, outage }) =>
+    outage.ms > 0 && [shop.world, beforeRepair].every((world) => world.shop?.servers.includes(sleeper)) ? sleeper : [],
+  );
+  return [...new Set(machines)].map(MESSAGES.unreplaced);
+}
+
 /** `limits` say what the trials don't show. */
 export function survival(runs: readonly Survived[], limits: readonly Translated[]): Comparison {
   const worst = runs.reduce(worseRun);
@@ -50,7 +60,7 @@ export function survival(runs: readonly Survived[], limits: readonly Translated[
 
   return {
     isWorse: false,
-    detail: joined(MESSAGES.kept(runs.length), told, ...chores, ...limits),
+    detail: joined(MESSAGES.kept(runs.length), told, ...chores, ...unreplaced(runs), ...limits),
     tried: runs.map(({ title }) => title),
     scenario: worst.title,
     summary: { outcome: isChoreUntold ? OUTCOMES.withChores(outcome) : outcome, outageMs },
