@@ -13,3 +13,8 @@ wrong:
     checkAfter: [node2# cat /mnt/note]
     fails: removed
     says: one node still has its DRBD device
+    seen: {solved: ['node1: Secondary']}
+    unseen: {solved: ['node2: (Primary|Secondary)']}
+    differs:
+      reason: With DRBD 8.4, `drbdadm dstate` prints the stored state of a resource that is down.
+      lines: ['solved: real node2: Consistent']
