@@ -8,7 +8,7 @@ import type { Machine } from '../../world/machine';
 import type { Shop } from '../../world/shop';
 import type { World } from '../../world/world';
 import { type Entrance, entrancesOf } from './entrances';
-import { filesWith, logDirectoryOf, type OrderFile, replicasOf } from './order-files';
+import { filesWith, logDirectoriesOn, type OrderFile, replicasOf } from './order-files';
 import { newName } from './order-names';
 import { CUSTOMERS, fetchList, sendOrder, targetOf } from './requests';
 import { type StoragePart, storagePartsOf } from './storage-parts';
@@ -117,9 +117,7 @@ export function needsOf(world: World, shop: Shop): Needs | null {
 
   const orderParts = [...files, ...replicas].flatMap(({ machine, path }) => storagePartsOf(world, machine, path));
   const scriptParts = hops.flatMap(({ machine, file }) => (file ? storagePartsOf(world, machine, file) : []));
-  const logParts = files
-    .flatMap((file) => logDirectoryOf(world, file) ?? [])
-    .flatMap(({ machine, path }) => storagePartsOf(world, machine, path));
+  const logParts = logDirectoriesOn(world, hops).flatMap(({ machine, path }) => storagePartsOf(world, machine, path));
   const parts = [...orderParts, ...scriptParts, ...logParts];
   const disks = distinct(disksIn(parts, orderParts));
 

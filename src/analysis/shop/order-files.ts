@@ -63,6 +63,14 @@ export function logDirectoryOf(world: World, file: OrderFile): OrderFile | undef
   return server && { machine: file.machine, path: `${server.datadir}/pg_wal` };
 }
 
+/** The write-ahead logs of the PostgreSQL servers that a request has reached, wherever their tables are. */
+export const logDirectoriesOn = (world: World, hops: readonly Hop[]): OrderFile[] =>
+  hops.flatMap(({ machine, pid }) =>
+    serversOn(entryOf(world.machines, machine) as Machine, 'postgres')
+      .filter((server) => server.pid === pid)
+      .map(({ datadir }) => ({ machine, path: `${datadir}/pg_wal` })),
+  );
+
 export interface Replica extends OrderFile {
   /** The standby's connection to the server that it streams from. */
   readonly link: Link;

@@ -179,6 +179,9 @@ function alterTable(scope: Scope, cursor: Cursor): void {
   const name = cursor.tableName();
   const opened = openTable(scope, name, 'ALTER');
   const sources = [...opened.table.columns];
+  const logging = scope.dialect === 'postgres' && cursor.take('SET UNLOGGED|SET LOGGED');
+  if (logging) fault('unsupported', `ALTER TABLE ${logging}`);
+
   if (cursor.take('RENAME TO')) renameTable(scope, name, cursor.tableName());
   else {
     cursor.list(() => alteration(scope, cursor, opened));
@@ -240,7 +243,7 @@ export function changeSchema(scope: Scope, cursor: Cursor): Result {
     const first = cursor.take('CREATE OR REPLACE|CREATE|DROP|ALTER');
     const known = cursor.take(
       first
-        ? 'VIEW|TRIGGER|FUNCTION|PROCEDURE|EVENT|SEQUENCE|SCHEMA|EXTENSION|TYPE|ROLE|TEMPORARY|TEMP|TABLE|TABLESPACE|DATABASE|PUBLICATION|SUBSCRIPTION|DEFAULT PRIVILEGES'
+        ? 'VIEW|TRIGGER|FUNCTION|PROCEDURE|EVENT|SEQUENCE|SCHEMA|EXTENSION|TYPE|ROLE|TEMPORARY|TEMP|UNLOGGED|TABLE|TABLESPACE|DATABASE|PUBLICATION|SUBSCRIPTION|DEFAULT PRIVILEGES'
         : 'EXPLAIN|CALL|DO|PREPARE|EXECUTE|SAVEPOINT|LOAD DATA|COPY|CHANGE MASTER|START SLAVE|STOP SLAVE|KILL|COMMENT|CHECK|OPTIMIZE|REPAIR|LOCK|RESET|PURGE|INSTALL|UNINSTALL|START REPLICA|STOP REPLICA|CHANGE REPLICATION',
     );
     return known ? fault('unsupported', `${first ?? ''} ${known}`.trim()) : cursor.fail();

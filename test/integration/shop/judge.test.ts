@@ -111,6 +111,22 @@ node1-2# drbdadm create-md --force r0; drbdadm up r0
 node1# sleep 5; drbdadm new-current-uuid --clear-bitmap r0/0; mount /dev/drbd0 /mnt; touch /mnt/probe; umount /mnt
 node1# pcs resource enable shop mirror-clone --wait`;
 
+test('a mirror that has only the log of a database is cut too', { timeout: 180_000 }, async () => {
+  const change = `node1# pcs resource disable db --wait; cd /var/lib/pgsql; mv data/base base; ln -s $PWD/base data/base; cd
+node1# pcs resource enable db --wait`;
+
+  expect((await judged('drbd', change, 'stale-copy')).tile).toMatch(/^(passed|failed)/);
+});
+
+test.each(['CREATE UNLOGGED TABLE notes (id int)', 'ALTER TABLE orders SET UNLOGGED'])(
+  '%s is refused as not simulated',
+  async (sql) => {
+    const simulation = Simulation.ofFork(await worldOf('server'));
+
+    await expect(play(simulation, `node1# su - postgres -c "psql shop -c '${sql}'"`)).rejects.toThrow(/not simulated/);
+  },
+);
+
 test('a mirror that is disconnected is not taken for a design without one', { timeout: 180_000 }, async () => {
   const change = 'node1# pcs resource ban mirror-clone node2 --wait';
 
