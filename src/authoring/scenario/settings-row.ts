@@ -87,7 +87,7 @@ function demandsOf(alike: readonly Change[], isNeeded: boolean, scenario: Scenar
 
   return [
     { ...demandOf(bounds), id: `${id}-bound` },
-    { ...demandOf(alike), isDefault: false, ...((isNeeded || !DETAIL.test(change.key)) && { cue: cueOf(change) }) },
+    { ...exact, isDefault: false, ...((isNeeded || !DETAIL.test(change.key)) && { cue: cueOf(change) }) },
   ];
 }
 

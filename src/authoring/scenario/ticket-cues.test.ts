@@ -14,6 +14,8 @@ test.each<[string, Demand['cue'], boolean]>([
   ['2분 뒤에 만료됩니다.', { millis: 120_000 }, true],
   ['Set the token to 3000.', { millis: 3_000 }, true],
   ['1. Find the cause. 2. Repair the first node, once the link is cut.', { millis: 60_000 }, false],
+  ['The website must be back within 60 seconds.', { millis: 60_000 }, false],
+  ['1분 안에 복구되어야 합니다.', { millis: 60_000 }, false],
   ['There are 2 nodes.', { millis: 120_000 }, false],
   ['Leave no failed actions.', 'failures', true],
   ['The failover failed.', 'failures', false],

@@ -15,7 +15,11 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
 
 const MINUTES = ['(?:a|one)', 'two', 'three', 'four', 'five'];
 
-function givesTime(text: string, millis: number): boolean {
+/** It limits an outage, and is no setting. */
+const DEADLINE = /\bwithin \w+ ?\w*|\d+ ?(초|분) ?(안에|이내|내에)/gi;
+
+function givesTime(ticket: string, millis: number): boolean {
+  const text = ticket.replace(DEADLINE, '');
   const word = MINUTES[millis / 60_000 - 1];
   if (word && new RegExp(`\\b${word} minute`, 'i').test(text)) return true;
 

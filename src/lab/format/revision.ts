@@ -88,10 +88,10 @@ export function hasSameGoal(a: LabFiles, b: LabFiles, id: string): boolean {
 }
 
 function fieldsOf({ title, machines, format, grading, topics, ...graded }: GradingDefinition['lab']) {
-  const { goals, exam, promises, customers, passMark, gradeAfterRestart, tolerated, ...start } = graded;
+  const { goals, exam, promises, customers, passMark, trialPenalty, gradeAfterRestart, tolerated, ...start } = graded;
   return {
     start,
-    judged: { goals, exam, promises, customers, passMark, gradeAfterRestart, tolerated },
+    judged: { goals, exam, promises, customers, passMark, trialPenalty, gradeAfterRestart, tolerated },
     described: { title, format, grading, topics },
   };
 }
