@@ -161,7 +161,9 @@ test('a tick says so if only the reset of the frozen machine reopened the shop',
   const told = 'When node1 froze, no other machine took over';
 
   expect((await judged('drbd', 'node1# pcs resource ban shop node2', 'freeze')).detail).toContain(told);
-  expect((await judged('drbd', '', 'freeze')).detail).not.toContain('froze');
+  expect((await judged('drbd', 'node1# pcs constraint location shop prefers node1', 'freeze')).detail).not.toContain(
+    'froze',
+  );
 });
 
 test('a loss that no order by hand would show is explained', { timeout: 180_000 }, async () => {

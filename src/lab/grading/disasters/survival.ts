@@ -43,11 +43,13 @@ export function choresAfter(runs: readonly Run[]): Translated[] {
   });
 }
 
-/** The frozen machines that served before and after, so that the shop's return depended on how fast they boot. */
+/** The frozen machines that alone took orders, so that the shop's return depended on how fast they boot. */
 function unreplaced(runs: readonly Survived[]): Translated[] {
-  const machines = runs.flatMap(({ sleeper = '', shop, beforeRepair, outage }) =>
-    outage.ms > 0 && [shop.world, beforeRepair].every((world) => world.shop?.servers.includes(sleeper)) ? sleeper : [],
-  );
+  const machines = runs.flatMap(({ sleeper, shop, beforeRepair, outage }) => {
+    const receipts = beforeRepair.shop?.orders.slice(shop.world.shop?.orders.length) ?? [];
+    return sleeper && outage.ms > 0 && receipts.every(({ server }) => server === sleeper) ? sleeper : [];
+  });
+
   return [...new Set(machines)].map(MESSAGES.unreplaced);
 }
 
