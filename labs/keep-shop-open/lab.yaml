@@ -29,7 +29,7 @@ files:
   - {from: files/index.php, machine: node1, to: /root/index.php}
 tolerated: all
 # No check reads the configuration. No disaster makes a stop fail, or starts a fence race between nodes whose one link is also their way to the BMCs.
-exempt: [op stop timeout=100s on-fail=ignore, pcs stonith disable]
+exempt: [op stop timeout=100s on-fail=ignore, pcs stonith disable bmc3]
 staged: true
 customers:
   order: http://192.168.90.200/

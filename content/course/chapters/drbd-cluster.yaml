@@ -19,7 +19,7 @@ text:
   - ko: |
       ### 서버 한 대에서 두 대로
 
-      한 노드에서 실행 중인 그룹 web을 다른 노드가 넘겨받으려면 그 노드에도 주소와 데이터가 있어야 합니다.
+      한 노드에서 실행 중인 그룹 shop을 다른 노드가 넘겨받으려면 그 노드에도 주소와 데이터가 있어야 합니다.
 
       1. `pcs resource defaults update resource-stickiness=100`으로 그룹을 제자리에 붙잡아 두고 [노드를 추가](#course=nodes)합니다.
       2. 서비스의 주소가 연결에 설정되어 있다면 `nmcli con mod eth0 -ipv4.addresses 주소/24`와 `nmcli con up eth0`으로 빼고, 그룹의 `IPaddr2` 리소스로 만듭니다.

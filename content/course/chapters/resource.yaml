@@ -95,7 +95,7 @@ text:
       1. `pcs cluster setup shop node1 --enable --start --wait`는 node1만으로 shop이라는 클러스터를 만들어 지금 시작하고, 부팅할 때도 시작되게 합니다. 자세한 과정은 [클러스터 구성](#course=first-cluster)에서 다룹니다.
       2. 펜스 장치가 없는 클러스터는 아무것도 시작하지 않습니다. 노드가 하나인 동안에는 `pcs property set stonith-enabled=false`로 펜싱을 꺼 둡니다. 두 번째 노드가 실제 데이터를 맡기 전에 [장치를 만들고](#course=stonith) 다시 켜야 합니다.
       3. `systemctl disable --now httpd`로 systemd가 서비스를 시작하지 않게 합니다.
-      4. `pcs resource create web systemd:httpd op monitor interval=10s --group shop`로 클러스터에 맡깁니다.
+      4. `pcs resource create web systemd:httpd op monitor interval=10s --group shop`으로 클러스터에 맡깁니다.
     en: |
       ### Take over a running service
 
