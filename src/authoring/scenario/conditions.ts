@@ -42,14 +42,14 @@ export const hasDisks = (machine: string, count: number): string =>
 export const fileStartsWith = (selector: string, path: string, text: string): string =>
   `file(${celCall('runs', selector)}, ${celText(path)}).startsWith(${celText(text)})`;
 
-/** The size of its file system, if it has one. A node sees a shared volume as it was when the node last used it. */
+/** The size of its file system, if any node sees one. A node that lacks one of the volume's disks doesn't. */
 export function holdsAtLeast(group: string, volume: string, mib: number): string {
   const groups = 'lvm(m).vgs';
   const volumes = `${groups}${celMember(group)}.lvs`;
-  const own = `${volumes}${celMember(volume)}`;
-  const size = `(${own}.filesystemMib > 0 ? ${own}.filesystemMib : ${own}.mib)`;
+  const isThere = `machines[m].running && ${celText(group)} in ${groups} && ${celText(volume)} in ${volumes}`;
+  const seen = (condition: string) => `machines.exists(m, ${isThere} && ${volumes}${celMember(volume)}.${condition})`;
 
-  return `machines.exists(m, machines[m].running && ${celText(group)} in ${groups} && ${celText(volume)} in ${volumes} && ${size} >= ${mib})`;
+  return `${seen('filesystemMib > 0')} ? ${seen(`filesystemMib >= ${mib}`)} : ${seen(`mib >= ${mib}`)}`;
 }
 
 export const isTwoNode = (machine: string): string =>

@@ -1,6 +1,6 @@
 /** The changes of a repair that students could be asked for. */
 import { effectsBetween, entriesOf } from '../../lab/effects';
-import { isHeld } from '../../lab/grading/state';
+import { isHeld, valueIn } from '../../lab/grading/state';
 import type { World } from '../../world/world';
 import { attemptOf } from '../proposals/attempt';
 import { loosened } from '../proposals/given';
@@ -18,11 +18,14 @@ const DELAY_MS = 61_000;
 /** The row of the clusters at rest asks for every resource to run. */
 const isCoveredElsewhere = ({ key, value }: Change) => key === 'agent' && value !== false;
 
-/** A node that gets its shared disk back finds volumes that were there all along. */
-const isOnlySeen = (change: Change, start: World) =>
-  change.value !== false &&
-  change.key.startsWith('volume ') &&
-  Object.keys(start.machines).some((subject) => isHeld(start, { ...change, subject }));
+/** A node that gets or loses a shared disk sees its volumes otherwise, although they are as they were. */
+function isOnlySeen({ key, value }: Change, start: World, end: World): boolean {
+  if (!key.startsWith('volume ')) return false;
+
+  const machines = Object.keys(start.machines);
+  if (value === false) return machines.some((subject) => valueIn(end, subject, key) !== false);
+  return machines.some((subject) => isHeld(start, { subject, key, value }));
+}
 
 /** An advisory constraint does no harm beside a mandatory one. */
 const isSuperseded = ({ subject, key, value }: Change, all: readonly Change[]) =>
@@ -52,6 +55,9 @@ export async function lastingChanges({ repair }: Subject): Promise<Change[]> {
 
   return [...changes, ...replacedLines(changes, start, repair.end)]
     .filter((change) => isHeld(delayed.end, change) && !change.isAccidental && !isCoveredElsewhere(change))
-    .filter((change) => !WHOLE_FILE.test(change.key) && !isOnlySeen(change, start) && !isSuperseded(change, changes))
+    .filter(
+      (change) =>
+        !WHOLE_FILE.test(change.key) && !isOnlySeen(change, start, repair.end) && !isSuperseded(change, changes),
+    )
     .map((change) => loosened(change, start));
 }

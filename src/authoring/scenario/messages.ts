@@ -161,7 +161,10 @@ export const OUTCOMES = {
   findings: { ko: '검토에서 문제 발견', en: 'The review finds a weakness' },
   succeeds: { ko: '명령 성공', en: 'The command succeeds' },
   fails: { ko: '명령 실패', en: 'The command fails' },
-  tooSmall: { ko: '볼륨이 없거나 용량 부족', en: 'The volume is missing or smaller' },
+  tooSmall: {
+    ko: '볼륨이 없거나, 볼륨 또는 파일 시스템의 용량 부족',
+    en: 'The volume is missing, or it or its file system is smaller',
+  },
   works: { ko: '정상 동작', en: 'Works' },
   asSetUp: { ko: '설정한 그대로', en: 'As you set it up' },
   asBefore: { ko: '이전 설정', en: 'As they were' },

@@ -185,6 +185,19 @@ describe('a scenario', { timeout: TIMEOUT_MS }, () => {
     expect(JSON.stringify(comparison.rows)).toContain('On node1, /etc/notice has the line “hello”');
   });
 
+  it("asks for a grown file system, whatever a node without the volume's new disk sees", async () => {
+    const grow = 'node1# vgextend data /dev/sdc; lvextend -L +1G data/www';
+    const scenario = { ...newScenario('grow', practiceCluster('san')), repair: `${grow} -r` };
+    const { rows } = await compareScenario(scenario);
+    const settings = rows.filter(({ id }) => id === 'settings');
+    const { lab, start } = await studentsLab(withTests(scenario, settings));
+    const missed = (script: string) => missesOf(lab, start, { file: 'attempt.sh', steps: parseScript(script) });
+
+    expect(JSON.stringify(settings)).not.toContain('not formatted');
+    expect(await missed(grow)).toMatchObject([{ id: 'set-volume-data-www-size' }]);
+    expect(await missed(scenario.repair)).toEqual([]);
+  });
+
   it('is not proved if its repair changes nothing', async () => {
     const scenario = onPair('', 'node1# pcs status');
     const { differs, rows } = await compareScenario(scenario);
