@@ -27,7 +27,7 @@ function fieldsOf(parent: Schema): Field[] {
 }
 
 function rowOf(path: string, { schema, isRequired }: Field): string[] {
-  const meaning = (schema.description ?? '').replace(/docs\/reference\/([\w-]+\.md)/, '[$1]($1)');
+  const meaning = (schema.description ?? '').replace(/docs\/reference\/([\w-]+\.md)/g, '[$1]($1)');
   return [code(path) + (isRequired ? ' \\*' : ''), typeOf(schema), meaning];
 }
 
