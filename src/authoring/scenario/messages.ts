@@ -153,7 +153,7 @@ export const OUTCOMES = {
   noDeviceVote: { ko: '쿼럼 장치의 표 없음', en: "The quorum device doesn't vote" },
   unfenceable: { ko: '펜싱 안 됨', en: "Fencing doesn't work" },
   noTakeover: { ko: '인수 못 하는 노드 있음', en: "A node can't take over" },
-  otherNodes: { ko: '실행 가능한 노드가 다름', en: 'Other nodes can run it' },
+  otherNodes: { ko: '실행 가능한 노드가 다름', en: 'Too few or too many nodes can run it' },
   notMirrored: { ko: '미러 동기화 안 됨', en: 'The mirror is not in sync' },
   asynchronous: { ko: '비동기 복제', en: 'The mirror is asynchronous' },
   noDisk: { ko: '빠진 디스크 있음', en: 'A disk is missing' },

@@ -158,7 +158,7 @@ export interface Trial {
   readonly title: Translated;
   /** Its points; null if it counts neither towards points nor towards passing. */
   readonly weight: number | null;
-  /** The percentage of the earned points that is lost if it fails. */
+  /** The percentage of the earned points that is withheld until it has passed. */
   readonly penalty?: number;
   /** Earlier writes reach the disks before it begins. */
   readonly flushesFirst?: boolean;

@@ -213,8 +213,8 @@ export const labSchema = z.strictObject({
     ko: '학생 클러스터의 복사본에 장애를 일으키는 시험입니다.',
   }),
   trialPenalty: optional(z.number().check(z.positive(), z.maximum(100)), {
-    en: 'The percentage of the earned points that is lost if a trial with the weight 0 fails, such as weaknesses.',
-    ko: 'weaknesses처럼 배점이 0인 시험에 실패하면 얻은 점수에서 깎는 비율(%)입니다.',
+    en: 'The percentage of the earned points that is withheld until every trial with the weight 0 has passed, such as weaknesses.',
+    ko: 'weaknesses처럼 배점이 0인 시험을 모두 통과하기 전까지 얻은 점수에서 빼는 비율(%)입니다.',
   }),
   tolerated: optional(z.union([z.literal('all'), list(z.union([weakness, tolerance]))]), {
     en: 'The weaknesses that students may leave besides those of the start (docs/reference/weaknesses.md), or all. With all, a lab without exam or promises has no test, and its goals are not repeated.',

@@ -128,7 +128,7 @@ test('an optional question counts as progress only if it carries points', () => 
   expect(countedGoals(goals).map(({ id }) => id)).toEqual(['required', 'scored']);
 });
 
-test('a trial’s penalty is taken once it has failed', () => {
+test('a trial’s penalty is taken until it has passed', () => {
   const trials = [
     { id: 'plug', weight: 4 },
     { id: 'weaknesses', weight: 0, penalty: 50 },
@@ -137,7 +137,7 @@ test('a trial’s penalty is taken once it has failed', () => {
 
   expect(pointsAfter({ plug: 'passed', weaknesses: 'failed' })).toBe(2);
   expect(pointsAfter({ plug: 'passed', weaknesses: 'passed' })).toBe(4);
-  expect(pointsAfter({ plug: 'passed' })).toBe(4);
+  expect(scoreOf([required('a', 2)], [{ goal: 'a', verdict: 'met' }], trials, null).points).toBe(1);
 });
 
 test('a trial without points must be passed, unless the stored test is older than it', () => {

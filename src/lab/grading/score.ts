@@ -73,11 +73,12 @@ export function scoreOf(
     const isPassed = pass !== undefined && (isSound || !pass.isUnneeded);
     points += isPassed ? weight : 0;
     of += weight;
-    if (!pass && results.some((result) => result.id === id)) percentLost = Math.max(percentLost, penalty);
-
     // A test that was stored before the lab gained this trial still stands.
     const isNewer = weight === 0 && results.length > 0 && !results.some((result) => result.id === id);
     passed &&= isPassed || isNewer || passMark !== undefined;
+
+    // If only a failure cost points, untested work would have the best score.
+    if (!isPassed && !isNewer) percentLost = Math.max(percentLost, penalty);
   }
   points *= 1 - percentLost / 100;
   points = Math.min(points, Math.max(0, of - leastLost));

@@ -85,10 +85,10 @@ function ProvedLab({ scenario, warnings }: { scenario: Scenario; warnings: reado
   const proof = final ?? progress?.proof;
   if (error) return <Screen title={t.notProved}>{error}</Screen>;
 
-  const proved = warnings.length > 0 || proof?.loose.length ? t.provedWithWarnings : t.proved;
+  const proved = warnings.length > 0 || final?.loose.length ? t.provedWithWarnings : t.proved;
 
   return (
-    <Screen title={proof ? (proof.holds ? proved : t.notProved) : t.proving}>
+    <Screen title={final ? (final.holds ? proved : t.notProved) : t.proving}>
       <div className={styles.proof} data-verdict={final && (final.holds ? 'holds' : 'fails')}>
         {proof && <Findings proof={proof} warnings={warnings} isFinal={final !== undefined} />}
         {!final && <Waiting text={proof ? t.varying : t.grading} progress={progress} />}
