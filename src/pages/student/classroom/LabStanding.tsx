@@ -49,8 +49,20 @@ export default function LabStanding({ lab }: { lab: LabView }) {
         </p>
       )}
       {!isChecking(lab) && !awaitsGrading(lab) && <GradeLine lab={lab} />}
+      <WithheldPoints lab={lab} />
     </>
   );
+}
+
+/** Explains a score that a lab's `trialPenalty` has lowered. */
+function WithheldPoints({ lab }: { lab: LabView }) {
+  const t = useMessages(gradeMessages);
+  const failed = (lab.trials ?? []).filter(({ id }) =>
+    lab.exam?.faults.some((result) => result.id === id && result.verdict !== 'passed'),
+  );
+  const percent = Math.max(0, ...failed.map(({ penalty = 0 }) => penalty));
+
+  return percent > 0 && <p className={styles.standing}>{t.withheld(percent)}</p>;
 }
 
 function GradeLine({ lab }: { lab: LabView }) {

@@ -23,6 +23,7 @@ const en = {
   now: (score: Score) => `Your machines now: ${figures(score)}`,
   outdated: 'in the old version that you have open',
   untested: 'before the test',
+  withheld: (percent: number) => `${percent}% of the points are withheld until the whole test passes.`,
   lowered: (lab: string, before: Score, now: ToldScore) =>
     now.isUnverified
       ? `Your instructor has regraded “${lab}”. Your work could not be verified, so your ${figures(before)} no longer counts. Ask your instructor.`
@@ -51,6 +52,7 @@ const ko: typeof en = {
   now: (score) => `현재 머신: ${figures(score)}`,
   outdated: '지금 열린 이전 버전 기준',
   untested: '테스트 전',
+  withheld: (percent) => `테스트를 모두 통과할 때까지 점수의 ${percent}%가 보류됩니다.`,
   lowered: (lab, before, now) =>
     now.isUnverified
       ? `강사가 “${lab}” 실습을 다시 채점했습니다. 작업을 검증하지 못해 이전의 ${figures(before)}점은 더 이상 집계되지 않습니다. 강사에게 문의하십시오.`
