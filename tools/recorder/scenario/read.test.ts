@@ -24,7 +24,7 @@ test.each([
   ['!kernels node1\n!link node1 1 down', "a.scn:2: !link can't be used after !kernels"],
   ['!up node1\nnode1# true', 'a.scn:2: a step is written with $'],
   ['!up node1\npcs status', 'a.scn:2: not a scenario line'],
-  ['!up node1\nnode6$ true', 'a.scn:2: there is no node6'],
+  ['!up node1\nnode7$ true', 'a.scn:2: there is no node7'],
   ['!up node1\nnode2$ true', 'a.scn:2: node2 has not been booted'],
   ['!up node1\n!cluster web node1,node2', 'a.scn:2: node2 has not been booted'],
   ['!up node1\n!observe end', 'a.scn:2: !observe needs a scenario that starts with !nodes'],
