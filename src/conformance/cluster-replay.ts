@@ -1,3 +1,5 @@
+import { parse } from 'yaml';
+import { faultSchema } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { failSwitching } from '../lab/worlds/debian/power-controller';
 import { startWorld } from '../lab/worlds/worlds';
@@ -50,13 +52,17 @@ export async function replayScenario(
 ): Promise<Replay> {
   const start = recording.start ?? (await startWorld('recording', 1));
   const player = new Player(recording, await withToolSet(start, tools), aids);
-  for (const line of lines) {
-    if (line.kind === 'step') await player.step(line);
-    else await player.directive(line);
-  }
+  await player.play(lines);
   await player.remainingSteps();
   await player.finish();
   return player.replay;
+}
+
+/** Plays lines at the simulator's own pace, without a recording to follow. */
+export async function playScenario(start: World, lines: readonly ScenarioLine[]) {
+  const player = new Player({ setup: {}, recorded: [], journals: new Map() }, start, false);
+  await player.play(lines);
+  return { world: player.simulation.world, steps: player.replay.steps };
 }
 
 /** How often the recorded winner of the next election is given its lead, in ms. */
@@ -153,6 +159,13 @@ class Player {
     }
   }
 
+  async play(lines: readonly ScenarioLine[]): Promise<void> {
+    for (const line of lines) {
+      if (line.kind === 'step') await this.step(line);
+      else await this.directive(line);
+    }
+  }
+
   async step(step: Step): Promise<void> {
     if (step.quiet) {
       await this.#delayQuiet(step);
@@ -160,7 +173,7 @@ class Player {
       return;
     }
     const isLine = (line: RecordedLine) => line.node === step.node && line.cmd === step.command && !line.poll;
-    const lasts = await this.#measure(step);
+    const lasts = this.#recorded.length > 0 ? await this.#measure(step) : 0;
     await this.#waitFor(isLine, lasts);
     // A command that timed out is assumed to have started as slowly as a typical pcs call.
     const late = lasts >= step.limit * 1000 ? Math.floor(this.#pcsSeconds) : 0;
@@ -245,6 +258,11 @@ class Player {
         if (command === 'systemctl reboot' && this.recording.setup.rebootStaysOff) this.#stayOff(node);
         return;
       }
+      case 'inject':
+        return change((world) => {
+          const problem = injectFault(world, faultSchema.parse(parse(argument)));
+          if (problem !== null) throw new Error(`!inject ${argument}: ${problem}`);
+        });
       case 'mark':
       case 'since':
       case 'journal':

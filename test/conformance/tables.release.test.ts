@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { compareRows, describeCell } from '../../tools/recorder/tables/compare';
+import { readSheets, TABLES } from '../../tools/recorder/tables/sheets';
+
+const sheets = TABLES.flatMap(readSheets);
+
+test.for(sheets)('$id ends as on the real nodes', { timeout: 600_000 }, async (sheet) => {
+  for (const { row, runs, cells } of await compareRows(sheet)) {
+    expect.soft(runs, `Record it: npm run record:table -- ${sheet.id}:${row.name}`).not.toHaveLength(0);
+
+    const differing = cells.filter(({ verdict }) => verdict !== 'equal');
+    const unexpected = differing.filter(({ id }) => !row.differs[id]);
+    expect.soft(unexpected.map(describeCell), row.name).toEqual([]);
+
+    const mended = Object.keys(row.differs).filter((id) => !differing.some((cell) => cell.id === id));
+    expect.soft(mended, `these are equal now, so remove them from ${row.name}`).toEqual([]);
+  }
+});
