@@ -12,11 +12,11 @@ export const namespacePath = (node: string): string => `/run/netns/${node}`;
 
 const ip = (...commands: string[]) => system('ip', ['-batch', '-'], commands);
 /** The commands form one transaction, so all cuts of a partition happen at the same instant. */
-const nft = (...commands: string[]) => system('nft', [commands.join(';')]);
-const port = (node: string, nic: number) => `${node}e${nic}`;
+export const nft = (...commands: string[]) => system('nft', [commands.join(';')]);
+export const port = (node: string, nic: number) => `${node}e${nic}`;
 const hostNumber = (node: string) => 100 + 10 * Number(node.at(-1));
 const addressOf = (node: string, nic: number) => `${SUBNETS[nic]}.${hostNumber(node)}/24`;
-const macOf = (node: string, nic: number) => `52:54:00:0${nic}:90:${hostNumber(node).toString(16)}`;
+export const macOf = (node: string, nic: number) => `52:54:00:0${nic}:90:${hostNumber(node).toString(16)}`;
 
 export function createNetwork(): void {
   const ipv6Switch = '/proc/sys/net/ipv6/conf/all/disable_ipv6';
@@ -74,8 +74,11 @@ export function setLink(node: string, nic: number, state: string): void {
 }
 
 /** Cuts match bridge ports rather than addresses, so they stop multicast too. */
+export const forwardedMatch = (from: string, to: string, nic: number): string =>
+  `iifname ${port(from, nic)} oifname ${port(to, nic)}`;
+
 const cutRule = (from: string, to: string, nic: number) =>
-  `add rule bridge cuts forward iifname ${port(from, nic)} oifname ${port(to, nic)} drop`;
+  `add rule bridge cuts forward ${forwardedMatch(from, to, nic)} drop`;
 
 export const cutOneWay = (from: string, to: string, nic: number): void => nft(cutRule(from, to, nic));
 
@@ -87,7 +90,17 @@ export function partition(sides: readonly (readonly string[])[], nics: readonly 
   nft(...rules);
 }
 
-export const heal = (): void => nft('flush table bridge cuts');
+const cleanUps: (() => void)[] = [];
+
+/** Registers what ends a fault's timer or process. */
+export function onHeal(cleanUp: () => void): void {
+  cleanUps.push(cleanUp);
+}
+
+export function heal(): void {
+  nft('flush table bridge cuts');
+  for (const cleanUp of cleanUps.splice(0)) cleanUp();
+}
 
 /** Makes the gateway and the power controller ignore the packets that an nftables expression matches. */
 export const dropAtSite = (match: string): void => nft(`add rule ip site input ${match} drop`);

@@ -1,6 +1,13 @@
 import type { Cluster } from '../cluster/cluster';
 import { cutOneWay, heal, partition, setLink } from '../cluster/network';
+import { type Direction, delayPackets, flap, losePackets } from '../cluster/weak-links';
 import type { Recording } from './recording';
+
+function directionsOf(from: string, others: string, oneWay: string, givenNic: string): Direction[] {
+  const nic = Number(givenNic || 1);
+  const outgoing = others.split(',').map((to) => ({ from, to, nic }));
+  return oneWay ? outgoing : [...outgoing, ...outgoing.map(({ to }) => ({ from: to, to: from, nic }))];
+}
 
 /** The directives that cause and end faults. Replays recognise a fault by its text, so the texts must not change. */
 export function faultDirectives(cluster: Cluster, recording: Recording) {
@@ -31,6 +38,21 @@ export function faultDirectives(cluster: Cluster, recording: Recording) {
       const nic = Number(givenNic || 1);
       cutOneWay(from, to, nic);
       recording.fault(`drop packets from ${from} to ${to} (one way) on eth${nic}`);
+    },
+
+    loss(from: string, others: string, percent: string, oneWay: string, nic: string) {
+      losePackets(directionsOf(from, others, oneWay, nic), Number(percent));
+      recording.fault(`${percent}% loss between ${from} and ${others}`);
+    },
+
+    async delay(from: string, others: string, milliseconds: string, oneWay: string, nic: string) {
+      await delayPackets(directionsOf(from, others, oneWay, nic), Number(milliseconds));
+      recording.fault(`${milliseconds} ms of delay between ${from} and ${others}`);
+    },
+
+    flap(from: string, others: string, down: string, up: string, oneWay: string, nic: string) {
+      flap(directionsOf(from, others, oneWay, nic), Number(down), Number(up));
+      recording.fault(`flapping between ${from} and ${others}: ${down} s down, ${up} s up`);
     },
 
     heal() {

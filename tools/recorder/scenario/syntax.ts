@@ -60,7 +60,17 @@ const LAB_SYNTAX = {
   rack: syntax('', ''),
 };
 
-export const SYNTAX = { ...REPLAYED_SYNTAX, ...RACK_SYNTAX, ...LAB_SYNTAX };
+const weakLink = (usage: string, amount: string) =>
+  syntax(`NODE NODES ${usage} [oneway] [0|1]`, `(${NODE}) (${NODES}) ${amount}(?: (oneway))?(?: ([01]))?`);
+
+/** The directives for the table of symptoms, whose sheets inject the simulator's fault themselves. */
+const WEAK_LINK_SYNTAX = {
+  loss: weakLink('PERCENT', String.raw`(\d+)`),
+  delay: weakLink('MILLISECONDS', String.raw`(\d+)`),
+  flap: weakLink('DOWN UP', `(${SECONDS}) (${SECONDS})`),
+};
+
+export const SYNTAX = { ...REPLAYED_SYNTAX, ...RACK_SYNTAX, ...LAB_SYNTAX, ...WEAK_LINK_SYNTAX };
 
 export type DirectiveName = keyof typeof SYNTAX;
 
