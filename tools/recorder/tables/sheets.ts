@@ -35,7 +35,7 @@ const sheetSchema = z.object({
   about: z.string(),
   nodes: z.array(z.string()),
   kernels: z.boolean().default(false),
-  image: z.enum(['course', 'labs', 'guests']).default('course'),
+  image: z.enum(['labs', 'guests']).default('labs'),
   files: z.record(z.string(), z.string()).default({}),
   setup: z.string().default(''),
   before: z.string().default(''),
