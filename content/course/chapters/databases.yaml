@@ -33,9 +33,9 @@ text:
       node1-3# dnf -y install policycoreutils-python-utils; semanage fcontext -a -t mysqld_db_t '/srv/mysql(/.*)?'
       node1# restorecon -Rv /srv
   - ko: |
-      아직 없는 주소에는 보통 바인드할 수 없으므로 가상 IP가 먼저입니다. 로그 재생에 시간이 걸리므로 시작 타임아웃은 넉넉히 줍니다. MySQL이라면 패키지는 mysql-server, 리소스는 `systemd:mysqld`입니다. 실제 클라이언트가 접속하기 전에 `mariadb-secure-installation`을 실행하십시오.
+      가상 IP가 먼저입니다. 바인드할 주소가 없으면 MariaDB는 시작되지만 MySQL은 시작되지 않습니다. 로그 재생에 시간이 걸리므로 시작 타임아웃은 넉넉히 줍니다. MySQL이라면 패키지는 mysql-server, 리소스는 `systemd:mysqld`입니다. 실제 클라이언트가 접속하기 전에 `mariadb-secure-installation`을 실행하십시오.
     en: |
-      A server normally can't bind to an address that doesn't exist yet, so the virtual IP comes first. Give the start a generous timeout, because replaying the log takes time. For MySQL, the package is mysql-server and the resource is `systemd:mysqld`. Run `mariadb-secure-installation` before real clients can connect.
+      The virtual IP comes first: MariaDB starts without the address that it binds, but MySQL doesn't. Give the start a generous timeout, because replaying the log takes time. For MySQL, the package is mysql-server and the resource is `systemd:mysqld`. Run `mariadb-secure-installation` before real clients can connect.
   - type: |
       node1# pcs resource create vip IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group shop
       node1# pcs resource create db systemd:mariadb op start timeout=120s --group shop --wait

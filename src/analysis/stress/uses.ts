@@ -147,9 +147,9 @@ function lockUse({ primitive, machine }: Member, { primitive: { type } }: Member
 function addressUse(user: Member, { primitive: { address } }: Member, { endpoints }: Baseline): Seen {
   if (address === undefined) return undefined;
   const sockets = socketsOf(user);
-  // The kernel's iSCSI target binds to absent addresses too, and is safest with its address started last.
+  // MariaDB binds to absent addresses too. So does the kernel's iSCSI target, which is safest with its address started last.
   const bindsFreely = user.primitive.type === 'iSCSITarget' || isSysctlOn(user.machine, 'net/ipv4/ip_nonlocal_bind');
-  if (sockets.some((socket) => socket.address === address) && !bindsFreely)
+  if (sockets.some((socket) => socket.address === address && socket.process !== 'mariadbd') && !bindsFreely)
     return { through: 'address', what: address, isNeededToStart: true };
   // A clone listens on every node, wherever the address goes.
   const isReachedThere =

@@ -142,7 +142,6 @@ export const DEBIAN_12: Profile = {
     schemas: ['mysql', 'performance_schema', 'sys'],
     serverInErrors: 'server',
     echoesFailedStatement: true,
-    bindsFreely: true,
   },
   mysql: null,
   mysqlAgent: {

@@ -224,8 +224,6 @@ export interface MysqlBuild {
   serverInErrors: string;
   /** Whether the client in batch mode prints a failed statement before its error. */
   echoesFailedStatement: boolean;
-  /** Whether the server starts although the machine lacks its `bind-address`. */
-  bindsFreely?: boolean;
 }
 
 interface ServerFacts {

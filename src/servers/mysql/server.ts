@@ -165,7 +165,8 @@ function openPort(world: World, machine: Machine, server: MysqlServer): void {
   if (!Number.isInteger(port) || port < 0 || port > 65535)
     throw new ServerStartError(`Error while setting value '${settings.port}' to 'port'`);
   for (const address of port === 0 ? [] : (settings.bind_address || '*').split(',')) {
-    const obstacle = bind(world, machine, pid, address, port, { isFree: flavourOf(machine).bindsFreely });
+    // MariaDB 10.5 and 10.11 start although the machine lacks the address. MySQL doesn't.
+    const obstacle = bind(world, machine, pid, address, port, { isFree: isMariadb(machine) });
     const number = isMariadb(machine) ? `. Got error: ${entryOf(ERRNO, obstacle ?? '') ?? 2}` : '';
     if (obstacle)
       throw new ServerStartError(

@@ -339,8 +339,8 @@ export const KINDS = {
   'bind-address': {
     title: { ko: '가상 IP와 다른 bind-address', en: 'A bind-address that isn’t the virtual IP' },
     why: {
-      ko: 'MariaDB가 자기 그룹의 가상 IP가 아닌 주소에서 대기하도록 설정되어 있습니다. 가상 IP로는 접속할 수 없고, 그 주소가 없는 노드에서는 시작되지 않습니다. 모든 노드에서 `bind-address`를 고칩니다.',
-      en: 'MariaDB is set to listen on an address other than its group’s virtual IP. Clients can’t reach it there, and it won’t start on a node without that address. Correct `bind-address` on every node.',
+      ko: 'MariaDB가 자기 그룹의 가상 IP가 아닌 주소에서 대기하도록 설정되어 있습니다. 그래서 가상 IP로는 접속할 수 없습니다. 모든 노드에서 `bind-address`를 고칩니다.',
+      en: 'MariaDB is set to listen on an address other than its group’s virtual IP. Clients can’t reach it at the virtual IP. Correct `bind-address` on every node.',
     },
   },
   'own-source': {
