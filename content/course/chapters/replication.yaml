@@ -39,7 +39,7 @@ text:
 
       `ocf:heartbeat:pgsql`은 `notify=true`인 승격 가능 클론으로 실행합니다. `node_list`에는 노드를, `master_ip`에는 승격된 인스턴스를 따라가는 가상 IP를 적습니다. 서버는 에이전트만 시작해야 하므로 `systemctl disable --now postgresql`을 실행해 둡니다. 리소스와 제약 조건은 `pcs -f db.xml`로 파일에 준비한 뒤 한꺼번에 적용합니다.
 
-      실제 노드에서는 호스트 이름을 클러스터의 노드 이름과 같게 합니다. 일부 버전의 에이전트는 호스트 이름을 노드 이름으로 여기므로, 둘이 다르면 시작하지 못합니다.
+      실제 노드에서는 호스트 이름을 클러스터의 노드 이름과 같게 합니다. 일부 버전의 에이전트는 호스트 이름을 노드 이름으로 여기므로, 둘이 다르면 시작하지 못합니다. Debian 12의 Pacemaker 2.1.5에서는 `crm_attribute`가 에이전트의 `-v -INFINITY`를 옵션으로 읽기 때문에 이름이 같아도 시작하지 못합니다.
 
       | `rep_mode` | 주 서버가 죽으면 | 대기 서버가 죽으면 |
       |---|---|---|
@@ -50,7 +50,7 @@ text:
 
       `ocf:heartbeat:pgsql` runs as a promotable clone with `notify=true`. `node_list` names the nodes, and `master_ip` a virtual IP that follows the promoted instance. Only the agent may start the servers, so run `systemctl disable --now postgresql`. Prepare the resources and constraints in a file, with `pcs -f db.xml`, and push them together.
 
-      On real nodes, give each host the same name as its cluster node, because some versions of the agent take one for the other and never start.
+      On real nodes, give each host the same name as its cluster node, because some versions of the agent take one for the other and never start. With Debian 12's Pacemaker 2.1.5 it fails even then, because `crm_attribute` reads the agent's `-v -INFINITY` as options.
 
       | `rep_mode` | If the primary dies | If the standby dies |
       |---|---|---|
