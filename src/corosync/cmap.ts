@@ -1,7 +1,7 @@
 /** The configuration map (cmap) of a running corosync, computed from the daemon's state. */
 
 import { isDraft } from '../kernel/plain';
-import { setEntry } from '../kernel/records';
+import { entryOf, setEntry } from '../kernel/records';
 import { findGroup } from '../machine/accounts';
 import { profileOf } from '../machine/distribution/profile';
 import { noticeNotSimulated } from '../machine/support-notice';
@@ -9,6 +9,7 @@ import type { CmapValue, CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { groupMembers } from './groups';
+import { tallyOf } from './heartbeats';
 import type { CorosyncMachine } from './nodes';
 import { nodeIdRange } from './quorum';
 import { requestCancelWaiting } from './services';
@@ -235,22 +236,32 @@ export function statsOf(world: World, machine: CorosyncMachine): CmapTable {
     for (const [number, link] of Object.entries(links)) {
       const prefix = `stats.knet.node${peer}.link${number}.`;
       put(`${prefix}connected`, 'u8', link.connected ? 1 : 0);
-      put(`${prefix}down_count`, 'u32', link.downCount);
+      // knet counts the state in which a link begins.
+      put(`${prefix}down_count`, 'u32', link.downCount + 1);
       put(`${prefix}enabled`, 'u8', 1);
       put(`${prefix}mtu`, 'u32', link.mtu);
       put(`${prefix}up_count`, 'u32', link.upCount);
+
+      const settings = entryOf(corosync.settings.totem.interfaces, number);
+      if (!settings) continue;
+      const { sent, answered, totalLatencyMs } = tallyOf(world.now, corosync.startedAt, link, settings);
+      put(`${prefix}latency_ave`, 'u32', answered > 0 ? Math.round((1000 * totalLatencyMs) / answered) : 0);
+      put(`${prefix}latency_samples`, 'u32', Math.round(answered));
+      put(`${prefix}rx_pong_packets`, 'u64', Math.round(answered));
+      put(`${prefix}tx_ping_packets`, 'u64', Math.round(sent));
     }
   }
   const { counters } = corosync.totem;
   const totem: [string, CmapValue['type'], number][] = [
     ['commit_entered', 'u64', counters.commitEntered],
-    ['commit_token_lost', 'u64', 0],
+    ['commit_token_lost', 'u64', counters.commitTokenLost ?? 0],
     ['consensus_timeouts', 'u64', counters.consensusTimeouts],
     ['continuous_gather', 'u32', corosync.totem.state === 'gather' ? 1 : 0],
     ['continuous_sendmsg_failures', 'u32', 0],
     ['firewall_enabled_or_nic_failure', 'u8', 0],
     ['gather_entered', 'u64', counters.gatherEntered],
     ['gather_token_lost', 'u64', 0],
+    ['mcast_retx', 'u64', counters.retransmitted ?? 0],
     ['operational_entered', 'u64', counters.operationalEntered],
     ['operational_token_lost', 'u64', counters.operationalTokenLost],
     ['recovery_entered', 'u64', counters.recoveryEntered],

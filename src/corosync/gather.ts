@@ -12,11 +12,13 @@ import { plain } from '../kernel/plain';
 import { randomInteger } from '../kernel/random';
 import type { GatherState, RingId } from '../world/corosync';
 import type { World } from '../world/world';
+import { beginCommit } from './commit';
+import { hasWeakLink } from './hops';
 import { corosyncLog } from './journal';
 import { canDeliver, msUntilLinkUp } from './links';
 import { ringText } from './membership';
-import { broadcast, type Message, send, WIRE_MS } from './messages';
-import { type CorosyncMachine, clusterDaemons, type Daemon } from './nodes';
+import { broadcast, type Form, type Message, send, WIRE_MS } from './messages';
+import { type CorosyncMachine, clusterDaemons, type Daemon, draftOf } from './nodes';
 import { isEqual, isSubset, union, without } from './sets';
 import { cancelTokenTimers } from './token';
 
@@ -61,6 +63,7 @@ export function enterGather(
   cancelEvent(world, `corosync.synchronized/${machine.name}`);
   totem.state = 'gather';
   totem.synchronizing = false;
+  delete totem.syncRotations;
   totem.counters.gatherEntered++;
   totem.gather = {
     processors: without(union(totem.members, union(others, [nodeId])), totem.leftCleanly),
@@ -164,7 +167,13 @@ function formRingIfAgreed(world: World, machine: CorosyncMachine, gather: Gather
   const previous = Object.fromEntries(
     receivers.map(({ corosync }) => [corosync.nodeId, ringText(corosync.totem.ring)]),
   );
-  const form: Message = { kind: 'form', ring: { representative: nodeId, sequence }, members, previous };
+  const form: Form = { kind: 'form', ring: { representative: nodeId, sequence }, members, previous };
+  if (hasWeakLink(receivers)) {
+    const agreeing = receivers.filter(({ corosync }) => corosync.totem.gather !== null);
+    for (const member of agreeing) cancelConsensusTimeout(world, draftOf(world, member));
+    beginCommit(world, machine, agreeing, form);
+    return;
+  }
   // The commit token passes from member to member, and is retransmitted until a recovering link carries it.
   const held = Math.max(
     0,
@@ -285,6 +294,11 @@ export function sendMergeDetect(world: World, from: CorosyncMachine, to: Corosyn
 /** Handles the token timeout by starting to form a new membership. */
 export function tokenLost(world: World, machine: CorosyncMachine): void {
   const { totem, settings } = machine.corosync;
+  if (totem.state === 'commit') {
+    totem.counters.commitTokenLost = (totem.counters.commitTokenLost ?? 0) + 1;
+    enterGather(world, machine);
+    return;
+  }
   if (totem.state !== 'operational') return;
   const { token, consensus } = settings.totem;
   totem.counters.operationalTokenLost++;

@@ -1,6 +1,7 @@
 import type { EventHandlers } from '../kernel/events';
 import { entryOf } from '../kernel/records';
 import type { World } from '../world/world';
+import { continueCommit } from './commit';
 import { continueStart, recheckConnectivity } from './daemon';
 import { deviceTimedOut } from './device';
 import { trackSuspendedDaemons } from './freeze';
@@ -10,6 +11,7 @@ import { type CorosyncMachine, isAlive } from './nodes';
 import { lastManWindowOver } from './quorum';
 import { logRejections } from './rejected-packets';
 import { finishSynchronization } from './ring';
+import { rotateToken, watchWeakRings } from './rotation';
 import { exitAfterShutdown, receive, shutDown } from './services';
 import { isTokenMissing, logTokenWarning, watchTokens } from './token';
 
@@ -24,6 +26,7 @@ export const corosyncHandlers: EventHandlers = {
   'connectivity.changed': (world) => {
     trackSuspendedDaemons(world);
     recheckConnectivity(world);
+    watchWeakRings(world);
   },
   'corosync.start': (world, { machine, pid, stage }) => {
     const starting = entryOf(world.machines, machine);
@@ -39,6 +42,7 @@ export const corosyncHandlers: EventHandlers = {
       if (down + up === 0) return;
       // A link that came up matters to the token timers only if some ring is missing its token.
       if (down > 0 || isTokenMissing(world)) watchTokens(world);
+      watchWeakRings(world);
       scheduleDiscovery(world, live, 'idle');
     }),
   'corosync.pmtud': (world, { machine }) => withLiveDaemon(world, machine, (live) => discoverMtu(world, live)),
@@ -61,7 +65,13 @@ export const corosyncHandlers: EventHandlers = {
     withLiveDaemon(world, machine, (live) =>
       stage === 'lost' ? tokenLost(world, live) : logTokenWarning(world, live),
     ),
-  'corosync.watch': (world) => watchTokens(world),
+  'corosync.watch': (world) => {
+    watchTokens(world);
+    watchWeakRings(world);
+  },
+  'corosync.rotation': (world, { machine }) => withLiveDaemon(world, machine, (live) => rotateToken(world, live)),
+  'corosync.commit': (world, { machine, form, rotations }) =>
+    withLiveDaemon(world, machine, (live) => continueCommit(world, live, form, rotations)),
   'corosync.synchronized': (world, { machine }) =>
     withLiveDaemon(world, machine, (live) => finishSynchronization(world, live)),
   'corosync.outdated': (world, { machine }) => withLiveDaemon(world, machine, (live) => shutDown(world, live, false)),

@@ -10,9 +10,13 @@ import { entryOf } from '../kernel/records';
 import { isDropped } from '../network/faults';
 import { connect, isFilteredBackwards } from '../network/reach';
 import { resolveHost } from '../network/resolve';
+import { reversed } from '../network/weak-links';
 import type { InterfaceSettings, LinkState } from '../world/corosync';
+import type { Weakness } from '../world/fault';
 import type { World } from '../world/world';
+import { CHECK_MS } from './heartbeats';
 import { corosyncLog } from './journal';
+import { applyConnectivity, bringUp, type Connectivity, type PingPhase, takeDown } from './link-timing';
 import { type CorosyncMachine, type Daemon, liveDaemons } from './nodes';
 import { linkNumbers } from './settings';
 
@@ -29,12 +33,6 @@ declare module '../kernel/events' {
 const FIRST_MTU = 469;
 const FOUND_MTU = 1397;
 const PMTUD_MS = 200;
-/** The longest interval between knet's checks of a link's state. */
-const CHECK_MS = 200;
-/** Minimum and maximum ms until knet marks a link down when its pings get `port unreachable`. */
-const REFUSED_MS = [80, 650] as const;
-/** Fixed delay before a link comes up, in addition to the time that the pings take. */
-const UP_BASE_MS = 240;
 
 /** For this long after startup, a daemon is treated as being at the start of its ping interval. */
 const FRESH_MS = 1000;
@@ -111,7 +109,7 @@ export function examineLinks(world: World): void {
         // The peer is still absent, so the link cannot have changed.
         if (!settings || (!other && !link.passes && !link.sends)) continue;
         const now = probeLink(view, machine, other, number, link, settings);
-        if (now.passes === link.passes && now.sends === link.sends) continue;
+        if (now.passes === link.passes && now.sends === link.sends && isSame(now.weakness, link.weakness)) continue;
         const changing = entryOf(entryOf(world.machines[machine.name]?.corosync?.links, peer), number) as LinkState;
         // A resumed daemon answers all its queued pings at once, so one more pong brings the link up.
         const pongCount = other?.corosync.thawedAt === world.now ? 1 : settings.pongCount;
@@ -122,62 +120,10 @@ export function examineLinks(world: World): void {
   }
 }
 
+const isSame = (a: Weakness | undefined, b: Weakness | undefined) => a === b || JSON.stringify(a) === JSON.stringify(b);
+
 function holdsLink({ corosync }: Daemon, number: string, address: string): boolean {
   return Object.values(corosync.links).some((links) => entryOf(links, number)?.localAddress === address);
-}
-
-/** A node's position in its ping interval (0 to 1), and the ms until it next checks its links. */
-interface PingPhase {
-  phase: number;
-  check: number;
-}
-
-/** Whether a link works in both directions, works at least outbound, or has its packets refused. */
-interface Connectivity {
-  passes: boolean;
-  sends: boolean;
-  refused: boolean;
-}
-
-/** Records a change in a link's connectivity and sets the time at which knet will detect it. */
-function applyConnectivity(
-  world: World,
-  machine: Daemon,
-  link: LinkState,
-  settings: InterfaceSettings,
-  now: Connectivity,
-  moment: () => PingPhase,
-): void {
-  link.sends = now.sends;
-  if (now.passes === link.passes) return;
-  link.passes = now.passes;
-  const { phase, check } = moment();
-  if (machine.corosync.settings.transport !== 'knet') {
-    link.dueAt = link.connected === link.passes ? null : world.now;
-    return;
-  }
-  if (now.passes) {
-    const unnoticed = link.connected && link.pingLostAt !== null && world.now < link.pingLostAt;
-    link.pingLostAt = null;
-    if (unnoticed) link.dueAt = null;
-    else if (!link.connected) link.dueAt = world.now + upDelay(settings, phase, check);
-    return;
-  }
-  if (!link.connected) {
-    link.dueAt = null;
-    return;
-  }
-  const sincePing = Math.floor(phase * settings.pingInterval);
-  link.pingLostAt = world.now + settings.pingInterval - sincePing;
-  link.dueAt = now.refused
-    ? world.now + REFUSED_MS[0] + Math.floor(phase * (REFUSED_MS[1] - REFUSED_MS[0]))
-    : world.now + Math.max(0, settings.pingTimeout - sincePing) + check;
-}
-
-/** A link needs `pongCount` answers, counted from the next ping, which is up to a ping interval away. */
-function upDelay(settings: InterfaceSettings, phase: number, check: number): number {
-  const pongs = Math.max(1, settings.pongCount) + phase;
-  return UP_BASE_MS + Math.floor(settings.pingInterval * pongs) + check;
 }
 
 function probeLink(
@@ -207,7 +153,8 @@ function probeLink(
     passes ||
     cutBackwardsOnly(world, machine, other, link) ||
     isFilteredBackwards(world, machine.name, link.remoteAddress, settings.port);
-  return { passes, sends, refused: false };
+  if (!passes || !way.weakness) return { passes, sends, refused: false };
+  return { passes, sends, refused: false, weakness: way === there ? way.weakness : reversed(way.weakness) };
 }
 
 /** Whether two daemons use the same transport, cipher, hash and key. Otherwise they discard each other's packets. */
@@ -231,7 +178,7 @@ function scheduleLinkChanges(world: World, machine: CorosyncMachine): void {
   const key = `corosync.links/${machine.name}`;
   const times = Object.values(plain(machine.corosync.links))
     .flatMap((links) => Object.values(links))
-    .flatMap((link) => (link.dueAt === null ? [] : [link.dueAt]));
+    .flatMap((link) => link.dueAt ?? link.failsAt ?? []);
   if (times.length === 0) {
     cancelEvent(world, key);
     return;
@@ -245,19 +192,16 @@ export function changeDueLinks(world: World, machine: CorosyncMachine): { down: 
   const down: [peer: number, link: number][] = [];
   const up: [peer: number, link: number][] = [];
   for (const [peer, links] of Object.entries(plain(machine.corosync.links))) {
-    for (const [number, { dueAt }] of Object.entries(links)) {
-      if (dueAt === null || dueAt > world.now) continue;
+    for (const [number, { dueAt, failsAt }] of Object.entries(links)) {
+      if ((dueAt ?? failsAt ?? Infinity) > world.now) continue;
       const link = entryOf(entryOf(machine.corosync.links, peer), number) as LinkState;
+      const settings = entryOf(machine.corosync.settings.totem.interfaces, number);
       link.dueAt = null;
       if (link.connected) {
-        link.connected = false;
-        link.downCount++;
+        takeDown(world, link, settings);
         down.push([Number(peer), Number(number)]);
-        // The network may have recovered since the first ping was lost, in which case the link comes up again.
-        if (link.passes) link.dueAt = world.now + recoveryDelay(world, machine, number);
       } else if (link.passes) {
-        link.connected = true;
-        link.upCount++;
+        bringUp(world, link, machine.corosync.settings.transport === 'knet' ? settings : undefined);
         up.push([Number(peer), Number(number)]);
       }
     }
@@ -266,11 +210,6 @@ export function changeDueLinks(world: World, machine: CorosyncMachine): { down: 
   logUp(world, machine, up);
   scheduleLinkChanges(world, machine);
   return { down: down.length, up: up.length };
-}
-
-function recoveryDelay(world: World, machine: CorosyncMachine, number: string): number {
-  const settings = entryOf(machine.corosync.settings.totem.interfaces, number);
-  return settings ? upDelay(settings, randomInteger(world, 0, 999) / 1000, randomInteger(world, 0, CHECK_MS)) : 0;
 }
 
 /** Marks all of a daemon's links down, because their pings timed out while the daemon was suspended. */

@@ -4,7 +4,7 @@ import { plain } from '../kernel/plain';
 import type { RingId } from '../world/corosync';
 import type { World } from '../world/world';
 import { canDeliver } from './links';
-import { type CorosyncMachine, clusterDaemons, type Daemon, daemonsBeforeEvent, inSameCluster } from './nodes';
+import { type CorosyncMachine, type Daemon, daemonsBeforeEvent, inSameCluster, ringDaemons } from './nodes';
 
 export type Message =
   /** A join message lists the nodes that the sender considers participating, and those it considers failed. */
@@ -28,6 +28,8 @@ export type Message =
   | { kind: 'node-votes'; nodeId: number; votes: number }
   | { kind: 'cancel-waiting' }
   | { kind: 'kill'; nodeId: number };
+
+export type Form = Extract<Message, { kind: 'form' }>;
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -72,13 +74,4 @@ export function broadcast(
 /** Sends a message to all members of the sender's ring, including the sender. */
 export function multicast(world: World, from: CorosyncMachine, message: Message): void {
   for (const to of ringDaemons(world, from)) send(world, from, to, message);
-}
-
-/** Returns the live daemons in the same ring as the given one, including itself. */
-function ringDaemons(world: World, machine: CorosyncMachine): Daemon[] {
-  const { ring } = machine.corosync.totem;
-  return clusterDaemons(world, machine).filter(({ corosync }) => {
-    const theirs = corosync.totem.ring;
-    return theirs.representative === ring.representative && theirs.sequence === ring.sequence;
-  });
 }

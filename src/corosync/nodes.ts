@@ -1,4 +1,5 @@
 import { original, peek, plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import { isAddress } from '../network/addresses';
 import type { CorosyncNode, CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
@@ -58,6 +59,20 @@ export function inSameCluster(one: Daemon, other: Daemon): boolean {
 /** The live daemons of one daemon's cluster, in all its partitions. */
 export const clusterDaemons = (world: World, daemon: Daemon): Daemon[] =>
   liveDaemons(world).filter((each) => inSameCluster(daemon, each));
+
+/** Returns the live daemons in the same ring as the given one, including itself. */
+export function ringDaemons(world: World, machine: Daemon): Daemon[] {
+  const { ring } = machine.corosync.totem;
+  return clusterDaemons(world, machine).filter(({ corosync }) => {
+    const theirs = corosync.totem.ring;
+    return theirs.representative === ring.representative && theirs.sequence === ring.sequence;
+  });
+}
+
+/** The machine of a daemon's snapshot, through which it can be changed. */
+export function draftOf(world: World, { name }: Daemon): CorosyncMachine {
+  return entryOf(world.machines, name) as CorosyncMachine;
+}
 
 /**
  * Returns the live daemons as they were before the current event, which avoids copying. Use it only to read state that

@@ -11,9 +11,10 @@ import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { dropStaleVote, remainingDeviceWait, requestDevicePoll } from './device';
 import { cancelConsensusTimeout, scheduleDiscovery } from './gather';
+import { hasWeakLink } from './hops';
 import { corosyncLog } from './journal';
 import { announce, membersOf, ringText } from './membership';
-import type { Message } from './messages';
+import type { Form } from './messages';
 import { type CorosyncMachine, clusterDaemons } from './nodes';
 import { synchronizeVotes, updateTotalVotes } from './quorum';
 import { union, without } from './sets';
@@ -32,9 +33,11 @@ declare module '../kernel/events' {
 const SYNC_MS = { alone: [1, 3], together: [15, 35] } as const;
 /** Ms after which every member has entered a newly formed ring. */
 const ENTERED_MS = 60;
+/** On delayed links, the services took about this many of the token's rotations to synchronize. */
+const SYNC_ROTATIONS = 9;
 
 /** Enters a new ring when its commit token reaches this node. */
-export function enterRing(world: World, machine: CorosyncMachine, form: Extract<Message, { kind: 'form' }>): void {
+export function enterRing(world: World, machine: CorosyncMachine, form: Form): void {
   const { corosync } = machine;
   const { totem, nodeId } = corosync;
   if (!form.members.includes(nodeId) || form.ring.sequence <= totem.ring.sequence) return;
@@ -70,13 +73,27 @@ export function enterRing(world: World, machine: CorosyncMachine, form: Extract<
     joined,
     left,
   });
-  const [low, high] = form.members.length === 1 ? SYNC_MS.alone : SYNC_MS.together;
-  synchronizeAfter(world, machine, randomInteger(world, low, high));
+  beginSynchronization(world, machine);
   scheduleDiscovery(world, machine, 'formed');
   scheduleTokenCheck(world, ENTERED_MS);
 }
 
-function synchronizeAfter(world: World, { name }: CorosyncMachine, delay: Millis): void {
+function beginSynchronization(world: World, machine: CorosyncMachine): void {
+  const { totem } = machine.corosync;
+  delete totem.traffic;
+  delete totem.syncRotations;
+
+  const daemons = peek(world, 'faults').length === 0 ? [] : clusterDaemons(world, machine);
+  if (hasWeakLink(daemons.filter(({ corosync }) => totem.members.includes(corosync.nodeId)))) {
+    totem.syncRotations = SYNC_ROTATIONS;
+    return;
+  }
+
+  const [low, high] = totem.members.length === 1 ? SYNC_MS.alone : SYNC_MS.together;
+  synchronizeAfter(world, machine, randomInteger(world, low, high));
+}
+
+export function synchronizeAfter(world: World, { name }: CorosyncMachine, delay: Millis): void {
   const key = `corosync.synchronized/${name}`;
   schedule(world, delay, 'corosync.synchronized', { machine: name }, { key, machine: name });
 }
@@ -170,7 +187,7 @@ function storeSequence(world: World, machine: CorosyncMachine): void {
 export function finishSynchronization(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   const { totem, quorum } = corosync;
-  if (totem.state !== 'operational' || !totem.synchronizing) return;
+  if (totem.state !== 'operational' || !totem.synchronizing || totem.syncRotations !== undefined) return;
   const wait = remainingDeviceWait(world, machine);
   if (wait !== null) {
     synchronizeAfter(world, machine, wait);

@@ -3,7 +3,7 @@ import { cancelMachineEvents, type EventHandlers } from '../kernel/events';
 import { Kernel } from '../kernel/kernel';
 import { entryOf } from '../kernel/records';
 import { makeDirectory, writeFile } from '../machine/files';
-import { addFault, cutBetween, removeFaults } from '../network/faults';
+import { addFault, cutBetween, handlers as faultHandlers, removeFaults } from '../network/faults';
 import { testMachine, testNic, testWorld } from '../network/testworld';
 import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
@@ -113,6 +113,7 @@ export class TestCluster {
     };
     const handlers: EventHandlers = {
       ...others,
+      ...faultHandlers,
       ...corosyncHandlers,
       'corosync.announce': (draft, payload, event) => {
         listen(draft, payload.machine, payload.change);

@@ -4,12 +4,12 @@
  */
 import { cancelEvent, schedule } from '../kernel/events';
 import { randomInteger } from '../kernel/random';
-import { entryOf } from '../kernel/records';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
+import { hasWeakLink } from './hops';
 import { corosyncLog } from './journal';
 import { canDeliver } from './links';
-import { type CorosyncMachine, type Daemon, daemonsBeforeEvent, inSameCluster, liveDaemons } from './nodes';
+import { type CorosyncMachine, type Daemon, daemonsBeforeEvent, draftOf, inSameCluster, liveDaemons } from './nodes';
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -59,8 +59,10 @@ function watchRing(world: World, machines: readonly Daemon[]): void {
   const order = members.map((nodeId) => machines.find((each) => each.corosync.nodeId === nodeId));
   const broken = brokenHop(order);
   if (broken === null) {
-    for (const machine of machines)
-      if (machine.corosync.totem.tokenMissingSince !== null) cancelTokenTimers(world, draftOf(world, machine));
+    const waiting = machines.filter(({ corosync }) => corosync.totem.tokenMissingSince !== null);
+    // Over a weak link the token takes its time, and rotation.ts cancels the timers.
+    if (waiting.length > 0 && hasWeakLink(machines)) return;
+    for (const machine of waiting) cancelTokenTimers(world, draftOf(world, machine));
     return;
   }
   const { hold } = first.corosync.settings.totem;
@@ -71,10 +73,6 @@ function watchRing(world: World, machines: readonly Daemon[]): void {
     const gotItOnceMore = order[0] !== undefined && position > 0 && position <= broken;
     startTokenTimers(world, draftOf(world, machine), gotItOnceMore ? lastRound + hold : lastRound);
   }
-}
-
-function draftOf(world: World, { name }: Daemon): CorosyncMachine {
-  return entryOf(world.machines, name) as CorosyncMachine;
 }
 
 /**
@@ -89,13 +87,19 @@ function brokenHop(order: readonly (Daemon | undefined)[]): number | null {
   return null;
 }
 
-function startTokenTimers(world: World, machine: CorosyncMachine, since: Millis): void {
+/** How long the token may be missing before a daemon first reacts. */
+export function warningTime({ corosync }: Daemon): Millis {
+  const { token, tokenWarning } = corosync.settings.totem;
+  return tokenWarning === 0 ? token : Math.floor((token * tokenWarning) / 100);
+}
+
+export function startTokenTimers(world: World, machine: CorosyncMachine, since: Millis): void {
   const { totem, settings } = machine.corosync;
   totem.tokenMissingSince = since;
   const { token, tokenWarning } = settings.totem;
   for (const stage of STAGES) {
     if (stage === 'warning' && tokenWarning === 0) continue;
-    const after = stage === 'lost' ? token : Math.floor((token * tokenWarning) / 100);
+    const after = stage === 'lost' ? token : warningTime(machine);
     schedule(
       world,
       Math.max(0, since + after - world.now),
@@ -115,7 +119,6 @@ export function cancelTokenTimers(world: World, machine: CorosyncMachine): void 
 
 /** Logs that the token has been missing for `token_warning` percent of the token timeout. */
 export function logTokenWarning(world: World, machine: CorosyncMachine): void {
-  const { token, tokenWarning } = machine.corosync.settings.totem;
-  const text = `Token has not been received in ${Math.floor((token * tokenWarning) / 100)} ms`;
+  const text = `Token has not been received in ${warningTime(machine)} ms`;
   corosyncLog(world, machine, 'TOTEM', text, 'info');
 }

@@ -1,13 +1,13 @@
 import { cancelEvent, type EventHandlers, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import { randomWord } from '../kernel/random';
-import type { LinkFault } from '../world/fault';
+import type { LinkFault, Weakness } from '../world/fault';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A flapping or lossy link switches between passing and dropping packets. */
+    /** A flapping link goes down or comes up, or TCP stalls or resumes on a lossy one. */
     'fault.turn': { id: string };
   }
 }
@@ -26,10 +26,10 @@ export function verdictOf(world: World, network: string, from: string, to: strin
   return null;
 }
 
-/** Whether packets in one direction are lost. */
+/** Whether all packets in one direction are lost. */
 export function isDropped(world: World, network: string, from: string, to: string): boolean {
   const fault = world.faults.length > 0 ? verdictOf(world, network, from, to) : null;
-  return (fault?.now ?? fault?.verdict) === 'drop';
+  return fault?.verdict === 'drop';
 }
 
 /** Whether a fault drops the packets between two machines in either direction. */
@@ -43,12 +43,27 @@ export function droppedSince(world: World, network: string, from: string, to: st
   return fault?.verdict === 'drop' && !fault.flaps ? fault.since : undefined;
 }
 
-/** Returns the latency in ms that faults add to a round trip. */
-export function delayOf(world: World, network: string, from: string, to: string): number {
-  if (world.faults.length === 0) return 0;
+/** The loss and delay between two machines, if there is any. */
+export function weaknessOf(world: World, network: string, from: string, to: string): Weakness | undefined {
+  if (world.faults.length === 0) return undefined;
+
   const there = verdictOf(world, network, from, to);
   const back = verdictOf(world, network, to, from);
-  return (there?.verdict === 'delay' ? there.delayMs : 0) + (back?.verdict === 'delay' ? back.delayMs : 0);
+  if (there?.verdict !== 'delay' && back?.verdict !== 'delay') return undefined;
+
+  return {
+    lossThere: (there?.lossPercent ?? 0) / 100,
+    lossBack: (back?.lossPercent ?? 0) / 100,
+    delayThereMs: there?.delayMs ?? 0,
+    delayBackMs: back?.delayMs ?? 0,
+  };
+}
+
+/** Whether TCP between two machines is waiting for a segment that a lossy link has dropped again and again. */
+export function isStalled(world: World, network: string, from: string, to: string): boolean {
+  return [verdictOf(world, network, from, to), verdictOf(world, network, to, from)].some(
+    (fault) => fault?.now === 'drop',
+  );
 }
 
 /**
@@ -120,8 +135,8 @@ export function cutBetween(world: World, groups: readonly (readonly string[])[],
 }
 
 /**
- * Packet loss is modelled as occasional outages for continuous traffic such as corosync's. An outage occurs when all
- * ATTEMPTS transmissions of one of the PACKETS_PER_SECOND packets are lost, and lasts OUTAGE_MS.
+ * TCP hides packet loss, except for occasional outages. An outage occurs when all ATTEMPTS transmissions of one of the
+ * PACKETS_PER_SECOND segments are lost, and lasts OUTAGE_MS.
  */
 const ATTEMPTS = 5;
 const PACKETS_PER_SECOND = 6;
@@ -156,7 +171,7 @@ export const handlers: EventHandlers = {
     if (fault.flaps) fault.now = fault.now === 'pass' ? 'drop' : 'pass';
     else if (fault.now === 'drop') delete fault.now;
     else fault.now = 'drop';
-    record(world, 'fault.turned', fault.from, { id, cut: fault.now === 'drop' });
+    if (fault.flaps) record(world, 'fault.turned', fault.from, { id, cut: fault.now === 'drop' });
     scheduleToggle(world, fault);
   },
 };

@@ -1,11 +1,12 @@
 import { observerOf } from '../kernel/observer';
 import { entryOf } from '../kernel/records';
 import { isTracing, tracePassed, traceRefused } from '../kernel/trace';
+import type { Weakness } from '../world/fault';
 import type { Machine } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
 import { inPrefix, parseCidr } from './addresses';
-import { delayOf, isCut } from './faults';
+import { isCut, isStalled, weaknessOf } from './faults';
 import {
   type FirewallVerdict,
   firewallVerdict,
@@ -26,6 +27,7 @@ import { routeTo } from './routes';
 import { listenerAt } from './sockets';
 import { isSysctlOn } from './sysctl';
 import { portName, traceDeadLink, traceNoHolder, traceNoListener, traceNoRoute } from './trace-points';
+import { inSeries, roundTripDelay } from './weak-links';
 
 /** Round trip on a virtual network, in ms. Callers that sleep round it up to whole ms. */
 export const LAN_LATENCY_MS = 0.3;
@@ -52,6 +54,10 @@ export interface Arrival {
   machine: string;
   /** Round-trip time in fractional ms, including delays from link faults. */
   latencyMs: number;
+  /** Present if a link on the way loses or delays packets. A sender of single packets draws their fate from it. */
+  weakness?: Weakness;
+  /** Whether that loss holds TCP up just now. */
+  isStalled?: boolean;
   /** Address that the packets come from, as the other side sees it. */
   source: string;
   /** The interfaces through which the packets leave and arrive; both are `lo` for local traffic. */
@@ -125,18 +131,33 @@ export function reach(world: World, from: string, address: string): Reach {
   const found = findHolder(world, machine, hop.nic.network, neighbour);
   if (found.kind !== 'found') return found;
   if (!guestAt(found.machine, neighbour) && !canReply(world, found.machine, machine, hop)) return { kind: 'timeout' };
-  const arrival: Arrival = {
+  const start: Arrival = {
     kind: 'connected',
-    machine: found.machine.name,
-    latencyMs: LAN_LATENCY_MS + delayOf(world, hop.nic.network, from, found.machine.name),
+    machine: from,
+    latencyMs: 0,
     source: hop.source,
     device: hop.nic.name,
-    arrivesBy: found.nic.name,
+    arrivesBy: '',
   };
+  const arrival = crossNetwork(world, start, hop.nic.network, found);
   const way = neighbour === address ? arrival : routeViaGateway(world, arrival, hop.nic.network, found, address);
   if (way.kind === 'connected') tracePassed('address', way.machine);
   else traceNoRoute(world, from, address, neighbour);
   return way;
+}
+
+/** Extends a way across one network, from the machine that it has reached to another. */
+function crossNetwork(world: World, way: Arrival, network: string, { machine, nic }: Holder): Arrival {
+  const weakness = weaknessOf(world, network, way.machine, machine.name);
+  const latencyMs = way.latencyMs + LAN_LATENCY_MS + roundTripDelay(weakness);
+  const arrival = { ...way, machine: machine.name, latencyMs, arrivesBy: nic.name };
+  if (!weakness) return arrival;
+
+  return {
+    ...arrival,
+    weakness: inSeries(way.weakness, weakness),
+    isStalled: way.isStalled || isStalled(world, network, way.machine, machine.name),
+  };
 }
 
 interface Holder {
@@ -211,8 +232,7 @@ function routeWithinSite(world: World, arrival: Arrival, router: Machine, { name
   // The answer needs a way back.
   if (!routeTo(world, found.machine, arrival.source)) return { kind: 'timeout' };
 
-  const latencyMs = arrival.latencyMs + LAN_LATENCY_MS + delayOf(world, name, router.name, found.machine.name);
-  return { ...arrival, machine: found.machine.name, latencyMs, arrivesBy: found.nic.name };
+  return crossNetwork(world, arrival, name, found);
 }
 
 /** Whether a hypervisor is connected to the world outside: one without NICs counts as connected. */
@@ -257,6 +277,7 @@ export function connect(
 ): Connection {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;
+  if (way.isStalled && protocol === 'tcp') return { kind: 'timeout' };
   const stop = findFilterBlock(world, from, way, { destination: address, port, protocol }, flow);
   if (stop) return stop.failure;
   if (way.machine === OUTSIDE) {
@@ -334,6 +355,7 @@ const ignoresEchoes = (machine: Machine) => isSysctlOn(machine, 'net/ipv4/icmp_e
 export function checkEstablished(world: World, from: string, address: string, port: number): Reach {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;
+  if (way.isStalled) return { kind: 'timeout' };
   const stop = findFilterBlock(
     world,
     from,

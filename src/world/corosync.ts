@@ -1,3 +1,4 @@
+import type { Weakness } from './fault';
 import type { Millis } from './time';
 
 /**
@@ -50,6 +51,38 @@ export interface LinkState {
   mtu: number;
   upCount: number;
   downCount: number;
+  /** Present while the link passes packets, but loses or delays some. */
+  weakness?: Weakness;
+  /** When lost or late pings will take the link down, although it passes packets. */
+  failsAt?: Millis;
+  /** Until when the link, having come back, survives a few lost pings. */
+  graceUntil?: Millis;
+  heartbeats?: HeartbeatTally;
+}
+
+/** A link's pings up to its last change. The counts are expected values, and so may be fractions. */
+export interface HeartbeatTally {
+  until: Millis;
+  sent: number;
+  answered: number;
+  totalLatencyMs: number;
+}
+
+/** The messages of a ring with a weak link. */
+export interface RingTraffic {
+  /** The number of the last message. */
+  sequence: number;
+  /** The rotations left until the ring counts as idle. */
+  busyRotations: number;
+  missed: MissedMessage[];
+}
+
+export interface MissedMessage {
+  sequence: number;
+  /** Node ids. */
+  missedBy: number[];
+  /** How often the token has gone round since the message was sent. */
+  rotations: number;
 }
 
 /** Identity of a ring: the lowest node id of its members and a number that grows with every membership. */
@@ -75,6 +108,10 @@ interface TotemState {
   leftCleanly: number[];
   /** Synchronization of the services with the present ring hasn't ended yet. */
   synchronizing: boolean;
+  /** On a ring with a weak link: the token's rotations that the synchronization still needs. */
+  syncRotations?: number;
+  /** Kept by the representative of a ring with a weak link. */
+  traffic?: RingTraffic;
   /** Members that were in another ring since the services last synchronized. */
   rejoined?: number[];
   /** When the present ring was formed. */
@@ -101,6 +138,8 @@ interface TotemCounters {
   operationalEntered: number;
   operationalTokenLost: number;
   consensusTimeouts: number;
+  commitTokenLost?: number;
+  retransmitted?: number;
 }
 
 /** votequorum's state on one node. */

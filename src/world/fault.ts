@@ -20,6 +20,14 @@ export interface LinkFault {
   readonly lossPercent?: number;
   /** For a flapping link: how long it is down and how long it is up. */
   readonly flaps?: { readonly downMs: number; readonly upMs: number };
-  /** The current state of a flapping or lossy link. If absent, `verdict` applies. */
+  /** The current state of a flapping link, or `drop` while TCP stalls on a lossy one. If absent, `verdict` applies. */
   now?: 'drop' | 'pass';
+}
+
+/** What faults do to the packets of a way that still carries some. A loss is a share below 1. */
+export interface Weakness {
+  readonly lossThere: number;
+  readonly lossBack: number;
+  readonly delayThereMs: number;
+  readonly delayBackMs: number;
 }

@@ -1,6 +1,7 @@
 import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { ping as pingable } from '../../network/reach';
 import { lookup as lookupName } from '../../network/resolve';
+import { isLost, roundTripLoss } from '../../network/weak-links';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { agentLog } from './agent-log';
 import { hasCommand } from './commands';
@@ -37,19 +38,27 @@ function parametersOf(call: AgentCall) {
   };
 }
 
-/** Whether a host answers now. */
-function answers(call: AgentCall, host: string): boolean {
-  if (!hasCommand(call.machine, 'ping') && !isLenient(call)) return false;
+/** The share of a host's pings that get no answer now. */
+function lossTo(call: AgentCall, host: string): number {
+  if (!hasCommand(call.machine, 'ping') && !isLenient(call)) return 1;
 
   const found = lookupName(call.world, call.machine.name, host);
   const [address] = found.kind === 'found' ? found.addresses : [];
-  return address !== undefined && pingable(call.world, call.machine.name, address).kind === 'connected';
+  const way = address === undefined ? undefined : pingable(call.world, call.machine.name, address);
+  if (way?.kind !== 'connected') return 1;
+  return way.weakness ? roundTripLoss(way.weakness) : 0;
+}
+
+/** Whether a host answers any of the attempts. */
+function answers(call: AgentCall, host: string): boolean {
+  const loss = lossTo(call, host);
+  return loss < 1 && !isLost(call.world, loss ** parametersOf(call).attempts);
 }
 
 /** All hosts are pinged side by side: those that answer take the attempts, others their time-outs. */
 function duration(call: AgentCall): number {
   const { hosts, attempts, timeout } = parametersOf(call);
-  const silent = hosts.some((host) => !answers(call, host));
+  const silent = hosts.some((host) => lossTo(call, host) === 1);
   if (silent) return RUN_TIME + attempts * timeout * 1000 + (attempts - 1) * PING_INTERVAL;
   return RUN_TIME + (hosts.length > 0 ? (attempts - 1) * PING_INTERVAL : 0);
 }

@@ -3,6 +3,7 @@
  * the result to every member of the partition and schedules their disk writes.
  */
 
+import { noteMulticast } from '../../corosync/rotation';
 import { isPending, schedule } from '../../kernel/events';
 import { recover } from '../../kernel/expected-errors';
 import type { World } from '../../world/world';
@@ -176,6 +177,7 @@ function changePartition(
       ? changeLines(before, after, releaseOf(world).cib.xmlStyle)
       : [];
   const completed = `Completed ${request} operation for section 'all': OK (rc=0, origin=${origin}/${writer.client}/2, version=${Object.values(cibVersion(after)).join('.')})`;
+  noteMulticast(world, machineName);
   for (const member of partition(world, machineName)) {
     const present = liveCib(member);
     if (!present) continue;

@@ -1,5 +1,5 @@
 /** Who gets an instance's advertisements, and who discards them. */
-import { isDropped } from '../../network/faults';
+import { isDropped, weaknessOf } from '../../network/faults';
 import { firewallVerdict, outgoingVerdict } from '../../network/firewall';
 import { hasCarrier } from '../../network/interfaces';
 import { type TrackedPacket, tablesVerdict } from '../../network/packet-filter';
@@ -66,6 +66,12 @@ export function receiversOf(sender: Router, config: VrrpConfig): [Router, VrrpIn
     if (instance?.state !== 'MASTER' && instance?.state !== 'BACKUP') return [];
     return packets.some((packet) => mayEnter(router, instance, packet)) ? [[router, instance]] : [];
   });
+}
+
+/** The share of a master's advertisements that a lossy link keeps from one of its receivers. */
+export function lossBetween(sender: Router, config: VrrpConfig, receiver: Router): number {
+  const network = nicOf(sender, config.device)?.network ?? '';
+  return weaknessOf(sender.world, network, sender.machine.name, receiver.machine.name)?.lossThere ?? 0;
 }
 
 const advertised = ({ addresses }: VrrpConfig) =>

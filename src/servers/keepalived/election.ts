@@ -4,9 +4,10 @@
  */
 import { cancelEvent, isPending } from '../../kernel/events';
 import { parseIpv4 } from '../../network/addresses';
+import { isLost } from '../../network/weak-links';
 import type { VrrpInstance, VrrpState } from '../../world/keepalived';
 import { claimAddresses, releaseAddresses, sendGratuitousArp, updateDropRules } from './addresses';
-import { isSendingBlocked, mismatchOf, receiversOf, sourceOf } from './adverts';
+import { isSendingBlocked, lossBetween, mismatchOf, receiversOf, sourceOf } from './adverts';
 import { type Router, requestReview, say, sayDetail, setTimer, sinceTick, timerKey } from './router';
 import { notify } from './scripts';
 
@@ -88,11 +89,18 @@ export function advertise(router: Router, master: VrrpInstance): void {
   if (!isSettled) say(router, `(${master.name}): send advert error 1 (Operation not permitted)`);
   keepPhase(router, master, master.config.intervalMs);
   for (const [peer, instance] of receiversOf(router, master.config)) {
-    isSettled &&= follows(instance, master);
+    const loss = lossBetween(router, master.config, peer);
+    isSettled &&= loss === 0 && follows(instance, master);
+    if (isLost(router.world, loss)) continue;
+
     const mismatch = mismatchOf(instance.config, master.config);
     if (mismatch !== null) say(peer, `(${instance.name}) ${mismatch}`);
     else if (instance.state === 'MASTER') receiveAsMaster(peer, instance, master.priority, source);
     else receiveAsBackup(peer, instance, master, source);
+
+    // The next advertisements may be lost, so the backup needs its timer.
+    if (loss > 0 && follows(instance, master))
+      setTimer(peer, 'vrrp.master-down', instance.name, masterDownInterval(instance));
   }
   if (!isSettled) setTimer(router, 'vrrp.advert', master.name, master.intervalMs);
 }
@@ -162,7 +170,8 @@ export function resumeTimers(routers: readonly Router[]): void {
   const followers = new Set<VrrpInstance>();
   for (const { router, instance } of inState('MASTER')) {
     resume(router, 'vrrp.advert', instance, instance.intervalMs);
-    for (const [, backup] of receiversOf(router, instance.config)) if (follows(backup, instance)) followers.add(backup);
+    for (const [peer, backup] of receiversOf(router, instance.config))
+      if (follows(backup, instance) && lossBetween(router, instance.config, peer) === 0) followers.add(backup);
   }
   for (const { router, instance } of inState('BACKUP'))
     if (!followers.has(instance) && !instance.awaitsGroup)

@@ -43,6 +43,7 @@ export const network: readonly Package[] = packagesFrom('baseos', [
     installed: 700,
     summary: 'Settings tool for Ethernet NICs',
     license: 'GPLv2',
+    files: programs('/usr/sbin', 'ethtool'),
   },
   {
     name: 'NetworkManager',

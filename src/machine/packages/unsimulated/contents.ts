@@ -48,7 +48,6 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
     mklost+found`,
   dosfstools: 'fatlabel',
   iproute: 'bridge ctstat dcb devlink ifstat lnstat nstat rdma routel rtacct rtmon tipc',
-  ethtool: 'ethtool',
   NetworkManager: 'nm-online nmtui ifdown ifup',
   'openssh-clients': 'sftp ssh-add ssh-agent',
   'net-tools': 'ether-wake mii-tool ipmaddr mii-diag nameif',

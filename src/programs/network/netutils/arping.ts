@@ -1,9 +1,10 @@
 import { randomInteger } from '../../../kernel/random';
 import { entryOf } from '../../../kernel/records';
-import { isCut } from '../../../network/faults';
+import { isCut, weaknessOf } from '../../../network/faults';
 import { hasCarrier } from '../../../network/interfaces';
 import { holdersOf } from '../../../network/reach';
 import { routeTo } from '../../../network/routes';
+import { isRoundTripLost, roundTripDelay } from '../../../network/weak-links';
 import type { Process } from '../../../shell/process';
 import type { Nic } from '../../../world/network';
 import { refuse } from '../../kit/errors';
@@ -79,14 +80,16 @@ async function ask(process: Process, options: ParsedArgs, address: string, nic: 
           )
         : [];
     for (const holder of answers) {
+      const weakness = weaknessOf(world, nic.network ?? '', machineName, holder.machine.name);
+      if (process.transact((draft) => isRoundTripLost(draft, weakness))) continue;
       received++;
-      const micros = process.transact((draft) => randomInteger(draft, 600, 1200));
+      const micros = 1000 * roundTripDelay(weakness) + process.transact((draft) => randomInteger(draft, 600, 1200));
       if (!quiet) {
         const mac = holder.nic.mac.toUpperCase();
         await process.stdout.write(`Unicast reply from ${address} [${mac}]  ${(micros / 1000).toFixed(3)}ms\n`);
       }
     }
-    if (answers.length > 0 && (options.has('f') || duplicate)) break;
+    if (received > 0 && (options.has('f') || duplicate)) break;
     if (sent >= count) break;
     await process.until(() => (interrupted ? true : undefined), Math.min(1000, Math.max(0, end - process.world.now)));
   }

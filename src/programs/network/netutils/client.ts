@@ -1,10 +1,12 @@
 import { entryOf, setEntry } from '../../../kernel/records';
 import { untilArpExpires } from '../../../network/arp-expiry';
 import { holdsAddress } from '../../../network/interfaces';
-import { type Connection, connect, holdersOf, type Reach } from '../../../network/reach';
+import { type Arrival, type Connection, connect, holdersOf, type Reach } from '../../../network/reach';
 import { type Lookup, lookup } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
+import { handshakeDelay } from '../../../network/weak-links';
 import type { Process } from '../../../shell/process';
+import type { Weakness } from '../../../world/fault';
 import type { Millis } from '../../../world/time';
 
 /** How long the kernel asks for a neighbour by ARP before it gives up: three tries, a second apart. */
@@ -52,6 +54,7 @@ export async function openConnection(
   patience: Millis = TCP_GIVES_UP_MS,
 ): Promise<Connection> {
   const { machineName } = process;
+  const deadline = process.world.now + Math.min(patience, TCP_GIVES_UP_MS);
   let now = connect(process.world, machineName, address, port, protocol);
   noteNeighbour(process, address);
   if (now.kind === 'no-route' || now.kind === 'timeout') {
@@ -65,8 +68,19 @@ export async function openConnection(
     if (!opened) return { kind: wait < timeout ? 'no-route' : 'timeout' };
     now = opened;
   }
+  if (now.kind === 'connected' && now.weakness && protocol === 'tcp')
+    return shakeHands(process, now, now.weakness, deadline);
   await process.sleep(now.kind === 'connected' ? Math.max(1, Math.ceil(now.latencyMs)) : 1);
   return now;
+}
+
+/** Opens a TCP connection over a lossy or slow link, which may take until the client gives up. */
+async function shakeHands(process: Process, way: Arrival, weakness: Weakness, deadline: Millis): Promise<Connection> {
+  const left = deadline - process.world.now;
+  const time = Math.ceil(way.latencyMs) + process.transact((world) => handshakeDelay(world, weakness, left));
+
+  await process.sleep(Math.min(time, left));
+  return time <= left ? way : { kind: 'timeout' };
 }
 
 /** Notes in the ARP table whom the machine has just asked for, as any packet does. */

@@ -11,6 +11,7 @@ export const manifest: Manifest = {
     ),
     arping: { load: async () => (await import('./arping')).arping },
     curl: { load: async () => (await import('./curl')).curl },
+    ethtool: { load: async () => (await import('./ethtool')).ethtool },
     getent: { load: async () => (await import('./getent')).getent },
     hostname: { load: async () => (await import('./hostname')).hostname },
     ip: { load: async () => (await import('./ip/ip')).ip },

@@ -11,6 +11,7 @@ import { managementPortAt } from '../../../network/rack';
 import { ping as probe, type Reach } from '../../../network/reach';
 import { reverseLookup } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
+import { isRoundTripLost, roundTripDelay } from '../../../network/weak-links';
 import type { Process, Program } from '../../../shell/process';
 import type { Nic } from '../../../world/network';
 import { failWith } from '../../kit/errors';
@@ -183,6 +184,14 @@ interface Packet {
   readonly sentAt: number;
 }
 
+/** An answer that is on its way. */
+interface Reply {
+  readonly sequence: number;
+  readonly dueAt: number;
+  readonly micros: number;
+  readonly ttl: number;
+}
+
 /** What has happened so far. */
 interface Tally {
   sent: number;
@@ -191,6 +200,11 @@ interface Tally {
   /** Those of the errors that were never sent, being too long. */
   tooLong: number;
   times: number[];
+  replies: Reply[];
+  /** The sequence number of the last packet that got an answer or an error. */
+  lastAnswered: number;
+  /** The most packets that were on their way when an answer came. */
+  pipe: number;
   startedAt: number;
   /** Simulated time of the last packet. */
   lastAt: number;
@@ -201,8 +215,9 @@ const OUTSIDE_TTL = 53;
 
 /** A plausible round trip around the simulated latency, in microseconds. */
 function roundTrip(process: Process, way: Extract<Reach, { kind: 'connected' }>): number {
-  const base = Math.round(way.latencyMs * 1000);
-  return process.transact((world) => randomInteger(world, Math.round(base * 0.75), Math.round(base * 1.4)));
+  const delay = 1000 * roundTripDelay(way.weakness);
+  const base = Math.round(way.latencyMs * 1000) - delay;
+  return delay + process.transact((world) => randomInteger(world, Math.round(base * 0.75), Math.round(base * 1.4)));
 }
 
 async function run(process: Process, settings: Settings): Promise<number> {
@@ -221,6 +236,9 @@ async function run(process: Process, settings: Settings): Promise<number> {
     errors: 0,
     tooLong: 0,
     times: [],
+    replies: [],
+    lastAnswered: 0,
+    pipe: 1,
     startedAt: process.world.now,
     lastAt: process.world.now,
   };
@@ -236,11 +254,9 @@ async function run(process: Process, settings: Settings): Promise<number> {
     tally.lastAt = process.world.now;
     await sendOne(process, settings, tally, unanswered);
     if (settings.count !== null && tally.sent >= settings.count) break;
-    await pause(
-      process,
-      Math.min(nextDelay(process, settings), Math.max(0, end - process.world.now)),
-      () => interrupted,
-    );
+    const next = Math.min(process.world.now + nextDelay(process, settings), end);
+    await receiveUntil(process, settings, tally, next, () => interrupted);
+    await pause(process, next - process.world.now, () => interrupted);
   }
   await lastAnswers(process, settings, tally, unanswered, end, () => interrupted);
   await process.stdout.write(statistics(settings, tally));
@@ -269,7 +285,7 @@ function fitsReceiver({ world }: Process, way: Reach, length: number): boolean {
   return length <= ((receiver && findInterface(world, receiver, way.arrivesBy)?.mtu) ?? length);
 }
 
-/** Sends a packet and waits for its answer; one that gets none yet is kept in `unanswered`. */
+/** Sends a packet. One that waits for an ARP answer is kept in `unanswered`. */
 async function sendOne(process: Process, settings: Settings, tally: Tally, unanswered: Packet[]): Promise<void> {
   const sequence = tally.sent;
   const nic = outgoingInterface(process, settings.address);
@@ -287,21 +303,23 @@ async function sendOne(process: Process, settings: Settings, tally: Tally, unans
     return;
   noteNeighbour(process, settings.address);
   await reportUnreachable(process, settings, tally, unanswered);
+  if (settings.outstanding && sequence > 1 && tally.lastAnswered < sequence - 1) {
+    await process.stdout.write(`no answer yet for icmp_seq=${sequence - 1}\n`);
+  }
   if (way.kind === 'connected') {
+    if (process.transact((world) => isRoundTripLost(world, way.weakness))) return;
+
     const isRouted = way.machine === OUTSIDE && !managementPortAt(process.world, settings.address);
     const micros = roundTrip(process, way);
     // The packets that were waiting for the ARP answer leave with this one.
     const { now } = process.world;
     const packets = [...unanswered.splice(0), { sequence, sentAt: now }];
-    await process.sleep(Math.floor(micros / 1000));
+    const dueAt = now + Math.floor(micros / 1000);
+    const ttl = isRouted ? OUTSIDE_TTL : 64;
 
-    for (const packet of packets) {
-      const time = micros + (now - packet.sentAt) * 1000;
-      tally.received++;
-      tally.times.push(time);
-      if (!settings.quiet)
-        await process.stdout.write(replyLine(process, settings, packet.sequence, time, isRouted ? OUTSIDE_TTL : 64));
-    }
+    for (const { sequence, sentAt } of packets)
+      tally.replies.push({ sequence, dueAt, micros: micros + (now - sentAt) * 1000, ttl });
+    tally.replies.sort((a, b) => a.dueAt - b.dueAt);
     return;
   }
   if (way.kind === 'network-unreachable') {
@@ -310,17 +328,36 @@ async function sendOne(process: Process, settings: Settings, tally: Tally, unans
   }
   if (way.kind === 'prohibited' || way.kind === 'refused') {
     tally.errors++;
+    tally.lastAnswered = sequence;
     const text = way.kind === 'prohibited' ? 'Packet filtered' : 'Destination Port Unreachable';
     const from = way.kind === 'prohibited' ? settings.address : gatewayOf(process, settings.address);
     await process.stdout.write(`From ${shownAddress(process, settings, from)} icmp_seq=${sequence} ${text}\n`);
     return;
   }
-  if (settings.outstanding && sequence > 1) {
-    await process.stdout.write(`no answer yet for icmp_seq=${sequence - 1}\n`);
-  }
   // Only what fails for want of an ARP answer is reported later.
   if (way.kind === 'no-route' || untilArpExpires(process.world, process.machineName, settings.address) === 0)
     unanswered.push({ sequence, sentAt: process.world.now });
+}
+
+/** Waits for the answers that arrive by a certain time, and prints them. */
+async function receiveUntil(
+  process: Process,
+  settings: Settings,
+  tally: Tally,
+  limit: number,
+  ended: () => boolean,
+): Promise<void> {
+  for (const { sequence, dueAt, micros, ttl } of tally.replies.filter((reply) => reply.dueAt <= limit)) {
+    await pause(process, dueAt - process.world.now, ended);
+    if (process.world.now < dueAt) return;
+
+    tally.replies.shift();
+    tally.received++;
+    tally.times.push(micros);
+    tally.lastAnswered = Math.max(tally.lastAnswered, sequence);
+    tally.pipe = Math.max(tally.pipe, tally.sent - sequence + 1);
+    if (!settings.quiet) await process.stdout.write(replyLine(process, settings, sequence, micros, ttl));
+  }
 }
 
 function gatewayOf(process: Process, address: string): string {
@@ -388,11 +425,16 @@ async function lastAnswers(
   end: number,
   ended: () => boolean,
 ): Promise<void> {
+  // -W counts only as long as nothing has answered. After that, ping waits for two round trips, or one interval.
+  const slowestMs = tally.times.reduce((most, time) => Math.max(most, time), 0) / 1000;
+  const patience = tally.received > 0 ? Math.max(2 * slowestMs, settings.intervalMs) : settings.timeoutMs;
+  const limit = Math.min(end, process.world.now + Math.ceil(patience));
+
+  await receiveUntil(process, settings, tally, limit, ended);
   if (ended() || tally.received === tally.sent) return;
-  const wait =
-    unanswered.length > 0 ? ARP_GIVES_UP_MS - (process.world.now - (unanswered[0]?.sentAt ?? 0)) : settings.timeoutMs;
-  const left = Math.min(wait, end - process.world.now, settings.timeoutMs);
-  if (tally.errors < tally.sent) await pause(process, Math.max(0, Math.round(left)), ended);
+
+  const arpFailsAt = (unanswered[0]?.sentAt ?? Infinity) + ARP_GIVES_UP_MS;
+  if (tally.errors < tally.sent) await pause(process, Math.min(arpFailsAt, limit) - process.world.now, ended);
   await reportUnreachable(process, settings, tally, unanswered);
 }
 
@@ -403,7 +445,7 @@ function statistics(settings: Settings, tally: Tally): string {
   const elapsed = tally.lastAt - tally.startedAt;
   let text = `\n--- ${isIpv4(settings.target) ? settings.target : settings.shownName} ping statistics ---\n`;
   text += `${tally.sent} packets transmitted, ${tally.received} received${errors}, ${percent}% packet loss, time ${elapsed}ms\n`;
-  if (tally.times.length > 0) text += `${roundTripLine(tally.times)}\n`;
+  if (tally.times.length > 0) text += `${roundTripLine(tally.times)}${tally.pipe > 1 ? `, pipe ${tally.pipe}` : ''}\n`;
   else if (tally.errors > tally.tooLong && tally.sent > 1) text += `pipe ${Math.min(ARP_PIPE, tally.sent)}\n`;
   else text += '\n';
   return text;

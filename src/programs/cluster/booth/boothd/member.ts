@@ -7,6 +7,7 @@ import { crc32 } from '../../../../machine/crc32';
 import { logTo } from '../../../../machine/log';
 import { holdsAddress } from '../../../../network/interfaces';
 import { connect } from '../../../../network/reach';
+import { isLost } from '../../../../network/weak-links';
 import type { BoothDaemon, ElectionReason, Lease, Round, Ticket } from '../../../../world/booth';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
@@ -97,7 +98,7 @@ export function send({ world, machine, daemon, ticket }: Member, to: string, mes
   const now = plain(world);
   if (!holdsAddress(now, now.machines[machine.name] as Machine, daemon.address)) return;
   const way = connect(now, machine.name, to, port, 'udp');
-  if (way.kind !== 'connected') return;
+  if (way.kind !== 'connected' || isLost(world, way.weakness?.lossThere)) return;
   const receiver = daemonAt(now.machines[way.machine], to, port);
   if (!receiver) return;
   const whom = { machine: way.machine, pid: receiver.pid, ticket: ticket.rules.name };
