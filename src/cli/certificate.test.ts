@@ -1,25 +1,56 @@
-import { expect, test } from 'vitest';
-import { certifiedUrls, readCertificate } from './certificate';
+import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { readCertificate, validityWarning } from './certificate';
 
-/** For class.test and 127.0.0.1. */
-const CERTIFICATE = `-----BEGIN CERTIFICATE-----
-MIIBmzCCAUKgAwIBAgIUNbsLGt4VyrpNjqnRID/aSyqoHAswCgYIKoZIzj0EAwIw
-FTETMBEGA1UEAwwKY2xhc3MudGVzdDAeFw0yNzAxMDIxNzA2MTFaFw0yNzAyMDEx
-NzA2MTFaMBUxEzARBgNVBAMMCmNsYXNzLnRlc3QwWTATBgcqhkjOPQIBBggqhkjO
-PQMBBwNCAASVMlV5NHNClXQnIVTIXUyCMdoHYmhxhh9nE3Nr2OjS7x0ZeuAZAR0P
-lIgObEraD89aEYg5Ql6ZT105An3ECgZio3AwbjAdBgNVHQ4EFgQU7Bg66FRymgvl
-wVmNaXpCN1SPGXQwHwYDVR0jBBgwFoAU7Bg66FRymgvlwVmNaXpCN1SPGXQwDwYD
-VR0TAQH/BAUwAwEB/zAbBgNVHREEFDASggpjbGFzcy50ZXN0hwR/AAABMAoGCCqG
-SM49BAMCA0cAMEQCIE/0vGDhTyOuJUR9DuU7ezNB5n3blBUFodhUE8fc9VagAiB0
-Zn7BkvZnEaQKi0NiP3wyGijhmtD9mfrim6sZYMDAww==
------END CERTIFICATE-----`;
+const fixture = (name: string) => readFileSync(new URL(`test-certificates/${name}.pem`, import.meta.url), 'utf8');
 
-test('links keep an address that the certificate names, and otherwise get its host name', () => {
-  const urls = ['127.0.0.1', '192.0.2.7', '192.0.2.8'].map((address) => `https://${address}:4173/`);
-  expect(certifiedUrls(urls, { cert: Buffer.from(CERTIFICATE), key: Buffer.alloc(0) })).toEqual([
-    'https://127.0.0.1:4173/',
-    'https://class.test:4173/',
-  ]);
+/** The key was made for these tests. `issuer` stands for any certificate with another key. */
+const KEY = fixture('key');
+const OWN = fixture('class');
+const ISSUER = fixture('issuer');
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-certificate-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function read(cert: string, key: string | Buffer) {
+  const paths = { cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem') };
+  writeFileSync(paths.cert, cert);
+  writeFileSync(paths.key, key);
+
+  return readCertificate(paths, 'en');
+}
+
+test('a chain and a combined file are accepted', () => {
+  expect(read(OWN + ISSUER, KEY)?.cert.toString()).toBe(OWN + ISSUER);
+  expect(read(KEY + OWN, KEY + OWN)).toBeDefined();
+});
+
+test('a reversed chain is told from a wrong key', () => {
+  const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+
+  expect(() => read(ISSUER + OWN, KEY)).toThrow('in the wrong order');
+  expect(() => read(OWN + ISSUER, privateKey.export({ type: 'pkcs8', format: 'pem' }))).toThrow('is not the key of');
+});
+
+test.each(['pkcs8', 'sec1'] as const)('an encrypted key in the format %s is named as such', (type) => {
+  const key = createPrivateKey(KEY).export({ type, format: 'pem', cipher: 'aes-256-cbc', passphrase: 'tulip' });
+
+  expect(() => read(OWN, key)).toThrow('is encrypted');
+});
+
+test.each([
+  [-91, 'is not valid before'],
+  [-15, undefined],
+  [-13, 'expires on'],
+  [1, 'expired on'],
+])('%i days from its end, a certificate for 90 days gets the warning "%s"', (days, warning) => {
+  const now = Date.parse(new X509Certificate(OWN).validTo) + days * 86_400_000;
+  const certificate = { cert: Buffer.from(OWN), key: Buffer.from(KEY) };
+
+  expect(validityWarning(certificate, now, 'en')).toEqual(warning && expect.stringContaining(warning));
 });
 
 test.each([
@@ -27,5 +58,5 @@ test.each([
   [{ cert: 'missing.pem', key: 'missing.key' }, 'ENOENT'],
   [{ cert: 'package.json', key: 'package.json' }, 'as a PEM certificate'],
 ])('%o is refused', (options, message) => {
-  expect(() => readCertificate(options)).toThrow(message);
+  expect(() => readCertificate(options, 'en')).toThrow(message);
 });

@@ -1,6 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
+import type { Language } from '../text/translated';
+import { certificateMessages } from './certificate-messages';
 import { CliError } from './cli-error';
 
 export const TLS = { cert: { type: 'string' }, key: { type: 'string' } } as const;
@@ -10,18 +12,32 @@ export interface Certificate {
   readonly key: Buffer;
 }
 
+const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+/** The header of PKCS #8, and that of OpenSSL's older format. */
+const ENCRYPTED_KEY = /BEGIN ENCRYPTED PRIVATE KEY|Proc-Type: 4,ENCRYPTED/;
+const RENEWAL_MS = 14 * 86_400_000;
+
 /** Undefined without the two options. Throws CliError. */
-export function readCertificate({ cert, key }: { cert?: string; key?: string }): Certificate | undefined {
+export function readCertificate(
+  { cert, key }: { cert?: string; key?: string },
+  language: Language,
+): Certificate | undefined {
   if (cert === undefined && key === undefined) return undefined;
   if (cert === undefined || key === undefined) throw new CliError('serve takes --cert and --key together');
 
+  const words = certificateMessages[language];
   try {
     const certificate = { cert: readFileSync(cert), key: readFileSync(key) };
-    createSecureContext(certificate);
-    // The context accepts empty files.
-    if (!new X509Certificate(certificate.cert).checkPrivateKey(createPrivateKey(certificate.key)))
-      throw new CliError(`${key} is not the key of ${cert}`);
+    if (ENCRYPTED_KEY.test(certificate.key.toString())) throw new CliError(words.encrypted(key));
 
+    const privateKey = createPrivateKey(certificate.key);
+    if (!new X509Certificate(certificate.cert).checkPrivateKey(privateKey)) {
+      const chain = certificate.cert.toString().match(PEM_CERTIFICATE) ?? [];
+      const isLater = chain.some((each) => new X509Certificate(each).checkPrivateKey(privateKey));
+      throw new CliError(isLater ? words.reversed(cert) : words.wrongKey(key, cert));
+    }
+
+    createSecureContext(certificate);
     return certificate;
   } catch (error) {
     if (!(error instanceof Error && 'code' in error)) throw error;
@@ -29,17 +45,13 @@ export function readCertificate({ cert, key }: { cert?: string; key?: string }):
   }
 }
 
-/** A browser refuses an address that the certificate doesn't name, so such URLs get the certificate's first host name. */
-export function certifiedUrls(urls: readonly string[], certificate: Certificate | undefined): string[] {
-  if (!certificate) return [...urls];
+/** The server starts all the same, because a class in progress can still accept the browser's warning. */
+export function validityWarning({ cert }: Certificate, now: number, language: Language): string | undefined {
+  const words = certificateMessages[language];
+  const { validFrom, validTo } = new X509Certificate(cert);
+  const dateOf = (text: string) => `${new Date(text).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
 
-  const names = new X509Certificate(certificate.cert).subjectAltName?.split(', ') ?? [];
-  const hostName = names.find((name) => /^DNS:[^*]/.test(name))?.slice('DNS:'.length);
-  const certified = urls.map((text) => {
-    const url = new URL(text);
-    const isNamed = [`DNS:${url.hostname}`, `IP Address:${url.hostname}`].some((name) => names.includes(name));
-    if (hostName && !isNamed) url.hostname = hostName;
-    return url.href;
-  });
-  return [...new Set(certified)];
+  if (now < Date.parse(validFrom)) return words.notYetValid(dateOf(validFrom));
+  if (now > Date.parse(validTo)) return words.expired(dateOf(validTo));
+  return now > Date.parse(validTo) - RENEWAL_MS ? words.expiresSoon(dateOf(validTo)) : undefined;
 }

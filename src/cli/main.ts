@@ -193,13 +193,14 @@ Exits with 0 if every result was graded, 1 if one is refused, pending or not ver
     run: async (args) => (await import('./package')).packageCommand(args),
   },
   serve: {
-    synopsis: ['serve [--class FILE] [--host ADDRESS] [--port N] [--cert FILE --key FILE] [--language ko]'],
+    synopsis: ['serve [--class FILE] [--host ADDRESS] [--port N] [--name HOST] [--cert FILE --key FILE] [--language ko]'],
     does: 'serves the page, or a live class',
     help: `  --class FILE    collects and grades students' work in this SQLite file, which is created if it is missing
   --language ko   prints in Korean
   --cert FILE     serves HTTPS with this certificate chain (PEM)
   --key FILE      the certificate's private key (PEM, without a passphrase)
   --host ADDRESS  listens there (default 127.0.0.1, this computer alone; 0.0.0.0 is for classrooms)
+  --name HOST     the host in the printed links, which the certificate must be valid for
   --port N        default 4173; 0 takes a free one`,
     run: async (args) => (await import('./serve')).serveCommand(args),
   },

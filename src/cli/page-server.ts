@@ -5,8 +5,9 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { networkAddressesOf } from '../classroom/server/addresses';
-import { type Certificate, certifiedUrls } from './certificate';
+import type { Language } from '../text/translated';
 import { CliError } from './cli-error';
+import { type Naming, namedUrls, nameWarning } from './server-name';
 import { StaticFiles } from './static-files';
 
 /** The built page. */
@@ -17,7 +18,15 @@ export const LISTENING = {
   port: { type: 'string', default: '4173' },
 } as const;
 
-export type Listening = Readonly<Record<keyof typeof LISTENING, string>> & { readonly certificate?: Certificate };
+export interface Listening extends Naming {
+  readonly port: string;
+  readonly language?: Language;
+}
+
+export function warnOfName(urls: readonly string[], listening: Listening): void {
+  const warning = nameWarning(urls, listening, listening.language ?? 'en');
+  if (warning) process.stderr.write(`${warning}\n`);
+}
 
 /** Serves the built page, except for the URLs that `handlerOf` has a handler for. Throws CliError. */
 export async function listen(values: Listening, handlerOf: (url: string) => RequestListener | null, head?: string) {
@@ -57,10 +66,11 @@ export async function servePage(
     return bytes && ((_, response) => response.writeHead(200, headers).end(bytes));
   });
   const shown = values.host.includes(':') ? `[${values.host}]` : values.host;
-  const urls = certifiedUrls(
-    [`${bound.scheme}://${shown}:${bound.port}/`, ...networkAddressesOf(bound)],
-    values.certificate,
-  );
+  const own = `${bound.scheme}://${shown}:${bound.port}/`;
+  const external = networkAddressesOf(bound);
+  warnOfName(external.length > 0 ? external : [own], values);
+
+  const urls = namedUrls([own, ...external], values);
   process.stdout.write(urls.map((url) => `${url}${fragment}\n`).join(''));
   void files.precompress();
   await new Promise((resolve) => server.once('close', resolve));

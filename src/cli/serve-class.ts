@@ -11,12 +11,12 @@ import { classRoutes } from '../classroom/server/routes';
 import { upgradeClass } from '../classroom/server/schema';
 import { ClassStore } from '../classroom/server/store';
 import type { Language } from '../text/translated';
-import { certifiedUrls } from './certificate';
 import { defaultJobs } from './grade/graders';
 import { startGrading } from './grade/server/supervisor';
 import { labCatalogue } from './labs';
-import { type Listening, listen } from './page-server';
+import { type Listening, listen, warnOfName } from './page-server';
 import { DrawingProcess } from './papers/drawing-process';
+import { namedUrls } from './server-name';
 
 const PLANNING_MS = 1_000;
 
@@ -39,17 +39,19 @@ export async function serveClass(path: string, listening: Listening, language: L
     const { certificate } = listening;
     // Looked up each time, because a laptop may join the classroom's network after the start.
     const links = (): string[] =>
-      certifiedUrls(addressesOf(bound).students, certificate).map((page) => `${page}#join=${store.invitation}`);
+      namedUrls(addressesOf(bound).students, listening).map((page) => `${page}#join=${store.invitation}`);
     const api = getRequestListener(classRoutes(store, links, labs, exams).fetch);
     const marker = `<meta name="${CLASS_SERVER_META}" content="yes" />`;
     // Files are compressed on demand: a class needs one encoding, and not the studio.
     const { server, bound } = await listen(listening, (url) => (url.startsWith('/api/') ? api : null), marker);
-    const { instructor, isLoopback } = addressesOf(bound);
+    const { instructor, students, isLoopback } = addressesOf(bound);
+    warnOfName([instructor, ...students], listening);
+
     const lines = [
       words.students,
       ...links().map((link) => `  ${link}`),
       words.instructor,
-      `  ${certifiedUrls([instructor], certificate)[0]}class.html#secret=${store.secret}`,
+      `  ${namedUrls([instructor], listening)[0]}class.html#secret=${store.secret}`,
       '',
       ...(isLoopback ? [words.loopback] : []),
       ...(isLoopback || certificate ? [] : [words.plain]),

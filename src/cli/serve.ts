@@ -1,9 +1,10 @@
 import { parseArguments } from './arguments';
-import { readCertificate, TLS } from './certificate';
+import { readCertificate, TLS, validityWarning } from './certificate';
 import { CliError } from './cli-error';
 import { LANGUAGE, languageOf } from './language-option';
 import { LISTENING, servePage } from './page-server';
 import { DRAWING_PROCESS } from './papers/drawing-process';
+import { checkName } from './server-name';
 
 /** `quorate serve`: the page for this computer, or for a classroom. */
 export async function serveCommand(args: readonly string[]): Promise<number> {
@@ -14,10 +15,17 @@ export async function serveCommand(args: readonly string[]): Promise<number> {
     ...TLS,
     ...LANGUAGE,
     class: { type: 'string' },
+    name: { type: 'string' },
   });
   if (positionals.length > 0) throw new CliError(`serve takes no "${positionals[0]}"`);
   const language = languageOf(values.language);
-  const listening = { ...values, certificate: readCertificate(values) };
+  const certificate = readCertificate(values, language);
+  const listening = { ...values, certificate, language };
+  checkName(listening, language);
+
+  const warning = certificate && validityWarning(certificate, Date.now(), language);
+  if (warning) process.stderr.write(`${warning}\n`);
+
   if (values.class === undefined) return servePage(listening);
   return (await import('./serve-class')).serveClass(values.class, listening, language);
 }
