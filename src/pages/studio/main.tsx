@@ -13,7 +13,7 @@ import { applySettings } from '../shared/state/settings';
 import { waitForLatinFonts } from '../shared/terminals/pool';
 import { ClosedDuringExam } from '../shared/ui/ClosedDuringExam';
 import { checkOnEdit } from './checks';
-import { useDraft } from './drafts/draft';
+import { keepUnsavedChanges, useDraft } from './drafts/draft';
 import { importDraft, openFromUrl } from './drafts/sources';
 import { followDraft } from './notebook/draft-session';
 import { Studio } from './Studio';
@@ -25,6 +25,7 @@ applySettings();
 addEventListener('beforeunload', (event) => {
   if (useDraft.getState().saving !== 'saved') event.preventDefault();
 });
+addEventListener('pagehide', keepUnsavedChanges);
 addEventListener('hashchange', ({ oldURL, newURL }) => {
   // Reading the manual leaves the draft as it is.
   if (withoutManual(new URL(oldURL).hash) !== withoutManual(new URL(newURL).hash)) void openFromUrl();

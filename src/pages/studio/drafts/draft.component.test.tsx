@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { beginDraft } from './draft';
+import { beginDraft, keepUnsavedChanges, openDraft, updateFiles, useDraft } from './draft';
+import { draftStore } from './draft-store';
 
 vi.mock('../../shared/storage/eviction', () => ({ requestPersistence: async () => {} }));
 vi.mock('./draft-store', () => ({ newKey: () => 'a1', draftStore: { put: async (draft: unknown) => draft } }));
@@ -13,4 +14,21 @@ test.each([
   await beginDraft({ 'lab.yaml': 'title: Votes' });
 
   expect(location.hash).toBe(address);
+});
+
+test('a change that is not stored when the page is left is there after the reload', async () => {
+  const before = { key: 'a1', files: { 'en.md': 'The shop' }, revision: 1, changed: 0 };
+  await openDraft(before);
+
+  vi.spyOn(draftStore, 'put').mockReturnValueOnce(new Promise(() => {}));
+  updateFiles({ 'en.md': 'The shop is down' });
+  await vi.waitFor(() => expect(draftStore.put).toHaveBeenCalled());
+  keepUnsavedChanges();
+  expect(useDraft.getState().saving).toBe('saving');
+
+  vi.resetModules();
+  const reloaded = await import('./draft');
+  await reloaded.openDraft(before);
+
+  expect(reloaded.useDraft.getState()).toMatchObject({ files: { 'en.md': 'The shop is down' }, saving: 'saved' });
 });

@@ -7,6 +7,7 @@ import { requestPersistence } from '../../shared/storage/eviction';
 import { studioMessages } from '../messages';
 import { showNotice } from '../notices';
 import { type Draft, draftStore, newKey } from './draft-store';
+import { keepUnsaved, takeUnsaved } from './unsaved';
 
 interface OpenDraft {
   /** Increases each time a draft is opened; 0 if none is open. */
@@ -63,7 +64,11 @@ async function write(): Promise<void> {
   showInAddress(stored.key);
 
   const latest = useDraft.getState();
-  if (files === latest.files && steps === latest.steps) useDraft.setState({ saving: 'saved' });
+  if (files !== latest.files || steps !== latest.steps) return;
+
+  useDraft.setState({ saving: 'saved' });
+  // A page that comes back from the browser's cache goes on writing, and so outdates what it had kept.
+  takeUnsaved(key);
 }
 
 /** Resolves to true if the draft is saved or the author agrees to discard it. */
@@ -83,7 +88,20 @@ async function open(saved: typeof stored, files: LabFiles, formerName?: string):
   await save();
 }
 
-export const openDraft = (draft: Draft): Promise<void> => open(draft, draft.files);
+export function openDraft(draft: Draft): Promise<void> {
+  const unsaved = takeUnsaved(draft.key);
+  if (!unsaved) return open(draft, draft.files);
+
+  // One write may have been under way. Any further one is another tab's, and the conflict then keeps both versions.
+  const revision = Math.min(draft.revision, unsaved.revision + 1);
+  return open({ ...unsaved, files: {}, revision }, unsaved.files);
+}
+
+/** Call when the page is left. */
+export function keepUnsavedChanges(): void {
+  const { files, generated, steps, saving } = useDraft.getState();
+  if (saving !== 'saved') keepUnsaved({ ...stored, files, generated, steps });
+}
 
 /** Opens the files as a new draft, so that an import never overwrites anything. */
 export function beginDraft(files: LabFiles, generated?: LabFiles, formerName?: string): Promise<void> {
