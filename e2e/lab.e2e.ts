@@ -102,6 +102,24 @@ test('several lines typed for me wait until a running command has ended, and the
   await expect.poll(() => student.screen('node1')).toContain('successfully activated');
 });
 
+test('lines that wait are shown, and pass vi and an ssh login by', async ({ page }) => {
+  const student = await askForLinesDuring(page, 'read name; vi note; ssh -o StrictHostKeyChecking=no node2');
+  const waiting = page.getByRole('status').filter({ hasText: 'Waiting for the prompt' });
+  await expect(waiting).toContainText('nmcli con add');
+
+  await page.keyboard.press('Enter');
+  await expect(waiting.getByRole('button', { name: 'Type it here' })).toBeVisible();
+  await page.keyboard.type(':q\n');
+  await expect.poll(() => student.screen('node1')).toContain('password:');
+  await page.keyboard.type('centos\n');
+  await expect.poll(() => student.screen('node1')).toMatch(/root@node2 ~\]#$/);
+  await expect(waiting).toBeVisible();
+
+  await page.keyboard.type('exit\n');
+  await expect.poll(() => student.screen('node1')).toMatch(/root@node1 ~\]# nmcli con add [\s\S]*con up eth1$/);
+  await expect(waiting).toBeHidden();
+});
+
 test('lines that wait for a command are dropped if it ends the shell', async ({ page }) => {
   const student = await askForLinesDuring(page, 'read name; exit');
 

@@ -193,7 +193,9 @@ Exits with 0 if every result was graded, 1 if one is refused, pending or not ver
     run: async (args) => (await import('./package')).packageCommand(args),
   },
   serve: {
-    synopsis: ['serve [--class FILE] [--host ADDRESS] [--port N] [--name HOST] [--cert FILE --key FILE] [--language ko]'],
+    synopsis: [
+      'serve [--class FILE] [--host ADDRESS] [--port N] [--name HOST] [--cert FILE --key FILE] [--language ko]',
+    ],
     does: 'serves the page, or a live class',
     help: `  --class FILE    collects and grades students' work in this SQLite file, which is created if it is missing
   --language ko   prints in Korean

@@ -14,6 +14,7 @@ import type { TrialResult } from '../lab/grading/trial';
 import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
+import type { TerminalReader } from '../shell/terminal';
 import type { Offer } from '../shell/tty';
 import type { EditorText } from '../simulation/editor-texts';
 import type { Language, Translated } from '../text/translated';
@@ -42,6 +43,7 @@ export type ShellPort = Readonly<Pick<RunningProcess, 'machineName' | 'cwd' | 'c
 export interface TerminalPort {
   readonly machine: string;
   readonly state: TerminalState;
+  readonly reader?: TerminalReader;
   /** Raw terminal input. */
   input(data: string): void;
   resize(columns: number, rows: number): void;

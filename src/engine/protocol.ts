@@ -11,6 +11,7 @@ import type { LabMode } from '../lab/grading/display';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Counterexample } from '../search/finding';
+import type { TerminalReader } from '../shell/terminal';
 import type { Failure, Offer, Success } from '../shell/tty';
 import type { WorldDefect } from '../simulation/saved-world';
 import type { Language, Translated } from '../text/translated';
@@ -351,6 +352,8 @@ export type EngineNotice =
   | { readonly kind: 'terminal.output'; readonly terminal: number; readonly data: string }
   /** A suggested correction of the typed line, valid until the next key, or an outcome that an erratum may explain. */
   | { readonly kind: 'terminal.offer'; readonly terminal: number; readonly offer: Offer }
+  /** Sent when the reader changes, and again after each Enter. */
+  | { readonly kind: 'terminal.reader'; readonly terminal: number; readonly reader: TerminalReader }
   /** The terminal's shell has ended, or its world was replaced (undo, reset, import). */
   | {
       readonly kind: 'terminal.closed';

@@ -18,6 +18,9 @@ import { DeviceTty, type Offer, TerminalDevice } from './tty';
  */
 export type TerminalSessionState = 'prompt' | 'work' | 'realtime' | 'closed';
 
+/** Who waits for keys: the line editor of the login shell, anything else, or nobody. */
+export type TerminalReader = 'shell' | 'program' | null;
+
 export interface TerminalOptions {
   readonly machine: string;
   /** Account that is logged in (default root). */
@@ -93,6 +96,13 @@ export class TerminalSession {
     if (!shell || shell.status !== null || shell.ending) return 'closed';
     if (this.device.waiting > 0) return 'prompt';
     return this.#foreground().some(({ program, argv }) => program?.isLive?.(argv)) ? 'realtime' : 'work';
+  }
+
+  get reader(): TerminalReader {
+    const { waiting, raw, foreground } = this.device;
+    if (waiting === 0) return null;
+
+    return raw && foreground === this.#shell?.group ? 'shell' : 'program';
   }
 
   /** The command line that runs in the foreground, else ''. */

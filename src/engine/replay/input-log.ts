@@ -195,6 +195,9 @@ export class InputLog {
       get state() {
         return port.state;
       },
+      get reader() {
+        return port.reader;
+      },
       get command() {
         return port.command;
       },

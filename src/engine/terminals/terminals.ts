@@ -1,3 +1,4 @@
+import type { TerminalReader } from '../../shell/terminal';
 import type { SimulationPort, TerminalPort, TerminalState } from '../ports';
 import { OutputBuffer } from './output';
 import type { TerminalNotice } from './output-gate';
@@ -7,6 +8,8 @@ interface OpenTerminal {
   readonly port: TerminalPort & { readonly number?: number };
   readonly output: OutputBuffer;
   hasPrompted?: boolean;
+  /** As the page knows it. The page assumes that nobody reads after an Enter. */
+  reader?: TerminalReader;
 }
 
 const INTERRUPT = '\x03';
@@ -68,6 +71,7 @@ export class Terminals {
   input(terminal: number, data: string): void {
     const entry = this.#open.get(terminal);
     if (data.includes(INTERRUPT)) entry?.output.discard();
+    if (entry && data.includes('\r')) entry.reader = null;
     if (entry) entry.port.input(data);
     else this.#emit({ kind: 'terminal.unread', terminal, data });
   }
@@ -88,11 +92,20 @@ export class Terminals {
   flush(isRunning: (machine: string) => boolean): void {
     for (const [terminal, entry] of this.#open) {
       entry.output.flush();
+      this.#reportReader(terminal, entry);
       entry.hasPrompted ||= entry.port.state === 'prompt';
       if (entry.port.state !== 'closed') continue;
       this.#open.delete(terminal);
       this.#emit({ kind: 'terminal.closed', terminal, why: isRunning(entry.port.machine) ? 'exit' : 'power' });
     }
+  }
+
+  #reportReader(terminal: number, entry: OpenTerminal): void {
+    const { reader = null } = entry.port;
+    if (reader === (entry.reader ?? null)) return;
+
+    entry.reader = reader;
+    this.#emit({ kind: 'terminal.reader', terminal, reader });
   }
 
   /** Whether a shell has yet to show its first prompt. */

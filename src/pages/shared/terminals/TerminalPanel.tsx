@@ -17,6 +17,7 @@ import { useSession } from '../state/session';
 import { useTransfer } from '../transfer/state';
 import { keyboardMessages } from './messages';
 import { terminalOf } from './pool';
+import { WaitingLines } from './WaitingLines';
 
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
 const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).TouchKeys }));
@@ -113,6 +114,7 @@ export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: 
           )}
         </div>
       )}
+      <WaitingLines typist={terminalOf(machine).typist} onDone={() => terminalOf(machine).focus()} />
       {offer?.why === 'keyboard' && (
         <p className="terminal-keyboard-hint" role="status">
           {keyboardHints[offer.at]}

@@ -25,7 +25,7 @@ const SIZE_MARGIN = 0.02;
 const WEBGL_AFTER_MS = 3_000;
 
 export interface TypingOptions {
-  /** Several lines don't wait for a running command to end. A lecturer's remote control sends their Enter right behind. */
+  /** The text doesn't wait for a running command to end. A lecturer's remote control sends its Enter right behind. */
   readonly mayRun?: boolean;
 }
 
@@ -37,17 +37,15 @@ export class MachineTerminal {
   readonly element: HTMLDivElement;
   readonly xterm: Terminal;
   readonly id: number;
+  readonly typist: Typist;
   readonly #machine: string;
   readonly #fit = new FitAddon();
   readonly #shell: ShellConnection;
   #opened = false;
   #focusWanted = false;
-  /** Text to type once the prompt appears. */
-  #pendingText: string | null = null;
-  /** Keys that were pressed after that text, and must not overtake it. */
+  /** Keys that were pressed after text that waits for a new shell, and must not overtake it. */
   #keysAfterText = '';
   #mayRun = false;
-  readonly #typist = new Typist();
   #visible = false;
   #isRendered = true;
   #webgl: { dispose(): void } | null = null;
@@ -79,6 +77,7 @@ export class MachineTerminal {
       macOptionIsMeta: true,
       rightClickSelectsWord: false,
     });
+    this.typist = new Typist(this.xterm, () => this.#canPaste);
     this.xterm.loadAddon(this.#fit);
     this.xterm.loadAddon(new Unicode11Addon());
     this.xterm.unicode.activeVersion = '11';
@@ -91,6 +90,7 @@ export class MachineTerminal {
       prompted: () => this.#handlePrompt(),
       closing: () => this.#handleClosing(),
       offer: (offer) => this.offer(offer),
+      reader: (reader) => this.typist.setReader(reader),
     });
   }
 
@@ -170,8 +170,8 @@ export class MachineTerminal {
   type(text: string, { mayRun = false }: TypingOptions = {}): void {
     this.#shell.reopen();
     this.#mayRun = mayRun;
-    this.#pendingText = text.replace(/\n+$/, '');
     this.#keysAfterText = '';
+    this.typist.type(text.replace(/\n+$/, ''));
     this.#typePendingText();
     this.focus();
     if (this.#focusWanted && this.#shell.isRunning) keepKeysForCommand();
@@ -179,7 +179,7 @@ export class MachineTerminal {
 
   /** Drops the text that waits for the prompt, and the keys behind it. */
   cancelTyping(): void {
-    this.#pendingText = null;
+    this.typist.cancel();
     this.#keysAfterText = '';
   }
 
@@ -189,14 +189,12 @@ export class MachineTerminal {
   }
 
   #typePendingText(): void {
-    const text = this.#pendingText;
-    if (text === null || !this.#canPaste) return;
+    if (!this.#canPaste) return;
 
     const keys = this.#keysAfterText;
-    if (this.#wouldRun(text) && !this.#mayRun && keys === '') return;
-
-    [this.#pendingText, this.#keysAfterText] = [null, ''];
-    this.#typist.type(this.xterm, text);
+    this.#keysAfterText = '';
+    if (this.#mayRun || keys !== '') this.typist.typeNow();
+    else this.typist.update();
     if (keys !== '') this.#send(keys);
   }
 
@@ -241,10 +239,9 @@ export class MachineTerminal {
 
   #send(data: string): void {
     this.hasUserInput = true;
-    this.#typist.forget();
     this.#awaitingOutput = data === '\r';
-    if (this.#pendingText !== null && this.#shell.isRunning && !this.#canPaste) this.#keysAfterText += data;
-    else this.#shell.send(data);
+    if (this.typist.isWaiting && this.#shell.isRunning && !this.#canPaste) this.#keysAfterText += data;
+    else if (!this.#canPaste || this.typist.passes(data)) this.#shell.send(data);
   }
 
   #takeKeptKeys(): void {
@@ -254,7 +251,7 @@ export class MachineTerminal {
   }
 
   #handlePrompt(): void {
-    this.#typist.forget();
+    this.typist.forget();
     this.#typePendingText();
     endFirstScreen();
   }

@@ -34,6 +34,7 @@ async function screenAfterEntry(isDiscarded: boolean): Promise<string[]> {
     prompted() {},
     closing() {},
     offer() {},
+    reader() {},
   });
   shell.connect();
   print('\r\n'.repeat(200));
@@ -69,7 +70,13 @@ test.each([
   ['lab', 0],
 ] as const)('a shell that closes for "%s" reports its end %i times', (why, times) => {
   const closing = vi.fn();
-  new ShellConnection(terminal, 'node2', new Terminal(), { written() {}, prompted() {}, closing, offer() {} });
+  new ShellConnection(terminal, 'node2', new Terminal(), {
+    written() {},
+    prompted() {},
+    closing,
+    offer() {},
+    reader() {},
+  });
 
   notify({ kind: 'terminal.closed', terminal, why });
 

@@ -1,6 +1,7 @@
 import type { Terminal } from '@xterm/xterm';
 import type { EngineNotice } from '../../../engine/protocol';
 import { entryOf } from '../../../kernel/records';
+import type { TerminalReader } from '../../../shell/terminal';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
@@ -34,6 +35,7 @@ interface ShellEvents {
   /** The shell is ending while its world goes on. */
   closing(): void;
   offer(offer: Offer | null): void;
+  reader(reader: TerminalReader): void;
 }
 
 /** Connects a terminal's screen to a shell in the engine, and to the next one when the world is replaced. */
@@ -160,6 +162,7 @@ export class ShellConnection {
   #receive(notice: EngineNotice): void {
     if (notice.kind === 'terminal.offer') this.#events.offer(notice.offer);
     else if (notice.kind === 'terminal.output') this.#output.write(notice.data);
+    else if (notice.kind === 'terminal.reader') this.#events.reader(notice.reader);
     else if (notice.kind === 'terminal.closed') this.#close(notice.why);
     else if (notice.kind === 'terminal.unread' && this.#state === 'none') this.#typedAhead.push(notice.data);
   }
@@ -174,6 +177,7 @@ export class ShellConnection {
 
   #close(why: CloseReason): void {
     if (why === 'exit' || why === 'power') this.#events.closing();
+    this.#events.reader(null);
     this.#output.flush();
     this.#events.offer(null);
     clearTimeout(this.#promptTimeout);

@@ -1,19 +1,108 @@
 import type { Terminal } from '@xterm/xterm';
+import { createStore } from 'zustand';
+import type { TerminalReader } from '../../../shell/terminal';
 
 const BACKSPACE = '\x7f';
+const ENTER = '\r';
+const INTERRUPT = '\x03';
 
-/** Types commands for the user. Each replaces the last one if that is untouched, or the two would run as one line. */
+export interface TypistState {
+  /** The lines that wait for the prompt. */
+  readonly text: string | null;
+  /** The user has pressed Enter for them already. */
+  readonly isEntered: boolean;
+  /** Another program has a prompt of its own, so the user may mean the lines for it. */
+  readonly isOtherPrompt: boolean;
+}
+
+/**
+ * Types commands for the user, at a prompt that the user can see. Otherwise they wait for the terminal's own shell,
+ * since what reads next may be an editor, a question for a password, or a shell on another machine.
+ */
 export class Typist {
+  readonly state = createStore<TypistState>()(() => ({ text: null, isEntered: false, isOtherPrompt: false }));
+  readonly #xterm: Terminal;
+  readonly #isReady: () => boolean;
+  #reader: TerminalReader = null;
+  /** The next command replaces this one, or the two would run as one line. */
   #untouched = '';
+  /** The user has begun a line, which the next Enter ends. */
+  #hasTypedAhead = false;
 
-  type(xterm: Terminal, text: string): void {
-    if (this.#untouched !== '') xterm.input(BACKSPACE.repeat([...this.#untouched].length));
-    xterm.paste(text);
+  constructor(xterm: Terminal, isReady: () => boolean = () => true) {
+    this.#xterm = xterm;
+    this.#isReady = isReady;
+  }
+
+  get isWaiting(): boolean {
+    return this.state.getState().text !== null;
+  }
+
+  /** A line editor turns on bracketed paste, without which several lines would run without Enter. */
+  get #isAtPrompt(): boolean {
+    return this.#reader !== null && this.#isReady() && this.#xterm.modes.bracketedPasteMode;
+  }
+
+  /** Replaces the lines that wait, unless the user has entered them. Both then wait for a new Enter. */
+  type(text: string): void {
+    const { text: earlier, isEntered } = this.state.getState();
+    this.state.setState({ text: isEntered ? `${earlier}\n${text}` : text, isEntered: false });
+
+    // An editor turns on bracketed paste too.
+    if (this.#isAtPrompt && this.#xterm.buffer.active.type === 'normal') this.typeNow();
+    else this.update();
+  }
+
+  /** Types the lines that wait into whatever reads next. */
+  typeNow(): void {
+    const { text } = this.state.getState();
+    if (text === null) return;
+
+    this.cancel();
+    if (this.#untouched !== '') this.#xterm.input(BACKSPACE.repeat([...this.#untouched].length));
+    this.#xterm.paste(text);
     this.#untouched = text;
   }
 
-  /** Call on any input, and when a new shell begins. */
+  cancel(): void {
+    this.state.setState({ text: null, isEntered: false });
+  }
+
+  /** Call after any output. */
+  update(): void {
+    if (!this.isWaiting) return;
+
+    const isOwnPrompt = this.#isAtPrompt && this.#reader === 'shell';
+    this.state.setState({ isOtherPrompt: this.#isAtPrompt && !isOwnPrompt });
+    if (!isOwnPrompt) return;
+
+    const { isEntered } = this.state.getState();
+    this.typeNow();
+    if (isEntered) this.#xterm.input(ENTER);
+  }
+
+  setReader(reader: TerminalReader): void {
+    this.#reader = reader;
+    // An Enter that was pressed before a question or a login must not run the lines long afterwards.
+    if (reader === 'program') this.state.setState({ isEntered: false });
+    this.update();
+  }
+
+  /** Call when a new shell begins. */
   forget(): void {
     this.#untouched = '';
+  }
+
+  /** Call on any input. Returns false for an Enter that is meant for the lines that wait, and must not be sent. */
+  passes(data: string): boolean {
+    const isForLines = data === ENTER && this.isWaiting && this.#reader === null && !this.#hasTypedAhead;
+    if (isForLines || data === INTERRUPT) this.state.setState({ isEntered: isForLines });
+    if (isForLines) return false;
+
+    this.forget();
+    this.#hasTypedAhead = data !== INTERRUPT && !data.endsWith(ENTER);
+    // The prompt on the screen no longer counts.
+    if (data.includes(ENTER)) this.#reader = null;
+    return true;
   }
 }

@@ -4,6 +4,7 @@ import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { TouchKeys } from '../../shared/terminals/TouchKeys';
+import { WaitingLines } from '../../shared/terminals/WaitingLines';
 import { useTransfer } from '../../shared/transfer/state';
 import { copyTerminals } from '../../shared/transfer/target';
 import { CopyShell } from './copy-shell';
@@ -50,6 +51,7 @@ export default function CopyTerminal({ machine, visible }: { machine: string; vi
         </button>
       </p>
       <div className="terminal-host" ref={host} />
+      {shell && <WaitingLines typist={shell.typist} onDone={() => shell.focus()} />}
       {!isRunning && <div className="terminal-notice">{notRunning(machine)}</div>}
       {shell && visible && touchScreen.matches && <TouchKeys terminal={shell} />}
       <Suspense>{isTransferring && <TransferView />}</Suspense>

@@ -18,14 +18,11 @@ let lastId = 0;
 export class CopyShell {
   readonly control = new StickyControl();
   readonly id = --lastId;
+  readonly typist: Typist;
   readonly #machine: string;
   readonly #xterm: Terminal;
   readonly #observer: ResizeObserver;
   readonly #stopListening: () => void;
-  readonly #typist = new Typist();
-  #hasOutput = false;
-  /** Before the first prompt, a paste isn't bracketed, and its lines would run. */
-  #pendingText = '';
 
   constructor(element: HTMLElement, machine: string) {
     const { fontSize, screenReader } = useSettings.getState();
@@ -42,6 +39,7 @@ export class CopyShell {
     xterm.unicode.activeVersion = '11';
     this.#machine = machine;
     this.#xterm = xterm;
+    this.typist = new Typist(xterm);
     const fit = new FitAddon();
     xterm.loadAddon(fit);
     xterm.open(element);
@@ -59,14 +57,12 @@ export class CopyShell {
   }
 
   press(data: string): void {
-    this.#typist.forget();
-    void askPlayback('input', this.id, data);
+    if (this.typist.passes(data)) void askPlayback('input', this.id, data);
   }
 
   /** Types text without running it. */
   type(text: string): void {
-    this.#pendingText = this.#hasOutput ? '' : text;
-    if (this.#hasOutput) this.#typist.type(this.#xterm, text.trimEnd());
+    this.typist.type(text.trimEnd());
     this.focus();
   }
 
@@ -82,7 +78,7 @@ export class CopyShell {
   }
 
   #open(): void {
-    this.#typist.forget();
+    this.typist.forget();
     void askPlayback('open', this.id, this.#machine, this.#xterm.cols, this.#xterm.rows);
   }
 
@@ -90,7 +86,11 @@ export class CopyShell {
     if (!('terminal' in notice) || notice.terminal !== this.id) return;
     if (notice.kind === 'terminal.output') this.#write(notice.data);
     if (notice.kind === 'terminal.unread' && notice.data === '\r') this.#open();
+    if (notice.kind === 'terminal.reader') this.typist.setReader(notice.reader);
     if (notice.kind !== 'terminal.closed') return;
+
+    this.typist.cancel();
+    this.typist.setReader(null);
     if (notice.why === 'replaced') this.#reopenAfterUndo();
     else this.#xterm.writeln(getMessages().terminal.ended);
   }
@@ -105,8 +105,7 @@ export class CopyShell {
   #write(data: string): void {
     this.#xterm.write(data, () => {
       void askPlayback('ack', this.id, data.length);
-      this.#hasOutput = true;
-      if (this.#pendingText !== '') this.type(this.#pendingText);
+      this.typist.update();
     });
   }
 }

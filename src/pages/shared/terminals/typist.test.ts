@@ -1,0 +1,110 @@
+import type { Terminal } from '@xterm/xterm';
+import { expect, test } from 'vitest';
+import type { TerminalReader } from '../../../shell/terminal';
+import { Typist } from './typist';
+
+/** Who reads, whether bracketed paste is on, and which screen is shown. */
+const SCREENS = {
+  shell: ['shell', true, 'normal'],
+  command: [null, false, 'normal'],
+  password: ['program', false, 'normal'],
+  ssh: ['program', true, 'normal'],
+  vi: ['program', true, 'alternate'],
+} satisfies Record<string, [TerminalReader, boolean, string]>;
+
+function terminalShowing(first: keyof typeof SCREENS) {
+  const sent: string[] = [];
+  const press = (data: string) => typist.passes(data) && sent.push(data);
+  const xterm = { modes: { bracketedPasteMode: false }, buffer: { active: { type: '' } }, paste: press, input: press };
+  const typist = new Typist(xterm as unknown as Terminal);
+
+  const show = (screen: keyof typeof SCREENS) => {
+    const [reader, isBracketed, type] = SCREENS[screen];
+    xterm.modes.bracketedPasteMode = isBracketed;
+    xterm.buffer.active.type = type;
+    typist.setReader(reader);
+  };
+
+  show(first);
+  return { typist, sent, press, show };
+}
+
+test.each(['shell', 'ssh'] as const)('a command is typed at once at the visible prompt of %s', (screen) => {
+  const { typist, sent } = terminalShowing(screen);
+
+  typist.type('pcs status');
+
+  expect(sent).toEqual(['pcs status']);
+});
+
+test.each(['command', 'password', 'vi'] as const)('asked for during %s, it passes every other program by', (screen) => {
+  const { typist, sent, show } = terminalShowing(screen);
+
+  typist.type('pcs status');
+  for (const next of ['password', 'ssh', 'command', 'vi'] as const) show(next);
+  expect(sent).toEqual([]);
+
+  show('shell');
+  expect(sent).toEqual(['pcs status']);
+});
+
+test('a prompt at which Enter was just pressed takes no command', () => {
+  const { typist, sent, press } = terminalShowing('shell');
+
+  press('ssh node2\r');
+  typist.type('reboot');
+
+  expect(sent).toEqual(['ssh node2\r']);
+});
+
+test('a cancelled command is never typed', () => {
+  const { typist, sent, show } = terminalShowing('command');
+
+  typist.type('reboot');
+  typist.cancel();
+  show('shell');
+
+  expect(sent).toEqual([]);
+});
+
+test.each([
+  [['\r'], ['date', '\r']],
+  [
+    ['\r', '\x03'],
+    ['\x03', 'date'],
+  ],
+  [
+    ['y', '\r'],
+    ['y', '\r', 'date'],
+  ],
+])('after the early keys %j, the shell gets %j', (keys, expected) => {
+  const { typist, sent, press, show } = terminalShowing('command');
+
+  typist.type('date');
+  for (const key of keys) press(key);
+  show('shell');
+
+  expect(sent).toEqual(expected);
+});
+
+test('an early Enter does not outlast a login', () => {
+  const { typist, sent, press, show } = terminalShowing('command');
+
+  typist.type('reboot');
+  press('\r');
+  show('ssh');
+  show('shell');
+
+  expect(sent).toEqual(['reboot']);
+});
+
+test('a second command does not replace one that was entered', () => {
+  const { typist, sent, press, show } = terminalShowing('command');
+
+  typist.type('date');
+  press('\r');
+  typist.type('uptime');
+  show('shell');
+
+  expect(sent).toEqual(['date\nuptime']);
+});
