@@ -1,6 +1,7 @@
 /** Reads the given files into evidence. */
 
 import { baseName } from '../machine/files';
+import { type Disagreement, disagreementIn } from './account/views';
 import { type Plan, plansOf } from './evidence/plans';
 import { newestConf } from './files/cluster-files';
 import { type Contents, contentsOf } from './files/contents';
@@ -37,6 +38,7 @@ export interface Reading {
   readonly corosync: CorosyncSettings | null;
   /** The newest of crm_mon's. */
   readonly status: MonitorStatus | null;
+  readonly disagreement: Disagreement | null;
   readonly notices: readonly Notice[];
   /** The paths of all files that were empty, were not understood or could not be read. */
   readonly unread: readonly string[];
@@ -82,6 +84,10 @@ export async function read(
   const statuses = contents.statuses.flatMap((file) => attempt(() => readMonitorStatus(file, merged.zone, secrets)));
   const latest = merged.lines.at(-1)?.time ?? inputs.at(-1)?.time ?? given[0]?.time ?? 0;
   const pasted = monitorStatusOf(contents.pasted.statuses, latest, merged.zone, secrets);
+  const disagreement = disagreementIn([
+    ...statuses,
+    ...contents.pasted.statuses.flatMap((each) => monitorStatusOf([each], latest, merged.zone, secrets) ?? []),
+  ]);
   if (pasted) statuses.push(pasted);
   const [status = null] = statuses.sort((a, b) => b.state.time - a.state.time);
   const facts = new LogFacts(
@@ -128,9 +134,9 @@ export async function read(
   const isNews = ({ kind }: Notice) =>
     !contents.pasted.cib || (kind !== 'no-logs' && (kind !== 'no-status' || !pasted));
   return {
-    ...{ contents, secrets, pairs, merged, facts, replayed, plans, corosync, status },
+    ...{ contents, secrets, pairs, merged, facts, replayed, plans, corosync, status, disagreement },
     notices: [
-      ...pastedNotices(contents.pasted),
+      ...pastedNotices(contents.pasted, disagreement?.isCurrent === true),
       ...replayed.notices,
       ...notices.filter(isNews),
       ...merged.notices,

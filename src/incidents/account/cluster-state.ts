@@ -13,6 +13,8 @@ export interface ResourceState {
   readonly places: readonly { readonly node: string; readonly role: 'running' | 'promoted' }[];
   /** `explained`: one of the explanations says why it doesn't run. `unpromoted`: no instance is promoted. */
   readonly condition: 'sound' | 'stopped' | 'explained' | 'unpromoted' | 'failed' | 'blocked' | 'unmanaged';
+  /** A status shows it as a clone or a fence device. */
+  readonly mayRunTwice?: boolean;
   /** The nodes on which a failure is recorded. */
   readonly failedOn: readonly string[];
   /** The lines that record those failures, where the status is text. */

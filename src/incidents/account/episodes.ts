@@ -112,12 +112,21 @@ function grouped(events: readonly StoryEvent[], outages: readonly Outage[]): Epi
     }),
     ...outages.map((outage) => ({ time: outage.time, to: Math.min(outage.to.latest, outage.time + REACH_MS), outage })),
   ].sort(byTime);
-  const groups: { from: number; to: number; outages: Outage[] }[] = [];
+  const onsets = events
+    .flatMap((event) =>
+      event.kind === 'node' && event.change === 'lost' ? { time: event.silentAt ?? event.time } : [],
+    )
+    .sort(byTime);
+  const groups: { from: number; to: number; outages: Outage[]; hasTrouble?: boolean }[] = [];
   for (const { time, to, outage } of seeds) {
-    if (time > (groups.at(-1)?.to ?? Number.NEGATIVE_INFINITY) + GAP_MS) groups.push({ from: time, to, outages: [] });
+    const last = groups.at(-1);
+    // An orderly move that has ended is no cause of a node's loss, however soon that follows.
+    const isNewLoss = !last?.hasTrouble && between(onsets, time, time + 2_000).length > 0;
+    if (!last || time > last.to + (isNewLoss ? 2_000 : GAP_MS)) groups.push({ from: time, to, outages: [] });
     const group = groups.at(-1) as (typeof groups)[number];
     group.to = Math.max(group.to, to);
     if (outage) group.outages.push(outage);
+    else group.hasTrouble = true;
   }
   return groups.map(({ from, to, outages: own }, at): Episode => {
     const previous = groups[at - 1]?.to ?? Number.NEGATIVE_INFINITY;

@@ -26,6 +26,7 @@ import { fallback, type Statement, statement } from './statement';
 import type { Findings } from './summary';
 import { brokenConnections, brokenDevices, missingQuorum, openFailures } from './unresolved';
 import { usualCauses } from './usual-causes';
+import { disagreementStatements, viewedState } from './view-text';
 import { wasOutOfTouch } from './watch';
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
@@ -36,7 +37,7 @@ const START_UP_MS = 30_000;
 export function findingsOf(
   reading: Reading,
 ): Findings & { readonly outages: readonly Outage[]; readonly runs: readonly Run[] } {
-  const { replayed, facts, plans, secrets, corosync, status } = reading;
+  const { replayed, facts, plans, secrets, corosync, status, disagreement } = reading;
   const { narrator, recorded, steps, last, lastWithStatus } = replayed;
   const tokenMs = corosync?.tokenMs ?? null;
   const gathered = gather({
@@ -85,11 +86,9 @@ export function findingsOf(
     .at(-1);
   const isFromLogs = facts.coverage.size > 0 && (!state || events.some((event) => outdates(event, state)));
   const missing = availability.missing.filter(({ resource }) => exists(resource));
-  const final = isFromLogs
-    ? loggedState(events, { ...availability, outages, missing }, facts)
-    : state
-      ? recordedState(state)
-      : { end: [], wrong: [] };
+  const views = disagreement?.isCurrent && state === status?.state ? disagreement : null;
+  const recordedEnd = () => (views ? viewedState(views) : state ? recordedState(state) : { end: [], wrong: [] });
+  const final = isFromLogs ? loggedState(events, { ...availability, outages, missing }, facts) : recordedEnd();
   // A DC's log shows all that the cluster does, once the transition that it began has ended.
   const concluded = facts
     .of('transition-end')
@@ -138,7 +137,9 @@ export function findingsOf(
     splitBrains,
     isWatched,
     lastTime: end,
-    status: pasted && { ...pasted, isAlone: gathered.events.length === 0 },
+    views: disagreement ? disagreementStatements(disagreement) : [],
+    // What is stopped in one view may run in another.
+    status: pasted && { ...pasted, down: views ? [] : pasted.down, isAlone: gathered.events.length === 0 },
     showsOutages,
     isExcerpt,
     runs: gathered.runs,
@@ -152,6 +153,7 @@ export function findingsOf(
     isService,
     calm:
       !showsOutages ||
+      views !== null ||
       (isFromLogs && (beginsWithNodeAway(facts) || isDcLogLate)) ||
       reading.contents.untimed.length > 0 ||
       (!state && facts.coverage.size === 0 && reading.merged.lines.length > 0) ||

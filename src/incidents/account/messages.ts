@@ -4,6 +4,7 @@ import type { Catalog } from '../../text/translated';
 
 const en = {
   topic: {
+    views: 'The statuses disagree',
     down: 'What was down',
     cause: 'First cause, inferred from the order of events, and what followed',
     response: 'What the cluster did',
@@ -174,6 +175,7 @@ const en = {
 
 const ko: typeof en = {
   topic: {
+    views: '서로 어긋나는 상태 출력',
     down: '중단된 것',
     cause: '최초 원인(이벤트 순서로 추정)과 그 뒤의 일',
     response: '클러스터의 대응',

@@ -30,6 +30,8 @@ export interface Findings extends FinalState, LineAccount {
   readonly calm: Statement;
   /** The pasted status that gives the final state. If it `isAlone`, all events are its own, and nothing links them. */
   readonly status?: { readonly down: readonly Statement[]; readonly isPartial: boolean; readonly isAlone: boolean };
+  /** How the statuses of different nodes disagree. */
+  readonly views: readonly Statement[];
   /** What an incomplete configuration text defines. */
   readonly inventory: readonly Statement[];
   readonly drbd: readonly Statement[];
@@ -277,6 +279,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
   // An excerpt opens with what it shows. What it cannot show comes afterwards.
   const unanswered = findings.isExcerpt ? happened.filter(isUnanswered) : [];
   const sections = [
+    ...section('views', findings.views),
     ...(isGravestFirst ? gravest : []),
     ...happened.filter((each) => !unanswered.includes(each)),
     ...section('untimed', findings.untimed),

@@ -37,6 +37,8 @@ export const symptomMessages: Catalog<Record<Symptom, (node: string, first: stri
     startFailed: (node, name) => `systemd could not start ${name} on ${node}.`,
     slowSbd: (node) => `SBD on ${node} reported that its checks were late.`,
     sbdReset: (node) => `SBD was about to reset or power off ${node}.`,
+    sbdMessage: (node, sender) =>
+      `${node} was fenced through its SBD disk: ${sender || 'another node or an administrator'} had written the request into its slot.`,
     unitKilled: (node, unit, signal) => `The main process of ${unit}.service on ${node} was killed by SIG${signal}.`,
     outOfMemory: (node, process) => `The kernel on ${node} killed ${process} for lack of memory.`,
     hungTask: (node, process) => `${process} hung in the kernel on ${node}, as when storage does not answer.`,
@@ -82,6 +84,8 @@ export const symptomMessages: Catalog<Record<Symptom, (node: string, first: stri
     startFailed: (node, name) => `${node}에서 systemd가 ${name} 서비스를 시작하지 못했습니다.`,
     slowSbd: (node) => `${node}의 SBD가 점검이 늦어졌다고 보고했습니다.`,
     sbdReset: (node) => `SBD가 ${node} 노드를 재시작하거나 끄려고 했습니다.`,
+    sbdMessage: (node, sender) =>
+      `${node} 노드가 SBD 디스크를 통해 펜싱되었습니다. ${sender ? `${sender} 노드` : '다른 노드나 관리자'}가 그 노드의 슬롯에 요청을 기록했습니다.`,
     unitKilled: (node, unit, signal) =>
       `${node}에서 ${unit}.service의 주 프로세스가 SIG${signal} 시그널로 종료되었습니다.`,
     outOfMemory: (node, process) => `메모리가 부족해서 ${node}의 커널이 ${process} 프로세스를 종료했습니다.`,

@@ -8,6 +8,7 @@ import { childNamed, descendant, walk } from '../../xml/walk';
 import type { ClusterState, ResourceState } from '../account/cluster-state';
 import type { Statement } from '../account/statement';
 import type { LogLine } from '../logs/parse';
+import { say } from '../pasted/messages';
 import { IncidentError } from '../problems';
 import type { Secrets } from '../secrets';
 import type { FailureEvent, FencingEvent } from '../story/events';
@@ -21,6 +22,10 @@ export interface MonitorStatus {
   /** Of a status that was pasted as text. A partial one may not list every node and resource. */
   readonly pasted?: {
     readonly cluster: string | null;
+    /** Where it was printed, if the text says so. */
+    readonly host?: string;
+    readonly isDated: boolean;
+    readonly listsAllNodes: boolean;
     readonly down: readonly Statement[];
     /** The failures that it lists without a time, as older releases do. They are not among `events`. */
     readonly undated: readonly FailureEvent[];
@@ -57,6 +62,26 @@ function resourceOf(
     (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound';
   const failedOn = new Set(failures.filter(({ resource }) => resource === id).map(({ node }) => node));
   return { id, places: places.filter(({ node }) => !lost.includes(node)), condition, failedOn: [...failedOn] };
+}
+
+/** A stopped instance of a clone names no node, so it stands for the online nodes that have none. */
+function absentInstances(
+  byId: ReadonlyMap<string, readonly Element[]>,
+  cloned: ReadonlySet<Element>,
+  nodes: readonly Element[],
+): ClusterState['explanations'] {
+  const available = nodes
+    .filter((node) => isSet(node, 'online') && !isSet(node, 'standby') && node.attributes.type !== 'remote')
+    .map(({ attributes }) => attributes.name ?? '');
+
+  return [...byId].flatMap(([id, own]) => {
+    const active = own.flatMap(({ children }) => children.map(({ attributes }) => attributes.name));
+    const idle = available.filter((name) => !active.includes(name));
+    const hasStopped = own.some((each) => cloned.has(each) && each.children.length === 0);
+    if (!hasStopped || active.length === 0 || idle.length === 0) return [];
+
+    return { text: say((t) => t.absent(id, idle.join(', '))), isDisabled: true };
+  });
 }
 
 /** Throws IncidentError. */
@@ -96,14 +121,19 @@ export function readMonitorStatus(
     .flatMap((each) => [...walk(each)])
     .filter(({ name }) => name === 'resource');
   const byId = groupBy(instances, ({ attributes }) => (attributes.id ?? '').replace(/:\d+$/, ''));
+  const cloned = new Set(items('resources').flatMap((each) => (each.name === 'clone' ? [...walk(each)] : [])));
+  const resources = [...byId].map(([id, own]) => ({
+    ...resourceOf(id, own, failures, lost),
+    mayRunTwice: own.some((each) => cloned.has(each) || each.attributes.resource_agent?.startsWith('stonith:')),
+  }));
   const state: ClusterState = {
     time,
     dc: summary('current_dc').name ?? null,
     isQuorate: summary('current_dc').with_quorum === 'true',
     isInMaintenance: summary('cluster_options')['maintenance-mode'] === 'true',
     nodes,
-    resources: [...byId].map(([id, own]) => resourceOf(id, own, failures, lost)),
-    explanations: [],
+    resources,
+    explanations: absentInstances(byId, cloned, items('nodes')),
     sources: cite('<summary>'),
   };
   return { state, version: summary('current_dc').version ?? null, events: [...failures, ...fencing] };

@@ -4,8 +4,17 @@ import { BOOKKEEPING, ROUTINE } from './importance';
 import type { LogLine } from './parse';
 import { statementIn } from './wordings';
 
-/** Logged as errors or warnings by programs that had nothing to do. */
-export const NOISE = /\b(?:ALREADY_ENABLED|NOT_ENABLED|ZONE_ALREADY_SET)\b|% Total +% Received|Dload +Upload|--:--:--/;
+const NOTHING_TO_DO = /\b(?:ALREADY_ENABLED|NOT_ENABLED|ZONE_ALREADY_SET)\b/;
+const PROGRESS_METER = /% Total +% Received|Dload +Upload|--:--:--/;
+const EMPTY_OUTPUT = /(?:std(?:err|out):?|error output) \[(?:\s|\\n)*\]/;
+/** A verbose fence agent tells what it runs, and the exit status. The fencer passes all of that on as warnings. */
+const AGENT_CHATTER =
+  /fence_\w+\[\d+\] (?:stderr:|error output) \[ (?:[\d-]+ [\d:,]+ )?(?:INFO:|(?:DEBUG:(?:root:)? ?)?0 )/;
+
+/** Logged as errors or warnings, though nothing is wrong. */
+export const NOISE = new RegExp(
+  [NOTHING_TO_DO, PROGRESS_METER, EMPTY_OUTPUT, AGENT_CHATTER].map(({ source }) => source).join('|'),
+);
 
 const HEALTHY = [
   ROUTINE,

@@ -51,7 +51,9 @@ export const SYMPTOMS = [
     /^(?:Failed to start|Dependency failed for) (?:\S+ - )?(Corosync Q\w+(?: Network)?|Corosync|Pacemaker Remote|Pacemaker) /,
   ],
   ['slowSbd', 'sbd', /Latency: /],
-  ['sbdReset', 'sbd', /Rebooting system|Received command (?:reset|off) from/],
+  ['sbdReset', 'sbd', /Rebooting system/],
+  ['sbdMessage', 'sbd', /Received command (?:reset|off|crashdump) from (\S+)/],
+  ['sbdMessage', 'sbd', /\/dev\/\S+ requested a (?:reset|shutoff|crashdump)/],
   [
     'unitKilled',
     'systemd',

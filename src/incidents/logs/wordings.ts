@@ -335,7 +335,7 @@ const FENCER: readonly Wording[] = [
     (added, asked) => ({ kind: 'device', device: added || asked }),
   ],
   [
-    /^fence_\w+\[\d+\] (?:stderr:|error output) \[ (?:[\d-]+ [\d:,]+ )?(?:ERROR: |(?=Failed: |Unable to |Connection timed out))(.*?) ?\]$/,
+    /^fence_\w+\[\d+\] (?:stderr:|error output) \[ (?:[\d-]+ [\d:,]+ )?(?:ERROR:(?:root:| )|(?:DEBUG:(?:root:| ))?[1-9]\d{0,2} {2}(?=[^\s\]])|(?=Failed: |Unable to |Connection timed out))(.*?) ?\]$/,
     (text) => ({ kind: 'agent-error', text }),
   ],
 ];

@@ -31,7 +31,7 @@ const isEmpty = ({ dc, nodes, instances, failures, fencing }: StatusText) =>
 export function readPasted(outputs: readonly Output[], others: readonly Line[], hasCib: boolean): Pasted {
   const read = outputs
     .filter(({ kind }) => kind === 'status')
-    .map(({ lines }) => ({ lines, status: readStatusText(lines) }));
+    .map(({ lines, host }) => ({ lines, status: readStatusText(lines, host) }));
   const statuses = read.map(({ status }) => status).filter((status) => !isEmpty(status));
   const newest = newestStatus(statuses);
   const texts = outputs.filter(({ kind }) => kind === 'pcs' || kind === 'crmsh');
@@ -88,7 +88,8 @@ export function comesFromCrm(outputs: readonly Output[], programs: readonly stri
 export const unreadNotes = ({ unread }: Pasted): Translated[] =>
   unread.length > 0 ? [say((t) => t.unread(placesOf(unread)))] : [];
 
-export function pastedNotices(pasted: Pasted): Notice[] {
+/** `areViews`: the last statuses disagree, so none of them is the state at the end. */
+export function pastedNotices(pasted: Pasted, areViews: boolean): Notice[] {
   const { statuses, caveats, gaps } = pasted;
   const newest = newestStatus(statuses);
   const undated = [
@@ -102,7 +103,7 @@ export function pastedNotices(pasted: Pasted): Notice[] {
     newest && say((t) => t.status),
     newest && !listsAllResources(newest) && say((t) => t.noResources),
     newest && !listsAllNodes(newest) && say((t) => t.noNodes),
-    newest && statuses.length > 1 && say((t) => t.several(statuses.length, placesOf([newest.first]))),
+    newest && statuses.length > 1 && !areViews && say((t) => t.several(statuses.length, placesOf([newest.first]))),
     undated.length > 0 && say((t) => t.undated(placesOf(undated))),
     ...caveats,
     ...gaps,

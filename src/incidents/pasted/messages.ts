@@ -46,6 +46,10 @@ const en = {
     `The fencing of ${name} failed, but the status lists no node of that name. Compare it with "crm_node -l".`,
   onlyHeuristics:
     'The only fence agent in the status is fence_heuristics_ping, which switches nothing off. It belongs in a fencing level together with a real device.',
+  noDeviceRuns: (names: string) =>
+    `No fence device is running (${names}). The cluster may still use a stopped one, but nothing shows that it works.`,
+  unfencing: (names: string) =>
+    `The fence device ${names} also has to unfence each node before resources can start there, and that may have failed. Check with "stonith_admin --history '*'".`,
   noDc: 'No DC has been elected, so the states of the nodes and resources are not known yet.',
   warning: (text: string) => `The status reports: "${text}"`,
   down: (names: string) => `The status shows ${names} as stopped or failed. It does not show since when.`,
@@ -97,6 +101,10 @@ const ko: typeof en = {
     `${name} 대상의 펜싱이 실패했지만, 상태 출력에는 그런 이름의 노드가 없습니다. "crm_node -l"의 이름과 비교하십시오.`,
   onlyHeuristics:
     '상태 출력의 펜스 에이전트는 fence_heuristics_ping뿐이며, 이 에이전트는 노드를 끄지 못합니다. 실제 펜스 장치와 함께 한 펜싱 레벨에 넣어야 합니다.',
+  noDeviceRuns: (names) =>
+    `실행 중인 펜스 장치가 없습니다(${names}). 중지된 장치도 펜싱에 쓰일 수 있지만, 동작한다는 근거는 없습니다.`,
+  unfencing: (names) =>
+    `펜스 장치 ${names}에서 노드를 언펜싱(unfencing)해야 그 노드에서 리소스가 시작되는데, 언펜싱이 실패했을 수 있습니다. "stonith_admin --history '*'"로 확인하십시오.`,
   noDc: 'DC가 선출되지 않아 노드와 리소스의 상태를 아직 알 수 없습니다.',
   warning: (text) => `상태 출력의 경고: "${text}"`,
   down: (names) => `상태 출력에서 ${names} 리소스는 중지 또는 실패 상태입니다. 언제부터인지는 알 수 없습니다.`,

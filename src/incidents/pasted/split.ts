@@ -10,6 +10,8 @@ import { isStatusHeader, isStatusLine } from './status';
 export interface Output {
   readonly kind: 'status' | 'pcs' | 'crmsh' | 'corosync';
   readonly lines: Line[];
+  /** That of the prompt before it. */
+  readonly host?: string;
   /** When its file was last changed, in Unix ms. */
   readonly time: number;
 }
@@ -51,10 +53,13 @@ export function splitOutputs(
   const outputs: Output[] = [];
   const others: Line[] = [];
   let open = null as Output | null;
+  let host: string | undefined;
   let [hasBody, isAfterLog, depth] = [false, false, 0];
   const lines = readsComments ? uncommented(linesOf(file, text)) : linesOf(file, text);
   for (const [at, given] of lines.entries()) {
-    if (promptIn(given.text)) {
+    const prompt = promptIn(given.text);
+    if (prompt) {
+      host = /\bssh\b/.test(prompt.command) ? undefined : prompt.host;
       open = null;
       isAfterLog = false;
       continue;
@@ -76,7 +81,7 @@ export function splitOutputs(
     const endsConf: boolean = open?.kind === 'corosync' && depth <= 0 && !/^(?:#|$|\w+ ?\{)/.test(line.text);
     if (isLog || endsConf || XML_START.test(line.text)) open = null;
     if (kind && (kind !== open?.kind || (isHeader && hasBody) || line.text.startsWith('Cluster Name:'))) {
-      open = { kind, lines: [], time };
+      open = { kind, lines: [], host, time };
       outputs.push(open);
       [hasBody, depth] = [false, 0];
     }

@@ -70,6 +70,8 @@ export interface FencingEvent extends Timed {
   decidedBy: string | null;
   /** For a lost node, what its own log shows: that it ran on without the others, or nothing at all. */
   ownLog: 'cut-off' | 'silent' | null;
+  /** When a lost node became a member again, only to drop out once more as the fencing was carried out. */
+  rejoinedAt?: number;
   /** The node that carried it out. */
   by: string | null;
   /** When it succeeded, according to the logs. */

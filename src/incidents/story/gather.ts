@@ -71,7 +71,9 @@ export function gather(evidence: Evidence): Gathered {
       !followsFencing(event, fencing) &&
       (event.kind !== 'attribute' || between(decided, event.time, event.time + DAMPENING_MS).length > 0),
   );
-  explainUnseen(fencing, ofKind(events, 'node').sort(byTime));
+  const moves = ofKind(events, 'node').sort(byTime);
+  explainUnseen(fencing, moves);
+  noteReturns(fencing, moves);
   const absences = [
     ...membership.absences,
     ...absencesOf(ofKind(unlogged, 'node'), ofKind(joined, 'node').sort(byTime), evidence.tokenMs),
@@ -150,6 +152,24 @@ function explainUnseen(fencing: readonly FencingEvent[], nodes: readonly NodeEve
       )
     )
       event.cause = 'left-cluster';
+}
+
+/** A node's return doesn't cancel its fencing. Only a second loss tells such a return from a quick boot after the fencing. */
+function noteReturns(fencing: readonly FencingEvent[], nodes: readonly NodeEvent[]): void {
+  for (const event of fencing) {
+    const { node, time, doneAt } = event;
+    if (event.outcome !== 'done' || event.cause !== 'left-cluster' || doneAt === null) continue;
+
+    const own = between(nodes, time, doneAt + REACTION_MS / 3).filter(
+      (each) => each.node === node && !each.isMinorityView,
+    );
+    const back = own.find((each) => each.change === 'joined' && each.time < doneAt);
+    const loss = back && own.find((each) => each.change === 'lost' && each.time > back.time);
+    if (!back || !loss || (loss.silentAt ?? doneAt) > doneAt + 1_000) continue;
+
+    event.rejoinedAt = back.time;
+    event.sources.push(...back.sources.slice(0, 1));
+  }
 }
 
 /** Those that only inputs show. The input before may be of a time when the node was gone and not yet missed. */

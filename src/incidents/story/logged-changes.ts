@@ -39,11 +39,33 @@ function changeIn(text: string, secrets: Secrets): SettingChange | null {
   return { setting: secrets.mask(setting), before: null, after, parameter };
 }
 
+/** The lines with which a node that was away catches up on changes that another node has logged already. */
+function catchUps(changes: readonly Fact<'change'>[]): Set<Fact<'change'>> {
+  const found = new Set<Fact<'change'>>();
+  const latest = new Map<string, { text: string; time: number; witnesses: Set<string> }>();
+
+  for (const fact of changes) {
+    const { text, time, witness } = fact;
+    const element = text.replace(/^\S+ +|: +@.*/g, '');
+    const known = latest.get(element);
+    if (known?.text !== text || known.witnesses.has(witness)) {
+      latest.set(element, { text, time, witnesses: new Set([witness]) });
+      continue;
+    }
+
+    known.witnesses.add(witness);
+    if (time - known.time > SAME_CHANGE_WINDOW_MS) found.add(fact);
+  }
+  return found;
+}
+
 export function loggedChanges(facts: LogFacts, secrets: Secrets): (ConfigurationEvent | NodeEvent)[] {
   const events: (ConfigurationEvent | NodeEvent)[] = [];
   let last: (ConfigurationEvent & { changes: SettingChange[] }) | undefined;
   const restated = restatements(facts);
-  for (const fact of facts.of('change').filter(({ text }) => !WRITTEN_BY_CLUSTER.test(text))) {
+  const changes = facts.of('change').filter(({ text }) => !WRITTEN_BY_CLUSTER.test(text));
+  const late = catchUps(changes.filter(({ text }) => /^[+-]/.test(text)));
+  for (const fact of changes.filter((each) => !late.has(each))) {
     const { time, source } = fact;
     const isRestated = restated.has(fact);
     const mode = isRestated ? null : modeChange(fact, facts);

@@ -86,6 +86,7 @@ function fencingText(event: FencingEvent, language: Language, zone: number): str
   const time = doneAt === null ? '' : clockText(doneAt, zone);
   const sentences = [(outcome === 'done' ? t.fenced : t.toBeFenced)(t.node(node), cause)];
   if (event.ownLog) sentences.push(t.ownLog[event.ownLog]);
+  if (event.rejoinedAt) sentences.push(t.rejoined(clockText(event.rejoinedAt, zone)));
   const failed = devices.filter(({ failures }) => failures > 0);
   for (const each of failed)
     sentences.push(t.deviceFailed(t.device(each.device, each.level), each.failures, each.error));

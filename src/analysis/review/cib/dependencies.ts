@@ -6,21 +6,24 @@ import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
-import type { Translated } from '../../../text/translated';
+import { asTranslated, inBoth, type Translated } from '../../../text/translated';
 import { notOrdered } from '../../causes/catalog';
 import { pathOf } from '../../facts/meaning';
 import { companionsOf, isOrdered, predecessorsOf } from '../../facts/relations';
 import { colocateWith, orderAfter, setMeta } from '../commands';
 import { bySubject, listed, type Observation, type Rule, run } from '../rule';
 import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
+import { mirrorsWith } from './mirrors';
 
 const ORDER_SOURCE =
   'Pacemaker Explained, Resource Constraints: Specifying the Order in which Resources Should Start/Stop';
 
+const SOME_MIRROR: Translated = { ko: 'DRBD', en: 'a DRBD resource' };
+
 const isInside = (path: string, directory: string) => `${path}/`.startsWith(`${directory.replace(/\/+$/, '')}/`);
 
 /** The primitives of which one can meet a need. */
-function providersFor(configuration: Configuration, need: Need): Primitive[] {
+function providersFor(configuration: Configuration, user: Primitive, need: Need): Primitive[] {
   const value = (primitive: Primitive, name: string) => parameterOf(configuration, primitive, name) ?? '';
   if (need.kind === 'agent') {
     const { type, parameter } = need;
@@ -36,18 +39,13 @@ function providersFor(configuration: Configuration, need: Need): Primitive[] {
   const volumes = ofType(configuration, 'LVM-activate', 'LVM').filter((each) =>
     pathOf(path).startsWith(`/dev/${value(each, 'vgname') || value(each, 'volgrpname')}/`),
   );
-  if (volumes.length > 0) return volumes;
-  return ofType(configuration, 'drbd').filter((each) =>
-    path.startsWith('/dev/drbd/by-res/')
-      ? path.split('/')[4] === value(each, 'drbd_resource')
-      : path.startsWith('/dev/drbd'),
-  );
+  return volumes.length > 0 ? volumes : mirrorsWith(configuration, user, path);
 }
 
 /** For each thing that a primitive needs, the primitives of which one provides it. */
 function providersOf(configuration: Configuration, user: Primitive): Primitive[][] {
   const needs = needsOf(user.agent.type, (name) => parameterOf(configuration, user, name) ?? '');
-  return needs.map((need) => providersFor(configuration, need));
+  return needs.map((need) => providersFor(configuration, user, need));
 }
 
 /** Earlier rulesets didn't know what a LUN needs. */
@@ -59,21 +57,25 @@ function unprotected(
   configuration: Configuration,
   isProtected: (configuration: Configuration, user: Primitive, provider: Primitive) => boolean,
   fix: (user: Primitive, provider: Primitive) => string,
-  text: (user: string, provider: string) => Translated,
+  text: (user: Primitive, provider: Translated, candidates: readonly Primitive[]) => Translated,
 ): Observation[] {
   const needs = configuration.services.flatMap((user) =>
     providersOf(configuration, user).flatMap((providers) =>
       providers[0] && !providers.some((each) => isProtected(configuration, user, each))
-        ? { user, provider: providers[0] }
+        ? { user, provider: providers[0], providers }
         : [],
     ),
   );
   const pairs = [...groupBy(needs, ({ user, provider }) => `${user.top.baseId}:${provider.top.baseId}`)];
   return pairs.map(([subject, group]) => {
-    const [{ user, provider }] = group;
+    const [{ user, provider, providers }] = group;
     const resources = idsOf(group.flatMap((need) => [need.user, need.provider]));
     const onlyWith = behaviourFor(group.map((need) => need.user));
-    return { subject, resources, onlyWith, fix: fix(user, provider), ...text(user.baseId, provider.baseId) };
+    if (provider.agent.type === 'drbd' && idsOf(providers).length > 1)
+      return { subject, resources: idsOf([user, ...providers]), onlyWith, ...text(user, SOME_MIRROR, providers) };
+
+    const described = text(user, asTranslated(provider.baseId), providers);
+    return { subject, resources, onlyWith, fix: fix(user, provider), ...described };
   });
 }
 
@@ -92,6 +94,28 @@ function isColocated(configuration: Configuration, user: Primitive, provider: Pr
   );
 }
 
+function lacksOrder(
+  { cluster }: Configuration,
+  user: Primitive,
+  provider: Translated,
+  candidates: readonly Primitive[],
+): Translated {
+  const isAdvisory = cluster.constraints.orderings.some(
+    (each) =>
+      each.form === 'pair' &&
+      each.kind === 'Optional' &&
+      each.direction === 'forward' &&
+      each.next.resource.top === user.top &&
+      candidates.some(({ top }) => top === each.first.resource.top),
+  );
+  if (!isAdvisory) return inBoth((language) => notOrdered(user.baseId, provider[language])[language]);
+
+  return {
+    ko: `${user.baseId} 리소스에는 ${provider.ko} 리소스가 필요하지만, 둘의 순서는 권고(kind=Optional 또는 점수 0)일 뿐이어서 함께 시작할 때만 적용됩니다.`,
+    en: `${user.baseId} needs ${provider.en}, but their order is only advisory (kind=Optional, or a score of 0), so it holds only when both start together.`,
+  };
+}
+
 export const DEPENDENCY_RULES = {
   'storage-not-ordered': {
     reason: {
@@ -103,7 +127,8 @@ export const DEPENDENCY_RULES = {
       ko: '한 그룹 안에서는 필요한 리소스를 앞에 두고, 그 밖에는 `pcs constraint order` 명령으로 순서를 지정합니다. DRBD는 `promote` 뒤에 시작합니다.',
       en: 'Within a group, put the one that is needed first. Otherwise add `pcs constraint order`. For DRBD, order after its `promote`.',
     },
-    check: (configuration) => unprotected(configuration, isOrdered, orderAfter, notOrdered),
+    check: (configuration) =>
+      unprotected(configuration, isOrdered, orderAfter, (...need) => lacksOrder(configuration, ...need)),
   },
   'storage-not-colocated': {
     reason: {
@@ -117,8 +142,8 @@ export const DEPENDENCY_RULES = {
     },
     check: (configuration) =>
       unprotected(configuration, isColocated, colocateWith, (user, provider) => ({
-        ko: `${user} 리소스에는 ${provider} 리소스가 필요하지만, 둘을 같은 노드에 두는 필수 코로케이션이 없습니다.`,
-        en: `${user} needs ${provider}, but no mandatory colocation keeps it on the same node.`,
+        ko: `${user.baseId} 리소스에는 ${provider.ko} 리소스가 필요하지만, 둘을 같은 노드에 두는 필수 코로케이션이 없습니다.`,
+        en: `${user.baseId} needs ${provider.en}, but no mandatory colocation keeps it on the same node.`,
       })),
   },
   'disabled-dependency': {

@@ -101,7 +101,15 @@ export function monitorStatusOf(
     state,
     version: newest.version ?? null,
     events,
-    pasted: { cluster: newest.cluster ?? null, down, undated: failuresOf(false), isPartial },
+    pasted: {
+      cluster: newest.cluster ?? null,
+      host: newest.host,
+      isDated: newest.updated !== undefined,
+      listsAllNodes: listsAllNodes(newest),
+      down,
+      undated: failuresOf(false),
+      isPartial,
+    },
   };
 }
 
@@ -116,10 +124,31 @@ function fencingProblems(status: StatusText): Translated[] {
   const agents = status.instances.flatMap(({ fenceAgent }) => fenceAgent ?? []);
   const hasOnlyHeuristics = agents.length > 0 && agents.every((agent) => agent === 'fence_heuristics_ping');
   return [
+    ...stoppedDevices(status),
     ...unknown.map((name) => say((t) => t.unknownTarget(name))),
     ...(hasOnlyHeuristics && listsAllResources(status) && !status.instances.some(({ isList }) => isList)
       ? [say((t) => t.onlyHeuristics)]
       : []),
+  ];
+}
+
+/** Without quorum or a DC, or if it is disabled, a stopped device says nothing about fencing. */
+function stoppedDevices(status: StatusText): Translated[] {
+  const devices = status.instances.filter(({ fenceAgent }) => fenceAgent !== undefined);
+  const running = new Set(devices.flatMap(({ id, role }) => (role === 'Started' ? id : [])));
+  const stopped = devices.filter(({ id, role, flags }) => role === 'Stopped' && flags.length === 0 && !running.has(id));
+  if (stopped.length === 0 || status.isQuorate === false || status.dc === 'NONE') return [];
+
+  const namesOf = (some: typeof devices) => [...new Set(some.map(({ id }) => id))].join(', ');
+  const unfencing = stopped.filter(({ fenceAgent }) => fenceAgent === 'fence_scsi' || fenceAgent === 'fence_mpath');
+  const isAll =
+    running.size === 0 &&
+    !status.instances.some(({ isList }) => isList) &&
+    (listsAllResources(status) || status.instances.length === status.instanceCount);
+
+  return [
+    ...(isAll ? [say((t) => t.noDeviceRuns(namesOf(stopped)))] : []),
+    ...(unfencing.length > 0 ? [say((t) => t.unfencing(namesOf(unfencing)))] : []),
   ];
 }
 

@@ -14,6 +14,8 @@ interface Entry {
 /** What one output says. A field is absent if its line is. */
 export interface StatusText {
   readonly first: Line;
+  /** Where it was printed. */
+  host?: string;
   cluster?: string;
   updated?: string;
   /** `NONE` while there is none. */
@@ -99,8 +101,11 @@ const separated = (line: Line): Line[] => line.text.split(LOST_BREAK).map((text)
 function readSummary(status: StatusText, text: string): boolean {
   const [, name, value = ''] = /^([A-Za-z ]+): ?(.*)$/.exec(text) ?? [];
   if (name === 'Cluster name') status.cluster = value;
-  else if (name === 'Last updated') status.updated = dateIn(value.replace(/Last change.*/, ''));
-  else if (name === 'Version') status.version = /^[\w.+~-]+/.exec(value)?.[0];
+  else if (name === 'Last updated') {
+    const own = value.replace(/Last change.*/, '');
+    status.updated = dateIn(own);
+    status.host = / on (\S+)/.exec(own)?.[1] ?? status.host;
+  } else if (name === 'Version') status.version = /^[\w.+~-]+/.exec(value)?.[0];
   else if (name === 'Current DC') {
     status.dc = value.split(' ')[0];
     status.version ??= /\(version ([^ )]+)\)/.exec(value)?.[1];
@@ -114,9 +119,10 @@ function readSummary(status: StatusText, text: string): boolean {
   return true;
 }
 
-export function readStatusText(lines: readonly Line[]): StatusText {
+export function readStatusText(lines: readonly Line[], printedOn?: string): StatusText {
   const status: StatusText = {
     first: lines[0] as Line,
+    host: printedOn,
     isInMaintenance: false,
     isActiveOnly: !lines.some(({ text }) => /(?:Full list of|Inactive) resources:/i.test(text)),
     ...{

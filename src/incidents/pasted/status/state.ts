@@ -53,9 +53,26 @@ export function resourcesOf(
         )
         .filter(({ node }) => !lost.has(node)),
       condition: (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound',
+      mayRunTwice: own.some(({ isCloned, fenceAgent }) => isCloned || fenceAgent !== undefined),
       failureSources: failuresOf.get(id)?.flatMap(({ sources = [] }) => sources),
       failedOn: [...new Set(failedNow.length > 0 ? failedNow : failuresOf.get(id)?.map(({ node }) => node))],
     };
+  });
+}
+
+/** The detailed layout, and the lists of old releases, don't say where an instance of a clone is stopped. */
+function withStoppedPlaces({ instances, nodes }: StatusText): ListedInstance[] {
+  const members = nodes.flatMap(({ name, isRemote }) => (isRemote ? [] : name));
+  const byTop = groupBy(instances, ({ top }) => top);
+
+  return instances.map((each) => {
+    const isPlaceless = isStopped(each) && each.isCloned && each.nodes.every((node) => /:\d+$/.test(node));
+    if (!isPlaceless) return each;
+
+    // A cloned group is listed by its own name where it is whole.
+    const alike = (byTop.get(each.top) ?? []).filter(({ id, isList }) => isList || id === each.id);
+    const taken = alike.flatMap((other) => (isStopped(other) ? [] : other.nodes));
+    return { ...each, isList: true, nodes: members.filter((name) => !taken.includes(name)) };
   });
 }
 
@@ -66,11 +83,12 @@ export function explanationsOf(status: StatusText, resources: readonly ResourceS
     new Set(status.nodes.flatMap(({ name, condition }) => (condition === wanted ? name : [])));
   const [online, offline] = [nodesThatAre('online'), nodesThatAre('offline')];
   const running = new Set(resources.flatMap(({ id, places }) => (places.length > 0 ? id : [])));
+  const instances = withStoppedPlaces(status);
   const about = (
     topic: 'unclean' | 'pending' | 'doubled' | 'absent',
     applies: (instance: ListedInstance, node: string) => boolean,
   ) => {
-    const found = status.instances
+    const found = instances
       .map((each) => ({ ...each, where: each.nodes.filter((node) => applies(each, node)).join(', ') }))
       .filter(({ where }) => where);
     return [...groupBy(found, ({ where, role }) => (topic === 'pending' ? `${where} ${role}` : where)).values()].map(

@@ -1,0 +1,38 @@
+import type { Catalog } from '../../text/translated';
+
+const en = {
+  apart: (viewers: string, gap: string) => `The statuses of ${viewers}, taken ${gap} apart, show separate partitions.`,
+  together: (viewers: string) => `The statuses of ${viewers}, taken in the same second, show separate partitions.`,
+  undated: (viewers: string) => `The statuses of ${viewers} show separate partitions. Not all of them have a date.`,
+  partition: (members: string, isQuorate: boolean | null) =>
+    `One partition has ${members}${isQuorate === null ? '' : isQuorate ? ', with quorum' : ', without quorum'}.`,
+  strangers:
+    'They don’t list each other’s nodes at all. If these are meant to be one cluster, they have not joined each other.',
+  doubled: (names: string, nodes: string) => `Shown as running on ${nodes}: ${names}.`,
+  promotedTwice: (names: string, nodes: string) => `Shown as promoted on ${nodes}: ${names}.`,
+  splitBrain: 'That is a split brain.',
+  possibleSplitBrain: 'If both statuses held at the same time, that is a split brain.',
+  seenFrom: (viewer: string, text: string) => `Seen from ${viewer}: ${text}`,
+  separate: (viewers: string) =>
+    `${viewers} are not in one partition. On each, compare "corosync-quorumtool -s", corosync.conf and the authkey, and check the network and the firewall.`,
+  stopOneSide: 'First make sure that only one side runs the resources. Data that both have written may be damaged.',
+};
+
+const ko: typeof en = {
+  apart: (viewers, gap) => `${gap} 간격으로 얻은 ${viewers}의 상태 출력은 서로 다른 파티션을 보여 줍니다.`,
+  together: (viewers) => `같은 시각에 얻은 ${viewers}의 상태 출력은 서로 다른 파티션을 보여 줍니다.`,
+  undated: (viewers) => `${viewers}의 상태 출력은 서로 다른 파티션을 보여 줍니다. 날짜가 없는 출력이 있습니다.`,
+  partition: (members, isQuorate) =>
+    `한 파티션에는 ${members} 노드가 ${isQuorate === null ? '있습니다' : isQuorate ? '있고 쿼럼이 있습니다' : '있고 쿼럼이 없습니다'}.`,
+  strangers: '각 출력에 상대 노드가 전혀 나오지 않습니다. 하나의 클러스터여야 한다면 아직 서로 합류하지 못한 것입니다.',
+  doubled: (names, nodes) => `${nodes}에서 모두 실행 중으로 나오는 리소스: ${names}.`,
+  promotedTwice: (names, nodes) => `${nodes}에서 모두 승격된 것으로 나오는 리소스: ${names}.`,
+  splitBrain: '스플릿 브레인입니다.',
+  possibleSplitBrain: '두 출력이 같은 시점의 상태라면 스플릿 브레인입니다.',
+  seenFrom: (viewer, text) => `${viewer}에서 본 상태: ${text}`,
+  separate: (viewers) =>
+    `${viewers} 노드가 같은 파티션에 있지 않습니다. 각 노드에서 "corosync-quorumtool -s", corosync.conf, authkey를 비교하고 네트워크와 방화벽을 확인하십시오.`,
+  stopOneSide: '먼저 한쪽에서만 리소스가 실행되게 하십시오. 양쪽에서 기록한 데이터는 손상되었을 수 있습니다.',
+};
+
+export const viewMessages: Catalog<typeof en> = { en, ko };

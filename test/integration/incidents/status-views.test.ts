@@ -1,0 +1,141 @@
+/** Statuses of several nodes, in several layouts and orders. */
+import { expect, test } from 'vitest';
+import { given } from '../reports';
+import { summaryOf } from './written-logs';
+
+interface Shown {
+  readonly dc: string;
+  readonly at?: string;
+  readonly online?: string;
+  readonly away: string;
+  readonly resources?: string;
+}
+
+/** In the layout of Pacemaker 1.1, without a prompt. */
+const status = ({ dc, at, online = dc, away, resources = ` vip\t(ocf::heartbeat:IPaddr2):\tStarted ${dc}` }: Shown) => `
+Stack: corosync
+Current DC: ${dc} (version 1.1.23-1.el7-9acf116022) - partition with quorum
+${at ? `Last updated: Tue Mar  5 ${at} 2024` : ''}
+
+Online: [ ${online} ]
+${away && `OFFLINE: [ ${away} ]`}
+
+Full list of resources:
+
+${resources}
+`;
+
+const xmlStatus = (own: string, other: string, at: string, resources: string) => `<crm_mon version="2.1.5">
+<summary><current_dc name="${own}" with_quorum="true"/><last_update time="Tue Mar  5 ${at} 2024"/></summary>
+<nodes><node name="${own}" online="true"/><node name="${other}" online="false"/></nodes>
+<resources>${resources}</resources></crm_mon>`;
+
+const pasted = (...statuses: string[]) => summaryOf(given('pasted.txt', statuses.join('')));
+
+const A = { dc: 'a', away: 'b', at: '10:00:00' };
+const B = { dc: 'b', away: 'a', at: '10:00:04' };
+
+test('two partitions are a split brain in either order, and in one file or two', async () => {
+  const accounts = [
+    await pasted(status(A), status(B)),
+    await pasted(status(B), status(A)),
+    await summaryOf(given('b.txt', status(B)), given('a.txt', status(A))),
+  ];
+
+  for (const account of accounts) {
+    expect(account).toContain('Shown as running on a and b: vip. That is a split brain.');
+    expect(account).not.toMatch(/offline/);
+  }
+});
+
+test('XML statuses are compared too', async () => {
+  const vip = (node: string) => `<resource id="vip" role="Started"><node name="${node}"/></resource>`;
+  const files = [
+    given('a.xml', xmlStatus('a', 'b', '10:00:00', vip('a'))),
+    given('b.xml', xmlStatus('b', 'a', '10:00:04', vip('b'))),
+  ];
+
+  expect(await summaryOf(...files)).toContain('That is a split brain.');
+});
+
+test.each([['10:05:00'], [undefined]])('with the second at %s, a split brain is only possible', async (at) => {
+  expect(await pasted(status(A), status({ ...B, at }))).toContain('If both statuses held at the same time');
+});
+
+test('a clone may run on both sides, but not be promoted on both', async () => {
+  const clones = (node: string) =>
+    ` Clone Set: ping-clone [ping]\n     Started: [ ${node} ]\n Master/Slave Set: ms [db]\n     Masters: [ ${node} ]`;
+
+  const account = await pasted(status({ ...A, resources: clones('a') }), status({ ...B, resources: clones('b') }));
+
+  expect(account).toContain('Shown as promoted on a and b: db.');
+  expect(account).not.toContain('Shown as running');
+});
+
+test('what is stopped in the last view, and runs in another, is not called down', async () => {
+  const cutOff = status({
+    dc: 'c',
+    away: 'a b',
+    at: '10:00:09',
+    resources: ' vip\t(ocf::heartbeat:IPaddr2):\tStopped',
+  });
+
+  const account = await pasted(status({ ...A, online: 'a b', away: 'c' }), cutOff.replace('with q', 'WITHOUT q'));
+
+  expect(account).toContain('Seen from a: vip is running on a.');
+  expect(account).toContain('One partition has c, without quorum.');
+  expect(account).not.toMatch(/split brain|shows vip as stopped/);
+});
+
+test('a split that has healed is told, and the last status is the state at the end', async () => {
+  const account = await pasted(status(A), status(B), status({ dc: 'a', online: 'a b', away: '', at: '10:02:00' }));
+
+  expect(account).toContain('That is a split brain.');
+  expect(account).toMatch(/^a and b are online\.$/m);
+});
+
+test.each([
+  ['a failover', status({ ...A, online: 'a b', away: '' }), status(B)],
+  ['statuses that are hours apart', status(A), status({ ...B, at: '13:00:00' })],
+  ['two clusters', `Cluster name: east${status(A)}`, `Cluster name: west${status(B)}`],
+  [
+    'a fencing in between',
+    status(A),
+    `${status(B)}\nFencing History:\n* reboot of a successful: delegate=b, client=crmd.1, origin=b, completed='Tue Mar  5 10:00:02 2024'`,
+  ],
+])('%s is no disagreement', async (_, first, second) => {
+  expect(await pasted(first, second)).not.toMatch(/separate partitions|split brain/);
+});
+
+test.each([
+  [
+    'numbered instances',
+    ' Clone Set: c [pg]\n     pg:0\t(ocf::heartbeat:pgsql):\tStarted a\n     pg:1\t(ocf::heartbeat:pgsql):\tStopped',
+  ],
+  ['an old list', ' Master/Slave Set: c [pg]\n     Masters: [ a ]\n     Stopped: [ pg:1 ]'],
+  [
+    'a cloned group',
+    ' Clone Set: c [g]\n     Resource Group: g:0\n         pg\t(ocf::heartbeat:pgsql):\tStarted a\n     Resource Group: g:1\n         pg\t(ocf::heartbeat:pgsql):\tStopped',
+  ],
+])('a stopped instance counts in the layout with %s', async (_, resources) => {
+  const account = await pasted(status({ ...A, online: 'a b', away: 'c', resources }));
+
+  expect(account).toContain('No instance of pg is running on b.');
+});
+
+test('a stopped instance counts in XML', async () => {
+  const clone = '<clone id="c"><resource id="pg" role="Started"><node name="a"/></resource><resource id="pg"/></clone>';
+  const xml = xmlStatus('a', 'b', '10:00:00', clone).replace('online="false"', 'online="true"');
+
+  expect(await summaryOf(given('a.xml', xml))).toContain('No instance of pg is running on b.');
+});
+
+test.each([
+  ['Stopped', true],
+  ['Stopped (disabled)', false],
+  ['Started a', false],
+])('fence_mpath that is %s may have failed to unfence: %s', async (state, isSuspect) => {
+  const account = await pasted(status({ ...A, resources: ` paths\t(stonith:fence_mpath):\t${state}` }));
+
+  expect(account.includes('has to unfence')).toBe(isSuspect);
+});
