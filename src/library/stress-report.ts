@@ -5,6 +5,7 @@ import type { Command } from '../analysis/diagnosis/cause';
 import { conclusionOf, failuresFirst } from '../analysis/stress/conclusion';
 import { REVIEW } from '../analysis/stress/review-row';
 import type { ScenarioResult } from '../analysis/stress/run';
+import { switchedOnText } from '../analysis/stress/scenario-text';
 import type { Summary, SummaryFinding } from '../analysis/stress/summary';
 import type { Language, Translated } from '../text/translated';
 import { stressMessages } from './stress-messages';
@@ -26,6 +27,7 @@ function resultLine(result: ScenarioResult, language: Language, withReasons: boo
     recovered ? words.outage(service, [...new Set([bestMs, worstMs].map(seconds))]) : words.down(service),
   );
   if (fenced.length > 0) notes.push(`${words.fenced}: ${fenced.join(', ')}`);
+  if (result.switchedOn) notes.push(switchedOnText(result.switchedOn)[language]);
   if (result.bmcAssumption) notes.push(result.bmcAssumption[language]);
   if (unjudged.length > 0) notes.push(`${words.unjudged}: ${unjudged.join(', ')}`);
   if (verdict === 'unjudged') notes.unshift(words.notJudged);

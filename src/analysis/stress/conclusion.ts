@@ -19,6 +19,7 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
   const rules = results.flatMap(({ rules = [] }) => rules).length;
   const down = scenarios.filter(({ outages }) => outages.some(({ recovered }) => !recovered)).length;
   const onBmc = scenarios.filter(({ bmcAssumption }) => bmcAssumption).length;
+  const helped = scenarios.filter(({ verdict, switchedOn }) => verdict === 'passed' && switchedOn).length;
   const scope = {
     ko: `시나리오 ${scenarios.length}개${skipped ? `(${tried}개 실행, ${skipped}개 건너뜀)` : ''}와 규칙 ${rules}개`,
     en: `${count(scenarios.length, 'scenario')}${skipped ? ` (${tried} tried, ${skipped} skipped)` : ''} and ${count(rules, 'rule')}`,
@@ -61,6 +62,10 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
     down > 0 && {
       ko: `시나리오 ${down}개에서는 서비스가 끝까지 중단되었습니다.`,
       en: `A service stayed down in ${count(down, 'scenario')}.`,
+    },
+    helped > 0 && {
+      ko: `통과한 시나리오 ${helped}개에서는 돌아오지 않는 노드를 테스트가 직접 켰습니다. 실제로는 누군가 그 노드를 켤 때까지 서비스가 중단될 수 있습니다.`,
+      en: `In ${count(helped, 'scenario')} that passed, the test itself switched on a node that had stayed down. On real machines, the outage can last until someone does that.`,
     },
     onBmc > 0 && {
       ko: `시나리오 ${onBmc}개의 결과는 BMC에 별도 전원이 있다고 가정한 것입니다. BMC가 서버와 함께 전원을 잃으면, 다른 펜스 장치가 없는 한 펜싱이 실패하고 페일오버가 멈춥니다.`,

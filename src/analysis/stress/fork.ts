@@ -48,6 +48,8 @@ export class Fork {
   workload?: Workload;
   /** Machines that stay off, even if fencing switches them on. Their return would hide that the others can't take over. */
   readonly dead: string[] = [];
+  /** The machines that the test has switched on, as an administrator would have had to. */
+  readonly switchedOn: string[] = [];
   /** What the cluster was still waiting for when its time to deal with a fault was over. */
   pending?: Wait;
   readonly #onMoment: MomentListener;

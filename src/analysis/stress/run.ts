@@ -42,6 +42,8 @@ export interface ScenarioResult extends Scenario {
   readonly fenced: readonly string[];
   /** In a rehearsal: says that the fencing of a node without power relies on its BMC. */
   readonly bmcAssumption?: Translated;
+  /** The machines that stayed down until the test switched them on, as an administrator would have had to. */
+  readonly switchedOn?: readonly string[];
   readonly findings: readonly Finding[];
   readonly singlePoints: readonly SinglePointOfFailure[];
   readonly story: readonly StoryLine[];
@@ -150,6 +152,7 @@ export async function runScenario(
     unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
     fenced: fencedMachines(observer),
     ...(fork.pending && { pending: fork.pending.kind }),
+    ...(fork.switchedOn.length > 0 && { switchedOn: fork.switchedOn }),
     ...(assumption && { bmcAssumption: assumption }),
     findings,
     singlePoints: outcome.singlePoints.map((point) => {

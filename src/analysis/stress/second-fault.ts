@@ -91,6 +91,8 @@ async function resetSuccessor(fork: Fork, first: string): Promise<Skip | null> {
     ko: `인수 중인 ${successor} 노드 리셋${machines.length > 1 ? `, ${first} 재시작` : ''}`,
     en: `${successor} is reset while it takes over${machines.length > 1 ? `, and ${first} is restarted` : ''}`,
   });
+  if (machines.includes(first)) fork.switchedOn.push(first);
+
   const before = fork.world;
   for (const machine of machines)
     fork.inject({ kind: 'power', machine, action: 'off' }, { kind: 'power', machine, action: 'on' });

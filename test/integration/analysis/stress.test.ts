@@ -2,10 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { unprotectedDependencies } from '../../../src/analysis/stress/dependencies';
 import type { ScenarioResult } from '../../../src/analysis/stress/run';
+import { summarize } from '../../../src/analysis/stress/summary';
 import { runOnWorkers } from '../../../src/engine/stress/pool';
 import { answerStress } from '../../../src/engine/stress/worker';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
+import { reportText } from '../../../src/library/stress-report';
 import type { World } from '../../../src/world/world';
 import { after, causesIn, observedResultOf, resultOf, resultsOf } from '../stress-runs';
 
@@ -404,6 +406,20 @@ test('two causes at once are both named', async () => {
     ['leftover-ban', true],
     ['standby', true],
   ]);
+});
+
+test('a pass says if the test had to switch a node on', async () => {
+  const id = 'second-fault:node1:recovery';
+  const pair = await startWorld('after-practice-pair', 1);
+  const staysOff = await after(pair, 'node1# pcs stonith update fence pcmk_reboot_action=off');
+
+  const helped = await observedResultOf(staysOff, id);
+
+  expect(helped).toMatchObject({ verdict: 'passed', switchedOn: ['node1'] });
+  expect(reportText([helped], summarize([helped]), 'en', false)).toMatch(
+    /test itself switched on.*node1 switched on by hand/s,
+  );
+  expect((await observedResultOf(pair, id)).switchedOn).toBeUndefined();
 });
 
 test('the cause is unknown if no cure helps', async () => {

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import type { ScenarioResult } from '../../../analysis/stress/run';
+import { switchedOnText } from '../../../analysis/stress/scenario-text';
 import type { World } from '../../../world/world';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
@@ -35,6 +36,7 @@ export function ScenarioDetails({ world, result }: { world: World; result: Scena
           {result.bmcAssumption && ` (${translate(result.bmcAssumption)})`}
         </p>
       )}
+      {result.switchedOn && <p>{translate(switchedOnText(result.switchedOn))}</p>}
       {findings.map((finding, at) => (
         <FindingText key={finding.text.en} finding={finding} next={findings[at + 1]} />
       ))}
