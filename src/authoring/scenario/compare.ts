@@ -4,8 +4,9 @@ import { uniqueId } from '../lab-yaml';
 import { isRepair } from '../recorded-faults';
 import { checkRow } from './check-row';
 import { commonFaults, type PlannedFault, withServiceOnEachRival } from './common-faults';
+import { isBuild } from './edit';
 import { faultRow } from './fault-row';
-import { HEADLINES } from './messages';
+import { HEADLINES, type WorkMessages, workMessages } from './messages';
 import type { Comparison, ComparisonProgress, Row, Scenario } from './model';
 import { ownFault } from './own-faults';
 import { restRow } from './rest-row';
@@ -47,25 +48,25 @@ function faultsOf({ faults, damage, repair }: Scenario, { repaired, services }: 
 
 type Verdict = Pick<Comparison, 'differs' | 'headline'>;
 
-function verdictOf(rows: readonly Row[]): Verdict {
-  const verdict = differenceIn(rows);
-  if (isStillDown(rows)) return { ...verdict, headline: HEADLINES.stillDown };
+function verdictOf(rows: readonly Row[], words: WorkMessages): Verdict {
+  const verdict = differenceIn(rows, words);
+  if (isStillDown(rows)) return { ...verdict, headline: words.stillDown };
 
   const worse = rows.find(({ group }) => group === 'worse');
-  return worse ? { ...verdict, headline: HEADLINES.worse(worse.name) } : verdict;
+  return worse ? { ...verdict, headline: words.worse(worse.name) } : verdict;
 }
 
-function differenceIn(rows: readonly Row[]): Verdict {
+function differenceIn(rows: readonly Row[], words: WorkMessages): Verdict {
   const differing = rows.filter(({ group }) => group === 'differs');
   const faults = differing.filter(({ actions }) => actions);
   const fault = faults.find(({ repaired }) => repaired.isGood) ?? faults[0];
-  if (fault) return { differs: 'under-faults', headline: HEADLINES.underFault(fault.name) };
+  if (fault) return { differs: 'under-faults', headline: words.underFault(fault.name) };
   if (differing.some(({ id, check }) => id === 'at-rest' || check))
-    return { differs: 'at-rest', headline: HEADLINES.atRest };
+    return { differs: 'at-rest', headline: words.atRest };
 
   return differing.length > 0
     ? { differs: 'in-settings', headline: HEADLINES.inSettings }
-    : { differs: 'nothing', headline: HEADLINES.nothing };
+    : { differs: 'nothing', headline: words.nothing };
 }
 
 async function compared(scenario: Scenario, tell: (progress: ComparisonProgress) => unknown): Promise<Comparison> {
@@ -91,7 +92,7 @@ async function compared(scenario: Scenario, tell: (progress: ComparisonProgress)
     await tell({ done: at + 1, of: tasks.length, rows: [...rows] });
   }
 
-  return { rows, ...verdictOf(rows), problems: repair.problems };
+  return { rows, ...verdictOf(rows, workMessages(isBuild(scenario))), problems: repair.problems };
 }
 
 export async function compareScenario(

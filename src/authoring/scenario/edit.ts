@@ -84,3 +84,6 @@ export const withTests = (scenario: Scenario, rows: readonly Row[]): Scenario =>
 /** Changes whenever the clusters have to be compared again. */
 export const comparedKey = ({ cluster, damage, repair, faults, checks = [] }: Scenario): string =>
   JSON.stringify([cluster, damage, repair, faults, checks]);
+
+/** Students build something, and there is nothing to repair. */
+export const isBuild = ({ damage }: Scenario): boolean => damage.trim() === '';

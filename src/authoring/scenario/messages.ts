@@ -14,7 +14,7 @@ export const MESSAGES = {
   clusterRuns: { ko: '클러스터가 실행 중입니다.', en: 'The cluster runs.' },
   review: { ko: '클러스터 점검', en: 'The cluster is inspected' },
   atRest: { ko: '장애가 없을 때', en: 'Without any fault' },
-  settings: { ko: '복구로 바뀐 설정', en: 'The settings that you changed' },
+  settings: { ko: '변경한 설정', en: 'The settings that you changed' },
   setUp: { ko: '고장 단계에서 바꾸고 그대로 둔 설정', en: 'What you set up and left in place' },
   shortcuts: { ko: '편법 방지', en: 'No shortcuts' },
   failedActions: { ko: '`pcs status`에 실패한 작업이 남아 있습니다.', en: '`pcs status` lists failed actions.' },
@@ -24,22 +24,45 @@ export const MESSAGES = {
 
 const asClause = ({ en }: Translated) => en.replace(/^(The|All|A|Quorum) /, (word) => word.toLowerCase());
 
+/** What the author has recorded. `koBy` has the particle for "by". */
+const WORK = {
+  repair: { en: 'repair', ko: '복구', koBy: '복구로' },
+  build: { en: 'solution', ko: '구축', koBy: '구축으로' },
+};
+
+export function workMessages(isBuild: boolean) {
+  const { en, ko, koBy } = isBuild ? WORK.build : WORK.repair;
+
+  return {
+    worse: (fault: Translated) => ({
+      ko: `${ko}한 뒤에 결과가 나빠지는 장애: ${fault.ko}`,
+      en: `Your ${en} makes things worse when ${asClause(fault)}`,
+    }),
+    underFault: (fault: Translated) => ({
+      ko: `${koBy} 결과가 달라지는 장애: ${fault.ko}`,
+      en: `Your ${en} makes a difference when ${asClause(fault)}`,
+    }),
+    atRest: { ko: `장애가 없어도 ${ko} 전후가 다릅니다`, en: `Your ${en} makes a difference without any fault` },
+    nothing: { ko: `${ko} 전후의 차이를 찾지 못했습니다`, en: 'No difference was found between the two clusters' },
+    stillDown: { ko: `${ko}한 뒤에도 서비스가 동작하지 않습니다`, en: `The service is still down after your ${en}` },
+    literal: (demand: Translated) => ({
+      ko: `다른 방법으로 올바르게 ${ko}해도 다음 조건 때문에 실패할 수 있습니다. 티켓에 밝히거나 선택을 해제하십시오: ${demand.ko}`,
+      en: `A right ${en} that differs from yours may fail this. Ask for it in the ticket, or untick it: ${demand.en}`,
+    }),
+    weakness: (text: Translated) => ({
+      ko: `${ko}한 뒤에 남는 약점이며 학생에게도 허용됩니다: ${text.ko}`,
+      en: `Your ${en} leaves a weakness, so students may too: ${text.en}`,
+    }),
+  };
+}
+
+export type WorkMessages = ReturnType<typeof workMessages>;
+
 export const HEADLINES = {
-  worse: (fault: Translated) => ({
-    ko: `복구한 뒤에 결과가 나빠지는 장애: ${fault.ko}`,
-    en: `Your repair makes things worse when ${asClause(fault)}`,
-  }),
-  underFault: (fault: Translated) => ({
-    ko: `복구로 결과가 달라지는 장애: ${fault.ko}`,
-    en: `Your repair makes a difference when ${asClause(fault)}`,
-  }),
-  atRest: { ko: '장애가 없어도 복구 전후가 다릅니다', en: 'Your repair makes a difference without any fault' },
   inSettings: {
     ko: '결과가 달라지는 장애가 없어 설정을 검사합니다',
     en: 'No fault ends differently, so the settings are checked',
   },
-  nothing: { ko: '복구 전후의 차이를 찾지 못했습니다', en: 'No difference was found between the two clusters' },
-  stillDown: { ko: '복구한 뒤에도 서비스가 동작하지 않습니다', en: 'The service is still down after your repair' },
   unplayable: { ko: '실행할 수 없는 줄이 있습니다', en: "A recorded line can't be played" },
 };
 
@@ -48,18 +71,10 @@ export const WARNINGS = {
     ko: '어떤 장애에서도 고장의 영향이 드러나지 않아 설정만 검사합니다. 의도한 대로 고장 났는지 확인하십시오.',
     en: 'No fault shows any effect of your damage, so only settings are checked. Is the cluster broken as you intend?',
   },
-  literal: (demand: Translated) => ({
-    ko: `다른 방법으로 올바르게 복구해도 다음 조건 때문에 실패할 수 있습니다. 티켓에 밝히거나 선택을 해제하십시오: ${demand.ko}`,
-    en: `A right repair that differs from yours may fail this. Ask for it in the ticket, or untick it: ${demand.en}`,
-  }),
   noText: { ko: '티켓에 본문이 없습니다.', en: 'The ticket has no text.' },
   untested: (name: Translated) => ({
     ko: `테스트에 포함되지 않았습니다: ${name.ko}`,
     en: `Not part of the test: ${name.en}`,
-  }),
-  weakness: (text: Translated) => ({
-    ko: `복구한 뒤에 남는 약점이며 학생에게도 허용됩니다: ${text.ko}`,
-    en: `Your repair leaves a weakness, so students may too: ${text.en}`,
   }),
 };
 

@@ -158,9 +158,19 @@ describe('a scenario', { timeout: TIMEOUT_MS }, () => {
     const comparison = await compareScenario(scenario);
     const warnings = warningsOf(scenario, comparison).map(({ en }) => en);
 
-    expect(comparison.headline.en).toBe('Your repair makes things worse when node1 loses power');
+    expect(comparison.headline.en).toBe('Your solution makes things worse when node1 loses power');
     expect(warnings).toContain(comparison.headline.en);
-    expect(warnings).toContainEqual(expect.stringMatching(/^Your repair leaves a weakness.*node2/));
+  });
+
+  it.each([
+    ['pcs constraint location web avoids node2', false],
+    ['pcs resource ban web node2', true],
+    ['pcs node standby node2', true],
+  ])('takes the node that `%s` forbids for a weakness: %s', async (command, isWeakness) => {
+    const scenario = onPair('', `node1# ${command}`);
+    const warnings = warningsOf(scenario, await compareScenario(scenario)).map(({ en }) => en);
+
+    expect(warnings.some((text) => /^Your solution leaves a weakness.*node2/.test(text))).toBe(isWeakness);
   });
 
   it('warns of a repair that leaves part of the damage, and of an empty ticket', async () => {

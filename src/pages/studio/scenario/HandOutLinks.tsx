@@ -6,12 +6,12 @@ import { editionOf, linkTo, linkWarnings } from '../drafts/links';
 import { saveZip } from '../drafts/saving';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
-import { scenarioMessages } from './messages';
 import styles from './ScenarioView.module.css';
+import { useStepMessages } from './use-step-messages';
 
 /** A lab that isn't proved can be tried and saved, but has no link for students. */
 export function HandOutLinks({ isProved }: { isProved: boolean }) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const studio = useMessages(studioMessages);
   const { app } = useMessages();
   const files = useDraft((draft) => draft.files);

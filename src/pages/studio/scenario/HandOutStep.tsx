@@ -2,19 +2,19 @@ import { useEffect, useState } from 'react';
 import type { ProofProgress, Scenario, ScenarioProof } from '../../../authoring/scenario/model';
 import { warningsOf } from '../../../authoring/scenario/warnings';
 import type { Translated } from '../../../text/translated';
-import { useMessages, useTranslate } from '../../messages';
+import { useTranslate } from '../../messages';
 import { errorText } from '../../shared/error-text';
 import { useSettings } from '../../shared/state/settings';
 import { useDraft } from '../drafts/draft';
 import { startProof } from '../shortcuts';
 import { HandOutLinks } from './HandOutLinks';
-import { scenarioMessages } from './messages';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
 import { StatusMark } from './StatusMark';
 import { runInWorker } from './scenario-worker';
 import { type ScenarioSteps, titleOf } from './steps';
 import type { ComparisonState } from './use-comparison';
+import { useStepMessages } from './use-step-messages';
 import { Waiting } from './Waiting';
 import { editedFiles } from './written-files';
 
@@ -26,7 +26,7 @@ interface Props {
 }
 
 export function HandOutStep({ steps, complete, comparing }: Props) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const language = useSettings((settings) => settings.language);
   const files = useDraft((draft) => draft.files);
 
@@ -49,7 +49,7 @@ export function HandOutStep({ steps, complete, comparing }: Props) {
 }
 
 function EditedLab() {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
 
   const prove = () => {
     useDraft.setState({ view: 'files' });
@@ -68,7 +68,7 @@ function EditedLab() {
 }
 
 function ProvedLab({ scenario, warnings }: { scenario: Scenario; warnings: readonly Translated[] }) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const [progress, setProgress] = useState<ProofProgress>();
   const [final, setFinal] = useState<ScenarioProof>();
   const [error, setError] = useState<string>();
@@ -105,7 +105,7 @@ interface FindingsProps {
 }
 
 function Findings({ proof, warnings, isFinal }: FindingsProps) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const translate = useTranslate();
   const { startFails, repairPasses, failures, loose, tried } = proof;
 

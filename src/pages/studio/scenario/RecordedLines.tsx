@@ -1,16 +1,15 @@
 import { isRepair } from '../../../authoring/recorded-faults';
 import type { Part } from '../../../authoring/scenario/model';
 import { promptFor } from '../../../authoring/script-text';
-import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { useDraft } from '../drafts/draft';
 import type { RecordedStep } from '../sandbox/recorder';
 import type { ReplayedLine } from '../sandbox/replay';
 import { faultName } from './fault-name';
-import { scenarioMessages } from './messages';
 import { RemoveButton } from './RemoveButton';
 import styles from './StepList.module.css';
 import { editRecording } from './step-actions';
+import { useStepMessages } from './use-step-messages';
 
 /** Looking around and mistyping are normal. Anything else that is left out needs the author's attention. */
 const isRoutine = ({ remark }: ReplayedLine) => remark === 'looked' || remark === 'failed' || remark === 'interrupted';
@@ -23,7 +22,7 @@ interface Props {
 }
 
 export function RecordedLines({ part, lines, isOpen }: Props) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const numbered = [...lines.entries()];
   const routine = numbered.filter(([, line]) => isRoutine(line));
   const shown = numbered.filter(([, line]) => !isRoutine(line));
@@ -76,7 +75,7 @@ interface LineProps {
 }
 
 function Line({ part, line, isOpen, edit }: LineProps) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const language = useSettings((settings) => settings.language);
   const { step, fault, remark, fails } = line;
   const text = fault ? faultName(fault, language) : (line.edit ?? step.command);

@@ -1,11 +1,9 @@
 import { useEffect } from 'react';
-import { useMessages } from '../../messages';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { useDraft } from '../drafts/draft';
 import { ClusterStep } from './ClusterStep';
 import { HandEdits } from './HandEdits';
 import { HandOutStep } from './HandOutStep';
-import { scenarioMessages } from './messages';
 import { RecordStep } from './RecordStep';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
@@ -17,6 +15,7 @@ import { useComparison } from './use-comparison';
 import { useAreFilesCurrent } from './use-files-current';
 import { useLab } from './use-lab';
 import { useReplays } from './use-replays';
+import { useStepMessages } from './use-step-messages';
 
 /** The six steps of a scenario: their list, and the screen of the open one. */
 export default function ScenarioView() {
@@ -25,7 +24,7 @@ export default function ScenarioView() {
 }
 
 function Steps({ steps }: { steps: ScenarioSteps }) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const { step, scenario } = steps;
   const { replays, isCurrent } = useReplays(steps);
   const isRecorded = isBefore('repair', step);

@@ -1,17 +1,17 @@
-import { useMessages, useTranslate } from '../../messages';
+import { useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { CLUSTERS, clusterOf } from '../../student/sandbox/clusters';
 import type { Replays } from '../sandbox/scenario-replay';
-import { scenarioMessages } from './messages';
 import { RecordedLines } from './RecordedLines';
 import { StatusMark } from './StatusMark';
 import styles from './StepList.module.css';
 import { openStep } from './step-actions';
 import { isBefore, type ScenarioSteps, STEP_NAMES, type StepName, titleOf } from './steps';
+import { useStepMessages } from './use-step-messages';
 
 /** The steps with what each has recorded, and the button that leads on. */
 export function StepList({ steps, replays }: { steps: ScenarioSteps; replays: Replays }) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const { step, reached, scenario } = steps;

@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { chosenOf, withChoice, withoutCheck, withRowTicked } from '../../../authoring/scenario/edit';
 import type { Row, Scenario } from '../../../authoring/scenario/model';
-import { useMessages, useTranslate } from '../../messages';
+import { useTranslate } from '../../messages';
 import { FaultDrawing } from '../../shared/tiles/FaultDrawing';
+import { useStepMessages } from './use-step-messages';
 import '../../shared/tiles/tiles.css';
 import { useSettings } from '../../shared/state/settings';
 import { Icon, PlayIcon } from '../../shared/ui/icons';
 import { faultName } from './fault-name';
-import { scenarioMessages } from './messages';
 import { RemoveButton } from './RemoveButton';
 import { StatusMark } from './StatusMark';
 import { changeScenario } from './step-actions';
@@ -16,7 +16,7 @@ import styles from './TestStep.module.css';
 export const SIDES = ['broken', 'repaired'] as const;
 
 export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row; watch: () => void }) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const name = translate(row.name);

@@ -1,13 +1,13 @@
 import { useCallback, useState } from 'react';
 import type { Row, Scenario } from '../../../authoring/scenario/model';
-import { useMessages, useTranslate } from '../../messages';
+import { useTranslate } from '../../messages';
 import { AddCheck } from './AddCheck';
 import { AddFault } from './AddFault';
-import { scenarioMessages } from './messages';
 import { Screen } from './Screen';
 import { TestRow } from './TestRow';
 import styles from './TestStep.module.css';
 import type { ComparisonState } from './use-comparison';
+import { useStepMessages } from './use-step-messages';
 import { Waiting } from './Waiting';
 import { Watch } from './Watch';
 
@@ -15,7 +15,7 @@ const GROUPS = ['worse', 'differs', 'kept', 'fails'] as const;
 
 /** What each fault does to the broken and to the repaired cluster, and what students must achieve under it. */
 export function TestStep({ scenario, comparison, progress, error }: { scenario: Scenario } & ComparisonState) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const translate = useTranslate();
   const [opened, open] = useState<Row | 'faults' | 'check' | null>(null);
   const close = useCallback(() => open(null), []);

@@ -2,16 +2,16 @@ import { useEffect, useRef, useState } from 'react';
 import { chosenRows } from '../../../authoring/scenario/edit';
 import type { Comparison, Row, Scenario, Ticket } from '../../../authoring/scenario/model';
 import { LANGUAGES } from '../../../text/translated';
-import { useMessages, useTranslate } from '../../messages';
+import { useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
-import { scenarioMessages } from './messages';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
 import { changeScenario } from './step-actions';
+import { useStepMessages } from './use-step-messages';
 
 export function TicketStep({ scenario, comparison }: { scenario: Scenario; comparison?: Comparison }) {
   const { tickets } = scenario;
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const [language, setLanguage] = useState(() => {
     const own = useSettings.getState().language;
     return [own, ...LANGUAGES].find((each) => tickets[each]) ?? own;
@@ -64,7 +64,7 @@ export function TicketStep({ scenario, comparison }: { scenario: Scenario; compa
 
 /** A right repair fails if the test demands something that the ticket doesn't ask for. */
 function Demanded({ rows }: { rows: readonly Row[] }) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const translate = useTranslate();
 
   const items = rows.flatMap(({ id, name, actions, demands }) => {

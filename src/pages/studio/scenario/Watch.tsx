@@ -7,12 +7,12 @@ import { RecordedScene } from '../../student/figure/RecordedScene';
 import { usePlayhead } from '../../student/figure/use-playhead';
 import { prefersStills } from '../../student/finale/stills';
 import { showErrorNotice } from '../notices';
-import { scenarioMessages } from './messages';
 import { Screen } from './Screen';
 import { StatusMark } from './StatusMark';
 import { runInWorker } from './scenario-worker';
 import { SIDES } from './TestRow';
 import styles from './TestStep.module.css';
+import { useStepMessages } from './use-step-messages';
 import { Waiting } from './Waiting';
 
 /** Simulated milliseconds per real one. */
@@ -22,7 +22,7 @@ type Films = Readonly<Record<Side, Recording>>;
 
 /** One fault on both clusters, side by side. */
 export function Watch({ scenario, row, close }: { scenario: Scenario; row: Row; close: () => void }) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const translate = useTranslate();
   const [films, setFilms] = useState<Films>();
 
@@ -52,7 +52,7 @@ export function Watch({ scenario, row, close }: { scenario: Scenario; row: Row; 
 }
 
 function Player({ row, films }: { row: Row; films: Films }) {
-  const t = useMessages(scenarioMessages);
+  const t = useStepMessages();
   const { clock } = useMessages();
   const translate = useTranslate();
   const frames = useMemo(
