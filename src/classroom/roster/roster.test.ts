@@ -231,3 +231,15 @@ test('a result with all the points that has not passed says why', () => {
     '',
   ]);
 });
+
+test('the CSV calls a sitting passed or not passed, and a lab complete or not', () => {
+  const sat = (name: string, points: number) => ({
+    ...submission(name, points),
+    sitting: { id: name, number: 1, isRunning: false },
+  });
+  const roster = rosterOf([sat('A', 2), sat('B', 1), submission('C', 2), submission('D', 1)]);
+
+  const rows = csvOf(goals, roster, 'en').trim().split('\n').slice(1);
+
+  expect(rows.map((row) => row.split(',')[1])).toEqual(['"Passed"', '"Not passed"', '"Complete"', '"Not complete"']);
+});

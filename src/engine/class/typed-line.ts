@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { PASTE_END, PASTE_START } from '../../shell/readline/keys';
 
 const INTERRUPT = '\x03';
 const KEYS = /\x1b(?:\[[\d;]*|O)([A-Za-z~])|./gsu;
@@ -11,8 +12,6 @@ const KEY_SYMBOLS: Readonly<Record<string, string>> = {
   '\x1b': '⎋',
   [INTERRUPT]: '^C',
 };
-const PASTE_START = '\x1b[200~';
-const PASTE_END = '\x1b[201~';
 
 const isNewline = (key: string) => key === '\r' || key === '\n';
 

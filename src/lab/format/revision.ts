@@ -37,7 +37,7 @@ export function gradingDefinition(all: LabFiles): GradingDefinition {
   const { exercise, duration, difficulty, subject, edition, hints, unaided, symptoms, exempt, staged, files, ...rest } =
     parseLabFile(all['lab.yaml'] ?? '');
   const handouts = files?.filter(({ machine }) => machine !== undefined) ?? [];
-  const paths = ['before.sh', rest.world, ...handouts.map(({ from }) => from)];
+  const paths = ['before.sh', rest.world ?? [], ...handouts.map(({ from }) => from)].flat();
   return {
     lab: { ...rest, ...(handouts.length > 0 && { files: handouts }) },
     // A path may contain a variable, and then stands for several files.

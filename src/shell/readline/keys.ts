@@ -5,8 +5,8 @@ export type Key =
   | { readonly kind: 'key'; readonly name: string }
   | { readonly kind: 'paste'; readonly text: string };
 
-const PASTE_START = '\x1b[200~';
-const PASTE_END = '\x1b[201~';
+export const PASTE_START = '\x1b[200~';
+export const PASTE_END = '\x1b[201~';
 
 const SEQUENCES: readonly (readonly [RegExp, string])[] = [
   [/^\x1b(?:\[|O)A/, 'Up'],

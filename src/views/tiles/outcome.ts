@@ -142,12 +142,12 @@ export function failedOutcome(
   { moments, scenario, derivedKind, lostWrites }: Attempt,
 ): Translated {
   if (lostWrites) return OUTCOMES.lostWrites(lostWrites);
-  if (derivedKind === 'fallback') return OUTCOMES.weakness;
+  // A review's tile names no fault, so an outage in the scenario that shows the weakness would have no cause there.
+  if (derivedKind === 'fallback' || trial.weaknesses) return OUTCOMES.weakness;
 
   const hasFault = scenario !== undefined || (picture !== 'command' && picture !== 'review');
   const measured = hasFault ? measuredFailure(picture, moments) : undefined;
   if (measured) return measured;
 
-  if (trial.noWorse) return OUTCOMES.worse;
-  return trial.weaknesses ? OUTCOMES.weakness : OUTCOMES.checkFailed;
+  return trial.noWorse ? OUTCOMES.worse : OUTCOMES.checkFailed;
 }

@@ -107,6 +107,17 @@ test('a pass says so if its run ends with the service down', PATIENT, async () =
   ]);
 });
 
+test('a failed review says that it found a weakness, not how long its scenario was down', PATIENT, async () => {
+  const lab = tinyLab([{ checks: [condition(true)] }], { world: 'after-practice-pair' });
+  const pair = await startWorld('after-practice-pair', 1);
+  const world = await typed(
+    pair,
+    'pcs resource op remove website monitor; pcs resource op add website monitor interval=1h',
+  );
+
+  expect((await tested(lab, world)).tiles).toEqual(['A review: failed, a weakness found']);
+});
+
 describe('unfinished work', () => {
   const UNMET = [{ checks: [condition(false)] }];
   const labWith = (fields: object) => tinyLab(UNMET, { world: 'after-practice-pair', tolerated: 'all', ...fields });

@@ -13,3 +13,12 @@ test.each(['notes', 'lab.zip'])('%s is reported by name if it was deleted after 
   file.arrayBuffer = () => Promise.reject(new DOMException('gone', 'NotFoundError'));
   await expect(kindOf([{ path, file }])).rejects.toEqual(new InaccessibleFileError(path));
 });
+
+test.each([
+  ['node 1: web1\nnode 2: web2\nprimitive vip IPaddr2', 'incident'],
+  ['\nCluster Name: shop\nCorosync Nodes:', 'incident'],
+  ['node1# pcs status\nCluster name: shop', null],
+  ['node web1 needs an address first.', null],
+])('a text file that holds %j is of the kind %s', async (text, kind) => {
+  expect(await kindOf([{ path: 'saved.txt', file: new File([text], 'saved.txt') }])).toBe(kind);
+});

@@ -10,6 +10,9 @@ const WORK = /(^|[/\\])quorate-work\.json$|\.quorate( ?\(\d+\))?\.zip$/i;
 const WORLD = /\.json( \(\d+\))?(\.gz)?$/i;
 const INCIDENT =
   /\.(xml|live|raw|log|bz2|tbz2?|tar|t?gz|t?xz|zst|7z|rar)$|(^|\/)(pe-(input|warn|error)-\d|cib\b|corosync\.|pacemaker\.|messages\b|syslog\b|journal)[^/]*$/i;
+/** How the output of `crm configure show`, `pcs config` or a status begins. A guide begins with words or a prompt. */
+const CLUSTER_OUTPUT =
+  /^(?:node (?:\d+: |\$id=)?\S+[ \\]*$|primitive \S+ \S|Cluster (?:[Nn]ame:|Summary:)|Stack: corosync)/;
 const HEAD_BYTES = 1024;
 
 /** What dropped files are, by their names or those in their zip. Null if nothing tells. */
@@ -29,6 +32,7 @@ export async function kindOf(
   const head = new TextDecoder().decode(await bytesOf(first.file, HEAD_BYTES));
   // A zip that was cut short has no directory, but still begins with its first file's name.
   if (/^PK.*quorate-work\.json/s.test(head)) return 'work';
+  if (CLUSTER_OUTPUT.test(head.trimStart().split(/\r?\n/)[0] ?? '')) return 'incident';
   return /^\s*<.*\bcib\s|^\s*<cib\s/s.test(head) ? 'incident' : null;
 }
 

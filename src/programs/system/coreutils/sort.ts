@@ -2,12 +2,12 @@ import { randomWord } from '../../../kernel/random';
 import { entryOf } from '../../../kernel/records';
 import { indexOfName, SHORT_MONTHS } from '../../../machine/date-names';
 import { FileError } from '../../../machine/files';
+import { openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
-import { storeFile } from '../../kit/store-file';
 import { gnu } from '../../options';
-import { absolute, changing, complain, eachInput, quoted, shownName, wrongCall } from './common';
+import { absolute, complain, eachInput, quoted, shownName, wrongCall } from './common';
 import { collationKey, sortsByCode } from './file-listing';
 import { compareVersions } from './versions';
 
@@ -133,7 +133,9 @@ async function sorted(process: Process, options: ParsedArgs): Promise<number> {
   if (output === undefined) await process.stdout.write(text);
   else {
     try {
-      storeFile(process, absolute(process, output), text, changing(process));
+      const file = await openOutput(process, absolute(process, output));
+      await file.write(text);
+      file.close();
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       throw new SortError(`open failed: ${output}: ${error.text}`);
