@@ -410,16 +410,16 @@ test('two causes at once are both named', async () => {
 
 test('a pass says if the test had to switch a node on', async () => {
   const id = 'second-fault:node1:recovery';
-  const pair = await startWorld('after-practice-pair', 1);
-  const staysOff = await after(pair, 'node1# pcs stonith update fence pcmk_reboot_action=off');
+  const staysOff = await after(duo(), 'node1# pcs stonith update kvm pcmk_reboot_action=off');
 
   const helped = await observedResultOf(staysOff, id);
 
+  expect(helped.findings).toEqual([]);
   expect(helped).toMatchObject({ verdict: 'passed', switchedOn: ['node1'] });
   expect(reportText([helped], summarize([helped]), 'en', false)).toMatch(
     /test itself switched on.*node1 switched on by hand/s,
   );
-  expect((await observedResultOf(pair, id)).switchedOn).toBeUndefined();
+  expect((await observedResultOf(await duo(), id)).switchedOn).toBeUndefined();
 });
 
 test('the cause is unknown if no cure helps', async () => {

@@ -9,8 +9,10 @@ import { condition, tinyLab, typed } from '../../../src/lab/grading/testing';
 import { labWorld } from '../../../src/lab/worlds/lab-world';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { TileBoard } from '../../../src/views/tiles/board';
+import { downtimeIn } from '../../../src/views/tiles/outcome';
 import type { TestTile } from '../../../src/views/tiles/tile-view';
 import type { World } from '../../../src/world/world';
+import { after } from '../stress-runs';
 
 const PATIENT = { timeout: 240_000 };
 const NO_WORKERS: WorkerPool = { spareWorkers: 0, lease: () => ({ workers: [], release() {} }) };
@@ -110,12 +112,12 @@ test('a pass says so if its run ends with the service down', PATIENT, async () =
 test('a failed review says that it found a weakness, not how long its scenario was down', PATIENT, async () => {
   const lab = tinyLab([{ checks: [condition(true)] }], { world: 'after-practice-pair' });
   const pair = await startWorld('after-practice-pair', 1);
-  const world = await typed(
-    pair,
-    'pcs resource op remove website monitor; pcs resource op add website monitor interval=1h',
-  );
+  const world = await after(pair, 'node2# echo Nonsense > /etc/httpd/conf.d/broken.conf');
 
-  expect((await tested(lab, world)).tiles).toEqual(['A review: failed, a weakness found']);
+  const { board, tiles } = await tested(lab, world);
+
+  expect(tiles).toEqual(['A review: failed, a weakness found']);
+  expect(downtimeIn(board.replay('weaknesses')!.moments)?.isDown).toBe(true);
 });
 
 describe('unfinished work', () => {

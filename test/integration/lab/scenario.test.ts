@@ -160,17 +160,19 @@ describe('a scenario', { timeout: TIMEOUT_MS }, () => {
 
     expect(comparison.headline.en).toBe('Your solution makes things worse when node1 loses power');
     expect(warnings).toContain(comparison.headline.en);
+    expect(warnings).toContainEqual(expect.stringMatching(/^Your solution leaves a weakness.*only on node1/));
   });
 
   it.each([
     ['pcs constraint location web avoids node2', false],
     ['pcs resource ban web node2', true],
-    ['pcs node standby node2', true],
-  ])('takes the node that `%s` forbids for a weakness: %s', async (command, isWeakness) => {
-    const scenario = onPair('', `node1# ${command}`);
+  ])('takes the one of three nodes that `%s` forbids for a weakness: %s', async (command, isWeakness) => {
+    const scenario = { ...newScenario('lab', practiceCluster('trio')), repair: `node1# ${command}` };
     const warnings = warningsOf(scenario, await compareScenario(scenario)).map(({ en }) => en);
 
-    expect(warnings.some((text) => /^Your solution leaves a weakness.*node2/.test(text))).toBe(isWeakness);
+    const left = warnings.filter((text) => text.startsWith('Your solution leaves a weakness'));
+
+    expect(left.join('\n')).toMatch(isWeakness ? /node2/ : /^$/);
   });
 
   it('warns of a repair that leaves part of the damage, and of an empty ticket', async () => {
