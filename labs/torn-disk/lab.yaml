@@ -21,7 +21,7 @@ goals:
       - probe:
           machine: node3
           run: |
-            sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt
+            sleep 66; mount -o ro /dev/disk/by-path/*-lun-0 /mnt
             grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt || exit
             # The start of 1.2.0 has no order 1005, and its repair makes lost+found.
             grep -q '2 shelves' /mnt/1005.txt || test -d /mnt/lost+found
@@ -30,7 +30,7 @@ goals:
           en: Orders that had survived can't be read from the disk. Go back with Undo or lab reset.
       - probe:
           machine: node3
-          run: sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt; grep -q '12 chairs' /mnt/1002.txt
+          run: sleep 66; mount -o ro /dev/disk/by-path/*-lun-0 /mnt; grep -q '12 chairs' /mnt/1002.txt
         otherwise: {ko: 아직 되살릴 수 있는 주문이 디스크에 없습니다., en: The disk lacks an order that can still be restored.}
 
   - id: gone

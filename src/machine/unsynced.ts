@@ -12,6 +12,8 @@ import { pathInVolume, type Resolved } from './walk';
 
 /** How long a change may stay in the page cache before it is written back (`vm.dirty_expire_centisecs`). */
 export const DIRTY_MS = 30_000;
+/** XFS may need that, a round of the flusher, and then the next forcing of its log (`fs.xfs.xfssyncd_centisecs`). */
+export const XFS_DIRTY_MS = 65_000;
 /** Writes to a file that follow each other this closely reach the disk together (`vm.dirty_writeback_centisecs`). */
 const BATCH_MS = 5000;
 /** Older changes and larger files count as written back, which keeps saved worlds small. */
@@ -158,6 +160,6 @@ export function noteChange(machine: Machine, at: Resolved, how: UnsyncedChange['
     ...(before && { before: { ...before } }),
     ...(cached.isSession && { shownAs: at.path }),
   };
-  const recent = changes.filter(({ time }) => cached.now - time < DIRTY_MS);
+  const recent = changes.filter(({ time }) => cached.now - time < (hasOwnCache ? XFS_DIRTY_MS : DIRTY_MS));
   setUnsynced(machine, volume?.id, [...recent, change].slice(-CHANGES_MAX));
 }

@@ -14,10 +14,10 @@ import { breakDisk, formatDisk, mountDisk, putFile, sharedMount } from './testin
 
 const siteOf = (disk: Place): Site => ({ ...disk, device: 'vdb' });
 
-test('changes reach the disk 30 s after the first of them', () => {
+test('changes to XFS reach the disk 65 s after the first of them', () => {
   const { kernel, write, storedNames } = sharedMount();
   write('node1', 'a');
-  runFor(kernel, 29_999);
+  runFor(kernel, 64_999);
   write('node1', 'b');
   expect(storedNames()).toEqual([]);
   runFor(kernel, 1);
@@ -52,7 +52,7 @@ test('a disk that hangs holds sync up, and gets the changes when it is back', ()
   const { backing } = kernel.world.machines.node1!.devices!.vdb!;
   write('node1', 'a');
   on('node1', (disk) => breakDisk(disk, 'blocked'));
-  runFor(kernel, 31_000);
+  runFor(kernel, 66_000);
   expect([sync('node1'), storedNames()]).toEqual([false, []]);
 
   on('node1', ({ device }) => Object.assign(device, { backing }));

@@ -10,7 +10,7 @@ import type { FileTree, Inode } from '../world/file';
 import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { filesystemDriver, type Site } from './drivers';
+import { dirtyMsOf, filesystemDriver, type Site } from './drivers';
 import { emptyDirectory } from './filesystem';
 import { type IoFailure, ioFailure, type Place, placeOf, readContent, writeContent } from './io';
 import { committedTree, type DataFilter } from './journal';
@@ -296,7 +296,8 @@ export const flusher: Reaction = {
       writeNow(site);
     }
     for (const site of findVolumes(world, ({ dirty, failure }) => dirty && !failure)) {
-      scheduleWriteBack(site, DIRTY_MS);
+      const volume = entryOf(site.machine.volumes, site.device);
+      scheduleWriteBack(site, isWaived(world, MILD_DATA_LOSS) ? DIRTY_MS : dirtyMsOf(volume));
       scheduleCommit(site, before);
     }
   },

@@ -2,6 +2,7 @@ import { traceRefused } from '../kernel/trace';
 import type { FileErrorCode } from '../machine/files';
 import { kernelLog } from '../machine/log';
 import { loadModule } from '../machine/modules';
+import { DIRTY_MS, XFS_DIRTY_MS } from '../machine/unsynced';
 import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -20,6 +21,8 @@ export interface Site {
 export interface FilesystemDriver {
   /** Matches each mount option that is specific to this type. */
   readonly options?: RegExp;
+  /** Ms after which a mount's changes are safe without a sync, if that is later than usual. */
+  readonly dirtyMs?: number;
   /** Ms after which new names reach the disk by themselves, if that is sooner than their data does. */
   readonly commitMs?: number;
   /** Whether a file's data is flushed when it is renamed over another file. */
@@ -82,6 +85,7 @@ const XFS_CORRUPT = [
 
 const xfs: FilesystemDriver = {
   options: XFS_OPTIONS,
+  dirtyMs: XFS_DIRTY_MS,
   defersDirectories: true,
   mount(site, { signature, writers, damage, options: own = [] }, options) {
     loadModule(site.world, site.machine, 'xfs');
@@ -191,3 +195,7 @@ export function registerFilesystems(table: FilesystemTable): void {
 export function filesystemDriver(type: string): FilesystemDriver | undefined {
   return drivers.get(type);
 }
+
+/** How long a change may wait before it is safe on a volume, or on the system disk. */
+export const dirtyMsOf = (volume: Volume | undefined): number =>
+  (volume && filesystemDriver(volume.type)?.dirtyMs) ?? DIRTY_MS;

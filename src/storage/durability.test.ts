@@ -121,7 +121,7 @@ const ACTIONS = {
   },
   pause: (site) => runFor(site.mount.kernel, 6000),
   wait(site) {
-    runFor(site.mount.kernel, 31_000);
+    runFor(site.mount.kernel, 66_000);
     site.promiseAll();
   },
   powerCut: (site) => site.takeOver(),

@@ -76,7 +76,7 @@ test.each<[string, typeof fsync, string, string[]]>([
 test('the data that an fsync has left is written back in time', () => {
   const { kernel, on, storedFiles } = changed(create);
   on('node1', ({ world, machine }) => fsync(world, machine, '/mnt/dir/f'));
-  runFor(kernel, 30_000);
+  runFor(kernel, 65_000);
   expect(storedFiles().g).toBe('new');
 });
 

@@ -11,7 +11,7 @@ import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { copyOfTree, writeBackUnderLocks } from './cache';
-import { filesystemDriver, type Site } from './drivers';
+import { dirtyMsOf, filesystemDriver, type Site } from './drivers';
 import { ioFailure, placeOf, readContent } from './io';
 import { committedTree, type DataFilter } from './journal';
 
@@ -46,7 +46,7 @@ function lastActive(world: World, { name, power, stalledSince }: Machine): Milli
 
 function pendingOn(world: World, machine: Machine, volume?: Volume): Changes {
   const now = lastActive(world, machine);
-  return unsyncedOn(machine, volume?.id).filter(({ time }) => now - time < DIRTY_MS);
+  return unsyncedOn(machine, volume?.id).filter(({ time }) => now - time < dirtyMsOf(volume));
 }
 
 const systemDriver = (machine: Machine) => filesystemDriver(profileOf(machine).rootFilesystem);

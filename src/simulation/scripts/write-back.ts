@@ -12,7 +12,7 @@ const dirtyMachines = ({ machines }: World) =>
 
 export const hasCachedWrites = (world: World): boolean => dirtyMachines(world).length > 0;
 
-/** The world with its cached writes on the disks that answer, as after half a minute of waiting. */
+/** The world with its cached writes on the disks that answer, as after a minute or so of waiting. */
 export const writtenBack = weakMemoize(async (world: World): Promise<World> => {
   if (!hasCachedWrites(world)) return world;
 
