@@ -97,7 +97,7 @@ function claimBlocks(before: Contention, { id, tree }: Write, allocator: Allocat
       setEntry(blocks, take(group), { content: '', writer: id, isMetadata: true });
 
   // Metadata waits in the log, so it lands on top of data that another writer has put there meanwhile.
-  const isAwaited = (block: string) => {
+  const hasLoggedMetadata = (block: string) => {
     const { isMetadata, writer } = entryOf(blocks, block) ?? {};
     return isMetadata && time - (entryOf(before.rivals, String(writer))?.time ?? -Infinity) < DIRTY_MS;
   };
@@ -111,8 +111,8 @@ function claimBlocks(before: Contention, { id, tree }: Write, allocator: Allocat
 
     const isWritten = earlier?.mtime !== mtime || entryOf(blocks, block)?.writer === id;
     // Only files of one block were seen to be lost in that way.
-    const isBuried = isAwaited(block) && byteLength(content) <= BLOCK_BYTES;
-    if (isWritten && !isBuried) setEntry(blocks, block, { content, writer: id });
+    const isOverwritten = hasLoggedMetadata(block) && byteLength(content) <= BLOCK_BYTES;
+    if (isWritten && !isOverwritten) setEntry(blocks, block, { content, writer: id });
     setEntry(files, path, { block, mtime });
   }
 
