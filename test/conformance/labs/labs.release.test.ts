@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
 import type { Lab } from '../../../src/lab/format/model';
-import { unmetClaims } from '../../../tools/recorder/labs/claims';
-import { readPlay, recordedCheckpoints, recordedPlays } from '../../../tools/recorder/labs/plays';
+import { missingEvidence, untoldClaim } from '../../../tools/recorder/labs/claims';
+import { type Play, readPlay, readPlays, recordedCheckpoints, recordedPlays } from '../../../tools/recorder/labs/plays';
 import { compareLab } from '../../../tools/recorder/labs/simulate';
 
 const catalogue = labCatalogue();
 const find = (id: string) => catalogue.lab(id);
 
 const recorded = recordedPlays().map((play) => [play.id, play] as const);
-const wrongAttempts = recorded.filter(([, { wrong }]) => wrong);
+const claimsOf = (plays: readonly Play[]) =>
+  plays.flatMap((play) => (play.wrong ? [[play.id, play.wrong, play] as const] : []));
 
 test.each(recorded)('%s has the outcomes that the real nodes had', async (id, play) => {
   const real = recordedCheckpoints(id);
@@ -21,8 +22,12 @@ test.each(recorded)('%s has the outcomes that the real nodes had', async (id, pl
   expect(await compareLab(play, real, find)).toEqual(play.differs?.lines ?? []);
 });
 
-test.each(wrongAttempts)('%s failed on the real nodes as the student is told', async (id, play) => {
-  expect(await unmetClaims(play, recordedCheckpoints(id), find)).toEqual([]);
+test.each(claimsOf(readPlays()))('%s fails with the words that its entry quotes', async (_id, claim, play) => {
+  expect(await untoldClaim(play, claim, find)).toEqual([]);
+});
+
+test.each(claimsOf(recordedPlays()))('%s failed on the real nodes as the student is told', (id, claim) => {
+  expect(missingEvidence(claim, recordedCheckpoints(id))).toEqual([]);
 });
 
 test('a solution that lets the other node win the fence race is noticed', async () => {

@@ -20,6 +20,10 @@ test.each(recorded)('%s is as it was recorded (`npm run record:lab` records it a
   expect(text).toBe(readFileSync(scenarioPath(id), 'utf8'));
 });
 
+test('an entry that differs pins the lines that do', () => {
+  expect(readPlays().flatMap(({ id, differs }) => (differs?.lines.length === 0 ? id : []))).toEqual([]);
+});
+
 const unrecorded = readPlays().filter(({ id }) => !recorded.some(([other]) => other === id));
 
 test('each play that awaits its recording gives a scenario that the recorder accepts', async () => {

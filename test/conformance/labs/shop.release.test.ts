@@ -8,7 +8,7 @@ import { labWorld } from '../../../src/lab/worlds/lab-world';
 import type { World } from '../../../src/world/world';
 import type { Checkpoint } from '../../../tools/recorder/labs/checkpoint';
 import { stepsOf } from '../../../tools/recorder/labs/moves';
-import { readPlay, recordedCheckpoints } from '../../../tools/recorder/labs/plays';
+import { readPlay, readPlays, recordedCheckpoints } from '../../../tools/recorder/labs/plays';
 
 const CUSTOMER = 'node3';
 
@@ -43,10 +43,16 @@ async function simulatedTile(id: string, tile: string) {
   return { isSurvived: !isWorse && !isUnneeded, hasLostOrders: /orders? lost/.test(outcome), outcome };
 }
 
-describe.each([
+const TILES_BY_PLAY = new Map([
   ['keep-shop-open', lab.exam.map(({ id }) => id)],
   ['keep-shop-open.no-mirror-fencing', ['cut-cable', 'stale-copy']],
-])('%s', (id, tiles) => {
+]);
+
+test('no other play has an epilogue, since nothing would compare it', () => {
+  expect(readPlays().flatMap(({ id, epilogue }) => (epilogue ? id : []))).toEqual([...TILES_BY_PLAY.keys()]);
+});
+
+describe.each([...TILES_BY_PLAY])('%s', (id, tiles) => {
   test.each(tiles)('the tile %s has the verdict of real kernels, though not their seconds', async (tile) => {
     const real = Object.entries(recordedCheckpoints(id)).flatMap(([name, checkpoint]) =>
       name.startsWith(`${tile}.`) ? checkpoint : [],

@@ -1,3 +1,6 @@
+/** A probe can hang, for example on a share whose server is gone. */
+export const PROBE_LIMIT_SECONDS = 300;
+
 /** What is seen at one moment of a lab, on the real nodes or the simulated ones. */
 export interface Checkpoint {
   /** The steps that have failed since the previous checkpoint. */

@@ -22,7 +22,8 @@ async function reasonOf(lab: Lab, world: World, id: string): Promise<string | un
   return !result || result.verdict === 'met' ? undefined : result.reason.en;
 }
 
-async function untoldClaim(play: Play, { fails, says }: Claim, find: FindLab): Promise<string[]> {
+/** Empty if the simulator fails the attempt, and tells the student what the claim quotes. */
+export async function untoldClaim(play: Play, { fails, says }: Claim, find: FindLab): Promise<string[]> {
   const lab = (await find(play.lab)).variant(1);
   const worlds = await playSteps(lab, await labWorld(lab, 1, find), stepsOf(lab, play));
   const world = await aftermath(worlds.at(-1) as World);

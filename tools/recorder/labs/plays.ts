@@ -34,6 +34,8 @@ interface Setting {
   readonly standIns?: readonly StandIn[];
   readonly obstacle?: string;
   readonly corrected?: string;
+  readonly rigCorrected?: string;
+  readonly contradicted?: string;
   readonly solutionFailed?: boolean;
   readonly differs?: { readonly reason: string; readonly lines: readonly string[] };
 }

@@ -3,7 +3,7 @@ import { performAction } from '../../../src/lab/grading/actions';
 import { type FindLab, labWorld } from '../../../src/lab/worlds/lab-world';
 import { Sandbox } from '../../../src/simulation/scripts/sandbox';
 import type { World } from '../../../src/world/world';
-import { type Checkpoint, differences, outputLines } from './checkpoint';
+import { type Checkpoint, differences, outputLines, PROBE_LIMIT_SECONDS } from './checkpoint';
 import { countFencings } from './fencings';
 import { moveLine } from './lab-lines';
 import { type Move, movesOf, probeOf } from './moves';
@@ -16,7 +16,7 @@ async function stateOf(world: World, before: World, node: string, probe: string)
   if (!machine || machine.power === 'off' || machine.power === 'crashed') return ['off'];
   if (machine.power === 'paused') return ['frozen'];
 
-  const { stdout } = await new Sandbox(world).command(node, probe);
+  const { stdout } = await new Sandbox(world).command(node, probe, { limit: PROBE_LIMIT_SECONDS * 1000 });
   return [machine.boot === before.machines[node]?.boot ? 'up' : 'rebooted', ...outputLines(stdout)];
 }
 

@@ -2,7 +2,7 @@ import type { Cluster } from '../cluster/cluster';
 import { dropAtSite } from '../cluster/network';
 import type { ClusterNode } from '../cluster/node';
 import type { Checkpoint } from '../labs/checkpoint';
-import { outputLines } from '../labs/checkpoint';
+import { outputLines, PROBE_LIMIT_SECONDS } from '../labs/checkpoint';
 import { countFencings, FENCING_LOG, type Fencing, withLogged } from '../labs/fencings';
 import { waitUntil } from '../processes';
 import { IS_SETTLED } from './command-directives';
@@ -10,13 +10,19 @@ import type { Recording } from './recording';
 
 const IS_AT_REST = `! systemctl is-active -q pacemaker || { ${IS_SETTLED}; }`;
 const REQUIRED_LIMIT_SECONDS = 900;
-const PROBE_LIMIT_SECONDS = 300;
+
+/** The rig takes whichever kernel Debian testing or the computer has, so a recording says which it was. */
+async function kernelOf(nodes: readonly ClusterNode[]): Promise<string | undefined> {
+  const node = nodes.find((each) => each.pid && !each.isFrozen);
+  return (await node?.run('uname -r'))?.stdout.trim() || undefined;
+}
 
 /** The directives for playing a lab. Checkpoints go into NAME.recorded.json. */
 export function labDirectives(cluster: Cluster, recording: Recording) {
   const checkpoints: Record<string, Checkpoint> = {};
   const lastPids = new Map<ClusterNode, number | undefined>();
   let fencings: Fencing[] = [];
+  let kernel: string | undefined;
   let firstCheckpointAt: number | undefined;
   const nodesOf = (list: string) => list.split(',').map((name) => cluster.node(name));
 
@@ -73,7 +79,8 @@ export function labDirectives(cluster: Cluster, recording: Recording) {
       checkpoints[name] = { failed: recording.failures.splice(0), fencings: await fencingCounts(nodesOf(list)), nodes };
       console.log(JSON.stringify(checkpoints[name]));
 
-      const digest = { recorded: new Date().toISOString().slice(0, 10), checkpoints };
+      kernel ??= await kernelOf(nodesOf(list));
+      const digest = { recorded: new Date().toISOString().slice(0, 10), kernel, checkpoints };
       recording.save(`${recording.name}.recorded.json`, `${JSON.stringify(digest, null, 2)}\n`);
     },
   };

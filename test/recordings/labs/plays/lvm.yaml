@@ -10,6 +10,5 @@ show:
 wrong:
   mount-first:
     attempt: {replace: {fstype=xfs --group ha_sdc_group: fstype=xfs --group ha_sdc_group --before ha_lvm_sdc}}
-    faults: [node1# pcs node standby node3.example.com, wait# 40, look]
     fails: group
     says: only a mandatory order makes one wait for the storage that it needs

@@ -2,12 +2,13 @@ kernels: true
 nodes: [node1, node2, node3, node4]
 recovery: 30
 faults:
-  - node1# mysql -e 'create database shop; create table shop.orders (id int primary key); insert into shop.orders values (1001)'
+  - &order node1# mysql -e 'create database shop; create table shop.orders (id int primary key); insert into shop.orders values (1001)'
   - power-off node1
 show:
   - findmnt -no SOURCE /var/lib/mysql
   - mysql -Ne 'select id from shop.orders'
 wrong:
   server-first:
+    faults: [*order, look, power-off node1]
     fails: volume
     says: the mount waits for MariaDB, which is started without its volume

@@ -7,3 +7,9 @@ wrong:
     says: two resources now manage one address, and may put it on two nodes
     seen:
       solved: ['node3: 192.168.90.210/24', 'node[124]: 192.168.90.210/24']
+  address-last:
+    attempt:
+      replace: {order mysql_vip then mysql_srv: order mysql_srv then mysql_vip}
+    fails: address
+    says: MySQL binds to that address, and can't start without it
+    contradicted: The rig has MariaDB in place of MySQL, and that started without its address. That run wasn't kept. MySQL 8.0.33, started by hand, refused as the card says.

@@ -1,5 +1,5 @@
 nodes: [node1, node2]
-corrected: At first the play began while the fenced node was still off. Only the rig has changed since.
+rigCorrected: At first the play began while the fenced node was still off.
 # The fenced node must have returned before the start.
 patience: 30
 faults: [exam standby]

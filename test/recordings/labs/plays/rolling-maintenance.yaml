@@ -11,6 +11,7 @@ wrong:
     checkAfter: [node1# pcs node maintenance; sleep 10]
     fails: service
     says: the website is not moved, and goes down with the node
+    contradicted: The card said that the website is not started again, but it started elsewhere once the node had left. The card was corrected.
     seen:
       step-13: ['node1: 192.168.90.200']
       solved: ['node1: rebooted']

@@ -76,7 +76,7 @@
   setup: printf '[Service]\nExecStart=sleep infinity\n' > /etc/systemd/system/mariadb.service
 
 - name: MySQL
-  note: MariaDB stands in for MySQL, under its alias `mysqld`. Unlike MySQL, it starts without the address that it binds, so an attempt with the order reversed was played and did not fail. MySQL 8.0.33, started by hand, refused as its card says.
+  note: MariaDB stands in for MySQL, under its alias `mysqld`. Unlike MySQL, it starts without the address that it binds.
   labs: [mysql]
   replace:
     /etc/my\.cnf\.d/: /etc/mysql/mariadb.conf.d/

@@ -1,11 +1,13 @@
 # Stand-ins for real kernels. ../README.md explains the fields.
 
 - name: quick start
-  note: The start's cluster is set up without pcsd, which would take half of the rig's time. Each node's pcs writes its `corosync.conf`.
+  note: The cluster is set up without pcsd, which would take half of the rig's time. Each node's pcs writes its `corosync.conf`.
   only: kernels
-  labs: &withoutPcsd [
-    apache, apache-2025, break-mirror, drbd-split-brain, gfs2-2025, grow-volume, ha-target, mariadb-drbd, nfs-vdo, pgsql-drbd, tomcat,
-    drbd.after-start, gfs2.two-journals, lvm.mount-first, lvm-2025.unknown-disk, nfs-2025.etc-exports,
+  labs: &quickStart [
+    apache, apache-2025, break-mirror, break-sbd, drbd-split-brain, gfs2-2025, grow-volume, ha-target, lone-survivor, mariadb-drbd,
+    mock-exam, nfs-vdo, pgsql-drbd, replace-array, sbd, tomcat,
+    drbd.after-start, gfs2.two-journals, lvm.mount-first, lvm-2025.unknown-disk, nfs-2025.etc-exports, pcs-lab.not-saved,
+    pcs-lab-2025.not-enabled, self-fencing.not-trusted, torn-disk.whole-backup, wordpress.local-database, wordpress-2025.local-database,
   ]
   setup: |
     cat > /usr/local/bin/join-cluster <<'JOIN'
@@ -18,12 +20,26 @@
     JOIN
     chmod +x /usr/local/bin/join-cluster
   replace:
-    '^node\d# pcs host auth .*': ''
     '^(node\d)# pcs cluster setup (.*?) --wait=\d+': "!all {booted} join-cluster $2\n$1# sleep 22; timeout 120 sh -c 'until crm_mon -1 | grep -q DC:.node; do sleep 3; done'"
+
+- name: no waiting for pcsd
+  note: "`crm_mon` waits for the cluster in place of `pcs cluster start --wait`, whose requests time out on a busy computer."
+  labs: &withPcsd [break-sbd, replace-array, sbd, self-fencing.not-trusted, torn-disk.whole-backup]
+  replace:
+    (pcs cluster start --all) --wait=(\d+): $1 && sleep 22 && timeout $2 sh -c 'until crm_mon -1 | grep -q DC:.node; do sleep 3; done'
+
+- labs: *withPcsd
+  when: \bpcs host auth\b
+  setup: systemctl start pcsd
+
+- labs: *quickStart
+  except: *withPcsd
+  replace:
+    '^node\d# pcs host auth .*': ''
     '^(node\d)# pcs cluster enable --all;': "!all {booted} test ! -e /etc/corosync/corosync.conf || systemctl enable corosync pacemaker\n$1#"
 
 - only: kernels
-  except: *withoutPcsd
+  except: *quickStart
   when: \bpcs host auth\b
   setup: systemctl start pcsd
 
