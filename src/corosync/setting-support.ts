@@ -12,9 +12,9 @@ export const COROSYNC_SETTINGS: SupportTable = {
     token_coefficient token_retransmit token_retransmits_before_loss_const token_warning hold join send_join consensus merge
     downcheck linknumber mcastport knet_link_priority knet_ping_interval knet_ping_timeout knet_pong_count knet_transport provider
     votes expected_votes two_node wait_for_all last_man_standing last_man_standing_window auto_tie_breaker auto_tie_breaker_node
-    allow_downscale name nodeid quorum_votes ringX_addr`,
+    allow_downscale miss_count_const name nodeid quorum_votes ringX_addr`,
   // Simulated links have no limit on throughput, and processes no scheduling priority.
-  harmless: `window_size max_messages miss_count_const fail_recv_const seqno_unchanged_const cancel_token_hold_on_retransmit
+  harmless: `window_size max_messages fail_recv_const seqno_unchanged_const cancel_token_hold_on_retransmit
     max_network_delay knet_compression_model knet_compression_threshold knet_compression_level knet_pmtud_interval
     knet_ping_precision bindnetaddr mcastaddr broadcast ttl clear_node_high_bit qb_ipc_type sched_rr priority move_to_root_cgroup
     allow_knet_handle_fallback`,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { observe } from '../../../src/analysis/judge/observe';
+import { injectFault } from '../../../src/faults/inject';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
 import { validateWorld } from '../../../src/simulation/validation/validate-world';
@@ -48,6 +49,17 @@ test('the judge sees two masters, and a master without its server', async () => 
   await run('node2', 'firewall-cmd --add-protocol=112; sleep 2');
   await run('node1', 'systemctl stop httpd');
   expect(observe(simulation.world, split).addresses).toMatchObject([{ holders: ['node1'], isUp: false }]);
+});
+
+test.each([
+  [2, false],
+  [70, true],
+])('with %i percent of the advertisements lost, the backup takes over: %s', async (loss, takesOver) => {
+  const { simulation, run } = await pair();
+  const log = 'journalctl -u keepalived --since -1min';
+  await run('node2', 'sleep 60');
+  simulation.runtime.transact((world) => injectFault(world, { kind: 'link', from: 'node1', to: 'node2', loss }));
+  expect((await run('node2', `sleep 60; ${log}`)).includes('Entering MASTER STATE')).toBe(takesOver);
 });
 
 test('the judge accepts the page of the node that takes over', async () => {

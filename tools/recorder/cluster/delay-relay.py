@@ -1,6 +1,7 @@
 """Carries the frames of one bridge port to another after a delay, for kernels without netem.
 
 Usage: delay-relay.py FROM_PORT TO_PORT TO_MAC MILLISECONDS
+It begins when its input ends.
 """
 import queue
 import socket
@@ -30,11 +31,14 @@ def deliver(frames, port):
 
 
 def main(from_port, to_port, to_mac, milliseconds):
-    source = open_port(from_port)
     mac = bytes.fromhex(to_mac.replace(':', ''))
     frames = queue.Queue()
     threading.Thread(target=deliver, args=(frames, open_port(to_port)), daemon=True).start()
     print('ready', flush=True)
+
+    # Until the bridge drops the frames, late copies of them would fill the gap that a sudden delay leaves.
+    sys.stdin.read()
+    source = open_port(from_port)
 
     while True:
         frame, (_, _, direction, _, _) = source.recvfrom(1 << 17)

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { cutOneWay, forwardedMatch, macOf, nft, onHeal, port } from './network';
+import { forwardedMatch, macOf, nft, onHeal, port } from './network';
 
 const RELAY = fileURLToPath(new URL('delay-relay.py', import.meta.url));
 
@@ -23,12 +23,13 @@ export function losePackets(directions: readonly Direction[], percent: number): 
 export async function delayPackets(directions: readonly Direction[], milliseconds: number): Promise<void> {
   const relays = directions.map(({ from, to, nic }) => {
     const args = [RELAY, port(from, nic), port(to, nic), macOf(to, nic), String(milliseconds)];
-    return spawn('python3', args, { stdio: ['ignore', 'pipe', 'inherit'] });
+    return spawn('python3', args, { stdio: ['pipe', 'pipe', 'inherit'] });
   });
   for (const relay of relays) onHeal(() => relay.kill());
 
   await Promise.all(relays.map((relay) => once(relay.stdout, 'data')));
-  for (const { from, to, nic } of directions) cutOneWay(from, to, nic);
+  await Promise.all(relays.map((relay) => once(relay.stdin.end(), 'close')));
+  nft(...directions.map((each) => `add rule bridge cuts forward ${matchOf(each)} drop`));
 }
 
 let flappingLinks = 0;
