@@ -36,6 +36,7 @@ const sheetSchema = z.object({
   nodes: z.array(z.string()),
   kernels: z.boolean().default(false),
   image: z.enum(['labs', 'guests']).default('labs'),
+  world: z.literal('bare').optional(),
   files: z.record(z.string(), z.string()).default({}),
   setup: z.string().default(''),
   before: z.string().default(''),

@@ -20,7 +20,7 @@ const play = (world: World, lines: readonly string[]) => playScenario(world, par
 
 export async function preparedWorld(sheet: Sheet): Promise<World> {
   await offerDebianPackages();
-  const start = sheet.kernels ? kernelsWorld() : await startWorld('recording', 1);
+  const start = sheet.kernels && !sheet.world ? kernelsWorld() : await startWorld(sheet.world ?? 'recording', 1);
   return (await play(start, setupLines('simulated', sheet))).world;
 }
 
