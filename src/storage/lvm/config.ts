@@ -11,7 +11,12 @@ export const LOCAL_CONF = '/etc/lvm/lvmlocal.conf';
 
 /** A configuration error that stops every LVM command. The message is the command's entire output. */
 export class ConfigError extends Error {
-  override readonly name = 'ConfigError';
+  override readonly name: string = 'ConfigError';
+}
+
+/** It stops only the commands that look at disks. */
+export class FilterError extends ConfigError {
+  override readonly name = 'FilterError';
 }
 
 /** Returns the default values of the LVM settings that are simulated. */
@@ -27,6 +32,15 @@ function defaultsText(machine: Machine): string {
     global { units="r" event_activation=1 use_lvmlockd=0 system_id_source="none" }
     local { system_id="" }`;
 }
+
+/** What has replaced each value of `global/locking_type`. */
+const LOCKING_TYPES: Readonly<Record<string, string>> = {
+  0: '--nolocking',
+  2: 'file locking',
+  3: 'file locking',
+  4: '--sysinit --readonly',
+  5: '--nolocking',
+};
 
 /** Parses LVM configuration text, with caching. Throws ParseError. */
 const parsed = memoize((text: string) => {
@@ -66,11 +80,14 @@ export class Config {
         overlay(this.given, settings);
       } catch (error) {
         if (!(error instanceof ParseError)) throw error;
-        throw new ConfigError(`${error.message}\n  Failed to load config file ${path}`);
+        // LVM sets up its own logging, which indents, once it has read lvm.conf.
+        const indent = path === LVM_CONF ? '' : '  ';
+        throw new ConfigError(`${indent}${error.message}\n  Failed to load config file ${path}`);
       }
     }
     overlay(this.given, override);
     this.systemId = this.#findSystemId(machine);
+    this.#warnOfLockingType();
   }
 
   /**
@@ -91,18 +108,24 @@ export class Config {
 
   /** Parses the rules of `devices/filter` or `devices/global_filter`. Throws ConfigError. */
   filter(name: string): FilterRule[] {
-    const wrong = (why: string) =>
-      new ConfigError(`  ${why}\n  Invalid filter pattern.\n  Failed to create regex device filter`);
-    return (this.list(`devices/${name}`) ?? []).map((rule) => {
+    const failure = (...lines: string[]) =>
+      new FilterError([...lines, 'Failed to create regex device filter'].map((line) => `  ${line}`).join('\n'));
+
+    const rules = this.list(`devices/${name}`) ?? [];
+    if (rules.length === 0) throw failure('Filter patterns must be enclosed in quotes.');
+
+    return rules.map((rule) => {
       const [kind, opening = ''] = rule;
-      if (kind !== 'a' && kind !== 'r') throw wrong("Pattern must begin with 'a' or 'r'.");
+      const invalid = `Invalid filter pattern "${rule}".`;
+      if (kind !== 'a' && kind !== 'r') throw failure("Pattern must begin with 'a' or 'r'.", invalid);
       if (rule.length < 3 || !rule.endsWith(entryOf({ '(': ')', '[': ']', '{': '}' }, opening) ?? opening))
-        throw wrong('Invalid separator at end of regex.');
+        throw failure('Invalid separator at end of regex.', invalid);
       try {
         return { accepts: kind === 'a', pattern: new BoundedRegExp(rule.slice(2, -1)) };
       } catch (error) {
         if (!(error instanceof SyntaxError)) throw error;
-        throw wrong("Couldn't parse regex");
+        const unclosed = "missing ')' in regular expression";
+        throw failure(unclosed, unclosed, 'Parse error in regex', "Couldn't parse regex");
       }
     });
   }
@@ -113,15 +136,39 @@ export class Config {
     return this.systemId === '' || !this.list('local/extra_system_ids')?.includes(systemId);
   }
 
+  /** Undefined, with a warning, if it is empty or a number. */
+  #string(path: string): string | undefined {
+    const given = nodeAt(this.given, path);
+    const first = Array.isArray(given) ? given[0] : given;
+    if (given === undefined || (typeof first === 'string' && first !== '')) return this.text(path);
+
+    this.warnings.push(`  WARNING: Ignoring unsupported value for ${path}.`);
+    return undefined;
+  }
+
+  /** Guides for clvmd still set it. */
+  #warnOfLockingType(): void {
+    const type = this.text('global/locking_type');
+    const instead = entryOf(LOCKING_TYPES, type);
+    if (type === '3') this.warnings.push('  WARNING: see lvmlockd(8) for information on using cluster/clvm VGs.');
+    if (instead) this.warnings.push(`  WARNING: locking_type (${type}) is deprecated, using ${instead}.`);
+  }
+
   #findSystemId(machine: Machine): string {
-    const source = this.text('global/system_id_source');
-    if (source === 'none') return '';
+    const source = this.#string('global/system_id_source') ?? 'none';
+    const kind = source.toLowerCase();
+    if (kind !== 'lvmlocal' && this.text('local/system_id') !== '')
+      this.warnings.push(
+        `  WARNING: local/system_id is set, so should global/system_id_source be "lvmlocal" not "${source}"?`,
+      );
+
+    if (kind === 'none') return '';
     const firstLine = (path: string) => /^\s*([^#\s].*)/m.exec(readFileIfThere(machine, path) ?? '')?.[1] ?? '';
     let found: string | undefined;
-    if (source === 'uname') found = machine.hostname;
-    else if (source === 'lvmlocal') found = this.text('local/system_id');
-    else if (source === 'machineid') found = firstLine('/etc/machine-id');
-    else if (source === 'file') found = firstLine(this.text('global/system_id_file'));
+    if (kind === 'uname') found = machine.hostname;
+    else if (kind === 'lvmlocal') found = this.text('local/system_id');
+    else if (kind === 'machineid') found = firstLine('/etc/machine-id');
+    else if (kind === 'file') found = firstLine(this.text('global/system_id_file'));
     if (found === undefined) this.warnings.push(`  WARNING: Unrecognised system_id_source "${source}".`);
     else if (found.startsWith('localhost'))
       this.warnings.push('  WARNING: system ID may not begin with the string "localhost".');

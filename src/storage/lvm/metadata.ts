@@ -93,7 +93,13 @@ export function writeGroup(host: Host, { vg, devices }: Group): BlockDevice | un
   // This write is certain to fail. It is attempted so that the kernel logs the error.
   if (refusing && !writeLabel(host, refusing.device, refusing.pv, vg)) return refusing.device;
   vg.seqno++;
-  for (const { pv, device } of present) pv.hint = devicePath(device);
+  for (const { pv, device } of present) pv.hint = pvPath(device);
   for (const { pv, device } of present) writeLabel(host, device, pv, vg);
   return undefined;
+}
+
+/** LVM calls a PV on a logical volume /dev/VG/LV, where other tools use its name in /dev/mapper. */
+export function pvPath(device: BlockDevice): string {
+  const link = device.type === 'lvm' && device.links.find((each) => !each.startsWith('disk/'));
+  return link ? `/dev/${link}` : devicePath(device);
 }

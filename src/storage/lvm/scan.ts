@@ -3,11 +3,11 @@ import { linksOf } from '../../machine/device-nodes';
 import { PatternLimitError } from '../../text/regex/limit';
 import type { PvLabel } from '../../world/lvm';
 import type { BlockDevice } from '../../world/storage';
-import { blockDevices, devicePath, devicesOn, findDevice } from '../devices';
+import { blockDevices, devicesOn, findDevice } from '../devices';
 import { contentAt } from '../io';
 import { type Config, ConfigError, type FilterRule } from './config';
 import { type DeviceEntry, entryFor, isSameDevice, readDevicesFile } from './devices-file';
-import type { Group, Host } from './metadata';
+import { type Group, type Host, pvPath } from './metadata';
 
 const SMALLEST_PV = 2 * 2 ** 20;
 export const UNLISTED = 'device is not in devices file';
@@ -87,7 +87,7 @@ function scanDevices({ world, machine }: Host, config: Config): Scanned[] {
       [meant && !meant.includes(device), UNLISTED],
       [named && !named.includes(device.name), 'device is not in devices list'],
     ];
-    return { device, path: devicePath(device), label, entry, excluded: reasons.find(([holds]) => holds)?.[1] };
+    return { device, path: pvPath(device), label, entry, excluded: reasons.find(([holds]) => holds)?.[1] };
   });
 }
 

@@ -9,6 +9,9 @@ export class ParseError extends Error {
 
 const BLANK = /(?:\s|#.*)*/y;
 const TOKEN = /[{}[\],=]|"(?:\\.|[^"])*"?|'[^']*'?|[^\s#={}[\],]+|/y;
+/** Where a value may stand, a number ends with its digits. A bare word that begins a list runs on through commas. */
+const NUMBER = /[+-]?\d+(?:\.\d*)?/y;
+const FIRST_ITEM = /[^\s#={}[\],"'][^\s#={}]*/y;
 const DEEPEST = 64;
 
 /**
@@ -26,7 +29,8 @@ export function parseText(text: string, duplicate?: (name: string) => void): Sec
     const blank = match(BLANK, start + token.length);
     line += blank.split('\n').length - 1;
     start += token.length + blank.length;
-    token = match(TOKEN, start);
+    const number = /^[=[,]$/.test(taken) && match(NUMBER, start);
+    token = number || (taken === '[' && match(FIRST_ITEM, start)) || match(TOKEN, start);
     return taken;
   };
   const take = (sign: string) => token === sign && next() === sign;
@@ -44,6 +48,7 @@ export function parseText(text: string, duplicate?: (name: string) => void): Sec
     if (!take('[')) return scalar();
     const list = [];
     while (!take(']')) {
+      if (list.length > 0 && /^[a-z_/@]/i.test(token)) throw wrong('expected a value');
       list.push(scalar());
       take(',');
     }

@@ -13,6 +13,7 @@ import {
 import { familyOf, type Group, hasIntactImage, isPartial } from '../../../storage/lvm/metadata';
 import { moveOf } from '../../../storage/lvm/move';
 import { hasDuplicates } from '../../../storage/lvm/scan';
+import { nodeAt } from '../../../storage/lvm/text';
 import { isAutomatic, isListed } from '../../../storage/lvm/volume-lists';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
 import { holdLock } from './locks';
@@ -49,12 +50,22 @@ function deactivate(lvm: Session, { vg }: Group, lv: LogicalVolume): void {
   holdLock(lvm, vg, lv, null);
 }
 
+function warnOfUnusable(lvm: Session, list: string): void {
+  for (const item of [nodeAt(lvm.config.given, `activation/${list}`)].flat()) {
+    if (item === '' || typeof item === 'number')
+      lvm.print(`Ignoring ${item === '' ? 'empty' : 'invalid'} string in config file activation/${list}.`);
+  }
+}
+
 function activate(lvm: Session, group: Group, lv: LogicalVolume, mode: string): void {
   const { given, config } = lvm;
   const { vg } = group;
   const name = `${vg.name}/${lv.name}`;
   if (lv.activationSkip && !given.has('ignoreactivationskip')) return;
+  if (mode.includes('a')) warnOfUnusable(lvm, 'auto_activation_volume_list');
   if (mode.includes('a') && !isAutomatic(config, vg, lv)) return;
+
+  warnOfUnusable(lvm, 'volume_list');
   if (!isListed(config, 'volume_list', vg, lv)) {
     traceRefused('owner.unlisted', lvm.machine.name, name);
     return;

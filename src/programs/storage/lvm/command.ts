@@ -8,7 +8,7 @@ import { noticeNotSimulated } from '../../../machine/support-notice';
 import type { Process } from '../../../shell/process';
 import { ioFailure } from '../../../storage/io';
 import { isStopped } from '../../../storage/lockspaces';
-import { Config, ConfigError } from '../../../storage/lvm/config';
+import { Config, ConfigError, FilterError } from '../../../storage/lvm/config';
 import { overlay, ParseError, parseText, type Section } from '../../../storage/lvm/text';
 import type { Machine } from '../../../world/machine';
 import { getopt } from '../../kit/dialects';
@@ -234,6 +234,8 @@ export async function runCommand(
     const problems = config.isOn('config/checks') ? settingProblems(config.given) : [];
     for (const line of [...problems.map((problem) => `  ${problem}`), ...config.warnings])
       await process.stderr.write(`${line}\n`);
+    if (problems.length > 0 && config.isOn('config/abort_on_errors'))
+      throw new ConfigError('  LVM_ configuration invalid.');
     for (const path of unsimulatedAmong(LVM_SETTINGS, realSettings(config.given)))
       process.transact((world) => noticeNotSimulated(world, process.machineName, `${path} in lvm.conf`));
     lvm = new Session(process, name, given, config);
@@ -251,7 +253,8 @@ export async function runCommand(
     return await end(lvm.status);
   } catch (error) {
     if (error instanceof LvmError) return end(FAILED, indented(error.lines));
-    if (error instanceof ConfigError) return end(NOT_STARTED, `${error.message}\n`);
+    if (error instanceof ConfigError)
+      return end(error instanceof FilterError ? FAILED : NOT_STARTED, `${error.message}\n`);
     if (error instanceof FileError) return end(FAILED, `  ${error.path}: open failed: ${errorText[error.code]}\n`);
     if (!(error instanceof UsageError)) throw error;
     return end(INVALID, indented([...error.message.split('\n'), `Run \`${name} --help' for more information.`]));

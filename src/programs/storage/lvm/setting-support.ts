@@ -4,7 +4,7 @@ import { isKnownSetting } from './settings';
 
 /** The settings of lvm.conf. */
 export const LVM_SETTINGS = {
-  works: `config/checks devices/use_devicesfile devices/devicesfile devices/filter devices/global_filter devices/scan_lvs
+  works: `config/checks config/abort_on_errors devices/use_devicesfile devices/devicesfile devices/filter devices/global_filter devices/scan_lvs
     devices/multipath_component_detection backup/backup backup/archive global/test global/metadata_read_only
     global/units global/event_activation global/use_lvmlockd
     global/system_id_source global/system_id_file activation/volume_list activation/auto_activation_volume_list

@@ -1,6 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { namesIn } from '../../../kernel/support';
 import type { Section } from '../../../storage/lvm/text';
+import { typeProblem } from './setting-types';
 
 /** The names that LVM knows in the sections that matter here, so that a misspelt one is noticed. */
 const SETTINGS: Readonly<Record<string, string>> = {
@@ -31,10 +32,26 @@ const SETTINGS: Readonly<Record<string, string>> = {
     snapshot_autoextend_percent thin_pool_autoextend_threshold thin_pool_autoextend_percent
     vdo_pool_autoextend_threshold vdo_pool_autoextend_percent mlock_filter use_mlockall monitoring
     polling_interval auto_set_activation_skip activation_mode lock_start_list auto_lock_start_list`,
+  allocation: `cling_tag_list maximise_cling use_blkid_wiping wipe_signatures_when_zeroing_new_lvs
+    mirror_logs_require_separate_pvs raid_stripe_all_devices cache_pool_metadata_require_separate_pvs
+    cache_pool_cachemode cache_metadata_format cache_mode cache_policy cache_pool_chunk_size
+    cache_pool_max_chunks thin_pool_metadata_require_separate_pvs thin_pool_crop_metadata thin_pool_zero
+    thin_pool_discards thin_pool_chunk_size_policy zero_metadata thin_pool_chunk_size physical_extent_size
+    vdo_use_compression vdo_use_deduplication vdo_use_metadata_hints vdo_minimum_io_size
+    vdo_block_map_cache_size_mb vdo_block_map_period vdo_check_point_frequency vdo_use_sparse_index
+    vdo_index_memory_size_mb vdo_slab_size_mb vdo_ack_threads vdo_bio_threads vdo_bio_rotation
+    vdo_cpu_threads vdo_hash_zone_threads vdo_logical_threads vdo_physical_threads vdo_write_policy
+    vdo_max_discard vdo_pool_header_size`,
+  log: `report_command_log command_log_sort command_log_cols command_log_selection verbose silent syslog file
+    journal overwrite level indent command_names prefix activation activate_file debug_classes
+    debug_file_fields debug_output_fields`,
+  shell: `history_size`,
+  dmeventd: `mirror_library raid_library snapshot_library thin_library thin_command vdo_library vdo_command
+    executable`,
   local: `system_id extra_system_ids host_id`,
 };
 
-const OTHER_SECTIONS = ['allocation', 'log', 'shell', 'metadata', 'report', 'dmeventd', 'tags'];
+const OTHER_SECTIONS = ['metadata', 'report', 'tags'];
 
 export const isKnownSetting = (section: string, name: string): boolean =>
   OTHER_SECTIONS.includes(section) || namesIn(entryOf(SETTINGS, section)).includes(name);
@@ -44,12 +61,11 @@ export function settingProblems(tree: Section): string[] {
     if (!(node instanceof Map)) return [`Configuration setting "${section}" invalid. It's not part of any section.`];
     if (OTHER_SECTIONS.includes(section)) return [];
     if (!Object.hasOwn(SETTINGS, section)) return [`Configuration section "${section}" unknown.`];
-    const known = entryOf(SETTINGS, section)?.split(/\s+/) ?? [];
-    return [...node]
-      .filter(([name]) => !known.includes(name))
-      .map(
-        ([name, value]) =>
-          `Configuration ${value instanceof Map ? 'section' : 'setting'} "${section}/${name}" unknown.`,
-      );
+
+    return [...node].flatMap(([name, value]) =>
+      isKnownSetting(section, name)
+        ? (typeProblem(`${section}/${name}`, value) ?? [])
+        : `Configuration ${value instanceof Map ? 'section' : 'setting'} "${section}/${name}" unknown.`,
+    );
   });
 }

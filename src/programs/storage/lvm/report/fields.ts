@@ -1,6 +1,5 @@
 /** All that `-o`, `-O` and `-S` can name. */
 
-import { devicePath } from '../../../../storage/devices';
 import { type Place, readContent } from '../../../../storage/io';
 import { ownLocks } from '../../../../storage/lockspaces';
 import {
@@ -17,6 +16,7 @@ import {
   type Group,
   isPartial,
   missingPvs,
+  pvPath,
   sizeOf,
   snapshotsOf,
   usedAreas,
@@ -63,7 +63,7 @@ function fieldsOf<Subject>(
 }
 
 const bit = (isSet: unknown, letter: string) => (isSet ? letter : '-');
-export const pathOf = (device: BlockDevice | undefined): string => (device ? devicePath(device) : '[unknown]');
+export const pathOf = (device: BlockDevice | undefined): string => (device ? pvPath(device) : '[unknown]');
 /** For what only kinds of LVs have that aren't made here. */
 const nothing = () => undefined;
 
