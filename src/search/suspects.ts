@@ -1,5 +1,5 @@
 /** Settings that sound clusters have too, but that can decide a race. Only an experiment makes one the cause. */
-import { isNamedLikeHosts, STALE_REPLICA } from '../analysis/causes/replicas';
+import { fencingCommand, isNamedLikeHosts, STALE_REPLICA } from '../analysis/causes/replicas';
 import { type Cause, on, onEach } from '../analysis/diagnosis/cause';
 import { clustersOf } from '../analysis/facts/clusters';
 import { namesOf, ofType } from '../analysis/review/cib/configuration';
@@ -103,7 +103,7 @@ const staleReplica: Detector = (site) => {
   if (ofType(site.configuration, 'drbd').length === 0 || !isNamedLikeHosts(site)) return [];
 
   // `prepare` is the whole cure, so `fix` only checks that DRBD still answers.
-  return { ...STALE_REPLICA, fix: 'drbdadm status' };
+  return { ...STALE_REPLICA, prepare: fencingCommand(site.members), fix: 'drbdadm status' };
 };
 
 const MUTUAL_FENCING: Cause = {

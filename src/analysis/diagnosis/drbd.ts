@@ -1,7 +1,8 @@
 import { hasModule } from '../../machine/modules';
 import { CommandError } from '../../programs/kit/errors';
-import { CONFIG_FILE, isClient, readConfig } from '../../programs/storage/drbd/config';
+import { CONFIG_FILE, readConfig } from '../../programs/storage/drbd/config';
 import { type Plan, plansFor } from '../../programs/storage/drbd/plans';
+import { isClient } from '../../programs/storage/drbd/resource';
 import { findDevice } from '../../storage/devices';
 import { layoutOf } from '../../storage/drbd/metadata';
 import { sidesOn, sidesPerPeer } from '../../storage/drbd/side';

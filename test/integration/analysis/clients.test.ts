@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { STALE_REPLICA } from '../../../src/analysis/causes/replicas';
+import { fencingCommand } from '../../../src/analysis/causes/replicas';
 import { RULESETS } from '../../../src/analysis/ruleset';
 import { type Baseline, baselineOf } from '../../../src/analysis/stress/baseline';
 import { regressions } from '../../../src/analysis/stress/compare';
@@ -192,7 +192,9 @@ describe("a mirror on corosync's network whose port is blocked", RELEASE_ONLY, (
   test('loses confirmed writes unless it has a fencing policy', async () => {
     const mirror = await cluster('mirror-service');
     expect(await symptoms(mirror, BLOCKED)).toMatchObject([{ kind: 'lost-writes' }]);
-    expect(await symptoms(await cluster(mirror, `node1,node2# ${STALE_REPLICA.prepare}`), BLOCKED)).toEqual([]);
+
+    const cure = fencingCommand(Object.values(mirror.world.machines).filter(({ drbd }) => drbd));
+    expect(await symptoms(await cluster(mirror, `node1,node2# ${cure}`), BLOCKED)).toEqual([]);
   });
 
   test('is not judged if the port cannot be blocked', async () => {

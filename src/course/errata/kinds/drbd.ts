@@ -2,7 +2,8 @@ import { machineOfNode } from '../../../analysis/facts/clusters';
 import { recover } from '../../../kernel/expected-errors';
 import { isWaived, LENIENT_DRBD_PROBE } from '../../../kernel/waivers';
 import { CommandError } from '../../../programs/kit/errors';
-import { CONFIG_FILE, type ResourceConfig, readConfig } from '../../../programs/storage/drbd/config';
+import { CONFIG_FILE, readConfig } from '../../../programs/storage/drbd/config';
+import type { ResourceConfig } from '../../../programs/storage/drbd/resource';
 import { blockDevices, devicePath, findDevice } from '../../../storage/devices';
 import { partnersOf, sidesOn } from '../../../storage/drbd/side';
 import type { Machine } from '../../../world/machine';
@@ -85,8 +86,8 @@ export const DRBD = {
     return resourcesOn(attempt.machine)?.length === 0 ? { subjects: ['/etc/drbd.d'] } : undefined;
   },
 
-  'drbd-mesh': refusal(/in resource (\S+):\s+Use explicit 'connection' sections/),
-  'drbd-conflict': refusal(/conflicting use of (?:IP|device-minor|disk) '(.+?)'/),
+  'drbd-mesh': refusal(/Resource (\S+):\s+Use explicit 'connection' sections/),
+  'drbd-conflict': refusal(/(?:conflicting use of (?:IP|device-minor|disk) '|ipv4:(?=\S+ is also used))([^'\s]+)/),
   'drbd-no-disk': refusal(/open\((.+?)\) failed: No such file/),
   'drbd-already-up': refusal(/is configured!\nCommand 'drbdmeta \d+ \S+ (\S+) \S+ apply-al/),
 

@@ -11,13 +11,14 @@ import { attempt, refuse } from '../../kit/errors';
 import { type Option, optionList, type ParsedArgs } from '../../kit/options';
 import { readCommandLine } from '../../kit/program';
 import { unsimulatedVerb } from '../../kit/unsimulated-verbs';
-import { CONFIG_FILE, isClient, readConfig } from './config';
+import { CONFIG_FILE, readConfig } from './config';
 import { createMetadata, wipeMetadata } from './drbdmeta';
 import { needRoot, QUERIES, request, SETUP_OPTIONS, showAll, waitAtStartup } from './drbdsetup';
 import { dumpCommon, dumpResource } from './dump';
 import { loadDrbd, needModule } from './module';
 import { expectedOf, HANDLERS, optionsOf } from './options';
 import { type Plan, plansFor } from './plans';
+import { isClient } from './resource';
 import {
   adjust,
   ask,

@@ -1,7 +1,9 @@
 import { entryOf } from '../../../kernel/records';
-import type { Config, Host, Sections, Volume } from './config';
+import type { Config } from './config';
 import { SECTION_NAMES } from './options';
 import type { Plan } from './plans';
+import type { Host, Volume } from './resource';
+import type { Sections } from './sections';
 
 const block = (head: string, lines: readonly string[]) => [`${head} {`, ...lines.map((line) => `    ${line}`), '}'];
 const setting = (name: string, value: string) => `${name.padEnd(16)} ${value.padStart(3)};`;

@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { namesIn } from '../../../kernel/support';
 import { readRate } from '../../../storage/drbd/resync';
 
 export const HANDLERS =
@@ -47,12 +48,29 @@ export const SECTION_NAMES = [...SECTIONS.keys()].slice(1);
 
 export const optionsOf = (section: string): ReadonlyMap<string, string> => SECTIONS.get(section) ?? new Map();
 
+/** The options that only one version has, as `SECTION/NAME`. */
+const ONLY_IN_8 = namesIn('disk/fencing net/unplug-watermark syncer/rate');
+const ONLY_IN_9 = namesIn(`net/fencing net/transport net/allow-remote-read disk/bitmap handlers/disconnected
+  handlers/quorum-lost options/auto-promote options/auto-promote-timeout options/quorum options/on-no-quorum
+  options/quorum-minimum-redundancy options/on-suspended-primary-outdated options/peer-ack-window options/peer-ack-delay
+  options/twopc-timeout options/twopc-retry-timeout options/max-io-depth`);
+
+/** Undefined if that version has no such option there. */
+export function kindOf(section: string, name: string, isDrbd9: boolean): string | undefined {
+  const foreign = isDrbd9 ? ONLY_IN_8 : ONLY_IN_9;
+  return foreign.includes(`${section}/${name}`) ? undefined : optionsOf(section).get(name);
+}
+
+/** An option's section in DRBD 8.4, followed by `?` for a flag. */
+export function sectionOf(name: string): string | undefined {
+  const section = SECTION_NAMES.find((each) => kindOf(each, name, false) !== undefined);
+  return section && (optionsOf(section).get(name) === '?' ? `${section}?` : section);
+}
+
 /** What was expected in the place of a value; undefined: it is good. */
 export function expectedOf(kind: string, value: string): string | undefined {
   if (kind === '#' || kind === '%')
     return (kind === '%' ? /^\d+$/.test(value) : readRate(value) !== undefined) ? undefined : 'a number';
-  // The policy `discard-node-NAME` names a host, so it can't be listed.
-  if (kind.includes('discard-local') && value.startsWith('discard-node-')) return undefined;
   const choices = kind === '?' ? ['yes', 'no'] : kind.slice(1).split('|');
   return kind === '' || choices.includes(value) ? undefined : choices.join(' | ');
 }
@@ -69,8 +87,5 @@ const RANGES: Readonly<Record<string, readonly [least: number, most: number]>> =
   timeout: [1, 600],
 };
 
-/** The limits that a plain number lies outside of, as `[1..300]`. */
-export function exceededRange(name: string, value: string): string | undefined {
-  const [least = 0, most = Number.POSITIVE_INFINITY] = entryOf(RANGES, name) ?? [];
-  return Number(value) < least || Number(value) > most ? `[${least}..${most}]` : undefined;
-}
+export const rangeOf = (name: string): readonly [least: number, most: number] =>
+  entryOf(RANGES, name) ?? [0, Number.POSITIVE_INFINITY];

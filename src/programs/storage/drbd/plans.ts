@@ -1,7 +1,9 @@
+import { isDrbd9 } from '../../../storage/drbd/states';
 import type { Endpoint } from '../../../world/drbd';
 import type { Machine } from '../../../world/machine';
 import { refuse } from '../../kit/errors';
-import { type Config, type End, type Host, isClient, type ResourceConfig, type Volume } from './config';
+import type { Config } from './config';
+import { type End, type Host, isClient, isSameHost, type ResourceConfig, type Volume } from './resource';
 
 export interface Peer {
   readonly name: string;
@@ -36,12 +38,13 @@ function peersOf({ hosts, meshes }: ResourceConfig, own: Host, volume: number): 
 }
 
 /** The volumes meant by `r0`, `r0/1`, `r0:PEER` or `all`, of resources that have an `on` section with the machine's `uname -n`. */
-export function plansFor({ hostname }: Machine, { common, resources }: Config, name: string): Plan[] {
+export function plansFor(machine: Machine, { common, resources }: Config, name: string): Plan[] {
+  const { hostname } = machine;
   if (resources.length === 0) refuse('no resources defined!');
   const peer = /:([^/]*)/.exec(name)?.[1];
   const meant = name.replace(/:[^/]*/, '');
   const plans = resources.flatMap((resource) => {
-    const host = resource.hosts.find((each) => each.name === hostname);
+    const host = resource.hosts.find((each) => isSameHost(each.name, hostname, isDrbd9(machine)));
     if (!host) return [];
     const options = Object.assign({}, ...Object.values(common), ...Object.values(resource.sections));
     return host.volumes

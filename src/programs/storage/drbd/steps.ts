@@ -14,8 +14,8 @@ import { changeDevice } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { CommandError, refuse } from '../../kit/errors';
-import { isClient } from './config';
 import type { Peer, Plan } from './plans';
+import { isClient } from './resource';
 import { DRBD_SETTINGS } from './setting-support';
 import { BAD_CONFIG } from './tokens';
 

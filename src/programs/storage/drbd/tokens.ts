@@ -1,32 +1,74 @@
 import { notSimulated } from '../../../kernel/support';
 import { refuse } from '../../kit/errors';
+import { tokenNumber } from './token-numbers';
 
 export const BAD_CONFIG = 10;
 
 /** Going on without one of these would set up another resource than the one described. */
 const UNSIMULATED_KEYWORDS = ['floating', 'ignore-on', 'proxy', 'stacked-on-top-of', 'template-file'];
 
+/** A comment, a string that may lack its end, a word, or any other character. */
+const TOKEN = /#.*|"(?:\\.|[^"\\])*"?|[\w/.-]+|\S/g;
+
+/** What the files of one configuration share while they are read. */
+export interface Reading {
+  readonly isDrbd9: boolean;
+  /** Mistakes after which drbdadm reads on, to fail in the end. */
+  readonly complaints: string[];
+  /** Where each thing that must be unique was first used. */
+  readonly claims: Map<string, string>;
+}
+
+export function abort({ complaints }: Reading, message: string, status = BAD_CONFIG): never {
+  refuse([...complaints, message].join('\n'), status);
+}
+
+export function claim(reading: Reading, what: string, place: string): void {
+  const first = reading.claims.get(what);
+  if (first !== undefined)
+    abort(reading, `${place}: conflicting use of ${what} ...\n${first}: ${what} first used here.`);
+
+  reading.claims.set(what, place);
+}
+
 /** The words and marks of one of DRBD's configuration files. */
 export class Tokens {
   readonly #tokens: { text: string; line: number }[];
+  readonly #lastLine: number;
   #at = -1;
 
+  /** Messages call the file `name`, as its `include` does. */
   constructor(
-    readonly file: string,
+    readonly reading: Reading,
+    readonly path: string,
+    readonly name: string,
     text: string,
   ) {
-    this.#tokens = text
-      .split('\n')
-      .flatMap((line, index) =>
-        (line.match(/#.*|"(?:\\.|[^"\\])*"|[{};]|[^\s{};#]+/g) ?? [])
-          .filter((word) => !word.startsWith('#'))
-          .map((word) => ({ text: word, line: index + 1 })),
-      );
+    const lines = text.split('\n');
+    this.#lastLine = lines.length;
+    this.#tokens = lines.flatMap((line, index) =>
+      (line.match(TOKEN) ?? [])
+        .filter((word) => !word.startsWith('#'))
+        .map((word) => ({ text: word, line: index + 1 })),
+    );
   }
 
-  /** `FILE:LINE` of the last one taken. */
+  /** That of the last one taken. */
+  get line(): number {
+    return this.#tokens[this.#at]?.line ?? this.#lastLine;
+  }
+
   get place(): string {
-    return `${this.file}:${(this.#tokens[this.#at] ?? this.#tokens.at(-1))?.line}`;
+    return `${this.name}:${this.line}`;
+  }
+
+  /** For the checks that follow the parsing, in which DRBD 9 gives the whole path. */
+  get laterPlace(): string {
+    return this.reading.isDrbd9 ? `${this.path}:${this.line}` : this.place;
+  }
+
+  get #current(): string {
+    return this.#tokens[this.#at]?.text ?? '';
   }
 
   /** Empty at the end. */
@@ -35,18 +77,34 @@ export class Tokens {
   }
 
   next(): string {
-    return this.#tokens[++this.#at]?.text ?? '';
+    this.#at++;
+    const word = this.#current;
+    if (!this.reading.isDrbd9 && word.startsWith('"') && !/.+"$/.test(word))
+      this.fail(`Unterminated double quoted string\n  we don't allow embedded newlines\n  >>>${word}\n...<<<`);
+
+    return word;
   }
 
   fail(message: string): never {
-    refuse(`${this.place}: ${message}`, BAD_CONFIG);
+    abort(this.reading, `${this.place}: ${message}`);
   }
 
+  complain(message: string): void {
+    this.reading.complaints.push(`${this.place}: ${message}`);
+  }
+
+  claim(what: string): void {
+    claim(this.reading, what, this.place);
+  }
+
+  /** The last token is none of these keywords. */
+  unknown(expected: string, detail = ''): never {
+    this.fail(`Parse error: '${expected}' expected,\n\tbut got '${this.#current}'${detail}`);
+  }
+
+  /** The last token is of another kind. */
   unexpected(expected: string): never {
-    const got = this.#tokens[this.#at]?.text ?? '';
-    this.fail(
-      `Parse error: '${expected}' expected,\n\tbut got '${got}'${/^[{};]$/.test(got) ? ` (TK ${got.charCodeAt(0)})` : ''}`,
-    );
+    this.unknown(expected, ` (TK ${tokenNumber(this.#current, this.reading.isDrbd9)})`);
   }
 
   /** Refuses real syntax that the simulation lacks. */
@@ -84,10 +142,10 @@ export class Tokens {
     if (this.next() !== mark) this.unexpected(mark);
   }
 
-  string(): string {
+  string(expected = 'TK_STRING'): string {
     const word = this.next();
-    if (/^[{};]?$/.test(word)) this.unexpected('TK_STRING');
-    return /^".*"$/.test(word) ? word.slice(1, -1).replace(/\\(.)/g, '$1') : word;
+    if (!/^["\w/.-]/.test(word)) this.unexpected(expected);
+    return word.startsWith('"') ? word.replace(/^"|"$/g, '').replace(/\\(.)/g, '$1') : word;
   }
 
   integer(): number {
@@ -95,13 +153,23 @@ export class Tokens {
     return /^\d+$/.test(word) ? Number(word) : this.unexpected('TK_INTEGER');
   }
 
+  /** Takes the first word of a statement. */
+  keyword(): string {
+    const keyword = this.next();
+    return UNSIMULATED_KEYWORDS.includes(keyword) ? this.lacks(`'${keyword}'`) : keyword;
+  }
+
+  /** `skip` comments out the section that follows. */
+  skipSection(): void {
+    while (this.peek() !== '{') this.string();
+    this.skipBlock();
+  }
+
   /** Reads `{ … }`. `statement` gets each first word, and says whether it knows it. */
   block(expected: string, statement: (keyword: string) => boolean): true {
     this.expect('{');
     while (!this.takes('}')) {
-      const keyword = this.next();
-      if (UNSIMULATED_KEYWORDS.includes(keyword)) this.lacks(`'${keyword}'`);
-      if (!statement(keyword)) this.unexpected(expected);
+      if (!statement(this.keyword())) this.unknown(expected);
     }
     return true;
   }
