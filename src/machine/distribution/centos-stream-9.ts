@@ -117,6 +117,7 @@ export const CENTOS_STREAM_9: Profile = {
   xfsprogs: { version: '5.14.2', enforcesMinimumSize: false, showsNrext64: false },
   lvm: { useDevicesFile: true, fsadm: '/usr/sbin/fsadm' },
   drbd: { version: '9.1.14', kernelPackage: 'kmod-drbd9x', modulePath: 'weak-updates/drbd9x/drbd.ko' },
+  multipath: { isRedHatBuild: true, findMultipaths: 'off', knowsLio: false },
   iscsi: {
     version: '6.2.1.4',
     database: '/var/lib/iscsi',

@@ -89,6 +89,7 @@ export const DEBIAN_12: Profile = {
   xfsprogs: { version: '6.1.0', enforcesMinimumSize: true, showsNrext64: true },
   lvm: { useDevicesFile: false, fsadm: '/sbin/fsadm' },
   drbd: { version: '8.4.11', kernelPackage: null, modulePath: 'kernel/drivers/block/drbd/drbd.ko' },
+  multipath: { isRedHatBuild: false, findMultipaths: 'strict', knowsLio: true },
   iscsi: {
     version: '2.1.8',
     database: '/etc/iscsi',

@@ -139,6 +139,14 @@ interface StorageFacts {
   lvm: { useDevicesFile: boolean; fsadm: string };
   /** `kernelPackage`: the package that has the module; null if the kernel has it. `modulePath` is below /lib/modules/RELEASE. */
   drbd: { version: string; kernelPackage: string | null; modulePath: string };
+  multipath: {
+    /** Red Hat's build blacklists all devices without multipath.conf, and takes the pattern `*` for `.*`. */
+    isRedHatBuild: boolean;
+    /** The default of `find_multipaths`. */
+    findMultipaths: 'off' | 'strict';
+    /** Whether its built-in table of arrays has an entry for every disk of a Linux target. */
+    knowsLio: boolean;
+  };
   iscsi: {
     version: string;
     database: string;

@@ -1,4 +1,4 @@
-import { symlink, textFile } from '../package';
+import { symlink, textFile, unitFile } from '../package';
 import { type DebianEntries, initScript } from './entry';
 
 const NFS_SERVER_FILES = ['exportfs', 'rpc.nfsd', 'exports', 'exports.d', 'nfs-server.service', 'nfs-mountd.service'];
@@ -23,7 +23,17 @@ export const STORAGE: DebianEntries = {
   'lvm2-lockd': { from: ['lvm2-lockd'], requires: ['lvm2'], starts: ['lvmlockd.service'] },
   'dlm-controld': { from: ['dlm'], requires: ['corosync'], starts: ['dlm.service'] },
   'sg3-utils': { from: ['sg3_utils'] },
-  'multipath-tools': { from: ['device-mapper-multipath'], without: ['mpathconf'], starts: ['multipathd.service'] },
+  'multipath-tools': {
+    from: ['device-mapper-multipath'],
+    without: ['mpathconf', 'multipathd.service'],
+    files: [
+      unitFile(
+        'multipathd.service',
+        '[Unit]\nDescription=Device-Mapper Multipath Device Controller\nBefore=iscsid.service shutdown.target\nDefaultDependencies=no\nConflicts=shutdown.target\n\n[Service]\nType=notify\nExecStart=/sbin/multipathd -d -s\nExecReload=/sbin/multipathd reconfigure\n\n[Install]\nWantedBy=sysinit.target\n',
+      ),
+    ],
+    starts: ['multipathd.service'],
+  },
   rpcbind: { from: ['rpcbind'], presets: [], starts: ['rpcbind.service'] },
   'nfs-common': {
     from: ['nfs-utils'],

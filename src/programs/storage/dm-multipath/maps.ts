@@ -136,7 +136,7 @@ function load(
   }
   const wanted = wantedName(world, machine, config, disk);
   const isFree =
-    /^\w[\w.+-]{0,126}$/.test(wanted) &&
+    /^\w[^\s/]{0,126}$/.test(wanted) &&
     !blockDevices(machine).some(({ mapping, name }) => mapping === wanted && name !== old?.name);
   const mapping = isFree ? wanted : wwid;
   for (const path of paths) claim(world, machine, config, path);
@@ -180,6 +180,8 @@ export function assemble(
   sizing: Sizing = 'of-paths',
 ): string[] {
   const config = new Config(machine);
+  if (config.hasFailed) return [];
+
   const usable = pathsOf(machine).filter((path) => !config.isBlacklisted(path));
   return [...new Set(among.map(wwidOf))].flatMap((wwid) => {
     const old = mapsOf(machine).find(({ backing }) => backing.wwid === wwid);
@@ -188,7 +190,7 @@ export function assemble(
     );
     if (!first && old) flush(world, machine, old);
     if (!first) return [];
-    const find = config.value(first, 'find_multipaths') ?? DEFAULTS.find_multipaths;
+    const find = config.value(first, 'find_multipaths') ?? config.defaults.find_multipaths;
     const isWanted =
       old ||
       forced ||

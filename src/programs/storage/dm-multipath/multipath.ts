@@ -6,6 +6,7 @@ import { letters } from '../../kit/options';
 import { program } from '../../kit/program';
 import { CONFIG, Config, wwidOf } from './config';
 import { drawn } from './draw';
+import { dumpConfig } from './dump';
 import { assemble, flush, isKnown, mapsOf, pathsOf, remember, WWIDS } from './maps';
 
 const USAGE = `multipath-tools v0.8.7 (09/08, 2021)
@@ -64,9 +65,10 @@ export const multipath = program(
   async (process, given) => {
     if (process.credentials.uid !== 0) refuse('need to be root');
     const config = new Config(process.machine);
-    for (const line of config.exists ? config.problems : UNCONFIGURED)
+    for (const line of config.isMissing ? UNCONFIGURED : config.problems)
       await process.stderr.write(`${stamped(process, line)}\n`);
-    if (given.has('t') || given.has('T')) return process.stdout.write(config.dump());
+    if (config.hasFailed) return 1;
+    if (given.has('t') || given.has('T')) return process.stdout.write(dumpConfig(config));
     const [word] = given.operands;
     const action = [...'awcf'].find((letter) => given.has(letter));
     if (action && word === undefined)

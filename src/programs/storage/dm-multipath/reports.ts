@@ -3,6 +3,7 @@ import type { Process } from '../../../shell/process';
 import { mapTable, pathRows, pathTable } from './columns';
 import { Config } from './config';
 import { drawn } from './draw';
+import { dumpConfig } from './dump';
 import { mapsOf, pathsOf, UNIT } from './maps';
 
 function status(process: Process): string {
@@ -15,7 +16,7 @@ function status(process: Process): string {
 }
 
 const topology = (process: Process) => drawn(process, mapsOf(process.machine));
-const config = ({ machine }: Process) => new Config(machine).dump();
+const config = ({ machine }: Process) => dumpConfig(new Config(machine));
 
 /** By the words after `show`. */
 export const REPORTS = new Map<string, (process: Process) => string>(

@@ -2,12 +2,14 @@ import { entryOf } from '../../../kernel/records';
 import type { ServiceBehaviour } from '../../../machine/service';
 import { multipath } from '../../../storage/multipath';
 import type { Services } from '../../kit/family';
+import { Config } from './config';
 import { assemble, checkPaths, pathsOf, reconfigure, UNIT } from './maps';
 
 /** Maps are the kernel's: they stay when it goes. */
 const multipathd: ServiceBehaviour = {
   start(world, machine) {
     reconfigure(world, machine);
+    if (new Config(machine).hasFailed) return { kind: 'failed', status: 1, after: 20 };
     return { kind: 'starting', readyAfter: 50 };
   },
   stop: () => 20,
