@@ -57,6 +57,26 @@ export function optionValue(options: readonly string[], name: string): string | 
 export const givenFsid = ({ options }: Export) => optionValue(options, 'fsid')?.replace(/^root$/, '0');
 export const needsMountPoint = ({ options }: Export) => options.includes('mp') || options.includes('mountpoint');
 
+/** The bits that exportfs shows for an export. */
+const FLAGS: readonly (readonly [Switch, number])[] = [
+  ['ro', 0x1],
+  ['insecure', 0x2],
+  ['root_squash', 0x4],
+  ['all_squash', 0x8],
+  ['async', 0x10],
+  ['wdelay', 0x20],
+  ['nohide', 0x200],
+  ['no_subtree_check', 0x400],
+  ['insecure_locks', 0x800],
+  ['crossmnt', 0x4000],
+];
+const FSID_FLAG = 0x2000;
+
+export function flagsOf(entry: Export): number {
+  const switches = FLAGS.reduce((sum, [name, bit]) => (hasSwitch(entry, name) ? sum + bit : sum), 0);
+  return givenFsid(entry) === undefined ? switches : switches + FSID_FLAG;
+}
+
 /** All options, as etab has them; `isBrief`: as `exportfs -v` does. */
 export function spelledOut(entry: Export, isBrief = false): string[] {
   const switches = switchesOf(entry);
@@ -150,7 +170,8 @@ export function readExports(text: string, file: string, mindsSubtrees = false): 
         .replace(/(^|\s)#.*/, '')
         .match(/(?:"[^"]*"|\S)+/g) ?? [];
     if (first === undefined) continue;
-    const path = normalizePath(unescapeField(first.replaceAll('"', '')));
+    const typed = unescapeField(first.replaceAll('"', ''));
+    const path = typed.startsWith('/') ? normalizePath(typed) : typed;
     const defaults = words[0]?.startsWith('-') ? commaList(words.shift()?.slice(1)) : [];
     for (const word of words.length > 0 ? words : ['']) {
       const [, host, list] = /^([^(]*)(?:\(([^)]*)\))?$/.exec(word) ?? [];

@@ -9,7 +9,8 @@ import {
   realPath,
   volumeAt,
 } from '../../../machine/files';
-import { resolveHost } from '../../../network/resolve';
+import { isAddress } from '../../../network/addresses';
+import { resolveHost, reverseLookup } from '../../../network/resolve';
 import { clientNetwork } from '../../../servers/nfs/access';
 import {
   byPrecedence,
@@ -17,6 +18,7 @@ import {
   commaList,
   type Export,
   etabLine,
+  flagsOf,
   givenFsid,
   optionProblem,
   readExports,
@@ -34,6 +36,12 @@ const LOCK = `${STATE}/.etab.lock`;
 const PATH_WIDTH = 14;
 
 const nameOf = ({ client, path }: Export) => `${client || '*'}:${path}`;
+
+function duplicateLines(entry: Export, first: Export): string[] {
+  const [own, earlier] = [entry, first].map((each) => `\t${nameOf(each)} (0x${flagsOf(each).toString(16)})`);
+  if (own === earlier) return ['duplicated export entries:', `\t${nameOf(entry)}`, `\t${nameOf(first)}`];
+  return ['incompatible duplicated export entries:', `${own} [IGNORED]`, `${earlier}`];
+}
 
 /** One run's reading of exports. It goes on after an error, which decides its exit status. */
 class Reading {
@@ -58,7 +66,8 @@ class Reading {
       path,
       profileOf(machine).nfs.warnsOfSubtreeCheck,
     );
-    for (const warning of warnings) await this.warn(warning);
+    // The real table has its entries in reverse order.
+    for (const warning of path === ETAB ? warnings.toReversed() : warnings) await this.warn(warning);
     if (error) await this.fail(error);
     return entries;
   }
@@ -69,12 +78,33 @@ class Reading {
     const all: Export[] = [];
     for (const path of ['/etc/exports', ...further.map((name) => `/etc/exports.d/${name}`)]) {
       for (const entry of await this.file(path)) {
-        const name = nameOf(entry);
-        if (!all.some((other) => nameOf(other) === name)) all.push(...(await this.#resolved(entry)));
-        else for (const line of ['duplicated export entries:', `\t${name}`, `\t${name}`]) await this.fail(line);
+        // exportfs looks a client up, and tries again when it creates the entry.
+        const [resolved] = await this.#resolved(entry);
+        if (!resolved) {
+          await this.#resolved(entry);
+          continue;
+        }
+
+        const known = { ...resolved, client: this.#canonical(resolved.client) };
+        const first = all.find((other) => nameOf(other) === nameOf(known));
+        if (first) for (const line of duplicateLines(known, first)) await this.fail(line);
+        else all.push(known);
       }
     }
     return all;
+  }
+
+  #canonical(client: string): string {
+    if (clientKind(client) !== 'host' || isAddress(client)) return client;
+
+    const { world, machine } = this.process;
+    const [address = ''] = resolveHost(world, machine.name, client);
+    return reverseLookup(world, machine.name, address) ?? client;
+  }
+
+  /** Two names of one host mean the same client. */
+  isSame(a: Export, b: Export): boolean {
+    return a.path === b.path && this.#canonical(a.client || '*') === this.#canonical(b.client || '*');
   }
 
   async operands(given: ParsedArgs): Promise<Export[]> {
@@ -102,7 +132,7 @@ class Reading {
       if (!clientNetwork(`${address}/0`)) return this.fail(`Invalid IP address ${address}`);
       return this.fail(`Invalid ${mask.includes('.') ? 'netmask' : 'prefix'} \`${mask}' for ${address}`);
     }
-    return [{ ...entry, path: exists(machine, path) ? realPath(machine, path) : path }];
+    return [{ ...entry, path: exists(machine, normalizePath(path)) ? realPath(machine, normalizePath(path)) : path }];
   }
 
   /** What can't be served is entered all the same: its directory may come later. */
@@ -133,12 +163,15 @@ function listed({ machine }: Process, entry: Export, given: ParsedArgs): string 
 async function withdrawn(reading: Reading, given: ParsedArgs): Promise<Export[]> {
   const table = await reading.file(ETAB);
   if (given.has('a')) return [];
-  const names = (await reading.operands(given)).map(nameOf);
-  for (const name of names) {
-    if (!table.some((entry) => nameOf(entry) === name)) await reading.fail(`Could not find '${name}' to unexport.`);
+
+  const leaving = await reading.operands(given);
+  for (const entry of leaving) {
+    const name = nameOf(entry);
+    if (!table.some((other) => reading.isSame(other, entry)))
+      await reading.fail(`Could not find '${name}' to unexport.`);
     else if (given.has('v')) await reading.process.stdout.write(`unexporting ${name}\n`);
   }
-  return table.filter((entry) => !names.includes(nameOf(entry)));
+  return table.filter((entry) => !leaving.some((other) => reading.isSame(other, entry)));
 }
 
 async function extended(reading: Reading, given: ParsedArgs): Promise<Export[]> {
@@ -146,7 +179,7 @@ async function extended(reading: Reading, given: ParsedArgs): Promise<Export[]> 
   if (configured.length === 0 && given.has('v') && !given.has('i')) await reading.warn('No file systems exported!');
   const withConfigured = (entry: Export) => ({
     ...entry,
-    options: [...(configured.find((other) => nameOf(other) === nameOf(entry))?.options ?? []), ...entry.options],
+    options: [...(configured.find((other) => reading.isSame(other, entry))?.options ?? []), ...entry.options],
   });
   const added =
     given.operands.length > 0 ? (await reading.operands(given)).map(withConfigured) : byPrecedence(configured);
@@ -155,7 +188,7 @@ async function extended(reading: Reading, given: ParsedArgs): Promise<Export[]> 
     await reading.check(entry);
   }
   const kept = given.has('r') ? [] : await reading.file(ETAB);
-  return [...added, ...kept.filter((entry) => !added.map(nameOf).includes(nameOf(entry)))];
+  return [...added, ...kept.filter((entry) => !added.some((other) => reading.isSame(other, entry)))];
 }
 
 /** exportfs of nfs-utils: keeps the table of what is exported, whether a server runs or not. */
