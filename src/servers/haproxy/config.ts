@@ -8,7 +8,7 @@ import type { World } from '../../world/world';
 import type { Member } from '../frontend/proxy';
 import { type Endpoint, type Settings, StartError } from '../frontend/server';
 import { type HeaderRule, parseHeaderRule } from './headers';
-import { globalProblem, isKeyword, proxyProblem } from './keywords';
+import { globalProblem, isKeyword, proxyProblem, suggestion } from './keywords';
 import { removalNotice } from './removed-keywords';
 
 export interface Server extends Member {
@@ -42,6 +42,7 @@ export interface ProxySection {
 
 export interface HaproxyConfig extends Settings {
   proxies: ProxySection[];
+  hasStatsSocket?: boolean;
 }
 
 const has = (words: string, word: string) => words.split(/\s+/).includes(word);
@@ -80,12 +81,33 @@ const NO_DEFAULTS: ProxySection = {
 
 export const alert = (machine: Machine, text: string) => `[ALERT]    (${machine.nextPid - 1}) : ${text}`;
 
-/** A line that can't be used. */
-class LineError extends Error {}
+/** How each of HAProxy's parsers introduces its complaint about a line. */
+const INTRODUCTIONS = {
+  proxy: (place: string) => `parsing [${place}] : `,
+  file: (place: string) => `parsing [${place}]: `,
+  server: (place: string) => `[${place}] : `,
+  misplacedServer: (place: string) => `[${place}] : parsing [${place}] : `,
+};
 
-function wrong(message: string): never {
-  throw new LineError(message);
+/** A line that can't be used. */
+class LineError extends Error {
+  constructor(
+    message: string,
+    readonly parser: keyof typeof INTRODUCTIONS,
+  ) {
+    super(message);
+  }
 }
+
+/** HAProxy reads no further. */
+class FinalError extends LineError {}
+
+function wrong(message: string, parser: LineError['parser'] = 'proxy'): never {
+  throw new LineError(message, parser);
+}
+
+const NEGATION =
+  'negation/default currently supported only for options, log, busy-polling, set-dumpable, strict-limits, insecure-fork-wanted and numa-cpu-mapping.';
 
 export function readConfig(world: World, machine: Machine, path: string): HaproxyConfig {
   const text = readFileIfThere(machine, path);
@@ -95,36 +117,41 @@ export function readConfig(world: World, machine: Machine, path: string): Haprox
     );
   const reader = new Reader(world, machine, path);
   const problems: string[] = [];
+  const summary = `Error(s) found in configuration file : ${path}`;
+  const fail = (lines: readonly string[]): never => {
+    throw new StartError(lines.map((line) => alert(machine, `config : ${line}`)).join('\n'), reader.refused);
+  };
+
   for (const [at, line] of text.split('\n').entries()) {
     const [keyword, ...words] = line.replace(/#.*/, '').match(/(?:\\.|\S)+/g) ?? [];
+    const place = `${path}:${at + 1}`;
+    if (keyword === 'default' && !/^(option|log)$/.test(words[0] ?? ''))
+      problems.push(INTRODUCTIONS.file(place) + NEGATION);
+
     try {
-      if (keyword !== undefined) reader.line(keyword, words);
+      if (keyword !== undefined) reader.line(keyword, words, place);
     } catch (error) {
       if (!(error instanceof LineError)) throw error;
-      problems.push(`parsing [${path}:${at + 1}] : ${error.message}`);
+      problems.push(INTRODUCTIONS[error.parser](place) + error.message);
+      if (error instanceof FinalError) fail([...problems, summary]);
     }
   }
   const { config } = reader;
-  if (problems.length > 0) problems.push(`Error(s) found in configuration file : ${path}`);
+  if (problems.length > 0) problems.push(summary);
   else problems.push(...config.proxies.flatMap((proxy) => missingBackends(config, proxy)));
-  if (problems.length > 0)
-    throw new StartError(
-      [...problems, 'Fatal errors found in configuration.']
-        .map((problem) => alert(machine, `config : ${problem}`))
-        .join('\n'),
-      reader.refused,
-    );
+
+  if (problems.length > 0) fail([...problems, 'Fatal errors found in configuration.']);
+  if (reader.unresolved.length > 0) fail([...reader.unresolved, 'Failed to initialize server(s) addr.']);
+
   config.listen = config.proxies.flatMap(({ binds }) => binds);
-  // The administration socket counts as a listener.
-  if (config.listen.length === 0 && !reader.hasStatsSocket)
-    throw new StartError(
-      alert(machine, "[/usr/sbin/haproxy.main()] No enabled listener found (check for 'bind' directives) ! Exiting."),
-    );
   for (const { mode, name, binds } of config.proxies)
     if (mode === 'tcp' && binds.some(({ port }) => port !== 80))
       config.unsimulated.push(`traffic other than HTTP through HAProxy's ${name}`);
   return config;
 }
+
+/** The administration socket counts as a listener, and so does that of the master process under systemd. */
+export const isIdle = ({ listen, hasStatsSocket }: HaproxyConfig): boolean => listen.length === 0 && !hasStatsSocket;
 
 export const findBackend = ({ proxies }: HaproxyConfig, name: string) =>
   proxies.find((proxy) => proxy.name === name && proxy.kind !== 'frontend');
@@ -144,9 +171,11 @@ class Reader {
   readonly config: HaproxyConfig = { listen: [], pidFile: null, unsimulated: [], proxies: [] };
   /** Real settings that are not simulated and can't be left out. */
   readonly refused: string[] = [];
-  hasStatsSocket = false;
+  /** The complaints about servers' names, which are looked up last. */
+  readonly unresolved: string[] = [];
   #defaults = NO_DEFAULTS;
-  #section: ProxySection | 'global' | 'other' | null = null;
+  #section: ProxySection | 'global' | 'other' | 'refused' | null = null;
+  #place = '';
 
   constructor(
     readonly world: World,
@@ -154,7 +183,8 @@ class Reader {
     readonly path: string,
   ) {}
 
-  line(keyword: string, words: string[]): void {
+  line(keyword: string, words: string[], place: string): void {
+    this.#place = place;
     const section = this.#section;
     if (keyword === 'global') this.#section = keyword;
     else if (keyword === 'defaults' || keyword === 'frontend' || keyword === 'backend' || keyword === 'listen')
@@ -162,7 +192,8 @@ class Reader {
     else if (has('peers resolvers userlist mailers cache program ring http-errors', keyword)) {
       this.#section = 'other';
       this.#lacks(`the section ${keyword}`);
-    } else if (section === null) wrong(`unknown keyword '${keyword}' out of section.`);
+    } else if (section === null) wrong(`unknown keyword '${keyword}' out of section.`, 'file');
+    else if (section === 'refused') wrong("'listen' or 'defaults' expected.");
     else if (section === 'global') this.#global(keyword, words);
     else if (section !== 'other') this.#setting(section, keyword, words);
   }
@@ -184,9 +215,12 @@ class Reader {
     };
     this.#section = proxy;
     if (kind === 'defaults') this.#defaults = proxy;
-    else if (name === '') wrong(`'${kind}' expects an <id> argument`);
-    else if (extra !== undefined) wrong(`'${kind}' cannot handle unexpected argument '${extra}'.`);
-    else this.config.proxies.push(proxy);
+    else if (name === '') throw new FinalError(`'${kind}' expects an <id> argument`, 'proxy');
+    else if (extra === undefined) this.config.proxies.push(proxy);
+    else {
+      this.#section = 'refused';
+      if (kind !== 'backend') wrong("please use the 'bind' keyword for listening addresses.");
+    }
   }
 
   #check(problem: string | undefined): void {
@@ -195,7 +229,7 @@ class Reader {
 
   #global(keyword: string, words: string[]): void {
     const problem = globalProblem(keyword, words);
-    if (keyword === 'stats' && words[0] === 'socket') this.hasStatsSocket = true;
+    if (keyword === 'stats' && words[0] === 'socket') this.config.hasStatsSocket = true;
     if (keyword === 'pidfile') this.config.pidFile = words[0] ?? '';
     else if (has(HARMLESS_GLOBAL, keyword) || /^(stats$|tune\.|ssl-)/.test(keyword)) this.#check(problem);
     else if (problem !== undefined) wrong(problem);
@@ -211,6 +245,7 @@ class Reader {
         proxy.mode = has('http tcp', first) ? first : wrong(`unknown proxy mode '${first}'.`);
         break;
       case 'balance':
+        if (first === '') break;
         if (!/^(roundrobin|static-rr|leastconn|source|first|random|uri|url_param|hdr\(.*|rdp-cookie.*)$/.test(first))
           wrong(
             "balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', 'hdr(name)' and 'rdp-cookie(name)' options.",
@@ -221,8 +256,9 @@ class Reader {
       case 'bind':
         if (proxy.kind === 'defaults') wrong("'bind' not allowed in 'defaults' section.");
         if (rest.includes('ssl')) this.#refuse('TLS in HAProxy');
-        if (proxy.kind !== 'backend')
-          proxy.binds.push(...first.split(',').map((text) => this.#endpoint(`bind ${text}`, text, null)));
+        if (first === '') wrong("'bind' expects {<path>|[addr1]:port1[-end1]}{,[addr]:port[-end]}... as arguments.");
+        if (proxy.kind === 'backend') this.#lacks('bind in a backend');
+        proxy.binds.push(...first.split(',').map((text) => this.#listener(text)));
         break;
       case 'default_backend':
         proxy.defaultBackend = first;
@@ -264,14 +300,19 @@ class Reader {
         proxy.serverDefaults.push(...words);
         break;
       case 'server':
-        if (proxy.kind === 'defaults') wrong("'server' not allowed in 'defaults' section.");
-        if (proxy.kind !== 'frontend')
-          proxy.servers.push(this.#server(first, rest[0], [...proxy.serverDefaults, ...rest.slice(1)]));
+        if (proxy.kind === 'defaults') wrong("'server' not allowed in 'defaults' section.", 'server');
+        if (proxy.kind === 'frontend')
+          wrong(`'server' not allowed because frontend '${proxy.name}' has no backend capability.`, 'misplacedServer');
+        proxy.servers.push(this.#server(proxy, first, rest[0], [...proxy.serverDefaults, ...rest.slice(1)]));
         break;
       default:
         if (has(HARMLESS, keyword)) break;
         if (keyword === 'no' || isKeyword('proxy', keyword)) this.#lacks(`${keyword} ${first}`);
-        else wrong(removalNotice(keyword) ?? `unknown keyword '${keyword}' in '${proxy.kind}' section`);
+        else
+          wrong(
+            removalNotice(keyword) ??
+              `unknown keyword '${keyword}' in '${proxy.kind}' section${suggestion('proxy', keyword)}`,
+          );
     }
   }
 
@@ -294,38 +335,47 @@ class Reader {
     else if (!has(HARMLESS_OPTIONS, name)) this.#lacks(`option ${name}`);
   }
 
-  #endpoint(what: string, text: string, otherwise: number | null): Endpoint {
-    const [, host = text, given] = /^(.*):(\d+)$/.exec(text) ?? [];
-    const port =
-      given === undefined ? (otherwise ?? wrong(`'${what}' : missing port number: '${text}'`)) : Number(given);
-    if (port > 65535) wrong(`'${what}' : invalid port '${port}'`);
-    const [address] =
-      host === '' || host === '*'
-        ? ['0.0.0.0']
-        : isAddress(host)
-          ? [host]
-          : resolveHost(this.world, this.machine.name, host);
-    return { address: address ?? wrong(`'${what}' : could not resolve address '${host}'.`), port };
+  #resolve(host: string): string | undefined {
+    if (host === '' || host === '*') return '0.0.0.0';
+    return isAddress(host) ? host : resolveHost(this.world, this.machine.name, host)[0];
   }
 
-  #server(name: string, target: string | undefined, words: string[]): Server {
-    const what = `server ${name}`;
-    if (target === undefined) wrong("'server' expects <name> and <addr>[:<port>] as arguments.");
+  #listener(text: string): Endpoint {
+    const [, host = '', port] = /^(.*):(\d+)$/.exec(text) ?? wrong(`'bind' : missing port specification in '${text}'`);
+    if (Number(port) > 65535) wrong(`'bind' : invalid port '${port}'`);
+
+    const address = this.#resolve(host) ?? wrong(`'bind' : invalid address: '${host}' in '${text}'`);
+    return { address, port: Number(port) };
+  }
+
+  #target(what: string, text: string): Endpoint {
+    const [, host = text, port = '0'] = /^(.*):(\d+)$/.exec(text) ?? [];
+    if (Number(port) > 65535) wrong(`'${what}' : invalid port '${port}'`, 'server');
+
+    const address = this.#resolve(host);
+    if (!address) this.unresolved.push(`[${this.#place}] : '${what}' : could not resolve address '${host}'.`);
+    return { address: address ?? '', port: Number(port) };
+  }
+
+  #server(proxy: ProxySection, name: string, target: string | undefined, words: string[]): Server {
+    const what = `server ${proxy.name}/${name}`;
+    if (target === undefined) wrong("'server' expects <name> and <addr>[:<port>] as arguments.", 'server');
     const values = new Map<string, string>();
     for (let word = words.shift(); word !== undefined; word = words.shift()) {
-      if (!isKeyword('server', word)) wrong(`'${what}' : unknown keyword '${word}'.`);
+      if (!isKeyword('server', word))
+        wrong(`'${what}' : unknown keyword '${word}'${suggestion('server', word, '.')}`, 'server');
       if (!has(`${SERVER_VALUES} check backup disabled`, word)) this.#refuse(`the server option ${word}`);
       values.set(word, has(SERVER_VALUES, word) ? (words.shift() ?? '') : '');
     }
     const number = (key: string, otherwise: number) => {
       const [, digits, unit] =
         /^(\d+)(ms|s|m)?$/.exec(values.get(key) ?? String(otherwise)) ??
-        wrong(`'${what}' : invalid value for '${key}'.`);
+        wrong(`'${what}' : invalid value for '${key}'.`, 'server');
       return Number(digits) * (unit === 's' ? 1000 : unit === 'm' ? 60_000 : 1);
     };
-    const endpoint = this.#endpoint(what, target, 0);
+    const endpoint = this.#target(what, target);
     const weight = number('weight', 1);
-    if (weight > 256) wrong(`'${what}' : weight of server ${name} is not within 0 and 256 (${weight}).`);
+    if (weight > 256) wrong(`'${what}' : weight of server ${name} is not within 0 and 256 (${weight})..`, 'server');
     const check = {
       port: number('port', endpoint.port),
       interval: number('inter', 2000),

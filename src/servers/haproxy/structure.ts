@@ -1,21 +1,8 @@
 /** What `haproxy -c` of 2.6 refuses in a file whose keywords are all known. */
 import { findBackend, type HaproxyConfig, type ProxySection } from './config';
+import { kindOf, type Line, PROXY, type Section, sectionsOf } from './sections';
 
-interface Line {
-  readonly number: number;
-  readonly keyword: string;
-  readonly words: readonly string[];
-}
-
-interface Section extends Line {
-  readonly body: Line[];
-}
-
-const PROXY = /^(frontend|backend|listen)$/;
-const OTHER_SECTION = /^(global|defaults|peers|resolvers|userlist|mailers|cache|program|ring|http-errors)$/;
 const ONE_ARGUMENT = ['mode', 'maxconn', 'retries', 'default_backend'];
-
-const kindOf = (keyword: string) => (keyword === 'listen' ? 'proxy' : keyword);
 
 /** `config` is what was read from `text`. */
 export function structureProblems(path: string, text: string, config: HaproxyConfig): string[] {
@@ -24,7 +11,7 @@ export function structureProblems(path: string, text: string, config: HaproxyCon
   const proxies = sections.filter(({ keyword }) => PROXY.test(keyword));
   const problems = [
     ...proxies.flatMap((proxy, at) => nameProblem(path, proxy, proxies.slice(0, at)) ?? []),
-    ...sections.flatMap((section) => bodyProblems(path, section)),
+    ...sections.flatMap((section) => bodyProblems(path, section, lineProblem)),
   ];
 
   const unfinished = lines.at(-1);
@@ -38,18 +25,11 @@ export function structureProblems(path: string, text: string, config: HaproxyCon
     `${proxy.mode} ${kindOf(proxy.kind)} '${proxy.name}' (${path}:${proxies[config.proxies.indexOf(proxy)]?.number})`;
   // A `connect` rule can give a check its port.
   const portless = /-check\s+connect/.test(text) ? [] : config.proxies.flatMap(portProblems);
-  return [...config.proxies.flatMap((proxy) => routeProblems(config, proxy, describe)), ...portless];
-}
-
-function sectionsOf(lines: readonly string[]): Section[] {
-  const sections: Section[] = [];
-  for (const [at, text] of lines.entries()) {
-    const [keyword = '', ...words] = text.replace(/#.*/, '').trim().split(/\s+/);
-    const line = { number: at + 1, keyword, words };
-    if (PROXY.test(keyword) || OTHER_SECTION.test(keyword)) sections.push({ ...line, body: [] });
-    else sections.at(-1)?.body.push(line);
-  }
-  return sections;
+  return [
+    ...config.proxies.flatMap((proxy) => routeProblems(config, proxy, describe)),
+    ...proxies.flatMap((section) => bodyProblems(path, section, duplicateServer)),
+    ...portless,
+  ];
 }
 
 function nameProblem(
@@ -71,22 +51,27 @@ function nameProblem(
   );
 }
 
-function bodyProblems(path: string, section: Section): string[] {
+function bodyProblems(path: string, section: Section, problemOf: typeof lineProblem): string[] {
   return section.body.flatMap((line) => {
-    const problem = lineProblem(section, line);
+    const problem = problemOf(section, line);
     return problem ? `parsing [${path}:${line.number}] : ${problem}` : [];
   });
 }
 
-function lineProblem(section: Section, { number, keyword, words: [first, second] }: Line): string | undefined {
+function lineProblem(section: Section, { keyword, words: [, second] }: Line): string | undefined {
   const [name] = section.words;
   if (ONE_ARGUMENT.includes(keyword) && second) return `'${keyword}' cannot handle unexpected argument '${second}'.`;
   if (section.keyword === 'defaults') {
     if (keyword === 'use_backend') return "'use_backend' not allowed in 'defaults' section.";
     if (keyword === 'acl' && !name) return "'acl' not allowed in anonymous 'defaults' section.";
   }
+  return undefined;
+}
+
+function duplicateServer(section: Section, { number, keyword, words: [first] }: Line): string | undefined {
   if (keyword !== 'server') return undefined;
 
+  const [name] = section.words;
   const other = section.body.find(
     (each) => each.number < number && each.keyword === keyword && each.words[0] === first,
   );

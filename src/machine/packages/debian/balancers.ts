@@ -19,6 +19,24 @@ defaults
 \ttimeout server  50000
 `;
 
+const HAPROXY_UNIT = `[Unit]
+Description=HAProxy Load Balancer
+After=network-online.target
+Wants=network-online.target
+
+[Service]
+EnvironmentFile=-/etc/default/haproxy
+Environment="CONFIG=/etc/haproxy/haproxy.cfg" "PIDFILE=/run/haproxy.pid"
+ExecStart=/usr/sbin/haproxy -Ws -f $CONFIG -p $PIDFILE $EXTRAOPTS
+ExecReload=/usr/sbin/haproxy -f $CONFIG -c -q $EXTRAOPTS
+ExecReload=/bin/kill -USR2 $MAINPID
+KillMode=mixed
+Type=notify
+
+[Install]
+WantedBy=multi-user.target
+`;
+
 const REASONS = {
   400: 'Bad request',
   403: 'Forbidden',
@@ -39,7 +57,13 @@ const ERROR_PAGES = Object.entries(REASONS).map(([status, reason]) =>
 export const BALANCERS: DebianEntries = {
   haproxy: {
     from: ['haproxy'],
-    files: [configFile('/etc/haproxy/haproxy.cfg', HAPROXY_CONFIG), ...ERROR_PAGES, initScript('haproxy')],
+    without: ['haproxy.service'],
+    files: [
+      configFile('/etc/haproxy/haproxy.cfg', HAPROXY_CONFIG),
+      ...ERROR_PAGES,
+      initScript('haproxy'),
+      unitFile('haproxy.service', HAPROXY_UNIT),
+    ],
     starts: ['haproxy.service'],
     suggests: ['vim-haproxy', 'haproxy-doc'],
     purgesUsers: true,
