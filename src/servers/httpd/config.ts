@@ -151,7 +151,7 @@ function apply(draft: Draft, line: ConfigLine, host: HostDraft): void {
       draft.root = first;
       return;
     case 'listen':
-      draft.listen.push(listenAddress(line));
+      addListener(draft, line);
       return;
     case 'user':
       draft.user = first;
@@ -225,6 +225,14 @@ function listenAddress(line: ConfigLine): { address: string; port: number } {
   if (!match || !(port >= 1 && port <= 65_535)) throw new HttpdConfigError(line, 'Port must be specified');
   const address = match[1] ?? '*';
   return { address: address === '' ? '*' : address, port };
+}
+
+function addListener({ listen }: Draft, line: ConfigLine): void {
+  const { address, port } = listenAddress(line);
+  if (listen.some((other) => other.address === address && other.port === port))
+    throw new HttpdConfigError(line, 'Cannot define multiple Listeners on the same IP:port');
+
+  listen.push({ address, port });
 }
 
 function virtualHost(draft: Draft, line: ConfigLine): void {

@@ -14,12 +14,11 @@ const PER_HOST = namesIn(`${HOST_SETTINGS} ServerAlias CustomLog KeepAlive <Dire
 
 const ARGUMENTS: readonly (readonly [names: readonly string[], counts: readonly number[], complaint: string])[] = [
   [
-    namesIn(
-      `${PROCESS_SETTINGS} ${HOST_SETTINGS} ServerRoot DefaultRuntimeDir SetHandler EnableMMAP EnableSendfile DefaultType`,
-    ),
+    namesIn(`${PROCESS_SETTINGS} ${HOST_SETTINGS} ServerRoot DefaultRuntimeDir EnableMMAP EnableSendfile DefaultType`),
     [1],
     'takes one argument',
   ],
+  [['SetHandler'], [1], 'takes one argument, a handler name that overrides any other configured handler'],
   [namesIn('LoadModule RedirectPermanent RedirectTemp ErrorDocument AcceptFilter'), [2], 'takes two arguments'],
   [namesIn('Define Alias ScriptAlias'), [1, 2], 'takes 1-2 arguments'],
   [['RedirectMatch'], [2, 3], 'takes two or three arguments'],

@@ -37,6 +37,19 @@ export class HttpdConfigError extends Error {
   }
 }
 
+type Place = Pick<ConfigLine, 'file' | 'line'>;
+
+/** A mistake that is found while the files are read, before any directive is applied. */
+class ReadError extends HttpdConfigError {
+  /** The `Include` lines that led to it, from the outermost. */
+  readonly includedAt: Place[] = [];
+
+  override text(binary: string): string {
+    const places = [...this.includedAt, this.at as Place];
+    return `${binary}: ${places.map(({ file, line }) => `Syntax error on line ${line} of ${file}: `).join('')}${this.message}\n`;
+  }
+}
+
 interface Context {
   readonly skipsDocumentRootCheck?: boolean;
   /** ServerRoot as it stands when a name is read. */
@@ -104,8 +117,9 @@ function readText(reader: Reader, file: string): ConfigLine[] {
     const place = { file, line: number };
     if (close) {
       const open = stack.pop();
-      if (open?.line.name !== `<${(close[1] ?? '').toLowerCase()}`)
-        throw new HttpdConfigError(place, `${text} without matching <${close[1]}> section`);
+      if (!open) throw new ReadError(place, `${text} without matching <${close[1]}> section`);
+      if (open.line.name !== `<${(close[1] ?? '').toLowerCase()}`)
+        throw new ReadError(place, `Expected </${open.line.written.slice(1)}> but saw ${text}`);
       if (open.kept) emit(reader, stack, top, open.line);
       continue;
     }
@@ -124,6 +138,8 @@ function readText(reader: Reader, file: string): ConfigLine[] {
     const outside = stack.every(({ kept }) => kept);
     if (text.startsWith('<')) {
       if (outside && !isDirective(line.name)) throw unknown(place, written);
+      if (outside && !text.includes('>'))
+        throw new HttpdConfigError(place, `${written}> directive missing closing '>'`);
       stack.push({ line, kept: outside && holds(reader, line) });
       continue;
     }
@@ -132,8 +148,9 @@ function readText(reader: Reader, file: string): ConfigLine[] {
     if (!isDirective(line.name)) throw unknown(place, written);
     emit(reader, stack, top, line);
   }
-  const open = stack.pop();
-  if (open) throw new HttpdConfigError(open.line, `${open.line.written}> was not closed.`);
+
+  const unclosed = stack.map(({ line }) => `${file}:${line.line}: ${line.written}> was not closed.`);
+  if (stack[0]) throw new ReadError(stack[0].line, unclosed.reverse().join('\\n'));
   return top;
 }
 
@@ -157,8 +174,7 @@ function emit(
   else {
     if (line.name === 'serverroot') {
       const root = line.words[0] ?? '';
-      if (reader.inputs.kind(root) !== 'directory')
-        throw new HttpdConfigError(line, 'ServerRoot must be a valid directory');
+      if (reader.inputs.kind(root) !== 'directory') throw new ReadError(line, 'ServerRoot must be a valid directory');
       reader.root = () => root;
     }
     if (line.name === 'loadmodule') loadModule(reader, line);
@@ -184,7 +200,7 @@ function loadModule(reader: Reader, line: ConfigLine): void {
   const name = symbol.replace(/_module$/, '');
   if (!MODULES.has(name)) {
     const full = absolute(reader, path);
-    throw new HttpdConfigError(
+    throw new ReadError(
       line,
       `Cannot load ${path} into server: ${full}: cannot open shared object file: No such file or directory`,
     );
@@ -227,15 +243,21 @@ function include(reader: Reader, line: ConfigLine): ConfigLine[] {
   const files = matching(reader.inputs, pattern);
   if (files.length === 0 && line.name === 'include') {
     if (/[*?[]/.test(pattern))
-      throw new HttpdConfigError(
+      throw new ReadError(
         line,
         `No matches for the wildcard '${pattern.slice(pattern.lastIndexOf('/') + 1)}' in '${pattern.slice(0, pattern.lastIndexOf('/'))}', failing (use IncludeOptional if required)`,
       );
-    throw new HttpdConfigError(line, `Could not open configuration file ${pattern}: No such file or directory`);
+    throw new ReadError(line, `Could not open configuration file ${pattern}: No such file or directory`);
   }
-  const lines = files.flatMap((file) => readText(reader, file));
-  reader.depth--;
-  return lines;
+
+  try {
+    return files.flatMap((file) => readText(reader, file));
+  } catch (error) {
+    if (error instanceof ReadError) error.includedAt.unshift(line);
+    throw error;
+  } finally {
+    reader.depth--;
+  }
 }
 
 /** Files of a pattern whose last part may have wildcards, in the order of their names. */
