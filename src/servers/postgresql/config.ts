@@ -47,38 +47,68 @@ function includedFiles(
     .map((name) => `${path}/${name}`);
 }
 
+/** A comment, a string, a word, a fraction, a whole number with its unit, or any other character. */
+const TOKEN = /#.*|'(?:\\.|''|[^'\\])*'|[a-z_][\w.:/-]*|[-+]?\d*\.\d*|[-+]?\d+[a-z]*|\S/gi;
+
+/** Gives a line's name and value, or the place of its syntax error. */
+function parseLine(line: string): [name: string, value: string] | { near: string } | undefined {
+  const [name, ...tokens] = (line.match(TOKEN) ?? []).filter((token) => !token.startsWith('#'));
+  if (name === undefined) return undefined;
+
+  const [value, extra] = tokens[0] === '=' ? tokens.slice(1) : tokens;
+  if (!/^[a-z_][\w.]*$/i.test(name)) return { near: `token "${name}"` };
+  if (value === undefined) return { near: 'end of line' };
+  if (!/^('.|[-+]?[\w.])/.test(value)) return { near: `token "${value}"` };
+  if (extra !== undefined) return { near: `token "${extra}"` };
+  return [name, value.startsWith("'") ? value.slice(1, -1).replaceAll("''", "'") : value];
+}
+
+const configError = (path: string, problem: string) =>
+  new ServerStartError(`LOG:  ${problem}\nFATAL:  configuration file "${path}" contains errors`);
+
+/** The last value of each setting, as it is written. Throws ServerStartError. */
+export function readAssignments(
+  machine: Machine,
+  path: string,
+  owner?: Actor,
+  isKnown = looksLikeSetting,
+  depth = 0,
+): Map<string, string> {
+  const refuse = (problem: string): never => {
+    throw configError(path, problem);
+  };
+  if (depth > INCLUDE_DEPTH_MAX) refuse(`could not open configuration file "${path}": maximum nesting depth exceeded`);
+  const failure = owner && peekInode(machine, path) && readFailure(machine, path, owner);
+  if (failure) refuse(`could not open configuration file "${path}": ${failure}`);
+
+  const lines = (readFileIfThere(machine, path) ?? '').split('\n').flatMap((line, at): [string, string][] => {
+    const parsed = parseLine(line);
+    const where = `in file "${path}" line ${at + 1}`;
+    if (!parsed) return [];
+    if ('near' in parsed) return refuse(`syntax error ${where}, near ${parsed.near}`);
+
+    const [word, value] = parsed;
+    const name = word.toLowerCase();
+    if (/^include(_if_exists|_dir)?$/.test(name))
+      return includedFiles(machine, name, normalizePath(value, parentPath(path)), refuse).flatMap((file) => [
+        ...readAssignments(machine, file, owner, isKnown, depth + 1),
+      ]);
+    return isKnown(name) ? [[name, value]] : refuse(`unrecognized configuration parameter "${word}" ${where}`);
+  });
+  return new Map(lines);
+}
+
 /** Throws ServerStartError. */
 export function readSettings(
   machine: Machine,
   path: string,
   owner?: Actor,
   isKnown = looksLikeSetting,
-  depth = 0,
 ): Record<string, string> {
-  const refuse = (problem: string): never => {
-    throw new ServerStartError(`LOG:  ${problem}\nFATAL:  configuration file "${path}" contains errors`);
-  };
-  if (depth > INCLUDE_DEPTH_MAX) refuse(`could not open configuration file "${path}": maximum nesting depth exceeded`);
-  const failure = owner && peekInode(machine, path) && readFailure(machine, path, owner);
-  if (failure) refuse(`could not open configuration file "${path}": ${failure}`);
-  const lines = (readFileIfThere(machine, path) ?? '').split('\n').flatMap((line, at): [string, string][] => {
-    if (/^\s*(#|$)/.test(line)) return [];
-    const [, word = '', quoted, bare, rest = ''] =
-      /^\s*([\w.]*)\s*=?\s*(?:'((?:[^']|'')*)'|([\w.:/-]+))?\s*([^#\s]*)/.exec(line) ?? [];
-    const [name, value] = [word.toLowerCase(), quoted?.replaceAll("''", "'") ?? bare];
-    const where = `in file "${path}" line ${at + 1}`;
-    if (value === undefined || rest !== '')
-      return refuse(`syntax error ${where}, near ${rest ? `token "${rest}"` : 'end of line'}`);
-    if (/^include(_if_exists|_dir)?$/.test(name))
-      return includedFiles(machine, name, normalizePath(value, parentPath(path)), refuse).flatMap((file) =>
-        Object.entries(readSettings(machine, file, owner, isKnown, depth + 1)),
-      );
-    return isKnown(name) ? [[name, value]] : refuse(`unrecognized configuration parameter "${word}" ${where}`);
-  });
-  // Only a setting's last value counts, and only that has to be valid.
-  const settings = [...new Map(lines)].map(([name, value]) => {
+  const settings = [...readAssignments(machine, path, owner, isKnown)].map(([name, value]) => {
     const problem = problemWith(name, value);
-    return problem ? refuse(problem) : [name, canonical(name, value)];
+    if (problem) throw configError(path, problem);
+    return [name, canonical(name, value)];
   });
   return Object.fromEntries(settings);
 }
@@ -102,7 +132,7 @@ export function readRules(machine: Machine, path: string, owner: Actor): Rule[] 
   const failure = readFailure(machine, path, owner);
   if (failure) refuse(`could not open configuration file "${path}": ${failure}`);
   const text = readFile(machine, path);
-  return text.split('\n').flatMap((line, at) => {
+  const rules = text.split('\n').flatMap((line, at) => {
     const [type, databases = '', users = '', ...rest] = line.replace(/#.*|"/g, '').match(/\S+/g) ?? [];
     if (type === undefined) return [];
     const wrong = (problem: string) => refuse(`${problem}\nCONTEXT:  line ${at + 1} of configuration file "${path}"`);
@@ -114,10 +144,12 @@ export function readRules(machine: Machine, path: string, owner: Actor): Rule[] 
     }
     if (address.includes('/') && !parseCidr(address)) wrong(`invalid CIDR mask in address "${address}"`);
     const method = rest[0] ?? wrong('end-of-line before authentication method');
+    if (method === 'peer' && type !== 'local') wrong('peer authentication is only supported on local sockets');
     return isMethod(method)
       ? { type, databases, users, address, method }
       : wrong(`invalid authentication method "${method}"`);
   });
+  return rules.length > 0 ? rules : refuse(`configuration file "${path}" contains no entries`);
 }
 
 /** The first line that fits decides. `database`: null for replication, which `all` does not cover. `client`: undefined on the Unix socket. */

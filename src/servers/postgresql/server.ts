@@ -1,4 +1,4 @@
-import { entryOf, setEntry } from '../../kernel/records';
+import { entryOf } from '../../kernel/records';
 import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { credentialsFor, findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
@@ -14,6 +14,8 @@ import {
 import { mayAccess, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
 import { addProcess } from '../../machine/systemd/processes';
+import { isAddress } from '../../network/addresses';
+import { resolveHost } from '../../network/resolve';
 import { closeSocketsOf } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -25,17 +27,7 @@ import { AUTO_CONF, SOCKET_DIRECTORY, socketIn } from './paths';
 import type { Postmaster } from './postmaster';
 import { fatal, RECEIVER_TERMINATED, recover, stopReceiver } from './recovery';
 import { finishStreaming } from './replication';
-import {
-  canonical,
-  conflictIn,
-  DEFAULTS,
-  isSetting,
-  looksLikeSetting,
-  NEED_RESTART,
-  problemWith,
-  unsimulatedIn,
-} from './settings';
-import { announceStandbys } from './synchronous';
+import { canonical, conflictIn, DEFAULTS, isSetting, looksLikeSetting, problemWith, unsimulatedIn } from './settings';
 import { checkpoint } from './wal-writer';
 
 const LETTERS: Readonly<Record<string, string>> = { p: 'port', h: 'listen_addresses', k: 'unix_socket_directories' };
@@ -115,6 +107,12 @@ function checkDirectory(machine: Machine, datadir: string, owner: Actor): void {
     );
 }
 
+function addressesOf(world: World, machine: Machine, name: string): string[] {
+  if (name === '*') return ['0.0.0.0', '::'];
+  if (name === 'localhost') return ['::1', '127.0.0.1'];
+  return isAddress(name) ? [name] : resolveHost(world, machine.name, name);
+}
+
 /** One address of several is enough. Gives the Unix sockets. */
 function openSockets(
   world: World,
@@ -124,16 +122,24 @@ function openSockets(
 ): string[] {
   if (!Number.isInteger(port) || port < 1 || port > 65535)
     fatal(`invalid value for parameter "port": "${settings.port}"`);
-  const addresses = itemsOf(settings.listen_addresses).flatMap((name) =>
-    name === '*' ? ['0.0.0.0', '::'] : name === 'localhost' ? ['::1', '127.0.0.1'] : name,
-  );
-  const bound = addresses.filter((address) => {
-    const obstacle = bind(world, machine, pid, address, port);
-    const what = `IPv${address.includes(':') ? 6 : 4} address "${address}"`;
-    say(obstacle ? `LOG:  could not bind ${what}: ${obstacle}` : `LOG:  listening on ${what}, port ${port}`);
-    return !obstacle;
+
+  const names = itemsOf(settings.listen_addresses);
+  const bound = names.filter((name) => {
+    const addresses = addressesOf(world, machine, name);
+    if (addresses.length === 0)
+      say(`LOG:  could not translate host name "${name}", service "${port}" to address: Name or service not known`);
+
+    const listening = addresses.filter((address) => {
+      const obstacle = bind(world, machine, pid, address, port);
+      const what = `IPv${address.includes(':') ? 6 : 4} address "${address}"`;
+      say(obstacle ? `LOG:  could not bind ${what}: ${obstacle}` : `LOG:  listening on ${what}, port ${port}`);
+      return !obstacle;
+    });
+    if (listening.length === 0) say(`WARNING:  could not create listen socket for "${name}"`);
+    return listening.length > 0;
   });
-  if (addresses.length > 0 && bound.length === 0) fatal('could not create any TCP/IP sockets');
+  if (names.length > 0 && bound.length === 0) fatal('could not create any TCP/IP sockets');
+
   // On a real machine systemd-tmpfiles has made it at boot.
   const { uid = 0, gid = 0 } = findUser(machine, 'postgres') ?? {};
   if (exists(machine, '/var/run') && !exists(machine, SOCKET_DIRECTORY))
@@ -272,36 +278,4 @@ export function shutDown(world: World, machine: Machine, server: Postmaster, sig
   }
   instance.log('LOG:  database system is shut down');
   release(world, machine, server, true);
-}
-
-/** Files with errors change nothing. */
-export function reload(world: World, machine: Machine, server: Postmaster): void {
-  const instance = new Instance(world, machine, server);
-  instance.log('LOG:  received SIGHUP, reloading configuration files');
-  try {
-    const { settings, rules } = configuration(world, machine, server.datadir, server.owner, {
-      ...server.overrides,
-      config_file: instance.setting('config_file'),
-    });
-    const changed = Object.entries(settings).filter(
-      ([name, value]) => name !== 'data_directory' && value !== instance.setting(name),
-    );
-    for (const [name, value] of changed) {
-      const isFixed = NEED_RESTART.includes(name);
-      instance.log(
-        `LOG:  parameter "${name}" ${isFixed ? 'cannot be changed without restarting the server' : `changed to "${value}"`}`,
-      );
-      if (isFixed) setEntry(settings, name, instance.setting(name));
-    }
-    for (const message of unsimulatedIn(Object.fromEntries(changed))) instance.log(`WARNING:  ${message}`);
-    announceStandbys(instance, () => instance.update({ settings, rules }));
-    if (changed.some(([name]) => name.startsWith('primary_')))
-      stopReceiver(instance, `LOG:  WAL receiver process shutdown requested\n${RECEIVER_TERMINATED}`);
-    // Each is set again from the new settings.
-    for (const timer of ['reconnect', 'replay', 'archive'] as const) instance.stopTimer(timer);
-    instance.wake();
-  } catch (error) {
-    if (!(error instanceof ServerStartError)) throw error;
-    instance.log(error.message.replace('FATAL', 'LOG'));
-  }
 }

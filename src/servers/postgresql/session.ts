@@ -12,9 +12,9 @@ import { type Database, databasesIn, folderOf, ROLE, type Role, rolesIn, tablesI
 import { fail } from './error';
 import { type Instance, storeOf } from './instance';
 import { defaultEncryption } from './passwords';
+import { reload } from './reload';
 import { FILE_STEPS, ROW_FUNCTIONS, replicationFunctions } from './replication-functions';
 import { REPLICATION_VIEWS } from './replication-views';
-import { reload } from './server';
 import { amountOf, DEFAULTS, isSetting } from './settings';
 import { visibleRows } from './synchronous';
 

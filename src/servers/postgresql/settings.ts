@@ -102,6 +102,12 @@ const UNITS: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   wal_retrieve_retry_interval: MILLISECONDS,
   wal_sender_timeout: MILLISECONDS,
 };
+const RANGES: Readonly<Record<string, readonly [least: number, most: number]>> = {
+  max_connections: [1, 262_143],
+  max_replication_slots: [0, 262_143],
+  max_wal_senders: [0, 262_143],
+  port: [1, 65_535],
+};
 const INT_MAX = 2 ** 31 - 1;
 
 /** A numeric setting in its base unit; NaN if it is invalid. */
@@ -135,6 +141,11 @@ export function problemWith(name: string, value: string): string | undefined {
     return `parameter "${name}" requires a Boolean value`;
   const syntaxError = name === 'synchronous_standby_names' && parseStandbyNames(value).error;
   if (syntaxError) return `${invalid}\nDETAIL:  ${syntaxError}`;
+
+  const [least = Number.NaN, most = Number.NaN] = entryOf(RANGES, name) ?? [];
+  if (Number(value) < least || Number(value) > most)
+    return `${value} is outside the valid range for parameter "${name}" (${least} .. ${most})`;
+
   const units = entryOf(UNITS, name);
   if (!units || Math.abs(amountOf(name, value)) <= INT_MAX) return undefined;
   const names = Object.keys(units).map((unit) => `"${unit}"`);

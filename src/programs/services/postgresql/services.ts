@@ -1,7 +1,8 @@
 import { pgsql } from '../../../agents/ocf/pgsql';
 import { postgresqlClient } from '../../../servers/clients/postgresql';
+import { reload } from '../../../servers/postgresql/reload';
 import { handlers, workerWatcher } from '../../../servers/postgresql/replication';
-import { reload, shutDown } from '../../../servers/postgresql/server';
+import { shutDown } from '../../../servers/postgresql/server';
 import { units } from '../../../servers/postgresql/service';
 import { daemonOf } from '../../../servers/sql/server';
 import { loadSqlite } from '../../../servers/sql/sqlite';
