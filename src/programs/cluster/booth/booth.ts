@@ -90,11 +90,10 @@ async function run(process: Process): Promise<number> {
   try {
     checkCall(verb, given);
     const path = absolute(process, configPath(given.value('c')));
-    return await work({
-      process,
-      given,
-      config: readConfig(process.world, process.machine, path, process.credentials),
-    });
+    const config = readConfig(process.world, process.machine, path, process.credentials);
+    if (config.members.length % 2 === 0) await tell(process, 'WARN', 'Odd number of nodes is strongly recommended!');
+
+    return await work({ process, given, config });
   } catch (error) {
     if (!(error instanceof BoothError)) throw error;
     for (const line of error.message.split('\n')) await tell(process, 'ERROR', line);

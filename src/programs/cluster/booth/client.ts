@@ -21,20 +21,20 @@ export interface Call {
   readonly config: BoothConfig;
 }
 
-export function tell(process: Process, level: 'info' | 'ERROR', text: string): Promise<void> {
+export function tell(process: Process, level: 'info' | 'WARN' | 'ERROR', text: string): Promise<void> {
   const time = formatDate(process, process.world.epoch + process.world.now, '%b %d %T');
   return process.stderr.write(`${time} ${process.machine.hostname} booth: [${process.pid}]: ${level}: ${text}\n`);
 }
 
 const clock = (process: Process, time: number) => formatDate(process, process.world.epoch + time, '%F %T');
 
-/** The member whose address this machine has, else the first in one of its networks: a site's address floats. */
+/** The member whose address this machine has, else the last in one of its networks: a site's address floats. */
 function localMember({ process: { world, machine }, config }: Call): string {
   const members = config.members.map(({ address }) => address);
   const own = interfacesOf(world, machine).flatMap(({ addresses }) => addresses);
   const found =
     members.find((member) => holdsAddress(world, machine, member)) ??
-    members.find((member) => own.some(({ address, prefix }) => inPrefix(member, address, prefix)));
+    members.findLast((member) => own.some(({ address, prefix }) => inPrefix(member, address, prefix)));
   if (found === undefined) throw new BoothError('Cannot find myself in the configuration.');
   return found;
 }

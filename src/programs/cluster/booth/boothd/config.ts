@@ -24,6 +24,7 @@ const DEFAULTS: TicketRules = {
   handler: [],
   prerequisites: [],
 };
+const SHORTEST_KEY = 8;
 const SETTINGS = /^(transport|port|name|(enable-)?authfile|maxtimeskew|debug|(site|arbitrator)-(user|group))$/;
 
 export const configPath = (name = 'booth'): string =>
@@ -88,6 +89,8 @@ function assignment(line: string): [key: string, value: string] {
   return /^(#|$)/.test(rest) ? [key, inner] : fail('Surplus data after value');
 }
 
+const badAddress = (name: string) => `can't find IP for the host "${name}"\nAddress string "${name}" is bad\n`;
+
 function parse(text: string, resolve: (name: string) => string | undefined) {
   const settings: Record<string, string> = {};
   const members: BoothConfig['members'][number][] = [];
@@ -106,7 +109,7 @@ function parse(text: string, resolve: (name: string) => string | undefined) {
     if (key === 'transport' && !/^udp$/i.test(value)) fail(`invalid transport protocol "${value}"`);
     if (SETTINGS.test(key)) setEntry(settings, key, value);
     else if (key === 'site' || key === 'arbitrator')
-      members.push({ kind: key, address: resolve(value) ?? fail(`Address string "${value}" is bad\n`) });
+      members.push({ kind: key, address: resolve(value) ?? fail(badAddress(value)) });
     else if (key === 'ticket') current = open(value);
     else if (current) Object.assign(current, ticketOption(current, key, value));
     else fail(`Unexpected keyword "${key}"`);
@@ -137,11 +140,12 @@ function read(machine: Machine, path: string, as: Reader, complaint: string): st
 function readKey(machine: Machine, path: string, as: Reader): number {
   const key = read(machine, path, as, 'cannot open');
   if (stat(machine, path).mode & 0o066) fail(`${path}: file shall not be readable for anyone but the owner`);
+  // booth gives no reason for this one.
+  if (key.trim().length < SHORTEST_KEY) fail('');
   return hashText(key.trim());
 }
 
-/** Throws BoothError. */
-export function readConfig(world: World, machine: Machine, path: string, as: Reader = null): BoothConfig {
+function load(world: World, machine: Machine, path: string, as: Reader): BoothConfig {
   const resolve = (name: string) => (isAddress(name) ? name : resolveHost(world, machine.name, name)[0]);
   const { settings, members, tickets } = parse(read(machine, path, as, 'failed to open'), resolve);
   return {
@@ -155,4 +159,14 @@ export function readConfig(world: World, machine: Machine, path: string, as: Rea
     members,
     tickets,
   };
+}
+
+/** Throws BoothError. */
+export function readConfig(world: World, machine: Machine, path: string, as: Reader = null): BoothConfig {
+  try {
+    return load(world, machine, path, as);
+  } catch (error) {
+    if (!(error instanceof BoothError)) throw error;
+    return fail(`${error.message}\ncannot read config`.trimStart());
+  }
 }
