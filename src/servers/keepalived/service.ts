@@ -51,12 +51,17 @@ function read({ world, machine, command, log }: Parent): Config | null {
   return config;
 }
 
+const isEmpty = ({ instances, unsimulated, problems }: Config) =>
+  instances.length + unsimulated.length === 0 && !problems.some(({ severity }) => severity === 'incomplete');
+
 /** Returns false if the configuration is unusable, which ends keepalived even in a reload. */
 function load(parent: Parent, router: Router, config: Config): boolean {
   for (const message of messagesOf(config.problems, 'vrrp')) say(router, message);
   const isUsable = !config.problems.some(({ severity }) => severity === 'fatal' || severity === 'incomplete');
   if (isUsable) configure(router, config);
   else {
+    // After a reload, the addresses that it held stay on the machine.
+    router.daemon.instances = [];
     parent.log(`pid ${router.daemon.pid} exited with permanent error CONFIG. Terminating`);
     finish(parent, true);
   }
@@ -117,6 +122,11 @@ export const keepalivedUnit: ServiceBehaviour = {
       if (exists(machine, path)) parent.log(`Remove a zombie pid file ${path}`);
     if (config)
       parent.log('NOTICE: setting config option max_auto_priority should result in better keepalived performance');
+    if (config && isEmpty(config)) {
+      // It never reports that it is ready, so the start times out.
+      parent.log('Warning - keepalived has no configuration to run');
+      return { kind: 'asynchronous' };
+    }
     if (!config || !startChild(parent, config)) return { kind: 'failed', status: CONFIG_ERROR, after: READY_MS };
     parent.log('Startup complete');
     return { kind: 'starting', readyAfter: READY_MS };

@@ -156,7 +156,7 @@ function readAddress(context: Context, config: VrrpConfig, isAdvertised: boolean
   const [address = '', length = '32'] = text.split('/');
   if (!isIpv4(address)) {
     if (isIpv6(address)) parser.unsimulated.add('IPv6');
-    else parser.report(`VRRP parsed invalid IP ${address}. skipping IP...`);
+    else parser.report(`VRRP parsed invalid IP ${text}. skipping IP...`);
     return;
   }
   const option = (name: string) => (parser.words.includes(name) ? parser.value(parser.words.indexOf(name) + 1) : null);

@@ -96,6 +96,9 @@ export class Parser {
   #advance(): boolean {
     this.#at++;
     const [word] = this.words;
+    // keepalived 2.2.7 crashed on one.
+    if (this.words.some((each) => each.startsWith('"'))) this.unsimulated.add('an unterminated quote');
+
     if (word === '{') this.#depth++;
     else if (word === '}' && this.#depth > 0) this.#depth--;
     else if (word === '}') this.report("Extra '}' found");
