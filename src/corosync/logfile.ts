@@ -1,7 +1,8 @@
 /** Writes corosync's own log file, which is kept in addition to the journal. */
 
-import { peekInode, writeFile } from '../machine/files';
+import { peekInode } from '../machine/files';
 import { localStamp } from '../machine/local-time';
+import { writeOrDrop } from '../storage/full-disk';
 import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -25,6 +26,6 @@ export function appendToLogfile(
   const fraction = timestamp === 'hires' ? `.${String(time % 1000).padStart(3, '0')}` : '';
   const stamp = timestamp === 'off' ? '' : `${localStamp(machine, time)}${fraction} `;
   const line = `${stamp}[${corosync.pid}] ${machine.hostname} corosync ${message}\n`;
-  const file = writeFile(machine, logfile, line, { time, append: true });
+  const file = writeOrDrop(machine, logfile, line, { time, append: true });
   if (file.content.length > LIMIT) file.content = file.content.slice(file.content.indexOf('\n', LIMIT / 2) + 1);
 }

@@ -1,4 +1,5 @@
 import { lookup, removeFileIfThere } from '../machine/files';
+import { flushSyslog } from '../shell/syslog';
 import { findDevice } from '../storage/devices';
 import { mountOf, mountTable } from '../storage/mounts';
 import { reserve, spaceLeft } from '../storage/space';
@@ -16,6 +17,9 @@ const SLOW_MS: Millis = 30_000;
 /** Fills or frees a file system, or changes the speed of a machine's disks. */
 export function changeDisk(world: World, fault: FaultOf<'disk'>): string | null {
   const machine = world.machines[fault.machine] as Machine;
+  // rsyslog's files are written late, but must get what was logged while there was room, and only that.
+  if (fault.action === 'fill' || fault.action === 'free') flushSyslog(world, machine);
+
   switch (fault.action) {
     case 'slow':
       machine.diskDelayMs = Math.round(fault.delay ?? SLOW_MS);

@@ -1,6 +1,7 @@
 import { record } from '../kernel/history';
 import { entryOf } from '../kernel/records';
 import { hypervisorOf, startProblem } from '../machine/domain';
+import { checkLoadLater, settleLoad } from '../machine/load-average';
 import { setPowerCord, setPowerCords } from '../machine/mains';
 import { crash, pause, powerOff, powerOn, requestShutdown, reset, resume, stall } from '../machine/power';
 import { addFault, cutBetween, removeFault, removeFaults } from '../network/faults';
@@ -172,6 +173,9 @@ function changeLoad(world: World, { machine: name, average }: FaultOf<'load'>): 
   const machine = entryOf(world.machines, name);
   if (!machine) return;
   record(world, 'fault.load', name, { average });
+
+  settleLoad(world, machine);
   if (average === 0) delete machine.load;
   else machine.load = average;
+  checkLoadLater(world, machine);
 }

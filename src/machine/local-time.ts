@@ -10,10 +10,14 @@ export function zoneOffset(machine: Machine, time: number): number {
   return zone === 'UTC' ? 0 : offsetOf(zone, time);
 }
 
-/** Formats a time as a syslog timestamp such as `Nov 22 11:10:40`, in the machine's time zone. */
+/** Formats a time as a log's timestamp such as `Nov 22 11:10:40`, in the machine's time zone. */
 export function localStamp(machine: Machine, time: number): string {
   return stampOf(Math.floor((time + zoneOffset(machine, time)) / 1000));
 }
+
+/** Like `localStamp`, but rsyslog pads the day with a space. */
+export const syslogStamp = (machine: Machine, time: number): string =>
+  localStamp(machine, time).replace(/ 0(?=\d )/, '  ');
 
 const stampOf = memoize((seconds: number) => strftime('%b %d %T', seconds * 1000), 1000);
 

@@ -15,6 +15,7 @@ import {
 } from './files';
 import { systemMounts } from './image/system-disk';
 import { kernelLog } from './log';
+import { addSoftdog, removeSoftdog } from './softdog';
 
 const LIST = '/proc/modules';
 const MISC = '/dev/misc';
@@ -94,6 +95,7 @@ export function hasModule(machine: Machine, name: string): boolean {
 
 export function isModuleInUse(machine: Machine, name: string): boolean {
   if (name === 'dlm' && (machine.dlm?.daemon || machine.dlm?.lockspaces.length)) return true;
+  if (name === 'softdog') return !!machine.sbd?.usesSoftdog;
   if (name === 'drbd') return Object.keys(machine.drbd ?? {}).length > 0;
   if (name === 'iscsi_tcp' && machine.iscsi?.sessions.length) return true;
   if (name === 'iscsi_target_mod' && machine.lio?.targets.length) return true;
@@ -118,6 +120,7 @@ export function loadModule(world: World, machine: Machine, name: string): void {
   );
   const greeting = entryOf(LOAD_MESSAGES, name);
   if (greeting) kernelLog(world, machine.name, greeting);
+  if (name === 'softdog') addSoftdog(machine, time);
   if (name === 'drbd') writeProcDrbd(world, machine);
   if (name !== 'dlm' || exists(machine, MISC)) return;
   makeDirectory(machine, MISC, { time });
@@ -140,6 +143,7 @@ export function unloadModule(world: World, machine: Machine, name: string): void
       .join(''),
     { time },
   );
+  if (name === 'softdog') removeSoftdog(machine, time);
   if (name === 'drbd') removeFileIfThere(machine, '/proc/drbd', time);
   if (name === 'dlm' && exists(machine, `${MISC}/dlm-control`))
     removeDirectory(machine, MISC, { time, recursive: true });

@@ -91,7 +91,7 @@ export function crash(world: World, name: string): void {
   kernelLog(world, name, 'Kernel panic - not syncing: sysrq triggered crash', 0);
   const patience = Number(readFileIfThere(machine, '/proc/sys/kernel/panic')?.trim() ?? 0);
   const before = plain(machine);
-  const watchdog = watchdogTimeLeft(world, machine);
+  const watchdog = machine.sbd?.usesSoftdog ? undefined : watchdogTimeLeft(world, machine);
   cutPower(world, machine, 'crashed', 'crash');
   if (watchdog !== undefined) feedWatchdog(world, machine, watchdog);
   // A non-zero `kernel.panic` reboots the machine after that many seconds, or at once if it is negative.

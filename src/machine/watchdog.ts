@@ -49,4 +49,7 @@ export function watchdogAction(machine: Machine): string {
 
 /** Whether sbd feeds a watchdog that would stop the machine even if its kernel hung. */
 export const isGuardedByWatchdog = (machine: Machine): boolean =>
-  !!machine.sbd && !machine.sbd.withoutWatchdog && ['reset', 'poweroff', 'pause'].includes(watchdogAction(machine));
+  !!machine.sbd &&
+  !machine.sbd.withoutWatchdog &&
+  !machine.sbd.usesSoftdog &&
+  ['reset', 'poweroff', 'pause'].includes(watchdogAction(machine));

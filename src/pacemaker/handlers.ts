@@ -17,6 +17,7 @@ import { beginShutdown, continueShutdown } from './controller/shutdown';
 import { finishStalledJoin } from './controller/stalled-join';
 import { continueStartup, daemonCommands, forgetDaemons, startDaemons } from './controller/startup';
 import { daemonKilled, outlivePacemakerd, reconnect, trackDaemons } from './controller/subdaemons';
+import { checkLoad } from './controller/throttle';
 import { decide, recheck } from './controller/transition';
 import type { Agents } from './executor/agent';
 import { endDelay, finishOperation, repeatOperation } from './executor/executor';
@@ -103,6 +104,7 @@ export function pacemakerHandlers(agents: Agents): EventHandlers {
     'pacemaker.alert-timeout': endAlert,
     'pacemakerd.liveness': checkLiveness,
     'fencer.notice': onFencingResult,
+    'machine.load': checkLoad,
     ...fencerHandlers(agents),
   };
 }

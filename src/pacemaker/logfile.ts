@@ -1,9 +1,10 @@
 /** pacemaker.log, which all daemons share. Each line names the function that wrote it. */
 
 import { findGroup, findUser } from '../machine/accounts';
-import { exists, peekInode, writeFile } from '../machine/files';
+import { exists, peekInode } from '../machine/files';
 import { localStamp } from '../machine/local-time';
 import { settingsOf } from '../machine/systemd/sysconfig';
+import { writeOrDrop } from '../storage/full-disk';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { unixMs } from './time';
@@ -105,7 +106,7 @@ export function appendToLogfile(
     ? {}
     : { uid: findUser(machine, 'hacluster')?.uid ?? 0, gid: findGroup(machine, 'haclient')?.gid ?? 0 };
   const text = messages.map((message) => `${head} (${writerOf(message)}) \t${level}: ${message}\n`).join('');
-  const file = writeFile(machine, path, text, { time, append: true, mode: MODE, ...owner });
+  const file = writeOrDrop(machine, path, text, { time, append: true, mode: MODE, ...owner });
   // Each daemon sets the mode when it opens the file.
   if (machine.pacemaker?.phase === 'starting') file.mode = modeOf(machine);
   if (file.content.length > LIMIT)

@@ -3,6 +3,7 @@ import type { Attempt } from '../kernel/trace';
 import { joinAll } from '../machine/bytes';
 import { FileError } from '../machine/errno';
 import { normalizePath } from '../machine/files';
+import { countBlockedTask, sampleAt } from '../machine/load-average';
 import { keepWithinDisk } from '../storage/space';
 import type { Translated } from '../text/translated';
 import type { Machine } from '../world/machine';
@@ -275,6 +276,8 @@ export class BoundProcess implements Process, Caller {
     const { now } = this.world;
     const { blocked } = this.running;
     this.running.blocked = { since: blocked && blocked.until >= now ? blocked.since : now, until: now + ms, state };
+
+    if (state === 'D' && sampleAt(now + ms) > sampleAt(now)) this.transact(countBlockedTask);
   }
 
   /** Lets other tasks run. */

@@ -1,11 +1,12 @@
 import { randomUuid } from '../kernel/random';
 import { normalizePath, peekInode, writeFile } from '../machine/files';
 import { loadAverages } from '../machine/load-average';
-import { flushSyslog, isSyslogPath } from '../machine/syslog';
+import { LOW_SPACE_BYTES } from '../storage/space';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { INCOMPLETE } from './lazy-paths';
 import type { Process } from './process';
+import { flushSyslog, isSyslogPath } from './syslog';
 
 const GENERATED = new Map<string, (world: World, machine: Machine) => string>([
   [
@@ -14,16 +15,25 @@ const GENERATED = new Map<string, (world: World, machine: Machine) => string>([
   ],
   [
     '/proc/loadavg',
-    (_, machine) =>
-      `${loadAverages(machine).join(' ')} 1/${Object.keys(machine.processes).length} ${machine.nextPid - 1}`,
+    (world, machine) =>
+      `${loadAverages(world, machine).join(' ')} 1/${Object.keys(machine.processes).length} ${machine.nextPid - 1}`,
   ],
   ['/proc/sys/kernel/random/uuid', randomUuid],
 ]);
 
-/** Writes rsyslog's logs if a path names one, or their directory. Until then they may not even exist. */
+/**
+ * Writes rsyslog's logs if a path names one, or their directory. Until then they may not even exist. On a crowded disk
+ * they are always written, since any command may take or free the room for them.
+ */
 export function refreshLogs(process: Process, paths: readonly string[]): void {
-  if (paths.some((path) => isSyslogPath(process.machine, normalizePath(path, process.cwd))))
+  const { machine, cwd } = process;
+  if (machine.crowded || paths.some((path) => isSyslogPath(machine, normalizePath(path, cwd))))
     process.transact(flushSyslog);
+}
+
+/** Writes rsyslog's logs before so many bytes may fill the system disk. */
+export function flushLogsBefore(process: Process, bytes: number): void {
+  if (bytes >= LOW_SPACE_BYTES) process.transact(flushSyslog);
 }
 
 /**

@@ -2,6 +2,8 @@ import { randomWord } from '../kernel/random';
 import { entryOf } from '../kernel/records';
 import { textOf } from '../machine/bytes';
 import { actorAt, FileError, normalizePath, pathFrom, permitted, realPath, stat } from '../machine/files';
+import { SOFTDOG_MAJOR } from '../machine/softdog';
+import { noticeNotSimulated } from '../machine/support-notice';
 import type { Inode } from '../world/file';
 import type { OpenPath } from '../world/unit';
 import { BoundInput, BoundOutput, type BoundProcess, boundProcess } from './bound';
@@ -95,6 +97,8 @@ async function openOther(caller: BoundProcess, path: string, inode: Inode, mode:
   if (inode.kind === 'block') return new (await import('./devicefile')).DeviceFile(caller, path, mode);
   if (inode.kind === 'character' && inode.major === WATCHDOG.major && inode.minor === WATCHDOG.minor)
     return new (await import('./watchdogfile')).WatchdogFile(caller, path);
+  if (inode.kind === 'character' && inode.major === SOFTDOG_MAJOR)
+    caller.transact((world, { name }) => noticeNotSimulated(world, name, 'feeding softdog by hand'));
   if (inode.kind !== 'fifo') return new NullFile(path);
   const pipe = caller.running.table.fifo(caller.machineName, realPath(caller.machine, path));
   const end = mode.write ? pipe.writer : pipe.reader;

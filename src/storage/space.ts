@@ -110,7 +110,14 @@ function memorySpace(machine: Machine, options: string): Space {
 }
 
 /** How full a mounted file system is; null for those that hold nothing (proc, sysfs, cgroup2 …). */
-export function usage(given: Machine, mounts: readonly Mount[], mount: Mount, isSettled = false): Usage | null {
+export function usage(machine: Machine, mounts: readonly Mount[], mount: Mount, isSettled = false): Usage | null {
+  const found = demand(machine, mounts, mount, isSettled);
+  // Daemons' small state files, such as a PID's, are written even on a full disk.
+  return found && found.available < 0 ? { ...found, used: found.used + found.available, available: 0 } : found;
+}
+
+/** Like `usage`, but `available` is negative if the files need more than there is. */
+function demand(given: Machine, mounts: readonly Mount[], mount: Mount, isSettled = false): Usage | null {
   const machine = plain(given);
   const graft = graftAt(machine, mount.target);
   const volume = entryOf(machine.volumes, graft?.volume ?? '');
@@ -146,7 +153,7 @@ function systemFootprint(machine: Machine, mounts: readonly Mount[], path: strin
 }
 
 /** Free space below which ordinary writes could fill a system disk, and must therefore be checked. */
-const LOW_SPACE_BYTES = 2 ** 30;
+export const LOW_SPACE_BYTES = 2 ** 30;
 
 /** Preallocates disk space for a file, creating the file if needed. Throws FileError, with ENOSPC if space is short. */
 export function reserve(
@@ -167,7 +174,8 @@ export function reserve(
 /** Returns the free bytes of the file system that contains a path; null for pseudo file systems such as proc. */
 export function spaceLeft(machine: Machine, path: string): number | null {
   // Once the tree from before the transaction is cached, only what has changed since is measured.
-  if (isDraft(machine)) footprintOf(original(machine), true);
+  const before = isDraft(machine) ? original(machine) : undefined;
+  for (const tree of before ? [before, ...Object.values(before.volumes ?? {})] : []) footprintOf(tree, true);
 
   const view = plain(machine);
   const mounts = mountTable(view);
@@ -191,8 +199,8 @@ export function keepWithinDisk(before: Machine | undefined, draft: Machine): voi
     const name = graftAt(before, mount.target)?.volume;
     if (name ? !entryOf(volumes, name) || entryOf(volumes, name) === entryOf(before.volumes, name) : !isSystemChanged)
       continue;
-    const then = usage(before, mounts, mount, true);
-    const now = usage(draft, mounts, mount);
+    const then = demand(before, mounts, mount, true);
+    const now = demand(draft, mounts, mount);
     if (then && now && now.available < 0 && now.available < then.available) throw new FileError('ENOSPC', mount.target);
   }
 }

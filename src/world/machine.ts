@@ -133,6 +133,8 @@ export interface Machine {
   frozen?: PendingEvent[];
   /** When the machine froze. Its clock keeps running, and overdue events fire when it resumes. */
   stalledSince?: Millis;
+  /** The load averages over 1, 5 and 15 minutes at one sample of one boot. Absent while the load has never changed. */
+  loadAverages?: { boot: number; sample: number; values: number[] };
   /** Time added to each resource agent action by a slow disk. */
   diskDelayMs?: Millis;
   /** One of its file systems was filled, so writes now check for free space. */

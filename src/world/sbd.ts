@@ -11,6 +11,8 @@ export interface SbdState {
   watchdogMs: Millis;
   /** It uses no watchdog, so nothing resets the machine if sbd itself dies. */
   withoutWatchdog?: true;
+  /** Its watchdog is the kernel's own, which stops with the kernel. */
+  usesSoftdog?: true;
   /** Pacemaker's health doesn't make up for lost disks. */
   withoutPacemaker?: true;
   /** It compares a quorum device's sync_timeout with its own timeout. Absent in an sbd that an earlier release started. */

@@ -1,6 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
+import { loadOf } from '../../machine/load-average';
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
 import { releaseOf } from '../../pacemaker/release/profile';
 import { mountOf, mountTable } from '../../storage/mounts';
@@ -129,7 +130,7 @@ function systemFacts(call: AgentCall): Record<string, string> {
     arch: 'x86_64',
     cpu_cores: String(machine.cpus),
     cpu_info: /^model name\s*: (.*)$/m.exec(cpu)?.[1] ?? '',
-    cpu_load: (machine.load ?? 0).toFixed(2),
+    cpu_load: loadOf(call.world, machine).toFixed(2),
     cpu_speed: String(Math.round(Number(/^cpu MHz\s*: (.*)$/m.exec(cpu)?.[1] ?? 0) * 2)),
     free_swap: '0',
     os: `Linux-${machine.kernel}`,

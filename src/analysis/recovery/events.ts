@@ -80,6 +80,7 @@ const ROLES: Roles = {
   'lvm.copied': 'step',
   'machine.boot': 'step',
   'machine.halted': 'step',
+  'machine.load': 'routine',
   'machine.loaded': 'step',
   'machine.shutdown.check': 'routine',
   'machine.shutdown.due': extraTimer('unit', 'shutdown'),

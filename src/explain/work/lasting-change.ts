@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import { syslogPosition } from '../../machine/syslog';
+import { syslogPosition } from '../../shell/syslog';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 

@@ -3,7 +3,8 @@
 import { findGroup, findUser } from '../../machine/accounts';
 import { bytesOf, textOf } from '../../machine/bytes';
 import { packBzip2 } from '../../machine/bzip2/pack';
-import { peekInode, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
+import { peekInode, readFileIfThere, removeFileIfThere } from '../../machine/files';
+import { writeOrDrop } from '../../storage/full-disk';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -46,11 +47,11 @@ export function saveInput(world: World, dc: PacemakerMachine, cib: Element, seri
   const time = unixMs(world);
   const owner = { time, uid: findUser(dc, 'hacluster')?.uid ?? 0, gid: findGroup(dc, 'haclient')?.gid ?? 0 };
   const dated = withAttributes(cib, { 'execution-date': String(Math.floor(time / 1000)) });
-  writeFile(dc, pathOf(number), textOf(packBzip2(bytesOf(formatXml(dated, releaseOf(world).cib.xmlStyle)))), {
+  writeOrDrop(dc, pathOf(number), textOf(packBzip2(bytesOf(formatXml(dated, releaseOf(world).cib.xmlStyle)))), {
     ...owner,
     mode: 0o600,
   });
-  writeFile(dc, counter, String(number + 1), { ...owner, mode: 0o600 });
+  writeOrDrop(dc, counter, String(number + 1), { ...owner, mode: 0o600 });
   removeOldInputs(dc, series, KEPT_BYTES[series], time);
   return pathOf(number);
 }

@@ -172,7 +172,7 @@ function endDaemons(world: World, machine: PacemakerMachine, ended: readonly Pac
   pacemaker.controller = newController();
   delete pacemaker.connections;
   if (!ended.includes('attrd')) pacemaker.controller.respawned = true;
-  for (const operation of pacemaker.executor.running) removeAgentProcess(machine, operation);
+  for (const operation of pacemaker.executor.running) removeAgentProcess(world, machine, operation);
   // A new controller has no operation history, so the node is probed again. Recurring operations end with the old
   // controller.
   pacemaker.executor = { history: {}, recurring: {}, running: [], nextCall: 2 };

@@ -1,10 +1,13 @@
 /** Limits the actions that a transition runs at once: as configured, and while a node is busy, as under the `load` fault. */
+
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
+import { checkLoadLater, isLoaded, loadAverages, loadOf } from '../../machine/load-average';
 import { settingsOf } from '../../machine/systemd/sysconfig';
-import type { Machine } from '../../world/machine';
 import type { ActiveAction, ActiveSynapse, ActiveTransition } from '../../world/pacemaker';
 import type { World } from '../../world/world';
-import { type PacemakerMachine, partition } from '../peers';
+import { logMessage } from '../journal';
+import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
 import { liveOption } from './options';
 
 /** Default of `load-threshold`, as a fraction of one processor. */
@@ -12,16 +15,29 @@ const TARGET = 0.8;
 /** Load is high when it exceeds this multiple of load-threshold. */
 const HIGH = 2;
 
-function isBusy({ cpus, load = 0 }: Machine, target: number): boolean {
-  return load > HIGH * target * cpus;
+function isBusy(world: World, machine: PacemakerMachine): boolean {
+  if (machine.load === undefined && machine.loadAverages === undefined) return false;
+
+  const percent = Number.parseFloat(liveOption(machine, 'load-threshold') ?? '');
+  const target = percent > 0 ? percent / 100 : TARGET;
+  return loadOf(world, machine) > HIGH * target * machine.cpus;
+}
+
+/** The controller's regular look at the load of its machine. */
+export function checkLoad(world: World, payload: { machine: string }): void {
+  const machine = entryOf(world.machines, payload.machine);
+  if (!machine || !isLoaded(world, machine)) return;
+
+  checkLoadLater(world, machine);
+  if (!hasPacemaker(machine) || machine.pacemaker.remote || !isBusy(world, machine)) return;
+
+  const [minute] = loadAverages(world, machine);
+  logMessage(world, machine, 'controld', 'notice', `High CPU load detected: ${minute}0000`);
 }
 
 /** The most actions that may be in flight, or 0 for no limit. `configured` is the value of batch-limit. */
-function jobLimit(dc: PacemakerMachine, members: readonly Machine[], configured: number): number {
-  if (members.every(({ load }) => load === undefined)) return configured;
-  const percent = Number.parseFloat(liveOption(dc, 'load-threshold') ?? '');
-  const target = percent > 0 ? percent / 100 : TARGET;
-  if (!members.some((machine) => isBusy(machine, target))) return configured;
+function jobLimit(world: World, members: readonly PacemakerMachine[], configured: number): number {
+  if (!members.some((machine) => isBusy(world, machine))) return configured;
   const limit = Math.max(1, Math.floor(members.length / 2));
   return configured === 0 ? limit : Math.min(configured, limit);
 }
@@ -50,7 +66,7 @@ export function throttleOf(
   transition: ActiveTransition,
 ): ((synapse: ActiveSynapse) => boolean) | null {
   const members = partition(world, dc.name);
-  const total = jobLimit(dc, members, transition.batchLimit);
+  const total = jobLimit(world, members, transition.batchLimit);
   const migrations = count(liveOption(dc, 'migration-limit'));
   const usual = liveOption(dc, 'node-action-limit');
   const jobs = new Map<string, number>();

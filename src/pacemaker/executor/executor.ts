@@ -210,7 +210,7 @@ export function finishOperation(
   const outcome = outcomeOf(world, operation, result);
   const { callId, resource } = operation;
   const waiting = plain(executor.running).find((each) => each.resource === resource && each.callId !== callId);
-  removeAgentProcess(machine, operation);
+  removeAgentProcess(world, machine, operation);
   dropRunning(executor, callId);
   if (operation.repeated) finishRepeat(world, machine, operation, outcome);
   else reportResult(world, machine, operation, outcome);

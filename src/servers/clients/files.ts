@@ -1,4 +1,5 @@
 /** A program that creates files in a mounted directory, syncs each, and later lists them. */
+
 import { entryOf } from '../../kernel/records';
 import {
   type ChangeOptions,
@@ -8,10 +9,10 @@ import {
   peekInode,
   removeFile,
   volumeAt,
-  writeFile,
 } from '../../machine/files';
 import type { ClientSession, WorldCopy, WriteResult } from '../../network/clients';
 import { fsync } from '../../storage/fsync';
+import { writeOrFail } from '../../storage/full-disk';
 import { ioFailure, placeOf } from '../../storage/io';
 import { graftAt } from '../../storage/mounts';
 import { isHeldBack } from '../../storage/shares';
@@ -86,7 +87,7 @@ export function fileSession(copy: WorldCopy, directory: string, layout = TEST_FI
     write: (key, name) =>
       changeAndSync(name, pathOf(key), (machine, options) => {
         if (layout.folder) makeDirectory(machine, folder, { ...options, parents: true });
-        writeFile(machine, pathOf(key), layout.contentOf(key), options);
+        writeOrFail(machine, pathOf(key), layout.contentOf(key), options);
       }),
     remove(keys, name) {
       changeAndSync(name, directory, (machine, options) => {

@@ -1,6 +1,7 @@
 import { suppress } from '../../kernel/expected-errors';
-import { FileError, lookup, parentPath, readFileIfThere, writeFile } from '../../machine/files';
+import { FileError, lookup, parentPath, readFileIfThere } from '../../machine/files';
 import { strftimeExtended } from '../../machine/strftime';
+import { writeOrDrop } from '../../storage/full-disk';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { HttpdConfig } from './config';
@@ -36,8 +37,8 @@ export function appendLog(world: World, machine: Machine, path: string, line: st
   suppress(FileError, () => {
     if (before.length > LOG_LIMIT) {
       const kept = before.slice(before.indexOf('\n', before.length - LOG_LIMIT / 2) + 1);
-      writeFile(machine, path, `${kept}${line}\n`, { time });
-    } else writeFile(machine, path, `${line}\n`, { time, append: true });
+      writeOrDrop(machine, path, `${kept}${line}\n`, { time });
+    } else writeOrDrop(machine, path, `${line}\n`, { time, append: true });
   });
 }
 

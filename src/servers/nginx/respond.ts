@@ -1,10 +1,11 @@
 import { findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
-import { exists, normalizePath, peekInode, writeFile } from '../../machine/files';
+import { exists, normalizePath, peekInode } from '../../machine/files';
 import { mayAccess, mayConnect, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
 import { inPrefix, parseCidr } from '../../network/addresses';
 import type { HttpRequest, HttpResponder, HttpResponse } from '../../network/http';
+import { writeOrDrop } from '../../storage/full-disk';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { forward, inOrder } from '../frontend/proxy';
@@ -152,7 +153,7 @@ class Exchange {
         ? `${strftime('%Y/%m/%d %T', time)} [error] ${this.pid}#${this.pid}: ${line}, client: ${this.request.client}`
         : line;
     if (exists(this.machine, '/var/log/nginx'))
-      writeFile(this.machine, `/var/log/nginx/${file}.log`, `${text}\n`, { time, append: true });
+      writeOrDrop(this.machine, `/var/log/nginx/${file}.log`, `${text}\n`, { time, append: true });
   }
 
   respond(): HttpResponse {

@@ -3,6 +3,7 @@ import { byteLength } from '../../machine/bytes';
 import { baseName, exists, FileError, normalizePath, parentPath, readFile, writeFile } from '../../machine/files';
 import { md5 } from '../../machine/md5';
 import { mayAccess } from '../../machine/selinux/access';
+import { hasRoom } from '../../storage/full-disk';
 import { escapeHtml, html, htmlDocument } from '../html';
 import { Exit, type Functions, PHP_VERSION, type PhpFunction, type Script } from './script';
 import { compile } from './statement';
@@ -140,8 +141,12 @@ export const standard: Functions = {
     withFile(script, 'file_put_contents', name, 'write', (path) => {
       const append = flags === script.constants.get('FILE_APPEND');
       script.spend(100);
-      writeFile(script.machine, path, text(data), { as: script.account, time: script.now, append });
-      return byteLength(text(data));
+
+      const bytes = byteLength(text(data));
+      const fits = hasRoom(script.machine, path, text(data), append);
+      writeFile(script.machine, path, fits ? text(data) : '', { as: script.account, time: script.now, append });
+      if (fits) return bytes;
+      return script.warn(`file_put_contents(): Write of ${bytes} bytes failed with errno=28 No space left on device`);
     }),
   file_get_contents: (script, name) => contents(script, 'file_get_contents', name),
   file_exists: (script, name) => exists(script.machine, pathIn(script, name)),

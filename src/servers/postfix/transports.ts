@@ -3,12 +3,13 @@
 import { recover, suppress } from '../../kernel/expected-errors';
 import { findGroup, findUser } from '../../machine/accounts';
 import { FileError, readFile, readFileIfThere, writeFile } from '../../machine/files';
-import { localStamp } from '../../machine/local-time';
+import { syslogStamp } from '../../machine/local-time';
 import { logTo } from '../../machine/log';
 import { inPrefix, isAddress, parseCidr } from '../../network/addresses';
 import { holdsAddress } from '../../network/interfaces';
 import { connect } from '../../network/reach';
 import { parseHosts, resolveHost, reverseLookup } from '../../network/resolve';
+import { writeOrDrop, writeOrFail } from '../../storage/full-disk';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { addressesIn, mailDate, partsOf, stamp } from './message';
@@ -37,9 +38,9 @@ export function log({ world, machine }: Omit<Office, 'settings'>, part: string, 
   const [identifier, pid, time] = [`postfix/${part}`, masterPid(machine), world.epoch + world.now];
   logTo(world, machine, { identifier, pid, unit: UNIT, message });
   if (machine.units['rsyslog.service']?.active !== 'active') return;
-  const line = `${localStamp(machine, time)} ${machine.hostname.split('.')[0]} ${identifier}[${pid}]: ${message}\n`;
+  const line = `${syslogStamp(machine, time)} ${machine.hostname.split('.')[0]} ${identifier}[${pid}]: ${message}\n`;
   // The journal has it.
-  suppress(FileError, () => writeFile(machine, '/var/log/maillog', line, { time, append: true, mode: 0o600 }));
+  suppress(FileError, () => writeOrDrop(machine, '/var/log/maillog', line, { time, append: true, mode: 0o600 }));
 }
 
 const domainOf = (address: string) => address.replace(/.*@/, '').toLowerCase();
@@ -82,7 +83,7 @@ Return-Path: <${sender}>
 Delivered-To: ${address}
 ${text.replace(/^From /gm, '>From ')}\n`;
   try {
-    writeFile(machine, path, entry, {
+    writeOrFail(machine, path, entry, {
       time,
       append: true,
       mode: 0o600,

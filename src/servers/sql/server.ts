@@ -12,7 +12,6 @@ import {
   placeInode,
   realPath,
   removeFileIfThere,
-  writeFile,
 } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
 import { processesOf } from '../../machine/process-records';
@@ -22,6 +21,7 @@ import { isAddress } from '../../network/addresses';
 import { holdsAddress } from '../../network/interfaces';
 import { resolveHost } from '../../network/resolve';
 import { closeSocketsOf, listen } from '../../network/sockets';
+import { writeOrDrop } from '../../storage/full-disk';
 import type { Machine } from '../../world/machine';
 import type { DaemonPart } from '../../world/unit';
 import type { World } from '../../world/world';
@@ -127,7 +127,7 @@ export function appendLog(
 ): boolean {
   return recover(FileError, false, () => {
     if (!log) return false;
-    writeFile(machine, log, text, { as: owner, time: world.epoch + world.now, append: true, mode: 0o640 });
+    writeOrDrop(machine, log, text, { as: owner, time: world.epoch + world.now, append: true, mode: 0o640 });
     if (pid !== undefined) holdLogs(world, machine, pid, [log]);
     return true;
   });

@@ -7,6 +7,7 @@ import { logTo } from '../../../machine/log';
 import { crash, powerOff, reset } from '../../../machine/power';
 import { isSuspended, processesOf } from '../../../machine/process-records';
 import { ALL_OPTIONS, type ServiceBehaviour } from '../../../machine/service';
+import { isSoftdog } from '../../../machine/softdog';
 import { noticeNotSimulated } from '../../../machine/support-notice';
 import { addProcess } from '../../../machine/systemd/processes';
 import { serviceExited, serviceReady } from '../../../machine/units';
@@ -117,6 +118,7 @@ const sbd: ServiceBehaviour = {
       troubled: {},
       ...(!isWaived(world, SBD_SYNC_TIMEOUT) && { checksQuorumDevice: true }),
       ...(watchdog === null && { withoutWatchdog: true }),
+      ...(watchdog !== null && isSoftdog(machine, watchdog) && { usesSoftdog: true }),
       ...(!settings.watchesPacemaker && { withoutPacemaker: true }),
     };
     if (watchdog === null) say(world, machine, 5, 'main: Watchdog disabled.');

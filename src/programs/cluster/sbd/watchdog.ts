@@ -1,5 +1,6 @@
 import { lookup } from '../../../machine/files';
 import { expireWatchdog } from '../../../machine/power';
+import { isSoftdog, WATCHDOG_PATHS } from '../../../machine/softdog';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { exitWith } from '../../kit/errors';
@@ -14,14 +15,17 @@ export interface Watchdog {
 
 /** The timer of the virtual machine, by which its host resets it. */
 const CARD = { identity: 'i6300ESB timer', driver: 'i6300esb' } as const;
+const SOFTDOG = { identity: 'Software Watchdog', driver: 'softdog' } as const;
 
-/** A machine's watchdog, under each of its names. */
+/** A machine's watchdogs, under each of their names. */
 export function watchdogs(machine: Machine): Watchdog[] {
   const { sbd } = machine;
   const holder = sbd && !sbd.withoutWatchdog ? { pid: sbd.pid, name: 'sbd' } : null;
-  return ['/dev/watchdog', '/dev/watchdog0']
-    .filter((path) => lookup(machine, path)?.kind === 'character')
-    .map((path) => ({ path, ...CARD, holder }));
+
+  return WATCHDOG_PATHS.filter((path) => lookup(machine, path)?.kind === 'character').map((path) => {
+    const isSoft = isSoftdog(machine, path);
+    return { path, ...(isSoft ? SOFTDOG : CARD), holder: isSoft === !!sbd?.usesSoftdog ? holder : null };
+  });
 }
 
 /** `sbd query-watchdog` */

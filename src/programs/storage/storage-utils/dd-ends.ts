@@ -1,5 +1,6 @@
 import { byteLength, joinAll, sliceBytes } from '../../../machine/bytes';
 import { FileError, fileSize, peekInode, setLength, writeFile } from '../../../machine/files';
+import { flushLogsBefore } from '../../../shell/lazy-files';
 import { openInput, openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import { overwrittenContent } from '../../../storage/direct-read';
@@ -135,6 +136,8 @@ async function toFile(process: Process, path: string, data: Data, { seek, keepsR
   (await openOutput(process, path, { append: keepsRest || seek > 0 })).close();
   const isText = data.extents.some(({ content }) => content.kind === 'bytes' && content.text.length > CHUNK);
   const available = isText ? charactersLeft(process.machine) : Number.POSITIVE_INFINITY;
+
+  flushLogsBefore(process, data.size);
   return process.transact((_, machine) => {
     const file = writeFile(machine, path, '', { ...changing(process), append: true });
     if (!keepsRest) setLength(file, seek);

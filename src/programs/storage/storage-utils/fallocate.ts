@@ -1,5 +1,6 @@
 import { FileError, fileSize, setLength } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
+import { flushLogsBefore } from '../../../shell/lazy-files';
 import { reserve } from '../../../storage/space';
 import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -25,6 +26,7 @@ export const fallocate = program(
     if (!length) return complain(process, 'invalid length value specified');
     if (file === undefined) return complain(process, 'no filename specified');
     try {
+      flushLogsBefore(process, length);
       process.transact((_, machine) => {
         const end = (readQuantity(options.value('offset') ?? '0', truncateSize) ?? 0) + length;
         const made = reserve(machine, absolute(process, file), end, changing(process));

@@ -1,8 +1,8 @@
 import { byteLength, sliceBytes } from '../../../machine/bytes';
 import { FileError, lookup } from '../../../machine/files';
-import { flushSyslog, isSyslogPath } from '../../../machine/syslog';
 import { openInput } from '../../../shell/openpath';
 import type { Input, Process } from '../../../shell/process';
+import { flushSyslog, isSyslogPath } from '../../../shell/syslog';
 import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { gnu } from '../../options';

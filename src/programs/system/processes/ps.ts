@@ -69,10 +69,13 @@ const column = (heading: string, width: number, value: Column['value']): Column 
   value,
 });
 
+const userColumn = (width: number) =>
+  column('USER', -width, (record, process) => cut(userName(record.uid, process), width));
+
 const COLUMNS: Readonly<Record<string, Column>> = {
   pid: column('PID', 7, (record) => String(record.pid)),
   ppid: column('PPID', 7, (record) => String(record.ppid)),
-  user: column('USER', -8, (record, process) => cut(userName(record.uid, process), 8)),
+  user: userColumn(8),
   uid: column('UID', 5, (record) => String(record.uid)),
   group: column('GROUP', -8, (record, process) => findGroup(process.machine, record.uid)?.name ?? String(record.uid)),
   tty: column('TT', -8, (record) => record.tty ?? '?'),
@@ -131,13 +134,24 @@ function named(name: string): Column {
   return found;
 }
 
+/** A column such as `user` or `user:15`. */
+function sized(specifier: string): Column {
+  const [name = '', given] = specifier.split(/:(.*)/);
+  if (given === undefined) return named(name);
+  if (!/^[1-9]\d{0,3}$/.test(given)) throw new UsageError('column widths must be unsigned decimal numbers');
+
+  const width = Number(given);
+  const found = named(name);
+  return found === COLUMNS.user ? userColumn(width) : { ...found, width };
+}
+
 /** `-o pid,user=NAME,…`. */
 function userColumns(text: string): Column[] {
   const result: Column[] = [];
   for (const part of text.split(/[,\s]+/)) {
     if (part === '') continue;
     const at = part.indexOf('=');
-    const made = named(at < 0 ? part : part.slice(0, at));
+    const made = sized(at < 0 ? part : part.slice(0, at));
     result.push(at < 0 ? made : { ...made, heading: part.slice(at + 1) });
   }
   return result;

@@ -1,5 +1,6 @@
 import { findUser } from '../../../machine/accounts';
 import { readFileIfThere } from '../../../machine/files';
+import { loadAverages } from '../../../machine/load-average';
 import { processName } from '../../../machine/systemd/processes';
 import { type BoundProcess, boundProcess } from '../../../shell/bound';
 import { ReadTimeoutError } from '../../../shell/openfile';
@@ -59,8 +60,7 @@ function summary(process: Process, records: readonly ProcessRecord[]): string[] 
   const running = records.filter(({ state }) => state === 'R').length;
   const stopped = records.filter(({ state }) => state === 'T').length;
   const zombies = records.filter(({ state }) => state === 'Z').length;
-  const own = [running * 0.6 + 0.02, running * 0.3 + 0.04, running * 0.1 + 0.01];
-  const loads = own.map((load) => (load + (machine.load ?? 0)).toFixed(2));
+  const loads = loadAverages(world, machine);
   const meminfo = readFileIfThere(machine, '/proc/meminfo') ?? '';
   const mib = (name: string) => Number(new BoundedRegExp(`^${name}:\\s+(\\d+)`, 'm').exec(meminfo)?.[1] ?? 0) / 1024;
   const shown = (value: number) => value.toFixed(1).padStart(8);

@@ -13,7 +13,7 @@ export function uptimeLine(process: Process): string {
   const now = formatDate(process, unixTime(process, process.world.now), '%H:%M:%S');
   const users = openLogins(process).length;
   const up = formatUptime(process.world.now - process.machine.bootedAt);
-  return ` ${now} up ${up},  ${counted(users, 'user')},  load average: ${loadAverages(process.machine).join(', ')}\n`;
+  return ` ${now} up ${up},  ${counted(users, 'user')},  load average: ${loadAverages(process.world, process.machine).join(', ')}\n`;
 }
 
 export const uptime = program(gnu(optionList('-p, --pretty', '-s, --since')), async (process, options) => {

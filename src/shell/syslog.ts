@@ -1,11 +1,12 @@
 import { suppress } from '../kernel/expected-errors';
 import { plain } from '../kernel/plain';
+import { FileError, readFileIfThere } from '../machine/files';
+import { syslogStamp } from '../machine/local-time';
+import { CONFIG, configuration, RULE, syslogFiles } from '../machine/syslog-config';
+import { writeOrDrop } from '../storage/full-disk';
 import type { Machine } from '../world/machine';
 import type { LogEntry } from '../world/unit';
 import type { World } from '../world/world';
-import { FileError, readFileIfThere, writeFile } from './files';
-import { localStamp } from './local-time';
-import { CONFIG, configuration, RULE, syslogFiles } from './syslog-config';
 
 /**
  * The file that records how far rsyslog has copied the journal: the last entry's time, and the number of entries with
@@ -65,10 +66,10 @@ export function flushSyslog(world: World, machine: Machine): void {
   const fresh = known.filter(({ time }) => time >= lastTime).slice(lastCount);
   const last = fresh.at(-1);
   if (!last) return;
-  const write = (path: string, text: string, append: boolean) => {
+  const write = (path: string, text: string) => {
     // rsyslog drops what it can't write. The journal still has it.
     suppress(FileError, () =>
-      writeFile(machine, path, text, { time: world.epoch + world.now, mode: 0o600, append, makeParents: true }),
+      writeOrDrop(machine, path, text, { time: world.epoch + world.now, mode: 0o600, append: true, makeParents: true }),
     );
   };
   for (const { text, file, since } of lines) {
@@ -79,13 +80,17 @@ export function flushSyslog(world: World, machine: Machine): void {
     const selected = fresh.filter(
       (entry) => (file === CONFIG || world.epoch + entry.time >= since) && selects(selector, entry),
     );
-    if (selected.length > 0) write(path, selected.map((entry) => formatEntry(world, machine, entry)).join(''), true);
+    if (selected.length > 0) write(path, selected.map((entry) => formatEntry(world, machine, entry)).join(''));
   }
-  write(POSITION, `${last.time} ${known.filter(({ time }) => time === last.time).length}\n`, false);
+
+  const position = `${last.time} ${known.filter(({ time }) => time === last.time).length}\n`;
+  suppress(FileError, () =>
+    writeOrDrop(machine, POSITION, position, { time: world.epoch + world.now, mode: 0o600, makeParents: true }),
+  );
 }
 
 function formatEntry(world: World, machine: Machine, { time, hostname, identifier, pid, message }: LogEntry): string {
   const host = (hostname ?? machine.hostname).split('.')[0];
   const tag = pid === null ? identifier : `${identifier}[${pid}]`;
-  return `${localStamp(machine, world.epoch + time)} ${host} ${tag}: ${message.replaceAll('\n', '#012')}\n`;
+  return `${syslogStamp(machine, world.epoch + time)} ${host} ${tag}: ${message.replaceAll('\n', '#012')}\n`;
 }
