@@ -353,7 +353,7 @@ export class BoundProcess implements Process, Caller {
     this.running.program = loaded;
     if (this.hasShares) await (await import('./sharewait')).awaitOperands(this, this.#nfsClient, this.argv, this.cwd);
     if (this.running.machine?.dlm) await this.lockOperands(this.argv);
-    if (mayBeLazy(this.cwd) || this.argv.some(mayBeLazy))
+    if (this.running.machine?.crowded || mayBeLazy(this.cwd) || this.argv.some(mayBeLazy))
       await (await import('./lazy-files')).refreshLazyFiles(this, this.argv.slice(1));
     return loaded(this);
   }

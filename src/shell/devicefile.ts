@@ -4,7 +4,7 @@ import { byteLength } from '../machine/bytes';
 import { FileError, volumeAt } from '../machine/files';
 import { isCutOff, reread } from '../storage/cache';
 import { findDevice } from '../storage/devices';
-import { type Access, ioFailure, type Place, placeOf } from '../storage/io';
+import { type Access, ioFailure, logReadError, type Place, placeOf } from '../storage/io';
 import { bytesAt, KEPT_MAX, readBytes, writeRaw } from '../storage/raw';
 import { probe } from '../storage/udev';
 import type { OpenPath } from '../world/unit';
@@ -62,6 +62,8 @@ export class DeviceFile extends OpenFile {
     await this.#answering(by, 'read');
     const place = this.#placeIn(this.#runtime.world);
     if (place && this.#offset >= place.device.size) return null;
+    if (place && ioFailure(place, 'read') === 'EIO')
+      this.#runtime.transact((world) => logReadError({ ...place, world }, this.#offset));
     if (!place || ioFailure(place, 'read')) throw new FileError('EIO', this.name);
     const text = readBytes(place, { start: this.#offset, end: Math.min(place.device.size, this.#offset + CHUNK) });
     const taken = text.slice(0, takeLength(text, limit));

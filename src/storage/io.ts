@@ -1,4 +1,5 @@
 import { observerOf } from '../kernel/observer';
+import { kernelLog } from '../machine/log';
 import type { Machine } from '../world/machine';
 import type { Content, ContentOf, Contents, Extent, Signature } from '../world/medium';
 import type { BackingOf, Backings, BlockDevice } from '../world/storage';
@@ -35,6 +36,8 @@ export interface BlockDriver<Driver extends keyof Backings> {
   read(place: Place<Driver>, range: Range): readonly Extent[];
   /** Replaces the whole range with the given extents. Called only if `failure` reports no error. */
   write(place: Place<Driver>, range: Range, extents: readonly Extent[]): void;
+  /** Whether the device passes a path checker although its requests fail. */
+  seemsReady?(place: Place<Driver>): boolean;
   /** Called after a failed write, to log the error and react as the kernel would. */
   refused?(place: Place<Driver>, range: Range, failure: IoFailure): void;
 }
@@ -57,6 +60,18 @@ export function ioFailure(place: Place | undefined, access: Access): IoFailure |
   const failure = driverOf(place).failure(place, access);
   observerOf(place.machine)?.(`${access} device ${place.device.name}`, failure ?? 'works');
   return failure;
+}
+
+/** Whether a multipath device counts a path as failed. */
+export function isPathDown(place: Place | undefined): boolean {
+  return !place || (ioFailure(place, 'read') === 'EIO' && !driverOf(place).seemsReady?.(place));
+}
+
+/** Logs a program's failed read, as the block layer does. */
+export function logReadError({ world, machine, device }: Place, offset: number): void {
+  const sector = Math.floor(offset / SECTOR);
+  const text = `I/O error, dev ${device.name}, sector ${sector} op 0x0:(READ) flags 0x800 phys_seg 1 prio class 2`;
+  kernelLog(world, machine.name, text, 3);
 }
 
 /** Reads a range of a device, bypassing all caches. Returns no extents if the device is unreadable. */

@@ -1,5 +1,5 @@
 import type { MultipathMap } from '../world/multipath';
-import { type BlockDriver, ioFailure, type Place, placeOf, readRange, writeRange } from './io';
+import { type BlockDriver, ioFailure, isPathDown, type Place, placeOf, readRange, writeRange } from './io';
 
 /** A map's paths in the order in which I/O tries them. */
 export const byPreference = (paths: readonly string[], { preferred }: MultipathMap): readonly string[] =>
@@ -14,7 +14,7 @@ export function activePath({ world, machine, device }: Place): Place | undefined
   return (map ? byPreference(device.below, map) : device.below)
     .filter((name) => !map?.suspended?.includes(name))
     .map((name) => placeOf(world, machine, name))
-    .find((path) => ioFailure(path, 'read') !== 'EIO');
+    .find((path) => !isPathDown(path));
 }
 
 /** Whether a multipath device queues I/O, rather than failing it, while all its paths are down. */

@@ -22,6 +22,8 @@ export interface PacemakerState {
   readonly cib: Element | null;
   /** When the configuration was last written to the disk. */
   storedAt?: Millis;
+  /** A write has failed, so the CIB manager writes nothing more until it is restarted. */
+  hasStoppedStoring?: true;
   controller: ControllerState;
   /** The attribute manager's table: node name, then attribute name. */
   attributes: Record<string, Record<string, TransientAttribute>>;

@@ -86,6 +86,7 @@ const ROLES: Roles = {
   'machine.shutdown.due': extraTimer('unit', 'shutdown'),
   'mount.emergency': 'step',
   'mount.timeout': extraTimer('storage', 'x-systemd.device-timeout'),
+  'multipath.retries-over': 'routine',
   'network.dhcp': 'step',
   'network.renew': 'routine',
   'nfs.grace': extraTimer('storage', 'grace-time'),

@@ -1,6 +1,7 @@
 import { recover } from '../../kernel/expected-errors';
 import { findGroup, findUser } from '../../machine/accounts';
 import { exists, makeDirectory, readFileIfThere, writeFile } from '../../machine/files';
+import { hasRoom } from '../../storage/full-disk';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -66,6 +67,11 @@ function withStatus(stored: Element): Element {
 function lastNumber(machine: Machine): number {
   const number = Number.parseInt(readFileIfThere(machine, `${DIRECTORY}/cib.last`) ?? '0', 10);
   return Number.isNaN(number) ? 0 : number;
+}
+
+/** A new version is written beside the old one, and is about as large. */
+export function hasRoomForCib(machine: Machine): boolean {
+  return hasRoom(machine, `${DIRECTORY}/cib.new`, readFileIfThere(machine, CIB_PATH) ?? '<cib/>');
 }
 
 /** Writes the configuration (without status) and its digest; the version before it is archived. */

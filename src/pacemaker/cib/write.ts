@@ -6,17 +6,19 @@
 import { noteMulticast } from '../../corosync/rotation';
 import { isPending, schedule } from '../../kernel/events';
 import { recover } from '../../kernel/expected-errors';
+import { randomHex } from '../../kernel/random';
+import { parentPath } from '../../machine/files';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withAttributes } from '../../xml/tree';
-import { logInfo } from '../journal';
+import { logInfo, logMessage } from '../journal';
 import { hostOf, type PacemakerMachine, partition } from '../peers';
 import { releaseOf } from '../release/profile';
 import { ctime, unixMs } from '../time';
 import { withBuildDefaults } from './build-defaults';
 import { changeLines } from './change-log';
 import { configurationChanged, countChange } from './count';
-import { readStoredCib, type StoredCib, storeCib } from './disk';
+import { CIB_PATH, hasRoomForCib, readStoredCib, type StoredCib, storeCib } from './disk';
 import { newCib } from './empty';
 import { CibError } from './errors';
 import { firstChange } from './first-change';
@@ -60,9 +62,22 @@ const WRITE_TIME = 12;
 export function writeCib(world: World, payload: { machine: string }): void {
   const machine = world.machines[payload.machine];
   const cib = machine ? liveCib(machine) : null;
-  if (!machine?.pacemaker || !cib) return;
-  machine.pacemaker.storedAt = world.now;
-  storeCib(world, machine, cib);
+  if (!machine?.pacemaker || !cib || machine.pacemaker.hasStoppedStoring) return;
+
+  if (hasRoomForCib(machine)) {
+    machine.pacemaker.storedAt = world.now;
+    storeCib(world, machine, cib);
+    return;
+  }
+
+  machine.pacemaker.hasStoppedStoring = true;
+  const file = `${parentPath(CIB_PATH)}/cib.${randomHex(world, 6)}`;
+  const failure = [
+    `flushing ${file}: No space left on device (28)`,
+    `Changes couldn't be written to ${file}`,
+    `Disabling CIB disk writes after failure: process ${machine.nextPid++} exited 73`,
+  ];
+  for (const line of failure) logMessage(world, machine, 'based', 'error', line);
 }
 
 /** Replaces a CIB manager's copy, without writing it to disk or telling anyone. */
@@ -103,6 +118,7 @@ export function openCib(world: World, machine: PacemakerMachine): StoredCib['fou
 export function closeCib(machine: PacemakerMachine): void {
   const state: { cib: Element | null } = machine.pacemaker;
   state.cib = null;
+  delete machine.pacemaker.hasStoppedStoring;
 }
 
 /** Applies a client's operation to the partition's CIB, notifies the DC and returns the new CIB. Throws CibError. */

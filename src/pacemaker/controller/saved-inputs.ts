@@ -4,7 +4,7 @@ import { findGroup, findUser } from '../../machine/accounts';
 import { bytesOf, textOf } from '../../machine/bytes';
 import { packBzip2 } from '../../machine/bzip2/pack';
 import { peekInode, readFileIfThere, removeFileIfThere } from '../../machine/files';
-import { writeOrDrop } from '../../storage/full-disk';
+import { hasRoom, writeOrDrop } from '../../storage/full-disk';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -12,6 +12,7 @@ import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { withAttributes } from '../../xml/tree';
 import { cibVersion } from '../cib/version';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { releaseOf } from '../release/profile';
 import { unixMs } from '../time';
@@ -28,6 +29,12 @@ const LENGTHS: Readonly<Record<Series, number>> = { input: 4000, warn: 5000, err
  * world.
  */
 const KEPT_BYTES: Readonly<Record<Series, number>> = { input: 96_000, warn: 40_000, error: 24_000 };
+
+function logFullDisk(world: World, dc: PacemakerMachine, path: string): void {
+  const reason = 'could not write compressed data: error reading or writing in the compressed file';
+  logMessage(world, dc, 'schedulerd', 'warning', `Not compressing ${path}: ${reason}`);
+  logMessage(world, dc, 'schedulerd', 'error', `flushing ${path}: No space left on device (28)`);
+}
 
 /** Saves an input, unless it equals the one before. Returns its path, or null if the series is switched off. */
 export function saveInput(world: World, dc: PacemakerMachine, cib: Element, series: Series): string | null {
@@ -47,10 +54,9 @@ export function saveInput(world: World, dc: PacemakerMachine, cib: Element, seri
   const time = unixMs(world);
   const owner = { time, uid: findUser(dc, 'hacluster')?.uid ?? 0, gid: findGroup(dc, 'haclient')?.gid ?? 0 };
   const dated = withAttributes(cib, { 'execution-date': String(Math.floor(time / 1000)) });
-  writeOrDrop(dc, pathOf(number), textOf(packBzip2(bytesOf(formatXml(dated, releaseOf(world).cib.xmlStyle)))), {
-    ...owner,
-    mode: 0o600,
-  });
+  const packed = textOf(packBzip2(bytesOf(formatXml(dated, releaseOf(world).cib.xmlStyle))));
+  if (!hasRoom(dc, pathOf(number), packed)) logFullDisk(world, dc, pathOf(number));
+  writeOrDrop(dc, pathOf(number), packed, { ...owner, mode: 0o600 });
   writeOrDrop(dc, counter, String(number + 1), { ...owner, mode: 0o600 });
   removeOldInputs(dc, series, KEPT_BYTES[series], time);
   return pathOf(number);

@@ -1,5 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
+import { noticeNotSimulated } from '../../machine/support-notice';
 import type { BlockDriver, Place } from '../../storage/io';
 import type { Range } from '../../storage/medium';
 import type { Session } from '../../world/iscsi';
@@ -35,11 +36,25 @@ export function unitOf(world: World, session: Session, lun: number): Unit | 'blo
 }
 
 /** As `unitOf`, for a device. */
-export function unitAt({ world, machine, device: { backing } }: Place<'iscsi'>): Unit | 'blocked' | 'EIO' {
-  const session = sessionsOf(machine).find(({ sid }) => sid === backing.sid);
+export function unitAt(place: Place<'iscsi'>): Unit | 'blocked' | 'EIO' {
+  const { backing } = place.device;
+  const session = sessionAt(place);
   if (!session || session.disks.some(({ lun, offline }) => offline && lun === backing.lun)) return 'EIO';
-  return unitOf(world, session, backing.lun);
+  return unitOf(place.world, session, backing.lun);
 }
+
+const sessionAt = ({ machine, device }: Place<'iscsi'>) =>
+  sessionsOf(machine).find(({ sid }) => sid === device.backing.sid);
+
+/** Whether the target is there, and no longer offers the device's LUN. */
+function isUnmapped(place: Place<'iscsi'>): boolean {
+  const session = sessionAt(place);
+  const server = session && !session.silent && farEnd(place.world, session)?.machine;
+  return !!session && !!server && !logicalUnit(lioOf(server), session, place.device.backing.lun);
+}
+
+/** LIO always answers for LUN 0. If none is mapped, it shows a read-only stand-in. */
+const isStandIn = (place: Place<'iscsi'>) => place.device.backing.lun === 0 && isUnmapped(place);
 
 /** The kernel's note of a command that a reservation has kept out. */
 export function logConflict({ world, machine, device }: Place, unit: Unit): void {
@@ -64,6 +79,7 @@ export const iscsi: BlockDriver<'iscsi'> = {
   },
   read: (place, range) => readStore(unitAt(place) as Unit, range),
   write: (place, range, extents) => writeStore(unitAt(place) as Unit, range, extents),
+  seemsReady: isStandIn,
   refused(place, range, failure) {
     if (failure === 'EROFS') return;
     const { name, drive } = place.device;
@@ -73,7 +89,11 @@ export const iscsi: BlockDriver<'iscsi'> = {
       say(`sd ${drive?.address}: [${name}] tag#0 FAILED Result: hostbyte=DID_OK driverbyte=DRIVER_OK cmd_age=0s`);
       say(`sd ${drive?.address}: [${name}] tag#0 CDB: Write(10) ${writeCommand(range)}`);
     }
-    const kind = failure === 'EBADE' ? 'critical nexus' : 'I/O';
+    if (sessionAt(place)?.state === 'FREE') say(`sd ${drive?.address}: rejecting I/O to offline device`);
+    if (isStandIn(place))
+      noticeNotSimulated(place.world, place.machine.name, "reading the target's stand-in for LUN 0");
+
+    const kind = failure === 'EBADE' ? 'critical nexus' : isStandIn(place) ? 'critical target' : 'I/O';
     say(
       `${kind} error, dev ${name}, sector ${Math.floor(range.start / 512)} op 0x1:(WRITE) flags 0x8800 phys_seg 1 prio class 2`,
     );

@@ -102,6 +102,7 @@ export function errorOf(
     conflict: [1213, 'Deadlock found when trying to get lock; try restarting transaction'],
     interrupted: [1969, 'Query execution was interrupted (max_statement_time exceeded)'],
     full: subject ? [1114, `The table '${subject}' is full`] : [1301, 'Result was larger than max_allowed_packet'],
+    'no-space': [3, `Error writing file './${full.replace('.', '/')}.frm' (Errcode: 28 "No space left on device")`],
     unreadable: [1932, `Table '${full}' doesn't exist in engine`],
     unwritable: [1036, `Table '${subject}' is read only`],
     other: [1105, subject],

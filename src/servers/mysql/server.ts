@@ -19,6 +19,7 @@ import { logTo } from '../../machine/log';
 import { mayAccess } from '../../machine/selinux/access';
 import { noticeNotSimulated } from '../../machine/support-notice';
 import { closeSocketsOf } from '../../network/sockets';
+import { hasRoom } from '../../storage/full-disk';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { clockOf } from '../sql/functions';
@@ -150,6 +151,8 @@ function openData(world: World, machine: Machine, server: MysqlServer): void {
   const mayWrite = mayAccess(subject, `${datadir}/ibdata1`, 'write');
   if (!mayCreate)
     throw new ServerStartError(`Can't create/write to file '${datadir}/ibtmp1' (Errcode: 13 "Permission denied")`);
+  if (!hasRoom(machine, `${datadir}/ibtmp1`, '\0'))
+    throw new ServerStartError('InnoDB: preallocating 12582912 bytes for file ./ibtmp1 failed with error 28');
   const system = peekInode(machine, `${datadir}/ibdata1`);
   if (system && !(mayWrite && permitted(system, owner, 6)))
     throw new ServerStartError("InnoDB: The innodb_system data file 'ibdata1' must be writable");

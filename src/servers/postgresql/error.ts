@@ -58,6 +58,7 @@ export function errorOf({ kind, subject, details }: SqlError, sql: string): Post
     'bad-reference': `there is no unique constraint matching given keys for referenced table "${subject}"`,
     conflict: 'could not serialize access due to concurrent update',
     interrupted: 'canceling statement due to statement timeout',
+    'no-space': `could not extend file "${subject}": No space left on device`,
     full: subject ? `could not extend file "${subject}": No space left on device` : 'requested length too large',
     unreadable: `invalid page in block 0 of relation ${subject}`,
     unwritable: `could not open file "${subject}": Permission denied`,

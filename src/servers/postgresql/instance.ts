@@ -161,7 +161,7 @@ export class Instance {
     const failure = diskFailureOf(this.store, work);
     if (failure instanceof StalledError) this.startTimer('disk', DISK_RETRY_MS);
     else if (failure) {
-      const isFull = failure instanceof SqlError && failure.kind === 'full';
+      const isFull = failure instanceof SqlError && (failure.kind === 'full' || failure.kind === 'no-space');
       this.log(`PANIC:  could not write to log file: ${isFull ? 'No space left on device' : 'Input/output error'}`);
       killProcess(this.world, this.machine.name, this.#server.pid, 'ABRT');
     }

@@ -28,6 +28,7 @@ export type FaultKind =
   | 'conflict'
   | 'interrupted'
   | 'full'
+  | 'no-space'
   | 'unreadable'
   | 'unwritable'
   | 'other';

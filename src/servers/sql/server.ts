@@ -176,7 +176,7 @@ export function onDisk(work: () => void): void {
       throw new ServerStartError('Input/output error');
     if (!(error instanceof SqlError)) throw error;
     throw new ServerStartError(
-      error.kind === 'full'
+      error.kind === 'full' || error.kind === 'no-space'
         ? 'No space left on device'
         : `could not ${error.kind === 'unreadable' ? 'read' : 'write'} '${error.subject}'`,
     );

@@ -1,5 +1,6 @@
 import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
+import { byteLength } from '../../machine/bytes';
 import {
   type Actor,
   FileError,
@@ -26,6 +27,8 @@ import { fileOf, type Table, tableIn } from './table';
 export type Changes = Map<string, { readonly before: string | undefined; readonly after: string | undefined }>;
 
 const BLOCK = 4096;
+
+const spaceFor = (content = '') => Math.ceil(byteLength(content) / BLOCK) * BLOCK;
 
 /** A name that can't lead out of its directory, in the way of MySQL: `my-db` is `my@002ddb`. */
 export const fileName = (name: string) =>
@@ -146,8 +149,10 @@ export class Store {
       if (readFileIfThere(machine, path) !== before) fault('conflict');
       const place = peekInode(machine, before && after ? path : parentPath(path), { as: this.owner });
       if (!place || !permitted(place, this.owner, 2)) fault('unwritable', name);
-      growth += (after?.length ?? 0) - (before?.length ?? 0);
-      if (growth > 0 && growth + BLOCK > this.#freeSpace()) fault('full', name);
+
+      // A row that fits into the table's last block needs no free space.
+      growth += spaceFor(after) - spaceFor(before);
+      if (growth > 0 && growth > this.#freeSpace()) fault(before === undefined ? 'no-space' : 'full', name);
     }
     if (changes.length === 0) return;
     this.#synced(() => {

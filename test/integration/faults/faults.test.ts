@@ -39,7 +39,7 @@ const SEEN: readonly (readonly [fault: Fault, machine: string, command: string, 
     /No space left/,
   ],
   [{ kind: 'fence', machine: 'node2', state: 'fails' }, 'host', 'virsh destroy node2', /Device or resource busy/],
-  [{ kind: 'load', machine: 'node1', average: 10 }, 'node1', 'uptime', /load average: 10\./],
+  [{ kind: 'load', machine: 'node1', average: 10 }, 'node1', 'sleep 90; uptime', /load average: 7\./],
 ];
 
 describe('a fault', () => {

@@ -136,11 +136,12 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
     expect(await sql('SELECT sum(n) FROM t', 'node3')).toBe('101\n');
   });
 
-  test('a full disk refuses the row and keeps the others', async () => {
+  test('a full disk refuses the rows that need room, and keeps the others', async () => {
     const { run, sql } = await lab();
     await run('node1', `fallocate -l $(df ${datadir} | awk 'END { print $4 }')K ${datadir}/filler`);
-    expect(await sql('INSERT INTO t VALUES (1)')).toMatch(/is full|No space left/);
-    expect(await sql('SELECT n FROM t')).toBe('100\n');
+    expect(await sql('INSERT INTO t VALUES (1)')).toBe('');
+    expect(await sql(`INSERT INTO t VALUES ${Array(500).fill('(1000000)').join()}`)).toMatch(/is full|No space left/);
+    expect(await sql('SELECT sum(n) FROM t')).toBe('101\n');
   });
 
   test("no transaction writes over another's commit, and ^C gives up only the statement", async () => {

@@ -6,8 +6,9 @@ import { testSan } from '../../../servers/iscsid/testing';
 import { ioFailure, placeOf, registerBlockDrivers } from '../../../storage/io';
 import { multipath } from '../../../storage/multipath';
 import { breakDisk, putFile, writeText } from '../../../storage/testing';
+import { checkPaths } from './checker';
 import { CONFIG, wwidOf } from './config';
-import { assemble, checkPaths, flush, mapsOf } from './maps';
+import { assemble, flush, mapsOf } from './maps';
 
 const section = (name: string, ...lines: string[]) => `${name} {\n${lines.join('\n')}\n}\n`;
 

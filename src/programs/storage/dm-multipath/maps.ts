@@ -6,7 +6,7 @@ import { noticeSettings } from '../../../machine/support-notice';
 import { withSession } from '../../../servers/iscsid/state';
 import { showSession } from '../../../servers/iscsid/sysfs';
 import { blockDevices, devicesOn, freeMapperDevice, isBusy, isInUse, letters } from '../../../storage/devices';
-import { ioFailure, type Place, placeOf } from '../../../storage/io';
+import type { Place } from '../../../storage/io';
 import { addDevices, changeDevice, partitionName, removeDevices, rereadPartitions } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
 import type { MultipathMap } from '../../../world/multipath';
@@ -209,41 +209,6 @@ export function flush(world: World, machine: Machine, map: MapDevice): boolean {
   return true;
 }
 
-/** multipathd's look at every path: it notes which have died or are back, and drops those that are gone. */
-export function checkPaths(world: World, machine: Machine): void {
-  for (const map of mapsOf(machine)) {
-    const paths = map.below.flatMap((name) => placeOf(world, machine, name) ?? []);
-    if (paths.length === 0 && flush(world, machine, map)) continue;
-    const failed = paths
-      .filter((path) => ioFailure(path, 'read') === 'EIO' || map.backing.suspended?.includes(path.device.name))
-      .map(({ device }) => device.name);
-    const changed = paths.filter(({ device: { name } }) => failed.includes(name) !== map.backing.failed.includes(name));
-    for (const {
-      device: { name, major, minor },
-    } of changed) {
-      const isDead = failed.includes(name);
-      kernelLog(
-        world,
-        machine.name,
-        `device-mapper: multipath: ${map.major}:${map.minor}: ${isDead ? 'Failing' : 'Reinstating'} path ${major}:${minor}.`,
-        4,
-      );
-      say(
-        world,
-        machine,
-        isDead ? `checker failed path ${major}:${minor} in map ${map.mapping}` : `${major}:${minor}: reinstated`,
-      );
-    }
-    if (changed.length > 0)
-      say(world, machine, `${map.mapping}: remaining active paths: ${paths.length - failed.length}`);
-    const own = entryOf(machine.devices, map.name) as MapDevice;
-    own.below = paths.map(({ device }) => device.name);
-    own.backing.failed = failed;
-    if (failed.length === paths.length) own.backing.lostAt ??= world.now;
-    else delete own.backing.lostAt;
-  }
-}
-
 /** What multipathd does when it starts, and when it is told to read its configuration again. */
 export function reconfigure(world: World, machine: Machine): void {
   const { problems, settings } = new Config(machine);
@@ -255,5 +220,4 @@ export function reconfigure(world: World, machine: Machine): void {
     delete backing.queueingDisabled;
   }
   assemble(world, machine);
-  checkPaths(world, machine);
 }

@@ -1,9 +1,11 @@
 /** The commands of multipathd that change something. */
+
 import type { Machine } from '../../../world/machine';
 import type { MultipathMap } from '../../../world/multipath';
 import type { World } from '../../../world/world';
+import { checkPaths } from './checker';
 import { wwidOf } from './config';
-import { assemble, checkPaths, draftOf, flush, type MapDevice, mapsOf, pathsOf, reconfigure } from './maps';
+import { assemble, draftOf, flush, type MapDevice, mapsOf, pathsOf, reconfigure } from './maps';
 
 /** Gives whether it has worked. */
 type Request = (world: World, machine: Machine, name: string) => boolean;
@@ -64,6 +66,7 @@ export const REQUESTS = new Map(
   Object.entries<Request>({
     reconfigure(world, machine) {
       reconfigure(world, machine);
+      checkPaths(world, machine);
       return true;
     },
     'resize map $': onMap((world, machine, map) => {

@@ -1,20 +1,28 @@
 import { entryOf } from '../../../kernel/records';
 import type { ServiceBehaviour } from '../../../machine/service';
 import { multipath } from '../../../storage/multipath';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
 import type { Services } from '../../kit/family';
+import { checkPaths } from './checker';
 import { Config } from './config';
-import { assemble, checkPaths, pathsOf, reconfigure, UNIT } from './maps';
+import { assemble, pathsOf, reconfigure, say, UNIT } from './maps';
+
+function configure(world: World, machine: Machine): void {
+  reconfigure(world, machine);
+  checkPaths(world, machine);
+}
 
 /** Maps are the kernel's: they stay when it goes. */
 const multipathd: ServiceBehaviour = {
   start(world, machine) {
-    reconfigure(world, machine);
+    configure(world, machine);
     if (new Config(machine).hasFailed) return { kind: 'failed', status: 1, after: 20 };
     return { kind: 'starting', readyAfter: 50 };
   },
   stop: () => 20,
   ended() {},
-  reload: reconfigure,
+  reload: configure,
 };
 
 export const services: Services = {
@@ -32,6 +40,14 @@ export const services: Services = {
         'kept',
       );
       checkPaths(world, machine);
+    },
+    // A target may have taken a LUN away, which its sessions don't notice.
+    'iscsi.review'(world) {
+      for (const machine of Object.values(world.machines)) if (machine.units[UNIT]?.mainPid) checkPaths(world, machine);
+    },
+    'multipath.retries-over'(world, { machine: name, map }) {
+      const machine = entryOf(world.machines, name);
+      if (machine?.units[UNIT]?.mainPid) say(world, machine, `${map}: Disable queueing`);
     },
     'iscsi.changed'(world, { machine: name }) {
       const machine = entryOf(world.machines, name);

@@ -1,5 +1,5 @@
 import { readFileIfThere } from '../../../machine/files';
-import { ioFailure, type Place, placeOf } from '../../../storage/io';
+import { ioFailure, isPathDown, type Place, placeOf } from '../../../storage/io';
 import { activePath, isQueueing } from '../../../storage/multipath';
 import { formatSize, gnuBinary } from '../../kit/size';
 import { DEFAULTS } from './config';
@@ -10,7 +10,7 @@ const PRIORITY = 50;
 /** A path as the device mapper and the path checker see it. */
 export function pathState(path: Place): { mapper: string; checker: string; priority: number } {
   const failure = ioFailure(path, 'read');
-  if (failure === 'EIO') return { mapper: 'failed', checker: 'faulty', priority: 0 };
+  if (isPathDown(path)) return { mapper: 'failed', checker: 'faulty', priority: 0 };
   return { mapper: 'active', checker: failure === 'blocked' ? 'i/o pending' : 'ready', priority: PRIORITY };
 }
 

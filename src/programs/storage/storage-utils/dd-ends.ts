@@ -5,7 +5,7 @@ import { openInput, openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import { overwrittenContent } from '../../../storage/direct-read';
 import { systemOn } from '../../../storage/guest-disk';
-import { ioFailure, readRange } from '../../../storage/io';
+import { ioFailure, logReadError, readRange } from '../../../storage/io';
 import { readMedium, shifted, within, writeMedium } from '../../../storage/medium';
 import { asBytes, bytesAt, KEPT_MAX, writeRaw } from '../../../storage/raw';
 import { charactersLeft, heldBytes, reserve, spaceLeft } from '../../../storage/space';
@@ -49,9 +49,9 @@ export async function take(
   if (path && inode?.kind === 'block') {
     const place = at(process, await openDevice(process, path));
     const data = part(place.device.size, readRange(place, { start: skip, end: skip + limit }));
-    return data.size > 0 && ioFailure(place, 'read')
-      ? { size: 0, extents: [], error: new FileError('EIO', path) }
-      : data;
+    const failure = data.size > 0 && ioFailure(place, 'read');
+    if (failure === 'EIO') process.transact((world, machine) => logReadError({ ...place, world, machine }, skip));
+    return failure ? { size: 0, extents: [], error: new FileError('EIO', path) } : data;
   }
   const input = path === undefined ? process.stdin : await openInput(process, path);
   const onDisk = path && isDirect ? overwrittenContent(process.world, process.machine, path) : undefined;

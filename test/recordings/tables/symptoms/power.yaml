@@ -1,0 +1,191 @@
+about: A node loses power, restarts or is suspended, while fencing works, fails or hangs.
+nodes: [node1, node2]
+files:
+  /etc/corosync/corosync.conf: |
+    totem {
+        version: 2
+        cluster_name: shop
+        token: 3000
+    }
+    quorum {
+        provider: corosync_votequorum
+        two_node: 1
+    }
+    nodelist {
+        node {
+            name: node1.example.com
+            ring0_addr: 192.168.90.110
+            nodeid: 1
+        }
+        node {
+            name: node2.example.com
+            ring0_addr: 192.168.90.120
+            nodeid: 2
+        }
+    }
+    logging {
+        to_syslog: yes
+    }
+  /root/resources.xml: |
+    <resources>
+      <primitive id="fence" class="stonith" type="fence_lab">
+        <instance_attributes id="fence-parameters">
+          <nvpair id="fence-ip" name="ip" value="10.0.0.1"/>
+          <nvpair id="fence-hosts" name="pcmk_host_list" value="node2.example.com"/>
+          <nvpair id="fence-timeout" name="pcmk_reboot_timeout" value="10"/>
+        </instance_attributes>
+      </primitive>
+      <primitive id="web" class="ocf" provider="heartbeat" type="apache">
+        <operations>
+          <op id="web-monitor" name="monitor" interval="5s" timeout="10s"/>
+        </operations>
+      </primitive>
+    </resources>
+  /root/constraints.xml: |
+    <constraints>
+      <rsc_location id="web-on-node2" rsc="web" node="node2.example.com" score="100"/>
+      <rsc_location id="fence-on-node1" rsc="fence" node="node1.example.com" score="100"/>
+    </constraints>
+setup: |
+  node1,node2$ systemctl disable --now pcsd pcsd-ruby
+  # node1 starts first, so that it is the DC.
+  node2$ systemctl start corosync
+  node1$ systemctl start pacemaker
+  !settle node1 90
+  node2$ systemctl start pacemaker
+  !waitfor node1 60 sleep 1; crm_mon -1 | grep -q "Online:.*node2"
+  node1$ cibadmin --replace --scope resources --xml-file /root/resources.xml
+  node1$ cibadmin --replace --scope constraints --xml-file /root/constraints.xml
+  !settle node1
+before: |
+  node1,node2$ sleep 1; date "+%F %T" > /root/mark; sync /root/mark
+reset: |
+  !fencefail none
+  !repair
+  !boot node2
+  node1$ crm_mon -1 | grep -q UNCLEAN && stonith_admin --confirm node2.example.com
+  !waitfor node2 60 sleep 1; systemctl is-system-running | grep -qE 'running|degraded'
+  node2$ systemctl start pacemaker
+  !waitfor node1 60 sleep 1; crm_mon -1 | grep -q 'Online:.*node2'
+  !settle node1
+  node1$ crm_resource --cleanup; stonith_admin --cleanup --history '*'
+  !settle node1
+looks:
+  status:
+    on: node1
+    run: timeout 10 crm_mon -1 --exclude=all --include=nodes,resources,failures,fencing
+    read:
+      nodes: {match: "^  \\* ((?:Online|OFFLINE|Node ).*)"}
+      web: {match: "\\* web\\s+\\(\\S+\\):\\s+(.*)"}
+  survivor:
+    on: node1
+    run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -70
+    read:
+      token: {has: A processor failed}
+  victim:
+    on: node2
+    run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -50
+    read:
+      respawn: {has: Respawning}
+  units:
+    on: node2
+    run: systemctl status corosync pacemaker -n 0 | grep -E "Active:|Process:|Main PID:"
+    read:
+      states: {match: "Active: (\\w+ \\(.*?\\))"}
+  ping:
+    on: node1
+    run: ping -c 1 -W 1 node2
+    read:
+      status: {status: true}
+  history:
+    on: node1
+    run: stonith_admin --history '*' --verbose | head -4
+    read:
+      succeeded: {has: 'succeeded|was able to'}
+      failed: {has: failed}
+  ending:
+    on: node2
+    run: journalctl -q -o cat -b -1 | grep -E 'Stopped (corosync|pacemaker)|Reached target (shutdown|reboot|poweroff)|Journal stopped|Shutting down'
+    read:
+      stopped: {has: Stopped pacemaker}
+      target: {match: 'Reached target (reboot|poweroff)'}
+      journal: {has: Journal stopped}
+rows:
+  off:
+    steps: |
+      real: !poweroff node2
+      simulated: !inject {kind: power, machine: node2, action: "off"}
+      !sleep 25
+    looks: [status, survivor, history, ending]
+  reset:
+    steps: |
+      real: !poweroff node2
+      real: !boot node2
+      simulated: !inject {kind: power, machine: node2, action: reset}
+      !sleep 30
+    looks: [status, survivor, history, units]
+  shutdown:
+    steps: |
+      real: node2$ systemctl --no-block poweroff
+      simulated: !inject {kind: power, machine: node2, action: shutdown}
+      !sleep 20
+    looks: [status, survivor, history, ping]
+  reboot:
+    steps: |
+      real: node2$ systemctl --no-block reboot
+      simulated: !inject {kind: power, machine: node2, action: reboot}
+      !sleep 35
+    looks: [status, survivor, victim, history, ending, units]
+  pause-for-a-moment:
+    steps: |
+      real: !freeze node2
+      simulated: !inject {kind: power, machine: node2, action: pause}
+      !sleep 1
+      real: !thaw node2
+      simulated: !inject {kind: power, machine: node2, action: thaw}
+      !sleep 5
+    looks: [status, survivor, history]
+  freeze:
+    steps: |
+      real: !freeze node2
+      simulated: !inject {kind: power, machine: node2, action: freeze}
+      !sleep 25
+    looks: [status, survivor, history, ending]
+  fencing-fails:
+    steps: |
+      real: !fencefail node2
+      simulated: !inject {kind: fence, machine: node2, state: fails}
+      real: !freeze node2
+      simulated: !inject {kind: power, machine: node2, action: pause}
+      !sleep 25
+    looks: [status, survivor, history, ping]
+    undo: |
+      !poweroff node2
+  fencing-hangs:
+    steps: |
+      real: !drop tcp dport 7400
+      simulated: !inject {kind: fence, machine: node2, state: hangs}
+      real: !freeze node2
+      simulated: !inject {kind: power, machine: node2, action: pause}
+      !sleep 30
+    looks: [status, survivor, history]
+    undo: |
+      !poweroff node2
+  fencing-fails-unneeded:
+    steps: |
+      real: !fencefail node2
+      simulated: !inject {kind: fence, machine: node2, state: fails}
+      node1$ stonith_admin --reboot node2.example.com
+      !sleep 3
+    looks: [status, survivor, history]
+  frozen-node-returns:
+    steps: |
+      real: !fencefail node2
+      simulated: !inject {kind: fence, machine: node2, state: fails}
+      real: !freeze node2
+      simulated: !inject {kind: power, machine: node2, action: freeze}
+      !sleep 12
+      real: !thaw node2
+      simulated: !inject {kind: power, machine: node2, action: thaw}
+      !sleep 15
+    looks: [survivor, victim]
