@@ -23,6 +23,8 @@ export interface SbdState {
   timeoutAction: 'reboot' | 'off' | 'crashdump';
   /** Since when each unhealthy watcher has been so, by name: `pcmk`, `cluster` or a device. */
   troubled: Record<string, Millis>;
+  /** It has lost its disks, and has said so. */
+  survivesOnPacemaker?: true;
   /** When sbd stopped feeding the watchdog. */
   starvingSince?: Millis;
   /** The cluster has had quorum since sbd started. Only then does a lack of quorum count. */

@@ -11,9 +11,10 @@ import { element } from '../../xml/new';
 import { ensurePath, updateAt, withAttributes } from '../../xml/tree';
 import { sendAlert } from '../alerts/send';
 import { exchangeAttributes, setAttribute } from '../attributes/attributes';
+import { hasRoomForCib } from '../cib/disk';
 import { liveCib } from '../cib/live';
 import { nodeStateOf, withNodeState } from '../cib/status';
-import { editLiveCib, openCib } from '../cib/write';
+import { editLiveCib, openCib, writeCib } from '../cib/write';
 import { logLogfilePath, logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
 import { releaseOf } from '../release/profile';
@@ -163,6 +164,8 @@ function startCibManager(world: World, machine: PacemakerMachine): void {
   logMessage(world, machine, 'controld', 'notice', 'Starting Pacemaker controller');
   logMessage(world, machine, 'based', 'notice', 'Connecting to corosync cluster infrastructure');
   logMessage(world, machine, 'based', 'notice', 'Pacemaker CIB manager successfully started and accepting connections');
+  // It stores what it has read, which makes a difference only if that fails.
+  if (!hasRoomForCib(machine)) writeCib(world, { machine: machine.name });
   for (const peer of partition(world, machine.name)) {
     if (peer.name !== machine.name) exchangeAttributes(peer, machine);
   }

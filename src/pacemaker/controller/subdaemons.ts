@@ -19,6 +19,7 @@ import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { releaseOf } from '../release/profile';
 import { isTrue } from '../scheduler/values/interval';
 import { departGroup } from './departure';
+import { logDepartures, logLostConnection, logRestarts } from './exit-messages';
 import { panic } from './fatal';
 import { failOrphanedFencing } from './fencing-request';
 import { daemonCommands, eventOf, resumeStartup } from './startup';
@@ -66,6 +67,7 @@ export function daemonKilled(world: World, machine: Machine, pid: number): void 
     logMessage(world, machine, 'controld', 'crit', 'Connection to the scheduler failed');
     ended.push('controld');
   }
+  logLostConnection(world, machine, killed);
   const watched = machine.pacemaker.pid !== 0;
   for (const daemon of watched ? ended : []) {
     const who = `pacemaker-${daemon}[${daemons[daemon]}]`;
@@ -86,6 +88,7 @@ export function daemonKilled(world: World, machine: Machine, pid: number): void 
       `Respawning pacemaker-${daemon} subdaemon after unexpected exit`,
     );
   }
+  logDepartures(world, machine, ended);
   if (ended.includes('controld')) {
     const wasDc = isDc(machine);
     machine.pacemaker.controller.state = 'S_STOPPING';
@@ -135,6 +138,10 @@ export function onCorosyncLost(world: World, machine: PacemakerMachine): void {
   logMessage(world, machine, 'pacemakerd', 'warning', waiting);
   for (const daemon of ['based', 'fenced', 'attrd'] as const)
     logMessage(world, machine, daemon, 'crit', 'Lost connection to cluster layer, shutting down');
+  for (const daemon of COROSYNC_CLIENTS) {
+    const text = `Not respawning pacemaker-${daemon} subdaemon until cluster returns`;
+    logMessage(world, machine, 'pacemakerd', 'notice', text);
+  }
   endDaemons(world, machine, COROSYNC_CLIENTS);
   scheduleReconnect(world, machine);
 }
@@ -192,6 +199,7 @@ function respawn(world: World, machine: PacemakerMachine, daemons: readonly Pace
       ppid: machine.pacemaker.pid,
     });
   }
+  logRestarts(world, machine, daemons);
   if (daemons.includes('controld')) resumeStartup(world, machine);
   else if (daemons.includes('attrd')) restartAttributeManager(world, machine);
 }

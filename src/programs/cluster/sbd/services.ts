@@ -3,7 +3,6 @@ import { cancelEvent, schedule } from '../../../kernel/events';
 import { entryOf, setEntry } from '../../../kernel/records';
 import { isWaived, SBD_SYNC_TIMEOUT } from '../../../kernel/waivers';
 import { lookup } from '../../../machine/files';
-import { logTo } from '../../../machine/log';
 import { crash, powerOff, reset } from '../../../machine/power';
 import { isSuspended, processesOf } from '../../../machine/process-records';
 import { ALL_OPTIONS, type ServiceBehaviour } from '../../../machine/service';
@@ -18,6 +17,7 @@ import type { World } from '../../../world/world';
 import type { Services } from '../../kit/family';
 import { isReadable, readDisk, slotOf, writeSlot } from './disk';
 import { clusterHealth, distrust, type Health, pacemakerHealth } from './health';
+import { say, UNIT } from './log';
 import { type SbdSettings, sbdSettings } from './settings';
 
 declare module '../../../kernel/events' {
@@ -29,18 +29,11 @@ declare module '../../../kernel/events' {
   }
 }
 
-const UNIT = 'sbd.service';
 const LOOP_MS = 1000;
 /** A watcher that has said nothing for so long doesn't count any more: the time for a disk's answer, and a loop. */
 const WATCHER_TIMEOUT_MS = 4000;
 
 type Watched = Machine & { sbd: SbdState };
-
-function say(world: World, machine: Machine, priority: 0 | 3 | 4 | 5, text: string): void {
-  const word = { 0: 'emerg', 3: 'error', 4: 'warning', 5: 'notice' }[priority];
-  const pid = machine.sbd?.pid ?? 0;
-  logTo(world, machine, { identifier: 'sbd', unit: UNIT, pid, priority, message: `${word.padStart(8)}: ${text}` });
-}
 
 const later = (world: World, machine: string, delay: number) =>
   schedule(world, delay, 'sbd.loop', { machine }, { machine, key: `sbd:${machine}` });
@@ -82,6 +75,18 @@ const watcherCommand = (watcher: string) => `sbd: watcher: ${entryOf(TITLES, wat
 
 const isWatcherSuspended = (machine: Machine, watcher: string) =>
   processesOf(machine).some(({ state, command }) => state === 'T' && command === watcherCommand(watcher));
+
+function logSlot(world: World, machine: Machine, device: string, node: string): void {
+  const disk = readDisk(world, machine, device);
+  const slot = disk && slotOf(disk, node);
+  if (slot) say(world, machine, 5, `servant_md: Monitoring slot ${disk.slots.indexOf(slot)} on disk ${device}`, device);
+}
+
+/** sbd starts a new watcher for each that ends. */
+function logRestart(world: World, machine: Watched, watcher: string, pid: number): void {
+  say(world, machine, 4, `cleanup_servant_by_pid: Servant for ${watcher} (pid: ${pid}) has terminated`);
+  if (machine.sbd.disks.includes(watcher)) logSlot(world, machine, watcher, machine.sbd.node);
+}
 
 const sbd: ServiceBehaviour = {
   options: ALL_OPTIONS,
@@ -126,7 +131,7 @@ const sbd: ServiceBehaviour = {
       disarmWatchdog(world, machine);
       say(world, machine, 5, `watchdog_init: Using watchdog device '${watchdog}'`);
     }
-    for (const device of disks) say(world, machine, 5, `servant_md: Monitoring slot of ${node} on disk ${device}`);
+    for (const device of disks) logSlot(world, machine, device, node);
     later(world, machine.name, LOOP_MS);
     const doubt = doubtOf(world, machine as Watched);
     if (doubt !== null) say(world, machine, 4, `servant_cluster: ${doubt}`);
@@ -159,8 +164,12 @@ const sbd: ServiceBehaviour = {
     if (stopped) stopFeeding(world, machine);
     else disarmWatchdog(world, machine);
   },
-  childEnded(world, machine, _pid, command) {
-    if (machine.sbd) addProcess(world, machine, { command, unit: UNIT, ppid: machine.sbd.pid });
+  childEnded(world, machine, pid, command) {
+    if (!machine.sbd) return;
+
+    const watcher = [...Object.keys(TITLES), ...machine.sbd.disks].find((each) => watcherCommand(each) === command);
+    if (watcher) logRestart(world, machine as Watched, watcher, pid);
+    addProcess(world, machine, { command, unit: UNIT, ppid: machine.sbd.pid });
   },
   command: () => 'sbd: inquisitor',
   children: (machine) => [
@@ -205,8 +214,10 @@ function hear(world: World, machine: Watched, watcher: string, seen: Health): bo
   const since = entryOf(troubled, watcher);
   if (health === 'healthy') {
     if (since === undefined) return true;
-    if (world.now - since >= WATCHER_TIMEOUT_MS)
+    if (world.now - since >= WATCHER_TIMEOUT_MS) {
+      if (machine.sbd.disks.includes(watcher)) logSlot(world, machine, watcher, machine.sbd.node);
       say(world, machine, 5, `inquisitor_child: Servant ${watcher} is healthy (age: 0)`);
+    }
     delete troubled[watcher];
     return true;
   }
@@ -216,9 +227,24 @@ function hear(world: World, machine: Watched, watcher: string, seen: Health): bo
     return health !== 'unhealthy';
   }
   const age = world.now - since;
-  if (age >= WATCHER_TIMEOUT_MS && age < WATCHER_TIMEOUT_MS + LOOP_MS && health === 'silent')
+  if (age >= WATCHER_TIMEOUT_MS && age < WATCHER_TIMEOUT_MS + LOOP_MS && health === 'silent') {
+    if (seen === 'silent' && machine.sbd.disks.includes(watcher)) {
+      say(world, machine, 3, 'header_get: Unable to read header from device 4', watcher);
+      say(world, machine, 3, `servant_md: No longer found a valid header on ${watcher}`, watcher);
+    }
     say(world, machine, 4, `inquisitor_child: Servant ${watcher} is outdated (age: ${Math.round(age / 1000)})`);
+  }
   return age < WATCHER_TIMEOUT_MS;
+}
+
+/** Warns once when only the cluster's health keeps the machine alive. */
+function noteSurvival(world: World, machine: Watched, isOnPacemaker: boolean): void {
+  if (isOnPacemaker === !!machine.sbd.survivesOnPacemaker) return;
+
+  if (isOnPacemaker) {
+    machine.sbd.survivesOnPacemaker = true;
+    say(world, machine, 4, 'inquisitor_child: Majority of devices lost - surviving on pacemaker');
+  } else delete machine.sbd.survivesOnPacemaker;
 }
 
 function loop(world: World, name: string): void {
@@ -249,6 +275,7 @@ function loop(world: World, name: string): void {
   // One of two disks is enough, because a fencing message must reach both.
   const hasEnoughDisks = disks.length > 0 && readable.length * 2 >= disks.length;
   const fed = hasEnoughDisks || (pacemaker && cluster);
+  noteSurvival(world, watched, fed && disks.length > 0 && !hasEnoughDisks);
   if (fed) delete watched.sbd.starvingSince;
   else watched.sbd.starvingSince ??= world.now - LOOP_MS;
   const starved = world.now - (watched.sbd.starvingSince ?? world.now);

@@ -1,6 +1,6 @@
 import { FileError, normalizePath, permitted, realPath, stat } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
-import { findDevice } from '../../../storage/devices';
+import { deviceNamed, findDevice } from '../../../storage/devices';
 import { type Access, ioFailure, type Place } from '../../../storage/io';
 import { fileDevice } from '../../../storage/loop';
 import type { Machine } from '../../../world/machine';
@@ -24,11 +24,14 @@ export async function openDevice(process: Process, path: string, access: Access 
   if (!permitted(inode, as, access === 'read' ? 4 : 6)) throw new FileError('EACCES', path);
   if (inode.kind === 'directory') throw new FileError('EISDIR', path);
   const real = realPath(machine, full);
-  const device = inode.kind === 'file' ? fileDevice(machine, real, real) : findDevice(machine, full);
+  let device: BlockDevice | undefined =
+    inode.kind === 'file' ? fileDevice(machine, real, real) : findDevice(machine, full);
   if (!device) throw new FileError('ENXIO', path);
   while (ioFailure(at(process, device), access) === 'blocked') {
     process.noteBlocked(RETRY_MS);
     await process.sleep(RETRY_MS);
+    // A multipath device notes meanwhile since when it has had no path.
+    device = deviceNamed(process.machine, device.name) ?? device;
   }
   const failure = ioFailure(at(process, device), access);
   if (failure === 'EROFS' || failure === 'EMEDIUMTYPE') throw new FileError(failure, path);

@@ -32,6 +32,7 @@ files:
     CREATE DATABASE shop;
     CREATE TABLE shop.orders (id INT AUTO_INCREMENT PRIMARY KEY, item TEXT);
 setup: |
+  simulated: node1[300]$ apt-get -qy install mariadb-server
   node1[300]$ systemctl start pacemaker mariadb; mysql < /root/orders.sql
   !settle node1 120
   node1$ crm_attribute -n stonith-enabled -v false; crm_attribute -n dc-deadtime -v 2s; cibadmin --create --scope resources --xml-file /root/resource.xml
@@ -96,7 +97,8 @@ looks:
 rows:
   nearly-full:
     steps: |
-      node1$ fallocate -l $(($(df -B1 --output=avail / | tail -1) - 100000000)) /ballast
+      real: node1$ fallocate -l $(($(df -B1 --output=avail / | tail -1) - 100000000)) /ballast
+      simulated: node1$ fallocate -l $(($(df --output=avail / | tail -1) - 100000))K /ballast
       node1$ crm_attribute -n note -v "$(cat /run/mark)"
       !sleep 5
   full:
@@ -108,11 +110,13 @@ rows:
       simulated: !inject {kind: disk, machine: node1, action: fill}
       node1$ crm_attribute -n note -v "$(cat /run/mark)"
       !sleep 8
+    undo: |
+      node1[200]$ rm /ballast*; systemctl restart pacemaker
   freed-again:
     steps: |
       real: node1$ bash /root/fill
       simulated: !inject {kind: disk, machine: node1, action: fill}
-      node1$ crm_attribute -n note -v earlier
+      node1$ crm_attribute -n note -v first
       !sleep 5
       node1$ rm /ballast*; sync; crm_attribute -n note -v "$(cat /run/mark)"
       !sleep 5

@@ -81,7 +81,10 @@ looks:
     on: node1
     run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -70
     read:
-      token: {has: A processor failed}
+      lost: {has: Node node2.example.com state is now lost}
+      unexpected: {has: Stonith/shutdown of node node2.example.com was not expected}
+      reason: {match: 'will be fenced: (.*)'}
+      fencing: {match: 'Peer node2.example.com (was (?:not )?terminated)'}
   victim:
     on: node2
     run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -50

@@ -77,12 +77,18 @@ looks:
     on: node1
     run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -70
     read:
-      token: {has: A processor failed}
+      lost: {has: Node node2.example.com state is now lost}
+      unexpected: {has: Stonith/shutdown of node node2.example.com was not expected}
+      reason: {match: 'will be fenced: (.*)'}
+      fencing: {match: 'Peer node2.example.com (was (?:not )?terminated)'}
   victim:
     on: node2
     run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -50
     read:
-      respawn: {has: Respawning}
+      killed: {match: '(pacemaker-\w+)\[\d+\] terminated with signal'}
+      critical: {match: 'crit: (.*)'}
+      respawning: {match: '(Respawning|Not respawning|Tracking existing) '}
+      operations: {match: 'Result of monitor operation for web on \S+ (not running|Timed Out)'}
   units:
     on: node2
     run: systemctl status corosync pacemaker -n 0 | grep -E "Active:|Process:|Main PID:"

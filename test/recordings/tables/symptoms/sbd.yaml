@@ -64,8 +64,11 @@ looks:
     on: node2
     run: journalctl -q -o cat -t sbd --since "$(cat /root/mark)" | awk '!seen[$0]++' | head -40
     read:
-      outdated: {has: is outdated}
-      survives: {has: surviving on pacemaker}
+      header: {has: 'No longer found a valid header on /dev/sda'}
+      outdated: {has: Servant /dev/sda is outdated}
+      survives: {has: Majority of devices lost - surviving on pacemaker}
+      restarted: {has: 'Monitoring slot \d+ on disk /dev/sda'}
+      healthy: {has: Servant /dev/sda is healthy}
   service:
     on: node2
     run: systemctl is-active sbd pacemaker; ps -C sbd -o stat=,args=

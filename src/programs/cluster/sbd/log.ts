@@ -1,0 +1,14 @@
+import { logTo } from '../../../machine/log';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+
+export const UNIT = 'sbd.service';
+
+const LEVELS = { 0: 'emerg', 3: 'error', 4: 'warning', 5: 'notice' };
+
+/** A disk's watcher begins its lines with that `device`. */
+export function say(world: World, machine: Machine, priority: 0 | 3 | 4 | 5, text: string, device?: string): void {
+  const prefix = device === undefined ? '' : `${device.padStart(10)}: `;
+  const message = `${prefix}${LEVELS[priority].padStart(8)}: ${text}`;
+  logTo(world, machine, { identifier: 'sbd', unit: UNIT, pid: machine.sbd?.pid ?? 0, priority, message });
+}
