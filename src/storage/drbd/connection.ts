@@ -6,7 +6,7 @@ import type { World } from '../../world/world';
 import { negotiate, SPLIT_BRAIN } from './handshake';
 import { compareGenerations } from './metadata';
 import { advanceSync, flushSendBuffer, startResync } from './resync';
-import {
+import { logStates,
   type Address,
   ALERT,
   addressOf,
@@ -76,13 +76,15 @@ export function peerFenced(side: Side, status: number): void {
 }
 
 /** Closes a DRBD connection and waits for the peer to reconnect. A primary fences the peer if so configured. */
-export function closeConnection(side: Side): void {
+export function closeConnection(side: Side, isLost = false): void {
   const { resource, connection } = side;
   if (connection.peer) {
     delete connection.peer;
     delete connection.sync;
     cancelEvent(side.world, timerOf(side, 'silence').key);
+    if (isLost) logStates(side, { conn: 'NetworkFailure' });
     drbdLog(side, 'connection', 'Connection closed');
+    if (isLost) logStates(side, { conn: 'Unconnected' });
     if (
       resource.role === 'Primary' &&
       usesFencing(resource) &&
@@ -203,7 +205,7 @@ export const handlers: EventHandlers = {
     const side = sideAt(world, address);
     if (!side?.connection.peer || partnerOf(side)) return;
     drbdLog(side, 'connection', 'PingAck did not arrive in time.', 3);
-    closeConnection(side);
+    closeConnection(side, true);
     updateConnectionTimers(world);
   },
   'drbd.progress'(world, payload) {

@@ -37,6 +37,10 @@ looks:
     run: journalctl -q -o cat -k --since "$(cat /root/mark)" | head -70
     read:
       ack: {has: PingAck did not arrive in time}
+      failure: {has: 'conn\( Connected -> NetworkFailure \)'}
+      generation: {has: new current UUID}
+      resync: {match: 'Began resync as \w+|Resync done'}
+      split: {has: Split-Brain detected but unresolved}
 rows:
   cut-for-a-moment:
     steps: |

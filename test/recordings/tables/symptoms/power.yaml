@@ -75,8 +75,9 @@ looks:
     on: node1
     run: timeout 10 crm_mon -1 --exclude=all --include=nodes,resources,failures,fencing
     read:
-      nodes: {match: "^  \\* ((?:Online|OFFLINE|Node ).*)"}
-      web: {match: "\\* web\\s+\\(\\S+\\):\\s+(.*)"}
+      nodes: {match: '^  \* ((?:Online|OFFLINE|Node ).*)'}
+      web: {match: '\* web\s+\(\S+\):\s+(.*)'}
+      failed: {has: Failed Fencing Actions}
   survivor:
     on: node1
     run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -70
@@ -89,12 +90,26 @@ looks:
     on: node2
     run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -50
     read:
-      respawn: {has: Respawning}
+      orderly: {has: Shutdown complete}
+      lost: {has: Node node1.example.com state is now lost}
   units:
     on: node2
     run: systemctl status corosync pacemaker -n 0 | grep -E "Active:|Process:|Main PID:"
     read:
       states: {match: "Active: (\\w+ \\(.*?\\))"}
+  ring:
+    on: node1
+    run: journalctl -q -o cat -t corosync --since "$(cat /root/mark)" | head -30
+    read:
+      token: {has: A processor failed}
+      failed: {has: Failed to receive the leave message}
+      left: {has: 'Members left: 2'}
+  own-ring:
+    on: node2
+    run: journalctl -q -o cat -t corosync --since "$(cat /root/mark)" | head -30
+    read:
+      stalled: {has: Corosync main process was not scheduled}
+      joined: {has: 'Members joined: 1'}
   ping:
     on: node1
     run: ping -c 1 -W 1 node2
@@ -104,8 +119,7 @@ looks:
     on: node1
     run: stonith_admin --history '*' --verbose | head -4
     read:
-      succeeded: {has: 'succeeded|was able to'}
-      failed: {has: failed}
+      outcome: {match: '^reboot of \S+ (successful|failed(?: \(.*?\))?):'}
   ending:
     on: node2
     run: journalctl -q -o cat -b -1 | grep -E 'Stopped (corosync|pacemaker)|Reached target (shutdown|reboot|poweroff)|Journal stopped|Shutting down'
@@ -119,7 +133,7 @@ rows:
       real: !poweroff node2
       simulated: !inject {kind: power, machine: node2, action: "off"}
       !sleep 25
-    looks: [status, survivor, history, ending]
+    looks: [status, survivor, ring, history, ending]
   reset:
     steps: |
       real: !poweroff node2
@@ -132,7 +146,7 @@ rows:
       real: node2$ systemctl --no-block poweroff
       simulated: !inject {kind: power, machine: node2, action: shutdown}
       !sleep 20
-    looks: [status, survivor, history, ping]
+    looks: [status, survivor, ring, history, ping]
   reboot:
     steps: |
       real: node2$ systemctl --no-block reboot
@@ -191,4 +205,4 @@ rows:
       real: !thaw node2
       simulated: !inject {kind: power, machine: node2, action: thaw}
       !sleep 15
-    looks: [survivor, victim]
+    looks: [survivor, victim, ring, own-ring]
