@@ -217,9 +217,10 @@ function checkShutdown(world: World, machine: Machine): void {
   }
   for (const each of subsystems) each.halt?.(world, machine);
   const kind = machine.shutdown ?? 'poweroff';
-  const target = kind === 'reboot' ? 'System Reboot' : kind === 'halt' ? 'System Halt' : 'System Power Off';
+  const target = statusName(machine, `${kind}.target`);
   logTo(world, machine, { identifier: 'systemd', pid: 1, message: `Reached target ${target}.` });
   logTo(world, machine, { identifier: 'systemd', pid: 1, message: 'Shutting down.' });
+  logTo(world, machine, { identifier: 'systemd-journald', message: 'Journal stopped' });
   schedule(world, HALT_MS, 'machine.halted', { machine: machine.name }, { machine: machine.name, key });
 }
 

@@ -128,7 +128,7 @@ describe('systemd', () => {
       first.indexOf('Stopped NTP client/server.'),
     );
     expect(first.indexOf('Stopped Command Scheduler.')).toBeLessThan(first.indexOf('Stopped target Basic System.'));
-    expect(first.at(-1)).toBe('Shutting down.');
+    expect(first.slice(-2)).toEqual(['Shutting down.', 'Journal stopped']);
   });
 
   it('loses everything in memory when the plug is pulled', () => {

@@ -111,8 +111,10 @@ function updateDcMembership(
   const { controller } = machine.pacemaker;
   const fenced = lost.filter(([, name]) => isBeingFenced(machine, name));
   for (const [id, name] of lost) {
+    // The controller of a node that was stopped in order has left before.
+    const wasJoined = controller.joined.includes(name);
     controller.joined = controller.joined.filter((joined) => joined !== name);
-    if (!fenced.some(([, other]) => other === name))
+    if (wasJoined && !fenced.some(([, other]) => other === name))
       logMessage(world, machine, 'controld', 'warning', `Stonith/shutdown of node ${name} was not expected`);
     markLost(world, machine, id, name);
   }

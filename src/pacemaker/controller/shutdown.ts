@@ -92,6 +92,9 @@ function disconnectController(world: World, machine: PacemakerMachine): void {
   logMessage(world, machine, 'controld', 'notice', 'Disconnected from the executor');
   logMessage(world, machine, 'controld', 'notice', 'Disconnected from Corosync');
   logMessage(world, machine, 'controld', 'notice', 'Disconnected from the CIB manager');
+
+  const dc = wasDc ? undefined : partitionDc(world, machine.name);
+  if (dc) logMessage(world, dc, 'controld', 'notice', `do_shutdown of peer ${machine.pacemaker.nodeName} is complete`);
   departGroup(world, machine, wasDc, { join: 'down', expected: 'down' });
   closeCib(machine);
 }

@@ -4,11 +4,12 @@ import type { World } from '../../world/world';
 import { type Access, type BlockDriver, type IoFailure, ioFailure, type Place, readRange, writeRange } from '../io';
 import type { Range } from '../medium';
 import { footprintOf } from '../space';
-import { closeGeneration, KIB, startGeneration } from './metadata';
+import { closeGeneration, KIB } from './metadata';
 import { dropDisk, hasUnresponsivePeer } from './requests';
 import { demote, promotionDenial } from './roles';
 import {
   type Attached,
+  diverge,
   drbdLog,
   isAttached,
   isOpen,
@@ -78,7 +79,7 @@ function outdateIndirectReplicas(side: Side): boolean {
  * a new data generation.
  */
 function noteMissedWrite(side: Side, amount: number): void {
-  const { world, machine, resource } = side;
+  const { machine, resource } = side;
   const absent = sidesPerPeer(side)
     .filter((face) => !face.connection.isPeerClient && !isAttached(partnerOf(face)))
     .map(({ connection }) => connection.peerName);
@@ -91,7 +92,7 @@ function noteMissedWrite(side: Side, amount: number): void {
     if (outdateIndirectReplicas(side) || absent.some((name) => !resource.behind?.includes(name))) closeGeneration(lead);
     resource.behind = absent;
   }
-  startGeneration(world, lead);
+  diverge(side, lead);
   lead.outOfSync = Math.min(sizeOf(side), lead.outOfSync + amount);
   for (const meta of rest)
     Object.assign(meta, { current: lead.current, base: lead.base && { ...lead.base }, history: [...lead.history] });

@@ -3,13 +3,13 @@ import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
 import { addProcess } from '../../machine/systemd/processes';
 import { connect } from '../../network/reach';
-import type { DrbdConnection, DrbdDisk, DrbdResource } from '../../world/drbd';
+import type { DrbdConnection, DrbdDisk, DrbdMetadata, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { deviceNamed, isInUse } from '../devices';
 import { type Place, placeOf, writeContent } from '../io';
 import { changeDevice } from '../udev';
-import { KIB, startGeneration } from './metadata';
+import { KIB, showGenerations, startGeneration } from './metadata';
 import { updateProcDrbd } from './proc';
 import {
   connectionsOf,
@@ -208,6 +208,17 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
   return true;
 }
 
+/** Starts a new data generation because a peer misses changes, and logs that. */
+export function diverge(side: Side, meta: DrbdMetadata): void {
+  if (meta.base) return;
+
+  startGeneration(side.world, meta);
+  const text = isDrbd9(side.machine)
+    ? `new current UUID: ${meta.current}`
+    : `new current UUID ${showGenerations(meta)}`;
+  drbdLog(side, 'device', text);
+}
+
 function publishOwn(side: Side): void {
   const { world, machine, resource } = side;
   const { disk, peer, role } = resource;
@@ -219,8 +230,7 @@ function publishOwn(side: Side): void {
   }
   if (resource.others) resource.wasQuorate = hasQuorum(resource);
   // A disconnected DRBD 8 primary starts a new data generation at once, without waiting for a write.
-  if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isDrbd9(machine))
-    startGeneration(world, disk.meta);
+  if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isDrbd9(machine)) diverge(side, disk.meta);
   const good = disks.find((each) => each?.meta.state === 'UpToDate');
   if (role === 'Secondary') delete resource.exposed;
   else if (good) resource.exposed = good.meta.current;

@@ -20,7 +20,7 @@ test('last and journalctl tell of the same boots, and a boot keeps its id', asyn
     boots.map(([, , , , time]) => time?.slice(0, 5)),
   );
   expect((await run('last -x')).match(/^(reboot|shutdown)/gm)).toEqual(['reboot', 'reboot', 'shutdown', 'reboot']);
-  expect(await run(`journalctl -b ${ids[0]} | tail -1`)).toContain('Shutting down.');
+  expect(await run(`journalctl -b ${ids[0]} | tail -1`)).toContain('Journal stopped');
 });
 
 test('/proc shows where a process works, for as long as it runs', async () => {

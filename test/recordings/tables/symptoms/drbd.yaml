@@ -53,6 +53,8 @@ rows:
     steps: |
       !partition node1|node2
       !sleep 26
+    differs:
+      state/node1/behind: the real ext4 was still writing back the row before
   cut-written-and-restored:
     steps: |
       !partition node1|node2

@@ -83,6 +83,7 @@ looks:
     run: journalctl -q -p notice -o cat -u pacemaker -u corosync --since "$(cat /root/mark)" | awk "!seen[\$0]++" | cut -c1-200 | head -70
     read:
       lost: {has: Node node2.example.com state is now lost}
+      orderly: {has: do_shutdown of peer node2.example.com is complete}
       unexpected: {has: Stonith/shutdown of node node2.example.com was not expected}
       reason: {match: 'will be fenced: (.*)'}
       fencing: {match: 'Peer node2.example.com (was (?:not )?terminated)'}
@@ -176,6 +177,8 @@ rows:
       simulated: !inject {kind: power, machine: node2, action: pause}
       !sleep 25
     looks: [status, survivor, history, ping]
+    differs:
+      history/node1/outcome: the rig's power controller fails within a second, and libvirt tries for longer than the timeout
     undo: |
       !poweroff node2
   fencing-hangs:
@@ -195,6 +198,8 @@ rows:
       node1$ stonith_admin --reboot node2.example.com
       !sleep 3
     looks: [status, survivor, history]
+    differs:
+      history/node1/outcome: the rig's power controller fails within a second, and libvirt tries for longer than the timeout
   frozen-node-returns:
     steps: |
       real: !fencefail node2
