@@ -103,7 +103,7 @@ test('several lines typed for me wait until a running command has ended, and the
 });
 
 test('lines that wait are shown, and pass vi and an ssh login by', async ({ page }) => {
-  const student = await askForLinesDuring(page, 'read name; vi note; ssh -o StrictHostKeyChecking=no node2');
+  const student = await askForLinesDuring(page, 'read name; vi note; ssh -o StrictHostKeyChecking=no 192.168.122.1');
   const waiting = page.getByRole('status').filter({ hasText: 'Waiting for the prompt' });
   await expect(waiting).toContainText('nmcli con add');
 
@@ -112,11 +112,11 @@ test('lines that wait are shown, and pass vi and an ssh login by', async ({ page
   await page.keyboard.type(':q\n');
   await expect.poll(() => student.screen('node1')).toContain('password:');
   await page.keyboard.type('centos\n');
-  await expect.poll(() => student.screen('node1')).toMatch(/root@node2 ~\]#$/);
+  await expect.poll(() => student.screen('node1')).toMatch(/root@host ~\]#$/);
   await expect(waiting).toBeVisible();
 
   await page.keyboard.type('exit\n');
-  await expect.poll(() => student.screen('node1')).toMatch(/root@node1 ~\]# nmcli con add [\s\S]*con up eth1$/);
+  await expect.poll(() => student.screen('node1')).toMatch(/closed\.\n.*# nmcli con add [\s\S]*con up eth1$/);
   await expect(waiting).toBeHidden();
 });
 
