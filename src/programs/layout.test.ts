@@ -7,7 +7,7 @@ import { ALIASES as lvmCommands } from './storage/lvm/aliases';
 const ALIASES = `. : [ a2disconf a2dismod a2dissite a2enconf a2ensite apache2 dir
   fence_eaton_snmp fence_emerson fence_ibmblade fence_idrac fence_ifmib fence_ilo2 fence_ilo3
   fence_ilo4 fence_ilo5 fence_imm fence_ipdu fence_ipmilanplus fence_scsi_check_hardreboot fence_tripplite_snmp
-  gunzip ifdown ip6tables mkfs.ext4 readarray vdir zcat`.split(/\s+/);
+  gunzip ifdown ip6tables mkfs.ext4 readarray vdir zcat zegrep zfgrep`.split(/\s+/);
 
 const paths = Object.keys(import.meta.glob(['./*/*/**/*.ts', '../shell/bash/builtins/*.ts', '!**/*.test.ts']));
 

@@ -232,7 +232,7 @@ export const base: readonly Package[] = packagesFrom('baseos', [
     installed: 376,
     summary: 'GNU data compression program',
     license: 'GPLv3+ and GFDL',
-    files: programs('/usr/bin', 'gzip gunzip zcat'),
+    files: programs('/usr/bin', 'gzip gunzip zcat zegrep zfgrep zgrep zless'),
   },
   {
     name: 'ncurses',

@@ -12,7 +12,7 @@ import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/op
 import { program } from '../../kit/program';
 import { absolute, complain, linesOf, openOperand } from './common';
 
-const specs = optionList(
+export const GREP_OPTIONS = optionList(
   'extended: -E, --extended-regexp',
   'fixed: -F, --fixed-strings',
   'basic: -G, --basic-regexp',
@@ -61,9 +61,9 @@ const specs = optionList(
   '-V, --version',
   '--help',
 );
-type GrepOptions = ParsedArgs<(typeof specs)[number]['key']>;
+export type GrepOptions = ParsedArgs<(typeof GREP_OPTIONS)[number]['key']>;
 
-const usage = "Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n";
+export const GREP_USAGE = "Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n";
 const help = helpFrom(manualPage, 'Usage: grep [OPTION]... PATTERNS [FILE]...');
 
 type Syntax = 'basic' | 'extended' | 'fixed';
@@ -72,8 +72,8 @@ type Syntax = 'basic' | 'extended' | 'fixed';
 export const grepProgram = (defaultSyntax: Syntax): Program =>
   program(
     (process) => ({
-      options: specs,
-      usage,
+      options: GREP_OPTIONS,
+      usage: GREP_USAGE,
       status: 2,
       answers: { version: 'grep (GNU grep) 3.6\n', help },
       argv: digitContext(process.argv),
@@ -92,7 +92,7 @@ export const grepProgram = (defaultSyntax: Syntax): Program =>
       if (!options.has('regexp') && !options.has('file')) {
         const pattern = operands.shift();
         if (pattern === undefined) {
-          await process.stderr.write(usage);
+          await process.stderr.write(GREP_USAGE);
           return 2;
         }
         patterns.push(...pattern.split('\n'));
@@ -116,7 +116,7 @@ export const grepProgram = (defaultSyntax: Syntax): Program =>
 export const grep = grepProgram('basic');
 
 /** `-3` is context of three lines; digits also follow other letters: `-n3`. */
-function digitContext(argv: readonly string[]): string[] {
+export function digitContext(argv: readonly string[]): string[] {
   const end = argv.indexOf('--');
   return argv.map((word, i) =>
     i > 0 && (end < 0 || i < end) && /^-\d+$/.test(word) && !/^-[a-zA-Z]*[efmABCdD]$/.test(argv[i - 1] ?? '')

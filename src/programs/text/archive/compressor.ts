@@ -7,7 +7,7 @@ import { helpFrom } from '../../kit/help';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { programName, readCommandLine } from '../../kit/program';
 import { absolute, changing, openOperand } from '../../system/coreutils/common';
-import { type Codec, CodecError, unpackWith } from './codec';
+import { type Codec, CodecError, isPackedBy, unpackWith } from './codec';
 
 const options = optionList(
   'stdout: -c, --stdout, --to-stdout',
@@ -116,6 +116,9 @@ class Job {
       );
       return 2;
     }
+    const copiesPlainFiles = this.#unpacks && options.has('force') && options.has('stdout');
+    if (copiesPlainFiles && !isPackedBy(this.codec, bytes)) return exitWith(process, textOf(bytes));
+
     let result: Uint8Array;
     try {
       result = this.#unpacks ? unpackWith(this.codec, bytes) : this.codec.pack(bytes);

@@ -5,7 +5,9 @@ import { gzip } from './gzip';
 import { tar } from './tar';
 import { unzip } from './unzip';
 import { xz } from './xz';
+import { zgrep } from './zgrep';
 import { zip } from './zip';
+import { zless } from './zless';
 
 export const programs: ProgramTable = {
   bzip2: compressor(bzip2),
@@ -15,5 +17,9 @@ export const programs: ProgramTable = {
   unzip,
   xz: compressor(xz),
   zcat: compressor(gzip),
+  zegrep: zgrep('-E'),
+  zfgrep: zgrep('-F'),
+  zgrep: zgrep(),
   zip,
+  zless,
 };
