@@ -3,7 +3,7 @@ import { quoteSingle } from '../quote';
 import type { Shell } from '../shell';
 import { functionText } from './attributes';
 
-const KEYWORDS = new Set([
+export const KEYWORDS = new Set([
   'if',
   'then',
   'else',

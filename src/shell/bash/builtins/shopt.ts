@@ -1,7 +1,7 @@
 import type { Shell } from '../shell';
 import { OPTIONS } from './shell-options';
 
-const SHOPTS = [
+export const SHOPTS = [
   'assoc_expand_once',
   'autocd',
   'cdable_vars',
