@@ -1,3 +1,4 @@
+import { absenceOf } from '../../../../agents/absence';
 import { findAgent } from '../../../../agents/agents';
 import { deviceDescription } from '../../../../agents/describe';
 import { isOwnScript, unitPurpose } from '../../../../agents/installed';
@@ -43,7 +44,10 @@ export async function listAlternatives(tool: Tool): Promise<number> {
   const agent = tool.args.value('list-ocf-alternatives') ?? '';
   const source = await installed(tool);
   const found = source.providers().filter((provider) => source.types('ocf', provider).includes(agent));
-  if (found.length === 0) throw new ToolError(`No OCF providers found for ${agent}`, EX.noSuch);
+  if (found.length === 0) {
+    const absence = absenceOf(tool.process.machine, { standard: 'ocf', type: agent });
+    throw new ToolError(absence ?? `No OCF providers found for ${agent}`, EX.noSuch);
+  }
   return printNames(tool, found, xml('providers', { for: agent }), 'provider');
 }
 
@@ -87,7 +91,10 @@ export async function showMetadata(tool: Tool): Promise<number> {
       ? await scriptMetadata(process, provider, type)
       : ((standard === 'stonith' ? await deviceMetadata(process, type) : null) ??
         (await known(tool, standard, provider, type)));
-  if (text === null) return fail(`Metadata query for ${name} failed: No such device or address`, EX.noSuch);
+  if (text === null) {
+    const reason = absenceOf(process.machine, { standard, provider, type }) ?? 'No such device or address';
+    return fail(`Metadata query for ${name} failed: ${reason}`, EX.noSuch);
+  }
   if (tool.release.tools.xmlForAll) tool.elements.push(xmlText('metadata', text));
   tool.print(text.endsWith('\n') ? text : `${text}\n`);
   return EX.ok;

@@ -1,3 +1,4 @@
+import { absenceOf } from '../../../../agents/absence';
 import { findAgent } from '../../../../agents/agents';
 import { ocfCodeOf } from '../../../../agents/lsb';
 import { ocfEnvironment, script, scriptCommand } from '../../../../agents/ocf/script';
@@ -112,7 +113,7 @@ export async function forceAgent(tool: Tool, command: string): Promise<number> {
       standard === 'stonith'
         ? `${type} is not a known stonith agent`
         : `${standard}:${provider ?? ''}:${type} is not a known resource`;
-    throw new ToolError(unknown, EX.usage);
+    throw new ToolError(absenceOf(tool.process.machine, { standard, provider, type }) ?? unknown, EX.usage);
   }
   const timeoutMs = timeoutOf(tool) ?? TIMEOUT;
   return execute(tool, command, { named: null, id: 'test', class: standard, provider, type, parameters, timeoutMs });

@@ -1,3 +1,4 @@
+import { absenceOf } from '../../../../agents/absence';
 import { agents } from '../../../../agents/agents';
 import { loadAgents } from '../../../../agents/metadata';
 import { loadAgentSource } from '../../../../agents/source';
@@ -78,10 +79,16 @@ export async function query(tool: Tool): Promise<number> {
 
 function agentOf(tool: Tool): string {
   const agent = tool.args.value('agent');
-  if (agent !== undefined) return agent;
-  tool.report('Please specify an agent to query using -a,--agent [value]');
-  tool.complain(tool.usage);
-  throw new ToolError('', EX.usage);
+  if (agent === undefined) {
+    tool.report('Please specify an agent to query using -a,--agent [value]');
+    tool.complain(tool.usage);
+    throw new ToolError('', EX.usage);
+  }
+
+  const { machine } = tool.process;
+  const absence = !agents.fence(machine, agent) && absenceOf(machine, { standard: 'stonith', type: agent });
+  if (absence) throw new ToolError(absence, EX.noSuch);
+  return agent;
 }
 
 /** `--option NAME=VALUE` and `--env-option NAME`. */
@@ -150,7 +157,8 @@ export async function metadata(tool: Tool): Promise<number> {
   const { machine } = tool.process;
   const found = agents.fence(machine, agent) && (await tool.process.capture([agent, '-o', 'metadata']));
   if (found?.status !== 0) {
-    tool.report("Can't get fence agent meta-data: No such device");
+    const reason = absenceOf(machine, { standard: 'stonith', type: agent }) ?? 'No such device';
+    tool.report(`Can't get fence agent meta-data: ${reason}`);
     return EX.noSuch;
   }
   tool.item(found.stdout.replace(/^<\?xml.*\?>\n/, ''), () => xmlText('metadata', found.stdout));

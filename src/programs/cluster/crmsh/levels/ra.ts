@@ -1,3 +1,4 @@
+import { absenceOf } from '../../../../agents/absence';
 import { type DescribedAgent, readMetadata } from '../../../../agents/describe';
 import { fenceTypes, initScripts, ocfProviders, ocfTypes, unitTypes } from '../../../../agents/installed';
 import { notSimulated } from '../../../../kernel/support';
@@ -51,7 +52,8 @@ export async function describeAgent(session: Session, name: string): Promise<Des
   const agent = readMetadata(id, stdout);
   if (!('reason' in agent)) return agent;
 
-  await session.error(`${fullName(id)}: got no meta-data, does this RA exist?`);
+  const reason = absenceOf(session.process.machine, id) ?? 'got no meta-data, does this RA exist?';
+  await session.error(`${fullName(id)}: ${reason}`);
   refuse();
 }
 

@@ -1,5 +1,5 @@
+import { absenceOf } from '../../../../agents/absence';
 import { unsimulatedAgent } from '../../../../agents/facts/unsimulated-packages';
-import { absentFenceAgent } from '../../../../machine/packages/unsimulated/fence-agents';
 import { plural } from '../../../kit/text';
 import type { Agent, AgentParameter } from '../agents';
 import { agentName } from '../agents';
@@ -79,8 +79,7 @@ export function missingAgent(pcs: Pcs, id: AgentId): string {
   if (problem?.whole) return problem.reason;
   const reason =
     problem?.reason ??
-    (id.provider === 'heartbeat' ? unsimulatedAgent(id.type) : undefined) ??
-    (id.standard === 'stonith' ? absentFenceAgent(id.type) : undefined) ??
+    absenceOf(pcs.process.machine, id) ??
     pcs.installation.agents.absence?.(id.standard, id.provider, id.type) ??
     `crm_resource: Metadata query for ${full} failed: No such device or address, Error performing operation: No such object`;
   return `Agent '${full}' is not installed or does not provide valid metadata: ${reason}`;

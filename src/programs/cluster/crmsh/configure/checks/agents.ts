@@ -1,5 +1,6 @@
 /** Agents' metadata, as the checks need it. */
 
+import { absenceOf } from '../../../../../agents/absence';
 import { recover } from '../../../../../kernel/expected-errors';
 import type { Element } from '../../../../../world/xml';
 import { parseXml, XmlError } from '../../../../../xml/parse';
@@ -17,6 +18,12 @@ export interface Metadata {
 
 const caches = new WeakMap<Session, Map<string, Metadata>>();
 
+/** The message for a missing agent that is real, but not simulated. */
+export function agentAbsence({ process }: Session, { attributes }: Element): string | undefined {
+  const { class: standard = 'ocf', provider, type = '' } = attributes;
+  return absenceOf(process.machine, { standard, provider, type });
+}
+
 /** Prints an error each time that it is asked for an agent without metadata. */
 export async function metadataOf(session: Session, primitive: Element): Promise<Metadata | undefined> {
   const agent = agentName(primitive);
@@ -27,7 +34,7 @@ export async function metadataOf(session: Session, primitive: Element): Promise<
   const { stdout } = await session.process.capture(['crm_resource', '--show-metadata', agent]);
   const root = recover(XmlError, null, () => parseXml(stdout));
   if (!root) {
-    await session.error(`${agent}: got no meta-data, does this RA exist?`);
+    await session.error(`${agent}: ${agentAbsence(session, primitive) ?? 'got no meta-data, does this RA exist?'}`);
     return undefined;
   }
 

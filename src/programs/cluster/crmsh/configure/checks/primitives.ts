@@ -7,7 +7,7 @@ import { byId } from '../../../../../xml/walk';
 import { agentName } from '../../language/resources';
 import type { Configuration } from '../configuration';
 import { type CibObject, operationsOf, pairNamed, pairsIn, pairsOf } from '../objects';
-import { type Metadata, metadataOf } from './agents';
+import { agentAbsence, type Metadata, metadataOf } from './agents';
 import { departuresFromAdvice, invalidFields } from './operations';
 import type { Report } from './report';
 
@@ -44,7 +44,11 @@ export async function checkPrimitive(
   if (!primitive) return report.fail(element.attributes.template ?? '', 'no such resource template');
 
   const metadata = await metadataOf(configuration.session, primitive);
-  if (!metadata) return report.fail(agentName(primitive), 'no such resource agent');
+  if (!metadata)
+    return report.fail(
+      agentName(primitive),
+      agentAbsence(configuration.session, primitive) ?? 'no such resource agent',
+    );
 
   const isDevice = primitive.attributes.class === 'stonith';
   const operations = operationsOf(primitive);
