@@ -10,6 +10,7 @@ import type { Network, Nic } from '../world/network';
 import type { Reason } from '../world/refusal';
 import type { Disk } from '../world/storage';
 import type { World } from '../world/world';
+import { appendDomainLog, startLines, stopLines } from './domain-log';
 import { exists, fileSize, peekInode } from './files';
 import { isNodeView } from './node-view';
 import { loadSystem, releaseSystem } from './system';
@@ -82,6 +83,17 @@ export function nextDomainId(host: Machine): number {
   return host.lastDomainId;
 }
 
+export function logDomainStart(world: World, host: Machine, guest: MachineState): void {
+  appendDomainLog(world, host, domainName(guest), startLines(world, host, guest, domainName(guest)));
+}
+
+function logDomainEnd(world: World, guest: Machine, reason: NonNullable<Machine['offReason']>): void {
+  const host = guest.domainId !== undefined && reason !== 'from snapshot' && hypervisorOf(world);
+  // A node that has lost its power had no time to write.
+  if (!host || (isNodeView(world) && !entryOf(host.qemu, guest.name))) return;
+  appendDomainLog(world, host, domainName(guest), stopLines(world, host, guest, reason));
+}
+
 export function beginDomain(world: World, guest: Machine): void {
   const host = guest.kind === 'guest' && guest.domainId === undefined && hypervisorOf(world);
   if (!host) return;
@@ -89,15 +101,18 @@ export function beginDomain(world: World, guest: Machine): void {
   if (!isNodeView(world)) loadSystem(world, host, guest);
   guest.domainId = nextDomainId(host);
   for (const nic of guest.network.nics) if (!nic.dummy) nic.tap = nextTap(host);
+  logDomainStart(world, host, guest);
   delete guest.offReason;
   // A saved memory image no longer matches the disk once the guest has run again.
   delete guest.saved;
 }
 
+/** A caller that knows better than `reason` why it switches a guest off sets `offReason` beforehand. */
 export function endDomain(world: World, guest: Machine, reason: NonNullable<Machine['offReason']>): void {
+  logDomainEnd(world, guest, guest.offReason ?? reason);
+  guest.offReason ??= reason;
   delete guest.domainId;
   delete guest.stateReason;
-  guest.offReason = reason;
   const host = guest.domain && hypervisorOf(world);
   if (!guest.domain || !host) return;
   if (guest.domain.config) delete guest.domain.live;

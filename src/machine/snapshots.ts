@@ -4,7 +4,7 @@ import { plain } from '../kernel/plain';
 import { setEntry } from '../kernel/records';
 import type { Machine, MachineSnapshot, MachineState } from '../world/machine';
 import type { World } from '../world/world';
-import { hypervisorOf, imagesOf, nextDomainId, nextTap } from './domain';
+import { hypervisorOf, imagesOf, logDomainStart, nextDomainId, nextTap } from './domain';
 import { lookup, peekInode } from './files';
 import { powerOffKeepingWrites, thaw } from './power';
 import { markSystemHeld, releaseSystem } from './system';
@@ -28,6 +28,7 @@ export function restoreState(world: World, machine: Machine, given: MachineState
   const isOn = state.power !== 'off';
   const stays = ({ pid }: { pid: number }) => !state.processes[pid]?.session;
   if (host) releaseSystem(world, host, machine);
+  machine.offReason = 'from snapshot';
   powerOffKeepingWrites(world, name);
   cancelMachineEvents(world, name);
   const restored: Machine = {
@@ -51,6 +52,7 @@ export function restoreState(world: World, machine: Machine, given: MachineState
   };
   setEntry(world.machines, name, restored);
   if (host) markSystemHeld(host, restored);
+  if (host && isOn && domainId === undefined) logDomainStart(world, host, restored);
   if (restored.power !== 'paused') thaw(world, restored);
 }
 

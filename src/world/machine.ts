@@ -15,7 +15,7 @@ import type { MachineNetwork, Network } from './network';
 import type { NfsServer } from './nfs';
 import type { PacemakerState } from './pacemaker';
 import type { QdeviceState, QnetdState } from './qdevice';
-import type { GuestOs, Qemu } from './qemu';
+import type { CompletedMigration, GuestOs, Qemu } from './qemu';
 import type { SbdState } from './sbd';
 import type { BlockDevice, Disk } from './storage';
 import type { Millis } from './time';
@@ -123,6 +123,7 @@ export interface Machine {
   stateReason?: 'migrated' | 'migrating' | 'restored' | 'unpaused';
   /** Set by `virsh migrate-setspeed`, in MiB/s, and by `virsh migrate-setmaxdowntime`, in ms. */
   migrationLimits?: { bandwidth?: number; downtime?: number };
+  completedMigration?: CompletedMigration;
   /** Path of the system disk's image on the hypervisor, and the target it appears as. */
   disk?: { path: string; target: string };
   /** UUID that libvirt knows the domain by. */

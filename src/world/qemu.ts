@@ -37,3 +37,12 @@ export interface Migration {
   readonly wasRunning: boolean;
   sentMib: number;
 }
+
+/** What `virsh domjobinfo --completed` tells of a domain's last migration. */
+export interface CompletedMigration {
+  readonly role: Migration['role'];
+  readonly elapsedMs: Millis;
+  readonly setupMs: Millis;
+  readonly downtimeMs: Millis;
+  readonly sentMib: number;
+}

@@ -4,3 +4,7 @@
   cases: [storage:20]
 - reason: "not simulated: qemu-io is not simulated."
   cases: [storage:22]
+
+- reason: The recorded nodes had no KVM, so their QEMU offered no host-passthrough.
+  cases:
+    - inspection:2

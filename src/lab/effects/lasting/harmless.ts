@@ -15,6 +15,7 @@ export const WORLD_RECORDS = names(
 /** The same of a machine, and the memory of its running programs. Facts tell what runs, and with which settings. */
 export const MACHINE_RECORDS = names(
   `boot bootedAt bootId earlierBootIds log logins notices sudoTimestamps domainId lastDomainId taps offReason stateReason
+  completedMigration
   shutdown frozen stalledSince switchedOffBoot crowded units jobs nextJob jobResults processes nextPid fileLocks unsynced
   corosync pacemaker nfsd sbd kdump dlm qdevice qnetd booth keepalived qemu savedOs devices iscsi`,
 );

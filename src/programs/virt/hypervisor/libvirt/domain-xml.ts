@@ -220,7 +220,12 @@ export function tapName(guest: MachineState, nic: Nic | undefined): string {
   if (!nic) return '-';
   const at = guest.network.nics.indexOf(nic);
   if ((guest.domain?.config ?? guest.domain?.live)?.attributes.type === 'test') return `testnet${at}`;
-  return isOn(guest) ? `vnet${nic.tap ?? 2 * ((guest.domainId ?? 1) - 1) + at}` : '-';
+  if (!isOn(guest)) return '-';
+
+  const definition = guest.domain?.live ?? guest.domain?.config;
+  const device = definition ? devicesOf(definition, 'interface').find((each) => macOf(each) === nic.mac) : undefined;
+  const prefix = device?.attributes.type === 'direct' ? 'macvtap' : 'vnet';
+  return `${prefix}${nic.tap ?? 2 * ((guest.domainId ?? 1) - 1) + at}`;
 }
 
 /** The host's end of a running guest's serial line. */

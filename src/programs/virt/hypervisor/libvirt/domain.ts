@@ -12,6 +12,7 @@ import {
   removeIfTransient,
   startProblem,
 } from '../../../../machine/domain';
+import { appendDomainLog, libvirtLine, startLines } from '../../../../machine/domain-log';
 import {
   exists,
   makeDirectory,
@@ -229,6 +230,13 @@ export function undefineDomain(site: Site): void {
   removeIfTransient(world, guest.name);
 }
 
+/** What a domain's log says of a start that fails. QEMU has run only if the problem is its own complaint. */
+export function failedStartLines({ world, host, guest }: Site, problem: string): string {
+  const complaint = /process exited while connecting to monitor: (.*)/s.exec(problem)?.[1];
+  const attempt = complaint ? `${startLines(world, host, guest, domainName(guest))}${complaint}\n` : '';
+  return attempt + libvirtLine(world, 'shutting down, reason=failed');
+}
+
 /** Starts a domain, from its saved memory if it has one. Gives why not: a start that fails uses up a number too. */
 export function tryStart({ world, host, guest }: Site, isMock = false): string | undefined {
   if (isOn(guest)) return invalid('domain is already running').message;
@@ -236,6 +244,7 @@ export function tryStart({ world, host, guest }: Site, isMock = false): string |
   if (problem) {
     nextDomainId(host);
     guest.offReason = 'failed';
+    appendDomainLog(world, host, domainName(guest), failedStartLines({ world, host, guest }, problem));
     return problem;
   }
   if (guest.saved) {
@@ -293,7 +302,7 @@ export function saveDomain(site: Site): void {
 export function stopWithState({ world, host, guest }: Site): MachineState {
   const savedOs = plain(entryOf(host.qemu, guest.name)?.os);
   const state = Object.freeze({ ...stateOf(world, guest), ...(savedOs && { savedOs }) });
-  powerOffKeepingWrites(world, guest.name);
   guest.offReason = 'saved';
+  powerOffKeepingWrites(world, guest.name);
   return state;
 }

@@ -1,7 +1,9 @@
 /** Moves a guest between nodes: a paused copy waits at the destination, receives the memory, and takes over. */
+
 import { record } from '../../../../kernel/history';
 import { plain } from '../../../../kernel/plain';
 import { entryOf } from '../../../../kernel/records';
+import { appendDomainLog, libvirtLine } from '../../../../machine/domain-log';
 import { peekInode, volumeAt } from '../../../../machine/files';
 import { pause, powerOn, resume } from '../../../../machine/power';
 import { machineOf } from '../../../../machine/units';
@@ -24,6 +26,7 @@ import {
 import { definitionOf } from '../libvirt/domain-xml';
 import { invalid, LibvirtError, notSimulated } from '../libvirt/errors';
 import { dial } from '../libvirt/remote';
+import { USED_MEMORY } from '../libvirt/usage';
 import { cancelMigration, watchMigration } from './migration-job';
 import { QEMU } from './ports';
 import { startProblem } from './start-problem';
@@ -52,8 +55,9 @@ export interface MigrationRequest {
 const FIRST_PORT = 49152;
 /** Gigabit Ethernet, in MiB/s. */
 const LINK_SPEED = 112;
-/** The share of its memory that a guest has touched. Zero pages take no time. */
-const USED_MEMORY = 0.3;
+const SETUP_MS = 700;
+/** The pause at the end of a live migration. */
+const SWITCH_MS = 100;
 const ROUND_MS = 500;
 /** libvirt gives up a silent peer after five keepalive messages, five seconds apart. */
 const KEEPALIVE_MS = 30_000;
@@ -72,7 +76,7 @@ export async function migrate(request: MigrationRequest): Promise<void> {
   const { host, port } = dataEndpoint(request);
   process.transact((world) => prepare(world, request, port));
   try {
-    await process.sleep(700);
+    await process.sleep(SETUP_MS);
     const { address } = await dial(process, source.host.name, host, port);
     await transfer(request, address, port);
     process.transact((world) => switchOver(world, request));
@@ -146,9 +150,9 @@ function prepare(world: World, { name, source, destination, isTunnelled }: Migra
     createDomain(view, to, definition, ({ guest }) => {
       const problem = startProblem(view, to, guest, outgoing.os.bootId);
       if (problem) return problem;
+      guest.stateReason = 'migrating';
       powerOn(view, name);
       pause(view, name);
-      guest.stateReason = 'migrating';
       return undefined;
     }),
   );
@@ -166,6 +170,7 @@ function prepare(world: World, { name, source, destination, isTunnelled }: Migra
   const job = { client, startedAt: world.now, wasRunning: !outgoing.isPaused, sentMib: 0 };
   outgoing.migration = { ...job, role: 'source' };
   incoming.migration = { ...job, role: 'destination' };
+  appendDomainLog(world, from, name, libvirtLine(world, 'initiating migration'));
   for (const node of [from, to]) watchMigration(world, node, name);
 }
 
@@ -206,10 +211,21 @@ async function transfer(request: MigrationRequest, address: string, port: number
 
 function switchOver(world: World, request: MigrationRequest): void {
   const { name, source, destination } = request;
-  const { wasRunning } = jobOf(world, request);
+  const { wasRunning, startedAt, sentMib } = jobOf(world, request);
   const from = machineOf(world, source.host.name);
   const to = machineOf(world, destination.host.name);
   const config = configOf(request);
+
+  const elapsedMs = world.now - startedAt;
+  const downtimeMs = request.mode === 'paused' ? elapsedMs - SETUP_MS : SWITCH_MS;
+  for (const [role, node] of [
+    ['source', from],
+    ['destination', to],
+  ] as const) {
+    const domain = entryOf(node.libvirt?.domains, name) as Machine;
+    const usedMib = Math.min(sentMib, domain.memoryMib * USED_MEMORY);
+    domain.completedMigration = { role, elapsedMs, setupMs: SETUP_MS, downtimeMs, sentMib: usedMib };
+  }
 
   const incoming = entryOf(to.qemu, name) as Qemu;
   incoming.os = structuredClone(plain((entryOf(from.qemu, name) as Qemu).os));

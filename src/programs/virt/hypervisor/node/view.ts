@@ -59,7 +59,7 @@ export function stopDomain(world: World, node: Machine, name: string, reason: No
   changeLibvirt(world, node, (view) => {
     const domain = entryOf(view.machines, name);
     if (!domain) return;
-    powerOff(view, name);
     domain.offReason = reason;
+    powerOff(view, name);
   });
 }

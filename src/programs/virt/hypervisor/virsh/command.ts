@@ -75,6 +75,19 @@ export function scopeOf(args: Arguments, isActive: boolean): ('live' | 'config')
   return !live ? ['config'] : args.has('config') || args.has('persistent') ? ['config', 'live'] : ['live'];
 }
 
+export function numberOf(args: Arguments, name: string): number | undefined {
+  const text = args.value(name);
+  if (text === undefined) return undefined;
+  if (!/^\d{1,15}$/.test(text))
+    throw new LibvirtError(`Numeric value '${text}' for <${name}> option is malformed or out of range`);
+  return Number(text);
+}
+
+/** `api` is libvirt's name for the request. */
+export function mustWrite({ readOnly }: Connection, api: string): void {
+  if (readOnly) throw new LibvirtError(`operation forbidden: read only access prevents ${api}`);
+}
+
 /** Bytes of an operand that counts KiB unless it says otherwise. */
 export function scaled(args: Arguments, name: string): number {
   const bytes = readQuantity(args.get(name), libvirtSize);

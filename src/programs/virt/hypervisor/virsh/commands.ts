@@ -1,16 +1,25 @@
 import { type Verb, type Verbs, verbTable } from '../../../kit/verbs';
+import { checkpointCommands, filterCommands, secretCommands } from './absent-objects';
+import { capabilityCommands } from './capabilities';
 import type { Command, Commands } from './command';
+import { counterCommands } from './counters';
 import { definitionCommands } from './definitions';
 import { deviceCommands } from './devices';
+import { guestAgentCommands } from './guest-agent';
 import { hostCommands, interfaceCommands } from './host';
+import { hostResourceCommands } from './host-resources';
+import { jobCommands } from './jobs';
 import { migrationCommands } from './migration';
 import { monitorCommands, queryCommands } from './monitor';
 import { networkCommands } from './networks';
 import { poolCommands } from './pools';
 import { powerCommands } from './power';
+import { processorCommands } from './processors';
+import { qemuMonitorCommands } from './qemu-monitor';
 import { snapshotCommands } from './snapshots';
 import { stateFileCommands } from './state-files';
 import { statisticsCommands } from './statistics';
+import { tuningCommands } from './tuning';
 import { volumeCommands } from './volumes';
 
 /** Commands of one kind, as `virsh help` lists them. Those without `run` are the shell's own, and need no hypervisor. */
@@ -35,11 +44,19 @@ export const groups: readonly Group[] = [
     queryCommands,
     migrationCommands,
     stateFileCommands,
+    jobCommands,
+    processorCommands,
+    tuningCommands,
+    guestAgentCommands,
+    qemuMonitorCommands,
   ),
-  group('Domain Monitoring', 'monitor', monitorCommands, statisticsCommands),
-  group('Host and Hypervisor', 'host', hostCommands),
+  group('Domain Monitoring', 'monitor', monitorCommands, statisticsCommands, counterCommands),
+  group('Host and Hypervisor', 'host', hostCommands, hostResourceCommands, capabilityCommands),
+  group('Checkpoint', 'checkpoint', checkpointCommands),
   group('Interface', 'interface', interfaceCommands),
+  group('Network Filter', 'filter', filterCommands),
   group('Networking', 'network', networkCommands),
+  group('Secret', 'secret', secretCommands),
   group('Snapshot', 'snapshot', snapshotCommands),
   group('Storage Pool', 'pool', poolCommands),
   group('Storage Volume', 'volume', volumeCommands),

@@ -60,6 +60,13 @@ export function askedDefinition({ libvirt, args }: Call, guest: Machine): Elemen
     : presentDefinition(libvirt.world, libvirt.host, guest);
 }
 
+/** Like `askedDefinition`, for the commands that take `--live`, `--config` or `--current`. */
+export function scopedDefinition(call: Call, guest: Machine): Element {
+  exclusive(call.args, 'current', 'live', 'config');
+  if (call.args.has('live')) mustRun(guest);
+  return askedDefinition(call, guest);
+}
+
 const defineText = ({ libvirt }: Call, text: string) =>
   libvirt.transact((world, host) => domainName(defineDomain(world, host, parseDefinition(text, 'domain')).guest));
 

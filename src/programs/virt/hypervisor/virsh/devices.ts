@@ -8,7 +8,7 @@ import type { Element } from '../../../../world/xml';
 import { copyElement } from '../../../../xml/walk';
 import { isOn } from '../domains';
 import { changeImage, contentsOf, imageAt, writeImage } from '../images';
-import { drop, parseDocument, part, randomMac } from '../libvirt/definition';
+import { attributesOf, drop, parseDocument, part, randomMac } from '../libvirt/definition';
 import { devicesOf, diskElement, disksOf, interfaceElement, macOf, sourceOf, targetOf } from '../libvirt/devices';
 import { mustRun, onDomain } from '../libvirt/domain';
 import { attempt, invalid, LibvirtError, notSimulated } from '../libvirt/errors';
@@ -17,9 +17,11 @@ import { type Answer, type Call, type Commands, done, fileText, ofDomain, scaled
 import { askedDefinition, redefine } from './definitions';
 import { dump } from './xml';
 
-/** Tells disks by their targets, interfaces by their MACs, and other devices by their kind. */
-const identity = (device: Element) =>
-  `${device.name} ${device.name === 'interface' ? macOf(device).toLowerCase() : targetOf(device)}`;
+/** Tells disks and channels by their targets, interfaces by their MACs, and other devices by their kind. */
+function identity(device: Element): string {
+  if (device.name === 'interface') return `interface ${macOf(device).toLowerCase()}`;
+  return `${device.name} ${attributesOf(device, 'target').name ?? targetOf(device)}`;
+}
 
 /** Attaches or detaches a device; `noun` is what the command calls it. */
 async function replug(
@@ -33,7 +35,7 @@ async function replug(
   if (args.has('print-xml')) return dump(read(), args);
   await attempt(`Failed to ${verb} ${noun.toLowerCase()}${args.has('file') ? ` from ${args.get('file')}` : ''}`, () => {
     const device = read();
-    if (!/^(disk|interface|watchdog|rng)$/.test(device.name)) throw notSimulated(`a device '${device.name}'`);
+    if (!/^(disk|interface|watchdog|rng|channel)$/.test(device.name)) throw notSimulated(`a device '${device.name}'`);
     // Without a flag these commands mean the running domain, also where there is none.
     if (!['config', 'persistent', 'current'].some(args.has)) mustRun(guest);
     redefine(call, guest, (definition, _which, { world }) => {

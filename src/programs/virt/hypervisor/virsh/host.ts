@@ -3,7 +3,6 @@ import { interfacesOf, LOOPBACK } from '../../../../network/interfaces';
 import type { Nic } from '../../../../world/network';
 import { element } from '../../../../xml/new';
 import { labels } from '../../../kit/labels';
-import { domains, isOn } from '../domains';
 import { LibvirtError } from '../libvirt/errors';
 import { byName, type Call, type Command, type Commands, lines, listing } from './command';
 import { isListed } from './objects';
@@ -39,19 +38,7 @@ const nodeinfo: Command = ({ libvirt: { host, isMock } }) => {
   );
 };
 
-const freeMemory: Command = ({ libvirt: { world, host } }) =>
-  `Total: ${
-    1024 *
-    Math.max(
-      0,
-      domains(world)
-        .filter(isOn)
-        .reduce((left, { memoryMib }) => left - memoryMib, host.memoryMib),
-    )
-  } KiB\n`;
-
 export const hostCommands: Commands = {
-  'freecell [!--cellno <number>] [!--all]  Show the memory that is left for domains': freeMemory,
   'hostname  Show the name of the host': ({ libvirt }) => `${libvirt.host.hostname}\n`,
   'nodeinfo  Show what the host has': nodeinfo,
   'uri  Show what virsh is connected to': ({ libvirt }) => `${libvirt.uri}\n`,

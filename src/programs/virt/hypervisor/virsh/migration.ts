@@ -1,24 +1,11 @@
-import { entryOf } from '../../../../kernel/records';
-import { outerWorld } from '../../../../machine/node-view';
-import type { Machine } from '../../../../world/machine';
-import { labels } from '../../../kit/labels';
 import { connect } from '../libvirt/connect';
 import { mustRun, onDomain } from '../libvirt/domain';
-import { invalid, LibvirtError, notSimulated } from '../libvirt/errors';
-import type { Arguments } from './arguments';
-import { type Call, type Commands, exclusive, ofDomain, prettySize } from './command';
+import { LibvirtError, notSimulated } from '../libvirt/errors';
+import { type Commands, exclusive, mustWrite, numberOf, ofDomain } from './command';
 
 /** What libvirt reports for no limit, in MiB/s. */
 const UNLIMITED = 8796093022207;
 const DOWNTIME_MS = 300;
-
-function numberOf(args: Arguments, name: string): number | undefined {
-  const text = args.value(name);
-  if (text === undefined) return undefined;
-  if (!/^\d{1,15}$/.test(text))
-    throw new LibvirtError(`Numeric value '${text}' for <${name}> option is malformed or out of range`);
-  return Number(text);
-}
 
 const migrate = ofDomain(async ({ name }, { process, libvirt, args }) => {
   exclusive(args, 'live', 'offline');
@@ -28,7 +15,7 @@ const migrate = ofDomain(async ({ name }, { process, libvirt, args }) => {
   if (args.has('tunnelled') && !args.has('p2p'))
     throw new LibvirtError('cannot perform tunnelled migration without using peer2peer flag');
   if (args.has('p2p') && libvirt.remote) throw notSimulated('a peer-to-peer migration from a remote source');
-  if (libvirt.readOnly) throw new LibvirtError('operation forbidden: read only access prevents virDomainMigrate3');
+  mustWrite(libvirt, 'virDomainMigrate3');
 
   const destination = await connect(process, args.get('desturi'));
   if (libvirt.isMock || destination.isMock) throw notSimulated('a migration with the test driver');
@@ -68,34 +55,14 @@ const getDowntime = ofDomain((guest) => {
   return `${guest.migrationLimits?.downtime ?? DOWNTIME_MS}\n`;
 });
 
-function jobOf(guest: Machine, { libvirt }: Call) {
+const compressionCache = ofDomain((guest) => {
   mustRun(guest);
-  return entryOf(libvirt.host.qemu, guest.name)?.migration;
-}
-
-const jobInfo = ofDomain((guest, call) => {
-  const job = jobOf(guest, call);
-  const details = job && {
-    Operation: `${job.role === 'source' ? 'Outgoing' : 'Incoming'} migration`,
-    'Time elapsed': `${String(call.process.world.now - job.startedAt).padEnd(12)} ms`,
-    'Data processed': prettySize(job.sentMib * 2 ** 20, 3),
-    'Data total': prettySize(guest.memoryMib * 2 ** 20, 3),
-  };
-  return labels(Object.entries({ 'Job type': (job ? 'Unbounded' : 'None').padEnd(12), ...details }), { width: 18 });
-});
-
-const abortJob = ofDomain(async (guest, call) => {
-  const job = jobOf(guest, call);
-  if (!job) throw invalid('no job is active on the domain');
-  if (job.role === 'destination') throw invalid('cannot abort incoming migration; use virDomainDestroy instead');
-  const { cancelMigration } = await import('../node/migration-job');
-  call.libvirt.transact((view, node) => cancelMigration(outerWorld(view), node, guest.name));
-  return '';
+  return 'Compression cache: 64.000 MiB';
 });
 
 export const migrationCommands: Commands = {
-  "domjobabort <domain>  Cancel a domain's migration": abortJob,
-  "domjobinfo <domain>  Show how far a domain's migration has come": jobInfo,
+  'migrate-compcache <domain> [!--size <number>]  Show the size of the cache for compressed migrations':
+    compressionCache,
   'migrate <domain> <desturi> [--live] [--offline] [--p2p] [--tunnelled] [--persistent] [--undefinesource] [--suspend] [--unsafe] [--verbose] [--change-protection] [--compressed] [--auto-converge] [--abort-on-error] [--migrateuri <string>] [!--graphicsuri <string>] [!--listen-address <string>] [!--dname <string>] [--timeout <number>] [--timeout-suspend] [--bandwidth <number>]  Move a domain to another node':
     migrate,
   'migrate-getmaxdowntime <domain>  Show how long a live migration may pause a domain, in ms': getDowntime,

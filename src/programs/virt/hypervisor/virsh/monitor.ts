@@ -13,6 +13,8 @@ import { devicesOf, disksOf, macOf, sourceOf, targetOf } from '../libvirt/device
 import { isPersistent, mustRun } from '../libvirt/domain';
 import { consolePath, cpusOf, definitionOf, memoryOf, tapName } from '../libvirt/domain-xml';
 import { attempt, LibvirtError } from '../libvirt/errors';
+import { guestAgentError } from '../libvirt/guest-agent';
+import { cpuTimeMs } from '../libvirt/usage';
 import {
   byName,
   type Call,
@@ -30,7 +32,6 @@ import {
 import { askedDefinition } from './definitions';
 import { askedInterface, findDisk } from './devices';
 import { isListed } from './objects';
-import { NO_AGENT } from './power';
 
 const idOf = (guest: Machine) => String((isOn(guest) && guest.domainId) || '-');
 
@@ -73,13 +74,10 @@ const list: Command = (call) => {
   return listing(call, ['Id', 'Name', 'State', ...(args.has('title') ? ['Title'] : [])], rows);
 };
 
-/** The share of a processor that an idle guest takes. */
-const IDLE_LOAD = 0.04;
-
 const info = ofDomain((guest, { libvirt: { world, host, isMock } }) => {
   const definition = definitionOf(host, guest);
   // The test driver gives the time of day for it.
-  const cpu = isMock ? world.epoch + world.now : (world.now - guest.bootedAt) * IDLE_LOAD;
+  const cpu = isMock ? world.epoch + world.now : cpuTimeMs(world, guest);
   return facts([
     ['Id', idOf(guest)],
     ['Name', domainName(guest)],
@@ -122,12 +120,12 @@ const leasesOf = (world: World, nic: Nic) =>
     ({ mac, expires }) => mac === nic.mac && expires > world.now,
   );
 
-function sourceAsked({ args }: Call, guest: Machine, failed: string): Promise<string> {
+function sourceAsked({ libvirt, args }: Call, guest: Machine, failed: string): Promise<string> {
   const source = args.value('source') ?? 'lease';
   if (!/^(lease|agent|arp)$/.test(source)) throw new LibvirtError(`Unknown data source '${source}'`);
   return attempt(failed, () => {
     mustRun(guest);
-    if (source === 'agent') throw new LibvirtError(NO_AGENT);
+    if (source === 'agent') throw guestAgentError(libvirt.host, guest);
     return source;
   });
 }
@@ -223,6 +221,12 @@ const diskSizes = ofDomain((guest, call) => {
 const cpuCount = ofDomain((guest, call) => {
   const { libvirt, args } = call;
   exclusive(args, 'live', 'config', 'current');
+  if (args.has('guest') && !isOn(guest))
+    throw new LibvirtError(
+      'Failed to retrieve vCPU count from the guest',
+      'invalid argument: vCPU count provided by the guest agent can only be requested for live domains',
+    );
+  if (args.has('guest')) throw guestAgentError(libvirt.host, guest);
   if (args.has('live')) mustRun(guest);
   if (['maximum', 'active', 'live', 'config', 'current'].some(args.has))
     return `${cpusOf(askedDefinition(call, guest))[args.has('maximum') ? 'maximum' : 'current']}\n`;
@@ -237,8 +241,9 @@ const cpuCount = ofDomain((guest, call) => {
   );
 });
 
-const time = ofDomain((guest, { process, libvirt: { world }, args }) => {
+const time = ofDomain((guest, { process, libvirt: { world, host, isMock }, args }) => {
   mustRun(guest);
+  if (!isMock) throw guestAgentError(host, guest);
   return `Time: ${formatDate(process, world.epoch + world.now, args.has('pretty') ? '%Y-%m-%d %H:%M:%S' : '%s')}`;
 });
 
@@ -269,7 +274,7 @@ export const queryCommands: Commands = {
   'domname <domain>  Show the name of a domain': ofDomain((guest) => `${domainName(guest)}\n`),
   'domuuid <domain>  Show the UUID of a domain': ofDomain((guest) => `${domainUuid(guest)}\n`),
   "ttyconsole <domain>  Show the host's end of a domain's serial line": terminal,
-  'vcpucount <domain> [--maximum] [--active] [--live] [--config] [--current] [!--guest]  Show how many processors a domain has':
+  'vcpucount <domain> [--maximum] [--active] [--live] [--config] [--current] [--guest]  Show how many processors a domain has':
     cpuCount,
   "vncdisplay <domain>  Show the number of a domain's screen": display(
     '',

@@ -1,14 +1,19 @@
 import { notSimulated } from '../../../../kernel/support';
 import { domainName } from '../../../../machine/domain';
+import { appendDomainLog, domainLogPath } from '../../../../machine/domain-log';
+import { removeFileIfThere } from '../../../../machine/files';
 import { pause, requestShutdown, reset, resume } from '../../../../machine/power';
 import { pressPowerKey } from '../../../../machine/power-key';
+import type { Element } from '../../../../world/xml';
 import { warn } from '../../../kit/program';
 import { isOn } from '../domains';
+import type { Connection } from '../libvirt/connection';
 import { parseDefinition, textOf } from '../libvirt/definition';
 import {
   awaitLocks,
   createDomain,
   destroyDomain,
+  failedStartLines,
   isPersistent,
   mustRun,
   onDomain,
@@ -19,10 +24,9 @@ import {
   tryStart,
 } from '../libvirt/domain';
 import { attempt, invalid, LibvirtError } from '../libvirt/errors';
+import { guestAgentError } from '../libvirt/guest-agent';
 import { type Answer, type Call, type Command, type Commands, done, fileText, ofDomain } from './command';
 import { openConsole } from './console';
-
-export const NO_AGENT = 'argument unsupported: QEMU guest agent is not configured';
 
 /** A command that does something to a domain that runs. */
 function control(verb: string, said: string, act: (site: Site, call: Call) => void): Command {
@@ -34,7 +38,7 @@ function control(verb: string, said: string, act: (site: Site, call: Call) => vo
       );
     await attempt(`Failed to ${verb} domain '${domainName(guest)}'`, async () => {
       mustRun(guest);
-      if (!mode.includes('acpi')) throw new LibvirtError(NO_AGENT);
+      if (!mode.includes('acpi')) throw guestAgentError(call.libvirt.host, guest);
       await call.process.sleep(300);
       onDomain(call.libvirt, guest.name, (site) => act(site, call));
     });
@@ -62,20 +66,40 @@ const start = ofDomain(async (guest, call) => {
   return started(call, guest.name, `Domain '${domainName(guest)}' started`);
 });
 
+/** A failure undoes the whole transaction, so its log is written in another. Throws LibvirtError. */
+function createAndStart(libvirt: Connection, definition: Element): void {
+  let log = '';
+  const start = (site: Site) => {
+    const problem = tryStart(site, libvirt.isMock);
+    if (problem) log = failedStartLines(site, problem);
+    return problem;
+  };
+
+  try {
+    libvirt.transact((world, host) => void createDomain(world, host, definition, start));
+  } finally {
+    if (log) libvirt.transact((world, host) => appendDomainLog(world, host, textOf(definition, 'name'), log));
+  }
+}
+
 const create: Command = async (call) => {
   const { process, libvirt, args } = call;
   const text = fileText(process, args.get('file'));
   const name = await attempt(`Failed to create domain from ${args.get('file')}`, async () => {
     const root = parseDefinition(text, 'domain');
     await awaitLocks(libvirt, root);
-    libvirt.transact((world, host) => void createDomain(world, host, root, (site) => tryStart(site, libvirt.isMock)));
+    createAndStart(libvirt, root);
     return textOf(root, 'name');
   });
   return started(call, name, `Domain '${name}' created from ${args.get('file')}`);
 };
 
-const destroy = ofDomain(async (guest, { libvirt }) => {
+const destroy = ofDomain(async (guest, { libvirt, args }) => {
   await attempt(`Failed to destroy domain '${domainName(guest)}'`, () => destroyDomain(libvirt, guest));
+  if (args.has('remove-logs'))
+    libvirt.transact((world, host) =>
+      removeFileIfThere(host, domainLogPath(domainName(guest)), world.epoch + world.now),
+    );
   return done(`Domain '${domainName(guest)}' destroyed`);
 });
 

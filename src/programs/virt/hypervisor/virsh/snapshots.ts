@@ -10,6 +10,7 @@ import { disksOf } from '../libvirt/devices';
 import { destroyDomain, onDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
 import { attempt, LibvirtError } from '../libvirt/errors';
+import { guestAgentError } from '../libvirt/guest-agent';
 import { createSnapshot, descendantsOf, findSnapshot, revertTo } from '../libvirt/snapshot';
 import {
   type Answer,
@@ -26,7 +27,6 @@ import {
   passes,
   yesNo,
 } from './command';
-import { NO_AGENT } from './power';
 import { dump, edit } from './xml';
 
 const stateOf = ({ state, external }: MachineSnapshot) =>
@@ -53,7 +53,7 @@ function parseSnapshot(text: string): Element {
 
 async function create(guest: Machine, { libvirt, args }: Call, wish: Element): Promise<Answer> {
   if (args.has('print-xml')) return dump(wish, args);
-  if (args.has('quiesce')) throw new LibvirtError(NO_AGENT);
+  if (args.has('quiesce')) throw guestAgentError(libvirt.host, guest);
   if (args.has('live'))
     throw new LibvirtError(
       'Operation not supported: live snapshot creation is supported only during full system snapshots',

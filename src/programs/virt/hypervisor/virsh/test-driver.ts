@@ -1,10 +1,17 @@
 import { entryOf } from '../../../../kernel/records';
 import { removeIfTransient } from '../../../../machine/domain';
 import { powerOff, resume } from '../../../../machine/power';
+import { verbTable } from '../../../kit/verbs';
 import { domainState } from '../domains';
 import { onDomain } from '../libvirt/domain';
-import { invalid, LibvirtError } from '../libvirt/errors';
+import { invalid, LibvirtError, notSimulated } from '../libvirt/errors';
+import { capabilityCommands } from './capabilities';
 import { type Call, type Command, ofDomain } from './command';
+import { counterCommands } from './counters';
+import { guestAgentCommands } from './guest-agent';
+import { processorCommands } from './processors';
+import { qemuMonitorCommands } from './qemu-monitor';
+import { tuningCommands } from './tuning';
 
 /* Where libvirt's test driver answers otherwise than QEMU's: it can do less, has its own words, and its guests obey at once. */
 
@@ -44,7 +51,25 @@ const onlyInactive =
     );
   };
 
+/** The commands whose answers are simulated only as QEMU's driver gives them. */
+const QEMU_ONLY = [
+  capabilityCommands,
+  counterCommands,
+  guestAgentCommands,
+  processorCommands,
+  qemuMonitorCommands,
+  tuningCommands,
+].flatMap((table) => Object.keys(verbTable(table)));
+
+const refusing =
+  (name: string): Variant =>
+  () =>
+  () => {
+    throw notSimulated(`command '${name}' with the test driver`);
+  };
+
 export const testDriver: Readonly<Record<string, Variant>> = {
+  ...Object.fromEntries(QEMU_ONLY.map((name) => [name, refusing(name)])),
   'attach-device': noAttaching(({ args }) => `device from ${args.get('file')}`),
   'attach-disk': noAttaching(() => 'disk'),
   'attach-interface': noAttaching(() => 'interface'),

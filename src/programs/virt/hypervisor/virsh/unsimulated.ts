@@ -15,8 +15,13 @@ export function fallbackOptions(command: string, synopsis: string): string[] {
   return namesIn(entryOf<string>(manual, command)).filter((name) => !implemented.includes(name));
 }
 
+/** No guest has an agent, so these requests fail before their options matter. */
+const GUEST_AGENT_OPTIONS =
+  'cpulist disk duration enable encrypted filesystem hostname minimum mountpoint os password remove reset timezone user';
+
 /** Options without an effect here: guests have no NVRAM, TPM or passwords, and operations finish at once and completely. */
 export const HARMLESS_OPTIONS = namesIn(`abort-on-error auto-converge change-protection compressed timeout-suspend
   atomic backing-vol-format bypass-cache checkpoints-metadata delete-storage-volume-snapshots
-  driver force graceful include-password keep-nvram keep-tpm no-overwrite overwrite prealloc-metadata remove-logs reset-nvram safe security-info
-  skip-validate tpm validate wait wipe-storage`);
+  driver force graceful include-password keep-nvram keep-tpm no-overwrite overwrite prealloc-metadata reset-nvram safe security-info
+  skip-validate tpm validate wait wipe-storage
+  ${GUEST_AGENT_OPTIONS} bytes info nowait total`);
