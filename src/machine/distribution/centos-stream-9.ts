@@ -10,6 +10,7 @@ const MARIADB: MysqlBuild = {
   schemas: ['mysql', 'performance_schema'],
   serverInErrors: 'MySQL server',
   echoesFailedStatement: false,
+  preparesDataDirectory: true,
 };
 
 /** CentOS Stream 9 as of spring 2023: the machines that students get. */

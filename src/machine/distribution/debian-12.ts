@@ -143,6 +143,7 @@ export const DEBIAN_12: Profile = {
     schemas: ['mysql', 'performance_schema', 'sys'],
     serverInErrors: 'server',
     echoesFailedStatement: true,
+    preparesDataDirectory: false,
   },
   mysql: null,
   mysqlAgent: {

@@ -232,6 +232,8 @@ export interface MysqlBuild {
   serverInErrors: string;
   /** Whether the client in batch mode prints a failed statement before its error. */
   echoesFailedStatement: boolean;
+  /** Whether its unit initialises any empty data directory. Debian's package initialises only its own. */
+  preparesDataDirectory: boolean;
 }
 
 interface ServerFacts {

@@ -1,9 +1,10 @@
 import { listDirectory, peekInode, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import { ServerStartError } from '../sql/server';
-import { isMariadb } from './flavour';
+import { flavourOf, isMariadb } from './flavour';
 import { looksLikeOption } from './option-names';
 
+export const DATA_DIRECTORY = '/var/lib/mysql';
 const MOST_DEPTH = 4;
 const ABORTED = 'Fatal error in defaults handling. Program aborted';
 
@@ -31,9 +32,14 @@ export const DEFAULTS: Readonly<Record<string, string>> = {
 
 export const isOn = (value = '') => /^(1|on|true)$/i.test(value);
 
-function optionsIn(machine: Machine, path: string, groups: readonly string[], depth = 0): string[] {
+type Warn = (line: string) => void;
+
+/** A mistake in an included file ends only that file. Throws ServerStartError. */
+function optionsIn(machine: Machine, path: string, groups: readonly string[], warn?: Warn, depth = 0): string[] {
+  const options: string[] = [];
   let group: string | undefined;
-  return (readFileIfThere(machine, path) ?? '').split('\n').flatMap((raw, index) => {
+
+  for (const [index, raw] of (readFileIfThere(machine, path) ?? '').split('\n').entries()) {
     const line = raw.replace(/("[^"]*"|'[^']*')|#.*|^\s*;.*/g, '$1').trim();
     const [, isFolder, other] = /^!include(dir)?\s+(\/.*?)\/?$/.exec(line) ?? [];
     if (other && depth < MOST_DEPTH) {
@@ -41,17 +47,24 @@ function optionsIn(machine: Machine, path: string, groups: readonly string[], de
       const paths = isFolder
         ? names.filter((name) => name.endsWith('.cnf')).map((name) => `${other}/${name}`)
         : [other];
-      return paths.flatMap((each) => optionsIn(machine, each, groups, depth + 1));
+      options.push(...paths.flatMap((each) => optionsIn(machine, each, groups, warn, depth + 1)));
     }
-    if (line === '' || line.startsWith('!')) return [];
+    if (line === '' || line.startsWith('!')) continue;
+
     const isHeading = line.startsWith('[');
     if (isHeading) group = /^\[(.*)\]/.exec(line)?.[1]?.trim().toLowerCase();
-    if (group === undefined)
-      throw new ServerStartError(
-        `error: ${isHeading ? 'Wrong group definition' : 'Found option without preceding group'} in config file: ${path} at line: ${index + 1}\n${ABORTED}`,
-      );
-    return isHeading || !groups.includes(group) ? [] : `--${line.replace(/\s*=\s*(["']?)(.*)\1$/, '=$2')}`;
-  });
+    if (group === undefined) {
+      const problem = isHeading
+        ? `error: Wrong group definition in config file: ${path} at line ${index + 1}`
+        : `error: Found option without preceding group in config file: ${path} at line: ${index + 1}`;
+      if (depth === 0) throw new ServerStartError(`${problem}\n${ABORTED}`);
+
+      warn?.(problem);
+      break;
+    }
+    if (!isHeading && groups.includes(group)) options.push(`--${line.replace(/\s*=\s*(["']?)(.*)\1$/, '=$2')}`);
+  }
+  return options;
 }
 
 /** A program's arguments behind those that option files have for its groups: the last one counts. Throws ServerStartError. */
@@ -60,22 +73,26 @@ export function withDefaults(
   args: readonly string[],
   groups: readonly string[],
   home?: string,
+  warn?: Warn,
 ): string[] {
   if (args[0] === '--no-defaults') return args.slice(1);
   const [, isExtra, file] = /^--defaults-(extra-)?file=(.*)/.exec(args[0] ?? '') ?? [];
   if (file !== undefined && readFileIfThere(machine, file) === undefined)
     throw new ServerStartError(`Could not open required defaults file: ${file}\n${ABORTED}`);
   const paths = file && !isExtra ? [file] : ['/etc/my.cnf', '/etc/mysql/my.cnf', file, home && `${home}/.my.cnf`];
-  return [...paths.flatMap((path) => (path ? optionsIn(machine, path, groups) : [])), ...args.slice(file ? 1 : 0)];
+  return [
+    ...paths.flatMap((path) => (path ? optionsIn(machine, path, groups, warn) : [])),
+    ...args.slice(file ? 1 : 0),
+  ];
 }
 
-export function serverOptions(machine: Machine, args: readonly string[]): string[] {
+export function serverOptions(machine: Machine, args: readonly string[], warn?: Warn): string[] {
   const groups = [
     'mysqld',
     'server',
     ...(isMariadb(machine) ? ['mariadb', 'mariadbd', 'client-server', 'mariadb-10.5', 'galera'] : []),
   ];
-  return withDefaults(machine, args, groups);
+  return withDefaults(machine, args, groups, undefined, warn);
 }
 
 /** What a server would start with now. Throws ServerStartError. */
@@ -83,8 +100,10 @@ export function serverSettings(
   machine: Machine,
   args: readonly string[],
   isKnown = looksLikeOption,
+  warn?: Warn,
 ): Record<string, string> & { datadir: string } {
-  const options = serverOptions(machine, args);
+  const options = serverOptions(machine, args, warn);
+  const speaker = isMariadb(machine) ? `${flavourOf(machine).binary}: ` : '';
   // A plugin brings options of its own.
   const accepts = options.some((option) => /^--plugin.load/.test(option)) ? looksLikeOption : isKnown;
 
@@ -93,9 +112,9 @@ export function serverSettings(
     const name = given.replaceAll('-', '_');
     if (!accepts(machine, name))
       throw new ServerStartError(
-        value === undefined ? `unknown option '${option}'` : `unknown variable '${option.slice(2)}'`,
+        speaker + (value === undefined ? `unknown option '${option}'` : `unknown variable '${option.slice(2)}'`),
       );
     return [name, value ?? 'ON'];
   });
-  return { datadir: '/var/lib/mysql', ...Object.fromEntries(settings) };
+  return { datadir: DATA_DIRECTORY, ...Object.fromEntries(settings) };
 }

@@ -55,6 +55,8 @@ const ERRNO: Readonly<Record<string, number>> = {
 /** What the redo log holds while a server runs: the next one that finds it knows of a crash. */
 const IN_USE = 'in use\n';
 
+const UNSTAMPED = /^(Version:|error: |\w+: Can't change dir)/;
+
 export const mysqlServers = (machine: Machine) => serversOn<MysqlServer>(machine, 'mysql');
 
 export function storeOf(
@@ -129,7 +131,7 @@ export function report(
   const head = isMariadb(machine)
     ? `${clock.text.replace(' 0', '  ')} 0 [${level}]`
     : `${new Date(clock.time).toISOString().replace('Z', '000Z')} 0 [${level === 'Note' ? 'System' : level}] [Server]`;
-  const lines = text.split('\n').map((line) => (line.startsWith('Version:') ? line : `${head} ${line}`));
+  const lines = text.split('\n').map((line) => (UNSTAMPED.test(line) ? line : `${head} ${line}`));
   const { command = '', unit } = machine.processes[server.pid] ?? {};
   if (!appendLog(world, machine, server, `${lines.join('\n')}\n`) && unit)
     for (const message of lines)
@@ -142,7 +144,7 @@ function openData(world: World, machine: Machine, server: MysqlServer): void {
   const obstacle = obstacleIn(machine, datadir, owner);
   if (obstacle)
     throw new ServerStartError(
-      `Can't change dir to '${datadir}/' (Errcode: ${entryOf(ERRNO, obstacle)} "${obstacle}")`,
+      `${commandName(flavourOf(machine).binary)}: Can't change dir to '${datadir}/' (Errcode: ${entryOf(ERRNO, obstacle)} "${obstacle}")`,
     );
   if (mysqlServers(machine).some((other) => other.datadir === datadir))
     throw new ServerStartError('InnoDB: Unable to lock ./ibdata1 error: 11');
@@ -163,6 +165,16 @@ function openData(world: World, machine: Machine, server: MysqlServer): void {
     report(world, machine, server, 'Note', 'InnoDB: Starting crash recovery.');
 }
 
+/** 0 means the usual port. So does a word that begins with the letter of a unit, such as `mysql`. */
+const portOf = (given = '0'): number => (/^(0+$|[kmgtpe])/i.test(given) ? 3306 : Number(given));
+
+/** MariaDB's Galera part looks the address up first, and more than once. */
+function unknownAddress(address: string): ServerStartError {
+  const lookUp = `WSREP: getaddrinfo() failed on '${address}': -2 (Name or service not known)
+WSREP: Networking not configured, cannot receive state transfer.`;
+  return new ServerStartError(`${lookUp}\n${lookUp}\nCan't create IP socket: Name or service not known`);
+}
+
 function openPort(world: World, machine: Machine, server: MysqlServer): void {
   const { pid, port, settings } = server;
   if (!Number.isInteger(port) || port < 0 || port > 65535)
@@ -170,6 +182,8 @@ function openPort(world: World, machine: Machine, server: MysqlServer): void {
   for (const address of port === 0 ? [] : (settings.bind_address || '*').split(',')) {
     // MariaDB 10.5 and 10.11 start although the machine lacks the address. MySQL doesn't.
     const obstacle = bind(world, machine, pid, address, port, { isFree: isMariadb(machine) });
+    if (obstacle === 'Name or service not known' && isMariadb(machine)) throw unknownAddress(address);
+
     const number = isMariadb(machine) ? `. Got error: ${entryOf(ERRNO, obstacle ?? '') ?? 2}` : '';
     if (obstacle)
       throw new ServerStartError(
@@ -185,7 +199,8 @@ export function startMysql(world: World, machine: Machine, pid: number, args: re
   const starter = findUser(machine, machine.processes[pid]?.uid ?? 0)?.name ?? 'root';
   let logger: Parameters<typeof report>[2] = { pid, log: null, owner: { uid: 0, gid: 0, groups: [] } };
   try {
-    const settings = serverSettings(machine, args, isWaived(world, LOOSE_DIRECTIVES) ? looksLikeOption : isOption);
+    const isKnown = isWaived(world, LOOSE_DIRECTIVES) ? looksLikeOption : isOption;
+    const settings = serverSettings(machine, args, isKnown, (line) => report(world, machine, logger, 'ERROR', line));
     for (const name of Object.keys(settings))
       if (!Object.hasOwn(DEFAULTS, name) && !ORDINARY_OPTION.test(name))
         noticeNotSimulated(world, machine.name, `the server option ${name}`);
@@ -196,7 +211,7 @@ export function startMysql(world: World, machine: Machine, pid: number, args: re
     const datadir = exists(machine, given) ? realPath(machine, given) : given;
     const pidFile = normalizePath(settings.pid_file ?? `${machine.hostname.split('.')[0]}.pid`, datadir);
     const socket = normalizePath(settings.socket ?? usualSocket, datadir);
-    const port = isOn(settings.skip_networking) ? 0 : Number(settings.port ?? 3306);
+    const port = isOn(settings.skip_networking) ? 0 : portOf(settings.port);
     const log = settings.log_error ? normalizePath(settings.log_error, datadir) : null;
     const server = {
       pid,

@@ -6,7 +6,7 @@ import { closeSockets } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { ServerStartError, tellUnitServer } from '../sql/server';
-import { serverSettings } from './config';
+import { DATA_DIRECTORY, serverSettings } from './config';
 import { flavourOf, isMariadb } from './flavour';
 import { initialise, isEmpty, isInitialised, shutDown, startMysql } from './server';
 
@@ -15,7 +15,7 @@ const STOP_MS = 600;
 
 /** What the unit does before the server: an empty data directory is initialised. */
 function prepare(world: World, machine: Machine, args: readonly string[]): boolean {
-  const { product, unit } = flavourOf(machine);
+  const { product, unit, preparesDataDirectory } = flavourOf(machine);
   const say = (message: string) =>
     logTo(world, machine, {
       identifier: `${product.toLowerCase()}-prepare-db-dir`,
@@ -24,9 +24,10 @@ function prepare(world: World, machine: Machine, args: readonly string[]): boole
       message,
     });
   try {
-    const { datadir } = serverSettings(machine, args);
+    const datadir = preparesDataDirectory ? serverSettings(machine, args).datadir : DATA_DIRECTORY;
     const owner = credentialsFor(machine, 'mysql');
     if (!owner || isInitialised(machine, datadir)) return true;
+    if (!preparesDataDirectory && !isEmpty(machine, datadir)) return true;
     if (!isEmpty(machine, datadir))
       throw new ServerStartError(
         `Database ${product} is not initialized, but the directory ${datadir} is not empty, so initialization cannot be done.`,
