@@ -61,8 +61,11 @@ export function logMessage(
   write(world, machine, daemon, level, [message], details);
 }
 
-/** Logs the path of pacemaker.log when a daemon starts, if the log file is enabled. */
+/** Logs the path of pacemaker.log when a daemon starts, or why it is unusable. */
 export function logLogfilePath(world: World, machine: Machine, daemon: Daemon): void {
   const path = logfileOf(machine);
+  const wanted = settingsOf(machine, 'pacemaker').PCMK_logfile ?? 'none';
   if (path !== null) logMessage(world, machine, daemon, 'notice', `Additional logging available in ${path}`);
+  else if (wanted !== 'none' && wanted !== '/dev/null')
+    logMessage(world, machine, daemon, 'warning', `Logging to '${wanted}' is disabled: No such file or directory`);
 }

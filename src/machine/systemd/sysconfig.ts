@@ -41,7 +41,9 @@ export function readSettings(world: World, machine: Machine, unit: string, defin
   if (!table || !state) return;
   const variables = Object.entries(serviceEnvironment(machine, unit, definition));
   noticeSettings(world, machine.name, table, variables, `the environment of ${unit.replace('-ruby', '')}`);
-  const acting = variables.filter(([name, value]) => value !== '' && namesIn(table.works).includes(name));
+  // Pacemaker takes an empty PCMK_logfile for a path.
+  const given = variables.filter(([name, value]) => value !== '' || name === 'PCMK_logfile');
+  const acting = given.filter(([name]) => namesIn(table.works).includes(name));
   if (acting.length > 0) state.settings = Object.fromEntries(acting);
   else delete state.settings;
 }
