@@ -43,7 +43,7 @@ export function readScript(context: Context): void {
   const read = (max: number, what: string, complaint: string) =>
     parser.number(1, max, `(${name}): vrrp script ${what} '${parser.value()}' ${complaint}`);
   parser.block({
-    script: () => (script.argv = parser.words.length > 2 ? parser.words.slice(1) : splitCommand(parser.value())),
+    script: () => (script.argv = splitCommand(parser.value())),
     interval: () =>
       (script.intervalMs =
         (read(SECONDS_MAX, 'interval', `must be between 1 and ${SECONDS_MAX} - ignoring`) ?? 1) * 1000),
