@@ -124,6 +124,7 @@ export const CENTOS_STREAM_9: Profile = {
     database: '/var/lib/iscsi',
     namePrefix: 'iqn.1994-05.com.redhat',
     startup: 'automatic',
+    checksFiles: false,
     daemonForks: false,
   },
   target: { configDirectory: '/etc/target', otherFabrics: ['loopback'] },

@@ -95,6 +95,7 @@ export const DEBIAN_12: Profile = {
     database: '/etc/iscsi',
     namePrefix: 'iqn.2016-04.com.open-iscsi',
     startup: 'manual',
+    checksFiles: true,
     daemonForks: true,
   },
   target: {

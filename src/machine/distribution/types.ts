@@ -153,6 +153,8 @@ interface StorageFacts {
     namePrefix: string;
     /** `node.startup` in the packaged iscsid.conf. */
     startup: 'automatic' | 'manual';
+    /** Whether its unit refuses to start without iscsid.conf or an initiator's name. */
+    checksFiles: boolean;
     /** Whether iscsid goes into the background and leaves a second process to write its log. */
     daemonForks: boolean;
   };

@@ -3,13 +3,15 @@ import { type EventHandlers, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { entryOf } from '../../kernel/records';
 import { profileOf } from '../../machine/distribution/profile';
+import { exists, readFileIfThere } from '../../machine/files';
+import { logTo } from '../../machine/log';
 import { loadModule } from '../../machine/modules';
 import type { ServiceBehaviour } from '../../machine/service';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { detach, revalidate, scan } from './disks';
 import { changed, holdSocket, review, timers } from './session';
-import { configuredName, NAME_FILE } from './settings';
+import { CONFIG_FILE, configuredName, NAME_FILE } from './settings';
 import { type Held, openInitiator, say, sessionsOf, withSession } from './state';
 import { showSession } from './sysfs';
 
@@ -25,8 +27,27 @@ const START_MS = 20;
 
 const reviewSoon = (world: World) => schedule(world, 0, 'iscsi.review', {}, { key: 'iscsi.review' });
 
+function fileProblem(machine: Machine): string | undefined {
+  const names = readFileIfThere(machine, NAME_FILE);
+  if (!exists(machine, CONFIG_FILE)) return `configuration file ${CONFIG_FILE} is missing!`;
+  if (names === undefined) return `InitiatorName file ${NAME_FILE} is missing!`;
+
+  // Debian's check also refuses a name that begins with t or n, such as node1.
+  return /^InitiatorName=[^\stn]/m.test(names) ? undefined : `${NAME_FILE} does not contain a valid InitiatorName.`;
+}
+
 export const iscsid: ServiceBehaviour = {
   start(world, machine, pid) {
+    const problem = profileOf(machine).iscsi.checksFiles && fileProblem(machine);
+    if (problem) {
+      for (const message of [
+        `Error: ${problem}`,
+        'The iSCSI driver has not been correctly installed and cannot start.',
+      ])
+        logTo(world, machine, { identifier: 'startup-checks.sh', pid, unit: 'iscsid.service', message });
+      return { kind: 'failed', status: 1, after: START_MS };
+    }
+
     const name = configuredName(machine);
     openInitiator(machine).daemon = { pid, name };
     loadModule(world, machine, 'iscsi_tcp');

@@ -19,7 +19,8 @@ test.each([
 });
 
 test.each([
-  [' node.startup=automatic ', 'automatic'],
+  [' node.startup =automatic ', 'automatic'],
+  ['node.startup=automatic', 'manual'],
   ['#node.startup = automatic', 'manual'],
   ['node.startup = sometimes', 'manual'],
   ['node.startup = automatic\nnode.startup = manual', 'manual'],

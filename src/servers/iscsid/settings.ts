@@ -73,27 +73,58 @@ export function fits(fields: Readonly<Settings>, name: string, value: string): b
   return (form ?? /^.*$/).test(value);
 }
 
+interface Parsed {
+  readonly settings: Settings;
+  /** The lines whose name no blank and `=` follow. */
+  readonly malformed: string[];
+  readonly unknownValues: string[];
+}
+
+/** A number ends with its digits, and a word counts as 0. */
+function parseSettings(text: string, fields: Readonly<Settings>): Parsed {
+  const parsed: Parsed = { settings: {}, malformed: [], unknownValues: [] };
+
+  for (const [index, line] of text.split('\n').entries()) {
+    if (/^\s*(#|$)/.test(line)) continue;
+
+    const [, name, typed = ''] = /^\s*(\S+)\s+=\s*(.*?)\s*$/.exec(line) ?? [];
+    if (name === undefined) parsed.malformed.push(`Config file line ${index + 1} does not have '=' separator`);
+    if (name === undefined || !Object.hasOwn(fields, name)) continue;
+
+    const usual = entryOf(fields, name) ?? '';
+    const value = /^-?\d+$/.test(usual) ? `${Number.parseInt(typed, 10) || 0}` : typed;
+    if (value === usual) delete parsed.settings[name];
+    else if (fits(fields, name, value)) setEntry(parsed.settings, name, value);
+    else
+      parsed.unknownValues.push(
+        `config file line ${index + 1} contains unknown value format '${value}' for parameter name '${name}'`,
+      );
+  }
+  return parsed;
+}
+
 /** What a file of `name = value` lines changes of these fields. Other lines are passed over, as iscsid does. */
 export function readSettings(machine: Machine, path: string, fields: Readonly<Settings>): Settings {
-  const settings: Settings = {};
-  for (const [, name = '', value = ''] of (readFileIfThere(machine, path) ?? '').matchAll(
-    /^[ \t]*([^#\s=]+)[ \t]*=[ \t]*(.*?)\s*$/gm,
-  )) {
-    if (value === entryOf(fields, name)) delete settings[name];
-    else if (fits(fields, name, value)) setEntry(settings, name, value);
-  }
-  return settings;
+  return parseSettings(readFileIfThere(machine, path) ?? '', fields).settings;
 }
+
+export const CONFIG_FILE = '/etc/iscsi/iscsid.conf';
 
 /** What iscsid.conf gives to new records. */
 export const configured = (machine: Machine, fields: Readonly<Settings>): Settings =>
-  readSettings(machine, '/etc/iscsi/iscsid.conf', fields);
+  readSettings(machine, CONFIG_FILE, fields);
+
+/** What iscsiadm says of iscsid.conf when it makes a record. It reads the file four times for that. */
+export function configWarnings(machine: Machine): string[] {
+  const { malformed, unknownValues } = parseSettings(readFileIfThere(machine, CONFIG_FILE) ?? '', NODE_FIELDS);
+  return [...malformed, ...unknownValues, ...malformed, ...malformed, ...malformed];
+}
 
 export const NAME_FILE = '/etc/iscsi/initiatorname.iscsi';
 
-/** The initiator's name from iscsid's next start on; empty: none. */
+/** The initiator's name from iscsid's next start on; empty: none. The first line counts, up to its end. */
 export function configuredName(machine: Machine): string {
-  return [...(readFileIfThere(machine, NAME_FILE) ?? '').matchAll(/^\s*InitiatorName=(\S+)/gm)].at(-1)?.[1] ?? '';
+  return /^\s*InitiatorName=(.*)/m.exec(readFileIfThere(machine, NAME_FILE) ?? '')?.[1]?.trimEnd() ?? '';
 }
 
 /** A field of a node record, named without `node.`. */

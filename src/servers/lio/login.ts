@@ -50,6 +50,9 @@ function failsMutualChap(auth: Settings, secrets: Secrets): boolean {
   return auth.mutual_userid !== secrets.mutual_userid || auth.mutual_password !== secrets.mutual_password;
 }
 
+/** A newer target doesn't answer CHAP that it doesn't require, and the initiator then gives up. */
+export const skipsUnwantedChap = ({ kernel }: Machine): boolean => Number.parseInt(kernel, 10) >= 6;
+
 /** The answer to SendTargets at an address; undefined: the initiator may not ask. */
 export function sendTargets(
   world: World,
@@ -127,7 +130,7 @@ export function admit(
       return 'unproven';
     }
     tracePassed('password', machine.name);
-  } else if (secrets && Number.parseInt(machine.kernel, 10) >= 6) {
+  } else if (secrets && skipsUnwantedChap(machine)) {
     traceRefused('password.chap-unwanted', machine.name, initiator);
     return 'skipped';
   }

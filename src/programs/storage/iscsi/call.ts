@@ -1,10 +1,14 @@
+import { exists } from '../../../machine/files';
 import { isActive } from '../../../machine/units';
-import { configured } from '../../../servers/iscsid/settings';
+import { CONFIG_FILE, configured } from '../../../servers/iscsid/settings';
 import { Status } from '../../../servers/iscsid/state';
 import type { Process } from '../../../shell/process';
 import type { Settings } from '../../../world/lio';
 import { CommandError } from '../../kit/errors';
 import { optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
+
+const NO_STARTUP =
+  'iscsid is not running. Could not start it up automatically using the startup command in the iscsid.conf iscsid.startup setting. Please check that the file exists or that your init scripts have started iscsid.';
 
 /** The options of iscsiadm(8), in alphabetical order. */
 export const OPTIONS = optionList(
@@ -119,6 +123,10 @@ export class Call {
       if (isActive(process.machine, 'iscsid.socket')) await process.capture(['systemctl', 'start', 'iscsid.service']);
     }
     if (process.machine.iscsi?.daemon) return true;
+
+    if (!exists(process.machine, CONFIG_FILE))
+      await this.complain(`can't open iscsid.startup configuration file ${CONFIG_FILE}`);
+    if (!startup) await this.complain(NO_STARTUP);
     await this.complain('can not connect to iSCSI daemon (111)!');
     return false;
   }

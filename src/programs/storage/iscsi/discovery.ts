@@ -2,10 +2,11 @@ import { notSimulated } from '../../../kernel/support';
 import { CONNECT_ERRORS, connect } from '../../../network/reach';
 import { lookup } from '../../../network/resolve';
 import { listenerAt } from '../../../network/sockets';
-import { configured, DISCOVERY_FIELDS, secretsOf } from '../../../servers/iscsid/settings';
+import { configured, configWarnings, DISCOVERY_FIELDS, secretsOf } from '../../../servers/iscsid/settings';
 import { Status } from '../../../servers/iscsid/state';
-import { type Offer, sendTargets } from '../../../servers/lio/login';
+import { type Offer, sendTargets, skipsUnwantedChap } from '../../../servers/lio/login';
 import { ISCSI_PORT, portalText, samePortal } from '../../../servers/lio/sockets';
+import { lioOf } from '../../../servers/lio/state';
 import type { Portal, Settings } from '../../../world/lio';
 import type { Machine } from '../../../world/machine';
 import { discoveryAttempt } from './attempts';
@@ -47,7 +48,9 @@ function resolve({ process }: Call, host: string): string {
 /** Asks a portal for its targets, as often as the record says. */
 async function ask(call: Call, portal: Portal, settings: Settings): Promise<Offer[]> {
   const { process } = call;
-  if (!(await call.reachDaemon())) throw failed(Status.noDaemon, 'Cannot perform discovery. Initiatorname required.');
+  // iscsiadm asks the daemon for its configuration file, and then for the initiator's name.
+  if (!(await call.reachDaemon()) && !(await call.reachDaemon()))
+    throw failed(Status.noDaemon, 'Cannot perform discovery. Initiatorname required.');
   const name = process.machine.iscsi?.daemon?.name;
   if (!name) throw failed(Status.invalid, 'Cannot perform discovery. Invalid Initiatorname.');
   const usesRecord = call.given.value('mode') === 'discoverydb' || !call.given.has('type');
@@ -65,14 +68,17 @@ async function ask(call: Call, portal: Portal, settings: Settings): Promise<Offe
       const server = process.world.machines[way.machine];
       if (!server || listenerAt(server, address, portal.port, 'tcp')?.process !== '')
         throw failed(Status.connection, `Connection to Discovery Address ${address} failed`);
+
+      const secrets = secretsOf(settings, 'discovery.sendtargets');
+      if (secrets && lioOf(server).discovery.enable !== '1' && skipsUnwantedChap(server))
+        throw failed(
+          Status.fatalLogin,
+          'Login authentication failed with target , T bit set on response, but authenticaton not complete',
+          `discovery login to ${address} failed, giving up 5`,
+        );
+
       const offers = process.transact((world) =>
-        sendTargets(
-          world,
-          world.machines[way.machine] as Machine,
-          address,
-          name,
-          secretsOf(settings, 'discovery.sendtargets'),
-        ),
+        sendTargets(world, world.machines[way.machine] as Machine, address, name, secrets),
       );
       if (offers) return offers;
       throw failed(
@@ -106,6 +112,8 @@ async function discover(call: Call, portal: Portal, settings: Settings): Promise
     'node.discovery_type': 'send_targets',
   };
   const found = (await ask(call, portal, settings)).flatMap((offer) => recordsFor(call, offer, origin));
+  for (let record = 0; record <= found.length; record++) await call.complain(...configWarnings(process.machine));
+
   const kept = [...found, ...activeSessions(process.machine)];
   for (const old of may('delete') ? nodesFrom(process.machine, portal) : []) {
     const isAsked = !given.has('interface') || given.values('interface').includes(old.iface);
