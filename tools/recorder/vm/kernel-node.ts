@@ -37,6 +37,8 @@ const KERNEL_OPTIONS = [
   'cgroup_disable=cpu',
   // The built-in watchdog has a fixed timeout, and would take /dev/watchdog from softdog.
   'initcall_blacklist=harddog_miscdev_init',
+  // This kernel's default keeps the watchdog running once sbd has stopped, which resets the node.
+  'softdog.nowayout=0',
 ];
 
 /** Each system call switches between two processes, which costs far less on one processor. */
