@@ -13,3 +13,8 @@ wrong:
     show: ["ss -ltn | grep -o ':3260'"]
     fails: storage-reboot
     says: only the service `target` loads it at boot
+    seen:
+      solved: ['node4: :3260']
+      look-3: ['node4: rebooted']
+    unseen:
+      look-3: [':3260']
