@@ -37,9 +37,15 @@ export function incomingRequest(
 
 /**
  * Performs an HTTP request without advancing simulated time, for agents and proxies. Returns null if there is no
- * response.
+ * response. A client that is bound to a `loopback` address reaches only its own machine.
  */
-export function fetchAtOnce(world: World, from: string, target: Target, message = WGET): HttpResponse | null {
+export function fetchAtOnce(
+  world: World,
+  from: string,
+  target: Target,
+  message = WGET,
+  loopback?: string,
+): HttpResponse | null {
   const [address] = resolveHost(world, from, target.host);
   if (address === undefined) {
     observerOf(world)?.(`resolve ${target.host}`, 'unknown');
@@ -48,9 +54,10 @@ export function fetchAtOnce(world: World, from: string, target: Target, message 
 
   const way = connect(world, from, address, target.port, 'tcp');
   observerOf(world)?.(`connect to ${address} port ${target.port}`, way.kind);
-  if (way.kind !== 'connected') return null;
+  if (way.kind !== 'connected' || (loopback && way.machine !== from)) return null;
 
-  const { server, request } = incomingRequest(world, way, address, target, message);
+  const source = loopback && !address.includes(':') ? loopback : way.source;
+  const { server, request } = incomingRequest(world, { ...way, source }, address, target, message);
   hopListener()?.({ role: 'web', from, machine: way.machine, pid: listenerOf(world, way, request)?.pid ?? 0, address });
 
   const response = server?.respond?.(world, way.machine, request) ?? null;

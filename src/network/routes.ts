@@ -62,7 +62,7 @@ function compareDestinations(left: string, right: string): number {
   const number = (text: string) => (parseCidr(text)?.address ?? '').split('.').map(Number);
   const [a, b] = [number(left), number(right)];
   for (let at = 0; at < 4; at++) if ((a[at] ?? 0) !== (b[at] ?? 0)) return (a[at] ?? 0) - (b[at] ?? 0);
-  return left < right ? -1 : 1;
+  return (parseCidr(right)?.prefix ?? 32) - (parseCidr(left)?.prefix ?? 32);
 }
 
 function isUp(world: World, machine: Machine, device: string): boolean {

@@ -36,7 +36,7 @@ function instructionsFor(agent: Agent, states: NamedStates): Instruction[] {
 
 async function record(agent: Agent, states: NamedStates): Promise<Cell[]> {
   const scenario = { name: 'table', instructions: instructionsFor(agent, states) };
-  const files = await runJob({ kind: 'scenario', scenario }, agent.kernel ? 'kernels' : 'course');
+  const files = await runJob({ kind: 'scenario', scenario }, agent.kernel ? 'kernels' : 'labs');
   const lines = String(files.get('table.jsonl')).trim().split('\n');
   const steps = lines.map((line): StepOutput => JSON.parse(line)).filter(({ cmd }) => cmd !== undefined);
   const next = () => steps.shift() as StepOutput;

@@ -3,9 +3,8 @@ import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
-import { lookup } from '../../machine/files';
+import { FileError, lookup, makeSymlink, readFileIfThere } from '../../machine/files';
 import type { HttpResponse } from '../../network/http';
-import { fetchAtOnce } from '../../network/http-client';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import type { HttpdConfig } from '../../servers/httpd/config';
 import { cachedConfig } from '../../servers/httpd/config-cache';
@@ -16,7 +15,8 @@ import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import { agentLog, agentPrints } from './agent-log';
 import { hasCommand } from './commands';
 import { processIn, signalProcess } from './signals';
-import { statusPageHangs } from './status-page';
+import { unixNow } from './state-file';
+import { fetchStatusPage, type HttpClient, statusPageHangs } from './status-page';
 
 /** Times of the agent's runs on an idle node, in ms. The first look at the status page comes some time after the start. */
 const RUN_TIME = 90;
@@ -28,6 +28,7 @@ const TERM_TIME = 10_000;
 const RETRY = 1000;
 /** The default where the distribution's own configuration is missing. */
 const FALLBACK_CONFIG = '/etc/httpd/conf/httpd.conf';
+const DEBIAN_CONFIG = '/etc/apache2/apache2.conf';
 
 type Outcome = AgentResult | { again: number };
 
@@ -71,7 +72,7 @@ const configuration = weakMemoize((call: AgentCall): HttpdConfig | null => {
 
 /** Only Debian's default configuration is tested before a start. A syntax error in any other ends in a timeout. */
 function failsConfigTest(call: AgentCall): boolean {
-  if (placeOf(call).config !== '/etc/apache2/apache2.conf') return false;
+  if (placeOf(call).config !== DEBIAN_CONFIG) return false;
 
   const config = configuration(call);
   return config === null || (!isLenient(call) && logProblem(call.machine, config) !== undefined);
@@ -91,9 +92,15 @@ function mainPid(call: AgentCall): number | undefined {
   return find(call.machine, pidFile(call));
 }
 
+/** Debian's configuration has no ServerRoot, so the agent doesn't find the files that it includes, such as ports.conf. */
+const missesIncludes = (call: AgentCall) =>
+  placeOf(call).config === DEBIAN_CONFIG &&
+  !isLenient(call) &&
+  !/^\s*(ServerRoot|Listen)\s/im.test(readFileIfThere(call.machine, DEBIAN_CONFIG) ?? '');
+
 /** The page that is to be had while the server works: the configuration's status page, else its index. */
 function statusUrl(call: AgentCall): string {
-  const config = configuration(call);
+  const config = missesIncludes(call) ? null : configuration(call);
   const { address = '*', port = Number(call.parameters.port) || 80 } = config?.listen[0] ?? {};
   const page = config?.sections.findLast(({ handler }) => handler === 'server-status')?.path ?? '';
   return (
@@ -103,6 +110,12 @@ function statusUrl(call: AgentCall): string {
 
 const hasClient = (call: AgentCall) =>
   isLenient(call) || ['wget', 'curl'].some((name) => hasCommand(call.machine, name));
+
+function clientOf({ machine, parameters }: AgentCall): HttpClient {
+  return parameters.client === 'curl' || !hasCommand(machine, 'wget') ? 'curl' : 'wget';
+}
+
+const hangs = (call: AgentCall) => statusPageHangs(call.world, call.machine, statusUrl(call), clientOf(call));
 
 const NO_CLIENT: AgentResult = {
   rc: OCF.notInstalled,
@@ -116,7 +129,7 @@ function fetchPage(call: AgentCall, url: string, redirects = 0): HttpResponse | 
   const [, secure, host, port, path = '/'] = /^(?:http(s)?:\/\/)?([^/:]+)(?::(\d+))?(\/.*)?$/.exec(url) ?? [];
   if (host === undefined) return undefined;
   const target = { host, port: Number(port ?? (secure ? 443 : 80)), path };
-  const response = fetchAtOnce(call.world, call.machine.name, { scheme: 'http', ...target });
+  const response = fetchStatusPage(call.world, call.machine, { scheme: 'http', ...target });
   const next = response?.headers.Location;
   return next && redirects < MOST_REDIRECTS ? (fetchPage(call, next, redirects + 1) ?? response) : response;
 }
@@ -150,6 +163,16 @@ function giveReason(call: AgentCall, rc: number, reason: string): AgentResult {
   return { rc, reason, output: call.scratch.stderr ?? '' };
 }
 
+function enableStatusModule(call: AgentCall): void {
+  for (const file of ['status.load', 'status.conf']) {
+    const link = `/etc/apache2/mods-enabled/${file}`;
+    if (lookup(call.machine, link)) continue;
+    recover(FileError, undefined, () =>
+      makeSymlink(call.machine, `../mods-available/${file}`, link, { time: unixNow(call) }),
+    );
+  }
+}
+
 function begin(call: AgentCall): number {
   const { binary } = placeOf(call);
   if ((call.parameters.httpd || binary) !== binary && isProgram(call, binary))
@@ -159,6 +182,7 @@ function begin(call: AgentCall): number {
     return RUN_TIME;
   }
   if (missing(call) !== null) return RUN_TIME;
+  if (placeOf(call).config === DEBIAN_CONFIG) enableStatusModule(call);
   const running = mainPid(call);
   if (running !== undefined) {
     agentLog(call, 'INFO', `apache already running (pid ${running})`);
@@ -198,6 +222,7 @@ function start(call: AgentCall): Outcome {
     return { again: RETRY };
   }
   if (!hasClient(call)) return NO_CLIENT;
+  if (hangs(call)) return { again: RETRY };
   if (statusPageWorks(call)) return { rc: OCF.ok };
   const failure = giveReason(call, OCF.error, 'Failed to access httpd status page.');
   // A server whose status page can't be had is ended again.
@@ -272,7 +297,7 @@ function monitor(call: AgentCall): Outcome {
     return { rc: OCF.notRunning };
   }
   if (!hasClient(call)) return NO_CLIENT;
-  if (statusPageHangs(call.world, call.machine, statusUrl(call))) return { again: RETRY };
+  if (hangs(call)) return { again: RETRY };
   if (statusPageWorks(call)) return { rc: OCF.ok };
   return call.intervalMs > 0 ? { rc: OCF.error, reason: 'Failed to access httpd status page.' } : { rc: OCF.error };
 }

@@ -189,13 +189,15 @@ function stop(given: AgentCall, parameters: Parameters): Outcome {
     if (attempt >= attempts) return fail(call, `Couldn't unmount ${target}, giving up!`, OCF.error);
     const outcome = unmountTree(world, machine, target);
     if (outcome === 'blocked') return RETRY_IN_A_SECOND;
-    if (outcome !== 'busy') {
+    // Another mount may have been hidden below it.
+    if (outcome !== 'busy' && !isMounted(call, { ...parameters, directory: target })) {
       agentLog(call, 'INFO', `unmounted ${target} successfully`);
       continue;
     }
     const signal = attempt < attempts / 2 ? 'TERM' : 'KILL';
     scratch.reason = `Couldn't unmount ${target}; trying cleanup with ${signal}`;
-    agentPrints(call, `umount: ${target}: target is busy.\nocf-exit-reason:${scratch.reason}\n`);
+    if (outcome === 'busy') agentPrints(call, `umount: ${target}: target is busy.\n`);
+    agentPrints(call, `ocf-exit-reason:${scratch.reason}\n`);
     const users = isTrue(force) || force === 'safe' ? processesIn(machine, target) : [];
     if (users.length === 0)
       agentLog(call, 'INFO', `No processes on ${target} were signalled. force_unmount is set to '${force}'`);

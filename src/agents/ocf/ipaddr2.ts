@@ -86,7 +86,7 @@ function findPlace(call: AgentCall): Place | Lost {
   const [link] = linksOf(call)
     .filter((each) => each.nic.name === (named ?? each.nic).name && inPrefix(ip, each.address, each.prefix))
     .filter((each) => each.prefix <= (prefix ?? each.prefix))
-    .sort((a, b) => b.prefix - a.prefix);
+    .sort((a, b) => b.prefix - a.prefix || Number(b.address === ip) - Number(a.address === ip));
   const [nic, length] = [named ?? link?.nic, prefix ?? link?.prefix];
   if (!nic || length === undefined) return NO_ROUTE;
   const asked = broadcast === '+' || broadcast === '-' ? broadcastOf(ip, length) : broadcast;
@@ -98,13 +98,13 @@ function prefixOf(mask: string): number | null {
   return /^\d+$/.test(mask) ? Number(mask) : null;
 }
 
-/** The networks of the addresses and of the routes without a gateway. The address itself makes no network of its own. */
+/** The networks of the addresses and of the routes without a gateway. The address itself makes one only as a primary address. */
 function linksOf({ machine: { network }, parameters: { ip } }: AgentCall): Link[] {
   return network.nics
     .filter(({ up }) => up)
     .flatMap((nic) => [
       ...nic.addresses
-        .filter(({ address }) => address !== ip)
+        .filter(({ address, prefix, secondary }) => address !== ip || (!secondary && prefix < 32 && !isIpv6(address)))
         .map(({ address, prefix, broadcast = isIpv6(address) ? null : broadcastOf(address, prefix) }) => ({
           nic,
           address,

@@ -12,6 +12,7 @@ import {
   removeFileIfThere,
   writeFile,
 } from '../../machine/files';
+import { noticeNotSimulated } from '../../machine/support-notice';
 import { addProcess } from '../../machine/systemd/processes';
 import { killProcess } from '../../machine/units';
 import { type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
@@ -74,15 +75,20 @@ function becomeUser(call: AgentCall): void {
     agentPrints(call, `runuser: warning: cannot change directory to ${home}: No such file or directory\n`);
 }
 
+/** The real server has started without its log in one recording, and has failed to in another. */
+function missLog(call: AgentCall, log: string): void {
+  for (const failure of ['touch: cannot touch', 'chown: cannot access', 'chmod: cannot access'])
+    agentPrints(call, `${failure} '${log}': No such file or directory\n`);
+  noticeNotSimulated(call.world, call.machine.name, `a failure of MariaDB for lack of ${parentPath(log)}`);
+}
+
 /** The log, the databases where that is asked for, and the directories. Throws FileError and ServerStartError. */
 function prepare(call: AgentCall, owner: Actor): AgentResult | undefined {
   const { world, machine } = call;
   const { log, datadir, pid, socket, user, enable_creation } = settingsOf(call);
   const own = { time: world.epoch + world.now, uid: owner.uid, gid: owner.gid };
   if (exists(machine, parentPath(log))) writeFile(machine, log, '', { ...own, append: true, mode: 0o640 });
-  else
-    for (const failure of ['touch: cannot touch', 'chown: cannot access', 'chmod: cannot access'])
-      agentPrints(call, `${failure} '${log}': No such file or directory\n`);
+  else missLog(call, log);
   if (/^(1|yes|true|on)$/i.test(enable_creation) && !isInitialised(machine, datadir)) {
     agentLog(call, 'INFO', 'Initializing MySQL database: ');
     // MySQL 8 has no mysql_install_db.
@@ -175,16 +181,23 @@ function testQuery(call: AgentCall): AgentResult {
   } catch (error) {
     if (!(error instanceof MysqlError)) throw error;
     agentLog(call, 'ERROR', `ERROR ${error.code} (${error.state}): ${error.message}`);
-    return { rc: OCF.error, reason: `Failed to select from ${test_table}` };
+    // The real agent leaves the table's name out too.
+    return { rc: OCF.error, reason: 'Failed to select from ' };
   }
 }
 
 /** ocf:heartbeat:mysql: one server, watched by its PID file and, at a check level above 0, by a query. */
 export const mysql = databaseAgent(['mariadb-server', 'mysql-server'], (call) => {
   const { action } = call;
+  const { binary, client_binary } = settingsOf(call);
+  const missing = missingCommand(call, binary, client_binary);
+  const isLooking = action === 'monitor' || action === 'status';
+  if (missing && (isLooking || action === 'stop') && !runningPid(call))
+    return { ...missing, rc: isLooking ? OCF.notRunning : OCF.ok };
+
   if (action === 'stop') return stop(call);
   const problem = problemOf(call);
-  if (action === 'monitor' || action === 'status') {
+  if (isLooking) {
     if (!runningPid(call, isProbe(call) ? 'INFO' : 'ERROR')) return { rc: OCF.notRunning };
     if (problem) return { rc: OCF.error, reason: 'environment validation failed, active pid is in unknown state.' };
     return Number(settingsOf(call).OCF_CHECK_LEVEL) > 0 ? testQuery(call) : DONE;

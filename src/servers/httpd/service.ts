@@ -41,7 +41,10 @@ const service: ServiceBehaviour = {
     const { name } = profileOf(machine).httpd;
     const unit = unitOf(machine);
     const say = (message: string) => logTo(world, machine, { identifier: name, pid, unit, message });
-    const command = machine.processes[pid]?.command ?? '';
+    const main = machine.processes[pid];
+    // Debian's unit runs a script, which starts the server.
+    if (main) main.command = main.command.replace('/usr/sbin/apachectl start', `/usr/sbin/${name} -k start`);
+    const command = main?.command ?? '';
     const defines = [...new Set(['FOREGROUND', ...(command.match(/(?<= -D ?)\S+/g) ?? [])])];
     const begun = startHttpd(world, machine, {
       command,

@@ -2,8 +2,8 @@ node1# vgextend vg_ha_lvm /dev/sdd
 node2-3# lvmdevices --adddev /dev/sdd
 node1# lvcreate -l 100%FREE -n lv_ha_httpd vg_ha_lvm
 node1# mkfs.xfs /dev/vg_ha_lvm/lv_ha_httpd
-node1# dnf -y install httpd; firewall-cmd --permanent --add-service=http; firewall-cmd --reload
-node3# dnf -y install httpd; firewall-cmd --permanent --add-service=http; firewall-cmd --reload
+node1# dnf -y install httpd wget; firewall-cmd --permanent --add-service=http; firewall-cmd --reload
+node3# dnf -y install httpd wget; firewall-cmd --permanent --add-service=http; firewall-cmd --reload
 node1# pcs resource create www_fs Filesystem device=/dev/vg_ha_lvm/lv_ha_httpd directory=/var/www/html fstype=xfs --group httpd_group --disabled
 node1# pcs constraint colocation add httpd_group with ha_lvm_group
 node1# pcs constraint order ha_lvm_group then httpd_group

@@ -4,18 +4,21 @@
     - heartbeat:apache:pid of another process/stop
     - heartbeat:nginx:pid of another process/stop
 
-- reason: Under Debian's unit, Apache's processes have another name here.
-  cases:
-    - heartbeat:apache:started by systemd/validate-all
-    - heartbeat:apache:started by systemd/probe
-    - heartbeat:apache:started by systemd/monitor
-    - heartbeat:apache:started by systemd/start
-
 - reason: "`nginx -t` creates no empty pid file here."
   cases:
     - heartbeat:nginx:pid file removed/start
     - heartbeat:nginx:port taken/start
     - heartbeat:nginx:log directory missing/start
+    - heartbeat:nginx:started by hand with another pid file/start
+    - heartbeat:nginx:listens on an absent address/start
+
+- reason: Adding an address to the loopback interface is not simulated.
+  cases:
+    - heartbeat:IPaddr2:address on the loopback interface/validate-all
+    - heartbeat:IPaddr2:address on the loopback interface/probe
+    - heartbeat:IPaddr2:address on the loopback interface/monitor
+    - heartbeat:IPaddr2:address on the loopback interface/start
+    - heartbeat:IPaddr2:address on the loopback interface/stop
 
 - reason: "Not simulated, and the exit code differs: without `status10url`, a monitor of depth 10 looks only at the process."
   cases:
@@ -58,3 +61,11 @@
   cases:
     - pacemaker:Stateful:promoted/stop
     - heartbeat:Stateful:promoted/stop
+
+- reason: "Not simulated, and the exit code differs: without its log's directory, MariaDB starts here, as it did in another recording."
+  cases:
+    - heartbeat:mysql:log directory missing/start
+
+- reason: Under its unit, lvmlockd is still there when the agent, which doesn't wait for it, has returned.
+  cases:
+    - heartbeat:lvmlockd:started by systemd/stop

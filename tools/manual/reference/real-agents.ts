@@ -17,14 +17,14 @@ const readYaml = <T>(file: string): T => parse(readFileSync(join(TABLE_FOLDER, f
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
 
-function firstComparisonSummary(): string {
-  const agents = Object.values(readYaml<Record<string, FirstComparison>>('first-comparison.yaml'));
+function firstComparisonSummary(file: string): string {
+  const agents = Object.values(readYaml<Record<string, FirstComparison>>(file));
   const cells = sum(agents.map((each) => each.cells));
   const share = (key: keyof FirstComparison) => {
     const equal = sum(agents.map((each) => each[key]));
     return `${equal} (${Math.round((100 * equal) / cells)} %)`;
   };
-  return `Before any correction, ${share('exitCode')} of ${cells} cells had the real exit code, and ${share('everything')} agreed in all three.`;
+  return `${share('exitCode')} of ${cells} cells had the real exit code, and ${share('everything')} agreed in all three`;
 }
 
 export function realAgentsPage(): string {
@@ -35,9 +35,9 @@ export function realAgentsPage(): string {
   const limits = agents.flatMap(({ name, limit }) => (limit ? [[name, limit] as const] : []));
 
   return page('Agents in bad states', [
-    `${agents.length} resource agents of Debian 12 were run by hand on a real node, with something missing, dead, frozen, stale, taken or wrong. A cell is one action in one state: a probe, \`monitor\`, \`start\`, \`stop\`, \`validate-all\`, and where they apply \`promote\` and \`demote\`.`,
+    `${agents.length} resource agents of Debian 12 were run by hand on a real node, with something missing, dead, frozen, stale, taken, wrong, restricted or set up already. A cell is one action in one state: a probe, \`monitor\`, \`start\`, \`stop\`, \`validate-all\`, and where they apply \`promote\` and \`demote\`.`,
     `The simulator is compared in the exit code, the exit reason and what the action leaves behind. ${cells - differing} of the ${cells} cells agree in all three. The exit code of the others is equal too, unless the simulator says "not simulated".`,
-    `${firstComparisonSummary()} Expect a share like that in states that are not listed here. [The recordings](../../test/recordings/agent-table/README.md) say more.`,
+    `Before any correction, ${firstComparisonSummary('first-comparison.yaml')}. In a second set, of machines that were set up by hand, ${firstComparisonSummary('first-comparison-by-hand.yaml')}. Expect a share like that in states that are not listed here. [The recordings](../../test/recordings/agent-table/README.md) say more.`,
     '## Recorded',
     table(
       ['agent', 'cells', 'states'],

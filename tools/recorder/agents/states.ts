@@ -18,6 +18,8 @@ export interface State {
   readonly changed?: Parameters;
   /** Instead of the agent's. */
   readonly timeout?: number;
+  /** Instead of the agent's. */
+  readonly left?: string;
   /** The command that brings the state about. */
   readonly run?: string;
   /** Files that are away while an action runs. */

@@ -71,7 +71,7 @@ function cellCommand(agent: Agent, { parameters, changed, hide = [] }: State, ac
 
 /** `validate-all`, a probe and `monitor` change nothing, so they share a trial with `start`. Other actions get a fresh state. */
 export function trialsOf(usual: Agent, state: State): Trial[] {
-  const agent = state.timeout ? { ...usual, timeout: state.timeout } : usual;
+  const agent = { ...usual, timeout: state.timeout ?? usual.timeout, left: state.left ?? usual.left };
   const start = state.started && agentCommand(agent, 'start', state.parameters ?? {});
   const arrange = sequence([start, state.run && `{ ${state.run.trim()}\n} < /dev/null > /dev/null`, observe(agent)]);
   const groups = [

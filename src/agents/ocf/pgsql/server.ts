@@ -83,7 +83,8 @@ function launch(call: AgentCall): Outcome {
   const options = [
     `-c config_file=${config}`,
     pghost && `-h ${pghost}`,
-    `-p ${pgport}`,
+    // Without a port of the agent's, that of the configuration applies.
+    (pgport !== '5432' || isWaived(world, LENIENT_AGENTS)) && `-p ${pgport}`,
     socketdir && `-k ${socketdir}`,
     start_opt,
   ]

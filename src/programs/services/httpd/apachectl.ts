@@ -1,4 +1,5 @@
 import { profileOf } from '../../../machine/distribution/profile';
+import { isActive } from '../../../machine/units';
 import type { Program } from '../../../shell/process';
 import { ownSyntax } from '../../kit/own-syntax';
 import { USAGE } from './httpd';
@@ -11,6 +12,8 @@ export const apachectl: Program = ownSyntax(
   },
   async (process, [verb = '', ...rest], admit) => {
     const { name, reportsFailedAction } = profileOf(process.machine).httpd;
+    // Debian's also signals a server that the cluster has started.
+    const isOutsideSystemd = name === 'apache2' && !isActive(process.machine, `${name}.service`);
     const runServer = async (...words: string[]) => {
       const status = await process.run([`/usr/sbin/${name}`, ...words]);
       if (status !== 0 && reportsFailedAction)
@@ -28,7 +31,8 @@ export const apachectl: Program = ownSyntax(
       case 'status':
         return process.run(['/usr/bin/systemctl', verb, `${name}.service`]);
       case 'graceful':
-        if (process.env.APACHE_STARTED_BY_SYSTEMD) return process.run([`/usr/sbin/${name}`, '-k', verb]);
+        if (process.env.APACHE_STARTED_BY_SYSTEMD || isOutsideSystemd)
+          return process.run([`/usr/sbin/${name}`, '-k', verb]);
         return process.run(['/usr/bin/systemctl', 'reload', `${name}.service`]);
       case 'graceful-stop':
         return process.run(['/usr/bin/systemctl', 'stop', `${name}.service`]);

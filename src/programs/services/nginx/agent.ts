@@ -1,11 +1,10 @@
 import { hasCommand } from '../../../agents/ocf/commands';
 import { processIn } from '../../../agents/ocf/signals';
-import { statusPageHangs } from '../../../agents/ocf/status-page';
+import { fetchStatusPage, statusPageHangs } from '../../../agents/ocf/status-page';
 import { notSimulated } from '../../../kernel/support';
 import { exists, readFileIfThere } from '../../../machine/files';
 import { processesOf } from '../../../machine/process-records';
 import { noticeNotSimulated } from '../../../machine/support-notice';
-import { fetchAtOnce } from '../../../network/http-client';
 import { parseUrl } from '../../../network/url';
 import { OCF } from '../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../../cluster/agents/scripted';
@@ -58,10 +57,10 @@ async function monitor(run: AgentProcess): Promise<number> {
   if (Number(depth) >= 30) return (await run.logged('sh', '-c', command)) ? OCF.ok : OCF.error;
   if (Number(depth) >= 20) return run.exit(OCF.notConfigured, notSimulated('A monitor of depth 20', 'depth 10 or 30'));
   const target = parseUrl(status10url ?? '');
-  while (status10url && statusPageHangs(run.process.world, run.process.machine, status10url))
+  while (status10url && statusPageHangs(run.process.world, run.process.machine, status10url, 'curl'))
     await run.process.sleep(EXIT_WAIT_MS);
 
-  const response = target && run.process.transact((world, machine) => fetchAtOnce(world, machine.name, target));
+  const response = target && run.process.transact((world, machine) => fetchStatusPage(world, machine, target));
   const pattern = status10regex || 'Reading: [0-9]+ Writing: [0-9]+ Waiting: [0-9]+';
   const { status } = await run.process.capture([
     'sh',

@@ -5,9 +5,11 @@ import { profileOf } from '../../../machine/distribution/profile';
 import { normalizePath, readFileIfThere } from '../../../machine/files';
 import { SIGNAL_NUMBERS } from '../../../machine/systemd/exits';
 import { killProcess } from '../../../machine/units';
+import { isForeignAddress } from '../../../network/sockets';
 import { StartError, startAlone } from '../../../servers/frontend/server';
 import { nginxServer } from '../../../servers/nginx/server';
 import { addWorker } from '../../../servers/nginx/workers';
+import type { Process } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
 import { optionList, refused, unsimulated } from '../../kit/options';
 import { program, warn } from '../../kit/program';
@@ -27,6 +29,15 @@ const options = optionList(
   unsimulated('-e FILE'),
 );
 
+/** A test binds too. It overlooks a port that is taken, but not an address that the machine lacks. Throws StartError. */
+function checkAddresses({ world, machine }: Process, config: ReturnType<typeof nginxServer.read>, path: string): void {
+  const foreign = config.listen.find(({ address }) => isForeignAddress(world, machine, address));
+  if (!foreign || isWaived(world, LENIENT_AGENTS)) return;
+  throw new StartError(
+    `nginx: the configuration file ${path} syntax is ok\n${nginxServer.bindError(config, foreign, 99)}`,
+  );
+}
+
 export const nginx = program(
   { options, answers: { h: 'Usage: nginx [-hvtq] [-s stop|quit|reopen|reload] [-c filename]\n' } },
   async (process, given) => {
@@ -41,6 +52,7 @@ export const nginx = program(
       pidFile = config.pidFile ?? '';
       if (given.has('t'))
         for (const what of config.unsimulated) await process.stderr.write(`nginx: [warn] ${notSimulated(what)}\n`);
+      if (given.has('t')) checkAddresses(process, config, path);
     } catch (error) {
       if (!(error instanceof StartError)) throw error;
       refuse(error.message + (given.has('t') ? `\nnginx: configuration file ${path} test failed` : ''));

@@ -25,6 +25,25 @@ heartbeat:IPaddr2: &address
     address with a prefix: { parameters: { ip: 10.9.0.5/24 } }
     wrong netmask: { parameters: { cidr_netmask: 33 } }
     long label: { parameters: { iflabel: averylonglabel } }
+    address added by hand: { run: ip addr add 10.9.0.5/24 dev svc0 }
+    address added by hand with a label: { run: 'ip addr add 10.9.0.5/24 dev svc0 label svc0:own' }
+    address added by hand, another label asked: { run: 'ip addr add 10.9.0.5/24 dev svc0 label svc0:own', parameters: { iflabel: web } }
+    address with another netmask, nothing else given:
+      run: ip addr add 10.9.0.5/32 dev svc0
+      parameters: &address-only { nic: null, cidr_netmask: null }
+    address with a wider netmask, nothing else given: { run: ip addr add 10.9.0.5/16 dev svc0, parameters: *address-only }
+    address on another interface, no nic:
+      run: ip link add svc1 type bridge; ip link set svc1 up; ip addr add 10.9.0.5/24 dev svc1
+      parameters: { nic: null }
+    address on the loopback interface: { run: ip addr add 10.9.0.5/32 dev lo, undo: ip addr del 10.9.0.5/32 dev lo }
+    the interface's only address: { run: &only-address ip addr del 10.9.0.1/24 dev svc0; ip addr add 10.9.0.5/24 dev svc0 }
+    the interface's only address, nothing else given: { run: *only-address, parameters: *address-only }
+    default route, with a netmask:
+      run: &default-route ip route replace default via 10.9.0.254
+      parameters: { ip: 10.8.0.5, nic: null }
+    default route, nothing else given: { run: *default-route, parameters: { <<: *address-only, ip: 10.8.0.5 } }
+    route through a gateway: { run: ip route add 10.8.0.0/24 via 10.9.0.254, parameters: { ip: 10.8.0.5, nic: null } }
+    route on the link: { run: ip route add 10.8.0.0/24 dev svc0, parameters: { <<: *address-only, ip: 10.8.0.5 } }
 
 heartbeat:IPaddr:
   <<: *address
@@ -33,6 +52,29 @@ heartbeat:IPaddr:
     running: { started: true }
     interface removed: { started: true, run: ip link del svc0 }
     no address: { parameters: { ip: null } }
+    address added by hand: { run: ip addr add 10.9.0.5/24 dev svc0 }
+    address added by hand with a label: { run: 'ip addr add 10.9.0.5/24 dev svc0 label svc0:own' }
+    address with another netmask: { run: ip addr add 10.9.0.5/32 dev svc0 }
+    address on another interface: { run: ip link add svc1 type bridge; ip link set svc1 up; ip addr add 10.9.0.5/24 dev svc1 }
+    the interface's only address: { run: *only-address }
+    nothing else given: { parameters: *address-only, left: &labels "ip -o -4 addr | grep -F .0.5/ | grep -oE '(inet|brd) [^ ]*|svc[0-9:]*'" }
+    default route, with a netmask: { run: *default-route, parameters: { ip: 10.8.0.5, nic: null }, left: *labels }
+    default route, nothing else given: { run: *default-route, parameters: { <<: *address-only, ip: 10.8.0.5 } }
+    route through a gateway: { run: ip route add 10.8.0.0/16 via 10.9.0.254, parameters: { <<: *address-only, ip: 10.8.0.5 } }
+    no route: { run: ip route del default, parameters: { ip: 10.8.0.5, nic: null } }
+    default route over eth0, with a netmask:
+      run: ip route replace default via 10.0.0.1
+      parameters: { ip: 10.8.0.5, nic: null }
+      left: &addresses ip -o -4 addr | awk '/\.0\.5\// { print $2, $4 }'
+      undo: ip addr del 10.8.0.5/24 dev eth0
+    in the network of eth0, nothing else given:
+      parameters: { <<: *address-only, ip: 10.0.0.5 }
+      left: *addresses
+      undo: ip addr del 10.0.0.5/24 dev eth0
+    no netmask: { parameters: { cidr_netmask: null } }
+    no netmask, in a foreign network: { parameters: { ip: 10.8.0.5, cidr_netmask: null } }
+    another interface named: { parameters: { nic: eth1 }, undo: ip addr del 10.9.0.5/24 dev eth1 }
+    running, no interface named: { started: true, changed: { nic: null } }
 
 heartbeat:IPsrcaddr:
   parameters: { ipaddress: 10.9.0.5, cidr_netmask: 24 }
@@ -53,6 +95,8 @@ heartbeat:IPsrcaddr:
     program missing: { hide: *ip }
     no address: { parameters: { ipaddress: null } }
     wrong address: { parameters: { ipaddress: 10.9.0.500 } }
+    source set by hand: { run: ip route replace default via 10.9.0.254 src 10.9.0.5 }
+    default route with a metric: { run: ip route del default; ip route add default via 10.9.0.254 metric 100 }
 
 heartbeat:Route:
   parameters: { destination: 10.7.0.0/24, gateway: 10.9.0.254, device: svc0 }
@@ -72,6 +116,10 @@ heartbeat:Route:
     no destination: { parameters: { destination: null } }
     wrong destination: { parameters: { destination: 10.7.0.1/24 } }
     no gateway or device: { parameters: { gateway: null, device: null } }
+    route added by hand: { run: ip route add 10.7.0.0/24 via 10.9.0.254, left: &route "ip route | grep '^10.7' | sed 's/ linkdown//'" }
+    route added by hand with a metric: { run: ip route add 10.7.0.0/24 via 10.9.0.254 metric 50, left: *route }
+    route without a gateway: { run: ip route add 10.7.0.0/24 dev svc0, left: *route }
+    wider route: { run: ip route add 10.7.0.0/16 via 10.9.0.254, left: *route }
 
 heartbeat:portblock:
   parameters: { protocol: tcp, portno: 3260, action: block }

@@ -17,6 +17,8 @@ heartbeat:nfsserver:
     directory missing: { run: rmdir /srv/info }
     wrong retry time: { parameters: { nfs_smnotify_retry_time: soon } }
     cloned: { parameters: { CRM_meta_clone: 0, CRM_meta_clone_max: 2 } }
+    started by systemd: { run: systemctl start nfs-server }
+    unit masked: { run: systemctl mask nfs-server, undo: systemctl unmask nfs-server }
 
 heartbeat:exportfs:
   kernel: true
@@ -39,6 +41,18 @@ heartbeat:exportfs:
     no client: { parameters: { clientspec: null } }
     no directory: { parameters: { directory: null } }
     server stopped: { started: true, run: systemctl stop nfs-server, undo: systemctl reset-failed; systemctl start nfs-server }
+    exported by hand:
+      run: exportfs -o rw,fsid=1 192.168.90.0/24:/srv/share
+      left: &options exportfs -v | grep -oE '[0-9.]+/[0-9]+|world|fsid=[0-9]+|\br[ow]\b'
+    exported by hand with other options: { run: 'exportfs -o ro 192.168.90.0/24:/srv/share', left: *options }
+    listed in /etc/exports:
+      run: echo '/srv/share 192.168.90.0/24(ro)' > /etc/exports; exportfs -r
+      left: *options
+      undo: ': > /etc/exports'
+    exported to everyone: { run: "exportfs -o ro '*:/srv/share'", left: *options }
+    options changed by hand: { started: true, run: 'exportfs -o ro 192.168.90.0/24:/srv/share', left: *options }
+    exports reloaded: { started: true, run: exportfs -r, left: *options }
+    client with a dotted netmask: { parameters: { clientspec: 192.168.90.0/255.255.255.0 } }
 
 heartbeat:nfsnotify:
   kernel: true

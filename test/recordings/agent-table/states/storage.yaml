@@ -26,6 +26,19 @@ heartbeat:Filesystem:
     no device: { parameters: { device: null } }
     no directory: { parameters: { directory: null } }
     cloned: { parameters: { CRM_meta_clone: 0, CRM_meta_clone_max: 2 } }
+    mounted by hand: { run: mount /dev/vdb /data }
+    mounted by hand, read-only:
+      run: mount -o ro /dev/vdb /data
+      left: &options awk '$2 == "/data" { print $4 }' /proc/mounts | grep -oE '^r[ow]|noatime'
+    mounted by hand without the options: { run: mount /dev/vdb /data, parameters: { options: noatime }, left: *options }
+    mounted twice: { run: mount /dev/vdb /data; mount --bind /data /data }
+    bound elsewhere too: { started: true, run: mount --bind /data /other }
+    listed in fstab with other options:
+      run: echo '/dev/vdb /data ext4 ro,noauto 0 0' >> /etc/fstab
+      left: *options
+      undo: sed -i /vdb/d /etc/fstab
+    mount point is a link: { run: rmdir /data; ln -s /other /data }
+    mounted by hand through a link: { run: rmdir /data; ln -s /other /data; mount /dev/vdb /data }
 
 heartbeat:LVM-activate:
   kernel: true
@@ -62,6 +75,14 @@ heartbeat:LVM-activate:
     no group: { parameters: { vgname: null } }
     wrong access mode: { parameters: { vg_access_mode: any } }
     wrong activation mode: { parameters: { activation_mode: any } }
+    activated by hand: { run: vgchange -ay vg }
+    one of two volumes active:
+      run: lvcreate -y -n second -L 8M vg
+      undo: lvremove -y vg/second
+    volume skips activation: { run: lvchange -ky vg/lv, undo: lvchange -kn vg/lv }
+    group without a system id:
+      run: vgchange -y --systemid '' vg
+      undo: vgchange -y --systemid node1.example.com vg
 
 heartbeat:iSCSITarget:
   kernel: true
@@ -79,6 +100,9 @@ heartbeat:iSCSITarget:
     other implementation: { parameters: { implementation: tgt } }
     no name: { parameters: { iqn: null } }
     wrong name: { parameters: { iqn: san } }
+    created by hand: { run: 'targetcli /iscsi create iqn.2026-01.com.example:san' }
+    another target has the portal:
+      run: targetcli set global auto_add_default_portal=true; targetcli /iscsi create iqn.2026-01.com.example:other
 
 heartbeat:iSCSILogicalUnit:
   kernel: true
@@ -122,6 +146,10 @@ heartbeat:iscsi:
     program missing: { parameters: { iscsiadm: /usr/sbin/none } }
     no portal: { parameters: { portal: null } }
     no target: { parameters: { target: null } }
+    logged in by hand: { run: 'iscsiadm -m discovery -t st -p 192.168.90.110; iscsiadm -m node -l' }
+    initiator not allowed:
+      run: echo InitiatorName=iqn.2026-01.com.example:other > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
+      undo: echo InitiatorName=iqn.2026-01.com.example:node1 > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
 
 linbit:drbd:
   kernel: true
@@ -159,6 +187,7 @@ linbit:drbd:
     program missing: { hide: [/usr/sbin/drbdadm] }
     unknown resource: { parameters: { drbd_resource: none } }
     no notifications: { parameters: { CRM_meta_notify: false, CRM_meta_notify_start_uname: null } }
+    brought up by hand: { run: drbdadm up r0 }
 
 pacemaker:controld:
   kernel: true
@@ -176,6 +205,7 @@ pacemaker:controld:
     program missing: { hide: [/usr/sbin/dlm_controld] }
     unique clone: { parameters: { CRM_meta_globally_unique: true } }
     fencing disabled: { run: crm_attribute -n stonith-enabled -v false, undo: crm_attribute -n stonith-enabled -D }
+    started by systemd: { run: systemctl start dlm; sleep 5, undo: systemctl stop dlm }
 
 heartbeat:lvmlockd:
   kernel: true
@@ -190,3 +220,4 @@ heartbeat:lvmlockd:
     dead: { started: true, run: pkill -9 -x lvmlockd; sleep 1 }
     pid file removed: { started: true, run: rm /run/lvmlockd.pid }
     program missing: { hide: [/usr/sbin/lvmlockd] }
+    started by systemd: { run: systemctl start lvmlockd, undo: systemctl stop lvmlockd }

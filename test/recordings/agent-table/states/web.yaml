@@ -30,6 +30,39 @@ heartbeat:apache:
     wrong status page: { started: true, changed: { statusurl: 'http://localhost/none' } }
     wrong status port: { parameters: { statusurl: 'http://localhost:81/server-status' } }
     wrong pattern: { started: true, changed: { testregex: nonsense } }
+    status page for 127.0.0.1, asked at the node's address:
+      run: sed -i 's/Require local/Require ip 127.0.0.1/' /etc/apache2/mods-available/status.conf
+      parameters: &node-address { statusurl: 'http://192.168.90.110/server-status' }
+    status page for the node's network, asked at the node's address:
+      run: &network-only sed -i 's,Require local,Require ip 192.168.90.0/24,' /etc/apache2/mods-available/status.conf
+      parameters: *node-address
+    status page for the node's network, asked with curl:
+      run: *network-only
+      parameters: { <<: *node-address, client: curl }
+    status page for the node's network, without wget:
+      run: *network-only
+      parameters: *node-address
+      hide: [/usr/bin/wget]
+    status page denied: { run: &denied sed -i 's/Require local/Require all denied/' /etc/apache2/mods-available/status.conf }
+    status page denied, and named: { run: *denied, parameters: &status { statusurl: 'http://127.0.0.1/server-status' } }
+    status page denied while running:
+      started: true
+      run: sed -i 's/Require local/Require all denied/' /etc/apache2/mods-available/status.conf; apache2ctl graceful; sleep 2
+      parameters: *status
+    status module disabled: { run: rm /etc/apache2/mods-enabled/status.* }
+    status module disabled, and its page named: { run: rm /etc/apache2/mods-enabled/status.*, parameters: *status }
+    listens on one address: { run: &one-address echo 'Listen 192.168.90.110:80' > /etc/apache2/ports.conf }
+    listens on one address, asked at localhost: { run: *one-address, parameters: *status }
+    listens on an absent address: { run: echo 'Listen 192.168.90.222:80' > /etc/apache2/ports.conf }
+    listens on another port: { run: echo 'Listen 8080' > /etc/apache2/ports.conf }
+    started by hand: { run: apache2ctl start; sleep 1 }
+    started by hand with another pid file:
+      run: sed -i 's,^PidFile.*,PidFile /run/own.pid,' /etc/apache2/apache2.conf; apache2ctl start; sleep 1; cp /root/apache2/apache2.conf /etc/apache2
+      undo: rm -f /run/own.pid
+    page unreadable:
+      run: chmod 600 /var/www/html/index.html
+      parameters: { statusurl: 'http://127.0.0.1/index.html' }
+      undo: chmod 644 /var/www/html/index.html
 
 heartbeat:nginx:
   timeout: 16
@@ -65,6 +98,17 @@ heartbeat:nginx:
     syntax error: { run: echo 'nonsense;' >> /etc/nginx/nginx.conf }
     syntax error while running: { started: true, run: echo 'nonsense;' >> /etc/nginx/nginx.conf }
     log directory missing: { run: rm -r /var/log/nginx }
+    started by hand: { run: nginx; sleep 1 }
+    started by hand with another pid file:
+      run: sed 's,/run/nginx.pid,/run/own.pid,' /etc/nginx/nginx.conf > /etc/nginx/own.conf; nginx -c /etc/nginx/own.conf; sleep 1
+      undo: rm -f /run/own.pid
+    listens on an absent address: { run: "echo 'server { listen 192.168.90.222:81; }' > /etc/nginx/conf.d/own.conf" }
+    status page for 127.0.0.1, asked at the node's address:
+      run: "echo 'server { listen 81; location / { stub_status; allow 127.0.0.1; deny all; } }' > /etc/nginx/conf.d/own.conf; nginx; sleep 1"
+      parameters: { status10url: 'http://192.168.90.110:81/', OCF_CHECK_LEVEL: 10 }
+    status page denied:
+      run: "echo 'server { listen 81; location / { stub_status; deny all; } }' > /etc/nginx/conf.d/own.conf; nginx; sleep 1"
+      parameters: { status10url: 'http://127.0.0.1:81/', OCF_CHECK_LEVEL: 10 }
 
 heartbeat:tomcat:
   limit: The recorder's nodes have no Tomcat.

@@ -85,8 +85,10 @@ async function start(run: AgentProcess): Promise<number> {
   }
   await run.log('INFO', `Activating ${volume}`);
   const options = [...(await mode.claim(run, vg)), ...(run.isTrue('partial_activation') ? ['--partial'] : [])];
-  await run.logged('lvchange', ...options, volume);
-  if (!activeDevice(run, volume)) return run.exit(OCF.error, `${volume}: failed to activate.`);
+  const hasWorked = await run.logged('lvchange', ...options, volume);
+  // lvchange succeeds for a volume that it skips. So does the agent, and only its next monitor fails.
+  if (!activeDevice(run, volume))
+    return run.exit(hasWorked && !run.isLenient ? OCF.ok : OCF.error, `${volume}: failed to activate.`);
   await run.log('INFO', `${volume}: activated successfully.`);
   return OCF.ok;
 }

@@ -8,6 +8,7 @@ import { releaseOf } from '../../../../pacemaker/release/profile';
 import { exportTable } from '../../../../servers/nfs/access';
 import { commaList } from '../../../../servers/nfs/exports';
 import { keepLines, linesOf, NFSD, RMTAB } from '../../../../servers/nfs/state';
+import { marker } from '../../../cluster/agents/heartbeat/marker';
 import type { Actions, AgentProcess } from '../../../cluster/agents/scripted';
 
 type Action = (run: AgentProcess, directories: readonly string[]) => Promise<number> | number;
@@ -97,14 +98,35 @@ async function restore(run: AgentProcess, directory: string): Promise<void> {
   );
 }
 
-const monitor: Action = (run, directories) => {
-  if (!directories.every((directory) => isExported(run, directory))) return OCF.notRunning;
+/**
+ * An export that somebody else has made doesn't count, since its options may differ. A cluster that earlier releases saved
+ * has no state file, but its recurring monitor runs only after a start.
+ */
+function wasStarted(run: AgentProcess): boolean {
+  const state = marker(run, 'exportfs');
+  if (state.isSet || run.isLenient) return true;
+
+  const isClustersMonitor = run.action === 'monitor' && !run.isProbe && run.process.env.HA_LOGFACILITY !== undefined;
+  if (isClustersMonitor) state.set(true);
+  return isClustersMonitor;
+}
+
+const monitor: Action = async (run, directories) => {
+  if (!wasStarted(run)) return OCF.notRunning;
+
+  const missing = directories.find((directory) => !isExported(run, directory));
+  if (missing) {
+    const level = run.action === 'monitor' && !run.isProbe ? 'ERROR' : 'INFO';
+    if (run.action !== 'start' && !run.isLenient)
+      await run.log(level, `${missing} not exported to ${run.parameters.clientspec} (stopped).`);
+    return OCF.notRunning;
+  }
   for (const directory of directories) backUp(run, directory);
   return OCF.ok;
 };
 
 const start: Action = async (run, directories) => {
-  if (monitor(run, directories) === OCF.ok) return OCF.ok;
+  if ((await monitor(run, directories)) === OCF.ok) return OCF.ok;
   const { clientspec, fsid, options } = run.parameters;
   await run.log('INFO', 'Exporting file system(s) ...');
   for (const [at, directory] of directories.entries()) {
@@ -121,6 +143,7 @@ const start: Action = async (run, directories) => {
     await run.log('INFO', `directory ${directory} exported`);
   }
   for (const directory of directories) await restore(run, directory);
+  marker(run, 'exportfs').set(true);
   return OCF.ok;
 };
 
@@ -154,6 +177,7 @@ const stop: Action = async (run, directories) => {
   if (run.isTrue('wait_for_leasetime_on_stop')) await outwaitLeases(run);
   if (!hasSwitches && !linesOf(process.machine, '/proc/modules').some((line) => line.startsWith('nfsd ')))
     await process.stderr.write('grep: /proc/net/rpc/nfsd.export/content: No such file or directory\n');
+  marker(run, 'exportfs').set(false);
   await run.log('INFO', 'Un-exported file system(s)');
   return OCF.ok;
 };

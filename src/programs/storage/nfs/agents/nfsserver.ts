@@ -130,6 +130,8 @@ async function start(run: AgentProcess): Promise<number> {
 async function stop(run: AgentProcess): Promise<number> {
   await validate(run);
   await run.log('INFO', 'Stopping NFS server ...');
+  if (initScript(run) && findUnitFile(run.process.machine, 'nfs-server.service').kind === 'masked')
+    await run.exit(OCF.notInstalled, 'Failed to stop NFS server');
   if (!(await tellServer(run, 'stop'))) await run.exit(OCF.error, 'Failed to stop NFS server');
   if (initScript(run)) {
     for (const name of ['sm-notify', 'rpc.statd']) await run.log('INFO', `Stopping ${name}`);

@@ -1,0 +1,17 @@
+heartbeat:apache: { cells: 80, exitCode: 71, everything: 62 }
+heartbeat:exportfs: { cells: 35, exitCode: 29, everything: 27 }
+heartbeat:Filesystem: { cells: 40, exitCode: 40, everything: 39 }
+heartbeat:IPaddr: { cells: 50, exitCode: 37, everything: 35 }
+heartbeat:IPaddr2: { cells: 65, exitCode: 59, everything: 51 }
+heartbeat:IPsrcaddr: { cells: 10, exitCode: 10, everything: 10 }
+heartbeat:iscsi: { cells: 10, exitCode: 10, everything: 10 }
+heartbeat:iSCSITarget: { cells: 10, exitCode: 10, everything: 9 }
+heartbeat:LVM-activate: { cells: 20, exitCode: 19, everything: 19 }
+heartbeat:lvmlockd: { cells: 5, exitCode: 5, everything: 4 }
+heartbeat:mysql: { cells: 60, exitCode: 59, everything: 52 }
+heartbeat:nfsserver: { cells: 10, exitCode: 9, everything: 9 }
+heartbeat:nginx: { cells: 25, exitCode: 22, everything: 21 }
+heartbeat:pgsql: { cells: 50, exitCode: 48, everything: 48 }
+heartbeat:Route: { cells: 20, exitCode: 20, everything: 19 }
+linbit:drbd: { cells: 7, exitCode: 7, everything: 7 }
+pacemaker:controld: { cells: 5, exitCode: 5, everything: 5 }
