@@ -1,16 +1,14 @@
-import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readCertificate, validityWarning } from './certificate';
+import { selfSigned } from './testing';
 
-const fixture = (name: string) => readFileSync(new URL(`test-certificates/${name}.pem`, import.meta.url), 'utf8');
-
-/** The key was made for these tests. `issuer` stands for any certificate with another key. */
-const KEY = fixture('key');
-const OWN = fixture('class');
-const ISSUER = fixture('issuer');
+const { cert: OWN, key: KEY } = selfSigned('class.test');
+/** It stands for any certificate with another key. */
+const ISSUER = selfSigned('issuer.test').cert;
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-certificate-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -29,10 +27,8 @@ test('a chain and a combined file are accepted', () => {
 });
 
 test('a reversed chain is told from a wrong key', () => {
-  const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-
   expect(() => read(ISSUER + OWN, KEY)).toThrow('in the wrong order');
-  expect(() => read(OWN + ISSUER, privateKey.export({ type: 'pkcs8', format: 'pem' }))).toThrow('is not the key of');
+  expect(() => read(OWN + ISSUER, selfSigned('other.test').key)).toThrow('is not the key of');
 });
 
 test.each(['pkcs8', 'sec1'] as const)('an encrypted key in the format %s is named as such', (type) => {

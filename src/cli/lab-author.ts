@@ -121,7 +121,7 @@ export function serveLab(args: readonly string[]): Promise<number> {
   const [folder, language] = [onlyFolder('serve', positionals), languageOf(values.language)];
   if (!existsSync(folder.endsWith('.zip') ? folder : join(folder, 'lab.yaml')))
     throw new CliError(`${folder} has no lab.yaml`);
-  return servePage(values, '#laburl=lab.zip', (url) => {
+  return servePage({ ...values, language }, '#laburl=lab.zip', (url) => {
     try {
       return url === '/lab.zip' && existsSync(folder) ? packZip(readLabFiles(folder)) : null;
     } catch (error) {

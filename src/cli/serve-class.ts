@@ -16,7 +16,7 @@ import { startGrading } from './grade/server/supervisor';
 import { labCatalogue } from './labs';
 import { type Listening, listen, warnOfName } from './page-server';
 import { DrawingProcess } from './papers/drawing-process';
-import { namedUrls } from './server-name';
+import { instructorUrl, namedUrls } from './server-name';
 
 const PLANNING_MS = 1_000;
 
@@ -51,7 +51,7 @@ export async function serveClass(path: string, listening: Listening, language: L
       words.students,
       ...links().map((link) => `  ${link}`),
       words.instructor,
-      `  ${namedUrls([instructor], listening)[0]}class.html#secret=${store.secret}`,
+      `  ${instructorUrl(instructor, listening)}class.html#secret=${store.secret}`,
       '',
       ...(isLoopback ? [words.loopback] : []),
       ...(isLoopback || certificate ? [] : [words.plain]),

@@ -39,7 +39,8 @@ export function checkName({ name, certificate }: Naming, language: Language): vo
   if (name === undefined) return;
 
   const words = certificateMessages[language];
-  if (!isIP(name) && !HOST_NAME.test(name)) throw new CliError(words.badName(name));
+  const isHostName = HOST_NAME.test(name) && URL.canParse(`http://${name}`);
+  if (!isIP(name) && !isHostName) throw new CliError(words.badName(name));
   if (certificate && !covers(certificate, name)) throw new CliError(words.notCovered(name, listedNames(certificate)));
 }
 
@@ -67,11 +68,20 @@ export function namedUrls(urls: readonly string[], naming: Naming): string[] {
   return [...new Set(named)];
 }
 
+/** Over plain HTTP, a link to loopback keeps the instructor's secret off the network. */
+export function instructorUrl(url: string, naming: Naming): string {
+  if (!naming.certificate && (naming.name === undefined || LOOPBACK.test(hostIn(url)))) return url;
+
+  return namedUrls([url], naming)[0] ?? url;
+}
+
 /** A certificate with a single name leaves no doubt. */
 export function nameWarning(urls: readonly string[], naming: Naming, language: Language): string | undefined {
   const { certificate } = naming;
+  if (!certificate) return undefined;
+
   const address = urls.map(hostIn).findLast((each) => certainHost(each, naming) === undefined);
-  if (!certificate || address === undefined) return undefined;
+  if (address === undefined) return undefined;
 
   const words = certificateMessages[language];
   const guess = guessedHost(naming);
