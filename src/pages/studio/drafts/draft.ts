@@ -38,6 +38,8 @@ let generations = 0;
 /** The stored version of the open draft. */
 let stored: Omit<Draft, 'changed'> = { key: '', files: {}, revision: 0 };
 let writing = Promise.resolve();
+/** When the latest write began, in Unix ms. */
+let writeBegan = 0;
 
 /** Saves immediately. Changes made during a write are combined into the next one. */
 function save(): Promise<void> {
@@ -58,8 +60,10 @@ function showInAddress(key: string): void {
 async function write(): Promise<void> {
   const { files, generated, steps } = useDraft.getState();
   const { key } = stored;
-  if (files !== stored.files || steps !== stored.steps)
+  if (files !== stored.files || steps !== stored.steps) {
+    writeBegan = Date.now();
     stored = await draftStore.put({ ...stored, files, generated, steps });
+  }
   if (stored.key !== key) showNotice(getMessages(studioMessages).editConflict);
   showInAddress(stored.key);
 
@@ -92,15 +96,19 @@ export function openDraft(draft: Draft): Promise<void> {
   const unsaved = takeUnsaved(draft.key);
   if (!unsaved) return open(draft, draft.files);
 
-  // One write may have been under way. Any further one is another tab's, and the conflict then keeps both versions.
-  const revision = Math.min(draft.revision, unsaved.revision + 1);
-  return open({ ...unsaved, files: {}, revision }, unsaved.files);
+  // The write that was under way may have landed. Any other is another tab's, and the conflict then keeps both versions.
+  const { draft: kept, writeBegan: from, leftAt } = unsaved;
+  const hasLanded = draft.revision === kept.revision + 1 && draft.changed >= from && draft.changed <= leftAt;
+
+  return open({ ...kept, files: {}, revision: hasLanded ? draft.revision : kept.revision }, kept.files);
 }
 
 /** Call when the page is left. */
 export function keepUnsavedChanges(): void {
   const { files, generated, steps, saving } = useDraft.getState();
-  if (saving !== 'saved') keepUnsaved({ ...stored, files, generated, steps });
+  if (saving === 'saved') return;
+
+  keepUnsaved({ draft: { ...stored, files, generated, steps }, writeBegan, leftAt: Date.now() });
 }
 
 /** Opens the files as a new draft, so that an import never overwrites anything. */

@@ -3,12 +3,17 @@ import type { Draft } from './draft-store';
 
 const KEY = 'quorate.unsaved-draft';
 
-/** The revision is the one that the changes were made to. */
-type Unsaved = Omit<Draft, 'changed'>;
+interface Unsaved {
+  /** Its revision is the one that the changes were made to. */
+  readonly draft: Omit<Draft, 'changed'>;
+  /** When the page began its last write, in Unix ms. */
+  readonly writeBegan: number;
+  readonly leftAt: number;
+}
 
-export function keepUnsaved(draft: Unsaved): void {
+export function keepUnsaved(unsaved: Unsaved): void {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(draft));
+    sessionStorage.setItem(KEY, JSON.stringify(unsaved));
   } catch {
     // Storage is blocked or full. The browser has already asked whether to leave.
   }
@@ -16,11 +21,11 @@ export function keepUnsaved(draft: Unsaved): void {
 
 export function takeUnsaved(key: string): Unsaved | undefined {
   try {
-    const draft: Unsaved | null = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
-    if (draft?.key !== key) return undefined;
+    const unsaved: Unsaved | null = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+    if (unsaved?.draft.key !== key) return undefined;
 
     sessionStorage.removeItem(KEY);
-    return draft;
+    return unsaved;
   } catch {
     // Storage is blocked, so it holds nothing.
     return undefined;

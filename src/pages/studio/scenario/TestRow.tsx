@@ -3,7 +3,6 @@ import { chosenOf, withChoice, withoutCheck, withRowTicked } from '../../../auth
 import type { Row, Scenario } from '../../../authoring/scenario/model';
 import { useTranslate } from '../../messages';
 import { FaultDrawing } from '../../shared/tiles/FaultDrawing';
-import { useStepMessages } from './use-step-messages';
 import '../../shared/tiles/tiles.css';
 import { useSettings } from '../../shared/state/settings';
 import { Icon, PlayIcon } from '../../shared/ui/icons';
@@ -12,6 +11,7 @@ import { RemoveButton } from './RemoveButton';
 import { StatusMark } from './StatusMark';
 import { changeScenario } from './step-actions';
 import styles from './TestStep.module.css';
+import { useStepMessages } from './use-step-messages';
 
 export const SIDES = ['broken', 'repaired'] as const;
 
