@@ -108,3 +108,16 @@ test('a second command does not replace one that was entered', () => {
 
   expect(sent).toEqual(['date\nuptime']);
 });
+
+test.each([
+  ['password', 'p', true],
+  ['password', 'n\np', false],
+  ['vi', 'n\np', true],
+  ['command', 'p', false],
+] as const)('during %s, the user may send %j to that program: %s', (screen, text, isOffered) => {
+  const { typist } = terminalShowing(screen);
+
+  typist.type(text);
+
+  expect(typist.state.getState()).toMatchObject({ text, isOtherPrompt: isOffered });
+});

@@ -11,7 +11,7 @@ export interface TypistState {
   readonly text: string | null;
   /** The user has pressed Enter for them already. */
   readonly isEntered: boolean;
-  /** Another program has a prompt of its own, so the user may mean the lines for it. */
+  /** Another program waits for keys, so the user may mean the lines for it. */
   readonly isOtherPrompt: boolean;
 }
 
@@ -70,13 +70,14 @@ export class Typist {
 
   /** Call after any output. */
   update(): void {
-    if (!this.isWaiting) return;
+    const { text, isEntered } = this.state.getState();
+    if (text === null) return;
 
-    const isOwnPrompt = this.#isAtPrompt && this.#reader === 'shell';
-    this.state.setState({ isOtherPrompt: this.#isAtPrompt && !isOwnPrompt });
-    if (!isOwnPrompt) return;
+    // A single line doesn't run without Enter, so it can also answer a plain question, such as fdisk's.
+    const mayBeTyped = this.#isAtPrompt || (this.#isReady() && !text.includes('\n'));
+    this.state.setState({ isOtherPrompt: this.#reader === 'program' && mayBeTyped });
+    if (!this.#isAtPrompt || this.#reader !== 'shell') return;
 
-    const { isEntered } = this.state.getState();
     this.typeNow();
     if (isEntered) this.#xterm.input(ENTER);
   }
