@@ -210,8 +210,10 @@ describe('status text', () => {
 
 test('quoting, wrapping, prompts and neighbours change nothing', () => {
   const log = 'Mar  1 10:00:00 n1 pacemaker-controld[1]:  notice: Node n2 state is now lost\n';
+  // These say where a status stands, and a prompt is meant to tell its host.
+  const places = ['line', 'first', 'host'];
   const listed = (text: string) =>
-    JSON.stringify(pastedOf(text).statuses, (key, value) => (key === 'line' || key === 'first' ? undefined : value));
+    JSON.stringify(pastedOf(text).statuses, (key, value) => (places.includes(key) ? undefined : value));
   const layouts = fc.record({
     texts: fc.tuple(fc.constantFrom(...CONFIGURATIONS).map(sample), fc.constantFrom(...STATUSES).map(sample)),
     order: fc.shuffledSubarray([0, 1, 2], { minLength: 3 }),

@@ -13,8 +13,8 @@ export interface ResourceState {
   readonly places: readonly { readonly node: string; readonly role: 'running' | 'promoted' }[];
   /** `explained`: one of the explanations says why it doesn't run. `unpromoted`: no instance is promoted. */
   readonly condition: 'sound' | 'stopped' | 'explained' | 'unpromoted' | 'failed' | 'blocked' | 'unmanaged';
-  /** A status shows it as a clone or a fence device. */
-  readonly mayRunTwice?: boolean;
+  /** A status shows it as a clone or a fence device. Null if its layout hides clones. */
+  readonly mayRunTwice?: boolean | null;
   /** The nodes on which a failure is recorded. */
   readonly failedOn: readonly string[];
   /** The lines that record those failures, where the status is text. */
@@ -30,6 +30,8 @@ export interface ClusterState {
   readonly nodes: readonly {
     readonly name: string;
     readonly condition: 'online' | 'pending' | 'offline' | 'unclean' | 'standby' | 'standby-on-fail' | 'maintenance';
+    /** A status shows it as a remote or guest node. */
+    readonly isRemote?: boolean;
   }[];
   readonly resources: readonly ResourceState[];
   /** Recorded failures of resources that a cut-off status doesn't list. */

@@ -26,6 +26,8 @@ const QUOTE_LENGTH_MAX = 240;
 const CONSENSUS_MS = 90_000;
 /** An agent that has timed out is killed, and its result logged, within this time. */
 const KILL_MS = 5_000;
+/** SBD logs all lines about one request within this time. */
+const SBD_REQUEST_MS = 5_000;
 
 const withoutNumbers = (text: string) => text.replace(/\d+/g, '');
 const withDaemon = ({ daemon, text, isUnstamped }: LogLine) => (daemon && !isUnstamped ? `${daemon}: ${text}` : text);
@@ -77,7 +79,13 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
   const kinds = new Set(events.map(({ kind }) => kind));
   const cited = new Set(events.flatMap(({ sources }) => sources));
   const reasons = new Set(failures.map(({ reason }) => reason));
-  const isTold = ({ symptom, time, names: [name = ''] }: Fact<'symptom'>) =>
+  // Only the first of SBD's two lines about a request names its sender.
+  const isSenderKnown = (witness: string, time: number) =>
+    between(facts.of('symptom'), time - SBD_REQUEST_MS, time + SBD_REQUEST_MS).some(
+      (each) => each.symptom === 'sbdMessage' && each.witness === witness && Boolean(each.names[0]),
+    );
+  const isTold = ({ symptom, time, witness, names: [name = ''] }: Fact<'symptom'>) =>
+    (symptom === 'sbdMessage' && name === '' && isSenderKnown(witness, time)) ||
     (symptom === 'noFenceDevice' && (facts.of('device').at(-1)?.time ?? 0) > time) ||
     ((symptom === 'toBeFenced' || symptom === 'fenceAsked') && fenced.has(name)) ||
     (symptom === 'noQuorum' && (kinds.has('quorum') || facts.of('start').length > 0)) ||

@@ -12,6 +12,7 @@ const en = {
   promotedTwice: (names: string, nodes: string) => `Shown as promoted on ${nodes}: ${names}.`,
   splitBrain: 'That is a split brain.',
   possibleSplitBrain: 'If both statuses held at the same time, that is a split brain.',
+  unlessCloned: 'A listing by node doesn’t show clones. For any other resource, that points to a split brain.',
   seenFrom: (viewer: string, text: string) => `Seen from ${viewer}: ${text}`,
   separate: (viewers: string) =>
     `${viewers} are not in one partition. On each, compare "corosync-quorumtool -s", corosync.conf and the authkey, and check the network and the firewall.`,
@@ -29,6 +30,7 @@ const ko: typeof en = {
   promotedTwice: (names, nodes) => `${nodes}에서 모두 승격된 것으로 나오는 리소스: ${names}.`,
   splitBrain: '스플릿 브레인입니다.',
   possibleSplitBrain: '두 출력이 같은 시점의 상태라면 스플릿 브레인입니다.',
+  unlessCloned: '노드별 목록에는 클론 여부가 나오지 않습니다. 클론이 아닌 리소스라면 스플릿 브레인일 수 있습니다.',
   seenFrom: (viewer, text) => `${viewer}에서 본 상태: ${text}`,
   separate: (viewers) =>
     `${viewers} 노드가 같은 파티션에 있지 않습니다. 각 노드에서 "corosync-quorumtool -s", corosync.conf, authkey를 비교하고 네트워크와 방화벽을 확인하십시오.`,

@@ -23,13 +23,20 @@ const areStrangers = (views: readonly View[]) =>
 function doubledIn(views: readonly View[]) {
   const places = views.flatMap(({ viewer, state }) =>
     state.resources.flatMap(({ id, places: own, mayRunTwice }) =>
-      own.flatMap(({ node, role }) => (role === 'promoted' || !mayRunTwice ? { id, viewer, node, role } : [])),
+      own
+        .filter(({ role }) => role === 'promoted' || !mayRunTwice)
+        .map(({ node, role }) => ({ id, viewer, node, role, mayBeClone: role === 'running' && mayRunTwice === null })),
     ),
   );
 
   return [...groupBy(places, ({ id, role }) => `${id} ${role}`).values()]
     .filter((same) => same.some(({ viewer }) => viewer !== same[0].viewer))
-    .map((same) => ({ ...same[0], where: [...new Set(same.map(({ node }) => node))].sort() }));
+    .map((same) => ({
+      ...same[0],
+      mayBeClone: same.every(({ mayBeClone }) => mayBeClone),
+      where: [...new Set(same.map(({ node }) => node))].sort(),
+    }))
+    .filter(({ where }) => where.length > 1);
 }
 
 export function disagreementStatements({ views, apartMs }: Disagreement): Statement[] {
@@ -55,14 +62,16 @@ export function disagreementStatements({ views, apartMs }: Disagreement): Statem
   if (areStrangers(views))
     return [opening, ...partitions, statement(({ language }) => viewMessages[language].strangers, sources)];
 
-  const doubled = [...groupBy(doubledIn(views), ({ role, where }) => `${role} ${where}`).values()].map((same) => {
-    const [{ role, where }] = same;
+  const alike = groupBy(doubledIn(views), ({ role, where, mayBeClone }) => `${role} ${where} ${mayBeClone}`);
+  const doubled = [...alike.values()].map((same) => {
+    const [{ role, where, mayBeClone }] = same;
     const told = statement(({ language, nodes, list }) => {
       const t = viewMessages[language];
       const seen = t[role === 'promoted' ? 'promotedTwice' : 'doubled'](list(same.map(({ id }) => id)), nodes(where));
+      if (mayBeClone) return `${seen} ${t.unlessCloned}`;
       return `${seen} ${isSameMoment ? t.splitBrain : t.possibleSplitBrain}`;
     }, sources);
-    return causedBy('active-twice', told);
+    return mayBeClone ? told : causedBy('active-twice', told);
   });
   return [opening, ...partitions, ...doubled];
 }
@@ -83,7 +92,7 @@ export function viewedState({ views }: Disagreement): FinalState {
       }));
     });
 
-  const isDoubled = !areStrangers(views) && doubledIn(views).length > 0;
+  const isDoubled = !areStrangers(views) && doubledIn(views).some(({ mayBeClone }) => !mayBeClone);
   const separate = statement(({ language, nodes }) => {
     const t = viewMessages[language];
     return [t.separate(nodes(viewersOf(views))), ...(isDoubled ? [t.stopOneSide] : [])].join(' ');

@@ -24,20 +24,35 @@ const NEAR_MS = 600_000;
 /** A recording of `watch` has thousands. */
 const COMPARED_MAX = 50;
 
+const isHost = (node: string, host?: string) => node === host || shortNode(node) === host;
+
 export const membersOf = ({ nodes }: ClusterState): string[] =>
   nodes.flatMap(({ name, condition }) => (condition === 'offline' || condition === 'unclean' ? [] : name));
 
-const viewerOf = ({ state, pasted }: MonitorStatus): string | undefined =>
-  state.nodes.length === 0 ? undefined : (state.dc ?? pasted?.host ?? membersOf(state)[0]);
+/** Remote nodes don't count, since each side of a split may still show one as online. */
+function partitionOf({ state, pasted }: MonitorStatus): string[] {
+  const full = state.nodes.flatMap(({ name, isRemote }) => (isRemote ? [] : name));
+  const shown = membersOf(state);
+  // Until a DC is elected, a node doesn't even list itself as online.
+  const isInside = (name: string) => (state.dc === null ? isHost(name, pasted?.host) : name === state.dc);
+
+  return full.filter((name) => shown.includes(name) || isInside(name));
+}
+
+function viewerOf(status: MonitorStatus): string | undefined {
+  const partition = partitionOf(status);
+
+  return partition.find((name) => isHost(name, status.pasted?.host)) ?? status.state.dc ?? partition[0];
+}
 
 const isDated = ({ pasted }: MonitorStatus) => pasted?.isDated ?? true;
 
-/** Whether `status` may be of a partition that has the other's viewer. */
-function maySee(status: MonitorStatus, other: MonitorStatus): boolean {
-  const viewer = viewerOf(other);
-  if (viewer === undefined || status.pasted?.listsAllNodes === false) return true;
+/** A node can't be in two partitions at once, so statuses that share one are a sequence. */
+function mayShareNode(one: MonitorStatus, other: MonitorStatus): boolean {
+  if (one.pasted?.listsAllNodes === false || other.pasted?.listsAllNodes === false) return true;
 
-  return [viewerOf(status) ?? '', ...membersOf(status.state)].some((name) => shortNode(name) === shortNode(viewer));
+  const partition = partitionOf(one);
+  return partitionOf(other).some((name) => partition.includes(name));
 }
 
 /** A fencing between the two explains why they differ. */
@@ -54,21 +69,27 @@ function disagree(earlier: MonitorStatus, later: MonitorStatus): boolean {
   const clusters = new Set([earlier, later].flatMap(({ pasted }) => pasted?.cluster || []));
   const isNear = !isDated(earlier) || !isDated(later) || Math.abs(later.state.time - earlier.state.time) <= NEAR_MS;
 
-  return (
-    isNear && clusters.size <= 1 && !maySee(earlier, later) && !maySee(later, earlier) && !wasFenced(earlier, later)
-  );
+  // Nodes that have just started show no members, whether or not they see each other.
+  const hasMembers = [earlier, later].some(({ state }) => membersOf(state).length > 0);
+
+  return isNear && hasMembers && clusters.size <= 1 && !mayShareNode(earlier, later) && !wasFenced(earlier, later);
 }
 
 /** The latest one. `given` are single statuses, in the order of their files and lines. */
 export function disagreementIn(given: readonly MonitorStatus[]): Disagreement | null {
-  const all = given.filter((status) => viewerOf(status) !== undefined);
+  const all = given.filter((status) => partitionOf(status).length > 0);
   if (all.every(isDated)) all.sort((a, b) => a.state.time - b.state.time);
   const statuses = all.slice(-COMPARED_MAX);
 
   for (const [at, last] of [...statuses.entries()].reverse()) {
     const sides = [last];
-    for (const status of statuses.slice(0, at).reverse())
-      if (sides.every((side) => disagree(status, side))) sides.unshift(status);
+    const between: MonitorStatus[] = [];
+    for (const status of statuses.slice(0, at).reverse()) {
+      // If the nodes were together in between, they have only taken turns, as in a rolling restart.
+      const wasUnited = between.some((each) => mayShareNode(each, status) && mayShareNode(each, last));
+      if (!wasUnited && sides.every((side) => disagree(status, side))) sides.unshift(status);
+      else if (status.pasted?.listsAllNodes !== false) between.push(status);
+    }
     if (sides.length === 1) continue;
 
     const times = sides.map(({ state }) => state.time);

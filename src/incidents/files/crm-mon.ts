@@ -112,7 +112,7 @@ export function readMonitorStatus(
       mode !== 'unclean' && mode !== 'pending' && !isSet(node, 'online')
         ? ('offline' as const)
         : (mode ?? ('online' as const));
-    return { name: node.attributes.name ?? '', condition };
+    return { name: node.attributes.name ?? '', condition, isRemote: node.attributes.type === 'remote' };
   });
   const lost = items('nodes')
     .filter((node) => !isSet(node, 'online'))

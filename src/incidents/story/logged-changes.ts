@@ -1,5 +1,6 @@
 /** Changes of the configuration and of node attributes, as far as the logs show them. */
 
+import { between } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { Secrets } from '../secrets';
 import type { AttributeEvent, ConfigurationEvent, NodeEvent, SettingChange } from './events';
@@ -54,7 +55,11 @@ function catchUps(changes: readonly Fact<'change'>[]): Set<Fact<'change'>> {
     }
 
     known.witnesses.add(witness);
-    if (time - known.time > SAME_CHANGE_WINDOW_MS) found.add(fact);
+    if (time - known.time <= SAME_CHANGE_WINDOW_MS) continue;
+
+    // A node that has logged other changes meanwhile was up to date, so this change was made again.
+    const meanwhile = between(changes, known.time + SAME_CHANGE_WINDOW_MS, time - SAME_CHANGE_WINDOW_MS);
+    if (!meanwhile.some((each) => each.witness === witness)) found.add(fact);
   }
   return found;
 }

@@ -30,6 +30,16 @@ const xmlStatus = (own: string, other: string, at: string, resources: string) =>
 <nodes><node name="${own}" online="true"/><node name="${other}" online="false"/></nodes>
 <resources>${resources}</resources></crm_mon>`;
 
+const starting = (host: string) => `
+[root@${host} ~]# crm_mon -1
+Stack: corosync
+Current DC: NONE
+Last updated: Tue Mar  5 10:00:00 2024
+
+Node a: UNCLEAN (offline)
+Node b: UNCLEAN (offline)
+`;
+
 const pasted = (...statuses: string[]) => summaryOf(given('pasted.txt', statuses.join('')));
 
 const A = { dc: 'a', away: 'b', at: '10:00:00' };
@@ -46,6 +56,35 @@ test('two partitions are a split brain in either order, and in one file or two',
     expect(account).toContain('Shown as running on a and b: vip. That is a split brain.');
     expect(account).not.toMatch(/offline/);
   }
+});
+
+test('nodes may be named by their addresses', async () => {
+  const [one, other] = ['10.0.0.1', '10.0.0.2'];
+
+  const account = await pasted(status({ ...A, dc: one, away: other }), status({ ...B, dc: other, away: one }));
+
+  expect(account).toContain('That is a split brain.');
+});
+
+test('a view belongs to the node that printed it, not to its DC', async () => {
+  const onC = `[root@c ~]# crm_mon -1r${status({ ...A, online: 'a c' })}`;
+
+  const account = await pasted(status({ ...B, away: 'a c' }), onC);
+
+  expect(account).toContain('Seen from c: vip is running on a.');
+});
+
+test('a listing by node, which hides clones, proves no split brain', async () => {
+  const byNode = (shown: Shown) =>
+    status({ ...shown, resources: '' }).replace(
+      /Online: .*/,
+      `Node ${shown.dc}: online\n\tping\t(ocf::pacemaker:ping):\tStarted`,
+    );
+
+  const account = await pasted(byNode(A), byNode(B));
+
+  expect(account).toContain('Shown as running on a and b: ping. A listing by node');
+  expect(account).not.toMatch(/That is a split brain|may be damaged/);
 });
 
 test('XML statuses are compared too', async () => {
@@ -96,6 +135,9 @@ test('a split that has healed is told, and the last status is the state at the e
 
 test.each([
   ['a failover', status({ ...A, online: 'a b', away: '' }), status(B)],
+  ['a rolling restart', status(A) + status({ dc: 'a', online: 'a b', away: '', at: '10:00:02' }), status(B)],
+  ['a node that is a member in both', status({ ...A, online: 'a c' }), status({ ...B, online: 'b c' })],
+  ['a start before the election', starting('a'), starting('b')],
   ['statuses that are hours apart', status(A), status({ ...B, at: '13:00:00' })],
   ['two clusters', `Cluster name: east${status(A)}`, `Cluster name: west${status(B)}`],
   [
@@ -134,7 +176,8 @@ test.each([
   ['Stopped', true],
   ['Stopped (disabled)', false],
   ['Started a', false],
-])('fence_mpath that is %s may have failed to unfence: %s', async (state, isSuspect) => {
+  ['Stopped\n vip\t(ocf::heartbeat:IPaddr2):\tStarted a', false],
+])('fence_mpath that is %j may have failed to unfence: %s', async (state, isSuspect) => {
   const account = await pasted(status({ ...A, resources: ` paths\t(stonith:fence_mpath):\t${state}` }));
 
   expect(account.includes('has to unfence')).toBe(isSuspect);

@@ -2,24 +2,31 @@
 
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { INFINITY } from '../../../pacemaker/scheduler/model/score';
-import { companionsOf, predecessorsOf } from '../../facts/relations';
 import { type Configuration, ofType, parameterOf } from './configuration';
 
-/** Those that the strongest kind of constraint ties a resource to, or else all. */
+/**
+ * Those that the resource is colocated with, or else ordered after, or else all.
+ * A chain of constraints is no evidence, since it may lead through another file system to that one's mirror.
+ */
 function tiedMirrors(configuration: Configuration, user: Primitive): Primitive[] {
+  const { colocations, orderings } = configuration.cluster.constraints;
   const mirrors = ofType(configuration, 'drbd');
-  const isBeside = ({ top }: Primitive) =>
-    configuration.cluster.constraints.colocations.some(
-      ({ dependent, primary, score }) => score >= INFINITY && dependent.top === user.top && primary.top === top,
-    );
-  const among = (ids: ReadonlySet<string>) => mirrors.filter(({ baseId }) => ids.has(baseId));
 
-  const evidence = [
-    mirrors.filter(isBeside),
-    among(companionsOf(configuration, user)),
-    among(predecessorsOf(configuration, user)),
-  ];
-  return evidence.find(({ length }) => length > 0) ?? mirrors;
+  const isBeside = ({ top }: Primitive) =>
+    colocations.some(({ dependent, primary, score }) => {
+      const tops = [dependent.top, primary.top];
+      return score >= INFINITY && tops.includes(user.top) && tops.includes(top);
+    });
+  const isBefore = ({ top }: Primitive) =>
+    orderings.some(
+      (each) =>
+        each.form === 'pair' &&
+        each.direction === 'forward' &&
+        each.first.resource.top === top &&
+        each.next.resource.top === user.top,
+    );
+
+  return [mirrors.filter(isBeside), mirrors.filter(isBefore)].find(({ length }) => length > 0) ?? mirrors;
 }
 
 /** The DRBD resources of which one has the device. */

@@ -70,7 +70,9 @@ export function monitorStatusOf(
     dc: hasNoDc ? null : (newest.dc ?? null),
     isQuorate: newest.isQuorate ?? null,
     isInMaintenance: newest.isInMaintenance,
-    nodes: [...new Map(newest.nodes.map(({ name, condition }) => [name, { name, condition }])).values()],
+    nodes: [
+      ...new Map(newest.nodes.map(({ name, condition, isRemote }) => [name, { name, condition, isRemote }])).values(),
+    ],
     resources,
     unlisted: [...groupBy(recorded, ({ resource }) => resource)]
       .map(([id, own]) => ({
@@ -132,12 +134,19 @@ function fencingProblems(status: StatusText): Translated[] {
   ];
 }
 
-/** Without quorum or a DC, or if it is disabled, a stopped device says nothing about fencing. */
+/** Without quorum, a DC or a node to run on, or if it is disabled, a stopped device says nothing about fencing. */
 function stoppedDevices(status: StatusText): Translated[] {
   const devices = status.instances.filter(({ fenceAgent }) => fenceAgent !== undefined);
-  const running = new Set(devices.flatMap(({ id, role }) => (role === 'Started' ? id : [])));
+  const running = new Set(devices.flatMap(({ id, role }) => (role === 'Stopped' ? [] : id)));
   const stopped = devices.filter(({ id, role, flags }) => role === 'Stopped' && flags.length === 0 && !running.has(id));
   if (stopped.length === 0 || status.isQuorate === false || status.dc === 'NONE') return [];
+
+  const online = status.nodes.filter(({ condition }) => condition === 'online');
+  if (online.length === 0 && status.nodes.length > 0) return [];
+
+  // A node that runs anything has been unfenced.
+  const busy = new Set(status.instances.flatMap(({ role, nodes }) => (role === 'Stopped' ? [] : nodes)));
+  const areAllUnfenced = online.length > 0 && online.every(({ name }) => busy.has(name));
 
   const namesOf = (some: typeof devices) => [...new Set(some.map(({ id }) => id))].join(', ');
   const unfencing = stopped.filter(({ fenceAgent }) => fenceAgent === 'fence_scsi' || fenceAgent === 'fence_mpath');
@@ -148,7 +157,7 @@ function stoppedDevices(status: StatusText): Translated[] {
 
   return [
     ...(isAll ? [say((t) => t.noDeviceRuns(namesOf(stopped)))] : []),
-    ...(unfencing.length > 0 ? [say((t) => t.unfencing(namesOf(unfencing)))] : []),
+    ...(unfencing.length > 0 && !areAllUnfenced ? [say((t) => t.unfencing(namesOf(unfencing)))] : []),
   ];
 }
 

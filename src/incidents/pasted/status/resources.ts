@@ -14,7 +14,8 @@ export interface ListedInstance {
   readonly flags: readonly string[];
   /** It stands for a clone's instances on several nodes: `Started: [ node1 node2 ]`. */
   readonly isList: boolean;
-  readonly isCloned: boolean;
+  /** Null in a listing by node, which doesn't show clones. */
+  readonly isCloned: boolean | null;
   /** The agent of a fence device. */
   readonly fenceAgent?: string;
 }
@@ -43,7 +44,7 @@ export function instanceReader(): (line: Line, host: string | undefined) => List
         nodes,
         flags: [...flags, ...open.flatMap((each) => each.flags)],
         isList: ROLE_LIST.test(line.text),
-        isCloned: open[0]?.member !== undefined || id !== baseOf(id),
+        isCloned: open[0]?.member !== undefined || id !== baseOf(id) || (host === undefined ? false : null),
         fenceAgent: /\(stonith:([^ ()]+)\)/.exec(line.text)?.[1],
       },
     ];

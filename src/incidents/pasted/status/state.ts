@@ -21,6 +21,12 @@ function lostNodes({ nodes, instances }: StatusText): Set<string> {
   ]);
 }
 
+function mayRunTwice(instances: readonly ListedInstance[]): boolean | null {
+  if (instances.some(({ isCloned, fenceAgent }) => isCloned || fenceAgent !== undefined)) return true;
+
+  return instances.some(({ isCloned }) => isCloned === null) ? null : false;
+}
+
 export function resourcesOf(
   status: StatusText,
   failures: readonly { resource: string; node: string; sources?: readonly Source[] }[],
@@ -53,7 +59,7 @@ export function resourcesOf(
         )
         .filter(({ node }) => !lost.has(node)),
       condition: (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound',
-      mayRunTwice: own.some(({ isCloned, fenceAgent }) => isCloned || fenceAgent !== undefined),
+      mayRunTwice: mayRunTwice(own),
       failureSources: failuresOf.get(id)?.flatMap(({ sources = [] }) => sources),
       failedOn: [...new Set(failedNow.length > 0 ? failedNow : failuresOf.get(id)?.map(({ node }) => node))],
     };
