@@ -11,3 +11,8 @@ wrong:
     faults: [exam storage-reboot]
     fails: storage-reboot
     says: a reboot restores what was last saved
+    seen:
+      solved: ['node2: :3260']
+      1-exam-storage-reboot: ['node2: rebooted']
+    unseen:
+      1-exam-storage-reboot: ['node2: :3260', kept]
