@@ -10,6 +10,7 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { groupMembers } from './groups';
 import { tallyOf } from './heartbeats';
+import { multicastGroup } from './multicast';
 import type { CorosyncMachine } from './nodes';
 import { nodeIdRange } from './quorum';
 import { requestCancelWaiting } from './services';
@@ -30,7 +31,7 @@ const MESSAGE_KINDS: Partial<Record<(typeof SERVICES)[number], number>> = {
 const KEY_TYPES: readonly [RegExp, CmapValue['type']][] = [
   [/^totem\.config_version$/, 'u64'],
   [
-    /^totem\.(version|nodeid|token|token_[a-z_]+|hold|consensus|join|send_join|merge|downcheck|fail_recv_const|seqno_unchanged_const|heartbeat_failures_allowed|max_network_delay|window_size|max_messages|miss_count_const|knet_pmtud_interval|knet_mtu|knet_compression_threshold|netmtu)$/,
+    /^totem\.(version|nodeid|threads|token|token_[a-z_]+|hold|consensus|join|send_join|merge|downcheck|fail_recv_const|seqno_unchanged_const|heartbeat_failures_allowed|max_network_delay|window_size|max_messages|miss_count_const|knet_pmtud_interval|knet_mtu|knet_compression_threshold|netmtu)$/,
     'u32',
   ],
   [/^totem\.knet_compression_level$/, 'i32'],
@@ -96,10 +97,23 @@ function sorted(keys: ReadonlyMap<string, CmapValue>): CmapTable {
 
 type Put = (key: string, type: CmapValue['type'], value: string | number) => void;
 
+/** A negative config_version wraps around. */
+function storedNumber(type: CmapValue['type'], text: string): string {
+  if (!/^-?\d+$/.test(text)) return text;
+  return String(type === 'u64' ? BigInt.asUintN(64, BigInt(text)) : BigInt(text));
+}
+
 function putConfiguration(machine: CorosyncMachine, put: Put): void {
   const { settings, nodeId, reloads } = machine.corosync;
-  for (const { key, value } of settings.entries) {
-    put(key, KEY_TYPES.find(([pattern]) => pattern.test(key))?.[1] ?? 'str', value);
+  for (const { key, value, isText } of settings.entries) {
+    const type = isText ? undefined : KEY_TYPES.find(([pattern]) => pattern.test(key))?.[1];
+    put(key, type ?? 'str', type ? storedNumber(type, value) : value);
+  }
+  for (const [position, node] of settings.nodes.entries())
+    if (node.nodeId !== 0) put(`nodelist.node.${position}.nodeid`, 'u32', node.nodeId);
+  if (settings.transport === 'udp') {
+    put('totem.interface.0.mcastaddr', 'str', multicastGroup(settings) ?? '');
+    put('totem.interface.0.mcastport', 'u16', settings.totem.interfaces[0]?.port ?? 0);
   }
   const position = settings.nodes.findIndex((node) => node.nodeId === nodeId);
   if (position >= 0) put('nodelist.local_node_pos', 'u32', position);

@@ -49,8 +49,25 @@ export function newSection(name: string, values: [string, string][] = [], sectio
 /** Trims only ASCII whitespace, as C does, so a no-break space or a byte-order mark is kept. */
 const trimAscii = (text: string): string => text.replace(/^[ \t\r\v\f]+|[ \t\r\v\f]+$/g, '');
 
-/** Parses a corosync.conf. Throws `ConfigSyntaxError`. */
-export function parseCorosyncConf(text: string): CorosyncConfig {
+/** A line that the parser is about to take. */
+export interface ConfigLine {
+  readonly number: number;
+  readonly raw: string;
+  /** Without the surrounding whitespace. */
+  readonly text: string;
+  /** The sections around it, beginning with the whole file. */
+  readonly open: readonly ConfigSection[];
+  readonly entry: [key: string, value: string] | null;
+}
+
+function entryIn(line: string): ConfigLine['entry'] {
+  const colon = line.indexOf(':');
+  if (colon < 0 || line.startsWith('#') || line.endsWith('{')) return null;
+  return [trimAscii(line.slice(0, colon)), trimAscii(line.slice(colon + 1))];
+}
+
+/** Parses a corosync.conf. Throws `ConfigSyntaxError`, or whatever `inspect` throws. */
+export function parseCorosyncConf(text: string, inspect?: (line: ConfigLine) => void): CorosyncConfig {
   const root = newSection('');
   const open = [root];
   const lines = text.split('\n');
@@ -59,6 +76,8 @@ export function parseCorosyncConf(text: string): CorosyncConfig {
     if (raw.includes('\0')) throw new ConfigSyntaxError('line-too-long', index + 1);
     const line = trimAscii(raw);
     const present = open.at(-1) as ConfigSection;
+    const entry = entryIn(line);
+    inspect?.({ number: index + 1, raw, text: line, open, entry });
     if (line === '' || line.startsWith('#')) continue;
     if (line.endsWith('{')) {
       const section = newSection(trimAscii(line.slice(0, -1)));
@@ -68,9 +87,8 @@ export function parseCorosyncConf(text: string): CorosyncConfig {
       if (open.length === 1) throw new ConfigSyntaxError('unexpected-closing-brace', index + 1);
       open.pop();
     } else {
-      const colon = line.indexOf(':');
-      if (colon < 0) throw new ConfigSyntaxError('line-not-understood', index + 1);
-      present.values.push([trimAscii(line.slice(0, colon)), trimAscii(line.slice(colon + 1))]);
+      if (entry === null) throw new ConfigSyntaxError('line-not-understood', index + 1);
+      present.values.push(entry);
     }
   }
   // A missing closing brace is reported on the last line of the file.

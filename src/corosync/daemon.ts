@@ -6,32 +6,39 @@ import { randomInteger } from '../kernel/random';
 import { entryOf } from '../kernel/records';
 import { readFileIfThere } from '../machine/files';
 import type { ServiceBehaviour, ServiceEnd, ServiceStart, ServiceTable } from '../machine/service';
+import { noticeNotSimulated } from '../machine/support-notice';
+import { serviceExited } from '../machine/units';
 import { closeSockets, listen } from '../network/sockets';
 import type { CorosyncNode, CorosyncSettings, CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { corosyncLog } from './journal';
-import { addressOf, configureLinks, examineLinks } from './links';
+import { configureLinks, examineLinks } from './links';
 import { announce } from './membership';
 import { broadcast } from './messages';
 import type { CorosyncMachine } from './nodes';
-import { loadConfig } from './problems';
+import { hasEmptyNode, isCrashing, loadConfig } from './problems';
 import { initialVotes } from './quorum';
-import { optionLookup, quorumRefusal } from './quorum-options';
+import { optionLookup, providerFailure } from './quorum-options';
 import { watchRejections } from './rejected-packets';
 import { decodeSequence, enterRing, sequenceFile } from './ring';
+import { addressOf } from './ring-addresses';
 import { noticeConfiguration } from './setting-support';
 import { linkNumbers } from './settings';
-import { logExit, logLinks, logProblem, logServices, logStarting, logUnloading, REFUSED_EXIT_STATUS } from './startup';
+import { logExit, logLinks, logProblem, logServices, logUnloading, REFUSED_EXIT_STATUS } from './startup';
 import { watchTokens } from './token';
+import { canFormRing, interfaceAddress, logStall, logTransport } from './transport';
 
 declare module '../kernel/events' {
   interface EventMap {
     /** A starting corosync reaches its next startup stage. */
-    'corosync.start': { machine: string; pid: number; stage: 'announce' | 'run' };
+    'corosync.start': { machine: string; pid: number; stage: StartStage };
   }
 }
+
+/** A daemon that will never run ends in `abort`, or stays in `stall`. */
+type StartStage = 'announce' | 'run' | 'abort' | 'stall';
 
 export const COROSYNC_UNIT = 'corosync.service';
 
@@ -43,6 +50,10 @@ const START_MS = { announce: [25, 60], run: 305, ready: 8 } as const;
 export const STOP_MS = [430, 520] as const;
 /** Ms until corosync exits when its configuration is invalid. */
 const FAIL_MS = 12;
+/** Ms until a daemon that can't hear itself says so. */
+const STALL_MS = 26_000;
+/** Exit status when udp or udpu has no interface to bind to. */
+const UNBOUND_EXIT_STATUS = 15;
 
 const behaviour: ServiceBehaviour = {
   start(world, machine, pid): ServiceStart {
@@ -51,17 +62,31 @@ const behaviour: ServiceBehaviour = {
       logProblem(world, machine, pid, loaded.problem);
       return { kind: 'failed', status: loaded.problem.status, after: FAIL_MS };
     }
-    const { settings } = loaded;
+    const { config, settings } = loaded;
     machine.corosync = initialState(world, machine, pid, settings, loaded.localNode, loaded.key);
     const first = randomInteger(world, START_MS.announce[0], START_MS.announce[1]);
-    const refusal = quorumRefusal(optionLookup(settings.entries), settings.nodes);
-    if (refusal !== null) {
-      logStarting(world, machine, pid);
-      logServices(world, machine as CorosyncMachine, refusal);
-      machine.corosync = null;
-      return { kind: 'failed', status: REFUSED_EXIT_STATUS, after: first + START_MS.run };
+    const starting = machine as CorosyncMachine;
+    if (isCrashing(config)) {
+      if (hasEmptyNode(config)) noticeNotSimulated(world, machine.name, "corosync's log of an empty node section");
+      scheduleStartStage(world, machine, FAIL_MS, pid, 'abort');
+      return { kind: 'asynchronous' };
     }
+
+    const refusal = providerFailure(optionLookup(settings.entries), settings.nodes);
+    const isBound = settings.transport === 'knet' || interfaceAddress(world, starting) !== null;
+    if (!isBound || refusal !== null) {
+      logTransport(world, starting);
+      if (isBound) logServices(world, starting, refusal);
+      machine.corosync = null;
+      const status = isBound ? REFUSED_EXIT_STATUS : UNBOUND_EXIT_STATUS;
+      return { kind: 'failed', status, after: first + START_MS.run };
+    }
+
     scheduleStartStage(world, machine, first, pid, 'announce');
+    if (!canFormRing(world, starting)) {
+      scheduleStartStage(world, machine, STALL_MS, pid, 'stall');
+      return { kind: 'asynchronous' };
+    }
     scheduleStartStage(world, machine, first + START_MS.run, pid, 'run');
     return { kind: 'starting', readyAfter: first + START_MS.run + START_MS.ready };
   },
@@ -80,13 +105,7 @@ const behaviour: ServiceBehaviour = {
 
 export const services: ServiceTable = { [COROSYNC_UNIT]: behaviour };
 
-function scheduleStartStage(
-  world: World,
-  machine: Machine,
-  delay: Millis,
-  pid: number,
-  stage: 'announce' | 'run',
-): void {
+function scheduleStartStage(world: World, machine: Machine, delay: Millis, pid: number, stage: StartStage): void {
   schedule(world, delay, 'corosync.start', { machine: machine.name, pid, stage }, { machine: machine.name });
 }
 
@@ -153,17 +172,14 @@ export function localAddresses(
 }
 
 /** Runs one stage of corosync's startup. */
-export function continueStart(world: World, machine: CorosyncMachine, stage: 'announce' | 'run'): void {
-  if (stage === 'announce') {
-    logStarting(world, machine, machine.corosync.pid);
-    if (machine.corosync.settings.transport === 'knet') {
-      corosyncLog(world, machine, 'TOTEM', 'Initializing transport (Kronosnet).');
-    } else {
-      const name = machine.corosync.settings.transport === 'udpu' ? 'UDP/IP Unicast' : 'UDP/IP Multicast';
-      corosyncLog(world, machine, 'TOTEM', `Initializing transport (${name}).`);
-    }
-    return;
-  }
+export function continueStart(world: World, machine: CorosyncMachine, stage: StartStage): void {
+  if (stage === 'announce') logTransport(world, machine);
+  else if (stage === 'run') runServices(world, machine);
+  else if (stage === 'stall') logStall(world, machine);
+  else serviceExited(world, machine.name, COROSYNC_UNIT, { kind: 'signal', signal: 'ABRT' });
+}
+
+function runServices(world: World, machine: CorosyncMachine): void {
   logServices(world, machine);
   noticeConfiguration(world, machine, machine.corosync.settings.entries);
   openSockets(machine);

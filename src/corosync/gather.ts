@@ -17,6 +17,7 @@ import { hasWeakLink } from './hops';
 import { corosyncLog } from './journal';
 import { canDeliver, msUntilLinkUp } from './links';
 import { ringText } from './membership';
+import { isFullMesh, missCommitToken } from './mesh';
 import { broadcast, type Form, type Message, send, WIRE_MS } from './messages';
 import { type CorosyncMachine, clusterDaemons, type Daemon, draftOf } from './nodes';
 import { isEqual, isSubset, union, without } from './sets';
@@ -135,6 +136,9 @@ export function receiveJoin(
     gather.processors = union(gather.processors, union(processors, [from]));
     gather.failed = union(gather.failed, without(failed, [nodeId]));
     broadcastJoin(world, machine, gather);
+    // The sender's timeout may be the only one, so its next repeat of this message would bring the agreement.
+    const isSame = isEqual(processors, gather.processors) && isEqual(failed, gather.failed);
+    if (isSame && !isFullMesh(reachedDaemons(world, machine, processors))) gather.agreed = union(gather.agreed, [from]);
     formRingIfAgreed(world, machine, gather);
   }
 }
@@ -151,19 +155,27 @@ function excludeSender(world: World, machine: CorosyncMachine, gather: GatherSta
   formRingIfAgreed(world, machine, gather);
 }
 
+/** This daemon, and those with these ids that it can send to. */
+const reachedDaemons = (world: World, machine: CorosyncMachine, nodeIds: readonly number[]): Daemon[] =>
+  clusterDaemons(world, machine).filter(
+    (to) => nodeIds.includes(to.corosync.nodeId) && (to.name === machine.name || canDeliver(machine, to)),
+  );
+
 /** Forms the ring if all remaining nodes have agreed and this node has the lowest id among them. */
 function formRingIfAgreed(world: World, machine: CorosyncMachine, gather: GatherState): void {
   const { totem, nodeId } = machine.corosync;
   const members = without(gather.processors, gather.failed);
   invariant(!gather.failed.includes(nodeId), 'a node never declares itself failed');
   if (gather.excluded || !isSubset(members, gather.agreed) || members[0] !== nodeId) return;
+  const receivers = reachedDaemons(world, machine, members);
+  if (!isFullMesh(receivers)) {
+    missCommitToken(world, receivers, totem.members);
+    return;
+  }
   const sequence = Math.max(totem.highestSequence, totem.ring.sequence) + 4;
   totem.state = 'commit';
   totem.counters.commitEntered++;
   cancelConsensusTimeout(world, machine);
-  const receivers = clusterDaemons(world, machine).filter(
-    (to) => members.includes(to.corosync.nodeId) && (to.name === machine.name || canDeliver(machine, to)),
-  );
   const previous = Object.fromEntries(
     receivers.map(({ corosync }) => [corosync.nodeId, ringText(corosync.totem.ring)]),
   );

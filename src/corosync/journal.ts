@@ -1,4 +1,5 @@
 import { logTo } from '../machine/log';
+import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { appendToLogfile } from './logfile';
@@ -17,7 +18,20 @@ export function corosyncLog(
   text: string,
   priority: keyof typeof PRIORITY = 'notice',
 ): void {
-  const corosync = machine.corosync;
+  logAs(world, machine, machine.corosync, subsystem, text, priority);
+}
+
+/** Enough of a daemon to log for it, even if it will never run. */
+export type Logger = Pick<CorosyncState, 'pid' | 'settings'>;
+
+export function logAs(
+  world: World,
+  machine: Machine,
+  corosync: Logger | null,
+  subsystem: Subsystem,
+  text: string,
+  priority: keyof typeof PRIORITY,
+): void {
   const line = `[${subsystem.padEnd(6)}] ${text}`;
   const message = `  ${line}`;
   if (corosync !== null) {

@@ -9,15 +9,16 @@ import { randomInteger } from '../kernel/random';
 import { entryOf } from '../kernel/records';
 import { isDropped } from '../network/faults';
 import { connect, isFilteredBackwards } from '../network/reach';
-import { resolveHost } from '../network/resolve';
 import { reversed } from '../network/weak-links';
 import type { InterfaceSettings, LinkState } from '../world/corosync';
 import type { Weakness } from '../world/fault';
 import type { World } from '../world/world';
+import { areCompatible, canSendFrom } from './compatibility';
 import { CHECK_MS } from './heartbeats';
 import { corosyncLog } from './journal';
 import { applyConnectivity, bringUp, type Connectivity, type PingPhase, takeDown } from './link-timing';
 import { type CorosyncMachine, type Daemon, liveDaemons } from './nodes';
+import { addressOf } from './ring-addresses';
 import { linkNumbers } from './settings';
 
 declare module '../kernel/events' {
@@ -76,11 +77,6 @@ function newLink(localAddress: string, remoteAddress: string): LinkState {
   };
 }
 
-/** First address that the machine's resolver gives for a nodelist address. */
-export function addressOf(world: World, machineName: string, name: string | undefined): string | null {
-  return name === undefined ? null : (resolveHost(world, machineName, name)[0] ?? null);
-}
-
 /** Rechecks connectivity on every link of every live daemon, and schedules state changes for the links affected. */
 export function examineLinks(world: World): void {
   const view = plain(world);
@@ -137,11 +133,12 @@ function probeLink(
   const flow = { sourcePort: settings.port, established: link.connected };
   const there = connect(world, machine.name, link.remoteAddress, settings.port, 'udp', flow);
   const back = entryOf(other?.corosync.links[machine.corosync.nodeId], number);
-  if (!other || !back || !haveMatchingCrypto(machine, other)) {
+  if (!other || !back || !areCompatible(machine, other, number)) {
     return { passes: false, sends: false, refused: there.kind === 'refused' };
   }
   // knet answers only packets whose source address is in its nodelist.
-  if (back.remoteAddress !== link.localAddress || link.remoteAddress !== back.localAddress) {
+  const isListed = back.remoteAddress === link.localAddress && link.remoteAddress === back.localAddress;
+  if (!isListed || !canSendFrom(world, machine, link.localAddress) || !canSendFrom(world, other, back.localAddress)) {
     return { passes: false, sends: false, refused: false };
   }
   // Stateful firewalls admit replies, so the link works if either side accepts new packets.
@@ -155,13 +152,6 @@ function probeLink(
     isFilteredBackwards(world, machine.name, link.remoteAddress, settings.port);
   if (!passes || !way.weakness) return { passes, sends, refused: false };
   return { passes, sends, refused: false, weakness: way === there ? way.weakness : reversed(way.weakness) };
-}
-
-/** Whether two daemons use the same transport, cipher, hash and key. Otherwise they discard each other's packets. */
-function haveMatchingCrypto(a: Daemon, b: Daemon): boolean {
-  const cryptoOf = ({ corosync }: Daemon) =>
-    `${corosync.settings.crypto.cipher}/${corosync.settings.crypto.hash}/${corosync.key}`;
-  return a.corosync.settings.transport === b.corosync.settings.transport && cryptoOf(a) === cryptoOf(b);
 }
 
 /** Whether a one-way network fault drops only the packets from `b` to `a`. */

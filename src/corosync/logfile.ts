@@ -14,7 +14,7 @@ const LIMIT = 64 * 1024;
 export function appendToLogfile(
   world: World,
   machine: Machine,
-  corosync: CorosyncState,
+  corosync: Pick<CorosyncState, 'pid' | 'settings'>,
   logfile: string,
   message: string,
 ): void {

@@ -1,3 +1,6 @@
+import { lookup, normalizePath, parentPath } from '../machine/files';
+import type { LoggingSettings } from '../world/corosync';
+import type { Machine } from '../world/machine';
 import { type ConfigSection, type CorosyncConfig, lastValue, sectionsOf } from './config';
 
 const SWITCH = ['on', 'off'];
@@ -49,7 +52,20 @@ export function loggingProblem(config: CorosyncConfig): string | null {
 function wrongOption(section: ConfigSection): string | null {
   for (const [name, [allowed, complaint]] of Object.entries(OPTIONS)) {
     const value = lastValue(section, name);
-    if (value !== undefined && !allowed.includes(value)) return complaint ?? `unknown value for ${name}.`;
+    // The names of syslog's priorities and facilities may be in capitals.
+    if (value !== undefined && !allowed.includes(complaint ? value.toLowerCase() : value))
+      return complaint ?? `unknown value for ${name}.`;
   }
   return null;
+}
+
+export function logfileProblem(machine: Machine, { toLogfile, logfile }: LoggingSettings): string | null {
+  if (!toLogfile || !logfile) return null;
+
+  const path = normalizePath(logfile, '/');
+  const isFolder = (each: string) => lookup(machine, each)?.kind === 'directory';
+  if (isFolder(parentPath(path)) && !isFolder(path)) return null;
+
+  const reason = isFolder(path) ? 'Is a directory (21)' : 'No such file or directory (2)';
+  return `parse error in config: Can't open logfile '${logfile}' for reason: ${reason}.`;
 }

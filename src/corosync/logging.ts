@@ -22,7 +22,7 @@ function settingsIn(sections: readonly ConfigSection[]): LoggingSettings {
   const isOn = (key: string, otherwise: string) => ['yes', 'on', 'trace'].includes(valueIn(sections, key) ?? otherwise);
   const debug = isOn('debug', 'off');
   const priority = (key: string) => {
-    const name = debug ? undefined : valueIn(sections, key);
+    const name = debug ? undefined : valueIn(sections, key)?.toLowerCase();
     return name === undefined ? undefined : PRIORITIES.indexOf(name === 'error' ? 'err' : name);
   };
   const [syslogPriority, logfilePriority] = [priority('syslog_priority'), priority('logfile_priority')];

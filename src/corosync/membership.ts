@@ -51,9 +51,9 @@ export function announce(world: World, machine: Machine, change: MembershipChang
   schedule(world, 0, 'corosync.announce', { machine: machine.name, change }, { machine: machine.name });
 }
 
-/** Formats a ring id as `LOWEST_NODE_ID.SEQUENCE` with the sequence in hexadecimal, as all tools print it. */
+/** Formats a ring id as `LOWEST_NODE_ID.SEQUENCE` in hexadecimal, as all tools print it. */
 export function ringText(ring: RingId): string {
-  return `${ring.representative}.${ring.sequence.toString(16)}`;
+  return `${ring.representative.toString(16)}.${ring.sequence.toString(16)}`;
 }
 
 /** The membership as local clients see it; null while the daemon doesn't answer. */

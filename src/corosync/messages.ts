@@ -26,6 +26,8 @@ export type Message =
   | { kind: 'reload' }
   | { kind: 'expected-votes'; votes: number }
   | { kind: 'node-votes'; nodeId: number; votes: number }
+  /** The sender's votes after a reload, and its expected votes if it has quorum. */
+  | { kind: 'reloaded-votes'; votes: number; expected: number }
   | { kind: 'cancel-waiting' }
   | { kind: 'kill'; nodeId: number };
 

@@ -38,7 +38,7 @@ it('without options, only a majority counts', () => {
 });
 
 it.each<[Options, number, object]>([
-  [{ provider: 'other' }, 2, { provider: null }],
+  [{ provider: 'other' }, 2, { provider: 'other' }],
   [{ two_node: '1' }, 2, { twoNode: true, waitForAll: true }],
   [{ two_node: '1', wait_for_all: '0' }, 2, { twoNode: true, waitForAll: false }],
   [{ two_node: '1', ...TIE }, 2, { twoNode: false, autoTieBreaker: true }],

@@ -13,6 +13,8 @@ export function parseCount(value: string | undefined): number | null {
   return value !== undefined && /^\d+$/.test(value) ? Number(value) : null;
 }
 
+const isOn = (value: string | undefined): boolean => Boolean(parseCount(value));
+
 /** Returns a lookup of quorum options in a list of cmap entries. */
 export function optionLookup(entries: readonly { key: string; value: string }[]): GivenOption {
   return (key) => entries.findLast((entry) => entry.key === `quorum.${key}`)?.value;
@@ -24,14 +26,14 @@ export function quorumOptions(
   nodes: readonly Pick<CorosyncNode, 'votes'>[],
   deviceSettings: Record<string, string> = {},
 ): QuorumSettings {
-  const on = (key: string) => given(key) === '1';
+  const on = (key: string) => isOn(given(key));
   const tieBreakerNode = tieBreakerNodes(given('auto_tie_breaker_node') ?? 'lowest');
   const waitForAll = given('wait_for_all') === undefined ? on('two_node') : on('wait_for_all');
   const odd = nodes.reduce((sum, node) => sum + node.votes, 0) % 2 === 1;
   const autoTieBreaker = on('auto_tie_breaker') && tieBreakerNode !== null && (!odd || waitForAll);
   return {
-    provider: given('provider') === 'corosync_votequorum' ? 'corosync_votequorum' : null,
-    expectedVotes: parseCount(given('expected_votes')),
+    provider: given('provider') ?? null,
+    expectedVotes: parseCount(given('expected_votes')) || null,
     twoNode: on('two_node') && !(on('auto_tie_breaker') && tieBreakerNode !== null),
     waitForAll,
     autoTieBreaker,
@@ -64,11 +66,19 @@ function deviceOf(given: GivenOption, nodes: number, settings: Record<string, st
   };
 }
 
+/** Returns why the quorum service doesn't load, or null if it does. */
+export function providerFailure(given: GivenOption, nodes: readonly Pick<CorosyncNode, 'votes'>[]): string | null {
+  if ((given('provider') ?? 'corosync_votequorum') !== 'corosync_votequorum') return 'Invalid quorum provider';
+
+  const refusal = quorumRefusal(given, nodes);
+  return refusal === null ? null : `configuration error: ${refusal}`;
+}
+
 /** Returns the error with which votequorum refuses to start with these options, or null if it accepts them. */
 export function quorumRefusal(given: GivenOption, nodes: readonly Pick<CorosyncNode, 'votes'>[]): string | null {
   if (given('provider') !== 'corosync_votequorum') return null;
-  const on = (key: string) => given(key) === '1';
-  const expected = parseCount(given('expected_votes'));
+  const on = (key: string) => isOn(given(key));
+  const expected = parseCount(given('expected_votes')) || null;
   if (nodes.length === 0 && expected === null) return 'nodelist or quorum.expected_votes must be configured!';
   const options = quorumOptions(given, nodes);
   if (options.device !== null) {
@@ -103,7 +113,7 @@ export function votesAtStart(options: QuorumSettings, nodes: readonly Pick<Coros
 
 /** Returns the messages that votequorum logs at startup about options that it ignores or disables. */
 export function quorumWarnings(given: GivenOption, nodes: readonly Pick<CorosyncNode, 'votes'>[]): QuorumWarning[] {
-  const tie = given('auto_tie_breaker') === '1';
+  const tie = isOn(given('auto_tie_breaker'));
   const node = given('auto_tie_breaker_node');
   const crit = (...lines: string[]) => lines.map((text): QuorumWarning => ({ priority: 'critical', text }));
   if (!tie)
@@ -116,7 +126,7 @@ export function quorumWarnings(given: GivenOption, nodes: readonly Pick<Corosync
     return [{ priority: 'warning', text }];
   }
   const remarks: QuorumWarning[] = [];
-  if (given('two_node') === '1')
+  if (isOn(given('two_node')))
     remarks.push(
       ...crit(
         'two_node and auto_tie_breaker are both specified but are not compatible.',
@@ -124,7 +134,7 @@ export function quorumWarnings(given: GivenOption, nodes: readonly Pick<Corosync
       ),
     );
   if (quorumOptions(given, nodes).autoTieBreaker) return remarks;
-  if (given('last_man_standing') === '1')
+  if (isOn(given('last_man_standing')))
     return [
       ...remarks,
       ...crit(

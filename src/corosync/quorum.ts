@@ -25,8 +25,9 @@ declare module '../kernel/events' {
 
 /** Returns votequorum's state at daemon startup. */
 export function initialVotes(settings: CorosyncSettings, nodeId: number): VotequorumState {
-  const expectedVotes = votesAtStart(settings.quorum, settings.nodes);
   const own = settings.nodes.find((node) => node.nodeId === nodeId)?.votes ?? 1;
+  const { device } = settings.quorum;
+  const expectedVotes = Math.max(votesAtStart(settings.quorum, settings.nodes), device ? own + device.votes : 0);
   const twoNode = settings.quorum.twoNode;
   return {
     quorate: settings.quorum.provider === null,
@@ -60,14 +61,21 @@ export function synchronizeVotes(world: World, machine: CorosyncMachine, left: r
   const others = clusterDaemons(world, machine).filter(
     (each) => each.name !== machine.name && quorum.members.includes(each.corosync.nodeId),
   );
-  // Take the highest expected votes among the quorate members, or among all members if none is quorate.
-  const quorate = [corosync, ...others.map((each) => each.corosync)].filter((each) => each.quorum.quorate);
-  const askedFor = quorate.length > 0 ? quorate : [corosync, ...others.map((each) => each.corosync)];
+  // Only members that came with quorum pass their expected votes on. Some have already counted the new ring.
+  quorum.wasQuorate = quorum.quorate;
+  const cameQuorate = ({ quorum: theirs, settings }: CorosyncState) =>
+    settings.quorum.provider !== null &&
+    (theirs.ring.sequence === quorum.ring.sequence ? (theirs.wasQuorate ?? theirs.quorate) : theirs.quorate);
+  // Without such a member, a node whose corosync.conf gives another number keeps it.
+  const isAlike = (each: CorosyncState) => each.quorum.expectedBarrier === quorum.expectedBarrier;
+  const members = [corosync, ...others.map((each) => each.corosync)];
+  const quorate = members.filter(cameQuorate);
+  const askedFor = quorate.length > 0 ? quorate : members.filter(isAlike);
   quorum.expectedVotes = Math.max(...askedFor.map((each) => each.quorum.expectedVotes));
   for (const { corosync: other } of others) {
-    quorum.votes[other.nodeId] = other.quorum.votes[other.nodeId] ?? 1;
+    quorum.votes[other.nodeId] = other.settings.quorum.provider === null ? 0 : (other.quorum.votes[other.nodeId] ?? 1);
     // wait_for_all ends for a node that joins an already quorate partition.
-    if (quorum.waiting && other.quorum.quorate && !other.quorum.waiting) quorum.waiting = false;
+    if (quorum.waiting && cameQuorate(other) && !other.quorum.waiting) quorum.waiting = false;
   }
   quorum.expectedByNode = { [corosync.nodeId]: quorum.expectedVotes };
   for (const { corosync: other } of others) quorum.expectedByNode[other.nodeId] = quorum.expectedVotes;
@@ -248,10 +256,27 @@ export function cancelWaiting(world: World, machine: CorosyncMachine): void {
 /** Applies the node votes, expected votes and two_node setting of a reloaded configuration. */
 export function reloadVotes(world: World, machine: CorosyncMachine): void {
   const { quorum, settings } = machine.corosync;
-  quorum.votes = Object.fromEntries(settings.nodes.map((node) => [node.nodeId, node.votes]));
+  // A member that is no longer listed has no votes.
+  const unlisted = quorum.members.map((nodeId) => [nodeId, 0]);
+  quorum.votes = Object.fromEntries([...unlisted, ...settings.nodes.map((node) => [node.nodeId, node.votes])]);
   quorum.twoNode = settings.quorum.twoNode;
   quorum.expectedBarrier = configuredVotes(settings.quorum, settings.nodes);
   changeExpected(machine, quorum.expectedBarrier);
+  recalculateAndNotify(world, machine);
+}
+
+/** Takes over what a member has reloaded, which matters if this node's own file says something else. */
+export function adoptVotes(
+  world: World,
+  machine: CorosyncMachine,
+  nodeId: number,
+  { votes, expected }: { votes: number; expected: number },
+): void {
+  const { quorum } = machine.corosync;
+  if (quorum.votes[nodeId] === votes && quorum.expectedVotes >= expected) return;
+
+  quorum.votes[nodeId] = votes;
+  changeExpected(machine, Math.max(quorum.expectedVotes, expected));
   recalculateAndNotify(world, machine);
 }
 

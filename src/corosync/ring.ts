@@ -14,10 +14,11 @@ import { cancelConsensusTimeout, scheduleDiscovery } from './gather';
 import { hasWeakLink } from './hops';
 import { corosyncLog } from './journal';
 import { announce, membersOf, ringText } from './membership';
+import { hasHalfLinkedOutsider } from './mesh';
 import type { Form } from './messages';
-import { type CorosyncMachine, clusterDaemons } from './nodes';
+import { type CorosyncMachine, clusterDaemons, type Daemon } from './nodes';
 import { synchronizeVotes, updateTotalVotes } from './quorum';
-import { union, without } from './sets';
+import { isEqual, union, without } from './sets';
 import { cancelTokenTimers, scheduleTokenCheck } from './token';
 
 declare module '../kernel/events' {
@@ -195,15 +196,24 @@ export function finishSynchronization(world: World, machine: CorosyncMachine): v
   }
   invariant(totem.gather === null, 'services synchronize only after the membership is agreed');
   invariant(totem.members.includes(corosync.nodeId), 'a node is a member of its own ring');
+  const newest = Math.max(...totem.members.map((member) => corosync.known[member]?.configVersion ?? 0));
+  if (isOutdated(machine, newest)) {
+    exitAsOutdated(world, machine, newest);
+    return;
+  }
+  // Nobody finishes synchronizing with a member that is about to exit.
+  const isLeaving = (other: Daemon) => totem.members.includes(other.corosync.nodeId) && isOutdated(other, newest);
+  if (newest > 0 && clusterDaemons(world, machine).some(isLeaving)) return;
   totem.synchronizing = false;
   const before = quorum.members;
-  if (isFirstJoin(machine) && isOutdated(world, machine)) return;
+  // The next gathering begins before the services finish, so their clients hear of no change.
+  if (isEqual(before, totem.members) && !totem.rejoined && hasHalfLinkedOutsider(world, machine)) return;
   quorum.ring = { ...totem.ring };
   quorum.members = [...totem.members];
   quorum.previousMembers = [...before];
   dropStaleVote(world, machine);
   synchronizeVotes(world, machine, without(before, quorum.members));
-  logMembers(world, machine);
+  if (corosync.settings.quorum.provider !== null) logMembers(world, machine);
   corosyncLog(world, machine, 'MAIN', 'Completed service synchronization, ready to provide service.');
   if (corosync.phase === 'starting') corosync.phase = 'running';
   const stayed = without(before, totem.rejoined ?? []).filter((member) => quorum.members.includes(member));
@@ -219,23 +229,24 @@ export function finishSynchronization(world: World, machine: CorosyncMachine): v
 }
 
 /** Whether a daemon's services synchronize with others for the first time since its start. */
-function isFirstJoin({ corosync: { quorum, totem, known, nodeId } }: CorosyncMachine): boolean {
+function isFirstJoin({ corosync: { quorum, totem, known, nodeId } }: Daemon): boolean {
   if (totem.members.length < 2 || quorum.members.some((member) => member !== nodeId)) return false;
   return Object.entries(known).every(
     ([id, { joinCount }]) => Number(id) === nodeId || (totem.members.includes(Number(id)) && joinCount === 1),
   );
 }
 
-/** Schedules the daemon's exit and returns true if another member has a newer config_version. Version 0 means unset. */
-function isOutdated(world: World, machine: CorosyncMachine): boolean {
-  const { known, settings } = machine.corosync;
-  const newest = Math.max(...machine.corosync.totem.members.map((member) => known[member]?.configVersion ?? 0));
-  const own = settings.configVersion;
-  if (own === 0 || newest <= own) return false;
+/** Whether a daemon joins with an older config_version than the members' newest. Version 0 means unset. */
+function isOutdated(daemon: Daemon, newest: number): boolean {
+  const own = daemon.corosync.settings.configVersion;
+  return own !== 0 && own < newest && isFirstJoin(daemon);
+}
+
+function exitAsOutdated(world: World, machine: CorosyncMachine, newest: number): void {
+  const own = machine.corosync.settings.configVersion;
   const text = `Received config version (${newest}) is different than my config version (${own})! Exiting`;
   corosyncLog(world, machine, 'CMAP', text, 'error');
   schedule(world, 0, 'corosync.outdated', { machine: machine.name }, { machine: machine.name });
-  return true;
 }
 
 /** Logs the member list, e.g. `Members[2]: 1 2`, after a membership change. */

@@ -5,7 +5,15 @@ import type {
   QuorumSettings,
   TotemSettings,
 } from '../world/corosync';
-import { type ConfigSection, type CorosyncConfig, lastValue, sectionsOf, valuesUnder, valueUnder } from './config';
+import {
+  type ConfigSection,
+  type CorosyncConfig,
+  lastValue,
+  newSection,
+  sectionsOf,
+  valuesUnder,
+  valueUnder,
+} from './config';
 import { loggingSettings } from './logging';
 import { parseCount, quorumOptions } from './quorum-options';
 
@@ -70,13 +78,12 @@ function cryptoOf(config: CorosyncConfig): CorosyncSettings['crypto'] {
 }
 
 function nodesOf(config: CorosyncConfig): CorosyncNode[] {
-  const defaultVotes = parseCount(valueUnder(config, ['quorum'], 'votes')) ?? 1;
   return sectionsOf(config, 'nodelist')
     .flatMap((list) => sectionsOf(list, 'node'))
-    .map((node) => nodeOf(node, defaultVotes));
+    .map(nodeOf);
 }
 
-function nodeOf(node: ConfigSection, defaultVotes: number): CorosyncNode {
+function nodeOf(node: ConfigSection): CorosyncNode {
   const addresses: Record<string, string> = {};
   for (const link of LINK_NUMBERS) {
     const address = lastValue(node, `ring${link}_addr`);
@@ -86,7 +93,7 @@ function nodeOf(node: ConfigSection, defaultVotes: number): CorosyncNode {
     nodeId: parseCount(lastValue(node, 'nodeid')) ?? 0,
     name: lastValue(node, 'name') ?? null,
     addresses,
-    votes: parseCount(lastValue(node, 'quorum_votes')) ?? defaultVotes,
+    votes: parseCount(lastValue(node, 'quorum_votes')) ?? 1,
   };
 }
 
@@ -118,12 +125,16 @@ function interfacesOf(config: CorosyncConfig, nodes: readonly CorosyncNode[], to
   const interfaces: Record<string, InterfaceSettings> = {};
   for (const link of LINK_NUMBERS) {
     if (!nodes.some((node) => node.addresses[link] !== undefined)) continue;
-    const section = sections.find((each) => (parseCount(lastValue(each, 'linknumber')) ?? 0) === link);
+    const own = sections.filter((each) => (parseCount(lastValue(each, 'linknumber')) ?? 0) === link);
+    const section = newSection(
+      'interface',
+      own.flatMap(({ values }) => values),
+    );
     const given = (key: string) => parseCount(lastValue(section, key));
     const pongCount = given('knet_pong_count') ?? DEFAULT.pongCount;
     const timeout = given('knet_ping_timeout');
     interfaces[link] = {
-      port: given('mcastport') ?? DEFAULT.port,
+      port: given('mcastport') || DEFAULT.port + link,
       pongCount,
       pingInterval: given('knet_ping_interval') ?? Math.floor(token / (pongCount * 2)),
       pingTimeout: timeout ?? Math.floor(token / pongCount),
@@ -151,9 +162,15 @@ function entriesOf(config: CorosyncConfig): CorosyncSettings['entries'] {
   const entries: CorosyncSettings['entries'] = [];
   let nodes = 0;
   const visit = (section: ConfigSection, prefix: string) => {
-    for (const [key, value] of section.values) entries.push({ key: `${prefix}${key}`, value });
-    for (const child of section.sections) {
+    for (const [name, value] of section.values) {
+      // corosync ignores `ringnumber`, and stores it without the link's number.
+      const key = `${name === 'ringnumber' ? prefix.replace(/\d+\.$/, '') : prefix}${name}`;
+      entries.push(name.includes('.') ? { key, value, isText: true } : { key, value });
+    }
+    for (const [position, child] of section.sections.entries()) {
       if (prefix === 'nodelist.' && child.name === 'node') visit(child, `nodelist.node.${nodes++}.`);
+      else if (prefix.startsWith('totem.interface.') && child.name === 'member')
+        entries.push({ key: `${prefix}member.${position}`, value: lastValue(child, 'memberaddr') ?? '' });
       else if (prefix === 'totem.' && child.name === 'interface') {
         visit(child, `totem.interface.${parseCount(lastValue(child, 'linknumber')) ?? 0}.`);
       } else visit(child, `${prefix}${child.name}.`);

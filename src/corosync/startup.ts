@@ -5,35 +5,34 @@ import { profileOf } from '../machine/distribution/profile';
 import type { CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { corosyncLog, logToJournal } from './journal';
+import { corosyncLog, type Logger, logAs, logToJournal } from './journal';
 import { logBestLink } from './links';
 import type { CorosyncMachine } from './nodes';
-import { CONFIG_EXIT_STATUS, type ConfigProblem } from './problems';
+import type { ConfigProblem } from './problems';
 import { logWaitingForAll } from './quorum';
 import { optionLookup, quorumWarnings } from './quorum-options';
+import { addressOf } from './ring-addresses';
 
 export const COROSYNC_VERSION = '3.1.7';
 
 /** Logs corosync's version and built-in features, the first lines of every start. */
-export function logStarting(world: World, machine: Machine, pid: number): void {
-  const line = (text: string, priority: 'notice' | 'info') => {
-    if (machine.corosync === null) logToJournal(world, machine, `  [MAIN  ] ${text}`, pid, priority);
-    else corosyncLog(world, machine, 'MAIN', text, priority);
-  };
-  line(`Corosync Cluster Engine ${COROSYNC_VERSION} starting up`, 'notice');
-  line(`Corosync built-in features: ${profileOf(machine).corosync.features}`, 'info');
+export function logStarting(world: World, machine: Machine, daemon: Logger): void {
+  logAs(world, machine, daemon, 'MAIN', `Corosync Cluster Engine ${COROSYNC_VERSION} starting up`, 'notice');
+  logAs(world, machine, daemon, 'MAIN', `Corosync built-in features: ${profileOf(machine).corosync.features}`, 'info');
 }
 
 /** Logs the configuration error that prevents corosync from starting. */
 export function logProblem(world: World, machine: Machine, pid: number, problem: ConfigProblem): void {
-  if (problem.kind === 'file') {
-    logToJournal(world, machine, problem.message, pid);
+  const { message, exitsAt, status, settings } = problem;
+  if (exitsAt === null || !settings) {
+    logToJournal(world, machine, message, pid);
     return;
   }
-  logStarting(world, machine, pid);
-  logToJournal(world, machine, `  [MAIN  ] ${problem.message}`, pid);
-  const text = `Corosync Cluster Engine exiting with status ${CONFIG_EXIT_STATUS} at ${problem.exitsAt}.`;
-  logToJournal(world, machine, `  [MAIN  ] ${text}`, pid);
+
+  const daemon = { pid, settings };
+  logStarting(world, machine, daemon);
+  for (const text of [message, `Corosync Cluster Engine exiting with status ${status} at ${exitsAt}.`])
+    logAs(world, machine, daemon, 'MAIN', text, 'error');
 }
 
 /** Exit status when a service engine doesn't load. */
@@ -48,6 +47,7 @@ export function logServices(world: World, machine: CorosyncMachine, refusal: str
     corosyncLog(world, machine, 'TOTEM', 'totemknet initialized', 'info');
     corosyncLog(world, machine, 'KNET', 'pmtud: MTU manually set to: 0', 'info');
     if (machine.corosync.key !== null) logCryptoModule(world, machine);
+    logCompression(world, machine);
   }
   const loaded = (name: string) => corosyncLog(world, machine, 'SERV', `Service engine loaded: corosync ${name}`);
   const server = (name: string) => corosyncLog(world, machine, 'QB', `server name: ${name}`, 'info');
@@ -78,18 +78,19 @@ export function logServices(world: World, machine: CorosyncMachine, refusal: str
         `Quorum provider: ${settings.quorum.provider} failed to initialize.`,
         'critical',
       );
-      const reason = `configuration error: ${refusal}`;
       corosyncLog(
         world,
         machine,
         'SERV',
-        `Service engine 'corosync_quorum' failed to load for reason '${reason}'`,
+        `Service engine 'corosync_quorum' failed to load for reason '${refusal}'`,
         'error',
       );
       const text = `Corosync Cluster Engine exiting with status ${REFUSED_EXIT_STATUS} at service.c:356.`;
       corosyncLog(world, machine, 'MAIN', text, 'error');
       return;
     }
+    if (settings.quorum.allowDownscale)
+      corosyncLog(world, machine, 'VOTEQ', 'Unable to update ev_tracking_barrier on disk data!!!', 'warning');
     if (machine.corosync.quorum.waiting) logWaitingForAll(world, machine);
     loaded('vote quorum service v1.0 [5]');
     server('votequorum');
@@ -102,6 +103,7 @@ export function logServices(world: World, machine: CorosyncMachine, refusal: str
 export function logLinks(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   logConfiguredLinks(world, machine);
+  if (corosync.settings.transport === 'udpu') logUnicastMembers(world, machine);
   if (corosync.settings.transport !== 'knet') return;
   for (const number of Object.keys(corosync.localAddresses)) {
     const text = `link: Resetting MTU for link ${number} because host ${corosync.nodeId} joined`;
@@ -119,8 +121,28 @@ function logConfiguredLinks(world: World, machine: CorosyncMachine): void {
     const port = entryOf(corosync.settings.totem.interfaces, number)?.port ?? 0;
     corosyncLog(world, machine, 'TOTEM', `Configuring link ${number}`, 'info');
     const text = `Configured link number ${number}: local addr: ${address}, port=${port}`;
-    corosyncLog(world, machine, 'TOTEM', text, 'info');
+    if (corosync.settings.transport === 'knet') corosyncLog(world, machine, 'TOTEM', text, 'info');
   }
+}
+
+function logUnicastMembers(world: World, machine: CorosyncMachine): void {
+  for (const { addresses } of machine.corosync.settings.nodes) {
+    const address = addressOf(world, machine.name, Object.values(addresses)[0]);
+    if (address !== null) corosyncLog(world, machine, 'TOTEM', `adding new UDPU member {${address}}`);
+  }
+}
+
+/** zlib compresses nothing at corosync's default level. */
+function logCompression(world: World, machine: CorosyncMachine): void {
+  const given = (name: string) =>
+    machine.corosync.settings.entries.findLast(({ key }) => key === `totem.knet_compression_${name}`)?.value;
+  if (given('model') !== 'zlib' || Number(given('level') ?? 0) !== 0) return;
+
+  for (const result of [
+    'did not generate any compressed data (source: 65562 destination: 65578)',
+    'did not work, switching to default (-1)',
+  ])
+    corosyncLog(world, machine, 'KNET', `compress: Requested compression level (0) ${result}`, 'warning');
 }
 
 function logCryptoModule(world: World, machine: CorosyncMachine): void {

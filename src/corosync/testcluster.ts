@@ -8,12 +8,12 @@ import { testMachine, testNic, testWorld } from '../network/testworld';
 import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { AUTHKEY } from './authkey';
 import { COROSYNC_CONF, formatCorosyncConf, newSection } from './config';
 import { services } from './daemon';
 import { corosyncHandlers } from './handlers';
 import type { MembershipChange } from './membership';
 import { ringText } from './membership';
-import { AUTHKEY } from './problems';
 import { quorumFlags } from './quorum';
 
 const UNIT = 'corosync.service';

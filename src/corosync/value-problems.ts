@@ -1,10 +1,11 @@
 /** The checks that corosync's parser applies to each value of corosync.conf. */
-import type { ConfigSection, CorosyncConfig } from './config';
+import { findGroup, findUser } from '../machine/accounts';
+import type { Machine } from '../world/machine';
 
 /** Patterns of the keys that take a non-negative integer, each with its maximum value. */
 const INTEGER_KEYS: readonly [RegExp, number][] = [
   [
-    /^totem\.(version|token|token_warning|token_coefficient|token_retransmit|token_retransmits_before_loss_const|hold|consensus|join|send_join|merge|downcheck|fail_recv_const|seqno_unchanged_const|heartbeat_failures_allowed|max_network_delay|window_size|max_messages|miss_count_const|knet_pmtud_interval|knet_mtu|knet_compression_threshold|netmtu|nodeid)$/,
+    /^totem\.(version|token|token_warning|token_coefficient|token_retransmit|token_retransmits_before_loss_const|hold|consensus|join|send_join|merge|downcheck|fail_recv_const|seqno_unchanged_const|heartbeat_failures_allowed|max_network_delay|window_size|max_messages|miss_count_const|knet_pmtud_interval|knet_mtu|knet_compression_threshold|netmtu|nodeid|threads)$/,
     4294967295,
   ],
   [
@@ -12,13 +13,10 @@ const INTEGER_KEYS: readonly [RegExp, number][] = [
     4294967295,
   ],
   [/^quorum\.(two_node|wait_for_all|auto_tie_breaker|last_man_standing|allow_downscale|expected_votes_tracking)$/, 255],
-  [/^totem\.interface\.(ttl|knet_link_priority)$/, 255],
+  [/^totem\.interface\.(linknumber|ttl|knet_link_priority)$/, 255],
   [/^totem\.interface\.mcastport$/, 65535],
   [/^nodelist\.node\.\d+\.(nodeid|quorum_votes)$/, 4294967295],
-  [
-    /^totem\.interface\.(linknumber|knet_ping_precision|knet_ping_interval|knet_ping_timeout|knet_pong_count)$/,
-    4294967295,
-  ],
+  [/^totem\.interface\.(knet_ping_precision|knet_ping_interval|knet_ping_timeout|knet_pong_count)$/, 4294967295],
 ];
 
 const CHOICES: readonly [RegExp, readonly string[], string][] = [
@@ -45,38 +43,28 @@ const CHOICES: readonly [RegExp, readonly string[], string][] = [
   [/^system\.allow_knet_handle_fallback$/, ['yes', 'no'], 'Invalid system.allow_knet_handle_fallback'],
 ];
 
-interface BadValue {
-  key: string;
-  value: string;
-  message: string;
-}
-
-/** Returns the first value that the parser rejects, or null. */
-export function badValue(config: CorosyncConfig, isFatal: (message: string) => boolean): BadValue | null {
-  const visit = (section: ConfigSection, prefix: string): BadValue | null => {
-    for (const [name, value] of section.values) {
-      const key = `${prefix}${name}`;
-      const message = valueProblem(key, value);
-      if (message !== null && isFatal(message)) return { key: name, value, message };
-    }
-    let nodes = 0;
-    for (const child of section.sections) {
-      const path = `${prefix}${child.name}.`;
-      const found = visit(child, path === 'nodelist.node.' ? `${path}${nodes++}.` : path);
-      if (found) return found;
-    }
-    return null;
-  };
-  return visit(config, '');
-}
-
-function valueProblem(key: string, value: string): string | null {
-  if (!key.includes('.') || /[^\w.\-/:]/.test(key))
+/** Returns the parser's error for the value of a whole key such as `totem.token`, or null. */
+export function valueProblem(machine: Machine, key: string, value: string): string | null {
+  if (key.length < 3 || /[^\w.\-/:]/.test(key))
     return `Can't store key "${key}" into icmap, returned error is CS_ERR_NAME_TOO_LONG`;
+  if (key.startsWith('uidgid.')) return grantProblem(machine, key, value);
+
   const limit = INTEGER_KEYS.find(([pattern]) => pattern.test(key))?.[1];
   if (limit !== undefined && !(/^\d+$/.test(value) && Number(value) <= limit)) {
     return `Value of key "${key}" is expected to be integer in range (0..${limit}), but "${value}" was given`;
   }
+  if (key === 'totem.knet_compression_level' && !/^-?\d+$/.test(value))
+    return `Value of key "${key}" is expected to be integer in range (-2147483648..2147483647), but "${value}" was given`;
+
   const choice = CHOICES.find(([pattern]) => pattern.test(key));
   return choice && !choice[1].includes(value) ? choice[2] : null;
+}
+
+function grantProblem(machine: Machine, key: string, name: string): string | null {
+  const missing = (kind: string, file: string) =>
+    /^\d+$/.test(name) ? null : `The '${name}' ${kind} is not found in ${file}, please read the documentation.`;
+
+  if (key === 'uidgid.uid') return findUser(machine, name) ? null : missing('user', '/etc/passwd');
+  if (key === 'uidgid.gid') return findGroup(machine, name) ? null : missing('group', '/etc/group');
+  return 'uidgid: Only uid and gid are allowed items';
 }

@@ -35,8 +35,9 @@ class Voters {
 
   constructor(count: number, quorum: Options = {}, { votes = {} as Options, device = {} as Options } = {}) {
     const votesOf = (node: number): [string, string][] => (votes[node] ? [['quorum_votes', votes[node]]] : []);
+    const conf = clusterConf(count, Object.entries(quorum), [], votesOf, Object.entries(device));
     this.cluster = new TestCluster(
-      clusterWorld(count, clusterConf(count, Object.entries(quorum), [], votesOf, Object.entries(device))),
+      clusterWorld(count, quorum.provider === 'none' ? conf.replace(/ *provider: .*\n/g, '') : conf),
     );
     this.cluster.start(...Object.keys(this.cluster.world.machines));
     this.cluster.kernel.transact((world) => {
@@ -68,7 +69,7 @@ class Voters {
       this.on(node, (world, machine) => {
         const { quorum, totem } = machine.corosync;
         const previous = [...quorum.members];
-        Object.assign(quorum, { members, previousMembers: previous });
+        Object.assign(quorum, { ring: { ...totem.ring }, members, previousMembers: previous });
         totem.synchronizing = false;
         synchronizeVotes(
           world,
@@ -139,7 +140,7 @@ describe('a daemon', () => {
     expect([test.state(1), test.state(2), test.quorum(2).ring]).toEqual([
       '1/2/3',
       '3/2/3',
-      { representative: 1, sequence: 0 },
+      { representative: 1, sequence: 1 },
     ]);
   });
 

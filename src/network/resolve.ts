@@ -57,6 +57,8 @@ function searchDomains(machine: Machine): string[] {
  */
 export function lookup(world: World, machineName: string, name: string): Lookup {
   if (isAddress(name)) return { kind: 'found', addresses: [name], canonical: name };
+  const expanded = expandThreeParts(name);
+  if (expanded) return { kind: 'found', addresses: [expanded], canonical: name };
   const machine = world.machines[machineName];
   if (!machine || name === '') return { kind: 'unknown' };
   const fromFile = lookUpInFile(machine, name);
@@ -66,16 +68,30 @@ export function lookup(world: World, machineName: string, name: string): Lookup 
   return ownName(machine, name) ?? dns;
 }
 
+/** The C library reads the last part of `192.168.120` as two bytes, so a forgotten part is no error. */
+function expandThreeParts(name: string): string | null {
+  const expanded = name.replace(/^(\d+\.\d+)\.(\d+)$/, (_, first, last) => `${first}.${last >> 8}.${last % 256}`);
+  return isIpv4(expanded) ? expanded : null;
+}
+
 /** Returns the addresses that `lookup` finds for a host name, or an empty list. */
 export function resolveHost(world: World, machineName: string, name: string): string[] {
   const result = lookup(world, machineName, name);
   return result.kind === 'found' ? result.addresses : [];
 }
 
-function lookUpInFile(machine: Machine, name: string): Lookup | null {
-  const wanted = name.toLowerCase().replace(/\.$/, '');
+/** `lookup` hides a name's IPv6 address behind its IPv4 ones. */
+export const ipv6InHostsFile = (machine: Machine, name: string): string | null =>
+  linesNaming(machine, name).find(({ address }) => !isIpv4(address))?.address ?? null;
+
+function linesNaming(machine: Machine, name: string): HostsLine[] {
+  const wanted = name.toLowerCase();
   const lines = parseHosts(readConfig(machine, '/etc/hosts') ?? '');
-  const hits = lines.filter((line) => line.names.some((candidate) => candidate.toLowerCase() === wanted));
+  return lines.filter((line) => line.names.some((candidate) => candidate.toLowerCase() === wanted));
+}
+
+function lookUpInFile(machine: Machine, name: string): Lookup | null {
+  const hits = linesNaming(machine, name);
   const first = hits[0];
   if (!first) return null;
   // IPv4 first, as getaddrinfo sorts them on a machine without a global IPv6 address.
@@ -118,6 +134,9 @@ function knownToDnsmasq(world: World, network: Network, wanted: string): string 
   )?.address;
 }
 
+const knowsOwnName = (machine: Machine): boolean =>
+  /^hosts:.*myhostname/m.test(readConfig(machine, '/etc/nsswitch.conf') ?? 'hosts: myhostname');
+
 /** nss-myhostname: the machine's own name, `localhost`, and `_gateway`. */
 function ownName(machine: Machine, name: string): Lookup | null {
   const wanted = name.toLowerCase();
@@ -128,7 +147,7 @@ function ownName(machine: Machine, name: string): Lookup | null {
     const gateway = machine.network.routes.find((route) => route.destination === 'default')?.gateway;
     return gateway ? { kind: 'found', addresses: [gateway], canonical: '_gateway' } : null;
   }
-  if (wanted !== machine.hostname.toLowerCase()) return null;
+  if (wanted !== machine.hostname.toLowerCase() || !knowsOwnName(machine)) return null;
   const addresses = machine.network.nics.flatMap((nic) =>
     nic.up ? nic.addresses.map((own) => own.address).filter(isIpv4) : [],
   );
@@ -144,9 +163,7 @@ export function reverseLookup(world: World, machineName: string, address: string
   const gateway = machine.network.routes.find((route) => route.destination === 'default')?.gateway;
   if (gateway === address) return '_gateway';
   if (machine.network.nics.some((nic) => nic.addresses.some((own) => own.address === address))) {
-    return /^hosts:.*myhostname/m.test(readConfig(machine, '/etc/nsswitch.conf') ?? 'hosts: myhostname')
-      ? machine.hostname
-      : null;
+    return knowsOwnName(machine) ? machine.hostname : null;
   }
   const outside = outsideName(address);
   return outside !== null && lookUpInDns(world, machine, outside).kind === 'found' ? outside : null;

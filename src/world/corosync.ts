@@ -150,6 +150,8 @@ export interface VotequorumState {
   members: number[];
   /** The membership before this one. */
   previousMembers?: number[];
+  /** Whether that one had quorum. */
+  wasQuorate?: boolean;
   expectedVotes: number;
   /** Votes needed. */
   needed: number;
@@ -218,7 +220,12 @@ export interface CorosyncSettings {
     subsystems?: (LoggingSettings & { name: string })[];
   };
   /** corosync.conf as cmap shows it: key and value of every line, e.g. `totem.version`. */
-  entries: { key: string; value: string }[];
+  entries: {
+    key: string;
+    value: string;
+    /** The key was written with dots instead of sections, so corosync stores its value as text. */
+    isText?: true;
+  }[];
 }
 
 export interface LoggingSettings {
@@ -266,7 +273,7 @@ export interface InterfaceSettings {
 }
 
 export interface QuorumSettings {
-  /** `corosync_votequorum`, or null for none. */
+  /** `corosync_votequorum`, or null for none. No daemon starts with another. */
   provider: string | null;
   /** As configured; null = counted from the nodelist. */
   expectedVotes: number | null;

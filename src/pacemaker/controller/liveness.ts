@@ -48,10 +48,14 @@ export function daemonSuspended(world: World, { name }: Machine, pid: number, st
   else cancelEvent(world, keyOf(name, pid));
 }
 
+/** A controller whose corosync has no quorum provider never finishes starting, and answers nobody. */
+const lacksQuorumProvider = ({ corosync, pacemaker }: Machine, pid: number): boolean =>
+  corosync?.settings.quorum.provider === null && pacemaker?.daemons.controld === pid;
+
 export function checkLiveness(world: World, check: EventMap['pacemakerd.liveness']): void {
   const { pid } = check;
   const machine = world.machines[check.machine];
-  if (!hasPacemaker(machine) || !isSuspended(machine, pid)) return;
+  if (!hasPacemaker(machine) || !(isSuspended(machine, pid) || lacksQuorumProvider(machine, pid))) return;
   const { pacemaker } = machine;
   const [daemon] = Object.entries(pacemaker.daemons).find(([, number]) => number === pid) ?? [];
   if (daemon === undefined || pacemaker.phase === 'stopping') return;

@@ -19,6 +19,7 @@ import { logLogfilePath, logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
 import { releaseOf } from '../release/profile';
 import { noticeHost } from './host-support';
+import { daemonSuspended } from './liveness';
 import { timeOption } from './options';
 import { presenceFacts } from './presence';
 import { newController, recordEvent, setState } from './state';
@@ -175,6 +176,13 @@ function startController(world: World, machine: PacemakerMachine): void {
   const local = localMembership(world, machine.name);
   const { controller } = machine.pacemaker;
   logMessage(world, machine, 'controld', 'notice', 'Connecting to corosync cluster infrastructure');
+  if (machine.corosync?.settings.quorum.provider === null) {
+    logMessage(world, machine, 'controld', 'error', 'Corosync quorum is not configured');
+    addNodes(world, machine, local?.nodelist ?? []);
+    machine.pacemaker.phase = 'running';
+    daemonSuspended(world, machine, machine.pacemaker.daemons.controld, true);
+    return;
+  }
   controller.quorate = local?.quorate === true;
   if (controller.quorate) controller.wasQuorate = true;
   if (!controller.quorate) logMessage(world, machine, 'controld', 'warning', 'No quorum');

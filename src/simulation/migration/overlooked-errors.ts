@@ -17,7 +17,10 @@ const SHORT_KEY = /^Could only read \d+ bits.*|^key is too short/;
 
 /** corosync's errors that the first release lacked, by the release that added them. The match is what gets waived. */
 const ADDED_TO_COROSYNC: readonly (readonly [since: string, error: RegExp])[] = [
-  ['0.1.0', /^parse error in config: (unknown |The Knet link mode|Not all nodes|for a multi-link|\d+ is too many).*/],
+  [
+    '0.1.0',
+    /^parse error in config: (unknown |The Knet link mode|Not all nodes|Not appropriate|No multicast port|for a multi-link|\d+ is too many).*/,
+  ],
   ['0.1.0', /^parse error in config: The (token \w+|join|consensus|merge|downcheck) timeout.*/],
   ['0.6.0', /^parse error in config: crypto_cipher & crypto_hash.*/],
   ['0.8.0', SHORT_KEY],

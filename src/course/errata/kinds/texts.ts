@@ -367,8 +367,8 @@ export const KINDS = {
   'quorum-provider': {
     title: { ko: '쿼럼 제공자의 이름', en: 'The quorum provider’s name' },
     why: {
-      ko: '이 이름은 대소문자까지 정확해야 합니다. 다른 이름이면 Corosync가 다음에 시작할 때부터 쿼럼을 계산하지 않습니다.',
-      en: 'The name must be exact, in lower case. With any other, Corosync counts no votes from its next start on.',
+      ko: '이 이름은 대소문자까지 정확해야 합니다. 다른 이름이면 Corosync가 다음번에 시작하지 못합니다.',
+      en: 'The name must be exact, in lower case. With any other, Corosync fails at its next start.',
     },
   },
   'two-node-tie-breaker': {

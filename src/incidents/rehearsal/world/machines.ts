@@ -1,8 +1,8 @@
 /** The machines of a copy, installed and powered off. */
 import { AGENT_PROGRAM } from '../../../agents/files/program';
 import { scriptPath } from '../../../agents/ocf/script';
+import { AUTHKEY } from '../../../corosync/authkey';
 import { COROSYNC_CONF } from '../../../corosync/config';
-import { AUTHKEY } from '../../../corosync/problems';
 import { IMAGE_TIME } from '../../../lab/worlds/assemble';
 import { withLabCommand } from '../../../lab/worlds/course-machines';
 import { exists, writeFile } from '../../../machine/files';

@@ -38,7 +38,12 @@ export function clusterWorld(packages: string[] = [], virtualization: Machine['v
       ],
       time: Date.UTC(2026, 10, 22, 9, 0, 0),
     });
-    writeFile(machine, '/etc/hosts', `127.0.0.1 localhost\n${hosts.join('\n')}\n`, { time: IMAGE_TIME });
+    writeFile(
+      machine,
+      '/etc/hosts',
+      `127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n${hosts.join('\n')}\n`,
+      { time: IMAGE_TIME },
+    );
     for (const path of ['/data', '/srv/web', '/srv/packages'])
       makeDirectory(machine, path, { time: IMAGE_TIME, parents: true });
     writeFile(machine, '/etc/apt/sources.list', 'deb [trusted=yes] file:/srv/packages ./\n', { time: IMAGE_TIME });

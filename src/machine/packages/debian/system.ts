@@ -25,10 +25,26 @@ deb http://deb.debian.org/debian bookworm-updates main
 deb http://security.debian.org/debian-security bookworm-security main
 `;
 
+const NAME_SERVICES = `passwd:         files
+group:          files
+shadow:         files
+gshadow:        files
+
+hosts:          files dns
+networks:       files
+
+protocols:      db files
+services:       db files
+ethers:         db files
+rpc:            db files
+
+netgroup:       nis
+`;
+
 export const SYSTEM: DebianEntries = {
   coreutils: { from: ['coreutils', 'which'] },
   bash: { from: ['bash'] },
-  'libc-bin': { from: ['glibc'] },
+  'libc-bin': { from: ['glibc'], files: [configFile('/etc/nsswitch.conf', NAME_SERVICES)] },
   grep: { from: ['grep'] },
   sed: { from: ['sed'] },
   mawk: { from: ['gawk'] },

@@ -1,7 +1,8 @@
 /** corosync-cfgtool: the state of the links, and asking the daemons to reload or stop. */
 
-import type { CorosyncMachine } from '../../../corosync/nodes';
-import { reloadConfig } from '../../../corosync/problems';
+import { corosyncLog } from '../../../corosync/journal';
+import { type CorosyncMachine, liveDaemons } from '../../../corosync/nodes';
+import { planReload } from '../../../corosync/reload-plan';
 import { requestKill, requestReload, shutDown } from '../../../corosync/services';
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
@@ -58,7 +59,7 @@ export const cfgtool = program({ options: OPTIONS }, async (process, options) =>
     case 'n':
       return nodeStatus(process, machine);
     case 'R':
-      return reload(process);
+      return reload(process, machine);
     case 'k':
       return kill(process, Number(target));
     case 'a':
@@ -84,6 +85,12 @@ function transportOf(machine: CorosyncMachine, link: string): string {
 
 async function linkStatus(process: Process, machine: CorosyncMachine, options: ParsedArgs): Promise<number> {
   const { corosync } = machine;
+  if (corosync.settings.transport !== 'knet')
+    return process.stdout.write(heading(machine) + unicastStatus(process, machine));
+
+  const unlinked = Object.entries(corosync.links).find(([, links]) => Object.keys(links).length === 0);
+  if (unlinked) return reportUnlinkedNode(process, machine, unlinked[0]);
+
   const wanted = options.value('i');
   const brief = options.has('b');
   let text = heading(machine);
@@ -94,10 +101,6 @@ async function linkStatus(process: Process, machine: CorosyncMachine, options: P
     // As recorded: any part of the address will do.
     if (wanted !== undefined && !address.includes(wanted)) continue;
     text += `LINK ID ${number} ${transportOf(machine, number)}\n\taddr\t= ${address}\n`;
-    if (corosync.settings.transport !== 'knet') {
-      text += '\tstatus\t= OK\n';
-      continue;
-    }
     const nodes = corosync.settings.nodes
       .filter((node) => node.nodeId === corosync.nodeId || entryOf(corosync.links[node.nodeId], number))
       .sort((a, b) => a.nodeId - b.nodeId);
@@ -114,6 +117,36 @@ async function linkStatus(process: Process, machine: CorosyncMachine, options: P
   }
   await process.stdout.write(text);
   return brief && faulty ? 1 : 0;
+}
+
+/** udp and udpu have no pings, so a member counts as connected. As recorded, the address is a peer's. */
+function unicastStatus({ world }: Process, { corosync }: CorosyncMachine): string {
+  const peers = Object.values(corosync.links).flatMap((links) => Object.values(links));
+  const address = peers[0]?.remoteAddress ?? Object.values(corosync.localAddresses)[0];
+
+  // udp hears a peer that uses udpu, although that peer never hears it.
+  const oneWay = liveDaemons(world).filter(
+    (peer) => corosync.settings.transport === 'udp' && peer.corosync.settings.transport === 'udpu',
+  );
+  const heard = [...corosync.totem.members, ...oneWay.map((peer) => peer.corosync.nodeId)];
+
+  const ids = corosync.settings.nodes.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
+  const lines = ids.map((nodeId) => {
+    const state = heard.includes(nodeId) ? 'connected' : 'disconnected';
+    return `\t\tnodeid: ${String(nodeId).padStart(10)}:\t${nodeId === corosync.nodeId ? 'localhost' : state}\n`;
+  });
+  return `LINK ID 0 \n\taddr\t= ${address}\n\tstatus:\n${lines.join('')}`;
+}
+
+/** knet has never heard of a node that has no address. */
+async function reportUnlinkedNode(process: Process, machine: CorosyncMachine, nodeId: string): Promise<number> {
+  withDaemon(process, (world, daemon) => {
+    corosyncLog(world, daemon, 'TOTEM', `knet_handle_get_host_status(${nodeId}) failed: -1`, 'warning');
+    corosyncLog(world, daemon, 'KNET', `host: Unable to find host ${nodeId}: Invalid argument`, 'error');
+  });
+  await process.stdout.write(heading(machine));
+  await process.stderr.write(`Could not get the node status for nodeid ${nodeId}, the error is: 21\n`);
+  return 0;
 }
 
 function linkWord(link: LinkState | null): string {
@@ -151,11 +184,11 @@ function hasUnusualMtu({ world }: Process, { corosync }: CorosyncMachine): boole
     .some(({ mtu, addresses }) => mtu !== 1500 && addresses.some(({ address }) => ends.includes(address)));
 }
 
-async function reload(process: Process): Promise<number> {
-  const { kind } = reloadConfig(process.world, process.machine);
+async function reload(process: Process, machine: CorosyncMachine): Promise<number> {
+  const { errors } = planReload(process.world, machine);
   withDaemon(process, (world, daemon) => requestReload(world, daemon));
   await process.sleep(3);
-  if (kind === 'problem') {
+  if (errors.length > 0) {
     return failWith(process, 'Could not reload configuration. Error CS_ERR_INVALID_PARAM', INVALID_PARAMETER);
   }
   await process.stdout.write('Done\n');

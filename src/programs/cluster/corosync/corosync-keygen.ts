@@ -1,4 +1,4 @@
-import { AUTHKEY } from '../../../corosync/problems';
+import { AUTHKEY } from '../../../corosync/authkey';
 import { randomInteger } from '../../../kernel/random';
 import { textOf } from '../../../machine/bytes';
 import { FileError, normalizePath, removeFileIfThere, writeFile } from '../../../machine/files';

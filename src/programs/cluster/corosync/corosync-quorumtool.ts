@@ -1,9 +1,9 @@
 /** corosync-quorumtool: what votequorum thinks, and how to change it. */
 
+import { cmapOf } from '../../../corosync/cmap';
 import { ringDaemons } from '../../../corosync/device';
 import { ringText } from '../../../corosync/membership';
-import type { CorosyncMachine } from '../../../corosync/nodes';
-import { nodeLabel } from '../../../corosync/nodes';
+import { type CorosyncMachine, configuredName } from '../../../corosync/nodes';
 import {
   acceptsExpectedVotes,
   acceptsNodeVotes,
@@ -70,6 +70,10 @@ export const quorumtool: Program = async (process) => {
   if (wrong !== null) return failWith(process, wrong);
   const machine = await connectDaemon(process);
   if (machine === null) return failWith(process, 'Cannot initialize CMAP service');
+  // The tool reads the provider from cmap, which a reload may have changed.
+  if (!cmapOf(machine).has('quorum.provider') && !['e', 'v', 'f', 'l', 'm'].some((key) => options.has(key)))
+    return failWith(process, 'Unable to start votequorum status tracking: CS_ERR_BAD_HANDLE');
+
   const votequorum = machine.corosync.settings.quorum.provider !== null;
   if (options.has('e')) return changeExpected(process, machine, positive(options.value('e')) ?? 0);
   if (options.has('v')) return changeVotes(process, machine, options);
@@ -80,6 +84,9 @@ export const quorumtool: Program = async (process) => {
   }
   if (options.has('l')) return exitWith(process, nodeTable(process.world, machine, options));
   await process.stdout.write(statusText(process, machine, options));
+  for (const { corosync } of ringDaemons(process.world, machine))
+    if (corosync.settings.quorum.provider === null && !hasRejoined(machine, corosync.nodeId))
+      await process.stderr.write(`Unable to get node ${corosync.nodeId} info\n`);
   return machine.corosync.quorum.quorate ? 0 : NOT_QUORATE;
 };
 
@@ -217,12 +224,22 @@ function nodeTable(world: World, machine: CorosyncMachine, options: ParsedArgs):
   const lines = ['', 'Membership information', '----------------------', header];
   for (const row of rows) {
     const id = options.has('H') ? hexId(row.nodeId) : String(row.nodeId).padStart(10);
-    const votes = votequorum ? `${String(quorum.votes[row.nodeId] ?? 1).padStart(10)} ` : '';
+    const votes = votequorum ? `${String(shownVotes(world, machine, row.nodeId)).padStart(10)} ` : '';
     const device = withDevice && votequorum ? `${deviceFlags(world, machine, row.nodeId).padStart(10)} ` : '';
     lines.push(`${id} ${votes}${device}${row.name}${row.nodeId === nodeId ? ' (local)' : ''}`);
   }
   if (quorum.device !== null) lines.push(deviceRow(machine));
   return `${lines.join('\n')}\n`;
+}
+
+const hasRejoined = ({ corosync }: CorosyncMachine, nodeId: number) => (corosync.known[nodeId]?.joinCount ?? 0) > 1;
+
+/** A member that came back without a quorum provider is still listed with its votes, although they don't count. */
+function shownVotes(world: World, machine: CorosyncMachine, nodeId: number): number {
+  const { quorum, settings } = machine.corosync;
+  const member = ringDaemons(world, machine).find(({ corosync }) => corosync.nodeId === nodeId);
+  const isStale = member?.corosync.settings.quorum.provider === null && hasRejoined(machine, nodeId);
+  return (isStale ? settings.nodes.find((node) => node.nodeId === nodeId)?.votes : quorum.votes[nodeId]) ?? 1;
 }
 
 /** Each member has its own flags. The last ones of a member that has just left the ring aren't kept, so this node's stand in. */
@@ -270,10 +287,11 @@ function rowOf(world: World, machine: CorosyncMachine, nodeId: number, options: 
       : Object.values(corosync.links[nodeId] ?? {}).map((link) => link.remoteAddress);
   const shown = options.has('a') ? addresses : addresses.slice(0, 1);
   const node = corosync.settings.nodes.find((each) => each.nodeId === nodeId);
+  const first = shown[0] ?? String(nodeId);
   const names = options.has('i')
     ? shown
     : options.has('a')
       ? shown.map((address) => reverseLookup(world, machine.name, address) ?? address)
-      : [node ? nodeLabel(node) : (shown[0] ?? String(nodeId))];
+      : [(node && configuredName(node)) ?? reverseLookup(world, machine.name, first) ?? first];
   return { nodeId, address: addresses[0] ?? '', name: names.join(', ') };
 }

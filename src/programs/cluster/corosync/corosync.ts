@@ -1,5 +1,5 @@
 import { COROSYNC_CONF } from '../../../corosync/config';
-import { CONFIG_EXIT_STATUS, configWarnings, loadConfig } from '../../../corosync/problems';
+import { configWarnings, loadConfig } from '../../../corosync/problems';
 import { COROSYNC_VERSION } from '../../../corosync/startup';
 import { notSimulated } from '../../../kernel/support';
 import { profileOf } from '../../../machine/distribution/profile';
@@ -40,16 +40,17 @@ export const corosync = program(
       `${strftimeExtended(format, process.world.epoch + process.world.now)} ${level.padEnd(7)} [MAIN  ]`;
     if (loaded.kind === 'problem') {
       const { problem } = loaded;
-      if (problem.kind === 'file') return failWith(process, problem.message, problem.status);
+      if (problem.exitsAt === null) return failWith(process, problem.message, problem.status);
       await process.stderr.write(`${stamp('error')} ${problem.message}\n`);
-      const exit = `Corosync Cluster Engine exiting with status ${CONFIG_EXIT_STATUS} at ${problem.exitsAt}.`;
-      return failWith(process, `${stamp('error')} ${exit}`, CONFIG_EXIT_STATUS);
+      const exit = `Corosync Cluster Engine exiting with status ${problem.status} at ${problem.exitsAt}.`;
+      return failWith(process, `${stamp('error')} ${exit}`, problem.status);
     }
     if (!options.has('t'))
       return process.machine.corosync
         ? failWith(process, `${stamp('error')} Another Corosync instance is already running.`, 9)
         : failWith(process, `corosync: ${notSimulated('starting the daemon by hand', 'systemctl start corosync')}`, 1);
-    for (const warning of configWarnings(loaded.config)) await process.stderr.write(`${stamp('warning')} ${warning}\n`);
+    for (const warning of configWarnings(loaded.settings))
+      await process.stderr.write(`${stamp('warning')} ${warning}\n`);
     await process.stderr.write(`${stamp('notice')} Corosync Cluster Engine exiting normally\n`);
     return 0;
   },

@@ -286,7 +286,7 @@ describe('corosync', () => {
       error('The Knet link mode "fast" specified is invalid.  It must be active, passive or rr.'),
     );
     await tool(test, 'corosync-keygen');
-    for (const crypto of ['udpu\n crypto_cipher: aes256', 'udp'])
+    for (const crypto of ['udpu\n crypto_cipher: aes256', 'udp\n cluster_name: a'])
       expect(await check(`totem {\n version: 2\n transport: ${crypto}\n crypto_hash: sha256\n}\n${nodes}`)).toEqual(
         error('crypto_cipher & crypto_hash are only valid for the Knet transport.'),
       );
