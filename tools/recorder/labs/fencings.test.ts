@@ -12,11 +12,12 @@ test('a fencing counts once, however many nodes log it', () => {
   expect(countFencings(fencings.map(({ target }) => target))).toEqual({ node3: 3 });
 });
 
-test('failures, unfencing and merged requests are not counted', () => {
+test('failures, unfencing, merged requests and confirmations are not counted', () => {
   const log = [
     line(100, 'reboot', ': Timer expired (Timed Out)'),
     line(200, 'on', ': OK (complete)'),
     line(300, 'reboot', ' (merged): OK (complete)'),
+    line(400, 'off', ': OK (complete)').replace('by node1.example.com', 'by a human'),
   ];
   expect(withLogged([], log.join('\n'))).toEqual([]);
 });

@@ -2,8 +2,8 @@
 
 export const FENCING_LOG = 'journalctl --no-pager -o short-unix -t pacemaker-fenced';
 
-/** A request that was merged into another one has "(merged)" before the colon. */
-const SUCCESS = /^([\d.]+) .*Operation '(?:reboot|off)' targeting (\S+) .*for (\S+): OK/gm;
+/** A request that was merged into another one has "(merged)" before the colon. A manual confirmation switches nothing. */
+const SUCCESS = /^([\d.]+) .*Operation '(?:reboot|off)' targeting (\S+) (?!by a human).*for (\S+): OK/gm;
 /** Every member logs the same operation, at nearly the same time. */
 const SAME_OPERATION_SECONDS = 5;
 
