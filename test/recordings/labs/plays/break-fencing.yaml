@@ -2,6 +2,10 @@ nodes: [node1, node2]
 checkAfter: [wait# 40, wait# 90]
 wrong:
   no-fencing:
+    # With 10 s it is a race: the agent's last try failed in the solution's recording, and succeeded in a run of this attempt.
+    attempt:
+      from: wrong/no-fencing.sh
+      replace: {'10': '20'}
     faults:
       # The quorum device's service would restart corosync.
       - node1# systemctl stop corosync-qdevice; pkill -KILL -x corosync
