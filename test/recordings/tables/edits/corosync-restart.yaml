@@ -96,6 +96,11 @@ rows:
   token-raised:
     steps: |
       node2$ sed -i '/^totem {/a token: 10000\nconsensus: 12000' /etc/corosync/corosync.conf
+    differs:
+      quorum/node1/lines: the busy recording computer looked after 9 s instead of 5, when the slower pings had brought the link up
+      quorum/node2/status: the busy recording computer looked after 9 s instead of 5, when the slower pings had brought the link up
+      quorum/node2/lines: the busy recording computer looked after 9 s instead of 5, when the slower pings had brought the link up
+      links/node2/output: the busy recording computer looked after 9 s instead of 5, when the slower pings had brought the link up
   two-node-removed:
     steps: |
       node2$ sed -i '/two_node/d' /etc/corosync/corosync.conf
