@@ -102,7 +102,7 @@ hints:
   - goal: pacemaker
     nudge: {ko: 설정을 바꾼 뒤 Pacemaker를 다시 시작했습니까?, en: Has Pacemaker been restarted since the change?}
     diagnosis: *restart
-    command: {machine: node1, type: 'pcs cluster start --all --wait; for n in node1 node2; do pcs cluster stop $n; pcs cluster start $n --wait; done'}
+    command: {machine: node1, type: 'pcs cluster start --all --wait; for n in node1 node2; do pcs cluster stop $n; pcs cluster start $n --wait; sleep 15; done'}
   - goal: cause
     when: "!file('node1', '/var/log/cluster/membership.log').contains('Token has not been received')"
     nudge: {ko: 로그를 설정한 뒤에 백업을 실행했습니까?, en: Has the backup run since you set up the log?}

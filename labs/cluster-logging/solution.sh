@@ -5,7 +5,7 @@ host# nightly-backup
 host# sleep 40
 node1-2# sed -i "/^PCMK_logfacility=/d; s|^PCMK_logfile=.*|PCMK_logfile=/var/log/pacemaker/$(hostname -s).log|" /etc/sysconfig/pacemaker
 node1# pcs cluster stop
-node1# pcs cluster start --wait
+node1# pcs cluster start --wait; sleep 15
 node2# pcs cluster stop
 node2# pcs cluster start --wait
 node1# lab answer cause 2250
