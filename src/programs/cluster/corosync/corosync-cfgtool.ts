@@ -85,8 +85,10 @@ function transportOf(machine: CorosyncMachine, link: string): string {
 
 async function linkStatus(process: Process, machine: CorosyncMachine, options: ParsedArgs): Promise<number> {
   const { corosync } = machine;
-  if (corosync.settings.transport !== 'knet')
-    return process.stdout.write(heading(machine) + unicastStatus(process, machine));
+  if (corosync.settings.transport !== 'knet') {
+    await process.stdout.write(heading(machine) + unicastStatus(process, machine));
+    return 0;
+  }
 
   const unlinked = Object.entries(corosync.links).find(([, links]) => Object.keys(links).length === 0);
   if (unlinked) return reportUnlinkedNode(process, machine, unlinked[0]);
