@@ -18,6 +18,7 @@ import { storeFile } from '../../kit/store-file';
 import { optionLines } from '../../kit/usage';
 import { checkEnvironment } from './environment';
 import { exitText } from './exit-codes';
+import { awaitDaemons } from './hung-daemons';
 import { resultDocument, xml } from './output';
 
 /** Exit statuses that the tools use by name. */
@@ -288,6 +289,7 @@ export function defineTool(spec: ToolSpec): Program {
     }
     if (args.has('version')) return exitWith(process, versionText(process), EX.ok);
     if (!(await checkEnvironment(process, args))) return EX.disconnected;
+    if (tool.isLive) await awaitDaemons(process, spec.name);
     let status: number;
     await tool.readStandardInput();
     try {

@@ -88,6 +88,7 @@ looks:
       killed: {match: '(pacemaker-\w+)\[\d+\] terminated with signal'}
       critical: {match: 'crit: (.*)'}
       respawning: {match: '(Respawning|Not respawning|Tracking existing) '}
+      unresponsive: {has: 'pacemaker-\w+\[\d+\] is unresponsive to ipc'}
       operations: {match: 'Result of monitor operation for web on \S+ (not running|Timed Out)'}
   units:
     on: node2
