@@ -102,8 +102,8 @@ const fence = z.strictObject({
 });
 
 /**
- * Load average that other work on the host adds to a machine; 0 removes it. Above twice `load-threshold` per processor,
- * the cluster runs one action at a time for every two nodes.
+ * Load that other work adds to a machine; 0 removes it. The load average follows within minutes. Above twice
+ * `load-threshold` per processor, the cluster runs one action at a time for every two nodes.
  */
 const load = z.strictObject({ kind: z.literal('load'), machine, average: z.number().check(z.minimum(0)) });
 

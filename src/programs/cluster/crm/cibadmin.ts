@@ -23,6 +23,7 @@ import { optionsIn, type ParsedArgs } from '../../kit/options';
 import { readCommandLine } from '../../kit/program';
 import { type AccessStyle, accessView } from './access-view';
 import { checkEnvironment } from './environment';
+import { awaitDaemons } from './hung-daemons';
 import { EX, refuse, releaseOptions, versionText } from './tool';
 
 const COMMANDS = [
@@ -115,6 +116,7 @@ export const cibadmin: Program = async (process) => {
   const scope = options.value('scope');
   if (scope && scope !== 'all' && scope !== 'cib' && sectionPath(scope).length === 0 && tools.cibadmin.badScope)
     await process.stderr.write(`${tools.cibadmin.badScope(scope)}\n`);
+  if (cibTarget(process.env, process.cwd).kind === 'live') await awaitDaemons(process, 'cibadmin');
   return runCommand(process, command, options);
 };
 

@@ -16,6 +16,7 @@ import { harmless, optionList, type ParsedArgs, unsimulated } from '../../../kit
 import { readCommandLine } from '../../../kit/program';
 import { launcherState } from '../crmadmin';
 import { checkEnvironment } from '../environment';
+import { awaitDaemons } from '../hung-daemons';
 import { printMessages } from '../messages';
 import { xml } from '../output';
 import { EX, releaseOptions, Tool, ToolError, usageScreen, versionText } from '../tool';
@@ -183,6 +184,7 @@ const CRITICAL = 2;
 /** One display: 0, or why there is none. */
 async function showOnce(tool: Tool, sections: ReadonlySet<Section>): Promise<number> {
   const { process, args } = tool;
+  if (tool.isLive) await awaitDaemons(process, tool.name);
   if (tool.isLive) await waitForDaemons(process);
   const connection = connect(tool);
   if (connection.kind === 'failed') {
