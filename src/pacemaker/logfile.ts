@@ -68,6 +68,7 @@ const WRITERS: readonly (readonly [begin: RegExp, writer: string])[] = [
   [/^Actions: /, 'log_list_item'],
   [/^Setting /, 'update_attr_on_host'],
   [/^Removing all /, 'attrd_peer_remove'],
+  [/^High CPU load/, 'throttle_check_thresholds'],
   [/^Requesting fencing/, 'controld_execute_fence_action'],
 ];
 /** The function name logged for messages that match no pattern. */

@@ -71,7 +71,7 @@ looks:
     run: journalctl -q -p notice -o cat -u pacemaker --since "$(cat /root/mark)" | cut -c1-200 | head -30
     read:
       load: {has: High CPU load detected}
-      timeout: {has: timed out}
+      timeout: {has: Timed Out after 15s}
   detail:
     on: node2
     run: grep -E 'CPU load|throttle mode' /var/log/pacemaker/pacemaker.log | tail -4

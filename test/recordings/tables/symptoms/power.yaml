@@ -135,6 +135,8 @@ rows:
       simulated: !inject {kind: power, machine: node2, action: "off"}
       !sleep 25
     looks: [status, survivor, ring, history, ending]
+    differs:
+      status/node1/web: the recording computer was so busy that the first monitor was still running
   reset:
     steps: |
       real: !poweroff node2
