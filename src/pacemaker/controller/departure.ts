@@ -42,9 +42,7 @@ export function departGroup(
 /** Handles a node that was reset and is back before it was missed. Its earlier daemons are gone all the same. */
 export function onPeerRestarted(world: World, machine: PacemakerMachine, { nodeId, name }: Member): void {
   const { dc, joined } = machine.pacemaker.controller;
-  logMessage(world, machine, 'attrd', 'notice', `Node ${name} state is now lost`);
   forgetNode(world, machine, name);
-  logMessage(world, machine, 'attrd', 'notice', `Node ${name} state is now member`);
   if (dc !== name && !joined.includes(name)) return;
   markDeparted(world, machine, { nodeId, nodeName: name }, {});
   onPeerDeparted(world, machine, name, dc === name);

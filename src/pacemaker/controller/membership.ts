@@ -69,8 +69,11 @@ function onMembershipChange(
     forgetNode(world, machine, name);
     announceNodeState(world, machine, id, name, 'lost');
   }
-  for (const member of members)
-    if (left.includes(member.nodeId) && hasLostController(world, member)) onPeerRestarted(world, machine, member);
+  for (const member of members.filter(({ nodeId }) => left.includes(nodeId))) {
+    for (const state of ['lost', 'member'])
+      logMessage(world, machine, 'attrd', 'notice', `Node ${member.name} state is now ${state}`);
+    if (hasLostController(world, member)) onPeerRestarted(world, machine, member);
+  }
   controller.peers = controllers(world, machine.name).map((peer) => peer.pacemaker.nodeName);
   if (lost.length + arrived.length > 0)
     recordEvent(world, machine, 'pacemaker.membership', {

@@ -21,6 +21,8 @@ const keyOf = (machine: Machine, map: MapDevice) => `multipath:${machine.name}:$
 const numberOf = ({ major, minor }: BlockDevice) => `${major}:${minor}`;
 
 function logFailure(world: World, machine: Machine, map: MapDevice, path: BlockDevice, left: number): void {
+  if (!map.backing.suspended?.includes(path.name))
+    say(world, machine, `${map.mapping}: ${path.name} - tur checker reports path is down`);
   kernelLog(world, machine.name, `device-mapper: multipath: ${numberOf(map)}: Failing path ${numberOf(path)}.`, 4);
   say(world, machine, `checker failed path ${numberOf(path)} in map ${map.mapping}`);
 

@@ -112,6 +112,9 @@ rows:
       !sleep 8
     undo: |
       node1[200]$ rm /ballast*; systemctl restart pacemaker
+    differs:
+      writers/node1/statuses: the real echo failed at first, but ext4 had a few blocks for root again 8 s later
+      writers/node1/reason: the real echo failed at first, but ext4 had a few blocks for root again 8 s later
   freed-again:
     steps: |
       real: node1$ bash /root/fill

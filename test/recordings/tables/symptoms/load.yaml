@@ -87,6 +87,8 @@ rows:
       real: node2$ fsfreeze -u /mnt
       !sleep 6
     looks: [status, log]
+    differs:
+      log/node2/load: user-mode Linux on the busy recording computer had a load of 2 of its own
   slow-disk:
     steps: |
       real: node2$ fsfreeze -f /mnt
@@ -94,15 +96,25 @@ rows:
       node2$ crm_resource -r data --meta -p target-role -v Stopped
       !sleep 8
     looks: [blocked, late-status, log]
+    differs:
+      log/node2/load: user-mode Linux on the busy recording computer had a load of 2 of its own
   light-load:
     steps: |
       real: node2$ bash /root/load 1
       simulated: !inject {kind: load, machine: node2, average: 1}
       !sleep 35
     looks: [load, status, log, detail]
+    differs:
+      load/node2/five: user-mode Linux on the busy recording computer had a load of 2 of its own
+      load/node2/top: top prints no first line in user-mode Linux
+      log/node2/load: user-mode Linux on the busy recording computer had a load of 2 of its own
+      detail/node2/high: user-mode Linux on the busy recording computer had a load of 2 of its own
   heavy-load:
     steps: |
       real: node2$ bash /root/load 20
       simulated: !inject {kind: load, machine: node2, average: 20}
       !sleep 70
     looks: [load, status, log, detail]
+    differs:
+      load/node2/five: user-mode Linux on the busy recording computer had a load of 2 of its own
+      load/node2/top: top prints no first line in user-mode Linux

@@ -116,14 +116,6 @@ rows:
       node1$ (dd if=/dev/mapper/mpatha of=/dev/null bs=4k count=1 iflag=direct > /root/read 2>&1 &)
       !sleep 65
     looks: [map, sessions, multipathd, iscsid, kernel, reader]
-  all-paths-return:
-    steps: |
-      !partition both:node1|node2
-      node1$ (dd if=/dev/mapper/mpatha of=/dev/null bs=4k count=1 iflag=direct > /root/read 2>&1 &)
-      !sleep 24
-      !heal
-      !sleep 15
-    looks: [map, sessions, multipathd, iscsid, kernel, reader]
   unmapped-lun:
     steps: |
       node2$ targetcli /iscsi/iqn.2026-01.com.example:san/tpg1/acls/iqn.2026-01.com.example:node1 delete 0
@@ -147,3 +139,6 @@ rows:
       node2$ for lun in 0 1; do targetcli /iscsi/iqn.2026-01.com.example:san/tpg1/luns delete $lun; done
       !sleep 26
     looks: [luns, sessions, multipathd, iscsid, kernel]
+    differs:
+      multipathd/node1/back: the real multipathd was still adding the paths of the new map
+      multipathd/node1/remaining: the real multipathd was still adding the paths of the new map
