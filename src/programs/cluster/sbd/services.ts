@@ -88,6 +88,16 @@ function logRestart(world: World, machine: Watched, watcher: string, pid: number
   if (machine.sbd.disks.includes(watcher)) logSlot(world, machine, watcher, machine.sbd.node);
 }
 
+/** sbd would try for 120 s, but systemd ends the start before that. */
+function awaitDisks(world: World, machine: Machine, disks: readonly string[]) {
+  const advice = 'Trying any other configured devices, otherwise retrying every 1s within 120s';
+  for (const device of disks.filter((each) => !readDisk(world, machine, each)))
+    say(world, machine, 4, `open_any_device: Failed to open ${device}. ${advice}`);
+
+  noticeNotSimulated(world, machine.name, "sbd's use of a disk that appears while it starts");
+  return { kind: 'asynchronous' } as const;
+}
+
 const sbd: ServiceBehaviour = {
   options: ALL_OPTIONS,
   start(world, machine, pid) {
@@ -106,8 +116,7 @@ const sbd: ServiceBehaviour = {
       return fail(`watchdog_init: Cannot open watchdog device '${watchdog}': No such file or directory (2)`);
     const headers = disks.flatMap((device) => readDisk(world, machine, device) ?? []);
     if (disks.length > 0 && 2 * headers.length <= disks.length) {
-      noticeNotSimulated(world, machine.name, "sbd's wait of 120 s for missing disks");
-      return fail('open_any_device: No devices were available at start-up within 120 seconds.');
+      return awaitDisks(world, machine, disks);
     }
     if (settings.cleanOnly && findMessage(world, machine, settings))
       return fail('servant_md: Found fencing message - aborting start-up. Manual intervention required!');
@@ -172,11 +181,14 @@ const sbd: ServiceBehaviour = {
     addProcess(world, machine, { command, unit: UNIT, ppid: machine.sbd.pid });
   },
   command: () => 'sbd: inquisitor',
-  children: (machine) => [
-    ...(sbdSettings(machine).watchesPacemaker ? [watcherCommand('pcmk')] : []),
-    watcherCommand('cluster'),
-    ...sbdSettings(machine).disks.map(watcherCommand),
-  ],
+  children: (machine) =>
+    !machine.sbd
+      ? []
+      : [
+          ...(sbdSettings(machine).watchesPacemaker ? [watcherCommand('pcmk')] : []),
+          watcherCommand('cluster'),
+          ...sbdSettings(machine).disks.map(watcherCommand),
+        ],
 };
 
 function act(world: World, machine: Watched, action: string): void {

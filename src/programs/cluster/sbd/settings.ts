@@ -39,7 +39,11 @@ export interface SbdSettings {
   readonly unsimulated: readonly string[];
 }
 
-export const disksIn = (value: string): string[] => value.split(/[;\s]+/).filter((device) => device !== '');
+export const disksIn = (value: string): string[] =>
+  value
+    .split(';')
+    .map((device) => device.trim())
+    .filter((device) => device !== '');
 
 const TIMEOUT_ACTION = /^(((no)?flush|reboot|off|crashdump)(,|$))*$/;
 
