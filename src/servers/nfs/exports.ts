@@ -199,8 +199,8 @@ const KINDS = ['host', 'network', 'wildcard', 'netgroup', 'world'] as const;
 export function clientKind(client: string): (typeof KINDS)[number] {
   if (client === '' || client === '*') return 'world';
   if (client.startsWith('@')) return 'netgroup';
-  if (/[*?[]/.test(client)) return 'wildcard';
-  return client.includes('/') ? 'network' : 'host';
+  if (/^[^*?[]*\//.test(client)) return 'network';
+  return /[*?[]/.test(client) ? 'wildcard' : 'host';
 }
 
 /** The more exactly an entry names its clients, the sooner it counts. */

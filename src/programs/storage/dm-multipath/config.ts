@@ -9,7 +9,7 @@ import { Parser, type Section, valueIn } from './parser';
 
 export const CONFIG = '/etc/multipath.conf';
 
-/** The built-in values of the settings that have an effect here. */
+/** The built-in values of the main settings. */
 export const DEFAULTS = {
   polling_interval: '5',
   path_selector: 'service-time 0',
@@ -19,6 +19,7 @@ export const DEFAULTS = {
   user_friendly_names: 'no',
   alias_prefix: 'mpath',
   find_multipaths: 'off',
+  recheck_wwid: 'no',
 } as const;
 
 /** The built-in entry for Linux's own target. Like every entry of `devices`, it overrides `defaults`. */

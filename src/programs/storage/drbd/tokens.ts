@@ -10,6 +10,8 @@ const UNSIMULATED_KEYWORDS = ['floating', 'ignore-on', 'proxy', 'stacked-on-top-
 /** A comment, a string that may lack its end, a word, or any other character. */
 const TOKEN = /#.*|"(?:\\.|[^"\\])*"?|[\w/.-]+|\S/g;
 
+const isUnterminated = (word: string) => word.startsWith('"') && !/.+"$/.test(word);
+
 /** What the files of one configuration share while they are read. */
 export interface Reading {
   readonly isDrbd9: boolean;
@@ -33,7 +35,7 @@ export function claim(reading: Reading, what: string, place: string): void {
 
 /** The words and marks of one of DRBD's configuration files. */
 export class Tokens {
-  readonly #tokens: { text: string; line: number }[];
+  readonly #tokens: { text: string; line: number }[] = [];
   readonly #lastLine: number;
   #at = -1;
 
@@ -44,13 +46,14 @@ export class Tokens {
     readonly name: string,
     text: string,
   ) {
-    const lines = text.split('\n');
-    this.#lastLine = lines.length;
-    this.#tokens = lines.flatMap((line, index) =>
-      (line.match(TOKEN) ?? [])
-        .filter((word) => !word.startsWith('#'))
-        .map((word) => ({ text: word, line: index + 1 })),
-    );
+    let line = 1;
+    for (const content of text.split('\n')) {
+      const words = (content.match(TOKEN) ?? []).filter((word) => !word.startsWith('#'));
+      this.#tokens.push(...words.map((word) => ({ text: word, line })));
+      // An unterminated string takes the end of its line, which then isn't counted.
+      if (!words.some(isUnterminated)) line++;
+    }
+    this.#lastLine = line - 1;
   }
 
   /** That of the last one taken. */
@@ -79,7 +82,7 @@ export class Tokens {
   next(): string {
     this.#at++;
     const word = this.#current;
-    if (!this.reading.isDrbd9 && word.startsWith('"') && !/.+"$/.test(word))
+    if (!this.reading.isDrbd9 && isUnterminated(word))
       this.fail(`Unterminated double quoted string\n  we don't allow embedded newlines\n  >>>${word}\n...<<<`);
 
     return word;

@@ -130,16 +130,20 @@ class Reading {
     if (kind === 'network' && !clientNetwork(client)) {
       const [address, mask = ''] = client.split('/');
       if (!clientNetwork(`${address}/0`)) return this.fail(`Invalid IP address ${address}`);
-      return this.fail(`Invalid ${mask.includes('.') ? 'netmask' : 'prefix'} \`${mask}' for ${address}`);
+      return this.fail(
+        `Invalid ${/^[\d.]*\./.test(mask) ? `netmask \`${mask}' for ${address}` : `prefix \`${mask}' for ${client}`}`,
+      );
     }
-    return [{ ...entry, path: exists(machine, normalizePath(path)) ? realPath(machine, normalizePath(path)) : path }];
+
+    const whole = normalizePath(path, this.process.cwd);
+    return [{ ...entry, path: exists(machine, whole) ? realPath(machine, whole) : path }];
   }
 
   /** What can't be served is entered all the same: its directory may come later. */
   async check(entry: Export): Promise<void> {
     const { machine } = this.process;
     const { path } = entry;
-    const kind = peekInode(machine, path)?.kind;
+    const kind = peekInode(machine, normalizePath(path, this.process.cwd))?.kind;
     const type = volumeAt(machine, path)?.type;
     for (const part of unsimulatedParts(machine, entry)) await this.warn(`warning: ${notSimulated(part)}`);
     if (!kind) await this.fail(`Failed to stat ${path}: ${errorText.ENOENT}`);
@@ -150,10 +154,12 @@ class Reading {
   }
 }
 
+/** Only a kernel that can be asked says that `secure` may differ from flavour to flavour. */
+const hasKernelServer = (machine: Process['machine']) => exists(machine, `${NFSD}/threads`);
+
 function listed({ machine }: Process, entry: Export, given: ParsedArgs): string {
   const { path, client } = entry;
-  // Only a kernel that can be asked says that `secure` may differ from flavour to flavour.
-  const words = spelledOut(entry, true).filter((word) => word !== 'secure' || exists(machine, `${NFSD}/threads`));
+  const words = spelledOut(entry, true).filter((word) => word !== 'secure' || hasKernelServer(machine));
   const options = `(${words.join(',')})`;
   if (given.has('s')) return `${path}  ${client || '*'}${options}\n`;
   const head = path.length > PATH_WIDTH ? `${path}\n\t` : path.padEnd(PATH_WIDTH);
@@ -212,7 +218,9 @@ export const exportfs = program(
     process.transact((world, machine) => {
       for (const lock of [LOCK, `${STATE}/export-lock`]) keepLines(world, machine, lock, []);
       delete machine.nfsd?.cachedExports;
-      keepLines(world, machine, ETAB, byPrecedence(table).map(etabLine));
+      const lines = byPrecedence(table).map(etabLine);
+      const withoutSecure = (line: string) => line.replace(/(,sec=.*),secure/, '$1');
+      keepLines(world, machine, ETAB, hasKernelServer(machine) ? lines : lines.map(withoutSecure));
     });
     return reading.status;
   },

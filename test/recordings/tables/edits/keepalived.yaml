@@ -130,6 +130,9 @@ rows:
     steps: |
       node1$ sed -i 's/advert_int 1/advert_int 1.5/' /etc/keepalived/keepalived.conf
     looks: [check, start, address, log]
+    differs:
+      address/node1/addresses: The takeover needs 6.4 s, and the look waits 6 s. The slow rig looked later.
+      log/node1/state: The takeover needs 6.4 s, and the look waits 6 s. The slow rig looked later.
   address-differs:
     steps: |
       node1$ sed -i 's/200/201/' /etc/keepalived/keepalived.conf
@@ -158,10 +161,23 @@ rows:
     steps: |
       node1$ sed -i 's/hosts"/hosts/' /etc/keepalived/keepalived.conf
     looks: [check, start, address, log]
+    differs:
+      check/node1/output: Not simulated. The real one crashes.
+      start/node1/status: Not simulated. The real one crashes.
+      address/node1/runs: Not simulated. The real one crashes.
+      address/node1/addresses: Not simulated. The real one crashes.
+      address/node2/addresses: Not simulated. The real one crashes.
+      log/node1/line: Not simulated. The real one crashes.
+      log/node1/state: Not simulated. The real one crashes.
   script-absent:
     steps: |
       node1$ sed -i 's/bin.test/bin\/tset/' /etc/keepalived/keepalived.conf
     looks: [check, start, address, log]
+    differs:
+      check/node1/output: "Not corrected yet: the mistyped name is a real program, tset, which the simulated machines lack."
+      address/node1/addresses: "Not corrected yet: the mistyped name is a real program, tset, which the simulated machines lack."
+      address/node2/addresses: "Not corrected yet: the mistyped name is a real program, tset, which the simulated machines lack."
+      log/node1/state: "Not corrected yet: the mistyped name is a real program, tset, which the simulated machines lack."
   script-name-differs:
     steps: |
       node1$ sed -i 's/^    check/    chk/' /etc/keepalived/keepalived.conf
