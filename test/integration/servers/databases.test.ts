@@ -140,7 +140,9 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
     const { run, sql } = await lab();
     await run('node1', `fallocate -l $(df ${datadir} | awk 'END { print $4 }')K ${datadir}/filler`);
     expect(await sql('INSERT INTO t VALUES (1)')).toBe('');
-    expect(await sql(`INSERT INTO t VALUES ${Array(500).fill('(1000000)').join()}`)).toMatch(/is full|No space left/);
+
+    const rows = Array.from({ length: 500 }, (_, index) => `(${1_000_000 + index})`);
+    expect(await sql(`INSERT INTO t VALUES ${rows.join()}`)).toMatch(/is full|No space left/);
     expect(await sql('SELECT sum(n) FROM t')).toBe('101\n');
   });
 
