@@ -39,8 +39,12 @@ export async function simulateRow(sheet: Sheet, row: Row, prepared: World): Prom
   const sights = looksOf(sheet, row)
     .toReversed()
     .map(({ name, node, run }): Sight => {
-      const [step] = left.splice(left.findLastIndex((each) => each.node === node && each.cmd === run));
-      return { look: name, node, rc: step?.rc ?? 0, output: `${step?.stdout}${step?.stderr}` };
+      const at = left.findLastIndex((each) => each.node === node && each.cmd === run);
+      const step = left[at];
+      if (!step) throw new Error(`${sheet.id}:${row.name}: the look ${name} was not taken on ${node}`);
+
+      left.splice(at);
+      return { look: name, node, rc: step.rc, output: step.stdout + step.stderr };
     });
   return { sights: sights.toReversed(), limits: [...new Set([...said, ...noticed])] };
 }
