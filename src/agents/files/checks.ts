@@ -35,7 +35,13 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
       'Looks for the directory in the mount table. With OCF_CHECK_LEVEL=10 it also reads the device, and with 20 it writes a file.',
     stop: 'Unmounts. While the directory is busy, it sends its users SIGTERM and later SIGKILL, unless force_unmount is false.',
   },
-  'ocf:heartbeat:IPaddr': { ...ADDRESS, monitor: 'Checks that any interface has the address. It sends no packet.' },
+  'ocf:heartbeat:IPaddr': {
+    start:
+      'Finds the netmask for ip, and adds the address. On Debian it gets an alias of nic, which is eth0 by default.',
+    monitor:
+      'Checks that the interface has the address. It sends no packet. On Debian it overlooks a further address without an alias.',
+    stop: "Removes the address. On Debian, if that is the interface's own, it takes the interface down.",
+  },
   'ocf:heartbeat:IPaddr2': ADDRESS,
   'ocf:heartbeat:IPsrcaddr': {
     start:
@@ -87,10 +93,11 @@ export const AGENT_CHECKS: Readonly<Record<string, Actions>> = {
     stop: 'Makes the checks of start, and removes the attribute and the state file.',
   },
   'ocf:heartbeat:exportfs': {
-    start: 'Checks that the directory exists, exports it to clientspec, and restores its list of clients.',
+    start:
+      'Checks that the directory exists, exports it to clientspec, restores its list of clients, and creates a state file.',
     monitor:
-      'Checks that the directory exists, and looks for it and clientspec in the export table. It does not check that an NFS server runs.',
-    stop: 'Removes the export. With wait_for_leasetime_on_stop it then waits for the NFSv4 leases to expire.',
+      'Checks that the directory and the state file exist, and looks for the directory and clientspec in the export table. It does not check that an NFS server runs.',
+    stop: 'Removes the export and the state file. With wait_for_leasetime_on_stop it then waits for the NFSv4 leases to expire.',
   },
   'ocf:heartbeat:iSCSILogicalUnit': {
     start: 'Creates a backstore for path, exports it as a LUN of target_iqn, and maps it for allowed_initiators.',

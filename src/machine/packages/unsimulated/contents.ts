@@ -24,7 +24,7 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   kernel: `grub2-editenv grub2-install grub2-mkconfig grub2-probe grub2-reboot grub2-set-default grub2-setpassword
     grubby weak-modules chkconfig`,
   filesystem: 'alternatives getcap getfacl setcap setfacl update-alternatives',
-  gzip: 'gzexe zcmp zdiff zegrep zfgrep zforce zgrep zless zmore znew',
+  gzip: 'gzexe zcmp zdiff zforce zmore znew',
   sudo: 'sudoedit sudoreplay',
   'man-db': 'mandb manpath',
   ncurses: 'infocmp tabs tic toe tset',

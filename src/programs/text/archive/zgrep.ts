@@ -9,7 +9,7 @@ import { readUncompressed } from './uncompressed';
 const UNSUPPORTED = ['recursive', 'follow', 'directories', 'include', 'exclude', 'excludeDir', 'zeroData', 'zeroName'];
 
 const HELP = `Usage: zgrep [OPTION]... [-e] PATTERN [FILE]...
-Search files like grep, and uncompress those that gzip has compressed. The options are those of grep.
+Search files like grep, and uncompress those that gzip has compressed. It takes most options of grep, but not -r.
 `;
 
 /** Spells a parsed option again, for grep. */
