@@ -52,8 +52,11 @@ const PINGS_PER_YEAR = 40_000_000;
 /** Draws how much later a link comes up because of lost pings. The answers that it needs may have gaps between them. */
 export function lostPingsDelay(world: World, link: LinkState, settings: InterfaceSettings): Millis {
   const loss = lossOf(link);
+  // The recorded links stayed down for as long as it takes to get this many answers.
+  const pongs = settings.pongCount + 2;
+
   let lost = 0;
-  for (let pong = 0; loss > 0 && pong <= settings.pongCount; pong++) lost += runLength(world, loss);
+  for (let pong = 0; pong < pongs; pong++) lost += runLength(world, loss);
   return lost * periodOf(settings);
 }
 
