@@ -10,7 +10,6 @@ wrong:
         node1# pcs cluster start --wait=120
     checkAfter: [node1# pcs node maintenance; sleep 10]
     show: ["grep -o 'Result of st[a-z]* operation for vip' /var/log/pacemaker/pacemaker.log | sort -u"]
-    corrected: The card said that the website isn't started again. It starts elsewhere once the node has left.
     fails: service
     says: the website is not moved, and goes down with the node
     contradicted: The card said that the website is not started again, but it started elsewhere once the node had left. The card was corrected.
