@@ -2,7 +2,7 @@ nodes: [node1, node2]
 checkAfter: [wait# 40, wait# 90]
 wrong:
   no-fencing:
-    # With 10 s it is a race: the agent's last try failed in the solution's recording, and succeeded in a run of this attempt.
+    rigCorrected: With the script's 10 s of failing fencing it is a race. The agent's last try failed in the solution's recording, and succeeded in a first run of this attempt. The fault now lasts 20 s.
     attempt:
       from: wrong/no-fencing.sh
       replace: {'10': '20'}
