@@ -31,6 +31,8 @@ export interface ServiceBehaviour {
   readonly options?: RegExp;
   /** Handles SIGHUP, or the signal that its packaged `ExecReload=` sends. */
   reload?(world: World, machine: Machine): void;
+  /** Whether a reload fails if the daemon exits over it. Most daemons exit only after `ExecReload=` has succeeded. */
+  readonly exitFailsReload?: boolean;
   /**
    * Returns the main process's command line if it differs from `ExecStart=`, as for a script or a daemon that renames
    * itself.

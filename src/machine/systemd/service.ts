@@ -260,8 +260,9 @@ export function enterStopPost(world: World, machine: Machine, unit: string): voi
 }
 
 export function finishReload(world: World, machine: Machine, unit: string, hasRun: boolean): void {
-  // The daemon may have failed over its new configuration.
-  const success = hasRun && entryOf(machine.units, unit)?.result === 'success';
+  const hasFailed = entryOf(machine.units, unit)?.result !== 'success';
+  const success = hasRun && !(hasFailed && behaviourFor(machine, unit)?.exitFailsReload);
+
   const name = statusName(machine, unit);
   unitLog(world, machine, unit, success ? `Reloaded ${name}.` : `Reload failed for ${name}.`, success ? 6 : 3);
   finishUnitJob(world, machine, unit, success ? 'done' : 'failed', 'reload');

@@ -110,6 +110,7 @@ function reload(world: World, machine: Machine): void {
 
 export const keepalivedUnit: ServiceBehaviour = {
   options: / ((-f ?|--use-file[= ])\S+|-[DPn]+\b|--(log-detail|vrrp))/g,
+  exitFailsReload: true,
   start(world, machine, pid) {
     const parent = parentOf(world, machine, pid);
     const record = machine.processes[pid];

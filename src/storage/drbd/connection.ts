@@ -6,7 +6,7 @@ import type { World } from '../../world/world';
 import { negotiate, SPLIT_BRAIN } from './handshake';
 import { compareGenerations } from './metadata';
 import { advanceSync, flushSendBuffer, startResync } from './resync';
-import { logStates,
+import {
   type Address,
   ALERT,
   addressOf,
@@ -14,6 +14,7 @@ import { logStates,
   drbdLog,
   isAttached,
   isFirstVolume,
+  logStates,
   logThreadExit,
   partnerOf,
   publish,

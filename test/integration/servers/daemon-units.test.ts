@@ -15,6 +15,14 @@ const HAPROXY = '/etc/haproxy/haproxy.cfg';
 const NGINX = '/etc/nginx/conf.d/own.conf';
 const POSTGRESQL = '/var/lib/pgsql/data/postgresql.conf';
 
+const VRRP_INSTANCE = `vrrp_instance web {
+  interface eth1
+  virtual_router_id 51
+  virtual_ipaddress {
+    192.168.90.201/24
+  }
+}`;
+
 const packagedUnits = () =>
   [...catalogue.values()].flatMap(({ name, files = [] }) =>
     files
@@ -36,7 +44,7 @@ beforeAll(async () => {
   await run('node1', `${INSTALL} kmod-drbd9x ${[...packages].join(' ')}`);
   await run(
     'node1',
-    `postgresql-setup --initdb; mpathconf --enable; echo 'global_defs { }' > /etc/keepalived/keepalived.conf
+    `postgresql-setup --initdb; mpathconf --enable; echo '${VRRP_INSTANCE}' > /etc/keepalived/keepalived.conf
     echo 'resource r0 { device /dev/drbd0; disk /dev/sdb; meta-disk internal;
       on node1.example.com { address 192.168.90.110:7788; } on node2.example.com { address 192.168.90.120:7788; }
     }' > /etc/drbd.d/r0.res; drbdadm create-md r0`,
@@ -45,7 +53,7 @@ beforeAll(async () => {
 }, 300_000);
 
 describe('a reload with a broken file', () => {
-  type Breakage = [unit: string, file: string, outcome: 'refused' | 'ends' | 'goes on', line?: string];
+  type Breakage = [unit: string, file: string, outcome: 'refused' | 'ends' | 'fails' | 'goes on', line?: string];
 
   const ON_CENTOS: Breakage[] = [
     ['NetworkManager', '/etc/NetworkManager/NetworkManager.conf', 'goes on'],
@@ -57,7 +65,7 @@ describe('a reload with a broken file', () => {
     ['httpd', HTTPD, 'ends', 'Listen 192.168.90.222:81'],
     ['iptables', '/etc/sysconfig/iptables', 'refused'],
     ['iscsi', '/etc/iscsi/iscsid.conf', 'goes on'],
-    ['keepalived', '/etc/keepalived/keepalived.conf', 'ends', 'vrrp_instance a {\n interface none\n}'],
+    ['keepalived', '/etc/keepalived/keepalived.conf', 'fails', 'vrrp_instance a {\n interface none\n}'],
     ['libvirtd', '/etc/libvirt/libvirtd.conf', 'goes on'],
     ['multipathd', '/etc/multipath.conf', 'goes on'],
     ['nfs-server', '/etc/exports', 'goes on'],
@@ -87,8 +95,8 @@ describe('a reload with a broken file', () => {
 
     const reload = await attempt(node, `systemctl reload ${unit}`);
     const state = await attempt(node, `sleep 2; systemctl is-active ${unit}`);
-    expect(reload.status).toBe(outcome === 'refused' ? 1 : 0);
-    expect(state.stdout === 'active\n').toBe(outcome !== 'ends');
+    expect(reload.status).toBe(outcome === 'refused' || outcome === 'fails' ? 1 : 0);
+    expect(state.stdout === 'active\n').toBe(outcome === 'refused' || outcome === 'goes on');
   }
 
   test('is tried with every packaged unit that can reload', () => {
