@@ -20,6 +20,7 @@ goals:
     checks:
       - probe:
           machine: node3
+          limit: 90
           run: |
             sleep 66; mount -o ro /dev/disk/by-path/*-lun-0 /mnt
             grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt || exit
@@ -30,6 +31,7 @@ goals:
           en: Orders that had survived can't be read from the disk. Go back with Undo or lab reset.
       - probe:
           machine: node3
+          limit: 90
           run: sleep 66; mount -o ro /dev/disk/by-path/*-lun-0 /mnt; grep -q '12 chairs' /mnt/1002.txt
         otherwise: {ko: 아직 되살릴 수 있는 주문이 디스크에 없습니다., en: The disk lacks an order that can still be restored.}
 
