@@ -58,6 +58,8 @@ const FIRST_RULESET = {
   ignoredPlugs: 7,
   /** Every fence device and level that may be used for a node is tried, and not only the first that answers. */
   everyFenceDevice: 7,
+  /** The review infers from the constraints which DRBD resource has a device. Without it, any of them will do. */
+  inferredMirrors: 7,
 } as const;
 
 export type Ruleset = Readonly<Record<keyof typeof FIRST_RULESET, boolean>>;

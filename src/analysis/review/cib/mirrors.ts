@@ -29,12 +29,16 @@ function tiedMirrors(configuration: Configuration, user: Primitive): Primitive[]
   return [mirrors.filter(isBeside), mirrors.filter(isBefore)].find(({ length }) => length > 0) ?? mirrors;
 }
 
+/** Whether it is a DRBD device whose path doesn't name its resource. */
+export const isUnnamedMirror = (device: string): boolean =>
+  device.startsWith('/dev/drbd') && !device.startsWith('/dev/drbd/by-res/');
+
 /** The DRBD resources of which one has the device. */
 export function mirrorsWith(configuration: Configuration, user: Primitive, device: string): Primitive[] {
   const mirrors = ofType(configuration, 'drbd');
   if (device.startsWith('/dev/drbd/by-res/'))
     return mirrors.filter((each) => device.split('/')[4] === parameterOf(configuration, each, 'drbd_resource'));
-  if (!device.startsWith('/dev/drbd')) return [];
+  if (!isUnnamedMirror(device)) return [];
 
   // A group's constraint doesn't tell which of its file systems it is meant for.
   const devices = ofType(configuration, 'Filesystem')
