@@ -3,6 +3,7 @@ import { isBefore } from '../../kernel/release';
 import { peekInode, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { addAddressLabels } from './address-labels';
 import { migrateFencingOffers } from './fencing-offers';
 import { migrateFencingRequests } from './fencing-requests';
 import { addPostgresqlPrograms } from './postgresql-programs';
@@ -21,6 +22,7 @@ export function migrateWorld(saved: World, release: string): World {
     world = mapSystems(world, addLogFolder);
   if (isBefore(release, '0.8.0')) world = mapSystems(world, protectKeyfiles);
   if (isBefore(release, '0.12.1')) world = mapSystems(world, addPostgresqlPrograms);
+  if (isBefore(release, '1.4.0')) world = addAddressLabels(world);
   const { lab } = world;
   if (lab?.handedIn)
     world = withFields(world, { lab: withFields(lab, { handedIn: migrateWorld(lab.handedIn, release) }) });
