@@ -88,7 +88,7 @@ hints:
     when: runs('fs') == '$node' && size(lvm('$node').vgs.data.pvs) > 1
     nudge: {ko: pvs -o +pv_used로 데이터가 어디에 있는지 확인합니다., en: See where the data is with pvs -o +pv_used.}
     diagnosis: {ko: 예전 디스크를 비운 뒤 볼륨 그룹에서 뺍니다., en: 'Empty the old disk, and then take it out of the volume group.'}
-    command: {machine: $node, type: pvmove /dev/disk/by-path/*:blocks-lun-0; vgreduce data /dev/disk/by-path/*:blocks-lun-0}
+    command: {machine: $node, type: pvmove $(realpath /dev/disk/by-path/*:blocks-lun-0); vgreduce data /dev/disk/by-path/*:blocks-lun-0}
   - goal: move
     each: *nodes
     when: runs('fs') == '$node' && lvm('$node').vgs.data.pvs == ['/dev/sdc']
