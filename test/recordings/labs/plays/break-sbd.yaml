@@ -1,12 +1,16 @@
 kernels: true
+obstacle: In its one whole run, the address was on two nodes as the lab says. But the rig's pcsd didn't start after the reset, so the solution couldn't restart the cluster. It wasn't played again.
+rigCorrected: At first pcsd didn't start after the reset, and the last checkpoint came while node2 was joining.
 nodes: [node1, node2, node3, node4]
 checkAfter: [wait# 25]
 faults:
   - &kill 'fault# {kind: process, machine: node2, name: corosync, action: kill}'
   - wait# 2
   - &cut 'fault# {kind: link, from: node2, to: node4, cut: true}'
-  - wait# 60
+  - wait# 150
   - look
+standIns:
+  - setup: systemctl enable pcsd
 wrong:
   stonith-timeout:
     faults: [*kill, wait# 2, *cut, wait# 25, look]

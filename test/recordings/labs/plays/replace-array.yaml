@@ -1,4 +1,6 @@
 kernels: true
+obstacle: In its one run, `pvmove` refused the stand-in's name for the new disk, which had colons. It wasn't played again.
+rigCorrected: At first `pvmove` refused the stand-in's name for the new disk.
 nodes: [node1, node2, node3, node4]
 recovery: 30
 faults: [power-off node1]
@@ -8,5 +10,6 @@ show:
   - curl -sm 5 192.168.90.200
 standIns:
   - replace:
-      (vgextend data|pvmove /dev/sdb) /dev/sdc: $1 /dev/disk/by-path/*:new-lun-0
+      # pvmove would read what follows a colon as a range of extents.
+      (vgextend data|pvmove /dev/sdb) /dev/sdc: $1 $$(realpath /dev/disk/by-path/*:new-lun-0)
       systemctl enable --now target;: systemctl enable rtslib-fb-targetctl;
