@@ -18,7 +18,7 @@ import { loggingSettings } from './logging';
 import { parseCount, quorumOptions } from './quorum-options';
 
 /** Link numbers a nodelist may have: ring0_addr … ring7_addr. */
-const LINK_NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7] as const;
+export const LINK_NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7] as const;
 
 /** corosync's default values (corosync.conf(5)); times in ms. */
 const DEFAULT = {
@@ -35,6 +35,8 @@ const DEFAULT = {
   port: 5405,
   linkPriority: 1,
 } as const;
+
+export const defaultPort = (link: number): number => DEFAULT.port + link;
 
 /**
  * Returns the settings of a corosync.conf with all defaults applied. Invalid values count as unset; `problems.ts`
@@ -134,7 +136,7 @@ function interfacesOf(config: CorosyncConfig, nodes: readonly CorosyncNode[], to
     const pongCount = given('knet_pong_count') ?? DEFAULT.pongCount;
     const timeout = given('knet_ping_timeout');
     interfaces[link] = {
-      port: given('mcastport') || DEFAULT.port + link,
+      port: given('mcastport') || defaultPort(link),
       pongCount,
       pingInterval: given('knet_ping_interval') ?? Math.floor(token / (pongCount * 2)),
       pingTimeout: timeout ?? Math.floor(token / pongCount),

@@ -2,6 +2,7 @@
 
 import { SERVERS } from '../../agents/facts/servers';
 import { MIGRATION_PORTS, MIGRATION_RANGE } from '../../agents/facts/virtual-domain';
+import { defaultPort, LINK_NUMBERS } from '../../corosync/settings';
 import { entryOf } from '../../kernel/records';
 import { firewallVerdict, type Packet } from '../../network/firewall';
 import { reach } from '../../network/reach';
@@ -18,7 +19,7 @@ const SERVICES: Readonly<Record<string, string>> = {
   '443/tcp': 'https',
   '2224/tcp': 'high-availability',
   '5403/tcp': 'high-availability',
-  '5405/udp': 'high-availability',
+  ...Object.fromEntries(LINK_NUMBERS.map((link) => [`${defaultPort(link)}/udp`, 'high-availability'])),
 };
 
 export interface Flow {

@@ -1,11 +1,11 @@
+import { defaultPort } from '../../corosync/settings';
 import { entryOf } from '../../kernel/records';
 import type { CorosyncSettings, CorosyncState } from '../../world/corosync';
 
-const COROSYNC_PORT = 5405;
 const QNETD_PORT = 5403;
 
 export const linkPort = (settings: CorosyncSettings | undefined, link: string): number =>
-  entryOf(settings?.totem.interfaces, link)?.port ?? COROSYNC_PORT;
+  entryOf(settings?.totem.interfaces, link)?.port ?? defaultPort(Number(link));
 
 /** A node's address on each of its links, in the order in which knet prefers them. */
 export function ownAddresses({ settings, links }: CorosyncState): string[] {
