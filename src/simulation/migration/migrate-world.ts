@@ -6,6 +6,7 @@ import type { World } from '../../world/world';
 import { addAddressLabels } from './address-labels';
 import { migrateFencingOffers } from './fencing-offers';
 import { migrateFencingRequests } from './fencing-requests';
+import { migrateLinkPorts } from './link-ports';
 import { addPostgresqlPrograms } from './postgresql-programs';
 import { migrateReplication } from './postgresql-replication';
 import { changeDirectory, type DirectoryChange, machineStates, mapEntries, mapSystems, withFields } from './systems';
@@ -30,7 +31,7 @@ export function migrateWorld(saved: World, release: string): World {
   const waivers = new Set([...known, ...waiversOfSaved(world, release)]);
   const isUnchanged = world === saved && waivers.size === known.length;
   const repaired = isUnchanged ? saved : { ...world, migration: { ...saved.migration, waivers: [...waivers] } };
-  return migrateReplication(migrateFencingOffers(migrateFencingRequests(repaired)));
+  return migrateLinkPorts(migrateReplication(migrateFencingOffers(migrateFencingRequests(repaired))));
 }
 
 /** The first release's pcs wrote Debian's path on CentOS too, whose package has /var/log/cluster. */
