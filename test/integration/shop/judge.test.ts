@@ -98,6 +98,9 @@ test.each([
 
 const drbdOption = (text: string) => `node1-2# sed -i '/^resource/a ${text}' /etc/drbd.d/r0.res; drbdadm adjust r0`;
 
+/** The solution has a `net` section, and drbdadm refuses a second one. */
+const netOption = (text: string) => `node1-2# sed -i 's/net {/& ${text}/' /etc/drbd.d/r0.res; drbdadm adjust r0`;
+
 const LOCAL_LOG = `node1# pcs resource disable db --wait; cd /var/lib/pgsql; mv data/pg_wal wal; ln -s $PWD/wal data/pg_wal; cd
 node1# tar -C /var/lib/pgsql -cf - wal | ssh node2 tar -C /var/lib/pgsql -xf -; pcs resource enable db --wait`;
 
@@ -134,8 +137,8 @@ test('a mirror that is disconnected is not taken for a design without one', { ti
 });
 
 test.each([
-  ['protocol A', drbdOption('net { protocol A; }'), 'power-cut'],
-  ['protocol B', drbdOption('net { protocol B; }'), 'dark-room'],
+  ['protocol A', netOption('protocol A;'), 'power-cut'],
+  ['protocol B', netOption('protocol B;'), 'dark-room'],
   ['disk-flushes no', drbdOption('disk { disk-flushes no; }'), 'dark-room'],
   ['no-disk-flushes', drbdOption('disk { no-disk-flushes; }'), 'dark-room'],
   ['barrier', NO_BARRIERS, 'dark-room'],
