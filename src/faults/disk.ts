@@ -17,9 +17,6 @@ const SLOW_MS: Millis = 30_000;
 /** Fills or frees a file system, or changes the speed of a machine's disks. */
 export function changeDisk(world: World, fault: FaultOf<'disk'>): string | null {
   const machine = world.machines[fault.machine] as Machine;
-  // rsyslog's files are written late, but must get what was logged while there was room, and only that.
-  if (fault.action === 'fill' || fault.action === 'free') flushSyslog(world, machine);
-
   switch (fault.action) {
     case 'slow':
       machine.diskDelayMs = Math.round(fault.delay ?? SLOW_MS);
@@ -30,6 +27,9 @@ export function changeDisk(world: World, fault: FaultOf<'disk'>): string | null 
     case 'fill':
       return fill(world, machine, fault.path ?? '/');
     case 'free': {
+      // What was logged while the disk was full must not reach rsyslog's files later.
+      flushSyslog(world, machine);
+
       const target = mountOf(mountTable(machine), fault.path ?? '/')?.target;
       if (target !== undefined) removeFileIfThere(machine, ballastAt(target), world.epoch + world.now);
       return null;
@@ -41,8 +41,13 @@ const ballastAt = (target: string) => `${target === '/' ? '' : target}/${BALLAST
 
 function fill(world: World, machine: Machine, path: string): string | null {
   const mount = mountOf(mountTable(machine), path);
-  const free = mount && findDevice(machine, mount.source) ? spaceLeft(machine, path) : null;
-  if (!mount || free === null) return `${machine.name} has no disk at ${path}`;
+  const isDisk = mount && findDevice(machine, mount.source) && spaceLeft(machine, path) !== null;
+  if (!isDisk) return `${machine.name} has no disk at ${path}`;
+
+  // rsyslog's files are written late, but must get what was logged while there was room.
+  flushSyslog(world, machine);
+
+  const free = spaceLeft(machine, path) ?? 0;
   if (free > 0)
     reserve(machine, ballastAt(mount.target), free, { time: world.epoch + world.now, mode: 0o600 }).size = free;
   return null;
