@@ -23,6 +23,7 @@ import {
   adjust,
   ask,
   attach,
+  checkChoices,
   connect,
   disconnect,
   isResourceWide,
@@ -115,6 +116,7 @@ const printing =
 const setting = (section: string) =>
   changing((side, plan, _, verb) =>
     ask(side, verb, ({ resource: { options } }) => {
+      checkChoices(plan);
       noticeOptions(side, plan);
       for (const name of optionsOf(section).keys()) {
         const value = entryOf(plan.options, name);

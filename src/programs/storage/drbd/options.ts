@@ -75,6 +75,17 @@ export function expectedOf(kind: string, value: string): string | undefined {
   return kind === '' || choices.includes(value) ? undefined : choices.join(' | ');
 }
 
+/** The first option whose value is none of its choices. DRBD 8.4's parser lets these pass. */
+export function invalidChoice(options: Readonly<Record<string, string>>): [name: string, value: string] | undefined {
+  const choicesOf = (name: string) => SECTION_NAMES.map((section) => optionsOf(section).get(name)).find(Boolean) ?? '';
+
+  return Object.entries(options).find(([name, value]) => {
+    // The policy `discard-node-NAME` names a host, so it can't be listed.
+    if (name === 'after-sb-0pri' && value.startsWith('discard-node-')) return false;
+    return choicesOf(name).startsWith('=') && expectedOf(choicesOf(name), value);
+  });
+}
+
 /** DRBD's limits. Times are in the option's own unit. */
 const RANGES: Readonly<Record<string, readonly [least: number, most: number]>> = {
   'al-extents': [67, 65534],

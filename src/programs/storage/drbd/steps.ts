@@ -14,6 +14,7 @@ import { changeDevice } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { CommandError, refuse } from '../../kit/errors';
+import { invalidChoice } from './options';
 import type { Peer, Plan } from './plans';
 import { isClient } from './resource';
 import { DRBD_SETTINGS } from './setting-support';
@@ -254,8 +255,16 @@ function unknownConnection({ local, remote }: Plan['peers'][number]): CommandErr
 
 const HASHES = /^(|md[45]|crc32c?|crct10dif|sha(1|224|256|384|512|3-\d+)|xxhash64|rmd160|wp\d+|blake2b-\d+)(-\w+)?$/;
 
+/** No recording has the words of drbdsetup 8.4, so these are those for an option on the command line. */
+export function checkChoices({ options }: Plan): void {
+  const [name, value] = invalidChoice(options) ?? [];
+  if (name) refuse(`Option --${name}: invalid argument '${value}'`, 20);
+}
+
 /** Connects to the peers that it stands alone from. It is a mistake if there is none. */
 export function connect(side: Side, plan: Plan, discardsData = false): Result {
+  checkChoices(plan);
+
   const faces = namedSides(side, plan);
   const badHash = (['cram-hmac-alg', 'verify-alg', 'csums-alg', 'data-integrity-alg'] as const).find(
     (name) => !HASHES.test(entryOf(plan.options, name) ?? ''),
@@ -294,6 +303,8 @@ export function noticeOptions({ world, machine }: Side, { name, options }: Plan)
 
 /** Brings the kernel into line with the configuration. `isNew`: it is a mistake if it has the disk already. */
 export function adjust(world: World, machine: Machine, plan: Plan, isNew = false): Result {
+  checkChoices(plan);
+
   const subject = subjectOf(plan);
   const known = sideFor(world, machine, plan);
   if (!known && deviceNamed(machine, deviceName(subject))) return denied(machine, 'new-minor', subject, 'minorTaken');
