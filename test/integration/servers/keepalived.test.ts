@@ -82,8 +82,11 @@ test('LVS is reported as not simulated, and VRRP goes on', async () => {
   );
 });
 
-test('a reload with a missing interface ends keepalived, and the backup takes over', async () => {
+test('a reload with a missing interface ends keepalived, which leaves its address behind', async () => {
   const { run } = await pair();
   await run('node1', `sed -i s/eth1/ens33/ ${CONFIG}; systemctl reload keepalived`);
-  expect(await run('node1', `${ASK}; systemctl is-active keepalived; pgrep keepalived`)).toBe('node2\nfailed\n');
+  expect(await run('node1', 'sleep 9; systemctl is-active keepalived; pgrep keepalived')).toBe('failed\n');
+
+  // The backup takes over, so both have it, as in the row mistake-reloaded of the table of edits.
+  for (const node of ['node1', 'node2']) expect(await run(node, 'ip -br address')).toContain('192.168.90.200/');
 });

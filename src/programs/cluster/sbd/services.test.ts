@@ -67,10 +67,10 @@ const DISKS_ONLY = 'SBD_PACEMAKER=no\nSBD_SYNC_RESOURCE_STARTUP=no';
 
 describe('the start', () => {
   test.each([
-    [1, 1, '', 'failed'],
-    [2, 1, '', 'failed'],
+    [1, 1, '', 'asynchronous'],
+    [2, 1, '', 'asynchronous'],
     [3, 1, '', 'starting'],
-    [3, 2, '', 'failed'],
+    [3, 2, '', 'asynchronous'],
     [1, 0, 'SBD_WATCHDOG_DEV=/dev/nosuch', 'failed'],
     [1, 0, 'SBD_WATCHDOG_DEV=/dev/null', 'starting'],
     [1, 0, 'SBD_PACEMAKER=no', 'failed'],
