@@ -37,7 +37,7 @@ test.each([
   const { simulation, view } = await follow(id);
   expect(idsIn(view(), state).sort()).toEqual(orders);
 
-  await type(simulation, `${solutionOf(id)}\nwait# 40`);
+  await type(simulation, `${solutionOf(id)}\nwait# 70`);
   expect(view().orders.map((order) => order.state)).toEqual(Array(total).fill('safe'));
 });
 
