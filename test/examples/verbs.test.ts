@@ -20,7 +20,14 @@ const inTranscripts = exampleFiles().flatMap(({ transcript }) =>
 
 // The verbs of migration need two hypervisors, and are compared with recordings of those.
 const inMigrations = readdirSync(MIGRATIONS).map((name) => readFileSync(`${MIGRATIONS}/${name}`, 'utf8'));
-const typed = [...inTranscripts, ...inMigrations];
+
+/** virsh takes several commands in one quoted argument. */
+const inVirshLists = inMigrations.flatMap((scenario) =>
+  [...scenario.matchAll(/\bvirsh "([^"]+)"/g)].flatMap(([, list = '']) =>
+    list.split('; ').map((command) => `virsh ${command}`),
+  ),
+);
+const typed = [...inTranscripts, ...inMigrations, ...inVirshLists];
 
 /** Whether a command line names that verb; options may stand before it, each with a value or without. */
 function isTyped(program: string, verb: string, end = ''): boolean {
