@@ -10,6 +10,7 @@ import { labYamlPage } from './lab-yaml';
 import { limitsPage } from './limits';
 import { realAgentsPage } from './real-agents';
 import { realLabsPage } from './real-labs';
+import { realTroublesPage } from './real-troubles';
 import { reviewRulesPage } from './review-rules';
 import { startWorldsPage } from './start-worlds';
 
@@ -27,6 +28,7 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string | Promise<str
   'docs/reference/limits.md': limitsPage,
   'docs/reference/real-agents.md': realAgentsPage,
   'docs/reference/real-labs.md': realLabsPage,
+  'docs/reference/real-troubles.md': realTroublesPage,
   'docs/reference/review-rules.md': reviewRulesPage,
   'docs/reference/start-worlds.md': startWorldsPage,
 };
