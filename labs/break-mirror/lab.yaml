@@ -88,7 +88,9 @@ hints:
     command:
       machine: $node
       type: >-
-        sed -i '/^resource/a\  net { fencing resource-only; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
+        grep -q 'net *{' /etc/drbd.d/r0.res || sed -i '/^resource/a\  net { }' /etc/drbd.d/r0.res;
+        sed -i 's/fencing [^;]*;//; s/net *{/& fencing resource-only;/' /etc/drbd.d/r0.res;
+        sed -i '/^resource/a\  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
   - goal: repaired
     nudge: {ko: 아직 남아 있는 장애가 있습니까?, en: Is a fault still active?}
     diagnosis:

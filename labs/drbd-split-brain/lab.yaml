@@ -226,7 +226,9 @@ hints:
       machine: $node
       type: >-
         sed -i -E 's/(fencing|(un)?fence-peer) +[^;]*;//g; s/(net|handlers) *\{ *\}//g' /etc/drbd.d/r0.res;
-        sed -i '/^resource/a\  net { fencing resource-only; } handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res;
+        grep -q 'net *{' /etc/drbd.d/r0.res || sed -i '/^resource/a\  net { }' /etc/drbd.d/r0.res;
+        sed -i 's/net *{/& fencing resource-only;/' /etc/drbd.d/r0.res;
+        sed -i '/^resource/a\  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res;
         drbdadm adjust r0
   - goal: cautious
     each: *nodes

@@ -745,7 +745,8 @@ hints:
     command:
       machine: $node
       type: >-
-        sed -i 's|^ *resource [^{]*{|&\n  net { fencing resource-and-stonith; }\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }|' /etc/drbd.d/*.res &&
+        grep -q 'net *{' /etc/drbd.d/*.res || sed -i 's|^ *resource [^{]*{|&\n  net { }|' /etc/drbd.d/*.res;
+        sed -i 's|net *{|& fencing resource-and-stonith;|; s|^ *resource [^{]*{|&\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }|' /etc/drbd.d/*.res &&
         drbdadm adjust all
   - goal: stale-copy
     when: machines.node1.initiator.disks != [] && size(resources('iSCSITarget')) > 0 && resources('Filesystem').exists(r, !('failure-timeout' in r.meta))
