@@ -4,6 +4,7 @@ import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { readUncompressed } from './uncompressed';
 
+// Read by computed key: N S i F X R
 const options = optionList('-N', '-S', '-i', '-F', '-X', '-R', '--help', '--version');
 
 const answers = {

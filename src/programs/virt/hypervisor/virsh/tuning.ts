@@ -1,4 +1,5 @@
 /** The limits in a domain's definition. They can be read, but have no effect here. */
+import { entryOf } from '../../../../kernel/records';
 import { namesIn } from '../../../../kernel/support';
 import { readQuantity } from '../../../../machine/quantity';
 import type { Machine } from '../../../../world/machine';
@@ -93,7 +94,8 @@ const bandwidth = ofDomain((guest, call) => {
 
   const limits = (direction: string, names: readonly string[]) =>
     names.map(
-      (name) => [`${direction}.${name}`, attributesOf(childNamed(nic, 'bandwidth'), direction)[name] ?? '0'] as const,
+      (name) =>
+        [`${direction}.${name}`, entryOf(attributesOf(childNamed(nic, 'bandwidth'), direction), name) ?? '0'] as const,
     );
   return parameters([
     ...limits('inbound', ['average', 'peak', 'burst', 'floor']),
