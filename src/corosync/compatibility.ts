@@ -19,4 +19,4 @@ function wireOf({ corosync: { settings, key } }: Daemon, link: string): string {
 
 /** knet binds to any address without complaint, but nothing leaves from one that the machine lacks. */
 export const canSendFrom = (world: World, { name }: Daemon, address: string): boolean =>
-  !isLoopback(address) && holdsAddress(world, world.machines[name] as Machine, address);
+  !isLoopback(address) && holdsAddress(world, entryOf(world.machines, name) as Machine, address);

@@ -1,4 +1,5 @@
 import { defaultPort } from '../../corosync/settings';
+import { entryOf } from '../../kernel/records';
 import type { CorosyncSettings } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -29,7 +30,7 @@ function inState<S extends Pick<Machine, 'corosync' | 'network'>>(state: S): S {
     links.includes(link) ? { ...each, port: defaultPort(Number(link)) } : each,
   );
   const sockets = network.sockets.map((socket) => {
-    const link = links.find((each) => corosync.localAddresses[each] === socket.address);
+    const link = links.find((each) => entryOf(corosync.localAddresses, each) === socket.address);
     return link && socket.process === 'corosync' ? { ...socket, port: defaultPort(Number(link)) } : socket;
   });
 
