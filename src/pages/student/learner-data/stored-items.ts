@@ -170,4 +170,5 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
   'quorate.class-secret': BROWSER,
   'quorate.instructor': BROWSER,
   'quorate.studio.predictions': BROWSER,
+  'quorate.unsaved-draft': BROWSER,
 };
