@@ -145,9 +145,9 @@ function readKey(machine: Machine, path: string, as: Reader): number {
   return hashText(key.trim());
 }
 
-function load(world: World, machine: Machine, path: string, as: Reader): BoothConfig {
+function load(world: World, machine: Machine, path: string, text: string, as: Reader): BoothConfig {
   const resolve = (name: string) => (isAddress(name) ? name : resolveHost(world, machine.name, name)[0]);
-  const { settings, members, tickets } = parse(read(machine, path, as, 'failed to open'), resolve);
+  const { settings, members, tickets } = parse(text, resolve);
   return {
     path,
     name: settings.name ?? baseName(path).replace(/\.conf$/, ''),
@@ -163,8 +163,10 @@ function load(world: World, machine: Machine, path: string, as: Reader): BoothCo
 
 /** Throws BoothError. */
 export function readConfig(world: World, machine: Machine, path: string, as: Reader = null): BoothConfig {
+  const text = read(machine, path, as, 'failed to open');
+
   try {
-    return load(world, machine, path, as);
+    return load(world, machine, path, text, as);
   } catch (error) {
     if (!(error instanceof BoothError)) throw error;
     return fail(`${error.message}\ncannot read config`.trimStart());
