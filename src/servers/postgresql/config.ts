@@ -66,6 +66,11 @@ function parseLine(line: string): [name: string, value: string] | { near: string
 const configError = (path: string, problem: string) =>
   new ServerStartError(`LOG:  ${problem}\nFATAL:  configuration file "${path}" contains errors`);
 
+interface Assignment {
+  readonly value: string;
+  readonly file: string;
+}
+
 /** The last value of each setting, as it is written. Throws ServerStartError. */
 export function readAssignments(
   machine: Machine,
@@ -73,7 +78,7 @@ export function readAssignments(
   owner?: Actor,
   isKnown = looksLikeSetting,
   depth = 0,
-): Map<string, string> {
+): Map<string, Assignment> {
   const refuse = (problem: string): never => {
     throw configError(path, problem);
   };
@@ -81,7 +86,7 @@ export function readAssignments(
   const failure = owner && peekInode(machine, path) && readFailure(machine, path, owner);
   if (failure) refuse(`could not open configuration file "${path}": ${failure}`);
 
-  const lines = (readFileIfThere(machine, path) ?? '').split('\n').flatMap((line, at): [string, string][] => {
+  const lines = (readFileIfThere(machine, path) ?? '').split('\n').flatMap((line, at): [string, Assignment][] => {
     const parsed = parseLine(line);
     const where = `in file "${path}" line ${at + 1}`;
     if (!parsed) return [];
@@ -93,7 +98,9 @@ export function readAssignments(
       return includedFiles(machine, name, normalizePath(value, parentPath(path)), refuse).flatMap((file) => [
         ...readAssignments(machine, file, owner, isKnown, depth + 1),
       ]);
-    return isKnown(name) ? [[name, value]] : refuse(`unrecognized configuration parameter "${word}" ${where}`);
+    return isKnown(name)
+      ? [[name, { value, file: path }]]
+      : refuse(`unrecognized configuration parameter "${word}" ${where}`);
   });
   return new Map(lines);
 }
@@ -105,9 +112,9 @@ export function readSettings(
   owner?: Actor,
   isKnown = looksLikeSetting,
 ): Record<string, string> {
-  const settings = [...readAssignments(machine, path, owner, isKnown)].map(([name, value]) => {
+  const settings = [...readAssignments(machine, path, owner, isKnown)].map(([name, { value, file }]) => {
     const problem = problemWith(name, value);
-    if (problem) throw configError(path, problem);
+    if (problem) throw configError(file, problem);
     return [name, canonical(name, value)];
   });
   return Object.fromEntries(settings);

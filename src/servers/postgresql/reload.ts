@@ -40,8 +40,9 @@ function reloadedSettings(world: World, machine: Machine, instance: Instance): P
   if (!written) return old;
 
   const settings: Record<string, string> = Object.fromEntries(PATHS.map((name) => [name, instance.setting(name)]));
+  const values = written.map(([name, { value }]) => [name, value] as const);
   let isPartial = false;
-  for (const [name, value] of new Map([...Object.entries(DEFAULTS), ...written, ...Object.entries(overrides)])) {
+  for (const [name, value] of new Map([...Object.entries(DEFAULTS), ...values, ...Object.entries(overrides)])) {
     if (Object.hasOwn(old, name)) setEntry(settings, name, instance.setting(name));
     if (PATHS.includes(name) || canonical(name, value) === instance.setting(name)) continue;
 
