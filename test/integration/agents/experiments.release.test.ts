@@ -8,7 +8,8 @@ import { functions, groups } from './experiments.recorded.json';
 let prepared: World;
 beforeAll(async () => {
   const simulation = Simulation.ofFork(await startWorld('san', 1));
-  expect(await simulation.command('node1', 'dnf -y install httpd && setenforce 0')).toMatchObject({ status: 0 });
+  // The recording computer had wget, which the apache agent prefers to curl.
+  expect(await simulation.command('node1', 'dnf -y install httpd wget && setenforce 0')).toMatchObject({ status: 0 });
   prepared = simulation.world;
 });
 
