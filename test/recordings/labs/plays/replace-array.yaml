@@ -1,5 +1,4 @@
 kernels: true
-obstacle: In its one run, `pvmove` refused the stand-in's name for the new disk, which had colons. It wasn't played again.
 rigCorrected: At first `pvmove` refused the stand-in's name for the new disk.
 nodes: [node1, node2, node3, node4]
 recovery: 30
