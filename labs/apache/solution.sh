@@ -19,3 +19,5 @@ node1# pcs resource create web_vip ocf:heartbeat:IPaddr2 ip=192.168.90.254 cidr_
 node1# pcs resource create web_srv ocf:heartbeat:apache statusurl=http://127.0.0.1/server-status --group web_group
 node1# crm_resource --wait
 node1# restorecon -R /var/www/html
+# Precaution: until the labels are on the disk, a power cut loses them.
+node1# sync
