@@ -13,7 +13,7 @@ test.for(sheets)('$id ends as on the real nodes', { timeout: 600_000 }, async (s
     const unexpected = differing.filter(({ id }) => !row.differs[id]);
     expect.soft(unexpected.map(describeCell), row.name).toEqual([]);
 
-    const mended = Object.keys(row.differs).filter((id) => !differing.some((cell) => cell.id === id));
-    expect.soft(mended, `these are equal now, so remove them from ${row.name}`).toEqual([]);
+    const fixed = Object.keys(row.differs).filter((id) => !differing.some((cell) => cell.id === id));
+    expect.soft(fixed, `these are equal now, so remove them from ${row.name}`).toEqual([]);
   }
 });
