@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareRows, describeCell } from '../../tools/recorder/tables/compare';
+import { compareRows, describeCell, isExplained } from '../../tools/recorder/tables/compare';
 import { readSheets, TABLES } from '../../tools/recorder/tables/sheets';
 
 const sheets = TABLES.flatMap(readSheets);
@@ -12,6 +12,9 @@ test.for(sheets)('$id ends as on the real nodes', { timeout: 600_000 }, async (s
     const differing = cells.filter(({ verdict }) => verdict !== 'equal');
     const unexpected = differing.filter(({ id }) => !row.differs[id]);
     expect.soft(unexpected.map(describeCell), row.name).toEqual([]);
+
+    const mislabelled = differing.filter((cell) => !isExplained(cell, row.differs[cell.id] ?? ''));
+    expect.soft(mislabelled.map(describeCell), `the labels in ${row.name} claim what wasn't seen`).toEqual([]);
 
     const fixed = Object.keys(row.differs).filter((id) => !differing.some((cell) => cell.id === id));
     expect.soft(fixed, `these are equal now, so remove them from ${row.name}`).toEqual([]);

@@ -1,6 +1,6 @@
 // `npm run record:table`: plays edits and faults on the real tools, and compares the simulator with that.
 import { runCommand } from './command-line';
-import { compareRows, describeCell } from './tables/compare';
+import { compareRows, describeCell, isExplained } from './tables/compare';
 import { recordRows } from './tables/record';
 import { readRuns, type Sight } from './tables/runs';
 import { type Row, readSheet, type Sheet } from './tables/sheets';
@@ -22,8 +22,9 @@ async function compare(sheet: Sheet, rows: readonly Row[]): Promise<void> {
     if (runs.length === 0) console.log(`${row.name}: not recorded`);
 
     for (const cell of cells.filter(({ verdict }) => verdict !== 'equal')) {
-      const kind = row.differs[cell.id] ? 'known' : cell.verdict === 'differs' ? 'DIFFERS' : simulated.limits[0];
-      console.log(`${row.name} (${kind}): ${describeCell(cell)}`);
+      const reason = row.differs[cell.id];
+      const listing = reason === undefined ? 'NOT LISTED' : isExplained(cell, reason) ? 'listed' : 'WRONG LABEL';
+      console.log(`${row.name} (${simulated.limits[0] ?? cell.verdict}, ${listing}): ${describeCell(cell)}`);
     }
   }
 

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
+import { type DifferenceKind, kindOf } from '../../recorder/tables/differences';
 import { looksOf, type Row, readSheets, type Sheet, TABLES_FOLDER } from '../../recorder/tables/sheets';
 import { code, codes, page, table } from '../markdown';
 
@@ -46,6 +47,22 @@ function section(sheets: readonly Sheet[], scoreOf: (sheet: Sheet) => Score, nou
   ];
 }
 
+const KINDS: Readonly<Record<DifferenceKind, string>> = {
+  wrong: 'has another outcome',
+  'not simulated': 'says "not simulated"',
+  chance: 'differs where the real runs also differ from each other',
+  artefact: 'shows what the rig could not',
+};
+
+function differencesByKind(sheets: readonly Sheet[]): string {
+  const kinds = sheets.flatMap(({ rows }) => rows.flatMap(({ differs }) => Object.values(differs).map(kindOf)));
+
+  return table(
+    ['the simulator', 'readings'],
+    Object.entries(KINDS).map(([kind, text]) => [text, `${kinds.filter((each) => each === kind).length}`]),
+  );
+}
+
 function differences(sheets: readonly Sheet[]): string {
   const rowsByReason = new Map<string, Set<string>>();
 
@@ -73,6 +90,7 @@ export function realTroublesPage(): string {
     "A symptom is one piece of evidence that an administrator looks for after a fault, such as a line of a log or ping's losses. It is equal if both have it, or both lack it.",
     ...section(symptoms, symptomScore, 'symptoms'),
     '## Differences',
+    differencesByKind([...edits, ...symptoms]),
     differences([...edits, ...symptoms]),
   ]);
 }

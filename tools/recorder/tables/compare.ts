@@ -1,10 +1,12 @@
 // Compares the simulator with a sheet's recording, reading by reading.
+import { kindOf } from './differences';
 import { isEqual, readValue, type Value } from './readings';
 import { type Run, readRuns, type Sight } from './runs';
-import { looksOf, type Row, type Sheet } from './sheets';
+import { looksOf, type Reading, type Row, type Sheet } from './sheets';
 import { preparedWorld, type SimulatedRun, simulateRow } from './simulate';
 
-export type Verdict = 'equal' | 'not simulated' | 'differs';
+/** With `chance`, the real runs differ from each other as well as from the simulator. */
+export type Verdict = 'equal' | 'not simulated' | 'chance' | 'differs';
 
 export interface Cell {
   /** `LOOK/NODE/READING`. */
@@ -22,14 +24,25 @@ export interface RowComparison {
   readonly cells: readonly Cell[];
 }
 
-function cellsOf(sheet: Sheet, row: Row, runs: readonly Run[], { sights, limits }: SimulatedRun): Cell[] {
-  const otherwise = limits.length > 0 ? 'not simulated' : 'differs';
+function verdictOf(
+  reading: Reading | undefined,
+  real: readonly Value[],
+  simulated: Value,
+  isLimited: boolean,
+): Verdict {
+  if (real.some((value) => isEqual(reading, value, simulated))) return 'equal';
+  if (isLimited) return 'not simulated';
 
+  const hasVaried = real.some((one) => real.some((other) => !isEqual(reading, one, other)));
+  return hasVaried ? 'chance' : 'differs';
+}
+
+function cellsOf(sheet: Sheet, row: Row, runs: readonly Run[], { sights, limits }: SimulatedRun): Cell[] {
   return looksOf(sheet, row).flatMap(({ name, node, read = { output: undefined } }, index) =>
     Object.entries(read).map(([label, reading]): Cell => {
       const real = [...new Set(runs.map((run) => readValue(reading, run.sights[index] as Sight)))];
       const simulated = readValue(reading, sights[index] as Sight);
-      const verdict = real.some((value) => isEqual(reading, value, simulated)) ? 'equal' : otherwise;
+      const verdict = verdictOf(reading, real, simulated, limits.length > 0);
       return { id: `${name}/${node}/${label}`, real, simulated, verdict };
     }),
   );
@@ -47,6 +60,12 @@ export async function compareRows(sheet: Sheet, rows: readonly Row[] = sheet.row
     comparisons.push({ row, runs, simulated, cells: runs.length > 0 ? cellsOf(sheet, row, runs, simulated) : [] });
   }
   return comparisons;
+}
+
+/** Whether the comparison bears out a reason's label. An artefact of the rig can't be checked. */
+export function isExplained({ verdict }: Cell, reason: string): boolean {
+  const kind = kindOf(reason);
+  return kind === 'wrong' || kind === 'artefact' || kind === verdict;
 }
 
 export function describeCell({ id, real, simulated }: Cell): string {
