@@ -51,3 +51,9 @@ export const FIRST_VIRTUAL_HOST = 'httpd: first virtual host that fits';
 
 /** corosync-qdevice once stayed down after corosync had died, and so did corosync. */
 export const QDEVICE_STAYS_DOWN = 'corosync-qdevice: not restarted';
+
+/** drbdadm once merged doubled sections and took either version's options, and the hints and cures wrote both. */
+export const LOOSE_DRBD_FILES = 'drbdadm: loosely checked files';
+
+/** Debian's IPaddr once worked without `nic` on any interface, and apache fetched any status URL without wget. */
+export const LENIENT_ADDRESSES = 'resource agents: any address';

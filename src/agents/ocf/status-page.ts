@@ -1,5 +1,5 @@
 /** How the agents of web servers fetch a status page. */
-import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
+import { isWaived, LENIENT_ADDRESSES, LENIENT_AGENTS } from '../../kernel/waivers';
 import { isListenerSuspended } from '../../machine/process-records';
 import type { HttpResponse } from '../../network/http';
 import { fetchAtOnce, WGET } from '../../network/http-client';
@@ -18,7 +18,7 @@ export function fetchStatusPage(world: World, machine: Machine, target: Target):
 /** curl is tied to the loopback interface, where no answer from another address arrives. */
 function isBeyondCurl(world: World, machine: Machine, url: string): boolean {
   const host = /^(?:https?:\/\/)?([^/:[]+)/.exec(url)?.[1];
-  if (host === undefined || isWaived(world, LENIENT_AGENTS)) return false;
+  if (host === undefined || isWaived(world, LENIENT_AGENTS) || isWaived(world, LENIENT_ADDRESSES)) return false;
 
   const [address = '::1'] = resolveHost(world, machine.name, host);
   return !address.startsWith('127.') && !address.includes(':');

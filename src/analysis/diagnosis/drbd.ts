@@ -1,3 +1,4 @@
+import { isWaived, LOOSE_DRBD_FILES } from '../../kernel/waivers';
 import { hasModule } from '../../machine/modules';
 import { CommandError } from '../../programs/kit/errors';
 import { CONFIG_FILE, readConfig } from '../../programs/storage/drbd/config';
@@ -28,7 +29,7 @@ export function drbdStartCauses(start: Start): Cause[] {
     );
   let plans: Plan[];
   try {
-    plans = plansFor(machine, readConfig(machine, drbdconf), name);
+    plans = plansFor(machine, readConfig(machine, drbdconf, isWaived(world, LOOSE_DRBD_FILES)), name);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     const said = error.message.trim();

@@ -1,5 +1,8 @@
 import { COROSYNC_CONF } from '../../corosync/config';
+import { profileOf } from '../../machine/distribution/profile';
+import { filesBelow } from '../../machine/file-tree';
 import { readFileIfThere } from '../../machine/files';
+import { isDrbd9 } from '../../storage/drbd/states';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { machineStates } from './systems';
@@ -45,8 +48,10 @@ const ONCE_LENIENT_AGENTS = [
   ...['Filesystem', 'drbd', 'exportfs', 'nfsserver', 'iscsi', 'iSCSILogicalUnit', 'iSCSITarget', 'booth-site'],
 ];
 
+const cibOf = (machine: Machine) => readFileIfThere(machine, '/var/lib/pacemaker/cib/cib.xml') ?? '';
+
 function hasOnceLenientAgent(machine: Machine): boolean {
-  const cib = readFileIfThere(machine, '/var/lib/pacemaker/cib/cib.xml') ?? '';
+  const cib = cibOf(machine);
   return ONCE_LENIENT_AGENTS.some((type) => cib.includes(`type="${type}"`));
 }
 
@@ -54,6 +59,35 @@ export const LABS_OR_LENIENT_AGENTS: Condition = {
   text: 'labs, and clusters that use such an agent',
   holds: (world) => Boolean(world.lab) || machineStates(world).some(hasOnceLenientAgent),
 };
+
+const LOOPBACK_STATUS_URL = /name="statusurl" value="(https?:\/\/)?(127\.|localhost)/;
+
+function hasOnceAcceptedAddress(machine: Machine): boolean {
+  const cib = cibOf(machine);
+  if (cib.includes('type="IPaddr"') && profileOf(machine).pacemaker.allAgents) return true;
+
+  return cib.includes('type="apache"') && !('wget' in machine.packages) && !LOOPBACK_STATUS_URL.test(cib);
+}
+
+export const WITH_ONCE_ACCEPTED_ADDRESS: Condition = {
+  text: 'with such a resource',
+  holds: onAnyMachine(hasOnceAcceptedAddress),
+};
+
+const DOUBLED_SECTION = /\b(net|disk|handlers|startup|options|syncer)\s*\{[\s\S]*\b\1\s*\{/;
+const OPTION_OF_DRBD_8 = /\bdisk\s*\{[^}]*\bfencing\s|\bsyncer\s*\{/;
+const OPTION_OF_DRBD_9 = /\bnet\s*\{[^}]*\b(fencing|transport)\s|\b(auto-promote|quorum)\b/;
+
+/** DRBD's parser loads on demand, so patterns decide. They may also match a file that is right. */
+function hasLooseDrbdFile(machine: Machine): boolean {
+  const foreignOption = isDrbd9(machine) ? OPTION_OF_DRBD_8 : OPTION_OF_DRBD_9;
+  const files = ['/etc/drbd.conf', '/etc/drbd.d'].flatMap((top) => [...filesBelow(machine, top, () => false)]);
+  const texts = files.map(([, { content }]) => content.replace(/#.*/g, ''));
+
+  return texts.some((text) => DOUBLED_SECTION.test(text) || foreignOption.test(text));
+}
+
+export const WITH_LOOSE_DRBD_FILE: Condition = { text: 'with such a file', holds: onAnyMachine(hasLooseDrbdFile) };
 
 const hasPostgresql = ({ packages }: Machine) => 'postgresql-server' in packages || 'postgresql-15' in packages;
 

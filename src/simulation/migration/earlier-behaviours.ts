@@ -8,9 +8,11 @@ import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import {
   EVERY_PLUG,
   FIRST_VIRTUAL_HOST,
+  LENIENT_ADDRESSES,
   LENIENT_AGENTS,
   LENIENT_DRBD_PROBE,
   LOOSE_DIRECTIVES,
+  LOOSE_DRBD_FILES,
   MD5_UNDER_SCRAM,
   MILD_DATA_LOSS,
   MILD_MULTIPATH,
@@ -30,6 +32,8 @@ import {
   STOPPED_SBD,
   WITH_DRBD_RESOURCE,
   WITH_LIBVIRT_USERS,
+  WITH_LOOSE_DRBD_FILE,
+  WITH_ONCE_ACCEPTED_ADDRESS,
   WITH_PDU,
   WITH_PDU_OR_VCENTER,
   WITH_POSTGRESQL,
@@ -91,6 +95,26 @@ export const EARLIER_BEHAVIOURS: readonly EarlierBehaviour[] = [
     },
     worlds: { setUp: WITH_QUORUM_DEVICE },
     waiver: QDEVICE_STAYS_DOWN,
+  },
+  {
+    name: 'loose-drbd-files',
+    release: '1.4.0',
+    text: {
+      ko: 'drbdadm이 두 번 나오는 섹션과 다른 DRBD 버전의 옵션을 받아들입니다.',
+      en: 'drbdadm accepts a section that appears twice, and the options of another DRBD version.',
+    },
+    worlds: { saved: WITH_LOOSE_DRBD_FILE },
+    waiver: LOOSE_DRBD_FILES,
+  },
+  {
+    name: 'lenient-addresses',
+    release: '1.4.0',
+    text: {
+      ko: 'Debian의 IPaddr가 nic 없이도 eth0 외의 인터페이스를 쓰고, apache 에이전트가 wget 없이도 루프백 밖의 상태 URL을 읽습니다.',
+      en: 'Debian’s IPaddr needs no nic outside eth0, and the apache agent needs no wget for a status URL outside the loopback.',
+    },
+    worlds: { saved: WITH_ONCE_ACCEPTED_ADDRESS },
+    waiver: LENIENT_ADDRESSES,
   },
   {
     name: 'every-plug',

@@ -1,6 +1,6 @@
 import { agentLog } from '../../../agents/ocf/agent-log';
 import { missingCommand } from '../../../agents/ocf/commands';
-import { isWaived, LENIENT_AGENTS, LENIENT_DRBD_PROBE } from '../../../kernel/waivers';
+import { isWaived, LENIENT_AGENTS, LENIENT_DRBD_PROBE, LOOSE_DRBD_FILES } from '../../../kernel/waivers';
 import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
 import type { Outcome } from '../../../storage/drbd/denials';
@@ -201,7 +201,8 @@ class Action {
     const isChecked = action === 'start' || (action === 'monitor' && (!this.side || !log));
     const reason = this.name === '' ? 'No resource name specified!' : isChecked && this.#misconfiguration();
     if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
-    const plans = caught(() => plansFor(machine, readConfig(machine, this.file), this.name));
+    const isLoose = isWaived(world, LOOSE_DRBD_FILES);
+    const plans = caught(() => plansFor(machine, readConfig(machine, this.file, isLoose), this.name));
     if (plans instanceof CommandError) return this.#withoutConfiguration(plans);
 
     const changesRole = action === 'promote' || action === 'demote';

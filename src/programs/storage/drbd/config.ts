@@ -43,9 +43,9 @@ function failIfInvalid({ complaints }: Reading): void {
 }
 
 /** Reads a configuration with all that it includes. Refuses one with mistakes. */
-export function readConfig(machine: Machine, path: string): Config {
+export function readConfig(machine: Machine, path: string, isLoose = false): Config {
   const config: Config = { path, common: {}, resources: [] };
-  const reading: Reading = { isDrbd9: isDrbd9(machine), complaints: [], claims: new Map() };
+  const reading: Reading = { isDrbd9: isDrbd9(machine), isLoose, complaints: [], claims: new Map() };
   const newer = reading.isDrbd9 ? ' |\n\trequire-drbd-module-version-{eq,ne,gt,ge,lt,le}' : '';
 
   const files = new Map([[path, path]]);

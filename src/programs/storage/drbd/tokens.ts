@@ -15,6 +15,8 @@ const isUnterminated = (word: string) => word.startsWith('"') && !/.+"$/.test(wo
 /** What the files of one configuration share while they are read. */
 export interface Reading {
   readonly isDrbd9: boolean;
+  /** As earlier releases read them: see `LOOSE_DRBD_FILES`. */
+  readonly isLoose: boolean;
   /** Mistakes after which drbdadm reads on, to fail in the end. */
   readonly complaints: string[];
   /** Where each thing that must be unique was first used. */
