@@ -1,8 +1,6 @@
 // `npm run outcomes -- [--list]` counts the recorded steps by verdict, for each suite and for the course's four tools.
-import { readSuites } from './suites';
-import { runsTool, VERDICTS, verdictOf } from './verdict';
-
-const TOOLS = ['pcs', 'targetcli', 'iscsiadm', 'virsh'];
+import { having, recordedSteps, running, type Steps, TOOLS } from './steps';
+import { VERDICTS } from './verdict';
 
 const args = process.argv.slice(2);
 if (args.some((word) => word !== '--list')) {
@@ -10,33 +8,25 @@ if (args.some((word) => word !== '--list')) {
   process.exit(2);
 }
 
-const suites = readSuites();
-const all = suites.flatMap(({ name, steps, reasons }) =>
-  steps.map((step) => ({ ...step, suite: name, reason: reasons.get(step.id) })),
-);
-const having = (steps: typeof all, verdict: string) => steps.filter(({ reason }) => verdictOf(reason) === verdict);
+const all = recordedSteps();
 
 function printRow(label: string, cells: readonly (string | number)[]): void {
   console.log(label.padEnd(22) + cells.map((cell) => String(cell).padStart(15)).join(''));
 }
 
-function printCounts(label: string, steps: typeof all): void {
+function printCounts(label: string, steps: Steps): void {
   printRow(label, [steps.length, ...VERDICTS.map((verdict) => having(steps, verdict).length)]);
 }
 
 printRow('', ['steps', ...VERDICTS]);
-for (const { name } of suites)
+for (const name of new Set(all.map(({ suite }) => suite)))
   printCounts(
     name,
     all.filter(({ suite }) => suite === name),
   );
 printCounts('all', all);
 console.log();
-for (const tool of TOOLS)
-  printCounts(
-    tool,
-    all.filter(({ command }) => runsTool(command, tool)),
-  );
+for (const tool of TOOLS) printCounts(tool, running(all, tool));
 console.log('\nCounted from the lists of known differences. `npm run test:release` fails if any other step differs.');
 
 if (args.includes('--list'))
