@@ -72,6 +72,14 @@ export function settleLoad(world: World, machine: Machine): void {
   store(world, machine, averagesOf(world, machine));
 }
 
+/** Carries a load that outlasts a boot into the new one. Its averages begin at 0, but a container shows its host's. */
+export function restartLoad(world: World, machine: Machine): void {
+  if (machine.load === undefined) return;
+
+  if (machine.virtualization !== 'container') store(world, machine, [0, 0, 0]);
+  checkLoadLater(world, machine);
+}
+
 /** Counts one task in the current sample. A command that waits for a disk calls it, since its wait isn't in the world. */
 export function countBlockedTask(world: World, machine: Machine): void {
   const values = averagesOf(world, machine).map((average, at) => average + 1 - (DECAYS[at] ?? 1));

@@ -20,6 +20,7 @@ import { beginDomain, endDomain, removeIfTransient, stopNetwork } from './domain
 import { lookup, readFileIfThere, removeDirectory } from './files';
 import { mountKernelTrees } from './image/kernelfs';
 import { systemMounts } from './image/system-disk';
+import { checkLoadLater, restartLoad } from './load-average';
 import { kernelLog, logTo } from './log';
 import { disableBondPort } from './masters';
 import { isNodeView } from './node-view';
@@ -273,6 +274,7 @@ function boot(world: World, name: string): void {
       unit.endsWith('.mount') ? 'mounted' : unit.endsWith('.scope') ? 'running' : 'active',
     );
   }
+  restartLoad(world, machine);
   if (machine.virtualization === 'container') bringUpInterfaces(world, machine);
   for (const each of subsystems) each.boot?.(world, machine);
   startDefaultTarget(world, machine);
@@ -387,6 +389,7 @@ export function resume(world: World, name: string): void {
   const isInFirmware = machine.blank || machine.frozen?.some(({ type }) => type === 'machine.boot');
   machine.power = isInFirmware ? 'booting' : machine.shutdown ? 'stopping' : 'running';
   thaw(world, machine);
+  if (machine.load !== undefined) checkLoadLater(world, machine);
   if (stalled >= SOFT_LOCKUP_MS) {
     const text = `watchdog: BUG: soft lockup - CPU#0 stuck for ${Math.floor(stalled / 1000)}s! [swapper/0:0]`;
     kernelLog(world, name, text, 0);
