@@ -125,6 +125,7 @@ const ROLES: Roles = {
   'qnetd.decide': timer('quorum'),
   'qnetd.silent': timer('quorum', 'quorum.device.timeout'),
   'remoted.exit': 'step',
+  'sbd.delayed': 'routine',
   'sbd.expired': 'step',
   'sbd.loop': 'routine',
   'stockd.step': 'step',

@@ -246,11 +246,12 @@ export function finishJob(world: World, machine: Machine, job: UnitJob, result: 
   if (type !== 'start' && type !== 'verify-active') return;
   if (result === 'done' || result === 'canceled' || result === 'skipped') return;
   for (const other of dependents(machine, unit, ['Requires', 'BindsTo', 'Requisite'])) {
-    const waiting = findJob(machine, (candidate) => candidate.unit === other && candidate.type === 'start');
-    if (waiting?.state !== 'waiting') continue;
+    // A start that has begun goes on, although its job fails.
+    const start = findJob(machine, (candidate) => candidate.unit === other && candidate.type === 'start');
+    if (!start) continue;
     unitLog(world, machine, other, `Dependency failed for ${statusName(machine, other)}.`, 4);
     unitLog(world, machine, other, `${other}: Job ${other}/start failed with result 'dependency'.`, 5);
-    finishJob(world, machine, waiting, 'dependency');
+    finishJob(world, machine, start, 'dependency');
   }
 }
 

@@ -7,13 +7,13 @@ import { readCommandLine } from '../../kit/program';
 import { hasDevice, hasHeader, hasSlot, majorityOf, sbdAttempt } from './attempts';
 import { createDisk, DEFAULT_TIMEOUTS, isReadable, MESSAGES, readDisk, SLOTS, slotOf, writeSlot } from './disk';
 import { readConfig } from './settings';
-import { USAGE } from './usage';
+import { LETTERS, USAGE } from './usage';
 import { queryWatchdogs, testWatchdog } from './watchdog';
 
 /** Ends the program with the line that all failures have. */
 class SbdError extends Error {}
 
-const OPTIONS = letters('d:hn:RWw:TS:p:v1:2:3:4:5:C:I:s:t:F:PZr:', { harmless: 'RWTv', unsimulated: 'npPZr' });
+const OPTIONS = letters(LETTERS, { harmless: 'RWTv', unsimulated: 'npPZr' });
 const NUMBERS = ['1', '2', '3', '4', '5', 'C', 'I', 's', 't', 'F', 'S'];
 type Call = ParsedArgs<string>;
 

@@ -12,3 +12,9 @@ export function say(world: World, machine: Machine, priority: 0 | 3 | 4 | 5, tex
   const message = `${prefix}${LEVELS[priority].padStart(8)}: ${text}`;
   logTo(world, machine, { identifier: 'sbd', unit: UNIT, pid: machine.sbd?.pid ?? 0, priority, message });
 }
+
+/** Standard error goes to the journal line by line, without a level. */
+export function printError(world: World, machine: Machine, pid: number, text: string): void {
+  for (const message of text.split('\n'))
+    logTo(world, machine, { identifier: 'sbd', unit: UNIT, pid, priority: 6, message });
+}

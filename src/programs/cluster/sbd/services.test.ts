@@ -68,12 +68,15 @@ const DISKS_ONLY = 'SBD_PACEMAKER=no\nSBD_SYNC_RESOURCE_STARTUP=no';
 describe('the start', () => {
   test.each([
     [1, 1, '', 'asynchronous'],
-    [2, 1, '', 'asynchronous'],
+    [2, 1, '', 'starting'],
+    [2, 2, '', 'asynchronous'],
     [3, 1, '', 'starting'],
     [3, 2, '', 'asynchronous'],
     [1, 0, 'SBD_WATCHDOG_DEV=/dev/nosuch', 'failed'],
     [1, 0, 'SBD_WATCHDOG_DEV=/dev/null', 'starting'],
     [1, 0, 'SBD_PACEMAKER=no', 'failed'],
+    [1, 0, 'SBD_OPTS="-Wx"', 'failed'],
+    [1, 0, 'SBD_OPTS="-nx"', 'starting'],
   ])('with %i disks, %i lost, and "%s" is %s', (disks, lost, settings, kind) => {
     const { start, lose } = sbdNode(disks, settings);
     lose(lost);

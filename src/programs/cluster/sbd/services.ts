@@ -9,7 +9,7 @@ import { ALL_OPTIONS, type ServiceBehaviour } from '../../../machine/service';
 import { isSoftdog } from '../../../machine/softdog';
 import { noticeNotSimulated } from '../../../machine/support-notice';
 import { addProcess } from '../../../machine/systemd/processes';
-import { serviceExited, serviceReady } from '../../../machine/units';
+import { machineOf, serviceExited, serviceReady } from '../../../machine/units';
 import { disarmWatchdog, feedWatchdog, watchdogTimeLeft } from '../../../machine/watchdog';
 import type { Machine } from '../../../world/machine';
 import type { SbdState } from '../../../world/sbd';
@@ -17,13 +17,15 @@ import type { World } from '../../../world/world';
 import type { Services } from '../../kit/family';
 import { isReadable, readDisk, slotOf, writeSlot } from './disk';
 import { clusterHealth, distrust, type Health, pacemakerHealth } from './health';
-import { say, UNIT } from './log';
+import { printError, say, UNIT } from './log';
 import { type SbdSettings, sbdSettings } from './settings';
 
 declare module '../../../kernel/events' {
   interface EventMap {
     /** sbd hears its watchers and feeds the watchdog. */
     'sbd.loop': { machine: string };
+    /** The time of SBD_DELAY_START is over. */
+    'sbd.delayed': { machine: string };
     /** As `watchdog.expired`. Only worlds saved by earlier releases have it. */
     'sbd.expired': { machine: string };
   }
@@ -91,11 +93,29 @@ function logRestart(world: World, machine: Watched, watcher: string, pid: number
 /** sbd would try for 120 s, but systemd ends the start before that. */
 function awaitDisks(world: World, machine: Machine, disks: readonly string[]) {
   const advice = 'Trying any other configured devices, otherwise retrying every 1s within 120s';
-  for (const device of disks.filter((each) => !readDisk(world, machine, each)))
-    say(world, machine, 4, `open_any_device: Failed to open ${device}. ${advice}`);
+  for (const device of disks.filter((each) => !readDisk(world, machine, each))) {
+    if (isReadable(world, machine, device)) {
+      say(world, machine, 3, 'valid_header: Header magic does not match.');
+      say(world, machine, 3, 'header_get: header on device 3 is not valid.');
+    } else say(world, machine, 4, `open_any_device: Failed to open ${device}. ${advice}`);
+  }
 
   noticeNotSimulated(world, machine.name, "sbd's use of a disk that appears while it starts");
   return { kind: 'asynchronous' } as const;
+}
+
+/** One disk of two is enough, and otherwise a majority. */
+const disksNeeded = (count: number): number => (count > 2 ? Math.floor(count / 2) + 1 : Math.min(count, 1));
+
+function logBeginning(world: World, machine: Machine): void {
+  const { watchdog, disks, node } = sbdSettings(machine);
+  const text = watchdog === null ? 'main: Watchdog disabled.' : `watchdog_init: Using watchdog device '${watchdog}'`;
+  say(world, machine, 5, text);
+
+  for (const device of disks) {
+    if (isReadable(world, machine, device)) logSlot(world, machine, device, node);
+    else say(world, machine, 4, `open_device: Opening device ${device} failed.`, device);
+  }
 }
 
 const sbd: ServiceBehaviour = {
@@ -104,20 +124,20 @@ const sbd: ServiceBehaviour = {
     const settings = sbdSettings(machine);
     const { disks, node, watchdog, watchdogMs, delay, timeoutAction } = settings;
     for (const what of settings.unsimulated) noticeNotSimulated(world, machine.name, what);
+    if (settings.refusal !== undefined) {
+      printError(world, machine, pid, settings.refusal);
+      return { kind: 'failed', status: 1, after: 20 };
+    }
+
+    // These failures come once the watchers have reported, and corosync has started by then.
     const fail = (text: string) => {
       say(world, machine, 3, text);
-      return { kind: 'failed', status: 1, after: 20 } as const;
+      return { kind: 'failed', status: 1, after: LOOP_MS } as const;
     };
-    if (!settings.watchesPacemaker && settings.syncsStartup)
-      return fail(
-        'main: Set SBD_PACEMAKER=yes to allow resource startup syncing. Otherwise explicitly set SBD_SYNC_RESOURCE_STARTUP=no if to intentionally disable.',
-      );
     if (watchdog !== null && lookup(machine, watchdog)?.kind !== 'character')
       return fail(`watchdog_init: Cannot open watchdog device '${watchdog}': No such file or directory (2)`);
     const headers = disks.flatMap((device) => readDisk(world, machine, device) ?? []);
-    if (disks.length > 0 && 2 * headers.length <= disks.length) {
-      return awaitDisks(world, machine, disks);
-    }
+    if (headers.length < disksNeeded(disks.length)) return awaitDisks(world, machine, disks);
     if (settings.cleanOnly && findMessage(world, machine, settings))
       return fail('servant_md: Found fencing message - aborting start-up. Manual intervention required!');
     for (const device of disks) writeSlot(world, machine, device, node);
@@ -135,12 +155,14 @@ const sbd: ServiceBehaviour = {
       ...(watchdog !== null && isSoftdog(machine, watchdog) && { usesSoftdog: true }),
       ...(!settings.watchesPacemaker && { withoutPacemaker: true }),
     };
-    if (watchdog === null) say(world, machine, 5, 'main: Watchdog disabled.');
-    else {
-      disarmWatchdog(world, machine);
-      say(world, machine, 5, `watchdog_init: Using watchdog device '${watchdog}'`);
-    }
-    for (const device of disks) logSlot(world, machine, device, node);
+    if (watchdog !== null) disarmWatchdog(world, machine);
+
+    const { name } = machine;
+    const wait = delay === 'message' ? (timeouts ? 1000 * timeouts.msgwait : 2 * watchdogMs) : delay;
+    if (wait > 0)
+      schedule(world, wait, 'sbd.delayed', { machine: name }, { machine: name, key: `sbd.delayed:${name}` });
+    else logBeginning(world, machine);
+
     later(world, machine.name, LOOP_MS);
     const doubt = doubtOf(world, machine as Watched);
     if (doubt !== null) say(world, machine, 4, `servant_cluster: ${doubt}`);
@@ -149,7 +171,6 @@ const sbd: ServiceBehaviour = {
       machine.sbd.awaitsTrust = true;
       return { kind: 'asynchronous' };
     }
-    const wait = delay === 'message' ? (timeouts ? 1000 * timeouts.msgwait : 2 * watchdogMs) : delay;
     return { kind: 'starting', readyAfter: 100 + wait };
   },
   stop: () => 50,
@@ -157,6 +178,7 @@ const sbd: ServiceBehaviour = {
     const { sbd: state } = machine;
     if (!state) return;
     cancelEvent(world, `sbd:${machine.name}`);
+    cancelEvent(world, `sbd.delayed:${machine.name}`);
     // Killed, it hasn't told the watchdog that it goes.
     if (how.kind === 'signal') {
       if (!state.withoutWatchdog) stopFeeding(world, machine);
@@ -187,7 +209,8 @@ const sbd: ServiceBehaviour = {
       : [
           ...(sbdSettings(machine).watchesPacemaker ? [watcherCommand('pcmk')] : []),
           watcherCommand('cluster'),
-          ...sbdSettings(machine).disks.map(watcherCommand),
+          // The watcher of a missing disk ends at once.
+          ...machine.sbd.disks.filter((device) => lookup(machine, device)).map(watcherCommand),
         ],
 };
 
@@ -310,6 +333,7 @@ export const services: Services = {
   units: { [UNIT]: sbd },
   handlers: {
     'sbd.loop': (world, { machine }) => loop(world, machine),
+    'sbd.delayed': (world, { machine }) => logBeginning(world, machineOf(world, machine)),
     'sbd.expired': (world, { machine }) => reset(world, machine),
   },
 };

@@ -4,6 +4,7 @@ import { startArguments, unitEnvironment } from '../../../machine/systemd/daemon
 import { LenientRegExp } from '../../../text/regex/bounded-regexp';
 import type { Machine } from '../../../world/machine';
 import type { SbdState } from '../../../world/sbd';
+import { LETTERS, USAGE } from './usage';
 
 /** Where the daemon is configured. */
 export function configPath(machine: Machine): string {
@@ -27,14 +28,14 @@ export interface SbdSettings {
   /** Null: none is used. */
   readonly watchdog: string | null;
   readonly watchesPacemaker: boolean;
-  /** Pacemaker starts no resources before sbd has contacted it. */
-  readonly syncsStartup: boolean;
   readonly watchdogMs: number;
   /** Only a machine that went down cleanly comes back by itself. */
   readonly cleanOnly: boolean;
   /** How long the start waits, in ms: `yes` stands for the time that a message needs. */
   readonly delay: number | 'message';
   readonly timeoutAction: SbdState['timeoutAction'];
+  /** What the daemon prints if it refuses these settings. */
+  readonly refusal: string | undefined;
   /** What is configured but has no effect here. */
   readonly unsimulated: readonly string[];
 }
@@ -47,14 +48,38 @@ export const disksIn = (value: string): string[] =>
 
 const TIMEOUT_ACTION = /^(((no)?flush|reboot|off|crashdump)(,|$))*$/;
 
+const FAILED = 'sbd failed; please check the logs.';
+const SYNC_NEEDS_PACEMAKER =
+  'Set SBD_PACEMAKER=yes to allow resource startup syncing. Otherwise explicitly set SBD_SYNC_RESOURCE_STARTUP=no if to intentionally disable.';
+
 /** Options without a value may share one dash. */
 const hasOption = (options: string, letter: string) => new LenientRegExp(`(?<!\\S)-[PWRTvZ]*${letter}`).test(options);
+
+/** The first letter that is no option. The rest of a word is the value of an option that takes one. */
+function unknownOption(words: readonly string[]): string | undefined {
+  for (const word of words.filter((each) => /^-[^-]/.test(each))) {
+    for (const letter of word.slice(1)) {
+      if (!LETTERS.includes(letter)) return letter;
+      if (LETTERS.includes(`${letter}:`)) break;
+    }
+  }
+  return undefined;
+}
+
+function refusalOf(words: readonly string[], action: string, syncsBlindly: boolean): string | undefined {
+  const unknown = unknownOption(words);
+  if (unknown !== undefined) return `/usr/sbin/sbd: invalid option -- '${unknown}'\n${USAGE.trimEnd()}`;
+
+  if (!TIMEOUT_ACTION.test(action)) return `Failed to parse timeout-action "${action}".\n${FAILED}`;
+  return syncsBlindly ? `${SYNC_NEEDS_PACEMAKER}\n${FAILED}` : undefined;
+}
 
 /** The daemon reads no file: it gets all of its settings from its unit. */
 export function sbdSettings(machine: Machine): SbdSettings {
   const config = new Map(Object.entries(unitEnvironment(machine, 'sbd.service')));
   const delay = config.get('SBD_DELAY_START')?.toLowerCase() ?? 'no';
-  const options = startArguments(machine, 'sbd.service').join(' ');
+  const words = startArguments(machine, 'sbd.service');
+  const options = words.join(' ');
   const values = (letter: string) =>
     [...options.matchAll(new LenientRegExp(`(?:^|\\s)-${letter}\\s*(\\S+)`, 'g'))].map(([, value = '']) => value);
   const isOn = (name: string) => !/^(no?|false|off|0)$/i.test(config.get(name) ?? '');
@@ -66,19 +91,20 @@ export function sbdSettings(machine: Machine): SbdSettings {
   const watchdog = values('w').at(-1) ?? (config.get('SBD_WATCHDOG_DEV') || '/dev/watchdog');
   const action = values('r').at(-1) ?? config.get('SBD_TIMEOUT_ACTION') ?? '';
   const startMode = values('S').at(-1) ?? config.get('SBD_STARTMODE');
+  const watchesPacemaker = toggled('P') ?? isOn('SBD_PACEMAKER');
+  const syncsStartup = isOn('SBD_SYNC_RESOURCE_STARTUP');
   return {
     node: values('n').at(-1) ?? machine.hostname,
     disks: [...new Set([...disksIn(config.get('SBD_DEVICE') ?? ''), ...values('d')])],
     watchdog: watchdog === '/dev/null' || toggled('W') === false ? null : watchdog,
-    watchesPacemaker: toggled('P') ?? isOn('SBD_PACEMAKER'),
-    syncsStartup: isOn('SBD_SYNC_RESOURCE_STARTUP'),
+    watchesPacemaker,
     watchdogMs: 1000 * (Number(config.get('SBD_WATCHDOG_TIMEOUT')) || 5),
     cleanOnly: startMode === 'clean' || startMode === '1',
     delay: /^(y|yes|true|on|1)$/.test(delay) ? 'message' : 1000 * (Number(delay.replace(/s$/, '')) || 0),
     timeoutAction: action.includes('off') ? 'off' : action.includes('crashdump') ? 'crashdump' : 'reboot',
-    unsimulated: [
-      ...[...'vZCFIst5'].filter((letter) => hasOption(options, letter)).map((letter) => `-${letter} in SBD_OPTS`),
-      ...(TIMEOUT_ACTION.test(action) ? [] : [`sbd's rejection of the timeout action ${action}`]),
-    ],
+    refusal: refusalOf(words, action, syncsStartup && !watchesPacemaker),
+    unsimulated: [...'vZCFIst5']
+      .filter((letter) => hasOption(options, letter))
+      .map((letter) => `-${letter} in SBD_OPTS`),
   };
 }

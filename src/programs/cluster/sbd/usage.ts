@@ -40,3 +40,6 @@ watch		Watches this node's slot until it is told to end.
 query-watchdog	Shows the watchdogs of this machine.
 test-watchdog	Has the watchdog reset this machine!
 `;
+
+/** The options, in getopt's notation. */
+export const LETTERS = 'd:hn:RWw:TS:p:v1:2:3:4:5:C:I:s:t:F:PZr:';

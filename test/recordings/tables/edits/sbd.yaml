@@ -53,6 +53,7 @@ looks:
     read:
       errors: {match: '(?:error|crit): +\w+: (.*)'}
       watchdog: {match: "Using watchdog device (\\S+)"}
+  complaint: {on: node1, run: bash /root/log -t sbd | head -1}
 rows:
   unchanged:
     steps: |
@@ -99,3 +100,55 @@ rows:
       node1$ systemctl start corosync; sleep 2
       node1$ sed -i '1d' /etc/default/sbd
     looks: [restart, units, watchers]
+  file-missing:
+    steps: |
+      node1$ rm /etc/default/sbd
+    looks: [start, units, watchers, log]
+  device-without-header:
+    steps: |
+      node1$ sed -i 's/vdb/vdc/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  device-set-twice:
+    steps: |
+      node1$ sed -i '1i SBD_DEVICE="/dev/vdx"' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  device-listed-twice:
+    steps: |
+      node1$ sed -i 's/vdb/vdb;\/dev\/vdb/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  second-device-absent:
+    steps: |
+      node1$ sed -i 's/vdb/vdb;\/dev\/vdx/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  watchdog-commented:
+    steps: |
+      node1$ sed -i 's/^SBD_WATCHDOG_DEV/#&/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  watchdog-null:
+    steps: |
+      node1$ sed -i 's/dev\/watchdog/dev\/null/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  watchdog-timeout-with-unit:
+    steps: |
+      node1$ sed -i 's/TIMEOUT=30/&s/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  pacemaker-off:
+    steps: |
+      node1$ sed -i 's/PACEMAKER=yes/PACEMAKER=no/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  start-mode-misspelt:
+    steps: |
+      node1$ sed -i 's/always/allways/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  delay-in-seconds:
+    steps: |
+      node1$ sed -i 's/DELAY_START=no/DELAY_START=4/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  timeout-action-misspelt:
+    steps: |
+      node1$ sed -i 's/flush,reboot/flush,restart/' /etc/default/sbd
+    looks: [start, units, watchers, log]
+  option-unknown:
+    steps: |
+      node1$ sed -i 's/SBD_OPTS=/&"-x"/' /etc/default/sbd
+    looks: [start, units, watchers, complaint]
