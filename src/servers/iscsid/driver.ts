@@ -47,7 +47,7 @@ const sessionAt = ({ machine, device }: Place<'iscsi'>) =>
   sessionsOf(machine).find(({ sid }) => sid === device.backing.sid);
 
 /** Whether the target is there, and no longer offers the device's LUN. */
-function isUnmapped(place: Place<'iscsi'>): boolean {
+export function isUnmapped(place: Place<'iscsi'>): boolean {
   const session = sessionAt(place);
   const server = session && !session.silent && farEnd(place.world, session)?.machine;
   return !!session && !!server && !logicalUnit(lioOf(server), session, place.device.backing.lun);

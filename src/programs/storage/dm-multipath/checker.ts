@@ -3,7 +3,8 @@
 import { cancelEvent, schedule } from '../../../kernel/events';
 import { entryOf } from '../../../kernel/records';
 import { kernelLog } from '../../../machine/log';
-import { isPathDown, placeOf } from '../../../storage/io';
+import { isUnmapped } from '../../../servers/iscsid/driver';
+import { isPathDown, logReadError, type Place, placeOf } from '../../../storage/io';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
 import type { World } from '../../../world/world';
@@ -16,6 +17,9 @@ declare module '../../../kernel/events' {
     'multipath.retries-over': { machine: string; map: string };
   }
 }
+
+/** udev's probe of a device begins this many bytes before its end. */
+const PROBE_BYTES = 65_536;
 
 const keyOf = (machine: Machine, map: MapDevice) => `multipath:${machine.name}:${map.name}`;
 const numberOf = ({ major, minor }: BlockDevice) => `${major}:${minor}`;
@@ -44,6 +48,19 @@ function logReturn(world: World, machine: Machine, map: MapDevice, path: BlockDe
   cancelEvent(world, keyOf(machine, map));
   say(world, machine, `${map.mapping}: queue_if_no_path enabled`);
   say(world, machine, `${map.mapping}: Recovered to normal mode`);
+}
+
+const lacksLun = (path: Place | undefined): boolean =>
+  path?.device.backing.driver === 'iscsi' && isUnmapped(path as Place<'iscsi'>);
+
+/** Ends the retries of the map with this name. */
+export function stopQueueing(world: World, machine: Machine, name: string): void {
+  say(world, machine, `${name}: Disable queueing`);
+
+  // A removed LUN's paths fail one by one. udev probes the map after the first, and that read has been queued since.
+  const map = mapsOf(machine).find(({ mapping }) => mapping === name);
+  if (map && map.below.length > 1 && map.below.every((path) => lacksLun(placeOf(world, machine, path))))
+    logReadError({ world, machine, device: map }, map.size - PROBE_BYTES);
 }
 
 /** Notes which paths have died or are back, and drops those that are gone. */

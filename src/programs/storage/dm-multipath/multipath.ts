@@ -68,7 +68,7 @@ export const multipath = program(
     for (const line of config.isMissing ? UNCONFIGURED : config.problems)
       await process.stderr.write(`${stamped(process, line)}\n`);
     if (config.hasFailed) return 1;
-    if (given.has('t') || given.has('T')) return process.stdout.write(dumpConfig(config));
+    if (given.has('t') || given.has('T')) return process.stdout.write(dumpConfig(process, config));
     const [word] = given.operands;
     const action = [...'awcf'].find((letter) => given.has(letter));
     if (action && word === undefined)

@@ -16,7 +16,7 @@ function status(process: Process): string {
 }
 
 const topology = (process: Process) => drawn(process, mapsOf(process.machine));
-const config = ({ machine }: Process) => dumpConfig(new Config(machine));
+const config = (process: Process) => dumpConfig(process, new Config(process.machine));
 
 /** By the words after `show`. */
 export const REPORTS = new Map<string, (process: Process) => string>(

@@ -4,9 +4,9 @@ import { multipath } from '../../../storage/multipath';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import type { Services } from '../../kit/family';
-import { checkPaths } from './checker';
+import { checkPaths, stopQueueing } from './checker';
 import { Config } from './config';
-import { assemble, pathsOf, reconfigure, say, UNIT } from './maps';
+import { assemble, pathsOf, reconfigure, UNIT } from './maps';
 
 function configure(world: World, machine: Machine): void {
   reconfigure(world, machine);
@@ -47,7 +47,7 @@ export const services: Services = {
     },
     'multipath.retries-over'(world, { machine: name, map }) {
       const machine = entryOf(world.machines, name);
-      if (machine?.units[UNIT]?.mainPid) say(world, machine, `${map}: Disable queueing`);
+      if (machine?.units[UNIT]?.mainPid) stopQueueing(world, machine, map);
     },
     'iscsi.changed'(world, { machine: name }) {
       const machine = entryOf(world.machines, name);

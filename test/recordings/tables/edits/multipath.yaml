@@ -48,7 +48,7 @@ rows:
       node1$ true
     looks: [check, start, maps, built-in]
     differs:
-      built-in/node1/output: Not simulated. Only the entry for Linux targets is built in.
+      built-in/node1/output: 'not simulated: of the built-in tables, only the entry for Linux targets exists'
   file-missing:
     steps: |
       node1$ rm /etc/multipath.conf
@@ -61,8 +61,6 @@ rows:
     steps: |
       node1$ sed -i 's/retry 12/&;/; s/alias shop/&;/' /etc/multipath.conf
     looks: [check, start, maps]
-    differs:
-      maps/node1/groups: "Not corrected yet: both real paths were marked failed. It was recorded once, on an overloaded computer."
   policy-misspelt:
     steps: |
       node1$ sed -i 's/multibus/multi_bus/' /etc/multipath.conf

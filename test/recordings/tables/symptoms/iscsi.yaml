@@ -78,13 +78,14 @@ rows:
     looks: [session, iscsid, kernel, mount]
   cut-with-readers:
     steps: |
+      # The load of the boot has to fade first.
+      !waitfor node1 240 sleep 10; grep -q '^0\.[01]' /proc/loadavg
       !partition node1|node2
       node1$ for n in 1 2 3 4 5 6; do (dd if=/dev/sda of=/dev/null bs=4k count=1 skip=$n iflag=direct > /dev/null 2>&1 &); done
       !sleep 35
     looks: [load, blocked, session, iscsid, kernel]
     differs:
-      load/node1/minute: the real node had booted a minute before, and user-mode Linux was still under that load
-      blocked/node1/count: /proc/stat is not simulated
+      blocked/node1/count: 'not simulated: /proc/stat'
   cut-and-restored:
     steps: |
       !partition node1|node2
@@ -106,7 +107,15 @@ rows:
       !sleep 3
     looks: [session, iscsid, kernel, mount, target]
     differs:
-      kernel/node1/shutdown: the target's stand-in for LUN 0 can be read, which is not simulated
-      mount/node1/error: the target's stand-in for LUN 0 can be read, which is not simulated
+      kernel/node1/shutdown: "not simulated: reading the target's stand-in for LUN 0"
+      mount/node1/error: "not simulated: reading the target's stand-in for LUN 0"
+    undo: |
+      node2$ targetcli /iscsi/iqn.2026-01.com.example:san/tpg1/acls/iqn.2026-01.com.example:node1 create 0 0
+  unmapped-lun-for-long:
+    steps: |
+      node2$ targetcli /iscsi/iqn.2026-01.com.example:san/tpg1/acls/iqn.2026-01.com.example:node1 delete 0
+      node1$ echo 'order 2' >> /mnt/orders; sync /mnt/orders; touch /mnt/new; sync /mnt
+      !sleep 45
+    looks: [session, iscsid, kernel, mount]
     undo: |
       node2$ targetcli /iscsi/iqn.2026-01.com.example:san/tpg1/acls/iqn.2026-01.com.example:node1 create 0 0

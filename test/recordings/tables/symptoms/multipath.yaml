@@ -136,9 +136,8 @@ rows:
       node2$ targetcli /backstores/block create archive /dev/vdc; targetcli /iscsi/iqn.2026-01.com.example:san/tpg1/luns create /backstores/block/archive
       node1$ iscsiadm -m session --rescan
       !waitfor node1 60 sleep 1; test $(multipath -ll 2> /dev/null | grep -c 'active ready') = 4
+      # The logs are read from when the new map is complete.
+      node1$ sleep 15; date '+%F %T' > /root/mark
       node2$ for lun in 0 1; do targetcli /iscsi/iqn.2026-01.com.example:san/tpg1/luns delete $lun; done
-      !sleep 26
+      !sleep 60
     looks: [luns, sessions, multipathd, iscsid, kernel]
-    differs:
-      multipathd/node1/back: the real multipathd was still adding the paths of the new map
-      multipathd/node1/remaining: the real multipathd was still adding the paths of the new map
