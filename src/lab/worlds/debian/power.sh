@@ -26,7 +26,14 @@ fi
 fails all && sleep 1 && echo "$late" && exit
 case $action in
   # It waits until the last process of a machine that ran is gone.
-  off | reboot) virsh destroy "$name" >/dev/null 2>&1 && sleep 1.4 ;;
+  off | reboot)
+    if virsh destroy "$name" >/dev/null 2>&1; then
+      sleep 1.4
+    elif [ "$state" != 'shut off' ] && [ "$(virsh domstate "$name")" != 'shut off' ]; then
+      echo "$late"
+      exit
+    fi
+    ;;
   on) virsh start "$name" >/dev/null 2>&1 ;;
 esac
 # A machine needs a while to come up again.

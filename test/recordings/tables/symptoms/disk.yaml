@@ -110,11 +110,10 @@ rows:
       simulated: !inject {kind: disk, machine: node1, action: fill}
       node1$ crm_attribute -n note -v "$(cat /run/mark)"
       !sleep 8
+      # Pacemaker has freed a few blocks, by truncating the files that it then failed to write.
+      real: node1$ for n in $(seq 301 600); do sync; echo text > /ballast-$n || break; done
     undo: |
       node1[200]$ rm /ballast*; systemctl restart pacemaker
-    differs:
-      writers/node1/statuses: the real echo failed at first, but ext4 had a few blocks for root again 8 s later
-      writers/node1/reason: the real echo failed at first, but ext4 had a few blocks for root again 8 s later
   freed-again:
     steps: |
       real: node1$ bash /root/fill

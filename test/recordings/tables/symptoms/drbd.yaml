@@ -51,10 +51,11 @@ rows:
       !sleep 3
   cut-while-idle:
     steps: |
+      # ext4 goes on writing for a while after a mount or a change.
+      !sleep 20
+      node1$ sync; sleep 6; sync
       !partition node1|node2
       !sleep 26
-    differs:
-      state/node1/behind: the real ext4 was still writing back the row before
   cut-written-and-restored:
     steps: |
       !partition node1|node2

@@ -68,6 +68,7 @@ reset: |
   node2$ systemctl start pacemaker
   !waitfor node1 60 sleep 1; crm_mon -1 | grep -q 'Online:.*node2'
   !settle node1
+  node1$ crm_resource -r fence -p pcmk_reboot_timeout -v 10
   node1$ crm_resource --cleanup; stonith_admin --cleanup --history '*'
   !settle node1
 looks:
@@ -135,8 +136,6 @@ rows:
       simulated: !inject {kind: power, machine: node2, action: "off"}
       !sleep 25
     looks: [status, survivor, ring, history, ending]
-    differs:
-      status/node1/web: the recording computer was so busy that the first monitor was still running
   reset:
     steps: |
       real: !poweroff node2
@@ -150,6 +149,15 @@ rows:
       simulated: !inject {kind: power, machine: node2, action: shutdown}
       !sleep 20
     looks: [status, survivor, ring, history, ping]
+  on-after-a-shutdown:
+    steps: |
+      real: node2$ systemctl --no-block poweroff
+      simulated: !inject {kind: power, machine: node2, action: shutdown}
+      !sleep 20
+      real: !boot node2
+      simulated: !inject {kind: power, machine: node2, action: "on"}
+      !sleep 15
+    looks: [status, survivor, history, ping, ending, units]
   reboot:
     steps: |
       real: node2$ systemctl --no-block reboot
@@ -173,16 +181,32 @@ rows:
     looks: [status, survivor, history, ending]
   fencing-fails:
     steps: |
+      # The rig's power controller fails after a second, and libvirt after 40. Neither may meet the timeout.
+      node1$ crm_resource -r fence -p pcmk_reboot_timeout -v 120
+      !settle node1
       real: !fencefail node2
       simulated: !inject {kind: fence, machine: node2, state: fails}
       real: !freeze node2
       simulated: !inject {kind: power, machine: node2, action: pause}
-      !sleep 25
+      !waitfor node1 150 sleep 2; stonith_admin --history '*' --verbose | grep -q failed
+      !sleep 3
     looks: [status, survivor, history, ping]
-    differs:
-      history/node1/outcome: the rig's power controller fails within a second, and libvirt tries for longer than the timeout
     undo: |
       !poweroff node2
+  fencing-works-again:
+    steps: |
+      node1$ crm_resource -r fence -p pcmk_reboot_timeout -v 120
+      !settle node1
+      real: !fencefail node2
+      simulated: !inject {kind: fence, machine: node2, state: fails}
+      real: !freeze node2
+      simulated: !inject {kind: power, machine: node2, action: pause}
+      !waitfor node1 150 sleep 2; stonith_admin --history '*' --verbose | grep -q failed
+      real: !fencefail none
+      simulated: !inject {kind: fence, machine: node2, state: works}
+      !waitfor node1 150 sleep 2; stonith_admin --history '*' --verbose | grep -q successful
+      !sleep 20
+    looks: [status, survivor, history]
   fencing-hangs:
     steps: |
       real: !drop tcp dport 7400
@@ -195,13 +219,13 @@ rows:
       !poweroff node2
   fencing-fails-unneeded:
     steps: |
+      node1$ crm_resource -r fence -p pcmk_reboot_timeout -v 120
+      !settle node1
       real: !fencefail node2
       simulated: !inject {kind: fence, machine: node2, state: fails}
-      node1$ stonith_admin --reboot node2.example.com
+      node1[300]$ stonith_admin --reboot node2.example.com
       !sleep 3
     looks: [status, survivor, history]
-    differs:
-      history/node1/outcome: the rig's power controller fails within a second, and libvirt tries for longer than the timeout
   frozen-node-returns:
     steps: |
       real: !fencefail node2

@@ -150,8 +150,6 @@ rows:
       real: node2$ pkill -KILL -x pacemaker-based
       simulated: !inject {kind: process, machine: node2, name: pacemaker-based, action: kill}
       !sleep 25
-    differs:
-      victim/node2/killed: the real node was fenced while pacemakerd was still logging the exits
   killed-controld:
     steps: |
       real: node2$ pkill -KILL -x pacemaker-contr
@@ -167,8 +165,6 @@ rows:
       real: node2$ pkill -KILL -x corosync
       simulated: !inject {kind: process, machine: node2, name: corosync, action: kill}
       !sleep 25
-    differs:
-      victim/node2/unresponsive: a check of the real pacemakerd met a daemon that was just exiting
   stopped-corosync:
     steps: |
       real: node2$ pkill -STOP -x corosync
@@ -214,6 +210,3 @@ rows:
       real: node2$ pkill -STOP -x pacemaker-contr
       simulated: !inject {kind: process, machine: node2, name: pacemaker-controld, action: stop}
       !sleep 110
-    differs:
-      status/node1/web: the recording computer was so busy that a monitor timed out
-      victim/node2/operations: the recording computer was so busy that a monitor timed out
