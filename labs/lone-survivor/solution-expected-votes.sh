@@ -2,7 +2,7 @@
 node2# lab answer predict both
 host# virsh destroy node1
 node2# stonith_admin --confirm node1
-node2# sleep 10
+node2# crm_resource --wait
 node2# reboot
 node2# pcs quorum expected-votes 1
 node2# stonith_admin --confirm node1

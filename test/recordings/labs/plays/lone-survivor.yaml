@@ -1,15 +1,13 @@
 kernels: true
 nodes: [node1, node2]
-checkAfter: [node2# sleep 10]
+checkAfter: [node2# crm_resource --wait]
 faults: [exam alone, exam reunited]
 show: [findmnt -no TARGET /srv/orders, cat /srv/orders/1001.txt]
-differs:
-  reason: Ten seconds after the confirmation, the slower real node was still starting Apache. It ran at the next checkpoint.
-  lines:
-    - 'step-4: real node2: website (ocf:heartbeat:apache): Starting node2'
-    - 'step-4: simulated node2: website (ocf:heartbeat:apache): Started node2'
+corrected: At first the real node was still starting Apache when the solution's ten seconds were over. The solution now waits for the cluster.
 wrong:
   not-dead:
-    checkAfter: [node2# pcs stonith confirm node1 --force; sleep 10]
+    checkAfter: [node2# pcs stonith confirm node1 --force; crm_resource --wait]
     fails: once
     says: node1 still had the disk mounted when the cluster, taking your word, mounted it on node2 too
+    seen:
+      step-2: ['node1: /srv/orders', 'node2: /srv/orders']
