@@ -5,7 +5,7 @@ import { withAttributes } from '../../xml/tree';
 import { exchangeAttributes, shareAttribute, writeAllAttributes } from '../attributes/attributes';
 import { liveCib } from '../cib/live';
 import { hasController, isMember } from '../cib/node-state';
-import { withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
+import { nodeStateOf, withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { editLiveCib, synchronizeCib } from '../cib/write';
 import { scheduleHistorySync } from '../fencer/history';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
@@ -44,6 +44,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   const fresh = controller.joined.length === 0;
   const joining = members.filter((member) => !hasJoined(dc, member));
   if (joining.length === 0) {
+    markPending(world, dc, members);
     if (controller.state !== 'S_INTEGRATION') return;
     // The joining node left, so integration is over.
     setState(world, dc, 'S_POLICY_ENGINE');
@@ -176,6 +177,18 @@ function writeAttributes(world: World, dc: PacemakerMachine, members: readonly P
     dc.name,
     met.map((member) => member.pacemaker.nodeName),
   );
+}
+
+/** Marks nodes whose corosync has returned without a controller as members, which the tools show as `pending`. */
+function markPending(world: World, dc: PacemakerMachine, members: readonly PacemakerMachine[]): void {
+  for (const [id, name] of Object.entries(dc.pacemaker.controller.members)) {
+    const cib = liveCib(dc);
+    const state = cib ? nodeStateOf(cib, name) : undefined;
+    if (!state || isMember(state) || members.some(({ pacemaker }) => pacemaker.nodeName === name)) continue;
+
+    const facts = { ...presenceFacts(world, state, { member: true }), 'crm-debug-origin': 'post_cache_update' };
+    editLiveCib(world, dc.name, (tree) => withNodeState(tree, id, name, facts));
+  }
 }
 
 /** Marks nodes that have a `node_state` but have not joined as offline. Those expected to be members become unclean. */

@@ -48,6 +48,15 @@ describe('a live cluster', () => {
     expect(status).not.toContain('fail-count');
   });
 
+  it('shows a node whose corosync has returned without Pacemaker as pending', async () => {
+    const simulation = Simulation.ofFork(ready);
+    await simulation.command('node3', 'pcs property set stonith-enabled=true');
+    await simulation.command('node3', 'pcs cluster stop; sleep 10; systemctl start corosync', { limit: 120_000 });
+
+    const { stdout } = await simulation.command('node1', 'sleep 10; crm_mon -1');
+    expect(stdout).toContain('Node node3.example.com: pending');
+  });
+
   it('says where a resource runs after a pcs command that waits', async () => {
     expect(await play(`${create('a')} --wait`, 'pcs resource clone a --wait')).toBe(
       `Resource 'a-clone' is running on nodes ${FULL.replaceAll(' ', ', ')}.\n`,

@@ -1,5 +1,5 @@
 kernels: true
-obstacle: In its one whole run, the address was on two nodes as the lab says. But the rig's pcsd didn't start after the reset, so the solution couldn't restart the cluster. It wasn't played again.
+corrected: A node that came back with corosync but without Pacemaker was `pending`, and the simulator showed it as offline.
 rigCorrected: At first pcsd didn't start after the reset, and the last checkpoint came while node2 was joining.
 nodes: [node1, node2, node3, node4]
 checkAfter: [wait# 25]
