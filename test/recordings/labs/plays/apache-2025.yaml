@@ -10,3 +10,8 @@ wrong:
     faults: [power-off node1]
     fails: page
     says: Apache reads them from its document root, which isn't on that volume
+    seen:
+      solved: ['node4: Hello Apache']
+      1-power-off-node1: ['website .*Started node3']
+    unseen:
+      1-power-off-node1: [Hello Apache]

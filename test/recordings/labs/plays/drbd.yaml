@@ -13,5 +13,9 @@ show:
   - curl -sm 20 192.168.90.200/orders/1001
 wrong:
   after-start:
+    faults: [power-off node1]
+    show:
+      - drbdadm role r0 | cut -d/ -f1
+      - crm_failcount -q -G -r fs | grep -x INFINITY
     fails: site
     says: it starts as a Secondary, and promotion is a separate, later action

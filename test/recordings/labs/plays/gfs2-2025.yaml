@@ -13,3 +13,7 @@ wrong:
     show: [vgs --noheadings -o vg_name vg_gfs2]
     fails: mounted
     says: each node's LVM uses only the disks in its own devices file
+    seen:
+      solved: ['node2: vg_gfs2', 'Stopped: \[ node3']
+    unseen:
+      solved: ['node3: vg_gfs2']

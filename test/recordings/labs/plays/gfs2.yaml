@@ -11,3 +11,7 @@ wrong:
     show: [findmnt -no FSTYPE /gfs2-share]
     fails: mounted
     says: a node that finds none can't mount
+    seen:
+      solved: ['node1: gfs2$', 'node3: gfs2$', 'Stopped: \[ node2']
+    unseen:
+      solved: ['node2: gfs2$']

@@ -16,3 +16,7 @@ wrong:
     faults: [node1# pcs node standby node1.example.com node3.example.com, wait# 40, look]
     fails: volume
     says: each node's LVM uses only the disks in its own devices file
+    seen:
+      look-3: ['node2: vg_ha_lvm node2', 'sdc_lvm .*Stopped']
+    unseen:
+      look-3: ['node2: ha_lvm_vg_sdc']

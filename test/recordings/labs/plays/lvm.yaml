@@ -12,5 +12,11 @@ wrong:
     attempt: {replace: {fstype=xfs --group ha_sdc_group: fstype=xfs --group ha_sdc_group --before ha_lvm_sdc}}
     fails: group
     says: only a mandatory order makes one wait for the storage that it needs
-    obstacle: In its one run, node1 was fenced during the set-up on a busy computer, so that was discarded. The mount failed on every node, as the card says.
+    show:
+      - ls /dev/mapper | grep ha_lvm
+      - crm_failcount -q -G -r ha_fs_sdc | grep -x INFINITY
     rigCorrected: At first node1 was fenced during the set-up.
+    seen:
+      solved: ['ha_fs_sdc .*Stopped', 'node1: INFINITY', 'node2: INFINITY', 'node3: INFINITY']
+    unseen:
+      solved: [ha_lvm_vg]

@@ -10,5 +10,9 @@ show:
 wrong:
   server-first:
     faults: [*order, look, power-off node1]
+    standIns:
+      - name: MariaDB's socket
+        note: It lies in the data directory, as it does on CentOS.
+        setup: printf '[client-server]\nsocket=/var/lib/mysql/mysql.sock\n' > /etc/mysql/mariadb.conf.d/socket.cnf
     fails: volume
     says: the mount waits for MariaDB, which is started without its volume

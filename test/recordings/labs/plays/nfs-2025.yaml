@@ -15,3 +15,8 @@ wrong:
     faults: [node1# exportfs -r, look, node1# pcs node standby --wait=120, wait# 10, look]
     fails: export
     says: the cluster neither moves nor watches the exports in it
+    seen:
+      look-2: ['node1: /home/nfs_directory/nfs_data 192.168.90.0/24']
+      look-5: ['nfs_daemon .*Started node3']
+    unseen:
+      look-5: [nfs_data 192.168.90.0/24]

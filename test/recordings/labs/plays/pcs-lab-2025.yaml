@@ -13,3 +13,8 @@ wrong:
     show: ["ss -ltn | grep -o ':3260'"]
     fails: restart
     says: only the service `target` loads it at boot
+    seen:
+      solved: ['node2: :3260']
+      look-3: ['node2: rebooted']
+    unseen:
+      look-3: [':3260']

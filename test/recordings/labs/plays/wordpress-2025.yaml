@@ -10,6 +10,6 @@ show:
   - grep -so lost /var/lib/pacemaker/pcs-alert.log | sort -u
 wrong:
   local-database:
-    faults: [*post, power-off node2]
+    faults: [*post, look, power-off node2]
     fails: database
     says: by default MariaDB keeps its data in `/var/lib/mysql`, and the volume is mounted elsewhere

@@ -19,6 +19,8 @@ standIns:
         curl -sfb jar -H "X-WP-Nonce: $$(curl -sb jar $2/wp-admin/admin-ajax.php?action=rest-nonce)" -d 'status=publish&title=$1' $2/?rest_route=/wp/v2/posts
 wrong:
   local-database:
-    faults: [power-off node2]
+    show:
+      - test $(hostname -s) = node4 && curl -sm 60 192.168.90.250 | grep -oE 'Hello world!|Error establishing a database connection' | sort -u
+      - ls -d /wp/mysql/wordpress /var/lib/mysql/wordpress 2> /dev/null
     fails: servers
     says: is not /wp/mysql
