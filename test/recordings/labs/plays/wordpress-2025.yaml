@@ -13,3 +13,8 @@ wrong:
     faults: [*post, look, power-off node2]
     fails: database
     says: by default MariaDB keeps its data in `/var/lib/mysql`, and the volume is mounted elsewhere
+    seen:
+      look-2: ['node2: 1001']
+      3-power-off-node2: ['db_server .*Started node3']
+    unseen:
+      3-power-off-node2: ['1001']
