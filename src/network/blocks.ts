@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { Protocol } from './firewall';
@@ -42,6 +43,17 @@ export function blocksOf(world: World): Block[] {
   );
 }
 
+/** Each link has a port of its own. The daemons that still run know it for the addresses of those that don't. */
+function corosyncPort(world: World, address: string): number {
+  for (const { corosync } of Object.values(world.machines)) {
+    const links = Object.values(corosync?.links ?? {}).flatMap((ofPeer) => Object.entries(ofPeer));
+    const found = links.find(([, link]) => link.localAddress === address || link.remoteAddress === address);
+    const settings = found && entryOf(corosync?.settings.totem.interfaces, found[0]);
+    if (settings) return settings.port;
+  }
+  return COROSYNC_PORT;
+}
+
 function between(world: World, from: Machine, to: Machine): Block[] {
   return interfacesOf(world, to).flatMap(({ network, addresses: [own] }) => {
     if (network === null || !own || own.address.includes(':')) return [];
@@ -54,10 +66,7 @@ function between(world: World, from: Machine, to: Machine): Block[] {
     // Probe the corosync port even without a listener, so that the rules that isolated a fenced node are still
     // reported.
     if ([from, to].every(({ kind, corosync, packages }) => kind === 'guest' && (corosync || !packages.keepalived))) {
-      const socket = to.network.sockets.find(
-        ({ process, address }) => process === 'corosync' && address === own.address,
-      );
-      probe('corosync', 'udp', socket?.port ?? COROSYNC_PORT);
+      probe('corosync', 'udp', corosyncPort(world, own.address));
     }
     for (const [service, protocol, port] of SERVICES) {
       if (protocol === 'icmp' || listenerAt(to, own.address, port, protocol)) probe(service, protocol, port);

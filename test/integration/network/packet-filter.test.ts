@@ -3,6 +3,7 @@ import { blocksOf } from '../../../src/network/blocks';
 import { networkLab } from '../network-lab';
 
 const MEMBERS = "sleep 25; corosync-quorumtool | awk '/^Nodes:/ { print $2 }'";
+const ETH0_ADDRESS = "ip -4 -o address show eth0 | awk '{ print $4 }' | cut -d / -f 1";
 const SSH = "timeout 3 bash -c '</dev/tcp/node2/22'; echo rc $?";
 
 describe('a split brain', () => {
@@ -32,6 +33,21 @@ describe('a split brain', () => {
     await run('node2', heal);
     expect(await run('node1', MEMBERS)).toBe('2\n');
     expect(blocksOf(simulation.world)).toEqual([]);
+  });
+
+  test('is shown on the port of a second link, even after corosync has stopped there', async () => {
+    const { simulation, run } = await networkLab('cluster');
+    const addresses = [await run('node1', ETH0_ADDRESS), await run('node2', ETH0_ADDRESS)].map((each) => each.trim());
+    await run('node1', `pcs cluster link add node1.example.com=${addresses[0]} node2.example.com=${addresses[1]}`);
+    await run('node2', 'iptables -A INPUT -p udp --dport 5406 -j DROP; pcs cluster stop --force');
+
+    expect(blocksOf(simulation.world)).toContainEqual({
+      network: 'default',
+      from: 'node1',
+      to: 'node2',
+      by: 'node2',
+      services: ['corosync'],
+    });
   });
 
   test("doesn't follow a rule behind one that accepts established traffic", async () => {
