@@ -4,6 +4,7 @@ Usage: delay-relay.py FROM_PORT TO_PORT TO_MAC MILLISECONDS
 It begins when its input ends.
 """
 import queue
+import select
 import socket
 import sys
 import threading
@@ -14,6 +15,7 @@ SOL_PACKET = 263
 # This header keeps a frame's unfinished checksum and its segmentation.
 PACKET_VNET_HDR = 15
 VNET_HEADER_BYTES = 10
+FRAME_BYTES = 1 << 17
 
 
 def open_port(name):
@@ -34,14 +36,16 @@ def main(from_port, to_port, to_mac, milliseconds):
     mac = bytes.fromhex(to_mac.replace(':', ''))
     frames = queue.Queue()
     threading.Thread(target=deliver, args=(frames, open_port(to_port)), daemon=True).start()
+    source = open_port(from_port)
     print('ready', flush=True)
 
     # Until the bridge drops the frames, late copies of them would fill the gap that a sudden delay leaves.
     sys.stdin.read()
-    source = open_port(from_port)
+    while select.select([source], [], [], 0)[0]:
+        source.recv(FRAME_BYTES)
 
     while True:
-        frame, (_, _, direction, _, _) = source.recvfrom(1 << 17)
+        frame, (_, _, direction, _, _) = source.recvfrom(FRAME_BYTES)
         destination = frame[VNET_HEADER_BYTES:VNET_HEADER_BYTES + 6]
         is_multicast = destination[0] & 1
         if direction != socket.PACKET_OUTGOING and (is_multicast or destination == mac):

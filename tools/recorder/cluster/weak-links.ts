@@ -28,8 +28,8 @@ export async function delayPackets(directions: readonly Direction[], millisecond
   for (const relay of relays) onHeal(() => relay.kill());
 
   await Promise.all(relays.map((relay) => once(relay.stdout, 'data')));
-  await Promise.all(relays.map((relay) => once(relay.stdin.end(), 'close')));
   nft(...directions.map((each) => `add rule bridge cuts forward ${matchOf(each)} drop`));
+  await Promise.all(relays.map((relay) => once(relay.stdin.end(), 'close')));
 }
 
 let flappingLinks = 0;
