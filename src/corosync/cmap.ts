@@ -239,6 +239,8 @@ function putVotequorumKeys({ quorum, settings, nodeId, reloads }: CorosyncMachin
   if (waitForAll) key('wait_for_all_status', 'u8', quorum.waiting ? 1 : 0);
 }
 
+const UINT32_MAX = 2 ** 32 - 1;
+
 /** Returns the `stats` map, limited to the knet and Totem counters that are simulated. */
 export function statsOf(world: World, machine: CorosyncMachine): CmapTable {
   const { corosync } = machine;
@@ -258,8 +260,10 @@ export function statsOf(world: World, machine: CorosyncMachine): CmapTable {
 
       const settings = entryOf(corosync.settings.totem.interfaces, number);
       if (!settings) continue;
-      const { sent, answered, totalLatencyMs } = tallyOf(world.now, corosync.startedAt, link, settings);
+      const { sent, answered, totalLatencyMs, extremesMs } = tallyOf(world.now, corosync.startedAt, link, settings);
       put(`${prefix}latency_ave`, 'u32', answered > 0 ? Math.round((1000 * totalLatencyMs) / answered) : 0);
+      put(`${prefix}latency_max`, 'u32', Math.round(1000 * (extremesMs?.highest ?? 0)));
+      put(`${prefix}latency_min`, 'u32', extremesMs ? Math.round(1000 * extremesMs.lowest) : UINT32_MAX);
       put(`${prefix}latency_samples`, 'u32', Math.round(answered));
       put(`${prefix}rx_pong_packets`, 'u64', Math.round(answered));
       put(`${prefix}tx_ping_packets`, 'u64', Math.round(sent));

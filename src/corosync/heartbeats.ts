@@ -76,10 +76,16 @@ export function tallyOf(now: Millis, startedAt: Millis, link: LinkState, setting
   const sent = (now - before.until) / periodOf(settings);
   const answered = link.passes ? sent * (1 - lossOf(link)) : 0;
 
-  return {
+  const tally = {
     until: now,
     sent: before.sent + sent,
     answered: before.answered + answered,
     totalLatencyMs: before.totalLatencyMs + answered * (LAN_LATENCY_MS + roundTripDelay(link.weakness)),
   };
+  if (tally.answered === 0) return tally;
+
+  // Between two changes of a link, its average moves only one way.
+  const averages = [before, tally].flatMap((each) => (each.answered > 0 ? each.totalLatencyMs / each.answered : []));
+  const known = [...averages, ...Object.values(before.extremesMs ?? {})];
+  return { ...tally, extremesMs: { lowest: Math.min(...known), highest: Math.max(...known) } };
 }

@@ -66,6 +66,8 @@ export interface HeartbeatTally {
   sent: number;
   answered: number;
   totalLatencyMs: number;
+  /** The extremes of the average so far, which are what knet reports as those of the latency. */
+  extremesMs?: { lowest: number; highest: number };
 }
 
 /** The messages of a ring with a weak link. */

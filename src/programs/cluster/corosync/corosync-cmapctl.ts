@@ -92,7 +92,7 @@ export const cmapctl = program({ options: OPTIONS, answers: { h: USAGE } }, asyn
   if (map === 'stats' && action !== 'C') {
     const stats = statsOf(process.world, machine);
     if (keys.length === 0 || keys.some((key) => !stats.has(key)))
-      await warn(process, notSimulated('measuring data traffic, extremes of latency and IPC connections'));
+      await warn(process, notSimulated('measuring data traffic and IPC connections'));
   }
   switch (action) {
     case 'g':
