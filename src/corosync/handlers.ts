@@ -11,7 +11,7 @@ import { type CorosyncMachine, isAlive } from './nodes';
 import { lastManWindowOver } from './quorum';
 import { logRejections } from './rejected-packets';
 import { finishSynchronization } from './ring';
-import { rotateToken, watchWeakRings } from './rotation';
+import { resendToken, rotateToken, watchWeakRings } from './rotation';
 import { exitAfterShutdown, receive, shutDown } from './services';
 import { isTokenMissing, logTokenWarning, watchTokens } from './token';
 
@@ -69,7 +69,8 @@ export const corosyncHandlers: EventHandlers = {
     watchTokens(world);
     watchWeakRings(world);
   },
-  'corosync.rotation': (world, { machine }) => withLiveDaemon(world, machine, (live) => rotateToken(world, live)),
+  'corosync.rotation': (world, { machine, lost }) =>
+    withLiveDaemon(world, machine, (live) => (lost ? resendToken(world, live, lost) : rotateToken(world, live))),
   'corosync.commit': (world, { machine, form, rotations }) =>
     withLiveDaemon(world, machine, (live) => continueCommit(world, live, form, rotations)),
   'corosync.synchronized': (world, { machine }) =>

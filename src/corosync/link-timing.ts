@@ -125,7 +125,7 @@ export function takeDown(world: World, link: LinkState, settings: InterfaceSetti
 
 function recoveryDelay(world: World, link: LinkState, settings: InterfaceSettings): number {
   if (link.weakness) return quickestRecovery(settings) + lostPingsDelay(world, link, settings);
-  if (link.failsAt !== undefined) return quickestRecovery(settings) + randomInteger(world, 0, 2 * CHECK_MS);
+  if (link.failsAt !== undefined) return quickestRecovery(settings);
   return upDelay(settings, randomInteger(world, 0, 999) / 1000, randomInteger(world, 0, CHECK_MS));
 }
 
