@@ -28,7 +28,7 @@ symptoms/drbd: { total: 56, equal: 45 }
 symptoms/iscsi: { total: 58, equal: 52 }
 symptoms/load: { total: 25, equal: 14 }
 symptoms/multipath: { total: 111, equal: 95 }
-symptoms/network-cuts: { total: 406, equal: 379 }
+symptoms/network-cuts: { total: 638, equal: 607 }
 symptoms/network-loss: { total: 638, equal: 488 }
 symptoms/network-two-links: { total: 464, equal: 432 }
 symptoms/power: { total: 114, equal: 104 }

@@ -213,3 +213,30 @@ rows:
       simulated: !inject {kind: preset, preset: flapping, machine: node1}
       simulated: !inject {kind: preset, preset: flapping, machine: node3}
       !sleep 25
+  heavy-flapping:
+    steps: |
+      real: !flap node1 node2 12 6
+      real: !flap node3 node4,node5 12 6
+      simulated: !inject {kind: link, network: internal, from: node1, to: node2, flap: {down: 12, up: 6}}
+      simulated: !inject {kind: link, network: internal, from: node3, flap: {down: 12, up: 6}}
+      !sleep 27
+  one-way-preset:
+    steps: |
+      real: !oneway node1 node2
+      real: !oneway node3 node4
+      real: !oneway node3 node5
+      simulated: !inject {kind: preset, preset: one-way, machine: node1}
+      simulated: !inject {kind: preset, preset: one-way, machine: node3}
+      !sleep 15
+  split:
+    steps: |
+      real: !partition node2,node5|node1,node3,node4
+      simulated: !inject {kind: split, network: internal, island: [node2, node5]}
+      !sleep 12
+  split-and-healed:
+    steps: |
+      real: !partition node2,node5|node1,node3,node4
+      simulated: !inject {kind: split, network: internal, island: [node2, node5]}
+      !sleep 12
+      !heal
+      !sleep 5
