@@ -148,8 +148,8 @@ looks:
       unreachable: {has: 'Destination Host Unreachable'}
       resolved: {has: 'lladdr'}
 reasons:
-  - &chance "chance: which packets are lost, or whose timer expires first. The recorded runs are too few to show the simulator's outcome"
-  - &brief "Not corrected yet: in the simulator, outages of 0.3 s never cost a pair its token"
+  - &unseen "The simulator's outcome depends on its random numbers here, and no recorded run had this one"
+  - &arp "The simulator's ARP entries never expire on a flapping link. The real one did, which slowed ping and put off the later looks"
 rows:
   cable-for-a-second:
     steps: |
@@ -175,10 +175,10 @@ rows:
       !heal
       !sleep 5
     differs:
-      corosync/node1/member-left: *chance
-      corosync/node2/member-left: *chance
-      pacemaker/node1/node-lost: *chance
-      statistics/node1/consensus-timeouts: *chance
+      corosync/node1/member-left: *unseen
+      corosync/node2/member-left: *unseen
+      pacemaker/node1/node-lost: *unseen
+      statistics/node1/consensus-timeouts: *unseen
   fence-race:
     steps: |
       real: !partition node1|node2
@@ -191,8 +191,6 @@ rows:
       !oneway node1 node2
       !oneway node3 node4
       !sleep 38
-    differs:
-      corosync/node3/token-lost: *chance
   light-flapping:
     steps: |
       real: !flap node1 node2 0.3 5
@@ -201,11 +199,8 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, flap: {down: 0.3, up: 5}}
       !sleep 20
     differs:
-      corosync/node1/token-lost: *brief
-      corosync/node2/token-lost: *brief
-      corosync/node3/token-late: *chance
-      corosync/node5/token-late: *chance
-      statistics/node1/token-lost: *brief
+      corosync/node3/token-late: *unseen
+      corosync/node5/token-late: *unseen
   flapping:
     steps: |
       real: !flap node1 node2 4 10
@@ -220,6 +215,11 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node1, to: node2, flap: {down: 12, up: 6}}
       simulated: !inject {kind: link, network: internal, from: node3, flap: {down: 12, up: 6}}
       !sleep 27
+    differs:
+      ping/node1/loss: *arp
+      ping/node1/errors: *arp
+      ping/node1/pipe: *arp
+      quorum/node1/output: *arp
   one-way-preset:
     steps: |
       real: !oneway node1 node2

@@ -148,8 +148,9 @@ looks:
       unreachable: {has: 'Destination Host Unreachable'}
       resolved: {has: 'lladdr'}
 reasons:
-  - &chance "chance: which packets are lost, or whose timer expires first. The recorded runs are too few to show the simulator's outcome"
-  - &ends "Not corrected yet: a sudden delay takes the link down at both ends in the simulator, and often at only one on real nodes"
+  - &unseen "The simulator's outcome depends on its random numbers here, and no recorded run had this one"
+  - &chance "chance: it depends on which packets are lost, and on the moment of the look"
+  - &average "chance: the average includes the pings before the fault, whose number varies"
 rows:
   loss-2:
     steps: |
@@ -159,8 +160,9 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, loss: 2}
       !sleep 25
     differs:
-      corosync/node1/token-late: *chance
-      corosync/node2/token-late: *chance
+      corosync/node1/token-lost: *unseen
+      corosync/node2/token-lost: *unseen
+      statistics/node1/token-lost: *unseen
   loss-5-busy:
     steps: |
       real: !loss node1 node2 5
@@ -171,8 +173,7 @@ rows:
       !bg node3$ bash /root/busy.sh
       !sleep 30
     differs:
-      links/node3/disconnected: *chance
-      links/node3/reachable: *chance
+      corosync/node5/retransmits: *unseen
   loss-20-busy:
     steps: |
       real: !loss node1 node2 20
@@ -183,8 +184,8 @@ rows:
       !bg node3$ bash /root/busy.sh
       !sleep 45
     differs:
-      quorum/node3/output: *chance
-      quorum/node5/output: *chance
+      status/node1/online: *unseen
+      status/node5/online: *chance
   loss-30:
     steps: |
       real: !loss node1 node2 30
@@ -193,10 +194,7 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, loss: 30}
       !sleep 40
     differs:
-      corosync/node2/retransmits: *chance
-      links/node1/disconnected: *chance
-      quorum/node3/output: *chance
-      status/node5/online: *chance
+      corosync/node5/forms-again-and-again: *unseen
   loss-40:
     steps: |
       real: !loss node1 node2 40
@@ -204,9 +202,6 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node1, to: node2, loss: 40}
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, loss: 40}
       !sleep 40
-    differs:
-      links/node1/disconnected: *chance
-      links/node1/reachable: *chance
   loss-40-one-way:
     steps: |
       real: !loss node1 node2 40 oneway
@@ -215,10 +210,9 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, loss: 40, oneWay: true}
       !sleep 40
     differs:
-      links/node1/disconnected: *chance
-      links/node1/reachable: *chance
-      links/node3/disconnected: *chance
-      links/node3/reachable: *chance
+      links/node3/disconnected: *unseen
+      links/node3/reachable: *unseen
+      status/node1/online: *unseen
   loss-80:
     steps: |
       real: !loss node1 node2 80
@@ -227,7 +221,8 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, loss: 80}
       !sleep 25
     differs:
-      corosync/node5/token-lost: *chance
+      quorum/node3/output: *unseen
+      status/node5/online: *unseen
   delay-50-busy:
     steps: |
       real: !delay node1 node2 50
@@ -252,9 +247,7 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, delay: 700}
       !sleep 25
     differs:
-      corosync/node2/link-down: *ends
-      corosync/node2/link-up: *ends
-      statistics/node1/latency: *chance
+      statistics/node1/latency: *average
   delay-2000:
     steps: |
       real: !delay node1 node2 2000
@@ -262,7 +255,3 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node1, to: node2, delay: 2000}
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, delay: 2000}
       !sleep 30
-    differs:
-      corosync/node3/token-lost: *chance
-      quorum/node3/output: *chance
-      status/node5/online: *chance

@@ -153,8 +153,7 @@ looks:
       unreachable: {has: 'Destination Host Unreachable'}
       resolved: {has: 'lladdr'}
 reasons:
-  - &chance "chance: which packets are lost, or whose timer expires first. The recorded runs are too few to show the simulator's outcome"
-  - &switch "Not corrected yet: in the simulator, a late token doesn't change over to the good link"
+  - &unseen "The simulator's outcome depends on its random numbers here, and no recorded run had this one"
 rows:
   cable:
     steps: |
@@ -187,6 +186,8 @@ rows:
       !bg node1$ bash /root/busy.sh
       !bg node3$ bash /root/busy.sh
       !sleep 30
+    differs:
+      corosync/node1/retransmits: *unseen
   loss-40:
     steps: |
       real: !loss node1 node2 40
@@ -195,9 +196,8 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, loss: 40}
       !sleep 30
     differs:
-      corosync/node1/token-lost: *switch
-      corosync/node2/token-lost: *switch
-      corosync/node2/retransmits: *chance
+      corosync/node1/token-late: *unseen
+      links/node1/disconnected: *unseen
   delay-2000:
     steps: |
       real: !delay node1 node2 2000

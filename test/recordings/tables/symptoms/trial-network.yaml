@@ -222,8 +222,6 @@ rows:
       !sleep 20
   site-rerouted-the-long-way:
     looks: [ping, latency, quorum, membership]
-    differs:
-      latency/node1/above-100-ms: The extremes of a link's latency are not simulated.
     steps: |
       real: !delay node3 node1,node2 120 1
       real: !delay node3 node1,node2 120 0
