@@ -23,6 +23,7 @@ export interface Service {
 export interface Configuration {
   readonly services: readonly Service[];
   readonly colocations: Colocations;
+  readonly isInMaintenance?: boolean;
 }
 
 /** Reads a CIB, or its `configuration` element. */
@@ -49,7 +50,7 @@ export const configurationOf = weakMemoize((configuration: Element): Configurati
       },
     ];
   });
-  return { services, colocations: colocationsIn(model, services) };
+  return { services, colocations: colocationsIn(model, services), isInMaintenance: model.options.maintenanceMode };
 });
 
 export const addressesOf = ({ primitives }: Service): string[] => primitives.flatMap(({ address }) => address ?? []);
