@@ -15,7 +15,9 @@ export function faultTarget(fault: FaultRequest, t: FaultMessages): string {
     case 'process':
       return `${fault.machine}: ${fault.name ?? fault.resource}`;
     case 'disk':
-      return `${fault.machine}: ${t.groups.disk} ${fault.path ?? '/'}`;
+      return ['slow', 'fast'].includes(fault.action)
+        ? `${fault.machine}: ${t.slow[0]}`
+        : `${fault.machine}: ${t.fill[0]} (${fault.path ?? '/'})`;
     case 'fence':
       return `${fault.machine}: ${t.groups.fence}`;
     case 'load':
