@@ -50,3 +50,13 @@ export async function patiently<T>(
     await process.sleep(RETRY_MS);
   }
 }
+
+/** Waits as long as a slow disk takes to answer, or until it is quick again. */
+export async function awaitSlowDisk(process: Process): Promise<void> {
+  const since = process.world.now;
+
+  while (process.world.now - since < (process.machine.diskDelayMs ?? 0)) {
+    process.noteBlocked(RETRY_MS);
+    await process.sleep(RETRY_MS);
+  }
+}

@@ -11,7 +11,7 @@ import { program } from '../../kit/program';
 import { headCount } from '../../kit/size';
 import { gnu } from '../../options';
 import { absolute, complain, quoted, wrongCall } from '../../system/coreutils/common';
-import { patiently } from './access';
+import { awaitSlowDisk, patiently } from './access';
 import { type Data, holdOutput, type Outcome, put, take } from './dd-ends';
 
 const OPERANDS = ['bs', 'cbs', 'conv', 'count', 'ibs', 'if', 'iflag', 'obs', 'of', 'oflag', 'seek', 'skip', 'status'];
@@ -80,6 +80,7 @@ export const dd: Program = ownSyntax(
     const limit = sizes.count === undefined ? Number.POSITIVE_INFINITY : sizes.count * (inBytes ? 1 : block);
     const skip = (sizes.skip ?? 0) * (inBytes ? 1 : block);
     const isDirect = /direct|sync/.test(given.oflag ?? '') || conversions.some((name) => /^f(data)?sync$/.test(name));
+    const readsDirectly = /direct\b/.test(given.iflag ?? '');
     let opening = given.if;
     const openTarget = async () => {
       opening = given.of;
@@ -94,7 +95,7 @@ export const dd: Program = ownSyntax(
     try {
       // Standard input is open already, and may keep dd waiting with its output open.
       if (given.if === undefined) await openTarget();
-      read = await take(process, given.if, skip, limit, /direct\b/.test(given.iflag ?? ''));
+      read = await take(process, given.if, skip, limit, readsDirectly);
       if (given.if !== undefined) await openTarget();
       const keepsRest = conversions.includes('notrunc');
       const old = opening === undefined ? undefined : peekInode(process.machine, absolute(process, opening));
@@ -105,6 +106,7 @@ export const dd: Program = ownSyntax(
       if (!(error instanceof FileError)) throw error;
       return complain(process, `failed to open '${opening}': ${error.text}`);
     }
+    if (isDirect || readsDirectly) await awaitSlowDisk(process);
     if (isDirect && given.of !== undefined) outcome = (await syncFailure(process, given.of)) ?? outcome;
     if (read.error) await complain(process, `error reading '${given.if ?? 'standard input'}': ${read.error.text}`);
     if (outcome.error)

@@ -5,10 +5,12 @@ import { fsync, syncFilesystem } from '../../../storage/fsync';
 import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { gnu } from '../../options';
-import { patiently } from './access';
+import { awaitSlowDisk, patiently } from './access';
 
 /** sync of coreutils. Of a disk that refuses it tells only where a file is named. */
 export const sync = program(gnu(optionList(harmless('-d, --data'), '-f, --file-system')), async (process, options) => {
+  await awaitSlowDisk(process);
+
   const missing = options.operands.filter((file) => !peekInode(process.machine, normalizePath(file, process.cwd)));
   if (options.operands.length === 0 || isWaived(process.world, MILD_DATA_LOSS))
     await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');

@@ -13,3 +13,9 @@ export function processRecords(process: Process): ProcessRecord[] {
     return waiting.includes(record.pid) ? { ...record, state: 'D' } : record;
   });
 }
+
+/** In percent. A processor's idle time counts as waiting while one of its tasks waits for storage. */
+export function ioWaitOf({ machine }: Process, records: readonly ProcessRecord[]): number {
+  const waiting = records.filter(({ state }) => state === 'D').length;
+  return Math.round(100 * Math.min(1, waiting / machine.cpus));
+}

@@ -15,7 +15,7 @@ import { type Dialect, letters, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
 import { counted, twoDigits } from '../../kit/text';
 import { keysOf } from '../shell/less';
-import { processRecords } from './records';
+import { ioWaitOf, processRecords } from './records';
 
 /** What a call of top asks for. */
 interface TopCall {
@@ -66,11 +66,13 @@ function summary(process: Process, records: readonly ProcessRecord[]): string[] 
   const shown = (value: number) => value.toFixed(1).padStart(8);
   const [total, free, cache] = [mib('MemTotal'), mib('MemFree'), mib('Buffers') + mib('Cached')];
   const swap = mib('SwapTotal');
+  const wait = ioWaitOf(process, records);
+  const percent = (value: number) => value.toFixed(1).padStart(5);
   const count = (value: number) => String(value).padStart(3);
   return [
     `top - ${clock} up ${formatUptime(world.now - machine.bootedAt)},  ${counted(users, 'user')},  load average: ${loads.join(', ')}`,
     `Tasks: ${count(records.length)} total, ${count(running)} running, ${count(records.length - running - stopped - zombies)} sleeping, ${count(stopped)} stopped, ${count(zombies)} zombie`,
-    '%Cpu(s):  0.0 us,  0.0 sy,  0.0 ni,100.0 id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st ',
+    `%Cpu(s):  0.0 us,  0.0 sy,  0.0 ni,${percent(100 - wait)} id,${percent(wait)} wa,  0.0 hi,  0.0 si,  0.0 st `,
     `MiB Mem : ${shown(total)} total, ${shown(free)} free, ${shown(total - free - cache)} used, ${shown(cache)} buff/cache     `,
     `MiB Swap: ${shown(swap)} total, ${shown(mib('SwapFree'))} free, ${shown(swap - mib('SwapFree'))} used. ${shown(mib('MemAvailable'))} avail Mem `,
   ];

@@ -5,7 +5,7 @@ import { BoundedRegExp } from '../../../text/regex/bounded-regexp';
 import { failWith } from '../../kit/errors';
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
-import { processRecords } from './records';
+import { ioWaitOf, processRecords } from './records';
 
 const USAGE = `
 Usage:
@@ -91,13 +91,14 @@ export const vmstat: Program = program(
       const sizes = [memory('SwapTotal') - memory('SwapFree'), memory('MemFree'), ...cached].map(shown);
       // The first line tells of the time since the start, the others of what came after the one before.
       const work = i === 0 ? [48, 21, 61, 95] : [0, 0, 42, 68];
+      const wait = i === 0 ? 0 : ioWaitOf(process, records);
       const cells = [
         ...['R', 'D'].map((state) => String(inState(state)).padStart(wide ? 4 : 2)),
         ...sizes.map((size) => String(size).padStart(wide ? 12 : 6)),
         ...[0, 0].map((value) => String(value).padStart(4)),
         ...work.slice(0, 2).map((value) => String(value).padStart(5)),
         ...work.slice(2).map((value) => String(value).padStart(4)),
-        ...[0, 0, 100, 0, 0].map((value) => String(value).padStart(wide ? 3 : 2)),
+        ...[0, 0, 100 - wait, wait, 0].map((value) => String(value).padStart(wide ? 3 : 2)),
       ];
       await process.stdout.write(`${cells.join(' ')}${clock ? ` ${timestamp(process)}` : ''}\n`);
       if (i + 1 < times) await process.sleep((delay ?? 1) * 1000);
