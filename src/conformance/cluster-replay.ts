@@ -2,6 +2,7 @@ import { parse } from 'yaml';
 import { faultSchema } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { failSwitching } from '../lab/worlds/debian/power-controller';
+import { rackOf } from '../lab/worlds/rack';
 import { startWorld } from '../lab/worlds/worlds';
 import { powerOff, powerOn } from '../machine/power';
 import { addFault, cutBetween, removeFaults } from '../network/faults';
@@ -262,6 +263,12 @@ class Player {
         return change((world) => {
           const problem = injectFault(world, faultSchema.parse(parse(argument)));
           if (problem !== null) throw new Error(`!inject ${argument}: ${problem}`);
+        });
+      case 'rack':
+        return change((world) => {
+          const servers = Object.values(world.machines).filter(({ kind }) => kind === 'guest');
+          const serverNames = servers.map((server) => server.name);
+          world.rack = rackOf(serverNames, NETWORKS.eth0);
         });
       case 'mark':
       case 'since':

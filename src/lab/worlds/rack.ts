@@ -1,9 +1,29 @@
+import type { Rack } from '../../world/rack';
 import type { World } from '../../world/world';
 import { declaredWorld } from './declared-world';
 
 const SERVERS = ['node1', 'node2'];
 
-/** Two prepared servers. Each has a BMC, and a power supply on each of two PDUs. */
+/** Gives each server a BMC, and a power supply on each of two PDUs. The network's subnet is 10.0.0.0/24. */
+export function rackOf(servers: readonly string[], network: string): Rack {
+  const bmcs = servers.map((machine, at) => ({
+    machine,
+    network,
+    address: `10.0.0.${11 + at}`,
+    username: 'admin',
+    password: 'centos',
+  }));
+  const pdus = ['10.0.0.21', '10.0.0.22'].map((address) => ({
+    network,
+    address,
+    username: 'apc',
+    password: 'apc',
+    outlets: servers.map((machine) => ({ machine, on: true })),
+  }));
+  return { bmcs, pdus, unpowered: [] };
+}
+
+/** Two prepared servers in a rack. */
 export async function rackWorld(): Promise<World> {
   const network = 'management';
   const world = await declaredWorld(
@@ -17,19 +37,5 @@ export async function rackWorld(): Promise<World> {
     },
     0,
   );
-  const bmcs = SERVERS.map((machine, at) => ({
-    machine,
-    network,
-    address: `10.0.0.${11 + at}`,
-    username: 'admin',
-    password: 'centos',
-  }));
-  const pdus = ['10.0.0.21', '10.0.0.22'].map((address) => ({
-    network,
-    address,
-    username: 'apc',
-    password: 'apc',
-    outlets: SERVERS.map((machine) => ({ machine, on: true })),
-  }));
-  return { ...world, name: 'rack', rack: { bmcs, pdus, unpowered: [] } };
+  return { ...world, name: 'rack', rack: rackOf(SERVERS, network) };
 }

@@ -23,6 +23,7 @@ edits/multipath-syntax: { total: 39, equal: 0 }
 edits/pacemaker: { total: 17, equal: 15 }
 edits/postgresql: { total: 36, equal: 24 }
 edits/sbd: { total: 11, equal: 7 }
+symptoms/cords: { total: 31, equal: 31 }
 symptoms/disk: { total: 52, equal: 40 }
 symptoms/drbd: { total: 56, equal: 45 }
 symptoms/iscsi: { total: 58, equal: 52 }
