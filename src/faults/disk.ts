@@ -1,4 +1,5 @@
 import { lookup, removeFileIfThere } from '../machine/files';
+import { releaseAgents } from '../pacemaker/executor/slow-disk';
 import { flushSyslog } from '../shell/syslog';
 import { findDevice } from '../storage/devices';
 import { mountOf, mountTable } from '../storage/mounts';
@@ -23,6 +24,7 @@ export function changeDisk(world: World, fault: FaultOf<'disk'>): string | null 
       return null;
     case 'fast':
       delete machine.diskDelayMs;
+      releaseAgents(world, machine);
       return null;
     case 'fill':
       return fill(world, machine, fault.path ?? '/');

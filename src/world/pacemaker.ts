@@ -254,6 +254,8 @@ export interface RunningOperation {
   repeated?: boolean;
   /** The process that stands for a slow packaged agent. */
   agentPid?: number;
+  /** While a slow disk holds the agent up: how long it would take otherwise. */
+  usualMs?: Millis;
   /** A client has asked to delete the resource's history, which has to wait for this operation. */
   delaysDeletion?: boolean;
   /** A stop that locks the resource to this node: when the shutdown began, in Unix seconds. */

@@ -1,6 +1,6 @@
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
-import { readyEvent } from '../../pacemaker/executor/executor';
 import { STATUS } from '../../pacemaker/executor/history';
+import { readyEvent } from '../../pacemaker/executor/operation-event';
 import { actionAttempts, RETRY_PAUSE, retryWindow } from '../../pacemaker/fencer/limits';
 import { WATCHDOG_AGENT } from '../../pacemaker/fencer/registry';
 import { failAsNotSimulated, fenceAgent } from './run';

@@ -13,6 +13,7 @@ import { readableDuration } from '../time';
 import { type AgentCall, type AgentFinder, type AgentResult, OCF } from './agent';
 import { addAgentProcess, interruption, removeAgentProcess } from './agent-process';
 import { type OperationOutcome, recordInHistory, STATUS, targetRcOf } from './history';
+import { operationKey, readyEvent } from './operation-event';
 import { recordPending, sendReport, writeEntries } from './report';
 import { cancelDelayed, delayStart, takeDelayed } from './start-delay';
 import { beginRun, noteSteady } from './steady';
@@ -146,6 +147,8 @@ function awaitAgent(
 ): void {
   const { timeoutMs, callId } = operation;
   const takes = needs === 'asynchronous' ? needs : needs + (machine.diskDelayMs ?? 0);
+  if (needs !== 'asynchronous' && machine.diskDelayMs) operation.usualMs = needs;
+
   const timeout = timeoutMs > 0 && (takes === 'asynchronous' || takes > timeoutMs);
   if (takes === 'asynchronous' && !timeout) return;
   const wait = takes === 'asynchronous' || timeout ? timeoutMs : takes;
@@ -157,16 +160,6 @@ function awaitAgent(
 export function operationReady(world: World, machine: string, callId: number): void {
   const { type, payload, key } = readyEvent(machine, callId);
   schedule(world, 0, type, payload, { key, machine });
-}
-
-/** The event that makes the executor collect an operation's result. */
-export function readyEvent(machine: string, callId: number) {
-  const payload = { machine, callId, timeout: false };
-  return { type: 'pacemaker.operation', payload, key: operationKey(machine, callId) } as const;
-}
-
-function operationKey(machine: string, callId: number): string {
-  return `pacemaker.operation:${machine}:${callId}`;
 }
 
 function callFor(world: World, machine: PacemakerMachine, operation: RunningOperation): AgentCall {
@@ -199,6 +192,7 @@ export function finishOperation(
     ? abortTimedOut(world, machine, operation, find)
     : (interruption(machine, operation) ?? collectResult(world, machine, operation, find));
   if (typeof result === 'object' && 'again' in result) {
+    delete operation.usualMs;
     const left = operation.timeoutMs > 0 ? operation.startedAt + operation.timeoutMs - world.now : result.again;
     const timeout = left < result.again;
     const wait = Math.max(0, Math.min(left, result.again));

@@ -34,16 +34,21 @@ files:
     dmsetup suspend vg-spare
     for task in $(seq $1); do (dd if=/dev/vg/spare of=/dev/null count=1 iflag=direct > /dev/null 2>&1 &); done
 setup: |
+  # top prints no summary unless this file has a core's id, which user-mode Linux leaves out.
+  real: node2$ printf 'processor\t: 0\ncore id\t\t: 0\n\n' > /root/cpuinfo; mount --bind /root/cpuinfo /proc/cpuinfo
   node2[120]$ systemctl start pacemaker; vgcreate vg /dev/vdb; lvcreate -y -n data -L 64M vg; lvcreate -y -n spare -L 8M vg; mkfs.ext4 -q /dev/vg/data; mount /dev/vg/data /mnt
   !sleep 20
   !settle node2 120
   node2$ crm_attribute -n stonith-enabled -v false; cibadmin --create --scope resources --xml-file /root/resource.xml
   !settle node2
+  # The load of the boot and the set-up has to fade first.
+  !waitfor node2 300 sleep 10; grep -qE '^0\.[0-2]\S* 0\.[0-6]' /proc/loadavg
 before: |
   node2$ sleep 1; date '+%F %T' > /root/mark
 reset: |
   node2$ fsfreeze -u /mnt; dmsetup resume vg-spare; sleep 3; crm_resource --cleanup; crm_resource -r data --meta -d target-role
   !settle node2
+  !waitfor node2 300 sleep 10; grep -qE '^0\.[0-2]\S* 0\.[0-6]' /proc/loadavg
 looks:
   load:
     on: node2
@@ -87,8 +92,6 @@ rows:
       real: node2$ fsfreeze -u /mnt
       !sleep 6
     looks: [status, log]
-    differs:
-      log/node2/load: user-mode Linux on the busy recording computer had a load of 2 of its own
   slow-disk:
     steps: |
       real: node2$ fsfreeze -f /mnt
@@ -96,25 +99,36 @@ rows:
       node2$ crm_resource -r data --meta -p target-role -v Stopped
       !sleep 8
     looks: [blocked, late-status, log]
-    differs:
-      log/node2/load: user-mode Linux on the busy recording computer had a load of 2 of its own
+  slow-disk-recovers:
+    steps: |
+      real: node2$ fsfreeze -f /mnt
+      simulated: !inject {kind: disk, machine: node2, action: slow}
+      node2$ crm_resource -r data --meta -p target-role -v Stopped
+      !sleep 6
+      real: node2$ fsfreeze -u /mnt
+      simulated: !inject {kind: disk, machine: node2, action: fast}
+      !sleep 2
+    looks: [blocked, late-status, log]
   light-load:
     steps: |
       real: node2$ bash /root/load 1
       simulated: !inject {kind: load, machine: node2, average: 1}
       !sleep 35
     looks: [load, status, log, detail]
-    differs:
-      load/node2/five: user-mode Linux on the busy recording computer had a load of 2 of its own
-      load/node2/top: top prints no first line in user-mode Linux
-      log/node2/load: user-mode Linux on the busy recording computer had a load of 2 of its own
-      detail/node2/high: user-mode Linux on the busy recording computer had a load of 2 of its own
+  load-removed:
+    steps: |
+      real: node2$ bash /root/load 5
+      simulated: !inject {kind: load, machine: node2, average: 5}
+      !sleep 60
+      real: node2$ dmsetup resume vg-spare
+      simulated: !inject {kind: load, machine: node2, average: 0}
+      !sleep 70
+      node2$ date '+%F %T' > /root/mark
+      !sleep 35
+    looks: [load, blocked, log]
   heavy-load:
     steps: |
       real: node2$ bash /root/load 20
       simulated: !inject {kind: load, machine: node2, average: 20}
       !sleep 70
     looks: [load, status, log, detail]
-    differs:
-      load/node2/five: user-mode Linux on the busy recording computer had a load of 2 of its own
-      load/node2/top: top prints no first line in user-mode Linux
