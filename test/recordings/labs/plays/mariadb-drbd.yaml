@@ -16,3 +16,5 @@ wrong:
         setup: printf '[client-server]\nsocket=/var/lib/mysql/mysql.sock\n' > /etc/mysql/mariadb.conf.d/socket.cnf
     fails: volume
     says: the mount waits for MariaDB, which is started without its volume
+    seen:
+      look-2: ['db_server .*Started node1', 'node1: /dev/mapper/vg_db-lv_db', "failed: .*Can't connect .* '/var/lib/mysql/mysql.sock'"]

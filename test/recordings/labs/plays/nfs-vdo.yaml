@@ -31,3 +31,4 @@ wrong:
       - findmnt -nt nfs4 > /dev/null && touch /mnt/vdo/late 2>&1 | grep -o 'Stale file handle'
     fails: group
     says: get errors instead of waiting
+    obstacle: Its one run was discarded, because a monitor of `nfsserver` timed out on a busy computer, and the node was fenced.

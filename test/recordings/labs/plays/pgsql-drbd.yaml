@@ -86,3 +86,56 @@ wrong:
     attempt: {without: listen_addresses}
     fails: database
     says: this one listens only on the loopback address
+    seen:
+      solved: ['pgsql .*Started', '127.0.0.1:5432']
+    unseen:
+      solved: ['0.0.0.0:5432']
+    differs:
+      reason: DRBD 8.4 joins only two nodes. Either can be promoted first, and here it was node2. In the solution's recording it was node1, as in the simulator.
+      lines:
+        - 'solved: real node1: Promoted: [ node2.example.com ]'
+        - 'solved: real node1: Unpromoted: [ node1.example.com ]'
+        - 'solved: real node1: pgsql-fs (ocf:heartbeat:Filesystem): Started node2.example.com'
+        - 'solved: real node1: pgsql (ocf:heartbeat:pgsql): Started node2.example.com'
+        - 'solved: real node1: pgsql-vip (ocf:heartbeat:IPaddr2): Started node2.example.com'
+        - 'solved: real node2: Promoted: [ node2.example.com ]'
+        - 'solved: real node2: Unpromoted: [ node1.example.com ]'
+        - 'solved: real node2: pgsql-fs (ocf:heartbeat:Filesystem): Started node2.example.com'
+        - 'solved: real node2: pgsql (ocf:heartbeat:pgsql): Started node2.example.com'
+        - 'solved: real node2: pgsql-vip (ocf:heartbeat:IPaddr2): Started node2.example.com'
+        - 'solved: real node2: 192.168.90.243/24'
+        - 'solved: real node2: /dev/drbd2'
+        - 'solved: real node2: 127.0.0.1:5432'
+        - 'solved: real node3: Promoted: [ node2.example.com ]'
+        - 'solved: real node3: Unpromoted: [ node1.example.com ]'
+        - 'solved: real node3: pgsql-fs (ocf:heartbeat:Filesystem): Started node2.example.com'
+        - 'solved: real node3: pgsql (ocf:heartbeat:pgsql): Started node2.example.com'
+        - 'solved: real node3: pgsql-vip (ocf:heartbeat:IPaddr2): Started node2.example.com'
+        - 'solved: real node4: Promoted: [ node2.example.com ]'
+        - 'solved: real node4: Unpromoted: [ node1.example.com ]'
+        - 'solved: real node4: pgsql-fs (ocf:heartbeat:Filesystem): Started node2.example.com'
+        - 'solved: real node4: pgsql (ocf:heartbeat:pgsql): Started node2.example.com'
+        - 'solved: real node4: pgsql-vip (ocf:heartbeat:IPaddr2): Started node2.example.com'
+        - 'solved: simulated node1: Promoted: [ node1.example.com ]'
+        - 'solved: simulated node1: Unpromoted: [ node2.example.com node3.example.com node4.example.com ]'
+        - 'solved: simulated node1: pgsql-fs (ocf:heartbeat:Filesystem): Started node1.example.com'
+        - 'solved: simulated node1: pgsql (ocf:heartbeat:pgsql): Started node1.example.com'
+        - 'solved: simulated node1: pgsql-vip (ocf:heartbeat:IPaddr2): Started node1.example.com'
+        - 'solved: simulated node1: 192.168.90.243/24'
+        - 'solved: simulated node1: /dev/drbd2'
+        - 'solved: simulated node1: 127.0.0.1:5432'
+        - 'solved: simulated node2: Promoted: [ node1.example.com ]'
+        - 'solved: simulated node2: Unpromoted: [ node2.example.com node3.example.com node4.example.com ]'
+        - 'solved: simulated node2: pgsql-fs (ocf:heartbeat:Filesystem): Started node1.example.com'
+        - 'solved: simulated node2: pgsql (ocf:heartbeat:pgsql): Started node1.example.com'
+        - 'solved: simulated node2: pgsql-vip (ocf:heartbeat:IPaddr2): Started node1.example.com'
+        - 'solved: simulated node3: Promoted: [ node1.example.com ]'
+        - 'solved: simulated node3: Unpromoted: [ node2.example.com node3.example.com node4.example.com ]'
+        - 'solved: simulated node3: pgsql-fs (ocf:heartbeat:Filesystem): Started node1.example.com'
+        - 'solved: simulated node3: pgsql (ocf:heartbeat:pgsql): Started node1.example.com'
+        - 'solved: simulated node3: pgsql-vip (ocf:heartbeat:IPaddr2): Started node1.example.com'
+        - 'solved: simulated node4: Promoted: [ node1.example.com ]'
+        - 'solved: simulated node4: Unpromoted: [ node2.example.com node3.example.com node4.example.com ]'
+        - 'solved: simulated node4: pgsql-fs (ocf:heartbeat:Filesystem): Started node1.example.com'
+        - 'solved: simulated node4: pgsql (ocf:heartbeat:pgsql): Started node1.example.com'
+        - 'solved: simulated node4: pgsql-vip (ocf:heartbeat:IPaddr2): Started node1.example.com'

@@ -24,3 +24,12 @@ wrong:
       - ls -d /wp/mysql/wordpress /var/lib/mysql/wordpress 2> /dev/null
     fails: servers
     says: is not /wp/mysql
+    seen:
+      solved: ['node1: /var/lib/mysql/wordpress', 'wp_db .*Started node2', 'node4: Error establishing a database connection']
+    unseen:
+      solved: [/wp/mysql/wordpress]
+    differs:
+      reason: Only the stand-in's `curl` has `-f`, so only the real one failed on WordPress's error page.
+      lines:
+        - >-
+          solved: real failed: [22] node4$ curl -so /dev/null -d 'weblog_title=Blog&user_name=admin&admin_password=centos&admin_password2=centos&admin_email=admin@example.com' 'http://192.168.90.250/wp-admin/install.php?step=2'; curl -sc jar -d 'log=admin&pwd=centos' http://192.168.90.250/wp-login.php; curl -sfb jar -H "X-WP-Nonce: $(curl -sb jar http://192.168.90.250/wp-admin/admin-ajax.php?action=rest-nonce)" -d 'status=publish&title=Still+here&content=Written+before+the+failover' http://192.168.90.250/?rest_route=/wp/v2/posts: </html>
