@@ -148,8 +148,7 @@ looks:
       unreachable: {has: 'Destination Host Unreachable'}
       resolved: {has: 'lladdr'}
 reasons:
-  - &unseen "The simulator's outcome depends on its random numbers here, and no recorded run had this one"
-  - &arp "The simulator's ARP entries never expire on a flapping link. The real one did, which slowed ping and put off the later looks"
+  - &arp "The look falls seconds before the pair splits. Real ping takes longer than its intervals add up to, so the real look fell after that"
 rows:
   cable-for-a-second:
     steps: |
@@ -174,11 +173,6 @@ rows:
       !sleep 4
       !heal
       !sleep 5
-    differs:
-      corosync/node1/member-left: *unseen
-      corosync/node2/member-left: *unseen
-      pacemaker/node1/node-lost: *unseen
-      statistics/node1/consensus-timeouts: *unseen
   fence-race:
     steps: |
       real: !partition node1|node2
@@ -198,9 +192,6 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node1, to: node2, flap: {down: 0.3, up: 5}}
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, flap: {down: 0.3, up: 5}}
       !sleep 20
-    differs:
-      corosync/node3/token-late: *unseen
-      corosync/node5/token-late: *unseen
   flapping:
     steps: |
       real: !flap node1 node2 4 10
@@ -216,9 +207,6 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, flap: {down: 12, up: 6}}
       !sleep 27
     differs:
-      ping/node1/loss: *arp
-      ping/node1/errors: *arp
-      ping/node1/pipe: *arp
       quorum/node1/output: *arp
   one-way-preset:
     steps: |

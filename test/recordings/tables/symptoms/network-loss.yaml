@@ -150,7 +150,6 @@ looks:
 reasons:
   - &unseen "The simulator's outcome depends on its random numbers here, and no recorded run had this one"
   - &chance "chance: it depends on which packets are lost, and on the moment of the look"
-  - &average "chance: the average includes the pings before the fault, whose number varies"
 rows:
   loss-2:
     steps: |
@@ -210,8 +209,6 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, loss: 40, oneWay: true}
       !sleep 40
     differs:
-      links/node3/disconnected: *unseen
-      links/node3/reachable: *unseen
       status/node1/online: *unseen
   loss-80:
     steps: |
@@ -220,9 +217,6 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node1, to: node2, loss: 80}
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, loss: 80}
       !sleep 25
-    differs:
-      quorum/node3/output: *unseen
-      status/node5/online: *unseen
   delay-50-busy:
     steps: |
       real: !delay node1 node2 50
@@ -247,7 +241,8 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, to: node4, delay: 700}
       !sleep 25
     differs:
-      statistics/node1/latency: *average
+      corosync/node3/token-lost: *unseen
+      corosync/node5/token-lost: *unseen
   delay-2000:
     steps: |
       real: !delay node1 node2 2000
