@@ -148,7 +148,7 @@ looks:
       unreachable: {has: 'Destination Host Unreachable'}
       resolved: {has: 'lladdr'}
 reasons:
-  - &arp "The look falls seconds before the pair splits. Real ping takes longer than its intervals add up to, so the real look fell after that"
+  - &late "The look falls seconds before the pair splits. Real ping takes longer than its intervals add up to, so the real look fell after that"
 rows:
   cable-for-a-second:
     steps: |
@@ -207,7 +207,7 @@ rows:
       simulated: !inject {kind: link, network: internal, from: node3, flap: {down: 12, up: 6}}
       !sleep 27
     differs:
-      quorum/node1/output: *arp
+      quorum/node1/output: *late
   one-way-preset:
     steps: |
       real: !oneway node1 node2
