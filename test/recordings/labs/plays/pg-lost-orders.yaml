@@ -9,7 +9,8 @@ show:
   - psql -h $(hostname -s) -U postgres shop -Atc 'SELECT sync_state FROM pg_stat_replication'
   - psql -h $(hostname -s) -U postgres shop -Atc 'SELECT item FROM orders ORDER BY item' | sed 's/-[0-9]*$//' | xargs -r echo orders
 standIns:
-  - name: rush hour
+  - &rushHour
+    name: rush hour
     note: The script `rush-hour` runs on the client, whose `virsh` asks the rig to pull the cable and cut the power.
     setup: |
       install /dev/stdin /usr/local/bin/virsh <<'VIRSH'
@@ -25,6 +26,12 @@ standIns:
 wrong:
   local-commit:
     attempt: {without: synchronous_commit}
+    standIns:
+      - *rushHour
+      - name: slow promotion
+        note: The script waits for the restarted primary's address, which took the rig longer than the solution's 40 s.
+        replace:
+          '^node2# sleep 40$': $&; timeout 120 sh -c 'until pg_isready -h 192.168.90.200; do sleep 3; done'
     faults:
       - 'fault# {kind: link, network: internal, from: node1, to: node2, cut: true}'
       - node2# timeout 2 psql -h node2 -U postgres shop -c "INSERT INTO orders (item) VALUES ('confirmed')"
