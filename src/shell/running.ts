@@ -56,6 +56,7 @@ export interface Processes {
   readonly sparesHereDocuments: boolean;
   readonly recoversEditors: boolean;
   readonly abandonsLines: boolean;
+  readonly splitsPvNames: boolean;
   readonly cachesWrites: boolean;
   readonly processes: ReadonlySet<RunningProcess>;
   readonly runtime: Runtime;

@@ -91,6 +91,8 @@ export class ProcessTable implements Processes {
   recoversEditors = true;
   /** False in a replay of work from before 1.2.0, in which the rest of a line ran after Ctrl-C. */
   abandonsLines = true;
+  /** False in a replay of work from before 1.4.0, when a lab's hint gave pvmove a device name with colons. */
+  splitsPvNames = true;
   /** False where no power cut may take a fresh file from the system disk or from GFS2: see `Simulation.writingThrough`. */
   cachesWrites = true;
   declare onTyped: Processes['onTyped'];

@@ -57,7 +57,7 @@ export type Occasion =
   | 'setUp';
 
 /** The properties of a process table that are false for earlier input. */
-export type InputRule = 'continuesLines' | 'recoversEditors' | 'abandonsLines' | 'cachesWrites' | 'sparesHereDocuments';
+export type InputRule = 'continuesLines' | 'recoversEditors' | 'abandonsLines' | 'cachesWrites' | 'sparesHereDocuments' | 'splitsPvNames';
 
 /** Changes whose code loads on demand. */
 export interface Rebuilder {
@@ -86,6 +86,16 @@ export interface EarlierBehaviour {
 }
 
 export const EARLIER_BEHAVIOURS: readonly EarlierBehaviour[] = [
+  {
+    name: 'colons-in-pv-names',
+    release: '1.4.0',
+    text: {
+      ko: 'pvmove와 lvcreate 등이 콜론이 든 장치 이름을 받아들이지만, 실제 명령은 콜론 뒤를 익스텐트 범위로 읽습니다.',
+      en: 'Commands such as pvmove and lvcreate accept a device name with colons, while the real ones read the rest as a range of extents.',
+    },
+    worlds: { replayed: ALL },
+    input: 'splitsPvNames',
+  },
   {
     name: 'qdevice-stays-down',
     release: '1.4.0',

@@ -4,7 +4,7 @@ import { extentsIn, lengthOf } from '../../../storage/lvm/layout';
 import { freeAreas, freeExtents, type Group, volumeNamed } from '../../../storage/lvm/metadata';
 import type { Area, LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
 import { UsageError } from '../../kit/options';
-import { type ExtentRange, parsePvOperand, partsIn } from './extent-ranges';
+import { type ExtentRange, parseRanges, partsIn, splitPvOperand } from './extent-ranges';
 import { LvmError, type Session } from './session';
 import { readSize } from './sizes';
 
@@ -19,16 +19,31 @@ export function requireRangesOn(pv: PhysicalVolume, ranges: readonly ExtentRange
   if (!ranges.every(fits)) throw new LvmError(notSimulated('A range of extents that is empty or exceeds its PV'));
 }
 
-/** The free areas of the PVs or ranges that are named, or of all; on each PV the largest first. */
-export function spaceOn(lvm: Session, group: Group, operands: readonly string[]): Area[] {
-  const { vg, devices } = group;
+/** The ranges that the operands name, by PV. */
+export function namedRanges(
+  lvm: Session,
+  group: Group,
+  operands: readonly string[],
+): Map<PhysicalVolume, ExtentRange[]> {
+  const { vg } = group;
   const named = new Map<PhysicalVolume, ExtentRange[]>();
-  for (const { path, ranges } of operands.map(parsePvOperand)) {
+  for (const operand of operands) {
+    const { path, suffixes } = splitPvOperand(lvm, operand);
     const pv = memberAt(lvm, group, path);
     if (!pv) throw new LvmError(`Physical Volume "${path}" not found in Volume Group "${vg.name}".`);
+
+    const ranges = parseRanges(suffixes);
     requireRangesOn(pv, ranges);
     named.set(pv, [...(named.get(pv) ?? []), ...ranges]);
   }
+
+  return named;
+}
+
+/** The free areas of the PVs or ranges that are named, or of all; on each PV the largest first. */
+export function spaceOn(lvm: Session, group: Group, operands: readonly string[]): Area[] {
+  const { vg, devices } = group;
+  const named = namedRanges(lvm, group, operands);
 
   return (named.size > 0 ? [...named.keys()] : vg.pvs)
     .filter(({ allocatable, uuid }) => allocatable && devices.has(uuid))

@@ -1,5 +1,7 @@
 /** Operands that name some extents of a PV: `/dev/sdb:0-99`, `/dev/sdb:100+50:200-`. */
+import { boundProcess } from '../../../shell/bound';
 import type { Area } from '../../../world/lvm';
+import { LvmError, type Session, unescapeColons } from './session';
 
 /** `end` is the first extent after the range. */
 export interface ExtentRange {
@@ -7,7 +9,8 @@ export interface ExtentRange {
   readonly end: number;
 }
 
-const RANGES = /(:(\d+(-\d*|\+\d+)?|-\d+))+$/;
+const RANGE = /^(\d+(-\d*|\+\d+)?|-\d+)$/;
+const UNESCAPED_COLON = /(?<!\\):/;
 
 function parseRange(text: string): ExtentRange {
   const [first, second] = text.split(/[-+]/);
@@ -17,11 +20,19 @@ function parseRange(text: string): ExtentRange {
   return { start, end: Number(second ?? first) + 1 };
 }
 
+/** The path ends at the first colon that has no backslash, so an iSCSI link in /dev/disk/by-path is cut short. */
+export function splitPvOperand(lvm: Session, operand: string): { path: string; suffixes: string[] } {
+  const isWholePath = !boundProcess(lvm.process).running.table.splitsPvNames && lvm.deviceAt(operand) !== undefined;
+  const [path = '', ...suffixes] = isWholePath ? [operand] : operand.split(UNESCAPED_COLON);
+  return { path: unescapeColons(path), suffixes };
+}
+
 /** A path without ranges stands for all extents. */
-export function parsePvOperand(operand: string): { path: string; ranges: ExtentRange[] } {
-  const match = RANGES.exec(operand);
-  if (!match) return { path: operand, ranges: [{ start: 0, end: Infinity }] };
-  return { path: operand.slice(0, match.index), ranges: match[0].slice(1).split(':').map(parseRange) };
+export function parseRanges(suffixes: readonly string[]): ExtentRange[] {
+  const wrong = suffixes.findIndex((text) => !RANGE.test(text));
+  if (wrong >= 0) throw new LvmError(`Physical extent parsing error at ${suffixes.slice(wrong).join(':')}.`);
+
+  return suffixes.length === 0 ? [{ start: 0, end: Infinity }] : suffixes.map(parseRange);
 }
 
 export const startsIn = (area: Area, ranges: readonly ExtentRange[]): boolean =>

@@ -5,7 +5,7 @@ import { freeAreas, type Group } from '../../../storage/lvm/metadata';
 import { moveOf } from '../../../storage/lvm/move';
 import type { Area, LogicalVolume, Move, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
 import { allocate, append, requireRangesOn, spaceOn } from './allocation';
-import { parsePvOperand, partsIn, splitAt, startsIn } from './extent-ranges';
+import { parseRanges, partsIn, splitAt, splitPvOperand, startsIn } from './extent-ranges';
 import { requireLock } from './locks';
 import { splitName } from './names';
 import { take } from './resizing';
@@ -40,7 +40,8 @@ function freeName({ moves = [] }: VolumeGroup): string {
 
 export function planMove(lvm: Session, group: Group, pv: PhysicalVolume): Move {
   const [operand = '', ...targets] = lvm.given.operands;
-  const { path, ranges } = parsePvOperand(operand);
+  const { suffixes } = splitPvOperand(lvm, operand);
+  const ranges = parseRanges(suffixes);
   const { vg } = group;
   requireRangesOn(pv, ranges);
 
@@ -56,7 +57,7 @@ export function planMove(lvm: Session, group: Group, pv: PhysicalVolume): Move {
   const isAffected = (area: Area) => area.pv === pv.uuid && partsIn(area, ranges).length > 0;
   const moved = vg.lvs.filter((lv) => (only ?? lv.name) === lv.name && lv.segments.some(isAffected) && !moveOf(vg, lv));
   if (moved.length === 0) throw new LvmError(`No data to move for ${vg.name}.`);
-  if (path !== operand && moved.some((lv) => lv.images || lv.striping))
+  if (suffixes.length > 0 && moved.some((lv) => lv.images || lv.striping))
     throw new LvmError(notSimulated('Moving a range of a striped or mirrored LV'));
 
   const volumes = moved.map((lv) => {

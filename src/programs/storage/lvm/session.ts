@@ -21,6 +21,8 @@ export class LvmError extends Error {
   }
 }
 
+export const unescapeColons = (path: string): string => path.replaceAll('\\:', ':');
+
 /** Abandons a transaction, and carries its result out. */
 class Rehearsal extends Error {
   constructor(readonly result: unknown) {
@@ -138,7 +140,7 @@ export class Session implements Host {
 
   /** The device that a path leads to, as a scan has found it. */
   deviceAt(path: string, { devices } = this.scan()): Scanned | undefined {
-    const name = findDevice(this.machine, normalizePath(path, this.process.cwd))?.name;
+    const name = findDevice(this.machine, normalizePath(unescapeColons(path), this.process.cwd))?.name;
     return devices.find(({ device }) => device.name === name);
   }
 }

@@ -5,7 +5,7 @@ import { deviceOf, raidPlace } from '../../../../storage/lvm/mapper';
 import { type Group, isIntact } from '../../../../storage/lvm/metadata';
 import { imageStates, markCurrent } from '../../../../storage/lvm/raid';
 import type { LogicalVolume } from '../../../../world/lvm';
-import { memberAt, spaceOn } from '../allocation';
+import { namedRanges, spaceOn } from '../allocation';
 import { commit, requireUnchanged } from '../commit';
 import { requireLock } from '../locks';
 import { fillImages } from '../resizing';
@@ -59,14 +59,15 @@ function activeVolume(lvm: Session) {
   const [operand = '', ...paths] = lvm.given.operands;
   const { group, lv } = namedVolume(lvm, operand, { ...WRITE, partial: true });
   const name = `${group.vg.name}/${lv.name}`;
+  const named = [...namedRanges(lvm, group, paths).keys()].map(({ uuid }) => uuid);
   if (lv.striping || lv.origin) throw new LvmError(notSimulated('Converting a striped LV or a snapshot'));
   if (!deviceOf(lvm.machine, group.vg, lv)) throw new LvmError(`${name} must be active to perform this operation.`);
-  return { group, lv, name, paths, copies: copiesOf(lvm, group, lv) };
+  return { group, lv, name, paths, named, copies: copiesOf(lvm, group, lv) };
 }
 
 export async function changeMirrors(lvm: Session): Promise<void> {
   const type = typeAsked(lvm, ['linear', 'raid1']);
-  const { group, lv, name, paths, copies } = activeVolume(lvm);
+  const { group, lv, name, paths, named, copies } = activeVolume(lvm);
   const asked = lvm.given.value('mirrors') ?? (type === 'linear' ? '0' : '1');
   const count = Number(asked) + (/^[+-]/.test(asked) ? copies.length : 1);
   if (count < 1 || count > MOST_IMAGES)
@@ -80,7 +81,6 @@ export async function changeMirrors(lvm: Session): Promise<void> {
         : `linear LV ${name} to raid1 with ${count} images enhancing resilience`;
   await lvm.confirm(`Are you sure you want to convert ${question}?`, `Logical volume ${name} NOT converted.`);
   // Copies on the named PVs go first, then those that are behind.
-  const named = paths.map((path) => memberAt(lvm, group, path)?.uuid);
   const worth = ({ data, isCurrent }: Copy) => (data.some(({ pv }) => named.includes(pv)) ? -1 : Number(isCurrent));
   const kept = count < copies.length ? copies.toSorted((a, b) => worth(b) - worth(a)) : copies;
   convert(

@@ -2,10 +2,11 @@ import type { Group } from '../../../../storage/lvm/metadata';
 import { moveOf, progressOf, removeMove, startCopying, stopCopying } from '../../../../storage/lvm/move';
 import { completeMove } from '../../../../storage/lvm/move-completion';
 import type { Move } from '../../../../world/lvm';
+import { UsageError } from '../../../kit/options';
 import { keepBackups } from '../backup';
 import type { Command } from '../command';
 import { commit } from '../commit';
-import { parsePvOperand } from '../extent-ranges';
+import { splitPvOperand } from '../extent-ranges';
 import { requireLock } from '../locks';
 import { planMove } from '../move-plan';
 import { pathOf } from '../report/fields';
@@ -80,7 +81,12 @@ async function pvmove(lvm: Session): Promise<void> {
   const [operand, ...targets] = lvm.given.operands;
   if (operand === undefined) return resumeOrAbortAll(lvm);
 
-  const { path } = parsePvOperand(operand);
+  const { path } = splitPvOperand(lvm, operand);
+  if (!lvm.deviceAt(path)) {
+    const message = `Cannot use ${path}: device not found`;
+    throw lvm.given.has('abort') ? new LvmError(message) : new UsageError(message);
+  }
+
   const { group, pv } = member(lvm, path);
   const { moves = [] } = group.vg;
   const running = moves.find(({ source }) => source === pv.uuid);
