@@ -1,6 +1,9 @@
 /** The commands of tracked and notify scripts: who runs them, and whether they may run. */
 import { credentialsFor, findUser } from '../../../machine/accounts';
-import { exists, parentPath, pathFrom, peekInode, permitted } from '../../../machine/files';
+import { profileOf } from '../../../machine/distribution/profile';
+import { baseName, exists, parentPath, pathFrom, peekInode, permitted } from '../../../machine/files';
+import { missingOnDebian } from '../../../machine/packages/debian/missing';
+import { unsimulatedContent } from '../../../machine/packages/unsimulated';
 import type { KeepalivedCommand, NotifyScript } from '../../../world/keepalived';
 import type { Machine } from '../../../world/machine';
 import type { Context } from './context';
@@ -8,6 +11,8 @@ import type { Keywords } from './parser';
 
 export const SCRIPT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin';
 const DEFAULT_USER = 'keepalived_script';
+/** A bare name, or a path in a folder into which packages install. */
+const PACKAGED_PROGRAM = /^((\/usr)?\/s?bin\/)?[^/]+$/;
 
 /** No shell is involved, so `|` and `&&` are ordinary arguments. */
 export const splitCommand = (text: string): string[] =>
@@ -51,6 +56,11 @@ export function resolveCommand(
     return false;
   };
   if (!user) return disable(`Script user '${command.user}' does not exist`);
+  if (path === undefined && isUnsimulatedProgram(machine, name)) {
+    // A real machine has the program, so the script stays. It fails, as the command would in a shell.
+    parser.unsimulated.add(`the program ${name}`);
+    return true;
+  }
   if (path === undefined || !inode)
     return disable(`Script ${name} cannot be accessed - No such file or directory`, 'since not found/accessible');
   if (!name.includes('/'))
@@ -64,6 +74,14 @@ export function resolveCommand(
     return disable(`Unsafe permissions found for script '${path}' - disabling.`, 'due to insecure');
   command.argv[0] = path;
   return true;
+}
+
+function isUnsimulatedProgram(machine: Machine, command: string): boolean {
+  if (!PACKAGED_PROGRAM.test(command)) return false;
+
+  const name = baseName(command);
+  if (profileOf(machine).packageFormat === 'deb') return missingOnDebian(name) !== undefined;
+  return unsimulatedContent(machine, name)?.isInstalled === true;
 }
 
 function isWritableByOthers(machine: Machine, path: string): boolean {

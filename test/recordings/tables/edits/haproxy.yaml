@@ -97,7 +97,7 @@ rows:
       node1$ sed -i '/bind/d; $a bind *:8080' /etc/haproxy/haproxy.cfg
     looks: [check, start, client]
     differs:
-      client/node1/output: Not simulated. The real port accepts clients and never answers.
+      client/node1/output: "not simulated: the real port accepts clients and never answers"
   server-without-name:
     steps: |
       node1$ sed -i 's/ one//' /etc/haproxy/haproxy.cfg

@@ -35,6 +35,8 @@ reset: |
 looks:
   check: {on: node1, run: keepalived -t}
   start: {on: node1, run: systemctl start keepalived, limit: 10, read: {status: {status: true}}}
+  # It keeps the next look clear of a takeover that needs a little more than 6 s.
+  pause: {on: node1, wait: 3, run: systemctl is-active keepalived}
   reload: {on: node1, run: systemctl reload keepalived}
   address:
     on: node1,node2
@@ -129,10 +131,7 @@ rows:
   interval-differs:
     steps: |
       node1$ sed -i 's/advert_int 1/advert_int 1.5/' /etc/keepalived/keepalived.conf
-    looks: [check, start, address, log]
-    differs:
-      address/node1/addresses: The takeover needs 6.4 s, and the look waits 6 s. The slow rig looked later.
-      log/node1/state: The takeover needs 6.4 s, and the look waits 6 s. The slow rig looked later.
+    looks: [check, start, pause, address, log]
   address-differs:
     steps: |
       node1$ sed -i 's/200/201/' /etc/keepalived/keepalived.conf
@@ -162,22 +161,23 @@ rows:
       node1$ sed -i 's/hosts"/hosts/' /etc/keepalived/keepalived.conf
     looks: [check, start, address, log]
     differs:
-      check/node1/output: Not simulated. The real one crashes.
-      start/node1/status: Not simulated. The real one crashes.
-      address/node1/runs: Not simulated. The real one crashes.
-      address/node1/addresses: Not simulated. The real one crashes.
-      address/node2/addresses: Not simulated. The real one crashes.
-      log/node1/line: Not simulated. The real one crashes.
-      log/node1/state: Not simulated. The real one crashes.
+      check/node1/output: "not simulated: the real one crashes"
+      start/node1/status: "not simulated: the real one crashes"
+      address/node1/runs: "not simulated: the real one crashes"
+      address/node1/addresses: "not simulated: the real one crashes"
+      address/node2/addresses: "not simulated: the real one crashes"
+      log/node1/line: "not simulated: the real one crashes"
+      log/node1/state: "not simulated: the real one crashes"
   script-absent:
     steps: |
       node1$ sed -i 's/bin.test/bin\/tset/' /etc/keepalived/keepalived.conf
     looks: [check, start, address, log]
     differs:
-      check/node1/output: "Not corrected yet: the mistyped name is a real program, tset, which the simulated machines lack."
-      address/node1/addresses: "Not corrected yet: the mistyped name is a real program, tset, which the simulated machines lack."
-      address/node2/addresses: "Not corrected yet: the mistyped name is a real program, tset, which the simulated machines lack."
-      log/node1/state: "Not corrected yet: the mistyped name is a real program, tset, which the simulated machines lack."
+      check/node1/output: "not simulated: the mistyped name is a real program, tset"
+  script-in-other-folder:
+    steps: |
+      node1$ sed -i 's/usr.bin/usr\/local\/bin/' /etc/keepalived/keepalived.conf
+    looks: [check, start, address, log]
   script-name-differs:
     steps: |
       node1$ sed -i 's/^    check/    chk/' /etc/keepalived/keepalived.conf
