@@ -73,7 +73,8 @@ export function synchronizeVotes(world: World, machine: CorosyncMachine, left: r
   const askedFor = quorate.length > 0 ? quorate : members.filter(isAlike);
   quorum.expectedVotes = Math.max(...askedFor.map((each) => each.quorum.expectedVotes));
   for (const { corosync: other } of others) {
-    quorum.votes[other.nodeId] = other.settings.quorum.provider === null ? 0 : (other.quorum.votes[other.nodeId] ?? 1);
+    if (other.settings.quorum.provider === null) quorum.votes[other.nodeId] = 0;
+    else noteVotes(quorum, other.nodeId, other.quorum.votes[other.nodeId] ?? 1);
     // wait_for_all ends for a node that joins an already quorate partition.
     if (quorum.waiting && cameQuorate(other) && !other.quorum.waiting) quorum.waiting = false;
   }
@@ -82,6 +83,12 @@ export function synchronizeVotes(world: World, machine: CorosyncMachine, left: r
   if (corosync.settings.quorum.allowDownscale && left.length > 0) downscale(corosync.quorum);
   recalculateQuorum(world, machine);
   restartLastManWindow(world, machine);
+}
+
+function noteVotes(quorum: VotequorumState, nodeId: number, votes: number): void {
+  quorum.votes[nodeId] = votes;
+  quorum.reportedVotes ??= {};
+  quorum.reportedVotes[nodeId] = votes;
 }
 
 /** Updates the vote total for a new ring. Quorum itself is decided later, when all services have synchronized. */
@@ -239,7 +246,7 @@ export function setExpected(world: World, machine: CorosyncMachine, expected: nu
 
 /** Applies a node's new number of votes that was sent to all members. */
 export function setVotes(world: World, machine: CorosyncMachine, nodeId: number, votes: number): void {
-  machine.corosync.quorum.votes[nodeId] = votes;
+  noteVotes(machine.corosync.quorum, nodeId, votes);
   recalculateAndNotify(world, machine);
 }
 
@@ -275,7 +282,7 @@ export function adoptVotes(
   const { quorum } = machine.corosync;
   if (quorum.votes[nodeId] === votes && quorum.expectedVotes >= expected) return;
 
-  quorum.votes[nodeId] = votes;
+  noteVotes(quorum, nodeId, votes);
   changeExpected(machine, Math.max(quorum.expectedVotes, expected));
   recalculateAndNotify(world, machine);
 }

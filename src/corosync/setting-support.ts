@@ -10,7 +10,7 @@ import { noticeLogging } from './logging';
 export const COROSYNC_SETTINGS: SupportTable = {
   works: `version cluster_name config_version transport link_mode secauth crypto_cipher crypto_hash crypto_model key keyfile token
     token_coefficient token_retransmit token_retransmits_before_loss_const token_warning hold join send_join consensus merge
-    downcheck linknumber mcastport knet_link_priority knet_ping_interval knet_ping_timeout knet_pong_count knet_transport provider
+    downcheck linknumber mcastport knet_link_priority knet_ping_interval knet_ping_timeout knet_pong_count provider
     votes expected_votes two_node wait_for_all last_man_standing last_man_standing_window auto_tie_breaker auto_tie_breaker_node
     allow_downscale miss_count_const name nodeid quorum_votes ringX_addr`,
   // Simulated links have no limit on throughput, and processes no scheduling priority.
@@ -19,7 +19,8 @@ export const COROSYNC_SETTINGS: SupportTable = {
     knet_ping_precision bindnetaddr mcastaddr broadcast ttl clear_node_high_bit qb_ipc_type sched_rr priority move_to_root_cgroup
     allow_knet_handle_fallback`,
   unsimulated: `heartbeat_failures_allowed=0 knet_mtu=0 netmtu=1500 block_unlisted_ips=yes ip_version=ipv4 ip_version=ipv4-6
-    ip_version=ipv6-4 force_ip_version=0 force_ip_version=4 expected_votes_tracking=0 state_dir=/var/lib/corosync`,
+    ip_version=ipv6-4 force_ip_version=0 force_ip_version=4 expected_votes_tracking=0 state_dir=/var/lib/corosync
+    knet_transport=udp`,
   decisive: 'heartbeat_failures_allowed ip_version expected_votes_tracking',
 };
 

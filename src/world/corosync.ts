@@ -161,6 +161,8 @@ export interface VotequorumState {
   totalVotes: number;
   /** Votes of each node by node id. */
   votes: Record<string, number>;
+  /** The votes that each other node reported last, by node id. A node without a quorum provider reports none. */
+  reportedVotes?: Record<string, number>;
   /** The expected votes that each node reported, by node id. The highest is displayed. */
   expectedByNode: Record<string, number>;
   /** wait_for_all is in effect: no quorum until all nodes have been seen at once. */

@@ -2,12 +2,12 @@ edits/apache: { total: 33, equal: 25 }
 edits/booth: { total: 23, equal: 4 }
 edits/corosync-nodelist: { total: 69, equal: 36 }
 edits/corosync-pacemaker: { total: 6, equal: 3 }
-edits/corosync-pair: { total: 65, equal: 28 }
+edits/corosync-pair: { total: 68, equal: 29 }
 edits/corosync-reload: { total: 47, equal: 21 }
 edits/corosync-reload-pair: { total: 13, equal: 7 }
-edits/corosync-restart: { total: 28, equal: 19 }
+edits/corosync-restart: { total: 31, equal: 20 }
 edits/corosync-syntax: { total: 82, equal: 61 }
-edits/corosync-three: { total: 10, equal: 7 }
+edits/corosync-three: { total: 12, equal: 7 }
 edits/corosync-values: { total: 152, equal: 97 }
 edits/drbd-8: { total: 49, equal: 9 }
 edits/drbd-9: { total: 54, equal: 7 }
@@ -15,7 +15,7 @@ edits/exports: { total: 11, equal: 10 }
 edits/exports-syntax: { total: 39, equal: 27 }
 edits/haproxy: { total: 29, equal: 13 }
 edits/initiator: { total: 38, equal: 17 }
-edits/keepalived: { total: 31, equal: 24 }
+edits/keepalived: { total: 32, equal: 25 }
 edits/lvm: { total: 55, equal: 41 }
 edits/mariadb: { total: 18, equal: 10 }
 edits/multipath: { total: 14, equal: 6 }

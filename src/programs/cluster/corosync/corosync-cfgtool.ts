@@ -1,13 +1,15 @@
 /** corosync-cfgtool: the state of the links, and asking the daemons to reload or stop. */
 
 import { corosyncLog } from '../../../corosync/journal';
-import { type CorosyncMachine, liveDaemons } from '../../../corosync/nodes';
+import { type CorosyncMachine, type Daemon, liveDaemons } from '../../../corosync/nodes';
 import { planReload } from '../../../corosync/reload-plan';
 import { requestKill, requestReload, shutDown } from '../../../corosync/services';
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
+import { connect } from '../../../network/reach';
 import type { Process } from '../../../shell/process';
 import type { LinkState } from '../../../world/corosync';
+import type { World } from '../../../world/world';
 import { failWith } from '../../kit/errors';
 import { letters, optionList, type ParsedArgs } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -121,16 +123,26 @@ async function linkStatus(process: Process, machine: CorosyncMachine, options: P
   return brief && faulty ? 1 : 0;
 }
 
-/** udp and udpu have no pings, so a member counts as connected. As recorded, the address is a peer's. */
-function unicastStatus({ world }: Process, { corosync }: CorosyncMachine): string {
-  const peers = Object.values(corosync.links).flatMap((links) => Object.values(links));
-  const address = peers[0]?.remoteAddress ?? Object.values(corosync.localAddresses)[0];
+/** A udpu ring's representative calls the listed nodes outside the ring. One that uses udp hears it, but is never heard. */
+function isCalledBy(world: World, { name, corosync }: CorosyncMachine, { name: from, corosync: peer }: Daemon): boolean {
+  if (corosync.settings.transport !== 'udp' || peer.settings.transport !== 'udpu') return false;
 
-  // udp hears a peer that uses udpu, although that peer never hears it.
-  const oneWay = liveDaemons(world).filter(
-    (peer) => corosync.settings.transport === 'udp' && peer.corosync.settings.transport === 'udpu',
-  );
-  const heard = [...corosync.totem.members, ...oneWay.map((peer) => peer.corosync.nodeId)];
+  const link = peer.links[corosync.nodeId]?.[0];
+  const port = peer.settings.totem.interfaces[0]?.port;
+  if (!link || port === undefined || peer.totem.ring.representative !== peer.nodeId) return false;
+
+  const way = connect(world, from, link.remoteAddress, port, 'udp');
+  return way.kind === 'connected' && way.machine === name;
+}
+
+/** udp and udpu have no pings, so a node that is heard counts as connected. As recorded, the address is the last peer's. */
+function unicastStatus({ world }: Process, machine: CorosyncMachine): string {
+  const { corosync } = machine;
+  const peers = Object.values(corosync.links).flatMap((links) => Object.values(links));
+  const address = peers.at(-1)?.remoteAddress ?? Object.values(corosync.localAddresses)[0];
+
+  const callers = liveDaemons(world).filter((peer) => isCalledBy(world, machine, peer));
+  const heard = [...corosync.totem.members, ...callers.map((peer) => peer.corosync.nodeId)];
 
   const ids = corosync.settings.nodes.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
   const lines = ids.map((nodeId) => {

@@ -85,7 +85,7 @@ export const quorumtool: Program = async (process) => {
   if (options.has('l')) return exitWith(process, nodeTable(process.world, machine, options));
   await process.stdout.write(statusText(process, machine, options));
   for (const { corosync } of ringDaemons(process.world, machine))
-    if (corosync.settings.quorum.provider === null && !hasRejoined(machine, corosync.nodeId))
+    if (corosync.settings.quorum.provider === null && machine.corosync.quorum.reportedVotes?.[corosync.nodeId] === undefined)
       await process.stderr.write(`Unable to get node ${corosync.nodeId} info\n`);
   return machine.corosync.quorum.quorate ? 0 : NOT_QUORATE;
 };
@@ -232,14 +232,13 @@ function nodeTable(world: World, machine: CorosyncMachine, options: ParsedArgs):
   return `${lines.join('\n')}\n`;
 }
 
-const hasRejoined = ({ corosync }: CorosyncMachine, nodeId: number) => (corosync.known[nodeId]?.joinCount ?? 0) > 1;
-
-/** A member that came back without a quorum provider is still listed with its votes, although they don't count. */
+/** A member without a quorum provider is still listed with the votes that it reported last, although they don't count. */
 function shownVotes(world: World, machine: CorosyncMachine, nodeId: number): number {
-  const { quorum, settings } = machine.corosync;
+  const { quorum } = machine.corosync;
   const member = ringDaemons(world, machine).find(({ corosync }) => corosync.nodeId === nodeId);
-  const isStale = member?.corosync.settings.quorum.provider === null && hasRejoined(machine, nodeId);
-  return (isStale ? settings.nodes.find((node) => node.nodeId === nodeId)?.votes : quorum.votes[nodeId]) ?? 1;
+  if (member?.corosync.settings.quorum.provider === null) return quorum.reportedVotes?.[nodeId] ?? 0;
+
+  return quorum.votes[nodeId] ?? 1;
 }
 
 /** Each member has its own flags. The last ones of a member that has just left the ring aren't kept, so this node's stand in. */

@@ -259,8 +259,8 @@ rows:
     steps: |
       node2$ sed -i '/^totem {/a interface {\nknet_transport: sctp\n}' /etc/corosync/corosync.conf
     differs:
-      links/node2/output: the containers' kernel has no SCTP
-      warnings/node2/lines: the containers' kernel has no SCTP
+      links/node2/output: "not simulated: no recorded kernel had SCTP"
+      warnings/node2/lines: "not simulated: no recorded kernel had SCTP"
   udpu-peer-missing-on-one:
     steps: |
       node1,node2$ sed -i -e 's/knet/udpu/' -e '/crypto_/d' /etc/corosync/corosync.conf
@@ -290,3 +290,16 @@ rows:
   netmtu-differs:
     steps: |
       node2$ sed -i '/^totem {/a netmtu: 1400' /etc/corosync/corosync.conf
+  udpu-meets-udp-on-other-port:
+    steps: |
+      node1,node2$ sed -i -e 's/knet/udpu/' -e '/crypto_/d' /etc/corosync/corosync.conf
+      node2$ sed -i -e 's/udpu/udp/' -e '/^totem {/a interface {\nmcastport: 5415\n}' /etc/corosync/corosync.conf
+  udpu-lacks-udp-peer:
+    steps: |
+      node1,node2$ sed -i -e 's/knet/udpu/' -e '/crypto_/d' /etc/corosync/corosync.conf
+      node1$ sed -i -z 's/node {[^}]*nodeid: 2[^}]*}//' /etc/corosync/corosync.conf
+      node2$ sed -i 's/udpu/udp/' /etc/corosync/corosync.conf
+  udpu-peer-address-wrong-on-one:
+    steps: |
+      node1,node2$ sed -i -e 's/knet/udpu/' -e '/crypto_/d' /etc/corosync/corosync.conf
+      node1$ sed -i 's/addr: node2.*/addr: 192.168.90.121/' /etc/corosync/corosync.conf

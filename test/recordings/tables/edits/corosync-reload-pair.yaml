@@ -105,9 +105,9 @@ rows:
     steps: |
       node1,node2$ sed -i -z 's/node {[^}]*nodeid: 2[^}]*}//' /etc/corosync/corosync.conf
     differs:
-      quorum/node2/lines: not simulated, since the daemon then runs without an entry of its own
-      links/node2/output: not simulated, since the daemon then runs without an entry of its own
-      log/node2/links: not simulated, since the daemon then runs without an entry of its own
+      quorum/node2/lines: "not simulated: the daemon then runs without an entry of its own"
+      links/node2/output: "not simulated: the daemon then runs without an entry of its own"
+      log/node2/links: "not simulated: the daemon then runs without an entry of its own"
   link-added:
     steps: |
       node1,node2$ sed -i -e '/nodeid: 1/a ring1_addr: 10.0.0.110' -e '/nodeid: 2/a ring1_addr: 10.0.0.120' /etc/corosync/corosync.conf

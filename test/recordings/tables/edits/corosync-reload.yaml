@@ -179,8 +179,8 @@ rows:
     steps: |
       node1$ sed -i '/^nodelist {/a node {\nring0_addr: 192.168.90.130\nname: node3\n}' /etc/corosync/corosync.conf
     differs:
-      quorum/node1/lines: not simulated, since the refused reload damages the nodelist in cmap
-      links/node1/output: not simulated, since the refused reload damages the nodelist in cmap
+      quorum/node1/lines: "not simulated: the refused reload damages the nodelist in cmap"
+      links/node1/output: "not simulated: the refused reload damages the nodelist in cmap"
   node-added-with-same-id:
     steps: |
       node1$ sed -i '/^nodelist {/a node {\nring0_addr: 192.168.90.130\nname: node3\nnodeid: 2\n}' /etc/corosync/corosync.conf
@@ -194,17 +194,17 @@ rows:
     steps: |
       node1$ sed -i -z 's/node {[^}]*nodeid: 1[^}]*}//' /etc/corosync/corosync.conf
     differs:
-      quorum/node1/lines: not simulated, since the daemon then runs without an entry of its own
-      links/node1/output: not simulated, since the daemon then runs without an entry of its own
-      log/node1/links: not simulated, since the daemon then runs without an entry of its own
-      cmap/node1/output: not simulated, since the daemon then runs without an entry of its own
+      quorum/node1/lines: "not simulated: the daemon then runs without an entry of its own"
+      links/node1/output: "not simulated: the daemon then runs without an entry of its own"
+      log/node1/links: "not simulated: the daemon then runs without an entry of its own"
+      cmap/node1/output: "not simulated: the daemon then runs without an entry of its own"
   nodelist-removed:
     steps: |
       node1$ sed -i '/^nodelist {/,/^}/d' /etc/corosync/corosync.conf
     differs:
-      quorum/node1/lines: not simulated, since the daemon then runs without an entry of its own
-      links/node1/output: not simulated, since the daemon then runs without an entry of its own
-      cmap/node1/output: not simulated, since the daemon then runs without an entry of its own
+      quorum/node1/lines: "not simulated: the daemon then runs without an entry of its own"
+      links/node1/output: "not simulated: the daemon then runs without an entry of its own"
+      cmap/node1/output: "not simulated: the daemon then runs without an entry of its own"
   peer-address:
     steps: |
       node1$ sed -i 's/90.120/90.121/' /etc/corosync/corosync.conf
@@ -218,9 +218,9 @@ rows:
     steps: |
       node1$ sed -i 's/nodeid: 1/nodeid: 5/' /etc/corosync/corosync.conf
     differs:
-      quorum/node1/lines: not simulated, since the daemon then runs without an entry of its own
-      links/node1/output: not simulated, since the daemon then runs without an entry of its own
-      cmap/node1/output: not simulated, since the daemon then runs without an entry of its own
+      quorum/node1/lines: "not simulated: the daemon then runs without an entry of its own"
+      links/node1/output: "not simulated: the daemon then runs without an entry of its own"
+      cmap/node1/output: "not simulated: the daemon then runs without an entry of its own"
   names:
     steps: |
       node1$ sed -i 's/name: node/name: host/' /etc/corosync/corosync.conf

@@ -96,11 +96,8 @@ rows:
   token-raised:
     steps: |
       node2$ sed -i '/^totem {/a token: 10000\nconsensus: 12000' /etc/corosync/corosync.conf
-    differs:
-      quorum/node1/lines: the busy recording computer looked after 9 s instead of 5, when the slower pings had brought the link up
-      quorum/node2/status: the busy recording computer looked after 9 s instead of 5, when the slower pings had brought the link up
-      quorum/node2/lines: the busy recording computer looked after 9 s instead of 5, when the slower pings had brought the link up
-      links/node2/output: the busy recording computer looked after 9 s instead of 5, when the slower pings had brought the link up
+    # The slower pings bring the link up at about the end of the first wait.
+    looks: [unit, unit, quorum, links, warnings, log]
   two-node-removed:
     steps: |
       node2$ sed -i '/two_node/d' /etc/corosync/corosync.conf
@@ -167,3 +164,18 @@ rows:
   logging-inside-quorum:
     steps: |
       node2$ sed -i -e '26d' -e '$p' /etc/corosync/corosync.conf
+  quorum-commented-out-after-own-votes:
+    steps: |
+      node2$ sed -i '/nodeid: 2/a quorum_votes: 2' /etc/corosync/corosync.conf; systemctl restart corosync
+      !sleep 5
+      node2$ sed -i '/^quorum {/,/^}/s/^/#/' /etc/corosync/corosync.conf
+  quorum-commented-out-before-peer-restarts:
+    steps: |
+      node2$ sed -i '/^quorum/,/^}/s/^/#/' /etc/corosync/corosync.conf; systemctl restart corosync
+      node1$ systemctl restart corosync
+      !sleep 5
+  quorum-commented-out-and-restored:
+    steps: |
+      node2$ sed -i '/^quorum/,/^}/s/^/#/' /etc/corosync/corosync.conf; systemctl restart corosync
+      !sleep 5
+      node2$ sed -i 's/^#//' /etc/corosync/corosync.conf

@@ -303,9 +303,9 @@ rows:
     steps: |
       node1$ sed -i '/^nodelist {/a node {\n}' /etc/corosync/corosync.conf
     differs:
-      log/node1/started: not simulated, since these lines only precede the crash
-      log/node1/transport: not simulated, since these lines only precede the crash
-      log/node1/links: not simulated, since these lines only precede the crash
+      log/node1/started: "not simulated: these lines only precede the crash"
+      log/node1/transport: "not simulated: these lines only precede the crash"
+      log/node1/links: "not simulated: these lines only precede the crash"
   nodelist-empty:
     steps: |
       node1$ sed -i '10,20d' /etc/corosync/corosync.conf

@@ -115,3 +115,10 @@ rows:
   third-has-no-votes:
     steps: |
       node1,node2,node3$ sed -i '/nodeid: 3/a quorum_votes: 0' /etc/corosync/corosync.conf
+  udpu:
+    steps: |
+      node1,node2,node3$ sed -i -e 's/knet/udpu/' -e '/crypto_/d' /etc/corosync/corosync.conf
+  udp-on-third:
+    steps: |
+      node1,node2,node3$ sed -i -e 's/knet/udpu/' -e '/crypto_/d' /etc/corosync/corosync.conf
+      node3$ sed -i 's/udpu/udp/' /etc/corosync/corosync.conf

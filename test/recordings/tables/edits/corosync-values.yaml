@@ -153,7 +153,7 @@ rows:
     steps: |
       node1$ sed -i '/^totem {/a token: 200' /etc/corosync/corosync.conf
     differs:
-      warnings/node1/lines: the recording computer was busy, so corosync was scheduled late
+      warnings/node1/lines: "artefact: a container may not run corosync in real time, and on shared cores it paused for longer than such a token"
   token-zero:
     steps: |
       node1$ sed -i '/^totem {/a token: 0' /etc/corosync/corosync.conf
@@ -416,7 +416,7 @@ rows:
     steps: |
       node1$ sed -i '/^totem {/a token: 150' /etc/corosync/corosync.conf
     differs:
-      warnings/node1/lines: the recording computer was busy, so corosync was scheduled late
+      warnings/node1/lines: "artefact: a container may not run corosync in real time, and on shared cores it paused for longer than such a token"
   hold-5:
     steps: |
       node1$ sed -i '/^totem {/a hold: 5' /etc/corosync/corosync.conf
