@@ -36,7 +36,7 @@ function section(sheets: readonly Sheet[], scoreOf: (sheet: Sheet) => Score, nou
   const firstScores = sheets.flatMap(({ id }) => first[id] ?? []);
 
   return [
-    `${share(sheets.map(scoreOf))} ${noun} are equal. Before any correction, ${share(firstScores)} were, without the later sheets named \`trial\`.`,
+    `${share(sheets.map(scoreOf))} ${noun} are equal. Before any correction, ${share(firstScores)} were. Sheets and rows that were added later don't count for that.`,
     table(
       ['sheet', 'about', 'nodes', noun, 'equal'],
       sheets.map((sheet) => {
