@@ -57,7 +57,13 @@ export type Occasion =
   | 'setUp';
 
 /** The properties of a process table that are false for earlier input. */
-export type InputRule = 'continuesLines' | 'recoversEditors' | 'abandonsLines' | 'cachesWrites' | 'sparesHereDocuments' | 'splitsPvNames';
+export type InputRule =
+  | 'continuesLines'
+  | 'recoversEditors'
+  | 'abandonsLines'
+  | 'cachesWrites'
+  | 'sparesHereDocuments'
+  | 'splitsPvNames';
 
 /** Changes whose code loads on demand. */
 export interface Rebuilder {

@@ -15,7 +15,7 @@ const nearMiss = (lab: string, name: string) => readFileSync(`labs/${lab}/wrong/
 test('only a student who confirmed a fencing is told that the cluster took their word', RELEASE_ONLY, async () => {
   const confirmed = nearMiss('lone-survivor', 'not-dead');
   const unfenced = confirmed.replace(
-    'pcs stonith confirm node1 --force; sleep 10',
+    'pcs stonith confirm node1 --force; crm_resource --wait',
     'pcs property set stonith-enabled=false; sleep 10\nnode2# pcs property set stonith-enabled=true',
   );
 

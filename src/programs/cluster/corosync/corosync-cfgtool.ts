@@ -124,7 +124,11 @@ async function linkStatus(process: Process, machine: CorosyncMachine, options: P
 }
 
 /** A udpu ring's representative calls the listed nodes outside the ring. One that uses udp hears it, but is never heard. */
-function isCalledBy(world: World, { name, corosync }: CorosyncMachine, { name: from, corosync: peer }: Daemon): boolean {
+function isCalledBy(
+  world: World,
+  { name, corosync }: CorosyncMachine,
+  { name: from, corosync: peer }: Daemon,
+): boolean {
   if (corosync.settings.transport !== 'udp' || peer.settings.transport !== 'udpu') return false;
 
   const link = peer.links[corosync.nodeId]?.[0];

@@ -85,7 +85,10 @@ export const quorumtool: Program = async (process) => {
   if (options.has('l')) return exitWith(process, nodeTable(process.world, machine, options));
   await process.stdout.write(statusText(process, machine, options));
   for (const { corosync } of ringDaemons(process.world, machine))
-    if (corosync.settings.quorum.provider === null && machine.corosync.quorum.reportedVotes?.[corosync.nodeId] === undefined)
+    if (
+      corosync.settings.quorum.provider === null &&
+      machine.corosync.quorum.reportedVotes?.[corosync.nodeId] === undefined
+    )
       await process.stderr.write(`Unable to get node ${corosync.nodeId} info\n`);
   return machine.corosync.quorum.quorate ? 0 : NOT_QUORATE;
 };

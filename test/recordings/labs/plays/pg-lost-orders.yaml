@@ -39,6 +39,7 @@ wrong:
       - 'fault# {kind: heal}'
       - wait# 90
       - look
+    rigCorrected: The restarted primary took the rig about 55 s, and the script went on after 40.
     fails: zero
     says: here it still lets the primary confirm alone
     seen:
