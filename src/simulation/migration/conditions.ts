@@ -60,13 +60,15 @@ export const LABS_OR_LENIENT_AGENTS: Condition = {
   holds: (world) => Boolean(world.lab) || machineStates(world).some(hasOnceLenientAgent),
 };
 
-const LOOPBACK_STATUS_URL = /name="statusurl" value="(https?:\/\/)?(127\.|localhost)/;
+const LOOPBACK_STATUS_URL = /name="statusurl" value="(https?:\/\/)?(127\.|localhost)/g;
 
 function hasOnceAcceptedAddress(machine: Machine): boolean {
   const cib = cibOf(machine);
   if (cib.includes('type="IPaddr"') && profileOf(machine).pacemaker.allAgents) return true;
 
-  return cib.includes('type="apache"') && !('wget' in machine.packages) && !LOOPBACK_STATUS_URL.test(cib);
+  const servers = cib.match(/<primitive [^>]*type="apache"/g) ?? [];
+  const onLoopback = cib.match(LOOPBACK_STATUS_URL) ?? [];
+  return !('wget' in machine.packages) && servers.length > onLoopback.length;
 }
 
 export const WITH_ONCE_ACCEPTED_ADDRESS: Condition = {
