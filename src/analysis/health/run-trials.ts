@@ -47,11 +47,15 @@ async function fencingRequirements(world: World, pause?: Pause): Promise<Require
       const node = findNode(world, name)?.node;
       if (node && peersOf(site, node).length === 0) continue;
       const outcome = node && (await tryFencing(copy, site, node, pause));
-      if (outcome?.is !== 'fenced' && (await isRecovering(copy, site.machine, pause))) return undefined;
+      const hasFailed = outcome?.is !== 'fenced';
+      if (hasFailed && (hasUnsteadyLink(world) || (await isRecovering(copy, site.machine, pause)))) return undefined;
       requirements.push([outcome?.is === 'fenced', { kind: 'unfenceable', node: node?.machine.name ?? name }]);
     }
   return requirements;
 }
+
+/** Over such a link, one failure doesn't show that the next attempt would fail. */
+const hasUnsteadyLink = ({ faults }: World) => faults.some(({ flaps, lossPercent }) => flaps ?? lossPercent);
 
 /** The control for a failed trial: a cluster that loses or gains a node when left alone may have spoiled it. */
 async function isRecovering(world: World, machine: Machine, pause?: Pause): Promise<boolean> {

@@ -100,6 +100,22 @@ for (const name of ['pair', 'trio'])
       },
     );
 
+test("sound fencing isn't blamed while a link flaps", async () => {
+  const { simulation } = machinesOf(await after(await practice('san')));
+  const start = simulation.world.now;
+  const flapping: Fault = { kind: 'link', from: 'node2', network: 'internal', flap: { down: 4, up: 10 } };
+  expect(simulation.runtime.transact((world) => injectFault(world, flapping))).toBeNull();
+
+  for (const seconds of [6, 10, 13]) {
+    await simulation.runtime.run(start + seconds * 1000);
+    const { requirements } = await runTrials(simulation.world);
+    expect(
+      requirements.filter(([isMet]) => !isMet),
+      `after ${seconds} s`,
+    ).toEqual([]);
+  }
+});
+
 test('a trial outlasts idling and looking, but not a change that the cluster has yet to notice', async () => {
   const start = await after(await practice('trio'), 'host# sleep 500', 'host# sleep 500');
   const trials = await runTrials(start);
