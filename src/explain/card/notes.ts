@@ -43,7 +43,7 @@ export const NOTES = {
   leftover: { ko: '첫째 줄로 만든 것이 그대로 남아 있습니다.', en: 'What the first line made is still there.' },
 
   temporary: {
-    ko: '적용은 되었지만, 재부팅 뒤에는 이 줄만으로 부족합니다.',
+    ko: '지금은 적용되었지만, 이 줄만으로는 재부팅한 뒤에 유지되지 않습니다.',
     en: "This line took effect, but isn't enough after a reboot.",
   },
   pending: { ko: '저장만 하고 적용하지 않았습니다.', en: 'Your change was saved, but not applied.' },
