@@ -116,6 +116,8 @@ export interface PlaybackView {
   readonly track?: { readonly position: number; readonly length: number; readonly events: readonly number[] };
   /** The copy runs on, and has terminals. */
   readonly isDebugging?: true;
+  /** The trial wrote no logs in that copy. */
+  readonly lacksLogs?: true;
   /** What undo would take back in that copy. */
   readonly undo?: string;
 }

@@ -18,6 +18,7 @@ import { faultLabel } from '../timeline/fault-label';
 import type { PlaybackView } from '../view';
 import type { Playback } from './playback';
 import type { Recording } from './recording';
+import { withResumedLogs } from './resumed-logs';
 
 const nothing = () => {};
 
@@ -40,13 +41,14 @@ const noLab = (language: Language): LabHost => ({
 const withoutWaiting = (world: World): World =>
   world.shop ? { ...world, shop: { ...world.shop, waitingSince: null } } : world;
 
-/** The end of a recording, running on with terminals and undo steps of its own. Nothing done in it is logged, graded or saved. */
+/** The end of a recording, running on with terminals and undo steps of its own. Nothing done in it is recorded, graded or saved. */
 export class DebugCopy implements Playback {
   readonly clock: RunLoop;
   readonly terminals: Terminals;
   readonly #run: (world: World) => SimulationPort;
   readonly #checkpoints = new Checkpoints();
   readonly #recording: Recording;
+  readonly #lacksLogs: true | undefined;
   #simulation: SimulationPort;
   #branch = new TimelineBranch();
   #isClosed = false;
@@ -55,7 +57,9 @@ export class DebugCopy implements Playback {
     const { factory, wallClock, emit } = engine.options;
     this.#recording = recording;
     this.#run = (world) => factory.run(world, noLab(engine.language));
-    this.#simulation = this.#run(withoutWaiting(factory.without(recording.worldAt(recording.length))));
+    const end = factory.without(recording.worldAt(recording.length));
+    this.#lacksLogs = end.discardsLogs;
+    this.#simulation = this.#run(withResumedLogs(withoutWaiting(end)));
     this.#branch.follow(this.#simulation.runtime);
     this.terminals = new Terminals(emit);
     this.clock = new RunLoop({
@@ -85,6 +89,7 @@ export class DebugCopy implements Playback {
       elapsed: this.world.now - moments[0].now,
       over: true,
       isDebugging: true,
+      lacksLogs: this.#lacksLogs,
       undo: this.#checkpoints.newest?.label,
     };
   }

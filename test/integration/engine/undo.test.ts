@@ -105,6 +105,19 @@ test('undo in a debugged copy takes back the copy’s changes, and never the use
   expect(await engine.undo()).toBe('node1# touch /root/mine');
 });
 
+test('a debugged copy logs again, and says that its trial did not', async () => {
+  const before = engine.world.machines.node3?.log.length;
+  await engine.labSession.play({ trial: 'any' }, [{ ...engine.world, discardsLogs: true }]);
+  await answerPlayback(engine, ['debug']);
+  await engine.fault({ kind: 'process', machine: 'node3', name: 'pacemakerd', action: 'kill' });
+
+  const sinceTrial = () => engine.displayedWorld.machines.node3?.log.slice(before).map(({ message }) => message);
+  expect(sinceTrial()?.[0]).toContain("The test's events were not logged");
+  await expect.poll(() => sinceTrial()?.join(), { timeout: 60_000 }).toContain('pacemaker.service');
+  expect(engine.labSession.playback?.view.lacksLogs).toBe(true);
+  engine.show(null);
+});
+
 test('the browser and uploads act on a debugged copy, and keep it open', async () => {
   const answers: unknown[] = [];
   const host = new EngineHost(engine, engine.options, (answer) => answers.push(answer));

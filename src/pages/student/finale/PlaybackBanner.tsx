@@ -36,6 +36,7 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
           {trial === '' ? t.lecture : isFrozen ? t.failedTest(heading ?? '') : heading}
         </b>{' '}
         <small>{trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.failedCopy : t.playback(time, over))}</small>
+        {playback.lacksLogs && <small> {t.unlogged}</small>}
       </p>
       {trial !== '' && !isFrozen && <DowntimeCounter />}
       {isFrozen && (
