@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'react';
 import type { LabView } from '../../../engine/view';
+import { asObligation } from '../../../text/korean-obligation';
 import { useMessages, useTranslate } from '../../messages';
 import { Sentence } from '../../shared/cause/CauseCard';
 import { usePolicy } from '../../shared/state/policy';
@@ -26,11 +27,13 @@ export function RequirementList({ lab, requirements, startsAtOnce, countsAsHint 
 
   return requirements.map(({ id, title, state, points, of, seen, subject, blocksPass, isAfterRepair, answer }) => {
     const [reason, ...further] = seen.map((text) => <Sentence key={text.en} text={text} />);
+    // A Korean goal is a statement in the past tense, which would say that it is met.
+    const demand = state === 'met' || answer ? null : asObligation(translate(title));
 
     return (
       <div key={id} className="requirement" data-answer={id} data-state={state}>
         <h3>
-          {translate(title)}{' '}
+          {demand ?? translate(title)}{' '}
           <span>
             {t.states[state]} {lab.isOver && of > 0 && requirements.length > 1 && `${points} / ${of}`}
           </span>
