@@ -30,3 +30,8 @@ wrong:
   wrong-victim:
     fails: orders
     says: a victim's own changes are overwritten
+    seen:
+      start: ['node1: .*1002:1 sofa', 'node1: .*1003:6 stools']
+      solved: ['node1: UpToDate/UpToDate', 'node2: .*1004:1 lamp']
+    unseen:
+      solved: [sofa, stools]

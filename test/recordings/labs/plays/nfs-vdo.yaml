@@ -31,4 +31,15 @@ wrong:
       - findmnt -nt nfs4 > /dev/null && touch /mnt/vdo/late 2>&1 | grep -o 'Stale file handle'
     fails: group
     says: get errors instead of waiting
-    obstacle: Its one run was discarded, because a monitor of `nfsserver` timed out on a busy computer, and the node was fenced.
+    seen:
+      1-exam-standby: ['vdo_export .*Started node3']
+    unseen:
+      1-exam-standby: [abcdefghijklmnopqrstuvwxyz]
+    rigCorrected: At first a monitor of `nfsserver` timed out on a busy computer.
+    differs:
+      reason: >-
+        The simulator is kinder. The real client met the gap in the failover, and its writes failed with `Permission denied` from then on, while the simulated one lost nothing.
+        With the gap held open, only the simulated client reported a stale file handle.
+      lines:
+        - '1-exam-standby: simulated node4: abcdefghijklmnopqrstuvwxyz'
+        - 'look-3: simulated node4: Stale file handle'

@@ -14,4 +14,9 @@ wrong:
     faults: [node2# pcs node standby node1.example.com node2.example.com, wait# 90, look]
     fails: application
     says: each node reads its own `webapps`
-    obstacle: Its one run was discarded, because a monitor timed out on a busy computer. Only the node with the archive served the blog, as the card says.
+    seen:
+      solved: ['tomcat_service .*Started node1']
+      look-3: ['tomcat_service .*Started node3', 'node4: Cluster blog']
+    unseen:
+      solved: [Cluster blog]
+    rigCorrected: At first a monitor timed out on a busy computer.

@@ -10,3 +10,8 @@ wrong:
     attempt: {replace: {tar -xf: rm /srv/orders/*; tar -xf, /srv/orders 1002.txt: /srv/orders}}
     fails: found
     says: this one lacks the orders that node2 took, and now they are lost too
+    seen:
+      start: [order 1003, order 1005]
+      solved: [order 1002]
+    unseen:
+      solved: [order 1003, order 1005]
