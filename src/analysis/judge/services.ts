@@ -23,7 +23,6 @@ export interface Service {
 export interface Configuration {
   readonly services: readonly Service[];
   readonly colocations: Colocations;
-  readonly isInMaintenance?: boolean;
 }
 
 /** Reads a CIB, or its `configuration` element. */
@@ -50,7 +49,7 @@ export const configurationOf = weakMemoize((configuration: Element): Configurati
       },
     ];
   });
-  return { services, colocations: colocationsIn(model, services), isInMaintenance: model.options.maintenanceMode };
+  return { services, colocations: colocationsIn(model, services) };
 });
 
 export const addressesOf = ({ primitives }: Service): string[] => primitives.flatMap(({ address }) => address ?? []);

@@ -36,14 +36,3 @@ test('a service that answers while its stop hangs is not called uninterrupted', 
   await type('pcs node standby node1; sleep 30');
   expect(await clientLines(start, sandbox.world)).toContain("answers its clients, but slow doesn't count as running.");
 });
-
-test('an outage is not reported after the trial has put the cluster into maintenance, unless it was already', async () => {
-  const start = await startWorld('after-practice-pair', 1);
-  const sandbox = forkOf(start);
-  await sandbox.type({ machine: 'node1', command: 'pcs property set maintenance-mode=true; sleep 5' });
-  const held = sandbox.world;
-  await sandbox.type({ machine: 'node1', command: 'pkill -KILL httpd; sleep 5' });
-
-  expect(await clientLines(start, sandbox.world)).toBe('');
-  expect(await clientLines(held, sandbox.world)).toContain('Connection refused');
-});

@@ -1,4 +1,4 @@
-import type { Observation, ServiceState } from '../../analysis/judge/observe';
+import type { ServiceState } from '../../analysis/judge/observe';
 import { statusText } from '../../analysis/judge/status';
 import { watch } from '../../analysis/judge/watch';
 import { joined, type Translated } from '../../text/translated';
@@ -61,9 +61,6 @@ function experienceOf(state: ServiceState): Translated[] {
   ];
 }
 
-const isInMaintenance = ({ clusters }: Pick<Observation, 'clusters'>) =>
-  clusters.some(({ configuration }) => configuration.isInMaintenance);
-
 export async function evidenceOf({ actions, scenario, summary, moments }: Omit<Attempt, 'result'>): Promise<Evidence> {
   const done = [...actions.map(actionText), ...(scenario ? [scenario] : [])];
   const status = await statusText(moments.at(-1) as World);
@@ -71,12 +68,7 @@ export async function evidenceOf({ actions, scenario, summary, moments }: Omit<A
   if (summary) return { done, client: [], status };
 
   const [first, ...later] = moments;
-  const start = watch(first);
-  const end = later.reduce((before, world) => watch(world, before), start);
-  // A trial that tells the cluster to keep its hands off causes an outage that isn't the student's.
-  if (isInMaintenance(end) && !isInMaintenance(start)) return { done, client: [], status };
-
-  const { services } = end;
+  const { services } = later.reduce((before, world) => watch(world, before), watch(first));
   const client = services.filter(({ service }) => !service.isDisabled).flatMap(experienceOf);
   // The judge doesn't follow a disabled service, so it can't vouch for one.
   const wereAllWatched = services.length > 0 && services.every(({ service }) => !service.isDisabled);
