@@ -16,3 +16,6 @@ wrong:
     faults: [*kill, wait# 2, *cut, wait# 25, look]
     fails: search
     says: SBD reports success as soon as `msgwait` has passed
+    seen:
+      # The second fencing has succeeded, but node2 hasn't been reset again.
+      look-5: ['node2: fenced 2 times', 'node1: OFFLINE: \[ node2', 'node2: up$']

@@ -8,3 +8,5 @@ wrong:
     faults: ['fault# {kind: split, island: [node3]}', wait# 120, look]
     fails: trust
     says: the others get no word of that, and wait for ever
+    seen:
+      look-3: ['node3: rebooted', 'node1: Node node3.*: UNCLEAN', 'node1: web .*Started node3']
