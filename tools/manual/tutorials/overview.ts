@@ -19,7 +19,7 @@ export async function playStorage(page: Page, language: Language): Promise<void>
 
   await page.getByRole('button', { name: /node4.*\(eth1 / }).click();
   await student.focusTerminal('node1');
-  await student.type('sleep 25; clear', 'node1');
+  await student.type('sleep 25', 'node1');
   await student.type('multipath -ll', 'node1');
   await page.locator('[data-look="failed"]').first().waitFor();
   await writePicture(localised('storage', language), page);
@@ -30,7 +30,7 @@ export async function playShop(page: Page, language: Language): Promise<void> {
   await shop.student.open(language, { lab: SHOP_LAB });
 
   await shop.build(STAGES.flat());
-  await shop.enter({ machine: 'node1', command: 'clear; pcs resource status' });
+  await shop.enter({ machine: 'node1', command: 'pcs resource status' });
   await shop.test();
   await writePicture(localised('shop', language), page);
 }
