@@ -40,6 +40,7 @@ export async function runTrials(world: World, pause?: Pause, observation = obser
 /** Fences each online node that has a peer. Undefined if a recovery got in the way, so that the trials show nothing. */
 async function fencingRequirements(world: World, pause?: Pause): Promise<Requirement[] | undefined> {
   const copy: World = { ...world, discardsLogs: true };
+  const steady = withoutUnsteadyLinks(copy);
   const requirements: Requirement[] = [];
   // A guest node is fenced by stopping its resource.
   for (const site of sitesOf(world).filter(({ model }) => model.options.stonithEnabled))
@@ -48,14 +49,22 @@ async function fencingRequirements(world: World, pause?: Pause): Promise<Require
       if (node && peersOf(site, node).length === 0) continue;
       const outcome = node && (await tryFencing(copy, site, node, pause));
       const hasFailed = outcome?.is !== 'fenced';
-      if (hasFailed && (hasUnsteadyLink(world) || (await isRecovering(copy, site.machine, pause)))) return undefined;
-      requirements.push([outcome?.is === 'fenced', { kind: 'unfenceable', node: node?.machine.name ?? name }]);
+      if (hasFailed && (await isRecovering(copy, site.machine, pause))) return undefined;
+
+      // Over an unsteady link, one failure doesn't show that the next attempt would fail.
+      const control = hasFailed && node && steady && (await tryFencing(steady, site, node, pause));
+      if (control && control.is === 'fenced') return undefined;
+
+      requirements.push([!hasFailed, { kind: 'unfenceable', node: node?.machine.name ?? name }]);
     }
   return requirements;
 }
 
-/** Over such a link, one failure doesn't show that the next attempt would fail. */
-const hasUnsteadyLink = ({ faults }: World) => faults.some(({ flaps, lossPercent }) => flaps ?? lossPercent);
+/** Undefined if no link flaps or loses packets. */
+function withoutUnsteadyLinks(world: World): World | undefined {
+  const faults = world.faults.filter(({ flaps, lossPercent }) => !flaps && !lossPercent);
+  return faults.length < world.faults.length ? { ...world, faults } : undefined;
+}
 
 /** The control for a failed trial: a cluster that loses or gains a node when left alone may have spoiled it. */
 async function isRecovering(world: World, machine: Machine, pause?: Pause): Promise<boolean> {

@@ -116,6 +116,14 @@ test("sound fencing isn't blamed while a link flaps", async () => {
   }
 });
 
+test('broken fencing is still reported beside a lossy link', async () => {
+  const { simulation } = machinesOf(await after(await practice('trio'), 'host# echo root:other | chpasswd'));
+  simulation.runtime.transact((world) => injectFault(world, { kind: 'link', from: 'node2', loss: 1 }));
+
+  const { requirements } = await runTrials(simulation.world);
+  expect(requirements).toContainEqual([false, { kind: 'unfenceable', node: 'node1' }]);
+});
+
 test('a trial outlasts idling and looking, but not a change that the cluster has yet to notice', async () => {
   const start = await after(await practice('trio'), 'host# sleep 500', 'host# sleep 500');
   const trials = await runTrials(start);
