@@ -100,7 +100,7 @@ export async function realLabsPage(): Promise<string> {
     table(['stand-in', 'what differs from the lab'], await standInRows(recorded)),
     '## Not played',
     table(['lab', 'reason'], unplayed),
-    `${unrecorded.length} wrong attempts have no recording:`,
+    'These wrong attempts have no recording:',
     table(['attempt', 'reason'], unrecordedAttemptRows(unrecorded)),
   ]);
 }

@@ -30,15 +30,4 @@ wrong:
       look-6: ['node1: Primary', 'node1: .*1001:2 chairs']
     unseen:
       look-6: ['failed: ', 1 lamp]
-    rigCorrected: At first node1 didn't come back after its fencing, and the recorder hung.
-    differs:
-      reason: The script's first faults ended in a split brain on the real nodes. In the solution's recording, the same faults didn't, as in the simulator.
-      lines:
-        - 'solved: real node1: StandAlone'
-        - 'solved: real node1: UpToDate/DUnknown'
-        - 'solved: real node2: StandAlone'
-        - 'solved: real node2: UpToDate/DUnknown'
-        - 'solved: simulated node1: Connected'
-        - 'solved: simulated node1: UpToDate/UpToDate'
-        - 'solved: simulated node2: Connected'
-        - 'solved: simulated node2: UpToDate/UpToDate'
+    obstacle: In one run node1 didn't come back after its fencing. In the other, the script's first faults ended in a split brain, so the lost order proved nothing.
