@@ -17,11 +17,14 @@ const FILES = import.meta.glob<string>(
   { query: '?raw', import: 'default', eager: true },
 );
 
-const PICTURE_FILES = import.meta.glob<string>(['../../../../docs/pictures/*.png', '!**/{incident,rehearsal}.png'], {
-  query: '?url',
-  import: 'default',
-  eager: true,
-});
+const PICTURE_FILES = import.meta.glob<string>(
+  ['../../../../docs/pictures/*.png', '!**/{incident,rehearsal,shop,shop.ko}.png'],
+  {
+    query: '?url',
+    import: 'default',
+    eager: true,
+  },
+);
 
 const byRepositoryPath = (files: Record<string, string>): ReadonlyMap<string, string> =>
   new Map(Object.entries(files).map(([path, value]) => [path.replace(/^(\.\.\/)+/, ''), value]));
