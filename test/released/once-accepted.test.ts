@@ -7,7 +7,7 @@ import { exportedWorld } from './exported-world';
 const STATUS = 'crm_resource --cleanup; sleep 150; crm_mon -1';
 const RESTART = 'systemctl restart pacemaker';
 
-/** The status after both nodes have started their resources anew. */
+/** The status after both nodes have restarted their resources. */
 async function statusAfterRestart(world: World): Promise<string> {
   const { run } = machinesOf(world);
 
