@@ -114,11 +114,6 @@ export function findingsOf(
   const beginsInOutage = ofKind(events, 'action')
     .flatMap(({ verb, resources }) => (verb === 'Start' || verb === 'Promote' ? resources : []))
     .some((resource) => isService(resource) && /^(start|promote)$/.test(runsOf.get(resource)?.[0]?.task ?? 'start'));
-  // A node that left may have been the DC, and taken the record of its resources with it.
-  const showsOutages =
-    hasHistory ||
-    (hasAllLogs && !beginsInOutage) ||
-    !(facts.of('peer').length > 0 || gathered.runs.some(({ task }) => task === 'start' || task === 'stop'));
   // What the DC saw before its log begins is unknown, though another node's log covers that time.
   const beginsInTransition =
     facts.of('transition', 'transition-end').find(({ witness }) => witness === concluded?.witness)?.kind ===
@@ -126,6 +121,11 @@ export function findingsOf(
   const isDcLogLate = [...facts.coverage.values()].some(
     ({ watched }) => watched.from < watchedFrom - (beginsInTransition ? 1_000 : START_UP_MS),
   );
+  // A node that left may have been the DC, and taken the record of its resources with it.
+  const showsOutages =
+    hasHistory ||
+    (hasAllLogs && !beginsInOutage && !isDcLogLate) ||
+    !(facts.of('peer').length > 0 || gathered.runs.some(({ task }) => task === 'start' || task === 'stop'));
   const mask = (text: string) => secrets.mask(text);
   const masked = (text: Translated) => statement(({ language }) => mask(text[language]));
   const isExcerpt = !state && reading.merged.lines.length <= EXCERPT_LINES_MAX;
