@@ -5,6 +5,7 @@
     - 1.1.0
     - 1.2.0
     - 1.3.0
+    - 1.4.0
   lab:
     id: break-sbd
     format: 12

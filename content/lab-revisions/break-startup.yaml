@@ -1,10 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f145babc6c550cd1
+- revision: 429ce7c5a937e206
   releases:
-    - 1.1.0
-    - 1.2.0
-    - 1.3.0
+    - 1.4.0
   lab:
     id: break-startup
     format: 12
@@ -65,6 +63,17 @@
           - reset
   files:
     before.sh: |
+      # A node that starts alone takes the other for dead.
+      node1# pcs property set startup-fencing=false
+      # Restarting the quorum device's service would also bring back a killed corosync.
+      node1-2# mkdir /etc/systemd/system/corosync-qdevice.service.d; printf '[Service]\nRestart=no\n' > /etc/systemd/system/corosync-qdevice.service.d/override.conf; systemctl daemon-reload
+- revision: f145babc6c550cd1
+  releases:
+    - 1.1.0
+    - 1.2.0
+    - 1.3.0
+  changes:
+    files/before.sh: |
       # A node that starts alone takes the other for dead.
       node1# pcs property set startup-fencing=false
 - revision: da69328e2e32229a

@@ -4,6 +4,7 @@
   releases:
     - 1.2.0
     - 1.3.0
+    - 1.4.0
   lab:
     id: building
     format: 12

@@ -3,6 +3,7 @@
 - revision: 268680adc73f6f92
   releases:
     - 1.3.0
+    - 1.4.0
   lab:
     id: multipath
     format: 12

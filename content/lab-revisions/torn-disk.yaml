@@ -1,8 +1,8 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1a9d52aab1eb7843
+- revision: 68b6b77f1922a08c
   releases:
-    - 1.3.0
+    - 1.4.0
   lab:
     id: torn-disk
     format: 12
@@ -22,8 +22,9 @@
         checks:
           - probe:
               machine: node3
+              limit: 90
               run: |
-                sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt
+                sleep 66; mount -o ro /dev/disk/by-path/*-lun-0 /mnt
                 grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt || exit
                 # The start of 1.2.0 has no order 1005, and its repair makes lost+found.
                 grep -q '2 shelves' /mnt/1005.txt || test -d /mnt/lost+found
@@ -32,7 +33,8 @@
               en: Orders that had survived can't be read from the disk. Go back with Undo or lab reset.
           - probe:
               machine: node3
-              run: sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt; grep -q '12 chairs' /mnt/1002.txt
+              limit: 90
+              run: sleep 66; mount -o ro /dev/disk/by-path/*-lun-0 /mnt; grep -q '12 chairs' /mnt/1002.txt
             otherwise:
               ko: 아직 되살릴 수 있는 주문이 디스크에 없습니다.
               en: The disk lacks an order that can still be restored.
@@ -43,8 +45,8 @@
         checks:
           - answer: "file('node1', '/root/receipts') + file('node1', '/root/backup.tar') != '' ? [1004] : []"
             otherwise:
-              ko: 영수증에는 있지만 디스크에도 백업에도 없는 주문을 찾습니다.
-              en: Look for an order that has a receipt, but is neither on the disk nor in the backup.
+              ko: 영수증에는 있지만 디스크에도 백업에도 없는 주문을 찾습니다. 직접 삭제한 주문은 답이 아닙니다. 삭제한 주문이 있다면 먼저 실행 취소로 되돌리십시오.
+              en: Look for an order that has a receipt, but is neither on the disk nor in the backup. An order that you deleted yourself doesn't count, so undo any such deletion first.
       - id: fencing
         text:
           ko: 펜싱이 켜져 있고, 두 노드 모두 펜싱할 수 있습니다.
@@ -127,6 +129,20 @@
       node2# pcs cluster stop --force; firewall-cmd --reload
       node1# printf '%s paid\n' 1001 1002 1003 1004 1005 > /root/receipts
       node1# pcs cluster start --all --wait=120; sleep 30
+- revision: 1a9d52aab1eb7843
+  releases:
+    - 1.3.0
+  changes:
+    lab/goals/found/checks/0/probe/limit: null
+    lab/goals/found/checks/0/probe/run: |
+      sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt
+      grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt || exit
+      # The start of 1.2.0 has no order 1005, and its repair makes lost+found.
+      grep -q '2 shelves' /mnt/1005.txt || test -d /mnt/lost+found
+    lab/goals/found/checks/1/probe/limit: null
+    lab/goals/found/checks/1/probe/run: sleep 31; mount -o ro /dev/disk/by-path/*-lun-0 /mnt; grep -q '12 chairs' /mnt/1002.txt
+    lab/goals/gone/checks/0/otherwise/ko: 영수증에는 있지만 디스크에도 백업에도 없는 주문을 찾습니다.
+    lab/goals/gone/checks/0/otherwise/en: Look for an order that has a receipt, but is neither on the disk nor in the backup.
 - revision: 351ec30db297fca7
   releases:
     - 1.1.0
