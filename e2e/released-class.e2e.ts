@@ -45,6 +45,10 @@ test('1.2.0 gradebook: the browser keeps its grades, and the one that was change
   await expectGradebook(page, FOLDER, ['5 / 8', '7 / 8', 'Explained in person']);
 });
 
+test('1.4.0 gradebook: the browser keeps the note on an old result that fails the test', async ({ page }) => {
+  await expectGradebook(page, 'test/released/1.4.0', ['5 / 7']);
+});
+
 test('1.2.0 unsent work: a lab’s result and an exam’s last command reach the class', async ({ browser }) => {
   const server = await startClassServer(saved('class.db', gunzipSync(readFileSync(`${FOLDER}/class.db.gz`))));
   const instructor = classClient(server.instructor, server.instructor.replace(/.*=/, ''));
