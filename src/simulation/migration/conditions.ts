@@ -77,6 +77,9 @@ export const WITH_ONCE_ACCEPTED_ADDRESS: Condition = {
 };
 
 const DOUBLED_SECTION = /\b(net|disk|handlers|startup|options|syncer)\s*\{[\s\S]*\b\1\s*\{/;
+const DOUBLED_SHARED_SECTION = /\b(common|global)\s*\{[\s\S]*\b\1\s*\{/;
+const DOUBLED_STATEMENT = /[{;]\s*(?!include\s|host\s)([\w-]+)\s[^{}]*;\s*\1\s/;
+const DOUBLED_PROTOCOL = /\bprotocol\s[\s\S]*\bprotocol\s/;
 const OPTION_OF_DRBD_8 = /\bdisk\s*\{[^}]*\bfencing\s|\bsyncer\s*\{/;
 const OPTION_OF_DRBD_9 = /\bnet\s*\{[^}]*\b(fencing|transport)\s|\b(auto-promote|quorum)\b/;
 
@@ -85,8 +88,12 @@ function hasLooseDrbdFile(machine: Machine): boolean {
   const foreignOption = isDrbd9(machine) ? OPTION_OF_DRBD_8 : OPTION_OF_DRBD_9;
   const files = ['/etc/drbd.conf', '/etc/drbd.d'].flatMap((top) => [...filesBelow(machine, top, () => false)]);
   const texts = files.map(([, { content }]) => content.replace(/#.*/g, ''));
+  const inOneFile = [DOUBLED_SECTION, DOUBLED_STATEMENT, DOUBLED_PROTOCOL, foreignOption];
 
-  return texts.some((text) => DOUBLED_SECTION.test(text) || foreignOption.test(text));
+  return (
+    DOUBLED_SHARED_SECTION.test(texts.join('\n')) ||
+    texts.some((text) => inOneFile.some((pattern) => pattern.test(text)))
+  );
 }
 
 export const WITH_LOOSE_DRBD_FILE: Condition = { text: 'with such a file', holds: onAnyMachine(hasLooseDrbdFile) };

@@ -116,8 +116,8 @@ export const EARLIER_BEHAVIOURS: readonly EarlierBehaviour[] = [
     name: 'loose-drbd-files',
     release: '1.4.0',
     text: {
-      ko: 'drbdadm이 두 번 나오는 섹션과 다른 DRBD 버전의 옵션을 받아들입니다.',
-      en: 'drbdadm accepts a section that appears twice, and the options of another DRBD version.',
+      ko: 'drbdadm이 두 번 나오는 섹션이나 설정, 그리고 다른 DRBD 버전의 옵션을 받아들입니다.',
+      en: 'drbdadm accepts a section or setting that appears twice, and the options of another DRBD version.',
     },
     worlds: { saved: WITH_LOOSE_DRBD_FILE },
     waiver: LOOSE_DRBD_FILES,

@@ -32,7 +32,7 @@ function includedFiles(machine: Machine, tokens: Tokens): [path: string, name: s
 
 function readShared(tokens: Tokens, sections: Sections, name: 'common' | 'global'): void {
   const scope: Scope = { name, sections, own: new Map(), resource: { name, place: tokens.laterPlace } };
-  tokens.claim(name === 'global' ? "global section 'global'" : "resource section 'common'");
+  tokens.claimIfStrict(name === 'global' ? "global section 'global'" : "resource section 'common'");
 
   if (name === 'global') readOptions(tokens, scope, name);
   else readStatements(tokens, (keyword) => readSection(tokens, scope, keyword));

@@ -119,12 +119,12 @@ export function readOptions(tokens: Tokens, scope: Scope, section: string): true
 export function readSection(tokens: Tokens, scope: Scope, keyword: string): boolean {
   if (keyword === 'peer-device-options') return readOptions(tokens, scope, 'disk');
   if (keyword === 'protocol') {
-    tokens.claim(`protocol statement '${scope.name}: protocol'`);
+    tokens.claimIfStrict(`protocol statement '${scope.name}: protocol'`);
     return readOption(tokens, scope, 'net', keyword);
   }
   if (!SECTION_NAMES.includes(keyword) || (keyword === 'disk' && tokens.peek() !== '{')) return false;
 
   const [title, key] = keyword === 'options' ? ['resource options', 'res_options'] : [keyword, keyword];
-  if (!tokens.reading.isLoose) tokens.claim(`${title} section '${scope.name}:${key}'`);
+  tokens.claimIfStrict(`${title} section '${scope.name}:${key}'`);
   return readOptions(tokens, scope, keyword);
 }

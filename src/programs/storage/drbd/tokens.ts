@@ -102,6 +102,11 @@ export class Tokens {
     claim(this.reading, what, this.place);
   }
 
+  /** For what a loose reading lets a file repeat. */
+  claimIfStrict(what: string): void {
+    if (!this.reading.isLoose) this.claim(what);
+  }
+
   /** The last token is none of these keywords. */
   unknown(expected: string, detail = ''): never {
     this.fail(`Parse error: '${expected}' expected,\n\tbut got '${this.#current}'${detail}`);
