@@ -68,9 +68,10 @@ const PATTERNS = [
   String.raw`(://[^\s/:@]{0,200}:)[^\s/]+(?=@)`,
   String.raw`(\bcurl\s(?:[^|;]{0,400}?\s)?(?:-u|--user)\s?["']?[^\s:]{1,200}:)[^\s"']+`,
   String.raw`(\becho\s+(?:-\w+\s+)?)${VALUE}(?=\s*\|\s*(?:sudo\s+)?(?:ch)?passwd)`,
-  String.raw`(Authorization: \w+ |IDENTIFIED BY )${VALUE}`,
+  String.raw`(Authorization["']?: ["']?\w+ |IDENTIFIED BY )${VALUE}`,
   // HTTP headers, and the parts of a URL that grant access
-  String.raw`(${HEADER}: ?(?:(?:Bearer|Basic|Token) )?)(?:"[^"]*"|[^\s"']+)`,
+  String.raw`(${HEADER}["']?: ?(?:(?:Bearer|Basic|Token) )?)(?:"[^"]*"|'[^']*'|[^\s"']+)`,
+  `(Cookie["']?: ?)(?:"[^"]*"|'[^']*')`,
   `(Cookie: )(?:="[^"]*"|[^"'])+`,
   String.raw`([?&](?:amp;)?(?:key|sig|[\w-]{0,40}signature)=)[^\s&"']+`,
   String.raw`(/bot\d{1,20}:)[\w-]+`,
@@ -78,7 +79,7 @@ const PATTERNS = [
 ].map((source) => new RegExp(source, 'gi'));
 /** Most lines match none of the patterns, and this tells so quickly. */
 const SUSPECT = new RegExp(
-  String.raw`${NAME}|pass=|pw=|token=|[\s"']-[pcaxykuw]|(?:login|auth|authenticate)\(|hdbuserstore|db2|--user|${ACCOUNT}=|${ORACLE}|\bconn(?:ect)?\s|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|jdbc:|@(?:tcp|unix)\(|@value=|${HEADER}|${DIRECTIVE}|Cookie: |sst_auth|[?&]\S{1,50}=`,
+  String.raw`${NAME}|pass=|pw=|token=|[\s"']-[pcaxykuw]|(?:login|auth|authenticate)\(|hdbuserstore|db2|--user|${ACCOUNT}=|${ORACLE}|\bconn(?:ect)?\s|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|jdbc:|@(?:tcp|unix)\(|@value=|${HEADER}|${DIRECTIVE}|Cookie|sst_auth|[?&]\S{1,50}=`,
   'i',
 );
 
