@@ -7,11 +7,7 @@ import { causedBy } from './causes';
 import { type FinalState, recordedState } from './final-state';
 import { type Statement, statement, type Words } from './statement';
 import { viewMessages } from './view-messages';
-import { type Disagreement, membersOf, SAME_MOMENT_MS, type View } from './views';
-
-/** Otherwise the nodes may have taken turns. */
-const isProvenSplit = ({ difference, apartMs }: Disagreement) =>
-  difference === 'partitions' && apartMs !== null && apartMs <= SAME_MOMENT_MS;
+import { type Disagreement, isProvenSplit, membersOf, type View } from './views';
 
 const sourcesOf = (views: readonly View[]) => views.flatMap(({ state }) => state.sources);
 

@@ -20,16 +20,20 @@ export interface Disagreement {
   readonly difference: 'partitions' | 'members' | 'state';
   /** The viewers don't tell the statuses apart, so these go by their places in the files. */
   readonly isAnonymous: boolean;
-  /** No later status follows. */
+  /** No later status differs. */
   readonly isCurrent: boolean;
 }
 
 /** Somebody who looks at one node after the other needs no longer. */
 const NEAR_MS = 600_000;
 /** A resource can hardly move between two partitions in less, and two nodes' clocks may differ by as much. */
-export const SAME_MOMENT_MS = 30_000;
+const SAME_MOMENT_MS = 30_000;
 /** A recording of `watch` has thousands. */
 const COMPARED_MAX = 50;
+
+/** Otherwise the nodes may have taken turns. */
+export const isProvenSplit = ({ difference, apartMs }: Disagreement) =>
+  difference === 'partitions' && apartMs !== null && apartMs <= SAME_MOMENT_MS;
 
 const isHost = (node: string, host?: string) => node === host || shortNode(node) === host;
 
@@ -141,23 +145,41 @@ function doubtIn(statuses: readonly MonitorStatus[]): Disagreement | null {
   };
 }
 
-/** The latest statuses that show separate partitions. */
-function splitIn(statuses: readonly MonitorStatus[]): Disagreement | null {
-  for (const [at, last] of [...statuses.entries()].reverse()) {
-    const sides = [last];
-    const between: MonitorStatus[] = [];
-    for (const status of statuses.slice(0, at).reverse()) {
-      // If the nodes were together in between, they have only taken turns, as in a rolling restart.
-      const wasUnited = between.some((each) => mayShareNode(each, status) && mayShareNode(each, last));
-      if (!wasUnited && sides.every((side) => disagree(status, side))) sides.unshift(status);
-      else if (status.pasted?.listsAllNodes !== false) between.push(status);
-    }
-    if (sides.length === 1) continue;
+/** The last status and those before it that show other partitions, if there are any. */
+function splitAtEnd(statuses: readonly MonitorStatus[]): Disagreement | null {
+  const last = statuses.at(-1) as MonitorStatus;
+  const sides = [last];
+  const between: MonitorStatus[] = [];
 
-    const difference = sides.some(({ state }) => state.isStarting) ? 'members' : 'partitions';
-    return { ...viewsOf(sides), difference, isAnonymous: false, isCurrent: at === statuses.length - 1 };
+  for (const status of statuses.slice(0, -1).reverse()) {
+    // If the nodes were together in between, they have only taken turns, as in a rolling restart.
+    const wasUnited = between.some((each) => mayShareNode(each, status) && mayShareNode(each, last));
+    if (!wasUnited && sides.every((side) => disagree(status, side))) sides.unshift(status);
+    else if (status.pasted?.listsAllNodes !== false) between.push(status);
   }
-  return null;
+  if (sides.length === 1) return null;
+
+  const difference = sides.some(({ state }) => state.isStarting) ? 'members' : 'partitions';
+  return { ...viewsOf(sides), difference, isAnonymous: false, isCurrent: true };
+}
+
+/** The latest split. A later look at one side doesn't undo what statuses of one moment have proved, so that comes before it. */
+function splitsIn(statuses: readonly MonitorStatus[]): Disagreement[] {
+  let latest: Disagreement | undefined;
+
+  for (let end = statuses.length; end > 1; end--) {
+    const split = splitAtEnd(statuses.slice(0, end));
+    if (!split) continue;
+
+    latest ??= { ...split, isCurrent: end === statuses.length };
+    if (!isProvenSplit(split)) continue;
+    if (split.views === latest.views) break;
+
+    const repeatsView = (later: MonitorStatus) => split.views.some(({ state }) => !contradict(state, later.state));
+    const isUnchanged = latest.isCurrent && statuses.slice(end).every(repeatsView);
+    return isUnchanged ? [split] : [{ ...split, isCurrent: false }, latest];
+  }
+  return latest ? [latest] : [];
 }
 
 /** The latest split, and what is in doubt after it. `given` are single statuses, in the order of their files and lines. */
@@ -166,8 +188,8 @@ export function disagreementsIn(given: readonly MonitorStatus[]): Disagreement[]
   if (all.every(isDated)) all.sort((a, b) => a.state.time - b.state.time);
   const statuses = all.slice(-COMPARED_MAX);
 
-  const split = splitIn(statuses);
-  if (split?.isCurrent) return [split];
+  const splits = splitsIn(statuses);
+  if (splits.at(-1)?.isCurrent) return splits;
 
-  return [split, doubtIn(statuses)].filter((each) => each !== null);
+  return [...splits, doubtIn(statuses)].filter((each) => each !== null);
 }

@@ -14,24 +14,32 @@ export interface DrbdState {
   /** One for each volume. */
   readonly disks: string[];
   readonly connections: string[];
+  /** Of the peers that are connected. */
+  readonly peerRoles: string[];
   /** One for each volume of each peer. */
   readonly peerDisks: string[];
+  /** Only DRBD 8 lists its resources in /proc/drbd. */
+  readonly isFromProc?: boolean;
 }
 
-const PROC_DEVICE = /^(\d+): cs:(\w+) (?:ro|st):(\w+)\/\w+ ds:(\w+)\/(\w*)/;
+const PROC_DEVICE = /^(\d+): cs:(\w+) (?:ro|st):(\w+)\/(\w+) ds:(\w+)\/(\w*)/;
 const PROC_DETAIL = /^(?:version: \d.*\(api:|srcversion: |GIT-hash: |Transports \(api|ns:\d+ nr:)/;
 const RESOURCE = /^([\w.-]+) (?:node-id:\d+ )?role:(Primary|Secondary)\b/;
-const DISK = /^(?:volume:\d+ )?(?:minor:\d+ )?disk:(\w+)/;
-const PEER = /^[\w.-]+ (?:node-id:\d+ )?(?:connection:(\w+)|role:\w+)/;
-const PEER_DISK = /^(?:volume:\d+ )?(?:replication:\w+ )?peer-disk:(\w+)/;
+const DISK = /^(?:volume:\d+ )?(?:minor:\d+ )?disk:(\w+(?: client:yes)?)/;
+const PEER = /^[\w.-]+ (?:node-id:\d+ )?(?:connection:(\w+)|role:(\w+))/;
+const PEER_DISK = /^(?:volume:\d+ )?(?:replication:\w+ )?peer-disk:(\w+(?: peer-client:yes)?)/;
 
 const DISCONNECTED =
   /^(?:StandAlone|Connecting|WFConnection|Unconnected|Disconnecting|NetworkFailure|Timeout|BrokenPipe|ProtocolError|TearDown)$/;
 const STALE = /^(?:Inconsistent|Outdated|Failed)$/;
 
-/** Only DRBD 8 lists its resources in /proc/drbd. In DRBD 9, a client has no disk by design. */
-const isStale = ({ resource, disks, peerDisks }: DrbdState): boolean =>
-  [...disks, ...peerDisks].some((disk) => STALE.test(disk) || (disk === 'Diskless' && /^drbd\d+$/.test(resource)));
+const disksOf = ({ disks, peerDisks }: DrbdState) => [...disks, ...peerDisks];
+
+const isStale = (state: DrbdState): boolean =>
+  disksOf(state).some((disk) => STALE.test(disk) || (disk === 'Diskless' && state.isFromProc));
+
+/** In DRBD 9, a client has no disk by design, and not every output says which node is one. */
+const mayHaveLostDisk = (state: DrbdState): boolean => !state.isFromProc && disksOf(state).includes('Diskless');
 
 const distinct = (words: readonly string[]) => [...new Set(words)];
 
@@ -45,6 +53,12 @@ export function describeDrbd({ host, resource, role, disks, connections, peerDis
 
 const isDisconnected = ({ connections }: DrbdState) => connections.some((each) => DISCONNECTED.test(each));
 
+const isOnlyPrimary = (state: DrbdState) =>
+  state.role === 'Primary' &&
+  !isDisconnected(state) &&
+  state.peerRoles.includes('Secondary') &&
+  !state.peerRoles.includes('Primary');
+
 /** What the outputs show to be wrong. They have no dates, so one replaces another only if both name the same host. */
 export function drbdProblems(states: readonly DrbdState[]): Translated[] {
   const latest = [
@@ -54,12 +68,15 @@ export function drbdProblems(states: readonly DrbdState[]): Translated[] {
   return [...groupBy(latest, ({ resource }) => resource)].flatMap(([resource, views]) => {
     const disconnected = views.filter(isDisconnected);
     const primaries = disconnected.flatMap(({ host, role }) => (role === 'Primary' && host) || []);
-    const sound = views.filter((view) => !isDisconnected(view) && !isStale(view));
+    const inTurn = views.flatMap((view) => (isOnlyPrimary(view) && view.host) || []);
+    const sound = views.filter((view) => !isDisconnected(view) && !isStale(view) && !mayHaveLostDisk(view));
 
     return [
       disconnected.length > 0 && say((t) => t.drbdDisconnected(resource)),
       primaries.length > 1 && say((t) => t.drbdPrimaries(resource, primaries.join(', '))),
+      inTurn.length > 1 && say((t) => t.drbdInTurn(resource, inTurn.join(', '))),
       views.some(isStale) && say((t) => t.drbdStale(resource)),
+      views.some(mayHaveLostDisk) && say((t) => t.drbdDiskless(resource)),
       sound.length > 0 && sound.length < views.length && say((t) => t.drbdUnordered(resource)),
     ].flatMap((text) => text || []);
   });
@@ -70,7 +87,8 @@ export function readDrbd(lines: readonly Line[], host?: string): { states: DrbdS
   const states: DrbdState[] = [];
 
   function read({ text }: Line, next?: Line): boolean {
-    const [, minor, connection = '', ownRole = '', ownDisk = '', otherDisk = ''] = PROC_DEVICE.exec(text) ?? [];
+    const [, minor, connection = '', ownRole = '', otherRole = '', ownDisk = '', otherDisk = ''] =
+      PROC_DEVICE.exec(text) ?? [];
     const [, resource, role = ''] = RESOURCE.exec(text) ?? [];
     const [disk, peer, state] = [DISK.exec(text), PEER.exec(text), states.at(-1)];
     const [, peerDisk] = PEER_DISK.exec(text) ?? [];
@@ -82,14 +100,18 @@ export function readDrbd(lines: readonly Line[], host?: string): { states: DrbdS
         role: ownRole,
         disks: [ownDisk],
         connections: [connection],
+        peerRoles: [otherRole],
         peerDisks: [otherDisk],
+        isFromProc: true,
       });
     // Web pages lose the indentation, so only the next line tells a resource from its peer.
     else if (resource && DISK.test(next?.text ?? ''))
-      states.push({ host, resource, role, disks: [], connections: [], peerDisks: [] });
+      states.push({ host, resource, role, disks: [], connections: [], peerRoles: [], peerDisks: [] });
     else if (state && disk) state.disks.push(disk[1] ?? '');
-    else if (state && peer) state.connections.push(peer[1] ?? 'Connected');
-    else if (state && peerDisk) state.peerDisks.push(peerDisk);
+    else if (state && peer) {
+      state.connections.push(peer[1] ?? 'Connected');
+      if (peer[2]) state.peerRoles.push(peer[2]);
+    } else if (state && peerDisk) state.peerDisks.push(peerDisk);
     else return PROC_DETAIL.test(text);
 
     return true;

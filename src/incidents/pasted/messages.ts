@@ -29,7 +29,11 @@ const en = {
   drbdDisconnected: (resource: string) => `DRBD’s status shows ${resource} disconnected from a peer.`,
   drbdPrimaries: (resource: string, hosts: string) =>
     `${resource} is shown as Primary and disconnected on several nodes (${hosts}), so its copies may have diverged.`,
+  drbdInTurn: (resource: string, hosts: string) =>
+    `Several nodes (${hosts}) each show ${resource} as Primary and its peers as Secondary, so their outputs are from different moments. Check each node again.`,
   drbdStale: (resource: string) => `DRBD’s status shows a copy of ${resource} that is not up to date.`,
+  drbdDiskless: (resource: string) =>
+    `DRBD’s status shows ${resource} without a disk on a node. That is a fault, unless the node is a diskless client.`,
   drbdUnordered: (resource: string) =>
     `Another output shows nothing wrong with ${resource}, and it isn’t known which is newer. Check each node again.`,
   beforePromotion: (names: string) =>
@@ -92,7 +96,11 @@ const ko: typeof en = {
   drbdDisconnected: (resource) => `DRBD 상태 출력에 따르면 ${resource} 리소스는 상대 노드와 연결이 끊겨 있습니다.`,
   drbdPrimaries: (resource, hosts) =>
     `${resource} 리소스가 여러 노드(${hosts})에서 연결이 끊긴 Primary로 나옵니다. 사본의 데이터가 서로 달라졌을 수 있습니다.`,
+  drbdInTurn: (resource, hosts) =>
+    `여러 노드(${hosts})가 각각 ${resource} 리소스를 자신은 Primary, 상대는 Secondary로 보여 주므로 서로 다른 시점의 출력입니다. 각 노드에서 다시 확인하십시오.`,
   drbdStale: (resource) => `DRBD 상태 출력에 최신 상태가 아닌 ${resource} 사본이 있습니다.`,
+  drbdDiskless: (resource) =>
+    `DRBD 상태 출력에 따르면 ${resource} 리소스의 디스크가 없는 노드가 있습니다. 디스크 없는 클라이언트로 구성한 노드가 아니라면 장애입니다.`,
   drbdUnordered: (resource) =>
     `다른 출력에서는 ${resource} 리소스에 문제가 없으며, 어느 출력이 최신인지는 알 수 없습니다. 각 노드에서 다시 확인하십시오.`,
   beforePromotion: (names) =>

@@ -5,7 +5,7 @@ import { isCrmStatement } from './crmsh';
 import { type Line, linesOf, withoutRemark } from './lines';
 import { isPcsHeading } from './pcs';
 import { promptIn } from './prompts';
-import { isStatusHeader, isStatusLine } from './status';
+import { isForecastHeading, isStatusHeader, isStatusLine, uniquePartsIn } from './status';
 
 export interface Output {
   readonly kind: 'status' | 'pcs' | 'crmsh' | 'corosync';
@@ -58,6 +58,8 @@ export function splitOutputs(
   let open = null as Output | null;
   let host: string | undefined;
   let statusesLeft = 0;
+  let isForecast = false;
+  const seenParts = new Set<string>();
   let [hasBody, isAfterLog, depth] = [false, false, 0];
   const lines = readsComments ? uncommented(linesOf(file, text)) : linesOf(file, text);
   for (const [at, given] of lines.entries()) {
@@ -85,13 +87,20 @@ export function splitOutputs(
     isAfterLog = isLog || (isAfterLog && kind === null && line.text !== '');
     const endsConf: boolean = open?.kind === 'corosync' && depth <= 0 && !/^(?:#|$|\w+ ?\{)/.test(line.text);
     if (isLog || endsConf || XML_START.test(line.text)) open = null;
-    if (kind && (kind !== open?.kind || (isHeader && hasBody) || line.text.startsWith('Cluster Name:'))) {
+    // Statuses whose headers were cut off are told apart by their node lists.
+    const parts = kind === 'status' && !isForecast ? uniquePartsIn(line) : [];
+    const isAnother = open?.kind === 'status' && parts.some((part) => seenParts.has(part));
+    if (kind && (kind !== open?.kind || (isHeader && hasBody) || isAnother || line.text.startsWith('Cluster Name:'))) {
       // A status that the command didn't print may have been copied from any node.
       if (kind === 'status' && isHeader && statusesLeft-- <= 0) host = undefined;
+      if (isAnother && Number.isFinite(statusesLeft)) host = undefined;
       open = { kind, lines: [], host, time };
       outputs.push(open);
-      [hasBody, depth] = [false, 0];
+      [hasBody, depth, isForecast] = [false, 0, false];
+      seenParts.clear();
     }
+    for (const part of parts) seenParts.add(part);
+    isForecast ||= isForecastHeading(line.text);
     hasBody ||= kind !== null && !isHeader;
     if (!line.text.startsWith('#')) depth += Number(line.text.endsWith('{')) - Number(line.text === '}');
     (open?.lines ?? others).push(line);

@@ -50,10 +50,23 @@ test('a lost disk of DRBD 8 is a remaining problem', async () => {
   expect(account).toContain('a copy of drbd0 that is not up to date');
 });
 
+test('a switchover is not read as two primaries', async () => {
+  const [before, after] = ['a', 'b'].map((host) => drbd(host, 'Primary', connected('Secondary')));
+
+  expect(await pasted(before as string, after as string)).toContain('their outputs are from different moments');
+});
+
+test('a missing disk of DRBD 9 may be a fault', async () => {
+  const account = await pasted(drbd('a', 'Primary', connected('Secondary', 'Diskless')));
+
+  expect(account).toContain('That is a fault, unless the node is a diskless client.');
+  expect(account).not.toContain('no remaining problem');
+});
+
 test.each([
   ['connected primaries', drbd('a', 'Primary', connected('Primary')), drbd('b', 'Primary', connected('Primary'))],
   ['a repaired connection', drbd('a', 'Primary', ALONE), drbd('a', 'Primary', connected('Secondary'))],
-  ['a diskless client', drbd('a', 'Primary', connected('Secondary', 'Diskless')), ''],
+  ['a diskless client', drbd('a', 'Primary', connected('Secondary', 'Diskless peer-client:yes')), ''],
 ])('nothing is wrong with %s', async (_, first, second) => {
   expect(await pasted(first, second)).toContain('no remaining problem');
 });

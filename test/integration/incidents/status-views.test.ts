@@ -128,6 +128,46 @@ test('what is stopped in the last view, and runs in another, is not called down'
   expect(account).not.toMatch(/split brain|shows vip as stopped/);
 });
 
+test('a second look at one side leaves a split brain proved', async () => {
+  const account = await pasted(status(A), status(B), status({ ...A, at: '10:02:00' }));
+
+  expect(account).toContain('That is a split brain.');
+  expect(account).toContain('may be damaged');
+  expect(account).not.toMatch(/If both statuses held|don’t show whether/);
+});
+
+test('a split brain is still told after one side has stopped its resources', async () => {
+  const stopped = status({ ...A, at: '10:02:00', resources: ' vip\t(ocf::heartbeat:IPaddr2):\tStopped' });
+
+  const account = await pasted(status(A), status(B), stopped);
+
+  expect(account).toContain('That is a split brain.');
+  expect(account).not.toContain('Seen from a: vip is running on a.');
+});
+
+test.each([
+  ['Node List:\n  * ', '  * '],
+  ['', ''],
+])('statuses without their headers are not merged: %j', async (start, bullet) => {
+  const trimmed = (own: string, other: string) =>
+    `${start}Online: [ ${own} ]\n${bullet}OFFLINE: [ ${other} ]\n\n${bullet}vip\t(ocf::heartbeat:IPaddr2):\tStarted ${own}\n\n`;
+
+  const account = await pasted(trimmed('a', 'b'), trimmed('b', 'a'));
+
+  expect(account).toContain('Shown as running on a and b: vip. If both statuses held at the same time');
+  expect(account).not.toMatch(/offline/);
+});
+
+test('each side of a fence race has its pending fencing', async () => {
+  const racing = (shown: Shown) =>
+    `${status(shown)}\nPending Fencing Actions:\n* reboot of ${shown.away} pending: client=crmd.1, origin=${shown.dc}\n`;
+
+  const account = await pasted(racing(A), racing(B));
+
+  expect(account).toMatch(/^a had to be fenced/m);
+  expect(account).toMatch(/^b had to be fenced/m);
+});
+
 test('a split that has healed is told, and the last status is the state at the end', async () => {
   const account = await pasted(status(A), status(B), status({ dc: 'a', online: 'a b', away: '', at: '10:02:00' }));
 

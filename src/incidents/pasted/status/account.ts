@@ -30,6 +30,14 @@ export function newestStatus(statuses: readonly StatusText[]): StatusText | unde
   return states.at(-1);
 }
 
+/** Whether no newer status has one of its members. Each side of a split knows only its own pending fencing. */
+function isLastOfItsSide(status: StatusText, statuses: readonly StatusText[]): boolean {
+  const members = status.nodes.flatMap(({ name, isOnline }) => (isOnline ? name : []));
+  const side = statuses.filter(({ nodes }) => nodes.some(({ name, isOnline }) => isOnline && members.includes(name)));
+
+  return status === newestStatus(side);
+}
+
 /** `otherwise` is the time to show if no status has any. */
 export function monitorStatusOf(
   statuses: readonly StatusText[],
@@ -55,10 +63,11 @@ export function monitorStatusOf(
     entriesOf('failures')
       .filter(({ fields }) => Boolean(fields['last-rc-change']) === isDated)
       .map(({ fields, line, status }) => failureEvent(fields, cite(line), contextOf(status)));
+  const isCurrent = (status: StatusText) => status === newest || isLastOfItsSide(status, statuses);
   const events = [
     ...failuresOf(true),
     ...entriesOf('fencing')
-      .filter(({ fields, status }) => fields.action !== 'on' && (fields.status !== 'pending' || status === newest))
+      .filter(({ fields, status }) => fields.action !== 'on' && (fields.status !== 'pending' || isCurrent(status)))
       .map(({ fields, line, status }) => fencingEvent(fields, cite(line), contextOf(status))),
   ];
   const recorded = newest.failures.map(({ fields, line }) => failureEvent(fields, cite(line), contextOf(newest)));

@@ -72,6 +72,16 @@ export function isStatusLine(given: string): boolean {
   );
 }
 
+/** What a status has only once: the heading of its node list, and each node in that list. */
+export function uniquePartsIn(line: Line): string[] {
+  const text = plain(line.text);
+
+  return text === 'Node List:' ? [text] : (nodesIn({ ...line, text }) ?? []).map(({ name }) => name);
+}
+
+/** What crm_simulate prints from such a line on has not happened. */
+export const isForecastHeading = (text: string): boolean => /^(?:transition|revised).*:$/i.test(text);
+
 /** Older releases break their own long lines, and mail breaks more. */
 function continues(line: Line, before: Line): boolean {
   const { text } = line;
@@ -143,8 +153,7 @@ export function readStatusText(lines: readonly Line[], printedOn?: string): Stat
 
   function read(line: Line): boolean {
     const { text } = line;
-    // What crm_simulate prints from here on has not happened.
-    if (/^(?:transition|revised)/.test(heading)) return false;
+    if (isForecastHeading(heading)) return false;
     if (LIST_HEADING.test(text) || OTHER_HEADING.test(text) || HEADER.test(text)) {
       [heading, host] = [text.toLowerCase(), undefined];
       status.isListClosed = status.instances.length > 0 && !heading.endsWith('resources:');
