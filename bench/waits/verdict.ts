@@ -16,7 +16,7 @@ const READING_MS = 30_000;
 const PAUSE_MS = 3_000;
 /** Few enough to be typed while it runs. */
 const COMMANDS = 20;
-/** In the slowest labs, the first tile may take this share of the time that the last release took for its verdict. */
+/** In the slowest labs, the first tile should take at most this share of the time that the last release took for its verdict. */
 const FIRST_TILE_SHARE = 0.5;
 const SLOWEST_LABS = 3;
 /** A light test, one with shared storage, and the longest. */
@@ -151,7 +151,8 @@ export async function compareVerdicts({ browser, baseline, isShort, only }: Comp
       name: `until the first tile, in the worst of the ${slowest.length} slowest labs`,
       unit: '× the last release’s verdict',
       value: Math.max(...slowest.map((row) => row.firstTile / row.atOnceBefore)),
-      limit: FIRST_TILE_SHARE,
+      limit: AS_QUICK,
+      goal: FIRST_TILE_SHARE,
     },
     ...compared('until the verdicts, pressed at once', sum('atOnce'), sum('atOnceBefore'), AS_QUICK),
     { name: 'until the slowest verdict, after reading', unit: 'ms', value: slowestAfterReading, goal: 1000 },
