@@ -61,6 +61,8 @@ test.each([
   ['X-Auth-Key: "abc"', 'X-Auth-Key: ****'],
   ['Cookie: sid="abc"; a=b', 'Cookie: ****'],
   ["{'Authorization': 'Bearer abc', 'Accept': 'a'}", "{'Authorization': 'Bearer ****', 'Accept': 'a'}"],
+  ['{"Authorization":"Bearer abc"}', '{"Authorization":"Bearer ****"}'],
+  ['{"Authorization": "abc"}', '{"Authorization": "****"}'],
   ["{'Cookie': 'sid=abc'}", "{'Cookie': ****}"],
   ['{"vmware-api-session-id": "abc"}', '{"vmware-api-session-id": ****}'],
   ["vmware-api-session-id: 'abc'", 'vmware-api-session-id: ****'],

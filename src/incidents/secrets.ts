@@ -68,7 +68,8 @@ const PATTERNS = [
   String.raw`(://[^\s/:@]{0,200}:)[^\s/]+(?=@)`,
   String.raw`(\bcurl\s(?:[^|;]{0,400}?\s)?(?:-u|--user)\s?["']?[^\s:]{1,200}:)[^\s"']+`,
   String.raw`(\becho\s+(?:-\w+\s+)?)${VALUE}(?=\s*\|\s*(?:sudo\s+)?(?:ch)?passwd)`,
-  String.raw`(Authorization["']?: ["']?\w+ |IDENTIFIED BY )${VALUE}`,
+  String.raw`(Authorization["']?: ?["']?\w+ |IDENTIFIED BY )${VALUE}`,
+  String.raw`(Authorization["']?: ?["'])[^\s"']+(?=["'])`,
   // HTTP headers, and the parts of a URL that grant access
   String.raw`(${HEADER}["']?: ?(?:(?:Bearer|Basic|Token) )?)(?:"[^"]*"|'[^']*'|[^\s"']+)`,
   `(Cookie["']?: ?)(?:"[^"]*"|'[^']*')`,

@@ -23,6 +23,7 @@ describe.each([
   ['a second global section', '1i global { usage-count no; }'],
   ['two protocols', '/^resource/a protocol A; protocol C;'],
   ['a net option with two values', '/^resource/a net { timeout 50; ping-int 10; timeout 60; }'],
+  ['a repeat after a section', '/^resource/a net { timeout 50; } device /dev/drbd0; device /dev/drbd0;'],
   ['a repeated address', 's/address [^;]*;/& &/'],
   ['a repeated device', 's/device [^;]*;/& &/'],
 ])('%s', (_, edit) => {

@@ -101,7 +101,8 @@ export function disagreementStatements(disagreement: Disagreement): Statement[] 
 
 /** No view counts for more than another, so each sentence says whose it is. */
 export function viewedState(disagreement: Disagreement): FinalState {
-  const { views, difference, isAnonymous } = disagreement;
+  const { difference, isAnonymous } = disagreement;
+  const views = disagreement.latestViews ?? disagreement.views;
   const members = views.flatMap(({ state }) => membersOf(state));
   const told = (part: keyof FinalState) =>
     views.flatMap((view) => {

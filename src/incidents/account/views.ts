@@ -14,6 +14,8 @@ export interface View {
 export interface Disagreement {
   /** The oldest first. */
   readonly views: readonly View[];
+  /** Later looks at the same partitions, which may add a failure. */
+  readonly latestViews?: readonly View[];
   /** Between the first and the last; null if one has no date. */
   readonly apartMs: number | null;
   /** `partitions`: each shows one of its own. A change may explain other `members`, or another `state` of the same. */
@@ -177,7 +179,7 @@ function splitsIn(statuses: readonly MonitorStatus[]): Disagreement[] {
 
     const repeatsView = (later: MonitorStatus) => split.views.some(({ state }) => !contradict(state, later.state));
     const isUnchanged = latest.isCurrent && statuses.slice(end).every(repeatsView);
-    return isUnchanged ? [split] : [{ ...split, isCurrent: false }, latest];
+    return isUnchanged ? [{ ...split, latestViews: latest.views }] : [{ ...split, isCurrent: false }, latest];
   }
   return latest ? [latest] : [];
 }

@@ -26,7 +26,7 @@ const PROC_DEVICE = /^(\d+): cs:(\w+) (?:ro|st):(\w+)\/(\w+) ds:(\w+)\/(\w*)/;
 const PROC_DETAIL = /^(?:version: \d.*\(api:|srcversion: |GIT-hash: |Transports \(api|ns:\d+ nr:)/;
 const RESOURCE = /^([\w.-]+) (?:node-id:\d+ )?role:(Primary|Secondary)\b/;
 const DISK = /^(?:volume:\d+ )?(?:minor:\d+ )?disk:(\w+(?: client:yes)?)/;
-const PEER = /^[\w.-]+ (?:node-id:\d+ )?(?:connection:(\w+)|role:(\w+))/;
+const PEER = /^[\w.-]+ (?:node-id:\d+ )?(?=connection:|role:)(?:connection:(\w+) ?)?(?:role:(\w+))?/;
 const PEER_DISK = /^(?:volume:\d+ )?(?:replication:\w+ )?peer-disk:(\w+(?: peer-client:yes)?)/;
 
 const DISCONNECTED =
@@ -41,7 +41,9 @@ const isStale = (state: DrbdState): boolean =>
 /** In DRBD 9, a client has no disk by design, and not every output says which node is one. */
 const mayHaveLostDisk = (state: DrbdState): boolean => !state.isFromProc && disksOf(state).includes('Diskless');
 
-const distinct = (words: readonly string[]) => [...new Set(words)];
+const distinct = (words: readonly string[]) => [
+  ...new Set(words.map((word) => word.replace(/ (?:peer-)?client:yes/, ' (client)'))),
+];
 
 export function describeDrbd({ host, resource, role, disks, connections, peerDisks }: DrbdState): Translated {
   const name = host ? `${host}: ${resource}` : resource;
@@ -77,6 +79,10 @@ export function drbdProblems(states: readonly DrbdState[]): Translated[] {
       inTurn.length > 1 && say((t) => t.drbdInTurn(resource, inTurn.join(', '))),
       views.some(isStale) && say((t) => t.drbdStale(resource)),
       views.some(mayHaveLostDisk) && say((t) => t.drbdDiskless(resource)),
+      sound.length === 0 &&
+        disconnected.length > 0 &&
+        disconnected.length < views.length &&
+        say((t) => t.drbdConnectedElsewhere(resource)),
       sound.length > 0 && sound.length < views.length && say((t) => t.drbdUnordered(resource)),
     ].flatMap((text) => text || []);
   });

@@ -34,6 +34,8 @@ const en = {
   drbdStale: (resource: string) => `DRBD’s status shows a copy of ${resource} that is not up to date.`,
   drbdDiskless: (resource: string) =>
     `DRBD’s status shows ${resource} without a disk on a node. That is a fault, unless the node is a diskless client.`,
+  drbdConnectedElsewhere: (resource: string) =>
+    `Another output shows ${resource} connected, and it isn’t known which is newer. Check each node again.`,
   drbdUnordered: (resource: string) =>
     `Another output shows nothing wrong with ${resource}, and it isn’t known which is newer. Check each node again.`,
   beforePromotion: (names: string) =>
@@ -101,6 +103,8 @@ const ko: typeof en = {
   drbdStale: (resource) => `DRBD 상태 출력에 최신 상태가 아닌 ${resource} 사본이 있습니다.`,
   drbdDiskless: (resource) =>
     `DRBD 상태 출력에 따르면 ${resource} 리소스의 디스크가 없는 노드가 있습니다. 디스크 없는 클라이언트로 구성한 노드가 아니라면 장애입니다.`,
+  drbdConnectedElsewhere: (resource) =>
+    `다른 출력에서는 ${resource} 리소스가 연결되어 있으며, 어느 출력이 최신인지는 알 수 없습니다. 각 노드에서 다시 확인하십시오.`,
   drbdUnordered: (resource) =>
     `다른 출력에서는 ${resource} 리소스에 문제가 없으며, 어느 출력이 최신인지는 알 수 없습니다. 각 노드에서 다시 확인하십시오.`,
   beforePromotion: (names) =>

@@ -5,7 +5,7 @@ import { isCrmStatement } from './crmsh';
 import { type Line, linesOf, withoutRemark } from './lines';
 import { isPcsHeading } from './pcs';
 import { promptIn } from './prompts';
-import { isForecastHeading, isStatusHeader, isStatusLine, uniquePartsIn } from './status';
+import { isForecastHeading, isQuotedFrom, isStatusHeader, isStatusLine, uniquePartsIn } from './status';
 
 export interface Output {
   readonly kind: 'status' | 'pcs' | 'crmsh' | 'corosync';
@@ -60,6 +60,8 @@ export function splitOutputs(
   let statusesLeft = 0;
   let isForecast = false;
   const seenParts = new Set<string>();
+  /** Statuses without a header, each with the one before it. */
+  const sequels = new Map<Output, Output>();
   let [hasBody, isAfterLog, depth] = [false, false, 0];
   const lines = readsComments ? uncommented(linesOf(file, text)) : linesOf(file, text);
   for (const [at, given] of lines.entries()) {
@@ -94,7 +96,9 @@ export function splitOutputs(
       // A status that the command didn't print may have been copied from any node.
       if (kind === 'status' && isHeader && statusesLeft-- <= 0) host = undefined;
       if (isAnother && Number.isFinite(statusesLeft)) host = undefined;
+      const before = open;
       open = { kind, lines: [], host, time };
+      if (isAnother && before) sequels.set(open, before);
       outputs.push(open);
       [hasBody, depth, isForecast] = [false, 0, false];
       seenParts.clear();
@@ -105,5 +109,13 @@ export function splitOutputs(
     if (!line.text.startsWith('#')) depth += Number(line.text.endsWith('{')) - Number(line.text === '}');
     (open?.lines ?? others).push(line);
   }
-  return { outputs, others };
+
+  // A remark may quote a few lines of the status above it.
+  const quotes = new Set(
+    [...sequels].flatMap(([sequel, before]) => (isQuotedFrom(sequel.lines, before.lines) ? sequel : [])),
+  );
+  return {
+    outputs: outputs.filter((output) => !quotes.has(output)),
+    others: [...others, ...[...quotes].flatMap(({ lines }) => lines)],
+  };
 }

@@ -78,7 +78,7 @@ export const WITH_ONCE_ACCEPTED_ADDRESS: Condition = {
 
 const DOUBLED_SECTION = /\b(net|disk|handlers|startup|options|syncer)\s*\{[\s\S]*\b\1\s*\{/;
 const DOUBLED_SHARED_SECTION = /\b(common|global)\s*\{[\s\S]*\b\1\s*\{/;
-const DOUBLED_STATEMENT = /[{;]\s*(?!include\s|host\s)([\w-]+)\s[^{}]*;\s*\1\s/;
+const DOUBLED_STATEMENT = /[{};]\s*(?!include\s|host\s)([\w-]+)\s[^{}]*;\s*\1\s/;
 const DOUBLED_PROTOCOL = /\bprotocol\s[\s\S]*\bprotocol\s/;
 const OPTION_OF_DRBD_8 = /\bdisk\s*\{[^}]*\bfencing\s|\bsyncer\s*\{/;
 const OPTION_OF_DRBD_9 = /\bnet\s*\{[^}]*\b(fencing|transport)\s|\b(auto-promote|quorum)\b/;

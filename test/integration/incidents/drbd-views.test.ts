@@ -50,10 +50,21 @@ test('a lost disk of DRBD 8 is a remaining problem', async () => {
   expect(account).toContain('a copy of drbd0 that is not up to date');
 });
 
-test('a switchover is not read as two primaries', async () => {
-  const [before, after] = ['a', 'b'].map((host) => drbd(host, 'Primary', connected('Secondary')));
+test.each(['', 'node-id:1 connection:Connected '])('a switchover is not read as two primaries: %j', async (detail) => {
+  const peer = detail + connected('Secondary');
 
-  expect(await pasted(before as string, after as string)).toContain('their outputs are from different moments');
+  const account = await pasted(drbd('a', 'Primary', peer), drbd('b', 'Primary', peer));
+
+  expect(account).toContain('their outputs are from different moments');
+});
+
+test('a lost connection may be older than a resync on the other node', async () => {
+  const account = await pasted(
+    drbd('a', 'Secondary', ALONE),
+    drbd('b', 'Primary', connected('Secondary', 'Inconsistent')),
+  );
+
+  expect(account).toContain('Another output shows data connected');
 });
 
 test('a missing disk of DRBD 9 may be a fault', async () => {

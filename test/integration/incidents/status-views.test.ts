@@ -136,6 +136,22 @@ test('a second look at one side leaves a split brain proved', async () => {
   expect(account).not.toMatch(/If both statuses held|don’t show whether/);
 });
 
+test('a second look at one side adds its failure', async () => {
+  const resources = ' vip\t(ocf::heartbeat:IPaddr2):\tStarted a\n db\t(ocf::heartbeat:pgsql):\tFAILED a';
+
+  const account = await pasted(status(A), status(B), status({ ...A, at: '10:02:00', resources }));
+
+  expect(account).toContain('That is a split brain.');
+  expect(account).toMatch(/Seen from a: .*\bdb\b/);
+});
+
+test('lines that a remark quotes are no second status', async () => {
+  const vip = ' vip\t(ocf::heartbeat:IPaddr2):\tStarted a';
+  const whole = status({ ...A, online: 'a b', away: '', resources: `${vip}\n web\t(ocf::heartbeat:apache):\tStopped` });
+
+  expect(await pasted(whole, `\nThese look fine:\nOnline: [ a b ]\n${vip}\n`)).toBe(await pasted(whole));
+});
+
 test('a split brain is still told after one side has stopped its resources', async () => {
   const stopped = status({ ...A, at: '10:02:00', resources: ' vip\t(ocf::heartbeat:IPaddr2):\tStopped' });
 
@@ -162,7 +178,7 @@ test('each side of a fence race has its pending fencing', async () => {
   const racing = (shown: Shown) =>
     `${status(shown)}\nPending Fencing Actions:\n* reboot of ${shown.away} pending: client=crmd.1, origin=${shown.dc}\n`;
 
-  const account = await pasted(racing(A), racing(B));
+  const account = await pasted(racing(A), racing(B), racing({ ...A, at: '10:00:20' }));
 
   expect(account).toMatch(/^a had to be fenced/m);
   expect(account).toMatch(/^b had to be fenced/m);

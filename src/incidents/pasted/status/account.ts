@@ -52,22 +52,26 @@ export function monitorStatusOf(
     { time, node: '', daemon: 'crm_mon', level: 'notice', text, file, line: number, blur: 999 },
   ];
   const contextOf = (status: StatusText) => ({ time: timeIn(status.updated, zone) ?? time, zone, secrets });
+  const isCurrent = (status: StatusText) => status === newest || isLastOfItsSide(status, statuses);
   const entriesOf = (list: 'failures' | 'fencing') => [
     ...new Map(
       statuses
         .toReversed()
-        .flatMap((status) => status[list].map((entry) => [JSON.stringify(entry.fields), { ...entry, status }])),
+        .flatMap((status) =>
+          status[list]
+            .filter(({ fields }) => list === 'failures' || fields.status !== 'pending' || isCurrent(status))
+            .map((entry) => [JSON.stringify(entry.fields), { ...entry, status }]),
+        ),
     ).values(),
   ];
   const failuresOf = (isDated: boolean) =>
     entriesOf('failures')
       .filter(({ fields }) => Boolean(fields['last-rc-change']) === isDated)
       .map(({ fields, line, status }) => failureEvent(fields, cite(line), contextOf(status)));
-  const isCurrent = (status: StatusText) => status === newest || isLastOfItsSide(status, statuses);
   const events = [
     ...failuresOf(true),
     ...entriesOf('fencing')
-      .filter(({ fields, status }) => fields.action !== 'on' && (fields.status !== 'pending' || isCurrent(status)))
+      .filter(({ fields }) => fields.action !== 'on')
       .map(({ fields, line, status }) => fencingEvent(fields, cite(line), contextOf(status))),
   ];
   const recorded = newest.failures.map(({ fields, line }) => failureEvent(fields, cite(line), contextOf(newest)));

@@ -79,6 +79,13 @@ export function uniquePartsIn(line: Line): string[] {
   return text === 'Node List:' ? [text] : (nodesIn({ ...line, text }) ?? []).map(({ name }) => name);
 }
 
+/** Whether `lines` show nothing but what `source` does. */
+export function isQuotedFrom(lines: readonly Line[], source: readonly Line[]): boolean {
+  const known = new Set(source.map(({ text }) => plain(text)));
+
+  return lines.every(({ text }) => !isStatusLine(text) || known.has(plain(text)));
+}
+
 /** What crm_simulate prints from such a line on has not happened. */
 export const isForecastHeading = (text: string): boolean => /^(?:transition|revised).*:$/i.test(text);
 
