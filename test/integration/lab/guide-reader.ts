@@ -72,7 +72,7 @@ export class GuideReader {
   async #interruptIfLive(terminal: TerminalSession): Promise<void> {
     const { sandbox } = this;
     await sandbox.wait(1);
-    await sandbox.runtime.run(sandbox.world.now + STEP_LIMIT_MS, () => terminal.state !== 'realtime');
+    await sandbox.runtime.run(sandbox.world.now + STEP_LIMIT_MS, () => ['prompt', 'closed'].includes(terminal.state));
     if (terminal.state === 'realtime') terminal.input('\x03');
   }
 
