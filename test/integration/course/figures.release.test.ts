@@ -188,7 +188,8 @@ describe.each(chapters.flatMap(({ explainers }) => explainers))('$id', (explaine
     if (explainer.gauge.kind === 'fenced') expect(run.reading).toBe(fenced.join(' '));
   });
 
-  test.runIf(hasPicture(explainer))('gives the terminal the moment that it shows', async () => {
+  if (!hasPicture(explainer)) return;
+  test('gives the terminal the moment that it shows', async () => {
     const request = { explainer, value: values[0] ?? '' };
     const recording = (await recordFigure(request)).recording ?? expect.unreachable();
     const position = Math.round(recording.duration * 0.419);

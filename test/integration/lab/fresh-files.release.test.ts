@@ -1,5 +1,5 @@
 // Tests write through their caches, so only this one notices a lab that has a quick student cut the power of a fresh file.
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
 import type { Lab } from '../../../src/lab/format/model';
 import { labWorld } from '../../../src/lab/worlds/lab-world';
@@ -30,27 +30,26 @@ async function readerOf(lab: Lab): Promise<GuideReader> {
 const lossesOf = ({ history }: World) =>
   history.flatMap(({ kind, machine, facts }) => (kind === 'files.lost' ? `${machine}:${facts.path}` : []));
 
-describe.each(labs.map((lab) => lab.variant(1)))('$id', (lab) => {
-  const commands = commandsOf(lab);
-  const solutions = lab.solutions.filter(({ steps }) =>
-    steps.some(({ machine, command }) => machine === 'fault' || CUTS_POWER.test(command)),
-  );
+const variants = labs.map((lab) => lab.variant(1));
+const guides = variants.filter((lab) => commandsOf(lab).some(({ text }) => CUTS_POWER.test(text)));
+const solutions = variants
+  .flatMap((lab) => lab.solutions.map(({ file, steps }) => ({ id: lab.id, lab, file, steps })))
+  .filter(({ steps }) => steps.some(({ machine, command }) => machine === 'fault' || CUTS_POWER.test(command)));
 
-  test.runIf(commands.some(({ text }) => CUTS_POWER.test(text)))('takes no file from a quick reader', async () => {
-    const reader = await readerOf(lab);
-    for (const command of commands) if (await reader.awaitPrompt(command.machine)) await reader.type(command);
-    await reader.sandbox.wait(AFTERMATH_MS);
+test.each(guides)('$id takes no file from a quick reader', async (lab) => {
+  const reader = await readerOf(lab);
+  for (const command of commandsOf(lab)) if (await reader.awaitPrompt(command.machine)) await reader.type(command);
+  await reader.sandbox.wait(AFTERMATH_MS);
 
-    expect(lossesOf(reader.sandbox.world)).toEqual([]);
-  });
+  expect(lossesOf(reader.sandbox.world)).toEqual([]);
+});
 
-  test.each(solutions)('takes no file from whoever pastes $file', async ({ steps }) => {
-    const { sandbox } = await readerOf(lab);
-    for (const step of steps) await sandbox.step(step);
-    await sandbox.wait(AFTERMATH_MS);
+test.each(solutions)('$id takes no file from whoever pastes $file', async ({ lab, steps }) => {
+  const { sandbox } = await readerOf(lab);
+  for (const step of steps) await sandbox.step(step);
+  await sandbox.wait(AFTERMATH_MS);
 
-    expect(lossesOf(sandbox.world)).toEqual([]);
-  });
+  expect(lossesOf(sandbox.world)).toEqual([]);
 });
 
 test('a reader who cuts the power of a fresh file is noticed', async () => {
