@@ -21,7 +21,11 @@ async function isNotFailing(terminal: Terminal): Promise<boolean> {
   const { endpoints, resources = [] } = terminal.scene;
   if (endpoints.length > 0) return !(await terminal.serviceReplies()).includes('wrong');
 
-  return every(resources, (id) => terminal.statusShows(`${id}\\b.*Started`));
+  // A lab that is half done lacks some of them.
+  return every(
+    resources,
+    async (id) => !(await terminal.statusShows(`[ :]${id}\\b`)) || terminal.statusShows(`${id}\\b.*Started`),
+  );
 }
 
 const TROUBLE = /FAILED|UNCLEAN|OFFLINE|Failed Resource|standby|maintenance|unmanaged|WITHOUT quorum/;
@@ -143,7 +147,7 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
   harm: ({ harm, subject, account }, terminal) =>
     harm === 'lost-writes' || harm === 'stranded'
       ? printedSomewhere(terminal, 'journalctl', /promot|Mounting/i)
-      : isViolated(harm, subject, terminal.at(account.harms[0]?.from ?? 0)),
+      : isViolated(harm, subject, terminal.at(account.harms.find((each) => subject.includes(each.subject))?.from ?? 0)),
   misfire: async ({ shot: { target, hit }, phase }, terminal) =>
     phase === 'missed'
       ? (await hasBeenFenced(terminal, target)) && terminal.hasKeptRunning(target)
@@ -154,7 +158,8 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
       (await every(
         down,
         async (node) =>
-          !(await terminal.hasPrompt(node)) && terminal.statusShows(`Node ${node}\\b.*: (online|standby|maintenance)`),
+          !(await terminal.hasPrompt(node)) &&
+          terminal.statusShows(`Node ${node}\\b.*: (online|standby|maintenance|pending)`),
       ))) &&
     regroupsSoon(terminal, subject),
   consensus: ({ subject }, terminal) => regroupsSoon(terminal, subject),

@@ -8,6 +8,7 @@ import type { Scene } from './scenes';
 export type Reply = 'right' | 'wrong' | 'silent';
 
 const HTTP_PORTS = ['80', '8080'];
+const TRIES_ON_LOSSY_LINK = 20;
 
 export class Terminal {
   /** Each command with its output, for the report of a false headline. */
@@ -130,15 +131,26 @@ export class Terminal {
     return (await this.statuses()).some((text) => new RegExp(pattern).test(text));
   }
 
+  /** On a lossy link, one try says nothing about the service. */
+  #repeated(command: string): string {
+    const isLossy = this.#world.faults.some(({ lossPercent }) => lossPercent);
+
+    return isLossy ? Array.from({ length: TRIES_ON_LOSSY_LINK }, () => command).join(' || ') : command;
+  }
+
   /** `endpoint` is `ADDRESS:PORT`, with a path if need be, or an address to ping. */
   async reply(endpoint: string): Promise<Reply> {
     const port = /:(\d+)/.exec(endpoint)?.[1];
-    if (!port) return (await this.run('host', `ping -c 1 -W 1 ${endpoint}`))?.status === 0 ? 'right' : 'silent';
+    if (!port)
+      return (await this.run('host', this.#repeated(`ping -c 1 -W 1 ${endpoint}`)))?.status === 0 ? 'right' : 'silent';
 
-    const result = await this.run('host', `curl -sSv -m 1 -o /dev/null -w '%{http_code}' http://${endpoint}`);
+    const result = await this.run(
+      'host',
+      this.#repeated(`curl -sSv -m 1 -o /dev/null -w '%{http_code}' http://${endpoint}`),
+    );
     if (!HTTP_PORTS.includes(port)) return result?.stderr.includes('Connected to') ? 'right' : 'silent';
     if (result?.status !== 0) return 'silent';
 
-    return Number(result.stdout) < 400 ? 'right' : 'wrong';
+    return Number(result.stdout.slice(-3)) < 400 ? 'right' : 'wrong';
   }
 }
