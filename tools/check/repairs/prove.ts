@@ -11,6 +11,7 @@ import { experiment } from '../../../src/explain/work/experiment';
 import type { Replay } from '../../../src/explain/work/replay';
 import { lastingChanges } from '../../../src/lab/effects/lasting';
 import type { Lab, Script } from '../../../src/lab/format/model';
+import { flushed } from '../../../src/lab/grading/flush';
 import { grade, unmetRequiredGoals } from '../../../src/lab/grading/goals';
 import { unwatched } from '../../../src/lab/grading/invariants';
 import { furtherWeaknesses } from '../../../src/lab/grading/weaknesses/further';
@@ -41,8 +42,9 @@ async function passes(work: Replay): Promise<boolean> {
 async function judge(work: Replay, model: Replay): Promise<Judgement> {
   if (!(await passes(work))) return { passes: false, told: [], untold: [] };
 
-  const end = await restedEnd(work);
-  const solved = await restedEnd(model);
+  // As in the lab's test, a file that has just been written is no weakness.
+  const end = await flushed(await restedEnd(work));
+  const solved = await flushed(await restedEnd(model));
   const { cautions } = await reportCautions(work, work.start);
 
   const further = await furtherWeaknesses(end, solved);
