@@ -19,7 +19,7 @@ for (const id of ids) {
     const verdict = untold.length > 0 ? 'FAILED, passes with an untold weakness' : passes ? 'passes' : 'refused';
     console.log(`${id}: ${attempt}, then ${ROUTES[route]}: ${verdict}`);
 
-    if (told.length > 0) console.log(`  shown as a caution: ${told.join(', ')}`);
+    if (told.length > 0) console.log(`  told: ${told.join(', ')}`);
     for (const weakness of untold) console.log(`  ${weakness}`);
     if (untold.length > 0) process.exitCode = 1;
   }

@@ -23,7 +23,7 @@ import { replayOf, withCardRepairs, wrongAttempts } from './routes';
 
 interface Judgement {
   readonly passes: boolean;
-  /** The ids of the further weaknesses of passing work that a caution tells. */
+  /** The ids of the further weaknesses of passing work that a caution tells, and the optional goals that do. */
   readonly told: readonly string[];
   /** The descriptions of the others. */
   readonly untold: readonly string[];
@@ -60,6 +60,20 @@ async function judge(work: Replay, model: Replay): Promise<Judgement> {
   return { passes: true, told, untold };
 }
 
+async function openGoals(work: Replay): Promise<string[]> {
+  const verdicts = await grade(work.lab, await work.end());
+  return verdicts.flatMap(({ goal, verdict }) => (verdict === 'met' ? [] : goal));
+}
+
+/** A lab may accept a mistake on purpose, such as one of the slides, and tell it by an optional goal that stays open. */
+async function withOpenGoals(judgement: Judgement, work: Replay, mistake: Replay): Promise<Judgement> {
+  const left = await openGoals(mistake);
+  const open = (await openGoals(work)).filter((goal) => left.includes(goal));
+  if (open.length === 0 || !(await passes(mistake))) return judgement;
+
+  return { passes: true, told: [...judgement.told, ...open.map((goal) => `the open goal ${goal}`)], untold: [] };
+}
+
 /** Many routes end alike, and a test and a stress test take far longer than a script. */
 async function outcomeKey(work: Replay): Promise<string> {
   const end = await restedEnd(work);
@@ -92,7 +106,12 @@ export async function* proveRepairs(
       const key = await outcomeKey(work);
       const judgement = judged.get(key) ?? (await judge(work, model));
       judged.set(key, judgement);
-      yield { attempt: mistake.file, route, ...judgement };
+
+      const isUntold = judgement.untold.length > 0;
+      const final = isUntold
+        ? await withOpenGoals(judgement, work, await replayOf(lab, start, mistake.steps))
+        : judgement;
+      yield { attempt: mistake.file, route, ...final };
     }
   }
 }
