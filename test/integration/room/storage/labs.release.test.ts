@@ -4,12 +4,10 @@ import type { World } from '../../../../src/world/world';
 import { catalogue } from '../../changes/attempt';
 import { checkWorlds, faultsIn, mistakesIn, solutionOf, viewOf } from './play-lab';
 
+/** A DRBD mirror is no shared disk: each machine has its own. */
 const usersOfSharedDisks = ({ machines }: World) =>
   Object.values(machines)
-    .filter(
-      (machine) =>
-        sessionsOf(machine).some(({ disks }) => disks.length > 0) || Object.keys(machine.drbd ?? {}).length > 0,
-    )
+    .filter((machine) => sessionsOf(machine).some(({ disks }) => disks.length > 0))
     .map(({ name }) => name);
 
 test.for(catalogue.labs)('the storage of $id is drawn as its tools print it', { timeout: 600_000 }, async (lab) => {
