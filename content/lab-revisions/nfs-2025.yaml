@@ -1,9 +1,7 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0fcb39de5d24030c
+- revision: 7351185f744c8f6d
   releases:
-    - 1.2.0
-    - 1.3.0
     - 1.4.0
   lab:
     id: nfs-2025
@@ -68,6 +66,14 @@
             otherwise:
               ko: /home/nfs_directory의 nfs_data를 내보내는 exportfs 리소스가 nfs_group에 없습니다.
               en: nfs_group has no exportfs resource for nfs_data in /home/nfs_directory.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "!file('$node', '/etc/exports').matches(r'(?m)^[ \\t]*/home/nfs_directory')"
+            otherwise:
+              ko: $node의 /etc/exports도 이 볼륨을 내보냅니다.
+              en: /etc/exports on $node also exports this volume.
           - holds: resources('nfsserver|nfs-server|nfs-server.service').exists(r, 'nfs_group' in r.parents)
             otherwise:
               ko: NFS 서버 리소스가 nfs_group에 없습니다.
@@ -141,6 +147,12 @@
         under:
           - power-off
   files: {}
+- revision: 0fcb39de5d24030c
+  releases:
+    - 1.2.0
+    - 1.3.0
+  changes:
+    lab/goals/export/checks/1..2: []
 - revision: 577fe999a1365d33
   releases:
     - 1.1.0

@@ -62,6 +62,12 @@ goals:
         otherwise:
           ko: /home/nfs_directory의 nfs_data를 내보내는 exportfs 리소스가 nfs_group에 없습니다.
           en: nfs_group has no exportfs resource for nfs_data in /home/nfs_directory.
+      - each: [node1, node2, node3]
+        holds: >-
+          !file('$node', '/etc/exports').matches(r'(?m)^[ \t]*/home/nfs_directory')
+        otherwise:
+          ko: $node의 /etc/exports도 이 볼륨을 내보냅니다.
+          en: /etc/exports on $node also exports this volume.
       - holds: resources('nfsserver|nfs-server|nfs-server.service').exists(r, 'nfs_group' in r.parents)
         otherwise:
           ko: NFS 서버 리소스가 nfs_group에 없습니다.

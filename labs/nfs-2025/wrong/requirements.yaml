@@ -52,3 +52,7 @@
     250 --group nfs_group: '250'
   append: node1# pcs constraint colocation add nfs_vip with nfs_group
   fails: export
+
+- says: Only the cluster may export the volume
+  append: node2# echo '/home/nfs_directory/nfs_data 192.168.90.0/24(rw,sync)' >> /etc/exports
+  fails: export
