@@ -12,4 +12,4 @@ questions:
     /opt 192.168.90.0/24
     Filesystem           1K-blocks   Used Available Use% Mounted on
     /dev/mapper/data-srv   2078720  40364   2038356   2% /srv
-    /dev/sda3             30390788 274692  30116096   1% /
+    /dev/sda3             30390788 274896  30115892   1% /
