@@ -45,15 +45,21 @@ test('a reset of the quorum device excuses no outage', async () => {
   expect((await explorer.try({ first, second: split }, 120_000))?.harms).toEqual([]);
 });
 
+const RESET_THEN_ALONE = { first: { kind: 'reset', machine: 'node1' }, second: powerOff('node2') } as const;
+const WAIT_FOR_ALL =
+  'node1# pcs cluster stop --all && pcs quorum update wait_for_all=1 && pcs cluster start --all --wait';
+
+// As corosync 3.1.7 showed: a lone node expects 2 votes, and the device casts the second.
+test('wait_for_all does not hold back a node that starts beside an ffsplit device', async () => {
+  const explorer = await explorerOf('qdevice', WAIT_FOR_ALL);
+  expect(await explorer.try(RESET_THEN_ALONE, 1000)).toMatchObject({ harms: [], excused: [{ kind: 'no-node-left' }] });
+});
+
 test('wait_for_all excuses an outage only where the quorum needs it', async () => {
-  const pair = { first: { kind: 'reset', machine: 'node1' }, second: powerOff('node2') } as const;
-  const optional = await explorerOf(
-    'qdevice',
-    'node1# pcs cluster stop --all && pcs quorum update wait_for_all=1 && pcs cluster start --all --wait',
-  );
-  expect((await optional.try(pair, 1000))?.harms).toEqual([{ kind: 'stays-down', service: 'web' }]);
+  const optional = await explorerOf('qdevice', 'node1# pcs quorum device update model algorithm=lms', WAIT_FOR_ALL);
+  expect((await optional.try(RESET_THEN_ALONE, 1000))?.harms).toEqual([{ kind: 'stays-down', service: 'web' }]);
   const needed = await explorerOf('pair', 'node1# pcs cluster enable --all');
-  expect(await needed.try(pair, 1000)).toMatchObject({
+  expect(await needed.try(RESET_THEN_ALONE, 1000)).toMatchObject({
     harms: [],
     excused: expect.arrayContaining([{ kind: 'stays-down', service: 'web' }]),
   });
