@@ -5,7 +5,7 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Cluster, ClusterNode } from '../facts/clusters';
 import { modelOf } from '../facts/model';
-import { keyedDisks } from '../facts/san';
+import { hasKeyToMountedDisk, keyedDisks } from '../facts/san';
 import { on } from './cause';
 import { experiment, pauseOf, TIMED_OUT } from './experiment';
 import { withOnlyLevel } from './only-level';
@@ -102,10 +102,17 @@ function isGenuine(after: World, peer: ClusterNode, target: ClusterNode, wasHit:
   return wasHit || cutsStorage || target.machine.power !== 'running';
 }
 
-/** Whether a node that still runs has lost all its disks. Where no keys show that, a device that unfences is believed. */
+/** Whether a node that still runs has lost its disks. Where no keys show that, a device that unfences is believed. */
 function isCutOff(before: World, after: World, peer: ClusterNode, target: ClusterNode, devices: readonly string[]) {
-  if (keyedDisks(target.machine, before) > 0) return keyedDisks(target.machine, after) === 0;
+  const registered = after.machines[peer.machine.name]?.pacemaker?.fencer?.devices ?? {};
+  const unfencing = Object.keys(registered).filter((id) => entryOf(registered, id)?.unfencing);
+  const keys = keyedDisks(target.machine, before);
+  if (keys === 0) return devices.some((id) => unfencing.includes(id));
 
-  const registered = after.machines[peer.machine.name]?.pacemaker?.fencer?.devices;
-  return devices.some((id) => entryOf(registered, id)?.unfencing);
+  const keysLeft = keyedDisks(target.machine, after);
+  if (keysLeft === 0) return true;
+
+  // A device that was deleted or corrected leaves its keys behind. On a disk that nothing uses they do no harm.
+  const isOnlyMethod = unfencing.every((id) => devices.includes(id));
+  return keysLeft < keys && isOnlyMethod && !hasKeyToMountedDisk(target.machine, after);
 }

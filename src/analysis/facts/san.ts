@@ -5,6 +5,9 @@ import { savedText } from '../../programs/storage/target/saved-form';
 import { configuredName, setting } from '../../servers/iscsid/settings';
 import { isOn } from '../../servers/lio/settings';
 import { allGroups, lioOf, saveFile } from '../../servers/lio/state';
+import { disksBelow } from '../../storage/devices';
+import { mountsOf } from '../../storage/mounts';
+import type { Backstore } from '../../world/lio';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 
@@ -93,12 +96,27 @@ export function lacksAcl(server: Machine, target: string, name: string): boolean
   return groups.length > 0 && !admits;
 }
 
-/** How many reserved disks a machine holds a key for. Fencing by disk takes its keys and leaves it running. */
-export function keyedDisks(machine: Machine, { machines }: World): number {
+function keyedBackstores(machine: Machine, { machines }: World): Backstore[] {
   const { sessions } = initiatorFacts(machine);
   return Object.values(machines)
     .flatMap(({ lio }) => lio?.backstores ?? [])
     .filter(({ reservations }) =>
       reservations.registrations.some(({ initiator }) => sessions.includes(initiator.toLowerCase())),
-    ).length;
+    );
+}
+
+/** How many reserved disks a machine holds a key for. Fencing by disk takes its keys and leaves it running. */
+export const keyedDisks = (machine: Machine, world: World): number => keyedBackstores(machine, world).length;
+
+/** The serial numbers of the disks below a machine's mounted file systems. */
+const mountedSerials = (machine: Machine): string[] =>
+  Object.values(machine.devices ?? {})
+    .filter((device) => mountsOf(machine, device).length > 0)
+    .flatMap((device) => disksBelow(machine, device))
+    .flatMap(({ drive }) => drive?.serial ?? []);
+
+/** Whether a machine holds a key for a disk that it or another machine has mounted. */
+export function hasKeyToMountedDisk(machine: Machine, world: World): boolean {
+  const mounted = Object.values(world.machines).flatMap(mountedSerials);
+  return keyedBackstores(machine, world).some(({ serial }) => mounted.includes(serial));
 }

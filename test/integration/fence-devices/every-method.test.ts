@@ -164,3 +164,22 @@ test('fencing by disk is sound, and excuses no device that cuts nothing', RELEAS
   expect(await flawsOf(world)).toEqual([]);
   expect(await flawsOf(await changed(world, idle))).toEqual(['extra: node2 → nobody']);
 });
+
+describe('with keys on a second disk', RELEASE_ONLY, () => {
+  const scsi = (id: string, disk: string) =>
+    `pcs stonith create ${id} fence_scsi pcmk_host_list="$(echo node{1..3}.example.com)" pcmk_reboot_action=off ` +
+    `devices=/dev/disk/by-id/wwn-$(lsblk -dno WWN ${disk}) meta provides=unfencing --wait=60`;
+  const withTwoDevices = async () => changed(await solved('wordpress', 4), scsi('other', '/dev/sdc'));
+  const ALL_NODES = ['node1', 'node2', 'node3'].map((node) => `scsi-shooter: ${node} → nobody`);
+
+  test('a device that leaves that disk to another device cuts nobody off', async () => {
+    expect(await flawsOf(await withTwoDevices())).toEqual(expect.arrayContaining(ALL_NODES));
+  });
+
+  test('the keys of a deleted device matter only once that disk is mounted', async () => {
+    const world = await changed(await withTwoDevices(), 'pcs stonith delete other');
+
+    expect(await flawsOf(world)).toEqual([]);
+    expect(await flawsOf(await changed(world, 'mkfs.xfs /dev/sdc && mount /dev/sdc /mnt'))).toEqual(ALL_NODES);
+  });
+});
