@@ -17,8 +17,8 @@ const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
 const RELEASE = '**/*.release.test.ts';
 /** These need a DOM. A page's stores are global, so each file gets its own. */
 const COMPONENTS = '**/*.component.test.tsx';
-/** Node 25 and later have a `localStorage` of their own, which hides happy-dom's. */
-const NO_WEB_STORAGE = ['--no-experimental-webstorage'].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag));
+/** Node has a `localStorage` of its own, which hides happy-dom's. */
+const NO_WEB_STORAGE = ['--no-experimental-webstorage'];
 
 const ALL = '{src,test,tools,docs}/**/*.test.{ts,tsx}';
 

@@ -8,8 +8,7 @@ async function loadCommand() {
   if (existsSync(new URL('../src/cli/main.ts', import.meta.url)))
     return (await import('../tools/bundle.mjs')).load('src/cli/main.ts');
   try {
-    // Node 20 has no compile cache.
-    module.enableCompileCache?.(privateFolder());
+    module.enableCompileCache(privateFolder());
   } catch {
     // Without a safe folder for the cache, the command only starts more slowly.
   }

@@ -42,8 +42,8 @@ export async function load(file) {
   const now = new Date();
   utimesSync(bundle, now, now);
   mapStackTraces(bundle);
-  // In the bundle's folder, so that both are removed together. Node 20 has no compile cache.
-  module.enableCompileCache?.(bundle);
+  // In the bundle's folder, so that both are removed together.
+  module.enableCompileCache(bundle);
   return await import(pathToFileURL(join(bundle, MAIN)).href);
 }
 

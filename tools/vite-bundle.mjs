@@ -32,7 +32,7 @@ await build({
     ssr: resolve(root, file),
     outDir: folder,
     emptyOutDir: false,
-    target: 'node20',
+    target: 'node26',
     minify: false,
     sourcemap: true,
     rolldownOptions: {

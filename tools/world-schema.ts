@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { API, type Checker, SymbolFlags, type Type, TypeFlags, type TypeReference } from 'typescript/unstable/async';
+import { API, type Checker, SymbolFlags, type Type, TypeFlags, type TypeReference } from 'typescript/async';
 import type { Shape } from '../src/simulation/validation/shape';
 
 /**
@@ -14,7 +14,7 @@ export async function worldSchema(): Promise<string> {
   const api = new API({ cwd: resolve('.') });
   try {
     const config = resolve('tsconfig.json');
-    const project = (await api.updateSnapshot({ openProjects: [config] })).getProject(config);
+    const project = (await api.createSnapshot({ openProjects: [config] })).getConfiguredProject(config);
     if (!project) throw new Error(`cannot open ${config}`);
     const { checker, program } = project;
     const exported = async (file: string, name: string): Promise<Type> => {

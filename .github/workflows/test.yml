@@ -23,7 +23,6 @@ jobs:
       fail-fast: false
       matrix:
         os: ${{ fromJSON(inputs.systems || '["ubuntu-latest", "macos-latest", "windows-latest"]') }}
-        node: [20, 22, 24, 26]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -32,11 +31,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       # npm 12 has stricter defaults than the npm that comes with Node.
-      - if: matrix.node == 26
-        run: npm install --global npm@12
+      - run: npm install --global npm@12
       - run: npm ci
       # The browser tests use the Chrome that the runners come with.
       - run: npm run test:ci

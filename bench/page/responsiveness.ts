@@ -25,7 +25,7 @@ export async function duringEndlessCommands(browser: Browser, url: string): Prom
     await page.waitForTimeout(1_000);
     const gap = await page.evaluate(async () => {
       let longest = 0;
-      for (let last = performance.now(), end = last + 1_500; last < end; ) {
+      for (let last = performance.now(), end = last + 1_500; last < end;) {
         const now = await new Promise<number>(requestAnimationFrame);
         longest = Math.max(longest, now - last);
         last = now;

@@ -33,6 +33,7 @@ export async function measureScenario({ browser, only }: Comparison): Promise<Fi
 
       const began = performance.now();
       await author.next('test');
+      // biome-ignore lint/performance/useDomNodeTextContent: only text that is shown counts
       await page.waitForFunction(() => document.body.innerText.includes('node1 survives'), null, { polling: 20 });
       const first = performance.now() - began;
 

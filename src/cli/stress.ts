@@ -24,7 +24,7 @@ import { WORLD_OPTIONS, worldFor } from './world-options';
 const WORKER = 'stress worker';
 const NOT_JUDGED = 3;
 const INTERRUPTED = 130;
-/** With Node 24's own size, a long search in two threads takes a gigabyte. */
+/** With Node's default size, a long search in two threads takes a gigabyte. */
 const THREAD_LIMITS = { maxYoungGenerationSizeMb: 48 };
 
 /** `quorate stress`: plays a transcript, then tests the cluster. Exits with 1 if there are findings. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type ConfigSection,
@@ -72,7 +72,7 @@ describe('corosync.conf', () => {
     );
   });
 
-  it('survives writing and reading, whatever is in it', () => {
+  it('survives writing and reading, whatever is in it', async () => {
     const word = fc.stringMatching(/^[a-z][a-z0-9_]{0,8}$/);
     const section = (depth: number): fc.Arbitrary<ConfigSection> =>
       fc.record({
@@ -80,7 +80,7 @@ describe('corosync.conf', () => {
         values: fc.array(fc.tuple(word, word), { maxLength: 3 }),
         sections: depth === 0 ? fc.constant([]) : fc.array(section(depth - 1), { maxLength: 2 }),
       });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(section(2), { maxLength: 2 }), (sections) => {
         const config = newSection('', [], sections);
         expect(parseCorosyncConf(formatCorosyncConf(config))).toEqual(config);

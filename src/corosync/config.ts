@@ -18,10 +18,7 @@ export type CorosyncConfig = ConfigSection;
 export const COROSYNC_CONF = '/etc/corosync/corosync.conf';
 
 export type ConfigSyntaxProblem =
-  | 'missing-closing-brace'
-  | 'unexpected-closing-brace'
-  | 'line-not-understood'
-  | 'line-too-long';
+  'missing-closing-brace' | 'unexpected-closing-brace' | 'line-not-understood' | 'line-too-long';
 
 const PROBLEM_TEXT: Record<ConfigSyntaxProblem, string> = {
   'missing-closing-brace': 'Missing closing brace',

@@ -20,11 +20,7 @@ declare module '../kernel/events' {
 
 /** The result of a libvotequorum call: `CS_OK` or an error code. */
 export type DeviceAnswer =
-  | 'CS_OK'
-  | 'CS_ERR_EXIST'
-  | 'CS_ERR_NOT_EXIST'
-  | 'CS_ERR_INVALID_PARAM'
-  | 'CS_ERR_MESSAGE_ERROR';
+  'CS_OK' | 'CS_ERR_EXIST' | 'CS_ERR_NOT_EXIST' | 'CS_ERR_INVALID_PARAM' | 'CS_ERR_MESSAGE_ERROR';
 
 /** Ms that service synchronization takes to finish after the quorum device has polled. */
 const AFTER_POLL_MS = 4;

@@ -13,12 +13,7 @@ type Daemon = Pick<CorosyncState, 'settings' | 'quorum' | 'known'>;
 
 /** An option in the `quorum` section of corosync.conf that differs from its default. */
 export type QuorumFlag =
-  | 'two_node'
-  | 'wait_for_all'
-  | 'auto_tie_breaker'
-  | 'last_man_standing'
-  | 'allow_downscale'
-  | 'device';
+  'two_node' | 'wait_for_all' | 'auto_tie_breaker' | 'last_man_standing' | 'allow_downscale' | 'device';
 
 export interface Voter {
   nodeId: number;

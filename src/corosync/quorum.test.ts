@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSizes } from '../kernel/test-runs';
 import { services } from './daemon';
@@ -199,7 +199,7 @@ describe('votequorum', () => {
   });
 
   for (const { size, options } of sampleSizes(40, 150))
-    it(`never gives quorum to two sides, whatever happens to four nodes (${size} cases)`, options, () => {
+    it(`never gives quorum to two sides, whatever happens to four nodes (${size} cases)`, options, async () => {
       const options: [string, string][][] = [
         [],
         [['wait_for_all', '1']],
@@ -232,7 +232,7 @@ describe('votequorum', () => {
         seed: fc.integer({ min: 1, max: 1e9 }),
         steps: fc.array(fc.tuple(step, fc.integer({ min: 10, max: 14_000 })), { maxLength: 6 }),
       });
-      fc.assert(
+      await fc.assert(
         fc.property(scenario, ({ start, seed, steps }) => {
           const world = ready[start];
           if (!world) return;

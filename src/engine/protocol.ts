@@ -209,18 +209,11 @@ export interface RunbookAnswer {
 }
 
 export type ImportAnswer =
-  | { readonly error: null; readonly restored?: RestoredWork }
-  | { readonly error: string; readonly defect: WorldDefect };
+  { readonly error: null; readonly restored?: RestoredWork } | { readonly error: string; readonly defect: WorldDefect };
 
 /** Why the work in a file can't be handed in; the page has a sentence for each. */
 export type PracticeReason =
-  | 'no-run'
-  | 'edited'
-  | 'copy'
-  | 'other-learner'
-  | 'unfinished-exam'
-  | 'other-exam'
-  | 'release';
+  'no-run' | 'edited' | 'copy' | 'other-learner' | 'unfinished-exam' | 'other-exam' | 'release';
 
 /** The work in a lab that a file has brought. */
 export interface RestoredWork {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { define, type Fields, isObject, produce } from './draft';
 import { applyPatches, patchesBetween } from './patches';
@@ -51,8 +51,8 @@ function edit(root: Fields, [place, kind, name, value]: [number, number, string,
 }
 
 describe('a draft', () => {
-  it('changes as a deep copy would, and leaves its base alone', () => {
-    fc.assert(
+  it('changes as a deep copy would, and leaves its base alone', async () => {
+    await fc.assert(
       fc.property(json, edits, (content, steps) => {
         const base = { content };
         const before = JSON.stringify(base);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { produce } from './draft';
 import { hasLazyEntries, sumOfEntries } from './large-table';
@@ -30,7 +30,7 @@ function apply(tree: { folder: Folder }, action: string, name: string): void {
   if (action === 'list') folder.mtime = Object.keys(folder.entries).indexOf(name);
 }
 
-test('every version of a large table is the plain object that the same changes give', () => {
+test('every version of a large table is the plain object that the same changes give', async () => {
   const transactions = fc.array(fc.array(fc.tuple(actions, names), { maxLength: 3 }), { minLength: 4 });
   const property = fc.property(transactions, (all) => {
     const model = start();
@@ -51,7 +51,7 @@ test('every version of a large table is the plain object that the same changes g
 
     for (const version of versions) expect(JSON.stringify(structuredClone(version.tree))).toBe(version.expected);
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  await fc.assert(property, { seed: 1, numRuns: 40 });
 });
 
 test('a change to a large table does not copy it', () => {

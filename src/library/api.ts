@@ -318,15 +318,7 @@ export type PromisedFault =
   | 'restart';
 
 export type PairedFault =
-  | 'power-off'
-  | 'reset'
-  | 'reboot'
-  | 'freeze'
-  | 'link'
-  | 'storage-path'
-  | 'kill'
-  | 'corosync'
-  | 'fence-outage';
+  'power-off' | 'reset' | 'reboot' | 'freeze' | 'link' | 'storage-path' | 'kill' | 'corosync' | 'fence-outage';
 
 export interface Judgement {
   verdict: 'kept' | 'broken' | 'unjudged';

@@ -18,7 +18,7 @@ export function rawByte(byte: number): string {
 export function textOf(bytes: Uint8Array): string {
   const parts: string[] = [];
   let codes: number[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const size = sequenceLength(bytes, at);
     if (size === 0) codes.push(RAW + (bytes[at++] as number));
     else {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { produce } from '../kernel/draft';
 import { plain } from '../kernel/plain';
@@ -27,7 +27,7 @@ const PATHS = NAMES.flatMap((a) => [
   ...NAMES.flatMap((b) => [`/${a}/${b}`, ...NAMES.map((c) => `/${a}/${b}/${c}`)]),
 ]);
 
-test('a peek finds what a lookup finds, whatever the transaction has changed', () => {
+test('a peek finds what a lookup finds, whatever the transaction has changed', async () => {
   const name = fc.constantFrom('a', 'b', 'c');
   const change = fc.tuple(
     fc.constantFrom('/', '/a', '/b', '/a/a'),
@@ -35,7 +35,7 @@ test('a peek finds what a lookup finds, whatever the transaction has changed', (
     name,
     fc.constantFrom('add', 'touch', 'move'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change), (changes) => {
       produce(machine, (draft) => {
         for (const [path, from, to, action] of changes) {

@@ -120,7 +120,7 @@ export function walk(
   let { names, prefixes } = partsOf(path);
   let links = 0;
 
-  for (let next = 0; next < names.length; ) {
+  for (let next = 0; next < names.length;) {
     const name = names[next++] as string;
     const last = next === names.length;
     if (name === '..') {

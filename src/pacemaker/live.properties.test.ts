@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSizes } from '../kernel/test-runs';
 import type { Machine } from '../world/machine';
@@ -275,8 +275,8 @@ describe('random clusters under random faults that need no fencing', () => {
     it(
       `run no exclusive resource twice, keep orders and colocations, and come to rest with nothing left to do (${size} cases)`,
       options,
-      () => {
-        fc.assert(
+      async () => {
+        await fc.assert(
           fc.property(config, fc.array(fault, { minLength: 3, maxLength: 10 }), (of, faults) => {
             const believed = new Believed(of);
             const cluster = new PacemakerCluster(3, agentsOf(believed)).up();

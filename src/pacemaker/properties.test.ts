@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSizes } from '../kernel/test-runs';
 import type { World } from '../world/world';
@@ -94,8 +94,8 @@ describe('random faults', () => {
     it(
       `never leave two designated controllers that both lead a quorate membership for longer than a handover (${size} cases)`,
       options,
-      () => {
-        fc.assert(
+      async () => {
+        await fc.assert(
           fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
             const cluster = new PacemakerCluster(3).up();
             let doubled = 0;
@@ -117,8 +117,8 @@ describe('random faults', () => {
     );
 
   for (const { size, options } of sampleSizes(6, 25))
-    it(`lose no acknowledged configuration of a majority that stays up (${size} cases)`, options, () => {
-      fc.assert(
+    it(`lose no acknowledged configuration of a majority that stays up (${size} cases)`, options, async () => {
+      await fc.assert(
         fc.property(fc.array(node, { minLength: 1, maxLength: 6 }), node, (writers, loner) => {
           const cluster = new PacemakerCluster(3).up();
           const alone = NODES[loner] as string;

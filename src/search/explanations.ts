@@ -37,7 +37,7 @@ export class Explanations {
   }
 
   async #explain(ask: SearchWorker, request: ExplainRequest): Promise<readonly SearchFinding[]> {
-    for (let next: SearchRequest = { ...request, pauses: true }; !this.#isCancelled(); ) {
+    for (let next: SearchRequest = { ...request, pauses: true }; !this.#isCancelled();) {
       const { findings, cures } = await ask(next);
       if (findings) return findings;
       next = cures ? { verdicts: await this.#share(ask, cures) } : { resume: true };

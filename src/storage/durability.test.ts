@@ -1,6 +1,6 @@
 // Random work on one file system that has one writer at a time. `npm run fuzz -- storage` does the like on whole machines.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { linkFile, removeFile, rename, writeFile } from '../machine/files';
 import { runFor } from '../machine/testing';
@@ -144,15 +144,18 @@ const name = fc.constantFrom(...NAMES);
 const action = fc.oneof(fc.constantFrom(...kinds), fc.constantFrom(...(['append', 'fsync', 'move'] as const)));
 const schedules = fc.array(fc.tuple(action, name, name), { minLength: 10, maxLength: 40, size: 'max' });
 
-test.each(['xfs', 'ext4'])('with one writer or working fencing, synced data on %s survives every power cut', (type) => {
-  let checked = 0;
-  const play = fc.property(schedules, (steps) => {
-    const site = new Site(type);
-    for (const [kind, first, second] of steps) ACTIONS[kind](site, first, second);
-    site.takeOver();
-    checked += site.checked;
-  });
+test.each(['xfs', 'ext4'])(
+  'with one writer or working fencing, synced data on %s survives every power cut',
+  async (type) => {
+    let checked = 0;
+    const play = fc.property(schedules, (steps) => {
+      const site = new Site(type);
+      for (const [kind, first, second] of steps) ACTIONS[kind](site, first, second);
+      site.takeOver();
+      checked += site.checked;
+    });
 
-  fc.assert(play, { seed: 1, numRuns: 200 });
-  expect(checked).toBeGreaterThan(200);
-});
+    await fc.assert(play, { seed: 1, numRuns: 200 });
+    expect(checked).toBeGreaterThan(200);
+  },
+);

@@ -72,14 +72,7 @@ export interface MachineView extends MachineDetails {
 
 /** A resource's state on a machine. `lost`: the cluster believes it is active on an unreachable machine. */
 export type PlaceState =
-  | 'started'
-  | 'promoted'
-  | 'unpromoted'
-  | 'starting'
-  | 'stopping'
-  | 'failed'
-  | 'blocked'
-  | 'lost';
+  'started' | 'promoted' | 'unpromoted' | 'starting' | 'stopping' | 'failed' | 'blocked' | 'lost';
 
 /** The state of a resource that isn't active anywhere. */
 export type IdleState = 'stopped' | 'disabled' | 'failed' | 'blocked';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Element } from '../world/xml';
 import { parseXml, XmlError } from './parse';
@@ -35,13 +35,13 @@ describe('parseXml', () => {
     for (const recorded of RECORDED) expect(read(recorded.source)).toEqual(recorded);
   });
 
-  it('throws nothing but XmlError, whatever it is given', () => {
+  it('throws nothing but XmlError, whatever it is given', async () => {
     const piece = fc.constantFrom(
       ...['<', '>', '/', '</', '<a', '<b>', '</a>', ' x="1"', ' y', '=', '"', "'", '&', '&#', '&x;', '&lt;', ';', ' '],
       ...['<!--', '--', '-->', '<![CDATA[', ']]>', '<?p', '?>', '<?xml version="1.0"', '<!DOCTYPE a [', '<!ENTITY x "'],
       ...['\n', '\r\n', '\t', '\0', '\u0001', '\ufeff', '\ud800', '한글', '__proto__', 'constructor="1"'],
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => {
         const { complaints, tree } = read(pieces.join(''));
         expect(complaints.length > 0 || tree !== null).toBe(true);

@@ -1,6 +1,6 @@
 /** Properties of explicit Markdown, tried on the exercises of this folder and on generated ones. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { corrected } from '../../src/authoring/explicit/correct';
 import { frontMatterOf } from '../../src/authoring/explicit/front-matter';
@@ -68,7 +68,7 @@ function reworded(markdown: string, sentences: readonly string[]): string {
 }
 
 test('importing explicit Markdown again changes nothing', async () => {
-  const property = fc.asyncProperty(texts, async (text) => {
+  const property = fc.property(texts, async (text) => {
     const markdown = await explicit(text);
     expect(readExplicit(markdown).problems).toEqual([]);
     expect(await explicit(markdown)).toBe(markdown);
@@ -78,7 +78,7 @@ test('importing explicit Markdown again changes nothing', async () => {
 
 test('rewording its prose changes neither a step nor the start', async () => {
   const wordings = fc.array(fc.constantFrom(...SENTENCES), { minLength: 1 });
-  const property = fc.asyncProperty(texts, wordings, async (text, sentences) => {
+  const property = fc.property(texts, wordings, async (text, sentences) => {
     const markdown = await explicit(text);
     expect(meaningOf(await explicit(reworded(markdown, sentences)))).toEqual(meaningOf(markdown));
   });
@@ -146,7 +146,7 @@ test.each([
 
 test('a guess awaits confirmation, which lasts until something else is guessed', async () => {
   const isUnconfirmed = async (text: string) => meaningOf(await explicit(text)).settings.unconfirmed === true;
-  const property = fc.asyncProperty(generated, async (text) => {
+  const property = fc.property(generated, async (text) => {
     const markdown = await explicit(text);
     const confirmed = corrected(markdown, { kind: 'confirmPlan' });
 
@@ -160,7 +160,7 @@ test('a guess awaits confirmation, which lasts until something else is guessed',
 });
 
 test('the plan has every step once, in order', async () => {
-  const property = fc.asyncProperty(texts, async (text) => {
+  const property = fc.property(texts, async (text) => {
     const { cells, steps } = readExplicit(await explicit(text));
     expect(planOf(cells).flatMap((item) => item.steps)).toEqual(steps.filter(({ form }) => form !== 'sentence'));
   });

@@ -1,6 +1,6 @@
 // The samples are written examples of one cluster in several layouts. FUZZ_RUNS sets the length of a longer fuzzing run.
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { incidentText } from '../../src/cli/incident/report';
 import { contentsOf } from '../../src/incidents/files/contents';
@@ -51,8 +51,8 @@ describe('configuration text', () => {
     );
   });
 
-  test('any quoted value is read back', () => {
-    fc.assert(
+  test('any quoted value is read back', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...CONFIGURATIONS),
         fc.stringMatching(/^[\w =:;,<>&'()#$/-]{0,40}$/),
@@ -209,7 +209,7 @@ describe('status text', () => {
   });
 });
 
-test('quoting, wrapping, prompts and neighbours change nothing', () => {
+test('quoting, wrapping, prompts and neighbours change nothing', async () => {
   const log = 'Mar  1 10:00:00 n1 pacemaker-controld[1]:  notice: Node n2 state is now lost\n';
   // These say where a status stands, and a prompt is meant to tell its host.
   const places = ['line', 'first', 'host'];
@@ -222,7 +222,7 @@ test('quoting, wrapping, prompts and neighbours change nothing', () => {
     quote: fc.constantFrom('', '> ', '>> '),
     width: fc.constantFrom(70, 72, 76, 78, 500),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(layouts, ({ texts, order, prompt, quote, width }) => {
       const text = mailed(order.map((at) => texts[at] ?? log).join(prompt), width).replace(/^/gm, quote);
       expect(factsOf(cibOf(text))).toEqual(factsOf(cibOf(texts[0])));
@@ -283,7 +283,7 @@ test('damaged text is read, or refused by its lines', async () => {
   const pieces = fc.constantFrom(...samples.join('').split(/(?<=\s)/), ...'"\'()[]{}\\\n=:<\0', '__proto__', '');
   const edits = fc.array(fc.tuple(fc.nat(), fc.nat(60), pieces, fc.constantFrom(1, 1, 1, 300)), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(fc.shuffledSubarray(samples, { minLength: 1, maxLength: 2 }), edits, async (texts, changes) => {
+    fc.property(fc.shuffledSubarray(samples, { minLength: 1, maxLength: 2 }), edits, async (texts, changes) => {
       const text = changes.reduce(
         (all, [at, cut, piece, times]) =>
           all.slice(0, at % all.length) + piece.repeat(times) + all.slice((at % all.length) + cut),

@@ -1,5 +1,5 @@
 /** Under random faults, an account must agree with the machines themselves and with a real request. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { experiment } from '../../src/analysis/diagnosis/experiment';
 import { observe } from '../../src/analysis/judge/observe';
@@ -106,7 +106,10 @@ async function checkAll(cluster: string, mishaps: readonly number[]): Promise<vo
     fencing: fc.constantFrom(...FENCING),
     waits: fc.tuple(fc.integer({ min: 1, max: 8 }), fc.integer({ min: 3, max: 12 }), fc.integer({ min: 20, max: 60 })),
   });
-  const variations = fc.sample(fc.noBias(variation), { seed: SEED + cluster.charCodeAt(1), numRuns: mishaps.length });
+  const variations = await fc.sample(fc.noBias(variation), {
+    seed: SEED + cluster.charCodeAt(1),
+    numRuns: mishaps.length,
+  });
   const cases: Case[] = [
     { mishap: 0, fencing: 'works', waits: [8, 30] },
     { mishap: 0, fencing: 'disabled', waits: [8, 30] },

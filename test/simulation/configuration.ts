@@ -1,5 +1,5 @@
 /** Random configurations of a cluster with working fencing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const choices = fc.record({
   nodes: fc.constantFrom(2, 3, 4),

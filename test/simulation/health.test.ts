@@ -1,5 +1,5 @@
 /** Under random commands and faults, the headline is green only while `pcs status` and curl find nothing wrong. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { experiment } from '../../src/analysis/diagnosis/experiment';
 import { runTrials } from '../../src/analysis/health/run-trials';
@@ -107,7 +107,7 @@ for (const [seed, [name, runs]] of (
     const start = await startWorld(`after-practice-${name}`, 1);
     const first = await runTrials(start);
     const seen = { green: 0, complaints: 0 };
-    const property = fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 3 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 1, maxLength: 3 }), async (steps) => {
       const simulation = Simulation.ofFork(start);
       const { runtime } = simulation;
       const earlier = [start];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Baseline, baselineOf } from '../../src/analysis/stress/baseline';
 import { labCatalogue } from '../../src/cli/labs';
@@ -46,17 +46,12 @@ for (const lab of labs) {
     const solved = await baselineOf(unwatched(await settle(lab, states.at(-1)!)));
     const orders = fc.shuffledSubarray([swapRoles, reboot], { minLength: 2 });
 
-    const property = fc.asyncProperty(
-      fc.constantFrom(...promises),
-      orders,
-      fc.nat(),
-      async (promise, changes, draw) => {
-        let changed = solved;
-        for (const change of changes) changed = await change(changed, promise, draw);
-        const { isWorse, detail } = await judgePromise(promise, changed.world, false);
-        expect(isWorse, detail.en).toBe(false);
-      },
-    );
-    await fc.assert(property, { seed: studentSeed(lab.id), numRuns: 1, unbiased: true, endOnFailure: true });
+    const property = fc.property(fc.constantFrom(...promises), orders, fc.nat(), async (promise, changes, draw) => {
+      let changed = solved;
+      for (const change of changes) changed = await change(changed, promise, draw);
+      const { isWorse, detail } = await judgePromise(promise, changed.world, false);
+      expect(isWorse, detail.en).toBe(false);
+    });
+    await fc.assert(property, { seed: studentSeed(lab.id), numRuns: 1, plugins: [fc.unbiased()], endOnFailure: true });
   });
 }

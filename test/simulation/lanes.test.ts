@@ -1,5 +1,5 @@
 /** The timeline's lanes are built from the history alone. Under random faults they must agree with the machines themselves. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { roleOn } from '../../src/analysis/judge/roles';
 import { Projector } from '../../src/engine/feeds/projector';
@@ -83,7 +83,7 @@ for (const [seed, numRuns] of [6, 60].entries())
       }
     };
     const step = fc.tuple(fc.constantFrom(...faults), fc.constantFrom(2, 9, 25, 70));
-    const property = fc.asyncProperty(fc.array(fc.noBias(step), { minLength: 3, maxLength: 4 }), async (steps) => {
+    const property = fc.property(fc.array(fc.noBias(step), { minLength: 3, maxLength: 4 }), async (steps) => {
       await play(
         start,
         steps.flatMap(([fault, wait]) => [{ fault }, { wait }]),

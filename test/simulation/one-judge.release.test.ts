@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { baselineOf, forkOf } from '../../src/analysis/stress/baseline';
 import { isInconclusive } from '../../src/analysis/stress/conclusion';
@@ -124,7 +124,7 @@ const from = <Text extends string>(...texts: Text[]) => fc.constantFrom(...texts
 test('whatever breaks a promise is a finding of the stress test, or not judged', { timeout: 900_000 }, async () => {
   let broken = 0;
   const trials = [from(...WORLDS), from(...CHANGES), from('node1', 'node2'), from(...KINDS)] as const;
-  const property = fc.asyncProperty(...trials, async (start, change, machine, kind) => {
+  const property = fc.property(...trials, async (start, change, machine, kind) => {
     const world = await clusterAfter(start, [
       [machine, ENABLE],
       [machine, change],
@@ -149,7 +149,7 @@ test.for(RARE_CASES)(
     let broken = 0;
     const isListed = (result: ScenarioResult) =>
       isReported(result) || (hasNoSpare === true && result.singlePoints.length > 0);
-    const property = fc.asyncProperty(from(...CHANGES), async (change) => {
+    const property = fc.property(from(...CHANGES), async (change) => {
       const world = await clusterAfter(start, [...setup, ['node1', ENABLE], ['node1', change]]);
       const { isWorse, detail } = await judgeUnder(kind, start, world);
       if (!isWorse) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readLab } from '../../src/lab/format/read-lab';
 import { restarted } from '../../src/lab/grading/restart';
@@ -44,7 +44,7 @@ for (const [seed, [command, verdict]] of CHANGES.entries())
     const other = (name: string) => (name === 'node1' ? 'node2' : 'node1');
     const kinds = fc.constantFrom('power-off', 'freeze', 'kill', 'standby', 'reboot', 'split');
 
-    const property = fc.asyncProperty(kinds, node, node, async (kind, machine, holder) => {
+    const property = fc.property(kinds, node, node, async (kind, machine, holder) => {
       const world = await clusterWith(command, machine, holder);
       const variants = [
         world,

@@ -19,8 +19,8 @@ describe.each(Object.keys(SEEDS) as SearchName[])('the %s search', (name) => {
   });
 });
 
-it('the seeds of the fencing search cover every node count, kind of fencing and storage stack', () => {
-  const chosen = SEEDS.fencing.map(configurationOf);
+it('the seeds of the fencing search cover every node count, kind of fencing and storage stack', async () => {
+  const chosen = await Promise.all(SEEDS.fencing.map(configurationOf));
   const values = (key: 'nodes' | 'fencing' | 'storage') => [...new Set(chosen.map((each) => each[key]))].sort();
   expect(values('nodes')).toEqual([2, 3, 4]);
   expect(values('fencing')).toEqual(['levels', 'sbd', 'scsi', 'virsh', 'watchdog', 'xvm']);

@@ -1,5 +1,5 @@
 /** Under random faults and host maps, what the topology says of a cluster is what the history says happened. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { roleOn } from '../../src/analysis/judge/roles';
 import { Projector } from '../../src/engine/feeds/projector';
@@ -104,7 +104,7 @@ for (const [seed, runs] of [10, 120].entries())
     everydayIf(seed === 0),
     async () => {
       const seen = new Set<string>();
-      const property = fc.asyncProperty(fc.noBias(run), async ({ plugs, delay, faults }) => {
+      const property = fc.property(fc.noBias(run), async ({ plugs, delay, faults }) => {
         const map = NODES.map((node, at) => `${node}:${plugs[at]}`).join(';');
         const setup = [['node1', `pcs stonith update kvm "pcmk_host_map=${map}" pcmk_delay_base=${delay}`]] as const;
         const worlds = await playScene({ cluster: 'trio', setup, faults, seconds: 30 });

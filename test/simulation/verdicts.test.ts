@@ -1,5 +1,5 @@
 /** Under random faults, everything that speaks of a service says the same, and a real request bears it out. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { experiment } from '../../src/analysis/diagnosis/experiment';
 import { outagesSince } from '../../src/analysis/judge/downtime';
@@ -47,7 +47,7 @@ for (const name of ['trio', 'san', 'drbd'])
   test(`headline, client, timeline and verdict agree in the ${name} cluster`, everydayIf(name === 'trio'), async () => {
     const baseline = await baselineOf(await startWorld(`after-practice-${name}`, 1));
     const verdicts = new Set<boolean>();
-    const property = fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 3 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 1, maxLength: 3 }), async (steps) => {
       const simulation = Simulation.ofFork(baseline.world);
       const { runtime } = simulation;
       // The page sees only the timeline's snapshots, and the stress test sees every instant.

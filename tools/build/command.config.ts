@@ -91,7 +91,7 @@ export default defineConfig({
     ssr: true,
     ssrEmitAssets: true,
     outDir: FOLDER,
-    target: 'node20',
+    target: 'node26',
     minify: true,
     rolldownOptions: {
       input: { main: ENTRY, library: LIBRARY_ENTRY },

@@ -11,8 +11,8 @@ const RELATIVE_IMPORT = /(?<=(?:from |import[ (])')\.[^']*/g;
 export function moduleCache(): Plugin {
   return {
     name: 'quorate-module-cache',
-    config: () => ({ test: { experimental: { fsModuleCache: true, fsModuleCachePath: FOLDER } } }),
-    configureVitest({ project, vitest, experimental_defineCacheKeyGenerator: addToKey }) {
+    config: () => ({ test: { fsModuleCache: true, fsModuleCachePath: FOLDER } }),
+    configureVitest({ project, vitest, defineCacheKeyGenerator: addToKey }) {
       if (project === vitest.projects[0]) removeOldModules();
       addToKey(({ id, sourceCode }) => {
         // vitest itself overlooks a glob that has a type argument.

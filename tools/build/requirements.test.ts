@@ -1,10 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const nodeOf = (path: string): string => JSON.parse(readFileSync(path, 'utf8')).engines.node;
+test('the package, its scripts and the READMEs ask for the same Node', () => {
+  const { engines, devEngines } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const major = engines.node.replace('>=', '');
 
-test('the package admits the versions of Node that its build runs on', () => {
-  expect(nodeOf('package.json')).toBe(nodeOf('node_modules/vite/package.json'));
+  expect(devEngines.runtime.version).toBe(engines.node);
+  for (const readme of ['README.md', 'README.ko.md'])
+    expect(readFileSync(readme, 'utf8')).toContain(`Node.js ${major} `);
 });
 
 test('no workflow uses an action from before version 5, which runs on Node 20', () => {

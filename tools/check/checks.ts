@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { NOTICES_FILE } from '../build/notices/notices';
 import { MODULES } from '../mutation/modules.mjs';
-import { findNode } from '../smoke/node-versions';
 import { byAuditOfBundle } from './audit';
 import { browserChecks } from './browser-checks';
 import type { Check, Setting } from './check';
@@ -25,7 +24,7 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
       run: 'release',
     },
     { name: 'checkout with CRLF', command: node('tools/run.mjs', 'tools/smoke/checkout.ts', '--crlf'), run: 'sweep' },
-    checkoutOnNode(26),
+    { name: 'checkout with LF', command: node('tools/run.mjs', 'tools/smoke/checkout.ts'), run: 'sweep' },
     {
       name: 'page in one file',
       command: npm('run', '-s', 'build:file', '--', '--logLevel', 'error'),
@@ -57,13 +56,3 @@ const mutationTests = (module: string): Check => ({
   isTraced: true,
   run: 'sweep',
 });
-
-function checkoutOnNode(major: number): Check {
-  const program = findNode(major);
-  return {
-    name: `checkout on Node ${major}`,
-    command: [program ?? 'node', 'tools/run.mjs', 'tools/smoke/checkout.ts'],
-    unavailable: program ? undefined : `Node ${major} is neither on the PATH nor listed in QUORATE_NODES`,
-    run: 'sweep',
-  };
-}

@@ -26,7 +26,7 @@ await build({
   build: {
     ssr: 'tests.js',
     outDir: 'bundled',
-    target: 'node20',
+    target: 'node26',
     rolldownOptions: { output: { codeSplitting: false } },
   },
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withChanges } from '../../src/lab/format/changes';
 import { readHistory } from '../../src/lab/format/released-revisions';
@@ -21,13 +21,13 @@ test('a release keeps the earlier revisions, as changes', () => {
   expect(historyText(kept)).toMatch(/changes:\n +lab\/goals\/web\/weight: 1\n$/);
 });
 
-test('changes restore entries that were added, removed, moved or edited', () => {
+test('changes restore entries that were added, removed, moved or edited', async () => {
   const name = fc.constantFrom('a', 'b/c', '100%', '1..2');
   const goal = fc.record({ id: name, checks: fc.array(fc.nat(3)), weight: fc.nat(2) }, { requiredKeys: ['id'] });
   const lab = fc
     .record({ goals: fc.uniqueArray(goal, { selector: ({ id }) => id }), files: fc.dictionary(name, name) })
     .map((data) => structuredClone(data));
-  fc.assert(
+  await fc.assert(
     fc.property(lab, lab, (from, to) => {
       expect(withChanges(from, changesBetween(from, to))).toEqual(to);
     }),

@@ -14,7 +14,4 @@ export function installedNodes(): Map<string, string> {
   return nodes;
 }
 
-const isSupported = (version: string) => version.localeCompare('v20.19', 'en', { numeric: true }) >= 0;
-
-export const findNode = (major: number): string | undefined =>
-  [...installedNodes()].find(([version]) => version.startsWith(`v${major}.`))?.[1];
+const isSupported = (version: string) => version.localeCompare('v26', 'en', { numeric: true }) >= 0;

@@ -13,7 +13,7 @@ export function importCycle(importsByFile: ReadonlyMap<string, readonly Import[]
   const remaining = new Map([...importsByFile].map(([file, imports]) => [file, imports.flatMap(fileOf)]));
   const nextOf = (file: string) => remaining.get(file)?.find((other) => remaining.has(other));
   // Repeatedly remove files whose imports have all been removed. Every remaining file leads into a cycle.
-  for (let before = 0; before !== remaining.size; ) {
+  for (let before = 0; before !== remaining.size;) {
     before = remaining.size;
     for (const file of remaining.keys()) if (nextOf(file) === undefined) remaining.delete(file);
   }

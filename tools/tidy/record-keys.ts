@@ -5,8 +5,8 @@ import {
   type Node,
   type SourceFile,
   SyntaxKind,
-} from 'typescript/unstable/ast';
-import { API, type Checker, type Type, TypeFlags } from 'typescript/unstable/async';
+} from 'typescript/ast';
+import { API, type Checker, type Type, TypeFlags } from 'typescript/async';
 import type { Source } from './source';
 
 /** `record[key]` or `key in record`. */
@@ -106,10 +106,10 @@ export async function recordKeys(root: string, isChosen: (path: string) => boole
   // The synchronous API hangs under Wine.
   const api = new API();
   try {
-    const [project] = (await api.updateSnapshot({ openProjects: [join(root, 'tsconfig.json')] })).getProjects();
+    const [project] = (await api.createSnapshot({ openProjects: [join(root, 'tsconfig.json')] })).getProjects();
     if (!project) throw new Error(`cannot open the project in ${root}`);
     const problems: string[] = [];
-    for (const file of project.rootFiles) {
+    for (const file of project.program.getRootFileNames()) {
       const path = relative(root, file).replaceAll('\\', '/');
       const isChecked = path.startsWith('src/') && !/\.test\.tsx?$/.test(path) && !EXEMPT.test(path);
       const source = isChecked && isChosen(path) ? await project.program.getSourceFile(file) : undefined;

@@ -14,7 +14,7 @@ import { restrictionCauses } from './placement';
 import { resourceCauses } from './resource';
 import { requestCauses } from './selinux';
 
-export type { Cause, CauseKind, Command, Symptom } from './cause';
+export type { Cause, CauseKind, Symptom } from './cause';
 
 /**
  * The causes of a symptom, the most direct first. Empty if the symptom isn't there or nothing is known to explain it.

@@ -7,7 +7,7 @@ import type { Played } from './rehearsal';
 export function solutionText(steps: readonly Played[], language: Language): string {
   const remarkOn = (step: Played) => (step.error === undefined ? undefined : remarks[language].failed);
   const lines: string[] = [];
-  for (let at = 0; at < steps.length; ) {
+  for (let at = 0; at < steps.length;) {
     const step = steps[at] as Played;
     const isAlike = (other?: Played) =>
       other?.line === step.line && other.command === step.command && remarkOn(other) === remarkOn(step);

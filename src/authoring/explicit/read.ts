@@ -106,7 +106,7 @@ class CellReader {
 export function readExplicit(markdown: string, file = EXERCISE_FILE): ExplicitExercise {
   const { head, body, title, duration, settings, problems } = frontMatterOf(normalized(markdown));
   const reader = new CellReader(body.split('\n'), file);
-  for (let at = head.split('\n').length - 1; at < reader.lines.length; ) at = reader.read(at);
+  for (let at = head.split('\n').length - 1; at < reader.lines.length;) at = reader.read(at);
 
   const { cells } = reader;
   const steps = cells.flatMap((cell) => cell.steps);

@@ -167,7 +167,7 @@ export function partsOf(text: string, isCommand: IsCommand): Part[] {
   const endProse = (at: number) => {
     if (at > proseFrom) parts.push({ kind: 'prose', line: proseFrom + 1, lines: lines.slice(proseFrom, at), info: '' });
   };
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const block = finder.blockAt(at);
     if (block) {
       endProse(at);

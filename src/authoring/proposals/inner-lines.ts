@@ -32,7 +32,7 @@ export function hereDocumentOf(command: string): string[] {
 export function innerLines(lines: readonly string[], isSession: boolean): InnerLine[] {
   const found: InnerLine[] = [];
 
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     let length = 1;
     while (lines[at + length - 1]?.endsWith('\\')) length++;
 

@@ -37,7 +37,7 @@ export class Allowances {
     const usage = this.#usageOf(credentialOf(context));
     const readChunk = chunkReader(context);
     const chunks: Uint8Array[] = [];
-    for (let size = 0; ; ) {
+    for (let size = 0; ;) {
       const chunk = await readChunk()?.catch(() => Promise.reject(new ClassError('invalid')));
       if (!chunk || chunk.done) return Buffer.concat(chunks);
       size += chunk.value.length;

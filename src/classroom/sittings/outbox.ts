@@ -67,7 +67,7 @@ async function sendRun(server: ClassClient, run: Run): Promise<InputReceipt | un
   const entries = run.flatMap((item) => item.entries);
   const end = first + entries.length;
 
-  for (let from = first; ; ) {
+  for (let from = first; ;) {
     const receipt = await sendBatch(server, sitting, { branch, origin, from, entries: entries.slice(from - first) });
     if (receipt.received >= end)
       return run.at(-1)?.isFinal

@@ -23,7 +23,7 @@ const SUITE_ROUNDS = 21;
 const LARGE = { nodes: 32, resources: 1000, settled: true } as const;
 /** Heap limit of the measured process in MB, so that its peak reflects what it needs rather than lazy garbage collection. */
 const HEAP_MB = 200;
-/** Node 20's limit of the young generation. Node 24 lets it grow several times larger, whatever a program needs. */
+/** A limit for the young generation, which Node otherwise lets grow several times larger, whatever a program needs. */
 const SEMI_SPACE_MB = 16;
 /** Over a process that has loaded the scheduler and is otherwise idle, whose size depends on Node's version. */
 const GROWTH_MB_MAX = 180;

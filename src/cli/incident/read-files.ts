@@ -18,7 +18,7 @@ function* chunksOf(path: string, size: number): Generator<Uint8Array> {
   const descriptor = openSync(path, 'r');
   const chunk = new Uint8Array(CHUNK_BYTES);
   try {
-    for (let at = 0; at < size; ) {
+    for (let at = 0; at < size;) {
       const length = readSync(descriptor, chunk, 0, Math.min(CHUNK_BYTES, size - at), at);
       if (length === 0) return;
       at += length;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { sampleSizes } from '../../kernel/test-runs';
 import { runExam } from '../../lab/grading/exam';
@@ -34,7 +34,7 @@ beforeAll(async () => {
 for (const { size, options } of sampleSizes(1, 6))
   test(`the result is the same with one worker, with several, and with none (${size} cases)`, options, async () => {
     const cases = fc.tuple(fc.constantFrom(...EDITS), fc.integer({ min: 2, max: 3 }), fc.subarray(ids));
-    const property = fc.asyncProperty(cases, async ([edit, several, failedBefore]) => {
+    const property = fc.property(cases, async ([edit, several, failedBefore]) => {
       const world = await typed(pair, edit);
       const alone = await runExam(lab, world);
       expect(new Set(alone.faults.map(({ verdict }) => verdict))).toEqual(new Set(['passed', 'failed']));

@@ -20,9 +20,7 @@ export interface TrialOutcome {
  * request runs the trial with that index.
  */
 export type ExamRequest =
-  | { readonly open: ExamSubject }
-  | { readonly prepare: ExamSubject }
-  | { readonly trial: number };
+  { readonly open: ExamSubject } | { readonly prepare: ExamSubject } | { readonly trial: number };
 
 export interface ExamAnswer {
   /** Of `prepare`. It is missing if a goal is unmet, or the cluster is not at rest. */

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { applyDelta, deltaBetween } from './delta';
 
 const stored = <T>(value: T): T => JSON.parse(JSON.stringify(value));
 
-test('a stored delta gives the same JSON, with its fields in the same order', () => {
+test('a stored delta gives the same JSON, with its fields in the same order', async () => {
   const text = fc.array(fc.constantFrom('a'.repeat(127), '😀'.repeat(64), 'b')).map((parts) => parts.join(''));
   const key = fc.constantFrom('a', 'b', '2', '10', '__proto__', 'constructor');
   const leaf = fc.oneof(text, fc.constantFrom(undefined, null, 1, 2, { shared: true }));
@@ -15,7 +15,7 @@ test('a stored delta gives the same JSON, with its fields in the same order', ()
     const made = applyDelta(stored(before), stored(deltaBetween(before, after)));
     expect(JSON.stringify(made)).toBe(JSON.stringify(after));
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
 test('a log that moves on and a file that grows cost only what is new', () => {

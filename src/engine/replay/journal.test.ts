@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runOf } from '../class/run';
 import type { Moment, Origin } from './input-log';
@@ -12,7 +12,7 @@ function typed({ branch, time }: Moment, data: string): Moment {
   return { branch, entries: branch.entries.length, time: time + 10 };
 }
 
-test('a journal gives back the log after any typing, waiting, undo, reload and reset', () => {
+test('a journal gives back the log after any typing, waiting, undo, reload and reset', async () => {
   const step = fc.tuple(fc.constantFrom('type', 'wait', 'undo', 'reload', 'reset'), fc.nat(50));
   const property = fc.property(fc.array(step, { minLength: 20, maxLength: 30 }), (steps) => {
     let moment = started(0);
@@ -32,7 +32,7 @@ test('a journal gives back the log after any typing, waiting, undo, reload and r
       expect(runOf(foldJournal(journal) as Moment)).toEqual(runOf(moment));
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 50 });
+  await fc.assert(property, { seed: 1, numRuns: 50 });
 });
 
 test('a copy of a log is continued without repeating its input', () => {

@@ -18,13 +18,7 @@ export interface Upload {
 }
 
 export type TransferProblem =
-  | FileErrorCode
-  | 'no-shell'
-  | 'locked'
-  | 'bad-name'
-  | 'not-regular'
-  | 'too-large'
-  | 'quota';
+  FileErrorCode | 'no-shell' | 'locked' | 'bad-name' | 'not-regular' | 'too-large' | 'quota';
 
 export interface Transfer {
   /** After ssh, not the terminal's own machine. */

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fewest } from './fewest';
 
 test('keeps exactly the items that are needed', async () => {
   const items = [...Array(20).keys()];
-  const keepsNeeded = fc.asyncProperty(fc.subarray(items, { minLength: 1 }), async (needed) => {
+  const keepsNeeded = fc.property(fc.subarray(items, { minLength: 1 }), async (needed) => {
     expect(await fewest(items, async (some) => needed.every((item) => some.includes(item)))).toEqual(needed);
   });
 

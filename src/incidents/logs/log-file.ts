@@ -37,7 +37,7 @@ function* piecesIn(chunks: Iterable<Uint8Array>): Generator<string> {
   const pending: Uint8Array[] = [];
   for (const chunk of chunks) {
     const rowsEnd = chunk.lastIndexOf(LINE_FEED) + 1;
-    for (let start = 0; start < rowsEnd; ) {
+    for (let start = 0; start < rowsEnd;) {
       // A row that began in an earlier chunk is a piece by itself, so that only it is copied.
       const end = chunk.indexOf(LINE_FEED, pending.length > 0 ? start : start + PIECE_BYTES) + 1 || rowsEnd;
       const rows = chunk.subarray(start, end);

@@ -110,7 +110,7 @@ function differs<T extends object>(before: T, after: T, exceptions: Exceptions<T
 export function haveOtherDaemons(before: Machine['processes'], after: Machine['processes']): boolean {
   const [then, now] = [recordsOf(before), recordsOf(after)];
   // Both process lists are sorted by process id.
-  for (let old = 0, present = 0; old < then.length || present < now.length; ) {
+  for (let old = 0, present = 0; old < then.length || present < now.length;) {
     if (then[old] === now[present]) {
       old++;
       present++;

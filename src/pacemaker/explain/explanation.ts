@@ -12,14 +12,7 @@ export interface ExplainedScore {
 
 /** Why a node cannot run a resource. `unknown-node` means that no constraint allows it there in an opt-in cluster. */
 export type Obstacle =
-  | 'offline'
-  | 'unclean'
-  | 'pending'
-  | 'shutdown'
-  | 'standby'
-  | 'standby-on-fail'
-  | 'maintenance'
-  | 'unknown-node';
+  'offline' | 'unclean' | 'pending' | 'shutdown' | 'standby' | 'standby-on-fail' | 'maintenance' | 'unknown-node';
 
 /** A node that cannot run the resource, with the first reason that excludes it. */
 export interface RuledOut {
@@ -124,8 +117,7 @@ export type Why =
 
 /** Why a healthy resource is restarted: its parameters changed, or an ordering constraint requires it. */
 export type Restart =
-  | { readonly by: 'definition' }
-  | { readonly by: 'ordering'; readonly other: string; readonly task: string };
+  { readonly by: 'definition' } | { readonly by: 'ordering'; readonly other: string; readonly task: string };
 
 /**
  * A node on which the resource is active and that must be fenced. `resource` names the failed resource that caused

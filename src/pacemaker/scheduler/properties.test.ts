@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSizes } from '../../kernel/test-runs';
 import type { Element } from '../../world/xml';
@@ -171,19 +171,23 @@ function apply(cluster: RandomCluster, cib: Element, each: Change): string[] {
 
 describe('whatever the cluster, whatever happens to it', () => {
   for (const { size, options } of sampleSizes(60, Number(process.env.RUNS ?? 300)))
-    it(`nothing exclusive is active twice, constraints hold, and it comes to rest (${size} cases)`, options, () => {
-      fc.assert(
-        fc.property(randomCluster, fc.array(change, { maxLength: 5 }), (cluster, changes) => {
-          let cib = rest(cluster, parseXml(clusterXml(cluster)), []);
-          expectConstraints(cluster, cib);
-          for (const each of changes) {
-            const next = copyElement(cib);
-            const failures = apply(cluster, next, each);
-            cib = rest(cluster, next, failures);
+    it(
+      `nothing exclusive is active twice, constraints hold, and it comes to rest (${size} cases)`,
+      options,
+      async () => {
+        await fc.assert(
+          fc.property(randomCluster, fc.array(change, { maxLength: 5 }), (cluster, changes) => {
+            let cib = rest(cluster, parseXml(clusterXml(cluster)), []);
             expectConstraints(cluster, cib);
-          }
-        }),
-        { numRuns: size, seed: Number(process.env.SEED ?? 11) },
-      );
-    });
+            for (const each of changes) {
+              const next = copyElement(cib);
+              const failures = apply(cluster, next, each);
+              cib = rest(cluster, next, failures);
+              expectConstraints(cluster, cib);
+            }
+          }),
+          { numRuns: size, seed: Number(process.env.SEED ?? 11) },
+        );
+      },
+    );
 });

@@ -1,5 +1,5 @@
 /** Random clusters for properties of the scheduler, drawn by fast-check. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface RandomResource {
   readonly kind: 'primitive' | 'group' | 'clone' | 'promotable';

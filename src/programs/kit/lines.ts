@@ -19,7 +19,7 @@ export class LineReader {
 
   /** Returns the next line without its separator, or null at the end of the input. */
   async next(): Promise<string | null> {
-    for (let searched = this.#at; ; ) {
+    for (let searched = this.#at; ;) {
       const end = this.#text.indexOf(this.separator, searched);
       if (end >= 0) {
         const line = this.#text.slice(this.#at, end);
@@ -39,7 +39,7 @@ export class LineReader {
   /** Reads until a block contains the separator or the input ends. */
   async #more(): Promise<string> {
     const parts: string[] = [];
-    for (let size = 0; !this.#ended && !parts.at(-1)?.includes(this.separator); ) {
+    for (let size = 0; !this.#ended && !parts.at(-1)?.includes(this.separator);) {
       const part = await this.input.read();
       this.#ended = part === null;
       parts.push(part ?? '');

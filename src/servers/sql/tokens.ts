@@ -187,7 +187,7 @@ export class Cursor {
   /** After a `CASE`: the tokens up to and including its `END`. */
   caseBody(): readonly Token[] {
     const from = this.index;
-    for (let depth = 1; depth > 0; ) {
+    for (let depth = 1; depth > 0;) {
       if (depth > MOST_DEPTH) this.fail();
       const { key } = this.next();
       if (key === 'CASE') depth++;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../../kernel/kernel';
 import { Runtime } from '../../kernel/runtime';
@@ -150,7 +150,7 @@ const samples = [
 describe('any command line', () => {
   it('of random pieces ends with an exit status, never with an internal error', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(pieces, { maxLength: 14 }), async (parts) => {
+      fc.property(fc.array(pieces, { maxLength: 14 }), async (parts) => {
         const status = await statusOf(parts.join(' '));
         expect(status).toBeGreaterThanOrEqual(0);
         expect(status).toBeLessThanOrEqual(255);
@@ -167,7 +167,7 @@ describe('any command line', () => {
       fc.oneof(pieces, fc.string({ maxLength: 3 })),
     );
     await fc.assert(
-      fc.asyncProperty(mutation, async ([sample, at, cut, inserted]) => {
+      fc.property(mutation, async ([sample, at, cut, inserted]) => {
         const status = await statusOf(sample.slice(0, at) + inserted + sample.slice(at + cut));
         expect(status).toBeLessThanOrEqual(255);
       }),

@@ -23,9 +23,7 @@ import { parseWord } from './words';
 
 /** What one reading of a line gave. */
 type Read =
-  | { readonly kind: 'line'; readonly text: string }
-  | { readonly kind: 'interrupt' }
-  | { readonly kind: 'end' };
+  { readonly kind: 'line'; readonly text: string } | { readonly kind: 'interrupt' } | { readonly kind: 'end' };
 
 /** What an interactive shell has before it reads its startup files. */
 export function prepareInteractive(shell: Shell): void {

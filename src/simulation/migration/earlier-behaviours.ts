@@ -58,12 +58,7 @@ export type Occasion =
 
 /** The properties of a process table that are false for earlier input. */
 export type InputRule =
-  | 'continuesLines'
-  | 'recoversEditors'
-  | 'abandonsLines'
-  | 'cachesWrites'
-  | 'sparesHereDocuments'
-  | 'splitsPvNames';
+  'continuesLines' | 'recoversEditors' | 'abandonsLines' | 'cachesWrites' | 'sparesHereDocuments' | 'splitsPvNames';
 
 /** Changes whose code loads on demand. */
 export interface Rebuilder {

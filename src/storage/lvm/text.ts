@@ -68,7 +68,7 @@ export function parseText(text: string, duplicate?: (name: string) => void): Sec
     section.set(name, value());
   };
   const root: Section = new Map();
-  for (next(); token !== ''; ) entry(root, 0);
+  for (next(); token !== '';) entry(root, 0);
   return root;
 }
 

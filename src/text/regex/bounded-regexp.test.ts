@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BoundedRegExp, LenientRegExp } from './bounded-regexp';
 import { PatternLimitError } from './limit';
@@ -27,10 +27,10 @@ function expectSameMatches(source: string, flags: string, text: string): void {
   expect(matches(new BoundedRegExp(source + COSTLY, `dg${flags}`))).toEqual(matches(new RegExp(source, `dg${flags}`)));
 }
 
-test('finds the same matches and groups as RegExp', () => {
+test('finds the same matches and groups as RegExp', async () => {
   const texts = fc.string({ unit: fc.constantFrom(...'aaabbA \n한'), maxLength: 6 });
   const flags = fc.constantFrom('', 'i', 'm', 's', 'y');
-  fc.assert(fc.property(patterns(3), flags, texts, expectSameMatches), { seed: 1, numRuns: 1000 });
+  await fc.assert(fc.property(patterns(3), flags, texts, expectSameMatches), { seed: 1, numRuns: 1000 });
 });
 
 test.each([

@@ -95,16 +95,7 @@ export interface SessionView {
  * `directory`: clients have mounted it, but it lies on the machine's own disk.
  */
 export type LayerKind =
-  | 'device'
-  | 'multipath'
-  | 'partition'
-  | 'drbd'
-  | 'volume'
-  | 'mount'
-  | 'guest'
-  | 'directory'
-  | 'export'
-  | 'share';
+  'device' | 'multipath' | 'partition' | 'drbd' | 'volume' | 'mount' | 'guest' | 'directory' | 'export' | 'share';
 
 /** Why a layer waits, or can't be used. */
 export type Obstacle =

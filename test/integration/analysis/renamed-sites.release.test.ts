@@ -1,5 +1,5 @@
 /** A cluster gets the same verdicts and causes whatever its machines, subnets, cards and disks are called. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { attribute } from '../../../src/analysis/causes/attribution';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
@@ -126,7 +126,7 @@ test.each(SLIPS)('with %s', { timeout: 900_000 }, async (name, slip, found) => {
   const expected = await outcomeOf(COURSE, slip(COURSE));
   expect(expected.join('\n')).toMatch(found);
 
-  const isSame = fc.asyncProperty(anyNames, async (names) => {
+  const isSame = fc.property(anyNames, async (names) => {
     expect(await outcomeOf(names, slip(names))).toEqual(expected);
   });
   await fc.assert(isSame, { seed: SEED + name.length, numRuns: RUNS, endOnFailure: true });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { restedEnd } from '../../../src/explain/changes/other-changes';
 import { Replay } from '../../../src/explain/work/replay';
@@ -107,7 +107,7 @@ for (const { size, options } of sampleSizes(1, 8))
   test(`each lasting change is shown with its command, and nothing else (${size} scripts)`, options, async () => {
     const lvm = await courseLab('lvm');
 
-    for (const lines of fc.sample(scripts, { seed: size, numRuns: size })) {
+    for (const lines of await fc.sample(scripts, { seed: size, numRuns: size })) {
       const { changes } = await reportOn(lvm, afterSolution(lines));
       expect(changes.map(({ command }) => command)).toEqual(lines);
     }
@@ -115,7 +115,7 @@ for (const { size, options } of sampleSizes(1, 8))
 
 test('the commands succeed, and cover the topics of facts', async () => {
   const lvm = await courseLab('lvm');
-  const [lines = []] = fc.sample(scripts, { seed: 1, numRuns: 1 });
+  const [lines = []] = await fc.sample(scripts, { seed: 1, numRuns: 1 });
   const replay = await Replay.of(lvm.lab, workOf(lvm, afterSolution(lines)));
   expect(replay.played.flatMap(({ line, status, stderr }) => (status ? `${line.command}: ${stderr}` : []))).toEqual([]);
 
@@ -193,5 +193,5 @@ for (const { size, options } of sampleSizes(200, 3_000))
       const end: World = withValue(start, ['machines', 'node1', 'root', ...entries], damage(inode));
       return lastingChanges(start, end).some(({ key }) => `${key} `.startsWith(`file ${path} `));
     });
-    fc.assert(property, { seed: size, numRuns: size });
+    await fc.assert(property, { seed: size, numRuns: size });
   });

@@ -1,7 +1,7 @@
 // lab-cibs has the distinct CIBs that the labs' first solutions leave, without their status. Each NAME-shown.crm is
 // what `CIB_file=NAME.xml crm configure show` printed on one of the recorder's nodes.
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '../../../src/library/cluster';
 import { validateCib } from '../../../src/pacemaker/cib/schema';
@@ -138,7 +138,7 @@ location l g 5: node1
       expect(idsOf(start)).toContain('l');
 
       await fc.assert(
-        fc.asyncProperty(mistyped, async (line) => {
+        fc.property(mistyped, async (line) => {
           const { cib, exitCode, stderr } = await runOn(start, command, `${line}\n`);
           expect(stderr).not.toMatch(/internal error|undefined|\[object/i);
           expect(validateCib(parseXml(cib), COURSE)).toEqual([]);

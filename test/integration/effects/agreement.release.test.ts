@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Effect, effectsBetween, entriesOf, principal } from '../../../src/lab/effects';
 import { isHeld } from '../../../src/lab/grading/state';
@@ -198,7 +198,7 @@ test.each(AREAS)(
     };
 
     const work = fc.array(fc.oneof(...lines.map(lineFrom)), { minLength: 8, maxLength: 8 });
-    await fc.assert(fc.asyncProperty(work, agrees), { seed: 1, numRuns: 4, endOnFailure: true });
+    await fc.assert(fc.property(work, agrees), { seed: 1, numRuns: 4, endOnFailure: true });
     expect(checkedClaims).toBeGreaterThan(5);
   },
   300_000,

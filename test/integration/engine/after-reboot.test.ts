@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { RELEASE_ONLY, sampleSizes } from '../../../src/kernel/test-runs';
@@ -94,7 +94,7 @@ describe('after a reboot', { timeout: 240_000 }, () => {
     it(`equals a reboot that is typed, and lists what the tools then miss (${size} cases)`, options, async () => {
       const start = await startWorld('san', 1);
       const scopes = fc.constantFrom(null, 'host', ...GUESTS);
-      const property = fc.asyncProperty(fc.subarray([...CHANGES]), scopes, async (kept, scope) => {
+      const property = fc.property(fc.subarray([...CHANGES]), scopes, async (kept, scope) => {
         const { simulation, run, attempt } = machinesOf(start);
         for (const { machine, make } of CHANGES) await run(machine, make);
         for (const { machine, keep } of kept) await run(machine, keep);
@@ -132,7 +132,7 @@ describe('after a reboot', { timeout: 240_000 }, () => {
       const start = await startWorld('after-practice-san', 1);
       const outcomes = new Set<boolean>();
       const scopes = fc.constantFrom(null, 'host', ...GUESTS);
-      const property = fc.asyncProperty(fc.subarray(CLUSTER_SLIPS), scopes, async (slips, scope) => {
+      const property = fc.property(fc.subarray(CLUSTER_SLIPS), scopes, async (slips, scope) => {
         const { simulation, run, attempt } = machinesOf(start);
         for (const [machine, command] of slips) await run(machine, command);
         await run('host', 'sleep 40');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { healthOf } from '../../../src/analysis/health/health';
 import { Recording } from '../../../src/engine/playback/recording';
@@ -66,7 +66,7 @@ test('a test whose first fault costs the client nothing reports the outage of it
 for (const { size, options } of sampleSizes(1, 8))
   test(`a test, its replay and the same fault by hand have one downtime, in ${size} clusters`, options, async () => {
     const kinds = fc.constantFrom(...(['power-off', 'freeze', 'panic', 'isolate'] as const));
-    const property = fc.asyncProperty(kinds, fc.integer({ min: 0, max: 9 }), async (kind, delay) => {
+    const property = fc.property(kinds, fc.integer({ min: 0, max: 9 }), async (kind, delay) => {
       const setup = `pcs stonith update kvm pcmk_delay_base=${delay}s`;
       const ms = await expectOneDowntime(await tested('after-practice-trio', setup, 'web', [kind]));
       expect(ms).toBeGreaterThan(delay * 1000);

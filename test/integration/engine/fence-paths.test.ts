@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { tryFencing } from '../../../src/analysis/diagnosis/fence-trial';
 import { fencingCauses } from '../../../src/analysis/diagnosis/fencing';
@@ -84,9 +84,7 @@ describe.each(Object.entries(FENCE_SETUPS))('the path of %s', (name, { refusals,
 
   test('is marked at the first hop that refuses, whichever slips are made together', RELEASE_ONLY, async () => {
     const start = await prepared(name);
-    const property = fc.asyncProperty(fc.subarray([...refusals], { minLength: 1 }), (slips) =>
-      expectMarked(start, slips),
-    );
+    const property = fc.property(fc.subarray([...refusals], { minLength: 1 }), (slips) => expectMarked(start, slips));
     await fc.assert(property, { seed: 77, numRuns: refusals.length, endOnFailure: true });
   });
 });
@@ -144,7 +142,7 @@ node1# pcs stonith level add 2 node2 pdu-a`;
     const spare = 'node1# for n in node1 node2; do pcs stonith level add 3 $n bmc-$n; done';
     const extras = fc.subarray(name === 'pdu' ? [spare] : []);
     const made = fc.tuple(fc.subarray(slips, { maxLength: 2 }), extras, fc.array(timeouts, { maxLength: 1 }));
-    const property = fc.asyncProperty(made, async (lines) => {
+    const property = fc.property(made, async (lines) => {
       await expectAgreement(await worldAfter(await prepared(name), lines.flat().join('\n')));
     });
     await fc.assert(property, { seed: 77, numRuns: 10, endOnFailure: true });

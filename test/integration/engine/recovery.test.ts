@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { handIn } from '../../../src/engine/class/hand-in';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
@@ -108,7 +108,7 @@ test.each([1, 2])(
       await write(values);
     };
 
-    const [order = []] = fc.sample(fc.shuffledSubarray(STEPS, { minLength: STEPS.length }), { seed, numRuns: 1 });
+    const [order = []] = await fc.sample(fc.shuffledSubarray(STEPS, { minLength: STEPS.length }), { seed, numRuns: 1 });
     let isRemote = false;
     for (const [at, step] of ['type', 'type', ...order, 'type'].entries()) {
       if (step === 'type' || step === 'slow') {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { experiment } from '../../../src/analysis/diagnosis/experiment';
 import { Refusals } from '../../../src/engine/feeds/refusals';
@@ -93,7 +93,7 @@ for (const [seed, [title, scenario]] of Object.entries(SCENARIOS).entries())
     async () => {
       const world = await worldOf(scenario);
       const all = [...scenario.slips];
-      const property = fc.asyncProperty(fc.subarray(all, { minLength: 1 }), (slips) =>
+      const property = fc.property(fc.subarray(all, { minLength: 1 }), (slips) =>
         repairInTurn(world, scenario.attempt, slips),
       );
       await fc.assert(property, { seed, numRuns: 4, examples: [[all]], endOnFailure: true });

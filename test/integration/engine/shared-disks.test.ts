@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sampleSizes } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -62,7 +62,7 @@ for (const { size, options } of sampleSizes(3, 25))
       minLength: 1,
       maxLength: 3,
     });
-    const property = fc.asyncProperty(moves, async (steps) => {
+    const property = fc.property(moves, async (steps) => {
       const { attempt, wait, simulation } = machinesOf(start);
       // The drawing depends on nothing else, so the instants in between look the same.
       const partsOf = ({ machines }: World) =>

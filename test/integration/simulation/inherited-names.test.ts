@@ -1,5 +1,5 @@
 /** To the real tools `constructor` and `__proto__` are names like any other, and JavaScript's objects must not show. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { everydayIf } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -66,7 +66,7 @@ const lines = Object.entries({ node1: ON_NODE, host: ON_HOST }).flatMap(([machin
     .map((line) => ({ machine, line })),
 );
 /** The one name that can be mistaken in a write as well as in a read goes to every line; one of the others is drawn. */
-const drawn = fc.sample(fc.constantFrom(...NAMES.slice(1)), { seed: SEED, numRuns: lines.length });
+const drawn = await fc.sample(fc.constantFrom(...NAMES.slice(1)), { seed: SEED, numRuns: lines.length });
 const cases = lines.flatMap((each, at) => [NAMES[0], drawn[at]].map((name = '') => ({ ...each, name })));
 
 for (const { machine, line, name } of cases)

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { sampleSizes } from '../../../src/kernel/test-runs';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -88,7 +88,7 @@ describe('three copies', { timeout: 120_000 }, () => {
       const world = await replicated('');
       const step = fc.tuple(fc.constantFrom(...NODES), fc.constantFrom('write', 'write', 'disconnect', 'connect'));
       await fc.assert(
-        fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 14 }), async (steps) => {
+        fc.property(fc.array(step, { minLength: 10, maxLength: 14 }), async (steps) => {
           const { run, attempt, wait } = machinesOf(world);
           const written: string[] = [];
           for (const [at, [node, action]] of steps.entries()) {

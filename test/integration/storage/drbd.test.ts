@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { misnamedNodes } from '../../../src/analysis/causes/replicas';
 import { clustersOf } from '../../../src/analysis/facts/clusters';
@@ -152,7 +152,7 @@ describe('DRBD', { timeout: 60_000 }, () => {
           maxLength: 14,
         });
         const ends = new Set<string>();
-        const property = fc.asyncProperty(steps, async (course) => {
+        const property = fc.property(steps, async (course) => {
           const { attempt, run, onBoth } = labOf(mirrored);
           const written: string[] = [];
           for (const [at, [node, action]] of course.entries()) {

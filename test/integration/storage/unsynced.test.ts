@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { appliesTo } from '../../../src/analysis/health/trials';
 import { hasChanged } from '../../../src/analysis/stress/job-traces';
@@ -177,7 +177,7 @@ describe('a power cut on the system disk', () => {
     const steps = fc.array(step, { maxLength: 8 }).map((each) => [...each, 'true'].join('; '));
 
     await fc.assert(
-      fc.asyncProperty(steps, steps, async (before, after) => {
+      fc.property(steps, steps, async (before, after) => {
         const command = `${before}; mkdir -p d/s; echo saved > a; mv a d/s/f; sync d/s/f; ${after}`;
         expect(fileOn(await cutAfter(world, command), '/root/d/s/f')).toBe('saved\n');
       }),

@@ -7,7 +7,7 @@ export async function shrink(start: World, failure: Failure): Promise<Failure> {
   let size = failure.moves.length;
   do {
     size = Math.ceil(Math.min(size, smallest.moves.length) / 2);
-    for (let at = 0; at < smallest.moves.length; ) {
+    for (let at = 0; at < smallest.moves.length;) {
       const shorter = await failureOf(start, smallest.moves.toSpliced(at, size));
       if (shorter?.rule === failure.rule) smallest = shorter;
       else at += size;

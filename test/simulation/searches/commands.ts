@@ -1,5 +1,5 @@
 /** Mutated command lines. Each must end with an exit status, never with an internal error. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
 
@@ -112,8 +112,10 @@ const LINES_PER_ROUND = 200;
 
 export async function searchCommands(seed: number): Promise<void> {
   const start = await startWorld('ready', 1);
+  const lines = await fc.sample(commandLine, { seed, numRuns: LINES_PER_ROUND });
+
   let simulation = new Simulation(start);
-  for (const [index, line] of fc.sample(commandLine, { seed, numRuns: LINES_PER_ROUND }).entries()) {
+  for (const [index, line] of lines.entries()) {
     const machine = index % 3 === 0 ? 'node2' : 'node1';
     try {
       const { status } = await simulation.command(machine, line, { limit: 20_000 });

@@ -2,7 +2,7 @@
  * Random faults on a randomly configured cluster whose fencing works. Nothing may be active twice, no synced file may be lost, and
  * after a repair everything must run again.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Fault } from '../../../src/faults/fault';
 import type { Danger } from '../../../src/world/danger';
 import type { World } from '../../../src/world/world';
@@ -107,12 +107,13 @@ export async function fencingViolations(
   return violations.length > 0 ? [...violations, transcript(world, [...commands, ...played])] : [];
 }
 
-export function configurationOf(seed: number): Configuration {
-  return fc.sample(configurations, { seed, numRuns: 1, unbiased: true })[0] as Configuration;
+export async function configurationOf(seed: number): Promise<Configuration> {
+  const [configuration] = await fc.sample(fc.noBias(configurations), { seed, numRuns: 1 });
+  return configuration as Configuration;
 }
 
 export async function searchFencing(seed: number): Promise<void> {
-  const configuration = configurationOf(seed);
+  const configuration = await configurationOf(seed);
   try {
     const { world, commands } = clusterSetup(configuration);
     const start = await setUp(world, commands);

@@ -1,5 +1,5 @@
 /** Random faults and commands on a cluster without fencing. After a repair all nodes and resources must be back. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Fault } from '../../../src/faults/fault';
 import type { World } from '../../../src/world/world';
 import { ExclusionChecker, recoveryViolations } from '../checkers';

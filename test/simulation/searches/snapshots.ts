@@ -1,6 +1,6 @@
 /** Random work and faults around a snapshot. A revert must restore the machine exactly, and leave shared disks as others wrote them. */
 import { deepStrictEqual, strictEqual } from 'node:assert';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Fault } from '../../../src/faults/fault';
 import { injectFault } from '../../../src/faults/inject';
 import { Simulation } from '../../../src/simulation/simulation';

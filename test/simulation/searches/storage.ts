@@ -3,7 +3,7 @@
  * file as it was at some moment since the last sync.
  */
 import { deepStrictEqual, ok } from 'node:assert';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { parseWorld } from '../../../src/simulation/saved-world';
 import { Simulation } from '../../../src/simulation/simulation';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface PatternCase {
   /** An extended regular expression. */
@@ -33,7 +33,7 @@ function patterns(atoms: readonly string[], depth: number): fc.Arbitrary<string>
   return fc.array(branch, { minLength: 1, maxLength: 3 }).map((branches) => branches.join('|'));
 }
 
-export function generateCases(seed: number, count: number): PatternCase[] {
+export function generateCases(seed: number, count: number): Promise<PatternCase[]> {
   const cases = ALPHABETS.flatMap(({ atoms, words }) => {
     const subject = fc.array(fc.constantFrom(...words), { minLength: 1, maxLength: 7 }).map((parts) => parts.join(''));
     const subjects = fc.array(subject, { minLength: SUBJECTS_PER_PATTERN, maxLength: SUBJECTS_PER_PATTERN });
@@ -46,5 +46,5 @@ export function generateCases(seed: number, count: number): PatternCase[] {
     });
   });
 
-  return fc.sample(fc.oneof(...cases), { seed, numRuns: count, unbiased: true });
+  return fc.sample(fc.noBias(fc.oneof(...cases)), { seed, numRuns: count });
 }

@@ -28,7 +28,7 @@ function outputOf(command: string): string {
 
 const [seed = 1, count = 400] = process.argv.slice(2).map(Number);
 
-for (const each of [...WRITTEN, ...generateCases(seed, count)]) {
+for (const each of [...WRITTEN, ...(await generateCases(seed, count))]) {
   const outputs = Object.entries(commandsFor(each)).map(([name, command]) => [name, outputOf(command)]);
   const recorded: RecordedPattern = { ...each, outputs: Object.fromEntries(outputs) };
   console.log(JSON.stringify(recorded));

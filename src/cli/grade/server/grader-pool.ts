@@ -52,7 +52,7 @@ export class GraderPool {
     for (const grader of this.#idle.splice(kept)) void grader.close();
   }
 
-  /** Node 20 tells only the whole process's time, so each replay is charged an equal share. */
+  /** Each replay is charged an equal share of the whole process's time. */
   #chargeRunning(): void {
     const { user, system } = process.cpuUsage();
     const totalMs = (user + system) / 1000;

@@ -110,7 +110,7 @@ function idsOf(listed: readonly ListedNode[], members: readonly Node[]): Map<str
   const ids = new Map<string, number>();
   for (const { name, nodeId } of wanted) {
     let id = nodeId;
-    if (id <= 0 || [...ids.values()].includes(id)) for (id = 1; taken.has(id); ) id++;
+    if (id <= 0 || [...ids.values()].includes(id)) for (id = 1; taken.has(id);) id++;
     taken.add(id);
     ids.set(name, id);
   }

@@ -13,10 +13,7 @@ export type NotificationTask = `${'' | 'confirmed-'}${'pre' | 'post'}_notify_${P
 
 /** An action of the controller or the fencer. One that has no resource includes its node's name, to be unique. */
 type ClusterTask =
-  | 'clear_failcount'
-  | 'lrm_delete'
-  | 'maintenance_nodes'
-  | `${'stonith' | 'do_shutdown' | 'probe_again'}-${string}`;
+  'clear_failcount' | 'lrm_delete' | 'maintenance_nodes' | `${'stonith' | 'do_shutdown' | 'probe_again'}-${string}`;
 
 /** A pseudo-action that waits for the stops on a node, or for enough members of a set or clone. */
 type BarrierTask = `load_stopped_${string}` | `${'one-or-more' | 'clone-one-or-more'}:${string}`;

@@ -27,7 +27,7 @@ export function interleave(draft: Draft): void {
     (each) => !isDownward(each) && (each.implies.includes('gates') || each.implies.includes('triggers')),
   );
   // Repeat until nothing changes, because an unassigned instance may have been another instance's partner.
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const ordering of binding)
       for (const [partner, instance] of pairs(draft, ordering))

@@ -43,7 +43,7 @@ export function simulate(
   const done = new Set<GraphAction>();
   let aborted = false;
   let waiting: readonly Synapse[] = transition.synapses;
-  for (let before = -1; waiting.length !== before; ) {
+  for (let before = -1; waiting.length !== before;) {
     before = waiting.length;
     waiting = waiting.filter(({ priority, inputs, actions }) => {
       if ((aborted && (priority ?? 0) < INFINITY) || !inputs.every((each) => done.has(each))) return true;

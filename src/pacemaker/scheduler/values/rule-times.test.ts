@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseXml } from '../../../xml/parse';
 import { formatMoment } from './iso8601';
@@ -28,7 +28,7 @@ test.each([
   expect(found.map(({ at }) => formatMoment(at))).toEqual(times);
 });
 
-test('the first turn of a date_spec is the one that trying every second finds', () => {
+test('the first turn of a date_spec is the one that trying every second finds', async () => {
   const TRIED_SECONDS = 2 * 3600;
   const range = (name: string, least: number, most: number) =>
     fc.option(
@@ -47,5 +47,5 @@ test('the first turn of a date_spec is the one that trying every second finds', 
     const [first] = ruleTimes([parseXml(`<rule id="r">${spec(ranges.join(' '))}</rule>`)], now);
     expect(Math.min(first?.at ?? Number.POSITIVE_INFINITY, now + TRIED_SECONDS)).toBe(turn);
   });
-  fc.assert(property, { seed: 4, numRuns: 20 });
+  await fc.assert(property, { seed: 4, numRuns: 20 });
 });

@@ -182,7 +182,7 @@ export async function unreadResults(cursor = storedCursor()): Promise<Submission
     const latest = await server.view();
     await fetchEntries(latest.entries);
     const received = (await isCursorValid(cursor, server)) ? cursor.received : 0;
-    for (let after = received; after < latest.results; ) {
+    for (let after = received; after < latest.results;) {
       const results = await server.results(after);
       unread.push(...results.map(submissionOf));
       after = results.at(-1)?.number ?? latest.results;

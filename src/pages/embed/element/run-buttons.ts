@@ -77,6 +77,7 @@ function linesOf(block: HTMLElement): CommandLine[] {
 
   // Numbered lines, as in reveal.js, are the rows of a table.
   const cells = [...code.querySelectorAll('td:last-child')];
+  // biome-ignore lint/performance/useDomNodeTextContent: a <br> must become a line break
   const text = cells.length > 0 ? cells.map((cell) => cell.textContent).join('\n') : code.innerText;
 
   return commandLines(text, code.closest(CONSOLE) !== null).map((line) => ({

@@ -3,8 +3,7 @@ import { useSession } from '../../shared/state/session';
 
 /** All but `insecure` come from the service worker, tools/build/service-worker.js. */
 export type OfflineStatus =
-  | { readonly state: 'downloading'; readonly percent: number }
-  | { readonly state: 'ready' | 'failed' | 'insecure' };
+  { readonly state: 'downloading'; readonly percent: number } | { readonly state: 'ready' | 'failed' | 'insecure' };
 
 /** Null until the download begins, and where an offline copy doesn't apply. */
 export const useOffline = create<{ status: OfflineStatus | null }>()(() => ({ status: null }));

@@ -19,7 +19,7 @@ export const telnet = program(
     const connection = await openConnection(process, address, port);
     if (connection.kind !== 'connected') refuse(`telnet: connect to address ${address}: ${connectError(connection)}`);
     await process.stdout.write(`Connected to ${host}.\nEscape character is '^]'.\n`);
-    for (let escaped = false; ; ) {
+    for (let escaped = false; ;) {
       const line = (await process.stdin.readLine()) ?? refuse('Connection closed by foreign host.');
       if ((escaped ? /^[qc]/ : /\x1d[qc]/).test(line)) return process.stdout.write('Connection closed.\n');
       escaped = line.includes('\x1d');

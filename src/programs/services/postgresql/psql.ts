@@ -158,7 +158,7 @@ class Psql {
       return next();
     };
     const step = (work: () => Promise<unknown>) => this.#try(file ? `psql:${file}:${number}: ` : '', work);
-    for (let rest: string | null = ''; this.#end === undefined; ) {
+    for (let rest: string | null = ''; this.#end === undefined;) {
       rest ||= await this.#lines();
       if (rest === null) break;
       const tail: string = this.#buffer.feed(rest);

@@ -102,7 +102,7 @@ export function append(segments: Area[], area: Area): void {
 export function allocate(segments: Area[], wanted: number, space: readonly Area[]): void {
   if (extentsIn(space) < wanted)
     throw new LvmError(`Insufficient free space: ${wanted} extents needed, but only ${extentsIn(space)} available`);
-  for (let left = wanted; left > 0; ) {
+  for (let left = wanted; left > 0;) {
     const last = segments.at(-1);
     const free = space.filter(({ extents }) => extents > 0);
     const near = free.filter(({ pv }) => pv === last?.pv);

@@ -18,7 +18,7 @@ export function take(free: Area, extents: number): Area {
 }
 
 function growStripes(lv: LogicalVolume, stripes: number, extents: number, space: readonly Area[]): void {
-  for (let left = extents / stripes; left > 0; ) {
+  for (let left = extents / stripes; left > 0;) {
     const free = space
       .filter((area) => area.extents > 0)
       .toSorted((a, b) => Math.min(b.extents, left) - Math.min(a.extents, left));

@@ -4,7 +4,7 @@ import type { Process } from '../../../shell/process';
 export async function choose(process: Process, lines: readonly string[], first: number): Promise<number> {
   const { tty, stdin, stdout } = process;
   const ask = async () => {
-    for (let at = first; ; ) {
+    for (let at = first; ;) {
       const rows = tty?.rows ?? lines.length;
       const top = Math.max(0, at - rows + 1);
       const shown = lines

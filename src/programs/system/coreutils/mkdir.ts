@@ -42,7 +42,7 @@ export const mkdir = program(
 /** The path and those above it that don't exist, the topmost first. */
 function missingParents(process: Process, path: string): string[] {
   const missing: string[] = [];
-  for (let at = path.replace(/\/+$/, ''); at !== '' && !lookup(process.machine, absolute(process, at)); ) {
+  for (let at = path.replace(/\/+$/, ''); at !== '' && !lookup(process.machine, absolute(process, at));) {
     missing.unshift(at);
     at = at.includes('/') ? at.slice(0, at.lastIndexOf('/')) : '';
   }

@@ -43,7 +43,7 @@ export const shuf = program(
       holdingItems(count);
       const moved = new Map<number, number>();
       const out: string[] = [];
-      for (let left = length; out.length < count && left > 0; ) {
+      for (let left = length; out.length < count && left > 0;) {
         const at = randomWord(world) % left;
         const place = moved.get(at) ?? at;
         out.push(numbers ? String(numbers.first + place) : (lines[place] as string));

@@ -66,7 +66,7 @@ function itemsOf(text: string): Item[] {
   }
   const plain = units.map(({ byte, escaped }) => (escaped ? '\0' : String.fromCharCode(byte))).join('');
   const items: Item[] = [];
-  for (let i = 0; i < units.length; ) {
+  for (let i = 0; i < units.length;) {
     const rest = plain.slice(i);
     const named = /^\[:([a-z]*):\]/.exec(rest);
     if (named) {

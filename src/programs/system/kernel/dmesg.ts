@@ -52,7 +52,7 @@ const run = program(
       await process.stdout.write(`${decode}${time}${entry.message}\n`);
     };
     for (const entry of ring) await show(entry);
-    for (let last = machine.log.at(-1); options.has('follow'); ) {
+    for (let last = machine.log.at(-1); options.has('follow');) {
       const log = await process.until(({ machines }) => {
         const present = machines[process.machineName]?.log;
         return present?.at(-1) === last ? undefined : present;

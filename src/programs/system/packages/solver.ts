@@ -133,7 +133,7 @@ export function planUpgrade(
 export function planRemove(machine: Machine, names: readonly string[], plan: Transaction): Problem | null {
   const gone = new Set(names);
   plan.remove.push(...names);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const name of Object.keys(machine.packages).sort()) {
       if (gone.has(name)) continue;
@@ -152,7 +152,7 @@ export function planRemove(machine: Machine, names: readonly string[], plan: Tra
       text: `Error: \n Problem: The operation would result in removing the following protected packages: ${isProtected.join(', ')}\n(try to add '--skip-broken' to skip uninstallable packages or '--nobest' to use not only best candidate packages)\n`,
     };
   }
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const name of Object.keys(machine.packages).sort()) {
       const present = entryOf(machine.packages, name);

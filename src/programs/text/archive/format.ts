@@ -112,7 +112,7 @@ export class ArchiveReader {
   }
 
   push(bytes: Uint8Array): void {
-    for (let at = 0; this.state === 'open' && (at < bytes.length || this.#missing === 0); ) {
+    for (let at = 0; this.state === 'open' && (at < bytes.length || this.#missing === 0);) {
       const part = bytes.subarray(at, at + this.#missing);
       at += part.length;
       this.#missing -= part.length;

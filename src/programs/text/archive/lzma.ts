@@ -145,7 +145,7 @@ export class Lzma {
   /** Adds `size` bytes to the text. */
   read(packed: Uint8Array, text: number[], size: number): void {
     this.#coder = decoder(packed);
-    for (const end = text.length + size; text.length < end; ) {
+    for (const end = text.length + size; text.length < end;) {
       const phase = text.length & 3;
       if (!this.#bit(AT.match + this.#state * 4 + phase)) text.push(this.#literal(text, text.length));
       else
@@ -159,7 +159,7 @@ export class Lzma {
     const packed: number[] = [];
     const words = new DataView(text.buffer, text.byteOffset, text.length);
     this.#coder = encoder(packed);
-    for (let place = from; place < text.length; ) {
+    for (let place = from; place < text.length;) {
       const hash = place + 4 > text.length ? 0 : (Math.imul(words.getInt32(place), 0x9e3779b1) >>> 12) % seen.length;
       const earlier = seen[hash] as number;
       seen[hash] = place;

@@ -28,7 +28,7 @@ export function membersOf(process: Process, name: string): Map<string, Member> {
   if (number(end, 4) !== 0x06054b50) refuse(`[${name}]\n  End-of-central-directory signature not found.`, 9);
   const members = new Map<string, Member>();
   let size = 0;
-  for (let at = number(end + 16, 4); number(at, 4) === 0x02014b50; ) {
+  for (let at = number(end + 16, 4); number(at, 4) === 0x02014b50;) {
     const [header, length, stamp, deflated] = [
       number(at + 42, 4),
       number(at + 28, 2),

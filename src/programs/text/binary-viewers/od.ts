@@ -64,7 +64,7 @@ const sizeNames: Readonly<Record<string, number>> = { C: 1, S: 2, I: 4, L: 8, F:
 /** The formats of a type string such as `x1z`; or what is wrong with it. */
 function formatsOf(type: string): Format[] | string {
   const formats: Format[] = [];
-  for (let rest = type; rest !== ''; ) {
+  for (let rest = type; rest !== '';) {
     const match = /^([acdfoux])(\d+|[CSILFD])?(z?)/.exec(rest);
     if (!match) return `invalid character '${rest.charAt(0)}' in type string ${quoted(type)}`;
     const [whole, letter = '', given, text = ''] = match;

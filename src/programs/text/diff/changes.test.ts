@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changesBetween } from './changes';
 
@@ -19,9 +19,9 @@ test.each([
   [4_000, 15],
 ])(
   'the changes make one text of up to %i lines the other',
-  (maxLength, numRuns) => {
+  async (maxLength, numRuns) => {
     const text = fc.array(fc.constantFrom(...'abcd'), { maxLength, size: 'max' });
-    fc.assert(fc.property(text, text, expectToLead), { seed: 1, numRuns });
+    await fc.assert(fc.property(text, text, expectToLead), { seed: 1, numRuns });
   },
   30_000,
 );

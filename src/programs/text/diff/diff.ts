@@ -73,9 +73,7 @@ export const diff = program(
 
 /** What is there at a path; null: nothing. */
 type Found =
-  | { readonly kind: 'text'; readonly text: string; readonly time: number }
-  | { readonly kind: 'directory' }
-  | null;
+  { readonly kind: 'text'; readonly text: string; readonly time: number } | { readonly kind: 'directory' } | null;
 
 class Comparison {
   readonly #key: (line: string) => string;

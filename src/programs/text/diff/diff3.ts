@@ -32,7 +32,7 @@ export function hunksOf(texts: readonly (readonly string[])[]): Hunk[] {
     let { to } = first;
     const before: readonly [number, number] = [...grown];
     const taken: [boolean, boolean] = [false, false];
-    for (let goesOn = true; goesOn; ) {
+    for (let goesOn = true; goesOn;) {
       goesOn = false;
       for (const side of [0, 1] as const) {
         const change = sides[side][next[side]];

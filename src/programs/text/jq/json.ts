@@ -132,7 +132,7 @@ export class JsonReader {
 
   #string(): string {
     let out = '';
-    for (this.#at++; ; ) {
+    for (this.#at++; ;) {
       const end = /["\\]/.exec(this.text.slice(this.#at));
       if (!end) {
         this.#at = this.text.length;

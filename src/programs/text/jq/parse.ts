@@ -79,7 +79,7 @@ const OPERATOR = /^(?:\?\/\/|\/\/=|\/\/|\|=|\+=|-=|\*=|\/=|%=|==|!=|<=|>=|\.\.|[
 
 function tokensOf(source: string): Token[] {
   const tokens: Token[] = [];
-  for (let at = 0; at < source.length; ) {
+  for (let at = 0; at < source.length;) {
     const rest = source.slice(at);
     const skipped = /^(?:\s+|#[^\n]*)+/.exec(rest)?.[0];
     if (skipped) {

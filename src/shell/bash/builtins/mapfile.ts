@@ -46,7 +46,7 @@ export async function mapfile(shell: Shell, args: readonly string[]): Promise<nu
     array.items.set(index++, strip && text.endsWith(delimiter) ? text.slice(0, -1) : text);
     taken++;
   };
-  for (let size = 0; count === 0 || taken < count; ) {
+  for (let size = 0; count === 0 || taken < count;) {
     const part = await file.read(shell.process, { delimiter });
     if (part === null) {
       if (line !== '') keep(line);

@@ -95,7 +95,7 @@ async function readRecord(
     return file.read(shell.process, { delimiter: '\n', ...(deadline === undefined ? {} : { deadline }) });
   };
   try {
-    for (let size = 0; options.count === null || [...text].length < options.count; ) {
+    for (let size = 0; options.count === null || [...text].length < options.count;) {
       const part = await next();
       if (part === null) return { text, marks, ended: true, timedOut: false };
       // A mark takes several times what its character does.

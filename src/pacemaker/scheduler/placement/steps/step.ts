@@ -9,8 +9,7 @@ export type Prerequisites = Iterable<Resource>;
 
 /** One step in placing a resource. A generator step resumes after each resource that it yields has been placed. */
 export type Step<R extends Resource> =
-  | ((board: Board, resource: R) => Prerequisites)
-  | ((board: Board, resource: R) => void);
+  ((board: Board, resource: R) => Prerequisites) | ((board: Board, resource: R) => void);
 
 export const awaitPrimaries = (board: Board, resource: Resource): Prerequisites =>
   board.links.primaries.of(resource).map(({ primary }) => primary);

@@ -4,16 +4,7 @@ import type { ShotView, WaitKind } from '../../../../views/mechanism-view';
 
 /** `astray`: it hit another machine. `missed`: it hit none. `assumed`: the wait for the target's watchdog is over. */
 export type ShotPhase =
-  | 'requested'
-  | 'delayed'
-  | 'watchdog'
-  | 'firing'
-  | 'done'
-  | 'assumed'
-  | 'astray'
-  | 'missed'
-  | 'failed'
-  | 'abandoned';
+  'requested' | 'delayed' | 'watchdog' | 'firing' | 'done' | 'assumed' | 'astray' | 'missed' | 'failed' | 'abandoned';
 
 const WAITING: Partial<Record<WaitKind, ShotPhase>> = {
   'fence-delay': 'delayed',

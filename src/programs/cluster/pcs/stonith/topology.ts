@@ -7,9 +7,7 @@ import { parseOptions } from '../text';
 
 /** Whom a level is for. */
 export type Target =
-  | { kind: 'node'; text: string }
-  | { kind: 'regexp'; text: string }
-  | { kind: 'attrib'; name: string; value: string };
+  { kind: 'node'; text: string } | { kind: 'regexp'; text: string } | { kind: 'attrib'; name: string; value: string };
 
 export const SECTION = 'fencing-topology';
 

@@ -57,7 +57,7 @@ export class Screen {
     name: (item: Item) => string,
     first = 0,
   ): Promise<Item | undefined> {
-    for (let at = Math.max(0, first); ; ) {
+    for (let at = Math.max(0, first); ;) {
       const key = await this.key([], ['', this.centred(title), '', ...this.list(items.map(name), at)]);
       if (key === 'Enter') return items[at];
       if (key === 'Escape' || key === 'q') return undefined;

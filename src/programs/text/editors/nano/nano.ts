@@ -238,7 +238,7 @@ class Nano {
     if (put === null) return;
     let [count, all] = [0, false];
     this.#sought = what;
-    for (let line = 0, ch = 0; line < this.#document.lines.length; ) {
+    for (let line = 0, ch = 0; line < this.#document.lines.length;) {
       const found = (this.#document.lines[line] as string).toLowerCase().indexOf(what.toLowerCase(), ch);
       if (found < 0) {
         [line, ch] = [line + 1, 0];

@@ -166,7 +166,7 @@ export class Display {
   async show(lines: readonly string[], above = ''): Promise<string> {
     const all = [...(above === '' ? [] : [above]), ...lines];
     await this.write(`\x1b[${this.rows};1H\x1b[K`);
-    for (let from = 0; ; ) {
+    for (let from = 0; ;) {
       const upTo = from + this.rows - 1;
       await this.write(
         all

@@ -277,7 +277,7 @@ export class Surface extends Emitter {
 
   *#characters(from: Place, forward: boolean): Generator<{ character: string; at: Pos }> {
     const step = forward ? 1 : -1;
-    for (let { line, ch } = from; line >= 0 && line <= this.lastLine(); ) {
+    for (let { line, ch } = from; line >= 0 && line <= this.lastLine();) {
       const text = this.getLine(line);
       for (; ch >= 0 && ch < text.length; ch += step) yield { character: text[ch] as string, at: new Pos(line, ch) };
       line += step;

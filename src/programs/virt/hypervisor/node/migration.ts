@@ -188,7 +188,7 @@ async function transfer(request: MigrationRequest, address: string, port: number
   const { name, source, mode, timeoutMs = Number.POSITIVE_INFINITY } = request;
   const { process } = source;
   let heardAt = process.world.now;
-  for (let percent = 0; percent < 100; ) {
+  for (let percent = 0; percent < 100;) {
     const { startedAt } = jobOf(process.world, request);
     const { memoryMib, migrationLimits } = findDomain(source.world, name);
     if (mode === 'paused' || process.world.now - startedAt >= timeoutMs) source.transact((view) => pause(view, name));
