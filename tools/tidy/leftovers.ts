@@ -22,6 +22,9 @@ export const leftovers: Rule = (source) => {
         expression.argument.type === 'Identifier'
       )
         found.push(source.finding(node, `void ${expression.argument.name} only hides an unused variable: remove it`));
+
+      if (source.text.startsWith('fc.assert(', node.start))
+        found.push(source.finding(node, 'this property cannot fail its test: await it'));
     },
   });
   for (const comment of source.comments)

@@ -82,6 +82,7 @@ describe('determinism rules', () => {
 describe('leftovers', () => {
   it.each([
     ['void name;', 'void promise();'],
+    ['fc.assert(property);', 'await fc.assert(property);'],
     ['if (a) b();\nelse b();', 'if (a) b();\nelse c();'],
     ['if (a) {\n  b(1);\n} else {\n    b( 1 );\n}', 'if (a) b();'],
     ["x = a ? ' ' : ' ';", "x = a ? ' ' : '  ';"],
