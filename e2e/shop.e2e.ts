@@ -37,7 +37,7 @@ test('a learner sees a disaster, survives it, and finds the same shop after othe
   await shop.build(FIRST_STAGE);
   await expect(survival).toHaveText('Changed since it survived 0 of 10.');
   await shop.test();
-  await expect(tiles.first()).toHaveAccessibleName(/Passed, back in \d+ s/);
+  await expect(tiles.first()).toHaveAccessibleName(/back in \d+ s.*, Passed/);
   await expect(tiles.nth(1)).toHaveAttribute('data-state', 'failed');
   await expect(panel.getByRole('button', { name: 'Next step: Your first cluster in a minute' })).toBeVisible();
   await page.screenshot({ path: info.outputPath('one-survived.png') });

@@ -16,8 +16,8 @@ test('the stress test fills its matrix, names a cause, replays a cell and can be
   expect(await student.type('hostname', 'node1')).toContain('node1.example.com');
   await expect(panel).toHaveAttribute('data-phase', 'done', { timeout: 120_000 });
 
-  await expect(panel.getByRole('button', { name: /^web is killed: nothing found/ })).toBeVisible();
-  await panel.getByRole('button', { name: /^Split: node1 \| node2: failed/ }).click();
+  await expect(panel.getByRole('button', { name: /web is killed, nothing found$/ })).toBeVisible();
+  await panel.getByRole('button', { name: /, Split: node1 \| node2, failed$/ }).click();
   const details = panel.getByRole('region', { name: 'Split: node1 | node2' });
   await expect(details).toContainText(/web is active on several nodes at once.*no fence device/);
   const { violations } = await new AxeBuilder({ page }).include('.stress-panel').analyze();

@@ -32,7 +32,7 @@ test('a lost fence race is played although a goal is open, and its card outlasts
   const card = column.result.locator('[data-card]').first();
 
   await column.runTest('failed');
-  await expect(column.tile('A cut link')).toHaveAccessibleName('A cut link, Failed, node1 was fenced');
+  await expect(column.tile('A cut link')).toHaveAccessibleName('A cut link, node1 was fenced, Failed');
   await expect(page.locator('.playback-bar')).toHaveAttribute('data-failed', 'true');
   await expect(column.result.locator('.tile[data-state="passed"]')).toHaveCount(0);
   await expect(points).toContainText('2 / 6 points');

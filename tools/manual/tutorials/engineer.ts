@@ -46,6 +46,6 @@ export async function playStress(page: Page): Promise<void> {
   await button(page, 'Run the stress test').click();
 
   const panel = page.locator('.stress-panel[data-phase="done"]');
-  await panel.getByRole('button', { name: /^Split: node1 \| node2: failed/ }).click();
+  await panel.getByRole('button', { name: /, Split: node1 \| node2, failed$/ }).click();
   await writePicture('stress', page);
 }

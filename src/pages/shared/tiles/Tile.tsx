@@ -29,7 +29,7 @@ export function Tile({ tile: { picture, name, state, outcome, tries = 1 }, isSel
   const translate = useTranslate();
 
   const title = translate(name);
-  const told = [title, t.states[state], outcome && translate(outcome), tries > 1 && t.tries(tries)].filter(Boolean);
+  const told = [title, outcome && translate(outcome), t.states[state], tries > 1 && t.tries(tries)].filter(Boolean);
 
   return (
     <li>

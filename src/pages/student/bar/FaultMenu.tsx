@@ -23,7 +23,7 @@ export function FaultMenu({ open }: { open: () => void }) {
     <button
       type="button"
       className="bar-button"
-      aria-label={t.faults.menu}
+      aria-label={faults > 0 ? `${t.faults.menu} ${faults}` : t.faults.menu}
       disabled={isLocked}
       title={isLocked ? t.app.locked : faults > 0 ? t.faults.inForce(faults) : t.faults.none}
       onClick={open}

@@ -11,7 +11,7 @@ export function LanguageMenu() {
   const { language, set } = useSettings();
   return (
     <MenuButton
-      label={t.language}
+      label={`${t.language}: ${languageMessages[language].short}`}
       title={t.language}
       items={() =>
         (['ko', 'en'] as const).map((each) => ({

@@ -99,7 +99,7 @@ const ko: FigureMessages = {
       'ticket-twice': '두 사이트가 티켓을 동시에 가졌습니다.',
     },
   },
-  openInTerminal: '터미널에서 열기',
+  openInTerminal: '터미널 열기',
   terminal: '터미널',
   simulating: '시뮬레이션 중…',
   failed: '시뮬레이션을 실행하지 못했습니다. 작업 내용에는 영향이 없습니다.',

@@ -67,13 +67,16 @@ export function Matrix({ scenarios, results, selected, select }: Props) {
     const stepOf = (fault: StressFault) =>
       isSequel({ faults }) ? `${t.rows[fault.kind]} ${subjectOf(fault, t)}`.trim() : subjectOf(fault, t);
     const subject = faults.map(stepOf).join(' + ') || (result?.rules ? t.rules(result.rules.length) : t.all);
+    // The name begins with the visible text, so that voice control finds the cell.
+    const told = [subject, outage, result?.title[language], t.verdicts[verdict]];
+
     return (
       <button
         key={id}
         type="button"
         className={`stress-cell is-${verdict}`}
         data-scenario={id}
-        aria-label={`${result?.title[language] ?? subject}: ${t.verdicts[verdict]} ${outage}`.trim()}
+        aria-label={told.filter(Boolean).join(', ')}
         aria-pressed={id === selected}
         disabled={!result}
         onClick={() => select(id)}

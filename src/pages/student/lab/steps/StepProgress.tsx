@@ -35,7 +35,7 @@ export function StepProgress({ steps, hasOverview, open, furthest, onOpen, extra
 
   return (
     <MenuButton
-      label={open === OVERVIEW ? t.steps : t.stepsAt(open + 1, steps.length)}
+      label={t.stepsAt(open + 1, steps.length)}
       title={t.steps}
       className={`step-progress ${styles.progress}`}
       items={items}

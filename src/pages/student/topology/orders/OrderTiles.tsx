@@ -38,6 +38,10 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
   const overwriterOf = ({ loss, server }: OrderView) =>
     loss?.how === 'overwritten' && loss.machine !== server ? scene.sides.get(loss.machine) : undefined;
 
+  const pile = batch.kind === 'lost' || batch.isElsewhere ? `−${piled}` : `+${piled}`;
+  const labels = batch.isElsewhere ? [] : latest.map((order) => tileLabel(order, orders));
+  const visibleText = [...(piled > 0 ? [pile] : []), ...labels].join(' ');
+
   function selectClicked({ target }: MouseEvent) {
     selectOrder((target as HTMLElement).dataset.order ?? batch.orders[0]?.id);
   }
@@ -50,14 +54,14 @@ function BatchButton({ tiles: { batch, columns, piled, latest } }: { tiles: Tile
       data-batch={batch.kind}
       data-hole={batch.isElsewhere}
       data-side={scene.sides.get(holder)}
-      aria-label={`${batch.caption} (${rangesOf(batch.orders).join(', ')})`}
+      aria-label={`${batch.caption} (${rangesOf(batch.orders).join(', ')}) ${visibleText}`.trim()}
       aria-haspopup="dialog"
       title={batch.caption}
       onClick={selectClicked}
     >
       {piled > 0 && (
         <span className={styles.pile} data-new={batch.orders.slice(0, piled).every(isNew)}>
-          {batch.kind === 'lost' || batch.isElsewhere ? `−${piled}` : `+${piled}`}
+          {pile}
         </span>
       )}
       {latest.map((order) => (
