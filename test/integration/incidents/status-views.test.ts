@@ -152,6 +152,13 @@ test('lines that a remark quotes are no second status', async () => {
   expect(await pasted(whole, `\nThese look fine:\nOnline: [ a b ]\n${vip}\n`)).toBe(await pasted(whole));
 });
 
+test('a second status that differs only in the roles of a clone is no quote', async () => {
+  const roles = (first: string, second: string) =>
+    `Online: [ a b ]\n Master/Slave Set: ms [db]\n     Masters: [ ${first} ]\n     Slaves: [ ${second} ]\n`;
+
+  expect(await pasted(roles('a', 'b'), 'Later:\n', roles('b', 'a'))).toMatch(/promoted on b/);
+});
+
 test('a split brain is still told after one side has stopped its resources', async () => {
   const stopped = status({ ...A, at: '10:02:00', resources: ' vip\t(ocf::heartbeat:IPaddr2):\tStopped' });
 

@@ -4,7 +4,7 @@ import { printable } from '../../problems';
 import { type Line, unwrap } from '../lines';
 import { dateIn, FAILURE_START, FENCING_START, failureIn, fencingIn } from './history';
 import { type ListedNode, nodesIn } from './nodes';
-import { COLLECTIVE, instanceReader, type ListedInstance, PRIMITIVE } from './resources';
+import { COLLECTIVE, instanceReader, type ListedInstance, PRIMITIVE, ROLE_LIST } from './resources';
 
 interface Entry {
   readonly fields: Record<string, string | undefined>;
@@ -82,8 +82,9 @@ export function uniquePartsIn(line: Line): string[] {
 /** Whether `lines` show nothing but what `source` does. */
 export function isQuotedFrom(lines: readonly Line[], source: readonly Line[]): boolean {
   const known = new Set(source.map(({ text }) => plain(text)));
+  const shown = lines.map(({ text }) => plain(text)).filter((text) => isStatusLine(text) || ROLE_LIST.test(text));
 
-  return lines.every(({ text }) => !isStatusLine(text) || known.has(plain(text)));
+  return shown.every((text) => known.has(text));
 }
 
 /** What crm_simulate prints from such a line on has not happened. */

@@ -26,7 +26,7 @@ export const PRIMITIVE =
   /^(\S+?) ?(?:\([\d.]+\) ?)?\((?:ocf|lsb|systemd|service|stonith|heartbeat|upstart|nagios):[^ ()]+\):?(.*)$/;
 const STATE =
   /^(?:ORPHANED ?)?(?=[A-Z])(FAILED ?)?(?:(Started|Stopped|Master|Slave|Promoted|Unpromoted|Starting|Stopping|Promoting|Demoting|Migrating|Monitoring)(?![\w.-]) ?)?(?:\[(.*)\]|([\w.:-]+))?( FAILED)?$/;
-const ROLE_LIST = /^(Started|Stopped|Master|Slave|Promoted|Unpromoted)s?( \([^()]*\))?: \[(.*)\]$/;
+export const ROLE_LIST = /^(Started|Stopped|Master|Slave|Promoted|Unpromoted)s?( \([^()]*\))?: \[(.*)\]$/;
 
 const flagsIn = (text = '') => [...text.matchAll(/\(([^()]*)\)/g)].flatMap(([, list = '']) => list.split(/, ?/));
 const namesIn = (text = '') => text.split(' ').filter(Boolean);
