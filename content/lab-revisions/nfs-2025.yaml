@@ -1,6 +1,6 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7351185f744c8f6d
+- revision: 7eaa93e3fbd288fc
   releases:
     - 1.4.0
   lab:
@@ -70,10 +70,17 @@
               - node1
               - node2
               - node3
-            holds: "!file('$node', '/etc/exports').matches(r'(?m)^[ \\t]*/home/nfs_directory')"
+            holds: "!file('$node', '/etc/exports').matches(r'(?m)^[ \\t]*\"?/home/nfs_directory([/\"\\s]|$)')"
             otherwise:
               ko: $node의 /etc/exports도 이 볼륨을 내보냅니다.
               en: /etc/exports on $node also exports this volume.
+          - state:
+              node1-3:
+                export /home/nfs_directory permanent: false
+                export /home/nfs_directory/nfs_data permanent: false
+            otherwise:
+              ko: /etc/exports.d의 파일도 이 볼륨을 내보냅니다.
+              en: A file in /etc/exports.d also exports this volume.
           - holds: resources('nfsserver|nfs-server|nfs-server.service').exists(r, 'nfs_group' in r.parents)
             otherwise:
               ko: NFS 서버 리소스가 nfs_group에 없습니다.
@@ -152,7 +159,7 @@
     - 1.2.0
     - 1.3.0
   changes:
-    lab/goals/export/checks/1..2: []
+    lab/goals/export/checks/1..3: []
 - revision: 577fe999a1365d33
   releases:
     - 1.1.0

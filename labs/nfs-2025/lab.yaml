@@ -64,10 +64,17 @@ goals:
           en: nfs_group has no exportfs resource for nfs_data in /home/nfs_directory.
       - each: [node1, node2, node3]
         holds: >-
-          !file('$node', '/etc/exports').matches(r'(?m)^[ \t]*/home/nfs_directory')
+          !file('$node', '/etc/exports').matches(r'(?m)^[ \t]*"?/home/nfs_directory([/"\s]|$)')
         otherwise:
           ko: $node의 /etc/exports도 이 볼륨을 내보냅니다.
           en: /etc/exports on $node also exports this volume.
+      - state:
+          node1-3:
+            export /home/nfs_directory permanent: false
+            export /home/nfs_directory/nfs_data permanent: false
+        otherwise:
+          ko: /etc/exports.d의 파일도 이 볼륨을 내보냅니다.
+          en: A file in /etc/exports.d also exports this volume.
       - holds: resources('nfsserver|nfs-server|nfs-server.service').exists(r, 'nfs_group' in r.parents)
         otherwise:
           ko: NFS 서버 리소스가 nfs_group에 없습니다.

@@ -12,7 +12,7 @@
         250 --group nfs_group: 250 --group nfs_group --before nfs_exports
 
 - when: >-
-    ['node1', 'node2', 'node3'].exists(n, file(n, '/etc/exports').matches(r'(?m)^[ \t]*/home/nfs_directory'))
+    ['node1', 'node2', 'node3'].exists(n, file(n, '/etc/exports').matches(r'(?m)^[ \t]*"?/home/nfs_directory([/"\s]|$)'))
   ko: >-
     단일 서버에서는 `/etc/exports`로 디렉터리를 내보냅니다.
     그러나 이 파일은 노드마다 따로 있고, 클러스터는 여기에 적힌 내보내기를 옮기지도 감시하지도 않습니다.
