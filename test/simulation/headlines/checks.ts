@@ -21,6 +21,8 @@ async function isNotFailing(terminal: Terminal): Promise<boolean> {
   const { endpoints, resources = [] } = terminal.scene;
   if (endpoints.length > 0) return !(await terminal.serviceReplies()).includes('wrong');
 
+  if ((await terminal.statuses()).length === 0) return false;
+
   // A lab that is half done lacks some of them.
   return every(
     resources,

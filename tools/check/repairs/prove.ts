@@ -66,12 +66,16 @@ async function openGoals(work: Replay): Promise<string[]> {
 }
 
 /** A lab may accept a mistake on purpose, such as one of the slides, and tell it by an optional goal that stays open. */
-async function withOpenGoals(judgement: Judgement, work: Replay, mistake: Replay): Promise<Judgement> {
+async function withOpenGoals(judgement: Judgement, work: Replay, mistake: Replay, model: Replay): Promise<Judgement> {
   const left = await openGoals(mistake);
   const open = (await openGoals(work)).filter((goal) => left.includes(goal));
   if (open.length === 0 || !(await passes(mistake))) return judgement;
 
-  return { passes: true, told: [...judgement.told, ...open.map((goal) => `the open goal ${goal}`)], untold: [] };
+  // The goal tells only what the mistake itself does, not what a repair adds to it.
+  const own = await judge(mistake, model);
+  const untold = judgement.untold.filter((text) => !own.untold.includes(text));
+
+  return { passes: true, told: [...judgement.told, ...open.map((goal) => `the open goal ${goal}`)], untold };
 }
 
 /** Many routes end alike, and a test and a stress test take far longer than a script. */
@@ -109,7 +113,7 @@ export async function* proveRepairs(
 
       const isUntold = judgement.untold.length > 0;
       const final = isUntold
-        ? await withOpenGoals(judgement, work, await replayOf(lab, start, mistake.steps))
+        ? await withOpenGoals(judgement, work, await replayOf(lab, start, mistake.steps), model)
         : judgement;
       yield { attempt: mistake.file, route, ...final };
     }
