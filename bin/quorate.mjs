@@ -15,6 +15,12 @@ async function loadCommand() {
   return import(new URL('../dist-command/main.mjs', import.meta.url).href);
 }
 
+// npm installs a package on an older Node, and only warns.
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`quorate needs Node.js 26 or later. This is Node.js ${process.versions.node}.`);
+  process.exit(2);
+}
+
 const { main } = await loadCommand();
 // A reader such as `head` has left, which Windows may call EOF. 141 is how a shell reports SIGPIPE, which Node ignores.
 process.stdout.on('error', (error) => {
