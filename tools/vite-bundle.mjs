@@ -36,7 +36,7 @@ await build({
     minify: false,
     sourcemap: true,
     rolldownOptions: {
-      checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
+      checks: { ineffectiveDynamicImport: false, ineffectiveChunkOptimization: false, bundlerTimings: false },
       output: {
         // The other packages are imported by their URLs, because the bundle may lie outside the checkout.
         paths: (id) => import.meta.resolve(id),

@@ -95,7 +95,7 @@ export default defineConfig({
     minify: true,
     rolldownOptions: {
       input: { main: ENTRY, library: LIBRARY_ENTRY },
-      checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
+      checks: { ineffectiveDynamicImport: false, ineffectiveChunkOptimization: false, bundlerTimings: false },
       output: { ...commandChunks(ENTRY, LIBRARY_ENTRY), entryFileNames: '[name].mjs', comments: false },
     },
   },

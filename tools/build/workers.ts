@@ -76,7 +76,7 @@ const GROUPS: readonly Group[] = [
 ];
 
 /** For both bundles. Lazy imports of modules that other code imports statically are intended. */
-export const CHECKS = { ineffectiveDynamicImport: false, bundlerTimings: false };
+export const CHECKS = { ineffectiveDynamicImport: false, ineffectiveChunkOptimization: false, bundlerTimings: false };
 
 export interface WorkerBundle {
   readonly graph: ChunkGraph;
