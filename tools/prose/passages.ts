@@ -77,8 +77,9 @@ function passagesIn(checkout: string, path: string): Passage[] {
   return (content.match(/"(\\.|[^"\\])*"/g) ?? []).map((quoted) => ({ path, text: JSON.parse(quoted) }));
 }
 
-/** Tests hold recorded output, the page imitates no tool, and the support reference is a generated list of names. */
-const LEFT_OUT = /\.test\.|\/(examples|fixtures)\/|^src\/pages\/|\/support\/reference\.json$|\.md$/;
+/** Tests hold recorded output, the page imitates no tool, and the JSON files are generated lists of names. */
+const LEFT_OUT =
+  /\.test\.|\/(examples|fixtures)\/|^src\/pages\/|(\/support\/reference|directives\.probed)\.json$|\.md$/;
 
 /** The help, manual pages, descriptions and default files of a checkout. */
 export function passagesOf(checkout: string): Passage[] {

@@ -2,6 +2,7 @@
 # An explanation never belongs here.
 
 messages:
+  - "Algorithm: Fifty-Fifty split Tie-breaker: Node with lowest node ID"
   - "corosync (2+) infrastructure can be used instead, though the value is not of significance"
   - "i.e. resource at hand disabled; isolation wrappers obsoleted with bundle resources"
   - "ocf_is_probe; then exit $OCF_NOT_RUNNING fi ocf_exit_reason \"Setup problem: couldn't find command"
@@ -32,5 +33,5 @@ syntax and values:
   - "acls, alerts, configuration, constraints, crm_config, fencing-topology, nodes, op_defaults, resources, rsc_defaults, tags"
   - "VALUE', 'date gt|lt DATE', 'date in_range DATE to DATE', 'date"
   - "def close(self): pass def __enter__(self): return self def __exit__(self"
-  - "Options Indexes FollowSymLinks AllowOverride None Require all granted </Directory"
+  - "Directory /> Options FollowSymLinks AllowOverride None Require all denied </Directory> <Directory /var/www/> Options Indexes FollowSymLinks AllowOverride None Require all granted </Directory"
   - "Anything between here and the comment below will become the new contents of the file"
