@@ -1,9 +1,9 @@
 /** In em: Hangul is square, and a Latin letter is a little over half as wide. */
 function letterWidth(letter: string): number {
   if (letter > '\u2000') return 1;
-  if (/[ilj.,:;|!'()/]/.test(letter)) return 0.3;
-  if (/[mwMW@]/.test(letter)) return 0.86;
-  return /[A-Z]/.test(letter) ? 0.68 : 0.56;
+  if ("ilj.,:;|!'()/".includes(letter)) return 0.3;
+  if ('mwMW@'.includes(letter)) return 0.86;
+  return letter >= 'A' && letter <= 'Z' ? 0.68 : 0.56;
 }
 
 /** Estimates a text's width in the interface's font, so that a layout needs no browser. */

@@ -26,6 +26,23 @@ function useDrawnSides(ref: RefObject<HTMLElement | null>): Sides {
   return sides;
 }
 
+/** Colours a text, and again whenever it changes. Returns a function that ends that and takes the colours away. */
+function keepColoured(text: Element, sides: Sides, alongWith: () => Element[]): () => void {
+  const colour = () => colourNames([text, ...alongWith()], sides);
+  let uncolour = colour();
+
+  const observer = new MutationObserver(() => {
+    uncolour();
+    uncolour = colour();
+  });
+  observer.observe(text, { subtree: true, childList: true, characterData: true });
+
+  return () => {
+    observer.disconnect();
+    uncolour();
+  };
+}
+
 /** While a figure gives a node a colour, its name has that colour in the story, the knob, the caption and the prose. */
 export function useNameColours(ref: RefObject<HTMLElement | null>): void {
   const sides = useDrawnSides(ref);
@@ -37,19 +54,13 @@ export function useNameColours(ref: RefObject<HTMLElement | null>): void {
 
     const around = [...parent.children].filter((child) => child !== figure);
     const texts = [...around, ...figure.querySelectorAll('[data-knob] > span')];
-    const colour = () => colourNames([...texts, ...proseBeside(parent)], sides);
-    let uncolour = colour();
 
-    // The caption changes with the setting, and all text with the language.
-    const observer = new MutationObserver(() => {
-      uncolour();
-      uncolour = colour();
-    });
-    for (const text of texts) observer.observe(text, { subtree: true, childList: true, characterData: true });
+    // The caption changes with each setting, but the story only with the language, as the prose does.
+    const [story] = texts;
+    const stops = texts.map((text) => keepColoured(text, sides, () => (text === story ? proseBeside(parent) : [])));
 
     return () => {
-      observer.disconnect();
-      uncolour();
+      for (const stop of stops) stop();
     };
   }, [ref, sides]);
 }

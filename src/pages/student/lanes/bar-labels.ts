@@ -87,25 +87,29 @@ function isDecisive(bar: Bar, lane: readonly Bar[]): boolean {
 }
 
 /** The best first. An outage's length is worth more than a place inside its bar. */
-function placesFor(
+function* placesFor(
   bar: Bar,
   lane: readonly Bar[],
   track: Track,
   taken: readonly Extent[],
   t: LaneMessages,
-): BarLabel[] {
+): Generator<BarLabel> {
   const texts = [barText(bar, t), barName(bar, t), t.short[bar.kind] ?? []].flat();
   const inside = (text: string) => placesInside(bar, text, track, taken);
   const beside = (text: string) => (isDecisive(bar, lane) ? placesBeside(bar, text, track) : []);
 
-  if (bar.kind === 'down') return texts.flatMap((text) => [...inside(text), ...beside(text)]);
+  if (bar.kind === 'down') {
+    for (const text of texts) yield* [...inside(text), ...beside(text)];
+    return;
+  }
 
-  return [...texts.flatMap(inside), ...texts.flatMap(beside)];
+  for (const text of texts) yield* inside(text);
+  for (const text of texts) yield* beside(text);
 }
 
 /** One label serves the nodes that wait for a timeout together, and all bars that their look gives away. */
 function repeats(bar: Bar, label: BarLabel, t: LaneMessages): boolean {
-  if (barText(bar, t) !== barText(label.bar, t)) return false;
+  if (bar.kind !== label.bar.kind || barText(bar, t) !== barText(label.bar, t)) return false;
   if (!bar.timeout) return ['off', 'fence-agent', 'serving'].includes(bar.kind);
 
   return Math.abs(bar.from - label.bar.from) < 0.05 * (bar.timeout.until - bar.timeout.since);
@@ -129,8 +133,12 @@ export function labelBars(lanes: readonly (readonly Bar[])[], track: Track, t: L
       const isObvious = bar.kind === 'serving' && !bar.subject;
       if (isObvious || [...labelled.flat(), ...labels].some((label) => repeats(bar, label, t))) continue;
 
-      const place = placesFor(bar, bars, track, labels, t).find(isFree);
-      if (place) labels.push(place);
+      for (const place of placesFor(bar, bars, track, labels, t)) {
+        if (!isFree(place)) continue;
+
+        labels.push(place);
+        break;
+      }
     }
     labelled.push(labels);
   }
