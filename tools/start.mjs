@@ -16,4 +16,4 @@ function vite(...args) {
 }
 
 const built = await vite('build');
-process.exitCode = built === 0 ? await vite('preview', '--open', ...process.argv.slice(2)) : built;
+process.exitCode = built === 0 ? await vite('preview', '--open', '--bypass-lock', ...process.argv.slice(2)) : built;
