@@ -80,7 +80,7 @@ test.describe('the main screens', () => {
 
   test('the faults on offer', async ({ page }) => {
     await new Student(page).open('en', { address: './#cluster=trio' });
-    await page.getByRole('button', { name: 'Faults', exact: true }).click();
+    await page.getByRole('button', { name: /^Faults( \d+)?$/ }).click();
     await page.getByRole('button', { name: 'Kernel panic' }).hover();
 
     await expect(page.locator('.fault-preview')).toHaveText('The machine stays on but stops responding.');

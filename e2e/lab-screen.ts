@@ -81,7 +81,7 @@ export class LabScreen {
   }
 
   async switchLanguage(): Promise<void> {
-    await this.page.getByRole('button', { name: /^(Language|언어)$/ }).click();
+    await this.page.getByRole('button', { name: /^(Language|언어): / }).click();
     await this.page.getByRole('menuitemradio', { checked: false }).click();
   }
 

@@ -142,7 +142,7 @@ test('the keyboard gets from the terminal into a panel, and a refused test leave
   await expect(page.getByRole('button', { name: 'Details', exact: true })).toBeFocused();
 
   await page.keyboard.press('Control+F6');
-  await page.getByRole('button', { name: 'Faults', exact: true }).press('Enter');
+  await page.getByRole('button', { name: /^Faults( \d+)?$/ }).press('Enter');
   await expect(page.getByRole('button', { name: 'Inject a fault' })).toBeFocused();
   await page.screenshot({ path: info.outputPath('faults.png') });
 });

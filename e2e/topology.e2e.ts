@@ -49,7 +49,7 @@ test('in a failover the machines keep their order, the resource slides, and the 
   for (const legend of await page.getByRole('button', { name: 'Legend' }).all()) await legend.click();
   await expect(page.locator('.legend, .timeline-legend')).toHaveCount(2);
   await expectAccessible();
-  await page.getByRole('button', { name: 'Faults', exact: true }).click();
+  await page.getByRole('button', { name: /^Faults( \d+)?$/ }).click();
   await expect(page.locator('.fault-active')).toBeVisible();
   await expectAccessible();
 
