@@ -9,7 +9,7 @@ import { addressInFamily } from './ring-addresses';
 import { linkNumbers } from './settings';
 
 const HIGHEST_LINK = 7;
-const KNET_HOSTS = 65536;
+export const KNET_HOSTS = 65536;
 
 /** A configuration as one machine reads it. */
 export interface Reading {

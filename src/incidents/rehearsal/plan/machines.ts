@@ -1,6 +1,8 @@
 /** The machines of a copy, with their networks and their corosync.conf. */
+
 import { isAddressAgent } from '../../../agents/stand-ins/address';
 import type { CorosyncConfig } from '../../../corosync/config';
+import { KNET_HOSTS } from '../../../corosync/link-problems';
 import { isAddress } from '../../../network/addresses';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { Node } from '../../../pacemaker/scheduler/model/resource';
@@ -103,9 +105,20 @@ export function planMachines(cluster: Cluster, config: CorosyncConfig, name: str
   };
 }
 
+/** Older transports make a node's id from its address, which is too large for knet. Tie-breakers need their order kept. */
+function fittedToKnet<T extends { readonly nodeId: number }>(nodes: readonly T[]): T[] {
+  const ids = nodes.map(({ nodeId }) => nodeId).toSorted((a, b) => a - b);
+  const large = ids.filter((id) => id >= KNET_HOSTS);
+  const first = (ids.findLast((id) => id < KNET_HOSTS) ?? 0) + 1;
+
+  return nodes.map((node) =>
+    node.nodeId < KNET_HOSTS ? node : { ...node, nodeId: first + large.indexOf(node.nodeId) },
+  );
+}
+
 function idsOf(listed: readonly ListedNode[], members: readonly Node[]): Map<string, number> {
   const unlisted = members.filter(({ name }) => !listed.some((node) => node.name === name));
-  const wanted = [...listed, ...unlisted.map(({ name, id }) => ({ name, nodeId: Number(id) || 0 }))];
+  const wanted = fittedToKnet([...listed, ...unlisted.map(({ name, id }) => ({ name, nodeId: Number(id) || 0 }))]);
   const taken = new Set(wanted.map(({ nodeId }) => nodeId));
   const ids = new Map<string, number>();
   for (const { name, nodeId } of wanted) {

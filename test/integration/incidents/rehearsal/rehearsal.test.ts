@@ -52,6 +52,17 @@ async function scenario(world: World, id: string) {
   return runScenario(baseline, found);
 }
 
+test('node ids that are too large for knet become small ones in the same order', async () => {
+  const withLargeIds = CIB.replace(
+    /(<node(?:_state)? id|dc-uuid)="([12])"/g,
+    (_, name, id) => `${name}="${3232235530 - id}"`,
+  );
+  const { type } = operate(await copyOf(withLargeIds));
+
+  expect((await type('crm_node -l')).trim().split('\n').sort()).toEqual([`1 ${B} member`, `2 ${A} member`]);
+  expect(await type('pcs status')).toContain(`Current DC: ${A}`);
+});
+
 test('the copy begins in the recorded state, with the recorded timers, and stays there', async () => {
   const { wait, type, since, runtime } = operate(await shop);
   expect(runtime.world.epoch + runtime.world.now).toBe(TIME);
