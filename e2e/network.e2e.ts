@@ -77,7 +77,12 @@ test('the server goes down during the first pcs status, and the result still cou
 test('a deployment under an open tab offers a reload, which loses nothing', async ({ page, site }) => {
   const student = await openFirstLab(page, 'en');
   await student.type(SETUP, 'node1');
+
+  // A download that the set-up has caused would meet the deployment first, and pause the terminal.
+  await expect.poll(() => student.verdict('together')).toBe('met');
+  await site.untilQuiet();
   site.deploy();
+
   // The second line is entered before the first can have been saved.
   await page.keyboard.type('echo kept > note\npython3 -V\n');
   await expect(banner(page)).toContainText('was updated');

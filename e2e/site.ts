@@ -3,8 +3,10 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 
 const DIST = join(import.meta.dirname, '../dist');
+const QUIET_MS = 2_000;
 
 const TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css',
@@ -36,6 +38,7 @@ export class Site {
   readonly #server = createServer(({ url = '/' }, response) => void this.#answer(url, response));
   #port = Number(process.env.SITE_PORT ?? 0);
   #assets = '/assets/';
+  #requests = 0;
 
   url(path: string, host = '127.0.0.1'): string {
     return `http://${host}:${this.#port}/${path}`;
@@ -51,6 +54,14 @@ export class Site {
     const closed = new Promise((resolve) => this.#server.close(resolve));
     this.#server.closeAllConnections();
     await closed;
+  }
+
+  /** Waits until nothing has been requested for a while. */
+  async untilQuiet(): Promise<void> {
+    for (let seen = -1; seen !== this.#requests;) {
+      seen = this.#requests;
+      await setTimeout(QUIET_MS);
+    }
   }
 
   /** Imitates a new release: all files get new addresses, and the old ones are gone. */
@@ -74,6 +85,8 @@ export class Site {
   }
 
   async #answer(url: string, response: ServerResponse): Promise<void> {
+    this.#requests++;
+
     const path = new URL(url, 'http://site').pathname.replace(/\/$/, '/index.html');
     const isGone = path === '/service-worker.js' || (path.startsWith('/assets/') && this.#assets !== '/assets/');
     let body = isGone ? null : await readFile(join(DIST, path.replace(this.#assets, '/assets/'))).catch(() => null);
