@@ -10,8 +10,8 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
   const showCluster = () => page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await showCluster();
   await student.focusTerminal('node1');
-  const lun = page.getByRole('button', { name: /^Disk sdb/ });
-  await expect(lun).toHaveAccessibleName(/node1 attached, node2 attached/);
+  const lun = page.getByRole('button', { name: /^sdb/ });
+  await expect(lun).toHaveAccessibleDescription(/node1 attached, node2 attached/);
 
   await student.type('parted -s /dev/sdb mklabel gpt mkpart data 0% 100%; vgcreate vg /dev/sdb1', 'node1');
   await student.type('lvcreate -n web -L 1G vg; mkfs.xfs -q /dev/vg/web; mount /dev/vg/web /mnt', 'node1');
@@ -19,7 +19,7 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
     'dnf -qy install sg3_utils; sg_persist -noI -S abc1 /dev/sdb; sg_persist -noR -T 5 -K abc1 /dev/sdb',
     'node1',
   );
-  await expect(lun).toHaveAccessibleName(/node1 mounted, node2 blocked from writing/);
+  await expect(lun).toHaveAccessibleDescription(/node1 mounted, node2 blocked from writing/);
   await expect(lun).toContainText('abc1');
 
   await lun.press('Enter');
@@ -41,7 +41,7 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
   await expect(page.locator('.status-line')).toContainText('Saved');
   await page.reload();
   await showCluster();
-  await expect(lun).toHaveAccessibleName(/node1 mounted, node2 blocked from writing/);
+  await expect(lun).toHaveAccessibleDescription(/node1 mounted, node2 blocked from writing/);
 });
 
 test('a bad fstab ends in emergency mode, and undo leads back', async ({ page }) => {

@@ -58,12 +58,14 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
   ].filter(Boolean);
   const isOpen = state !== 'lost' && (!isHelper(chip) || isPinned(chip, selectedResource));
   const step = view.mechanism.steps.find((each) => each.machine === machine && each.resource === plainId(id));
-  const label = t.chip(
-    id,
-    [...new Set([isPartial ? t.partlyStarted : t.state[state], ...note])].join(', '),
-    machine,
-    address,
-  );
+
+  // The label begins with the visible text, so that voice control finds the chip.
+  const states = [...new Set([...note, isPartial ? t.partlyStarted : t.state[state]])].join(', ');
+  const label =
+    note.length === 0 && address !== null
+      ? t.chip(`${id} ${address}`, states, machine, null)
+      : t.chip(id, states, machine, address);
+
   return (
     <div
       className={classes(
@@ -88,7 +90,7 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
         data-resource={id}
         data-machine={machine ?? ''}
         data-state={state}
-        aria-label={label}
+        aria-label={step && scene.isDetailed ? `${step.order} ${label}` : label}
         title={actions.selectResource ? `${label}\n${t.askWhy}` : label}
         onClick={actions.selectResource && (() => actions.selectResource?.(id))}
       >

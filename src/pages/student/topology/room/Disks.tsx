@@ -65,7 +65,8 @@ export function Disk({ disk, width }: { disk: DiskView; width?: number }) {
   return (
     <Control
       className={classes('disk', isInUse && 'is-in-use', isOffline && 'is-offline', hasTrouble && 'is-at-risk')}
-      aria-label={label}
+      // A button is named by what it shows, which varies with the room, and is described by its title.
+      aria-label={select ? undefined : label}
       title={label}
       data-detail={hasTrouble ? DETAIL.timer : isInUse || disk.keys.length > 0 ? DETAIL.resource : DETAIL.role}
       data-counted={disk.name}
