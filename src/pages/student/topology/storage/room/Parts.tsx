@@ -54,6 +54,14 @@ function lookOf(view: PublicView, part: Part): string | undefined {
   }
 }
 
+/** A part may show a shorter name than its facts have, and voice control needs that one. */
+function spokenName(label: string, part: Part, all: readonly Part[]): string {
+  if (['session', 'lun', 'key', 'lock'].includes(part.kind)) return label;
+
+  const shown = labelOf(part, all);
+  return !shown || label.split(/:? /).includes(shown) ? label : `${label} (${shown})`;
+}
+
 function Content({ part, all }: { part: Part; all: readonly Part[] }) {
   const name = () => <span>{labelOf(part, all)}</span>;
 
@@ -145,7 +153,7 @@ export function Parts({ parts }: { parts: readonly Part[] }) {
             data-part={part.kind}
             data-layer={part.kind === 'layer' ? part.layer.kind : undefined}
             data-look={lookOf(view, part)}
-            aria-label={label}
+            aria-label={spokenName(label, part, parts)}
             title={label}
             tabIndex={selectPart && (key === entry.key ? 0 : -1)}
             onFocus={() => setFocused(key)}
