@@ -89,14 +89,25 @@ export const quorumDeviceOf = (config: CorosyncConfig): string | undefined =>
   valueUnder(config, ['quorum', 'device'], 'model') &&
   (valueUnder(config, ['quorum', 'device', 'net'], 'host') ?? 'qnetd');
 
-/** `deviceHost` is where the copy has its quorum device. */
+/** A tie-breaker is `lowest`, `highest` or a list of node ids. */
+function renumbered([key, value]: [string, string], newIds: ReadonlyMap<number, number>): [string, string] {
+  if (key !== 'auto_tie_breaker_node' && key !== 'tie_breaker') return [key, value];
+
+  return [key, value.replace(/\b\d+\b/g, (id) => String(newIds.get(Number(id)) ?? id))];
+}
+
+/** `newIds` has the copy's id for each real one. `deviceHost` is where the copy has its quorum device. */
 export function corosyncConfOf(
   config: CorosyncConfig,
   name: string,
   nodes: readonly ListedNode[],
+  newIds: ReadonlyMap<number, number>,
   deviceHost: string | undefined,
 ): string {
-  const plain = (...path: string[]) => valuesUnder(config, path).filter(isPlain);
+  const plain = (...path: string[]) =>
+    valuesUnder(config, path)
+      .map((setting) => renumbered(setting, newIds))
+      .filter(isPlain);
   const interfaces = sectionsOf(config, 'totem')
     .flatMap((totem) => sectionsOf(totem, 'interface'))
     .map(({ values }) => values.filter(isPlain).filter(([key]) => /^(linknumber|knet_\w+)$/.test(key)))

@@ -88,6 +88,8 @@ export function planMachines(cluster: Cluster, config: CorosyncConfig, name: str
     const addresses = aliasesOf(node.name).map(([alias, at]) => [links[at], isAddress(alias) ? own[at] : alias]);
     return { ...node, nodeId: ids.get(node.name) as number, addresses: Object.fromEntries(addresses) };
   });
+  const newIds = new Map(listed.map((node) => [node.nodeId, ids.get(node.name) as number]));
+  const deviceHost = arbiter && (arbiter.hosts[0]?.name ?? arbiter.addresses[0]);
   const { networks } = plan;
   const served = virtualIps.find((address) => !unrouted.includes(address));
   return {
@@ -98,7 +100,7 @@ export function planMachines(cluster: Cluster, config: CorosyncConfig, name: str
     ],
     networks,
     gateway: plan.gatewayOf(served ?? networks[0]?.address ?? ''),
-    corosyncConf: corosyncConfOf(config, name, nodelist, arbiter && (arbiter.hosts[0]?.name ?? arbiter.addresses[0])),
+    corosyncConf: corosyncConfOf(config, name, nodelist, newIds, deviceHost),
     ids,
     readdressed,
     unrouted,

@@ -52,11 +52,28 @@ async function scenario(world: World, id: string) {
   return runScenario(baseline, found);
 }
 
+const withLargeIds = CIB.replace(
+  /(<node(?:_state)? id|dc-uuid)="([12])"/g,
+  (_, name, id) => `${name}="${3232235530 - id}"`,
+);
+
+test.each([
+  ['3232235529', '2'],
+  ['3232235529 3232235528', '2 1'],
+  ['highest', 'highest'],
+])('auto_tie_breaker_node %s names the same nodes in the copy', (real, copied) => {
+  const conf = `quorum {\nauto_tie_breaker: 1\nauto_tie_breaker_node: ${real}\n}\n`;
+
+  expect(planOf(withLargeIds, conf).corosyncConf).toContain(`auto_tie_breaker_node: ${copied}\n`);
+});
+
+test('the tie-breaker of a quorum device names the same node in the copy', () => {
+  const conf = 'quorum {\ndevice {\nmodel: net\nnet {\nhost: arbiter\ntie_breaker: 3232235528\n}\n}\n}\n';
+
+  expect(planOf(withLargeIds, conf).corosyncConf).toContain('tie_breaker: 1\n');
+});
+
 test('node ids that are too large for knet become small ones in the same order', async () => {
-  const withLargeIds = CIB.replace(
-    /(<node(?:_state)? id|dc-uuid)="([12])"/g,
-    (_, name, id) => `${name}="${3232235530 - id}"`,
-  );
   const { type } = operate(await copyOf(withLargeIds));
 
   expect((await type('crm_node -l')).trim().split('\n').sort()).toEqual([`1 ${B} member`, `2 ${A} member`]);
