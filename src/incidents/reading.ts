@@ -38,6 +38,8 @@ export interface Reading {
   readonly corosync: CorosyncSettings | null;
   /** The newest of crm_mon's. */
   readonly status: MonitorStatus | null;
+  /** Each status by itself, in the order of the files and lines. */
+  readonly singleStatuses: readonly MonitorStatus[];
   readonly disagreements: readonly Disagreement[];
   readonly notices: readonly Notice[];
   /** The paths of all files that were empty, were not understood or could not be read. */
@@ -84,10 +86,11 @@ export async function read(
   const statuses = contents.statuses.flatMap((file) => attempt(() => readMonitorStatus(file, merged.zone, secrets)));
   const latest = merged.lines.at(-1)?.time ?? inputs.at(-1)?.time ?? given[0]?.time ?? 0;
   const pasted = monitorStatusOf(contents.pasted.statuses, latest, merged.zone, secrets);
-  const disagreements = disagreementsIn([
+  const singleStatuses = [
     ...statuses,
     ...contents.pasted.statuses.flatMap((each) => monitorStatusOf([each], latest, merged.zone, secrets) ?? []),
-  ]);
+  ];
+  const disagreements = disagreementsIn(singleStatuses);
   if (pasted) statuses.push(pasted);
   const [status = null] = statuses.sort((a, b) => b.state.time - a.state.time);
   const facts = new LogFacts(
@@ -134,7 +137,7 @@ export async function read(
   const isNews = ({ kind }: Notice) =>
     !contents.pasted.cib || (kind !== 'no-logs' && (kind !== 'no-status' || !pasted));
   return {
-    ...{ contents, secrets, pairs, merged, facts, replayed, plans, corosync, status, disagreements },
+    ...{ contents, secrets, pairs, merged, facts, replayed, plans, corosync, status, singleStatuses, disagreements },
     notices: [
       ...pastedNotices(
         contents.pasted,

@@ -43,6 +43,9 @@ export interface ClusterState {
   readonly sources: readonly Source[];
 }
 
+export const isDown = ({ places, condition }: ResourceState): boolean =>
+  places.length === 0 && ['stopped', 'failed', 'blocked'].includes(condition);
+
 function nodeCondition({
   online,
   pending,

@@ -16,6 +16,7 @@ import { causedBy } from './causes';
 import { type ClusterState, stateOf } from './cluster-state';
 import { unreadResult, withDoubt } from './doubts';
 import { durationsOf } from './durations';
+import { withEarlierOutages } from './earlier-outages';
 import { episodesOf } from './episodes';
 import { loggedState, recordedState } from './final-state';
 import { EXCERPT_LINES_MAX, lineAccount } from './line-account';
@@ -135,14 +136,15 @@ export function findingsOf(
     last?.cluster.instancesOf(resource).find((each) => each.kind === 'primitive')?.agent.type;
   const lasting = [...ofKind(events, 'failure'), ...(pasted?.undated ?? [])].filter((each) => !hasStartedSince(each));
   const splitBrains = splitBrainsOf(events, gathered.runs, facts);
+  // What is stopped in one view may run in another.
+  const down = status && pasted && !views ? withEarlierOutages(status, reading.singleStatuses, disagreements) : [];
   return {
     events,
     splitBrains,
     isWatched,
     lastTime: end,
     views: disagreements.flatMap(disagreementStatements),
-    // What is stopped in one view may run in another.
-    status: pasted && { ...pasted, down: views ? [] : pasted.down, isAlone: gathered.events.length === 0 },
+    status: pasted && { ...pasted, down, isAlone: gathered.events.length === 0 },
     showsOutages,
     isExcerpt,
     runs: gathered.runs,

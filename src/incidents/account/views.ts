@@ -60,6 +60,10 @@ function viewerOf(status: MonitorStatus): string | undefined {
 
 const isDated = ({ pasted }: MonitorStatus) => pasted?.isDated ?? true;
 
+/** By their dates if all have one, else as they were given. */
+export const inOrder = (statuses: readonly MonitorStatus[]): readonly MonitorStatus[] =>
+  statuses.every(isDated) ? statuses.toSorted((a, b) => a.state.time - b.state.time) : statuses;
+
 /** A node can't be in two partitions at once, so statuses that share one are a sequence. */
 function mayShareNode(one: MonitorStatus, other: MonitorStatus): boolean {
   if (one.pasted?.listsAllNodes === false || other.pasted?.listsAllNodes === false) return true;
@@ -186,9 +190,7 @@ function splitsIn(statuses: readonly MonitorStatus[]): Disagreement[] {
 
 /** The latest split, and what is in doubt after it. `given` are single statuses, in the order of their files and lines. */
 export function disagreementsIn(given: readonly MonitorStatus[]): Disagreement[] {
-  const all = given.filter((status) => partitionOf(status).length > 0);
-  if (all.every(isDated)) all.sort((a, b) => a.state.time - b.state.time);
-  const statuses = all.slice(-COMPARED_MAX);
+  const statuses = inOrder(given.filter((status) => partitionOf(status).length > 0)).slice(-COMPARED_MAX);
 
   const splits = splitsIn(statuses);
   if (splits.at(-1)?.isCurrent) return splits;

@@ -397,3 +397,40 @@ test('statuses in files of the same name go by their paths', async () => {
 
   expect(account).toContain('According to b/crm_mon.xml: vip is not running.');
 });
+
+const LATER = { ...BOTH, at: '10:05:00' };
+
+test('what only earlier statuses show as stopped is told once, in either order', async () => {
+  const down = on('a', { ...BOTH, resources: STOPPED }) + on('a', { ...BOTH, at: '10:01:00', resources: STOPPED });
+
+  for (const account of [await pasted(down, on('a', LATER)), await pasted(on('a', LATER), down)]) {
+    expect(account.match(/An earlier status shows vip as stopped or failed\./g)).toHaveLength(1);
+    expect(account).toContain('No enabled resource that the last status lists is down.');
+    expect(account).not.toContain('An earlier outage would not show');
+  }
+});
+
+test('a clone that an earlier status shows without a promoted instance is told', async () => {
+  const clone = (role: string) => ` Master/Slave Set: ms [db]\n     ${role}: [ a ]`;
+
+  const account = await pasted(
+    on('a', { ...BOTH, resources: clone('Slaves') }),
+    on('a', { ...LATER, resources: clone('Masters') }),
+  );
+
+  expect(account).toContain('An earlier status shows no promoted instance of db.');
+});
+
+test('an earlier status without quorum speaks only for its partition', async () => {
+  const cutOff = on('a', { ...A, resources: STOPPED }).replace('with q', 'WITHOUT q');
+
+  expect(await pasted(cutOff, on('a', LATER))).toContain('it does not show what ran outside that partition');
+});
+
+test.each([
+  ['is still down', on('a', { ...BOTH, resources: STOPPED }), on('a', { ...LATER, resources: STOPPED })],
+  ['was disabled', on('a', { ...BOTH, resources: `${STOPPED} (disabled)` }), on('a', LATER)],
+  ['ran on the other side', on('a', A) + on('b', { ...B, resources: STOPPED }), on('a', LATER)],
+])('a resource that %s has no earlier outage', async (_, first, second) => {
+  expect(await pasted(first, second)).not.toContain('An earlier status shows');
+});

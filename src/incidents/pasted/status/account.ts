@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../kernel/group';
 import type { Translated } from '../../../text/translated';
-import type { ResourceState } from '../../account/cluster-state';
+import { isDown, type ResourceState } from '../../account/cluster-state';
 import type { MonitorStatus } from '../../files/crm-mon';
 import { failureEvent, fencingEvent, timeIn } from '../../files/status-events';
 import type { LogLine } from '../../logs/parse';
@@ -201,7 +201,7 @@ export function listsAllResources({
 function downIn(resources: readonly ResourceState[], status: StatusText): Translated[] {
   const namesOf = (some: readonly ResourceState[]) => some.map(({ id }) => id).join(', ');
   const placeless = resources.filter(({ places, condition }) => places.length === 0 && condition !== 'explained');
-  const down = namesOf(placeless.filter(({ condition }) => ['stopped', 'failed', 'blocked'].includes(condition)));
+  const down = namesOf(resources.filter(isDown));
   const unpromoted = namesOf(resources.filter(({ condition }) => condition === 'unpromoted'));
   const isWell =
     listsAllResources(status) &&
