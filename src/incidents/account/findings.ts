@@ -29,7 +29,7 @@ import { fallback, type Statement, statement } from './statement';
 import type { Findings } from './summary';
 import { brokenConnections, brokenDevices, missingQuorum, openFailures } from './unresolved';
 import { usualCauses } from './usual-causes';
-import { disagreementStatements, viewedState } from './view-text';
+import { possibleDamage, viewedState, viewStatements } from './view-text';
 import { wasOutOfTouch } from './watch';
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
@@ -143,7 +143,7 @@ export function findingsOf(
     splitBrains,
     isWatched,
     lastTime: end,
-    views: disagreements.flatMap(disagreementStatements),
+    views: viewStatements(disagreements),
     status: pasted && { ...pasted, down, isAlone: gathered.events.length === 0 },
     showsOutages,
     isExcerpt,
@@ -170,6 +170,7 @@ export function findingsOf(
     end: final.end,
     wrong: [
       ...final.wrong,
+      ...disagreements.filter((each) => isFromLogs || each !== views).flatMap(possibleDamage),
       ...(isFromLogs ? [...missingQuorum(facts), ...openFailures(events, gathered.runs, facts)] : []),
       ...usualCauses(lasting, agentOf),
       ...missingFencing(splitBrains, events),

@@ -56,7 +56,7 @@ function doubledIn({ views, difference }: Disagreement) {
     .filter(({ where }) => where.length > 1);
 }
 
-export function disagreementStatements(disagreement: Disagreement): Statement[] {
+function disagreementStatements(disagreement: Disagreement, isPast: boolean): Statement[] {
   const { views, apartMs, difference } = disagreement;
   const areSeparate = difference === 'partitions';
   const sources = sourcesOf(views);
@@ -65,11 +65,13 @@ export function disagreementStatements(disagreement: Disagreement): Statement[] 
     const { language } = words;
     const t = viewMessages[language];
     const viewers = namesOf(views, disagreement, words);
-    const finding = t.difference[difference];
+    const finding = isPast ? t.pastPartitions : t.difference[difference];
     if (apartMs === null) return t.undated(viewers, finding);
     if (apartMs === 0) return t.together(viewers, finding);
     return t.apart(viewers, storyMessages[language].duration(apartMs / 1000), finding);
   }, sources);
+
+  const dating = isPast ? [statement(({ language }) => viewMessages[language].superseded, sources)] : [];
 
   const partitions = views
     .filter(({ state }) => difference !== 'state' && membersOf(state).length > 0)
@@ -77,13 +79,13 @@ export function disagreementStatements(disagreement: Disagreement): Statement[] 
       statement((words) => {
         const t = viewMessages[words.language];
         const members = words.nodes(membersOf(view.state));
-        if (areSeparate) return t.partition(members, view.state.isQuorate);
+        if (areSeparate) return t.partition(members, view.state.isQuorate, isPast);
         return t.members(namesOf([view], disagreement, words), members);
       }, view.state.sources),
     );
   // Separate clusters may use the same names for their resources.
   if (areStrangers(views))
-    return [opening, ...partitions, statement(({ language }) => viewMessages[language].strangers, sources)];
+    return [opening, ...dating, ...partitions, statement(({ language }) => viewMessages[language].strangers, sources)];
 
   const alike = groupBy(doubledIn(disagreement), ({ role, where, mayBeClone }) => `${role} ${where} ${mayBeClone}`);
   const doubled = [...alike.values()].map((same) => {
@@ -92,11 +94,30 @@ export function disagreementStatements(disagreement: Disagreement): Statement[] 
       const t = viewMessages[language];
       const seen = t[role === 'promoted' ? 'promotedTwice' : 'doubled'](list(same.map(({ id }) => id)), nodes(where));
       if (mayBeClone) return `${seen} ${t.unlessCloned}`;
+      if (isPast) return `${seen} ${isProvenSplit(disagreement) ? t.pastSplitBrain : t.possiblePastSplitBrain}`;
       return `${seen} ${isProvenSplit(disagreement) ? t.splitBrain : t.possibleSplitBrain}`;
     }, sources);
     return mayBeClone || !areSeparate ? told : causedBy('active-twice', told);
   });
-  return [opening, ...partitions, ...doubled];
+  return [opening, ...dating, ...partitions, ...doubled];
+}
+
+/** A split is past once later statuses have replaced all of its views. */
+export function viewStatements(disagreements: readonly Disagreement[]): Statement[] {
+  const standing = disagreements.flatMap(({ isCurrent, views }) => (isCurrent ? views.map(({ state }) => state) : []));
+  const isPast = ({ difference, views }: Disagreement) =>
+    difference === 'partitions' && !views.some(({ state }) => standing.includes(state));
+
+  return disagreements.flatMap((each) => disagreementStatements(each, isPast(each)));
+}
+
+/** The end of a split doesn't repair what both sides wrote. */
+export function possibleDamage(disagreement: Disagreement): Statement[] {
+  const { views } = disagreement;
+  const names = [...new Set(doubledIn(disagreement).flatMap(({ id, mayBeClone }) => (mayBeClone ? [] : id)))];
+  if (names.length === 0 || !isProvenSplit(disagreement) || areStrangers(views)) return [];
+
+  return [statement(({ language, list }) => viewMessages[language].possibleDamage(list(names)), sourcesOf(views))];
 }
 
 /** No view counts for more than another, so each sentence says whose it is. */

@@ -194,8 +194,31 @@ test('each side of a fence race has its pending fencing', async () => {
 test('a split that has healed is told, and the last status is the state at the end', async () => {
   const account = await pasted(status(A), status(B), status({ dc: 'a', online: 'a b', away: '', at: '10:02:00' }));
 
-  expect(account).toContain('That is a split brain.');
+  expect(account).toContain('showed separate partitions.\nThat was before the last status.\nOne partition had a,');
+  expect(account).toContain('That was a split brain.');
   expect(account).toMatch(/^a and b are online\.$/m);
+});
+
+test.each([
+  ['has healed', status({ dc: 'a', online: 'a b', away: '', at: '10:02:00' })],
+  [
+    'a fencing has ended',
+    `${status({ ...A, at: '10:02:00' })}\nFencing History:\n* reboot of b successful: delegate=a, client=crmd.1, origin=a, completed='Tue Mar  5 10:01:00 2024'`,
+  ],
+])('data may still be damaged after a split brain that %s', async (_, last) => {
+  const account = await pasted(status(A), status(B), last);
+
+  expect(account).toContain('during the split: vip. Data that both sides wrote then may be damaged.');
+  expect(account).not.toMatch(/no remaining problem|That is a split brain/);
+});
+
+test('a past split in which nothing ran twice leaves no warning about data', async () => {
+  const idle = status({ ...B, resources: ' vip\t(ocf::heartbeat:IPaddr2):\tStopped' });
+
+  const account = await pasted(status(A), idle, status({ dc: 'a', online: 'a b', away: '', at: '10:02:00' }));
+
+  expect(account).toContain('showed separate partitions');
+  expect(account).not.toContain('may be damaged');
 });
 
 test.each([
