@@ -15,6 +15,8 @@ export interface ResourceState {
   readonly condition: 'sound' | 'stopped' | 'explained' | 'unpromoted' | 'failed' | 'blocked' | 'unmanaged';
   /** A status shows it as a clone or a fence device. Null if its layout hides clones. */
   readonly mayRunTwice?: boolean | null;
+  /** The bundle that a pasted status lists it under. */
+  readonly bundle?: string;
   /** The nodes on which a failure is recorded. */
   readonly failedOn: readonly string[];
   /** The lines that record those failures, where the status is text. */

@@ -4,6 +4,7 @@ import { groupBy } from '../../kernel/group';
 import { baseName } from '../../machine/files';
 import { storyMessages } from '../story/messages';
 import { causedBy } from './causes';
+import type { ClusterState, ResourceState } from './cluster-state';
 import { type FinalState, recordedState } from './final-state';
 import { type Statement, statement, type Words } from './statement';
 import { viewMessages } from './view-messages';
@@ -39,10 +40,17 @@ function doubledIn({ views, difference }: Disagreement) {
   if (difference === 'state') return [];
 
   const places = views.flatMap(({ state }) =>
-    state.resources.flatMap(({ id, places: own, mayRunTwice }) =>
+    state.resources.flatMap(({ id, bundle, places: own, mayRunTwice }) =>
       own
         .filter(({ role }) => role === 'promoted' || !mayRunTwice)
-        .map(({ node, role }) => ({ id, state, node, role, mayBeClone: role === 'running' && mayRunTwice === null })),
+        .map(({ node, role }) => ({
+          // A bundle's replicas have names of their own, but are promoted like the instances of one clone.
+          id: role === 'promoted' ? (bundle ?? id) : id,
+          state,
+          node,
+          role,
+          mayBeClone: role === 'running' && mayRunTwice === null,
+        })),
     ),
   );
 
@@ -120,6 +128,19 @@ export function possibleDamage(disagreement: Disagreement): Statement[] {
   return [statement(({ language, list }) => viewMessages[language].possibleDamage(list(names)), sourcesOf(views))];
 }
 
+/** As with a clone, a side that runs some of a bundle doesn't lack the replicas that run on another side. */
+function withoutForeignReplicas({ resources }: ClusterState, views: readonly View[]): ResourceState[] {
+  const active = views.flatMap(({ state }) => state.resources.filter(({ places }) => places.length > 0));
+  const isForeign = ({ id, bundle, condition, failedOn }: ResourceState) =>
+    bundle !== undefined &&
+    condition === 'stopped' &&
+    failedOn.length === 0 &&
+    active.some((other) => other.id === id) &&
+    resources.some((other) => other.bundle === bundle && other.places.length > 0);
+
+  return resources.filter((resource) => !isForeign(resource));
+}
+
 /** No view counts for more than another, so each sentence says whose it is. */
 export function viewedState(disagreement: Disagreement): FinalState {
   const { difference, isAnonymous } = disagreement;
@@ -130,8 +151,9 @@ export function viewedState(disagreement: Disagreement): FinalState {
       const { state } = view;
       // A node that is online in its own view is only out of sight.
       const nodes = state.nodes.filter(({ name, condition }) => condition !== 'offline' || !members.includes(name));
+      const resources = difference === 'state' ? state.resources : withoutForeignReplicas(state, views);
 
-      return recordedState({ ...state, nodes, dc: null })[part].map((seen) => ({
+      return recordedState({ ...state, nodes, resources, dc: null })[part].map((seen) => ({
         ...seen,
         text: statement((words) => {
           const attribute = viewMessages[words.language][isAnonymous ? 'accordingTo' : 'seenFrom'];

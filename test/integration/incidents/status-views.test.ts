@@ -457,3 +457,31 @@ test.each([
 ])('a resource that %s has no earlier outage', async (_, first, second) => {
   expect(await pasted(first, second)).not.toContain('An earlier status shows');
 });
+
+const bundle = (...replicas: string[]) =>
+  [
+    ' Docker container set: redis-bundle [redis:latest]',
+    ...replicas.map((state, at) => `   redis-bundle-${at}\t(ocf::heartbeat:redis):\t${state}`),
+  ].join('\n');
+
+test('a bundle with another replica promoted on each side is a split brain', async () => {
+  const account = await pasted(
+    status({ ...A, resources: bundle('Master a', 'Stopped', 'Stopped') }),
+    status({ ...B, resources: bundle('Stopped', 'Master b', 'Stopped') }),
+  );
+
+  expect(account).toContain('Shown as promoted on a and b: redis-bundle. That is a split brain.');
+  expect(account).toContain('may be damaged');
+  expect(account).toContain('Seen from a: redis-bundle-2 is not running.');
+  expect(account).not.toMatch(/redis-bundle-[01].* not running/);
+});
+
+test('a bundle that is promoted twice within one partition is no split brain', async () => {
+  const account = await pasted(
+    status({ ...A, online: 'a c', resources: bundle('Master a', 'Master c', 'Stopped') }),
+    status({ ...B, away: 'a c', resources: bundle('Stopped', 'Stopped', 'Slave b') }),
+  );
+
+  expect(account).toContain('show separate partitions');
+  expect(account).not.toContain('split brain');
+});

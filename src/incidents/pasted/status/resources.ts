@@ -16,6 +16,8 @@ export interface ListedInstance {
   readonly isList: boolean;
   /** Null in a listing by node, which doesn't show clones. */
   readonly isCloned: boolean | null;
+  /** The bundle whose replica it is, or is part of. */
+  readonly bundle?: string;
   /** The agent of a fence device. */
   readonly fenceAgent?: string;
 }
@@ -34,7 +36,7 @@ const baseOf = (id: string) => id.replace(/:\d+$/, '');
 
 /** The reader returns null for a line that it doesn't know. `host` is the node above it, in a listing by node. */
 export function instanceReader(): (line: Line, host: string | undefined) => ListedInstance[] | null {
-  let open: { id: string; member: string | undefined; flags: string[]; indent: number }[] = [];
+  let open: { id: string; member: string | undefined; isBundle: boolean; flags: string[]; indent: number }[] = [];
   return (line, host) => {
     const instance = (id: string, role: string, nodes: string[], flags: string[]) => [
       {
@@ -45,6 +47,7 @@ export function instanceReader(): (line: Line, host: string | undefined) => List
         flags: [...flags, ...open.flatMap((each) => each.flags)],
         isList: ROLE_LIST.test(line.text),
         isCloned: open[0]?.member !== undefined || id !== baseOf(id) || (host === undefined ? false : null),
+        bundle: open[0]?.isBundle ? open[0].id : undefined,
         fenceAgent: /\(stonith:([^ ()]+)\)/.exec(line.text)?.[1],
       },
     ];
@@ -61,7 +64,14 @@ export function instanceReader(): (line: Line, host: string | undefined) => List
     if (id) {
       if (kind !== 'Resource Group') open = [];
       const own = [...flagsIn(flags), ...(kind === 'Master/Slave Set' ? ['promotable'] : [])];
-      open.push({ id, member: kind?.endsWith(' Set') ? (member ?? id) : undefined, flags: own, indent: line.indent });
+      const isBundle = /container/i.test(kind ?? '');
+      open.push({
+        id,
+        member: kind?.endsWith(' Set') ? (member ?? id) : undefined,
+        isBundle,
+        flags: own,
+        indent: line.indent,
+      });
       return [];
     }
     const [, before, role = '', several, one, after] = STATE.exec(rest.replace(/ ?\([^()]*\)/g, '').trim()) ?? [];

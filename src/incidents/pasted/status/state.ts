@@ -60,6 +60,7 @@ export function resourcesOf(
         .filter(({ node }) => !lost.has(node)),
       condition: (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound',
       mayRunTwice: mayRunTwice(own),
+      bundle: own[0]?.bundle,
       failureSources: failuresOf.get(id)?.flatMap(({ sources = [] }) => sources),
       failedOn: [...new Set(failedNow.length > 0 ? failedNow : failuresOf.get(id)?.map(({ node }) => node))],
     };
