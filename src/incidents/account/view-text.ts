@@ -29,6 +29,10 @@ function placeOf({ viewer, state }: View, views: readonly View[]): string {
 const namesOf = (named: readonly View[], { views, isAnonymous }: Disagreement, { list, nodes }: Words) =>
   isAnonymous ? list(named.map((view) => placeOf(view, views))) : nodes(named.map(({ viewer }) => viewer));
 
+/** Guest and remote nodes are not in corosync's membership. */
+const clusterNodesOf = (state: ClusterState) =>
+  membersOf({ ...state, nodes: state.nodes.filter(({ isRemote }) => !isRemote) });
+
 const areStrangers = (views: readonly View[]) =>
   views.every((view) =>
     views.every((other) => other === view || !view.state.nodes.some(({ name }) => name === other.viewer)),
@@ -82,11 +86,11 @@ function disagreementStatements(disagreement: Disagreement, isPast: boolean): St
   const dating = isPast ? [statement(({ language }) => viewMessages[language].superseded, sources)] : [];
 
   const partitions = views
-    .filter(({ state }) => difference !== 'state' && membersOf(state).length > 0)
+    .filter(({ state }) => difference !== 'state' && clusterNodesOf(state).length > 0)
     .map((view) =>
       statement((words) => {
         const t = viewMessages[words.language];
-        const members = words.nodes(membersOf(view.state));
+        const members = words.nodes(clusterNodesOf(view.state));
         if (areSeparate) return t.partition(members, view.state.isQuorate, isPast);
         return t.members(namesOf([view], disagreement, words), members);
       }, view.state.sources),

@@ -485,3 +485,9 @@ test('a bundle that is promoted twice within one partition is no split brain', a
   expect(account).toContain('show separate partitions');
   expect(account).not.toContain('split brain');
 });
+
+test('guest nodes are not members of a partition', async () => {
+  const withGuest = status(A).replace('OFFLINE:', 'GuestOnline: [ redis-bundle-0@a ]\nOFFLINE:');
+
+  expect(await pasted(withGuest, status(B))).toContain('One partition has a, with quorum.');
+});
