@@ -94,7 +94,7 @@ test('a prediction is asked for, held against what happened, and kept', async ({
 
   await page.reload();
   await student.waitForPrompt('node1');
-  await button(page, 'Faults').click();
+  await page.getByRole('button', { name: /^Faults \d+$/ }).click();
   await button(page, 'Clear all faults').click();
   await wait(student, 20);
   await page.getByRole('button', { name: /isolate/i }).click();
