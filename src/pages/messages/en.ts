@@ -165,7 +165,7 @@ export const en = {
     leaveEditor: 'An editor has text that you haven’t saved. Leave anyway?',
     recover: (command: string) => `An editor was still open. To recover its text: ${command}`,
     pasteTitle: 'Paste multiple lines?',
-    pasteText: (lines: number) => `The clipboard contains ${lines} lines. Each one will run as a command.`,
+    pasteText: (lines: number) => `The clipboard contains ${lines} lines. They are entered as if you had typed them.`,
     paste: 'Paste',
     copySelection: 'Copy',
     keys: 'Keys',

@@ -165,7 +165,7 @@ export const ko: Messages = {
     leaveEditor: '편집기에 저장하지 않은 내용이 있습니다. 그래도 이동하시겠습니까?',
     recover: (command: string) => `편집기가 열려 있었습니다. 내용을 복구하는 명령: ${command}`,
     pasteTitle: '여러 줄을 붙여 넣으시겠습니까?',
-    pasteText: (lines) => `클립보드에 ${lines}줄이 있습니다. 각 줄이 명령으로 실행됩니다.`,
+    pasteText: (lines) => `클립보드에 ${lines}줄이 있습니다. 직접 입력한 것처럼 차례로 전달됩니다.`,
     paste: '붙여 넣기',
     copySelection: '복사',
     keys: '키',
