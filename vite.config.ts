@@ -61,7 +61,7 @@ export default defineConfig({
     react(),
     labs(),
     contentFiles(),
-    compileHints(/^(launch\d*|frame\d*|page\d*|course\d+|article\d+|xterm|flexlayout)$/),
+    compileHints(/^(launch\d*|frame\d*|page\d*|course\d+|article\d+|FigureLanes|Bars|xterm|flexlayout)$/),
     retriedDownloads(),
     notices(async () => (await workers.bundle()).graph.chunks.flatMap(({ moduleIds }) => moduleIds)),
     preloads(workers.bundle),

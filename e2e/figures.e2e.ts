@@ -119,6 +119,18 @@ test('in Korean and by keyboard: a prediction, playback, another setting, and ti
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
+test('a screen reader is told the lanes of a setting, unless it is to be predicted', async ({ page }) => {
+  await openChapter(page, 'stonith');
+  const experiment = new Experiment(page.locator('.chapter-figure').first());
+  const lanes = experiment.figure.getByRole('img', { name: /^node1: / });
+  await experiment.lookAt();
+  await expect(experiment.figure.locator('svg text', { hasText: 'service' })).toBeVisible();
+  await expect(lanes).toHaveCount(0);
+
+  await experiment.button('Skip').click();
+  await expect(lanes).toHaveAccessibleName(/left cleanly from [\d.]+ s.*; service: .*on node2 from/);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 

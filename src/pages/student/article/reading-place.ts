@@ -23,7 +23,8 @@ export function keepReadingPlace(scroller: HTMLElement): () => void {
   };
 
   const note = () => {
-    if (location.href === address) noteInEntry({ place });
+    const hasMoved = String(entryState().place) !== String(place);
+    if (hasMoved && location.href === address) noteInEntry({ place });
   };
 
   const follow = () => {

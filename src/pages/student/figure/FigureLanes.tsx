@@ -26,6 +26,8 @@ const NAME_GAP = 10;
 const MARGIN = 8;
 /** What was under way before the start is shown for this share of the run. */
 const LEAD_SHARE = 0.04;
+/** Shorter bars are only the gaps between two others. */
+const SPOKEN_MS_MIN = 100;
 
 const topOf = (lane: number) => HEAD + lane * PITCH;
 
@@ -65,7 +67,6 @@ export default function FigureLanes({ figure, lanes }: { figure: FigureState; la
   return (
     <div ref={box} className={styles.lanes} style={{ height }}>
       {width > 0 && <StillChart {...chart} lanes={areLanesShown ? lanes : null} width={width} height={height} />}
-      {areLanesShown && <SpokenLanes lanes={lanes} />}
 
       <div className={styles.controls} data-usable={!isCovered}>
         <PauseButton name={t.pause} isPlaying={playhead.isPlaying} onTogglePlay={playhead.togglePlay} />
@@ -102,8 +103,17 @@ interface ChartProps {
 /** Only the playhead moves while a figure plays. */
 const StillChart = memo(function Chart({ lanes, names, ghost, track, width, height }: ChartProps) {
   const t = useMessages(laneMessages);
+  const { barFrom } = useMessages(figureMessages);
   const rows = names.map((_, at) => lanes?.lanes[at]?.bars ?? []);
   const labels = labelBars(rows, track, t);
+
+  const spoken = lanes?.lanes.map(({ machine, bars }) => {
+    const told = bars
+      .filter(({ from, to }) => to > 0 && to - from >= SPOKEN_MS_MIN)
+      .map((bar) => barFrom(barText(bar, t), (Math.max(0, bar.from) / 1000).toFixed(1)));
+
+    return `${machine ?? t.service}: ${told.join(', ')}`;
+  });
 
   const arrow = ({ by, target, time }: Strike) => {
     const [from = -1, to = -1] = [by, target].map((name) => lanes?.lanes.findIndex(({ machine }) => machine === name));
@@ -122,7 +132,7 @@ const StillChart = memo(function Chart({ lanes, names, ghost, track, width, heig
   };
 
   return (
-    <svg width={width} height={height} aria-hidden="true">
+    <svg width={width} height={height} role="img" aria-label={spoken?.join('; ')} aria-hidden={!lanes}>
       {names.map((name, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: shortened names can be equal
         <g key={at}>
@@ -135,27 +145,5 @@ const StillChart = memo(function Chart({ lanes, names, ghost, track, width, heig
       {lanes?.strikes.map(arrow)}
       {ghost && <GhostLane ghost={ghost} track={track} y={topOf(names.length) + 3} />}
     </svg>
-  );
-});
-
-/** Shorter bars are only the gaps between two others. */
-const SPOKEN_MS_MIN = 100;
-
-const SpokenLanes = memo(function SpokenLanes({ lanes: { lanes } }: { lanes: RunLanes }) {
-  const t = useMessages(figureMessages);
-  const names = useMessages(laneMessages);
-
-  return (
-    <ul className="spoken">
-      {lanes.map(({ machine, bars }) => (
-        <li key={machine}>
-          {machine ?? names.service}:{' '}
-          {bars
-            .filter(({ from, to }) => to > 0 && to - from >= SPOKEN_MS_MIN)
-            .map((bar) => t.barFrom(barText(bar, names), (Math.max(0, bar.from) / 1000).toFixed(1)))
-            .join(', ')}
-        </li>
-      ))}
-    </ul>
   );
 });

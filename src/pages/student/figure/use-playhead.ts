@@ -50,7 +50,7 @@ export function usePlayhead({ duration, initial, rate, events, isHeld = false }:
     let request = requestAnimationFrame(function advance(now) {
       const realMs = Math.min(FRAME_MS_MAX, now - (previous ?? now));
       previous = now;
-      setPosition((shown) => advanced(shown, realMs, { duration, rate, events }));
+      if (realMs > 0) setPosition((shown) => advanced(shown, realMs, { duration, rate, events }));
       request = requestAnimationFrame(advance);
     });
     return () => cancelAnimationFrame(request);
