@@ -5,7 +5,7 @@ import type { MonitorStatus } from '../files/crm-mon';
 import { say } from '../pasted/messages';
 import { type ClusterState, isDown, type ResourceState } from './cluster-state';
 import type { Statement } from './statement';
-import { type Disagreement, inOrder } from './views';
+import { type Disagreement, inOrder, isDatedBefore } from './views';
 
 function lackOf(resource: ResourceState): 'wasDown' | 'wasUnpromoted' | null {
   if (isDown(resource)) return 'wasDown';
@@ -19,10 +19,23 @@ function haveSamePlace({ sources: [one] }: ClusterState, { sources: [other] }: C
 
 /** What one side of a split lacks may run on the other. */
 function runsInAnotherView(resource: ResourceState, state: ClusterState, disagreements: readonly Disagreement[]) {
+  const makesUpFor = ({ id, bundle, places }: ResourceState) =>
+    lackOf(resource) === 'wasDown'
+      ? id === resource.id && places.length > 0
+      : (bundle ?? id) === (resource.bundle ?? resource.id) && places.some(({ role }) => role === 'promoted');
+
   return disagreements
     .filter(({ views }) => views.some((view) => view.state === state))
     .flatMap(({ views }) => views.flatMap((view) => view.state.resources))
-    .some((other) => other.id === resource.id && other.places.length > 0 && lackOf(other) !== lackOf(resource));
+    .some(makesUpFor);
+}
+
+/** A resource that was deleted, or that the last status hides, may never have recovered. */
+function unlistedIn({ resources, sources }: ClusterState, outages: readonly { id: string }[]): Statement[] {
+  const ids = new Set(outages.map(({ id }) => id).filter((id) => !resources.some((listed) => listed.id === id)));
+  if (ids.size === 0) return [];
+
+  return [{ text: say((t) => t.unlistedAtEnd([...ids].join(', '))), time: null, sources }];
 }
 
 /** What the `last` status shows as down, after what only those before it do. `statuses` are single ones. */
@@ -33,7 +46,8 @@ export function withEarlierOutages(
 ): readonly Statement[] {
   const down = last.pasted?.down ?? [];
   // A few lines without a node list may be quoted from any time.
-  const states = inOrder(statuses.filter(({ pasted }) => pasted?.listsAllNodes)).map(({ state }) => state);
+  const whole = inOrder(statuses.filter(({ pasted }) => pasted?.listsAllNodes));
+  const states = whole.map(({ state }) => state);
   const lastAt = states.findIndex((state) => haveSamePlace(state, last.state));
   const lasting = last.state.resources.filter(lackOf);
 
@@ -54,11 +68,15 @@ export function withEarlierOutages(
   const earlier = [...groupBy(firsts, ({ state, lack }) => `${states.indexOf(state)} ${lack}`).values()].map((same) => {
     const [{ lack, state }] = same;
     const names = same.map(({ id }) => id).join(', ');
-    const text = say((t) => (state.isQuorate === false ? `${t[lack](names)} ${t.hadNoQuorum}` : t[lack](names)));
+    const isEarlier = whole.some((status) => status.state === state && isDatedBefore(status, last));
+    const text = say((t) => {
+      const seen = t[lack](isEarlier ? t.earlierStatus : t.otherStatus, names);
+      return state.isQuorate === false ? `${seen} ${t.hadNoQuorum}` : seen;
+    });
 
     return { text, time: null, sources: state.sources };
   });
   const atEnd = lasting.length > 0 ? down : down.map((told) => ({ ...told, text: say((t) => t.nothingDownAtEnd) }));
 
-  return [...earlier, ...atEnd];
+  return [...earlier, ...unlistedIn(last.state, firsts), ...atEnd];
 }

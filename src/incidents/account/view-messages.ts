@@ -50,8 +50,12 @@ const ko: typeof en = {
   pastPartitions: '서로 다른 파티션을 보여 주었습니다',
   superseded: '마지막 상태 출력보다 앞선 시점의 일입니다.',
   members: (viewer, members) => `${viewer} 기준 멤버: ${members}.`,
-  partition: (members, isQuorate, isPast) =>
-    `한 파티션에는 ${members} 노드가 ${isQuorate === null ? '있' : isQuorate ? '있고 쿼럼이 있' : '있고 쿼럼이 없'}${isPast ? '었' : ''}습니다.`,
+  partition: (members, isQuorate, isPast) => {
+    const tense = isPast ? '었' : '';
+    const quorum = isQuorate === null ? '' : `고 쿼럼이 ${isQuorate ? '있' : '없'}${tense}`;
+
+    return `한 파티션에는 ${members} 노드가 있${tense}${quorum}습니다.`;
+  },
   strangers: '각 출력에 상대 노드가 전혀 나오지 않습니다. 하나의 클러스터여야 한다면 아직 서로 합류하지 못한 것입니다.',
   doubled: (names, nodes) => `${nodes}에서 모두 실행 중으로 나오는 리소스: ${names}.`,
   promotedTwice: (names, nodes) => `${nodes}에서 모두 승격된 것으로 나오는 리소스: ${names}.`,

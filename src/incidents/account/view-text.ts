@@ -58,8 +58,16 @@ function doubledIn({ views, difference }: Disagreement) {
     ),
   );
 
+  // Instances that one status shows together were promoted by one cluster, as Galera's are.
+  const arePromotedTogether = (same: typeof places) =>
+    views.some(({ state }) =>
+      same.every(
+        ({ node, role }) => role === 'promoted' && same.some((seen) => seen.state === state && seen.node === node),
+      ),
+    );
+
   return [...groupBy(places, ({ id, role }) => `${id} ${role}`).values()]
-    .filter((same) => same.some(({ state }) => state !== same[0].state))
+    .filter((same) => same.some(({ state }) => state !== same[0].state) && !arePromotedTogether(same))
     .map((same) => ({
       ...same[0],
       mayBeClone: same.every(({ mayBeClone }) => mayBeClone),

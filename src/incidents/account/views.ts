@@ -64,6 +64,10 @@ const isDated = ({ pasted }: MonitorStatus) => pasted?.isDated ?? true;
 export const inOrder = (statuses: readonly MonitorStatus[]): readonly MonitorStatus[] =>
   statuses.every(isDated) ? statuses.toSorted((a, b) => a.state.time - b.state.time) : statuses;
 
+/** Whether their dates alone show their order. */
+export const isDatedBefore = (one: MonitorStatus, other: MonitorStatus): boolean =>
+  isDated(one) && isDated(other) && other.state.time - one.state.time > SAME_MOMENT_MS;
+
 /** A node can't be in two partitions at once, so statuses that share one are a sequence. */
 function mayShareNode(one: MonitorStatus, other: MonitorStatus): boolean {
   if (one.pasted?.listsAllNodes === false || other.pasted?.listsAllNodes === false) return true;

@@ -70,10 +70,14 @@ const en = {
   unpromoted: (names: string) =>
     `The status shows no promoted instance of ${names}. It does not show since when. Check the promotion scores with "crm_mon -1A", and look for a ban of the promoted role with "pcs constraint --full".`,
   nothingDown: 'No enabled resource that the status lists is down. An earlier outage would not show in it.',
-  wasDown: (names: string) => `An earlier status shows ${names} as stopped or failed. It does not show for how long.`,
-  wasUnpromoted: (names: string) =>
-    `An earlier status shows no promoted instance of ${names}. It does not show for how long.`,
+  earlierStatus: 'An earlier status',
+  otherStatus: 'Another status',
+  wasDown: (status: string, names: string) =>
+    `${status} shows ${names} as stopped or failed. It does not show for how long.`,
+  wasUnpromoted: (status: string, names: string) =>
+    `${status} shows no promoted instance of ${names}. It does not show for how long.`,
   hadNoQuorum: 'Its partition had no quorum, and it does not show what ran outside that partition.',
+  unlistedAtEnd: (names: string) => `The last status does not list ${names} at all.`,
   nothingDownAtEnd: 'No enabled resource that the last status lists is down.',
 };
 
@@ -145,9 +149,12 @@ const ko: typeof en = {
     `상태 출력에 ${names}의 승격된 인스턴스가 없습니다. 언제부터인지는 알 수 없습니다. "crm_mon -1A"로 승격 점수를, "pcs constraint --full"로 승격을 금지하는 제약 조건을 확인하십시오.`,
   nothingDown:
     '상태 출력에 나온 리소스 중 비활성화한 것 외에는 중단된 것이 없습니다. 이전의 중단은 이 출력으로 알 수 없습니다.',
-  wasDown: (names) => `이전 상태 출력에서 ${names} 리소스는 중지 또는 실패 상태였습니다. 그 기간은 알 수 없습니다.`,
-  wasUnpromoted: (names) => `이전 상태 출력에는 ${names}의 승격된 인스턴스가 없었습니다. 그 기간은 알 수 없습니다.`,
+  earlierStatus: '이전 상태 출력',
+  otherStatus: '다른 상태 출력',
+  wasDown: (status, names) => `${status}에서 ${names} 리소스는 중지 또는 실패 상태였습니다. 그 기간은 알 수 없습니다.`,
+  wasUnpromoted: (status, names) => `${status}에는 ${names}의 승격된 인스턴스가 없었습니다. 그 기간은 알 수 없습니다.`,
   hadNoQuorum: '쿼럼이 없는 파티션의 출력이므로 그 파티션 밖에서 무엇이 실행되었는지는 알 수 없습니다.',
+  unlistedAtEnd: (names) => `마지막 상태 출력에는 ${names} 리소스가 나오지 않습니다.`,
   nothingDownAtEnd: '마지막 상태 출력에 나온 리소스 중 비활성화한 것 외에는 중단된 것이 없습니다.',
 };
 

@@ -430,7 +430,16 @@ test('what only earlier statuses show as stopped is told once, in either order',
     expect(account.match(/An earlier status shows vip as stopped or failed\./g)).toHaveLength(1);
     expect(account).toContain('No enabled resource that the last status lists is down.');
     expect(account).not.toContain('An earlier outage would not show');
+    expect(account).not.toContain('does not list');
   }
+});
+
+test('a stopped resource that the last status lacks is not told as repaired', async () => {
+  const other = ' web\t(ocf::heartbeat:apache):\tStarted a';
+
+  const account = await pasted(on('a', { ...BOTH, resources: STOPPED }), on('a', { ...LATER, resources: other }));
+
+  expect(account).toContain('The last status does not list vip at all.');
 });
 
 test('a clone that an earlier status shows without a promoted instance is told', async () => {
@@ -474,6 +483,38 @@ test('a bundle with another replica promoted on each side is a split brain', asy
   expect(account).toContain('may be damaged');
   expect(account).toContain('Seen from a: redis-bundle-2 is not running.');
   expect(account).not.toMatch(/redis-bundle-[01].* not running/);
+});
+
+test('replicas that one status shows promoted together are no split brain when a node leaves', async () => {
+  const account = await pasted(
+    on('a', { ...BOTH, online: 'a b c', resources: bundle('Master a', 'Master b', 'Master c') }),
+    on('b', { ...BOTH, at: '10:00:20', away: 'c', resources: bundle('Master a', 'Master b', 'Stopped') }),
+  );
+
+  expect(account).toContain('list different members');
+  expect(account).not.toContain('split brain');
+});
+
+test('a bundle that was promoted on the other side did not lack a promoted replica', async () => {
+  const account = await pasted(
+    on('a', { ...A, resources: bundle('Slave a', 'Stopped') }),
+    on('b', { ...B, resources: bundle('Stopped', 'Master b') }),
+    on('a', { ...LATER, resources: bundle('Slave a', 'Master b') }),
+  );
+
+  expect(account).toContain('showed separate partitions');
+  expect(account).not.toContain('no promoted instance');
+});
+
+test('a status of the same moment is not called earlier', async () => {
+  const web = ' web\t(ocf::heartbeat:apache):\tStarted a';
+
+  const account = await pasted(
+    on('a', { ...BOTH, resources: `${STOPPED}\n${web}` }),
+    on('b', { ...BOTH, resources: web }).replace('Full list of', 'Active'),
+  );
+
+  expect(account).toContain('Another status shows vip as stopped or failed.');
 });
 
 test('a bundle that is promoted twice within one partition is no split brain', async () => {
