@@ -122,7 +122,7 @@ test('in Korean and by keyboard: a prediction, playback, another setting, and ti
 test('a screen reader is told the lanes of a setting, unless it is to be predicted', async ({ page }) => {
   await openChapter(page, 'stonith');
   const experiment = new Experiment(page.locator('.chapter-figure').first());
-  const lanes = experiment.figure.getByRole('img', { name: /^node1: / });
+  const lanes = experiment.figure.getByRole('img', { name: /; service: / });
   await experiment.lookAt();
   await expect(experiment.figure.locator('svg text', { hasText: 'service' })).toBeVisible();
   await expect(lanes).toHaveCount(0);
