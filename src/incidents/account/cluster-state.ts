@@ -17,6 +17,8 @@ export interface ResourceState {
   readonly mayRunTwice?: boolean | null;
   /** The bundle that a pasted status lists it under. */
   readonly bundle?: string;
+  /** The clone that a pasted status lists it under. */
+  readonly clone?: string;
   /** The nodes on which a failure is recorded. */
   readonly failedOn: readonly string[];
   /** The lines that record those failures, where the status is text. */

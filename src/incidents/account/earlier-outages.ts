@@ -7,6 +7,8 @@ import { type ClusterState, isDown, type ResourceState } from './cluster-state';
 import type { Statement } from './statement';
 import { type Disagreement, inOrder, isDatedBefore } from './views';
 
+type Outage = Pick<ResourceState, 'id' | 'clone'>;
+
 function lackOf(resource: ResourceState): 'wasDown' | 'wasUnpromoted' | null {
   if (isDown(resource)) return 'wasDown';
 
@@ -31,8 +33,12 @@ function runsInAnotherView(resource: ResourceState, state: ClusterState, disagre
 }
 
 /** A resource that was deleted, or that the last status hides, may never have recovered. */
-function unlistedIn({ resources, sources }: ClusterState, outages: readonly { id: string }[]): Statement[] {
-  const ids = new Set(outages.map(({ id }) => id).filter((id) => !resources.some((listed) => listed.id === id)));
+function unlistedIn({ resources, sources }: ClusterState, outages: readonly Outage[]): Statement[] {
+  // One layout lists a cloned group by its own name, and another by its members.
+  const isListed = ({ id, clone }: Outage) =>
+    resources.some((listed) => listed.id === id || (clone !== undefined && listed.clone === clone));
+
+  const ids = new Set(outages.filter((outage) => !isListed(outage)).map(({ id }) => id));
   if (ids.size === 0) return [];
 
   return [{ text: say((t) => t.unlistedAtEnd([...ids].join(', '))), time: null, sources }];
@@ -49,15 +55,18 @@ export function withEarlierOutages(
   const whole = inOrder(statuses.filter(({ pasted }) => pasted?.listsAllNodes));
   const states = whole.map(({ state }) => state);
   const lastAt = states.findIndex((state) => haveSamePlace(state, last.state));
-  const lasting = last.state.resources.filter(lackOf);
+  // `last` has the latest date of all statuses, which need not be its own.
+  const lastAlone = whole[lastAt];
+  if (!lastAlone) return down;
 
-  const outages = states.slice(0, Math.max(0, lastAt)).flatMap((state) =>
+  const lasting = last.state.resources.filter(lackOf);
+  const outages = states.slice(0, lastAt).flatMap((state) =>
     state.resources.flatMap((resource) => {
       const lack = lackOf(resource);
       const lasts = lasting.some((each) => each.id === resource.id && lackOf(each) === lack);
 
       return lack && !lasts && !runsInAnotherView(resource, state, disagreements)
-        ? { id: resource.id, lack, state }
+        ? { id: resource.id, clone: resource.clone, lack, state }
         : [];
     }),
   );
@@ -68,7 +77,7 @@ export function withEarlierOutages(
   const earlier = [...groupBy(firsts, ({ state, lack }) => `${states.indexOf(state)} ${lack}`).values()].map((same) => {
     const [{ lack, state }] = same;
     const names = same.map(({ id }) => id).join(', ');
-    const isEarlier = whole.some((status) => status.state === state && isDatedBefore(status, last));
+    const isEarlier = whole.some((status) => status.state === state && isDatedBefore(status, lastAlone));
     const text = say((t) => {
       const seen = t[lack](isEarlier ? t.earlierStatus : t.otherStatus, names);
       return state.isQuorate === false ? `${seen} ${t.hadNoQuorum}` : seen;

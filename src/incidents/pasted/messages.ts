@@ -77,7 +77,7 @@ const en = {
   wasUnpromoted: (status: string, names: string) =>
     `${status} shows no promoted instance of ${names}. It does not show for how long.`,
   hadNoQuorum: 'Its partition had no quorum, and it does not show what ran outside that partition.',
-  unlistedAtEnd: (names: string) => `The last status does not list ${names} at all.`,
+  unlistedAtEnd: (names: string) => `The last status does not show the state of ${names}.`,
   nothingDownAtEnd: 'No enabled resource that the last status lists is down.',
 };
 
@@ -154,7 +154,7 @@ const ko: typeof en = {
   wasDown: (status, names) => `${status}에서 ${names} 리소스는 중지 또는 실패 상태였습니다. 그 기간은 알 수 없습니다.`,
   wasUnpromoted: (status, names) => `${status}에는 ${names}의 승격된 인스턴스가 없었습니다. 그 기간은 알 수 없습니다.`,
   hadNoQuorum: '쿼럼이 없는 파티션의 출력이므로 그 파티션 밖에서 무엇이 실행되었는지는 알 수 없습니다.',
-  unlistedAtEnd: (names) => `마지막 상태 출력에는 ${names} 리소스가 나오지 않습니다.`,
+  unlistedAtEnd: (names) => `마지막 상태 출력에는 ${names} 리소스의 상태가 나오지 않습니다.`,
   nothingDownAtEnd: '마지막 상태 출력에 나온 리소스 중 비활성화한 것 외에는 중단된 것이 없습니다.',
 };
 

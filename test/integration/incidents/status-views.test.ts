@@ -430,7 +430,7 @@ test('what only earlier statuses show as stopped is told once, in either order',
     expect(account.match(/An earlier status shows vip as stopped or failed\./g)).toHaveLength(1);
     expect(account).toContain('No enabled resource that the last status lists is down.');
     expect(account).not.toContain('An earlier outage would not show');
-    expect(account).not.toContain('does not list');
+    expect(account).not.toContain('does not show the state');
   }
 });
 
@@ -439,7 +439,34 @@ test('a stopped resource that the last status lacks is not told as repaired', as
 
   const account = await pasted(on('a', { ...BOTH, resources: STOPPED }), on('a', { ...LATER, resources: other }));
 
-  expect(account).toContain('The last status does not list vip at all.');
+  expect(account).toContain('The last status does not show the state of vip.');
+});
+
+test('a cloned group is recognised whether a status lists it whole or by its members', async () => {
+  const whole = (role: string) => ` Clone Set: locking-clone [locking]\n     ${role}: [ a b ]`;
+  const byMembers = (state: string) =>
+    ` Clone Set: locking-clone [locking]\n     Resource Group: locking:0\n         dlm\t(ocf::pacemaker:controld):\t${state}`;
+
+  for (const [before, after] of [
+    [whole('Stopped'), byMembers('Started a')],
+    [byMembers('Stopped'), whole('Started')],
+  ]) {
+    const account = await pasted(on('a', { ...BOTH, resources: before }), on('a', { ...LATER, resources: after }));
+
+    expect(account).toMatch(/An earlier status shows (locking|dlm) as stopped or failed\./);
+    expect(account).not.toContain('does not show the state');
+  }
+});
+
+test('a status that is dated after the last one pasted is not called earlier', async () => {
+  const account = await pasted(
+    on('a', { ...LATER, resources: STOPPED }),
+    on('a', { ...BOTH, at: '10:10:00' }),
+    on('a', { ...BOTH, at: undefined }),
+    on('a', BOTH),
+  );
+
+  expect(account).toContain('Another status shows vip as stopped or failed.');
 });
 
 test('a clone that an earlier status shows without a promoted instance is told', async () => {

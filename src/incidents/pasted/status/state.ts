@@ -61,6 +61,7 @@ export function resourcesOf(
       condition: (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound',
       mayRunTwice: mayRunTwice(own),
       bundle: own[0]?.bundle,
+      clone: own.find(({ isCloned }) => isCloned)?.top,
       failureSources: failuresOf.get(id)?.flatMap(({ sources = [] }) => sources),
       failedOn: [...new Set(failedNow.length > 0 ? failedNow : failuresOf.get(id)?.map(({ node }) => node))],
     };
