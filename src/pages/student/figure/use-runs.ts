@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Explainer } from '../../../course/schema';
+import { afterPaint } from '../../shared/state/after-paint';
 import { type Results, RunCache } from './run-cache';
 import { joinQueue, serveQueue } from './run-queue';
 
@@ -12,7 +13,10 @@ export function useRuns(explainer: Explainer, wanted: readonly string[]) {
 
   useEffect(() => {
     cache.want(wanted);
-    void serveQueue();
+
+    // With few cores, a run that is only computed ahead would delay the frame that answers the knob.
+    if (cache.next()?.isShown) void serveQueue();
+    else afterPaint(() => void serveQueue());
   }, [cache, wanted]);
 
   const retry = () => {
