@@ -17,8 +17,8 @@ export interface ResourceState {
   readonly mayRunTwice?: boolean | null;
   /** The bundle that a pasted status lists it under. */
   readonly bundle?: string;
-  /** The clone that a pasted status lists it under. */
-  readonly clone?: string;
+  /** The clone that a pasted status lists it under. `isWhole`: it stands for all that is cloned, which may be a group. */
+  readonly clone?: { readonly id: string; readonly isWhole: boolean };
   /** The nodes on which a failure is recorded. */
   readonly failedOn: readonly string[];
   /** The lines that record those failures, where the status is text. */

@@ -32,11 +32,17 @@ function runsInAnotherView(resource: ResourceState, state: ClusterState, disagre
     .some(makesUpFor);
 }
 
+/** One layout lists a cloned group by its own name, and another by its members. */
+function overlap(one: Outage, other: Outage): boolean {
+  if (one.id === other.id) return true;
+  if (!one.clone || !other.clone) return false;
+
+  return one.clone.id === other.clone.id && (one.clone.isWhole || other.clone.isWhole);
+}
+
 /** A resource that was deleted, or that the last status hides, may never have recovered. */
 function unlistedIn({ resources, sources }: ClusterState, outages: readonly Outage[]): Statement[] {
-  // One layout lists a cloned group by its own name, and another by its members.
-  const isListed = ({ id, clone }: Outage) =>
-    resources.some((listed) => listed.id === id || (clone !== undefined && listed.clone === clone));
+  const isListed = (outage: Outage) => resources.some((listed) => overlap(listed, outage));
 
   const ids = new Set(outages.filter((outage) => !isListed(outage)).map(({ id }) => id));
   if (ids.size === 0) return [];

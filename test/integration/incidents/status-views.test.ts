@@ -458,6 +458,16 @@ test('a cloned group is recognised whether a status lists it whole or by its mem
   }
 });
 
+test('one member of a cloned group does not stand for another', async () => {
+  const group = ' Clone Set: locking-clone [locking]\n     Resource Group: locking:0';
+  const dlm = `${group}\n         dlm\t(ocf::pacemaker:controld):\tStarted a`;
+  const both = `${dlm}\n         lvmlockd\t(ocf::heartbeat:lvmlockd):\tStopped`;
+
+  const account = await pasted(on('a', { ...BOTH, resources: both }), on('a', { ...LATER, resources: dlm }));
+
+  expect(account).toContain('The last status does not show the state of lvmlockd.');
+});
+
 test('a status that is dated after the last one pasted is not called earlier', async () => {
   const account = await pasted(
     on('a', { ...LATER, resources: STOPPED }),

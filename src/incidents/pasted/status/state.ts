@@ -49,6 +49,7 @@ export function resourcesOf(
       unpromoted: own.some(({ role, top }) => /^(?:Slave|Unpromoted)$/.test(role) && !promotedTops.has(top)),
       unmanaged: has('unmanaged') || has('maintenance'),
     };
+    const cloned = own.find(({ isCloned }) => isCloned);
     const failedNow = own.filter(hasFailed).flatMap(({ nodes }) => nodes);
     return {
       id,
@@ -61,7 +62,7 @@ export function resourcesOf(
       condition: (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound',
       mayRunTwice: mayRunTwice(own),
       bundle: own[0]?.bundle,
-      clone: own.find(({ isCloned }) => isCloned)?.top,
+      clone: cloned && { id: cloned.top, isWhole: own.some(({ isList }) => isList) },
       failureSources: failuresOf.get(id)?.flatMap(({ sources = [] }) => sources),
       failedOn: [...new Set(failedNow.length > 0 ? failedNow : failuresOf.get(id)?.map(({ node }) => node))],
     };
