@@ -1,12 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { type Browser, type BrowserContext, expect, type Page, test } from '@playwright/test';
 import { COURSE, HANDOUT } from '../src/classroom/gradebook/entries';
+import type { ClassClient } from '../src/classroom/live/client';
 import { randomId } from '../src/classroom/live/joining';
 import type { ExamAction } from '../src/classroom/sittings/changes';
 import { syllabusFiles } from '../src/course/syllabus/files';
 import type { LabFiles } from '../src/lab/format/files';
 import { clientOf, startClassServer } from './class-server';
+import { PATIENT } from './sitting-page';
 import { Student } from './student';
+
+/** A page that has sent nothing for this long is idle. */
+const IDLE_MS = 2_000;
 
 /** A served class with one student, whose course is the exam `lab`. The instructor acts through the server's API. */
 export async function startExamClass(
@@ -59,6 +64,24 @@ export async function startExamClass(
 }
 
 export const expectSent = (page: Page) => expect(page.locator('.class-delivery')).toHaveText('All lab work sent');
+
+export const deliveryWidth = (page: Page): Promise<number> =>
+  page.locator('.class-delivery').evaluate(({ clientWidth }) => clientWidth);
+
+/** The class bar's messages resize the terminals as they come and go, and a resize is input too. */
+export async function untilIdle(page: Page, instructor: ClassClient): Promise<void> {
+  const received = async () => {
+    const { exams } = await instructor.examsOverview();
+    return exams.flatMap(({ sittings }) => sittings.flatMap(({ branches }) => branches.map(({ length }) => length)));
+  };
+
+  await expect(page.locator('.class-bar')).not.toContainText('Downloading', PATIENT);
+  await expect(async () => {
+    const before = await received();
+    await page.waitForTimeout(IDLE_MS);
+    expect(await received()).toEqual(before);
+  }).toPass(PATIENT);
+}
 
 /** Sets the computer's date, for the page and its workers. */
 export async function shiftDate(page: Page, minutes: number): Promise<void> {

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { versionsOf } from '../src/classroom/sittings/sitting';
 import { packLink } from '../src/lab/format/pack';
 import { accessibilityProblems } from './axe';
-import { expectSent, reloadWithDateShifted, shiftDate, startExamClass } from './exam-class';
+import { deliveryWidth, expectSent, reloadWithDateShifted, shiftDate, startExamClass, untilIdle } from './exam-class';
 import { EXAM } from './exam-lab';
 import { button, classroomAt } from './live-class';
 import { API, deadlineOn, enter, expectDeadline, expectText, finish, PATIENT } from './sitting-page';
@@ -135,8 +135,12 @@ for (const host of ['127.0.0.1', PLAIN_HOST]) {
     await enter(student);
     await expectDeadline(page, deadline);
     await student.type('cp one two', 'node1');
+    await expectText(page, 'Lab work not sent yet');
+    const unsentWidth = await deliveryWidth(page);
     await page.unroute(API);
     await expectSent(page);
+    expect(await deliveryWidth(page)).toBe(unsentWidth);
+    await untilIdle(page, exam.instructor);
 
     // An idle page sends nothing late, and goes on when the sitting is reopened.
     const own = { student: exam.member.id, number: 1 };

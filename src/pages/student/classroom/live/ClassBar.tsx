@@ -49,7 +49,9 @@ export function ClassBar() {
         {waiting > 0 && (problem || member.isPaused) && words.waiting(waiting)}
         {problem === 'unreachable' && !phase && ` ${unsentSince === undefined ? words.newLink : words.carryOver}`}
       </span>
-      <small className="class-delivery">{isSent ? words.sent : words.unsent}</small>
+      <small className="class-delivery" data-other-text={isSent ? words.unsent : words.sent}>
+        {isSent ? words.sent : words.unsent}
+      </small>
       {isPrefetching && !problem && <small>{phase === 'running' ? sittingWords.prefetching : words.prefetching}</small>}
       {needsReview && (
         <button type="button" className="button primary" onClick={() => reviewOffer(member)}>
