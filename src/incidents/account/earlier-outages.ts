@@ -33,18 +33,19 @@ function runsInAnotherView(resource: ResourceState, state: ClusterState, disagre
 }
 
 /** One layout lists a cloned group by its own name, and another by its members. */
-function overlap(one: Outage, other: Outage): boolean {
-  if (one.id === other.id) return true;
-  if (!one.clone || !other.clone) return false;
+function isListed({ id, clone }: Outage, resources: readonly ResourceState[]): boolean {
+  if (resources.some((listed) => listed.id === id)) return true;
+  if (!clone) return false;
 
-  return one.clone.id === other.clone.id && (one.clone.isWhole || other.clone.isWhole);
+  const entries = resources.filter((listed) => listed.clone?.id === clone.id);
+  const namesMembers = entries.some((listed) => !listed.clone?.isWhole);
+
+  return entries.length > 0 && (clone.isWhole || !namesMembers);
 }
 
 /** A resource that was deleted, or that the last status hides, may never have recovered. */
 function unlistedIn({ resources, sources }: ClusterState, outages: readonly Outage[]): Statement[] {
-  const isListed = (outage: Outage) => resources.some((listed) => overlap(listed, outage));
-
-  const ids = new Set(outages.filter((outage) => !isListed(outage)).map(({ id }) => id));
+  const ids = new Set(outages.filter((outage) => !isListed(outage, resources)).map(({ id }) => id));
   if (ids.size === 0) return [];
 
   return [{ text: say((t) => t.unlistedAtEnd([...ids].join(', '))), time: null, sources }];

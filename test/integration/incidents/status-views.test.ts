@@ -463,9 +463,11 @@ test('one member of a cloned group does not stand for another', async () => {
   const dlm = `${group}\n         dlm\t(ocf::pacemaker:controld):\tStarted a`;
   const both = `${dlm}\n         lvmlockd\t(ocf::heartbeat:lvmlockd):\tStopped`;
 
-  const account = await pasted(on('a', { ...BOTH, resources: both }), on('a', { ...LATER, resources: dlm }));
+  for (const last of [dlm, `${dlm}\n     Stopped: [ b ]`]) {
+    const account = await pasted(on('a', { ...BOTH, resources: both }), on('a', { ...LATER, resources: last }));
 
-  expect(account).toContain('The last status does not show the state of lvmlockd.');
+    expect(account).toContain('The last status does not show the state of lvmlockd.');
+  }
 });
 
 test('a status that is dated after the last one pasted is not called earlier', async () => {
