@@ -75,7 +75,10 @@ export async function untilIdle(page: Page, instructor: ClassClient): Promise<vo
     return exams.flatMap(({ sittings }) => sittings.flatMap(({ branches }) => branches.map(({ length }) => length)));
   };
 
-  await expect(page.locator('.class-bar')).not.toContainText('Downloading', PATIENT);
+  const bar = page.locator('.class-bar');
+  await expect(bar).toHaveAttribute('data-state', 'sharing', PATIENT);
+  await expect(bar).not.toContainText('Downloading', PATIENT);
+
   await expect(async () => {
     const before = await received();
     await page.waitForTimeout(IDLE_MS);
