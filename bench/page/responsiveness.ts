@@ -17,6 +17,24 @@ async function pageRunning(browser: Browser, url: string, machine: string, line:
   return page;
 }
 
+/**
+ * Runs in the page. From the next press until the frame with that speed is painted. Timed from outside, it would
+ * include Playwright's waits, which poll at intervals of up to half a second.
+ */
+function watchSpeedChoice(speed: string): void {
+  const isShown = () => [...document.querySelectorAll('.clock-speed')].some((it) => it.textContent.includes(speed));
+
+  const choiceMs = new Promise((resolve) => {
+    const wait = (pressed: number) =>
+      requestAnimationFrame(() => {
+        if (isShown()) setTimeout(() => resolve(performance.now() - pressed));
+        else wait(pressed);
+      });
+    addEventListener('pointerdown', ({ timeStamp }) => wait(timeStamp), { once: true, capture: true });
+  });
+  Object.assign(window, { choiceMs });
+}
+
 /** The longest gap between two frames and the slowest answer to a click, in milliseconds, while endless commands run. */
 export async function duringEndlessCommands(browser: Browser, url: string): Promise<{ frame: number; click: number }> {
   const worst = { frame: 0, click: 0 };
@@ -36,11 +54,11 @@ export async function duringEndlessCommands(browser: Browser, url: string): Prom
     if (!(await speedMenu.isVisible())) await new Student(page).showTime();
     await speedMenu.click();
     await page.getByRole('menuitemradio', { name: '10×' }).waitFor();
-    const start = performance.now();
+    await page.evaluate(watchSpeedChoice, '10×');
     await page.getByRole('menuitemradio', { name: '10×' }).click();
-    await page.locator('.clock-speed', { hasText: '10×' }).waitFor();
+    const click = await page.evaluate(() => (window as unknown as { choiceMs: Promise<number> }).choiceMs);
     worst.frame = Math.max(worst.frame, gap);
-    worst.click = Math.max(worst.click, performance.now() - start);
+    worst.click = Math.max(worst.click, click);
     await page.close();
   }
   return worst;
