@@ -17,8 +17,6 @@ const NEIGHBOUR_RATIO_MAX = 0.1;
 const MEMORY_RATIO_MAX = 1.5;
 /** The browser reports processor time in steps of 10 ms, and an idle page's varies by a few of them. */
 const IDLE_NOISE_PERCENT = 0.5;
-/** Fewer than of the other waits, since each simulates three figures on a slow processor. */
-const NEIGHBOUR_RUNS = 3;
 
 const { values: options } = parseArgs({
   options: { runs: { type: 'string', default: '7' }, only: { type: 'string' }, baseline: { type: 'string' } },
@@ -68,7 +66,6 @@ async function release(): Promise<Figure[]> {
   for (let run = 0; run < runs; run++) {
     for (const side of ['own', 'earlier'] as const) {
       note("until a chapter's text", side, await chapterTime(browser, urls[side]));
-      if (run >= NEIGHBOUR_RUNS) continue;
 
       for (const { chapter, ms } of await neighbourTimes(browser, urls[side]))
         note(`a neighbouring setting in ${chapter}`, side, ms);
