@@ -27,7 +27,7 @@ if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs takes a positiv
 const url = await serve('.');
 const browser = await launchBrowser();
 
-/** A lab and a chapter take turns, and each figure is the median of its runs. */
+/** A lab and a chapter take turns, and the median of their runs counts. Each knob is turned once. */
 async function waits(): Promise<Figure[]> {
   const prompts: number[] = [];
   const texts: number[] = [];

@@ -1,5 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
 import { CPU_SLOWDOWN } from '../page/load-time';
+import { watchedMs } from '../page/watched';
 import { holdKnob, lookAt, newReader, openChapter, playWith } from './reader';
 
 /** A pair that races to fence, a timeout, and a cut through the votes. */
@@ -39,7 +40,7 @@ export async function neighbourTimes(browser: Browser, url: string) {
     const key = await holdKnob(figure);
     await figure.evaluate(watchTurn);
     await page.keyboard.press(key);
-    times.push({ chapter, ms: await page.evaluate(() => (window as unknown as { turnMs: Promise<number> }).turnMs) });
+    times.push({ chapter, ms: await watchedMs(page, 'turnMs') });
 
     await page.close();
   }

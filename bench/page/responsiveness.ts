@@ -1,5 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
 import { Student } from '../../e2e/student';
+import { watchedMs } from './watched';
 
 const ENDLESS = ['yes', 'while true; do :; done', 'while true; do echo again; done'];
 const IMAGE = '/var/lib/libvirt/images/node5.qcow2';
@@ -56,7 +57,7 @@ export async function duringEndlessCommands(browser: Browser, url: string): Prom
     await page.getByRole('menuitemradio', { name: '10×' }).waitFor();
     await page.evaluate(watchSpeedChoice, '10×');
     await page.getByRole('menuitemradio', { name: '10×' }).click();
-    const click = await page.evaluate(() => (window as unknown as { choiceMs: Promise<number> }).choiceMs);
+    const click = await watchedMs(page, 'choiceMs');
     worst.frame = Math.max(worst.frame, gap);
     worst.click = Math.max(worst.click, click);
     await page.close();
