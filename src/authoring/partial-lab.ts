@@ -45,7 +45,7 @@ export function setupOnlyLab(draft: LabFiles): LabFiles {
       faults,
       tools,
       // The draft's format may imply it, and this lab's is another.
-      enforcesLabels: enforcesLabels(fields) || (topology ? false : undefined),
+      enforcesLabels: enforcesLabels(fields),
       goals,
     },
     { lineWidth: 0 },

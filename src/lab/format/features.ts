@@ -4,7 +4,6 @@
  */
 // With their extensions, because the build's configuration imports this file.
 import { RULESETS, type Ruleset } from '../../analysis/ruleset.ts';
-import { weakMemoize } from '../../kernel/memoize.ts';
 import { isBefore, RELEASE } from '../../kernel/release.ts';
 
 /** The first format that has each feature. One that decides a grade must also enter the hash in `revision.ts`. */
@@ -114,46 +113,26 @@ interface Formats {
 }
 
 /** `release` is the one that a stored result was made with. */
-export function featuresOf({ format = 1, grading = format }: Formats, release = RELEASE): Features {
+export function featuresOf(_file: Formats, release = RELEASE): Features {
   return Object.fromEntries([
-    ...Object.entries(OF_GRADING).map(([name, first]) => [name, Math.max(format, grading) >= first]),
-    ...Object.entries(OF_PROOF).map(([name, first]) => [name, format >= first]),
+    ...Object.keys(FIRST_FORMAT).map((name) => [name, true]),
     ...Object.entries(FIRST_RELEASE).map(([name, first]) => [name, !isBefore(release, first)]),
   ]);
 }
 
 type Part = 'checks' | 'survives' | 'noWorse' | 'promises' | 'review';
 
-/** Cached, because the judges' own caches tell rulesets apart by identity. */
-const withEveryFenceDevice = weakMemoize((ruleset: Ruleset): Ruleset => ({ ...ruleset, everyFenceDevice: true }));
+// Takeovers follow every command, and have no fault whose effects could come late.
+const OF_CHECKS: Ruleset = { ...RULESETS.current, looksAhead: false };
 
 /** The judge's ruleset for each part of a lab. `checks` is for all that have none of their own. */
-export function rulesetsOf(features: Features): Record<Part, Ruleset> {
-  const rulesets = rulesetsOfFormat(features);
-  if (!features.everyFenceDevice) return rulesets;
-
-  const corrected = Object.entries(rulesets).map(([part, ruleset]) => [part, withEveryFenceDevice(ruleset)]);
-  return Object.fromEntries(corrected);
-}
-
-function rulesetsOfFormat(features: Features): Record<Part, Ruleset> {
-  const { basic, sessions, promises, timers, samples, outages } = RULESETS;
-  if (features.oneJudge) {
-    const ruleset = features.oneAssessment ? outages : features.everySample ? samples : timers;
-    // Takeovers follow every command, and have no fault whose effects could come late.
-    const checks = { ...ruleset, looksAhead: false };
-    return { checks, survives: ruleset, noWorse: ruleset, promises: ruleset, review: ruleset };
-  }
-
-  return {
-    checks: sessions,
-    survives: { ...(features.effects ? sessions : basic), followsWaits: features.survivalIsFinal },
-    noWorse: sessions,
-    promises,
-    review: features.extendedReview ? promises : sessions,
-  };
+export function rulesetsOf(_features: Features): Record<Part, Ruleset> {
+  const { current } = RULESETS;
+  return { checks: OF_CHECKS, survives: current, noWorse: current, promises: current, review: current };
 }
 
 /** Whether the machines of a `lab.yaml` enforce SELinux's file labels. */
-export const enforcesLabels = (file: Formats & { readonly enforcesLabels?: boolean }): boolean =>
-  file.enforcesLabels ?? featuresOf(file).labelsByDefault;
+export function enforcesLabels(file: Formats & { readonly enforcesLabels?: boolean }): boolean {
+  const stated = Math.max(file.format ?? 0, file.grading ?? 0) || LAB_FORMAT;
+  return file.enforcesLabels ?? stated >= FIRST_FORMAT.labelsByDefault;
+}

@@ -1,5 +1,5 @@
 import { memoize } from '../../kernel/memoize';
-import { enforcesLabels, type Features, featuresOf } from './features';
+import { type Features, FIRST_FORMAT } from './features';
 import { type LabFiles, labPrint } from './files';
 import { Source } from './reading/source';
 import type { LabFile } from './schema';
@@ -27,6 +27,13 @@ const HASHED = [
   'everySample',
   'oneAssessment',
 ] as const;
+
+/** Results store the hash, so it still counts the features that the lab's format once had. */
+function featuresOf({ format = 1, grading = format }: GradingDefinition['lab']): Features {
+  const stated = Math.max(format, grading);
+  return Object.fromEntries(Object.entries(FIRST_FORMAT).map(([name, first]) => [name, stated >= first])) as Features;
+}
+
 const PROSE = ['title', 'text', 'otherwise', 'topic', 'chapter'];
 
 /** Grading a class asks about the same few labs for every result. */
@@ -106,7 +113,10 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: object } {
     start: {
       ...files,
       'before.sh': script?.join('\n') ?? '',
-      'start:': canonical({ ...start, enforcesLabels: enforcesLabels(lab) || undefined }),
+      'start:': canonical({
+        ...start,
+        enforcesLabels: (lab.enforcesLabels ?? featuresOf(lab).labelsByDefault) || undefined,
+      }),
     },
     grading: essenceOf({ ...judged, exam: judged.exam ?? [], ...features }, featuresOf(lab)) as object,
   };

@@ -378,7 +378,7 @@ export class Compiler {
       ...step,
       when: this.#predicate(step.when, [...path, 'after', at, 'when']),
     }));
-    const isStrict = noWorse?.strict ?? this.#features.effects;
+    const isStrict = noWorse?.strict ?? (Math.max(file.format ?? 0, file.grading ?? 0) || 8) >= 8;
     return { lab: this.lab, after, isStrict, ruleset: isStrict ? rulesetsOf(this.#features).noWorse : RULESETS.basic };
   }
 
