@@ -10,7 +10,6 @@ import type { Finding, Proof } from '../lab/prover/finding';
 import type { Language } from '../text/translated';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
-import { reportLabStart } from './earlier-behaviour';
 import { evidenceLines } from './evidence-lines';
 import { newLab, packLab, serveLab } from './lab-author';
 import { labMessages } from './lab-messages';
@@ -92,7 +91,6 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     });
     if (!values.json && proof.mutants.of > 0)
       process.stdout.write(attemptsText(proof, language) + mutantsText(proof.mutants, language));
-    if (proof.holds) await reportLabStart(await files, language);
     good = proof.holds && good;
     const verdict = labMessages[language][proof.holds ? 'proved' : 'notProved'];
     const used = proof.tools;

@@ -13,7 +13,7 @@ interface Command {
 const COMMANDS: Readonly<Record<string, Command>> = {
   run: {
     synopsis: [
-      'run [--check] [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--current-behaviour] [--effects] [--save FILE] FILE|-',
+      'run [--check] [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--effects] [--save FILE] FILE|-',
     ],
     does: 'plays a transcript in a simulated world',
     help: `Each line of FILE is "node1# command", "wait# 30" or "fault# {kind: heal}", as in a lab's scripts,
@@ -29,15 +29,13 @@ or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
                 Lists the stand-ins and assumptions on stderr, and ends with a line of the configuration's changes, if any
   --tools NAME  course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
   --seed N      seed of the random generator, a whole number
-  --current-behaviour
-                drops what a saved world keeps of an earlier release. Without it, that is listed on stderr
   --effects     adds "effects" to each step: what it changed, where, and whether that holds after a reboot
   --save FILE   writes the world at the end, gzipped: the page imports it, and a lab can start in it`,
     run: async (args) => (await import('./run')).runCommand(args),
   },
   stress: {
     synopsis: [
-      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--current-behaviour] [--strict] [--pairs] [--search [--budget N]] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
+      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--strict] [--pairs] [--search [--budget N]] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
     ],
     does: 'tries the common faults on a cluster',
     help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
@@ -47,8 +45,6 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
   --from FILE    begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated
   --tools NAME   course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
   --seed N       seed of the random generator, a whole number
-  --current-behaviour
-                 drops what a saved world keeps of an earlier release. Without it, that is listed on stderr
   --strict       exits with 3 if there is no finding, but something could not be judged
   --pairs        also tries pairs of faults
   --search       then tries a second fault, or a repair, at each moment of a recovery. Ctrl-C ends it early, with status 130

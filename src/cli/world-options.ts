@@ -11,13 +11,12 @@ export const WORLD_OPTIONS = {
   world: { type: 'string' },
   from: { type: 'string', multiple: true },
   seed: { type: 'string', default: '1' },
-  'current-behaviour': { type: 'boolean', default: false },
   ...TOOLS_OPTION,
 } as const;
 
 /** Throws CliError and ClusterError. */
 export async function worldFor(
-  options: { world?: string; from?: string[]; seed: string; tools?: string; 'current-behaviour'?: boolean },
+  options: { world?: string; from?: string[]; seed: string; tools?: string },
   language: Language = 'en',
 ): Promise<World> {
   const { world, from } = options;
@@ -26,14 +25,8 @@ export async function worldFor(
   if (!Number.isInteger(seed)) throw new CliError(`--seed takes a whole number, not "${options.seed}"`);
   if (from && world !== undefined) throw new CliError('--from and --world exclude each other');
 
-  const settings = { seed, tools, language, currentBehaviour: options['current-behaviour'] };
-  if (!from) {
-    const source = sourceNamed(world ?? 'bare');
-    const start = await worldFrom(source, settings);
-    if ('saved' in source) (await import('./earlier-behaviour')).reportSavedWorld(source.name, start, language);
-
-    return start;
-  }
+  const settings = { seed, tools, language };
+  if (!from) return worldFrom(sourceNamed(world ?? 'bare'), settings);
 
   const { readFiles } = await import('./incident/read-files');
   const { IncidentError, printable } = await import('../incidents/problems');

@@ -1,5 +1,4 @@
 /** Validates corosync.conf before the daemon starts, with corosync's own error messages. */
-import { isWaived } from '../kernel/waivers';
 import { lookup, normalizePath, readFileIfThere } from '../machine/files';
 import type { CorosyncNode, CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
@@ -38,17 +37,13 @@ export type LoadedConfig =
   | { kind: 'ok'; config: CorosyncConfig; settings: CorosyncSettings; localNode: CorosyncNode; key: string | null }
   | { kind: 'problem'; problem: ConfigProblem };
 
-/** Drops an error that the release which made the world ran with. */
-export const unlessWaived = (world: World, message: string | null): string | null =>
-  message !== null && isWaived(world, message) ? null : message;
-
 /** Returns the parsed file, or the parser's error. */
-export function readConfigFile(world: World, machine: Machine, path: string, folder = '/'): CorosyncConfig | string {
+export function readConfigFile(machine: Machine, path: string, folder = '/'): CorosyncConfig | string {
   const text = readFileIfThere(machine, normalizePath(path, folder));
   if (text === undefined) return `Can't read file ${path}: No such file or directory`;
 
   try {
-    return readAsDaemon(text, (key, value) => unlessWaived(world, valueProblem(machine, key, value)));
+    return readAsDaemon(text, (key, value) => valueProblem(machine, key, value));
   } catch (error) {
     if (!(error instanceof BadLine)) throw error;
     return `parser error: ${path}:${error.line}: ${error.message}`;
@@ -57,7 +52,7 @@ export function readConfigFile(world: World, machine: Machine, path: string, fol
 
 /** Reads and checks the configuration of a machine as its daemon does at start (and `corosync -t`). */
 export function loadConfig(world: World, machine: Machine, path = COROSYNC_CONF, folder = '/'): LoadedConfig {
-  const config = readConfigFile(world, machine, path, folder);
+  const config = readConfigFile(machine, path, folder);
   if (typeof config === 'string') return { kind: 'problem', problem: { message: config, ...EXITS.parser } };
 
   const settings = settingsWithNodeIds(world, machine, config);
@@ -75,8 +70,7 @@ export function loadConfig(world: World, machine: Machine, path = COROSYNC_CONF,
     [priorityProblem(config), EXITS.priority],
   ] as const;
 
-  for (const [found, exit] of findings) {
-    const message = unlessWaived(world, found);
+  for (const [message, exit] of findings) {
     if (message !== null) return { kind: 'problem', problem: { message, ...exit, settings } };
   }
   return { kind: 'ok', config, settings, localNode: local as CorosyncNode, key: keyDigest(machine, config, settings) };

@@ -10,7 +10,7 @@ import { addressProblem, linkProblem, type Reading } from './link-problems';
 import { logfileProblem, loggingProblem } from './logging-problems';
 import { settingsWithNodeIds } from './node-ids';
 import type { CorosyncMachine } from './nodes';
-import { readConfigFile, unlessWaived } from './problems';
+import { readConfigFile } from './problems';
 import { addressOf, findLocalNode } from './ring-addresses';
 import { totemProblem } from './totem-problems';
 
@@ -38,7 +38,7 @@ const FIXED_KEYS = [
 ] as const;
 
 export function planReload(world: World, machine: CorosyncMachine): ReloadPlan {
-  const config = readConfigFile(world, machine, COROSYNC_CONF);
+  const config = readConfigFile(machine, COROSYNC_CONF);
   if (typeof config === 'string')
     return { fixedKeys: [], errors: [['CFG', `Unable to reload config file: ${config}`]], read: null };
 
@@ -67,10 +67,10 @@ function restoreFixedKeys(config: CorosyncConfig, { entries }: CorosyncSettings)
 }
 
 function refusal(reading: Reading, before: CorosyncSettings): LogLine[] {
-  const { world, machine, config, settings, local } = reading;
+  const { machine, config, settings, local } = reading;
   const links = 'Cannot configure new interface definitions';
 
-  const unusable = unlessWaived(world, addressProblem(reading));
+  const unusable = addressProblem(reading);
   if (unusable !== null) return [['CFG', `${links}: ${unusable}`]];
 
   const changed = changedLink(reading, before);
@@ -83,10 +83,10 @@ function refusal(reading: Reading, before: CorosyncSettings): LogLine[] {
     ];
   }
 
-  const crypto = unlessWaived(world, cryptoProblem(machine, config, settings));
+  const crypto = cryptoProblem(machine, config, settings);
   if (crypto !== null) return [['CFG', `Crypto configuration is not valid: ${crypto}`]];
 
-  const invalid = unlessWaived(world, (local && linkProblem(reading)) ?? totemProblem(config, settings));
+  const invalid = (local && linkProblem(reading)) ?? totemProblem(config, settings);
   return invalid === null ? [] : [['CFG', `Configuration is not valid: ${invalid}`]];
 }
 

@@ -106,10 +106,6 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     speed: ({ speed }) => done(() => engine.setSpeed(speed))(),
     step: done(() => engine.step()),
     fault: (request) => engine.fault(request),
-    'behaviour.current': async () => {
-      await (await import('./earlier/request')).switchToCurrentBehaviour(engine);
-      return null;
-    },
     customers: async ({ running }) => (await import('./orders/request')).answerCustomers(engine, running),
     visit: async (visit) => (await import('./terminals/page-loads')).answerVisit(engine, visit),
     undo: () => engine.undo(),

@@ -91,10 +91,6 @@ export interface SimulationFactory {
   run(world: World, lab: LabHost): SimulationPort;
   /** The world with all terminal sessions removed. */
   without(world: World): World;
-  /** A start world with the defaults that releases before 0.3.0 simulated. */
-  withEarlierDefaults(world: World): Promise<World>;
-  /** A start world with the programs that releases before 1.3.0 installed. */
-  withEarlierPrograms(world: World): Promise<World>;
   /** Validates a world in full and runs a copy of it briefly. Rejects if it is damaged or crashes. */
   tryOut(world: World): Promise<void>;
   /** Throws an error with a readable message if the text isn't a saved world. `update` changes it before it is checked. */

@@ -65,8 +65,6 @@ export interface Requests {
   fault: { params: FaultRequest; answer: string | null };
   /** Starts or stops the customers, outside labs. Answers null, or why they can't start. */
   customers: { params: { running: boolean }; answer: Translated | null };
-  /** Drops what the world keeps of an earlier release. Does nothing in a lab. */
-  'behaviour.current': { params: null; answer: null };
   /** Loads a page in a machine's browser; null stops loading. Answers null if the load was stopped. */
   visit: { params: Visit | null; answer: Outcome | null };
   /** Answers with what was undone, or null if nothing was. */

@@ -55,8 +55,6 @@ export const simulationFactory = (fetchWorld: (name: string) => Promise<World | 
     return simulation;
   },
   without: withoutSessions,
-  withEarlierDefaults: async (world) => (await import('../simulation/earlier-defaults')).withEarlierDefaults(world),
-  withEarlierPrograms: async (world) => (await import('../simulation/earlier-programs')).withEarlierPrograms(world),
   async tryOut(world) {
     (await import('../simulation/validation/validate-world')).validateWorld(world);
     const copy = Simulation.ofFork(world);

@@ -186,8 +186,6 @@ export const fakeFactory: SimulationFactory = {
   labStart: async () => null,
   run: (world) => new FakeSimulation(world),
   without: (world) => world,
-  withEarlierDefaults: async (world) => world,
-  withEarlierPrograms: async (world) => world,
   tryOut: async () => {},
   parse: (saved, update = (stored) => stored) => {
     const world = update(JSON.parse(saved)) as World;

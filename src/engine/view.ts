@@ -96,13 +96,6 @@ export interface SavingView {
   readonly actions: number;
 }
 
-/** What the world keeps of an earlier release. */
-export interface EarlierView {
-  /** Stays the same while this work goes on, so that the page can tell of it once. */
-  readonly work: string;
-  readonly behaviours: readonly Translated[];
-}
-
 /** An exam trial or a stress scenario that is being played in place of the current world. */
 export interface PlaybackView {
   readonly trial: string;
@@ -190,7 +183,6 @@ export interface PublicView {
   /** Changes whenever the timeline is replaced: by undo, a fork or another lab. */
   readonly timelineRevision: number;
   readonly saving: SavingView;
-  readonly earlier: EarlierView | null;
   readonly labs: readonly LabSummary[];
   /** The lab that the world belongs to. It is known before `lab` has loaded. */
   readonly labId: string | null;
@@ -305,7 +297,6 @@ export const EMPTY_VIEW: PublicView = {
   playback: null,
   timelineRevision: 0,
   saving: { state: 'saved', reason: null, actions: 0 },
-  earlier: null,
   labs: [],
   labId: null,
   lab: null,

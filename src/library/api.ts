@@ -13,9 +13,6 @@ export declare class Cluster {
   /** For a copy of a real cluster: what was assumed, replaced by a stand-in or left out. */
   readonly notes: readonly string[];
 
-  /** For a world that an earlier release saved: what it still does as that release did. See `currentBehaviour`. */
-  readonly earlierBehaviour: readonly EarlierBehaviour[];
-
   /** Makes an independent copy. Jobs that a command has left in the background are not copied. */
   fork(): Promise<Cluster>;
 
@@ -86,16 +83,6 @@ export interface CreateOptions extends AbortOptions {
   seed?: number | undefined;
   /** The language of notes, judgements and reports. Default: `en`. */
   language?: 'en' | 'ko' | undefined;
-  /** Drops a saved world's `earlierBehaviour`, so that it behaves like a new one. Default: false. */
-  currentBehaviour?: boolean | undefined;
-}
-
-export interface EarlierBehaviour {
-  /** Such as `every-plug`. */
-  name: string;
-  /** The first release without it. */
-  release: string;
-  text: string;
 }
 
 export interface RunOptions extends AbortOptions {

@@ -41,7 +41,6 @@ export const CREATE_OPTIONS: Rules<Api.CreateOptions> = {
   tools: oneOf(TOOL_SETS),
   seed: rule('a whole number', Number.isInteger),
   language: oneOf(LANGUAGES),
-  currentBehaviour: oneOf([true, false]),
   ...ABORT_OPTIONS,
 };
 

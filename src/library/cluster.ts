@@ -1,5 +1,4 @@
 import { noteText } from '../analysis/rehearsal-notes';
-import { keptBehaviours } from '../simulation/migration/kept-behaviours';
 import { Simulation } from '../simulation/simulation';
 import type { Language } from '../text/translated';
 import type { World } from '../world/world';
@@ -29,7 +28,6 @@ import { sourceOf } from './start/source';
 /** api.ts documents the methods. */
 export class Cluster implements Api.Cluster {
   readonly notes: readonly string[];
-  readonly earlierBehaviour: readonly Api.EarlierBehaviour[];
   readonly #language: Language;
   #simulation: Simulation;
   /** Settles when all calls so far have ended. */
@@ -41,11 +39,6 @@ export class Cluster implements Api.Cluster {
       throw new ClusterError('invalid-input', 'use await Cluster.create(…) instead of new Cluster(…)');
 
     this.notes = simulation.world.rehearsal?.notes.map((note) => noteText(note)[language]) ?? [];
-    this.earlierBehaviour = keptBehaviours(simulation.world).map(({ name, release, text }) => ({
-      name,
-      release,
-      text: text[language],
-    }));
     this.#language = language;
     this.#simulation = simulation.headless();
   }

@@ -1,7 +1,6 @@
 import { type EventHandlers, schedule } from '../kernel/events';
 import { entryOf } from '../kernel/records';
 import { namesIn } from '../kernel/support';
-import { isWaived } from '../kernel/waivers';
 import { inPrefix } from '../network/addresses';
 import { connect } from '../network/reach';
 import { lookup } from '../network/resolve';
@@ -107,7 +106,7 @@ const chronyd: ServiceBehaviour = {
     const features = `${FEATURES} ${debugBuild ? '+' : '-'}DEBUG`;
     chronyLog(world, machine, pid, `chronyd version ${version} starting (${features})`);
     const config = chronyConfig(machine);
-    const invalid = invalidChronyDirectives(machine).find((word) => !isWaived(world, word));
+    const [invalid] = invalidChronyDirectives(machine);
     const wrong = config.findIndex(([word]) => word === invalid);
     if (wrong >= 0) {
       const place = `line ${wrong + 1} in file ${profileOf(machine).chrony.config}`;

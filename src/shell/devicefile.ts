@@ -1,8 +1,7 @@
 import type { Runtime } from '../kernel/runtime';
-import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
 import { byteLength } from '../machine/bytes';
 import { FileError, volumeAt } from '../machine/files';
-import { isCutOff, reread } from '../storage/cache';
+import { reread } from '../storage/cache';
 import { findDevice } from '../storage/devices';
 import { type Access, ioFailure, logReadError, type Place, placeOf } from '../storage/io';
 import { bytesAt, KEPT_MAX, readBytes, writeRaw } from '../storage/raw';
@@ -99,9 +98,7 @@ export async function whileCutOff(caller: BoundProcess, path: string, writes: bo
 
   const [device = ''] = Object.entries(caller.machine.volumes ?? {}).find(([, each]) => each === volume) ?? [];
   const isBlocked = ({ world, machine } = caller) =>
-    isWaived(world, MILD_DATA_LOSS)
-      ? isCutOff({ world, machine, device })
-      : !volumeAt(machine, path)?.failure && ioFailure(placeOf(world, machine, device), 'read') === 'blocked';
+    !volumeAt(machine, path)?.failure && ioFailure(placeOf(world, machine, device), 'read') === 'blocked';
   while (isBlocked()) {
     caller.noteBlocked(RETRY_MS);
     await caller.sleep(RETRY_MS);

@@ -1,5 +1,4 @@
 import { entryOf } from '../kernel/records';
-import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
 import { collectingEdits } from '../machine/program-files';
 import { subsystems } from '../machine/subsystem';
 import { noticeNotSimulated } from '../machine/support-notice';
@@ -13,7 +12,7 @@ export function changeFilesAs<Result>(running: RunningProcess, world: World, cha
   const before = table.runtime.world;
   const writer: Writer = {
     now: before.now,
-    isCached: table.cachesWrites && !isWaived(before, MILD_DATA_LOSS),
+    isCached: table.cachesWrites,
     isSession: machine?.processes[pid]?.session === true,
     clusterChanges: [],
   };
@@ -25,7 +24,7 @@ export function changeFilesAs<Result>(running: RunningProcess, world: World, cha
 
   for (const { machine: name, device, paths } of writer.clusterChanges) {
     const changed = entryOf(world.machines, name);
-    if (!changed || isWaived(before, MILD_DATA_LOSS)) continue;
+    if (!changed) continue;
 
     for (const each of subsystems) each.clusterChange?.(world, changed, device, paths);
   }

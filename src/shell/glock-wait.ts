@@ -1,7 +1,6 @@
 /** Where a process waits for the locks of a cluster file system. */
 import { entryOf } from '../kernel/records';
 import type { Runtime } from '../kernel/runtime';
-import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
 import { baseName, normalizePath } from '../machine/files';
 import { type FileUse, glockRequest, mustWait, takeGlocks } from '../storage/glocks';
 import { type Caller, Waiters } from './openfile';
@@ -22,9 +21,6 @@ export async function awaitGlocks(
   use: FileUse,
   isOpen = false,
 ): Promise<void> {
-  // Work from before 1.3.0 waited only to open a file.
-  if (isWaived(runtime.world, MILD_DATA_LOSS)) return;
-
   for (;;) {
     const machine = entryOf(runtime.world.machines, machineName);
     const request = machine && glockRequest(machine, path, use, isOpen);

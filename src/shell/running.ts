@@ -53,13 +53,6 @@ export type Kill = (pid: number, signal: string) => string | null;
 /** The process table as those in it use it. */
 export interface Processes {
   readonly isHeadless: boolean;
-  /** Whether a typed line that ends in a backslash waits for the next. Work from before 1.1.0 counts on its running at once. */
-  readonly continuesLines: boolean;
-  /** Whether history expansion leaves here-documents alone. In work from before 1.3.0, a `#!` line in one was refused. */
-  readonly sparesHereDocuments: boolean;
-  readonly recoversEditors: boolean;
-  readonly abandonsLines: boolean;
-  readonly splitsPvNames: boolean;
   readonly cachesWrites: boolean;
   readonly processes: ReadonlySet<RunningProcess>;
   readonly runtime: Runtime;

@@ -88,14 +88,6 @@ export class ProcessTable implements Processes {
   readonly notices: Notices;
   /** Set by `Simulation.headless`: see `Process.isHeadless`. */
   isHeadless = false;
-  continuesLines = true;
-  sparesHereDocuments = true;
-  /** False in a replay of work from before 1.2.0, whose keys expect neither recovery files nor a working `vi -r`. */
-  recoversEditors = true;
-  /** False in a replay of work from before 1.2.0, in which the rest of a line ran after Ctrl-C. */
-  abandonsLines = true;
-  /** False in a replay of work from before 1.4.0, when a lab's hint gave pvmove a device name with colons. */
-  splitsPvNames = true;
   /** False where no power cut may take a fresh file from the system disk or from GFS2: see `Simulation.writingThrough`. */
   cachesWrites = true;
   declare onTyped: Processes['onTyped'];

@@ -17,7 +17,7 @@ export interface EditorText {
 export function withRecoveryFiles(world: World, table: ProcessTable): { world: World; texts: EditorText[] } {
   const editors = [...table.processes].filter(({ recoveryFiles, ending }) => recoveryFiles && !ending);
   const texts: EditorText[] = [];
-  if (editors.length === 0 || !table.recoversEditors) return { world, texts };
+  if (editors.length === 0) return { world, texts };
 
   const kernel = new Kernel(world, {});
   for (const editor of editors) {

@@ -4,7 +4,6 @@ import { record } from '../kernel/history';
 import type { Reaction } from '../kernel/kernel';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
-import { isWaived, MILD_DATA_LOSS } from '../kernel/waivers';
 import { DIRTY_MS, flushIfOvertaken } from '../machine/unsynced';
 import type { FileTree, Inode } from '../world/file';
 import type { Filesystem, Volume } from '../world/filesystem';
@@ -14,7 +13,6 @@ import { dirtyMsOf, filesystemDriver, type Site } from './drivers';
 import { emptyDirectory } from './filesystem';
 import { type IoFailure, ioFailure, type Place, placeOf, readContent, writeContent } from './io';
 import { committedTree, type DataFilter } from './journal';
-import { orphans } from './orphans';
 import { mergeTrees } from './tree-merge';
 import { afterWrite, hasClashed, withDiskData } from './two-writers';
 
@@ -75,14 +73,13 @@ export function writeBack(site: Site, only?: DataFilter): IoFailure | undefined 
   delete volume.missed;
   const { root, links = {}, unlinked } = plain(volume);
   const isTorn = found.generation !== volume.disk.generation;
-  const isMild = isWaived(world, MILD_DATA_LOSS);
-  const isWhole = !only || isTorn || hasClashed(found, volume.id) || volume.coherent || isMild;
+  const isWhole = !only || isTorn || hasClashed(found, volume.id) || volume.coherent;
   const tree = isWhole
     ? { root, links }
     : committedTree(found.tree, { root, links, unlinked }, only, filesystemDriver(volume.type)?.flushesOnRename);
   const generation = found.generation + 1;
-  if (isMild || volume.coherent) {
-    const damage = isTorn && { damage: { orphans: isMild ? orphans(found.tree, found.tree.root, root) : [] } };
+  if (volume.coherent) {
+    const damage = isTorn && { damage: { orphans: [] } };
     writeContent(place, { ...found, tree, generation, ...damage });
   } else {
     const write = { id: volume.id, tree, isStale: isTorn, mountedAt: volume.disk.mountedAt };
@@ -251,7 +248,7 @@ function scheduleCommit({ world, machine, device }: Site, before: World): void {
   const volume = plain(entryOf(machine.volumes, device) as Volume);
   const delay = filesystemDriver(volume.type)?.commitMs;
   const key = `journal:${name}:${device}`;
-  if (delay === undefined || isWaived(world, MILD_DATA_LOSS) || isPending(world, key)) return;
+  if (delay === undefined || isPending(world, key)) return;
 
   if (volume.root !== entryOf(entryOf(before.machines, name)?.volumes, device)?.root)
     schedule(world, delay, 'journal.due', { machine: name, device }, { key, machine: name });
@@ -297,7 +294,7 @@ export const flusher: Reaction = {
     }
     for (const site of findVolumes(world, ({ dirty, failure }) => dirty && !failure)) {
       const volume = entryOf(site.machine.volumes, site.device);
-      scheduleWriteBack(site, isWaived(world, MILD_DATA_LOSS) ? DIRTY_MS : dirtyMsOf(volume));
+      scheduleWriteBack(site, dirtyMsOf(volume));
       scheduleCommit(site, before);
     }
   },
@@ -314,8 +311,7 @@ export const handlers: EventHandlers = {
   },
   'kernel.told'(world, { machine: name, path, text }) {
     const machine = entryOf(world.machines, name) as Machine;
-    if (path === '/proc/sysrq-trigger' && text.startsWith('s') && !isWaived(world, MILD_DATA_LOSS))
-      syncAll(world, machine);
+    if (path === '/proc/sysrq-trigger' && text.startsWith('s')) syncAll(world, machine);
     if (path === '/proc/sys/vm/drop_caches')
       for (const device of Object.keys(machine.volumes ?? {})) reread({ world, machine, device });
   },

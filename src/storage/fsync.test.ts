@@ -1,7 +1,6 @@
 // The rows for XFS are what Debian 12 left after a power cut. Those for ext4 follow auto_da_alloc and commit in ext4(5).
 
 import { expect, test } from 'vitest';
-import { MILD_DATA_LOSS, withWaiver } from '../kernel/waivers';
 import { linkFile, removeFile, rename, writeFile } from '../machine/files';
 import { runFor } from '../machine/testing';
 import type { Machine } from '../world/machine';
@@ -87,13 +86,4 @@ test.each([
   const { kernel, storedFiles } = changed(create, type);
   runFor(kernel, 5000);
   expect(storedFiles().g).toBe(content);
-});
-
-test('in work from before 1.3.0, an fsync saves every file', () => {
-  const { on, storedFiles } = changed(create);
-  on('node1', ({ world, machine }) => {
-    world.migration = withWaiver(world, MILD_DATA_LOSS).migration;
-    fsync(world, machine, '/mnt/dir/f');
-  });
-  expect(storedFiles().g).toBe('new');
 });

@@ -1,7 +1,6 @@
 // The expectations are what real kernels did: see two-writers-xfs and two-writers-ext4 in test/recordings/kernels.
 
 import { expect, test } from 'vitest';
-import { MILD_DATA_LOSS, withWaiver } from '../kernel/waivers';
 import { writeFile } from '../machine/files';
 import { runFor } from '../machine/testing';
 import { reread } from './cache';
@@ -135,15 +134,4 @@ test('the next sole mount leaves no trace of the loss', () => {
   on('node1', (disk) => mountDisk(disk));
 
   expect([stored().contention, stored().damage]).toEqual([undefined, undefined]);
-});
-
-test('in work from before 1.3.0, the first writer’s files are orphaned, and it fails at its next write', () => {
-  const { on, save, stored, failure } = twoWriters();
-  on('node1', ({ world }) => void Object.assign(world, { migration: withWaiver(world, MILD_DATA_LOSS).migration }));
-  save('node1', 'a', 'first');
-  save('node2', 'b', 'second');
-  expect(stored().damage?.orphans).toMatchObject([{ content: 'first' }]);
-
-  save('node1', 'c', 'third');
-  expect(failure('node1')).toBe('EIO');
 });

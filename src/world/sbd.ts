@@ -15,9 +15,7 @@ export interface SbdState {
   usesSoftdog?: true;
   /** Pacemaker's health doesn't make up for lost disks. */
   withoutPacemaker?: true;
-  /** It compares a quorum device's sync_timeout with its own timeout. Absent in an sbd that an earlier release started. */
-  checksQuorumDevice?: true;
-  /** Its start waits until that comparison succeeds. */
+  /** Its start waits until a quorum device's sync_timeout fits its own timeout. */
   awaitsTrust?: true;
   /** The action taken when the timeout expires. */
   timeoutAction: 'reboot' | 'off' | 'crashdump';

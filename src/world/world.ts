@@ -48,12 +48,6 @@ export interface World {
   buildDefaults?: true;
   /** SELinux denies servers the files that have a wrong label. Absent in work from before 0.6.0, and in labs before format 6. */
   enforcesLabels?: true;
-  /** Set once a world of an earlier release has been adapted to stricter checks. Daemons overlook the errors in `waivers`. */
-  migration?: {
-    waivers: string[];
-    /** The release in which the user last chose its current behaviour. */
-    droppedIn?: string;
-  };
   /** The versions of pcs and Pacemaker on every machine. Absent for the course's. */
   tools?: Exclude<ToolSetName, 'course'>;
   /** Set in a throwaway copy in which nobody can type: it keeps no journal, cluster log files or scheduler inputs. */

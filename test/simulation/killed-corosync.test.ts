@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../src/cli/labs';
-import { QDEVICE_STAYS_DOWN, withWaiver } from '../../src/kernel/waivers';
 import { labWorld } from '../../src/lab/worlds/lab-world';
 import { Sandbox } from '../../src/simulation/scripts/sandbox';
 import type { World } from '../../src/world/world';
@@ -22,5 +21,4 @@ test('restarting the quorum device brings back a killed corosync, but not a stop
 
   expect(await corosyncAfter('pkill -KILL -x corosync', world)).toBe('active');
   expect(await corosyncAfter('systemctl stop corosync', world)).toBe('inactive');
-  expect(await corosyncAfter('pkill -KILL -x corosync', withWaiver(world, QDEVICE_STAYS_DOWN))).toBe('failed');
 });

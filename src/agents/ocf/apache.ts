@@ -1,7 +1,6 @@
 import { recover } from '../../kernel/expected-errors';
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
-import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
 import { FileError, lookup, makeSymlink, readFileIfThere } from '../../machine/files';
 import type { HttpResponse } from '../../network/http';
@@ -9,7 +8,7 @@ import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../.
 import type { HttpdConfig } from '../../servers/httpd/config';
 import { cachedConfig } from '../../servers/httpd/config-cache';
 import { logProblem, underRoot } from '../../servers/httpd/log';
-import { runningMain, startHttpd, stopHttpd } from '../../servers/httpd/server';
+import { startHttpd, stopHttpd } from '../../servers/httpd/server';
 import { HttpdConfigError } from '../../servers/httpd/syntax';
 import { LenientRegExp } from '../../text/regex/bounded-regexp';
 import { agentLog, agentPrints } from './agent-log';
@@ -31,8 +30,6 @@ const FALLBACK_CONFIG = '/etc/httpd/conf/httpd.conf';
 const DEBIAN_CONFIG = '/etc/apache2/apache2.conf';
 
 type Outcome = AgentResult | { again: number };
-
-const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
 
 /** Where the server's files are, as the parameters and the distribution have it. */
 interface Place {
@@ -75,7 +72,7 @@ function failsConfigTest(call: AgentCall): boolean {
   if (placeOf(call).config !== DEBIAN_CONFIG) return false;
 
   const config = configuration(call);
-  return config === null || (!isLenient(call) && logProblem(call.machine, config) !== undefined);
+  return config === null || logProblem(call.machine, config) !== undefined;
 }
 
 /** The PID file: the configuration's own, else one by the resource's name. */
@@ -88,14 +85,12 @@ function pidFile(call: AgentCall): string {
 }
 
 function mainPid(call: AgentCall): number | undefined {
-  const find = isLenient(call) ? runningMain : processIn;
-  return find(call.machine, pidFile(call));
+  return processIn(call.machine, pidFile(call));
 }
 
 /** Debian's configuration has no ServerRoot, so the agent doesn't find the files that it includes, such as ports.conf. */
 const missesIncludes = (call: AgentCall) =>
   placeOf(call).config === DEBIAN_CONFIG &&
-  !isLenient(call) &&
   !/^\s*(ServerRoot|Listen)\s/im.test(readFileIfThere(call.machine, DEBIAN_CONFIG) ?? '');
 
 /** The page that is to be had while the server works: the configuration's status page, else its index. */
@@ -108,8 +103,7 @@ function statusUrl(call: AgentCall): string {
   );
 }
 
-const hasClient = (call: AgentCall) =>
-  isLenient(call) || ['wget', 'curl'].some((name) => hasCommand(call.machine, name));
+const hasClient = (call: AgentCall) => ['wget', 'curl'].some((name) => hasCommand(call.machine, name));
 
 function clientOf({ machine, parameters }: AgentCall): HttpClient {
   return parameters.client === 'curl' || !hasCommand(machine, 'wget') ? 'curl' : 'wget';
@@ -215,7 +209,7 @@ function launch(call: AgentCall): void {
 }
 
 function start(call: AgentCall): Outcome {
-  if (call.scratch.wasRunning && !isLenient(call)) return { rc: OCF.ok };
+  if (call.scratch.wasRunning) return { rc: OCF.ok };
   if (mainPid(call) === undefined) {
     if (failsConfigTest(call)) return { rc: OCF.notConfigured };
     logWaiting(call);
@@ -284,7 +278,7 @@ function stop(call: AgentCall): Outcome {
 
   if (!scratch.stoppingSince) agentLog(call, 'INFO', `Attempting graceful stop of apache PID ${running}`);
   scratch.stoppingSince ??= String(call.world.now);
-  if (!isServing(call, running) && !isLenient(call)) return escalate(call, running);
+  if (!isServing(call, running)) return escalate(call, running);
 
   stopHttpd(call.world, call.machine, running, 'TERM');
   agentLog(call, 'INFO', 'apache stopped.');
@@ -312,7 +306,7 @@ export const apache: AgentBehaviour = {
       const idle = call.action === 'stop' || (call.action === 'monitor' && call.intervalMs === 0);
       const stopped = giveReason(call, call.action === 'stop' ? OCF.ok : OCF.notRunning, problem);
       const verdict = 'environment is invalid, resource considered stopped';
-      const failure = call.action === 'monitor' && !isLenient(call) ? OCF.error : OCF.notInstalled;
+      const failure = call.action === 'monitor' ? OCF.error : OCF.notInstalled;
       if (!idle) return giveReason(call, failure, verdict);
       agentLog(call, 'INFO', verdict);
       return stopped;

@@ -1,4 +1,3 @@
-import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { attributeOf } from '../../pacemaker/attributes/table';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { hasPacemaker, hostOf } from '../../pacemaker/peers';
@@ -17,8 +16,6 @@ function settingsOf({ parameters, resource }: AgentCall) {
   };
 }
 
-const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
-
 function currentValue({ world, machine }: AgentCall, name: string): string {
   if (!hasPacemaker(machine)) return '';
   return attributeOf(hostOf(world, machine), machine.pacemaker.nodeName, name)?.value ?? '';
@@ -34,7 +31,7 @@ function start(call: AgentCall): AgentResult {
 
 function stop(call: AgentCall): AgentResult {
   const { file, name, inactive } = settingsOf(call);
-  if (monitor(call).rc === OCF.notRunning && !isLenient(call)) return DONE;
+  if (monitor(call).rc === OCF.notRunning) return DONE;
 
   removeState(call, file);
   publish(call, name, inactive);
@@ -45,10 +42,6 @@ function monitor(call: AgentCall): AgentResult {
   const { file, name, active, inactive } = settingsOf(call);
   const isStarted = readState(call, file) !== undefined;
   const healthy = isStarted ? DONE : { rc: OCF.notRunning };
-  if (isLenient(call)) {
-    if (isStarted) publish(call, name, active);
-    return healthy;
-  }
 
   const value = currentValue(call, name);
   const expected = isStarted ? active : inactive;
@@ -58,16 +51,11 @@ function monitor(call: AgentCall): AgentResult {
 
 function validate(call: AgentCall): AgentResult {
   const { active, inactive } = settingsOf(call);
-  if (active !== inactive || isLenient(call)) return DONE;
+  if (active !== inactive) return DONE;
   return {
     rc: OCF.notConfigured,
     reason: `active value '${active}' must be different from inactive value '${inactive}'`,
   };
-}
-
-/** The monitor would take the old value for a failure. */
-function reload(call: AgentCall): AgentResult {
-  return isLenient(call) ? DONE : start(call);
 }
 
 const ACTIONS = new Map<string, (call: AgentCall) => AgentResult>([
@@ -77,8 +65,9 @@ const ACTIONS = new Map<string, (call: AgentCall) => AgentResult>([
   ['migrate_to', stop],
   ['monitor', monitor],
   ['status', monitor],
-  ['reload', reload],
-  ['reload-agent', reload],
+  // The monitor would take the old value for a failure.
+  ['reload', start],
+  ['reload-agent', start],
   ['validate-all', validate],
 ]);
 

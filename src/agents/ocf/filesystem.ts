@@ -1,4 +1,3 @@
-import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { findUser } from '../../machine/accounts';
 import { FileError, lookup, makeDirectory, readFileIfThere, realPath, writeFile } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
@@ -97,7 +96,7 @@ function introduce(call: AgentCall, parameters: Parameters): AgentResult | undef
   const isLooking = call.action === 'monitor' || call.action === 'status';
   if (device === '') return fail(call, 'Please set OCF_RESKEY_device to the device to be managed', OCF.notConfigured);
 
-  const missingMount = !isWaived(call.world, LENIENT_AGENTS) && missingCommand(call, 'mount');
+  const missingMount = missingCommand(call, 'mount');
   if (missingMount) return missingMount;
 
   if (call.action !== 'start' && !deviceThere(call, parameters)) agentLog(call, 'WARNING', missing(parameters));
@@ -126,7 +125,7 @@ function hasMountBelow(call: AgentCall, { directory }: Parameters): boolean {
 
 function start(call: AgentCall, parameters: Parameters): Outcome {
   const { device, directory, fstype, options } = parameters;
-  if (hasMountBelow(call, parameters) && !isWaived(call.world, LENIENT_AGENTS)) {
+  if (hasMountBelow(call, parameters)) {
     agentLog(call, 'ERROR', `There is one or more mounts mounted under ${directory}.`);
     return { rc: OCF.notConfigured };
   }

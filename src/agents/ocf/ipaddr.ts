@@ -1,5 +1,4 @@
 /** ocf:heartbeat:IPaddr. Debian's is an older agent that uses ifconfig, and gives no exit reasons. Elsewhere it is IPaddr2. */
-import { isWaived, LENIENT_ADDRESSES, LENIENT_AGENTS } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
 import { broadcastOf, inPrefix, netmaskOf, parseCidr, parseIpv4, prefixOfNetmask } from '../../network/addresses';
 import { addAddress, removeAddress, setLink } from '../../network/links';
@@ -129,8 +128,7 @@ const ACTIONS = new Map(Object.entries({ start, stop, monitor, status: monitor, 
 export const ipaddr: AgentBehaviour = {
   begin: ipaddr2.begin,
   finish(call) {
-    const isLenient = isWaived(call.world, LENIENT_AGENTS) || isWaived(call.world, LENIENT_ADDRESSES);
-    if (!profileOf(call.machine).pacemaker.allAgents || isLenient) return ipaddr2.finish(call);
+    if (!profileOf(call.machine).pacemaker.allAgents) return ipaddr2.finish(call);
 
     return ACTIONS.get(call.action)?.(call) ?? { rc: OCF.unimplemented };
   },

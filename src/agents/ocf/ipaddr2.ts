@@ -1,6 +1,5 @@
 import { entryOf } from '../../kernel/records';
 import { notSimulated } from '../../kernel/support';
-import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { noticeNotSimulated } from '../../machine/support-notice';
 import {
   broadcastOf,
@@ -34,10 +33,8 @@ interface Link extends Place {
   address: string;
 }
 
-const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
-
-/** Only a start and a validation check the parameters. In earlier releases every action did. */
-const checksParameters = (call: AgentCall) => ['start', 'validate-all'].includes(call.action) || isLenient(call);
+/** Only a start and a validation check the parameters. */
+const checksParameters = (call: AgentCall) => ['start', 'validate-all'].includes(call.action);
 
 /** Why the agent doesn't know where the address belongs: what it logs, and its result at a start. */
 interface Lost {
@@ -66,7 +63,7 @@ const NO_ROUTE: Lost = { rc: OCF.error, text: 'Unable to find nic or netmask.' }
 /** Given both interface and netmask, a monitor and a stop look there, and find no address if either is wrong. */
 function isNowhere(call: AgentCall): boolean {
   const { nic, cidr_netmask: mask } = call.parameters;
-  return Boolean(nic && nic !== 'lo' && mask && !isLenient(call) && invalidParameter(call));
+  return Boolean(nic && nic !== 'lo' && mask && invalidParameter(call));
 }
 
 /**
@@ -234,9 +231,9 @@ export const ipaddr2: AgentBehaviour = {
   begin: (call) => (call.action === 'start' ? START_TIME : OTHER_TIME),
   finish(given) {
     const call = withOwnAddress(given);
-    const missing = !isLenient(call) && missingCommand(call, 'ip');
+    const missing = missingCommand(call, 'ip');
     if (missing) return missing;
-    if (!call.parameters.ip && (call.action !== 'stop' || isLenient(call)))
+    if (!call.parameters.ip && call.action !== 'stop')
       return { rc: OCF.notConfigured, reason: 'IP address (the ip parameter) is mandatory' };
 
     switch (call.action) {

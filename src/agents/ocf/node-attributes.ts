@@ -1,5 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
 import { loadOf } from '../../machine/load-average';
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
@@ -11,8 +10,6 @@ import { publish } from './publish';
 import { readState, removeState, touchState } from './state-file';
 
 const RUN_TIME = 50;
-
-const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
 
 /** An agent whose resource is a state file, and whose work is to keep node attributes while the file is there. */
 interface AttributeKeeper {
@@ -40,7 +37,7 @@ function keeping(keeper: AttributeKeeper): AgentBehaviour {
       switch (call.action) {
         case 'start':
         case 'migrate_from':
-          if (!touchState(call, file) && (!keeper.ignoresFailedWrite || isLenient(call))) return { rc: OCF.error };
+          if (!touchState(call, file) && !keeper.ignoresFailedWrite) return { rc: OCF.error };
           publishAll(call, keeper.active(call), keeper.dampening?.(call));
           return { rc: OCF.ok };
         case 'stop':
@@ -57,7 +54,7 @@ function keeping(keeper: AttributeKeeper): AgentBehaviour {
         case 'reload-agent':
           return { rc: OCF.ok };
         case 'validate-all':
-          return { rc: keeper.isValid(call) || isLenient(call) ? OCF.ok : OCF.notConfigured };
+          return { rc: keeper.isValid(call) ? OCF.ok : OCF.notConfigured };
         default:
           return { rc: OCF.unimplemented };
       }
@@ -118,7 +115,6 @@ const MEMORY_STEP = 50;
 function memoryOf(call: AgentCall, field: string): string {
   const memory = readFileIfThere(call.machine, '/proc/meminfo') ?? '';
   const mebibytes = Number(new LenientRegExp(`^${field}:\\s+(\\d+)`, 'm').exec(memory)?.[1] ?? 0) / 1024;
-  if (isLenient(call)) return (Math.round((mebibytes * 100) / 1024) / 100).toFixed(2);
 
   return String(Math.ceil(mebibytes / MEMORY_STEP) * MEMORY_STEP);
 }

@@ -1,4 +1,3 @@
-import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { ping as pingable } from '../../network/reach';
 import { lookup as lookupName } from '../../network/resolve';
 import { isLost, roundTripLoss } from '../../network/weak-links';
@@ -12,15 +11,10 @@ const RUN_TIME = 60;
 /** Between two pings of one host, in ms. */
 const PING_INTERVAL = 1000;
 
-const isLenient = ({ world }: AgentCall) => isWaived(world, LENIENT_AGENTS);
-
-/** It is named after the attribute. Worlds of earlier releases have one that is named after the resource. */
+/** It is named after the attribute. */
 function pidFileOf(call: AgentCall): string {
   const { pidfile, name = 'pingd' } = call.parameters;
-  const former = `/var/run/ping-${call.resource.id}`;
-  const isFormer = isLenient(call) || readState(call, former) !== undefined;
-
-  return pidfile ?? (isFormer ? former : `/var/run/ping-${name}`);
+  return pidfile ?? `/var/run/ping-${name}`;
 }
 
 function parametersOf(call: AgentCall) {
@@ -40,7 +34,7 @@ function parametersOf(call: AgentCall) {
 
 /** The share of a host's pings that get no answer now. */
 function lossTo(call: AgentCall, host: string): number {
-  if (!hasCommand(call.machine, 'ping') && !isLenient(call)) return 1;
+  if (!hasCommand(call.machine, 'ping')) return 1;
 
   const found = lookupName(call.world, call.machine.name, host);
   const [address] = found.kind === 'found' ? found.addresses : [];
@@ -87,8 +81,7 @@ export const ping: AgentBehaviour = {
   },
   finish(call) {
     const { pidfile, name, hosts } = parametersOf(call);
-    const checksHosts = call.action === 'validate-all' || (call.action === 'start' && isLenient(call));
-    if (hosts.length === 0 && checksHosts) {
+    if (hosts.length === 0 && call.action === 'validate-all') {
       agentLog(call, 'ERROR', 'Empty host_list.  Please specify some nodes to ping');
       return { rc: OCF.notConfigured };
     }

@@ -1,4 +1,3 @@
-import { isWaived, LENIENT_AGENTS } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
 import { killProcess } from '../../machine/units';
 import type { AgentCall } from '../../pacemaker/executor/agent';
@@ -19,7 +18,7 @@ export function signalProcess({ world, machine }: AgentCall, pid: number, signal
   }
 
   // The program itself decides what SIGTERM does: it may have a trap, or be suspended.
-  if (signal === 'TERM' && !isWaived(world, LENIENT_AGENTS)) {
+  if (signal === 'TERM') {
     process.signals = [...(process.signals ?? []), signal];
     return;
   }

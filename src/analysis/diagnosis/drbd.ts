@@ -1,4 +1,3 @@
-import { isWaived, LOOSE_DRBD_FILES } from '../../kernel/waivers';
 import { hasModule } from '../../machine/modules';
 import { CommandError } from '../../programs/kit/errors';
 import { CONFIG_FILE, readConfig } from '../../programs/storage/drbd/config';
@@ -29,7 +28,7 @@ export function drbdStartCauses(start: Start): Cause[] {
     );
   let plans: Plan[];
   try {
-    plans = plansFor(machine, readConfig(machine, drbdconf, isWaived(world, LOOSE_DRBD_FILES)), name);
+    plans = plansFor(machine, readConfig(machine, drbdconf), name);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     const said = error.message.trim();

@@ -5,6 +5,7 @@ import { canonical } from '../../lab/format/revision';
 import { LANGUAGES } from '../../text/translated';
 import type { Entry, InputAction, Moment, Origin } from '../replay/input-log';
 import { startTimeOf } from '../replay/player';
+import { RETIRED_KIND, readAction } from '../replay/stored-input';
 
 /** The compact form of a log in results and lectures. It may come from anybody, so it has a schema. */
 
@@ -23,7 +24,7 @@ const action = z.discriminatedUnion('kind', [
   z.object({ kind: kind('upload'), terminal, name: z.string(), content: z.base64(), replace: z.boolean() }),
   z.object({ kind: kind('fault'), request: faultSchema }),
   z.object({ kind: kind('customers'), running: z.boolean() }),
-  z.object({ kind: kind('current-behaviour') }),
+  z.object({ kind: kind(RETIRED_KIND) }),
   z.object({ kind: kind('reached'), lab: z.string(), goals: z.readonly(z.array(z.string())) }),
   z.object({ kind: kind('answer'), goal: z.string(), text: z.string() }),
   z.object({
@@ -122,7 +123,7 @@ function encoded(entries: readonly Entry[], cuesAtEnd: Entry['cues']): Pick<Leg,
 export function entriesOf({ log, cues }: Leg): Entry[] {
   let [time, terminal] = [0, 0];
   return log.map(([wait, short, steps], at) => {
-    const deed: InputAction = typeof short === 'string' ? { kind: 'keys', terminal, data: short } : short;
+    const deed: InputAction = typeof short === 'string' ? { kind: 'keys', terminal, data: short } : readAction(short);
     time += wait;
     if (deed.kind === 'keys') terminal = deed.terminal;
     return { time, steps, cues: cues?.[at], deed };

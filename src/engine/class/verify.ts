@@ -64,7 +64,7 @@ export async function replayResult(
   const { run } = result;
   if (!run?.start.lab || labIdOf(run.start.lab) !== result.lab) throw new RefusalError('start');
   if (run.start.shared) throw new RefusalError('shared');
-  const stage = await stageWithLab(general, run.start.lab, files, release);
+  const stage = await stageWithLab(general, run.start.lab, files);
   const made = await reproduceRun(run, result.worldPrint, {
     ...options,
     stage,

@@ -2,7 +2,6 @@ import { toolSetOf } from '../../kernel/tool-set';
 import { installedPcs } from '../../machine/packages/updates';
 import type { CommandView } from '../../views/command-view';
 import type { EngineContext } from '../context';
-import { earlierViewOf } from '../earlier/view';
 import { isOutdated } from '../exam/tested-work';
 import { withBlamedTicks } from '../labs/blamed-ticks';
 import { declaredServiceOf } from '../labs/declared-service';
@@ -85,7 +84,6 @@ export function publicViewOf(engine: EngineContext): PublicView {
     playback: labSession.playback?.view ?? null,
     timelineRevision: timeline.revision,
     saving: persistence.view,
-    earlier: earlierViewOf(engine),
     labs,
     labId: engine.lab,
     lab: lab && {

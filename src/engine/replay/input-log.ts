@@ -37,8 +37,6 @@ export type InputAction =
   | { readonly kind: 'fault'; readonly request: FaultRequest }
   /** Only outside labs. */
   | { readonly kind: 'customers'; readonly running: boolean }
-  /** Drops the world's waivers. Only outside labs. */
-  | { readonly kind: 'current-behaviour' }
   /** Latched goals that the engine saw met. This is a claim, not input: a replay checks it. */
   | { readonly kind: 'reached'; readonly lab: string; readonly goals: readonly string[] }
   | { readonly kind: 'answer'; readonly goal: string; readonly text: string }

@@ -1,5 +1,6 @@
 import type { Patches } from '../../kernel/patches';
 import type { Branch, Entry, Instant, Moment, Origin } from './input-log';
+import { readEntry } from './stored-input';
 
 /** How a branch begins. Only the first has a `root`: any other continues from the end of the one before it. */
 interface Beginning {
@@ -84,7 +85,7 @@ export function foldJournal(journal: Iterable<JournalEntry>, from: Moment | null
 
     if (own !== before.branch) own = { ...before.branch, entries: before.branch.entries.slice(0, kept) };
     own.entries.length = kept;
-    for (const entry of input) own.entries.push(entry);
+    for (const entry of input) own.entries.push(readEntry(entry));
 
     path.length = index;
     path.push({ branch: own, entries: own.entries.length, ...instantOf(end) });

@@ -4,8 +4,6 @@ import type { LabHost } from '../../lab/lab-command';
 import { recordAnswer } from '../../simulation/answers';
 import { finishWork } from '../../simulation/deadline';
 import { isTerminalLocked, LockedError, requireUnlocked } from '../../simulation/locks';
-import { dropWaivers } from '../../simulation/migration/kept-behaviours';
-import { inputRulesOf } from '../../simulation/migration/waivers-of-release';
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -81,9 +79,6 @@ export class Player {
     this.#to = to;
     this.#options = options;
     this.simulation = stage.factory.run(world, this.#labHost());
-    const { processes } = this.simulation;
-    if (processes) Object.assign(processes, inputRulesOf(releaseOf(to.branch)));
-
     this.log = new InputLog(this.simulation, origin, releaseOf(to.branch));
     this.clock = new ReplayClock(this.simulation.runtime, (seen) => {
       latched?.observe(seen);
@@ -169,10 +164,6 @@ export class Player {
       case 'customers':
         if (this.#world.lab) throw new ReplayError('a lab has no customers');
         void setCustomers(runtime, action.running);
-        break;
-      case 'current-behaviour':
-        if (this.#world.lab) throw new ReplayError('a lab keeps its behaviour');
-        runtime.transact((world) => dropWaivers(world, releaseOf(this.#to.branch)));
         break;
       case 'answer': {
         const goal = this.#options.lab?.goals.find(({ id }) => id === action.goal);

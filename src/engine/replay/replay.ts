@@ -4,8 +4,7 @@ import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import { sittingOf } from '../../lab/format/sitting-key';
 import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
-import { asReleaseBegan } from '../revisions/legacy';
-import { type Branch, type Moment, type Origin, releaseOf, type Start } from './input-log';
+import type { Branch, Moment, Origin, Start } from './input-log';
 import { LatchedGoals } from './latched-goals';
 import { Player, type PlayerOptions, ReplayError } from './player';
 import type { Stage } from './stage';
@@ -38,7 +37,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
       const patches = applicable(origin.patches, world);
       return [applyPatches(world, patches), { from: log.moment, patches }];
     }
-    const world = 'start' in origin ? await startWorld(stage, origin.start, releaseOf(branch)) : origin.world;
+    const world = 'start' in origin ? await startWorld(stage, origin.start) : origin.world;
     lab = await stage.lab(world);
     latched = lab && new LatchedGoals(lab);
     if (latchAll) latched?.want(lab?.goals.map(({ id }) => id) ?? []);
@@ -68,10 +67,10 @@ function unclaimableGoals(port: LabPort, world: World): string[] {
     .map(({ id }) => id);
 }
 
-async function startWorld(stage: Stage, start: Start, release: string): Promise<World> {
-  const today = await stage.start(start, release);
-  if (today.tools !== start.tools) throw new ReplayError(`the lab begins with ${versionsText(toolSetOf(today))}`);
-  return asReleaseBegan(today, release, stage.factory);
+async function startWorld(stage: Stage, start: Start): Promise<World> {
+  const world = await stage.start(start);
+  if (world.tools !== start.tools) throw new ReplayError(`the lab begins with ${versionsText(toolSetOf(world))}`);
+  return world;
 }
 
 /** Leaves out the patches whose target is missing: a newer simulator may not have that file or volume. */

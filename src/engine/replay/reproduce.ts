@@ -2,7 +2,7 @@ import { entryOf } from '../../kernel/records';
 import type { Verdict } from '../../lab/grading/goals';
 import type { World } from '../../world/world';
 import type { ReplayDifference } from '../protocol';
-import { type Moment, releaseOf } from './input-log';
+import type { Moment } from './input-log';
 import { type RecordedOutcome, shortfall } from './outcome';
 import { PATIENCE_MS, type Pacing } from './pacing';
 import type { ReplayObserver } from './player';
@@ -78,7 +78,7 @@ export function differenceOf(
 async function startOf({ branch }: Moment, options: Pick<ReplayOptions, 'stage'>): Promise<World> {
   const { origin } = branch;
   if ('from' in origin) return startOf(origin.from, options);
-  return 'start' in origin ? options.stage.start(origin.start, releaseOf(branch)) : origin.world;
+  return 'start' in origin ? options.stage.start(origin.start) : origin.world;
 }
 
 async function attempt<Observer extends ReplayObserver>(

@@ -16,6 +16,7 @@ import { type RecordedOutcome, recordOutcome } from './outcome';
 import type { ReplayObserver } from './player';
 import { differenceOf, reproduce } from './reproduce';
 import { stageOf } from './stage';
+import { readMoment } from './stored-input';
 
 /** The content of a `#run=` link. */
 interface RunLink {
@@ -103,7 +104,7 @@ function truncated(moment: Moment): Moment {
 async function read(run: string): Promise<RunLink> {
   const link = JSON.parse(await unpackWorld(toBytes(run))) as RunLink;
   if (link.format !== 1 && link.format !== 2) throw new Error('it needs a newer release of Quorate');
-  return link;
+  return { ...link, moment: readMoment(link.moment) };
 }
 
 function toText(bytes: Uint8Array): string {

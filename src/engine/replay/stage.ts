@@ -8,8 +8,8 @@ import type { Start } from './input-log';
 export interface Stage {
   readonly labs: LabCatalogue;
   readonly factory: SimulationFactory;
-  /** Builds a start world. `begunIn` is the release in which the run began. */
-  readonly start: (start: Start, begunIn?: string) => Promise<World>;
+  /** Builds a start world. */
+  readonly start: (start: Start) => Promise<World>;
   /** The lab that a world belongs to. */
   readonly lab: (world: World) => Promise<LabPort | null>;
 }

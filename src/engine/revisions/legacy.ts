@@ -2,11 +2,8 @@ import { isBefore, RELEASE } from '../../kernel/release';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameGoal, hasSameStart, labRevision } from '../../lab/format/revision';
-import { behavioursFor, withWaiversOf } from '../../simulation/migration/waivers-of-release';
-import type { World } from '../../world/world';
 import type { Result } from '../class/result';
 import { entriesOf, type Run } from '../class/run';
-import type { SimulationFactory } from '../ports';
 import { releaseOf } from '../replay/input-log';
 
 /** The adapter for work of earlier releases. It finds the labs that such work refers to, and rewrites nothing. */
@@ -36,15 +33,6 @@ export async function releasedLabOf({ start: { lab }, legs: [first] }: Run): Pro
   const release = releaseOf(first ?? {});
   if (lab === null || lab.includes('@') || release === RELEASE) return undefined;
   return (await releasedLabs(lab)).findLast(({ releases }) => releases.includes(release))?.files;
-}
-
-/** A start world with the defaults that `release` had, in which the directives that it accepted still pass. */
-export async function asReleaseBegan(today: World, release: string, factory: SimulationFactory) {
-  let world = withWaiversOf(today, release, 'replayed');
-  for (const { rebuild } of behavioursFor(today, release, 'replayed'))
-    if (rebuild) world = await rebuild(world, factory);
-
-  return world;
 }
 
 /** Results from before 0.2.0 name no revision, only the fingerprint of their lab's folder. */

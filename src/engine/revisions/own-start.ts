@@ -1,5 +1,4 @@
 import { recover } from '../../kernel/expected-errors';
-import { featuresOf } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
@@ -52,23 +51,14 @@ export async function ownStartOf({ labs }: Stage, run: Run): Promise<LabFiles | 
   return onStart(files, version ? await labs.files(version.id) : findStart(setup, [files]));
 }
 
-/** The lab of a run that began with its author's command history, from which the student may have recalled a line. */
-async function labWithAuthorsHistory({ labs }: Stage, { lab }: Start, release?: string): Promise<LabFiles | undefined> {
-  const summary = labs.labs.find(({ id }) => id === lab);
-  if (!summary || featuresOf({}, release).emptyHistories) return undefined;
-
-  const files = await labs.files?.(summary.id);
-  return files && Object.hasOwn(files, summary.world) ? files : undefined;
-}
-
 /** A stage that starts a run where it began, and judges it by the current goals. */
 export function stageWithOwnStart(stage: Stage, moment: Moment): Stage {
   return {
     ...stage,
-    async start(start, release) {
+    async start(start) {
       const run = runOf(moment);
-      const files = run && ((await ownStartOf(stage, run)) ?? (await labWithAuthorsHistory(stage, start, release)));
-      return (files && start.lab !== null ? await stageWithLab(stage, start.lab, files) : stage).start(start, release);
+      const files = run && (await ownStartOf(stage, run));
+      return (files && start.lab !== null ? await stageWithLab(stage, start.lab, files) : stage).start(start);
     },
   };
 }

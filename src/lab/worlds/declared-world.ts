@@ -1,8 +1,6 @@
 import { seedRandom } from '../../kernel/random';
-import { RELEASE } from '../../kernel/release';
 import { writeFile } from '../../machine/files';
 import { installVirtualBox } from '../../programs/virt/virtualbox/installation';
-import { withWaiversOf } from '../../simulation/migration/waivers-of-release';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
 import type { World } from '../../world/world';
@@ -22,12 +20,7 @@ import { volumeGroupDisks, withVolumeGroups } from './site/volume-groups';
  * Builds a site from a description without mistakes. Unless that says otherwise, the machines are prepared like those
  * of the world `base`, which is `bare` or `ready`. Throws MistakeError if its cluster doesn't form.
  */
-export async function declaredWorld(
-  base: string,
-  topology: TopologyFile,
-  seed: number,
-  release = RELEASE,
-): Promise<World> {
+export async function declaredWorld(base: string, topology: TopologyFile, seed: number): Promise<World> {
   const site = planSite(topology, base === 'bare' ? 'bare' : 'ready');
   await SITE_SYSTEMS[site.system].offerPackages();
 
@@ -43,8 +36,7 @@ export async function declaredWorld(
   if (bmcs.length > 0 || pdus.length > 0) world.rack = { bmcs, pdus: [...pdus], unpowered: [] };
   if (vcenter) world.vcenter = vcenter;
 
-  const equipped = withWaiversOf(world, release, 'site');
-  const running = await withVolumeGroups(await booted(equipped, Object.keys(world.machines)), site);
+  const running = await withVolumeGroups(await booted(world, Object.keys(world.machines)), site);
   const nodes = site.machines.filter(({ prepared }) => prepared === 'cluster');
   const prepared = nodes.length > 0 ? await withCluster(running, site, nodes) : running;
   return { ...prepared, random: seedRandom(seed) };

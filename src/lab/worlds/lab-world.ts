@@ -8,7 +8,6 @@ import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
 import type { CommandResult } from '../../shell/command';
 import { approachDeadline } from '../../simulation/deadline';
-import { withWaiversOf } from '../../simulation/migration/waivers-of-release';
 import { parseWorld, SavedWorldError } from '../../simulation/saved-world';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { firstOutputLine, Sandbox } from '../../simulation/scripts/sandbox';
@@ -66,7 +65,7 @@ export async function labWorld(
   const lab = template.variant(seed);
   const { source, after, minutes, locked } = lab;
   const origin = await placed(source.place([after === null ? 'world' : 'after']), () =>
-    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents, lab.release),
+    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
   const base = await withToolSet(withLabelEnforcement(origin, lab.enforcesLabels), lab.tools);
   if (toolSetOf(base) !== toolSetOf(lab))
@@ -101,8 +100,7 @@ export async function labWorld(
 }
 
 /** Students are to find what is wrong by themselves. A drill keeps the record for its debrief, and hides it with `causes`. */
-const hidesSetup = ({ features, locked }: Lab): boolean =>
-  features.emptyHistories && locked.includes('diagnosis') && !locked.includes('causes');
+const hidesSetup = ({ locked }: Lab): boolean => locked.includes('diagnosis') && !locked.includes('causes');
 
 /** After a reload such a lab's start is built again, and even its random values, such as passwords' salts, must be the same. */
 const comparesWithStart = ({ goals }: Lab): boolean =>
@@ -133,16 +131,16 @@ export async function setupStagesOf(lab: Lab, world: World): Promise<SetupStages
 
 /**
  * The seed alone may be the one that built the world, and a repeated DRBD UUID hides a split brain. Work that is compared with
- * its start may have begun in an earlier release, so such a start must stay as it was.
+ * its start may have been stored, so such a start must stay as it was.
  */
 function reseeded(exported: World, lab: Lab, seed: number): World {
-  const isFresh = lab.features.freshRandomNumbers && !comparesWithStart(lab);
+  const isFresh = !comparesWithStart(lab);
   return { ...exported, random: seedRandom(isFresh ? seed ^ exported.random[0] : seed) };
 }
 
 async function namedWorld(lab: Lab, seed: number): Promise<World> {
-  const { world: name, topology, files, release } = lab;
-  if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed, release);
+  const { world: name, topology, files } = lab;
+  if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed);
   try {
     if (!Object.hasOwn(files, name)) return await startWorld(name, seed);
     const bytes = bytesOf(entryOf(files, name) as string);
@@ -152,7 +150,7 @@ async function namedWorld(lab: Lab, seed: number): Promise<World> {
     (await import('../../simulation/validation/validate-world')).validateWorld(world);
     // Run a supplied world briefly, to check that it works.
     await new Sandbox(world).wait(SETTLE_MS);
-    return new Sandbox(lab.features.emptyHistories ? withoutTypedHistory(world) : world).world;
+    return new Sandbox(withoutTypedHistory(world)).world;
   } catch (error) {
     if (error instanceof SavedWorldError || error instanceof HandlerError)
       throw new MistakeError(FILES.world(error.message));
@@ -177,23 +175,14 @@ function solutionToFollow(lab: Lab): Script {
   return { ...solution, steps: solution.steps.filter((step) => !isLabelling(step)) };
 }
 
-async function solvedWorld(
-  id: string,
-  seed: number,
-  find: FindLab,
-  dependents: readonly string[],
-  release: string,
-): Promise<World> {
+async function solvedWorld(id: string, seed: number, find: FindLab, dependents: readonly string[]): Promise<World> {
   if (dependents.includes(id)) throw new MistakeError(FIELDS.circle([...dependents, id]));
   try {
     const lab = (await find(id)).variant(seed);
     if (lab.isStudentEdition) throw new MistakeError(FIELDS.studentEdition());
-    const today = await labWorld(lab, seed, find, [...dependents, id]);
+    const start = await labWorld(lab, seed, find, [...dependents, id]);
     const solution = solutionToFollow(lab);
 
-    // An earlier release's result began where this solution ended then.
-    const commands = solution.steps.map(({ command }) => command);
-    const start = withWaiversOf(today, release, 'solution', commands);
     return await storedWorld({ builder: 'lab-world', inputs: { start, solution } }, async () => {
       const sandbox = new Sandbox(start);
       await runScript(sandbox, solution);
@@ -207,11 +196,10 @@ async function solvedWorld(
   }
 }
 
-async function preparedWorld(lab: Lab, today: World, observer: SetupObserver): Promise<World> {
+async function preparedWorld(lab: Lab, base: World, observer: SetupObserver): Promise<World> {
   const { handouts, before, faults } = lab;
-  if (handouts.length === 0 && !before && faults.length === 0) return today;
+  if (handouts.length === 0 && !before && faults.length === 0) return base;
 
-  const base = withWaiversOf(today, lab.release, 'setUp');
   const build = () => applySetup(lab, base, observer);
   if (observer.onMoment || observer.onProgress || observer.onStage) return build();
   return storedWorld({ builder: 'lab-world', inputs: { base, handouts, before, faults } }, build);

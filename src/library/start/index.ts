@@ -3,22 +3,17 @@ import { withToolSet } from '../../simulation/tool-set';
 import type { World } from '../../world/world';
 import type { CreateOptions } from '../api';
 import { ClusterError } from '../cluster-error';
-import { withCurrentBehaviour } from './current-behaviour';
 import type { Source } from './source';
 
-type Settings = Pick<CreateOptions, 'seed' | 'tools' | 'language' | 'currentBehaviour'>;
+type Settings = Pick<CreateOptions, 'seed' | 'tools' | 'language'>;
 
 /** Builds the world in which a cluster of the library or the command line begins. Throws ClusterError. */
-export async function worldFrom(
-  source: Source,
-  { seed = 1, tools, language = 'en', currentBehaviour }: Settings,
-): Promise<World> {
+export async function worldFrom(source: Source, { seed = 1, tools, language = 'en' }: Settings): Promise<World> {
   if ('files' in source) return (await import('./real-cluster')).copyOf(source.files, seed, language, tools);
 
   if ('saved' in source) {
     const { savedWorld } = await import('./saved');
-    const saved = await savedWorld(source.saved, source.name);
-    return withToolSet(currentBehaviour ? withCurrentBehaviour(saved) : saved, tools);
+    return withToolSet(await savedWorld(source.saved, source.name), tools);
   }
 
   if ('site' in source) {

@@ -27,18 +27,3 @@ export function withBuildDefaults(cib: Element, world: World, machine: Machine):
     children: [element('meta_attributes', { id: SET_ID }, [pair])],
   }));
 }
-
-/** Removes the build's stickiness, unless an administrator has changed it. */
-export function withoutBuildDefaults(cib: Element): Element {
-  const { root, path } = ensurePath(cib, ['configuration', 'rsc_defaults']);
-  return updateAt(root, path, (section) => ({
-    ...section,
-    children: section.children.flatMap((set) => {
-      if (set.attributes.id !== SET_ID) return [set];
-      const children = set.children.filter(
-        ({ attributes }) => attributes.name !== 'resource-stickiness' || attributes.value !== '1',
-      );
-      return children.length > 0 ? [{ ...set, children }] : [];
-    }),
-  }));
-}

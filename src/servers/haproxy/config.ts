@@ -1,5 +1,4 @@
 import { notSimulated } from '../../kernel/support';
-import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
 import { isAddress } from '../../network/addresses';
 import { resolveHost } from '../../network/resolve';
@@ -224,7 +223,7 @@ class Reader {
   }
 
   #check(problem: string | undefined): void {
-    if (problem !== undefined && !isWaived(this.world, LOOSE_DIRECTIVES)) wrong(problem);
+    if (problem !== undefined) wrong(problem);
   }
 
   #global(keyword: string, words: string[]): void {

@@ -1,4 +1,3 @@
-import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { readFileIfThere } from '../../machine/files';
 import { type Frontend, StartError } from '../frontend/server';
 import { startChecks } from './checks';
@@ -12,7 +11,7 @@ export const haproxyServer: Frontend<HaproxyConfig> = {
   read(world, machine, path) {
     const config = readConfig(world, machine, path);
     const problems = structureProblems(path, readFileIfThere(machine, path) ?? '', config);
-    if (problems.length === 0 || isWaived(world, LOOSE_DIRECTIVES)) return config;
+    if (problems.length === 0) return config;
 
     const lines = [...problems, 'Fatal errors found in configuration.'];
     throw new StartError(lines.map((line) => alert(machine, `config : ${line}`)).join('\n'));

@@ -2,7 +2,6 @@ import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
 import { notSimulated } from '../../kernel/support';
 import { traceRefused, untraced } from '../../kernel/trace';
-import { FIRST_VIRTUAL_HOST, isWaived } from '../../kernel/waivers';
 import { findUser } from '../../machine/accounts';
 import { byteLength } from '../../machine/bytes';
 import { profileOf } from '../../machine/distribution/profile';
@@ -24,7 +23,7 @@ import { errorPage, indexPage, statusPage } from './pages';
 import { type Relayed, toFastCgi, toHttp } from './proxy';
 import { targetOf } from './redirects';
 import { configOf } from './server';
-import { chooseFirstHost, chooseHost } from './virtual-hosts';
+import { chooseHost } from './virtual-hosts';
 
 /** One request on its way through the server. */
 interface Exchange {
@@ -46,9 +45,7 @@ export function respond(world: World, machineName: string, request: HttpRequest)
   if (!machine || !socket || !config) return null;
   // A stopped server takes connections and says nothing.
   if (machine.processes[socket.pid]?.state === 'T') return null;
-  const host = isWaived(world, FIRST_VIRTUAL_HOST)
-    ? chooseFirstHost(config, request)
-    : chooseHost(config, request, (name) => untraced(() => resolveHost(world, machine.name, name)));
+  const host = chooseHost(config, request, (name) => untraced(() => resolveHost(world, machine.name, name)));
   const path = pathOf(request);
   const sections = config.sections.filter(({ virtual }) => virtual === undefined || config.virtual[virtual] === host);
   const exchange: Exchange = { world, machine, config: { ...config, sections }, host, request, pid: socket.pid, path };

@@ -1,5 +1,4 @@
 import { recover } from '../../kernel/expected-errors';
-import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import { exists, FileError, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
@@ -48,16 +47,8 @@ export function loadConfig(machine: Machine, path: string, defines: readonly str
 }
 
 /** As `loadConfig`, with the further checks that only the server itself makes. */
-export function loadCheckedConfig(
-  world: World,
-  machine: Machine,
-  path: string,
-  defines: readonly string[],
-): HttpdConfig {
-  if (!isWaived(world, LOOSE_DIRECTIVES))
-    checkGrammar(
-      readConfigFile(new ConfigInputs(machine), path, { root: () => profileOf(machine).httpd.root, defines }),
-    );
+export function loadCheckedConfig(machine: Machine, path: string, defines: readonly string[]): HttpdConfig {
+  checkGrammar(readConfigFile(new ConfigInputs(machine), path, { root: () => profileOf(machine).httpd.root, defines }));
   return loadConfig(machine, path, defines);
 }
 
@@ -79,7 +70,7 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
   const flavour = profileOf(machine).httpd;
   let config: HttpdConfig;
   try {
-    config = loadCheckedConfig(world, machine, launch.config, launch.defines);
+    config = loadCheckedConfig(machine, launch.config, launch.defines);
     if (launch.pidFile !== undefined) config = { ...config, pidFile: launch.pidFile };
   } catch (error) {
     if (!(error instanceof HttpdConfigError)) throw error;
@@ -225,7 +216,7 @@ export function reloadHttpd(world: World, machine: Machine, main: number, path: 
   if (!before || !record?.daemon) return;
   let config: HttpdConfig;
   try {
-    config = { ...loadCheckedConfig(world, machine, path, before.defines), pidFile: before.pidFile };
+    config = { ...loadCheckedConfig(machine, path, before.defines), pidFile: before.pidFile };
   } catch (error) {
     if (!(error instanceof HttpdConfigError)) throw error;
     abort(world, machine, record, before, error.text(profileOf(machine).httpd.name));

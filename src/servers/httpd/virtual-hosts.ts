@@ -35,17 +35,6 @@ export function chooseHost(config: HttpdConfig, request: HttpRequest, resolve: R
   return byName(config, request, sockets.map((socket) => hosts.get(socket)).find(Boolean) ?? []);
 }
 
-/** The choice of releases before 1.3.0. They read only a host's first address, resolved no name, and assumed port 80. */
-export function chooseFirstHost(config: HttpdConfig, request: HttpRequest): Host {
-  const fits = ({ address }: Host) => {
-    const [, where, port = '80'] = /^(\S*?)(?::(\d+|\*))?(?: |$)/.exec(address ?? ANY) ?? [];
-    return (
-      [ANY, '_default_', request.address].includes(where ?? ANY) && (port === ANY || Number(port) === request.port)
-    );
-  };
-  return byName(config, request, config.virtual.filter(fits));
-}
-
 function byName(config: HttpdConfig, request: HttpRequest, here: readonly Host[]): Host {
   const name = request.host.replace(/:\d+$/, '').toLowerCase();
   return here.find(({ names }) => names.some((own) => fnmatch(own.toLowerCase(), name))) ?? here[0] ?? config.host;

@@ -21,6 +21,6 @@ export function isOption(machine: Machine, name: string): boolean {
   return name.startsWith('loose_') || isReal(name) || isReal(name.replace(MODIFIER, ''));
 }
 
-/** What passes under the waiver `LOOSE_DIRECTIVES`. */
+/** For where the real options aren't all known, as with a plugin. */
 export const looksLikeOption = (machine: Machine, name: string): boolean =>
   ORDINARY_OPTION.test(name) || isOption(machine, name);

@@ -1,5 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { credentialsFor, findUser } from '../../machine/accounts';
 import { commandName } from '../../machine/command-name';
 import {
@@ -39,7 +38,7 @@ import { type Changes, Store } from '../sql/store';
 import { ACCOUNT, accountsIn, NO_PASSWORD, PRIVILEGES, putAccounts, putGrants } from './accounts';
 import { DEFAULTS, isOn, serverSettings } from './config';
 import { flavourOf, isMariadb } from './flavour';
-import { isOption, looksLikeOption, ORDINARY_OPTION } from './option-names';
+import { isOption, ORDINARY_OPTION } from './option-names';
 
 export interface MysqlServer extends Server {
   readonly connections: number;
@@ -199,8 +198,7 @@ export function startMysql(world: World, machine: Machine, pid: number, args: re
   const starter = findUser(machine, machine.processes[pid]?.uid ?? 0)?.name ?? 'root';
   let logger: Parameters<typeof report>[2] = { pid, log: null, owner: { uid: 0, gid: 0, groups: [] } };
   try {
-    const isKnown = isWaived(world, LOOSE_DIRECTIVES) ? looksLikeOption : isOption;
-    const settings = serverSettings(machine, args, isKnown, (line) => report(world, machine, logger, 'ERROR', line));
+    const settings = serverSettings(machine, args, isOption, (line) => report(world, machine, logger, 'ERROR', line));
     for (const name of Object.keys(settings))
       if (!Object.hasOwn(DEFAULTS, name) && !ORDINARY_OPTION.test(name))
         noticeNotSimulated(world, machine.name, `the server option ${name}`);

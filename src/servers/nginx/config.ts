@@ -1,6 +1,5 @@
 import { recover } from '../../kernel/expected-errors';
 import { notSimulated } from '../../kernel/support';
-import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { isAddress } from '../../network/addresses';
 import { resolveHost } from '../../network/resolve';
 import { parseUrl } from '../../network/url';
@@ -10,7 +9,7 @@ import type { World } from '../../world/world';
 import type { Member } from '../frontend/proxy';
 import type { Endpoint, Settings } from '../frontend/server';
 import { checkConflicts } from './conflicts';
-import { DIRECTIVES, REAL_DIRECTIVES, wasUnchecked } from './directives';
+import { DIRECTIVES, REAL_DIRECTIVES } from './directives';
 import { type Directive, emergency, readDirectives } from './syntax';
 import { checkValue } from './values';
 
@@ -33,11 +32,9 @@ const BLOCKS = ['events', 'http', 'upstream', 'location', 'types'];
 export const named = (directives: readonly Directive[], name: string) =>
   directives.filter((directive) => directive.name === name);
 
-function check(world: World, directives: readonly Directive[], context: string, unsimulated: string[]): void {
-  const isLoose = isWaived(world, LOOSE_DIRECTIVES);
+function check(directives: readonly Directive[], context: string, unsimulated: string[]): void {
   for (const [at, directive] of directives.entries()) {
     const { name, values, block, place } = directive;
-    if (isLoose && wasUnchecked(name)) continue;
     const [contexts, least = 0, most = 0] = DIRECTIVES.get(name) ?? [];
     if (REAL_DIRECTIVES.has(name) && (contexts === undefined || (name === 'location' && context === name))) {
       unsimulated.push(`the directive ${name} in ${place}`);
@@ -53,8 +50,7 @@ function check(world: World, directives: readonly Directive[], context: string, 
     if (name === 'location' && values[0]?.startsWith('~') && !patternOf(values))
       emergency(`pcre_compile() failed in "${values[1]}"`, place);
     // The lines of `types` are no directives.
-    if (block && name !== 'types') check(world, block, name, unsimulated);
-    if (isLoose) continue;
+    if (block && name !== 'types') check(block, name, unsimulated);
 
     checkConflicts(directive, directives.slice(0, at));
     checkValue(directive);
@@ -68,7 +64,7 @@ export function patternOf([modifier, text = '']: readonly string[]): RegExp | nu
 export function readConfig(world: World, machine: Machine, path: string): NginxConfig {
   const top = readDirectives(machine, path);
   const unsimulated: string[] = [];
-  check(world, top, 'main', unsimulated);
+  check(top, 'main', unsimulated);
   if (named(top, 'events').length === 0) emergency('no "events" section in configuration');
   const endpoint = (text: string, place: string, problem: string): Endpoint => {
     const { host, port } = parseUrl(/^\d+$/.test(text) ? `*:${text}` : text) ?? emergency(problem, place);

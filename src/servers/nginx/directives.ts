@@ -67,11 +67,3 @@ export const DIRECTIVES: ReadonlyMap<string, Syntax> = new Map([
 
 /** `stream` and `mail` come with modules. */
 export const REAL_DIRECTIVES: ReadonlySet<string> = new Set(namesIn(`${realNames} stream mail`));
-
-const LOOSE_PREFIX =
-  /^(keepalive|types|gzip|(worker|log|tcp|client|server_names|ssl|fastcgi|uwsgi|proxy|limit|auth|autoindex|real_ip|sub_filter|open_file)_)/;
-
-/** What passes unchecked under the waiver `LOOSE_DIRECTIVES`. */
-export function wasUnchecked(name: string): boolean {
-  return REAL_DIRECTIVES.has(name) ? DIRECTIVES.has(name) && !SIMULATED.has(name) : LOOSE_PREFIX.test(name);
-}

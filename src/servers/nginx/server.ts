@@ -1,4 +1,3 @@
-import { isWaived, LENIENT_AGENTS, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { exists, parentPath } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
 import { type Frontend, StartError } from '../frontend/server';
@@ -11,10 +10,10 @@ export const nginxServer: Frontend<NginxConfig> = {
   pathOption: / -c ?(\S+)/,
   read(world, machine, path) {
     const config = readConfig(world, machine, path);
-    if (!isWaived(world, LOOSE_DIRECTIVES)) checkSocketOptions(config);
+    checkSocketOptions(config);
 
     const log = config.errorLog;
-    if (log?.startsWith('/') && !exists(machine, parentPath(log)) && !isWaived(world, LENIENT_AGENTS))
+    if (log?.startsWith('/') && !exists(machine, parentPath(log)))
       throw new StartError(`nginx: [emerg] open() "${log}" failed (2: No such file or directory)`);
 
     return config;

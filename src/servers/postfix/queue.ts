@@ -3,7 +3,6 @@
 import { schedule } from '../../kernel/events';
 import { recover } from '../../kernel/expected-errors';
 import { randomHex } from '../../kernel/random';
-import { isWaived, MILD_DATA_LOSS } from '../../kernel/waivers';
 import { peekInode, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import { fsync } from '../../storage/fsync';
 import type { Machine } from '../../world/machine';
@@ -66,7 +65,7 @@ export function keepMail(world: World, machine: Machine, mail: Mail): void {
   const folder = mail.uid === undefined ? 'deferred' : 'maildrop';
   writeFile(machine, `${SPOOL}/${folder}/${mail.id}`, JSON.stringify(mail), { time, mode: 0o700, makeParents: true });
   if (folder === 'deferred') removeFileIfThere(machine, `${SPOOL}/maildrop/${mail.id}`, time);
-  if (!isWaived(world, MILD_DATA_LOSS)) fsync(world, machine, `${SPOOL}/${folder}/${mail.id}`);
+  fsync(world, machine, `${SPOOL}/${folder}/${mail.id}`);
 }
 
 /** Gives the mail's id. Throws FileError. */

@@ -11,7 +11,7 @@ import {
 import { inPrefix, isAddress, parseCidr, prefixOfNetmask } from '../../network/addresses';
 import type { Machine } from '../../world/machine';
 import { ServerStartError } from '../sql/server';
-import { canonical, looksLikeSetting, problemWith } from './settings';
+import { canonical, isSetting, problemWith } from './settings';
 
 const INCLUDE_DEPTH_MAX = 10;
 
@@ -72,13 +72,7 @@ interface Assignment {
 }
 
 /** The last value of each setting, as it is written. Throws ServerStartError. */
-export function readAssignments(
-  machine: Machine,
-  path: string,
-  owner?: Actor,
-  isKnown = looksLikeSetting,
-  depth = 0,
-): Map<string, Assignment> {
+export function readAssignments(machine: Machine, path: string, owner?: Actor, depth = 0): Map<string, Assignment> {
   const refuse = (problem: string): never => {
     throw configError(path, problem);
   };
@@ -96,9 +90,9 @@ export function readAssignments(
     const name = word.toLowerCase();
     if (/^include(_if_exists|_dir)?$/.test(name))
       return includedFiles(machine, name, normalizePath(value, parentPath(path)), refuse).flatMap((file) => [
-        ...readAssignments(machine, file, owner, isKnown, depth + 1),
+        ...readAssignments(machine, file, owner, depth + 1),
       ]);
-    return isKnown(name)
+    return isSetting(name)
       ? [[name, { value, file: path }]]
       : refuse(`unrecognized configuration parameter "${word}" ${where}`);
   });
@@ -106,13 +100,8 @@ export function readAssignments(
 }
 
 /** Throws ServerStartError. */
-export function readSettings(
-  machine: Machine,
-  path: string,
-  owner?: Actor,
-  isKnown = looksLikeSetting,
-): Record<string, string> {
-  const settings = [...readAssignments(machine, path, owner, isKnown)].map(([name, { value, file }]) => {
+export function readSettings(machine: Machine, path: string, owner?: Actor): Record<string, string> {
+  const settings = [...readAssignments(machine, path, owner)].map(([name, { value, file }]) => {
     const problem = problemWith(name, value);
     if (problem) throw configError(file, problem);
     return [name, canonical(name, value)];

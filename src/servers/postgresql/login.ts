@@ -1,5 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { isWaived, MD5_UNDER_SCRAM } from '../../kernel/waivers';
 import { profileOf } from '../../machine/distribution/profile';
 import { inPrefix } from '../../network/addresses';
 import { interfacesOf, LOOPBACK } from '../../network/interfaces';
@@ -106,8 +105,7 @@ function objection(
     if (source || user !== osUser) return `${source ? 'Ident' : 'Peer'} authentication failed for user "${user}"`;
   } else if (method !== 'trust') {
     if (!password) return NO_PASSWORD;
-    const encryption =
-      method === SCRAM && !isWaived(store.world, MD5_UNDER_SCRAM) ? SCRAM : encryptionOf(role?.rolpassword ?? '');
+    const encryption = method === SCRAM ? SCRAM : encryptionOf(role?.rolpassword ?? '');
     if (role?.rolpassword !== hashOf(password, user, encryption))
       return `password authentication failed for user "${user}"`;
   }

@@ -1,6 +1,5 @@
 /** What SIGHUP does. The settings and pg_hba.conf are read apart, so that a mistake in one spares the other. */
 import { setEntry } from '../../kernel/records';
-import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { ServerStartError } from '../sql/server';
@@ -9,7 +8,7 @@ import { Instance } from './instance';
 import { AUTO_CONF } from './paths';
 import type { Postmaster } from './postmaster';
 import { RECEIVER_TERMINATED, stopReceiver } from './recovery';
-import { canonical, DEFAULTS, isSetting, looksLikeSetting, NEED_RESTART, problemWith, unsimulatedIn } from './settings';
+import { canonical, DEFAULTS, NEED_RESTART, problemWith, unsimulatedIn } from './settings';
 import { announceStandbys } from './synchronous';
 
 /** These are fixed at the start. */
@@ -27,14 +26,13 @@ function tryReading<T>(instance: Instance, consequence: string, read: () => T): 
 }
 
 /** A setting with a bad value, or one that needs a restart, keeps its old value. */
-function reloadedSettings(world: World, machine: Machine, instance: Instance): Postmaster['settings'] {
+function reloadedSettings(machine: Machine, instance: Instance): Postmaster['settings'] {
   const { owner, overrides, settings: old } = instance.server;
   const path = instance.setting('config_file');
-  const isKnown = isWaived(world, LOOSE_DIRECTIVES) ? looksLikeSetting : isSetting;
   const hasErrors = `configuration file "${path}" contains errors`;
   const written = tryReading(instance, `${hasErrors}; no changes were applied`, () =>
     [path, `${instance.setting('data_directory')}/${AUTO_CONF}`].flatMap((file) => [
-      ...readAssignments(machine, file, owner, isKnown),
+      ...readAssignments(machine, file, owner),
     ]),
   );
   if (!written) return old;
@@ -61,7 +59,7 @@ export function reload(world: World, machine: Machine, server: Postmaster): void
   const instance = new Instance(world, machine, server);
   instance.log('LOG:  received SIGHUP, reloading configuration files');
 
-  const settings = reloadedSettings(world, machine, instance);
+  const settings = reloadedSettings(machine, instance);
   const changed = Object.entries(settings).filter(([name, value]) => value !== instance.setting(name));
   for (const message of unsimulatedIn(Object.fromEntries(changed))) instance.log(`WARNING:  ${message}`);
 

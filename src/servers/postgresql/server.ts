@@ -1,5 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { isWaived, LOOSE_DIRECTIVES } from '../../kernel/waivers';
 import { credentialsFor, findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import {
@@ -27,7 +26,7 @@ import { AUTO_CONF, SOCKET_DIRECTORY, socketIn } from './paths';
 import type { Postmaster } from './postmaster';
 import { fatal, RECEIVER_TERMINATED, recover, stopReceiver } from './recovery';
 import { finishStreaming } from './replication';
-import { canonical, conflictIn, DEFAULTS, isSetting, looksLikeSetting, problemWith, unsimulatedIn } from './settings';
+import { canonical, conflictIn, DEFAULTS, isSetting, problemWith, unsimulatedIn } from './settings';
 import { checkpoint } from './wal-writer';
 
 const LETTERS: Readonly<Record<string, string>> = { p: 'port', h: 'listen_addresses', k: 'unix_socket_directories' };
@@ -51,23 +50,16 @@ function overridesOf(options: string): Record<string, string> {
   return Object.fromEntries(settings);
 }
 
-function configuration(
-  world: World,
-  machine: Machine,
-  directory: string,
-  owner: Actor,
-  overrides: Postmaster['overrides'],
-) {
+function configuration(machine: Machine, directory: string, owner: Actor, overrides: Postmaster['overrides']) {
   const config_file = overrides.config_file ?? `${directory}/postgresql.conf`;
   if (!peekInode(machine, config_file, { as: owner }))
     throw new ServerStartError(
       `postgres: could not access the server configuration file "${config_file}": ${readFailure(machine, config_file, owner)}`,
     );
-  const isKnown = isWaived(world, LOOSE_DIRECTIVES) ? looksLikeSetting : isSetting;
-  const main = readSettings(machine, config_file, owner, isKnown);
+  const main = readSettings(machine, config_file, owner);
   const given = {
     ...main,
-    ...readSettings(machine, `${main.data_directory ?? directory}/${AUTO_CONF}`, owner, isKnown),
+    ...readSettings(machine, `${main.data_directory ?? directory}/${AUTO_CONF}`, owner),
     ...overrides,
   };
   const { data_directory = directory, hba_file = `${directory}/pg_hba.conf` } = given;
@@ -183,7 +175,7 @@ export function startPostgres(
   try {
     if (uid === 0) throw new ServerStartError('"root" execution of the PostgreSQL server is not permitted.');
     const overrides = overridesOf(launch.options);
-    const { settings, datadir, rules } = configuration(world, machine, launch.datadir, owner, overrides);
+    const { settings, datadir, rules } = configuration(machine, launch.datadir, owner, overrides);
     const conflict = conflictIn(settings);
     if (conflict) fatal(conflict);
     checkLabels({ world, machine, pid, domain: 'postgresql_t' }, settings.config_file ?? '', datadir);

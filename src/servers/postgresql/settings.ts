@@ -51,14 +51,8 @@ const REAL = new Set(namesIn(`${realNames} ${OF_VERSION_13}`));
 /** The real settings that are stored without a warning, beside those with a default. */
 const OTHER_SETTINGS =
   /^(timezone|datestyle|search_path|password_encryption|application_name|data_directory|standard_conforming_strings|ssl|autovacuum|recovery_end_command|recovery_target(_(lsn|name|time|xid|action|inclusive))?)$|^(max|min|log|wal|lc|ssl|archive|checkpoint|autovacuum|default|effective|maintenance|dynamic|client|tcp|track|enable|shared)_|_(timeout|file|cost)$/;
-/** Older guides still have these. */
-const REMOVED = namesIn('wal_keep_segments checkpoint_segments trigger_file replication_timeout');
 
 export const isSetting = (name: string) => REAL.has(name);
-
-/** What passes under the waiver `LOOSE_DIRECTIVES`. */
-export const looksLikeSetting = (name: string) =>
-  isSetting(name) || (OTHER_SETTINGS.test(name) && !REMOVED.includes(name));
 
 const isUnread = (name: string) => !Object.hasOwn(DEFAULTS, name) && !OTHER_SETTINGS.test(name);
 

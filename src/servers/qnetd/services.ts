@@ -4,7 +4,6 @@ import { startDeviceTimeout } from '../../corosync/device';
 import { isAlive } from '../../corosync/nodes';
 import type { EventHandlers } from '../../kernel/events';
 import { entryOf } from '../../kernel/records';
-import { isWaived, QDEVICE_STAYS_DOWN } from '../../kernel/waivers';
 import { credentialsFor, findUser } from '../../machine/accounts';
 import { baseName, FileError } from '../../machine/files';
 import { logTo } from '../../machine/log';
@@ -163,8 +162,7 @@ function checkNode(world: World, node: QdeviceMachine): void {
 
 const lostCorosync = (world: World, machine: Machine) => {
   // After a failure, systemd restarts the unit, and with it the corosync that it requires.
-  const status = isWaived(world, QDEVICE_STAYS_DOWN) ? 0 : 1;
-  if (machine.qdevice) serviceExited(world, machine.name, QDEVICE_UNIT, { kind: 'exited', status });
+  if (machine.qdevice) serviceExited(world, machine.name, QDEVICE_UNIT, { kind: 'exited', status: 1 });
 };
 
 export const handlers: EventHandlers = {

@@ -156,7 +156,7 @@ async function readCommand(shell: Shell): Promise<string | null> {
     const line = await expandEvents(shell, read.text, text);
     if (line === null) return '';
     text += `${line}\n`;
-    if (shell.running.table.continuesLines ? needsAnotherLine(text) : parseSource(text).problem?.incomplete) continue;
+    if (needsAnotherLine(text)) continue;
     remember(shell, text.replace(/\n$/, ''));
     return text;
   }
@@ -165,7 +165,7 @@ async function readCommand(shell: Shell): Promise<string | null> {
 /** History expansion. Null: nothing to run. */
 async function expandEvents(shell: Shell, line: string, earlier: string): Promise<string | null> {
   if (!shell.options.has('histexpand')) return line;
-  const bodies = shell.running.table.sparesHereDocuments ? hereDocumentBodies(line, earlier) : undefined;
+  const bodies = hereDocumentBodies(line, earlier);
   const expansion = expandHistory(line, shell.history, shell.historyBase, bodies);
   if (expansion.kind === 'same') return line;
   if (expansion.kind === 'error') {

@@ -136,8 +136,8 @@ export async function waitForeground(
 }
 
 /** ^C reaches only the foreground job, so a loop around it would otherwise go on. */
-function abandonLineIfInterrupted({ typedLine, traps, running }: Shell, { group, status }: RunningProcess): void {
-  if (!typedLine || traps.commands.has('INT') || !running.table.abandonsLines) return;
+function abandonLineIfInterrupted({ typedLine, traps }: Shell, { group, status }: RunningProcess): void {
+  if (!typedLine || traps.commands.has('INT')) return;
   if (group.interrupt === 'missed' || (group.interrupt && status === 128 + signalNumbers.INT))
     typedLine.isAbandoned = true;
 }

@@ -10,7 +10,6 @@ import { migrateLinkPorts } from './link-ports';
 import { addPostgresqlPrograms } from './postgresql-programs';
 import { migrateReplication } from './postgresql-replication';
 import { changeDirectory, type DirectoryChange, machineStates, mapEntries, mapSystems, withFields } from './systems';
-import { waiversOfSaved } from './waivers-of-release';
 
 /**
  * Lets what ran in the release that saved a world start again, although daemons check more now. Files are repaired where no
@@ -19,7 +18,7 @@ import { waiversOfSaved } from './waivers-of-release';
 export function migrateWorld(saved: World, release: string): World {
   let world = saved;
   // Later releases may have saved a first-release world again, so it is recognised by its content.
-  if (!world.buildDefaults && !world.migration && machineStates(world).some(logsToDebianFolder))
+  if (!world.buildDefaults && !('migration' in world) && machineStates(world).some(logsToDebianFolder))
     world = mapSystems(world, addLogFolder);
   if (isBefore(release, '0.8.0')) world = mapSystems(world, protectKeyfiles);
   if (isBefore(release, '0.12.1')) world = mapSystems(world, addPostgresqlPrograms);
@@ -27,11 +26,7 @@ export function migrateWorld(saved: World, release: string): World {
   const { lab } = world;
   if (lab?.handedIn)
     world = withFields(world, { lab: withFields(lab, { handedIn: migrateWorld(lab.handedIn, release) }) });
-  const known = saved.migration?.waivers ?? [];
-  const waivers = new Set([...known, ...waiversOfSaved(world, release)]);
-  const isUnchanged = world === saved && waivers.size === known.length;
-  const repaired = isUnchanged ? saved : { ...world, migration: { ...saved.migration, waivers: [...waivers] } };
-  return migrateLinkPorts(migrateReplication(migrateFencingOffers(migrateFencingRequests(repaired))));
+  return migrateLinkPorts(migrateReplication(migrateFencingOffers(migrateFencingRequests(world))));
 }
 
 /** The first release's pcs wrote Debian's path on CentOS too, whose package has /var/log/cluster. */

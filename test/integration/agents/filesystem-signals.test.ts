@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { LENIENT_AGENTS, withWaiver } from '../../../src/kernel/waivers';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
 import type { World } from '../../../src/world/world';
@@ -31,10 +30,4 @@ test("Filesystem's stop kills a process that survives SIGTERM", { timeout: 120_0
   const world = await startWorld('after-pair', 1);
 
   expect(await stopWithTrap(world, 'echo got TERM')).toMatch(/^(got TERM\n)+stop: 0\nscript: 137\n$/);
-});
-
-test("Filesystem's stop runs no trap in work that an earlier release began", { timeout: 120_000 }, async () => {
-  const world = withWaiver(await startWorld('after-pair', 1), LENIENT_AGENTS);
-
-  expect(await stopWithTrap(world, 'echo got TERM; exit 3')).toBe('stop: 0\nscript: 137\n');
 });

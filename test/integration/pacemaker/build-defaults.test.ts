@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { startWorld } from '../../../src/lab/worlds/worlds';
-import { withEarlierDefaults } from '../../../src/simulation/earlier-defaults';
 import { Simulation } from '../../../src/simulation/simulation';
 import type { World } from '../../../src/world/world';
 
@@ -16,10 +15,8 @@ async function withCluster(world: World): Promise<World> {
 const defaultsOf = async (world: World) =>
   (await new Simulation(world).command('node2', 'pcs resource defaults')).stdout;
 
-test('a new cluster on CentOS has a stickiness of 1, except in the replay of an earlier release', async () => {
+test('a new cluster on CentOS has a stickiness of 1', async () => {
   const ready = await startWorld('ready', 1);
   const cluster = await withCluster(ready);
   expect(await defaultsOf(cluster)).toBe('Meta Attrs: build-resource-defaults\n  resource-stickiness=1\n');
-  expect(await defaultsOf(withEarlierDefaults(cluster))).toBe('No defaults set\n');
-  expect(await defaultsOf(await withCluster(withEarlierDefaults(ready)))).toBe('No defaults set\n');
 });

@@ -127,13 +127,11 @@ test.each([
   }
 });
 
-test.each([true, false])('Ctrl-C abandons the rest of a line, except in earlier work: %s', async (abandonsLines) => {
-  const simulation = fork();
-  simulation.processes.abandonsLines = abandonsLines;
-  const type = await terminal(simulation);
+test('Ctrl-C abandons the rest of a line', async () => {
+  const type = await terminal();
 
   await type('sleep 5; echo after\r');
-  expect((await type('\x03')).includes('after')).toBe(!abandonsLines);
+  expect(await type('\x03')).not.toContain('after');
 });
 
 test('Ctrl-C stops a recursive macro of vi', async () => {

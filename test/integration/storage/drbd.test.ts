@@ -4,7 +4,6 @@ import { misnamedNodes } from '../../../src/analysis/causes/replicas';
 import { clustersOf } from '../../../src/analysis/facts/clusters';
 import { siteOf } from '../../../src/analysis/review/machines/site';
 import { sampleSizes } from '../../../src/kernel/test-runs';
-import { LENIENT_DRBD_PROBE, withWaiver } from '../../../src/kernel/waivers';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
 import type { World } from '../../../src/world/world';
@@ -103,11 +102,6 @@ describe('DRBD', { timeout: 60_000 }, () => {
       expect(status).not.toContain('Promoted:');
 
       expect(await run('node1', 'pcs resource cleanup; sleep 30; pcs status')).toContain('Promoted:');
-    });
-
-    it('starts in work that an earlier release began', async () => {
-      const run = await cloneLater(withWaiver(mirrored, LENIENT_DRBD_PROBE));
-      expect(await run('node1', 'pcs status')).toContain('Promoted:');
     });
   });
 

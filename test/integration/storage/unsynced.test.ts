@@ -3,7 +3,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { appliesTo } from '../../../src/analysis/health/trials';
 import { hasChanged } from '../../../src/analysis/stress/job-traces';
 import { injectFault } from '../../../src/faults/inject';
-import { MILD_DATA_LOSS, withWaiver } from '../../../src/kernel/waivers';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { readFileIfThere } from '../../../src/machine/files';
 import { TerminalSession } from '../../../src/shell/terminal';
@@ -146,7 +145,7 @@ describe('a power cut on the system disk', () => {
     expect(lossesOf(await cutAfter(world, command))).toEqual([{ path: '/root/old', others: 0 }]);
   });
 
-  it('takes nothing in a test, or in work of an earlier release', async () => {
+  it('takes nothing in a test', async () => {
     const { simulation, run } = cachingMachines(world);
     await run('node1', 'echo a > a');
     const sandbox = new Sandbox(simulation.world);
@@ -154,7 +153,6 @@ describe('a power cut on the system disk', () => {
     powerOff(sandbox);
 
     expect([fileOn(sandbox, '/root/a'), fileOn(sandbox, '/root/b')]).toEqual(['a\n', 'b\n']);
-    expect(fileOn(await cutAfter(withWaiver(world, MILD_DATA_LOSS), 'echo a > a'), '/root/a')).toBe('a\n');
   });
 
   it('has the same effect after a reload', async () => {

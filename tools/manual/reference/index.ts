@@ -1,7 +1,6 @@
 import { cliPage } from './cli';
 import { commandsPage } from './commands';
 import { drillPartsPage } from './drill-parts';
-import { earlierBehaviourPage } from './earlier-behaviour';
 import { factsPage } from './facts';
 import { faultsPage } from './faults';
 import { findingsPage } from './findings';
@@ -19,7 +18,6 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string | Promise<str
   'docs/reference/cli.md': cliPage,
   'docs/reference/commands.md': commandsPage,
   'docs/reference/drill-parts.md': drillPartsPage,
-  'docs/reference/earlier-behaviour.md': earlierBehaviourPage,
   'docs/reference/facts.md': factsPage,
   'docs/reference/faults.md': faultsPage,
   'docs/reference/findings.md': findingsPage,

@@ -1,4 +1,3 @@
-import { isWaived, LENIENT_AGENTS } from '../../../kernel/waivers';
 import { credentialsFor } from '../../../machine/accounts';
 import {
   type Actor,
@@ -84,7 +83,7 @@ function launch(call: AgentCall): Outcome {
     `-c config_file=${config}`,
     pghost && `-h ${pghost}`,
     // Without a port of the agent's, that of the configuration applies.
-    (pgport !== '5432' || isWaived(world, LENIENT_AGENTS)) && `-p ${pgport}`,
+    pgport !== '5432' && `-p ${pgport}`,
     socketdir && `-k ${socketdir}`,
     start_opt,
   ]
@@ -111,7 +110,7 @@ export function start(call: AgentCall, isFirst: boolean): Outcome {
   const server = isFirst && running(call);
   if (isFirst && !server) return launch(call);
 
-  const health = server && isWaived(call.world, LENIENT_AGENTS) ? DONE : monitor(call);
+  const health = monitor(call);
   if (server && 'rc' in health && health !== DONE) discardPidFile(call, health);
   if (health !== DONE) return AGAIN;
 

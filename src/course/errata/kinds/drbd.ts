@@ -1,6 +1,5 @@
 import { machineOfNode } from '../../../analysis/facts/clusters';
 import { recover } from '../../../kernel/expected-errors';
-import { isWaived, LENIENT_DRBD_PROBE } from '../../../kernel/waivers';
 import { CommandError } from '../../../programs/kit/errors';
 import { CONFIG_FILE, readConfig } from '../../../programs/storage/drbd/config';
 import type { ResourceConfig } from '../../../programs/storage/drbd/resource';
@@ -135,9 +134,7 @@ export const DRBD = {
   },
 
   'drbd-not-promotable'(attempt) {
-    const isLenient = isWaived(attempt.world, LENIENT_DRBD_PROBE);
-    const resources = isLenient ? attempt.configured(/^drbd$/) : attempt.probed(/^drbd$/);
-    const resource = resources.find((each) => each.class === 'ocf' && each.parents.length === 0);
+    const resource = attempt.probed(/^drbd$/).find((each) => each.class === 'ocf' && each.parents.length === 0);
     return resource && { subjects: [resource.id] };
   },
 

@@ -27,7 +27,7 @@ export async function withCluster(world: World, site: Site, nodes: readonly Site
     `pcs host auth -u hacluster -p ${quoteSingle(site.password)} ${members}`,
     `pcs cluster setup cluster ${members} --start --enable --wait=120`,
     // In a fence race between two halves, the first node survives.
-    ...nodes.flatMap((node, at) => fencingCommands(world, node, site, at === 0)),
+    ...nodes.flatMap((node, at) => fencingCommands(node, site, at === 0)),
     'crm_resource --wait',
   ];
   for (const command of commands) await run(nodes[0]?.name ?? '', command);

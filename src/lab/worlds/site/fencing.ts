@@ -1,9 +1,7 @@
 /** The fencing of a site that begins with a running cluster. */
-import { EVERY_PLUG, isWaived } from '../../../kernel/waivers';
 import { writeCommunity } from '../../../network/rack';
 import { quoteSingle } from '../../../shell/bash/quote';
 import type { ManagementPort, Pdu } from '../../../world/rack';
-import type { World } from '../../../world/world';
 import type { Site, SiteMachine } from '../../format/site/plan';
 
 /** The packages with agents for the site's devices, without `fence-agents-`. */
@@ -26,30 +24,29 @@ function guestDevice({ name, libvirtName }: SiteMachine, { vcenter, virtualboxUs
   return `${agent} ${login({ ...hypervisor, username: virtualboxUser ?? 'root' })} ${map}`;
 }
 
-/** fence_apc_snmp switches only one outlet, so each needs a device. Earlier results began with one device for all. */
-function outletDevices(world: World, { name }: SiteMachine, pdu: Pdu): string[] {
+/** fence_apc_snmp switches only one outlet, so each needs a device. */
+function outletDevices({ name }: SiteMachine, pdu: Pdu): string[] {
   const outlets = pdu.outlets.flatMap(({ machine }, at) => (machine === name ? String(at + 1) : []));
-  const plugs = outlets.length > 1 && isWaived(world, EVERY_PLUG) ? [outlets.join(',')] : outlets;
 
   const agent = `fence_apc_snmp ip=${pdu.address} community=${quoteSingle(writeCommunity(pdu))}`;
-  return plugs.map((plug) => `${agent} pcmk_host_map=${name}:${plug}`);
+  return outlets.map((plug) => `${agent} pcmk_host_map=${name}:${plug}`);
 }
 
 /** The agents with their options, by fencing level. A server's PDUs back up its BMC, and must all switch it off. */
-function levelsOf(world: World, node: SiteMachine, site: Site): string[][] {
+function levelsOf(node: SiteMachine, site: Site): string[][] {
   const { name } = node;
   const bmcs = site.bmcs
     .filter(({ machine }) => machine === name)
     .map((bmc) => `fence_ipmilan ${login(bmc)} lanplus=1 pcmk_host_list=${name}`);
 
-  const pdus = site.pdus.flatMap((pdu) => outletDevices(world, node, pdu));
+  const pdus = site.pdus.flatMap((pdu) => outletDevices(node, pdu));
 
   const levels = [bmcs, pdus].filter((devices) => devices.length > 0);
   return levels.length > 0 ? levels : [[guestDevice(node, site)]];
 }
 
-export function fencingCommands(world: World, node: SiteMachine, site: Site, isDelayed: boolean): string[] {
-  const levels = levelsOf(world, node, site);
+export function fencingCommands(node: SiteMachine, site: Site, isDelayed: boolean): string[] {
+  const levels = levelsOf(node, site);
   const devices = levels.flat();
   const [first] = devices;
   const idOf = (device: string) => `fence-${node.name}${device === first ? '' : `_${devices.indexOf(device) + 1}`}`;

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
 import { useMessages } from '../../messages';
-import { EarlierBanner } from '../../shared/earlier/EarlierBanner';
 import { onShowTerminal } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
@@ -45,8 +44,6 @@ function Panels() {
   const [view, setView] = useState(options.get('view') ?? 'both');
   const machine = useSession(({ activeMachine }) => activeMachine);
   const isTimeShown = useIsTimeShown();
-  // An embedded cluster stores nothing.
-  const [isEarlierClosed, setEarlierClosed] = useState(false);
   const hasTerminal = view !== 'topology';
 
   // The topology offers each machine's terminal.
@@ -72,7 +69,6 @@ function Panels() {
           </div>
         )}
       </div>
-      {!isEarlierClosed && <EarlierBanner isExpanded={false} close={() => setEarlierClosed(true)} />}
       <Notice />
       {/* Last, though shown first: the terminal keeps Tab for itself, so all controls must be on one side of it. */}
       <Bar hasTerminal={hasTerminal} />

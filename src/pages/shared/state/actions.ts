@@ -65,7 +65,6 @@ export const act = {
     const problem = await engine().ask('customers', { running }).catch(showError);
     if (problem) sessionActions.showNotice(problem[useSettings.getState().language]);
   },
-  currentBehaviour: () => void engine().ask('behaviour.current', null).catch(showError),
   power: (machine: string, action: PowerAction) => fault({ kind: 'power', machine, action }),
   speed: (speed: Speed) => void engine().ask('speed', { speed }).catch(showError),
   /** Pauses the clock, or resumes it at its previous speed. */

@@ -1,12 +1,9 @@
 import { lazy, Suspense, useState } from 'react';
 import { RELEASE } from '../../../kernel/release';
 import { getMessages, useMessages, useTranslate } from '../../messages';
-import { setNoticeClosed } from '../../shared/earlier/closed-notices';
-import { earlierMessages } from '../../shared/earlier/messages';
 import { licenseMessages } from '../../shared/license-messages';
 import { openLicenses } from '../../shared/licenses';
 import { confirmReset } from '../../shared/state/confirmation';
-import { useSession } from '../../shared/state/session';
 import { FONT_SIZE_MAX, FONT_SIZE_MIN, FONT_SIZE_STEP, useSettings } from '../../shared/state/settings';
 import { MoreIcon } from '../../shared/ui/icons';
 import { MenuButton, underHeading } from '../../shared/ui/MenuButton';
@@ -25,12 +22,6 @@ const AboutDialog = lazy(() => import('./AboutDialog'));
 function hideTime(): void {
   closeTimeline();
   useIsTimeShown.setState(false);
-}
-
-/** The way back to a notice that was closed. */
-function earlierItems(): MenuItem[] {
-  const { earlier } = useSession.getState().view;
-  return earlier ? [{ label: getMessages(earlierMessages).menu, run: () => setNoticeClosed(earlier.work, false) }] : [];
 }
 
 /** What has no room in the top bar. */
@@ -61,7 +52,6 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
       { label: t.undo.reset, run: confirmReset },
       { label: t.settings.export, run: () => void exportWorld() },
       { label: t.settings.import, run: importWorld },
-      ...earlierItems(),
       ...underHeading(t.layout.menu, isNarrow ? [] : layouts),
       ...underHeading(t.settings.display, [
         { label: t.settings.darkTheme, checked: isDark, run: () => set({ theme: isDark ? 'light' : 'dark' }) },

@@ -37,10 +37,3 @@ test('danger to data is an alert', () => {
 
   expect(screen.getByRole('alert')).toHaveTextContent('The copies on node1 and node2 have diverged');
 });
-
-test.each([true, false])('earlier behaviour is unfolded, with its switch, only outside labs: %s', (isOutsideLabs) => {
-  show({ isOutsideLabs, earlier: { work: 'old', behaviours: [{ ko: '예전 동작', en: 'Old habit' }] } });
-
-  expect(screen.getByText('Old habit').closest('details')?.open).toBe(isOutsideLabs);
-  expect(screen.queryAllByRole('button', { name: 'Use current behaviour' })).toHaveLength(isOutsideLabs ? 1 : 0);
-});

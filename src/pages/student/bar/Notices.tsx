@@ -1,5 +1,4 @@
 import { useMessages } from '../../messages';
-import { EarlierNotice } from '../../shared/earlier/EarlierNotice';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { exportWorld } from '../backup/world-files';
 import '../../shared/ui/banners.css';
@@ -13,7 +12,6 @@ export function Notices() {
 
   return (
     <>
-      <EarlierNotice />
       {notice && (
         <button type="button" className="status-notice" onClick={() => sessionActions.showNotice(null)}>
           <span role="status">{notice}</span> <span aria-hidden="true">×</span>

@@ -151,7 +151,6 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
   'quorate.running-exam': BROWSER,
 
   // Preferences, the sandbox and the tabs.
-  'quorate.earlier-closed': BROWSER,
   'quorate.errata': BROWSER,
   'quorate.guide-step': BROWSER,
   'quorate.machines': BROWSER,

@@ -4,7 +4,6 @@ import { agentLog } from '../../../agents/ocf/agent-log';
 import { hasCommand, setupProblem } from '../../../agents/ocf/commands';
 import { script } from '../../../agents/ocf/script';
 import { entryOf } from '../../../kernel/records';
-import { isWaived, LENIENT_AGENTS } from '../../../kernel/waivers';
 import { type AgentBehaviour, OCF } from '../../../pacemaker/executor/agent';
 import type { Process } from '../../../shell/process';
 
@@ -39,11 +38,6 @@ export class AgentProcess {
 
   get isProbe(): boolean {
     return this.action === 'monitor' && !Number(this.parameters.CRM_meta_interval);
-  }
-
-  /** Whether an earlier release made this world, whose agents overlooked some bad states. */
-  get isLenient(): boolean {
-    return isWaived(this.process.world, LENIENT_AGENTS);
   }
 
   isTrue(parameter: string): boolean {

@@ -1,6 +1,5 @@
 import { absent } from '../../../agents/ocf/absent';
 import { agentLog } from '../../../agents/ocf/agent-log';
-import { isWaived, LENIENT_AGENTS } from '../../../kernel/waivers';
 import type { DaemonBehaviour } from '../../../machine/daemon';
 import { exists } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
@@ -78,8 +77,7 @@ const hasPackage = ({ machine }: AgentCall) => Object.keys(machine.packages).som
 const site: AgentBehaviour = {
   begin: (call) => (hasBooth(call) && call.action !== 'monitor' ? 1050 : absent.begin(call)),
   finish(call) {
-    const isLenient = isWaived(call.world, LENIENT_AGENTS);
-    if (!hasBooth(call)) return hasPackage(call) && !isLenient ? withoutProgram(call) : absent.finish(call);
+    if (!hasBooth(call)) return hasPackage(call) ? withoutProgram(call) : absent.finish(call);
     const { world, machine, action, parameters } = call;
     const path = configPath(parameters.config);
     const running = daemonFor(machine, path);
@@ -90,8 +88,7 @@ const site: AgentBehaviour = {
     if (action === 'stop' || daemonFor(machine, path)) return { rc: OCF.ok };
     const command = `boothd daemon -c ${path}`;
     const spawn = () => spawnDaemon(world, machine, command, readConfig(world, machine, path));
-    const refusal = isLenient ? validate(call, path) : undefined;
-    return refusal ?? { rc: starts(world, machine, machine.nextPid, spawn) ? OCF.ok : OCF.error };
+    return { rc: starts(world, machine, machine.nextPid, spawn) ? OCF.ok : OCF.error };
   },
 };
 

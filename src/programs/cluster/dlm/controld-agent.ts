@@ -22,7 +22,7 @@ function programOf({ process, parameters }: AgentProcess): string {
 async function validate(run: AgentProcess): Promise<number> {
   const { env, world } = run.process;
   // The start of the course's agent doesn't look for its daemon, and ends as "not running" without it.
-  const looksFirst = run.action === 'start' && (run.isLenient || releaseOf(world).agents !== undefined);
+  const looksFirst = run.action === 'start' && releaseOf(world).agents !== undefined;
   if (looksFirst || env.OCF_CHECK_LEVEL === '10') await run.require(programOf(run));
   if (!run.isTrue('CRM_meta_globally_unique')) return OCF.ok;
   await run.log(

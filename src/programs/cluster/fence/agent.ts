@@ -100,15 +100,15 @@ async function run(
   noticeUnreadOptions(process, settings, facts);
   if (action === 'off' || action === 'reboot') await holdBack(process, seconds(settings, 'delay'), began, log);
 
-  const effective = withEffectivePlugs(process, settings, facts);
+  const effective = withEffectivePlugs(settings, facts);
   const device = await connect(process, await withPassword(process, effective), facts, log);
   return performAction(process, effective, device, log);
 }
 
-function withEffectivePlugs({ world }: Process, settings: Settings, { type }: FenceFacts): Settings {
+function withEffectivePlugs(settings: Settings, { type }: FenceFacts): Settings {
   if (!settings.has('plug')) return settings;
 
-  const plugs = effectivePlugs(world, type, plugsIn(settings));
+  const plugs = effectivePlugs(type, plugsIn(settings));
   return new Map(settings).set('plug', plugs.join(settings.get('plug_separator') || ','));
 }
 

@@ -43,7 +43,7 @@ export function distrust({ quorum }: CorosyncSettings, watchdogMs: number): stri
 export function clusterHealth({ corosync, units, sbd }: Machine): Health {
   if (!corosync) return wasStopped({ units }, 'corosync.service') ? 'healthy' : 'silent';
   if (corosync.frozenSince !== null) return 'silent';
-  if (sbd?.checksQuorumDevice && distrust(corosync.settings, sbd.watchdogMs) !== null) return 'unhealthy';
+  if (sbd && distrust(corosync.settings, sbd.watchdogMs) !== null) return 'unhealthy';
   const { twoNode, waiting, members } = corosync.quorum;
   return twoNode && !waiting && members.length === 1 ? 'unhealthy' : 'healthy';
 }

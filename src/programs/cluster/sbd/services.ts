@@ -1,7 +1,6 @@
 import { loadConfig } from '../../../corosync/problems';
 import { cancelEvent, schedule } from '../../../kernel/events';
 import { entryOf, setEntry } from '../../../kernel/records';
-import { isWaived, SBD_SYNC_TIMEOUT } from '../../../kernel/waivers';
 import { lookup } from '../../../machine/files';
 import { crash, powerOff, reset } from '../../../machine/power';
 import { isSuspended, processesOf } from '../../../machine/process-records';
@@ -52,7 +51,6 @@ function findMessage(world: World, machine: Machine, { disks, node }: SbdSetting
 /** sbd starts beside corosync, which may not have read its configuration yet. */
 function doubtOf(world: World, machine: Watched): string | null {
   const { corosync, sbd } = machine;
-  if (!sbd.checksQuorumDevice) return null;
   if (corosync) return distrust(corosync.settings, sbd.watchdogMs);
   const loaded = loadConfig(world, machine);
   return loaded.kind === 'problem' ? null : distrust(loaded.settings, sbd.watchdogMs);
@@ -150,7 +148,6 @@ const sbd: ServiceBehaviour = {
       watchdogMs: timeouts ? 1000 * timeouts.watchdog : watchdogMs,
       timeoutAction,
       troubled: {},
-      ...(!isWaived(world, SBD_SYNC_TIMEOUT) && { checksQuorumDevice: true }),
       ...(watchdog === null && { withoutWatchdog: true }),
       ...(watchdog !== null && isSoftdog(machine, watchdog) && { usesSoftdog: true }),
       ...(!settings.watchesPacemaker && { withoutPacemaker: true }),

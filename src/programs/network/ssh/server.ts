@@ -1,6 +1,5 @@
 import { memoize } from '../../../kernel/memoize';
 import { entryOf } from '../../../kernel/records';
-import { isWaived } from '../../../kernel/waivers';
 import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, readFileIfThere, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
@@ -71,7 +70,7 @@ function bind(world: World, machine: Machine, unit: string, pid: number): boolea
     logTo(world, machine, { identifier: 'sshd', unit, pid, priority, message });
   const { values, errors } = readServerConfig(machine);
   for (const error of errors) say(error);
-  if (errors.some((error) => !isWaived(world, error))) return false;
+  if (errors.length > 0) return false;
   const state = entryOf(machine.units, unit);
   if (state) state.settings = Object.fromEntries([...values].map(([name, list]) => [name, list.join('\n')]));
   for (const place of values.get('listenaddress') ?? ['0.0.0.0', '::']) {

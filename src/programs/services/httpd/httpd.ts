@@ -98,7 +98,7 @@ export const httpd: Program = async (process) => {
 
   let config: HttpdConfig;
   try {
-    config = loadCheckedConfig(process.world, process.machine, line.config, line.defines);
+    config = loadCheckedConfig(process.machine, line.config, line.defines);
   } catch (error) {
     if (!(error instanceof HttpdConfigError)) throw error;
     await process.stderr.write(error.text(flavour.name));

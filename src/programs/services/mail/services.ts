@@ -1,5 +1,4 @@
 import { entryOf } from '../../../kernel/records';
-import { isWaived, LOOSE_DIRECTIVES } from '../../../kernel/waivers';
 import { FileError } from '../../../machine/files';
 import type { ServiceBehaviour } from '../../../machine/service';
 import { isAddress } from '../../../network/addresses';
@@ -24,7 +23,7 @@ const INTERFACES = new Map([
 /** Gives why it can't. */
 function open(world: World, machine: Machine, pid: number): string | undefined {
   const problem = syntaxProblem(machine);
-  if (problem && !isWaived(world, LOOSE_DIRECTIVES)) return problem;
+  if (problem) return problem;
 
   try {
     compileAliases(world, machine);

@@ -18,8 +18,8 @@ const pathOf = ({ parameters }: AgentProcess) => parameters.configfile || '/etc/
 const configOf = (run: AgentProcess) => readFileIfThere(run.process.machine, pathOf(run)) ?? '';
 
 /** The default of `httpd` is Apache's program, so nginx is found only where Apache isn't installed. */
-function binaryOf({ process, parameters, isLenient }: AgentProcess): string | undefined {
-  const paths = isLenient ? [BINARY] : [parameters.httpd || '/usr/sbin/httpd', BINARY];
+function binaryOf({ process, parameters }: AgentProcess): string | undefined {
+  const paths = [parameters.httpd || '/usr/sbin/httpd', BINARY];
   return paths.find((path) => hasCommand(process.machine, path));
 }
 
@@ -34,7 +34,7 @@ async function validate(run: AgentProcess): Promise<number> {
   const port = /^[ \t]*listen[ \t]+(?:\S*:)?(\d+)[\s;]/m.exec(configOf(run))?.[1] ?? 80;
   // As recorded, the agent rejects its own default, which has no path.
   const url = run.parameters.status10url || `http://localhost:${port}`;
-  if (!run.isLenient && !/^http:\/\/.*\//.test(url)) return run.exit(OCF.invalidParameter, `Invalid STATUSURL ${url}`);
+  if (!/^http:\/\/.*\//.test(url)) return run.exit(OCF.invalidParameter, `Invalid STATUSURL ${url}`);
   return (await passesTest(run)) ? OCF.ok : OCF.notConfigured;
 }
 
@@ -79,7 +79,7 @@ async function start(run: AgentProcess): Promise<number> {
     return OCF.ok;
   }
 
-  if (!(await passesTest(run))) return run.isLenient ? OCF.notConfigured : OCF.notInstalled;
+  if (!(await passesTest(run))) return OCF.notInstalled;
 
   const options = run.parameters.options?.match(/\S+/g) ?? [];
   return (await run.logged(binaryOf(run) ?? '', ...options, '-c', pathOf(run))) ? OCF.ok : OCF.error;
@@ -124,14 +124,11 @@ async function reload(run: AgentProcess): Promise<number> {
 /** `whenAbsent` is the action's result without the program or its configuration, even if a server still runs. */
 function checked(action: Actions[string], whenAbsent?: number): Actions[string] {
   return (run) => {
-    if (run.isLenient && whenAbsent !== undefined) return action(run);
-
     if (!binaryOf(run))
       return whenAbsent ?? run.exit(OCF.notInstalled, "nginx binary not found! Please verify you've installed it");
     if (exists(run.process.machine, pathOf(run))) return action(run);
 
-    const status = run.isLenient ? OCF.notInstalled : OCF.notConfigured;
-    return whenAbsent ?? run.exit(status, `Cannot parse config file [${pathOf(run)}]`);
+    return whenAbsent ?? run.exit(OCF.notConfigured, `Cannot parse config file [${pathOf(run)}]`);
   };
 }
 

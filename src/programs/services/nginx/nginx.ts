@@ -1,6 +1,5 @@
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
-import { isWaived, LENIENT_AGENTS } from '../../../kernel/waivers';
 import { profileOf } from '../../../machine/distribution/profile';
 import { normalizePath, readFileIfThere } from '../../../machine/files';
 import { SIGNAL_NUMBERS } from '../../../machine/systemd/exits';
@@ -32,7 +31,7 @@ const options = optionList(
 /** A test binds too. It overlooks a port that is taken, but not an address that the machine lacks. Throws StartError. */
 function checkAddresses({ world, machine }: Process, config: ReturnType<typeof nginxServer.read>, path: string): void {
   const foreign = config.listen.find(({ address }) => isForeignAddress(world, machine, address));
-  if (!foreign || isWaived(world, LENIENT_AGENTS)) return;
+  if (!foreign) return;
   throw new StartError(
     `nginx: the configuration file ${path} syntax is ok\n${nginxServer.bindError(config, foreign, 99)}`,
   );
@@ -72,7 +71,7 @@ export const nginx = program(
       const problem = process.transact((world, machine) => {
         const master = machine.nextPid;
         const failure = startAlone(nginxServer, world, machine, command, path);
-        if (failure === null && !isWaived(world, LENIENT_AGENTS)) addWorker(world, machine, master);
+        if (failure === null) addWorker(world, machine, master);
         return failure;
       });
       if (problem !== null) refuse(problem);

@@ -1,5 +1,4 @@
 import { entryOf } from '../../../kernel/records';
-import { isWaived, MILD_MULTIPATH } from '../../../kernel/waivers';
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import { kernelLog, logTo } from '../../../machine/log';
 import { noticeSettings } from '../../../machine/support-notice';
@@ -102,9 +101,7 @@ function claim(world: World, machine: Machine, config: Config, path: PathDevice)
 }
 
 /** The device mapper shares a disk among its own tables, so a logical volume on the whole disk doesn't keep a map away. */
-function isClaimed(world: World, machine: Machine, path: PathDevice): boolean {
-  if (isWaived(world, MILD_MULTIPATH)) return isBusy(machine, path);
-
+function isClaimed(machine: Machine, path: PathDevice): boolean {
   const above = devicesOn(machine, path.name);
   const hasOnlyVolumes = above.length > 0 && above.every(({ type }) => type === 'lvm');
   return !hasOnlyVolumes && isBusy(machine, path);
@@ -124,7 +121,7 @@ function load(
 ): string | undefined {
   const [disk] = paths;
   const wwid = wwidOf(disk);
-  if (paths.some((path) => !old?.below.includes(path.name) && isClaimed(world, machine, path))) {
+  if (paths.some((path) => !old?.below.includes(path.name) && isClaimed(machine, path))) {
     kernelLog(world, machine.name, 'device-mapper: table: multipath: error getting device (-EBUSY)', 3);
     say(world, machine, `${wwid}: ignoring map`);
     return undefined;

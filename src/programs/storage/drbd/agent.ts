@@ -1,6 +1,5 @@
 import { agentLog } from '../../../agents/ocf/agent-log';
 import { missingCommand } from '../../../agents/ocf/commands';
-import { isWaived, LENIENT_AGENTS, LENIENT_DRBD_PROBE, LOOSE_DRBD_FILES } from '../../../kernel/waivers';
 import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
 import type { Outcome } from '../../../storage/drbd/denials';
@@ -49,10 +48,6 @@ class Action {
 
   get side(): Side | undefined {
     return sidesOn(this.call.world, this.call.machine).find(({ resource }) => resource.name === this.name);
-  }
-
-  get #isLenient(): boolean {
-    return isWaived(this.call.world, LENIENT_AGENTS);
   }
 
   /** It has a logger of its own, which names it also when it is run by hand. */
@@ -130,7 +125,7 @@ class Action {
     if (result === 'blocked') return RETRY_IN_A_SECOND;
     if (result) {
       this.#report('adjust', result);
-      if (this.#isLenient || !result.message.includes("'drbdmeta ")) return { rc: OCF.error };
+      if (!result.message.includes("'drbdmeta ")) return { rc: OCF.error };
 
       this.#ask('down', down);
       return { rc: OCF.error, reason: 'failed to attach' };
@@ -145,7 +140,7 @@ class Action {
 
   /** A start ends as secondary, also where it finds a primary. */
   #startAsSecondary(plans: readonly Plan[]): Answer {
-    if (this.side?.resource.role === 'Primary' && !this.#isLenient) {
+    if (this.side?.resource.role === 'Primary') {
       this.log('WARNING', `${this.name} already Primary, demoting.`);
       if (this.#ask('secondary', demote)) return RETRY_IN_A_SECOND;
     }
@@ -161,7 +156,7 @@ class Action {
   }
 
   #demote(): Answer {
-    if (this.side || this.#isLenient) return this.#ask('secondary', demote) ? RETRY_IN_A_SECOND : this.#score();
+    if (this.side) return this.#ask('secondary', demote) ? RETRY_IN_A_SECOND : this.#score();
 
     // The real agent says "promote" here too.
     this.log('ERROR', 'Trying to promote a resource that was not started');
@@ -187,26 +182,24 @@ class Action {
   }
 
   run(): Answer {
-    const { world, machine, action, intervalMs, log, parameters } = this.call;
-    const missingTool = !this.#isLenient && missingCommand(this.call, 'drbdadm');
+    const { machine, action, intervalMs, log, parameters } = this.call;
+    const missingTool = missingCommand(this.call, 'drbdadm');
     if (missingTool) return missingTool;
 
-    const isProbeByHand = parameters.CRM_meta_interval === '0' && !this.#isLenient;
+    const isProbeByHand = parameters.CRM_meta_interval === '0';
     const isProbe = action === 'monitor' && (log ? isProbeByHand : intervalMs === 0);
-    if (isProbe && !parameters.CRM_meta_clone_max && !isWaived(world, LENIENT_DRBD_PROBE))
-      return { rc: OCF.notConfigured, reason: this.#misconfiguration() };
+    if (isProbe && !parameters.CRM_meta_clone_max) return { rc: OCF.notConfigured, reason: this.#misconfiguration() };
 
     // The cluster probes every node, also those that are never to have a copy.
     if (isProbe && !this.side) return { rc: OCF.notRunning };
     const isChecked = action === 'start' || (action === 'monitor' && (!this.side || !log));
     const reason = this.name === '' ? 'No resource name specified!' : isChecked && this.#misconfiguration();
     if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
-    const isLoose = isWaived(world, LOOSE_DRBD_FILES);
-    const plans = caught(() => plansFor(machine, readConfig(machine, this.file, isLoose), this.name));
+    const plans = caught(() => plansFor(machine, readConfig(machine, this.file), this.name));
     if (plans instanceof CommandError) return this.#withoutConfiguration(plans);
 
     const changesRole = action === 'promote' || action === 'demote';
-    const refusal = changesRole && !this.#isLenient && this.#missingNotifications();
+    const refusal = changesRole && this.#missingNotifications();
     if (refusal) return { rc: OCF.notConfigured, reason: refusal };
 
     switch (action) {

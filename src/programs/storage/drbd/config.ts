@@ -32,7 +32,7 @@ function includedFiles(machine: Machine, tokens: Tokens): [path: string, name: s
 
 function readShared(tokens: Tokens, sections: Sections, name: 'common' | 'global'): void {
   const scope: Scope = { name, sections, own: new Map(), resource: { name, place: tokens.laterPlace } };
-  tokens.claimIfStrict(name === 'global' ? "global section 'global'" : "resource section 'common'");
+  tokens.claim(name === 'global' ? "global section 'global'" : "resource section 'common'");
 
   if (name === 'global') readOptions(tokens, scope, name);
   else readStatements(tokens, (keyword) => readSection(tokens, scope, keyword));
@@ -43,9 +43,9 @@ function failIfInvalid({ complaints }: Reading): void {
 }
 
 /** Reads a configuration with all that it includes. Refuses one with mistakes. */
-export function readConfig(machine: Machine, path: string, isLoose = false): Config {
+export function readConfig(machine: Machine, path: string): Config {
   const config: Config = { path, common: {}, resources: [] };
-  const reading: Reading = { isDrbd9: isDrbd9(machine), isLoose, complaints: [], claims: new Map() };
+  const reading: Reading = { isDrbd9: isDrbd9(machine), complaints: [], claims: new Map() };
   const newer = reading.isDrbd9 ? ' |\n\trequire-drbd-module-version-{eq,ne,gt,ge,lt,le}' : '';
 
   const files = new Map([[path, path]]);

@@ -1,6 +1,5 @@
 import { entryOf, setEntry } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
-import { isWaived, LOOSE_DRBD_FILES } from '../../../kernel/waivers';
 import { normalizePath } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { peerFenced } from '../../../storage/drbd/connection';
@@ -205,7 +204,7 @@ async function run(process: Process, given: ParsedArgs): Promise<number | void> 
   }
   if (HANDLERS.includes(verb)) return runHandler(process, verb, names[0] ?? '');
   const file = normalizePath(given.value('config-file') ?? CONFIG_FILE, process.cwd);
-  const configured = () => readConfig(machine, file, isWaived(process.world, LOOSE_DRBD_FILES));
+  const configured = () => readConfig(machine, file);
   if (verb === 'wait-con-int') return waitAtStartup(process);
   if (verb === 'sh-nop') return void configured();
   if (verb === 'sh-resources')

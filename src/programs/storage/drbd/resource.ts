@@ -92,7 +92,7 @@ function readVolume(tokens: Tokens, volumes: Volumes, scope: Scope, keyword: str
   const alias = keyword === 'device' && /drbd_[\w.-]+/.exec(tokens.peek())?.[0];
   if (alias) volume.alias = alias;
   if (keyword === 'device') {
-    tokens.claimIfStrict(`device statement '${scope.name}:device'`);
+    tokens.claim(`device statement '${scope.name}:device'`);
     volume.place = tokens.place;
     volume.device = readMinor(tokens);
   } else if (keyword === 'disk') volume.disk = tokens.string();
@@ -119,7 +119,7 @@ function readHost(tokens: Tokens, resource: Scope): HostSection {
   const keywords = `disk | device | address | meta-disk | flexible-meta-disk${reading.isDrbd9 ? ' | node-id | skip' : ''}`;
   tokens.block(keywords, (keyword) => {
     if (/^(address|disk)$/.test(keyword) && tokens.peek() !== '{')
-      tokens.claimIfStrict(`${keyword} statement '${scope.name}:${keyword}'`);
+      tokens.claim(`${keyword} statement '${scope.name}:${keyword}'`);
 
     if (keyword === 'address') {
       host.address = readAddress(tokens);

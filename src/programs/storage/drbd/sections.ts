@@ -1,6 +1,6 @@
 /** The sections of a DRBD configuration that hold options. */
 import { entryOf, setEntry } from '../../../kernel/records';
-import { expectedOf, kindOf, optionsOf, rangeOf, SECTION_NAMES } from './options';
+import { expectedOf, kindOf, rangeOf, SECTION_NAMES } from './options';
 import { abort, type Tokens } from './tokens';
 
 /** Options by section. */
@@ -90,15 +90,15 @@ function readValue(tokens: Tokens, name: string, kind: string): string {
 }
 
 function readOption(tokens: Tokens, { sections, own, resource }: Scope, section: string, typed: string): boolean {
-  const { isDrbd9, isLoose, complaints } = tokens.reading;
+  const { isDrbd9, complaints } = tokens.reading;
   const name = typed === 'outdate-peer' ? 'fence-peer' : typed;
-  const kind = isLoose ? optionsOf(section).get(name) : kindOf(section, name, isDrbd9);
+  const kind = kindOf(section, name, isDrbd9);
   if (kind === undefined) return false;
 
   const value = readValue(tokens, name, kind);
   const earlier = own.get(name) ?? value;
   own.set(name, value);
-  if (isDrbd9 && !isLoose && section === 'net' && earlier !== value)
+  if (isDrbd9 && section === 'net' && earlier !== value)
     complaints.push(
       `${resource.place}: in resource ${resource.name}, ambiguous inheritance for option "${name}".\nshould be "${earlier}" and "${value}" at the same time\n.`,
     );
@@ -119,12 +119,12 @@ export function readOptions(tokens: Tokens, scope: Scope, section: string): true
 export function readSection(tokens: Tokens, scope: Scope, keyword: string): boolean {
   if (keyword === 'peer-device-options') return readOptions(tokens, scope, 'disk');
   if (keyword === 'protocol') {
-    tokens.claimIfStrict(`protocol statement '${scope.name}: protocol'`);
+    tokens.claim(`protocol statement '${scope.name}: protocol'`);
     return readOption(tokens, scope, 'net', keyword);
   }
   if (!SECTION_NAMES.includes(keyword) || (keyword === 'disk' && tokens.peek() !== '{')) return false;
 
   const [title, key] = keyword === 'options' ? ['resource options', 'res_options'] : [keyword, keyword];
-  tokens.claimIfStrict(`${title} section '${scope.name}:${key}'`);
+  tokens.claim(`${title} section '${scope.name}:${key}'`);
   return readOptions(tokens, scope, keyword);
 }

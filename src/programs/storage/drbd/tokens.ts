@@ -15,8 +15,6 @@ const isUnterminated = (word: string) => word.startsWith('"') && !/.+"$/.test(wo
 /** What the files of one configuration share while they are read. */
 export interface Reading {
   readonly isDrbd9: boolean;
-  /** As earlier releases read them: see `LOOSE_DRBD_FILES`. */
-  readonly isLoose: boolean;
   /** Mistakes after which drbdadm reads on, to fail in the end. */
   readonly complaints: string[];
   /** Where each thing that must be unique was first used. */
@@ -100,11 +98,6 @@ export class Tokens {
 
   claim(what: string): void {
     claim(this.reading, what, this.place);
-  }
-
-  /** For what a loose reading lets a file repeat. */
-  claimIfStrict(what: string): void {
-    if (!this.reading.isLoose) this.claim(what);
   }
 
   /** The last token is none of these keywords. */

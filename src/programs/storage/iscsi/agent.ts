@@ -30,7 +30,7 @@ async function iscsiadm(run: AgentProcess, ...words: string[]): Promise<string> 
   if (status === 0) return stdout;
 
   await run.process.stdout.write(stdout);
-  if (status !== Status.noDaemon || run.action !== 'start' || run.isLenient) return run.process.exit(OCF.error);
+  if (status !== Status.noDaemon || run.action !== 'start') return run.process.exit(OCF.error);
 
   await run.log('WARNING', 'iscsid.startup probably not correctly set in /etc/iscsi/iscsid.conf');
   return run.process.exit(OCF.notInstalled);

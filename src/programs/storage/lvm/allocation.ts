@@ -28,7 +28,7 @@ export function namedRanges(
   const { vg } = group;
   const named = new Map<PhysicalVolume, ExtentRange[]>();
   for (const operand of operands) {
-    const { path, suffixes } = splitPvOperand(lvm, operand);
+    const { path, suffixes } = splitPvOperand(operand);
     const pv = memberAt(lvm, group, path);
     if (!pv) throw new LvmError(`Physical Volume "${path}" not found in Volume Group "${vg.name}".`);
 

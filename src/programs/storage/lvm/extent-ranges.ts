@@ -1,7 +1,5 @@
-/** Operands that name some extents of a PV: `/dev/sdb:0-99`, `/dev/sdb:100+50:200-`. */
-import { boundProcess } from '../../../shell/bound';
 import type { Area } from '../../../world/lvm';
-import { LvmError, type Session, unescapeColons } from './session';
+import { LvmError, unescapeColons } from './session';
 
 /** `end` is the first extent after the range. */
 export interface ExtentRange {
@@ -21,9 +19,8 @@ function parseRange(text: string): ExtentRange {
 }
 
 /** The path ends at the first colon that has no backslash, so an iSCSI link in /dev/disk/by-path is cut short. */
-export function splitPvOperand(lvm: Session, operand: string): { path: string; suffixes: string[] } {
-  const isWholePath = !boundProcess(lvm.process).running.table.splitsPvNames && lvm.deviceAt(operand) !== undefined;
-  const [path = '', ...suffixes] = isWholePath ? [operand] : operand.split(UNESCAPED_COLON);
+export function splitPvOperand(operand: string): { path: string; suffixes: string[] } {
+  const [path = '', ...suffixes] = operand.split(UNESCAPED_COLON);
   return { path: unescapeColons(path), suffixes };
 }
 

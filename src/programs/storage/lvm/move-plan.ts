@@ -40,7 +40,7 @@ function freeName({ moves = [] }: VolumeGroup): string {
 
 export function planMove(lvm: Session, group: Group, pv: PhysicalVolume): Move {
   const [operand = '', ...targets] = lvm.given.operands;
-  const { suffixes } = splitPvOperand(lvm, operand);
+  const { suffixes } = splitPvOperand(operand);
   const ranges = parseRanges(suffixes);
   const { vg } = group;
   requireRangesOn(pv, ranges);

@@ -1,9 +1,7 @@
 import { entryOf, setEntry } from '../../../kernel/records';
-import { isWaived, MILD_DATA_LOSS } from '../../../kernel/waivers';
 import { exists, FileError, fileSize, peekInode, volumeAt } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Process, Program } from '../../../shell/process';
-import { syncAll } from '../../../storage/cache';
 import { fsync } from '../../../storage/fsync';
 import { failWith } from '../../kit/errors';
 import { ownSyntax } from '../../kit/own-syntax';
@@ -152,9 +150,7 @@ function converted({ size, extents }: Data, conversions: readonly string[], bloc
 /** Waits until a file is on its disk. */
 async function syncFailure(process: Process, file: string): Promise<Outcome | undefined> {
   const id = volumeAt(process.machine, absolute(process, file))?.id;
-  if (!isWaived(process.world, MILD_DATA_LOSS))
-    await patiently(process, (world, machine) => fsync(world, machine, absolute(process, file)));
-  else if (id !== undefined) await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
+  await patiently(process, (world, machine) => fsync(world, machine, absolute(process, file)));
 
   const hasFailed = Object.values(process.machine.volumes ?? {}).some((volume) => volume.id === id && volume.failure);
   return hasFailed ? { size: 0, error: new FileError('EIO', file) } : undefined;

@@ -1,4 +1,3 @@
-import { isWaived, MILD_DATA_LOSS } from '../../../kernel/waivers';
 import { errorText, normalizePath, peekInode, volumeAt } from '../../../machine/files';
 import { syncAll } from '../../../storage/cache';
 import { fsync, syncFilesystem } from '../../../storage/fsync';
@@ -12,8 +11,7 @@ export const sync = program(gnu(optionList(harmless('-d, --data'), '-f, --file-s
   await awaitSlowDisk(process);
 
   const missing = options.operands.filter((file) => !peekInode(process.machine, normalizePath(file, process.cwd)));
-  if (options.operands.length === 0 || isWaived(process.world, MILD_DATA_LOSS))
-    await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
+  if (options.operands.length === 0) await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
 
   const save = options.has('file-system') ? syncFilesystem : fsync;
   let status = 0;

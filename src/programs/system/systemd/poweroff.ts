@@ -1,4 +1,3 @@
-import { isWaived, MILD_DATA_LOSS } from '../../../kernel/waivers';
 import { cancelShutdown, powerOff, requestShutdown, reset, scheduleShutdown } from '../../../machine/power';
 import type { Process, Program } from '../../../shell/process';
 import { syncAll } from '../../../storage/cache';
@@ -17,7 +16,7 @@ type Kind = 'reboot' | 'poweroff' | 'halt';
  */
 function shutDown(process: Process, kind: Kind, force: number, syncs = true): void {
   process.transact((world, machine) => {
-    if (force >= 2 && syncs && !isWaived(world, MILD_DATA_LOSS)) syncAll(world, machine);
+    if (force >= 2 && syncs) syncAll(world, machine);
     if (force < 2) requestShutdown(world, process.machineName, kind);
     else if (kind === 'reboot') reset(world, process.machineName);
     else powerOff(world, process.machineName);

@@ -1,5 +1,4 @@
 import manualPage from '../../../../content/man/commands/sed.txt?raw';
-import { isWaived, MILD_DATA_LOSS } from '../../../kernel/waivers';
 import { byteLength } from '../../../machine/bytes';
 import { FileError, lookup, placeInode, realPath, removeFile, rename, replaceFile, stat } from '../../../machine/files';
 import { contentOf, portableKey, settleProgram } from '../../../machine/program-files';
@@ -240,8 +239,7 @@ async function inPlace(
 
   // The new text is written beside the old, so both need room.
   const room = spaceLeft(process.machine, path) ?? Number.POSITIVE_INFINITY;
-  if (byteLength(content) > room && !isWaived(process.world, MILD_DATA_LOSS))
-    throw new ScriptError("couldn't flush <unknown>: No space left on device", 4);
+  if (byteLength(content) > room) throw new ScriptError("couldn't flush <unknown>: No space left on device", 4);
 
   const { mode, uid, gid, label } = inode;
   const suffix = given.value('in-place');

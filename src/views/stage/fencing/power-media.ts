@@ -110,7 +110,7 @@ type Outlet = ReturnType<typeof outletsIn>[number];
 function isSwitchedBy(route: Route, { address, number, machine }: Outlet): boolean {
   const { world, device } = route;
   const given = plugIn(route)?.split(optionOf(route, 'plug_separator') || ',') ?? [];
-  const plugs = effectivePlugs(world, device.agent, given);
+  const plugs = effectivePlugs(device.agent, given);
 
   // Of the outlets that share a name, the agent finds only one.
   const named = outletsIn(world).find((each) => each.address === address && each.machine === machine);

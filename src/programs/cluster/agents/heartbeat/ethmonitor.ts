@@ -12,7 +12,7 @@ const number = ({ parameters }: AgentProcess, name: keyof typeof NUMBERS) => Num
 
 /** Every action begins with it, so wrong parameters fail even a stop. */
 async function validate(run: AgentProcess): Promise<number> {
-  if (!run.isLenient) await run.require('arping');
+  await run.require('arping');
   if (!run.parameters.interface)
     await run.exit(OCF.notConfigured, 'Interface name (the interface parameter) is mandatory');
   for (const name of Object.keys(NUMBERS)) {
@@ -69,7 +69,7 @@ async function check(run: AgentProcess): Promise<number> {
 }
 
 async function monitor(run: AgentProcess): Promise<number> {
-  if (!run.isLenient) await validate(run);
+  await validate(run);
   return marker(run, 'ethmonitor').isSet ? check(run) : OCF.notRunning;
 }
 
@@ -81,7 +81,7 @@ export const actions: Actions = {
     return check(run);
   },
   async stop(run) {
-    if (!run.isLenient) await validate(run);
+    await validate(run);
     publish(run, null);
     marker(run, 'ethmonitor').set(false);
     return OCF.ok;

@@ -63,8 +63,6 @@ const isPreferred = ({ process, parameters }: AgentProcess) =>
   process.machine.network.routes.some(({ source }) => source === parameters.ipaddress);
 
 async function monitor(run: AgentProcess): Promise<number> {
-  if (run.isLenient && run.action !== 'start') return isPreferred(run) ? OCF.ok : OCF.notRunning;
-
   if (run.isProbe) await validate(run);
   else if ((await served(run)).local !== destinationOf(run) && !routeOf(run))
     return run.exit(OCF.error, 'no matching route exists');
@@ -87,7 +85,7 @@ async function start(run: AgentProcess): Promise<number> {
 
 async function stop(run: AgentProcess): Promise<number> {
   const { ipaddress } = run.parameters;
-  const other = !run.isLenient && !isPreferred(run) && routeOf(run)?.source;
+  const other = !isPreferred(run) && routeOf(run)?.source;
   run.process.transact((_world, { network }) => {
     network.routes = network.routes.filter(({ source, protocol }) => source !== ipaddress || protocol !== 'kernel');
     for (const route of network.routes) if (route.source === ipaddress) route.source = null;

@@ -28,7 +28,7 @@ export const actions: Actions = {
     return send(run, 'Takeover in progress');
   },
   async stop(run) {
-    if (!run.isLenient) await validate(run);
+    await validate(run);
     const started = marker(run, 'MailTo');
     started.set(false);
     return started.isSet ? send(run, 'Migrating resource away') : OCF.ok;

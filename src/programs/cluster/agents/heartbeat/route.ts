@@ -49,8 +49,6 @@ function isRouted(run: AgentProcess): boolean {
 
 /** Without a destination, or with an interface that is gone, the agent can't ask for the route. */
 async function status(run: AgentProcess): Promise<number> {
-  if (run.isLenient && !isRouted(run)) return OCF.notRunning;
-
   await run.require('ip');
 
   const { world, machine } = run.process;

@@ -39,8 +39,7 @@ export const actions: Actions = {
     return monitor(run);
   },
   async stop(run) {
-    const isStarted = run.isLenient ? isLinked(run) : (await monitor(run)) === OCF.ok;
-    if (!isStarted) return OCF.ok;
+    if ((await monitor(run)) !== OCF.ok) return OCF.ok;
 
     const { link = '', backup_suffix: suffix } = run.parameters;
     if (!(await run.logged('rm', '-vf', link))) return OCF.error;

@@ -1,5 +1,4 @@
 /** A fence agent's session with the site's vCenter. test/recordings/fence-devices shows what the real agents print. */
-import { EVERY_PLUG, isWaived } from '../../../../kernel/waivers';
 import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import { openConnection, resolve } from '../../../network/netutils/client';
@@ -61,8 +60,7 @@ export const connectToVcenter =
 
     let lastPlug: string | undefined;
     const guestAt = async (plug: string, purpose: Purpose) => {
-      if (lastPlug === undefined || !api.reusesGuest(purpose, plug) || isWaived(process.world, EVERY_PLUG))
-        lastPlug = plug;
+      if (lastPlug === undefined || !api.reusesGuest(purpose, plug)) lastPlug = plug;
       return api.findGuest(await inventory(), lastPlug) ?? fail('noState');
     };
 

@@ -87,8 +87,7 @@ async function start(run: AgentProcess): Promise<number> {
   const options = [...(await mode.claim(run, vg)), ...(run.isTrue('partial_activation') ? ['--partial'] : [])];
   const hasWorked = await run.logged('lvchange', ...options, volume);
   // lvchange succeeds for a volume that it skips. So does the agent, and only its next monitor fails.
-  if (!activeDevice(run, volume))
-    return run.exit(hasWorked && !run.isLenient ? OCF.ok : OCF.error, `${volume}: failed to activate.`);
+  if (!activeDevice(run, volume)) return run.exit(hasWorked ? OCF.ok : OCF.error, `${volume}: failed to activate.`);
   await run.log('INFO', `${volume}: activated successfully.`);
   return OCF.ok;
 }

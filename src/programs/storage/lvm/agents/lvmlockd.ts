@@ -17,7 +17,7 @@ async function validate(run: AgentProcess): Promise<number> {
 function knownDaemon(run: AgentProcess): ProcessRecord | undefined {
   const { machine } = run.process;
   const daemon = lockdProcess(machine);
-  if (run.isLenient || daemon?.unit) return daemon;
+  if (daemon?.unit) return daemon;
 
   const noted = readFileIfThere(machine, run.parameters.pidfile ?? LOCKD_PID_FILE);
   return Number(noted) === daemon?.pid ? daemon : undefined;
@@ -59,7 +59,7 @@ async function start(run: AgentProcess): Promise<number> {
 
 async function stop(run: AgentProcess): Promise<number> {
   const { process } = run;
-  if (!run.isLenient) await validate(run);
+  await validate(run);
 
   const running = knownDaemon(run);
   if (!running) {
@@ -79,7 +79,7 @@ async function stop(run: AgentProcess): Promise<number> {
 }
 
 async function monitor(run: AgentProcess): Promise<number> {
-  if (!run.isLenient) await validate(run);
+  await validate(run);
   if (knownDaemon(run)) return OCF.ok;
   await run.log('INFO', 'lvmlockd not running');
   return OCF.notRunning;

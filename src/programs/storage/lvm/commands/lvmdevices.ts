@@ -1,4 +1,3 @@
-import { isWaived, MILD_MULTIPATH } from '../../../../kernel/waivers';
 import { type DeviceEntry, isSameDevice, pvidOf } from '../../../../storage/lvm/devices-file';
 import { type Scanned, UNLISTED } from '../../../../storage/lvm/scan';
 import { type Command, takes } from '../command';
@@ -10,7 +9,7 @@ import { addEntries, entriesOf, lineOf, requirePath, writeEntries } from './devi
 async function acceptsDuplicate(lvm: Session, { path, entry, label }: Scanned): Promise<boolean> {
   const line = entriesOf(lvm)?.find((each) => each.PVID === entry.PVID);
   const other = line && lvm.scan().devices.find((each) => isSameDevice(line, each.entry));
-  if (!label || !other || isSameDevice(line, entry) || isWaived(lvm.world, MILD_MULTIPATH)) return true;
+  if (!label || !other || isSameDevice(line, entry)) return true;
 
   lvm.warn(`WARNING: adding device ${path} with PVID ${entry.PVID} which is already used for ${other.path}.`);
   if (lvm.given.has('yes')) return true;

@@ -81,7 +81,7 @@ async function pvmove(lvm: Session): Promise<void> {
   const [operand, ...targets] = lvm.given.operands;
   if (operand === undefined) return resumeOrAbortAll(lvm);
 
-  const { path } = splitPvOperand(lvm, operand);
+  const { path } = splitPvOperand(operand);
   if (!lvm.deviceAt(path)) {
     const message = `Cannot use ${path}: device not found`;
     throw lvm.given.has('abort') ? new LvmError(message) : new UsageError(message);

@@ -44,7 +44,7 @@ async function withoutEnvironment(run: AgentProcess, missingDirectory: string | 
   const problem = missingDirectory ? INVALID_ENVIRONMENT : NO_PROGRAM;
   if (missingDirectory && (isRecurring || run.action === 'stop'))
     await run.log('ERROR', `${missingDirectory} does not exist or is not a directory`);
-  if (isRecurring) return run.exit(run.isLenient ? OCF.notInstalled : OCF.error, problem);
+  if (isRecurring) return run.exit(OCF.error, problem);
 
   await run.log('INFO', problem);
   return run.action === 'stop' ? OCF.ok : OCF.notRunning;
@@ -104,7 +104,7 @@ async function restore(run: AgentProcess, directory: string): Promise<void> {
  */
 function wasStarted(run: AgentProcess): boolean {
   const state = marker(run, 'exportfs');
-  if (state.isSet || run.isLenient) return true;
+  if (state.isSet) return true;
 
   const isClustersMonitor = run.action === 'monitor' && !run.isProbe && run.process.env.HA_LOGFACILITY !== undefined;
   if (isClustersMonitor) state.set(true);
@@ -117,7 +117,7 @@ const monitor: Action = async (run, directories) => {
   const missing = directories.find((directory) => !isExported(run, directory));
   if (missing) {
     const level = run.action === 'monitor' && !run.isProbe ? 'ERROR' : 'INFO';
-    if (run.action !== 'start' && !run.isLenient)
+    if (run.action !== 'start')
       await run.log(level, `${missing} not exported to ${run.parameters.clientspec} (stopped).`);
     return OCF.notRunning;
   }

@@ -27,7 +27,6 @@ async function monitor(run: AgentProcess): Promise<number> {
 }
 
 async function start(run: AgentProcess): Promise<number> {
-  if (run.isLenient) await validate(run);
   if ((await monitor(run)) === OCF.ok) return OCF.ok;
   const { process, parameters } = run;
   const { current, previous } = filesOf(run);

@@ -61,7 +61,7 @@ async function monitorByInitScript(run: AgentProcess): Promise<number> {
 
 async function monitor(run: AgentProcess): Promise<number> {
   await validate(run);
-  if (initScript(run) && !run.isLenient) return monitorByInitScript(run);
+  if (initScript(run)) return monitorByInitScript(run);
   if (!run.process.machine.nfsd || !runs(run, 'nfs-server')) return OCF.notRunning;
   // As recorded, a frozen rpc.statd fails the monitor without a reason, although its unit is active.
   if (!run.isTrue('nfsv4_only') && isStatdFrozen(run)) return OCF.notRunning;
@@ -116,7 +116,7 @@ async function start(run: AgentProcess): Promise<number> {
   await (initScript(run) ? startStatdAlone(run) : startDaemons(run));
   if (!(await tellServer(run, 'start'))) await run.exit(OCF.error, 'Failed to start NFS server');
   if (!process.machine.nfsd) await run.exit(OCF.error, 'Failed to start NFS server: /proc/fs/nfsd/threads');
-  if (initScript(run) && !wasTracking && !run.isLenient) openClientDatabase(run);
+  if (initScript(run) && !wasTracking) openClientDatabase(run);
   if (!run.isTrue('nfs_no_notify') && !run.isTrue('nfsv4_only')) {
     await run.log('INFO', 'executing sm-notify');
     for (const name of commaList(parameters.nfs_ip || process.machine.hostname))

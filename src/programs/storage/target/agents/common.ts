@@ -43,7 +43,7 @@ async function validate(run: AgentProcess, { required, ignored }: Agent): Promis
   const other = OTHER_TOOLS.get(implementation);
   if (!other && implementation !== 'lio-t')
     await run.exit(OCF.notConfigured, `Unsupported iSCSI target implementation "${implementation}"!`);
-  if (run.isLenient ? run.action === 'monitor' : run.isProbe) return;
+  if (run.isProbe) return;
   if (other || !isInstalled) await run.require(other ?? 'targetcli');
   for (const name of ignored.filter((each) => entryOf(parameters, each) && !['stop', 'monitor'].includes(run.action)))
     await run.log(
@@ -61,7 +61,7 @@ export function actionsOf(agent: Agent): Actions {
   return {
     async start(run) {
       if ((await monitor(run)) !== OCF.ok || mayResume(run)) await agent.start(run);
-      return run.isLenient ? OCF.ok : agent.monitor(run);
+      return agent.monitor(run);
     },
     async stop(run) {
       if ((await monitor(run)) !== OCF.notRunning) await agent.stop(run);

@@ -55,10 +55,7 @@ async function start(run: AgentProcess): Promise<void> {
 }
 
 /** As recorded, a missing iqn is noticed only when a start fails. */
-function required({ parameters, isLenient }: AgentProcess): string[] {
-  const names = isLenient ? ['iqn'] : [];
-  return parameters.implementation === 'tgt' ? [...names, 'tid'] : names;
-}
+const required = ({ parameters }: AgentProcess): string[] => (parameters.implementation === 'tgt' ? ['tid'] : []);
 
 /** ocf:heartbeat:iSCSITarget */
 export const actions = actionsOf({

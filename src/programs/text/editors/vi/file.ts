@@ -1,5 +1,4 @@
 import { recover } from '../../../../kernel/expected-errors';
-import { isWaived, MILD_DATA_LOSS } from '../../../../kernel/waivers';
 import { byteLength, bytesOf, textOf } from '../../../../machine/bytes';
 import { FileError, normalizePath, parentPath, permitted, readFile, stat } from '../../../../machine/files';
 import type { Process } from '../../../../shell/process';
@@ -104,7 +103,7 @@ export function writeText(
   };
   const write = (actor: typeof as | null) => {
     storeFile(process, path, content, { as: actor, umask, append });
-    if (!isWaived(process.world, MILD_DATA_LOSS)) process.transact((world, machine) => fsync(world, machine, path));
+    process.transact((world, machine) => fsync(world, machine, path));
   };
   try {
     write(as);

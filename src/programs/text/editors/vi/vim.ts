@@ -125,7 +125,7 @@ export const vi: Program = ownSyntax(
       return failWith(process, `${VERSION}\nUnknown option argument: "${call.wrong}"\nMore info with: "vim -h"`);
 
     const { running } = boundProcess(process);
-    const recover = call.recover && running.table.recoversEditors;
+    const { recover } = call;
     if (recover && call.names.length === 0) return exitWith(process, listSwaps(process));
 
     const terminal = running.tty;

@@ -1,6 +1,5 @@
 import { Kernel } from '../../../../kernel/kernel';
 import { notSimulated } from '../../../../kernel/support';
-import { isWaived, SYSTEM_URI_FOR_USERS } from '../../../../kernel/waivers';
 import { findGroup } from '../../../../machine/accounts';
 import { hypervisorOf } from '../../../../machine/domain';
 import { readFileIfThere } from '../../../../machine/files';
@@ -31,8 +30,8 @@ interface Store {
 }
 
 /** Without a setting, only root reaches the system's guests. Any other user gets an instance of their own. */
-function defaultUri({ world, machine, env, credentials }: Process): string {
-  const isSystem = credentials.uid === 0 || isWaived(world, SYSTEM_URI_FOR_USERS);
+function defaultUri({ machine, env, credentials }: Process): string {
+  const isSystem = credentials.uid === 0;
   const config = readFileIfThere(machine, `${isSystem ? '/etc' : `${credentials.home}/.config`}/libvirt/libvirt.conf`);
   const configured = /^uri_default *= *"(.*)"/m.exec(config ?? '')?.[1];
   return env.LIBVIRT_DEFAULT_URI || configured || (isSystem ? 'qemu:///system' : 'qemu:///session');

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { LENIENT_AGENTS, withWaiver } from '../../../src/kernel/waivers';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
-import type { World } from '../../../src/world/world';
 
 const AGENTS = 'OCF_ROOT=/usr/lib/ocf /usr/lib/ocf/resource.d/heartbeat';
 const PING = 'OCF_ROOT=/usr/lib/ocf OCF_RESKEY_host_list=node2 /usr/lib/ocf/resource.d/pacemaker/ping';
@@ -107,28 +105,22 @@ OCF_RESKEY_CRM_meta_interval=10000 ${AGENTS}/IPaddr2 monitor; [ $? = 6 ]`,
     `dnf -qy install nfs-utils; rm /usr/sbin/sm-notify; ${AGENTS}/nfsnotify start; [ $? = 5 ]`,
   ],
   ["SysInfo's start fails without its state file", 'after-pair', `${SYSINFO} start; [ $? = 1 ]`],
-])('%s only in work that an earlier release began', { timeout: 120_000 }, async (_, name, command) => {
-  const today = await startWorld(name, 1);
-  const statusIn = async (world: World) => (await new Simulation(world).command('node1', command)).status;
+])('it is not so that %s', { timeout: 120_000 }, async (_, name, command) => {
+  const { status } = await new Simulation(await startWorld(name, 1)).command('node1', command);
 
-  expect(await statusIn(withWaiver(today, LENIENT_AGENTS))).toBe(0);
-  expect(await statusIn(today)).not.toBe(0);
+  expect(status).not.toBe(0);
 });
 
-test('SysInfo gives memory in MiB, and in GiB in work that an earlier release began', {
-  timeout: 120_000,
-}, async () => {
-  const today = await startWorld('after-pair', 1);
-  const numberIn = async (world: World, command: string) =>
-    Number((await new Simulation(world).command('node1', command)).stdout);
+test('SysInfo gives memory in MiB', { timeout: 120_000 }, async () => {
+  const world = await startWorld('after-pair', 1);
+  const numberIn = async (command: string) => Number((await new Simulation(world).command('node1', command)).stdout);
   const published = `pcs resource create facts ocf:pacemaker:SysInfo clone; sleep 30
 crm_attribute -N "$(crm_node -n)" -l reboot -n ram_total -Gq`;
 
-  const mebibytes = (await numberIn(today, "awk '/^MemTotal/ { print $2 }' /proc/meminfo")) / 1024;
-  const rounded = await numberIn(today, published);
+  const mebibytes = (await numberIn("awk '/^MemTotal/ { print $2 }' /proc/meminfo")) / 1024;
+  const rounded = await numberIn(published);
 
   expect(rounded % 50).toBe(0);
   expect(rounded).toBeGreaterThanOrEqual(mebibytes);
   expect(rounded).toBeLessThan(mebibytes + 50);
-  expect(await numberIn(withWaiver(today, LENIENT_AGENTS), published)).toBeCloseTo(mebibytes / 1024);
 });
