@@ -49,6 +49,8 @@ import type {
   ResourceAnswer,
   StartAnswer,
 } from './protocol';
+import type { Rechecker } from './recheck/order';
+import { Recheck } from './recheck/recheck';
 import { InputFeed } from './replay/input-feed';
 import { isUntouched, type Origin } from './replay/input-log';
 import { SittingAccess } from './sittings/access';
@@ -80,6 +82,8 @@ export interface EngineOptions {
   readonly searchesInPage?: boolean;
   /** Workers for the lab's test. Without them, its trials run here, and only when asked for. */
   readonly pool?: WorkerPool;
+  /** Without it, only *Hand in* replays stored work. */
+  readonly rechecker?: Rechecker;
 }
 
 const activityOf = ({ lab, name }: World): string => (lab ? `lab ${lab.id} ${lab.seed ?? ''}` : `world ${name}`);
@@ -116,6 +120,7 @@ export class Engine implements EngineContext {
   readonly options: EngineOptions;
   explainer: ExplainerPort | undefined;
   readonly handOver: HandOver;
+  readonly recheck: Recheck;
   readonly #publisher: Publisher;
   readonly outputGate: OutputGate;
   readonly #taskRecorder: TaskRecorder;
@@ -146,6 +151,7 @@ export class Engine implements EngineContext {
     const { wallClock, emit, labs, store } = options;
     this.options = options;
     this.handOver = new HandOver(this, store, options.writeLock);
+    this.recheck = new Recheck(this, options.rechecker);
     this.#publisher = new Publisher(wallClock, emit);
     this.#taskRecorder = new TaskRecorder(this, store);
     this.#examiner = options.pool && new Examiner(this, options.pool);
@@ -262,6 +268,7 @@ export class Engine implements EngineContext {
   close(): Promise<void> {
     this.projector.cancelTrials();
     this.stage.close();
+    this.recheck.cancel();
     this.#latchWatcher?.close();
     return this.loop.stop();
   }
@@ -615,6 +622,7 @@ export class Engine implements EngineContext {
     this.examClock.watch();
     this.#examiner?.watch();
     this.#taskRecorder.watch();
+    this.recheck.watch();
     this.persistence.watch();
     const { showsResult, delivery } = this.policy;
     if (showsResult && delivery !== 'server')

@@ -28,11 +28,13 @@ const NEED_THE_LAB: readonly RequestName[] = [
 ];
 
 /** These act on a copy that runs, except for an answer, whose effect shows in the lab panel. */
-const KEEP_THE_COPY: readonly RequestName[] = ['fault', 'undo', 'visit', 'file.upload', 'lab.answer'];
+const KEEP_THE_COPY: readonly RequestName[] = ['fault', 'visit', 'file.upload', 'lab.answer'];
 
 /** The time controls act on whatever the stage shows. */
 function keepsPlayback(message: ToEngine, playback: Playback | null): boolean {
   const request = 'request' in message ? message.request : null;
+  // Undo ends a replay itself. If it found none, it would take back a command.
+  if (request === 'undo') return true;
   if (request === 'speed' || request === 'step') return playback?.clock !== undefined;
   return request !== null && KEEP_THE_COPY.includes(request) && playback?.inject !== undefined;
 }
@@ -199,6 +201,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.cancelRunbook': done(async () => (await import('./labs/runbook')).cancelRunbook(engine)),
     'lab.changes': async () => (await import('./labs/changes')).answerChanges(engine),
     'lab.cancelChanges': done(async () => (await import('./labs/changes')).cancelChanges(engine)),
+    'lab.closeRecheck': done(() => engine.recheck.markRead()),
     'lab.pendingWork': async () => pendingWorkIn(engine.simulation.processes),
     'lab.exam': async () => {
       const untested = pendingWorkIn(engine.simulation.processes);

@@ -172,6 +172,8 @@ export interface Requests {
   'lab.changes': { params: null; answer: CautionReport | null };
   /** `lab.changes` then fails. */
   'lab.cancelChanges': { params: null; answer: null };
+  /** The student has read the view's `recheck`. */
+  'lab.closeRecheck': { params: null; answer: null };
   'lab.exam': { params: null; answer: ExamResult };
   /** Ends the running exam after its present trial. `lab.exam` then fails. */
   'lab.cancelExam': { params: null; answer: null };
@@ -210,8 +212,7 @@ export type ImportAnswer =
   { readonly error: null; readonly restored?: RestoredWork } | { readonly error: string; readonly defect: WorldDefect };
 
 /** Why the work in a file can't be handed in; the page has a sentence for each. */
-export type PracticeReason =
-  'no-run' | 'edited' | 'copy' | 'other-learner' | 'unfinished-exam' | 'other-exam' | 'release';
+export type PracticeReason = 'no-run' | 'edited' | 'copy' | 'other-learner' | 'unfinished-exam' | 'other-exam';
 
 /** The work in a lab that a file has brought. */
 export interface RestoredWork {
@@ -411,6 +412,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'lab.cancelRunbook',
   'lab.changes',
   'lab.cancelChanges',
+  'lab.closeRecheck',
   'lab.watch',
   'loss.find',
   'line.find',

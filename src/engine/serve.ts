@@ -14,6 +14,7 @@ export function serve(
   send: (message: FromEngine, transfer?: Transferable[]) => void,
   storage: Pick<EngineOptions, 'store' | 'writeLock'>,
 ): EngineHost {
+  const pool = pagePool((notice, transfer) => send({ notice }, transfer));
   const options: EngineOptions = {
     factory: simulations,
     labs: labCatalogue(labs, read, {
@@ -25,7 +26,8 @@ export function serve(
     world: FIRST_WORLD,
     preview: fetchPreview,
     searchesInPage: true,
-    pool: pagePool((notice, transfer) => send({ notice }, transfer)),
+    pool,
+    rechecker: pool.recheck,
     // The only real randomness in a world. It is recorded, so that a replay can repeat it.
     seed: () => unusedSeed(crypto.getRandomValues(new Uint32Array(1))[0] ?? 1),
     emit: (notice) => send({ notice }),

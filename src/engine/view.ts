@@ -34,6 +34,7 @@ import type { Marks } from './persistence/marks';
 import type { LargeFile } from './persistence/world-size';
 import { type AttemptPolicy, SANDBOX_POLICY } from './policy/attempt-policy';
 import type { ExamFault, ExamResult, Hint, LabSummary } from './ports';
+import type { Shortfall } from './recheck/order';
 
 /** Simulated milliseconds per wall-clock millisecond; 0 is paused. */
 export type Speed = 0 | 0.25 | 1 | 10 | 60;
@@ -183,6 +184,8 @@ export interface PublicView {
   /** Changes whenever the timeline is replaced: by undo, a fork or another lab. */
   readonly timelineRevision: number;
   readonly saving: SavingView;
+  /** Stored work in the open lab no longer earns what it shows, and the student has yet to read that. */
+  readonly recheck: Shortfall | null;
   readonly labs: readonly LabSummary[];
   /** The lab that the world belongs to. It is known before `lab` has loaded. */
   readonly labId: string | null;
@@ -297,6 +300,7 @@ export const EMPTY_VIEW: PublicView = {
   playback: null,
   timelineRevision: 0,
   saving: { state: 'saved', reason: null, actions: 0 },
+  recheck: null,
   labs: [],
   labId: null,
   lab: null,

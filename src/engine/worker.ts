@@ -17,7 +17,7 @@ const SERVICES = new Map<string, () => Promise<object>>([
   ['checker', async () => (await import('./class/checker')).answers],
   ['films', async () => (await import('./labs/course-scenarios')).scenarios],
   ['stress', async () => ({ answerStress: (await import('./stress/worker')).answerStress })],
-  ['exam', async () => ({ answerExam: (await import('./exam/serve')).answerExam })],
+  ['exam', () => import('./exam/serve').then(({ answerExam, answerRecheck }) => ({ answerExam, answerRecheck }))],
   ['explain', async () => ({ answerOrder: (await import('./explain/worker')).answerOrder })],
   ['incident', async () => (await import('./incident/worker')).reader],
   ['notebook', async () => (await import('./notebook/service')).notebookService],

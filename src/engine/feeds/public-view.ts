@@ -84,6 +84,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     playback: labSession.playback?.view ?? null,
     timelineRevision: timeline.revision,
     saving: persistence.view,
+    recheck: engine.recheck.notice,
     labs,
     labId: engine.lab,
     lab: lab && {

@@ -142,13 +142,13 @@ test('a file that can’t count says why when it is opened', async () => {
   }
 });
 
-test('a sealed backup earns nothing that its run doesn’t, and one of another release is replayed on opening', async () => {
+test('a sealed backup earns nothing that its run doesn’t', async () => {
   const [first, second] = [await browser(LAB), await browser()];
   const start = first.engine.timeline.log.moment;
   await first.touch('one');
   const from = { ...start, branch: { ...start.branch, release: '0.8.0' } };
   await first.engine.replace(first.engine.simulation.closed(), 'import', { from });
-  expect(await second.open(await first.backUp())).toMatchObject({ practice: 'release' });
+  expect(await second.open(await first.backUp())).toMatchObject({ practice: null });
   expect(await second.grade()).toBe('unverified');
 });
 

@@ -27,7 +27,7 @@ export async function importWorld(
   if (world.lab)
     return {
       error: null,
-      restored: await restoreBackup(labs.engine, factory, { lab: world.lab.id, world, text }, source),
+      restored: await restoreBackup(labs.engine, { lab: world.lab.id, world, text }, source),
     };
   await labs.engine.replace(world, 'import');
   return { error: null };

@@ -2,6 +2,7 @@ import type { LabMode } from '../../lab/grading/display';
 import type { Score } from '../../lab/grading/score';
 import type { TileView } from '../../views/tiles/tile-view';
 import type { World } from '../../world/world';
+import type { RecheckRecord } from '../recheck/order';
 
 /** A student's progress in one lab, shown in the lab list. */
 export interface Mark {
@@ -44,6 +45,7 @@ export interface Mark {
   readonly examEnds?: Readonly<Record<string, number | undefined>>;
   /** The learners who had given up when their work was put aside for another's. */
   readonly gaveUpEarlier?: readonly number[];
+  readonly recheck?: RecheckRecord;
   /** How often each learner has begun the exam. */
   readonly sittings?: Readonly<Record<string, number>>;
 }

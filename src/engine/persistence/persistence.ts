@@ -65,6 +65,11 @@ export class Persistence {
     return this.autosave.view;
   }
 
+  /** Whether the undo steps, test result and marks of the previous visit have been read. */
+  get isRestored(): boolean {
+    return this.#isRestored;
+  }
+
   get #extras(): Extras {
     return { undo: this.checkpoints.all, exam: this.#exam, learner: this.learner };
   }

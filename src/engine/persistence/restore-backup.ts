@@ -1,14 +1,11 @@
 import { entryOf } from '../../kernel/records';
-import { RELEASE } from '../../kernel/release';
 import type { World } from '../../world/world';
 import { momentOf, type Run } from '../class/run';
 import type { Engine } from '../engine';
 import { attemptOf } from '../labs/attempt';
-import type { SimulationFactory } from '../ports';
 import type { PracticeReason, RestoredWork } from '../protocol';
 import { isUntouched } from '../replay/input-log';
 import { labIdOf } from '../replay/lab-stage';
-import { stageOf } from '../replay/stage';
 import { type Backup, readBackup } from './backup';
 
 /** A file may be anybody's, so the instructor is told of it. A live class's record is the student's own. */
@@ -17,7 +14,6 @@ export type WorkSource = 'file' | 'record';
 /** Installs the world of a lab from the file `text`, and continues the file's run if the work can count here. */
 export async function restoreBackup(
   engine: Engine,
-  factory: SimulationFactory,
   { lab, world, text }: { lab: string; world: World; text: string },
   source: WorkSource,
 ): Promise<RestoredWork> {
@@ -47,7 +43,7 @@ export async function restoreBackup(
   if (!replacedWork) persistence.learner ??= backup.learner;
   if (backup.attempt && attempt !== 'guided') persistence.progress.setAttempt(lab, backup.attempt);
   const endedChallenge = (wasChallenge || isChallenge) && attemptOf(engine) !== 'challenge';
-  return { ...restored, endedChallenge, practice: (await stillReplays(engine, factory, run)) ? null : 'release' };
+  return { ...restored, endedChallenge, practice: null };
 }
 
 async function runToContinue(
@@ -67,13 +63,4 @@ async function runToContinue(
     if (persistence.progress.hasExamAt(lab, 0)) return 'other-exam';
   }
   return { ...run, start: { ...run.start, lab, ...(source === 'file' && { restored: true }) } };
-}
-
-/** Within one release a run always replays. After an update, the student should learn of a failure before working on. */
-async function stillReplays(engine: Engine, factory: SimulationFactory, { legs }: Run): Promise<boolean> {
-  if (legs.every(({ release }) => release === RELEASE) || engine.examClock.withheld) return true;
-  const { handIn } = await import('../class/hand-in');
-  const { refused } = await handIn(engine, stageOf(engine, factory), '', true);
-  // The instructor can allow more time.
-  return refused === null || refused.reason === 'time';
 }

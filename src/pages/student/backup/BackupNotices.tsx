@@ -3,6 +3,7 @@ import { sessionActions, useSession } from '../../shared/state/session';
 import { EvictionWarning } from '../../shared/storage/EvictionWarning';
 import { Banner } from '../../shared/ui/Banner';
 import { backupMessages } from './messages';
+import { RecheckNotice } from './RecheckNotice';
 import { exportWorld } from './world-files';
 
 /** Says whether the work in a file that was just opened counts, and when the student needs a backup. */
@@ -22,6 +23,7 @@ export function BackupNotices() {
           {restored.endedChallenge && ` ${t.endedChallenge}`}
         </Banner>
       )}
+      <RecheckNotice />
       <EvictionWarning
         page="student"
         action={

@@ -1,0 +1,43 @@
+import { improves } from '../../lab/grading/grade';
+import { scoreOf } from '../../lab/grading/score';
+import type { World } from '../../world/world';
+import { orRefused } from '../class/refusal';
+import { watchdog } from '../class/reproduce-run';
+import { compacted, runOf } from '../class/run';
+import { type ReplayedResult, verify } from '../class/verify';
+import { resultsOf } from '../class/work-results';
+import type { ExamResult } from '../ports';
+import type { Stage } from '../replay/stage';
+import { onStart, ownStartOf } from '../revisions/own-start';
+import type { Finding, RecheckOrder } from './order';
+
+/** Replays work in each form in which *Hand in* would try it. The first that earns its goals decides. */
+export async function checkWork(order: RecheckOrder, stage: Stage, newLimit = watchdog): Promise<Finding> {
+  const { world, closedWorld: closed, moment, versions } = order;
+  const run = runOf(moment);
+  if (!run) return 'unknown';
+
+  const registry = await stage.labs.registry?.();
+  for (const { summary, files } of versions) registry?.list(summary, async () => files);
+
+  const start = await ownStartOf(stage, run);
+  for (const { result, files } of await resultsOf({ world, closed, run, mode: 'guided' }, stage, { name: '' }))
+    for (const form of [compacted(run), run]) {
+      const replayed = await orRefused(() =>
+        verify({ ...result, run: form }, onStart(files, start), stage, { watchdog: newLimit() }),
+      );
+      if (!('refused' in replayed)) return checkTest(order, replayed);
+      if (replayed.refused.reason === 'time') return 'unknown';
+    }
+  return 'unverified';
+}
+
+async function checkTest({ world, test }: RecheckOrder, replayed: ReplayedResult): Promise<Finding> {
+  const { lab, verdicts } = replayed;
+  const scoreWith = (exam: ExamResult | null) => scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark);
+  const shown = scoreWith(test);
+  const fallsShort = async (tested: World) => improves(shown, scoreWith(await lab.exam(tested, async () => {})));
+
+  if (!improves(shown, scoreWith(null)) || !(await fallsShort(replayed.world))) return 'verified';
+  return (await fallsShort(world)) ? 'fails-test' : 'unverified';
+}
