@@ -57,6 +57,24 @@ test("a run's link that a new tab opens first finds its stored lab", async () =>
   expect(hasNote(second)).toBe(true);
 });
 
+test('Undo during a replay only ends the replay, and the next one takes back the command', async () => {
+  const store = memoryStore();
+  const engine = await openTab(store);
+  const host = new EngineHost(engine, { factory: simulations, store }, () => {});
+  const start = engine.world;
+  await engine.openTerminal(1, 'node1', 80, 24);
+  await vi.waitUntil(() => engine.terminals.states[0] === 'prompt', 60_000);
+  engine.notice({ kind: 'terminal.input', terminal: 1, data: 'touch note\r' });
+  await vi.waitUntil(() => hasNote(engine) && engine.persistence.checkpoints.count === 1, 60_000);
+  await engine.labSession.play({ trial: 'power-cut' }, [start, engine.world]);
+
+  await host.receive({ id: 1, request: 'undo', params: null });
+  expect([engine.labSession.playback, hasNote(engine)]).toEqual([null, true]);
+
+  await host.receive({ id: 2, request: 'undo', params: null });
+  expect(hasNote(engine)).toBe(false);
+});
+
 test('after a lab, the sandbox goes on as it was, unless another cluster or a fresh one is asked for', async () => {
   const store = memoryStore();
   const engine = await openTab(store);
