@@ -12,7 +12,6 @@ export function earlierAttemptId(moment: Moment): string | null {
     return null;
 
   const firstKey = branches
-    .values()
     .filter(({ release }) => release !== RELEASE)
     .flatMap(({ entries }) => entries)
     .find(({ deed }) => deed.kind === 'keys');

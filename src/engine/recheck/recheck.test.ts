@@ -193,7 +193,10 @@ test('a test that was passed and fails today is told, and a new test lowers no m
   const trial = '{id: up, title: Up, weight: 1, expect: [{text: Up, within: 5, holds: "!machines.node1.running"}]}';
   const text = { en: 'Up', ko: 'Up' };
   const prepare = (engine: Engine) =>
-    engine.recordExam({ passed: true, faults: [{ id: 'up', title: text, verdict: 'passed', detail: text }] });
+    engine.recordExam({
+      passed: true,
+      faults: [{ id: 'up', title: text, verdict: 'passed', detail: text, watchedMs: 0 }],
+    });
   const store = await storedEarlier({ files: labWith(`exam: [${trial}]`, ['one']), prepare });
   const { engine, finding, notice, mark, rest } = await visit(store);
   await finding();
