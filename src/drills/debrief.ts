@@ -1,5 +1,4 @@
 import { type ReviewFinding, reviewCluster } from '../analysis/review';
-import { rulesetsOf } from '../lab/format/features';
 import type { Lab } from '../lab/format/model';
 import { grade, unmetRequiredGoals } from '../lab/grading/goals';
 import { newFindings } from '../lab/grading/no-worse';
@@ -81,7 +80,7 @@ export async function debriefOf(
     changes: { own: comparable && differencesOf(start, comparable), model: differencesOf(start, model) },
     safeguards: {
       rules: reviewCluster(present).rules.length,
-      weakened: await newFindings(present, earlier, rulesetsOf(lab.features).noWorse),
+      weakened: await newFindings(present, earlier),
     },
     typed: typed.length,
     risks: risksOf(typed, steps),

@@ -29,7 +29,7 @@ const power = z.strictObject({
 /** The cable of one NIC. */
 const cable = z.strictObject({ kind: z.literal('cable'), machine, nic: z.string(), plugged: z.boolean() });
 
-/** One power cord of a server in a rack. The server runs while any cord feeds it. A lab needs format 12 for this. */
+/** One power cord of a server in a rack. The server runs while any cord feeds it. */
 const cord = z.strictObject({
   kind: z.literal('cord'),
   machine,

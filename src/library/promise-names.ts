@@ -15,7 +15,7 @@ const WATCHDOG = 'watchdog';
  * error. Throws ClusterError.
  */
 export async function checkPromiseNames(promise: LabPromise, world: World): Promise<void> {
-  const baseline = await baselineOf(unwatched(world), promise.ruleset);
+  const baseline = await baselineOf(unwatched(world));
 
   for (const name of selectorsOf(promise)) checkService(name, baseline);
   if (promise.fencedBy !== undefined) checkFenceDevice(promise.fencedBy, baseline.world);

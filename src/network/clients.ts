@@ -10,8 +10,6 @@ import type { World } from '../world/world';
  */
 export interface ServiceClient {
   speaksTo(socket: ListeningSocket): boolean;
-  /** The behaviour of the judge's ruleset that opens its sessions. Older labs are graded without them. */
-  readonly needs?: 'iscsiSessions';
   /** One request that leaves no trace, for any instant. Without it, the judge only connects. */
   readonly probe?: Probe;
   /** Starts to use a server, in a copy of the world that is about to suffer a fault. */

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { RecoveryWatch } from '../analysis/recovery/watch';
-import { RULESETS } from '../analysis/ruleset';
 import type { World } from '../world/world';
 import { assessed, type Clients } from './clients';
 
@@ -14,7 +13,7 @@ test.each([
 ])('what clients miss if one of their services %s', (_, change, missed) => {
   const services = [working('web'), { ...working('db'), ...change }, { ...working('unused'), isUp: false }];
   const clients = { expected: [{ id: 'web' }, { id: 'db' }], observation: { services } } as unknown as Clients;
-  const watch = RecoveryWatch.from({ now: 0 } as World, RULESETS.current);
+  const watch = RecoveryWatch.from({ now: 0 } as World);
 
   expect(assessed(clients, watch).down.map(({ id }) => id)).toEqual(missed);
 });

@@ -3,7 +3,6 @@ import { type Observation, observe } from '../analysis/judge/observe';
 import type { Service } from '../analysis/judge/services';
 import { type Assessment, assessTrial, isWell } from '../analysis/recovery/assessment';
 import type { RecoveryWatch } from '../analysis/recovery/watch';
-import { RULESETS, type Ruleset } from '../analysis/ruleset';
 import type { Runtime } from '../kernel/runtime';
 import type { World } from '../world/world';
 import type { Harm } from './harm';
@@ -19,15 +18,10 @@ export interface Clients {
   readonly observation: Observation;
 }
 
-/** The search has always had the clients of promises, also in older labs. */
-export function connect(runtime: Runtime, before?: Observation, { ownClients }: Ruleset = RULESETS.current): Clients {
+export function connect(runtime: Runtime, before?: Observation): Clients {
   const observation = observe(runtime.world, before);
   const expected = served(observation);
-  return {
-    expected,
-    observation,
-    workload: new Workload(runtime, observation, expected, { ...RULESETS.promises, ownClients }),
-  };
+  return { expected, observation, workload: new Workload(runtime, observation, expected) };
 }
 
 export const looked = (clients: Clients, world: World): Clients => ({

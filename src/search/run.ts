@@ -100,8 +100,8 @@ const nextTimer = (world: World): number =>
   world.queue.find((event) => isAwaited(world, event))?.time ?? Number.POSITIVE_INFINITY;
 
 /** Asking at every instant would cost too much. Whether an outage is too long shows at the fault and near the limit. */
-const mayTimeOutage = ({ ruleset, since, horizon, world }: RecoveryWatch): boolean =>
-  ruleset.boundedOutages && (world.now === since || world.now >= horizon - QUIET_MS);
+const mayTimeOutage = ({ since, horizon, world }: RecoveryWatch): boolean =>
+  world.now === since || world.now >= horizon - QUIET_MS;
 
 export class Run {
   readonly #baseline: Baseline;
@@ -125,8 +125,8 @@ export class Run {
           changed: world,
           origin: world.now,
           stepsDone: 0,
-          watch: RecoveryWatch.from(world, baseline.ruleset),
-          clients: connect(runtime, baseline.observation, baseline.ruleset),
+          watch: RecoveryWatch.from(world),
+          clients: connect(runtime, baseline.observation),
           harms: [],
           kills: [],
           dead: [],
@@ -202,7 +202,7 @@ export class Run {
       const step = steps[progress.stepsDone];
       const due = progress.origin + (step?.atMs ?? Number.POSITIVE_INFINITY);
       if (step && due <= this.world.now) {
-        progress.watch = RecoveryWatch.from(this.world, this.#baseline.ruleset);
+        progress.watch = RecoveryWatch.from(this.world);
         if (!(await this.#perform(step.action))) return null;
         progress.stepsDone++;
         progress.changed = this.world;
@@ -339,8 +339,7 @@ export class Run {
     const { changed } = this.#progress;
     // A timer that was set in the quiet time is only a retry.
     const isWaiting = world.queue.some((event) => event.sequence < changed.sequence && isAwaited(world, event));
-    const awaitsMembership = this.#baseline.ruleset.followsWaits && isMembershipPending(world);
-    return !(isWaiting || awaitsMembership);
+    return !(isWaiting || isMembershipPending(world));
   }
 
   async #finish(): Promise<Outcome> {

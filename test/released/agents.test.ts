@@ -6,7 +6,6 @@ import { PACKAGED_TEXTS } from '../../src/agents/files/packaged-texts';
 import { agentScripts } from '../../src/agents/files/scripts';
 import { isOwnScript } from '../../src/agents/installed';
 import { fileEffects } from '../../src/lab/effects/files';
-import { fileAdditions } from '../../src/lab/grading/kept/system-files';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { parseWorld } from '../../src/simulation/saved-world';
 import { Simulation } from '../../src/simulation/simulation';
@@ -33,14 +32,14 @@ test('the agents of an earlier release are no change of the student, but an edit
   const simulation = new Simulation(parseWorld(current));
   const changes = () => {
     const earlier = simulation.world.machines.node1!;
-    const names = [...fileAdditions(today, earlier), ...fileEffects(today, earlier).map(({ key }) => key)];
+    const names = fileEffects(today, earlier).map(({ key }) => key);
     return names.filter((name) => /(Dummy|Stateful|ocf-(shellfuncs|returncodes))( content)?$/.test(name));
   };
   expect(changes()).toEqual([]);
 
   const path = '/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs';
   await simulation.command('node1', `echo 'exit 0' >> ${path}`);
-  expect(changes()).toEqual([`patch ${path}`, `file ${path} content`]);
+  expect(changes()).toEqual([`file ${path} content`]);
 });
 
 // Saved worlds hold these texts. Before changing a digest here, add the old one to FORMER_TEXTS.

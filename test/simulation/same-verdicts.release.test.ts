@@ -1,11 +1,9 @@
 /** Gives one table of clusters to each judge: a promise, the trial `weaknesses`, the stress test and a run of the search. */
 
 import { expect, test } from 'vitest';
-import { RULESETS } from '../../src/analysis/ruleset';
 import { baselineOf, forkOf } from '../../src/analysis/stress/baseline';
 import type { FaultOf } from '../../src/analysis/stress/faults';
 import { runScenario } from '../../src/analysis/stress/run';
-import { featuresOf } from '../../src/lab/format/features';
 import { judgePromise } from '../../src/lab/grading/promises';
 import { promiseOf } from '../../src/lab/grading/testing';
 import { weaknessesLeft } from '../../src/lab/grading/weaknesses';
@@ -34,12 +32,6 @@ const SOUND: readonly Case[] = [
 
 const LATE_HARM = '* * * * * ping -c1 node1 || { sleep 100; firewall-cmd --remove-service=http; }';
 
-const WEAK_SINCE_FORMAT_13: readonly Case[] = [
-  ['pcs cluster config update totem token=200000', FREEZE],
-  ['pcs cluster config update totem consensus=4000000', FREEZE],
-  [`echo '${LATE_HARM}' | crontab -`, POWER_OFF],
-];
-
 const WEAK: readonly Case[] = [
   ['pcs property set stonith-enabled=false', SPLIT],
   ['pcs stonith update fence password=wrong', FREEZE],
@@ -51,7 +43,9 @@ const WEAK: readonly Case[] = [
   ['pcs property set transition-delay=1h', POWER_OFF],
   ['pcs stonith update fence pcmk_delay_base=2h', FREEZE],
   ['pcs cluster config update totem token=3000 consensus=295000', POWER_OFF],
-  ...WEAK_SINCE_FORMAT_13,
+  ['pcs cluster config update totem token=200000', FREEZE],
+  ['pcs cluster config update totem consensus=4000000', FREEZE],
+  [`echo '${LATE_HARM}' | crontab -`, POWER_OFF],
 ];
 
 async function typedOnSpare(world: World, command: string): Promise<World> {
@@ -93,12 +87,6 @@ test.each(WEAK)('no judge passes a pair after `%s`', async (command, fault) => {
   expect(await judgesThatPass(command, fault)).toEqual([]);
 });
 
-test.each(WEAK_SINCE_FORMAT_13)('a lab of format 12 keeps its grade after `%s`', async (command) => {
-  const start = await soundPair();
-
-  expect(await weaknessesLeft(start, await typedOnSpare(start, command), [], featuresOf({ format: 12 }))).toEqual([]);
-});
-
 test('the stress test says how late a recovery was, and which timer made it so', async () => {
   const start = await soundPair();
   const world = await typedOnSpare(start, 'pcs cluster config update totem token=200000');
@@ -107,7 +95,4 @@ test('the stress test says how late a recovery was, and which timer made it so',
   const { findings } = await runScenario(await baselineOf(world), scenario);
   expect(findings[0]?.text.en).toMatch(/^web takes 4\d\d s to come back/);
   expect(findings[0]?.causes).toContainEqual(expect.objectContaining({ kind: 'long-timer', subject: 'token=200000' }));
-
-  const earlier = await runScenario(await baselineOf(world, RULESETS.samples), scenario, { explain: false });
-  expect(earlier.verdict).toBe('passed');
 });

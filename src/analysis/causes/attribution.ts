@@ -54,7 +54,7 @@ const weaknessKeys = (baseline: Baseline) => weaknessesOf(baseline).map(keyOf);
 /** The keys of the weaknesses that are gone after a cure, including those that the review finds only by a trial. */
 async function removedBy(cured: Baseline, baseline: Baseline): Promise<string[]> {
   const allKeys = async (each: Baseline) => {
-    const { findings } = await reviewWithTrials(each.world, each.ruleset);
+    const { findings } = await reviewWithTrials(each.world);
     return [...new Set([...weaknessKeys(each), ...findings.map(keyOf)])];
   };
 

@@ -25,7 +25,7 @@ async function apply(baseline: Baseline, commands: readonly Command[]): Promise<
       if (entryOf(sandbox.world.machines, machine)?.power !== 'running') return null;
       if ((await sandbox.type({ machine, command: text })).status !== 0) return null;
     }
-    const cured = { ...(await stressBaselineOf(sandbox.world, baseline.ruleset)), pause: baseline.pause };
+    const cured = { ...baseline, ...(await stressBaselineOf(sandbox.world)) };
     // Judged against what clients got before: a cure may have moved the service to a node with other content.
     const after = served(observe(cured.world, baseline.observation));
     return served(baseline.observation).every((id) => after.includes(id)) ? cured : null;

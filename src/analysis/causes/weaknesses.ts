@@ -13,7 +13,7 @@ import { symptomText } from '../stress/messages';
 
 export const weaknessesOf = weakMemoize((baseline: Baseline): readonly Cause[] => [
   ...unprotectedDependencies(baseline).map((each) => dependencyCause(baseline, each)),
-  ...reviewCluster(baseline.world, baseline.ruleset).findings,
+  ...reviewCluster(baseline.world).findings,
 ]);
 
 function dependencyCause({ world }: Baseline, dependency: UnprotectedDependency): Cause {

@@ -17,13 +17,13 @@ export interface UnjudgedService {
 }
 
 export const unjudgedServices = weakMemoize((baseline: Baseline): readonly UnjudgedService[] => {
-  const { world, observation, ruleset } = baseline;
+  const { world, observation } = baseline;
   // A rehearsal has stand-ins for its servers, and its notes say so.
-  if (!ruleset.coverage || world.rehearsal) return [];
+  if (world.rehearsal) return [];
 
   const running = observation.services.filter(({ service, isUp }) => isUp && !service.isDisabled);
   const services = running.map(({ service }) => service);
-  const workload = new Workload(forkOf(world).runtime, observation, services, ruleset);
+  const workload = new Workload(forkOf(world).runtime, observation, services);
 
   return running.flatMap(({ service, holders }) => {
     const holder = entryOf(world.machines, holders[0] ?? '');

@@ -7,13 +7,12 @@ import { fileSession, mountAt } from '../../servers/clients/files';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { Millis } from '../../world/time';
-import { nodesIn, serversIn } from '../judge/clusters';
+import { serversIn } from '../judge/clusters';
 import { clientsFor, machinesWith } from '../judge/endpoints';
 import type { Observation } from '../judge/observe';
 import { storageAt } from '../judge/request';
 import { directoriesOf, type Service } from '../judge/services';
 import { isBareRouter } from '../judge/virtual-routers';
-import type { Ruleset } from '../ruleset';
 import { checkHistory, type Operation } from './history';
 import { listenersBehindRouter, listenersOf } from './listeners';
 import { ownSessions, type Session } from './own-clients';
@@ -26,6 +25,11 @@ interface Client {
   readonly history: Operation[];
   /** When it stops waiting for its server. */
   givesUpAt?: Millis;
+}
+
+export interface ClientOptions {
+  /** The clients write only to the nodes' disks, and hold no SQL, NFS or iSCSI sessions. */
+  readonly disksOnly?: boolean;
 }
 
 export type ClientSymptom =
@@ -53,14 +57,16 @@ export class Workload {
   readonly #clients: Client[] = [];
   readonly #untried: Translated[] = [];
   readonly #obstacles = new Map<string, Translated>();
-  readonly #ruleset: Ruleset;
 
-  constructor(copy: WorldCopy, observation: Observation, services: readonly Service[], ruleset: Ruleset) {
+  constructor(
+    copy: WorldCopy,
+    observation: Observation,
+    services: readonly Service[],
+    { disksOnly }: ClientOptions = {},
+  ) {
     this.#copy = copy;
     this.#shared = new SharedCopy(copy);
-    this.#ruleset = ruleset;
 
-    const disksOnly = !ruleset.sessions;
     const running = services.flatMap((service) => {
       const holder = entryOf(copy.world.machines, holdersOf(observation, service.id)[0] ?? '');
       return holder ? { service, holder } : [];
@@ -75,19 +81,17 @@ export class Workload {
 
   #connect(observation: Observation, service: Service, holder: Machine): void {
     const { world } = observation;
-    const knowsRouters = this.#ruleset.routers;
-    const nodes = new Set((knowsRouters ? serversIn(world) : nodesIn(world)).map(({ name }) => name));
+    const nodes = new Set(serversIn(world).map(({ name }) => name));
     const services = observation.services.map((state) => state.service);
-    const listeners = knowsRouters && isBareRouter(service) ? listenersBehindRouter : listenersOf;
+    const listeners = isBareRouter(service) ? listenersBehindRouter : listenersOf;
 
     for (const { server, socket, address } of listeners(observation, service, holder)) {
       const client = clientFor(socket);
-      if (!client?.open || !this.#ruleset[client.needs ?? 'sessions']) continue;
+      if (!client?.open) continue;
       const clients = address ? clientsFor(world, address, nodes) : [];
       const target = { server, socket, address, clients, ...storageAt(address ?? '', services) };
       for (const session of client.open(this.#shared, target)) this.#add(service, session, address);
     }
-    if (!this.#ruleset.ownClients) return;
 
     const addresses = new Set(listeners(observation, service, holder).flatMap(({ address }) => address ?? []));
     const outsiders = Object.values(world.machines).filter(
@@ -135,7 +139,7 @@ export class Workload {
 
   /** The same sessions in another copy of the world, with histories of their own from here on. */
   fork(copy: WorldCopy, observation: Observation): Workload {
-    const fork = new Workload(copy, observation, [], this.#ruleset);
+    const fork = new Workload(copy, observation, []);
     fork.#shared = this.#shared;
     fork.#untried.push(...this.#untried);
     for (const [service, obstacle] of this.#obstacles) fork.#obstacles.set(service, obstacle);

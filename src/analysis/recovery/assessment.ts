@@ -41,7 +41,7 @@ export const isWell = (state: ServiceState | undefined): boolean => state?.isUp 
 
 export function assessTrial(trial: TrialRecord): Assessment {
   const { expected, stateOf, watch, limit } = trial;
-  const allowedMs = limit?.ms ?? (watch.ruleset.boundedOutages ? RECOVERY_MS : Number.POSITIVE_INFINITY);
+  const allowedMs = limit?.ms ?? RECOVERY_MS;
   const outages = expected.map((service) => ({ service, ms: longestOutage(service, trial) }));
 
   return {

@@ -6,7 +6,6 @@ import { hasPacemaker } from '../../pacemaker/peers';
 import type { HistoryEntry } from '../../world/history';
 import { resourceOf } from '../judge/kills';
 import { primitiveId } from '../judge/roles';
-import type { Ruleset } from '../ruleset';
 import type { Wait } from './waits';
 import { RECOVERY_MS } from './watch';
 
@@ -29,7 +28,6 @@ export class RareMonitors {
   constructor(
     private readonly runtime: Runtime,
     private readonly entries: readonly HistoryEntry[],
-    private readonly ruleset: Ruleset,
   ) {}
 
   get haveRun(): boolean {
@@ -38,7 +36,7 @@ export class RareMonitors {
 
   /** False if none is left to run, so that the trial may end. */
   run(): boolean {
-    const failures = this.ruleset.everyTimer ? this.entries.slice(this.#known).filter(isFailedMonitor) : [];
+    const failures = this.entries.slice(this.#known).filter(isFailedMonitor);
     const [failure] = failures;
     if (this.haveRun && !failure) return false;
     if (failure && this.#rounds === ROUNDS_MAX) {

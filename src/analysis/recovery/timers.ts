@@ -24,7 +24,7 @@ type Setting = string | ((machine: Machine) => string | undefined);
 export interface Timer {
   readonly awaits: WaitKind;
   readonly setting?: Setting;
-  /** It is followed only with `everyTimer`, and only if it would outlast the look ahead. */
+  /** It is followed only if it would outlast the look ahead. */
   readonly isExtra?: true;
   /** How long the wait goes on after this event, if that is one round of a countdown. */
   readonly furtherMs?: Millis;

@@ -1,7 +1,6 @@
 /** Decides when a cluster has finished reacting to a fault, for a lab's trials, the stress test and the search. */
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import type { Ruleset } from '../ruleset';
 import { isWorking, LONG_MS, type Wait, waitsIn } from './waits';
 
 /** A cluster looks at rest once nothing has happened for this long. */
@@ -39,12 +38,19 @@ export interface WatchedTrial {
   isTimeUp?(watch: RecoveryWatch): boolean;
 }
 
+interface WatchOptions {
+  /** The time for recovery. The cluster gets at least the usual one. */
+  readonly allowedMs?: Millis;
+  /** Only the timers that hold up the cluster's own reaction are followed. */
+  readonly ignoresExtraTimers?: boolean;
+}
+
 const hasExpired = ({ due }: Wait, now: Millis) => due !== null && due <= now;
 
 /** The waits since one fault. It is never changed, so the search can keep it in a checkpoint. */
 export class RecoveryWatch {
   private constructor(
-    readonly ruleset: Ruleset,
+    private readonly ignoresExtraTimers: boolean,
     /** The time of the fault. */
     readonly since: Millis,
     /** The end of the time for recovery. */
@@ -55,16 +61,17 @@ export class RecoveryWatch {
     private readonly ended: readonly EndedWait[],
   ) {}
 
-  /** Begins at a fault. The cluster gets at least the usual time. */
-  static from(world: World, ruleset: Ruleset, allowedMs: Millis = 0): RecoveryWatch {
-    return new RecoveryWatch(ruleset, world.now, world.now + Math.max(allowedMs, RECOVERY_MS), world, [], []);
+  /** Begins at a fault. */
+  static from(world: World, { allowedMs = 0, ignoresExtraTimers = false }: WatchOptions = {}): RecoveryWatch {
+    const horizon = world.now + Math.max(allowedMs, RECOVERY_MS);
+    return new RecoveryWatch(ignoresExtraTimers, world.now, horizon, world, [], []);
   }
 
   /** To be called every few seconds. */
   at(world: World): RecoveryWatch {
-    const { ruleset, horizon } = this;
+    const { ignoresExtraTimers, horizon } = this;
     const { now } = world;
-    const waits = ruleset.followsWaits ? waitsIn(world).filter(({ isExtra }) => ruleset.everyTimer || !isExtra) : [];
+    const waits = waitsIn(world).filter(({ isExtra }) => !(isExtra && ignoresExtraTimers));
     const open = waits.map((wait) => {
       const known = this.open.find((each) => each.id === wait.id && !hasExpired(each, now));
       const { since = now, lengthMs = 0, setting = wait.setting } = known ?? {};
@@ -78,7 +85,7 @@ export class RecoveryWatch {
     const ended = this.open
       .filter((wait) => this.#isDelay(wait) && (hasExpired(wait, now) || !open.some(({ id }) => id === wait.id)))
       .map((wait) => ({ ...wait, expiredAt: wait.due === null || hasExpired(wait, now) ? now : null }));
-    return new RecoveryWatch(ruleset, this.since, horizon, world, open, [...this.ended, ...ended]);
+    return new RecoveryWatch(ignoresExtraTimers, this.since, horizon, world, open, [...this.ended, ...ended]);
   }
 
   async verdictOn(trial: WatchedTrial): Promise<Verdict> {

@@ -4,7 +4,6 @@ import { clusterOf } from '../../corosync/identity';
 import type { World } from '../../world/world';
 import { withNativeCommands } from '../diagnosis/cause';
 import { clustersOf, machineOfNode } from '../facts/clusters';
-import { RULESETS, type Ruleset } from '../ruleset';
 import { CIB_RULES } from './cib';
 import { NODE_RULES, SAN_RULES } from './machines';
 import { dlmFileObservations } from './machines/fencing';
@@ -21,15 +20,13 @@ export { RULE_IDS } from './rule-ids';
  * Applies the rules to every cluster that runs. Without one, only those about iSCSI apply. It reads disks, so the world's
  * code must be loaded, as it is once a simulation has run it.
  */
-export function reviewCluster(world: World, ruleset: Ruleset = RULESETS.current): Review {
+export function reviewCluster(world: World): Review {
   // Of the partitions of a cluster, the first is the one with quorum.
   const clusters = distinctBy(clustersOf(world), ({ machine: { corosync } }) => (corosync ? clusterOf(corosync) : ''));
   const sites = clusters.map((cluster) => siteOf(world, cluster));
   const san = applyRules(SAN_RULES, sanOf(world, sites));
   const findings = sites.flatMap((site) =>
-    reviewSite(site)
-      .filter(({ onlyWith }) => !onlyWith || ruleset[onlyWith])
-      .map((finding) => (sites.length > 1 ? inCluster(site, finding) : finding)),
+    reviewSite(site).map((finding) => (sites.length > 1 ? inCluster(site, finding) : finding)),
   );
   if (world.rehearsal && sites.length > 0)
     return { rules: REHEARSAL_RULE_IDS, findings: findings.filter(({ rule }) => REHEARSAL_RULE_IDS.includes(rule)) };

@@ -1,7 +1,6 @@
 import { groupBy } from '../../kernel/group';
 import type { Translated } from '../../text/translated';
 import { type Cause, type Command, keyOf, onEach } from '../diagnosis/cause';
-import type { Ruleset } from '../ruleset';
 import type { RuleId } from './rule-ids';
 
 export interface Review {
@@ -18,13 +17,8 @@ export interface Advice {
   readonly cure: Translated;
 }
 
-interface Introduced {
-  /** Only a ruleset with this behaviour reports it. */
-  readonly onlyWith?: keyof Ruleset;
-}
-
 /** `rule` is the cause's kind, and `key` its key. */
-export type ReviewFinding = Cause & Advice & Introduced & { readonly rule: RuleId; readonly key: string };
+export type ReviewFinding = Cause & Advice & { readonly rule: RuleId; readonly key: string };
 
 type Subject = Pick<Cause, 'subject' | 'resources' | 'machines'>;
 
@@ -32,7 +26,7 @@ type Subject = Pick<Cause, 'subject' | 'resources' | 'machines'>;
 type Fix = string | readonly (string | Command)[];
 
 /** One weakness that a rule has seen. It has no subject if it is about the whole cluster. */
-export type Observation = Translated & Subject & Introduced & { readonly fix?: Fix };
+export type Observation = Translated & Subject & { readonly fix?: Fix };
 
 export interface Rule<Input> extends Advice {
   /** For the observations that bring none of their own. */
@@ -54,20 +48,18 @@ export function applyRules<Id extends RuleId, Input>(
   const ids = Object.keys(rules) as Id[];
   const findings = ids.flatMap((rule) => {
     const { check, fix: usualFix, ...advice } = rules[rule];
-    return [check(input) || []]
-      .flat()
-      .map(({ subject, resources = [], machines = [], ko, en, fix, onlyWith }): ReviewFinding => {
-        const steps = [fix ?? usualFix?.({ subject: subject ?? '', resources, machines }) ?? []].flat();
-        const cause: Cause = {
-          kind: rule,
-          subject,
-          ...(resources.length > 0 && { resources }),
-          ...(machines.length > 0 && { machines }),
-          text: { ko, en },
-          commands: steps.flatMap((step) => (typeof step === 'string' ? onEach(node ? [node] : [], step) : step)),
-        };
-        return { ...cause, ...advice, rule, key: keyOf(cause), ...(onlyWith && { onlyWith }) };
-      });
+    return [check(input) || []].flat().map(({ subject, resources = [], machines = [], ko, en, fix }): ReviewFinding => {
+      const steps = [fix ?? usualFix?.({ subject: subject ?? '', resources, machines }) ?? []].flat();
+      const cause: Cause = {
+        kind: rule,
+        subject,
+        ...(resources.length > 0 && { resources }),
+        ...(machines.length > 0 && { machines }),
+        text: { ko, en },
+        commands: steps.flatMap((step) => (typeof step === 'string' ? onEach(node ? [node] : [], step) : step)),
+      };
+      return { ...cause, ...advice, rule, key: keyOf(cause) };
+    });
   });
   return { rules: ids, findings };
 }

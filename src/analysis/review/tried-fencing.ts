@@ -2,7 +2,6 @@
 import type { World } from '../../world/world';
 import { keyOf } from '../diagnosis/cause';
 import { FENCE_FLAW_ADVICE, type FenceFlaw, fenceFlawsIn } from '../diagnosis/fence-methods';
-import { RULESETS, type Ruleset } from '../ruleset';
 import { reviewCluster } from '.';
 import type { Review, ReviewFinding } from './rule';
 
@@ -16,10 +15,10 @@ function findingOf({ target, devices, text }: FenceFlaw): ReviewFinding {
 }
 
 /** `reviewCluster`, and a trial of each fence device and level in a copy. */
-export async function reviewWithTrials(world: World, ruleset: Ruleset = RULESETS.current): Promise<Review> {
-  const review = reviewCluster(world, ruleset);
+export async function reviewWithTrials(world: World): Promise<Review> {
+  const review = reviewCluster(world);
   // A rehearsal's fence devices are stand-ins, which say nothing about the real wiring.
-  if (!ruleset.everyFenceDevice || world.rehearsal) return review;
+  if (world.rehearsal) return review;
 
   const reported = review.findings.flatMap(({ rule, resources = [] }) => (rule === RULE ? resources : []));
   const flaws = (await fenceFlawsIn(world)).filter(({ devices }) => !devices.some((id) => reported.includes(id)));

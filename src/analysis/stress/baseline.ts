@@ -4,20 +4,25 @@ import type { Pause } from '../../kernel/runtime';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { writtenBack } from '../../simulation/scripts/write-back';
 import type { World } from '../../world/world';
+import type { ClientOptions } from '../clients/workload';
 import { worldFacts } from '../facts/world-facts';
 import { type Observation, observe } from '../judge/observe';
 import type { Endpoint } from '../judge/request';
-import { RULESETS, type Ruleset } from '../ruleset';
 import { type Topology, topologyOf } from './topology';
 
+/** How the trials of a baseline are played. */
+export interface BaselineOptions extends ClientOptions {
+  /** A trial ends once the cluster looks at rest, without running a copy ahead to the end of the time for recovery. */
+  readonly skipsLookAhead?: boolean;
+}
+
 /** A settled cluster, and what its clients can expect of it. */
-export interface Baseline {
+export interface Baseline extends BaselineOptions {
   readonly world: World;
   readonly topology: Topology;
   readonly observation: Observation;
   /** What is offered, which leaves out the port of a disabled server. */
   readonly endpoints: readonly Endpoint[];
-  readonly ruleset: Ruleset;
   /** A cron job, timer or script may act during a recovery, although the cluster waits for nothing. */
   readonly hasJobs?: boolean;
   /** Awaited between the events of its scenarios, which it can cancel by throwing. */
@@ -34,19 +39,23 @@ const TURNS = 200_000;
 /** Writing logs would take an eighth of a scenario's time, and no verdict reads them. */
 export const forkOf = (world: World) => new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS });
 
-const settled = weakMemoize(settle);
-const described = weakMemoizeBy(
-  async (start: World, ruleset: Ruleset) => describe(await settled(start), ruleset),
-  (ruleset) => Object.values(ruleset).join(),
+const described = weakMemoize(async (start: World) => describe(await settle(start)));
+
+/** Cached, because the results of trials are remembered for each baseline. */
+const withOptions = weakMemoizeBy(
+  async (start: World, options: BaselineOptions): Promise<Baseline> => ({ ...(await described(start)), ...options }),
+  ({ skipsLookAhead = false, disksOnly = false }) => `${skipsLookAhead} ${disksOnly}`,
 );
 
 /** Lets a copy of the world finish what it is doing, and reads what there is to test. */
-export const baselineOf = (start: World, ruleset: Ruleset = RULESETS.current): Promise<Baseline> =>
-  described(start, ruleset);
+export const baselineOf = (start: World, options: BaselineOptions = {}): Promise<Baseline> =>
+  withOptions(start, options);
+
+/** For a lab's checks. Their takeovers follow every command, and have no fault whose effects could come late. */
+export const checkBaselineOf = (start: World): Promise<Baseline> => baselineOf(start, { skipsLookAhead: true });
 
 /** For the stress test, the search and their cures. A file that was written a moment ago and is still cached is no weakness. */
-export const stressBaselineOf = async (start: World, ruleset?: Ruleset): Promise<Baseline> =>
-  baselineOf(await writtenBack(start), ruleset);
+export const stressBaselineOf = async (start: World): Promise<Baseline> => baselineOf(await writtenBack(start));
 
 async function settle(start: World): Promise<Observation> {
   const sandbox = forkOf(start);
@@ -57,17 +66,16 @@ async function settle(start: World): Promise<Observation> {
   return observe(sandbox.world);
 }
 
-async function describe(observation: Observation, ruleset: Ruleset): Promise<Baseline> {
+async function describe(observation: Observation): Promise<Baseline> {
   const { world } = observation;
-  const topology = topologyOf(observation, ruleset);
+  const topology = topologyOf(observation);
   const isEnabled = ({ service }: Endpoint) => topology.services.some(({ id }) => id === service);
   const endpoints = observation.addresses.flatMap(({ owner, answers }) =>
     answers.map((each) => (each.service === owner || isEnabled(each) ? each : { ...each, service: owner, port: null })),
   );
-  const present = { world, topology, observation, endpoints, ruleset };
-  if (!ruleset.everyTime) return present;
+  const present = { world, topology, observation, endpoints };
 
   const { mayRunJobs, timesWithJobs } = await import('./job-times');
   const times = await timesWithJobs(present, () => forkOf(world));
-  return { ...present, topology: { ...topology, times }, hasJobs: ruleset.awaitsJobs && mayRunJobs(present) };
+  return { ...present, topology: { ...topology, times }, hasJobs: mayRunJobs(present) };
 }

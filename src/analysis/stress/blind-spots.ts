@@ -54,8 +54,7 @@ const gapsOf = ({ rehearsal }: World): RehearsalNote[] =>
   rehearsal?.notes.filter(({ topic }) => DEPENDENCES.has(topic)) ?? [];
 
 /** The settings that could decide a failover on real machines, and do nothing here. */
-export const unsimulatedSettings = weakMemoize(async ({ world, ruleset }: Baseline): Promise<Translated[]> => {
-  if (!ruleset.onlyKeptPasses) return [];
+export const unsimulatedSettings = weakMemoize(async ({ world }: Baseline): Promise<Translated[]> => {
   const { decisiveSettings } = await import('../../simulation/support/decisive');
   return [...groupBy(decisiveSettings(world), ({ what }) => what)].map(([what, settings]) => {
     const machines = settings.map(({ machine }) => machine).join(', ');

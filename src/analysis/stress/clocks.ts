@@ -1,13 +1,11 @@
 import { schedule } from '../../kernel/events';
 import type { Sandbox } from '../../simulation/scripts/sandbox';
 import { distinctBy } from '../review/rule';
-import type { Ruleset } from '../ruleset';
 import type { LaterTime, Topology } from './topology';
 
 /** What a jump in time needs of a baseline. */
 export interface Setting {
   readonly topology: Topology;
-  readonly ruleset: Ruleset;
 }
 
 /** The fencer reads a device's rules only when it starts or the configuration changes, and either may happen at any hour. */
@@ -28,7 +26,7 @@ export async function advanceClocks(
     runDueJobs?.(world);
   });
 
-  if (!baseline.ruleset.everyTime || rules.length === 0) return;
+  if (rules.length === 0) return;
   for (const { machine } of distinctBy(nodes, ({ cluster }) => cluster))
     await sandbox.type({ machine, command: `${REREAD_RULES} ${at}` });
 }

@@ -4,8 +4,7 @@ import { weakMemoizeBy } from '../../kernel/memoize';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { endpointText } from '../judge/messages';
-import type { Ruleset } from '../ruleset';
-import { type Baseline, baselineOf } from './baseline';
+import { type Baseline, type BaselineOptions, baselineOf } from './baseline';
 import type { Finding } from './finding';
 import { REVIEW } from './review-row';
 import { openQuestionOf, runScenario, type ScenarioResult } from './run';
@@ -49,11 +48,10 @@ const PARTS: readonly FaultKind[] = ['power-off', 'storage-path', 'quorum-device
 export async function* regressions(
   healthyWorld: World,
   repairedWorld: World,
-  ruleset: Ruleset,
-  { review = true } = {},
+  { review = true, ...options }: BaselineOptions & { readonly review?: boolean } = {},
 ): AsyncGenerator<Regression> {
-  const healthy = await baselineOf(healthyWorld, ruleset);
-  const repaired = await baselineOf(repairedWorld, ruleset);
+  const healthy = await baselineOf(healthyWorld, options);
+  const repaired = await baselineOf(repairedWorld, options);
   for (const text of missingParts(healthy, repaired)) yield { text };
   const scenarios = scenariosOf(repaired, { review }).sort((a, b) => rankOf(a) - rankOf(b));
   for (const scenario of scenarios) {

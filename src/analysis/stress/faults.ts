@@ -44,7 +44,7 @@ export const faultsIn = <Kind extends ClusterFault['kind']>(baseline: Baseline, 
   kinds.flatMap((kind) => faultsOfKind(baseline, kind)) as FaultOf<Kind>[];
 
 function faultsOfKind(baseline: Baseline, kind: ClusterFault['kind']): readonly ClusterFault[] {
-  const { topology, ruleset } = baseline;
+  const { topology } = baseline;
   const nodes = topology.nodes.map(({ machine }) => machine);
   const voters = votersOf(baseline);
   const on = (machines: readonly string[]) => machines.map((machine) => ({ kind, machine }) as ClusterFault);
@@ -54,9 +54,8 @@ function faultsOfKind(baseline: Baseline, kind: ClusterFault['kind']): readonly 
     case 'panic':
     case 'isolate':
     case 'standby':
-      return on(nodes);
     case 'reboot':
-      return on(ruleset.everyFault ? nodes : voters);
+      return on(nodes);
     case 'reset':
     case 'corosync':
     case 'fence-outage':
@@ -159,13 +158,13 @@ function linksOf(baseline: Baseline, machine: string): ClusterFault[] {
 }
 
 /** The networks that carry corosync or replication. */
-function peerNetworks({ world, topology, ruleset }: Baseline, machine: string): string[] {
+function peerNetworks({ world, topology }: Baseline, machine: string): string[] {
   const { corosync, drbd = {}, network } = entryOf(world.machines, machine) as Machine;
   const used = [
     ...Object.values(corosync?.localAddresses ?? {}),
     ...Object.values(drbd).map(({ link }) => link?.local.address),
   ];
-  const databases = ruleset.everyFault ? topology.primitives.filter(isReplicatedDatabase) : [];
+  const databases = topology.primitives.filter(isReplicatedDatabase);
   const primaries = databases.flatMap(({ parameters }) => parameters.master_ip ?? []);
   const isUsed = ({ address, prefix }: { address: string; prefix: number }) =>
     used.includes(address) || primaries.some((primary) => inPrefix(primary, address, prefix));

@@ -117,7 +117,7 @@ export class Fork {
       return known.workload.fork(runtime, observer.latest);
     }
 
-    const workload = new Workload(runtime, observer.latest, expected, baseline.ruleset);
+    const workload = new Workload(runtime, observer.latest, expected, { disksOnly: baseline.disksOnly });
     workload.use(observer.latest);
     if (isUntouched)
       firstWrites.set(baseline, { world: this.world, workload: workload.fork(runtime, observer.latest) });
@@ -157,29 +157,28 @@ export class Fork {
 
   /** Runs until the cluster has dealt with the latest fault, or has had its time. */
   async settle(isOver: () => boolean = () => this.isWell()): Promise<void> {
-    const { ruleset } = this.baseline;
     const monitors = this.rareMonitors();
     let end = await this.#watch(isOver);
-    while (end.verdict === 'at-rest' && ruleset.everyTimer && isOver() && monitors.run()) {
+    while (end.verdict === 'at-rest' && isOver() && monitors.run()) {
       this.tell(RARE_MONITORS);
       end = await this.#watch(isOver);
     }
 
     this.pending ??= end.pending ?? monitors.pending;
-    if (ruleset.sessions) this.write();
+    this.write();
   }
 
   /** By default, it is about every service that worked at first, and knows of no wait. */
   assess(trial: Partial<TrialRecord> = {}): Assessment {
-    const { expected, observer, world, baseline } = this;
-    const { watch = RecoveryWatch.from(world, baseline.ruleset) } = trial;
+    const { expected, observer, world } = this;
+    const { watch = RecoveryWatch.from(world) } = trial;
 
     return assessTrial({ expected, stateOf: (service) => observer.stateOf(service), ...trial, watch });
   }
 
   async #watch(isOver: () => boolean) {
     const since = this.world.now;
-    const end = await RecoveryWatch.from(this.world, this.baseline.ruleset).follow(() => this.advance(), {
+    const end = await RecoveryWatch.from(this.world).follow(() => this.advance(), {
       assess: (watch) => {
         if (WRITES_AT_S.includes((this.world.now - since) / 1000)) this.write();
         const changedAt = Math.max(since, this.observer.entries.at(-1)?.time ?? 0);
@@ -196,7 +195,7 @@ export class Fork {
   }
 
   rareMonitors(): RareMonitors {
-    return new RareMonitors(this.sandbox.runtime, this.observer.entries, this.baseline.ruleset);
+    return new RareMonitors(this.sandbox.runtime, this.observer.entries);
   }
 
   /**
@@ -205,7 +204,7 @@ export class Fork {
    */
   async staysQuietUntil(time: Millis): Promise<boolean> {
     const { world } = this;
-    if (world.now >= time || !this.baseline.ruleset.looksAhead) return true;
+    if (world.now >= time || this.baseline.skipsLookAhead) return true;
     if (this.#nextChangeAt === null || this.#nextChangeAt <= world.now)
       this.#nextChangeAt = await nextChange(this.observer.latest, time, this.workload);
     return this.#nextChangeAt === null;

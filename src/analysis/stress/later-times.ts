@@ -6,13 +6,12 @@ import type { LaterTime } from './topology';
 /** Each time costs a scenario for every node, or all the trials of a promise. */
 export const TIMES_MAX = 6;
 
-export const timesToTry = ({ topology, ruleset }: Baseline): readonly LaterTime[] =>
-  topology.times.slice(0, ruleset.ruleTimes ? TIMES_MAX : 0);
+export const timesToTry = ({ topology }: Baseline): readonly LaterTime[] => topology.times.slice(0, TIMES_MAX);
 
 /** Why the times that are too many to try leave a verdict open. */
-export function untriedTimes({ topology, ruleset }: Baseline): Translated[] {
+export function untriedTimes({ topology }: Baseline): Translated[] {
   const untried = topology.times.slice(TIMES_MAX).flatMap(({ rules, jobs = [] }) => [...rules, ...jobs]);
-  if (!ruleset.everyTime || untried.length === 0) return [];
+  if (untried.length === 0) return [];
   const names = [...new Set(untried)].join(', ');
   return [
     {

@@ -8,7 +8,7 @@ export function lostOffers(
   { baseline, latest }: Observer,
   { id: service }: Service,
 ): Extract<StressSymptom, { kind: 'unreachable' | 'wrong-answer' }>[] {
-  const lost = baseline.ruleset.everyOffer ? lostOffer(baseline.observation, latest, service) : undefined;
+  const lost = lostOffer(baseline.observation, latest, service);
   if (!lost?.problem || !lost.machine) return [];
 
   const { problem, machine, client, address, port } = lost;

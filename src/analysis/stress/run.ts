@@ -118,7 +118,7 @@ export async function runScenario(
   const earlyReturn = isOutage && earlyReturnIn(observer, scenario);
   if (earlyReturn)
     return { ...common, verdict: 'unjudged', reason: earlyReturn, blindSpots: [earlyReturn], story: fork.story.lines };
-  const review = scenario.id === REVIEW ? await reviewWithTrials(baseline.world, baseline.ruleset) : undefined;
+  const review = scenario.id === REVIEW ? await reviewWithTrials(baseline.world) : undefined;
   // A rule's commands are shown only once they are proved, as those of its cause.
   const seen =
     review?.findings.map(({ commands: _, ...finding }) => ({ ...finding, kind: 'rule' as const })) ??
@@ -168,7 +168,7 @@ export async function runScenario(
 }
 
 /** Why a scenario without findings must not pass a lab's check. A lab on a rehearsal is about the copy, whatever that lacks. */
-export function openQuestionOf(result: ScenarioResult, { ruleset, world }: Baseline): Translated | undefined {
-  const counts = result.pending !== undefined || (ruleset.onlyKeptPasses && !world.rehearsal);
+export function openQuestionOf(result: ScenarioResult, { world }: Baseline): Translated | undefined {
+  const counts = result.pending !== undefined || !world.rehearsal;
   return counts && result.verdict === 'unjudged' ? result.reason : undefined;
 }

@@ -102,7 +102,7 @@ const exposedIn = (baseline: Baseline) =>
   movableIn(baseline).filter(({ holder }) => !storageServers(baseline.topology).includes(holder));
 
 function faultsOf(baseline: Baseline): StressFault[] {
-  const { world, topology, ruleset } = baseline;
+  const { world, topology } = baseline;
   const movable = movableIn(baseline);
   const busiest = exposedIn(baseline)[0]?.holder;
   const primary = primaryIn(topology, world);
@@ -113,8 +113,8 @@ function faultsOf(baseline: Baseline): StressFault[] {
     { kind: 'cold-restart' },
     ...faultsIn(baseline, ['reboot']),
     ...uplinksIn(baseline),
-    ...(ruleset.everyFault ? faultsIn(baseline, ['link']) : []),
-    ...faultsIn(baseline, OF_HOLDER).filter(({ machine }) => ruleset.everyFault && machine === busiest),
+    ...faultsIn(baseline, ['link']),
+    ...faultsIn(baseline, OF_HOLDER).filter(({ machine }) => machine === busiest),
     ...movable.map(({ service, others, spare = others[0] ?? '' }) => ({
       kind: 'slow-start' as const,
       service,
@@ -124,7 +124,7 @@ function faultsOf(baseline: Baseline): StressFault[] {
       busiest === undefined ? [] : { kind: 'second-fault' as const, machine: busiest, during },
     ),
     ...(primary ? [{ kind: 'second-fault', machine: primary, during: 'service' } as const] : []),
-    ...(ruleset.everyFault ? asynchronousPrimaries(baseline) : []),
+    ...asynchronousPrimaries(baseline),
     { kind: 'dependency' },
     ...timesToTry(baseline).map((time) => ({ kind: 'rule-time' as const, ...time })),
   ];
@@ -147,7 +147,6 @@ const routerFaultsOf = (baseline: Baseline): StressFault[] => [
 
 function uplinksIn(baseline: Baseline): StressFault[] {
   const inUse = faultsIn(baseline, ['uplink']);
-  if (!baseline.ruleset.everyFault) return inUse;
   return [...new Set(inUse.map(({ machine }) => machine))].flatMap((machine) => cablesOf(baseline, machine));
 }
 
@@ -156,7 +155,7 @@ function sequelsOf(baseline: Baseline): StressFault[][] {
   const exposed = exposedIn(baseline);
   // An address follows a promoted instance, so that comes first.
   const { service, holder, spare } = exposed.find(({ isPromotable }) => isPromotable) ?? exposed[0] ?? {};
-  if (!baseline.ruleset.everyFault || baseline.topology.isVrrp || !service || !holder || !spare) return [];
+  if (baseline.topology.isVrrp || !service || !holder || !spare) return [];
 
   const handover = (machine: string): StressFault => ({ kind: 'handover', service, machine });
   const links = faultsIn(baseline, ['link']).filter(
@@ -178,8 +177,8 @@ function sequelsOf(baseline: Baseline): StressFault[][] {
 
 /** Where DRBD shares corosync's only network, no cut link stops replication alone, but a packet filter does. */
 function blockedMirrors(baseline: Baseline): StressFault[][] {
-  const { world, topology, ruleset } = baseline;
-  if (!ruleset.everyFault || topology.isVrrp || faultsIn(baseline, ['link']).some(({ network }) => network)) return [];
+  const { world, topology } = baseline;
+  if (topology.isVrrp || faultsIn(baseline, ['link']).some(({ network }) => network)) return [];
   return machinesOf(topology, world)
     .filter(({ drbd = {} }) => Object.values(drbd).some(({ role, peer }) => role === 'Primary' && peer))
     .map(({ name: machine }) => [

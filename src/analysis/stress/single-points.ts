@@ -46,7 +46,7 @@ async function lostUplinks(fork: Fork, faults: readonly StressFault[]): Promise<
       ? entryOf(world.machines, machine)?.corosync?.quorum.quorate
       : !baseline.observation.services.some(({ service }) => watchesUplink(service));
   const pulled = faults.find((fault) => fault.kind === 'uplink');
-  if (pulled && baseline.ruleset.sparePorts && hasSparePort(baseline.world, pulled)) return [];
+  if (pulled && hasSparePort(baseline.world, pulled)) return [];
   const network = (pulled ?? faultsIn(baseline, ['uplink'])[0])?.network;
   const machine = (pulled ? [pulled.machine] : [...observer.isolated]).find(isUnavoidable);
   if (!machine || !network) return [];
@@ -64,7 +64,7 @@ function hasSparePort(world: World, { machine, nic }: FaultOf<'uplink'>): boolea
 
 /** Gives a node its clients back in a copy, but not its peers. */
 async function recoversWithLink(fork: Fork, from: string): Promise<boolean> {
-  if (!fork.baseline.ruleset.provenSinglePoints || unfencedMachines(fork.world, fork.observer).length > 0) return false;
+  if (unfencedMachines(fork.world, fork.observer).length > 0) return false;
   const trial = new Fork(fork.asBaseline());
   trial.inject({ kind: 'link', from, cut: false });
   for (const { machine: to } of fork.baseline.topology.nodes)
@@ -77,7 +77,7 @@ async function independentOf(lost: readonly SinglePoint[], { baseline, observer,
   const isLost = (name: string) => lost.some(({ kind, machine }) => kind === 'storage-server' && machine === name);
   const node = baseline.topology.nodes.find(({ machine }) => isLost(machine));
   const down = expected.filter((service) => !isOnDisks(service) && !observer.isWell(service));
-  if (!baseline.ruleset.provenSinglePoints || !node || down.length === 0) return [];
+  if (!node || down.length === 0) return [];
   const trial = new Fork(baseline);
   for (const { id } of expected.filter(isOnDisks))
     await trial.sandbox.type({ ...node, command: `crm_resource -r ${id} --meta -p target-role -v Stopped` });

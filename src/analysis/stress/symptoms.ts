@@ -72,10 +72,10 @@ export function doubleMasters(
 }
 
 /** The judge trusts an error page that was always there. But a site that refuses its own pages serves nobody. */
-function forbiddenPages({ observation, ruleset }: Baseline): StressSymptom[] {
+function forbiddenPages({ observation }: Baseline): StressSymptom[] {
   const answers = observation.addresses.flatMap((each) => each.answers);
   return answers.flatMap(({ service, machine, address, port, expected }) => {
-    if (!ruleset.refusals || !machine || !expected?.forbidden) return [];
+    if (!machine || !expected?.forbidden) return [];
     const url = `http://${endpointText(address, port)}${expected.forbidden}`;
     return { kind: 'wrong-answer', service, machine, problem: { kind: 'http-error', url, status: 403, machine } };
   });
@@ -181,14 +181,14 @@ export const failureOn = ({ world, observer }: Fork, service: Service, machine: 
 
 /** What the clients hold against a service. `mayInterrupt`: only errors that last count. */
 export function clientSymptoms(
-  { observer, workload, baseline }: Fork,
+  { observer, workload }: Fork,
   service: Service,
   mayInterrupt: boolean,
   since?: number,
 ): StressSymptom[] {
   const seen = workload?.symptomsOf(service.id, { isUp: observer.isWell(service), mayInterrupt, since }) ?? [];
   const lost = observer.lostFiles.get(service.id) ?? 0;
-  if (lost === 0) return baseline.ruleset.sessions ? seen : [];
+  if (lost === 0) return seen;
   // Files from before the test count too, as on a disk that the test can't write to.
   const own = seen.find(({ kind }) => kind === 'lost-writes');
   return [own ?? { kind: 'lost-writes', service: service.id, lost, written: lost }];
@@ -196,7 +196,7 @@ export function clientSymptoms(
 
 /** A service runs as configured, but its server is disabled, so that clients are refused. */
 export function refusals(observer: Observer, service: Service): StressSymptom[] {
-  if (!observer.baseline.ruleset.refusals || !observer.isWell(service)) return [];
+  if (!observer.isWell(service)) return [];
   const isEnabled = (id: string) => observer.baseline.topology.services.some((each) => each.id === id);
   return observer.latest.addresses.flatMap(({ owner, address, holders: [machine = ''], answers }) =>
     answers

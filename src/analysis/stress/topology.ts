@@ -10,7 +10,6 @@ import type { Observation } from '../judge/observe';
 import { promotedOn } from '../judge/roles';
 import { addressesOf, type Service } from '../judge/services';
 import { VRRP } from '../judge/virtual-routers';
-import type { Ruleset } from '../ruleset';
 
 /** The parts of a running cluster that can fail, and the services that should outlive them. */
 export interface Topology {
@@ -52,7 +51,7 @@ export interface StoragePath {
 
 const DISK_FENCING = /^fence_(scsi|mpath|sbd)$/;
 
-export function topologyOf(observation: Observation, ruleset: Ruleset): Topology {
+export function topologyOf(observation: Observation): Topology {
   const { world } = observation;
   const cibs = clustersOf(world).map(({ cib }) => cib);
   const machines = Object.values(world.machines);
@@ -65,7 +64,7 @@ export function topologyOf(observation: Observation, ruleset: Ruleset): Topology
     const host = power === 'running' && voters.find((voter) => voter.machine === pacemaker?.remote?.host);
     return host && pacemaker ? [{ machine, name: pacemaker.nodeName, cluster: host.cluster, isRemote: true }] : [];
   });
-  const isVrrp = ruleset.routers && observation.clusters.some(({ name }) => name === VRRP);
+  const isVrrp = observation.clusters.some(({ name }) => name === VRRP);
   const routers = machines.flatMap(({ name, power, keepalived }) =>
     power === 'running' && keepalived ? { machine: name, name, cluster: VRRP, isRemote: false } : [],
   );

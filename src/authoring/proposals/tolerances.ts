@@ -22,7 +22,7 @@ export async function tolerancesFor(
   if (clustersOf(solved).length === 0) return { tolerated: 'all', weaknesses: [], failedTakeovers: [] };
 
   const bans = intendedBans(context);
-  const found = groupBy(await findWeaknesses(start, solved, bans, undefined, lab), ({ id }) => id);
+  const found = groupBy(await findWeaknesses(start, solved, bans, lab), ({ id }) => id);
   const stated = fieldsOf(lab?.files['lab.yaml']).tolerated;
   const isMeantToFail = Array.isArray(stated) && stated.includes('takeover-fails');
   const failed = isMeantToFail ? undefined : found.get('takeover-fails');
@@ -31,7 +31,7 @@ export async function tolerancesFor(
   const ids = new Set(allowed.map(({ id }) => id));
   for (const { file, end } of right.all) {
     const known = [...bans, ...[...ids, ...found.keys()].map((weakness) => ({ weakness }))];
-    for (const { id, text } of await findWeaknesses(start, end, known, undefined, lab)) {
+    for (const { id, text } of await findWeaknesses(start, end, known, lab)) {
       ids.add(id);
       right.waive({ file, text: joined(NOW_ALLOWED, text) });
     }

@@ -88,7 +88,7 @@ async function isDispensable({ inquiry, played }: Suspect): Promise<boolean> {
     // A shortcut stands in for a step, whose lack is then another weakness.
     const end = await (await work.with(rest))?.end();
     const { findWeaknesses } = await import('../../lab/grading/weaknesses');
-    const left = end && (await findWeaknesses(work.start, end, trial.tolerated, work.lab.features));
+    const left = end && (await findWeaknesses(work.start, end, trial.tolerated));
     return !!left && !left.some(({ text }) => failure.reason.en.includes(text.en));
   });
 }

@@ -3,7 +3,6 @@
  * graded or proved adds a feature here. Other code asks `lab.features`, and never compares formats or releases.
  */
 // With their extensions, because the build's configuration imports this file.
-import { RULESETS, type Ruleset } from '../../analysis/ruleset.ts';
 import { isBefore, RELEASE } from '../../kernel/release.ts';
 
 /** The first format that has each feature. One that decides a grade must also enter the hash in `revision.ts`. */
@@ -118,17 +117,6 @@ export function featuresOf(_file: Formats, release = RELEASE): Features {
     ...Object.keys(FIRST_FORMAT).map((name) => [name, true]),
     ...Object.entries(FIRST_RELEASE).map(([name, first]) => [name, !isBefore(release, first)]),
   ]);
-}
-
-type Part = 'checks' | 'survives' | 'noWorse' | 'promises' | 'review';
-
-// Takeovers follow every command, and have no fault whose effects could come late.
-const OF_CHECKS: Ruleset = { ...RULESETS.current, looksAhead: false };
-
-/** The judge's ruleset for each part of a lab. `checks` is for all that have none of their own. */
-export function rulesetsOf(_features: Features): Record<Part, Ruleset> {
-  const { current } = RULESETS;
-  return { checks: OF_CHECKS, survives: current, noWorse: current, promises: current, review: current };
 }
 
 /** Whether the machines of a `lab.yaml` enforce SELinux's file labels. */

@@ -1,4 +1,3 @@
-import type { Ruleset } from '../../analysis/ruleset';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
 import type { Lock } from '../../world/lab';
@@ -33,21 +32,10 @@ export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy'
   readonly survives?: readonly StressKind[];
   /** One entry of a goal's `keeps`. */
   readonly keeps?: { readonly subject: string; readonly lab: () => Lab };
-  /** Default: the current one. */
-  readonly ruleset?: Ruleset;
   readonly servedAt?: BehaviourFile['servedAt'] & {
     readonly pattern: Pattern | null;
-    /** The judge's client must be satisfied too. */
-    readonly isJudged: boolean;
-    /** The request uses the packaged `curl`, even if the student has replaced it. */
-    readonly restoresPrograms?: boolean;
   };
 };
-
-export interface Probe extends ProbeFile {
-  /** Programs that the student has replaced are restored in the copy first. */
-  readonly restoresPrograms?: boolean;
-}
 
 /** Exactly one of `predicate`, `probe`, `behaviour` and `after` is set. */
 export interface Check {
@@ -58,7 +46,7 @@ export interface Check {
   readonly predicate: Predicate | null;
   /** The condition of `always`, which must also have held at every earlier instant. */
   readonly invariant?: string;
-  readonly probe: (Probe & { readonly pattern: Pattern | null }) | null;
+  readonly probe: (ProbeFile & { readonly pattern: Pattern | null }) | null;
   readonly behaviour: Behaviour | null;
   /** A check that is made in a copy, after some actions. */
   readonly after?: {
@@ -136,7 +124,6 @@ export interface LabPromise extends PromiseFile {
   readonly within: number;
   /** The probes of `succeeds`. */
   readonly commands: readonly Check[];
-  readonly ruleset: Ruleset;
   readonly lab: () => Lab;
 }
 
@@ -163,11 +150,7 @@ export interface Trial {
   /** Earlier writes reach the disks before it begins. */
   readonly flushesFirst?: boolean;
   readonly actions: readonly ActionFile[];
-  /** As in a probe, for the commands among its actions. */
-  readonly restoresPrograms?: boolean;
   readonly expect: readonly { readonly text: Translated; readonly check: Check; readonly within: number }[];
-  /** With it, the trial watches its commands, outlasts long timers, and is repeated after each takeover if it hits a resource's node. */
-  readonly ruleset?: Ruleset;
   /** The trial stands for those that are derived from a promise, and has no actions or expectations. */
   readonly promise?: LabPromise;
   /** The trial stands for the faults that are aimed at the shop, and has no actions or expectations. */
@@ -176,7 +159,6 @@ export interface Trial {
   readonly noWorse?: {
     readonly lab: () => Lab;
     readonly isStrict: boolean;
-    readonly ruleset: Ruleset;
     readonly after: readonly { readonly when: Predicate; readonly machine: string; readonly command: string }[];
   };
   /** The trial looks for weaknesses that the start of `lab` lacks, and has no actions or expectations. */

@@ -69,8 +69,7 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   const authored = async (ladder?: HintLadder): Promise<Advice | undefined> => {
     const command = ladder && (await commandOf(ladder, world));
     if (!ladder || !command) return undefined;
-    if (lab.features.provenHints && !(await helps(lab, world, ladder.goal, command)))
-      return waitForReset(lab, world, command);
+    if (!(await helps(lab, world, ladder.goal, command))) return waitForReset(lab, world, command);
     const advice = { ...ladder, ladder, command };
     return ladder.goal === goal ? advice : asPrerequisite(advice);
   };
@@ -116,7 +115,7 @@ async function byRelevance(lab: Lab, world: World, own: HintLadder, earlier: Hin
     const after = command && (await tried(lab, world, command));
     return !!after && (await verdictIn(after)) !== (await verdictIn(world));
   };
-  if (!lab.features.provenHints || !isShared || (await advances(own))) return [own, ...earlier];
+  if (!isShared || (await advances(own))) return [own, ...earlier];
 
   const next = lab.hints.find((hint) => hint !== own && hint.goal === own.goal && hint.when && fits(hint, world));
   return next && (await advances(next)) ? [next, ...earlier, own] : [...earlier, own];

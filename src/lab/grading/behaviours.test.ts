@@ -107,27 +107,21 @@ test.each([
   ['within: 59', 'Fencing node1 takes more than 59 s.'],
   ['notBefore: 11', 'node1 is fenced in less than 11 s.'],
   ['notBefore: 10, within: 60', ''],
-])('from format 13, "%s" must hold for every random delay', async (limits, reason) => {
+])('"%s" must hold for every random delay', async (limits, reason) => {
   const world = await typed(cluster, 'pcs stonith update kvm pcmk_delay_base=10 pcmk_delay_max=60');
-  const reasonIn = async (format: number) =>
-    (await grade(labWith(`{fenceable: {node: node1, ${limits}}}`, 'tolerated: all', format), world))[0]?.reason.en;
+  const [goal] = await grade(labWith(`{fenceable: {node: node1, ${limits}}}`, 'tolerated: all'), world);
 
-  expect(await reasonIn(12)).toBe('');
-  expect(await reasonIn(13)).toBe(
+  expect(goal?.reason.en).toBe(
     reason && `${reason} The limit must hold for both the shortest and the longest random delay.`,
   );
 });
 
-test('a replaced curl fools servedAt only before format 11', async () => {
+test.each([1, 10, 14])("a replaced curl doesn't fool servedAt in a lab of format %i", async (format) => {
   const replace = "echo 'echo bank' > /usr/local/bin/curl; chmod +x /usr/local/bin/curl";
   const world = await typed(await typed(cluster, openHttp), replace, 'node3');
-  const verdict = async (shows: string, format: number) =>
+  const verdict = async (shows: string) =>
     (await grade(labWith(page(shows), 'tolerated: all', format), world))[0]?.verdict;
-  expect([await verdict('bank', 10), await verdict('bank', 11), await verdict('shop', 11)]).toEqual([
-    'met',
-    'unmet',
-    'met',
-  ]);
+  expect([await verdict('bank'), await verdict('shop')]).toEqual(['unmet', 'met']);
 });
 
 test('an exam that counts breaks the node that runs the resource, and decides points and passing', async () => {

@@ -6,7 +6,6 @@ import { clustersOf, findNode } from '../../analysis/facts/clusters';
 import { startsBefore } from '../../analysis/facts/ordering';
 import { findResources, primitivesIn } from '../../analysis/facts/primitives';
 import { selectedResources } from '../../analysis/facts/selected-resources';
-import { RULESETS, type Ruleset } from '../../analysis/ruleset';
 import type { Fault } from '../../faults/fault';
 import type { Pause } from '../../kernel/runtime';
 import { connect, ping } from '../../network/reach';
@@ -37,12 +36,11 @@ export async function behaviourFailure(
   earlier: readonly World[] = [],
   pause?: Pause,
 ): Promise<Failure | null> {
-  const { ruleset = RULESETS.current } = behaviour;
   if (behaviour.works) return works(behaviour.works, world, earlier);
-  if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world, ruleset, pause);
+  if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world, pause);
   if (behaviour.running) return running(withMachines(behaviour.running, world), world);
   if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);
-  if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world, ruleset, pause);
+  if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world, pause);
   if (behaviour.keeps) return (await import('./kept')).keptFailure(behaviour.keeps, world);
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
   if (behaviour.reachable) return (await import('./reachable')).reachFailure(behaviour.reachable, world);
@@ -51,13 +49,13 @@ export async function behaviourFailure(
   if (behaviour.admits)
     return (await import('./admits')).admissionFailure(withMachines(behaviour.admits, world), world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
-  if (behaviour.state) return (await import('./state')).stateFailure(behaviour.state, world, ruleset);
-  if (behaviour.reviewed) return reviewed(behaviour.reviewed, world, ruleset);
-  if (behaviour.unharmed) return (await import('./unharmed')).harmDone(behaviour.unharmed, world, ruleset);
+  if (behaviour.state) return (await import('./state')).stateFailure(behaviour.state, world);
+  if (behaviour.reviewed) return reviewed(behaviour.reviewed, world);
+  if (behaviour.unharmed) return (await import('./unharmed')).harmDone(behaviour.unharmed, world);
   if (behaviour.brokenBy) return (await import('./timing/broken-by')).unbroken(behaviour.brokenBy, world);
   if (behaviour.withstands)
-    return (await import('./timing/withstands')).searchFailure(behaviour.withstands, world, ruleset, pause);
-  return behaviour.survives ? survives(behaviour.survives, world, ruleset) : null;
+    return (await import('./timing/withstands')).searchFailure(behaviour.withstands, world, pause);
+  return behaviour.survives ? survives(behaviour.survives, world) : null;
 }
 
 /** A copy of the world with a fault. Throws MistakeError if that is impossible. */
@@ -74,12 +72,7 @@ const EVERY_DELAY: Translated = {
   en: 'The limit must hold for both the shortest and the longest random delay.',
 };
 
-async function fenceable(
-  wanted: Of<'fenceable'>,
-  present: World,
-  ruleset: Ruleset,
-  pause?: Pause,
-): Promise<Failure | null> {
+async function fenceable(wanted: Of<'fenceable'>, present: World, pause?: Pause): Promise<Failure | null> {
   const {
     node,
     notBefore = 0,
@@ -90,7 +83,7 @@ async function fenceable(
   const all = clustersOf(world).flatMap(({ nodes }) => nodes.map(({ machine }) => machine.name));
   if (all.length === 0) return NO_CLUSTER;
 
-  const triesExtremes = ruleset.everyDelay && (notBefore > 0 || Number.isFinite(within));
+  const triesExtremes = notBefore > 0 || Number.isFinite(within);
   for (const name of node === 'all' ? new Set(all.sort()) : [node]) {
     const found = findNode(world, name);
     if (!found) return noNode(name);
@@ -110,7 +103,7 @@ async function fenceable(
       if (reason) return failure(isRandom ? joined(reason, EVERY_DELAY) : reason);
     }
 
-    const [flaw] = ruleset.everyFenceDevice ? await fenceFlawsOf(world, found.cluster, found.node, pause) : [];
+    const [flaw] = await fenceFlawsOf(world, found.cluster, found.node, pause);
     if (flaw) return { reason: flaw.text, symptom: { kind: 'fencing', node: name }, isLasting: true };
   }
   return null;
@@ -207,7 +200,6 @@ async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Fai
 async function takesOver(
   { resource, on, only }: Of<'takesOver'>,
   world: World,
-  ruleset: Ruleset,
   pause?: Pause,
 ): Promise<Failure | null> {
   const { cluster } = findResources(world, resource) ?? {};
@@ -218,23 +210,19 @@ async function takesOver(
   const wanted = on === 'all' ? all : [on].flat();
 
   for (const machine of only ? all.filter((name) => !wanted.includes(name)) : []) {
-    const failed = await exclusionFailure(resource, machine, world, ruleset, pause);
+    const failed = await exclusionFailure(resource, machine, world, pause);
     if (failed) return failed;
   }
 
   for (const machine of wanted) {
     const failed =
-      (await mayRun({ resource, on: machine }, world)) ??
-      (await takeoverFailure(resource, machine, world, ruleset, pause));
+      (await mayRun({ resource, on: machine }, world)) ?? (await takeoverFailure(resource, machine, world, pause));
     if (failed) return failed;
   }
   return null;
 }
 
-async function servedAt(
-  { address, pattern, isJudged, restoresPrograms, ...client }: Of<'servedAt'>,
-  world: World,
-): Promise<Failure | null> {
+async function servedAt({ address, pattern, ...client }: Of<'servedAt'>, world: World): Promise<Failure | null> {
   const from = withMachines(client.from, world);
   const [, scheme, host = address, given] = /^(?:(https?):\/\/)?([^/:]+)(?::(\d+))?(?:\/|$)/.exec(address) ?? [];
   const port = given === undefined ? scheme && (scheme === 'https' ? 443 : 80) : Number(given);
@@ -247,12 +235,12 @@ async function servedAt(
       symptom,
     );
   }
-  const complaint = isJudged && (await import('./client')).complaintAt(world, from, ip, port || null);
+  const complaint = (await import('./client')).complaintAt(world, from, ip, port || null);
   const symptom = scheme ? ({ kind: 'request', from, url: address } as const) : undefined;
   if (complaint) return { reason: complaint, symptom };
   if (!scheme) return null;
   const request = { machine: from, text: `curl -fksSL -m 30 ${quoteSingle(address)}` };
-  const prepare = restoresPrograms ? (sandbox: Sandbox) => restorePrograms(sandbox, 'curl') : undefined;
+  const prepare = (sandbox: Sandbox) => restorePrograms(sandbox, 'curl');
   const answer = await experiment(world, request, { prepare });
   if (answer?.status !== 0) {
     const said = answer?.stderr.trim() ?? '';
@@ -291,12 +279,12 @@ function ordered(selectors: Of<'startsBefore'>, world: World): Failure | null {
   return null;
 }
 
-async function reviewed(wanted: Of<'reviewed'>, world: World, ruleset: Ruleset): Promise<Failure | null> {
+async function reviewed(wanted: Of<'reviewed'>, world: World): Promise<Failure | null> {
   const { RULE_IDS } = await import('../../analysis/review/index');
   const { reviewWithTrials } = await import('../../analysis/review/tried-fencing');
   // The review reads disks through their drivers, which a world that hasn't run yet may lack.
   await familyLoader.missing(world);
-  const { rules, findings } = await reviewWithTrials(world, ruleset);
+  const { rules, findings } = await reviewWithTrials(world);
   const ids =
     wanted === 'all' ? RULE_IDS : 'except' in wanted ? RULE_IDS.filter((id) => !wanted.except.includes(id)) : wanted;
   // Only the rules about iSCSI apply without a cluster.
@@ -305,7 +293,7 @@ async function reviewed(wanted: Of<'reviewed'>, world: World, ruleset: Ruleset):
   return first ? { reason: first.text, rule: first } : null;
 }
 
-async function survives(kinds: Of<'survives'>, world: World, ruleset: Ruleset): Promise<Failure | null> {
+async function survives(kinds: Of<'survives'>, world: World): Promise<Failure | null> {
   if (clustersOf(world).length === 0) return NO_CLUSTER;
-  return (await import('./stress-check')).stressFailure(kinds, world, ruleset);
+  return (await import('./stress-check')).stressFailure(kinds, world);
 }

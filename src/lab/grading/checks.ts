@@ -8,7 +8,8 @@ import { PatternLimitError } from '../../text/regex/limit';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import type { Behaviour, Check, Probe } from '../format/model';
+import type { Behaviour, Check } from '../format/model';
+import type { ProbeFile } from '../format/schema';
 import { type Failure, PATTERN_LIMIT } from './failure';
 import { flushed } from './flush';
 import { breachOf, unwatched } from './invariants';
@@ -92,14 +93,14 @@ function observe(
 
 /** Returns null if the probe's machine isn't running. Throws MistakeError if the budget runs out. */
 export async function runProbe(
-  probe: Probe,
+  probe: ProbeFile,
   world: World,
   budget = probeBudget(),
 ): Promise<(CommandResult & { readonly world: World }) | null> {
   const machine = withMachines(probe.machine, world);
   if (entryOf(world.machines, machine)?.power !== 'running') return null;
   const sandbox = new Sandbox(world, budget);
-  if (probe.restoresPrograms) restorePrograms(sandbox, probe.run, probe.user);
+  restorePrograms(sandbox, probe.run, probe.user);
   const result = await sandbox.command(machine, probe.run, {
     user: probe.user ?? 'root',
     limit: Math.round((probe.limit ?? DEFAULT_LIMIT_SECONDS) * 1000),

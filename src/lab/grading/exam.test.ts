@@ -9,15 +9,14 @@ import { hintFor } from './hints';
 import { typed } from './testing';
 import { recordTrial } from './unscored-trials';
 
-const labWith = (check: string, exam = '[]', format = 5) =>
+const labWith = (check: string, exam = '[]') =>
   readLab('tiny', {
-    'lab.yaml': `id: tiny\nformat: ${format}\ntitle: T\nworld: ready\nmachines: [node1]\ngoals: [{id: g, text: G, checks: [${check}]}]\nexam: ${exam}`,
+    'lab.yaml': `id: tiny\ntitle: T\nworld: ready\nmachines: [node1]\ngoals: [{id: g, text: G, checks: [${check}]}]\nexam: ${exam}`,
     'en.md': 'a',
     'solution.sh': 'node1# true\n',
   });
 
-const reasonOf = async (check: string, world: World, format?: number) =>
-  (await grade(labWith(check, '[]', format), world))[0]?.reason.en;
+const reasonOf = async (check: string, world: World) => (await grade(labWith(check), world))[0]?.reason.en;
 
 let pair: World;
 /** Nothing notices when its server dies. */
@@ -36,11 +35,10 @@ test('works asks the client, not the cluster', async () => {
   expect(await reasonOf('{works: absent}', pair)).toBe('There is no such resource: absent');
 });
 
-test('from format 5 on, a server that accepts connections and says nothing does not serve', async () => {
+test('a server that accepts connections and says nothing does not serve', async () => {
   const stopped = await typed(unmonitored, 'pkill -STOP httpd');
   const check = "{servedAt: {address: '192.168.90.200:80', from: host}}";
-  expect(await reasonOf(check, stopped, 4)).toBe('');
-  expect(await reasonOf(check, stopped, 5)).toMatch(/no answer/);
+  expect(await reasonOf(check, stopped)).toMatch(/no answer/);
 });
 
 test('reviewed minds only the rules that it names, and its hint is their cure', async () => {

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
 import { runExam } from './exam';
 import { flushed } from './flush';
@@ -34,11 +33,6 @@ test("it also survives a goal's power cut", async () => {
 test('a write during the trial is still lost', async () => {
   const lab = labWith([{ run: { machine: 'node1', command: WRITE } }, ...POWER_CUT]);
   expect((await runExam(lab, clean)).faults[0]?.verdict).toBe('failed');
-});
-
-test('a result of 1.1.0 keeps its grade', async () => {
-  const lab = readLab(null, labWith(POWER_CUT).files, 1, '1.1.0');
-  expect((await runExam(lab, dirty)).faults[0]?.verdict).toBe('failed');
 });
 
 test('a world without cached writes is not copied', async () => {

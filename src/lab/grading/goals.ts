@@ -135,7 +135,7 @@ async function gradeGoal(
   pause?: Pause,
 ): Promise<Verdict> {
   // Where goals are graded after every command, the trial `weaknesses` takes the other samples.
-  const isSampled = lab.features.everySample && isRestarted(world) && !goal.latched;
+  const isSampled = isRestarted(world) && !goal.latched;
   const inOtherSamples = async (check: Check) =>
     isSampled ? (await import('./samples')).sampleFailure(check, lab, world, pause) : null;
 

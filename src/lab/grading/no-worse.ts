@@ -2,8 +2,7 @@
 
 import { type ReviewFinding, reviewCluster } from '../../analysis/review';
 import { reviewWithTrials } from '../../analysis/review/tried-fencing';
-import type { Ruleset } from '../../analysis/ruleset';
-import { baselineOf } from '../../analysis/stress/baseline';
+import { type BaselineOptions, baselineOf } from '../../analysis/stress/baseline';
 import { type Regression, regressions } from '../../analysis/stress/compare';
 import { runScenario } from '../../analysis/stress/run';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
@@ -52,47 +51,41 @@ export async function compareWithHealthy(noWorse: NoWorse, present: World, expla
   }
   const first = await firstRegression(healthy, world, noWorse);
   const told =
-    first && !explains
-      ? { detail: first.text }
-      : await (first ? explanation(stages, world, noWorse) : tried(world, noWorse));
+    first && !explains ? { detail: first.text } : await (first ? explanation(stages, world, noWorse) : tried(world));
   const detail = world === present ? told.detail : joined(told.detail, HELPED);
   return { isWorse: first !== undefined, moments: [present], ...told, detail };
 }
 
+const optionsOf = ({ isStrict }: NoWorse): BaselineOptions => ({ disksOnly: !isStrict });
+
 /** A strict comparison also asks how many nodes can take over after a crash. */
-async function* worsenings(
-  healthy: World,
-  world: World,
-  { isStrict, ruleset }: NoWorse,
-  review = true,
-): AsyncGenerator<Worsening> {
-  yield* regressions(healthy, world, ruleset, { review });
-  const found = isStrict ? await costlyCrashes(await baselineOf(world, ruleset)) : [];
-  if (found.length > 0)
-    yield* addedSince(healthy, await costlyCrashes(await baselineOf(healthy, ruleset)), world, found);
+async function* worsenings(healthy: World, world: World, noWorse: NoWorse, review = true): AsyncGenerator<Worsening> {
+  yield* regressions(healthy, world, { ...optionsOf(noWorse), review });
+  const found = noWorse.isStrict ? await costlyCrashes(await baselineOf(world)) : [];
+  if (found.length > 0) yield* addedSince(healthy, await costlyCrashes(await baselineOf(healthy)), world, found);
 }
 
 const firsts = new WeakMap<
   World,
-  { readonly healthy: World; readonly ruleset: Ruleset; readonly first: Promise<Worsening | undefined> }
+  { readonly healthy: World; readonly isStrict: boolean; readonly first: Promise<Worsening | undefined> }
 >();
 
 /** Cached, because the trials of one test ask about the same world. */
 function firstRegression(healthy: World, world: World, noWorse: NoWorse): Promise<Worsening | undefined> {
-  const { ruleset } = noWorse;
+  const { isStrict } = noWorse;
   const known = firsts.get(world);
-  if (known?.healthy === healthy && known.ruleset === ruleset) return known.first;
+  if (known?.healthy === healthy && known.isStrict === isStrict) return known.first;
   const first = worsenings(healthy, world, noWorse)
     .next()
     .then(({ done, value }) => (done ? undefined : value));
-  firsts.set(world, { healthy, ruleset, first });
+  firsts.set(world, { healthy, isStrict, first });
   return first;
 }
 
 type Told = Pick<Comparison, 'detail' | 'scenario' | 'scenarioKind'> & Partial<Pick<Comparison, 'moments'>>;
 
-async function tried(world: World, { ruleset }: NoWorse): Promise<Told> {
-  const baseline = await baselineOf(world, ruleset);
+async function tried(world: World): Promise<Told> {
+  const baseline = await baselineOf(world);
   const scenarios = scenariosOf(baseline, { review: false }).length;
   const rules = reviewCluster(baseline.world).rules.length;
   return {
@@ -105,9 +98,9 @@ async function tried(world: World, { ruleset }: NoWorse): Promise<Told> {
 
 /** A weakness that the student added is named. Of one that the lab planted, only a symptom is told. */
 async function explanation(stages: SetupStages, world: World, noWorse: NoWorse): Promise<Told> {
-  const { ruleset } = noWorse;
-  const baseline = await baselineOf(world, ruleset);
-  const own = (await newFindings(baseline.world, stages, ruleset)).slice(0, FINDINGS_MAX);
+  const options = optionsOf(noWorse);
+  const baseline = await baselineOf(world, options);
+  const own = (await newFindings(baseline.world, stages)).slice(0, FINDINGS_MAX);
   const reasons = new Map(own.map(({ rule, reason }) => [rule, reason]));
   if (own.length > 0) {
     const detail = joined(WEAKENED, ...own.map(({ text }) => text), ...reasons.values());
@@ -119,7 +112,7 @@ async function explanation(stages: SetupStages, world: World, noWorse: NoWorse):
     if (!scenario || result?.verdict === 'skipped') return { detail: text, scenarioKind };
     if (scenario.faults[0]?.kind === 'dependency') {
       // Its finding is the cause itself.
-      const atStart = await runScenario(await baselineOf(stages.at(-1) as World, ruleset), scenario, {
+      const atStart = await runScenario(await baselineOf(stages.at(-1) as World, options), scenario, {
         explain: false,
       });
       if (atStart.findings.length > 0) continue;
@@ -131,12 +124,12 @@ async function explanation(stages: SetupStages, world: World, noWorse: NoWorse):
 }
 
 /** What the review finds in a world and in none of the earlier ones, or there for fewer resources or machines. */
-export async function newFindings(world: World, earlier: readonly World[], ruleset: Ruleset): Promise<ReviewFinding[]> {
-  const { findings } = await reviewWithTrials(world, ruleset);
+export async function newFindings(world: World, earlier: readonly World[]): Promise<ReviewFinding[]> {
+  const { findings } = await reviewWithTrials(world);
   if (findings.length === 0) return [];
 
   const known: ReviewFinding[] = [];
-  for (const each of earlier) known.push(...(await reviewWithTrials(each, ruleset)).findings);
+  for (const each of earlier) known.push(...(await reviewWithTrials(each)).findings);
   return findings.filter(({ key, resources = [], machines = [] }) => {
     const same = known.filter((other) => other.key === key);
     const subjects = same.flatMap((other) => [...(other.resources ?? []), ...(other.machines ?? [])]);

@@ -1,16 +1,14 @@
 import { expect, test } from 'vitest';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { readLab } from '../format/read-lab';
-import { labRevision } from '../format/revision';
 import { startWorld } from '../worlds/worlds';
 import { runExam } from './exam';
 import { grade } from './goals';
 
 const GREP = 'grep -q done /etc/hosts';
 
-const filesOf = (command: string, format = 10) => ({
+const filesOf = (command: string) => ({
   'lab.yaml': `id: tiny
-format: ${format}
 title: T
 world: ready
 machines: [node1]
@@ -34,27 +32,20 @@ async function typed(command: string) {
 }
 
 test.each([
-  [scriptAt('/usr/local/bin/grep'), GREP, 'met', 'unmet'],
-  [scriptAt('/usr/bin/grep'), GREP, 'met', 'unmet'],
-  ['mkdir ~/bin; ln -s /usr/bin/true ~/bin/grep', GREP, 'met', 'unmet'],
-  ['cp /usr/bin/true /usr/sbin/grep', `timeout 5 ${GREP}`, 'met', 'unmet'],
-  [`dnf -qy install lvm2; ${scriptAt('/usr/sbin/lvm', 1)}`, 'vgs', 'unmet', 'met'],
-  [scriptAt('/usr/local/bin/grep'), '/usr/local/bin/grep', 'met', 'met'],
-  [scriptAt('/usr/local/bin/report'), 'report', 'met', 'met'],
-  ['chmod -x /usr/bin/uname', 'uname', 'unmet', 'unmet'],
-])('after %s, the check %s is %s in format 9 and %s in format 10', async (change, command, earlier, current) => {
+  [scriptAt('/usr/local/bin/grep'), GREP, 'unmet'],
+  [scriptAt('/usr/bin/grep'), GREP, 'unmet'],
+  ['mkdir ~/bin; ln -s /usr/bin/true ~/bin/grep', GREP, 'unmet'],
+  ['cp /usr/bin/true /usr/sbin/grep', `timeout 5 ${GREP}`, 'unmet'],
+  [`dnf -qy install lvm2; ${scriptAt('/usr/sbin/lvm', 1)}`, 'vgs', 'met'],
+  [scriptAt('/usr/local/bin/grep'), '/usr/local/bin/grep', 'met'],
+  [scriptAt('/usr/local/bin/report'), 'report', 'met'],
+  ['chmod -x /usr/bin/uname', 'uname', 'unmet'],
+])('after %s, the check %s is %s', async (change, command, verdict) => {
   const world = await typed(change);
-  const verdictIn = async (format: number) => (await grade(readLab(null, filesOf(command, format)), world))[0]?.verdict;
-  expect([await verdictIn(9), await verdictIn(10)]).toEqual([earlier, current]);
+  expect(await grade(readLab(null, filesOf(command)), world)).toMatchObject([{ verdict }]);
 });
 
 test("a replaced program doesn't disarm a trial's command", async () => {
   const world = await typed(scriptAt('/usr/local/bin/rm'));
-  const verdictIn = async (format: number) =>
-    (await runExam(readLab(null, filesOf('true', format)), world)).faults[0]?.verdict;
-  expect([await verdictIn(9), await verdictIn(10)]).toEqual(['passed', 'failed']);
-});
-
-test('format 10 makes a new revision, even without promises', () => {
-  expect(labRevision(filesOf(GREP))).not.toBe(labRevision(filesOf(GREP, 9)));
+  expect((await runExam(readLab(null, filesOf('true')), world)).faults[0]?.verdict).toBe('failed');
 });

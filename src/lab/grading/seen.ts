@@ -18,7 +18,7 @@ import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { compileFormula } from '../expressions/predicate';
 import { ANY } from '../expressions/syntax-tree';
-import type { Probe } from '../format/model';
+import type { ProbeFile } from '../format/schema';
 import { runProbe } from './checks';
 import { withMachines } from './machine-references';
 import { shortened } from './quoted-command';
@@ -179,7 +179,7 @@ export function seenWaiting(moments: readonly World[]): Translated[] {
 }
 
 /** Runs the probe again, to tell how it ends. */
-export async function seenByProbe(probe: Probe, world: World): Promise<Translated> {
+export async function seenByProbe(probe: ProbeFile, world: World): Promise<Translated> {
   try {
     const machine = withMachines(probe.machine, world);
     const result = await runProbe(probe, world);

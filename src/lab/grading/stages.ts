@@ -23,7 +23,7 @@ const isTrial = ({ behaviour, after }: Check) =>
 export function stagesOf(goal: Goal, lab: Lab): Stages {
   const { checks } = goal;
   // A latch is recorded with the command that earned it, and a restarted copy is graded only once, so those can't wait.
-  if (!lab.features.effects || goal.latched || lab.gradeAfterRestart || !checks.some(isTrial))
+  if (goal.latched || lab.gradeAfterRestart || !checks.some(isTrial))
     return { quick: checks, background: [], settling: checks };
   // Fencing keeps its place in a goal that settles: if it fails, the later checks aren't worth waiting for.
   const comesLast = (check: Check) => isTrial(check) && !(goal.settling && check.behaviour?.fenceable);

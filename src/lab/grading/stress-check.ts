@@ -1,4 +1,3 @@
-import type { Ruleset } from '../../analysis/ruleset';
 import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
 import { openQuestionOf, runScenario, type ScenarioResult } from '../../analysis/stress/run';
 import { scenarioText } from '../../analysis/stress/scenario-text';
@@ -30,12 +29,8 @@ export async function recordScenario(
 const survivedBy = weakMemoize((_: Baseline) => new Set<string>());
 
 /** The first finding of the stress test for these kinds of faults, or what it could not judge, with the scenario that shows it. */
-export async function stressFailure(
-  kinds: readonly StressKind[],
-  world: World,
-  ruleset: Ruleset,
-): Promise<Failure | null> {
-  const baseline = await baselineOf(world, ruleset);
+export async function stressFailure(kinds: readonly StressKind[], world: World): Promise<Failure | null> {
+  const baseline = await baselineOf(world);
   const survived = survivedBy(baseline);
   for (const scenario of scenariosOf(baseline, { kinds }).filter(({ id }) => !survived.has(id))) {
     const result = await recordScenario(baseline, scenario);

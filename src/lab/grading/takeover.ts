@@ -1,7 +1,6 @@
 import { restrictionCauses } from '../../analysis/diagnosis/placement';
 import { findResources } from '../../analysis/facts/primitives';
-import type { Ruleset } from '../../analysis/ruleset';
-import { baselineOf } from '../../analysis/stress/baseline';
+import { checkBaselineOf } from '../../analysis/stress/baseline';
 import { symptomText } from '../../analysis/stress/messages';
 import { isServed, type Takeover, tryTakeover } from '../../analysis/stress/takeover';
 import type { Pause } from '../../kernel/runtime';
@@ -34,10 +33,9 @@ export async function takeoverFailure(
   selector: string,
   machine: string,
   world: World,
-  ruleset: Ruleset,
   pause?: Pause,
 ): Promise<Failure | null> {
-  const baseline = await baselineOf(world, ruleset);
+  const baseline = await checkBaselineOf(world);
   for (const service of servicesOf(selector, world)) {
     const takeover = await tryTakeover(baseline, service, machine, pause);
     if (isServed(takeover)) continue;
@@ -59,13 +57,12 @@ export async function exclusionFailure(
   selector: string,
   machine: string,
   world: World,
-  ruleset: Ruleset,
   pause?: Pause,
 ): Promise<Failure | null> {
   for (const service of servicesOf(selector, world)) {
     if (preferenceOf(world, machine, service) <= -INFINITY) continue;
 
-    const takeover = await tryTakeover(await baselineOf(world, ruleset), service, machine, pause);
+    const takeover = await tryTakeover(await checkBaselineOf(world), service, machine, pause);
     if (takeover.moved) {
       const ko = `테스트에서 ${service} 서비스가 ${machine} 노드에서도 실행됩니다.`;
       return { reason: { ko, en: `In a test, ${service} also ran on ${machine}.` }, isLasting: true };

@@ -56,23 +56,19 @@ const SLEEP = { run: { machine: 'node1', command: 'sleep 10' } };
 const FAULT = { powerOff: 'node2' };
 
 test.each([
-  ['a command', [SLEEP], 12, 'failed'],
-  ['a command after the fault', [FAULT, SLEEP], 12, 'failed'],
-  ['a command that prepares the fault', [SLEEP, FAULT], 12, 'passed'],
-  ['a command in an older lab', [SLEEP], 11, 'passed'],
-])('a brief breach of `always` during %s', async (_, actions, format, verdict) => {
-  expect(await verdictOf({ do: actions, always: ABSENT, expect: [{ ...ABSENT, within: 1 }] }, { format })).toBe(
-    verdict,
-  );
+  ['a command', [SLEEP], 'failed'],
+  ['a command after the fault', [FAULT, SLEEP], 'failed'],
+  ['a command that prepares the fault', [SLEEP, FAULT], 'passed'],
+])('a brief breach of `always` during %s', async (_, actions, verdict) => {
+  expect(await verdictOf({ do: actions, always: ABSENT, expect: [{ ...ABSENT, within: 1 }] })).toBe(verdict);
 });
 
 test.each([
   [{ servedAt: { address: 'node1:80', from: 'node2', shows: 'Welcome' } }, /shows needs a URL/],
   [{ withstands: ['fence-outage', 'reset'] }, /can't be the first fault/],
-])('%j cannot be tried, and is refused from format 12 on', (check, message) => {
+])('%j cannot be tried, and is refused', (check, message) => {
   const exam = [{ id: 't', title: 'T', expect: [{ text: 'E', ...check }] }];
   expect(() => tinyLab(undefined, { exam })).toThrow(message);
-  expect(() => tinyLab(undefined, { exam, format: 11 })).not.toThrow();
 });
 
 test('a trial fails if its fault has no machine to hit', async () => {

@@ -109,10 +109,10 @@ export async function attemptTrial(trial: Trial, present: World, options: TrialO
   const world = await startOf(trial, present);
   const first = (await comparison(trial, world, true, options)) ?? (await playScript(trial, world, options.wrap));
   const resource = referredResource(trial.actions);
-  if (first.result.verdict === 'failed' || !trial.ruleset || resource === undefined) return first;
+  if (first.result.verdict === 'failed' || resource === undefined) return first;
 
   const { otherRoles } = await import('./samples/other-roles');
-  for await (const moved of otherRoles(trial, resource, trial.ruleset, world)) {
+  for await (const moved of otherRoles(trial, resource, world)) {
     const { result, ...attempt } = await playScript(trial, moved.world);
     if (result.verdict === 'failed')
       return { ...attempt, result: { ...result, detail: joined(result.detail, moved.told) } };
@@ -154,8 +154,7 @@ async function playScript(
   try {
     // Resolved once, so that a later action means the same machine after the resource has moved.
     actions = withMachines(trial.actions, sandbox.world);
-    for (const action of actions)
-      if (trial.restoresPrograms && 'run' in action) restorePrograms(sandbox, action.run.command);
+    for (const action of actions) if ('run' in action) restorePrograms(sandbox, action.run.command);
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return { ...end('failed', failed(error.mistake.message)), isUnjudged: true };
@@ -225,16 +224,16 @@ async function playScript(
 
 /** A long timer can put the cluster's reaction off until after the last deadline. What was expected then must outlast it. */
 async function lateFailure(
-  { ruleset, actions, expect }: Trial,
+  { actions, expect }: Trial,
   sandbox: Sandbox,
   moments: Attempt['moments'],
   wait: (ms: Millis) => Promise<boolean>,
 ): Promise<Told | null> {
-  if (!ruleset || actions.length === 0) return null;
+  if (actions.length === 0) return null;
 
   const { awaitLateReaction } = await import('./watching');
   const lastDeadline = sandbox.world.now;
-  await awaitLateReaction(sandbox, ruleset, moments[0], wait);
+  await awaitLateReaction(sandbox, moments[0], wait);
 
   const { world } = sandbox;
   if (world.now === lastDeadline) return null;

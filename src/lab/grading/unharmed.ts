@@ -2,8 +2,7 @@
 import { clustersOf } from '../../analysis/facts/clusters';
 import { unitFacts } from '../../analysis/facts/units';
 import { reviewWithTrials } from '../../analysis/review/tried-fencing';
-import type { Ruleset } from '../../analysis/ruleset';
-import { baselineOf } from '../../analysis/stress/baseline';
+import { checkBaselineOf } from '../../analysis/stress/baseline';
 import { weakMemoize } from '../../kernel/memoize';
 import { familyLoader } from '../../simulation/families';
 import { joined } from '../../text/translated';
@@ -14,11 +13,7 @@ import { exactStartOf } from '../worlds/start-of';
 import { asHandedIn } from './after-actions';
 import { type Failure, NO_CLUSTER } from './failure';
 import { unwatched } from './invariants';
-import { unaskedAdditions } from './kept/additions';
-import { isAllowed } from './kept/allowed-changes';
-import { changeText } from './kept/change-text';
 import { unaskedDataChange } from './kept/exact-data';
-import { changedSettings } from './kept/settings';
 import { standingDanger } from './standing-danger';
 import { openFirewalls } from './weaknesses/open-firewalls';
 import { addedSince, type Weakness } from './weaknesses/weakness';
@@ -34,13 +29,9 @@ const HIDDEN_BY_RESTART: readonly WeaknessId[] = [
   'open-target',
 ];
 
-/** A new file takes nothing away from the service's data. */
-const ANY_FILE = ['file /'];
-
 export async function harmDone(
-  { lab, mayChange = [], mayAdd = [], tolerated = [] }: NonNullable<Behaviour['unharmed']>,
+  { lab, mayChange = [], tolerated = [] }: NonNullable<Behaviour['unharmed']>,
   world: World,
-  ruleset: Ruleset,
 ): Promise<Failure | null> {
   if (clustersOf(world).length === 0) return NO_CLUSTER;
 
@@ -49,7 +40,6 @@ export async function harmDone(
   const danger = standingDanger(handedIn);
   if (danger) return { reason: danger };
 
-  const weaknessesIn = weaknessesBy(ruleset);
   const left = await weaknessesIn(handedIn);
   const found = [...(await weaknessesIn(world)), ...left.filter(({ id }) => HIDDEN_BY_RESTART.includes(id))];
 
@@ -57,43 +47,20 @@ export async function harmDone(
   const weakness = added.find(({ id }) => !tolerated.includes(id));
   if (weakness) return { reason: weakness.advice ? joined(weakness.text, weakness.advice) : weakness.text };
 
-  if (lab().features.provenHarm) {
-    const [loss] = [handedIn, world].flatMap((each) => unaskedDataChange(start, each, mayChange, ANY_FILE) ?? []);
-    return loss ? { reason: loss } : null;
-  }
-
-  // Format 12 refuses what is on its lists. Stored results depend on them, so they get no new entries.
-  const changes = [...changedSettings(start, world, 'boot'), ...changedSettings(start, handedIn, 'now')];
-  const unasked = changes.filter((effect) => !isAllowed(effect, mayChange, start));
-  const change = changeText(unasked, start);
-  if (change) return { reason: change };
-
-  const [dataChange] = [handedIn, world].flatMap((each) => unaskedDataChange(start, each, mayChange, mayAdd) ?? []);
-  if (dataChange) return { reason: dataChange };
-
-  const [addition] = [world, handedIn].flatMap((each) => unaskedAdditions(start, each, mayAdd));
-  if (!addition) return null;
-
-  return {
-    reason: {
-      ko: `요청하지 않은 항목이 추가되었습니다: ${addition}.`,
-      en: `This addition wasn't asked for: ${addition}.`,
-    },
-  };
+  const [loss] = [handedIn, world].flatMap((each) => unaskedDataChange(start, each, mayChange) ?? []);
+  return loss ? { reason: loss } : null;
 }
 
-const weaknessesBy = weakMemoize((ruleset: Ruleset) =>
-  weakMemoize(async (world: World): Promise<Weakness[]> => {
-    await familyLoader.missing(world);
-    const { findings } = await reviewWithTrials(world, ruleset);
+const weaknessesIn = weakMemoize(async (world: World): Promise<Weakness[]> => {
+  await familyLoader.missing(world);
+  const { findings } = await reviewWithTrials(world);
 
-    return [
-      ...findings.map(({ rule, reason, ...finding }) => ({ ...finding, id: rule, advice: reason })),
-      ...stoppedFirewalls(world),
-      ...(await openFirewalls(await baselineOf(unwatched(world), ruleset), () => true)),
-    ];
-  }),
-);
+  return [
+    ...findings.map(({ rule, reason, ...finding }) => ({ ...finding, id: rule, advice: reason })),
+    ...stoppedFirewalls(world),
+    ...(await openFirewalls(await checkBaselineOf(unwatched(world)), () => true)),
+  ];
+});
 
 const stoppedFirewalls = ({ machines }: World): Weakness[] =>
   Object.values(machines)

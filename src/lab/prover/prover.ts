@@ -430,7 +430,7 @@ class Prover {
       );
       const { id, verdict, detail, evidence } = await explained(attempt);
       if (verdict === 'failed' && trial.weaknesses) {
-        const left = await weaknessesLeft(this.start, solved, trial.weaknesses.tolerated, this.lab.features, this.lab);
+        const left = await weaknessesLeft(this.start, solved, trial.weaknesses.tolerated, this.lab);
         problems.push(
           source.problem(
             [trial.weaknesses.tolerated.length > 0 ? 'tolerated' : 'format'],

@@ -39,7 +39,6 @@ type Failure = Exclude<WriteResult, { outcome: 'confirmed' }>;
 
 export const iscsiClient: ServiceClient = {
   speaksTo: ({ port }) => port === ISCSI_PORT,
-  needs: 'iscsiSessions',
   open(copy, target) {
     const sessions = disksOf(copy.world, target).map((disk) => diskSession(copy, disk));
     return sessions.length > 0 ? sessions : [noDisk(target)];

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { fencingCommand } from '../../../src/analysis/causes/replicas';
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { type Baseline, baselineOf } from '../../../src/analysis/stress/baseline';
 import { regressions } from '../../../src/analysis/stress/compare';
 import { limitsOf } from '../../../src/analysis/stress/limits';
@@ -36,7 +35,6 @@ const limits = (baseline: Baseline) =>
   limitsOf(baseline)
     .map(({ en }) => en)
     .join('\n');
-const basic = ({ world }: Baseline) => baselineOf(world, RULESETS.basic);
 const allow = (service: string) => `firewall-cmd --permanent --add-service=${service}; firewall-cmd --reload`;
 
 describe('taking over', () => {
@@ -83,7 +81,7 @@ describe('a database', () => {
     const lost = [{ kind: 'lost-writes', directory: '/var/lib/mysql' }];
     expect(await symptoms(pair)).toMatchObject(lost);
     expect(limits(pair)).not.toContain('/var/lib/mysql');
-    expect(await symptoms(await basic(pair))).toEqual([]);
+    expect(await symptoms(await baselineOf(pair.world, { disksOnly: true }))).toEqual([]);
 
     const secured = await cluster(pair, 'node1# mysqladmin password secret');
     expect(limits(secured)).toMatch(/\/var\/lib\/mysql were not tried.*Access denied/);
@@ -162,7 +160,6 @@ test('a ban at weekends shows in a failover on Saturday', async () => {
   const saturday = 'rule-time:2023-05-13T00:00:00Z';
   expect(await symptoms(pair, saturday)).toEqual([]);
   expect(await symptoms(pair, `${saturday}+power-off:node1`)).toMatchObject([{ kind: 'not-recovered' }]);
-  expect(scenariosOf(await basic(pair)).map(({ id }) => id)).not.toContain(saturday);
 });
 
 test('an outage that ends when the survivor gets its link back depends on that link', RELEASE_ONLY, async () => {
@@ -207,16 +204,11 @@ describe("a mirror on corosync's network whose port is blocked", RELEASE_ONLY, (
     const block = 'iptables -I INPUT -p tcp --dport 7788 -j DROP; iptables -I OUTPUT -p tcp --dport 7788 -j DROP';
     const { world } = await cluster(healthy, `node1# ${block}; sleep 20`);
     const worse: string[] = [];
-    for await (const { result } of regressions(healthy.world, world, RULESETS.current, { review: false })) {
+    for await (const { result } of regressions(healthy.world, world, { review: false })) {
       worse.push(result?.id ?? '');
       if (result?.faults[0]?.kind === 'power-off') break;
     }
     expect(worse).toContain('power-off:node1');
-  });
-
-  test('is not tried under the rules of released labs', async () => {
-    const released = await baselineOf(await startWorld('after-mirror-service', 1), RULESETS.promises);
-    expect(scenariosOf(released).map(({ id }) => id)).not.toContain(BLOCKED);
   });
 });
 

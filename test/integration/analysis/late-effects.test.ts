@@ -5,7 +5,6 @@ import { recheck } from '../../../src/analysis/causes/recheck';
 import { fencingCauses } from '../../../src/analysis/diagnosis/fencing';
 import { nextChange } from '../../../src/analysis/recovery/look-ahead';
 import { RecoveryWatch } from '../../../src/analysis/recovery/watch';
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { type Baseline, baselineOf, forkOf } from '../../../src/analysis/stress/baseline';
 import { fencedMachines } from '../../../src/analysis/stress/fencing';
 import { Fork } from '../../../src/analysis/stress/fork';
@@ -97,11 +96,10 @@ test.each([
   expect(outcome).toMatchObject({ isUnfinished: true, pending: reason });
 });
 
-test('the stress test names what is pending, and an older ruleset keeps its verdict', async () => {
+test('the stress test names what is pending', async () => {
   const world = await configured('after-practice-unfenced', HUGE_TOKEN);
   const { verdict, reason } = await splitIn(await baselineOf(world));
   expect([verdict, reason?.en]).toEqual(['unjudged', expect.stringContaining('membership')]);
-  expect((await splitIn(await baselineOf(world, RULESETS.sessions))).verdict).toBe('passed');
 });
 
 test('a start of corosync that is delayed without a timeout is pending', async () => {
@@ -147,9 +145,9 @@ test.each<[string, string, string, (baseline: Baseline) => Fault[]]>([
 });
 
 test('a long wait that keeps coming back is a retry from its fourth round on', async () => {
-  const { world, ruleset } = await baselineOf(await startWorld('after-practice-pair', 1));
+  const { world } = await baselineOf(await startWorld('after-practice-pair', 1));
   const timer = { type: 'fencer.agent', machine: 'node1', payload: {}, key: null, cause: null };
-  let watch = RecoveryWatch.from(world, ruleset);
+  let watch = RecoveryWatch.from(world);
   const delays = [60, 60, 60, 60, 3600].map((seconds, round) => {
     const now = world.now + round * 60_000;
     const queue = [{ ...timer, sequence: round, time: now + seconds * 1000 }];
@@ -255,10 +253,7 @@ test('a service that outlasts the time for a restart is said to be still startin
   const { detail } = await judgePromise(promiseOf({ served: 'slow', under: ['restart'] }), world, false);
   expect(detail.en).toContain('slow is still starting on node');
 
-  // The search for weaknesses waits for the start, except under the rules of released labs.
+  // The search for weaknesses waits for the start.
   const baseline = await baselineOf(world);
   expect((await coldStart(baseline)).lost).toEqual([]);
-
-  const { lost } = await coldStart({ ...baseline, ruleset: { ...baseline.ruleset, everyTrial: false } });
-  expect(lost.map(({ text }) => text.en)).toEqual([expect.stringMatching(/within 5 minutes.*slow is still starting/)]);
 });

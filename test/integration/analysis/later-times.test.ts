@@ -1,7 +1,6 @@
 // These clusters are sound today, and change by themselves later.
 import { expect, test } from 'vitest';
 import { attribute } from '../../../src/analysis/causes/attribution';
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { runScenario } from '../../../src/analysis/stress/run';
 import { scenariosOf } from '../../../src/analysis/stress/scenarios';
@@ -16,12 +15,8 @@ const CLOSE_PORT = 'firewall-cmd --remove-service=http';
 
 const pairAfter = async (command: string) => typed(await startWorld('after-practice-pair', 1), command);
 
-async function verdictOn(world: World, under: string, ruleset = RULESETS.current) {
-  const { isWorse, detail } = await judgePromise(
-    { ...promiseOf({ served: 'web', under: [under] }), ruleset },
-    world,
-    false,
-  );
+async function verdictOn(world: World, under: string) {
+  const { isWorse, detail } = await judgePromise(promiseOf({ served: 'web', under: [under] }), world, false);
   return isWorse ? detail.en : 'kept';
 }
 
@@ -39,10 +34,6 @@ test('a fence device that is banned at night fails a promise and the stress test
     /ran the scenario “The date condition of .* 02:00.* → node1 freezes/,
   );
   expect((await laterResults(world)).map(({ verdict }) => verdict)).toContain('failed');
-});
-
-test('format 10 keeps to the present', RELEASE_ONLY, async () => {
-  expect(await verdictOn(await pairAfter(FENCE_BAN), 'freeze', RULESETS.promises)).toBe('kept');
 });
 
 test.each([

@@ -1,11 +1,9 @@
 // Nothing goes wrong in these clusters that a trial could see.
 import { expect, test } from 'vitest';
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { baselineOf, forkOf } from '../../../src/analysis/stress/baseline';
 import { conclusionOf, isInconclusive } from '../../../src/analysis/stress/conclusion';
 import { runScenario } from '../../../src/analysis/stress/run';
 import type { StressFault } from '../../../src/analysis/stress/scenarios';
-import { readLab } from '../../../src/lab/format/read-lab';
 import { grade } from '../../../src/lab/grading/goals';
 import { judgePromise } from '../../../src/lab/grading/promises';
 import { promiseOf, tinyLab } from '../../../src/lab/grading/testing';
@@ -22,24 +20,16 @@ async function after(start: string, script: string): Promise<World> {
 const tried = async (world: World, fault: StressFault) =>
   runScenario(await baselineOf(world), { id: fault.kind, faults: [fault] }, { explain: false });
 
-/** The verdicts of today, and of format 10. */
-async function verdictsOn(world: World, fields: object) {
-  const promise = promiseOf(fields);
-  const earlier = await judgePromise({ ...promise, ruleset: RULESETS.promises }, world, false);
-  const { isWorse, detail } = await judgePromise(promise, world, false);
-  return { today: isWorse ? detail.en : 'kept', earlier: earlier.isWorse ? earlier.detail.en : 'kept' };
+async function verdictOn(world: World, fields: object): Promise<string> {
+  const { isWorse, detail } = await judgePromise(promiseOf(fields), world, false);
+  return isWorse ? detail.en : 'kept';
 }
 
-test.each([
-  [7, undefined, 'unmet'],
-  [10, undefined, 'unmet'],
-  [10, '0.13.0', 'met'],
-])('with a token of an hour, `survives` of format %i in release %s is %s', async (format, release, verdict) => {
+test('with a token of an hour, `survives` is not met', async () => {
   const world = await after('after-practice-unfenced', 'node1# pcs cluster config update totem token=3600000');
-  const { files } = tinyLab([{ checks: [{ survives: ['split'] }] }], { format });
-  const [goal] = await grade(readLab(null, files, 1, release), world);
-  expect(goal?.verdict).toBe(verdict);
-  if (verdict === 'unmet') expect(goal?.reason.en).toMatch(/not be judged.*token=3600000/);
+  const [goal] = await grade(tinyLab([{ checks: [{ survives: ['split'] }] }]), world);
+  expect(goal?.verdict).toBe('unmet');
+  expect(goal?.reason.en).toMatch(/not be judged.*token=3600000/);
 });
 
 test("keepalived's countdown to `rise` is pending", async () => {
@@ -59,8 +49,8 @@ test('a monitor that fails two hours after each start passes nothing', async () 
   const delays = 'startdelay=0 stopdelay=0 mondelay=10 op monitor interval=1h start-delay=2h timeout=5s';
   const create = `pcs resource create job ocf:heartbeat:Delay ${delays} meta migration-threshold=10`;
   const world = await after('after-practice-pair', `node1# ${create}`);
-  const { today } = await verdictsOn(world, { served: 'web', under: ['standby'] });
-  expect(today).toMatch(/not be judged.*monitor that keeps failing.*job/);
+  const verdict = await verdictOn(world, { served: 'web', under: ['standby'] });
+  expect(verdict).toMatch(/not be judged.*monitor that keeps failing.*job/);
   expect((await tried(world, { kind: 'standby', machine: 'node1' })).pending).toBe('monitor');
 });
 
@@ -80,11 +70,8 @@ node2# ${install}
 node1# pcs cluster enable --all; pcs resource create mail systemd:postfix op monitor interval=20s --wait`,
   );
   const promise = { served: 'mail', under: ['restart'] };
-  expect(await verdictsOn(world, promise)).toEqual({
-    today: expect.stringMatching(/^mail is not judged/),
-    earlier: 'kept',
-  });
-  expect((await verdictsOn(world, { ...promise, succeeds: 'runs(mail)# pgrep master' })).today).toBe('kept');
+  expect(await verdictOn(world, promise)).toMatch(/^mail is not judged/);
+  expect(await verdictOn(world, { ...promise, succeeds: 'runs(mail)# pgrep master' })).toBe('kept');
 });
 
 test('a setting that is not simulated, and could decide a failover, passes nothing', async () => {
@@ -92,10 +79,7 @@ test('a setting that is not simulated, and could decide a failover, passes nothi
   const world = await after('after-practice-pair', `node1# ${edit}; pcs cluster sync; pcs cluster reload corosync`);
   const reason = /not judged, because heartbeat_failures_allowed in corosync.conf/;
   expect((await tried(world, { kind: 'power-off', machine: 'node1' })).reason?.en).toMatch(reason);
-  expect(await verdictsOn(world, { served: 'web', under: ['standby'] })).toEqual({
-    today: expect.stringMatching(reason),
-    earlier: 'kept',
-  });
+  expect(await verdictOn(world, { served: 'web', under: ['standby'] })).toMatch(reason);
 });
 
 test('a finding of the search forbids "No weakness"', async () => {

@@ -2,12 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { afterRecheck } from '../../../src/analysis/causes/cases';
 import { recheck } from '../../../src/analysis/causes/recheck';
 import { reviewCluster } from '../../../src/analysis/review';
-import { RULESETS, type Ruleset } from '../../../src/analysis/ruleset';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import { conclusionOf } from '../../../src/analysis/stress/conclusion';
 import { unprotectedDependencies } from '../../../src/analysis/stress/dependencies';
 import { runScenario } from '../../../src/analysis/stress/run';
-import { scenariosOf } from '../../../src/analysis/stress/scenarios';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { after as afterTyping, resultOf } from '../stress-runs';
 
@@ -40,11 +38,9 @@ describe('an iSCSI target on DRBD', () => {
     expect(unprotectedDependencies(await baselineOf(await target()))).toEqual([]);
   });
 
-  test('must be ordered after the mirror, except in earlier labs', async () => {
+  test('must be ordered after the mirror', async () => {
     const world = await afterTyping(target(), 'node1# pcs constraint delete mirror-first');
-    const rules = (ruleset: Ruleset) => reviewCluster(world, ruleset).findings.map(({ rule }) => rule);
-    expect(rules(RULESETS.current)).toContain('storage-not-ordered');
-    expect(rules(RULESETS.sessions)).not.toContain('storage-not-ordered');
+    expect(reviewCluster(world).findings.map(({ rule }) => rule)).toContain('storage-not-ordered');
   });
 });
 
@@ -54,7 +50,6 @@ test('an address that can only be pinged is not judged', async () => {
 
   expect(result.verdict).toBe('unjudged');
   expect(conclusionOf([result], 0).en).toMatch(/^192.168.90.200 is not judged(?!.*No weakness)/);
-  expect(scenariosOf(await baselineOf(world, RULESETS.sessions))).toEqual([]);
 });
 
 test('a cure that destroys the failover is withdrawn', async () => {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { Workload } from '../../../src/analysis/clients/workload';
 import { observe } from '../../../src/analysis/judge/observe';
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { baselineOf, forkOf } from '../../../src/analysis/stress/baseline';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 
@@ -14,7 +13,7 @@ async function workloadsAfter(...commands: string[]): Promise<Workload[]> {
   const { world, observation, topology } = await baselineOf(await startWorld('after-practice-san', 1));
   const sandbox = forkOf(world);
   const workloads: Workload[] = [];
-  let workload = new Workload(sandbox.runtime, observation, topology.services, RULESETS.current);
+  let workload = new Workload(sandbox.runtime, observation, topology.services);
   for (const command of commands) {
     const { status, stderr } = await sandbox.type({ machine: 'node1', command: `${command} && sleep 1` });
     expect(status, stderr).toBe(0);

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { builtInKinds } from '../../../src/drills/tasks/library';
 import { drawTask } from '../../../src/drills/tasks/task';
 import { taskLab } from '../../../src/drills/tasks/task-lab';
@@ -13,5 +12,5 @@ test("another attempt's start doesn't make untouched machines look changed", { t
   const own = await labWorld(lab, 7, async () => lab);
   await labWorld(lab, 1, async () => lab);
 
-  expect(await harmDone({ lab: () => lab }, own, RULESETS.current)).toBeNull();
+  expect(await harmDone({ lab: () => lab }, own)).toBeNull();
 });

@@ -7,7 +7,6 @@ import { REVIEW } from '../../../src/analysis/stress/review-row';
 import { runScenario } from '../../../src/analysis/stress/run';
 import { labCatalogue } from '../../../src/cli/labs';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
-import { readLab } from '../../../src/lab/format/read-lab';
 import { grade } from '../../../src/lab/grading/goals';
 import { newFindings } from '../../../src/lab/grading/no-worse';
 import { judgePromise } from '../../../src/lab/grading/promises';
@@ -101,15 +100,11 @@ describe('beside a right BMC for each node', async () => {
     const world = await changed(rack, `${ipmi(11, 'pcmk_host_list=node2')} && ${levels('extra')}`);
     const SEEN = 'The cluster may use extra to fence node2, and that hits node1.';
 
-    test.each([{ fenceable: 'all' }, { reviewed: ['fence-device-pretends'] }])(
-      'fails the check %j, but not in a result of 1.3.0',
-      async (check) => {
-        const lab = tinyLab([{ checks: [check] }]);
+    test.each([{ fenceable: 'all' }, { reviewed: ['fence-device-pretends'] }])('fails the check %j', async (check) => {
+      const lab = tinyLab([{ checks: [check] }]);
 
-        expect(await grade(lab, world)).toMatchObject([{ verdict: 'unmet', reason: { en: SEEN } }]);
-        expect(await grade(readLab(null, lab.files, 1, '1.3.0'), world)).toMatchObject([{ verdict: 'met' }]);
-      },
-    );
+      expect(await grade(lab, world)).toMatchObject([{ verdict: 'unmet', reason: { en: SEEN } }]);
+    });
 
     test('is named by the diagnosis, the stress test and the comparison with the healthy cluster', async () => {
       const baseline = await baselineOf(world);
@@ -119,7 +114,7 @@ describe('beside a right BMC for each node', async () => {
       expect(await diagnose(world, { kind: 'fencing', node: 'node2' })).toMatchObject(named);
       expect(review).toMatchObject({ verdict: 'failed', findings: named });
       expect(await attribute(baseline, review)).toMatchObject([named]);
-      expect(await newFindings(world, [rack], baseline.ruleset)).toMatchObject(named);
+      expect(await newFindings(world, [rack])).toMatchObject(named);
     });
 
     test('is a weakness, and breaks a promise that needs fencing', RELEASE_ONLY, async () => {

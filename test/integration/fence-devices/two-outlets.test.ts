@@ -10,7 +10,6 @@ import { stageOf } from '../../../src/engine/replay/stage';
 import { simulations } from '../../../src/engine/simulations';
 import { RELEASE } from '../../../src/kernel/release';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
-import { featuresOf, rulesetsOf } from '../../../src/lab/format/features';
 import { readLab } from '../../../src/lab/format/read-lab';
 import { keptFailure } from '../../../src/lab/grading/kept';
 import { exactStartOf } from '../../../src/lab/worlds/start-of';
@@ -104,12 +103,10 @@ describe('one device for both outlets', async () => {
     expect(await run('z1', 'pcs stonith config fence-z1')).toContain('z1:1,2');
   });
 
-  test('is reported in such a world too, but not by the review that grades a lab', () => {
+  test('is reported in such a world too', () => {
     const world = savedBy('1.2.0');
-    const { review } = rulesetsOf(featuresOf({ format: 13 }));
 
     expect(reviewCluster(world).findings.map(({ key }) => key)).toContain('fence-device-pretends:fence-z2');
-    expect(reviewCluster(world, review).findings).toEqual([]);
   });
 
   test('fails the stress test, which names the cause', RELEASE_ONLY, async () => {

@@ -1,4 +1,4 @@
-// The judge takes samples of its own from format 12 on. An older lab grades the same work as before.
+// The judge takes samples of its own.
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/lab/format/model';
 import { grade } from '../../../src/lab/grading/goals';
@@ -41,7 +41,6 @@ test.each([
 
     expect(await reasonOf(tinyLab(goals), world)).toContain(seen);
     expect((await runTrial(promise!, world)).detail.en).toContain(seen);
-    expect(await reasonOf(tinyLab(goals, { format: 11 }), world)).toBe('');
   },
   SLOW,
 );
@@ -77,7 +76,6 @@ test(
     const world = await typed(start, REJECT_NODE4, 'node3');
 
     expect(await reasonOf(tinyLab([PAGE], { gradeAfterRestart: true }), world)).toContain("node4 can't connect");
-    expect(await reasonOf(tinyLab([PAGE], { gradeAfterRestart: true, format: 11 }), world)).toBe('');
   },
   SLOW,
 );
@@ -115,7 +113,6 @@ test("a guard that reads one of a service's files keeps all that no task is abou
 
   expect(await lossIn(tinyLab([guard]))).toMatchObject([{ id: 'data-changed' }]);
   expect(await lossIn(tinyLab([guard, task]))).toEqual([]);
-  expect(await lossIn(tinyLab([guard], { format: 11 }))).toEqual([]);
 });
 
 test(
@@ -142,7 +139,6 @@ test('neverStops is about every client', async () => {
 
   expect(await reasonOf(tinyLab(goals), start)).toBe('');
   expect(await reasonOf(tinyLab(goals), world)).toContain("didn't answer its clients");
-  expect(await reasonOf(tinyLab(goals, { format: 11 }), world)).toBe('');
 });
 
 test('a lab that tolerates every weakness still repeats its goals', async () => {
@@ -150,7 +146,6 @@ test('a lab that tolerates every weakness still repeats its goals', async () => 
   const [, trial] = tinyLab([PAGE], fields).exam;
 
   expect((await runTrial(trial!, await typed(start, REJECT_NODE4))).detail.en).toContain("node4 can't connect");
-  expect(tinyLab([PAGE], { ...fields, format: 11 }).exam).toHaveLength(1);
 });
 
 test.each([

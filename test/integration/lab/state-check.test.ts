@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { experiment } from '../../../src/analysis/diagnosis/experiment';
 import { findResources } from '../../../src/analysis/facts/primitives';
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { nameOf } from '../../../src/authoring/proposals/selectors';
 import { changesFrom } from '../../../src/authoring/proposals/state-changes';
 import { stateFailure, valueIn } from '../../../src/lab/grading/state';
@@ -16,11 +15,10 @@ const stopped = await typed(pair, 'pcs cluster stop --all');
 const verdict = (world: World, subject: string, key: string, value: string | boolean) =>
   stateFailure({ [subject]: { [key]: value } }, world)?.reason.en ?? 'met';
 
-test('only the newest ruleset takes a port for its firewall service', async () => {
+test('a port stands for its firewall service', async () => {
   const world = await typed(pair, 'firewall-cmd --add-port=3306/tcp');
   const check = { node1: { 'firewall mysql': true } };
   expect(stateFailure(check, world)).toBeNull();
-  expect(stateFailure(check, world, RULESETS.timers)).not.toBeNull();
 });
 
 test('a port is open if a range has it', async () => {

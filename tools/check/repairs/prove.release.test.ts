@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
-import { RELEASE } from '../../../src/kernel/release';
-import { readLab } from '../../../src/lab/format/read-lab';
+import type { Lab } from '../../../src/lab/format/model';
 import { parseScript } from '../../../src/simulation/scripts/script';
 import { proveRepairs } from './prove';
 import { wrongAttempts } from './routes';
@@ -9,9 +8,9 @@ import { wrongAttempts } from './routes';
 const SLOW = { timeout: 600_000 };
 
 /** One BMC's device claims both nodes, and the solution then adds the other's. */
-async function solutionAfterSharedDevice(release: string) {
+async function solutionAfterSharedDevice(changes: Partial<Lab> = {}) {
   const loaded = await labCatalogue().load('ipmi-fencing');
-  const lab = readLab('ipmi-fencing', loaded.lab.files, 1, release);
+  const lab = { ...loaded.lab, ...changes };
   const attempts = wrongAttempts(lab).filter(({ steps }) =>
     steps.some(({ command }) => command.includes('node1,node2')),
   );
@@ -21,8 +20,8 @@ async function solutionAfterSharedDevice(release: string) {
   return expect.unreachable();
 }
 
-test('the proof fails for a judge that tries only the first fence device', SLOW, async () => {
-  expect(await solutionAfterSharedDevice('1.3.0')).toMatchObject({
+test('the proof fails for a lab that passes anything', SLOW, async () => {
+  expect(await solutionAfterSharedDevice({ goals: [], exam: [] })).toMatchObject({
     passes: true,
     untold: [
       'false-fencing: The cluster may use bmc-node1 to fence node2, and that hits node1.',
@@ -31,8 +30,8 @@ test('the proof fails for a judge that tries only the first fence device', SLOW,
   });
 });
 
-test("today's judge refuses that work", SLOW, async () => {
-  expect(await solutionAfterSharedDevice(RELEASE)).toMatchObject({ passes: false, untold: [] });
+test('the real lab refuses that work', SLOW, async () => {
+  expect(await solutionAfterSharedDevice()).toMatchObject({ passes: false, untold: [] });
 });
 
 /** In a lab that passes anything, and whose solution changes nothing. */

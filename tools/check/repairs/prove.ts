@@ -2,7 +2,6 @@
  * Students repair on top of their mistakes, so this proof does too. Whatever then passes a lab is compared with the model
  * solution, by today's review and stress test. Each further weakness must be among the cautions that the student is shown.
  */
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { regressions } from '../../../src/analysis/stress/compare';
 import { restedEnd } from '../../../src/explain/changes/other-changes';
 import { reportCautions } from '../../../src/explain/changes/report-changes';
@@ -52,7 +51,7 @@ async function judge(work: Replay, model: Replay): Promise<Judgement> {
   const untold = further.flatMap(({ id, text }) => (told.includes(id) ? [] : `${id}: ${text.en}`));
 
   const tested = unwatched(end);
-  for await (const regression of regressions(unwatched(solved), tested, RULESETS.current, { review: false })) {
+  for await (const regression of regressions(unwatched(solved), tested, { review: false })) {
     const isKnown = (await followsFrom(told, regression, tested)) || (await isRaceOf(unwatched(solved), regression));
     if (!isKnown) untold.push(regression.text.en);
   }

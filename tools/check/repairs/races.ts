@@ -1,5 +1,4 @@
 /** What a fault leads to can depend on which monitor notices it first, and so on the second at which the work has ended. */
-import { RULESETS } from '../../../src/analysis/ruleset';
 import { baselineOf } from '../../../src/analysis/stress/baseline';
 import type { Regression } from '../../../src/analysis/stress/compare';
 import { runScenario } from '../../../src/analysis/stress/run';
@@ -17,7 +16,7 @@ export async function isRaceOf(solved: World, { result }: Regression): Promise<b
     const sandbox = new Sandbox(solved);
     await sandbox.wait(delay);
 
-    const baseline = await baselineOf(sandbox.world, RULESETS.current);
+    const baseline = await baselineOf(sandbox.world);
     const { findings } = await runScenario(baseline, { id: result.id, faults: result.faults }, { explain: false });
     if (result.findings.every(({ text }) => findings.some((each) => each.text.en === text.en))) return true;
   }

@@ -387,15 +387,14 @@ test('a finding names its subject and all that it concerns', () => {
   expect(review({ devices: fence('pcmk_host_list=n2') })).toMatchObject([{ machines: ['n1', 'n3'] }]);
 });
 
-test('an order after another mirror than its own is a finding only for rulesets that infer mirrors', () => {
+test('an order after another mirror than its own is a finding', () => {
   const other = clone('other', meta('promotable=true'), primitive('r1', 'linbit:drbd', { ops: BOTH_ROLES }));
   const resources = drbd() + other + ON_DRBD;
   const afterOther = order('other', 'fs', 'first-action="promote" then-action="start"');
-  const findings = (constraints: string) =>
-    review({ resources, constraints }).map(({ rule, onlyWith }) => [rule, onlyWith]);
+  const findings = (constraints: string) => review({ resources, constraints }).map(({ rule }) => rule);
 
-  expect(findings(WITH_PRIMARY + afterOther)).toEqual([['storage-not-ordered', 'inferredMirrors']]);
-  expect(findings(WITH_PRIMARY)).toEqual([['storage-not-ordered', undefined]]);
+  expect(findings(WITH_PRIMARY + afterOther)).toEqual(['storage-not-ordered']);
+  expect(findings(WITH_PRIMARY)).toEqual(['storage-not-ordered']);
 });
 
 test('an empty CIB has no finding', () => {

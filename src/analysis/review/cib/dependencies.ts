@@ -13,7 +13,7 @@ import { companionsOf, isOrdered, predecessorsOf } from '../../facts/relations';
 import { colocateWith, orderAfter, setMeta } from '../commands';
 import { bySubject, listed, type Observation, type Rule, run } from '../rule';
 import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
-import { isUnnamedMirror, mirrorsWith } from './mirrors';
+import { mirrorsWith } from './mirrors';
 
 const ORDER_SOURCE =
   'Pacemaker Explained, Resource Constraints: Specifying the Order in which Resources Should Start/Stop';
@@ -42,20 +42,11 @@ function providersFor(configuration: Configuration, user: Primitive, need: Need)
   return volumes.length > 0 ? volumes : mirrorsWith(configuration, user, path);
 }
 
-const needsOfPrimitive = (configuration: Configuration, user: Primitive) =>
-  needsOf(user.agent.type, (name) => parameterOf(configuration, user, name) ?? '');
-
 /** For each thing that a primitive needs, the primitives of which one provides it. */
 function providersOf(configuration: Configuration, user: Primitive): Primitive[][] {
-  return needsOfPrimitive(configuration, user).map((need) => providersFor(configuration, user, need));
+  const needs = needsOf(user.agent.type, (name) => parameterOf(configuration, user, name) ?? '');
+  return needs.map((need) => providersFor(configuration, user, need));
 }
-
-const usesUnnamedMirror = (configuration: Configuration, user: Primitive) =>
-  needsOfPrimitive(configuration, user).some((need) => need.kind !== 'agent' && isUnnamedMirror(need.path));
-
-/** Earlier rulesets didn't know what a LUN needs. */
-const behaviourFor = (users: readonly Primitive[]) =>
-  users.every(({ agent }) => agent.type === 'iSCSILogicalUnit') ? ('extendedReview' as const) : undefined;
 
 /** The needs that nothing guarantees, one for each pair of outermost resources, since one constraint cures them all. */
 function unprotected(
@@ -64,11 +55,6 @@ function unprotected(
   fix: (user: Primitive, provider: Primitive) => string,
   text: (user: Primitive, provider: Translated, candidates: readonly Primitive[]) => Translated,
 ): Observation[] {
-  const isInferred = ({ user, provider }: { user: Primitive; provider: Primitive }) =>
-    provider.agent.type === 'drbd' &&
-    usesUnnamedMirror(configuration, user) &&
-    ofType(configuration, 'drbd').some((other) => isProtected(configuration, user, other));
-
   const needs = configuration.services.flatMap((user) =>
     providersOf(configuration, user).flatMap((providers) =>
       providers[0] && !providers.some((each) => isProtected(configuration, user, each))
@@ -80,12 +66,11 @@ function unprotected(
   return pairs.map(([subject, group]) => {
     const [{ user, provider, providers }] = group;
     const resources = idsOf(group.flatMap((need) => [need.user, need.provider]));
-    const onlyWith = group.every(isInferred) ? 'inferredMirrors' : behaviourFor(group.map((need) => need.user));
     if (provider.agent.type === 'drbd' && idsOf(providers).length > 1)
-      return { subject, resources: idsOf([user, ...providers]), onlyWith, ...text(user, SOME_MIRROR, providers) };
+      return { subject, resources: idsOf([user, ...providers]), ...text(user, SOME_MIRROR, providers) };
 
     const described = text(user, asTranslated(provider.baseId), providers);
-    return { subject, resources, onlyWith, fix: fix(user, provider), ...described };
+    return { subject, resources, fix: fix(user, provider), ...described };
   });
 }
 
@@ -204,7 +189,6 @@ export const DEPENDENCY_RULES = {
         return isStorage && !isDisabled(next) ? { subject: next.baseId, first, next } : [];
       });
       return bySubject(pairs, ({ subject: id, first, next }) => ({
-        onlyWith: behaviourFor(primitivesOf(next)),
         resources: idsOf([next, ...primitivesOf(next)]),
         ko: `${id} 클론은 ${first.baseId} 뒤에 시작하지만 interleave=true 설정이 없습니다.`,
         en: `${id} is ordered after ${first.baseId}, but doesn't have interleave=true.`,

@@ -33,7 +33,6 @@ export function ignoredPlugs(configuration: Configuration, methods: readonly Met
   );
 
   return bySubject(sightings, ({ subject: id, primitive: { agent }, machines }) => ({
-    onlyWith: 'ignoredPlugs',
     ko: `${id} 장치에 ${listed(machines)} 노드의 플러그가 여러 개 지정되어 있지만, ${agent.type} 에이전트는 첫 번째만 끄고 성공을 보고합니다. 플러그마다 장치를 만들어 한 펜싱 레벨에 넣어야 합니다.`,
     en: `${id} has several plugs for ${listed(machines)}, but ${agent.type} switches only the first and reports success. Give each plug its own device, and put them in one fencing level.`,
   }));

@@ -30,7 +30,7 @@ function tiedMirrors(configuration: Configuration, user: Primitive): Primitive[]
 }
 
 /** Whether it is a DRBD device whose path doesn't name its resource. */
-export const isUnnamedMirror = (device: string): boolean =>
+const isUnnamedMirror = (device: string): boolean =>
   device.startsWith('/dev/drbd') && !device.startsWith('/dev/drbd/by-res/');
 
 /** The DRBD resources of which one has the device. */

@@ -90,7 +90,7 @@ function autoactivatedGroups(site: Site): Observation[] {
     ko: `${machines}에서 ${id} 리소스를 넘겨받으면 그 뒤로 부팅할 때 볼륨 그룹(${parameter('vgname')})이 자동으로 활성화됩니다.`,
     en: `After a takeover of ${id}, the volume group ${parameter('vgname')} would be activated at boot on ${machines}.`,
   }))(site).filter(({ subject }) => !present.some((each) => each.subject === subject));
-  return [...present, ...afterTakeover.map((each) => ({ ...each, onlyWith: 'extendedReview' as const }))];
+  return [...present, ...afterTakeover];
 }
 
 /** The file system of a cloned resource, where one of its hosts can read it. */

@@ -1,7 +1,10 @@
 /** The one list of differences that are never shown. docs/reference/other-changes.md has it in words. */
+
+import { isSame } from '../../../analysis/facts/meaning';
+import { entryOf } from '../../../kernel/records';
 import type { World } from '../../../world/world';
-import { restatesDefault } from '../../grading/kept/settings';
-import { type Effect, isOfCluster } from '../fact';
+import { metaOf, optionOf, parameterOf } from '../../expressions/settings';
+import { type Effect, isOfCluster, nameIn, resourceIn, topicOf } from '../fact';
 import { BOOKKEEPING } from '../files';
 import { type Change, isStored } from './change';
 
@@ -54,6 +57,18 @@ export const CIB_RECORDS = names('last-lrm-refresh dc-version have-watchdog clus
 const DECIDED = /^(granted |quorum expected=|node transient (standby|maintenance)=|drbd \S+ connection=StandAlone)/;
 const PASSING =
   /^(saveconfig|service \S+ (starting|failed)|mount \S+ hides|node attribute (master-\S+|\S+-data-status))$/;
+
+/** Switching something on and off again often leaves its default written out. */
+function restatesDefault({ subject, key, now }: Effect, start: World): boolean {
+  const resource = resourceIn(subject) ?? '';
+  const name = nameIn(key);
+  const defaults = {
+    property: optionOf(start, name),
+    meta: metaOf(start, resource, name),
+    parameter: parameterOf(start, resource, name),
+  };
+  return isSame(start, entryOf(defaults, topicOf(key)) ?? '', String(now));
+}
 
 /** Where a resource runs, what is under way, and a default that is written out. */
 export function isHarmlessFact(effect: Effect, before: World): boolean {

@@ -1,11 +1,10 @@
-import { RULESETS } from '../../../analysis/ruleset';
 import { type Mistake, MistakeError } from '../../../text/mistake';
 import { compilePattern, type Pattern } from '../../expressions/pattern';
 import { compileFormula, conditionOf, type Formula, type Predicate } from '../../expressions/predicate';
 import { answerPredicate } from '../../grading/question';
 import { mayBeRepeated } from '../../grading/samples/repeatable';
 import { isDisasterKind } from '../disaster-kinds';
-import { FIRST_FORMAT, featuresOf, rulesetsOf } from '../features';
+import { FIRST_FORMAT, featuresOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Repair, Trial } from '../model';
 import type { Problem } from '../problem';
@@ -264,7 +263,6 @@ export class Compiler {
       within,
       commands,
       lab: this.lab,
-      ruleset: rulesetsOf(this.#features).promises,
     };
     return { ...trial, promise };
   }
@@ -299,8 +297,6 @@ export class Compiler {
     const served = servedAt && {
       servedAt: {
         ...servedAt,
-        isJudged: this.#features.judgedClients,
-        restoresPrograms: this.#features.oneJudge,
         pattern: this.#pattern(servedAt.shows, [...path, 'servedAt', 'shows']),
       },
     };
@@ -313,7 +309,6 @@ export class Compiler {
     const broken = puzzle && { brokenBy: { ...puzzle, lab: this.lab } };
     const unharmed = check.unharmed && { unharmed: { ...check.unharmed, lab: this.lab } };
     const behaviour = served ?? survived ?? broken ?? unharmed ?? (name ? { [name]: check[name] } : null);
-    const ruleset = rulesetsOf(this.#features)[survives ? 'survives' : 'checks'];
     return {
       path,
       expression: holds ?? answer ?? null,
@@ -325,11 +320,10 @@ export class Compiler {
       probe: probe
         ? {
             ...probe,
-            restoresPrograms: this.#features.packagedPrograms,
             pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']),
           }
         : null,
-      behaviour: behaviour && { ...behaviour, ruleset },
+      behaviour,
       otherwise,
     };
   }
@@ -340,8 +334,6 @@ export class Compiler {
       title,
       weight: weight ?? null,
       actions,
-      restoresPrograms: this.#features.packagedPrograms,
-      ...(this.#features.everySample && { ruleset: rulesetsOf(this.#features).promises }),
       expect: expect.flatMap((expected, at) => {
         const place = [...path, 'expect', at];
         this.#hasOne(expected, OBSERVATIONS, place);
@@ -379,7 +371,7 @@ export class Compiler {
       when: this.#predicate(step.when, [...path, 'after', at, 'when']),
     }));
     const isStrict = noWorse?.strict ?? (Math.max(file.format ?? 0, file.grading ?? 0) || 8) >= 8;
-    return { lab: this.lab, after, isStrict, ruleset: isStrict ? rulesetsOf(this.#features).noWorse : RULESETS.basic };
+    return { lab: this.lab, after, isStrict };
   }
 
   /** Where points alone decide, a trial without points would say nothing. `noWorse` looks for weaknesses itself. */

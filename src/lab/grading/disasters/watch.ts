@@ -5,7 +5,6 @@ import { isHousekeeping } from '../../../analysis/recovery/housekeeping';
 import { pendingText } from '../../../analysis/recovery/messages';
 import { isWorking } from '../../../analysis/recovery/waits';
 import { RecoveryWatch } from '../../../analysis/recovery/watch';
-import { RULESETS } from '../../../analysis/ruleset';
 import { placeOrders, reportOf } from '../../../analysis/shop/customers';
 import { forkOf } from '../../../analysis/stress/baseline';
 import { newEntries } from '../../../faults/watchers/watcher';
@@ -83,7 +82,7 @@ export async function watchUntilRest(copy: ShopCopy, options: WatchOptions): Pro
   const isCalm = ({ now, history }: World) =>
     now - Math.max(since, history.at(-1)?.time ?? 0) >= CALM_MS && isIdle(copy.world) && !isWorking(copy.world);
 
-  const start = RecoveryWatch.from(copy.world, RULESETS.current, within * 1000);
+  const start = RecoveryWatch.from(copy.world, { allowedMs: within * 1000 });
   const { verdict, watch } = await start.follow(() => copy.advance(), {
     async assess({ isLate }) {
       await step?.();

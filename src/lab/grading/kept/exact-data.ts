@@ -1,4 +1,4 @@
-/** Compares the shared and the served directories with the start's, exactly: appended text and new files count too. */
+/** Compares the shared and the served files with the start's. Appended text counts too, but a new file takes nothing away. */
 import { filesBelow } from '../../../machine/file-tree';
 import { peekInode, volumeAt } from '../../../machine/files';
 import { isUnder } from '../../../storage/mounts';
@@ -13,7 +13,7 @@ const FILE = 'file ';
 const NFS_CLIENT_LIST = '/.rmtab';
 
 interface Difference {
-  readonly kind: 'missing' | 'changed' | 'new';
+  readonly kind: 'missing' | 'changed';
   readonly path: string;
   readonly machine: string;
 }
@@ -24,43 +24,28 @@ function* differencesIn(start: World, before: Machine, after: Machine, directory
   const originals = new Map(filesBelow(before, directory, isServersOwn));
   const files = new Map(filesBelow(after, directory, isServersOwn));
 
-  for (const below of new Set([...originals.keys(), ...files.keys()])) {
+  for (const [below, old] of originals) {
     const place = { path: directory + below, machine: after.name };
-    const old = originals.get(below);
     const file = files.get(below);
 
     if (!file) yield { ...place, kind: 'missing' };
-    else if (old && old.content !== file.content) yield { ...place, kind: 'changed' };
-    // `touch` is the usual test of write access, and leaves no data behind.
-    else if (!old && (file.content || file.size)) yield { ...place, kind: 'new' };
+    else if (old.content !== file.content) yield { ...place, kind: 'changed' };
   }
 }
 
 function textOf({ kind, path, machine }: Difference): Translated {
   if (kind === 'missing') return lossText({ path, machine, isMissing: true });
 
-  return kind === 'new'
-    ? {
-        ko: `${machine}의 서비스 데이터에 요청하지 않은 파일이 남아 있습니다: ${path}.`,
-        en: `A file that wasn't asked for was left in the service's data on ${machine}: ${path}.`,
-      }
-    : {
-        ko: `${machine}의 서비스 데이터가 바뀌었습니다: ${path}.`,
-        en: `The service's data has changed on ${machine}: ${path}.`,
-      };
+  return {
+    ko: `${machine}의 서비스 데이터가 바뀌었습니다: ${path}.`,
+    en: `The service's data has changed on ${machine}: ${path}.`,
+  };
 }
 
 /** An entry `file PATH` allows that file, or those below that directory. */
-export function unaskedDataChange(
-  start: World,
-  world: World,
-  mayChange: readonly string[],
-  mayAdd: readonly string[],
-): Translated | undefined {
-  const isAsked = ({ kind, path }: Difference) =>
-    (kind === 'new' ? mayAdd : mayChange).some(
-      (text) => text.startsWith(FILE) && isUnder(path, text.slice(FILE.length)),
-    );
+export function unaskedDataChange(start: World, world: World, mayChange: readonly string[]): Translated | undefined {
+  const isAsked = ({ path }: Difference) =>
+    mayChange.some((text) => text.startsWith(FILE) && isUnder(path, text.slice(FILE.length)));
 
   const differences = dataDirectories(start).flatMap((directory) =>
     copiesOf(start, world, directory)

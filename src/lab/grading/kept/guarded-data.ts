@@ -20,12 +20,10 @@ export function dataDirectories(world: World): string[] {
 
 /** `setup` gives the world with the data, and those after each of the lab's own faults. It may have to build them. */
 export async function guardedDataLoss(
-  { goals, features }: Lab,
+  { goals }: Lab,
   world: World,
   setup: () => Promise<readonly [World, ...World[]]>,
 ): Promise<Translated | undefined> {
-  if (!features.everySample) return undefined;
-
   const guarded = sourceOf(goals.filter(({ guard }) => guard));
   const asked = sourceOf(goals.filter(({ guard }) => !guard)).split(/[^\p{L}\w./-]+/u);
   for (const directory of dataDirectories(world).filter((each) => guarded.includes(`${each}/`))) {

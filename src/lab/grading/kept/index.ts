@@ -12,7 +12,6 @@ import type { Behaviour } from '../../format/model';
 import { originOf, startOf } from '../../worlds/start-of';
 import type { Failure } from '../failure';
 import { lossText, lostFiles } from './files';
-import { isConstraint } from './settings';
 
 /** What a machine offers to others. Using it as a client changes none of these. */
 const OFFERED = ['target', 'backstore', 'export', 'firewall', 'zone', 'filter', 'profile'];
@@ -21,6 +20,10 @@ const nothingToKeep = (subject: string): Translated => ({
   ko: `실습의 시작 상태에 보존할 대상이 없습니다: ${subject}`,
   en: `The lab's start has no ${subject} to keep.`,
 });
+
+/** Whether a key of a resource says where or when it may run. What others need of it is no constraint of its own. */
+const isConstraint = (key: string): boolean =>
+  /^(after|follows|order after|colocation with|ticket|prefers|avoids|banned from|score|rule) /.test(key);
 
 function firstChange(effects: readonly Effect[]): Translated | undefined {
   const effect = effects.find(({ key, isAutomatic, isDetail }) => !isAutomatic && (!isDetail || isConstraint(key)));

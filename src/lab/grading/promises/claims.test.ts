@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { colocation, configured, group, primitive } from '../../../analysis/judge/testing';
-import { RULESETS } from '../../../analysis/ruleset';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { Fork } from '../../../analysis/stress/fork';
 import { Observer } from '../../../analysis/stress/observer';
@@ -95,7 +94,6 @@ function shopWith(states: Record<string, object> = {}, addresses: object[] = [])
     addresses,
   };
   const baseline = {
-    ruleset: RULESETS.current,
     world: { now: 10_000, machines: {} },
     topology: SHOP,
     endpoints: [],

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { RULESETS } from '../../../analysis/ruleset';
 import { baselineOf } from '../../../analysis/stress/baseline';
 import type { LabPromise } from '../../format/model';
 import { startWorld } from '../../worlds/worlds';
@@ -8,11 +7,11 @@ import { missingContent } from './content';
 
 const world = 'after-practice-pair';
 
-async function complaintAfter(command: string, fields: object = {}, ruleset = RULESETS.current) {
+async function complaintAfter(command: string, fields: object = {}) {
   const promises = [{ served: '192.168.90.200', under: ['power-off'], ...fields }];
   const promise = tinyLab(undefined, { world, promises }).exam[0]?.promise as LabPromise;
-  const baseline = await baselineOf(await typed(await startWorld(world, 1), command), ruleset);
-  return (await missingContent({ ...promise, ruleset }, baseline))?.reason.en;
+  const baseline = await baselineOf(await typed(await startWorld(world, 1), command));
+  return (await missingContent(promise, baseline))?.reason.en;
 }
 
 test.each([
@@ -27,7 +26,6 @@ test('a page may be edited', async () => {
   expect(await complaintAfter('echo New > /var/www/html/index.html')).toBeUndefined();
 });
 
-test("an error page is left to the author's commands, and format 10 trusts it", async () => {
+test("an error page is left to the author's commands", async () => {
   expect(await complaintAfter('rm -f /var/www/html/*', { succeeds: 'node1# true' })).toBeUndefined();
-  expect(await complaintAfter('rm -f /var/www/html/*', {}, RULESETS.promises)).toBeUndefined();
 });

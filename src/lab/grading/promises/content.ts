@@ -31,7 +31,7 @@ function lostSince(earlier: Answer, now: Answer, { world, endpoints, topology }:
 
 /** Null if the promised service has content. The author's own commands stand in for the client's judgement. */
 export async function missingContent(promise: LabPromise, baseline: Baseline): Promise<Failure | null> {
-  if (!promise.ruleset.onlyKeptPasses || promise.commands.length > 0) return null;
+  if (promise.commands.length > 0) return null;
   const ids = servicesNamed(baseline, promise.served).map(({ id }) => id);
   const answers = baseline.observation.addresses
     .flatMap((each) => each.answers)

@@ -11,11 +11,8 @@ export const fencedIn = ([first, ...later]: readonly [World, ...World[]]): strin
     id >= first.sequence && kind === 'pacemaker.fenced' && facts.action !== 'on' ? facts.node : [],
   );
 
-export async function unsafeFallback(
-  { world, ruleset }: Baseline,
-  nodes: Iterable<string>,
-): Promise<Translated | null> {
-  for (const name of ruleset.everyFenceDevice ? nodes : []) {
+export async function unsafeFallback({ world }: Baseline, nodes: Iterable<string>): Promise<Translated | null> {
+  for (const name of nodes) {
     const found = findNode(world, name);
     const [flaw] = found ? await fenceFlawsOf(world, found.cluster, found.node) : [];
     if (flaw) return joined(flaw.text, FENCE_FLAW_ADVICE.reason);

@@ -103,7 +103,6 @@ function kills(baseline: Baseline, services: readonly Service[], machine: string
 
   // Storage can't be removed from under its users, whether a group or constraints put them on top of it.
   const isInUse = (id: string) =>
-    baseline.ruleset.sparesUsedStorage &&
     held.some(({ primitives }) =>
       primitives.some((user) => stateOf(baseline.world, `resource ${user.id}`).has(`after ${id}`)),
     );

@@ -35,7 +35,7 @@ function untestable(promise: LabPromise, baseline: Baseline): Failure | null {
   if (outage || promise.keepsWrites === undefined) return outage ?? null;
 
   const workload = fork.write();
-  const isReadOnly = promise.ruleset.clientWrites && workload.isReadOnlyAt(promise.keepsWrites);
+  const isReadOnly = workload.isReadOnlyAt(promise.keepsWrites);
   if (!isReadOnly && servicesNamed(baseline, promise.keepsWrites).some(({ id }) => workload.hasWritten(id)))
     return null;
   return { reason: joined(MESSAGES.noWrites(promise.keepsWrites), ...workload.untried), isUnjudged: true };
@@ -85,7 +85,7 @@ export async function judgePromise(
   let outageSeconds = 0;
   let isOutageKnown = true;
   try {
-    const baseline = await baselineOf(unwatched(world), promise.ruleset);
+    const baseline = await baselineOf(unwatched(world));
     const obstacle = untestable(promise, baseline) ?? (await missingContent(promise, baseline));
     if (obstacle) return await broken(promise, { steps: [], moments: [baseline.world] }, obstacle, explains);
     caveats.push(...blindSpots(baseline, promise.served ?? promise.keepsWrites));
@@ -111,8 +111,7 @@ export async function judgePromise(
       ...(await unsimulatedSettings(baseline)),
       ...untriedTimes(baseline),
     ];
-    if (promise.ruleset.onlyKeptPasses && open.length > 0)
-      return { isWorse: true, isUnjudged: true, detail: joined(...open), moments: [baseline.world] };
+    if (open.length > 0) return { isWorse: true, isUnjudged: true, detail: joined(...open), moments: [baseline.world] };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return {

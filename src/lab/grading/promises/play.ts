@@ -118,7 +118,7 @@ export async function playFault(
     return copy.advance();
   };
 
-  let end = await RecoveryWatch.from(fork.world, promise.ruleset, promise.within * 1000).follow(advance, trial);
+  let end = await RecoveryWatch.from(fork.world, { allowedMs: promise.within * 1000 }).follow(advance, trial);
   // These come last, so that they never shorten an outage.
   while (end.verdict === 'at-rest' && monitors.run()) end = await end.watch.follow(advance, trial);
   if (end.verdict === 'failed') return failure;

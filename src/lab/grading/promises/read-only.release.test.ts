@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { RULESETS } from '../../../analysis/ruleset';
 import { startWorld } from '../../worlds/worlds';
 import { promiseOf, typed } from '../testing';
 import { judgePromise } from '.';
@@ -17,7 +16,7 @@ test('a read-only export keeps no writes, although its server can write', { time
     'pcs resource enable fs --wait',
   ];
   const world = await typed(await startWorld('after-shared', 1), commands.join(' && '));
-  const promise = { ...promiseOf({ keepsWrites: '192.168.90.210' }), ruleset: RULESETS.current };
+  const promise = promiseOf({ keepsWrites: '192.168.90.210' });
   const { isWorse, detail } = await judgePromise(promise, world, false);
   expect(isWorse).toBe(true);
   expect(detail.en).toMatch(/no client can write.*Read-only file system/);

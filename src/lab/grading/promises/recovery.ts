@@ -81,8 +81,7 @@ export async function awaitRecovery(copy: Copy, { mayReset = false } = {}): Prom
     return isWhole(fork) ? 'ready' : 'busy';
   };
 
-  const { ruleset } = fork.baseline;
-  const start = RecoveryWatch.from(fork.world, { ...ruleset, followsWaits: ruleset.everyTimer });
+  const start = RecoveryWatch.from(fork.world);
   const isTimeUp = () => fork.world.now >= deadline;
   const { verdict, watch } = await start.follow(() => copy.advance(), { assess, isTimeUp });
   if (verdict !== 'not-judged') return failure;

@@ -68,7 +68,7 @@ export class Derivation {
   async *trials(): Trials {
     yield* this.#atOneTime();
     const { baseline } = this.#present;
-    for (const time of baseline.ruleset.everyTime ? timesToTry(baseline) : []) yield* this.#later(time);
+    for (const time of timesToTry(baseline)) yield* this.#later(time);
   }
 
   /** Rules with dates and scheduled jobs make another cluster of it, so everything is tried again. */

@@ -1,11 +1,10 @@
 /** Repeats a check that has passed: on each node, from each client and after each takeover. See docs/reference/judge.md. */
-import { baselineOf } from '../../../analysis/stress/baseline';
+import { checkBaselineOf } from '../../../analysis/stress/baseline';
 import { isRestricted } from '../../../analysis/stress/restrictions';
 import { tryTakeover } from '../../../analysis/stress/takeover';
 import type { Pause } from '../../../kernel/runtime';
 import { joined, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
-import { rulesetsOf } from '../../format/features';
 import type { Check, Lab } from '../../format/model';
 import { failureOf } from '../checks';
 import type { Failure } from '../failure';
@@ -44,7 +43,7 @@ export async function sampleFailure(check: Check, lab: Lab, present: World, paus
   if (namesNode(check, world)) return null;
   if (!isRequest(check) && !followedResource(check)) return failureOnOthers(check, nodesOf(check, world), world);
 
-  const baseline = await baselineOf(world, rulesetsOf(lab.features).checks);
+  const baseline = await checkBaselineOf(world);
   const { address, owner } = addressOf(check, baseline) ?? {};
   const clients = address === undefined ? [] : clientsOf(check, address, lab, world);
   const refusal = await failureOnOthers(check, clients, world);

@@ -1,7 +1,6 @@
 /** A scripted trial that hits `runs(…)` or `spare(…)` is about a role, so each node has to play that role once. */
 
 import { findResources } from '../../../analysis/facts/primitives';
-import type { Ruleset } from '../../../analysis/ruleset';
 import { baselineOf } from '../../../analysis/stress/baseline';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
@@ -38,13 +37,12 @@ const assignsRoles = ({ actions }: Trial): boolean =>
 export async function* otherRoles(
   trial: Trial,
   selector: string,
-  ruleset: Ruleset,
   world: World,
 ): AsyncGenerator<{ world: World; told: Translated }> {
   const nodes = findResources(world, selector)?.cluster.nodes.map(({ machine }) => machine.name) ?? [];
   if (singlesOutNode(trial, nodes) || assignsRoles(trial)) return;
 
-  const baseline = await baselineOf(unwatched(world), ruleset);
+  const baseline = await baselineOf(unwatched(world));
   const state = movableService(selector, baseline);
   if (!state) return;
 

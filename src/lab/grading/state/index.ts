@@ -4,7 +4,6 @@ import { type Command, nativeIn } from '../../../analysis/diagnosis/cause';
 import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { isSame, isSameHost } from '../../../analysis/facts/meaning';
 import { findResources } from '../../../analysis/facts/primitives';
-import { RULESETS } from '../../../analysis/ruleset';
 import { weakMemoize } from '../../../kernel/memoize';
 import { entryOf } from '../../../kernel/records';
 import { findService, portMatches } from '../../../network/firewall';
@@ -120,27 +119,23 @@ function isSameDisk(world: World, one: string, other: string): boolean {
   return known.length > 0 && known.every(([first, second]) => first === second);
 }
 
-export function isHeld(world: World, { subject, key, value }: Entry, ruleset = RULESETS.current): boolean {
-  const { stateByMeaning, stateByEffect } = ruleset;
-  if (!stateByMeaning && entryOf(world.machines, subject) && isFactKey(key)) return value === false;
-  if (stateByEffect && value === true && admitsVrrp(world, subject, key)) return true;
+export function isHeld(world: World, { subject, key, value }: Entry): boolean {
+  if (value === true && admitsVrrp(world, subject, key)) return true;
 
   const sections = keysInSections(world, subject, key).map((each) => isHeld(world, { subject, key: each, value }));
-  if (sections.length > 0 && !stateByEffect) return value === false;
   if (sections.length > 0) return value === false ? sections.every(Boolean) : sections.some(Boolean);
 
   const found = valueIn(world, subject, key);
   if (isComparison(value)) return satisfies(found || mirroredColocation(world, subject, key), value);
-  if (found === false)
-    return value === false || (value === true && stateByMeaning && isOpenByPorts(world, subject, key));
+  if (found === false) return value === false || (value === true && isOpenByPorts(world, subject, key));
   const [actual, wanted] = [String(found), String(value)];
   if (value === true && !SETTING.test(key)) return parseBoolean(actual) !== false;
   if (key === 'rule text') return actual === wanted;
   if (/^(volume|target) .* size( permanent)?$/.test(key))
     return Math.abs(mibOf(actual) / mibOf(wanted) - 1) <= SIZE_TOLERANCE;
-  if (stateByMeaning && HOST.test(key) && isSameHost(world, actual, wanted)) return true;
-  if (stateByMeaning && key === 'parameter device' && isSameDisk(world, actual, wanted)) return true;
-  if (stateByEffect && plainSpelling(key, actual) === plainSpelling(key, wanted)) return true;
+  if (HOST.test(key) && isSameHost(world, actual, wanted)) return true;
+  if (key === 'parameter device' && isSameDisk(world, actual, wanted)) return true;
+  if (plainSpelling(key, actual) === plainSpelling(key, wanted)) return true;
   const isPacemakers = !entryOf(world.machines, subject) || /^(node|setting corosync) /.test(key);
   return isPacemakers ? isSame(world, actual, wanted) : actual === wanted;
 }
@@ -226,15 +221,11 @@ export function unreadable(world: World, { subject, key, value }: Entry): Failur
   return null;
 }
 
-export function stateFailure(
-  check: NonNullable<Behaviour['state']>,
-  world: World,
-  ruleset = RULESETS.current,
-): Failure | null {
+export function stateFailure(check: NonNullable<Behaviour['state']>, world: World): Failure | null {
   for (const entry of entriesIn(check, world)) {
     const failure = unreadable(world, entry);
     if (failure) return failure;
-    if (!isHeld(world, entry, ruleset)) return { reason: reasonFor(world, entry), look: lookFor(world, entry) };
+    if (!isHeld(world, entry)) return { reason: reasonFor(world, entry), look: lookFor(world, entry) };
   }
   return null;
 }

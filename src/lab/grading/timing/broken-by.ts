@@ -3,7 +3,7 @@
  * have a part in the harm.
  */
 
-import { type Baseline, baselineOf, forkOf } from '../../../analysis/stress/baseline';
+import { type Baseline, checkBaselineOf, forkOf } from '../../../analysis/stress/baseline';
 import { type Fault, faultProblem } from '../../../faults/fault';
 import { memoize, weakMemoize } from '../../../kernel/memoize';
 import { unexcused } from '../../../search/excuses';
@@ -14,7 +14,6 @@ import type { Step } from '../../../search/schedule';
 import { inBoth, type Translated } from '../../../text/translated';
 import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
-import { rulesetsOf } from '../../format/features';
 import type { Behaviour } from '../../format/model';
 import { originOf, startOf } from '../../worlds/start-of';
 import type { Failure } from '../failure';
@@ -106,7 +105,7 @@ export async function winIn(challenge: Challenge, world: World, count?: number):
 
 async function judge(challenge: Challenge, injections: Injection[], start: World): Promise<Win | Translated> {
   const { faults: kinds, fenceOutage } = challenge;
-  const settled = await baselineOf(start, rulesetsOf(challenge.lab().features).checks);
+  const settled = await checkBaselineOf(start);
   const injected = stepsOf(injections, settled);
   const given = injected && fenceOutage !== undefined ? withBriefOutages(injected, fenceOutage * 1000) : injected;
   if (!given?.every(({ action }) => isAmong(action, kinds))) {

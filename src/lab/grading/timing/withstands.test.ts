@@ -1,5 +1,4 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { RULESETS } from '../../../analysis/ruleset';
 import { baselineOf } from '../../../analysis/stress/baseline';
 import { Explorer, type Trial } from '../../../search/explorer';
 import { startWorld } from '../../worlds/worlds';
@@ -46,14 +45,13 @@ test.each<[Partial<Trial>, boolean]>([
   expect(times).toEqual([0, ...MOMENTS]);
 });
 
-test('a harmless search passes nothing under a setting that is not simulated, except in older labs', async () => {
+test('a harmless search passes nothing under a setting that is not simulated', async () => {
   await searched({});
   const edit = "sed -i '/^totem/a heartbeat_failures_allowed: 3' /etc/corosync/corosync.conf";
   const world = await typed(baseline.world, `${edit}; pcs cluster sync; pcs cluster reload corosync`);
   const kinds = ['link', 'reset'] as const;
-  expect((await searchFailure(kinds, world, RULESETS.current))?.reason.en).toContain('heartbeat_failures_allowed');
-  expect(await searchFailure(kinds, world, RULESETS.sessions)).toBeNull();
-  expect(await searchFailure(kinds, baseline.world, RULESETS.current)).toBeNull();
+  expect((await searchFailure(kinds, world))?.reason.en).toContain('heartbeat_failures_allowed');
+  expect(await searchFailure(kinds, baseline.world)).toBeNull();
 });
 
 test('a limited search spans the whole recovery', async () => {

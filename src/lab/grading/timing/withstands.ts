@@ -1,7 +1,6 @@
 /** The check `withstands`: a search over two kinds of faults, which ends at the first harm. */
 
-import type { Ruleset } from '../../../analysis/ruleset';
-import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
+import { type Baseline, checkBaselineOf } from '../../../analysis/stress/baseline';
 import { unsimulatedSettings } from '../../../analysis/stress/blind-spots';
 import type { Pause } from '../../../kernel/runtime';
 import { Explorer } from '../../../search/explorer';
@@ -32,10 +31,9 @@ const UNFINISHED = {
 export async function searchFailure(
   kinds: readonly SearchKind[],
   world: World,
-  ruleset: Ruleset,
   pause?: Pause,
 ): Promise<Failure | null> {
-  const baseline = await baselineOf(world, ruleset);
+  const baseline = await checkBaselineOf(world);
   const plan = sweepsOf(kinds, baseline);
   if (!plan.some(({ second }) => second) || baseline.topology.services.length === 0) return { reason: NOTHING_TO_TRY };
   const harm = await harmfulPair(plan, baseline, world.now, pause);

@@ -84,7 +84,7 @@ export const coldStart = weakMemoize(async (baseline: Baseline): Promise<{ world
     if (!unitFacts(machine, 'pacemaker').enabled && powerOf(machine.name) === 'running')
       await sandbox.command(machine.name, 'systemctl start --no-block pacemaker');
   const isBack = () => isIdle(sandbox.world) && losses(baseline, sandbox.world).length === 0;
-  await awaitOutcome(sandbox, baseline.ruleset, isBack, { stepMs: POLL_MS });
+  await awaitOutcome(sandbox, isBack, { stepMs: POLL_MS });
   return { world: sandbox.world, lost: losses(baseline, sandbox.world) };
 });
 

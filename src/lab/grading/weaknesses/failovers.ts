@@ -39,8 +39,7 @@ function wasTakenOver({ observer }: Fork, id: string): boolean {
 
 async function afterLossOf(machine: string, baseline: Baseline): Promise<Weakness[]> {
   const scenario = { id: `power-off:${machine}`, faults: [{ kind: 'power-off', machine }] } as const;
-  const ruleset = { ...baseline.ruleset, looksAhead: true };
-  const { fork, symptoms } = await playScenario({ ...baseline, ruleset }, scenario);
+  const { fork, symptoms } = await playScenario({ ...baseline, skipsLookAhead: false }, scenario);
 
   return symptoms.flatMap((symptom): Weakness[] => {
     if (!('service' in symptom)) return [];

@@ -1,5 +1,4 @@
 /** Compares a world's weaknesses with those of others, such as the model solution's. It plays no failover, so it is quick. */
-import { RULESETS } from '../../../analysis/ruleset';
 import { baselineOf } from '../../../analysis/stress/baseline';
 import { weakMemoize } from '../../../kernel/memoize';
 import type { World } from '../../../world/world';
@@ -16,8 +15,7 @@ export type FurtherWeakness = Omit<Weakness, 'id'> & { readonly id: WeaknessId |
 const examine = weakMemoize(async (world: World) => {
   const baseline = await baselineOf(unwatched(world));
   const weaknesses = await missingSafeguards(baseline.world);
-  for (const search of [brokenRules(RULESETS.current), ...QUICK_SEARCHES])
-    weaknesses.push(...(await search(baseline, () => true)));
+  for (const search of [brokenRules, ...QUICK_SEARCHES]) weaknesses.push(...(await search(baseline, () => true)));
 
   return { settled: baseline.world, weaknesses };
 });

@@ -4,7 +4,6 @@ import { type Cluster, type ClusterNode, clustersOf, findNode } from '../../../a
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import { keyedDisks } from '../../../analysis/facts/san';
 import { RECOVERY_MS } from '../../../analysis/recovery/watch';
-import type { Ruleset } from '../../../analysis/ruleset';
 import { forkOf } from '../../../analysis/stress/baseline';
 import type { Fault } from '../../../faults/fault';
 import { injectFault } from '../../../faults/inject';
@@ -28,7 +27,7 @@ function fateOf(machine: Machine, earlier: World, later: World): Fate {
   return keyedDisks(machine, later) < keyedDisks(machine, earlier) ? 'cut-off' : 'untouched';
 }
 
-async function hang(world: World, { name, machine }: ClusterNode, ruleset: Ruleset): Promise<Fate> {
+async function hang(world: World, { name, machine }: ClusterNode): Promise<Fate> {
   const sandbox = forkOf(world);
   // Freezing a virtual machine also freezes its watchdog, which no setting could help.
   const fault: Fault = machine.sbd
@@ -41,7 +40,7 @@ async function hang(world: World, { name, machine }: ClusterNode, ruleset: Rules
         time > world.now && kind === 'pacemaker.fenced' && facts.node === name && facts.action !== 'on',
     );
   const fate = () => fateOf(machine, world, sandbox.world);
-  await awaitOutcome(sandbox, ruleset, () => report() !== undefined || fate() === 'restarted', { stepMs: POLL_MS });
+  await awaitOutcome(sandbox, () => report() !== undefined || fate() === 'restarted', { stepMs: POLL_MS });
   if (fate() === 'restarted') return 'restarted';
   if (!report()?.facts.ok) return 'not-fenced';
   if (fate() === 'cut-off') return 'cut-off';
@@ -117,7 +116,7 @@ export const hungNodes: Search = async (baseline) => {
     const nodes = cluster.nodes.filter((each) => each.online && peersOf(cluster, each).length > 0);
     for (const node of nodes) {
       const machine = node.machine.name;
-      const fate = await hang(world, node, baseline.ruleset);
+      const fate = await hang(world, node);
       if (fate === 'off') found.push(staysOff(machine));
       // The others may merely have lost quorum with it.
       if (fate === 'not-fenced' && !(await isFenceable(world, machine)) && (await isFenceable(baseline.world, machine)))

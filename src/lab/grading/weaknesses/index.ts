@@ -3,11 +3,10 @@
  * counts through `tolerated`, so a student edition grades alike without it.
  */
 
-import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
+import { type Baseline, baselineOf, checkBaselineOf } from '../../../analysis/stress/baseline';
 import { weakMemoize } from '../../../kernel/memoize';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
-import { type Features, featuresOf, LAB_FORMAT, rulesetsOf } from '../../format/features';
 import type { Lab, Tolerance, Trial } from '../../format/model';
 import type { WeaknessId } from '../../format/weakness-ids';
 import { originOf, startOf } from '../../worlds/start-of';
@@ -18,7 +17,7 @@ import { failovers } from './failovers';
 import { changedData, narrowlyMetGoals } from './goal-samples';
 import { hungNodes } from './hung-nodes';
 import { killedServers } from './killed-servers';
-import { openFirewalls, openFirewallsIgnoringAgents, withoutSparePorts } from './open-firewalls';
+import { openFirewalls, withoutSparePorts } from './open-firewalls';
 import { missingSafeguards } from './safeguards';
 import { brokenRules, SEARCHES } from './searches';
 import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
@@ -30,20 +29,15 @@ const NONE = {
   en: 'The configuration was reviewed, and fencing and takeovers were tried where they apply. No new weakness was found, apart from any that this lab allows.',
 };
 
-function searchesFor(features: Features): readonly Search[] {
-  const review = brokenRules(rulesetsOf(features).review);
-  if (!features.experiments) return [review, ...SEARCHES];
-  const firewalls = features.agentPorts ? openFirewalls : openFirewallsIgnoringAgents;
-  return [
-    review,
-    ...SEARCHES,
-    firewalls,
-    killedServers,
-    lostAtBoot,
-    hungNodes,
-    ...(features.oneAssessment ? [failovers] : []),
-  ];
-}
+const ALL_SEARCHES: readonly Search[] = [
+  brokenRules,
+  ...SEARCHES,
+  openFirewalls,
+  killedServers,
+  lostAtBoot,
+  hungNodes,
+  failovers,
+];
 
 /** Every attempt at a lab is compared with the same start. */
 const foundAtStart = weakMemoize((start: Baseline) => weakMemoize((search: Search) => search(start, () => true)));
@@ -53,22 +47,20 @@ async function* newWeaknesses(
   start: () => Promise<World>,
   world: World,
   tolerated: readonly Tolerance[],
-  features: Features,
   lab?: Lab,
 ): AsyncGenerator<Weakness[]> {
-  const ruleset = rulesetsOf(features).checks;
-  const baseline = await baselineOf(unwatched(world), ruleset);
+  const baseline = await checkBaselineOf(unwatched(world));
   const matters: Parameters<Search>[1] = (subject) => !isTolerated(tolerated, subject, baseline.world);
-  for (const search of searchesFor(features)) {
+  for (const search of ALL_SEARCHES) {
     const found = (await search(baseline, matters, unwatched(world))).filter(matters);
     if (found.length === 0) continue;
-    const earlier = await baselineOf(unwatched(await start()), ruleset);
+    const earlier = await checkBaselineOf(unwatched(await start()));
     const added = addedSince(earlier.world, await foundAtStart(earlier)(search), baseline.world, found);
-    const counted = features.sparePorts ? withoutSparePorts(added) : added;
+    const counted = withoutSparePorts(added);
     if (counted.length > 0) yield counted;
   }
 
-  if (lab?.features.everySample) {
+  if (lab) {
     const found = [
       ...(matters({ id: 'data-changed' }) ? await changedData(lab, world, start) : []),
       ...(matters({ id: 'goal-not-general' }) ? await narrowlyMetGoals(lab, world) : []),
@@ -89,11 +81,10 @@ export async function findWeaknesses(
   start: World,
   solved: World,
   tolerated: readonly Tolerance[] = [],
-  features = featuresOf({ format: LAB_FORMAT }),
   lab?: Lab,
 ): Promise<Weakness[]> {
   const all: Weakness[] = [];
-  for await (const found of newWeaknesses(async () => start, solved, tolerated, features, lab)) all.push(...found);
+  for await (const found of newWeaknesses(async () => start, solved, tolerated, lab)) all.push(...found);
   return all;
 }
 
@@ -107,13 +98,7 @@ export async function compareWithStart(
   world: World,
   explains: boolean,
 ): Promise<Comparison> {
-  for await (const found of newWeaknesses(
-    () => startOf(lab(), originOf(world)),
-    world,
-    tolerated,
-    lab().features,
-    lab(),
-  )) {
+  for await (const found of newWeaknesses(() => startOf(lab(), originOf(world)), world, tolerated, lab())) {
     const shown = found.slice(0, SHOWN_MAX);
     const advice = new Map(shown.flatMap(({ id, advice }) => (advice ? [[id, advice]] : [])));
     // Takeovers by different nodes may fail in the same words.
@@ -124,11 +109,8 @@ export async function compareWithStart(
     // It brings the whole diagnosis, which a passed test doesn't need.
     const { recordScenario } = await import('../stress-check');
     // The replay of a failover has to last until its late harm shows.
-    const part = shown[0]?.id === 'failover-fails' ? 'survives' : 'checks';
-    const { title, moments } = await recordScenario(
-      await baselineOf(unwatched(world), rulesetsOf(lab().features)[part]),
-      scenario,
-    );
+    const skipsLookAhead = shown[0]?.id !== 'failover-fails';
+    const { title, moments } = await recordScenario(await baselineOf(unwatched(world), { skipsLookAhead }), scenario);
     return { isWorse: true, detail, scenario: title, moments };
   }
   return { isWorse: false, detail: NONE, moments: [world] };

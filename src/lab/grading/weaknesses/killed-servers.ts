@@ -13,7 +13,7 @@ const POLL_MS = 1_000;
 const LIMIT_MS = 2 * RECOVERY_MS;
 
 async function staysDead(
-  { world, ruleset }: Baseline,
+  { world }: Baseline,
   id: string,
   { name: machine, pacemaker }: Machine,
   isClone: boolean,
@@ -32,7 +32,7 @@ async function staysDead(
           ? isClone && entry.facts.ok
           : entry.kind === 'resource.started' && resourceOf(entry) === id),
     );
-  await awaitOutcome(sandbox, ruleset, isBack, { stepMs: POLL_MS, allowedMs: LIMIT_MS });
+  await awaitOutcome(sandbox, isBack, { stepMs: POLL_MS, allowedMs: LIMIT_MS });
   return !isBack();
 }
 

@@ -97,10 +97,8 @@ function openPorts(
   });
 }
 
-function openBeyond(
-  needed: readonly string[],
-  { world, observation }: Pick<Baseline, 'world' | 'observation'>,
-): Weakness[] {
+function unneededOpenings({ world, observation }: Pick<Baseline, 'world' | 'observation'>): Weakness[] {
+  const needed = [...neededRanges(world), ...agentRanges(world)];
   return Object.values(world.machines).flatMap((machine) => {
     if (machine.power !== 'running' || !machine.network.firewall) return [];
     const uplink = routeTo(world, machine, STRANGER)?.nic;
@@ -119,17 +117,11 @@ function openBeyond(
   });
 }
 
-export const openFirewalls: Search = async (baseline) =>
-  openBeyond([...neededRanges(baseline.world), ...agentRanges(baseline.world)], baseline);
-
-export const openFirewallsIgnoringAgents: Search = async (baseline) =>
-  openBeyond(neededRanges(baseline.world), baseline);
+export const openFirewalls: Search = async (baseline) => unneededOpenings(baseline);
 
 /** The port ranges that outsiders reach although nothing needs them, on any machine. */
 export const unneededRanges = (world: World): string[] =>
-  openBeyond([...neededRanges(world), ...agentRanges(world)], { world, observation: observe(world) }).flatMap(
-    ({ key }) => key ?? [],
-  );
+  unneededOpenings({ world, observation: observe(world) }).flatMap(({ key }) => key ?? []);
 
 /** Leaves out the open ports of each machine that has only a few. */
 export function withoutSparePorts(found: readonly Weakness[]): Weakness[] {

@@ -4,14 +4,12 @@ import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
 import { worldFacts } from '../../../analysis/facts/world-facts';
 import { reviewCluster } from '../../../analysis/review';
-import type { Ruleset } from '../../../analysis/ruleset';
 import { unprotectedDependencies } from '../../../analysis/stress/dependencies';
 import { scenarioTitle, symptomText } from '../../../analysis/stress/messages';
 import { playScenario } from '../../../analysis/stress/play';
 import { isRestricted } from '../../../analysis/stress/restrictions';
 import { scenariosOf } from '../../../analysis/stress/scenarios';
 import { isServed, type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
-import { weakMemoize } from '../../../kernel/memoize';
 import { inBoth, joined } from '../../../text/translated';
 import { unfenced } from '../behaviours';
 import { NO_CLUSTER } from '../failure';
@@ -22,19 +20,15 @@ import type { Search, Weakness } from './weakness';
 /** With a greater difference between the times that two nodes take to fence each other, there is no race to try. */
 const RACE_S = 3;
 
-/** One search for each ruleset, because what a search finds at a lab's start is cached. */
-export const brokenRules = weakMemoize(
-  (ruleset: Ruleset): Search =>
-    async ({ world }) =>
-      reviewCluster(world, ruleset).findings.map(({ rule, key, resources, machines, text, reason, cure }) => ({
-        id: rule,
-        key,
-        resources,
-        machines,
-        text,
-        advice: joined(reason, cure),
-      })),
-);
+export const brokenRules: Search = async ({ world }) =>
+  reviewCluster(world).findings.map(({ rule, key, resources, machines, text, reason, cure }) => ({
+    id: rule,
+    key,
+    resources,
+    machines,
+    text,
+    advice: joined(reason, cure),
+  }));
 
 /** The review reports only a cluster that starts at boot on some nodes and not on others. */
 const manualStarts: Search = async ({ world }) =>
@@ -104,9 +98,9 @@ const fencing: Search = async (baseline, matters, graded) => {
 };
 
 /** A node that can't be fenced at all is left to `fencing`, which a lab may tolerate by itself. */
-const falseFallbacks: Search = async ({ world, ruleset }, matters) => {
+const falseFallbacks: Search = async ({ world }, matters) => {
   const found: Weakness[] = [];
-  for (const cluster of ruleset.everyFenceDevice ? clustersOf(world) : [])
+  for (const cluster of clustersOf(world))
     for (const node of cluster.nodes) {
       const subject = { id: 'false-fencing', machines: [node.machine.name] } as const;
       const flaws = matters(subject) ? await fenceFlawsOf(world, cluster, node) : [];

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { withLabelEnforcement } from '../../../kernel/label-enforcement';
 import { Sandbox } from '../../../simulation/scripts/sandbox';
 import type { World } from '../../../world/world';
-import { featuresOf } from '../../format/features';
 import type { Trial } from '../../format/model';
 import { readLab } from '../../format/read-lab';
 import { labRevision } from '../../format/revision';
@@ -12,8 +11,8 @@ import { grade, gradeQuickly } from '../goals';
 import { runTrial } from '../trial';
 import { weaknessesLeft } from '.';
 
-const filesOf = (rest = '', format = 8) => ({
-  'lab.yaml': `id: tiny\nformat: ${format}\ntitle: T\nworld: after-practice-pair\nmachines: [node1]
+const filesOf = (rest = '') => ({
+  'lab.yaml': `id: tiny\ntitle: T\nworld: after-practice-pair\nmachines: [node1]
 goals: [{id: g, text: G, checks: [{takesOver: {resource: web, on: all}}]}]\n${rest}`,
   'en.md': 'a',
   'solution.sh': 'node1# true\n',
@@ -106,19 +105,9 @@ test('the open ports of the start neither count nor excuse others', async () => 
   expect(await leftWith('500-600/tcp')).toEqual(['firewall-open']);
 });
 
-test('a result of 1.2.0 still fails for one spare port', async () => {
-  const world = await typed('firewall-cmd --add-port=33060/tcp');
-  const features = featuresOf({ format: 13 }, '1.2.0');
-
-  expect(await weaknessesLeft(await pair(), world, [], features)).toEqual(['firewall-open']);
-});
-
-test('format 8 grades without the experiments of format 9', async () => {
-  const world = await typed(STAYS_OFF);
-  const resultIn = (format: number) => runTrial(readLab(null, filesOf('', format)).exam[0] as Trial, world);
-  expect(await resultIn(8)).toMatchObject({ verdict: 'passed' });
-  expect(await resultIn(9)).toMatchObject({ headline: { en: 'node1 stays off after it is fenced.' } });
-  expect(labRevision(filesOf('', 9))).not.toBe(labRevision(filesOf()));
+test("a lab's trial runs the experiments too", async () => {
+  const result = await runTrial(readLab(null, filesOf()).exam[0] as Trial, await typed(STAYS_OFF));
+  expect(result).toMatchObject({ headline: { en: 'node1 stays off after it is fenced.' } });
 });
 
 test('a cluster that started at boot must still do so', async () => {
@@ -144,11 +133,10 @@ test('a student edition tolerates just what the lab lists', async () => {
   expect(await verdictWith('{weakness: takeover-fails, resource: Dummy}')).toBe('failed');
 });
 
-test('the trial begins with format 8, and is part of the revision', () => {
-  const labs = [filesOf('', 7), filesOf(), filesOf('tolerated: all')];
-  expect(labs.map((files) => readLab(null, files).exam.length)).toEqual([0, 1, 0]);
-  expect(new Set(labs.map(labRevision)).size).toBe(3);
-  expect(() => readLab(null, filesOf('tolerated: [standby]', 7))).toThrow('tolerated has no effect');
+test('a lab that tolerates everything has no such trial, and another revision', () => {
+  const labs = [filesOf(), filesOf('tolerated: all')];
+  expect(labs.map((files) => readLab(null, files).exam.length)).toEqual([1, 0]);
+  expect(new Set(labs.map(labRevision)).size).toBe(2);
 });
 
 test('fencing is tried in the background, and its failure ends the wait for a goal', async () => {

@@ -5,7 +5,6 @@ import { isSame } from '../../../analysis/facts/meaning';
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import { companionsOf, predecessorsOf } from '../../../analysis/facts/relations';
 import { resourceFacts } from '../../../analysis/facts/resources';
-import { RULESETS } from '../../../analysis/ruleset';
 import { readFileIfThere } from '../../../machine/files';
 import type { Cluster as Model } from '../../../pacemaker/scheduler/model/cluster';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
@@ -107,5 +106,6 @@ export function changedEffect(solved: World, changed: World, only = ''): string 
 export async function newWeakness(solved: World, changed: World): Promise<Translated | undefined> {
   if (clustersOf(solved).length === 0) return undefined;
   const { regressions } = await import('../../../analysis/stress/compare');
-  return (await regressions(solved, changed, RULESETS.sessions).next()).value?.text;
+  // This is asked of many mutants, so it saves the time of looking ahead after each fault.
+  return (await regressions(solved, changed, { skipsLookAhead: true }).next()).value?.text;
 }

@@ -180,8 +180,8 @@ async function weakening(lab: Lab, candidate: Candidate, { end, miss }: Graded):
 async function unlessWeaker(lab: Lab, candidate: Candidate, end: World): Promise<Outcome> {
   const solved = solvedOf(candidate);
   const tolerated = lab.exam.flatMap(({ weaknesses }) => weaknesses?.tolerated ?? []);
-  const added = tolerated.length > 0 ? await weaknessesLeft(solved, end, [], lab.features) : [];
-  if (added.length > 0 && (await weaknessesLeft(solved, end, tolerated, lab.features)).length === 0)
+  const added = tolerated.length > 0 ? await weaknessesLeft(solved, end) : [];
+  if (added.length > 0 && (await weaknessesLeft(solved, end, tolerated)).length === 0)
     return { problems: [], detail: `the lab tolerates ${added.join(', ')}` };
   const weakness = await newWeakness(solved, end);
   return weakness

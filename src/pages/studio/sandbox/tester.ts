@@ -87,7 +87,7 @@ export async function testGoals(lab: Lab, world: World): Promise<GoalTest[]> {
 
 /** A check as `lab.yaml` has it, without what reading the lab has added. */
 function behaviourText({ behaviour, after }: Check): string {
-  const added = ['pattern', 'ruleset', 'lab', 'isJudged', 'restoresPrograms'];
+  const added = ['pattern', 'lab'];
   const written = (key: string, value: unknown) => (added.includes(key) ? undefined : value);
   const fields = JSON.parse(JSON.stringify(behaviour ?? { after: after?.actions }, written));
 
