@@ -129,7 +129,7 @@ describe('a result that does not reproduce', () => {
     };
 
     expect(await gradeOf('0.4.0')).toMatch(
-      /Not verified.* They would earn 2 \/ 8\. To get its grade, open it in Quorate 0\.4\.0\./,
+      /Not verified.* It claims 2 \/ 8\..* To get its grade, open it in Quorate 0\.4\.0\./,
     );
     expect(await gradeOf(RELEASE)).toMatch(/Refused\. The log can’t be played[^.]*\.$/m);
   });

@@ -82,7 +82,10 @@ function resultBehind(grade: Score, own: readonly Submission[]): Submission | un
 
   const older = own.filter(predatesRecords).reverse();
   if (!older.every(isChecked)) return undefined;
-  return bestAttempt(older, ({ verified, recorded }) => (verified ?? recorded)?.score)?.attempt ?? older[0];
+  return (
+    bestAttempt(older, ({ verified, recorded }) => (verified ?? recorded?.replayed ?? recorded)?.score)?.attempt ??
+    older[0]
+  );
 }
 
 /** Records came with 1.2.0. */
@@ -91,6 +94,7 @@ const predatesRecords = ({ label }: Submission): boolean => /^(0|1\.[01])\./.tes
 /** Only the total is known, so the goals of a result that no longer replays stay blank. */
 function verifiedAs({ grade, earned }: InheritedGrade, { verified, recorded }: Submission): VerifiedResult {
   const steps = recorded?.steps ?? [];
+  const replayed = verified ?? recorded?.replayed;
   return {
     verdicts: [],
     points: {},
@@ -100,8 +104,8 @@ function verifiedAs({ grade, earned }: InheritedGrade, { verified, recorded }: S
     steps,
     runId: null,
     otherValues: false,
-    ...verified,
-    score: scaledTo(grade, (verified ?? recorded)?.score?.of ?? grade.of),
+    ...replayed,
+    score: scaledTo(grade, (replayed ?? recorded)?.score?.of ?? grade.of),
     gradedBy: earned && { kind: 'earlier', earned },
   };
 }

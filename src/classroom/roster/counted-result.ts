@@ -1,6 +1,7 @@
 import { bestAttempt, isFullMarks } from '../../lab/grading/grade';
 import type { Score } from '../../lab/grading/score';
 import { type Override, overriddenGrade } from '../grades/overrides';
+import { acceptableGrades } from './claims';
 import { isChecked, type Submission } from './submissions';
 
 /** The result that stands for a student's work in one lab. */
@@ -15,10 +16,16 @@ export interface CountedResult {
   readonly lacksRevision: boolean;
   /** One of their sittings might have earned more in the release that it was typed in. */
   readonly spansUpgrade: boolean;
+  /** Another of their results was left open, and may be worth more. */
+  readonly hasOpenResult: boolean;
 }
 
 const isOfUnknownRevision = ({ verified, refused }: Submission) =>
   verified?.gradedBy?.kind === 'equivalent' || refused?.reason === 'altered-lab' || refused?.isOtherRevision;
+
+/** A sitting claims nothing, so it may be worth any grade. */
+const mayRaise = ({ refused, recorded }: Submission, grade: Score) =>
+  refused?.reason === 'unverified' && (!recorded?.score || acceptableGrades([recorded], grade).length > 0);
 
 /** `own` has the newest first. `total` is the lab's points, if anybody's result shows them. */
 export function countedResult(
@@ -40,5 +47,6 @@ export function countedResult(
     isProvisional: mayRise && !own.every(isChecked),
     lacksRevision: mayRise && own.some(isOfUnknownRevision),
     spansUpgrade: mayRise && own.some(({ verified }) => verified?.spansUpgrade),
+    hasOpenResult: mayRise && !override?.to && own.some((each) => mayRaise(each, grade)),
   };
 }

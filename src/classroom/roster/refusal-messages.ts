@@ -41,11 +41,22 @@ const ko: typeof en = {
 
 const refusalMessages: Catalog<typeof en> = { en, ko };
 
-const unverified: Catalog<(release: string) => string> = {
-  en: (release) =>
-    `Made with release ${release}, not verified: the replay in this release doesn’t give the recorded verdicts.`,
-  ko: (release) =>
-    `${release} 버전에서 만든 결과이며 검증되지 않았습니다. 이 버전에서 재실행하면 기록된 판정이 나오지 않습니다.`,
+const unverified: Catalog<Record<NonNullable<Refusal['doubt']> | 'goals', (release: string) => string>> = {
+  en: {
+    goals: (release) =>
+      `Made with release ${release}, not verified: the replay in this release doesn’t give the recorded verdicts.`,
+    test: (release) =>
+      `Made with release ${release}, not verified: it fails the lab’s test in this release, and may have passed in its own.`,
+    sitting: (release) => `Typed in release ${release}, not verified: the sitting may have earned more there.`,
+  },
+  ko: {
+    goals: (release) =>
+      `${release} 버전에서 만든 결과이며 검증되지 않았습니다. 이 버전에서 재실행하면 기록된 판정이 나오지 않습니다.`,
+    test: (release) =>
+      `${release} 버전에서 만든 결과이며 검증되지 않았습니다. 이 버전에서는 실습의 테스트에 실패하지만, 당시에는 통과했을 수 있습니다.`,
+    sitting: (release) =>
+      `${release} 버전에서 응시했으며 검증되지 않았습니다. 그 버전에서는 점수가 더 높았을 수 있습니다.`,
+  },
 };
 
 const otherRevision: Translated = {
@@ -58,9 +69,11 @@ const regradeAdvice: Translated = {
   ko: '지금의 목표로 채점하려면 “실습별”에서 다시 채점을 선택하거나 --regrade를 붙이십시오.',
 };
 
-export function refusalText({ reason, about, isOtherRevision }: Refusal, language: Language): string {
+export function refusalText({ reason, about, isOtherRevision, doubt }: Refusal, language: Language): string {
   if (reason === 'unverified')
-    return [unverified[language](about), ...(isOtherRevision ? [otherRevision[language]] : [])].join(' ');
+    return [unverified[language][doubt ?? 'goals'](about), ...(isOtherRevision ? [otherRevision[language]] : [])].join(
+      ' ',
+    );
   const text = `${refusalMessages[language][reason]}${about && ` (${about})`}.`;
   return reason === 'altered-lab' ? `${text} ${regradeAdvice[language]}` : text;
 }

@@ -9,6 +9,7 @@ import type { Score } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import { type Student, studentsOf } from '../gradebook/students';
 import { type Override, overridesOf } from '../grades/overrides';
+import { claimText } from './claims';
 import { type CountedResult, countedResult } from './counted-result';
 import { rosterMessages } from './messages';
 import { refusalText } from './refusal-messages';
@@ -181,7 +182,6 @@ export function notesOf(row: Row, language: Language): string {
     row;
   const words = rosterMessages[language];
   const { refused, recorded, verified, pending } = submission;
-  const claimed = Object.values(recorded?.verdicts ?? {});
   const otherRelease = releaseToGrade(submission);
   const notes = [
     fullPointsNote(row, language),
@@ -191,12 +191,12 @@ export function notesOf(row: Row, language: Language): string {
     submission.isUntimed && words.untimed,
     refused && refusalText(refused, language),
     pending && words.pending(pending.seconds),
-    recorded && words.recorded(claimed.filter((verdict) => verdict === 'met').length, claimed.length),
-    recorded?.score && words.claims(recorded.score.points, recorded.score.of),
+    recorded && claimText(recorded, language),
     otherRelease && (verified ? words.testWith(otherRelease) : words.gradeWith(otherRelease)),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
     lacksRevision && words.lacksRevision,
     spansUpgrade && words.spansUpgrade,
+    row.hasOpenResult && words.hasOpenResult,
     copies.length > 0 && words.copies(copies.join(', ')),
     submission.label?.restored && words.restored,
     submission.label?.gaveUp && words.gaveUp,

@@ -1,15 +1,13 @@
 import type { VerifiedResult } from '../../engine/class/check';
+import type { Claim } from '../../engine/class/claim';
 import { codesIn, TEXT_MAX, worldHeaderOf } from '../../engine/class/code-text';
 import type { Refusal } from '../../engine/class/refusal';
-import type { Step } from '../../engine/class/transcript';
-import type { RecordedOutcome } from '../../engine/replay/outcome';
 import { isLitter } from '../../lab/format/files';
 import { FILES } from '../../lab/format/mistakes';
 import { gunzip } from '../../lab/format/pack';
 import { LabError } from '../../lab/format/problem';
 import { isZip, zipEntries } from '../../lab/format/zip';
 import type { LabMode } from '../../lab/grading/display';
-import type { Score } from '../../lab/grading/score';
 import { decodeText, EncodingError } from '../../text/decode';
 import type { ToolSetName } from '../../world/tool-set';
 import { mailParts, officeText } from './containers';
@@ -38,7 +36,7 @@ export interface Submission {
   };
   readonly verified?: VerifiedResult;
   readonly refused?: Refusal;
-  readonly recorded?: Recorded;
+  readonly recorded?: Claim;
   /** Its replay ran out of time, at a limit of `seconds`. It is tried `retries` more times without being asked. */
   readonly pending?: { readonly seconds: number; readonly retries: number };
   /** It stands for a sitting on the class server. */
@@ -47,13 +45,6 @@ export interface Submission {
   readonly isUntimed?: boolean;
   /** Nothing was handed in. It only carries a grade from the instructor. */
   readonly isBlank?: boolean;
-}
-
-/** What a result of another release says, shown when it cannot be verified. */
-export interface Recorded extends RecordedOutcome {
-  readonly steps: readonly Step[];
-  /** What its goals would earn. */
-  readonly score?: Score;
 }
 
 export const isChecked = ({ verified, refused, isBlank }: Submission): boolean =>

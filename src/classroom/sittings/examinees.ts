@@ -6,6 +6,7 @@ import { sharedBrowserNotes } from '../gradebook/shared-browsers';
 import { listedNames } from '../gradebook/students';
 import { unjoinedIn } from '../gradebook/unjoined';
 import { MEMBER_PREFIX } from '../live/protocol';
+import { claimText } from '../roster/claims';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
 import { refusalText } from '../roster/refusal-messages';
@@ -110,12 +111,15 @@ export function sittingNotes(sitting: Sitting, now: number, language: Language):
 /** Why the grade may not be what the student's sittings earned. */
 function gradeNotes(cell: Cell | undefined, language: Language): string[] {
   const words = rosterMessages[language];
-  const notes = cell?.results.flatMap(({ grade, lacksRevision, spansUpgrade, submission: { isUntimed, refused } }) => [
-    grade && isUntimed && words.untimed,
-    lacksRevision && words.lacksRevision,
-    spansUpgrade && words.spansUpgrade,
-    refused && refusalText(refused, language),
-  ]);
+  const notes = cell?.results.flatMap(
+    ({ grade, lacksRevision, spansUpgrade, submission: { isUntimed, refused, recorded } }) => [
+      grade && isUntimed && words.untimed,
+      lacksRevision && words.lacksRevision,
+      spansUpgrade && words.spansUpgrade,
+      refused && refusalText(refused, language),
+      recorded?.replayed && claimText(recorded, language),
+    ],
+  );
   return [...new Set(notes)].filter((note) => typeof note === 'string');
 }
 
@@ -152,7 +156,10 @@ export function sittingsCsv(exam: ExamOverview, gradebook: Gradebook, now: numbe
         ...(sitting ? sittingNotes(sitting, now, language) : []),
         ...examineeNotes(exam, examinee, language),
       ];
-      if (sitting && endOf(sitting, now) && !score) notes.push(words.ungraded);
+      const isRefused = examinee.cell?.sittings.some(
+        ({ submission }) => submission.sitting?.id === sitting?.id && submission.refused,
+      );
+      if (sitting && endOf(sitting, now) && !score && !isRefused) notes.push(words.ungraded);
 
       const { override, grade } = examinee.cell?.best ?? {};
       if (override && grade) notes.push(`${words.gradeSet(grade.points, grade.of)}: ${override.reason}`);

@@ -31,7 +31,7 @@ function examLines(trials: readonly ExamFault[], language: Language): string[] {
 
 export function textLine(row: Row, language: Language, hasModes = false, hasTools = false): string {
   const words = rosterMessages[language];
-  const { verified, source } = row.submission;
+  const { verified, recorded, source } = row.submission;
   const parts = [
     words.standings[row.standing],
     verified && `${verified.score.points} / ${verified.score.of}`,
@@ -43,7 +43,7 @@ export function textLine(row: Row, language: Language, hasModes = false, hasTool
   const lines = [
     `${who}: ${parts.filter(Boolean).join(', ')}. ${notesOf(row, language)}`,
     ...(verified?.topics ?? []).map(({ title, points, of }) => `  ${title[language]}: ${points} / ${of}`),
-    ...examLines(verified?.exam?.faults ?? [], language),
+    ...examLines((verified ?? recorded?.replayed)?.exam?.faults ?? [], language),
   ];
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }

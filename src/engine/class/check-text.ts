@@ -4,13 +4,13 @@ import { releaseOf } from '../replay/input-log';
 import type { Stage } from '../replay/stage';
 import { otherReleaseOf } from '../revisions/legacy';
 import type { LabHistory } from '../revisions/registry';
-import { type CheckOptions, checkResult, claimedScore } from './check';
+import { type CheckOptions, checkResult } from './check';
+import { isSitting, mayHaveEarnedMore, readClaim } from './claim';
 import { readAs } from './code';
 import { worldHeaderOf } from './code-text';
 import { resultDigest } from './digest';
 import { orRefused, type Refusal, RefusalError } from './refusal';
 import { resultSchema } from './result';
-import { typedSteps } from './transcript';
 
 /** What a result's file or code says about itself. */
 export const labelOf = (text: string) =>
@@ -36,27 +36,33 @@ export const labelOf = (text: string) =>
     };
   });
 
-/** Grades a result's file or code. One that can't be verified comes with what it records. */
+/**
+ * Grades a result's file or code. One of another release never gets less than it may have earned there: it is left open instead,
+ * with its claim.
+ */
 export async function checkText(stage: Stage, files: LabFiles, text: string, options: CheckOptions) {
   const outcome = await orRefused(async () => ({
     verified: await checkResult(readAs(resultSchema, text), files, stage, options),
   }));
-  if (!('refused' in outcome) || !['unverified', 'log'].includes(outcome.refused.reason)) return outcome;
+  if ('refused' in outcome && !['unverified', 'log'].includes(outcome.refused.reason)) return outcome;
 
-  const otherRelease = otherReleaseOf(readAs(resultSchema, text));
-  if (otherRelease === undefined) return outcome;
+  const result = readAs(resultSchema, text);
+  const release = otherReleaseOf(result);
+  if (release === undefined) return outcome;
 
+  const claim = await readClaim(result, files, stage, options.history);
+  const open: Refusal = { reason: 'unverified', about: release };
   // The release that wrote a log may be able to play it.
-  const refused: Refusal =
-    outcome.refused.reason === 'log' ? { reason: 'unverified', about: otherRelease } : outcome.refused;
-  return { refused, recorded: await claimOf(stage, files, text, options.history) };
+  if ('refused' in outcome)
+    return { refused: outcome.refused.reason === 'log' ? open : outcome.refused, recorded: claim };
+  if (!mayHaveEarnedMore(claim, outcome.verified)) return outcome;
+
+  const refused: Refusal = { ...open, doubt: isSitting(result) ? 'sitting' : 'test' };
+  return { refused, recorded: { ...claim, replayed: outcome.verified } };
 }
 
 /** What a result of another release records, without a replay. Undefined for one of this release. Throws RefusalError. */
 export async function claimOf(stage: Stage, files: LabFiles, text: string, history?: LabHistory) {
   const result = readAs(resultSchema, text);
-  if (otherReleaseOf(result) === undefined) return undefined;
-
-  const { verdicts, run } = result;
-  return { verdicts, score: await claimedScore(result, files, stage, history), steps: run ? typedSteps(run) : [] };
+  return otherReleaseOf(result) === undefined ? undefined : readClaim(result, files, stage, history);
 }

@@ -1,21 +1,18 @@
 import { SET_FILE, TASK_KEY } from '../../drills/lab-files';
-import { entryOf } from '../../kernel/records';
-import { RELEASE } from '../../kernel/release';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameGrading, hasSameStart } from '../../lab/format/revision';
-import { sittingOf } from '../../lab/format/sitting-key';
 import { studentSeed } from '../../lab/format/variables';
+import { countedTrials } from '../../lab/grading/counted-trials';
 import type { Verdict } from '../../lab/grading/goals';
-import { bestAttempt, isFullMarks, scaledTo } from '../../lab/grading/grade';
+import { bestAttempt, isFullMarks } from '../../lab/grading/grade';
 import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
 import type { ExamResult, Goal } from '../ports';
-import { releaseOf } from '../replay/input-log';
 import type { Stage } from '../replay/stage';
-import { hasOutdatedLatch, otherReleaseOf } from '../revisions/legacy';
+import { hasOutdatedLatch } from '../revisions/legacy';
 import { onFairStart, onStart } from '../revisions/own-start';
 import { type LabHistory, type Lineage, lineageOf, type Revision } from '../revisions/registry';
 import { RefusalError } from './refusal';
@@ -54,9 +51,9 @@ export interface VerifiedResult {
   /** The lab has values for each student, and these are not the ones of the result's name. */
   readonly otherValues: boolean;
   readonly gradedBy?: GradedBy;
-  /** It is a sitting that was typed in another release. It claims no verdicts, so a command that fails now goes unnoticed. */
+  /** Only in grade records up to 1.4.0: it is a sitting that was typed in another release. */
   readonly spansUpgrade?: true;
-  /** It fails a test that the release which made it may have passed. A result doesn't record the test. */
+  /** Only in grade records of 1.4.0: it fails a test that the release which made it may have passed. */
   readonly failsTestAfterUpgrade?: true;
   /** In a class's exam, the goals of this student's paper. */
   readonly ownGoals?: readonly Pick<Goal, 'id' | 'level' | 'text'>[];
@@ -109,7 +106,10 @@ export async function checkResult(
       [current, ...sinceRegrade].some((each) => each.hash === hash) || !(regrade || history?.withdrawn?.includes(name)),
   );
   const scored: ScoredReplay[] = [];
-  const score = async (replay: Replay) => scored.push({ ...replay, verified: await grade(result, replay.replayed) });
+  const score = async (replay: Replay) => {
+    const same = scored.find(({ replayed }) => replayed === replay.replayed);
+    scored.push({ ...replay, verified: same?.verified ?? (await grade(result, replay.replayed)) });
+  };
   for (const revision of counted) {
     if (scored.some(({ verified }) => isFullMarks(verified.score))) break;
     const replay = await replayFor(revision, result, lineage, stage, confirmed);
@@ -125,43 +125,14 @@ export async function checkResult(
   const { verdicts, points } = shown.verified;
   const isPaper = SET_FILE in files && TASK_KEY in files;
   const isRegraded = counted.includes(revision) && (!confirmed || counted.length < revisions.length);
-  const spansUpgrade = sittingOf(result.run?.start.lab) !== undefined && otherReleaseOf(result) !== undefined;
-  const own = scored.find((each) => each.revision.hash === confirmed?.revision.hash);
-  const failsTestAfterUpgrade =
-    releaseOf(result) !== RELEASE && !spansUpgrade && !isFullMarks(best.grade) && own && failsCountedTrial(own);
   return {
     ...scaledResult({ ...verified, score: best.grade }, pointsOf(current.files)),
     verdicts,
     points,
     gradedBy: isRegraded ? { kind: 'regraded', lost: replayed.missing } : gradedBy(revision, verified.score, lineage),
-    ...(spansUpgrade && { spansUpgrade }),
-    ...(failsTestAfterUpgrade && { failsTestAfterUpgrade }),
     ...(SET_FILE in files && { otherValues: lineage.drawnBy !== studentSeed(result.name) }),
     ...(isPaper && { ownGoals: shown.replayed.lab.goals.map(({ id, level, text }) => ({ id, level, text })) }),
   };
-}
-
-function failsCountedTrial({ replayed, verified }: ScoredReplay): boolean {
-  const counted = replayed.lab.trials?.map(({ id }) => id) ?? [];
-  return verified.exam?.faults.some(({ id, verdict }) => verdict !== 'passed' && counted.includes(id)) ?? false;
-}
-
-/** What a result's goals would earn if its verdicts were true. A result doesn't record the test, so that earns nothing. */
-export async function claimedScore(
-  result: Result,
-  files: LabFiles,
-  stage: Stage,
-  history?: LabHistory,
-): Promise<Score> {
-  const { current, named = current } = await lineageOf(result, files, stage, history);
-  const { goals, passMark } = readLab(null, named.files);
-  const verdicts = Object.entries(result.verdicts).map(([goal, verdict]) => ({
-    goal,
-    verdict,
-    credit: entryOf(result.credits, goal),
-  }));
-  const claimed = scoreOf(goals, verdicts, [], null, passMark);
-  return scaledTo({ ...claimed, of: pointsOf(named.files) }, pointsOf(current.files));
 }
 
 const distinct = (revisions: readonly (Revision | undefined)[]): Revision[] =>
@@ -170,9 +141,8 @@ const distinct = (revisions: readonly (Revision | undefined)[]): Revision[] =>
     .filter(({ hash }, at, all) => at === all.findIndex((other) => other.hash === hash));
 
 export function pointsOf(files: LabFiles): number {
-  const { goals, exam } = readLab(null, files);
-  const trials = exam.map(({ id, weight }) => ({ id, weight: weight ?? 0 }));
-  return scoreOf(goals, [], trials).of;
+  const lab = readLab(null, files);
+  return scoreOf(lab.goals, [], countedTrials(lab)).of;
 }
 
 function gradedBy(
@@ -214,7 +184,7 @@ async function confirm(result: Result, { named, first, corrections, start }: Lin
 async function replayFor(revision: Revision, result: Result, { start }: Lineage, stage: Stage, confirmed?: Replay) {
   try {
     const files = result.run ? await onFairStart(stage, result.run.start, revision.files, start) : revision.files;
-    if (confirmed?.revision.hash === revision.hash && hasSameStart(files, confirmed.files))
+    if (confirmed && hasSameGrading(files, confirmed.files) && hasSameStart(files, confirmed.files))
       return { ...confirmed, revision };
     return { revision, files, replayed: await replayResult(result, files, stage, { latchAll: true }) };
   } catch (error) {

@@ -27,8 +27,9 @@ test('a test that was passed by handing in has its tiles', { timeout: 600_000 },
   const { files } = tinyLab(undefined, { format: 7, world: 'after-practice-trio', exam: [FAILOVER] });
   expect((await new ImportedLabs(engine, store).add({ files })).problems).toEqual([]);
 
-  await handIn(engine, stageOf(engine, simulations), 'Student', false);
+  const { file } = await handIn(engine, stageOf(engine, simulations), 'Student', false);
 
+  expect(JSON.parse(file).test).toContainEqual({ id: 'failover', verdict: 'passed' });
   expect(engine.persistence.exam?.passed).toBe(true);
   expect(engine.persistence.exam?.tiles?.[0]).toMatchObject({ id: 'failover', picture: 'power', state: 'passed' });
 

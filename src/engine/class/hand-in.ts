@@ -16,7 +16,7 @@ import { refuseSittingCopy } from '../sittings/access';
 import { codeOf } from './code';
 import { orRefused, type Refusal } from './refusal';
 import { watchdog } from './reproduce-run';
-import { type Result, sealed } from './result';
+import { type Result, sealed, withTest } from './result';
 import { compacted, runOf } from './run';
 import { verify } from './verify';
 import { resultsOf } from './work-results';
@@ -108,7 +108,8 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
     const { board, follow } = followTiles(lab, world);
     const exam = isExamDue ? await lab.exam(world, follow) : null;
     const score = scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark);
-    candidates.push({ result, files: onStart(files, start), score: scaledTo(score, of), exam: examState });
+    const tested = exam ? withTest(result, exam) : result;
+    candidates.push({ result: tested, files: onStart(files, start), score: scaledTo(score, of), exam: examState });
 
     // The test that completes the lab for the instructor completes it for the student too.
     const shown = scoreOf(lab.goals, verdicts, lab.trials, engine.persistence.exam, lab.passMark);

@@ -24,6 +24,8 @@ export interface Refusal {
   readonly about: string;
   /** Set for an unverified result that was made for other lab files than the instructor's, which may be the cause. */
   readonly isOtherRevision?: boolean;
+  /** Set for an unverified result that does replay: what may have earned more in its own release. */
+  readonly doubt?: 'test' | 'sitting';
 }
 
 const ABOUT_MAX = 200;

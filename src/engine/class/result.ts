@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { canonical } from '../../lab/format/revision';
+import type { ExamResult } from '../ports';
 import { fingerprint } from '../replay/fingerprint';
 import { formatSchema, hasItsFormat, releaseSchema, runSchema } from './run';
 
@@ -41,6 +42,8 @@ export const resultSchema = z
     /** Tells students of the same name apart: a random id of their browser. */
     sender: z.optional(short),
     ...outcomeSchema.shape,
+    /** The outcome of each trial of the lab's test, by the student's page. Absent if it is unknown. Added in 2.0.0. */
+    test: z.optional(z.array(z.object({ id: z.string(), verdict: short, isUnneeded: z.optional(z.literal(true)) }))),
     worldPrint: short,
     /** Checksum of everything else. It shows a careless edit, but anybody can compute it again. */
     seal: short,
@@ -55,3 +58,7 @@ export type Result = z.infer<typeof resultSchema>;
 export const printOf = (data: unknown): string => fingerprint(canonical(data));
 
 export const sealed = (result: Omit<Result, 'seal'>): Result => ({ ...result, seal: printOf({ ...result, seal: '' }) });
+
+/** The result with the outcome of its lab's test. */
+export const withTest = (result: Result, { faults }: ExamResult): Result =>
+  sealed({ ...result, test: faults.map(({ id, verdict, isUnneeded }) => ({ id, verdict, isUnneeded })) });

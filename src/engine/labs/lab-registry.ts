@@ -3,6 +3,7 @@ import { withoutAppendix } from '../../drills/tasks/appendix-headings';
 import { Catalogue, type LabSource, type LoadedLab } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
+import { countedTrials } from '../../lab/grading/counted-trials';
 import type { LabDisplay } from '../../lab/grading/display';
 import { gradeQuickly, latchedGoalsMet, probeLatchedGoals } from '../../lab/grading/goals';
 import { stagedTiles } from '../../views/tiles/staged-tiles';
@@ -66,9 +67,7 @@ function displayOf(lab: Lab): LabDisplay {
         ...(isInvariant && { isInvariant }),
       };
     }),
-    trials: lab.exam.flatMap(({ id, title, weight, penalty }) =>
-      weight === null ? [] : { id, title, weight, ...(penalty && { penalty }) },
-    ),
+    trials: countedTrials(lab),
     passMark: lab.passMark,
     topics: lab.topics,
     gradeAfterRestart: lab.gradeAfterRestart,

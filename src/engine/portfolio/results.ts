@@ -3,7 +3,7 @@ import { entryOf } from '../../kernel/records';
 import { awaitsGrading } from '../../lab/grading/display';
 import { covers, rankOf, scoreOf } from '../../lab/grading/score';
 import { readAs } from '../class/code';
-import { resultSchema, sealed } from '../class/result';
+import { resultSchema, sealed, withTest } from '../class/result';
 import { runOf } from '../class/run';
 import { type Author, cleanName, resultsOf } from '../class/work-results';
 import type { Engine } from '../engine';
@@ -22,6 +22,7 @@ interface Attempt extends Pick<LabWork, 'world' | 'running' | 'moment'> {
   readonly isChallenge?: boolean;
   readonly sittings?: number;
   readonly isTested?: boolean;
+  readonly exam?: LabWork['exam'];
   readonly gaveUp?: true;
 }
 
@@ -68,7 +69,7 @@ export async function gradeAttempts(
 }
 
 async function gradeAttempt(stage: Stage, id: string, attempt: Attempt, author: Author) {
-  const { world, running = world, moment, isChallenge, isTested, gaveUp, sittings } = attempt;
+  const { world, running = world, moment, isChallenge, isTested, exam, gaveUp, sittings } = attempt;
   const run = moment && hasWork(attempt) && runOf(moment);
   if (!run || run.start.shared || labIdOf(run.start.lab ?? '') !== labIdOf(id)) return [];
   const display = (await stage.lab(world))?.display?.(world);
@@ -80,7 +81,8 @@ async function gradeAttempt(stage: Stage, id: string, attempt: Attempt, author: 
   return graded.toReversed().map(({ result, lab, verdicts }) => ({
     rank: rankOf(scoreOf(lab.goals, verdicts)) + (isTested ? PASSED_TEST : 0),
     attempt: result.attempt,
-    text: JSON.stringify(result),
+    // The student may have repaired a failure since the last test, so that outcome stays unknown.
+    text: JSON.stringify(exam?.passed ? withTest(result, exam) : result),
   }));
 }
 

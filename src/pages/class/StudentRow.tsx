@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { acceptableGrades } from '../../classroom/roster/claims';
 import {
   type Goals,
   modeText,
@@ -9,14 +10,14 @@ import {
   toolsText,
   verdictOf,
 } from '../../classroom/roster/roster';
-import type { Recorded } from '../../classroom/roster/submissions';
 import type { VerifiedResult } from '../../engine/class/check';
+import type { Claim } from '../../engine/class/claim';
 import { failureReport } from '../../lab/grading/failure-report';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { GoalText } from '../shared/ui/GoalText';
-import { ChangeGradeButton } from './gradebook/ChangeGrade';
+import { GradeButtons } from './gradebook/ChangeGrade';
 import { withdrawResults } from './live/added-results';
 import { isFromServer, SECRET } from './live/secret';
 import { classMessages } from './messages';
@@ -128,12 +129,12 @@ export function StudentRow({
             </p>
             {verified && lab && <ResultChanges files={lab.files} text={submission.text} />}
             {verified && <Replayed {...verified} goals={goals} />}
-            {recorded && <AsRecorded {...recorded} />}
+            {recorded && <AsRecorded {...recorded} goals={goals} />}
             {label && label.lab === lab?.id && (
-              <ChangeGradeButton
+              <GradeButtons
                 person={row.person}
                 lab={label.lab}
-                claim={row.override ? undefined : recorded?.score}
+                grades={row.override ? [] : acceptableGrades([recorded])}
               />
             )}{' '}
             <SaveResult submission={submission} />{' '}
@@ -194,8 +195,10 @@ export function Replayed({ verdicts, exam, steps, goals, ownGoals }: VerifiedRes
   );
 }
 
-export function AsRecorded({ verdicts, steps }: Recorded) {
+export function AsRecorded({ verdicts, steps, replayed, goals }: Claim & { goals: Goals }) {
   const words = useMessages(classMessages);
+  if (replayed) return <Replayed {...replayed} goals={replayed.ownGoals ?? goals} />;
+
   const claims = Object.entries(verdicts).map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`);
   return (
     <>
@@ -207,7 +210,7 @@ export function AsRecorded({ verdicts, steps }: Recorded) {
   );
 }
 
-function Steps({ steps }: Pick<Recorded, 'steps'>) {
+function Steps({ steps }: Pick<Claim, 'steps'>) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   return (

@@ -138,7 +138,7 @@ test('a file counts in a served exam only if the class had it before, whichever 
   store.saveEntry(addedKey(later), later.text);
   await grade();
   const { byLab, sittings } = await exports();
-  expect(byLab.find(({ Standing }) => Standing === 'Refused')?.Notes).toContain('would earn 2 / 2');
+  expect(byLab.find(({ Standing }) => Standing === 'Refused')?.Notes).toContain('It claims 2 / 2');
   expect(sittings[0]?.Notes).toContain('Not timed by the class server');
 
   const points = () => grade().then(async () => (await told())[0]?.notes?.points);

@@ -78,7 +78,7 @@ test('unconfirmed work shows its claim, which counts once it is accepted, until 
     {
       'Notes: Points': '',
       'Notes: Standing': 'Not verified',
-      Notes: expect.stringContaining(`would earn 1 / 2. To get its grade, open it in Quorate ${RELEASE}.`),
+      Notes: expect.stringContaining(`It claims 1 / 2. To get its grade, open it in Quorate ${RELEASE}.`),
     },
   ]);
 
@@ -95,7 +95,7 @@ test('unconfirmed work shows its claim, which counts once it is accepted, until 
   expect(await told()).toEqual([{ notes: { points: 2, of: 2, passed: true, isRecorded: true } }]);
 });
 
-test('a sitting that is first graded after an upgrade says that it may have lost points', async () => {
+test('a sitting that is first graded after an upgrade is left open, unless it earns every point', async () => {
   const exam = notesLab(['one', 'two'], { minutes: 30, gradeAfterRestart: true });
   const { store, client, handOut, grade, exports } = await (await upgraded()).serve(new Uint8Array());
   handOut(exam);
@@ -108,8 +108,10 @@ test('a sitting that is first graded after an upgrade says that it may have lost
 
   await grade();
   const { csv, byLab, sittings } = await exports();
+  expect(csv).toMatchObject([{ 'Notes: Points': '', 'Notes: Standing': 'Not verified' }, { 'Notes: Points': '2' }]);
+  expect(sittings[0]?.Notes).not.toContain('Not graded yet');
   for (const rows of [csv, byLab, sittings])
-    expect(rows.map(({ Notes }) => Notes?.includes('may be too low'))).toEqual([true, false]);
+    expect(rows.map(({ Notes }) => Notes?.includes('The replay gives 0 / 2.'))).toEqual([true, false]);
 });
 
 test('a student’s file can neither bring a record nor borrow one', async () => {

@@ -1,3 +1,4 @@
+import { acceptableGrades } from '../../../classroom/roster/claims';
 import { dateText, versionText } from '../../../classroom/sittings/change-list';
 import { rulesOf } from '../../../classroom/sittings/changes';
 import {
@@ -14,7 +15,7 @@ import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { preciseDuration } from '../../shared/time-text';
 import { Dialog } from '../../shared/ui/Dialog';
-import { ChangeGradeButton } from '../gradebook/ChangeGrade';
+import { GradeButtons } from '../gradebook/ChangeGrade';
 import { ChangeButton } from './ChangeButton';
 import { FixedGradeWarning } from './FixedGradeWarning';
 import { examMessages } from './messages';
@@ -36,6 +37,7 @@ export function ExamineeDialog({ exam, examinee, now, close }: Props) {
   const { id: student, name, sittings } = examinee;
   const next = sittings.length + 1;
   const override = examinee.cell?.best.override;
+  const claims = examinee.cell?.sittings.map(({ submission }) => submission.recorded) ?? [];
 
   return (
     <Dialog title={name} className="examinee-dialog" close={close}>
@@ -72,7 +74,7 @@ export function ExamineeDialog({ exam, examinee, now, close }: Props) {
             <FixedGradeWarning examinee={examinee} />
           </ChangeButton>
         )}
-        <ChangeGradeButton member={student} lab={lab} />
+        <GradeButtons member={student} lab={lab} grades={acceptableGrades(claims, examinee.cell?.best.grade)} />
       </div>
     </Dialog>
   );

@@ -13,7 +13,7 @@ import type { Sitting } from '../../../classroom/sittings/sitting';
 import { asTranslated } from '../../../text/translated';
 import { ExamineeRow } from './ExamineeRow';
 
-vi.mock('../gradebook/ChangeGrade', () => ({ ChangeGradeButton: () => null }));
+vi.mock('../gradebook/ChangeGrade', () => ({ GradeButtons: () => null }));
 
 const NOW = 5_000;
 const STUDENT = { id: 'class-a', name: 'Student A', code: 'A', hasCluster: true };

@@ -1,5 +1,6 @@
-import { lazy, Suspense, useState } from 'react';
+import { Fragment, lazy, Suspense, useState } from 'react';
 import { createPortal } from 'react-dom';
+import type { AcceptableGrade } from '../../../classroom/roster/claims';
 import { useMessages } from '../../messages';
 import type { GradeTarget } from './ChangeGradeDialog';
 import { changeMessages } from './change-messages';
@@ -7,18 +8,36 @@ import { changeMessages } from './change-messages';
 const ChangeGradeDialog = lazy(() => import('./ChangeGradeDialog'));
 
 /** Lets the instructor change one student's grade in one lab, or accept a claim. */
-export function ChangeGradeButton(target: GradeTarget) {
+function ChangeGradeButton({ accepts, ...target }: Omit<GradeTarget, 'claim'> & { accepts?: AcceptableGrade }) {
   const words = useMessages(changeMessages);
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       <button type="button" className="button" onClick={() => setOpen(true)}>
-        {target.claim ? words.accept(target.claim) : words.change}…
+        {accepts ? words.accept[accepts.kind](accepts.score) : words.change}…
       </button>
       {/* The button may be in a table, whose styles must not reach the dialog. */}
       <Suspense>
-        {isOpen && createPortal(<ChangeGradeDialog {...target} close={() => setOpen(false)} />, document.body)}
+        {isOpen &&
+          createPortal(<ChangeGradeDialog {...target} claim={accepts} close={() => setOpen(false)} />, document.body)}
       </Suspense>
+    </>
+  );
+}
+
+/** *Change grade*, and a button for each grade that can be accepted. */
+export function GradeButtons({
+  grades,
+  ...target
+}: Omit<GradeTarget, 'claim'> & { grades: readonly AcceptableGrade[] }) {
+  return (
+    <>
+      {grades.map((grade) => (
+        <Fragment key={grade.kind}>
+          <ChangeGradeButton {...target} accepts={grade} />{' '}
+        </Fragment>
+      ))}
+      <ChangeGradeButton {...target} />
     </>
   );
 }

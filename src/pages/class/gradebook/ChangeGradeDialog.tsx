@@ -3,6 +3,7 @@ import type { GradebookRow } from '../../../classroom/gradebook/gradebook';
 import type { Person } from '../../../classroom/gradebook/students';
 import { overrideEntry } from '../../../classroom/grades/overrides';
 import { LIMITS, MEMBER_PREFIX } from '../../../classroom/live/protocol';
+import type { AcceptableGrade } from '../../../classroom/roster/claims';
 import type { Score } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -21,7 +22,7 @@ export interface GradeTarget {
   readonly person?: string;
   readonly lab: string;
   /** Of a result that can't be verified. */
-  readonly claim?: Score;
+  readonly claim?: AcceptableGrade;
 }
 
 export default function ChangeGradeDialog({ member, person, lab, claim, close }: GradeTarget & { close: () => void }) {
@@ -33,7 +34,7 @@ export default function ChangeGradeDialog({ member, person, lab, claim, close }:
   const at = columns.findIndex(({ id }) => id === lab);
   const column = columns[at];
   const grade = row?.cells[at]?.results.find((result) => result.grade)?.grade;
-  const labPoints = useLabPoints(lab, (grade ?? claim)?.of);
+  const labPoints = useLabPoints(lab, (grade ?? claim?.score)?.of);
   if (!row || !column) return null;
 
   return (
@@ -64,12 +65,12 @@ function GradeForm({ row: { student, overrides }, lab, grade, claim, total, pass
   const { app } = useMessages();
   const words = useMessages(changeMessages);
   const { columns, standings } = useMessages(classMessages);
-  const [points, setPoints] = useState(String((claim ?? grade)?.points ?? ''));
+  const [points, setPoints] = useState(String((claim?.score ?? grade)?.points ?? ''));
   const [chosenPass, choosePass] = useState<boolean>();
   const [isMinimum, setMinimum] = useState(claim !== undefined);
   const [isUndoing, setUndoing] = useState(false);
-  const [reason, setReason] = useState(claim ? words.accepted : '');
-  const passed = chosenPass ?? suggestedPass(Number(points), total, passMark, claim ?? grade);
+  const [reason, setReason] = useState(claim ? words.accepted[claim.kind] : '');
+  const passed = chosenPass ?? suggestedPass(Number(points), total, passMark, claim?.score ?? grade);
   const isChanged = overrides.findLast((override) => override.lab === lab)?.to !== undefined;
   const hasJoined = student.some(({ sender }) => sender?.startsWith(MEMBER_PREFIX));
   const audience = hasJoined ? words.told : words.toldLater;
@@ -85,7 +86,7 @@ function GradeForm({ row: { student, overrides }, lab, grade, claim, total, pass
 
   return (
     <form className={styles.form} onSubmit={save}>
-      {claim && <p className="is-warn">{words.aboutClaim}</p>}
+      {claim && <p className="is-warn">{words.aboutClaim[claim.kind]}</p>}
       <fieldset disabled={isUndoing}>
         <label>
           {columns.points}

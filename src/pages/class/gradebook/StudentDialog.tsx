@@ -2,7 +2,7 @@ import { lazy, Suspense } from 'react';
 import { assignmentKey } from '../../../classroom/gradebook/entries';
 import { cellNotes, type Gradebook, type GradebookRow } from '../../../classroom/gradebook/gradebook';
 import type { Person } from '../../../classroom/gradebook/students';
-import { bestGrade, improves } from '../../../lab/grading/grade';
+import { acceptableGrades } from '../../../classroom/roster/claims';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -10,7 +10,7 @@ import { SECRET } from '../live/secret';
 import { ResultChanges } from '../ResultChanges';
 import { SaveResult } from '../SaveResult';
 import { AsRecorded, Replayed, StandingMark } from '../StudentRow';
-import { ChangeGradeButton } from './ChangeGrade';
+import { GradeButtons } from './ChangeGrade';
 import { storedEntry, storeEntries } from './entry-store';
 import { bookMessages } from './messages';
 import { storedLabs } from './tables';
@@ -40,12 +40,12 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
             return (
               <details key={column.id}>
                 <summary>{column.title[language]}</summary>
-                <ChangeGradeButton {...target} />
+                <GradeButtons {...target} grades={[]} />
               </details>
             );
 
           const { grade } = cell.best;
-          const claim = bestGrade(cell.results.map(({ submission }) => submission.recorded?.score));
+          const claims = cell.results.map(({ submission }) => submission.recorded);
           const { verified, recorded, label, source, text, sitting } = cell.best.submission;
           const { goals = [], files } = storedLabs().find((stored) => stored.lab.id === column.id)?.lab ?? {};
           return (
@@ -60,8 +60,7 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
               </small>
               <p className="is-warn">{cellNotes(cell, column, language)}</p>
               <p>
-                <ChangeGradeButton {...target} />{' '}
-                {claim && (!grade || improves(claim, grade)) && <ChangeGradeButton {...target} claim={claim} />}{' '}
+                <GradeButtons {...target} grades={acceptableGrades(claims, grade)} />{' '}
                 <SaveResult submission={cell.best.submission} />
               </p>
               {SECRET && sitting && (
@@ -71,7 +70,7 @@ export function StudentDialog({ row, lab, columns, rows, close }: Props) {
               )}
               {verified && files && <ResultChanges files={files} text={text} />}
               {verified && <Replayed {...verified} goals={verified.ownGoals ?? goals} />}
-              {recorded && <AsRecorded {...recorded} />}
+              {recorded && <AsRecorded {...recorded} goals={goals} />}
             </details>
           );
         })}

@@ -1,0 +1,56 @@
+import { entryOf } from '../../kernel/records';
+import type { LabFiles } from '../../lab/format/files';
+import { readLab } from '../../lab/format/read-lab';
+import { sittingOf } from '../../lab/format/sitting-key';
+import { countedTrials } from '../../lab/grading/counted-trials';
+import { exceeds, improves, isFullMarks, scaledTo } from '../../lab/grading/grade';
+import { type Score, scoreOf } from '../../lab/grading/score';
+import type { RecordedOutcome } from '../replay/outcome';
+import type { Stage } from '../replay/stage';
+import { type LabHistory, lineageOf } from '../revisions/registry';
+import { pointsOf, type VerifiedResult } from './check';
+import type { Result } from './result';
+import { type Step, typedSteps } from './transcript';
+
+/** What a result says of itself. It is shown when the result can't be verified, and the instructor may accept it. */
+export interface Claim extends RecordedOutcome {
+  readonly steps: readonly Step[];
+  /** What its verdicts would earn. A sitting has none. */
+  readonly score?: Score;
+  /** What it would earn if it had passed a test whose outcome it doesn't record. */
+  readonly withTest?: Score;
+  /** What it earns here, if the replay confirms its goals. */
+  readonly replayed?: VerifiedResult;
+}
+
+export const isSitting = ({ run }: Result): boolean => sittingOf(run?.start.lab) !== undefined;
+
+/** Reads the claim, without a replay. Throws LabError. */
+export async function readClaim(result: Result, files: LabFiles, stage: Stage, history?: LabHistory): Promise<Claim> {
+  const claim = { verdicts: result.verdicts, steps: result.run ? typedSteps(result.run) : [] };
+  if (isSitting(result)) return claim;
+
+  const { current, named = current } = await lineageOf(result, files, stage, history);
+  const lab = readLab(null, named.files);
+  const trials = countedTrials(lab);
+  const verdicts = Object.entries(result.verdicts).map(([goal, verdict]) => ({
+    goal,
+    verdict,
+    credit: entryOf(result.credits, goal),
+  }));
+  const scoreWith = (faults: Result['test']) =>
+    scaledTo(scoreOf(lab.goals, verdicts, trials, faults && { faults }, lab.passMark), pointsOf(current.files));
+
+  const score = scoreWith(result.test);
+  const withTest = scoreWith(result.test ?? trials.map(({ id }) => ({ id, verdict: 'passed' })));
+  return { ...claim, score, ...(improves(withTest, score) && { withTest }) };
+}
+
+/** Whether the release that made a result may have given it more than the replay does. */
+export function mayHaveEarnedMore({ score, withTest }: Claim, { score: given, gradedBy }: VerifiedResult): boolean {
+  if (!score) return !isFullMarks(given);
+
+  // The instructor has withdrawn the goals that the claim is about.
+  if (gradedBy?.kind === 'regraded') return false;
+  return exceeds(withTest ?? score, given);
+}
