@@ -9,7 +9,7 @@ import { profileOf } from './distribution/profile';
 import { FileError } from './errno';
 import { followExecutables } from './executables';
 import { contentOf, portableKey, settleProgram } from './program-files';
-import { keepTypes, mountType } from './selinux/inode-labels';
+import { keepTypes, labelled, mountType, typeAt } from './selinux/inode-labels';
 import { noteChange, noteMove, setUnsynced } from './unsynced';
 import {
   type Actor,
@@ -75,7 +75,9 @@ export function linkFile(machine: Machine, existing: string, path: string, optio
   let number = source.inode.link;
   if (number === undefined || !entryOf(links, number)) {
     number = String(1 + Math.max(0, ...Object.keys(links).map(Number)));
-    setEntry(links, number, { ...source.inode, link: number, names: 1 });
+    // All names of a file show one SELinux type, so it can no longer be derived from the path.
+    const label = profileOf(machine).selinux && !mountType(source) && typeAt(source, source.inode);
+    setEntry(links, number, { ...source.inode, ...(label && { label }), link: number, names: 1 });
     setEntry(source.parent.entries, source.name, hardLinkEntry(number, source.inode));
   }
   const file = entryOf(links, number) as RegularFile;
@@ -550,9 +552,8 @@ function addEntry(machine: Machine, at: Resolved, inode: Inode, path: string, op
   prepareChange(machine, at, path, options);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
   const own = as && as !== options.as ? { ...inode, uid: as.uid, gid: as.gid } : inode;
-  // A new file inherits its directory's SELinux type.
-  const label = inode.label ?? at.parent.label;
-  setEntry(at.parent.entries, at.name, label && !mountType(at) ? { ...own, label } : own);
+  const entry = profileOf(machine).selinux ? labelled(own, at, as ? 'user' : 'system') : own;
+  setEntry(at.parent.entries, at.name, entry);
   at.parent.mtime = options.time;
 }
 

@@ -1,7 +1,19 @@
 import type { Machine } from '../../world/machine';
 import { addUser, findGroup, findUser, freeId, listGroups, listUsers, writeGroup } from '../accounts';
 import { profileOf } from '../distribution/profile';
-import { lookup, makeDirectory, makeSymlink, parentPath, placeInode, removeDirectory, removeFile } from '../files';
+import {
+  lookup,
+  makeDirectory,
+  makeSymlink,
+  parentPath,
+  peekInode,
+  placeInode,
+  realPath,
+  removeDirectory,
+  removeFile,
+  volumeAt,
+} from '../files';
+import { mislabelled, setLabel } from '../selinux/labels';
 import type { Package, PackageFile } from './package';
 
 /** Adapts a package file's path and content to the machine's distribution. */
@@ -45,6 +57,7 @@ export function placeFiles(machine: Machine, entry: Package, time: number): void
     const gid = file.group === undefined ? 0 : (findGroup(machine, file.group)?.gid ?? 0);
     const there = lookup(machine, file.path, { follow: false });
     if (there) {
+      if (there.kind === 'directory') labelByPolicy(machine, file.path);
       if (file.kind === 'directory' || file.config || there.kind === 'directory') continue;
       removeFile(machine, file.path, { time });
     }
@@ -70,7 +83,17 @@ export function placeFiles(machine: Machine, entry: Package, time: number): void
         { time },
       );
     }
+    labelByPolicy(machine, file.path);
   }
+}
+
+/** rpm labels what a package owns. On the system disk, a file that stores no label already has the policy's. */
+function labelByPolicy(machine: Machine, path: string): void {
+  const options = { follow: false };
+  if (!peekInode(machine, path, options)?.label && !volumeAt(machine, path)?.disk) return;
+
+  for (const wrong of mislabelled(machine, realPath(machine, path, options), false))
+    setLabel(machine, wrong.path, wrong.to, options);
 }
 
 /**

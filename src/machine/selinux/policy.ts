@@ -57,10 +57,28 @@ const MATCHERS = FILE_CONTEXTS.map(([pattern, type]) => [new LenientRegExp(`^(?:
 export const policyType = (path: string): string =>
   MATCHERS.findLast(([matcher]) => matcher.test(path))?.[1] ?? NO_TYPE;
 
-/** Returns the SELinux type that a file on the root file system gets when it is created at a path. */
+/** Returns the SELinux type of a file on the root file system that stores none: the one that it was installed with. */
 export function originalType(path: string): string {
   const type = policyType(path);
   return type === NO_TYPE ? (UNPRESCRIBED.find(([top]) => path.startsWith(top))?.[1] ?? 'user_tmp_t') : type;
+}
+
+/** The policy's exceptions to inheritance, for what users create. One with `names` is only for directories of those names. */
+const TRANSITIONS: readonly { readonly parent: string; readonly names?: readonly string[]; readonly type: string }[] = [
+  { parent: 'root_t', type: 'default_t' },
+  { parent: 'tmp_t', type: 'user_tmp_t' },
+  { parent: 'home_root_t', type: 'user_home_dir_t' },
+  { parent: 'user_home_dir_t', type: 'user_home_t' },
+  { parent: 'var_lib_t', names: ['pgsql'], type: 'postgresql_db_t' },
+  { parent: 'httpd_sys_content_t', names: ['uploads', 'wp-content'], type: 'httpd_sys_rw_content_t' },
+];
+
+/** Returns the SELinux type of a file that a user creates in a directory of the type `parentType`. */
+export function inheritedType(parentType: string, name: string, isDirectory: boolean): string {
+  const transition = TRANSITIONS.find(
+    ({ parent, names }) => parent === parentType && (!names || (isDirectory && names.includes(name))),
+  );
+  return transition?.type ?? parentType;
 }
 
 /**

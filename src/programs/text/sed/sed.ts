@@ -2,6 +2,7 @@ import manualPage from '../../../../content/man/commands/sed.txt?raw';
 import { byteLength } from '../../../machine/bytes';
 import { FileError, lookup, placeInode, realPath, removeFile, rename, replaceFile, stat } from '../../../machine/files';
 import { contentOf, portableKey, settleProgram } from '../../../machine/program-files';
+import { labelOf, takesLabels } from '../../../machine/selinux/labels';
 import { openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import { spaceLeft } from '../../../storage/space';
@@ -241,7 +242,8 @@ async function inPlace(
   const room = spaceLeft(process.machine, path) ?? Number.POSITIVE_INFINITY;
   if (byteLength(content) > room) throw new ScriptError("couldn't flush <unknown>: No space left on device", 4);
 
-  const { mode, uid, gid, label } = inode;
+  const { mode, uid, gid } = inode;
+  const label = takesLabels(process.machine, path) ? labelOf(process.machine, path) : undefined;
   const suffix = given.value('in-place');
   try {
     process.transact((_, machine) => {
