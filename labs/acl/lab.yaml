@@ -1,7 +1,5 @@
 # Access control lists: an account that can read the whole cluster and change nothing.
 id: acl
-format: 12
-enforcesLabels: false
 exercise: ex05
 title:
   ko: 'ACL: 읽기 전용 사용자'

@@ -1,7 +1,5 @@
 # The cluster reports its events to root by email.
 id: alert-smtp
-format: 12
-enforcesLabels: false
 exercise: ex06
 title:
   ko: 이메일 알림

@@ -1,6 +1,5 @@
 # The exercise on page 148 of the 2025 edition.
 id: alerts-2025
-format: 12
 title:
   ko: 메일 알림과 파일 알림
   en: Alerts by mail and to a file
@@ -10,8 +9,6 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node1, node2, node3, node4]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

@@ -1,6 +1,5 @@
 # The exercise on page 274 of the 2025 edition.
 id: apache-2025
-format: 13
 title:
   ko: 두 노드에서 실행하는 Apache
   en: Apache on two of the nodes
@@ -10,8 +9,6 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node1, node2, node3, node4]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

@@ -21,7 +21,6 @@ node1# pcs resource enable httpd_fs --wait
 
 # The site
 node1# echo 'Hello Apache' > /var/www/html/index.html
-# Precaution: on real machines, SELinux denies the server an unlabelled volume.
 node1# restorecon -R /var/www/html
 # Precaution: until the page is on the disk, a power cut loses it.
 node1# sync

@@ -1,6 +1,5 @@
 # A second web service, with its page on a shared volume, beside one that must keep running.
 id: apache
-format: 12
 exercise: ex12
 title:
   ko: 아파치 서비스

@@ -1,6 +1,5 @@
 # A bond is only redundant if it notices a dead link, so the goals pull each cable in a copy.
 id: bonded-link
-format: 12
 title: {ko: 케이블 두 개를 묶는 본딩, en: A bonded link}
 duration: 20
 difficulty: intermediate

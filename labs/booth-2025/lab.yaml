@@ -1,6 +1,5 @@
 # The exercise on page 170 of the 2025 edition.
 id: booth-2025
-format: 12
 title:
   ko: 클러스터 세 개로 구성하는 Booth
   en: Booth with three clusters
@@ -21,8 +20,6 @@ topology:
     - {name: node5, number: 150}
     - {name: node6, number: 160}
 machines: [node1, node3, node5, node2, node4, node6, host]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

@@ -1,7 +1,5 @@
 # Two clusters and an arbitrator agree on which site may run the service.
 id: booth
-format: 12
-enforcesLabels: false
 exercise: ex07
 title:
   ko: 'Booth: 두 사이트와 티켓 하나'

@@ -1,5 +1,4 @@
 id: break-fencing
-format: 12
 title:
   ko: "무너뜨리기: 성급한 클러스터"
   en: "Break it: the impatient cluster"

@@ -1,5 +1,4 @@
 id: break-mirror
-format: 12
 title:
   ko: "무너뜨리기: 사라진 주문"
   en: "Break it: the missing order"

@@ -1,5 +1,4 @@
 id: break-reboot
-format: 12
 title:
   ko: "무너뜨리기: 잠깐의 재부팅"
   en: "Break it: just a quick reboot"

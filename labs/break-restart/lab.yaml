@@ -1,5 +1,4 @@
 id: break-restart
-format: 12
 title:
   ko: "무너뜨리기: 재시작은 없다"
   en: "Break it: no second chance"

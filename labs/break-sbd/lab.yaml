@@ -1,5 +1,4 @@
 id: break-sbd
-format: 12
 title:
   ko: "무너뜨리기: 읽지 못한 메시지"
   en: "Break it: the unread message"

@@ -1,5 +1,4 @@
 id: break-startup
-format: 12
 title:
   ko: "무너뜨리기: 기억을 잃은 노드"
   en: "Break it: the node that forgot"

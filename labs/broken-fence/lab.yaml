@@ -1,7 +1,5 @@
 # Fencing was set up well, and then a password was changed.
 id: broken-fence
-format: 12
-enforcesLabels: false
 exercise: quorum5
 title:
   ko: 고장 난 펜스 장치

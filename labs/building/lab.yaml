@@ -1,7 +1,5 @@
 # The environment of the course: four virtual machines on an empty host.
 id: building
-format: 12
-enforcesLabels: false
 exercise: ex00
 title:
   ko: 실습 환경 구축

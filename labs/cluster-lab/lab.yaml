@@ -1,7 +1,5 @@
 # The first exercise of the course: three of four fresh machines become a cluster.
 id: cluster-lab
-format: 12
-enforcesLabels: false
 exercise: ex01
 title:
   ko: 클러스터 만들기

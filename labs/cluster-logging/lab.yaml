@@ -1,6 +1,5 @@
 # The checks empty a log in a copy, give the running daemon something to report, and look for the new line.
 id: cluster-logging
-format: 12
 title: {ko: 로그를 남기지 않는 클러스터, en: The cluster that kept no logs}
 duration: 20
 difficulty: intermediate

@@ -1,6 +1,5 @@
 # The fenced pair of the lab fence-race, built with Debian's packages and the crm shell.
 id: debian-crm
-format: 13
 title:
   ko: Debian에서 crm으로 클러스터 구축하기
   en: A cluster on Debian with crm

@@ -1,7 +1,5 @@
 # Two clusters that know each other's role, and the limits of that.
 id: dr
-format: 12
-enforcesLabels: false
 exercise: ex09
 title:
   ko: 'DR: 복구 사이트'

@@ -1,6 +1,5 @@
 # The exercise on page 134 of the 2025 edition.
 id: drbd-by-hand
-format: 12
 title:
   ko: DRBD 직접 구성하기
   en: DRBD by hand
@@ -19,8 +18,6 @@ topology:
 machines: [node1, node2]
 # DRBD connects as long as either node admits the other.
 exempt: [--permanent]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

@@ -1,6 +1,5 @@
 # The replication link fails while corosync's doesn't, so node fencing protects nothing.
 id: drbd-split-brain
-format: 12
 title:
   ko: DRBD 스플릿 브레인
   en: DRBD split brain

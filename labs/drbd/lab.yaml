@@ -1,6 +1,5 @@
 # A mirror that was switched by hand is handed over to Pacemaker.
 id: drbd
-format: 12
 title:
   ko: Pacemaker로 DRBD 관리하기
   en: DRBD under Pacemaker

@@ -1,7 +1,5 @@
 # A BMC loses power together with its server, so the PDUs must be able to fence it too.
 id: fence-levels
-format: 12
-grading: 13
 title:
   ko: "펜싱 레벨: BMC도 함께 꺼질 때"
   en: "Fencing levels: when the BMC dies too"

@@ -1,6 +1,5 @@
 # Two nodes that can't reach each other take turns fencing each other.
 id: fence-loop
-format: 12
 title:
   ko: 펜스 루프
   en: A fence loop

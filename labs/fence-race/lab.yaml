@@ -1,8 +1,5 @@
 # Two nodes that lose contact both keep quorum, so fencing must pick the survivor.
 id: fence-race
-format: 12
-grading: 13
-enforcesLabels: false
 exercise: quorum1
 title:
   ko: 두 노드와 펜스 레이스

@@ -1,8 +1,6 @@
 # A newcomer's first minute: prepared machines become a cluster, and it survives a pulled plug.
 # This lab is the first download, so it uses only conditions, which need no further code.
 id: first-cluster
-format: 9
-enforcesLabels: false
 title:
   ko: 1분 만에 첫 클러스터
   en: Your first cluster in a minute

@@ -1,6 +1,5 @@
 # The exercise on page 292 of the 2025 edition.
 id: gfs2-2025
-format: 12
 title:
   ko: 기존 볼륨 옆에 구성하는 GFS2
   en: GFS2 beside an existing volume
@@ -10,8 +9,6 @@ difficulty: advanced
 tools: course
 world: after-volume-2025
 machines: [node1, node2, node3, node4]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

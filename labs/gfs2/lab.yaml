@@ -1,7 +1,5 @@
 # One file system that three nodes write to at once.
 id: gfs2
-format: 12
-enforcesLabels: false
 exercise: san1
 title:
   ko: 모든 노드가 함께 쓰는 GFS2

@@ -1,6 +1,5 @@
 # Growing works on the active node long before the other nodes could take the volume over.
 id: grow-volume
-format: 12
 title: {ko: 서비스 중에 볼륨 늘리기, en: Grow a volume while it serves}
 duration: 20
 difficulty: intermediate

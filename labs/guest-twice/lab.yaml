@@ -1,5 +1,4 @@
 id: guest-twice
-format: 12
 title: {ko: 두 곳에서 실행되는 게스트, en: 'One guest, running twice'}
 duration: 25
 difficulty: advanced

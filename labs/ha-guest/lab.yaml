@@ -1,5 +1,4 @@
 id: ha-guest
-format: 12
 title: {ko: 멈추지 않고 옮겨 가는 게스트, en: A guest that moves without stopping}
 duration: 30
 difficulty: intermediate

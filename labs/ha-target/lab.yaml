@@ -1,6 +1,5 @@
 # A group that starts cleanly can still break its initiators at every move, so the last goal tries one with a client.
 id: ha-target
-format: 12
 title: {ko: 고가용성 iSCSI 타깃, en: A highly available iSCSI target}
 duration: 35
 difficulty: advanced

@@ -1,6 +1,5 @@
 # A fence device that is Started has only logged in somewhere. Whose power it cuts shows when it is used.
 id: ipmi-fencing
-format: 12
 title: {ko: 처음부터 설정하는 IPMI 펜싱, en: IPMI fencing from scratch}
 duration: 20
 difficulty: intermediate

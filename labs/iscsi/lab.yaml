@@ -1,7 +1,5 @@
 # One target whose three disks reach four nodes, and come back after a reboot.
 id: iscsi
-format: 12
-enforcesLabels: false
 exercise: ex03
 title: {ko: iSCSI로 디스크 함께 쓰기, en: Share disks over iSCSI}
 duration: 45

@@ -1,6 +1,5 @@
 # Any design is allowed: only the customers judge it.
 id: keep-shop-open
-format: 14
 title: {ko: 쇼핑몰 지키기, en: Keep the shop open}
 duration: 120
 difficulty: advanced

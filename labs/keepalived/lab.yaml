@@ -1,6 +1,5 @@
 # VRRP moves an address without quorum or fencing. That suits a service without state, and no other.
 id: keepalived
-format: 12
 title:
   ko: keepalived와 두 마스터
   en: keepalived and two masters

@@ -1,7 +1,5 @@
 # Nodes fail one after another, and the last one still runs the service.
 id: last-man
-format: 12
-enforcesLabels: false
 exercise: quorum4
 title:
   ko: 마지막 노드까지

@@ -1,6 +1,5 @@
 # When a site can't be reached, fencing and wait_for_all both block the survivor. Only a person can vouch for the other node.
 id: lone-survivor
-format: 9
 title:
   ko: 사이트 장애 후 홀로 남은 노드
   en: One node after a site failure

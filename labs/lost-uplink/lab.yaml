@@ -1,6 +1,5 @@
 # A node that has lost its clients is still a healthy member. ping measures that, and a rule acts on it.
 id: lost-uplink
-format: 12
 title:
   ko: 끊어진 업링크
   en: A lost uplink

@@ -1,6 +1,5 @@
 # The exercise on page 255 of the 2025 edition.
 id: lvm-2025
-format: 12
 title:
   ko: LVM 볼륨에 저장소 미러 만들기
   en: A repository mirror on an LVM volume
@@ -10,8 +9,6 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node3, node1, node2, node4]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

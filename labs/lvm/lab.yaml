@@ -1,7 +1,5 @@
 # One volume group on a shared disk, owned by one node at a time.
 id: lvm
-format: 12
-enforcesLabels: false
 exercise: ex10
 title:
   ko: 클러스터의 LVM2

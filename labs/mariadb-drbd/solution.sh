@@ -24,7 +24,6 @@ node1# mkfs.xfs /dev/drbd2
 # Optional: only its final place is graded.
 node1# mount /dev/drbd2 /var/lib/mysql
 node1# chown mysql:mysql /var/lib/mysql
-# Precaution: on real machines, SELinux denies the server an unlabelled volume.
 node1# restorecon -R /var/lib/mysql
 node1# pcs resource create db_vip IPaddr2 ip=192.168.90.210 --group database --wait
 # Precaution: the server must start where its data is mounted.
@@ -46,6 +45,6 @@ node1# for n in node{1..4}; do ssh $n drbdadm down resource2; done
 node1# pcs resource create db_lvm LVM-activate vgname=vg_db vg_access_mode=system_id --group database
 node1# pcs resource create db_fs Filesystem device=/dev/vg_db/lv_db directory=/var/lib/mysql fstype=xfs --group database
 node1# pcs resource group add database db_server --after db_fs --wait
-# Precaution: on real machines, SELinux denies the server an unlabelled volume.
+# Precaution: cp -a has brought the SELinux labels along, but an empty volume would have none.
 node1# restorecon -R /var/lib/mysql
 node1# pcs resource enable db_server --wait

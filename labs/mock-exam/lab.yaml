@@ -1,8 +1,6 @@
 # A timed exam on the whole course. The storage server is prepared; everything else is the student's work.
 # Every check that earns points is false on untouched machines, so partial credit is never given for nothing.
 id: mock-exam
-format: 12
-grading: 13
 title: {ko: 모의시험, en: Mock exam}
 duration: 180
 difficulty: advanced

@@ -1,6 +1,5 @@
 # Multipath is added under a running service. LVM must be told of the new device, and an active volume stays on its old path.
 id: multipath
-format: 12
 title: {ko: 디스크로 가는 두 번째 경로, en: A second path to the disk}
 duration: 20
 subject: storage

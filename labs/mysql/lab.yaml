@@ -1,6 +1,5 @@
 # A database that listens on a virtual IP: colocation and order, without a shared disk.
 id: mysql
-format: 12
 exercise: ex13
 title:
   ko: MySQL 서비스

@@ -1,6 +1,5 @@
 # The exercise on page 266 of the 2025 edition.
 id: nfs-2025
-format: 13
 title:
   ko: 전용 볼륨으로 제공하는 NFS
   en: NFS from a volume of its own
@@ -10,8 +9,6 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node1, node2, node3, node4]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

@@ -1,7 +1,5 @@
 # An NFS server that fails over with its disk and its address, while its client only has to wait.
 id: nfs-vdo
-format: 13
-enforcesLabels: false
 exercise: ex11
 title:
   ko: 동영상 NFS 서비스

@@ -1,7 +1,5 @@
 # The second exercise: node4 joins, and node3 leaves and rejoins.
 id: node-add-remove
-format: 12
-enforcesLabels: false
 exercise: ex02
 title:
   ko: 노드 추가와 제거

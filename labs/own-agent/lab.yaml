@@ -1,6 +1,5 @@
 # A systemd unit only tells whether a process exists. An agent of one's own can ask the service, and must get every bad state right.
 id: own-agent
-format: 13
 title:
   ko: 내 애플리케이션의 에이전트
   en: An agent for your own application

@@ -1,6 +1,5 @@
 # The exercise on page 114 of the 2025 edition.
 id: pcs-lab-2025
-format: 12
 title:
   ko: "pcs-lab: 스토리지와 SCSI 펜싱"
   en: "pcs-lab: storage and SCSI fencing"
@@ -10,8 +9,6 @@ difficulty: intermediate
 tools: course
 world: after-nodes-2025
 machines: [node1, node2, node3, node4]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

@@ -1,7 +1,5 @@
 # A three-node cluster with the fourth machine as its storage, built to survive reboots.
 id: pcs-lab
-format: 12
-enforcesLabels: false
 exercise: ex04
 title: {ko: 'pcs-lab: 스토리지가 있는 클러스터', en: 'pcs-lab: a cluster with its storage'}
 duration: 35

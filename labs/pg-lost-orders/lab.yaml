@@ -1,6 +1,5 @@
 # The goal is tried with a client: a commit must not return while the standby can't receive it.
 id: pg-lost-orders
-format: 12
 title: {ko: 사라진 주문, en: The orders that vanished}
 duration: 25
 difficulty: advanced

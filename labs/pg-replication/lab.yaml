@@ -1,6 +1,5 @@
 # From one server to a replicated pair, through a failover, and back to a pair.
 id: pg-replication
-format: 12
 title: {ko: PostgreSQL 복제와 페일오버, en: Replicate PostgreSQL and fail it over}
 duration: 35
 difficulty: advanced

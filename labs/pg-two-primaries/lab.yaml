@@ -1,6 +1,5 @@
 # Both copies have as many rows and the same keys, so only their contents show what diverged.
 id: pg-two-primaries
-format: 12
 title: {ko: 주 서버가 둘, en: Two primaries}
 duration: 30
 difficulty: advanced

@@ -1,6 +1,5 @@
 # The exercise on page 317 of the 2025 edition.
 id: pgsql-drbd
-format: 13
 title:
   ko: DRBD 위의 PostgreSQL
   en: PostgreSQL on DRBD
@@ -23,8 +22,6 @@ topology:
     - {name: sdd, size: 2G, machines: [node3]}
     - {name: sdd, size: 2G, machines: [node4]}
 machines: [node1, node2, node3, node4, host]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

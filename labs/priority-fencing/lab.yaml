@@ -1,7 +1,5 @@
 # A fixed delay favours a node. priority-fencing-delay favours whichever node runs the database.
 id: priority-fencing
-format: 12
-grading: 13
 title:
   ko: 데이터베이스가 있는 노드가 이기게 하기
   en: The node with the database must win

@@ -1,6 +1,5 @@
 # The move itself is one command. The work is in preparing the passive node, and in leaving nothing behind.
 id: replace-array
-format: 12
 title: {ko: 서비스 중에 스토리지 교체하기, en: Replace the array under a running service}
 duration: 25
 difficulty: advanced

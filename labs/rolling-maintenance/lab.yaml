@@ -1,6 +1,5 @@
 # Three nodes can spare one at a time, and only if the other two are fit to take over.
 id: rolling-maintenance
-format: 12
 title:
   ko: 쿼럼과 서비스를 지키는 롤링 유지보수
   en: Rolling maintenance

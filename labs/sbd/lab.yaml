@@ -1,7 +1,5 @@
 # Two nodes without a power device are fenced through a shared disk, and then by quorum alone.
 id: sbd
-format: 12
-grading: 13
 title:
   ko: 공유 디스크 SBD와 디스크 없는 SBD
   en: SBD with and without a disk

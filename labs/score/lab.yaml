@@ -1,7 +1,5 @@
 # Scores decide where two colocated resources run when their preferences disagree.
 id: score
-format: 12
-enforcesLabels: false
 exercise: ex08
 title:
   ko: INFINITY와 점수

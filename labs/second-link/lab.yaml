@@ -1,6 +1,5 @@
 # A second corosync link keeps one broken cable from costing a node. It protects nothing else.
 id: second-link
-format: 12
 title:
   ko: 두 번째 Corosync 링크
   en: A second corosync link

@@ -1,7 +1,5 @@
 # Without a fence device, an isolated node has to reset itself.
 id: self-fencing
-format: 12
-enforcesLabels: false
 exercise: quorum6
 title:
   ko: 워치독을 이용한 자체 펜싱

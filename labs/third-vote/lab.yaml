@@ -1,7 +1,5 @@
 # Two nodes can't tell a dead peer from a broken link. A quorum device decides for them.
 id: third-vote
-format: 12
-enforcesLabels: false
 exercise: quorum2
 title:
   ko: 세 번째 표

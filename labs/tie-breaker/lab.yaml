@@ -1,7 +1,5 @@
 # An even split leaves neither side with a majority, unless one node breaks the tie.
 id: tie-breaker
-format: 12
-enforcesLabels: false
 exercise: quorum3
 title:
   ko: 타이브레이커

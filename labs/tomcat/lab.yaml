@@ -1,6 +1,5 @@
 # The exercise on page 300 of the 2025 edition.
 id: tomcat
-format: 12
 title:
   ko: Tomcat 서비스
   en: A Tomcat service
@@ -10,8 +9,6 @@ difficulty: intermediate
 tools: course
 world: after-volume-2025
 machines: [node1, node2, node3, node4]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

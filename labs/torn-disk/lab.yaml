@@ -1,7 +1,5 @@
 # Finding what a split brain has silently destroyed, and adding the fencing that would have prevented it.
 id: torn-disk
-format: 12
-enforcesLabels: false
 exercise: san2
 title:
   ko: 찢어진 디스크

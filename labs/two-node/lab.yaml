@@ -1,6 +1,5 @@
 # The exercise on page 343 of the 2025 edition.
 id: two-node
-format: 13
 title:
   ko: 2노드 클러스터의 웹과 데이터베이스
   en: Web and database on two nodes
@@ -10,8 +9,6 @@ difficulty: intermediate
 tools: course
 world: after-nodes-2025
 machines: [node1, node2, node3, host]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

@@ -1,6 +1,5 @@
 # The exercise on page 356 of the 2025 edition.
 id: wordpress-2025
-format: 12
 title:
   ko: "종합 실습: 웹과 데이터베이스 분리"
   en: "Final exercise: separate web and database services"
@@ -10,8 +9,6 @@ difficulty: advanced
 tools: course
 world: after-san-2025
 machines: [node1, node2, node3, node4, host]
-# The slides ignore SELinux's labels.
-enforcesLabels: false
 tolerated:
   # The slides let students switch these off.
   - firewall-off

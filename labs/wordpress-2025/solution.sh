@@ -22,7 +22,6 @@ node1# lvcreate -l 100%FREE -n wp-lv-db wp-vg-db
 node1# mkfs.xfs /dev/wp-vg-db/wp-lv-db
 node1# mount /dev/wp-vg-db/wp-lv-db /var/lib/mysql
 node1# chown mysql:mysql /var/lib/mysql
-# Precaution: on real machines, SELinux denies the server an unlabelled volume.
 node1# restorecon -R /var/lib/mysql
 # Precaution: the cluster may choose another node for the mount.
 node1# umount /var/lib/mysql
@@ -39,7 +38,6 @@ node1# lvcreate -l 100%FREE -n wp-lv-www wp-vg-www
 node1# mkfs.xfs /dev/wp-vg-www/wp-lv-www
 node1# mount /dev/wp-vg-www/wp-lv-www /var/www/html
 node1# echo 'Ready for WordPress' > /var/www/html/index.html
-# Precaution: on real machines, SELinux denies the server an unlabelled volume.
 node1# restorecon -R /var/www/html
 # Precaution: the cluster may choose another node for the mount.
 node1# umount /var/www/html

@@ -1,6 +1,5 @@
 # The course's last exercise: a blog and its database on a shared volume.
 id: wordpress
-format: 12
 exercise: ex14
 title:
   ko: '종합문제: WordPress와 MariaDB'

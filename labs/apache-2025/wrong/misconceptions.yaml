@@ -18,3 +18,8 @@
   explains: [page]
   attempts:
     - from: wrong/local-page.sh
+
+- common: unlabelled-volume
+  explains: [page]
+  attempts:
+    - without: restorecon

@@ -27,3 +27,8 @@
   explains: [volume]
   attempts:
     - without: create db_lvm
+
+- common: unlabelled-volume
+  explains: [service, volume]
+  attempts:
+    - without: [restorecon, cp -a]

@@ -20,6 +20,7 @@ node1# for n in node{1..4}; do ssh $n dnf -y install mariadb-server; done
 node1# mkfs.xfs /dev/drbd2
 node1# mount /dev/drbd2 /var/lib/mysql
 node1# chown mysql:mysql /var/lib/mysql
+node1# restorecon -R /var/lib/mysql
 node1# pcs resource create db_vip IPaddr2 ip=192.168.90.210 --group database --wait
 node1# pcs resource move database node1.example.com
 node1# pcs resource create db_server systemd:mariadb --group database --wait

@@ -22,6 +22,7 @@ node1# for n in node{1..4}; do ssh $n dnf -y install postgresql-server; done
 node1# mkfs.xfs /dev/drbd2
 node1# mount /dev/drbd2 /var/lib/pgsql/data
 node1# chown postgres:postgres /var/lib/pgsql/data
+node1# restorecon -R /var/lib/pgsql/data
 node1# postgresql-setup --initdb
 node1# echo "listen_addresses = 'localhost'" >> /var/lib/pgsql/data/postgresql.conf
 node1# umount /var/lib/pgsql/data

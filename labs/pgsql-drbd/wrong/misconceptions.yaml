@@ -25,3 +25,8 @@
   explains: [database]
   attempts:
     - without: listen_addresses
+
+- common: unlabelled-volume
+  explains: [database]
+  attempts:
+    - without: restorecon

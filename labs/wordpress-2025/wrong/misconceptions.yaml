@@ -19,3 +19,9 @@
   explains: [database, web]
   attempts:
     - append: node1# pcs resource group add www_group www_fs --before www_lvm
+
+- common: unlabelled-volume
+  explains: [database, web]
+  attempts:
+    - without: restorecon -R /var/lib/mysql
+    - without: restorecon -R /var/www/html
