@@ -73,7 +73,7 @@ export const ls = program(
   ),
   async (process, options) => {
     const operands = options.operands.length === 0 ? ['.'] : options.operands;
-    const follow = !options.has('long') || options.has('dereference');
+    const follow = !(options.has('long') || options.has('directory')) || options.has('dereference');
     const files: Entry[] = [];
     const directories: Entry[] = [];
     let status = 0;
