@@ -9,7 +9,7 @@ node1# pcs constraint colocation add httpd_group with ha_lvm_group
 node1# pcs constraint order ha_lvm_group then httpd_group
 node1# pcs constraint location httpd_group avoids node2.example.com
 node1# pcs resource enable www_fs --wait
-node1# echo 'Hello Apache' > /var/www/html/index.html
+node1# echo 'Hello Apache' > /var/www/html/index.html; restorecon -R /var/www/html
 node1# pcs resource create www_ip IPaddr2 ip=192.168.90.254 --group httpd_group
 node1# pcs resource create www apache statusurl=http://192.168.90.254/server-status --group httpd_group --wait
 node1# printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf

@@ -8,5 +8,5 @@ node2-3# lvmdevices --adddev /dev/sdd
 node1# pcs resource create vip IPaddr2 ip=192.168.90.254 cidr_netmask=24 nic=eth1 --future group httpd_group
 node1# pcs constraint colocation add httpd_group with ha_lvm_group; pcs constraint order ha_lvm_group then httpd_group
 node1# pcs resource create fs Filesystem device=/dev/vg_ha_lvm/lv_ha_httpd directory=/var/www/html fstype=xfs --group httpd_group --wait
-node1# echo 'Hello Apache' > /var/www/html/index.html
+node1# echo 'Hello Apache' > /var/www/html/index.html; restorecon -R /var/www/html
 node1# pcs resource create website apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --future group httpd_group

@@ -13,7 +13,7 @@ node1# pcs resource create MariaDB_VIP IPaddr2 ip=192.168.90.230 cidr_netmask=24
 node1# pcs resource create MariaDB_INSTANCE service:mariadb op start timeout=59s op stop timeout=60s op monitor interval=20s timeout=30s --group mariadb
 node1# pcs resource disable mariadb --wait
 node1# vgcreate vg /dev/sdc; lvcreate -n lv -L 1G vg; mkfs.xfs /dev/vg/lv
-node1# mount /dev/vg/lv /mnt; chown mysql: /mnt; umount /mnt; vgchange -an vg
+node1# mount /dev/vg/lv /mnt; chown mysql: /mnt; chcon --reference=/var/lib/mysql /mnt; umount /mnt; vgchange -an vg
 node2-4# lvmdevices --adddev /dev/sdc
 node1# pcs resource create lvm LVM-activate vgname=vg vg_access_mode=system_id --group mariadb --before MariaDB_VIP
 node1# pcs resource create fs Filesystem device=/dev/vg/lv directory=/var/lib/mysql fstype=xfs --group mariadb --after lvm

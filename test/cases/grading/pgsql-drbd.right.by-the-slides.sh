@@ -8,7 +8,7 @@ resource resource1 {
 END
 node1-2# drbdadm create-md resource1; drbdadm up resource1
 node1# drbdadm primary --force resource1; mkfs.xfs /dev/drbd2; drbdadm wait-sync resource1
-node1# mount /dev/drbd2 /var/lib/pgsql/data; chown postgres: /var/lib/pgsql/data; postgresql-setup --initdb
+node1# mount /dev/drbd2 /var/lib/pgsql/data; chown postgres: /var/lib/pgsql/data; restorecon /var/lib/pgsql/data; postgresql-setup --initdb
 node1# echo "listen_addresses = '*'" >> /var/lib/pgsql/data/postgresql.conf; umount /var/lib/pgsql/data; drbdadm secondary resource1
 node1# pcs resource create pgsql-drbd ocf:linbit:drbd drbd_resource=resource1 op monitor interval=15s role=Master timeout=30s op monitor interval=30s role=Slave timeout=30s
 node1# pcs resource promotable pgsql-drbd pgsql-drbd-ms master-max=1 master-node-max=1 clone-max=2 clone-node-max=1 notify=true
