@@ -6,11 +6,6 @@ import { startWorld } from '../../../src/lab/worlds/worlds';
 import { startOf } from '../../examples/starts';
 import { machinesOf } from '../machines';
 
-test('a new directory gets the policy’s label instead of its parent’s', async () => {
-  const { run } = machinesOf(await startWorld('ready', 1));
-  expect(await run('node1', 'mkdir /srv/www; ls -dZ /srv /srv/www')).toMatch(/:var_t:.*:httpd_sys_content_t:/s);
-});
-
 test('locks don’t stop virsh over ssh', async () => {
   const { run, simulation } = machinesOf(withProgress(await startWorld('ready', 1), { locked: ['host', 'faults'] }));
   await run('node1', 'dnf -qy install sshpass');
