@@ -15,7 +15,7 @@ interface Exercise {
 
 async function explained({ task = 'Do it.', check, solution, isSolutionKnown = true }: Exercise, script: string) {
   const goals = [{ id: 'done', text: 'Done', succeeds: check }];
-  const definition = { id: 'blame', format: 10, title: 'Blame', world: 'bare', machines: ['node1', 'node2'], goals };
+  const definition = { id: 'blame', title: 'Blame', world: 'bare', machines: ['node1', 'node2'], goals };
   const lab = readLab(null, { 'lab.yaml': JSON.stringify(definition), 'en.md': task, 'solution.sh': solution });
   const work = workOfScript(await startWorld('bare', 1), expandRanges(parseScript(script)));
   const replay = await Replay.of(isSolutionKnown ? lab : { ...lab, solutions: [] }, work);

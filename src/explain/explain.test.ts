@@ -14,7 +14,6 @@ node1-2# chmod 640 /srv/site/index
 const FILES = {
   'lab.yaml': JSON.stringify({
     id: 'site',
-    format: 10,
     title: 'Site',
     world: 'bare',
     machines: ['node1', 'node2'],

@@ -7,7 +7,7 @@ const WORLD = 'after-practice-trio';
 
 async function seenBy(check: object) {
   const goals = [{ id: 'placed', text: 'Placed', checks: [{ ...check, otherwise: 'No.' }] }];
-  const definition = { id: 'seen', format: 12, title: 'Seen', world: WORLD, machines: ['node1'], goals };
+  const definition = { id: 'seen', title: 'Seen', world: WORLD, machines: ['node1'], goals };
   const lab = readLab(null, {
     'lab.yaml': JSON.stringify(definition),
     'en.md': 'Do it.',

@@ -224,7 +224,12 @@ exit 0`;
 async function passedTest(script: string) {
   const { runtime } = await shop('ocf:local:stock', script);
   // The judge has no client for this server, so only a promise with a command of its own can be kept.
-  const promise = promiseOf({ served: '192.168.90.200', under: ['power-off'], within: 120, succeeds: 'node1# true' });
+  const promise = promiseOf({
+    served: '192.168.90.200',
+    under: ['power-off'],
+    within: 120,
+    succeeds: 'runs(stock)# true',
+  });
   const { isWorse, detail, moments } = await judgePromise(promise, runtime.world, false);
   expect(isWorse, detail.en).toBe(false);
 

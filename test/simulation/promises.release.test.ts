@@ -18,7 +18,6 @@ const CHANGES = [
 const labUnder = (kind: string) =>
   readLab(null, {
     'lab.yaml': `id: roles
-format: 10
 title: Roles
 world: after-practice-pair
 machines: [node1]

@@ -11,7 +11,6 @@ const SOLUTION = "node1# mkdir /opt/site\nnode1# echo '#!/bin/sh' > /opt/site/ru
 async function nextStep(hint: string, solution: string): Promise<string[]> {
   const file = {
     id: 'site',
-    format: 10,
     title: 'Site',
     world: 'bare',
     machines: ['node1'],

@@ -9,7 +9,7 @@ import { hintFor, LAST_HINT_STEP } from './hints';
 import { scoreOf } from './score';
 
 const text = '{ko: 가, en: a}';
-const labWith = (check: string, rest = '', format = 2) =>
+const labWith = (check: string, rest = '', format = 14) =>
   readLab('tiny', {
     'lab.yaml': `id: tiny\nformat: ${format}\ntitle: ${text}\nworld: ready\nmachines: [node1]\ngoals:\n  - {id: g, text: ${text}, settling: '!idle', checks: [${check}]}\n${rest}`,
     'ko.md': '가',
@@ -127,7 +127,8 @@ test.each([1, 10, 14])("a replaced curl doesn't fool servedAt in a lab of format
 test('an exam that counts breaks the node that runs the resource, and decides points and passing', async () => {
   const lab = labWith(
     '{running: IPaddr2}',
-    `exam:
+    `tolerated: all
+exam:
   - {id: power, title: ${text}, weight: 2, do: [{powerOff: runs(IPaddr2)}], expect: [{within: 15, text: ${text}, probe: {machine: node3, run: ping -c 1 192.168.90.200}}]}
   - {id: stress, title: ${text}, weight: 1, expect: [{text: ${text}, survives: [move]}]}`,
   );

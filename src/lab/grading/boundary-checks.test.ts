@@ -73,14 +73,6 @@ test.each([
   expect(await reasonOf({ reachable: 'db' }, await typed(database, command))).toMatch(reason);
 });
 
-test.each([
-  { reachable: 'web' },
-  { takesOver: { resource: 'web', on: ['node1'] } },
-  { admits: { machine: 'node1', from: NETWORK, port: 80 } },
-])('%j needs format 13', (check) => {
-  expect(() => tinyLab([{ checks: [check] }], { format: 12 })).toThrow(/format: 13/);
-});
-
 test.each(['everyone', '10.0.0.0/33', 'fd00::/64'])('%s is refused as a network', (to) => {
   expect(() => tinyLab([{ checks: [{ exports: { machine: 'node1', directory: '/srv', to } }] }])).toThrow(/IPv4/);
 });

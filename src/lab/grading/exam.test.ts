@@ -11,7 +11,7 @@ import { recordTrial } from './unscored-trials';
 
 const labWith = (check: string, exam = '[]') =>
   readLab('tiny', {
-    'lab.yaml': `id: tiny\ntitle: T\nworld: ready\nmachines: [node1]\ngoals: [{id: g, text: G, checks: [${check}]}]\nexam: ${exam}`,
+    'lab.yaml': `id: tiny\ntitle: T\nworld: ready\nmachines: [node1]\ntolerated: all\ngoals: [{id: g, text: G, checks: [${check}]}]\nexam: ${exam}`,
     'en.md': 'a',
     'solution.sh': 'node1# true\n',
   });

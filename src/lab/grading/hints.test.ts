@@ -11,13 +11,14 @@ import { runTrial } from './trial';
 
 const text = '{ko: 가, en: a}';
 const ladder = (goal: string, when: string, type: string) => `
-  - {goal: ${goal}, when: "${when}", nudge: {ko: ${goal}, en: ${goal}}, diagnosis: ${text}, command: {machine: node1, type: '${type}'}}`;
+  - {goal: ${goal}, when: "${when}", nudge: {ko: ${goal}, en: ${goal}}, diagnosis: {ko: ${goal}, en: ${goal}}, command: {machine: node1, type: '${type}'}}`;
 const files = {
   'lab.yaml': `
 id: tiny
 title: ${text}
 world: bare
 machines: [node1]
+tolerated: all
 goals:
   - {id: name, level: required, text: ${text}, checks: [{holds: "machines.node1.hostname == 'a'", otherwise: ${text}}]}
   - {id: file, level: required, text: ${text}, checks: [{holds: "file('node1', '/a') == 'a'", otherwise: ${text}}]}
@@ -118,7 +119,7 @@ test('a hint says to wait while its machine is about to go down', async () => {
   const slow = readLab('tiny', {
     ...files,
     'lab.yaml': files['lab.yaml']
-      .replace('machines: [node1]', 'format: 2\nmachines: [node1, node2]')
+      .replace('machines: [node1]', 'machines: [node1, node2]')
       .replace("'printf a > /a'", "'sleep 30; printf a > /a'"),
   });
   const advice = async (commands: string) =>

@@ -33,7 +33,6 @@ test('a repair helps the goals that depend on it, and not its own', async () => 
 });
 
 test.each([
-  [{ ...FINISHED, format: 12 }, /13/],
   [{}, /needs grading after a restart/],
   [FINISHED, /every check has a part/],
 ])('a goal with only a named part is refused in a lab with %j', (fields, message) => {

@@ -16,10 +16,10 @@ const labWith = (settling: boolean) =>
   readLab('tiny', {
     'lab.yaml': `
 id: tiny
-format: 5
 title: T
 world: bare
 machines: [node1]
+tolerated: all
 goals: [{id: g, text: G, settling: '${settling}', checks: [{holds: ${IS_WRITTEN}, otherwise: Missing.}]}]
 exam: [{id: t, title: T, expect: [{holds: ${IS_WRITTEN}, within: 1, text: Written.}]}]`,
     'en.md': 'a',

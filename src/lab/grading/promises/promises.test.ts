@@ -14,7 +14,6 @@ const LASTS = '{keepsGoals: all, under: [restart]}';
 
 const filesOf = (promise: string, goal = 'succeeds: node1# true') => ({
   'lab.yaml': `id: tiny
-format: 10
 title: T
 world: ready
 machines: [node1]
