@@ -10,6 +10,7 @@ import { claimText } from '../roster/claims';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
 import { refusalText } from '../roster/refusal-messages';
+import type { Submission } from '../roster/submissions';
 import { rulesOf } from './changes';
 import { sittingMessages } from './messages';
 import type { ExamOverview } from './overview';
@@ -67,12 +68,18 @@ export function awaitsApproval({ changes, uninvited }: ExamOverview, { id }: Exa
   return Boolean(settings.needsApproval) && !isApproved && uninvited.includes(id);
 }
 
-/** What the replay gave, before any change by the instructor. */
-export function scoreOfSitting({ cell }: Examinee, { student, number }: Sitting): Score | undefined {
+function submissionOfSitting({ cell }: Examinee, { student, number }: Sitting): Submission | undefined {
   const submissions = cell?.sittings.map(({ submission }) => submission);
-  return submissions?.find(({ sitting, label }) => sitting?.number === number && label?.sender === student)?.verified
-    ?.score;
+  return submissions?.find(({ sitting, label }) => sitting?.number === number && label?.sender === student);
 }
+
+/** What the replay gave, before any change by the instructor. */
+export const scoreOfSitting = (examinee: Examinee, sitting: Sitting): Score | undefined =>
+  submissionOfSitting(examinee, sitting)?.verified?.score;
+
+/** Its replay is over, and has given it no grade. */
+export const isLeftUngraded = (examinee: Examinee, sitting: Sitting): boolean =>
+  submissionOfSitting(examinee, sitting)?.refused !== undefined;
 
 /** The instructor's grade, if no sitting can replace it. */
 export function fixedGradeOf({ cell }: Examinee): Score | undefined {
@@ -156,10 +163,7 @@ export function sittingsCsv(exam: ExamOverview, gradebook: Gradebook, now: numbe
         ...(sitting ? sittingNotes(sitting, now, language) : []),
         ...examineeNotes(exam, examinee, language),
       ];
-      const isRefused = examinee.cell?.sittings.some(
-        ({ submission }) => submission.sitting?.id === sitting?.id && submission.refused,
-      );
-      if (sitting && endOf(sitting, now) && !score && !isRefused) notes.push(words.ungraded);
+      if (sitting && endOf(sitting, now) && !score && !isLeftUngraded(examinee, sitting)) notes.push(words.ungraded);
 
       const { override, grade } = examinee.cell?.best ?? {};
       if (override && grade) notes.push(`${words.gradeSet(grade.points, grade.of)}: ${override.reason}`);

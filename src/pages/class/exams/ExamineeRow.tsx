@@ -8,6 +8,7 @@ import {
   type Examinee,
   examineeNotes,
   hasOverruledSitting,
+  isLeftUngraded,
   phaseOf,
   scoreOfSitting,
   sittingNotes,
@@ -50,7 +51,9 @@ export function ExamineeRow({ exam, examinee, live, now }: Props) {
   const isUnapproved = awaitsApproval(exam, examinee);
   const presence = live && stateOf(live);
   const warnings = new Set(sittings.flatMap((sitting) => sittingNotes(sitting, now, language)));
-  const scores = sittings.map((sitting) => scoreOfSitting(examinee, sitting)?.points ?? '…');
+  const scores = sittings.map(
+    (sitting) => scoreOfSitting(examinee, sitting)?.points ?? (isLeftUngraded(examinee, sitting) ? '?' : '…'),
+  );
 
   return (
     <tr data-student={name}>
