@@ -1,9 +1,9 @@
 import { stringify } from 'yaml';
-import { enforcesLabels, FIRST_FORMAT } from '../lab/format/features';
 import type { LabFiles } from '../lab/format/files';
 import type { Lab } from '../lab/format/model';
 import { LabError } from '../lab/format/problem';
 import { readLab } from '../lab/format/read-lab';
+import { enforcesLabels } from '../lab/format/reading/old-defaults';
 import { asTranslated } from '../text/translated';
 import { fieldsOf } from './lab-yaml';
 
@@ -38,13 +38,12 @@ export function setupOnlyLab(draft: LabFiles): LabFiles {
       machines: ['node1'],
       world,
       topology,
-      format: topology ? FIRST_FORMAT.distributions : undefined,
       after,
       variables,
       files,
       faults,
       tools,
-      // The draft's format may imply it, and this lab's is another.
+      // The draft may have another default.
       enforcesLabels: enforcesLabels(fields),
       goals,
     },

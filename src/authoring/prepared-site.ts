@@ -1,4 +1,3 @@
-import { LAB_FORMAT } from '../lab/format/features';
 import { readLab } from '../lab/format/read-lab';
 import type { TopologyFile } from '../lab/format/schema';
 import type { SetupObserver } from '../lab/worlds/lab-world';
@@ -15,7 +14,7 @@ export async function preparedSite(
   observer?: SetupObserver,
 ): Promise<{ world: World; unsupplied: ReadonlyMap<string, Translated> }> {
   const files = {
-    'lab.yaml': yamlText({ format: LAB_FORMAT, world: 'ready', topology }),
+    'lab.yaml': yamlText({ world: 'ready', topology }),
     ...(before && { 'before.sh': before }),
   };
   const setup = readLab(null, setupOnlyLab(files));

@@ -95,7 +95,7 @@ changes lists the lasting changes of a script or result that neither the lab's t
                    requirement, misconception, hints, exam, offer, symptom, spelling, harm, typo, variant, option,
                    weakening, variables, tools
   --all-mutants    tries every mutant of the solutions instead of two of each kind
-  --strict         fails on warnings: advice, and demands that are newer than the lab's format
+  --strict         fails on warnings too
   --template NAME  promises (default), small, failover, repair or test
   --student NAME   proves the lab with that student's values of its variables
   --tools NAME     course or current: the tool set of the proof or the link, unless the lab names its own

@@ -1,4 +1,3 @@
-import { LAB_FORMAT } from '../lab/format/features';
 import type { LabPromise } from '../lab/format/model';
 import { LabError } from '../lab/format/problem';
 import { promise as labPromiseSchema } from '../lab/format/promise-schema';
@@ -36,7 +35,6 @@ export function readPromise(promise: ClusterPromise, world: World): LabPromise {
 function compile(promise: ClusterPromise, machines: readonly string[]): LabPromise {
   const file = {
     id: 'promise',
-    format: LAB_FORMAT,
     title: 'Promise',
     // The judge demands all that was served at a lab's start, which here is nothing.
     world: 'empty',

@@ -23,10 +23,6 @@ describe.each(course.labs.map(({ id }) => id))('%s', (id) => {
     const kept = releasedRevisions(id);
     expect(kept.map(({ files }) => labRevision(files))).toEqual(kept.map(({ revision }) => revision));
   });
-
-  test('the proof of its hints is binding', async () => {
-    expect((await course.lab(id)).features.provenHints).toBe(true);
-  });
 });
 
 test('no earlier release was published without keeping its labs', () => {

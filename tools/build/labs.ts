@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
-import { enforcesLabels } from '../../src/lab/format/features.ts';
+import { enforcesLabels } from '../../src/lab/format/reading/old-defaults.ts';
 import { listFiles } from '../folders.ts';
 import { readText } from './content-files.mjs';
 

@@ -1,5 +1,4 @@
 id: failover
-format: 14
 title:
   ko: 장애를 견디는 주소
   en: An address that survives a failure

@@ -1,5 +1,4 @@
 id: promises
-format: 14
 title: A website that fails over
 world: after-trio
 machines: [node1, node2, node3, host]

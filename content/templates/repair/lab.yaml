@@ -1,5 +1,4 @@
 id: repair
-format: 14
 title:
   ko: 사라진 노드 찾기
   en: Find the missing node

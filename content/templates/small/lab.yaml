@@ -1,5 +1,4 @@
 id: small
-format: 14
 title:
   ko: 머신에 이름 붙이기
   en: Name a machine

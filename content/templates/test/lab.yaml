@@ -1,5 +1,4 @@
 id: test
-format: 14
 title:
   ko: 제한 시간이 있는 평가
   en: A timed test

@@ -6,7 +6,6 @@ import { deadByName } from '../../lab/prover/dead-services';
 import { exemptionOf } from '../../lab/prover/unchecked';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
-import { AUTHORED_FORMAT } from '../authored-format';
 import { isGuessed } from '../explicit/checksum';
 import { EXERCISE_FILE, type ExplicitExercise, FAILOVER } from '../explicit/model';
 import { stampOf } from '../explicit/open-questions';
@@ -66,7 +65,7 @@ function ungradedLab(exercise: ExplicitExercise, commands: Commands, id: string,
   const machines = unique([...guests, ...[...commands.values()].flatMap((command) => command.machines)]);
   const tolerated = settings.broken?.includes(FAILOVER) ? ['takeover-fails'] : undefined;
 
-  const fields = { id, format: AUTHORED_FORMAT, title, duration, world, topology, machines, tolerated };
+  const fields = { id, title, duration, world, topology, machines, tolerated };
   return `${stampOf(exercise)}\n${yamlText(fields)}\ngoals: []\n`;
 }
 

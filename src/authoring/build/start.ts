@@ -2,7 +2,6 @@
 
 import type { LabFiles } from '../../lab/format/files';
 import { readSite } from '../../lab/format/site/read-site';
-import { AUTHORED_FORMAT } from '../authored-format';
 import type { Settings } from '../explicit/model';
 import { yamlText } from '../lab-yaml';
 
@@ -12,6 +11,6 @@ export const siteOf = ({ site }: Settings) => site && readSite(yamlText(site), '
 export const startFields = (settings: Settings) => ({ world: settings.world ?? 'ready', topology: siteOf(settings) });
 
 export const startFiles = (settings: Settings): LabFiles => ({
-  'lab.yaml': yamlText({ format: AUTHORED_FORMAT, ...startFields(settings) }),
+  'lab.yaml': yamlText(startFields(settings)),
   ...(settings.before && { 'before.sh': settings.before }),
 });

@@ -1,5 +1,3 @@
-import { enforcesLabels, FIRST_FORMAT, featuresOf } from '../../lab/format/features';
-import { hasNewerNotation } from '../../lab/format/reading/newer-notation';
 import type { Language } from '../../text/translated';
 import { fieldsOf, goalIds, uniqueId, withItems } from '../lab-yaml';
 import type { ProposedGoal } from './goal-of';
@@ -25,19 +23,9 @@ export function addProposals(
     goal ? { id, ...(language ? inOneLanguage(goal, language) : goal) } : [],
   );
   const promises = chosen.flatMap(({ promise }) => promise ?? []);
-  const prepared = hasNewerNotation({ goals, promises }) ? withWiderState(source) : source;
-  const withGoals = withItems(prepared, 'goals', goals);
+  const withGoals = withItems(source, 'goals', goals);
   const withPromises = withGoals && withItems(withGoals, 'promises', promises);
   return withPromises && withTolerated(withPromises, tolerated);
-}
-
-/** Raises an older lab's `grading`, which leaves its start and the demands of its proof as they are. */
-function withWiderState(source: string): string {
-  const fields = fieldsOf(source);
-  if (featuresOf(fields).widerState) return source;
-
-  const labels = 'enforcesLabels' in fields || enforcesLabels(fields) ? '' : 'enforcesLabels: false\n';
-  return `${source.replace(/^grading:.*/m, '').trimEnd()}\n\ngrading: ${FIRST_FORMAT.widerState}\n${labels}`;
 }
 
 /** A lab with a plain title is written in one language. */
@@ -60,7 +48,7 @@ function withTolerated(written: string, wanted: Tolerated): string {
   const source = written.replace(TOLERATE_ALL, '\n');
   const { passMark, gradeAfterRestart, exam, tolerated = [] } = fieldsOf(source);
   const hasOwnTest = Array.isArray(exam) && exam.some((trial) => trial?.noWorse);
-  const isTested = featuresOf(fieldsOf(source)).effects && !passMark && !gradeAfterRestart && !hasOwnTest;
+  const isTested = !passMark && !gradeAfterRestart && !hasOwnTest;
   if (!isTested || !Array.isArray(tolerated)) return written;
   if (wanted === 'all') return 'tolerated' in fieldsOf(written) ? written : written + TOLERATE_ALL;
   const added = wanted.filter((item) => {

@@ -47,9 +47,10 @@ const SOURCES = [
   machineEffects,
   accessEffects,
   unitEffects,
+  vrrpEffects,
+  balancerEffects,
+  firewallEffects,
 ];
-/** Their checks need the newest lab format. */
-const NEWER_SOURCES = [vrrpEffects, balancerEffects, firewallEffects];
 
 /** pcs and the agent fill these in, so they aren't worth a stress test each. */
 const HAS_SAFE_DEFAULT = /^(op|monitor|start|stop|interval|timeout|cidr_netmask|nic)\b/;
@@ -87,8 +88,7 @@ export class GoalChooser {
     readonly state: StateChooser,
     readonly right: RightAttempts,
   ) {
-    const sources = context.isOlderFormat ? SOURCES : [...SOURCES, ...NEWER_SOURCES];
-    this.#effectsIn = weakMemoize((world: World) => sources.flatMap((source) => [...source({ ...context, world })]));
+    this.#effectsIn = weakMemoize((world: World) => SOURCES.flatMap((source) => [...source({ ...context, world })]));
   }
 
   /** Returns the goals in the order in which they are met, and the steps that none of them needs. */

@@ -52,8 +52,6 @@ export interface Context {
   readonly shown: string;
   /** Whether the task gives the value of a setting. */
   readonly asksFor: (name: string, value: string) => boolean;
-  /** The lab's format lacks the newest checks. */
-  readonly isOlderFormat?: boolean;
 }
 
 export type Effects = Iterable<Effect>;

@@ -9,7 +9,7 @@ import { promisedFault } from './promised-fault';
 import type { PromiseChooser } from './promises';
 import type { Proposal, Untested } from './proposal';
 
-const takesPromises = ({ source }: PromiseChooser) => gradableLab({ 'lab.yaml': source })?.features.promises;
+const takesPromises = ({ source }: PromiseChooser) => gradableLab({ 'lab.yaml': source }) !== null;
 
 function coveredKinds({ source }: PromiseChooser, usual: readonly Proposal[]): Set<PromisedFault | undefined> {
   const { promises } = fieldsOf(source);

@@ -13,8 +13,7 @@ const AMOUNT = /^(meta|default|property|op|score|colocation) |delay|timeout|prio
 
 /** Without the author's way to admit VRRP, and without a section's name that the task doesn't prescribe. */
 export function byEffect<Asked extends Change>(change: Asked, context: Context): Asked {
-  const { start, world, prescribed, isOlderFormat } = context;
-  if (isOlderFormat) return change;
+  const { start, world, prescribed } = context;
 
   const key = change.key
     .replace(VRRP_OPENING, 'firewall vrrp')

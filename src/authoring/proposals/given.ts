@@ -57,7 +57,7 @@ export function isGiven({ subject, key, value }: Change, context: Context): bool
   if (key === 'agent' && (selectorIn(subject)?.split(' ')[0] === value || serverOf(String(value), prose))) return false;
   if (KEEPS_OUT.test(key) || (/^(session|mount|target) .* permanent$/.test(key) && LASTING.test(prose))) return true;
   // Without a cluster, no promise restarts the machines to see that a change lasts.
-  if (AT_BOOT.test(key) && !context.isOlderFormat && clustersOf(world).length === 0) return true;
+  if (AT_BOOT.test(key) && clustersOf(world).length === 0) return true;
   if (PLAIN_VALUE.test(key) && mentions(context.shown, String(value))) return true;
   if (SHOWN_BY_REQUEST.test(key) || LOCATION_ANSWER.test(key)) return false;
   // Students who name the initiators themselves may choose other names.
@@ -74,7 +74,7 @@ export function isGiven({ subject, key, value }: Change, context: Context): bool
     '';
   // A text that names a machine doesn't yet ask for that name as a file's content.
   if (/^file \S+ line /.test(key) && name === subject) return false;
-  if (SHOWN_BY_OUTCOME.test(key) && !context.isOlderFormat) return mentions(prose, `${name} ${value}`);
+  if (SHOWN_BY_OUTCOME.test(key)) return mentions(prose, `${name} ${value}`);
   if (typeof value === 'string' && asksFor(name, value)) return true;
   // Students choose their own fence devices, and an address finds its card and mask by itself.
   if (resource?.class === 'stonith' || /^(parameter (nic|cidr_netmask)|disk |session |firewall [a-z])/.test(key))

@@ -1,4 +1,3 @@
-import { featuresOf } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { commandBlocks } from '../../lab/format/tasks';
 import { asksFor } from '../../lab/prover/mutants/task';
@@ -78,7 +77,6 @@ export async function propose(
       .flatMap(({ lines, isTask }) => (isTask ? [] : lines))
       .join('\n'),
     prescribed: await prescribedWords(prose, solved.end, right),
-    isOlderFormat: !featuresOf(fieldsOf(source)).boundaryChecks,
     asksFor: (name: string, value: string) => asksFor({ text, challenge: null, goals: [] }, name, value),
   };
   const delayed = await attemptOf([await afterIdling(start, DELAY_MS)], steps);
@@ -94,8 +92,7 @@ export async function propose(
   const withGoals = addProposals(source, proposals, []) ?? '';
   const lab = gradableLab({ ...files, 'lab.yaml': withGoals }) ?? undefined;
   const tolerances = await tolerancesFor({ ...context, world: solved.end }, right, lab);
-  const { format = 1, promises: stated } = fieldsOf(source);
-  const lacksPromises = featuresOf({ format: Number(format) }).promises && !stated && steps.length > 0;
+  const lacksPromises = !fieldsOf(source).promises && steps.length > 0;
   const selectorOf = (id: string) => {
     const primitive = primitivesOf(solved.end).find((each) => each.id === id);
     return primitive ? nameOf(primitive, { ...context, world: solved.end }).selector : id;

@@ -7,7 +7,6 @@ import type { CheckFile } from '../../lab/format/schema';
 import { failureOf } from '../../lab/grading/checks';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
-import { AUTHORED_FORMAT } from '../authored-format';
 
 const CHECKS_KEPT = 200;
 
@@ -15,7 +14,6 @@ const compiled = memoize((json: string) => {
   const goals = [{ id: 'goal', text: '-', checks: [{ otherwise: '-', ...JSON.parse(json) }] }];
   const lab = {
     id: 'check',
-    format: AUTHORED_FORMAT,
     title: '-',
     world: 'bare',
     machines: ['node1'],

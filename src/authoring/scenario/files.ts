@@ -4,7 +4,6 @@ import { faultSchema } from '../../faults/fault';
 import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
 import { toolsField } from '../../kernel/tool-set';
-import { FIRST_FORMAT } from '../../lab/format/features';
 import type { LabFiles } from '../../lab/format/files';
 import { BLANK_TITLE } from '../../lab/format/languages';
 import { LANGUAGES } from '../../text/translated';
@@ -69,7 +68,6 @@ export function filesOf(scenario: Scenario): LabFiles {
   const notes = { faults, checks, choices, tests: checksum(tests) };
   const head = yamlText({
     id,
-    format: FIRST_FORMAT.trialPenalty,
     title: tickets.length === 1 ? tickets[0]?.title : titles,
     world: cluster.world,
     tools: cluster.tools,

@@ -19,7 +19,7 @@ import type { World } from '../../world/world';
 import { visibleHistory } from '../feeds/visible-history';
 
 const DESCRIPTION = ['id', 'title', 'duration', 'subject', 'machines', 'topics'] as const;
-const RULES = ['format', 'grading', 'tools', 'enforcesLabels', 'locked', 'gradeAfterRestart', 'passMark'] as const;
+const RULES = ['tools', 'enforcesLabels', 'locked', 'gradeAfterRestart', 'passMark'] as const;
 const TEST = ['exam', 'promises', 'tolerated'] as const;
 
 const GOAL_DESCRIPTION = ['id', 'text', 'level', 'topic', 'hidden', 'guard', 'choices', 'tries'] as const;
@@ -81,7 +81,7 @@ function sealedLabFile(lab: Lab): LabFile {
     edition: 'student',
     world: SEALED_START,
     files: downloadsOf(lab).map(({ from }) => ({ from })),
-    goals: file.goals.map((goal) => sealedGoal(withGuard(goal, lab.features), lab)),
+    goals: file.goals.map((goal) => sealedGoal(withGuard(goal), lab)),
   };
 }
 

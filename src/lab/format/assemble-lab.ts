@@ -4,7 +4,7 @@ import { expandRanges, parseScript, ScriptError } from '../../simulation/scripts
 import type { Mistake } from '../../text/mistake';
 import { inBoth } from '../../text/translated';
 import { challengeOf } from './challenge';
-import { enforcesLabels, featuresOf } from './features';
+import { featuresOf } from './features';
 import { isBinary, type LabFiles, sizeOf, tally } from './files';
 import { shownTitle, textFor } from './languages';
 import { LIMITS } from './limits';
@@ -90,7 +90,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
     faults: file.faults ?? [],
     minutes: file.minutes ?? null,
     freeWaits: file.freeWaits ?? false,
-    enforcesLabels: enforcesLabels(file),
+    enforcesLabels: file.enforcesLabels ?? true,
     tools: file.tools,
     gradeAfterRestart: file.gradeAfterRestart ?? false,
     passMark: file.passMark,

@@ -118,9 +118,4 @@ export function featuresOf(_file: Formats, release = RELEASE): Features {
     ...Object.entries(FIRST_RELEASE).map(([name, first]) => [name, !isBefore(release, first)]),
   ]);
 }
-
-/** Whether the machines of a `lab.yaml` enforce SELinux's file labels. */
-export function enforcesLabels(file: Formats & { readonly enforcesLabels?: boolean }): boolean {
-  const stated = Math.max(file.format ?? 0, file.grading ?? 0) || LAB_FORMAT;
-  return file.enforcesLabels ?? stated >= FIRST_FORMAT.labelsByDefault;
 }

@@ -343,10 +343,10 @@ export const FIELDS = {
       ko: ['명령 앞에 프롬프트가 없습니다.', 'node1# 또는 node1-3#처럼 실행할 머신을 앞에 씁니다.'],
       en: ['the command has no prompt', 'begin it with the machine that runs it, such as node1# or node1-3#'],
     }),
-  needsFormat: (field: string, format: number) =>
+  newerFormat: (format: number) =>
     say({
-      ko: [`이 실습의 형식에는 ${field} 필드가 없습니다.`, `format: ${format} 이상을 씁니다.`],
-      en: [`this lab's format has no ${field}`, `write format: ${format}`],
+      ko: [`형식 ${format}의 실습에는 더 새로운 버전의 Quorate가 필요합니다.`, 'Quorate를 업데이트합니다.'],
+      en: [`a lab of format ${format} needs a newer release of Quorate`, 'update Quorate'],
     }),
   noClaim: (fields: readonly string[]) =>
     say({

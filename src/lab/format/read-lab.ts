@@ -13,7 +13,7 @@ import type { Lab } from './model';
 import { LabError, type Problem, problemIn } from './problem';
 import { boundaryProblems } from './reading/boundary-checks';
 import { ALL_TEXTS, doubtsOf, TEXTS } from './reading/doubts';
-import { notationProblems } from './reading/newer-notation';
+import { inTodaysForm, LAB_FORMAT } from './reading/old-defaults';
 import { shaped } from './reading/shape';
 import { Source } from './reading/source';
 import { stepProblems } from './reading/steps';
@@ -77,17 +77,26 @@ function absent(path: string, files: LabFiles): Problem {
 /** The title decides, so that a forgotten translation is still noticed in a lab that has both languages. */
 const hasOneLanguage = (source: Source) => typeof source.valueAt(['title']) === 'string';
 
-function shapedFile(source: Source, values: Values): LabFile {
-  const isInOneLanguage = hasOneLanguage(source);
-  return shaped(
-    source.mapTexts((text, path) =>
-      isInOneLanguage && isTranslatedField(path) ? asTranslated(filled(text, values)) : filled(text, values),
-    ),
-    source,
-  );
+/** The other errors in a newer lab would only mislead. */
+function refuseNewerFormat(source: Source): void {
+  for (const field of ['format', 'grading']) {
+    const stated = source.valueAt([field]);
+    if (typeof stated === 'number' && stated > LAB_FORMAT)
+      throw new LabError([source.problem([field], FIELDS.newerFormat(stated))]);
+  }
 }
 
-/** The checked `lab.yaml` with `values` in place of its variables. */
+function shapedFile(source: Source, values: Values): LabFile {
+  refuseNewerFormat(source);
+
+  const isInOneLanguage = hasOneLanguage(source);
+  const fields = source.mapTexts((text, path) =>
+    isInOneLanguage && isTranslatedField(path) ? asTranslated(filled(text, values)) : filled(text, values),
+  );
+  return inTodaysForm(shaped(fields, source));
+}
+
+/** The checked `lab.yaml` in today's form, with `values` in place of its variables. */
 export const labFileOf = (files: LabFiles, values: Values = new Map()): LabFile =>
   shapedFile(new Source(files['lab.yaml'] ?? ''), values);
 
@@ -115,11 +124,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   const file = shapedFile(source, values);
   if (name !== null && !name.includes('@') && name !== file.id)
     problems.push(source.problem(['id'], FIELDS.folder(file.id, name)));
-  problems.push(
-    ...topologyProblems(file, source),
-    ...notationProblems(file, source),
-    ...boundaryProblems(file, source),
-  );
+  problems.push(...topologyProblems(file, source), ...boundaryProblems(file, source));
   const student = { seed, readFor: (other: number) => readLab(name, files, other, release) };
   const rules = sittingOf(name) ? inSitting(file) : file;
   const lab = assembleLab({ name, file: rules, files, source, variables, values, scripts, student, release }, problems);

@@ -1,9 +1,9 @@
 import { memoize } from '../../kernel/memoize';
-import { type Features, FIRST_FORMAT } from './features';
 import { type LabFiles, labPrint } from './files';
+import { hashedGrading, hashedStart } from './reading/hashed-form';
+import { enforcesLabels, inTodaysForm } from './reading/old-defaults';
 import { Source } from './reading/source';
 import type { LabFile } from './schema';
-import { allStressKinds } from './stress-kinds';
 
 /**
  * A revision of a lab is its start, goals and exam. Prose, hints and solutions are no part of it, so an author can edit them
@@ -16,22 +16,6 @@ export interface GradingDefinition {
   readonly lab: Partial<LabFile>;
   /** `before.sh`, an exported start world, and the files that are put on machines. */
   readonly files: LabFiles;
-}
-
-const HASHED = [
-  'effects',
-  'experiments',
-  'packagedPrograms',
-  'extendedReview',
-  'oneJudge',
-  'everySample',
-  'oneAssessment',
-] as const;
-
-/** Results store the hash, so it still counts the features that the lab's format once had. */
-function featuresOf({ format = 1, grading = format }: GradingDefinition['lab']): Features {
-  const stated = Math.max(format, grading);
-  return Object.fromEntries(Object.entries(FIRST_FORMAT).map(([name, first]) => [name, stated >= first])) as Features;
 }
 
 const PROSE = ['title', 'text', 'otherwise', 'topic', 'chapter'];
@@ -59,37 +43,43 @@ function mayName(named: string, path: string): boolean {
 
 /** The hash that identifies a lab's revision. Throws LabError. */
 export function labRevision(files: LabFiles): string {
-  const { start, grading } = partsOf(files);
-  return labPrint({ ...start, 'grading:': canonical(grading) });
+  const { lab } = gradingDefinition(files);
+  return labPrint({ ...hashedStartOf(files), 'grading:': canonical(hashedGrading(gradingOf(lab), lab)) });
 }
 
-/** The hash of what a lab begins with. Throws LabError. */
-export const startPrint = (files: LabFiles): string => labPrint(partsOf(files).start);
+/** The hash of what a lab begins with. To compare two labs, use `hasSameStart`. Throws LabError. */
+export const startPrint = (files: LabFiles): string => labPrint(hashedStartOf(files));
 
 /** Whether two labs begin in the same world. Throws LabError. */
-export const hasSameStart = (a: LabFiles, b: LabFiles): boolean => startPrint(a) === startPrint(b);
+export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
+  const begun = (all: LabFiles) => {
+    const { lab, files } = gradingDefinition(all);
+    return labPrint(startOf(files, fieldsOf(inTodaysForm(lab)).start));
+  };
+  return begun(a) === begun(b);
+}
 
 /** A lab with the goals of `files` and the start of `other`. The two may not fit together. Throws LabError. */
 export function withStartOf(files: LabFiles, other: LabFiles): LabFiles {
   const { lab, files: startFiles } = gradingDefinition(other);
   const { judged, described } = fieldsOf(gradingDefinition(files).lab);
   const joined = { ...fieldsOf(lab).start, ...judged, ...described, machines: lab.machines, edition: 'student' };
+  // The two labs may have different defaults.
+  if (enforcesLabels(joined) !== enforcesLabels(lab)) joined.enforcesLabels = enforcesLabels(lab);
   return { ...startFiles, 'ko.md': '-', 'en.md': '-', 'lab.yaml': JSON.stringify(joined) };
 }
 
-/** Whether two labs have the same goals and exam, however strict their judge is. Throws LabError. */
+/** Whether two labs have the same goals and exam. Throws LabError. */
 export function hasSameGrading(a: LabFiles, b: LabFiles): boolean {
-  const asked = (files: LabFiles) =>
-    canonical({ ...partsOf(files).grading, oneJudge: undefined, everySample: undefined, oneAssessment: undefined });
+  const asked = (files: LabFiles) => canonical(gradingOf(inTodaysForm(gradingDefinition(files).lab)));
   return asked(a) === asked(b);
 }
 
 /** Whether two labs ask the same in the goal `id`. Throws LabError. */
 export function hasSameGoal(a: LabFiles, b: LabFiles, id: string): boolean {
   const asked = (files: LabFiles) => {
-    const { lab } = gradingDefinition(files);
-    const goal = lab.goals?.find((each) => each.id === id);
-    return canonical(essenceOf(goal, featuresOf(lab)));
+    const goal = gradingDefinition(files).lab.goals?.find((each) => each.id === id);
+    return canonical(withoutProse(goal));
   };
   return asked(a) === asked(b);
 }
@@ -103,38 +93,27 @@ function fieldsOf({ title, machines, format, grading, topics, ...graded }: Gradi
   };
 }
 
-function partsOf(all: LabFiles): { start: LabFiles; grading: object } {
-  const { lab, files } = gradingDefinition(all);
-  const { start, judged } = fieldsOf(lab);
-  // The format counts only through those of its features that decide a grade.
-  const features = Object.fromEntries(HASHED.map((name) => [name, featuresOf(lab)[name] || undefined]));
+function startOf(files: LabFiles, fields: object): LabFiles {
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
-  return {
-    start: {
-      ...files,
-      'before.sh': script?.join('\n') ?? '',
-      'start:': canonical({
-        ...start,
-        enforcesLabels: (lab.enforcesLabels ?? featuresOf(lab).labelsByDefault) || undefined,
-      }),
-    },
-    grading: essenceOf({ ...judged, exam: judged.exam ?? [], ...features }, featuresOf(lab)) as object,
-  };
+  return { ...files, 'before.sh': script?.join('\n') ?? '', 'start:': canonical(fields) };
 }
 
-/** Drops the prose, and marks the checks whose meaning depends on a feature. */
-function essenceOf(value: unknown, features: Features): unknown {
-  if (Array.isArray(value)) return value.map((entry) => essenceOf(entry, features));
+function hashedStartOf(all: LabFiles): LabFiles {
+  const { lab, files } = gradingDefinition(all);
+  return startOf(files, hashedStart(fieldsOf(lab).start, lab));
+}
+
+function gradingOf(lab: GradingDefinition['lab']): unknown {
+  const { judged } = fieldsOf(lab);
+  return withoutProse({ ...judged, exam: judged.exam ?? [] });
+}
+
+function withoutProse(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutProse);
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(
-    Object.entries(value).flatMap(([key, inner]) => {
-      if (PROSE.includes(key)) return [];
-      if (key === 'servedAt' && features.judgedClients) return [[key, { ...inner, isJudged: true }]];
-      if (key === 'unharmed' && features.provenHarm) return [[key, { ...inner, needsProof: true }]];
-      const isAllKinds = key === 'survives' && inner === 'all' && features.extendedFaults;
-      return [[key, isAllKinds ? allStressKinds(features) : essenceOf(inner, features)]];
-    }),
-  );
+
+  const kept = Object.entries(value).filter(([key]) => !PROSE.includes(key));
+  return Object.fromEntries(kept.map(([key, inner]) => [key, withoutProse(inner)]));
 }
 
 /** JSON with sorted keys. */

@@ -4,10 +4,10 @@ import { TOOL_SETS } from '../../world/tool-set';
 import { action } from './action-schema';
 import type { behaviour, check, probe } from './check-schema';
 import { customersSchema } from './customers-schema';
-import { LAB_FORMAT } from './features';
 import { goal, hint } from './goal-schema';
 import { LIMITS } from './limits';
 import { promise } from './promise-schema';
+import { LAB_FORMAT } from './reading/old-defaults';
 import {
   command,
   field,
@@ -96,12 +96,12 @@ export const labSchema = z.strictObject({
     ko: '폴더 이름입니다. 영문 소문자, 숫자, 하이픈을 씁니다.',
   }),
   format: optional(z.int().check(z.minimum(1), z.maximum(LAB_FORMAT)), {
-    en: `The lab format that it was written for; default 1, newest ${LAB_FORMAT}. Prover demands of newer formats are only warnings.`,
-    ko: `실습이 따르는 형식의 번호입니다. 기본값은 1, 최신은 ${LAB_FORMAT}입니다. 더 새로운 형식의 검증 조건은 경고로만 표시됩니다.`,
+    en: 'Not needed. In a lab that has it, a number below 6 makes false the default of `enforcesLabels`, and one below 8 that of `noWorse.strict`.',
+    ko: '쓰지 않아도 됩니다. 값이 6보다 작으면 `enforcesLabels`의 기본값이, 8보다 작으면 `noWorse.strict`의 기본값이 false가 됩니다.',
   }),
   grading: optional(z.int().check(z.minimum(1), z.maximum(LAB_FORMAT)), {
-    en: 'A newer format, whose rules grade the lab. The prover still makes the demands of `format`.',
-    ko: '채점 규칙만 따를 더 새로운 형식의 번호입니다. 검증 조건은 그대로 `format`을 따릅니다.',
+    en: 'Not needed. It counts in place of `format` if it is higher.',
+    ko: '쓰지 않아도 됩니다. `format`보다 크면 `format` 대신 이 값을 따릅니다.',
   }),
   exercise: optional(z.string(), {
     en: 'The exercise of the course (ex01) or the place in a series. Built-in labs are listed in this order.',

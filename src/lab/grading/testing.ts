@@ -1,6 +1,5 @@
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
-import { LAB_FORMAT } from '../format/features';
 import type { Lab, LabPromise } from '../format/model';
 import { readLab } from '../format/read-lab';
 
@@ -8,7 +7,6 @@ import { readLab } from '../format/read-lab';
 export function tinyLab(goals: readonly object[] = [{ succeeds: 'node1# true' }], fields: object = {}): Lab {
   const file = {
     id: 'tiny',
-    format: LAB_FORMAT,
     title: 'T',
     world: 'ready',
     machines: ['node1'],

@@ -6,7 +6,7 @@ import { readLab } from '../format/read-lab';
 import { labWorld, withChosenTools } from '../worlds/lab-world';
 import { findingOf, type Proof, ProofLog } from './finding';
 import { type ProverOptions, prove } from './prover';
-import { excesses, review } from './review';
+import { review } from './review';
 import { untouchedTranslations } from './translations';
 
 export interface CheckOptions extends ProverOptions {
@@ -48,11 +48,7 @@ export async function checkLab(files: LabFiles | Promise<LabFiles>, options: Che
     const { lab, start, problems } = await begin(await files, options);
     if (lab.isStudentEdition) throw new LabError([lab.source.problem(['edition'], FIELDS.studentEdition())]);
     stage = 'review';
-    log.features = lab.features;
-    // Even where the review only warns, no page opens a lab whose checks are too expensive.
-    const errors = log.binds('reviewed') ? problems : await excesses(lab, start);
-    if (errors.length > 0) throw new LabError(errors);
-    for (const problem of problems) log.add(findingOf(stage, TITLES[stage], [problem]), 'reviewed');
+    if (problems.length > 0) throw new LabError(problems);
     for (const problem of untouchedTranslations(lab.files)) log.advise(findingOf(stage, TITLES[stage], [problem]));
     for (const problem of options.findQuestions?.(lab.files) ?? [])
       log.advise({ ...findingOf(stage, TITLES[stage], [problem]), title: OPEN_QUESTION });

@@ -1,7 +1,6 @@
 import type { ScriptStep } from '../../simulation/scripts/script';
 import { inBoth, type Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
-import { type Feature, featuresOf } from '../format/features';
 import type { Problem } from '../format/problem';
 import type { Evidence } from '../grading/evidence';
 import type { Demand } from './demands';
@@ -42,27 +41,23 @@ export interface Proof {
   /** If a tool set was asked for: the one that was used. A lab's own comes first. */
   readonly tools?: ToolSetName;
   readonly findings: readonly Finding[];
-  /** Advice, and unmet demands that are newer than the lab's format. They do not affect `holds`. */
+  /** Advice, which does not affect `holds`. */
   readonly warnings: readonly Finding[];
   /** How many mutants of the solutions were tried, and how many there are. */
   readonly mutants: { readonly tried: number; readonly of: number };
 }
 
 export interface ProofOptions {
-  /** Applies every demand, whatever format the lab declares. */
+  /** Makes every warning a failure. */
   readonly strict?: boolean;
-  /** Applies the demands of these features also to a lab that lacks them. */
-  readonly binding?: readonly Feature[];
   /** Proves these demands and no others. */
   readonly only?: readonly Demand[];
   readonly report?: (finding: Finding) => void;
   readonly warn?: (finding: Finding) => void;
 }
 
-/** Collects the findings of one proof, and sorts out those that are only warnings for the lab's format. */
+/** Collects the findings of one proof, and its warnings. */
 export class ProofLog {
-  /** The lab's features, once it has been read. */
-  features = featuresOf({});
   readonly #findings: Finding[] = [];
   readonly #warnings: Finding[] = [];
   readonly #mutants = { tried: 0, of: 0 };
@@ -78,18 +73,11 @@ export class ProofLog {
     return demands.some((demand) => this.options.only?.includes(demand) ?? true);
   }
 
-  /** Whether the demands of a feature are binding for this lab. */
-  binds(feature: Feature): boolean {
-    const { strict = false, binding = [] } = this.options;
-    return strict || this.features[feature] || binding.includes(feature);
+  add(finding: Finding): void {
+    this.#record(finding, true);
   }
 
-  /** Without a `feature`, every lab has to meet the demand. */
-  add(finding: Finding, feature?: Feature): void {
-    this.#record(finding, feature === undefined || this.binds(feature));
-  }
-
-  /** A demand that no format makes binding. */
+  /** If the finding doesn't hold, it is only a warning. */
   advise(finding: Finding): void {
     this.#record(finding, this.options.strict ?? false);
   }

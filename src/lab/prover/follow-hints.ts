@@ -16,9 +16,9 @@ import { startOf } from '../worlds/start-of';
 /** A path of more hints than this counts as a loop. */
 const HINTS_MAX = 60;
 
-/** Where hints are optional and there are none, the search gives the next step, so the diagnosis needn't lead all the way. */
-export const promisesHints = ({ hasHints, hints, features, findsCauses }: Lab): boolean =>
-  hasHints && (hints.length > 0 || !features.promises || !findsCauses);
+/** Without hints, the search gives the next step, so the diagnosis needn't lead all the way. */
+export const promisesHints = ({ hasHints, hints, findsCauses }: Lab): boolean =>
+  hasHints && (hints.length > 0 || !findsCauses);
 
 /** The ways by the first and by the last open goal mostly coincide. With the same worlds, they share their grades too. */
 const settledOf = weakMemoize((lab: Lab) => weakMemoize((world: World) => settle(lab, world)));

@@ -207,15 +207,15 @@ export const MUTANTS = {
         "add a check of it; if it isn't required, list it under exempt",
       ],
     }),
-  weaker: (weakness: Translated, isGuarded: boolean) =>
+  weaker: (weakness: Translated) =>
     say({
       ko: [
         `풀이에는 없는 약점이 있는데도 통과합니다. ${weakness.ko}`,
-        `${isGuarded ? '검사나 배점이 있는 시험을 추가합니다' : 'format: 8로 바꾸면 새로 생긴 약점을 자동으로 검사합니다'}. 이 실습에서 상관없다면 exempt에 적습니다.`,
+        '검사나 배점이 있는 시험을 추가합니다. 이 실습에서 상관없다면 exempt에 적습니다.',
       ],
       en: [
         `it passes with a weakness that the solution doesn't have. ${weakness.en}`,
-        `${isGuarded ? 'add a check or a trial with a weight' : 'write format: 8, whose test looks for new weaknesses'}; if it doesn't matter here, list it under exempt`,
+        "add a check or a trial with a weight; if it doesn't matter here, list it under exempt",
       ],
     }),
   refused: (by: string, reason: Translated) =>

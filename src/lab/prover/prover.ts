@@ -12,7 +12,6 @@ import { inBoth, type Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import { plainValue } from '../expressions/predicate';
-import type { Feature } from '../format/features';
 import { unknown } from '../format/mistakes';
 import type { Goal, Lab, Script } from '../format/model';
 import { LabError, type Problem, placed, problemIn } from '../format/problem';
@@ -29,7 +28,7 @@ import { deadServices } from './dead-services';
 import { FRAGILE_START, hasDisasters, hasOmissions, startProblems } from './disasters';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
-import { type FindRepair, followHints, followHintsAfter, promisesHints, type Way } from './follow-hints';
+import { type FindRepair, followHints, followHintsAfter, promisesHints } from './follow-hints';
 import { PROOFS } from './messages';
 import { proveRecognized, proveUnrecognized } from './misconceptions';
 import { missesOf } from './misses';
@@ -69,7 +68,6 @@ export async function prove(
 ): Promise<Proof> {
   const { seed = 1, find, progress, tools } = options;
   const lab = general.variant(seed);
-  log.features = lab.features;
   const startOf = async (variant: Lab, its: number) =>
     withChosenTools(variant, await labWorld(variant, its, find), tools);
   const prover = new Prover(lab, begun ?? (await startOf(lab, seed)), log);
@@ -117,14 +115,8 @@ class Prover {
     readonly whose = '',
   ) {}
 
-  /** Only labs with the `feature` have to meet the demand. Give every new demand a feature of the newest format. */
-  #find(
-    kind: Finding['kind'],
-    { ko, en }: Translated,
-    problems: readonly Problem[],
-    { feature, ...observed }: Observed & { feature?: Feature } = {},
-  ): void {
-    this.log.add(findingOf(kind, { ko: ko + this.whose, en: en + this.whose }, problems, observed), feature);
+  #find(kind: Finding['kind'], { ko, en }: Translated, problems: readonly Problem[], observed?: Observed): void {
+    this.log.add(findingOf(kind, { ko: ko + this.whose, en: en + this.whose }, problems, observed));
   }
 
   async nothing(): Promise<void> {
@@ -155,9 +147,6 @@ class Prover {
         'nothing',
         { en: 'goals settle when nothing is done', ko: '가만히 두면 목표의 대기 상태가 끝납니다' },
         restless,
-        {
-          feature: 'reviewed',
-        },
       );
   }
 
@@ -191,9 +180,9 @@ class Prover {
       await this.#solve(script),
     );
 
-    const { features, text, exempt, files } = this.lab;
+    const { text, exempt, files } = this.lab;
     const end = this.#played.get(script)?.at(-1);
-    if (!end || !features.workingSolutions) return;
+    if (!end) return;
     const marked = (entryOf(files, file) ?? '')
       .split('\n')
       .flatMap((line, at) => (line.startsWith('# FIXME') ? at + 1 : []));
@@ -213,7 +202,7 @@ class Prover {
       en: `${file} meets every goal with the current tools`,
       ko: `${file}: 최신 버전에서도 모든 목표를 이룹니다`,
     };
-    this.#find('tools', claim, await current.#solve(script), { feature: 'bothToolSets' });
+    this.#find('tools', claim, await current.#solve(script));
   }
 
   /** Plays a solution once and returns why it does not pass. */
@@ -233,9 +222,7 @@ class Prover {
       failing.has(step) && took(at) >= STEP_LIMIT_MS ? problemIn(file, PROOFS.hangs(step.command), step.line) : [],
     );
     if (hanging.length > 0)
-      this.#find('solution', { en: `every command of ${file} ends`, ko: `${file}: 모든 명령이 끝납니다` }, hanging, {
-        feature: 'commandsEnd',
-      });
+      this.#find('solution', { en: `every command of ${file} ends`, ko: `${file}: 모든 명령이 끝납니다` }, hanging);
     const end = await settle(lab, states.pop() as World);
     const problems: Problem[] = [];
     if (end.lab?.handedIn) problems.push(lab.source.problem(['minutes'], PROOFS.late(file)));
@@ -260,7 +247,6 @@ class Prover {
       'expressions',
       { en: 'every expression has an answer at the end', ko: '풀이가 끝나면 모든 식을 계산할 수 있습니다' },
       [...absent, ...failures(lab, solved)],
-      { feature: 'reviewed' },
     );
   }
 
@@ -351,7 +337,7 @@ class Prover {
       'near-miss',
       { en: `${file} doesn't pass`, ko: `${file}: 통과하지 못합니다` },
       goals.length > 0 ? typos : [problemIn(file, PROOFS.passes(), steps[0]?.line)],
-      { detail: `fails ${goals.join(', ')}`, goals, feature: goals.length > 0 ? 'reviewed' : undefined },
+      { detail: `fails ${goals.join(', ')}`, goals },
     );
   }
 
@@ -385,16 +371,7 @@ class Prover {
     if (!promisesHints(this.lab) || !this.log.wants('hints')) return;
     // If even the solution fails, the fault lies with a check and not with the hints.
     if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
-    const way = async (ask: 0 | -1): Promise<Way> => {
-      try {
-        return await follow(this.lab, world, ask);
-      } catch (error) {
-        // A hint whose command cannot be run must not end the proof of a lab that predates this demand.
-        if (!(error instanceof LabError) || this.log.binds('provenHints')) throw error;
-        return { typed: 0, stuck: error.problems[0] ?? null };
-      }
-    };
-    const ways = [await way(0), await way(-1)];
+    const ways = [await follow(this.lab, world, 0), await follow(this.lab, world, -1)];
     this.#find(
       'hints',
       { en: `hints lead from ${from.en} to every goal`, ko: `${from.ko}에서 힌트를 따르면 모든 목표를 이룹니다` },
@@ -402,7 +379,6 @@ class Prover {
       {
         detail: `${Math.max(...ways.map(({ typed }) => typed))} typed`,
         about: inBoth((language) => from[language] + this.whose),
-        feature: 'provenHints',
       },
     );
   }
@@ -431,12 +407,8 @@ class Prover {
       const { id, verdict, detail, evidence } = await explained(attempt);
       if (verdict === 'failed' && trial.weaknesses) {
         const left = await weaknessesLeft(this.start, solved, trial.weaknesses.tolerated, this.lab);
-        problems.push(
-          source.problem(
-            [trial.weaknesses.tolerated.length > 0 ? 'tolerated' : 'format'],
-            PROOFS.weaknesses(left.join(', '), detail),
-          ),
-        );
+        const field = trial.weaknesses.tolerated.length > 0 ? 'tolerated' : 'id';
+        problems.push(source.problem([field], PROOFS.weaknesses(left.join(', '), detail)));
       } else if (verdict === 'failed') {
         const situation = situationOf(solved, attempt.moments.at(-1) as World);
         problems.push({
@@ -447,7 +419,6 @@ class Prover {
       this.#find('exam', { en: `the exam's ${id} is survived${by}`, ko: `${id} 시험을 통과합니다${by}` }, problems, {
         detail: detail.en,
         ...(evidence && { evidence }),
-        feature: verdict === 'failed' && by === '' ? undefined : 'allSolutionsExamined',
       });
     }
   }
@@ -468,7 +439,6 @@ class Prover {
         ko: `${solution.file}: 필수 목표를 이루면 시험을 통과할 수 있습니다`,
       },
       await earlyExam(lab, solution, states),
-      { feature: 'examFollowsGoals' },
     );
   }
 

@@ -138,9 +138,7 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
       .flatMap(({ file, steps }) =>
         steps
           .filter((step) => isDirective(step, known))
-          .flatMap((step) =>
-            directiveMistakes(step, lab.features, known).map((each) => problemIn(file, each, step.line)),
-          ),
+          .flatMap((step) => directiveMistakes(step, known).map((each) => problemIn(file, each, step.line))),
       ),
     ...TEXTS.filter((file) => lab.files[file]?.trim()).flatMap((file) => {
       const text = file === 'ko.md' ? lab.text.ko : lab.text.en;

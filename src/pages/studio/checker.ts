@@ -14,8 +14,6 @@ export const checker = {
   review: (files: LabFiles) => reviewLab(files, { find: findBuiltInLab }),
   prove(files: LabFiles, tell: (progress: Progress) => void, allMutants: boolean) {
     return checkLab(files, {
-      // The editor marks what the review finds as errors, whatever the format.
-      binding: ['reviewed', 'provenHints', 'allSolutionsExamined'],
       allMutants,
       find: findBuiltInLab,
       findRepair,

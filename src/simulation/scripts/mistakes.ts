@@ -32,11 +32,6 @@ export const SCRIPTS = {
       ko: [`기다릴 시간으로 읽을 수 없습니다: ${text}`, `0보다 크고 ${most} 이하인 초를 씁니다. 예: wait# 30`],
       en: [`invalid number of seconds: ${text}`, `write seconds above 0 and up to ${most}, such as wait# 30`],
     }),
-  newerDirective: (name: string, format: number) =>
-    say({
-      ko: [`${name}# 줄에는 형식 ${format} 이상이 필요합니다.`, `lab.yaml에 format: ${format} 줄을 씁니다.`],
-      en: [`${name}# needs format ${format} or later`, `write format: ${format} in lab.yaml`],
-    }),
   failed: (command: string, status: number, said: string) =>
     say({
       ko: [`${command}: 종료 코드 ${status}: ${said}`, '터미널에서 입력해 보고 명령을 고칩니다.'],

@@ -4,7 +4,6 @@ import { drillPartsPage } from './drill-parts';
 import { factsPage } from './facts';
 import { faultsPage } from './faults';
 import { findingsPage } from './findings';
-import { formatsPage } from './formats';
 import { labYamlPage } from './lab-yaml';
 import { limitsPage } from './limits';
 import { realAgentsPage } from './real-agents';
@@ -21,7 +20,6 @@ export const GENERATED_PAGES: Readonly<Record<string, () => string | Promise<str
   'docs/reference/facts.md': factsPage,
   'docs/reference/faults.md': faultsPage,
   'docs/reference/findings.md': findingsPage,
-  'docs/reference/formats.md': formatsPage,
   'docs/reference/lab-yaml.md': labYamlPage,
   'docs/reference/limits.md': limitsPage,
   'docs/reference/real-agents.md': realAgentsPage,

@@ -4,7 +4,7 @@ import { compileFormula, conditionOf, type Formula, type Predicate } from '../..
 import { answerPredicate } from '../../grading/question';
 import { mayBeRepeated } from '../../grading/samples/repeatable';
 import { isDisasterKind } from '../disaster-kinds';
-import { FIRST_FORMAT, featuresOf } from '../features';
+import { featuresOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Repair, Trial } from '../model';
 import type { Problem } from '../problem';
@@ -12,7 +12,7 @@ import type { PromiseFile } from '../promise-schema';
 import { promiseTitle } from '../promise-title';
 import { isPromisedFault } from '../promised-faults';
 import type { BehaviourFile, CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
-import { allStressKinds, LATEST_KINDS } from '../stress-kinds';
+import { STRESS_KINDS } from '../stress-kinds';
 import { probesOfLine } from './command-line';
 import { disasterMistakes } from './disasters';
 import { withGuard } from './guards';
@@ -63,6 +63,14 @@ const SAMPLE_TRIAL: Trial = {
   },
 };
 
+/** Results name trials by their ids, so an author's own trial keeps its id. */
+function withFreeId(trial: Trial, { exam = [], promises = [] }: LabFile): Trial {
+  const taken = new Set([...exam, ...promises].map(({ id }) => id));
+  let { id } = trial;
+  while (taken.has(id)) id = `other-${id}`;
+  return { ...trial, id };
+}
+
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
   readonly #expressions: Lab['expressions'][number][] = [];
@@ -87,11 +95,7 @@ export class Compiler {
     // The restart already waits for cached writes.
     this.#flushesFirst = features.flushedWrites && !this.#isGradedOnce;
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
-    if (file.promises && !this.#features.promises)
-      this.#note(['promises'], FIELDS.needsFormat('promises', FIRST_FORMAT.promises));
-    if (file.trialPenalty && !this.#features.trialPenalty)
-      this.#note(['trialPenalty'], FIELDS.needsFormat('trialPenalty', FIRST_FORMAT.trialPenalty));
-    for (const [path, mistake] of disasterMistakes(file, features)) this.#note(path, mistake);
+    for (const [path, mistake] of disasterMistakes(file)) this.#note(path, mistake);
     const ids = file.goals.map(({ id }) => id);
     const hinted = [...ids, ...(file.promises ?? []).flatMap(({ id, keepsOrders }) => (keepsOrders && id) || [])];
     const topics = file.topics?.map(({ id }) => id) ?? [];
@@ -100,19 +104,17 @@ export class Compiler {
     const isBehavioural = (check: CheckFile) => BEHAVIOURS.some((name) => check[name] !== undefined);
     // A closed port before anything listens on it has no diagnosis, and neither has a missing value.
     const hasDiagnosis = (check: CheckFile) => isBehavioural(check) && !check.admits && !check.exports && !check.state;
-    // Where hints are optional, the diagnosis stands in for them only if it covers every goal.
+    // The diagnosis stands in for hints only if it covers every goal.
     const isDiagnosable =
       file.goals.some(({ checks }) => checks?.some(isBehavioural)) &&
-      (!this.#features.promises || file.goals.every(({ guard, checks }) => guard || checks?.every(hasDiagnosis)));
-    const goals = file.goals
-      .map((goal) => withGuard(goal, features))
-      .map((goal, at) => {
-        if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
-        if (goal.topic !== undefined && !topics.includes(goal.topic))
-          this.#note(['goals', at, 'topic'], unknown('topic', goal.topic, topics));
-        const isRequired = file.passMark === undefined || goal.guard;
-        return this.#goal(goal, goal.level ?? (isRequired ? 'required' : 'extended'), ['goals', at]);
-      });
+      file.goals.every(({ guard, checks }) => guard || checks?.every(hasDiagnosis));
+    const goals = file.goals.map(withGuard).map((goal, at) => {
+      if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
+      if (goal.topic !== undefined && !topics.includes(goal.topic))
+        this.#note(['goals', at, 'topic'], unknown('topic', goal.topic, topics));
+      const isRequired = file.passMark === undefined || goal.guard;
+      return this.#goal(goal, goal.level ?? (isRequired ? 'required' : 'extended'), ['goals', at]);
+    });
     return {
       hasHints:
         !file.locked?.includes('hints') &&
@@ -140,8 +142,7 @@ export class Compiler {
           ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
         })),
         ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at, file.staged ?? false)),
-        ...this.#weaknessTrial(file),
-        ...this.#sampleTrial(file, goals),
+        ...[...this.#weaknessTrial(file), ...this.#sampleTrial(file, goals)].map((trial) => withFreeId(trial, file)),
       ].map((trial) => ({
         ...trial,
         flushesFirst: this.#flushesFirst,
@@ -164,10 +165,7 @@ export class Compiler {
     if (goal.tries && !isQuestion) this.#note([...path, 'tries'], FIELDS.triesWithoutQuestion());
     if (goal.hidden && isQuestion) this.#note([...path, 'hidden'], FIELDS.hiddenQuestion());
     if (goal.guard && (goal.latched ?? isQuestion)) this.#note([...path, 'guard'], FIELDS.latchedGuard());
-    if (goal.penalty && !this.#features.taskChecks)
-      this.#note([...path, 'penalty'], FIELDS.needsFormat('penalty', FIRST_FORMAT.taskChecks));
-    for (const [place, mistake] of pointsMistakes(goal, this.#features, this.#isGradedOnce))
-      this.#note([...path, ...place], mistake);
+    for (const [place, mistake] of pointsMistakes(goal, this.#isGradedOnce)) this.#note([...path, ...place], mistake);
     return {
       id: goal.id,
       level,
@@ -203,8 +201,6 @@ export class Compiler {
   }
 
   #kept(subjects: GoalFile['keeps'], path: Path): Check[] {
-    if (subjects && !this.#features.everySample)
-      this.#note(path, FIELDS.needsFormat('keeps', FIRST_FORMAT.everySample));
     return (subjects ?? []).map((subject, at) => ({
       ...this.#check({}, [...path, at]),
       behaviour: { keeps: { subject, lab: this.lab } },
@@ -273,24 +269,12 @@ export class Compiler {
     return given.length === 1;
   }
 
-  #noteInfeasible({ servedAt, withstands }: CheckFile, path: Path): void {
-    if (servedAt?.shows !== undefined && !/^https?:\/\//.test(servedAt.address))
-      this.#note([...path, 'servedAt', 'shows'], FIELDS.showsWithoutUrl());
-    if (withstands?.[0] === 'fence-outage') this.#note([...path, 'withstands'], FIELDS.outageFirst());
-  }
-
   #check(check: CheckFile, path: Path, goal = ''): Check {
-    for (const field of ['after', 'beforeRestart', 'unharmed'] as const)
-      if (check[field] && !this.#features.taskChecks)
-        this.#note([...path, field], FIELDS.needsFormat(field, FIRST_FORMAT.taskChecks));
-
     if (check.after || check.beforeRestart) {
       const { after: actions = [], beforeRestart: isBeforeRestart, ...inner } = check;
       const after = { actions, isBeforeRestart, check: this.#check(inner, path, goal) };
       return { path, expression: null, predicate: null, probe: null, behaviour: null, otherwise: null, after };
     }
-
-    if (this.#features.feasibleChecks) this.#noteInfeasible(check, path);
 
     const { always, holds = always, probe, answer, servedAt, survives, brokenBy, otherwise = null } = check;
     const name = BEHAVIOURS.find((each) => check[each] !== undefined);
@@ -300,11 +284,7 @@ export class Compiler {
         pattern: this.#pattern(servedAt.shows, [...path, 'servedAt', 'shows']),
       },
     };
-    const survived = survives && {
-      survives: survives === 'all' ? allStressKinds(this.#features) : survives,
-    };
-    const unknownKind = !this.#features.oneJudge && LATEST_KINDS.find((kind) => survived?.survives.includes(kind));
-    if (unknownKind) this.#note([...path, 'survives'], FIELDS.needsFormat(unknownKind, FIRST_FORMAT.oneJudge));
+    const survived = survives && { survives: survives === 'all' ? STRESS_KINDS : survives };
     const puzzle = Array.isArray(brokenBy) ? { faults: brokenBy } : brokenBy;
     const broken = puzzle && { brokenBy: { ...puzzle, lab: this.lab } };
     const unharmed = check.unharmed && { unharmed: { ...check.unharmed, lab: this.lab } };
@@ -370,8 +350,7 @@ export class Compiler {
       ...step,
       when: this.#predicate(step.when, [...path, 'after', at, 'when']),
     }));
-    const isStrict = noWorse?.strict ?? (Math.max(file.format ?? 0, file.grading ?? 0) || 8) >= 8;
-    return { lab: this.lab, after, isStrict };
+    return { lab: this.lab, after, isStrict: noWorse?.strict ?? true };
   }
 
   /** Where points alone decide, a trial without points would say nothing. `noWorse` looks for weaknesses itself. */
@@ -381,14 +360,11 @@ export class Compiler {
     const ruledOutBy =
       (gradeAfterRestart && 'gradeAfterRestart') ||
       (passMark !== undefined && 'passMark') ||
-      (exam.some(({ noWorse }) => noWorse) && 'noWorse') ||
-      (!this.#features.effects && 'format < 8');
+      (exam.some(({ noWorse }) => noWorse) && 'noWorse');
     if (ruledOutBy) {
       if (tolerated.length > 0) this.#note(['tolerated'], FIELDS.nothingToTolerate(ruledOutBy));
       return [];
     }
-    const taken = exam.findIndex(({ id }) => id === WEAKNESS_TRIAL.id);
-    if (taken >= 0) this.#note(['exam', taken, 'id'], FIELDS.sameId(WEAKNESS_TRIAL.id));
     const entries = tolerated.map((each) => (typeof each === 'string' ? { weakness: each } : each));
     return [{ ...WEAKNESS_TRIAL, weaknesses: { lab: this.lab, tolerated: entries } }];
   }
@@ -398,7 +374,7 @@ export class Compiler {
     // Disasters accept any design, so the goals needn't hold on every node.
     const promised = promises.filter(({ keepsOrders }) => !keepsOrders);
     const hasTest = exam.length + promised.length > 0 && !exam.some(({ noWorse }) => noWorse);
-    if (tolerated !== 'all' || !this.#features.everySample || gradeAfterRestart || !hasTest) return [];
+    if (tolerated !== 'all' || gradeAfterRestart || !hasTest) return [];
 
     return goals.some(mayBeRepeated) ? [{ ...SAMPLE_TRIAL, samples: this.lab }] : [];
   }

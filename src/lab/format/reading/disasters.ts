@@ -1,6 +1,5 @@
 import type { Mistake } from '../../../text/mistake';
 import { DISASTER_KINDS, isDisasterKind } from '../disaster-kinds';
-import { type Features, FIRST_FORMAT } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { PromiseFile } from '../promise-schema';
 import { isPromisedFault } from '../promised-faults';
@@ -39,17 +38,13 @@ function ofOtherPromise({ under = [], chapter }: PromiseFile, path: Path, isStag
 }
 
 /** Finds what doesn't fit in promises about customers, and their fields in other promises. */
-export function disasterMistakes({ promises = [], staged = false, customers }: LabFile, features: Features): Placed[] {
-  if (customers && !features.customers)
-    return [[['customers'], FIELDS.needsFormat('customers', FIRST_FORMAT.customers)]];
+export function disasterMistakes({ promises = [], staged = false, customers }: LabFile): Placed[] {
   if (staged && promises.length === 0) return [[['staged'], FIELDS.onlyWithOrders('staged')]];
 
   return promises.flatMap((promise, at): Placed[] => {
     const path = ['promises', at];
     if (!promise.keepsOrders) return ofOtherPromise(promise, path, staged);
     if (customers) return ofDisaster(promise, path);
-    if (features.customers) return [[[...path, 'keepsOrders'], FIELDS.missing('customers', WHO_ORDERS)]];
-
-    return [[[...path, 'keepsOrders'], FIELDS.needsFormat('keepsOrders', FIRST_FORMAT.customers)]];
+    return [[[...path, 'keepsOrders'], FIELDS.missing('customers', WHO_ORDERS)]];
   });
 }

@@ -7,6 +7,7 @@ import type { Lab } from '../model';
 import { picturesIn, picturesOf } from '../pictures';
 import { lineAt, type Problem, problemIn } from '../problem';
 import { filled, PLACEHOLDER } from '../variables';
+import { infeasibleChecks } from './infeasible';
 import { Source } from './source';
 
 export const TEXTS = ['ko.md', 'en.md'] as const;
@@ -18,6 +19,7 @@ export function doubtsOf(lab: Lab): Problem[] {
   const source = new Source(lab.files['lab.yaml'] ?? '');
   return [
     ...ofFields(lab, source),
+    ...infeasibleChecks(lab),
     ...ofHints(lab, source),
     ...ofScripts(lab),
     ...ofPictures(lab),
@@ -56,9 +58,8 @@ function ofFields({ goals, exam, values, passMark }: Lab, source: Source): Probl
   return problems;
 }
 
-function ofHints({ goals, hints, locked, gradeAfterRestart, features }: Lab, source: Source): Problem[] {
-  if (locked.includes('hints') || gradeAfterRestart) return [];
-  if (hints.length === 0 && (features.promises || source.valueAt(['unaided']) === true)) return [];
+function ofHints({ goals, hints, locked, gradeAfterRestart }: Lab, source: Source): Problem[] {
+  if (hints.length === 0 || locked.includes('hints') || gradeAfterRestart) return [];
   return [
     ...goals.flatMap(({ id, hidden, guard, checks }, at) => {
       // The diagnosis helps with behaviours, and what a guard protects often can't be brought back.

@@ -1,9 +1,8 @@
-import type { Features } from '../features';
 import type { GoalFile } from '../schema';
 import { selectorName } from '../selector-name';
 
 /** Spells out `neverStops`. Like `keeps`, it makes the goal a guard. */
-export function withGuard({ neverStops, ...goal }: GoalFile, { everySample }: Features): GoalFile {
+export function withGuard({ neverStops, ...goal }: GoalFile): GoalFile {
   if (neverStops === undefined) return goal.keeps ? { ...goal, guard: true } : goal;
 
   const selector = JSON.stringify(neverStops);
@@ -11,9 +10,8 @@ export function withGuard({ neverStops, ...goal }: GoalFile, { everySample }: Fe
     ko: `${selectorName(neverStops)} 리소스가 중지되었거나 클라이언트에 응답하지 않았습니다.`,
     en: `${selectorName(neverStops)} was stopped, or didn't answer its clients.`,
   };
-  // Stored worlds record a breach under the condition's text, so the first must stay as it is.
-  const conditions = [`runs(${selector}) != '' && serves(${selector})`];
-  if (everySample) conditions.push(`!refusesClient(${selector})`);
+  // Stored worlds record a breach under the condition's text, so these must stay as they are.
+  const conditions = [`runs(${selector}) != '' && serves(${selector})`, `!refusesClient(${selector})`];
 
   return {
     ...goal,

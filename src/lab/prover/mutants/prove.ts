@@ -1,5 +1,4 @@
 import type { World } from '../../../world/world';
-import type { Feature } from '../../format/features';
 import type { Lab } from '../../format/model';
 import type { ProofLog } from '../finding';
 import type { FindRepair } from '../follow-hints';
@@ -7,15 +6,6 @@ import { aftermath } from '../play';
 import { candidatesOf, type Played, sampleOf } from './index';
 import type { MutantKind } from './mutant';
 import { tryMutant } from './verdicts';
-
-const FEATURES: Readonly<Record<MutantKind, Feature>> = {
-  spelling: 'provenMutants',
-  harm: 'provenMutants',
-  typo: 'provenMutants',
-  variant: 'provenVariants',
-  option: 'provenVariants',
-  weakening: 'provenVariants',
-};
 
 /** Tries the mutants of one kind, or a sample of them. */
 export async function proveMutants(
@@ -41,7 +31,7 @@ export async function proveMutants(
   for (const candidate of chosen) {
     const finding = await tryMutant(kind, lab, candidate, findRepair);
     if (isAdvice) log.advise(finding);
-    else log.add(finding, FEATURES[kind]);
+    else log.add(finding);
   }
   log.countMutants(chosen.length, candidates.length);
 }

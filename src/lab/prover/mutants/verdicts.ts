@@ -185,6 +185,6 @@ async function unlessWeaker(lab: Lab, candidate: Candidate, end: World): Promise
     return { problems: [], detail: `the lab tolerates ${added.join(', ')}` };
   const weakness = await newWeakness(solved, end);
   return weakness
-    ? blamed(candidate, MUTANTS.weaker(weakness, lab.features.effects))
+    ? blamed(candidate, MUTANTS.weaker(weakness))
     : { problems: [], detail: 'it passes, and the stress test finds it no weaker' };
 }

@@ -2,7 +2,6 @@
 import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
-import type { Feature } from '../../format/features';
 import type { Lab } from '../../format/model';
 import { precautionOf } from '../../format/precaution';
 import { LabError, problemIn } from '../../format/problem';
@@ -50,7 +49,7 @@ export async function proveOmissions(context: Context, at: number, subject: stri
 
   for (const part of commandOmissions(script.steps, at, states)) {
     const named = `${subject} (${part.omitted.command.split('\n', 1)[0]})`;
-    report(context, part, named, await outcomeInChain(context, part), 'everyCommand');
+    report(context, part, named, await outcomeInChain(context, part));
   }
 
   return end;
@@ -97,7 +96,7 @@ async function firstUnmetGoal(lab: Lab, world: World): Promise<string[]> {
   return (await unmetGoals(lab, world)).slice(0, 1);
 }
 
-function report(context: Context, { omitted }: Omission, subject: string, outcome: Outcome, feature?: Feature): void {
+function report(context: Context, { omitted }: Omission, subject: string, outcome: Outcome): void {
   const { lab, log, script } = context;
   const { line, command } = omitted;
   const { goals, excuse } = outcome;
@@ -114,5 +113,5 @@ function report(context: Context, { omitted }: Omission, subject: string, outcom
 
   // An exempt step stays a warning, so that no proof is silent about what the lab doesn't check.
   if (isUnchecked(lab, omitted)) log.advise(finding);
-  else log.add(finding, feature);
+  else log.add(finding);
 }

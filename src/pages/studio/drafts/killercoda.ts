@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
 import { uniqueId, yamlText } from '../../../authoring/lab-yaml';
 import { stepText, withInput } from '../../../authoring/script-text';
-import { LAB_FORMAT } from '../../../lab/format/features';
 import { isBinary, type LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import { FILES } from '../../../lab/format/mistakes';
@@ -137,7 +136,6 @@ export function fromKillercoda(files: LabFiles, language: Language = 'en'): LabF
   ].flatMap((task) => task || []);
   const head = {
     id: uniqueId(title, []),
-    format: LAB_FORMAT,
     title: asTranslated(title),
     world: 'ready',
     machines: [MACHINE],

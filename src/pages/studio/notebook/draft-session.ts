@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { BuiltLab } from '../../../authoring/build/build-lab';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import { textAt } from '../../../authoring/lab-yaml';
+import { withFormatOf } from '../../../authoring/stated-format';
 import type { LabFiles } from '../../../lab/format/files';
 import { connectNotebook } from '../../shared/notebook/connect';
 import { NotebookSession } from '../../shared/notebook/session';
@@ -31,11 +32,13 @@ async function lastGenerated(session: NotebookSession, rebuilt: LabFiles): Promi
   return 'value' in answer ? answer.value.files : rebuilt;
 }
 
-async function adoptBuild(session: NotebookSession, { files: rebuilt }: BuiltLab, signal: AbortSignal): Promise<void> {
-  const generated = await lastGenerated(session, rebuilt);
+async function adoptBuild(session: NotebookSession, built: BuiltLab, signal: AbortSignal): Promise<void> {
+  const generated = await lastGenerated(session, built.files);
   if (signal.aborted) return;
 
-  const { changes, goals } = mergeBuild(generated, useDraft.getState().files, rebuilt);
+  const { files } = useDraft.getState();
+  const rebuilt = withFormatOf(files, built.files);
+  const { changes, goals } = mergeBuild(withFormatOf(files, generated), files, rebuilt);
   useDraft.setState({ generated: rebuilt });
   updateFiles(changes);
   changeGoals(session, goals);

@@ -64,7 +64,7 @@ export function Proof() {
       </table>
       {warnings.length > 0 && (
         <>
-          <p className="is-warn">{t.newerDemands}</p>
+          <p className="is-warn">{t.proofWarnings}</p>
           {[...warnings.entries()].map(([index, { title, problems }]) => (
             <div key={index}>
               {translate(title)}

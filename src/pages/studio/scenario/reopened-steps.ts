@@ -1,6 +1,7 @@
 /** The steps of a scenario that comes back as a zip, a folder or a link. */
 import { filesOf, scenarioOf } from '../../../authoring/scenario/files';
 import { stepsOf } from '../../../authoring/script-text';
+import { withFormatOf } from '../../../authoring/stated-format';
 import { recover } from '../../../kernel/expected-errors';
 import type { LabFiles } from '../../../lab/format/files';
 import { readDirective } from '../../../simulation/scripts/directive';
@@ -31,7 +32,7 @@ export function reopenedSteps(files: LabFiles): ScenarioSteps | undefined {
   if (!scenario) return undefined;
 
   // After an edit of lab.yaml, each file that differs from what the steps go on to write counts as edited by hand.
-  const written = filesOf(scenario);
+  const written = withFormatOf(files, filesOf(scenario));
   const isUnedited = written['lab.yaml'] === files['lab.yaml'];
 
   return recover(ScriptError, undefined, () => ({

@@ -2,6 +2,7 @@ import { useEffect, useMemo } from 'react';
 import { withTests } from '../../../authoring/scenario/edit';
 import { filesOf } from '../../../authoring/scenario/files';
 import type { Comparison, Scenario } from '../../../authoring/scenario/model';
+import { withFormatOf } from '../../../authoring/stated-format';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { changeSteps } from './step-actions';
 import { changesFor } from './written-files';
@@ -14,7 +15,7 @@ export function useLab(scenario: Scenario, comparison: Comparison | undefined): 
     const { steps, files } = useDraft.getState();
     if (!complete || !steps) return;
 
-    const written = filesOf(complete);
+    const written = withFormatOf(files, filesOf(complete));
     if (JSON.stringify(written) === JSON.stringify(steps.written)) return;
 
     updateFiles(changesFor(steps.written, files, written));
