@@ -3,6 +3,7 @@ import { readLab } from '../lab/format/read-lab';
 import { setupOnlyLab } from './partial-lab';
 
 test.each([
+  ['', true],
   ['format: 5', false],
   ['format: 11', true],
   ['format: 11\nenforcesLabels: false', false],

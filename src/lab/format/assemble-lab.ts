@@ -1,10 +1,8 @@
 import { entryOf } from '../../kernel/records';
-import { RELEASE } from '../../kernel/release';
 import { expandRanges, parseScript, ScriptError } from '../../simulation/scripts/script';
 import type { Mistake } from '../../text/mistake';
 import { inBoth } from '../../text/translated';
 import { challengeOf } from './challenge';
-import { featuresOf } from './features';
 import { isBinary, type LabFiles, sizeOf, tally } from './files';
 import { shownTitle, textFor } from './languages';
 import { LIMITS } from './limits';
@@ -21,7 +19,6 @@ export const SOLUTION = /^solution[a-z0-9-]*\.sh$/;
 interface Parts extends Pick<Lab, 'files' | 'source' | 'variables' | 'values'> {
   readonly name: string | null;
   readonly file: LabFile;
-  readonly release?: string;
   readonly scripts: ReturnType<typeof scriptsOf>;
   /** The seed of `values`, and how to read the lab for another. */
   readonly student?: { readonly seed: number; readFor(seed: number): Lab };
@@ -71,13 +68,10 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
   };
   const text = inBoth((language) => withTasksHidden(filled(textFor(files, language), values)));
   const handouts = readHandouts(file, { files, source, values }, problems);
-  const features = featuresOf(file, parts.release);
-  const compiled = new Compiler(source, problems, () => lab).compile(file, features);
+  const compiled = new Compiler(source, problems, () => lab).compile(file);
   let other: { readonly seed: number; readonly lab: Lab } | undefined;
   const lab: Lab = {
     id: name ?? file.id,
-    features,
-    release: parts.release ?? RELEASE,
     exercise: file.exercise ?? null,
     title: shownTitle(file.title),
     duration: file.duration,

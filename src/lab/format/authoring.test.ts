@@ -67,7 +67,6 @@ describe('a topology', () => {
     ['[san]', '[sann]', 'write san'],
     ['[a2]', '[b7]', 'there is no machine b7'],
     ['10.30.0.0/24', '10.30.0.0/31', 'from /8 to /30'],
-    ['name: a2', 'name: a2, hostname: a2.test', 'format: 12'],
     ['world: ready', 'world: san', 'needs the world bare or ready'],
   ])('is refused with %s changed to %s', (from, to, said) => {
     expect(problems(yaml.replace(from, to))[0]).toContain(said);

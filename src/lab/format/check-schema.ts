@@ -92,12 +92,12 @@ const share = z.strictObject({
 
 export const allowance = z.strictObject({
   mayChange: optional(list(expression.check(z.minLength(1))), {
-    en: '`file PATH` lets the data there change. In format 12, also the settings that may change: those whose subject and key, as `quorate run --effects` prints them, contain one of these texts as whole words. `*` stands for any part of a word. For a ban, the text must have the word banned.',
-    ko: '`file PATH`는 그 경로의 데이터 변경을 허용합니다. 형식 12에서는 바꿔도 되는 설정도 적습니다. `quorate run --effects`가 출력하는 대상과 키에 이 글이 단어 단위로 들어 있으면 허용합니다. `*`는 단어의 일부를 대신합니다. 금지 설정을 허용하려면 글에 banned가 있어야 합니다.',
+    en: '`file PATH` lets the data there change.',
+    ko: '`file PATH`는 그 경로의 데이터 변경을 허용합니다.',
   }),
   mayAdd: optional(list(expression.check(z.minLength(1))), {
-    en: 'Only for format 12: the grants and cluster objects that may be new, by their first words, such as `alert`, `resource apache` or `port 81/tcp`.',
-    ko: '형식 12에서만 씁니다. 추가해도 되는 권한과 클러스터 구성 요소입니다. `alert`, `resource apache`, `port 81/tcp`처럼 앞 단어를 씁니다.',
+    en: 'Not needed: an addition that does no harm always passes.',
+    ko: '쓰지 않아도 됩니다. 해가 없는 추가는 항상 통과합니다.',
   }),
   tolerated: optional(list(z.enum(WEAKNESS_IDS)), {
     en: 'The weaknesses that may be new.',

@@ -5,7 +5,6 @@ import type { ToolSetName } from '../../world/tool-set';
 import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
 import type { DisasterKind } from './disaster-kinds';
-import type { Features } from './features';
 import type { LabFiles } from './files';
 import type { PromiseFile } from './promise-schema';
 import type { PromisedFault } from './promised-faults';
@@ -181,10 +180,6 @@ export interface Script {
  */
 export interface Lab {
   readonly id: string;
-  /** What its format stands for. */
-  readonly features: Features;
-  /** The release whose start and grading it has. An earlier one only for that release's stored work. */
-  readonly release: string;
   readonly exercise: string | null;
   readonly title: Translated;
   /** Expected minutes of work. */

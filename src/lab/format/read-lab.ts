@@ -39,15 +39,15 @@ export function problemsOf(files: LabFiles): Problem[] {
 
 /**
  * Reads a lab's folder. `name`: the folder's, or a key; null: it goes by its own id. Throws LabError with everything that keeps it
- * from running. With `release`, it grades as that release did.
+ * from running.
  */
-export function readLab(name: string | null, files: LabFiles, seed = 1, release?: string): Lab {
+export function readLab(name: string | null, files: LabFiles, seed = 1): Lab {
   checkSizes(files);
   if (files['lab.yaml'] === undefined) throw new LabError([absent('lab.yaml', files)]);
   const problems: Problem[] = [];
   let lab: Lab | undefined;
   try {
-    lab = assemble(name, files, seed, problems, release);
+    lab = assemble(name, files, seed, problems);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     problems.unshift(...error.problems);
@@ -110,7 +110,7 @@ const inSitting = (file: LabFile): LabFile => ({
 /** Grading one result reads its lab several times. */
 const sourceOf = memoize((text: string) => new Source(text), 4);
 
-function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[], release?: string): Lab {
+function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[]): Lab {
   const source = sourceOf(files['lab.yaml'] ?? '');
   const isInOneLanguage = hasOneLanguage(source);
   if (!isInOneLanguage || textFor(files, 'en') === '')
@@ -125,9 +125,9 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   if (name !== null && !name.includes('@') && name !== file.id)
     problems.push(source.problem(['id'], FIELDS.folder(file.id, name)));
   problems.push(...topologyProblems(file, source), ...boundaryProblems(file, source));
-  const student = { seed, readFor: (other: number) => readLab(name, files, other, release) };
+  const student = { seed, readFor: (other: number) => readLab(name, files, other) };
   const rules = sittingOf(name) ? inSitting(file) : file;
-  const lab = assembleLab({ name, file: rules, files, source, variables, values, scripts, student, release }, problems);
+  const lab = assembleLab({ name, file: rules, files, source, variables, values, scripts, student }, problems);
   problems.push(...stepProblems(lab));
   return lab;
 }

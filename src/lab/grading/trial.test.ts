@@ -1,5 +1,6 @@
 // The expectations come from `exam` in docs/reference/lab-yaml.md.
 import { expect, test } from 'vitest';
+import { problemsOf } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
 import { later, tinyLab, typed } from './testing';
 import { runTrial } from './trial';
@@ -66,9 +67,9 @@ test.each([
 test.each([
   [{ servedAt: { address: 'node1:80', from: 'node2', shows: 'Welcome' } }, /shows needs a URL/],
   [{ withstands: ['fence-outage', 'reset'] }, /can't be the first fault/],
-])('%j cannot be tried, and is refused', (check, message) => {
+])('%j cannot be tried, and its author is told', (check, message) => {
   const exam = [{ id: 't', title: 'T', expect: [{ text: 'E', ...check }] }];
-  expect(() => tinyLab(undefined, { exam })).toThrow(message);
+  expect(problemsOf(tinyLab(undefined, { exam }).files)[0]?.message.en).toMatch(message);
 });
 
 test('a trial fails if its fault has no machine to hit', async () => {

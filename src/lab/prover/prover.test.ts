@@ -8,7 +8,6 @@ import { prove } from './prover';
 const text = '{ko: 가, en: a}';
 const yaml = `
 id: tiny
-format: 2
 title: ${text}
 world: bare
 machines: [node1]
@@ -56,7 +55,7 @@ it('a solution may reboot its machine, and goes on when that is back', async () 
 });
 
 it('a hint whose command is reboot helps', async () => {
-  const lab = `id: tiny\nformat: 5\ntitle: T\nworld: bare\nmachines: [node1]
+  const lab = `id: tiny\ntitle: T\nworld: bare\nmachines: [node1]
 goals: [{id: g, text: G, checks: [{holds: machines.node1.running && double(machines.node1.bootedAt) > double(machines.node2.bootedAt) + 5.0, otherwise: O}]}]
 hints: [{goal: g, nudge: N, diagnosis: D, command: {machine: node1, type: reboot}}]`;
   const { findings } = await proof({ 'lab.yaml': lab, 'solution.sh': 'node1# reboot\n' }, ['hints']);
@@ -64,7 +63,7 @@ hints: [{goal: g, nudge: N, diagnosis: D, command: {machine: node1, type: reboot
 });
 
 it('a check that reads a missing field is reported with its reason, and with the field', async () => {
-  const lab = `id: tiny\nformat: 5\ntitle: T\nworld: bare\nmachines: [node1]
+  const lab = `id: tiny\ntitle: T\nworld: bare\nmachines: [node1]
 goals: [{id: g, text: G, checks: [{holds: "machines.node1.drbd.options.r0.fencing != ''", otherwise: No policy.}]}]`;
   const { findings } = await proof({ 'lab.yaml': lab }, ['solution']);
 
@@ -80,53 +79,34 @@ it('a guard that is not met at the start is reported with its reason', async () 
   expect(findings[0]?.detail).toBe("the guard kept isn't met at the start: There is no such resource: web");
 });
 
-it('an exam that is offered before it can be passed is a warning, and from format 5 on a failure', async () => {
+it('an exam that is offered before it can be passed is a failure', async () => {
   const lab = yaml.replace('machines.node1.running &&', "file('node1', '/root/late') != '' &&");
-  const proveAs = (format: number, more = '') =>
+  const proveWith = (more: string) =>
     proof(
       {
-        'lab.yaml': lab.replace('format: 2', `format: ${format}`).replace('latched: true', `latched: true${more}`),
+        'lab.yaml': lab.replace('latched: true', `latched: true${more}`),
         'solution.sh': `${solution}node1# echo x > /root/late\n`,
       },
       ['offer'],
     );
   const early = { kind: 'offer', holds: false, problems: [{ file: 'solution.sh', line: 4 }] };
-  expect((await proveAs(4)).warnings).toMatchObject([early]);
-  expect((await proveAs(5)).findings.at(-1)).toMatchObject(early);
-  expect((await proveAs(5, '\n    latent: true')).holds).toBe(true);
+  expect((await proveWith('')).findings.at(-1)).toMatchObject(early);
+  expect((await proveWith('\n    latent: true')).holds).toBe(true);
 });
 
-it('a solution whose command hangs is a warning, and from format 4 on a failure', async () => {
-  const script = `${solution}node1# tail -f /etc/hosts\n`;
-  const proveAs = (format: number) =>
-    proof({ 'lab.yaml': yaml.replace('format: 2', `format: ${format}`), 'solution.sh': script }, ['solution']);
+it('a solution whose command hangs is a failure', async () => {
+  const { findings } = await proof({ 'solution.sh': `${solution}node1# tail -f /etc/hosts\n` }, ['solution']);
   const hang = { demand: 'every command of solution.sh ends', problems: [{ file: 'solution.sh', line: 4 }] };
-  expect((await proveAs(3)).warnings).toMatchObject([hang]);
-  expect((await proveAs(4)).findings.filter(({ kind, holds }) => kind === 'solution' && !holds)).toMatchObject([hang]);
+  expect(findings.filter(({ kind, holds }) => kind === 'solution' && !holds)).toMatchObject([hang]);
 });
 
-describe('a demand that came with format 2', () => {
+it.each(['format: 1', ''])('a goal that the hints leave out is a failure in a lab with "%s"', async (format) => {
   const hint = `[{goal: name, nudge: ${text}, diagnosis: ${text}, command: {machine: node1, type: 'true'}}]`;
-  const check = (format: string, strict = false, script = solution) => {
-    const source = yaml.replace('format: 2', format).replace('hints: []', `hints: ${hint}`);
-    const files = { 'lab.yaml': source, 'ko.md': '가', 'en.md': 'a', 'solution.sh': script };
-    return checkLab(files, { strict, find: () => Promise.reject() });
-  };
+  const source = format + yaml.replace('hints: []', `hints: ${hint}`);
+  const files = { 'lab.yaml': source, 'ko.md': '가', 'en.md': 'a', 'solution.sh': solution };
 
-  it('is a warning for an older lab', async () => {
-    const found = await check('');
-    expect([found.holds, failures(found)]).toEqual([true, []]);
-    expect(new Set(found.warnings.map(({ kind }) => kind))).toEqual(new Set(['review', 'hints', 'typo', 'omission']));
-  });
-
-  it('is an error for a lab that declares that format, or with strict', async () => {
-    for (const found of [await check('format: 2'), await check('', true)])
-      expect(found).toMatchObject({ holds: false, warnings: [] });
-  });
-
-  it('does not weaken the demands that an older lab always had to meet', async () => {
-    expect(failures(await check('', false, 'node1# true\n'))).toEqual(['solution.sh meets every goal']);
-  });
+  const found = await checkLab(files, { find: () => Promise.reject() });
+  expect(found).toMatchObject({ holds: false, findings: [{ kind: 'review' }, { kind: 'review' }], warnings: [] });
 });
 
 describe('prover', () => {

@@ -91,7 +91,7 @@ export async function labWorld(
     ...(locked.includes('causes') && { began: prepared.sequence }),
   };
   const world = { ...(hidesSetup(lab) ? withoutSetupTraces(base, prepared) : prepared), lab: progress };
-  if (lab.features.effects) rememberStart(lab, world);
+  rememberStart(lab, world);
   if (minutes === null) return world;
   const limit = { deadline: world.now + Math.ceil(minutes * 60_000), ...(lab.freeWaits && { freeWaits: true }) };
   const timed = new Sandbox({ ...world, lab: { ...progress, ...limit } });

@@ -37,12 +37,12 @@ async function authorsWorld(): Promise<World> {
 
 const authored = await authorsWorld();
 
-function startOf(files: Record<string, string>, world: string, release?: string): Promise<World> {
-  const lab = readLab(null, { ...tinyLab(undefined, { world }).files, ...files }, 1, release);
+function startOf(files: Record<string, string>, world: string): Promise<World> {
+  const lab = readLab(null, { ...tinyLab(undefined, { world }).files, ...files });
   return labWorld(lab, 1, async () => lab);
 }
 
-const exportedStart = (release?: string) => startOf({ 'start.json': JSON.stringify(authored) }, 'start.json', release);
+const exportedStart = () => startOf({ 'start.json': JSON.stringify(authored) }, 'start.json');
 
 const RECALLS = ['history', `${SEARCH}secret\x03`, 'su - kim', 'history', 'exit', 'targetcli', `${UP}${UP}`, 'exit'];
 
@@ -52,12 +52,6 @@ test("a lab's start has nothing that its author typed, even in a snapshot", asyn
   expect(authored.machines.node1?.snapshots).toHaveLength(1);
   expect(JSON.stringify(start)).not.toMatch(/secret-\d/);
   expect((await session(start, 'node1', ...RECALLS)).screen).not.toMatch(/secret-\d/);
-});
-
-test('a result of 1.3.0 may have recalled those lines, so its start keeps them', async () => {
-  const { screen } = await session(await exportedStart('1.3.0'), 'node1', ...RECALLS);
-
-  for (const line of ['secret-1', 'secret-2', 'secret-3']) expect(screen).toContain(line);
 });
 
 test("a set-up script may still remove the author's history itself", async () => {

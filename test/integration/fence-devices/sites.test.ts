@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { readSite } from '../../../src/lab/format/site/read-site';
-import { tinyLab } from '../../../src/lab/grading/testing';
 import { declaredWorld } from '../../../src/lab/worlds/declared-world';
 import { Cluster } from '../../../src/library/cluster';
 import { decisiveSettings } from '../../../src/simulation/support/decisive';
@@ -19,16 +18,6 @@ describe("a site's equipment", () => {
     ['volumeGroup: a b', /volumeGroup/],
   ])('%s is refused', async (field, message) => {
     await expect(Cluster.create({ site: `${field}\n${MACHINES}` })).rejects.toThrow(message);
-  });
-
-  test.each([
-    { installer: true },
-    { vcenter: { address: '10.0.0.30' } },
-    { machines: [{ name: 'node1', bmc: { address: '10.0.0.41', lan: true } }] },
-  ])('%j needs lab format 13', (fields) => {
-    const topology = { machines: [{ name: 'node1' }], ...fields };
-    expect(() => tinyLab(undefined, { topology, format: 12 })).toThrow(/format: 13/);
-    expect(tinyLab(undefined, { topology, format: 13 }).goals).toHaveLength(1);
   });
 
   test('is saved with its machines', async () => {

@@ -4,7 +4,6 @@ import { compileFormula, conditionOf, type Formula, type Predicate } from '../..
 import { answerPredicate } from '../../grading/question';
 import { mayBeRepeated } from '../../grading/samples/repeatable';
 import { isDisasterKind } from '../disaster-kinds';
-import { featuresOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Repair, Trial } from '../model';
 import type { Problem } from '../problem';
@@ -74,10 +73,8 @@ function withFreeId(trial: Trial, { exam = [], promises = [] }: LabFile): Trial 
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
   readonly #expressions: Lab['expressions'][number][] = [];
-  #features = featuresOf({});
   #machines = new Set<string>();
   #isGradedOnce = false;
-  #flushesFirst = false;
 
   constructor(
     readonly source: Pick<Source, 'problem'>,
@@ -88,12 +85,8 @@ export class Compiler {
 
   compile(
     file: LabFile,
-    features = featuresOf(file),
   ): Pick<Lab, 'goals' | 'repairs' | 'hints' | 'hasHints' | 'findsCauses' | 'exam' | 'symptoms' | 'expressions'> {
-    this.#features = features;
     this.#isGradedOnce = file.gradeAfterRestart ?? false;
-    // The restart already waits for cached writes.
-    this.#flushesFirst = features.flushedWrites && !this.#isGradedOnce;
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
     for (const [path, mistake] of disasterMistakes(file)) this.#note(path, mistake);
     const ids = file.goals.map(({ id }) => id);
@@ -145,7 +138,8 @@ export class Compiler {
         ...[...this.#weaknessTrial(file), ...this.#sampleTrial(file, goals)].map((trial) => withFreeId(trial, file)),
       ].map((trial) => ({
         ...trial,
-        flushesFirst: this.#flushesFirst,
+        // The restart already waits for cached writes.
+        flushesFirst: !this.#isGradedOnce,
         ...(trial.weight === 0 && file.trialPenalty && { penalty: file.trialPenalty }),
       })),
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
@@ -222,7 +216,7 @@ export class Compiler {
         }),
       );
 
-    const flushesFirst = this.#flushesFirst && Boolean(check.after ?? check.survives ?? check.withstands);
+    const flushesFirst = !this.#isGradedOnce && Boolean(check.after ?? check.survives ?? check.withstands);
     return repeated(check).map(({ part, ...each }) => ({
       ...this.#check(each, path, goal.id),
       ...(part && { part }),

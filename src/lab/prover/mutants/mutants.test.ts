@@ -60,7 +60,7 @@ describe('the proof of mutants', () => {
   const check = (fields: string, options: Partial<ProverOptions>) =>
     checkLab(filesOf(fields, `node1# ${CREATE}\n`), { find: () => Promise.reject(), allMutants: true, ...options });
   const failures = async (fields: string, ...only: NonNullable<ProverOptions['only']>) =>
-    (await check(`format: 3\n${fields}`, { only })).findings.flatMap(({ holds, demand }) => (holds ? [] : demand));
+    (await check(fields, { only })).findings.flatMap(({ holds, demand }) => (holds ? [] : demand));
   const byId = `unaided: true\n${holds("size(resources('vip')) == 1")}`;
   const byBehaviour = goal('{servedAt: {address: 192.168.90.200, from: node4}}');
 
@@ -72,9 +72,7 @@ describe('the proof of mutants', () => {
     expect(await failures(byBehaviour, 'spelling', 'harm')).toEqual([]);
   });
 
-  it('only warns an earlier format, and skips what is exempt', async () => {
-    const older = await check(`format: 2\n${byId}`, { only: ['spelling'] });
-    expect([older.holds, older.warnings.map(({ kind }) => kind)]).toEqual([true, ['spelling']]);
+  it('skips what is exempt', async () => {
     expect(await failures(`${byId}exempt: [my-vip]\n`, 'spelling')).toEqual([]);
   });
 
@@ -86,7 +84,7 @@ describe('the proof of mutants', () => {
     expect(await failures(`${byBehaviour}hints:\n${create}`, 'typo')).toEqual([
       expect.stringContaining('ip=192.168.90.200 → ip=192.168.90.201'),
     ]);
-    const sampled = await check(`format: 3\n${byBehaviour}hints:\n${update}${create}`, {
+    const sampled = await check(`${byBehaviour}hints:\n${update}${create}`, {
       only: ['typo'],
       allMutants: false,
     });

@@ -5,11 +5,10 @@ import { checkLab } from '../check';
 import type { Demand } from '../demands';
 import { droppedOptions } from './options';
 
-function proofOf(kind: Demand, holds: string, commands: string[], { format = 8, task = 'a', allMutants = true } = {}) {
+function proofOf(kind: Demand, holds: string, commands: string[], { task = 'a', allMutants = true } = {}) {
   const goals = [{ id: 'g', text: 'G', settling: '!idle', checks: [{ holds, otherwise: 'No.' }] }];
   const lab = {
     id: 'tiny',
-    format,
     title: 'T',
     world: 'after-practice-pair',
     machines: ['node1'],
@@ -68,12 +67,7 @@ describe('the proof', () => {
     ]);
   });
 
-  it('only advises an older format of the weakenings that format 8 notices', async () => {
-    const older = await proofOf('weakening', LITERAL, TIMEOUT, { format: 7, allMutants: false });
-    expect([older.holds, older.warnings[0]?.problems[0]?.cure.en]).toEqual([
-      true,
-      expect.stringContaining('format: 8'),
-    ]);
+  it('finds that the test notices weakenings by itself', async () => {
     expect(await blamed('weakening', LITERAL, TIMEOUT, { allMutants: false })).toEqual([]);
   });
 

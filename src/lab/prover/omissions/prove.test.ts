@@ -7,10 +7,9 @@ import { prove } from '../prover';
 const TEXT = '{ko: 가, en: a}';
 
 /** The commands that the proof objects to, in a lab that only asks for the file `needed`. */
-async function unneeded(solution: string, { format = 13, strict = false, exempt = '' } = {}) {
+async function unneeded(solution: string, { strict = false, exempt = '' } = {}) {
   const yaml = `
 id: tiny
-format: ${format}
 title: ${TEXT}
 world: bare
 machines: [node1]
@@ -31,18 +30,19 @@ goals:
 
 const CHAIN = 'node1# touch other && touch needed';
 
-test('an unneeded command of a chain is an error from format 13 on, and a warning before', async () => {
+test('an unneeded command of a chain is an error', async () => {
   expect(await unneeded(CHAIN)).toEqual({ errors: ['touch other'], warnings: [] });
-  expect(await unneeded(CHAIN, { format: 12 })).toEqual({ errors: [], warnings: ['touch other'] });
-  expect(await unneeded(CHAIN, { format: 12, strict: true })).toEqual({ errors: ['touch other'], warnings: [] });
 });
 
-test('an exempt command stays a warning', async () => {
-  expect(await unneeded(CHAIN, { exempt: 'without touch other' })).toEqual({ errors: [], warnings: ['touch other'] });
+test('an exempt command stays a warning, which fails a strict proof', async () => {
+  const exempt = 'without touch other';
+
+  expect(await unneeded(CHAIN, { exempt })).toEqual({ errors: [], warnings: ['touch other'] });
+  expect(await unneeded(CHAIN, { exempt, strict: true })).toEqual({ errors: ['touch other'], warnings: [] });
 });
 
-test('an unneeded chain is one error in every format', async () => {
-  const { errors } = await unneeded('node1# touch a; touch b\nnode1# touch needed', { format: 12 });
+test('an unneeded chain is one error', async () => {
+  const { errors } = await unneeded('node1# touch a; touch b\nnode1# touch needed');
 
   expect(errors).toEqual(['touch a; touch b']);
 });

@@ -87,9 +87,8 @@ const unmetGoals = async (lab: Lab, world: World): Promise<string[]> =>
 
 /** Most omissions show in a quick check, so takeovers and other samples come last. */
 async function firstUnmetGoal(lab: Lab, world: World): Promise<string[]> {
-  const features = { ...lab.features, everySample: false };
   for (const goal of lab.goals) {
-    const verdicts = await gradeQuickly({ ...lab, features, goals: [goal] }, world);
+    const verdicts = await gradeQuickly({ ...lab, goals: [goal] }, world);
     if (verdicts.some(({ verdict, isChecking }) => verdict !== 'met' && !isChecking)) return [goal.id];
   }
 
