@@ -38,8 +38,8 @@ symptoms:
   - {at: end, machine: node1, run: hostname, shows: '^node1\\.example\\.com$'}
 `;
 const solution = `node1# hostnamectl set-hostname node1.example.com
-node1# touch /root/once
-node1# rm /root/once && echo 42 > /root/answer
+node1# echo 42 > /root/once
+node1# mv /root/once /root/answer
 `;
 
 async function proof(changed: Record<string, string> = {}, only?: Demand[]): Promise<Proof> {
@@ -50,7 +50,7 @@ async function proof(changed: Record<string, string> = {}, only?: Demand[]): Pro
 const failures = (found: Proof) => found.findings.filter((finding) => !finding.holds).map((finding) => finding.demand);
 
 it('a solution may reboot its machine, and goes on when that is back', async () => {
-  const script = `node1# reboot\nnode1# systemctl is-active sshd && touch /root/once\n${solution.replace(/.*touch.*\n/, '')}`;
+  const script = `node1# reboot\nnode1# systemctl is-active sshd && echo 42 > /root/once\n${solution.replace(/.*echo.*\n/, '')}`;
   expect(failures(await proof({ 'solution.sh': script }, ['solution']))).toEqual([]);
 });
 
@@ -125,6 +125,8 @@ describe('prover', () => {
     expect(await verdicts('near-miss')).toEqual([['near-miss', false]]);
     expect(await verdicts('exam')).toEqual([
       ['solution', true],
+      ['solution', true],
+      ['exam', true],
       ['exam', true],
     ]);
   });

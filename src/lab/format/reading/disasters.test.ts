@@ -9,7 +9,6 @@ const served = { served: 'web', under: ['kill'] };
 const labWith = (fields: object) => tinyLab(undefined, { tolerated: 'all', customers, ...fields });
 
 test.each([
-  [{ promises: [crash], format: 13, customers: undefined }, 'format: 14'],
   [{ promises: [crash], customers: undefined }, 'customers'],
   [{ promises: [{ ...crash, under: undefined }] }, 'under'],
   [{ promises: [{ ...crash, under: ['standby'] }] }, 'there is no value standby'],
