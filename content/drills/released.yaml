@@ -1,8 +1,24 @@
-# How the drills of earlier releases differ from today's. Their results are graded by these definitions.
-# The newest comes first. Each entry changes the one above it, in the notation of src/lab/format/changes.ts:
+# How the drills of earlier releases differ from today's. Their stored work is recognised by these definitions, and replayed
+# on their starts. The newest comes first. Each entry changes the one above it, in the notation of src/lab/format/changes.ts:
 #   causes   the files of causes/
 #   scripts  the lines of the files of bases/
-#   lab      the generated lab.yaml, before {{names}} are filled in
+#   lab      the generated lab.yaml, before {{names}} are filled in; only for the hash that results name
+- release: 1.4.0
+  edition: 7
+  lab: {format: 2, grading: 12, enforcesLabels: true}
+  causes:
+    fcontext-rule/enforcesLabels: true
+    moved-page-label/enforcesLabels: true
+    permissive-node/enforcesLabels: true
+
+- release: 1.0.0
+  edition: 6
+  lab: {grading: 11}
+
+- release: 0.13.0
+  edition: 5
+  lab: {grading: null, tolerated: null}
+
 - release: 0.12.2
   edition: 4
   causes:
@@ -25,7 +41,6 @@
 - release: 0.4.0
   edition: 1
   lab:
-    hints: null
     goals/service/weight: null
     goals/2..3: []
   scripts:

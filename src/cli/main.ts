@@ -148,7 +148,7 @@ check proves each requirement of each named kind, or of every kind, on each of i
   --exam          new writes a lab that draws an exam for each student; check proves drawn exams
   --minutes N     the length of the exam, from 30 to 180 (default 60)
   --kinds DIR     adds the kinds in this folder's .yaml files
-  --edition N     1 gives the checks and points of release 1.1.0 (default: the latest)
+  --edition N     draws as the links of that edition do (default: the latest)
   --count N       proves each with so many seeds, from --seed on
   --only DEMANDS  some of solution, alternative, nothing, mistake and other-requirement, separated by commas
   --tools NAME    course (default) or current: the tool set of the proof

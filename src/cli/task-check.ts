@@ -26,7 +26,7 @@ export async function* taskProofs(
     );
 
     for (let seed = from; [...left.values()].some(Boolean); seed++) {
-      const task = { ...drawTask(kind, seed), edition };
+      const task = drawTask(kind, seed);
       const { base, requirement } = task;
       const form = `${base} ${requirement.id}`;
       const wanted = left.get(form);

@@ -82,7 +82,7 @@ export async function taskCommand(args: readonly string[]): Promise<number> {
     const id = newLabId(folder);
     const files = values.exam
       ? examSetLab({ ...plan, ...(values.kinds && { kinds: byFileName(own) }) }, id)
-      : taskLab({ ...drawTask(pick(plan.seed, 'kind', kinds), plan.seed), edition: plan.edition }, id);
+      : taskLab(drawTask(pick(plan.seed, 'kind', kinds), plan.seed), id);
     // A kind's conditions are compiled only as part of a lab.
     readLab(id, files);
     writeLab(folder, files);

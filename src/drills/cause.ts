@@ -33,7 +33,7 @@ export const causeSchema = z.strictObject({
   /** The edition of the library that added it. Links to a set of drills name the edition that they draw from. */
   edition: z.optional(z.int().check(z.minimum(1))),
   bases,
-  /** Its drills enforce SELinux's labels. Those of the earlier causes must go on without. */
+  /** Every drill enforces SELinux's labels. Before 2.0.0 only a cause with this did, which `released/` needs to know. */
   enforcesLabels: z.optional(z.boolean()),
   title: translated,
   explanation: translated,

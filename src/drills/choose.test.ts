@@ -62,7 +62,7 @@ test('a code names the same drill in a library that has grown, and tells no caus
   for (const seed of SEEDS.slice(0, 50)) {
     const drill = chooseDrill(library, { seed });
     expect(codeOf(drill)).toMatch(/^\d+-[a-z0-9]+$/);
-    expect(drillOfCode(grown, codeOf(drill))).toEqual(drill);
+    expect(drillOfCode(grown, codeOf(drill))).toEqual({ ...drill, codeEdition: 7 });
   }
 });
 

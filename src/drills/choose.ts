@@ -2,7 +2,6 @@ import { weakMemoize } from '../kernel/memoize';
 import type { BaseId } from './bases';
 import type { Cause, TicketSymptom } from './cause';
 import { type Drill, DrillError, difficultyOf, symptomOf } from './drill';
-import { GRADING } from './edition';
 import { drawn } from './site';
 import { DIFFICULTIES, type Difficulty, type Topic } from './topics';
 
@@ -79,7 +78,7 @@ export function chooseDrill(library: readonly Cause[], wish: Wish): Drill {
 export function formsOf(cause: Cause, seed: number): Drill[] {
   const { bases, incident, latent } = cause;
   const on = (listed: readonly BaseId[], hasIncident: boolean) =>
-    listed.map((base): Drill => ({ seed, base, causes: [cause], hasIncident, grading: GRADING }));
+    listed.map((base): Drill => ({ seed, base, causes: [cause], hasIncident }));
   return [...on(incident ? (incident.bases ?? bases) : [], true), ...on(latent ? bases : [], false)];
 }
 

@@ -1,7 +1,6 @@
 import type { Cause } from './cause';
 import { formsOf } from './choose';
 import type { Drill } from './drill';
-import { GRADINGS } from './edition';
 import { drawn } from './site';
 
 /**
@@ -12,17 +11,27 @@ import { drawn } from './site';
 const HASH_LENGTH = 6;
 export const LAB_PREFIX = 'drill-';
 
+/** Editions 6 and 7 each salted the first hash anew. A code is its lab's id, so an old link keeps its spelling. */
+const SALTS = new Map([
+  [7, ['12']],
+  [6, ['11']],
+  [1, []],
+]);
+
 const hashOf = (seed: number, name: string) =>
   (drawn(seed, `code ${name}`) % 36 ** HASH_LENGTH).toString(36).padStart(HASH_LENGTH, '0');
 
-const leadHash = ({ seed, base, causes, hasIncident, grading, isPlain }: Drill) =>
-  hashOf(seed, [causes[0].id, base, hasIncident, grading ?? [], isPlain ? 'plain' : []].flat().join(' '));
+const leadHash = ({ seed, base, causes, hasIncident, codeEdition = 7, isPlain }: Drill) =>
+  hashOf(
+    seed,
+    [causes[0].id, base, hasIncident, SALTS.get(codeEdition) ?? [], isPlain ? 'plain' : []].flat().join(' '),
+  );
 
 /** Plain drills come last, so that none can take the code of a released drill. */
-const variantsOf = (forms: readonly Drill[]): Drill[] => [
-  ...forms.flatMap((drill) => GRADINGS.map((grading) => ({ ...drill, grading }))),
-  ...forms.flatMap((drill) => GRADINGS.map((grading): Drill => ({ ...drill, grading, isPlain: true }))),
-];
+function variantsOf(forms: readonly Drill[]): Drill[] {
+  const spelled = forms.flatMap((drill) => [...SALTS.keys()].map((codeEdition) => ({ ...drill, codeEdition })));
+  return [...spelled, ...spelled.map((drill): Drill => ({ ...drill, isPlain: true }))];
+}
 
 export function codeOf(drill: Drill): string {
   const { seed, causes } = drill;

@@ -97,3 +97,8 @@ test('a node that the incident left in standby is named as the reason', () => {
     ko: expect.stringContaining('스탠바이'),
   });
 });
+
+test('every drill enforces labels', () => {
+  const bases = new Map([...labs].map(([{ base }, files]) => [base, files]));
+  expect(BASE_IDS.filter((base) => !readLab(null, bases.get(base)!).enforcesLabels)).toEqual([]);
+});

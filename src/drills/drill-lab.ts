@@ -5,18 +5,18 @@ import { answerKeyOf } from './answer-key';
 import { BASES, usesPacemaker } from './bases';
 import type { Cause } from './cause';
 import { labIdOfDrill } from './code';
-import { type Drill, difficultyOf, enforcesLabels, inCureOrder, incidentOf } from './drill';
+import { type Drill, difficultyOf, inCureOrder, incidentOf } from './drill';
 import { hintsOf } from './hints';
 import { historyOf, setupOf } from './history';
 import { keepalivedExamOf, keepalivedGoalsOf } from './keepalived-requirements';
-import { ANSWER_KEY } from './lab-files';
+import { ANSWER_KEY, DRAWN_FORMAT } from './lab-files';
 import { examOf, goalsOf } from './requirements';
 import { KEEPALIVED_SHORTCUTS, shortcutsOf } from './shortcuts';
 import { type Site, siteOf } from './site';
 import { fill, type Step, scriptOf, stepsOf } from './steps';
 import { subjectOf, ticketOf } from './ticket';
 
-/** Turns today's `lab.yaml` into that of an earlier release, and gives that release's set-up. */
+/** Gives `lab.yaml` and the set-up as an earlier release had them. */
 type Backdate = (lab: LabFile, site: Site) => { lab: LabFile; setup: Step[] };
 
 /** The files of a drill's lab. `id` is the name of its folder. */
@@ -26,11 +26,9 @@ export function drillLab(drill: Drill, id = labIdOfDrill(drill), backdate?: Back
   const isPacemaker = usesPacemaker(drill.base);
   const lab: LabFile = {
     id,
-    // The mutants of format 3 expect goals that know the solution, which those of a drill must not.
-    format: 2,
-    // The exam looks for weaknesses in its own way, and SELinux's labels count only where a cause is about them.
-    ...(drill.grading && { grading: drill.grading, tolerated: 'all', enforcesLabels: false }),
-    ...(enforcesLabels(drill) && { enforcesLabels: true }),
+    format: DRAWN_FORMAT,
+    // The test looks for weaknesses in its own way.
+    tolerated: 'all',
     title: subjectOf(drill, site),
     difficulty: difficultyOf(drill),
     world: 'ready',

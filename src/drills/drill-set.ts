@@ -9,7 +9,7 @@ import { chooseDrill } from './choose';
 import { codeOf, drillOfCode } from './code';
 import type { Drill } from './drill';
 import { drillLab } from './drill-lab';
-import { EDITION, gradingOf, hasFirstDraw } from './edition';
+import { EDITION, hasFirstDraw } from './edition';
 import { SET_FILE } from './lab-files';
 import { builtInCauses } from './library';
 import { withOwnCauses } from './read-cause';
@@ -46,10 +46,9 @@ const firstEditionDrill = ({ causes = {}, ...wish }: DrillSet): Drill =>
 export function drillOfSet(set: DrillSet): Drill {
   const library = withOwnCauses(builtInCauses(set.edition), set.causes ?? {});
   const { seed, topic, difficulty } = set;
-  const drill = hasFirstDraw(set.edition)
+  return hasFirstDraw(set.edition)
     ? (drillOfCode(library, codeOf(firstEditionDrill(set))) as Drill)
     : chooseDrill(library, { seed, topic, difficulty });
-  return { ...drill, grading: gradingOf(set.edition) };
 }
 
 /** Throws LabError. */

@@ -15,16 +15,14 @@ export interface Drill {
   readonly causes: readonly [Cause, ...Cause[]];
   /** The first cause has had its incident. Otherwise it is latent too. */
   readonly hasIncident: boolean;
-  /** The lab format whose rules grade it. Without one, it is graded as in releases up to 0.13. */
-  readonly grading?: number;
+  /** Of a drill that was read from a code: the first edition that spelled the code so. */
+  readonly codeEdition?: number;
   /** It has no approved changes, which a beginner hasn't learnt to read, and a short ticket. */
   readonly isPlain?: true;
 }
 
 export const incidentOf = ({ causes: [lead], hasIncident }: Drill): Cause['incident'] =>
   hasIncident ? lead.incident : undefined;
-
-export const enforcesLabels = ({ causes }: Drill): boolean => causes.some((cause) => cause.enforcesLabels);
 
 export const symptomOf = (drill: Drill): TicketSymptom | 'none' => incidentOf(drill)?.symptom ?? 'none';
 

@@ -1,9 +1,9 @@
 import { entryOf } from '../kernel/records';
 import type { ActionFile } from '../lab/format/schema';
 import { approvedChangesOf } from './approved-changes';
-import { BASES, usesPacemaker } from './bases';
+import { BASES, type Base, usesPacemaker } from './bases';
 import type { Cause } from './cause';
-import { type Drill, enforcesLabels, incidentOf } from './drill';
+import { type Drill, incidentOf } from './drill';
 import type { Site } from './site';
 import { actionsOf, type Step, stepsOf } from './steps';
 
@@ -30,17 +30,20 @@ const SETTLE_S = 45;
 
 const RECONFIGURES = /pcs (resource|constraint|property|stonith) /;
 
+/** What builds a base and lets its service start. A new file system has no labels, and can get them only once it is mounted. */
+export function runningBaseOf({ base }: Pick<Drill, 'base'>, scripts = BASE_SCRIPTS): string {
+  const { storage, isGuest }: Base = BASES[base];
+  return [
+    baseScriptOf({ base }, scripts),
+    usesPacemaker(base) ? 'a# crm_resource --wait' : 'a# sleep 10',
+    ...(storage === 'local' || isGuest ? [] : ['a# restorecon -R {{directory}}']),
+  ].join('\n');
+}
+
 /** What builds the healthy cluster: the base, the earlier approved changes, and what the causes build on. */
 export function setupOf(drill: Drill, site: Site, baseScripts = BASE_SCRIPTS): Step[] {
   const approved = approvedChangesOf(drill, site).earlier.map(({ script }) => script);
-  // The service starts before anything else is changed.
-  const scripts = [
-    baseScriptOf(drill, baseScripts),
-    usesPacemaker(drill.base) ? 'a# crm_resource --wait' : 'a# sleep 10',
-    ...(enforcesLabels(drill) && BASES[drill.base].storage !== 'local' ? ['a# restorecon -R {{directory}}'] : []),
-    ...approved,
-    ...drill.causes.map(({ setup = '' }) => setup),
-  ];
+  const scripts = [runningBaseOf(drill, baseScripts), ...approved, ...drill.causes.map(({ setup = '' }) => setup)];
   return scripts.flatMap((script) => stepsOf(script, site));
 }
 

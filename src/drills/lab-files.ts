@@ -4,3 +4,6 @@ export const ANSWER_KEY = 'drill.json';
 export const SET_FILE = 'drill-set.json';
 /** The file of a task's or a drawn exam's lab from which its review is made. */
 export const TASK_KEY = 'tasks.json';
+
+/** The `format` of a drawn lab. It decides no grade, but is part of the revision that stored work names. */
+export const DRAWN_FORMAT = 14;

@@ -26,7 +26,7 @@ import { logsByCause } from './logs';
 import { repairOf } from './repair';
 import { siteOf } from './site';
 
-/** The demands of a drill's lab format. */
+/** Mutants are left out: they expect goals that know the solution, which those of a drill must not. */
 const LAB_DEMANDS: readonly Demand[] = ['nothing', 'solution', 'expressions', 'omission', 'near-miss', 'hints', 'exam'];
 
 const noOtherLab = (id: string) => Promise.reject(new Error(`a drill follows no lab, but names ${id}`));

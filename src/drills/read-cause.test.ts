@@ -20,6 +20,10 @@ test('a cause is named by its file', () => {
   expect(readCause('mine/old-ban.yaml', GOOD)).toMatchObject({ id: 'old-ban', latent: true });
 });
 
+test('a cause that asks for labels to be enforced is still read', () => {
+  expect(readCause('mine/old-ban.yaml', `${GOOD}enforcesLabels: true\n`).id).toBe('old-ban');
+});
+
 test("the built-in causes are what reading their files like an instructor's gives", () => {
   const files = import.meta.glob<string>('../../content/drills/causes/*.yaml', {
     query: '?raw',

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { builtInCauses } from '../../src/drills/library';
 import { builtInKinds } from '../../src/drills/tasks/library';
@@ -34,7 +35,9 @@ test('every lab, cause and kind of task is proved', () => {
     ...summaries('labs').map(({ id }) => `lab check --strict ${id}`),
     ...builtInCauses().map(({ id }) => `drill check ${id}`),
     ...builtInKinds().map(({ id }) => `task check ${id}`),
-    ...builtInKinds(1).map(({ id }) => `task check --edition 1 --only solution,mistake ${id}`),
+    ...builtInKinds(1)
+      .filter((first) => !builtInKinds().some((kind) => isDeepStrictEqual(kind, first)))
+      .map(({ id }) => `task check --edition 1 --only solution,mistake ${id}`),
   ];
 
   expect(proofs.filter((proof) => !both.some(({ command }) => command.join(' ').endsWith(proof)))).toEqual([]);

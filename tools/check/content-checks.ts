@@ -69,13 +69,17 @@ const drillProofs = (): Check[] => [
   ),
 ];
 
+/** See content/drills/released-tasks.yaml. */
+const KINDS_WITH_OTHER_FIRST_START = ['access-rights', 'self-fencing'];
+
 const taskProofs = (): Check[] => [
   ...idsIn('content/drills/tasks').flatMap((id) => [
     subcommand(`task kind ${id}`, 'task', 'check', id),
-    // An old link's review shows today's solution, which its own checks must accept.
-    subcommand(`task kind ${id}, edition 1`, 'task', 'check', '--edition', '1', '--only', 'solution,mistake', id),
     withCurrentTools(subcommand(`task kind ${id}`, 'task', 'check', '--seed', '100', id)),
   ]),
+  ...KINDS_WITH_OTHER_FIRST_START.map((id) =>
+    subcommand(`task kind ${id}, edition 1`, 'task', 'check', '--edition', '1', '--only', 'solution,mistake', id),
+  ),
   ...seeds(DRAWN_EXAMS).map((seed) => subcommand(`drawn exam ${seed}`, 'task', 'check', '--exam', '--seed', seed)),
 ];
 

@@ -1,7 +1,6 @@
 topic: agents
 area: labels
 edition: 3
-enforcesLabels: true
 bases: [web, san, drbd]
 title:
   ko: 한 노드의 SELinux 규칙이 웹 페이지의 레이블을 바꿨습니다

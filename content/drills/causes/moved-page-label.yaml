@@ -1,7 +1,6 @@
 topic: agents
 area: labels
 edition: 3
-enforcesLabels: true
 bases: [web, pair]
 title:
   ko: 예비 노드의 페이지에 잘못된 SELinux 레이블이 있습니다

@@ -1,7 +1,6 @@
 topic: agents
 area: labels
 edition: 3
-enforcesLabels: true
 bases: [san, drbd, gfs2]
 title:
   ko: permissive 모드인 노드가 잘못된 레이블을 가렸습니다

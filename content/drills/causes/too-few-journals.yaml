@@ -17,7 +17,7 @@ incident:
     a# cp {{directory}}/records.txt /tmp; pcs resource disable {{fs}} --wait; mkfs.gfs2 -O -j2 -p lock_dlm -t {{cluster}}:{{lv}}
     {{device}}
 
-    a# mount {{device}} /mnt; mv /tmp/records.txt /mnt; umount /mnt; pcs resource enable {{fs}}
+    a# mount {{device}} /mnt; mv /tmp/records.txt /mnt; chcon -R -t httpd_sys_content_t /mnt; umount /mnt; pcs resource enable {{fs}}
   log: no free journals|Too many|Couldn't mount|Unexpected result
 clues:
   - look: b# pcs status

@@ -23,7 +23,6 @@ values:
 setup: |
   store# dnf -y install targetcli
   nodes# dnf -y install iscsi-initiator-utils; echo InitiatorName={{iqn}}:{{node}} > /etc/iscsi/initiatorname.iscsi
-mayAdd: [block]
 tolerated: [single-path, manual-login]
 
 request:

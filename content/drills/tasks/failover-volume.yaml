@@ -16,8 +16,6 @@ explanation:
     on the same node. Autoactivation or an entry in /etc/fstab would use the volume behind the cluster's back.
 source: lvmsystemid(7); lvmdevices(8); ocf_heartbeat_LVM-activate(7)
 disks: [vdc]
-# Locks may take the place of a system ID.
-mayAdd: [resource controld, resource lvmlockd]
 values:
   name: [uploads, scans, invoices]
 

@@ -19,8 +19,6 @@ source: ocf_heartbeat_exportfs(7)
 machines: [spare]
 setup: spare# dnf -y install nfs-utils
 mayChange: ['resource {{export}}', 'after {{export}}', 'follows {{export}}']
-# Writing to the share is how this task is tested.
-mayAdd: ['file {{directory}}']
 
 request:
   ko: >-

@@ -17,8 +17,6 @@ explanation:
 source: multipath.conf(5), alias and path_grouping_policy
 touches: [iscsi]
 machines: [store]
-# The cluster may do the logging in.
-mayAdd: [resource iscsi]
 values:
   alias: [archive, bulkdisk, sandisk]
 setup: |

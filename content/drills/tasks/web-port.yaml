@@ -16,8 +16,6 @@ source: firewalld.richlanguage(5)
 values:
   port: [81, 8008, 9000]
 mayChange: [setting httpd, selinux boolean httpd_can_network_connect, selinux boolean httpd_can_network_relay]
-# A second web server or the firewall may serve the new port.
-mayAdd: [resource apache, resource nginx, 'forward port={{port}}', 'file {{directory}}/.htaccess']
 
 request:
   ko: 어느 노드에서 실행되든 {{service}}이 80번 외에 {{port}}번 포트에서도 같은 페이지를 제공하게 하십시오. 웹 서버를 재시작해도 됩니다.
@@ -90,7 +88,6 @@ requirements:
     mistake: nodes# systemctl disable --now firewalld
 
   - id: for-one
-    mayAdd: [block]
     request:
       ko: 새 포트에서는 {{client}}({{public}}.5) 머신만 페이지를 받을 수 있어야 합니다.
       en: Only {{client}} ({{public}}.5) may get pages from the new port.

@@ -32,7 +32,7 @@ export interface Definitions {
   readonly edition: number;
   readonly causes: readonly Cause[];
   readonly scripts: BaseScripts;
-  /** To be applied to the generated `lab.yaml`, in this order. */
+  /** Applied to the generated `lab.yaml` in this order, they give the revision that the release's results name. */
   readonly labChanges: readonly Changes[];
 }
 

@@ -1,8 +1,11 @@
+/** Reads which drill stored work was done in. Earlier goals are rebuilt only for their hash, and grade nothing. */
 import { withChanges } from '../../lab/format/changes';
 import type { LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
+import { labRevision } from '../../lab/format/revision';
 import type { LabFile } from '../../lab/format/schema';
 import { readAnswerKey } from '../answer-key';
+import type { Cause } from '../cause';
 import { codeOf, drillOfCode } from '../code';
 import type { Drill } from '../drill';
 import { drillLab } from '../drill-lab';
@@ -10,12 +13,18 @@ import { drillOfSet, readSet, setOfStudent } from '../drill-set';
 import { existedIn } from '../edition';
 import { setupOf } from '../history';
 import { SET_FILE, TASK_KEY } from '../lab-files';
+import { builtInCauses } from '../library';
 import { withOwnCauses } from '../read-cause';
+import type { Site } from '../site';
 import { definitionsOf, FIRST_RELEASE, RELEASES } from './definitions';
-import { asInFirstRelease } from './first-release';
+import { firstExamOf, onFirstStart } from './first-release';
+import { withoutLabels } from './without-labels';
 
 export interface ReleasedDrill {
   readonly release: string;
+  /** The hash that the release's results name. */
+  readonly revision: string;
+  /** Today's goals and test, on the release's start. */
   readonly files: LabFiles;
 }
 
@@ -30,21 +39,45 @@ export function* releasedDrills(files: LabFiles, studentSeed?: number): Generato
     : (readAnswerKey(files)?.code ?? '');
   for (const release of RELEASES) {
     const { edition, causes } = definitionsOf(release);
-    if (set && !existedIn(edition, set)) return;
     // An instructor's cause may have a name that a later edition took.
     const builtIn = causes.filter((cause) => existedIn(set?.edition ?? edition, cause));
     const drill = drillOfCode(withOwnCauses(builtIn, set?.causes ?? {}), code);
-    if (drill && !drill.grading) yield { release, files: releasedLab(release, drill, id) };
+    if (!drill || !existedIn(edition, set ?? { edition: drill.codeEdition })) return;
+
+    yield { release, revision: releasedRevision(release, drill, id), files: releasedLab(release, drill, id) };
   }
 }
 
 /** The drill's causes must be those of the release. */
-export function releasedLab(release: string, drill: Drill, id: string): LabFiles {
-  const { scripts, labChanges } = definitionsOf(release);
-  return drillLab({ ...drill, grading: undefined }, id, (current, site) => {
-    const lab = labChanges.reduce<LabFile>(withChanges, current);
+export function releasedRevision(release: string, drill: Drill, id: string): string {
+  const files = onStartOf(release, drill, id, (current, site) => {
+    const lab = definitionsOf(release).labChanges.reduce<LabFile>(withChanges, current);
+    return release === FIRST_RELEASE ? { ...lab, exam: firstExamOf(drill, site) } : lab;
+  });
+  return labRevision(files);
+}
+
+function releasedLab(release: string, drill: Drill, id: string): LabFiles {
+  const [lead, ...others] = drill.causes;
+  const cured = (cause: Cause) => (definitionsOf(release).causes.includes(cause) ? withTodaysCure(cause) : cause);
+  const causes: Drill['causes'] = [cured(lead), ...others.map(cured)];
+  // The first release's start has no approved changes that a goal could guard.
+  return onStartOf(release, { ...drill, causes, ...(release === FIRST_RELEASE && { isPlain: true }) }, id);
+}
+
+/** The test of several causes types their cures, in an order that follows from what they break and need. */
+function withTodaysCure(cause: Cause): Cause {
+  const { cure, breaks, needs } = builtInCauses().find(({ id }) => id === cause.id) ?? cause;
+  return { ...cause, cure, breaks, needs };
+}
+
+function onStartOf(release: string, drill: Drill, id: string, adapt = (lab: LabFile, _site: Site) => lab): LabFiles {
+  const { scripts } = definitionsOf(release);
+  const files = drillLab(drill, id, (current, site) => {
+    const lab = adapt(current, site);
     return release === FIRST_RELEASE
-      ? asInFirstRelease(lab, drill, site, scripts)
+      ? onFirstStart(lab, drill, site, scripts)
       : { lab, setup: setupOf(drill, site, scripts) };
   });
+  return drill.causes.some(({ enforcesLabels }) => enforcesLabels) ? files : withoutLabels(files);
 }

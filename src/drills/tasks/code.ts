@@ -25,11 +25,8 @@ export type TaskSkill = (typeof TASK_SKILLS)[number];
 /** The page offers tasks by this list, without loading the library. */
 export const SKILLS_WITHOUT_TASKS: readonly string[] = ['keepalived', 'postgresql', 'guests', 'sites', 'hypervisor'];
 
-/** Raise it in a release that adds kinds, or changes their grading or the draw. New kinds get this number as their `edition`. */
+/** Raise it in a release that adds kinds, or changes their starts or the draw. New kinds get this number as their `edition`. */
 export const TASK_EDITION = 3;
-
-/** The first edition has no partial points and no repairs, and refuses a list of unrelated changes. */
-export const hasFirstRules = ({ edition }: { readonly edition: number }): boolean => edition === 1;
 
 /** Earlier editions drew a paper's fault last, from the few that fitted its tasks. */
 export const dealsFaults = ({ edition }: { readonly edition: number }): boolean => edition >= 3;

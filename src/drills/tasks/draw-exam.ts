@@ -29,6 +29,6 @@ export function drawExam(library: readonly Kind[], plan: ExamPlan, studentSeed?:
   const draw = dealsFaults(plan) ? dealPaper : exchangePaper;
   const { base, kinds, cause, seed } = draw(library, plan, studentSeed);
 
-  const [first, ...others] = kinds.map((kind) => ({ ...drawTask(kind, seed, base), edition: plan.edition }));
+  const [first, ...others] = kinds.map((kind) => drawTask(kind, seed, base));
   return { minutes: plan.minutes, tasks: [first as Task, ...others], cause };
 }

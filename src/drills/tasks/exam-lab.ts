@@ -2,11 +2,10 @@ import type { LabFiles } from '../../lab/format/files';
 import type { GoalFile } from '../../lab/format/schema';
 import { exemptionOf } from '../../lab/prover/unchecked';
 import { fill, scriptOf, stepsOf } from '../steps';
-import { hasFirstRules } from './code';
 import type { Exam } from './draw-exam';
 import { checksOf, crashCheck, failoverChecks, goalsOfTask, keepGuard, POINTS } from './goals';
 import type { TaskCheck } from './kind';
-import { FAULT_TITLE, FIRST_EDITION_PENALTY, PASS_MARK, paperOf, TITLE } from './paper';
+import { FAULT_TITLE, PASS_MARK, paperOf, TITLE } from './paper';
 import { siteOfTask, solutionsOf, textOf } from './task';
 import { answerOf, siteLab } from './task-lab';
 
@@ -39,16 +38,14 @@ export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
     id: 'fault',
     text: FAULT_TITLE,
     weight: POINTS,
-    ...(!hasFirstRules(first) && { repair: cure }),
+    repair: cure,
     checks: checksOf([repairCheck(exam), ...failoverChecks(first)], site),
   };
-  const repairs = isOfFencing
-    ? { mayChange: ['resource fence-*', 'node fencing level'], mayAdd: ['fence-device'] }
-    : { mayChange: ['constraint location {{group}} {{b}}', 'prefers {{b}}', 'score {{b}}', '{{b}} setting httpd'] };
-  const { penalty: _, ...guard } = keepGuard(tasks, repairs);
-  const keep: GoalFile = hasFirstRules(first)
-    ? { ...guard, penalty: FIRST_EDITION_PENALTY }
-    : { ...guard, minimumLoss: POINTS, repair: 'undo' };
+  const repaired = isOfFencing
+    ? ['resource fence-*', 'node fencing level']
+    : ['constraint location {{group}} {{b}}', 'prefers {{b}}', 'score {{b}}', '{{b}} setting httpd'];
+  const { penalty: _, ...guard } = keepGuard(tasks, repaired);
+  const keep: GoalFile = { ...guard, minimumLoss: POINTS, repair: 'undo' };
 
   const fault = {
     goal: repair.id,

@@ -31,6 +31,9 @@ const setSchema = z.strictObject({
 /** Null if it is no exam, or one of a later release. */
 export const parseExamSet = (value: unknown): ExamSet | null => z.safeParse(setSchema, value).data ?? null;
 
+export const readExamSet = (files: LabFiles): ExamSet | null =>
+  parseExamSet(recover(SyntaxError, null, () => JSON.parse(files[SET_FILE] ?? '')));
+
 function paperOf(set: ExamSet, id: string, studentSeed = 0): LabFiles {
   const library = withOwnKinds(builtInKinds(set.edition), set.kinds ?? {});
   return examLab(drawExam(library, set, studentSeed), id, true);
@@ -45,7 +48,7 @@ export const examSetLab = (set: ExamSet, id: string): LabFiles => ({
 /** Throws LabError. */
 export function paperOfStudent(files: LabFiles, studentSeed: number): LabFiles {
   const { id, isStudentEdition } = readLab(null, files);
-  const set = parseExamSet(recover(SyntaxError, null, () => JSON.parse(files[SET_FILE] ?? '')));
+  const set = readExamSet(files);
   const paper = set && recover(DrillError, null, () => paperOf(set, id, studentSeed));
   if (!paper) throw new LabError([problemIn(SET_FILE, KINDS.set())]);
 

@@ -5,10 +5,7 @@ import { BASES, type BaseId } from '../bases';
 import { served } from '../requirements';
 import type { Site } from '../site';
 import { actionsOf, fill } from '../steps';
-import { askedAdditions } from './asked-additions';
-import { hasFirstRules } from './code';
 import type { TaskCheck } from './kind';
-import { hasOwnKind } from './library';
 import { allOf, liveConditionOf, siteOfTask, type Task } from './task';
 
 export const POINTS = 10;
@@ -64,7 +61,7 @@ export const goalIdOf = ({ kind }: Task): string => `task-${kind.id}`;
 /** An instructor's kind that names no part wasn't written for partial points, and might give some for nothing. */
 function hasParts(task: Task): boolean {
   const namesPart = allOf(task, 'checks').some((checks) => checks.some(({ part }) => part));
-  return !hasFirstRules(task) && (namesPart || !hasOwnKind(task));
+  return namesPart || !task.kind.isOwn;
 }
 
 /** In an exam, other tasks may need an outage. The service must then be up only until this change is in effect. */
@@ -129,18 +126,11 @@ export const failoverGuard = (task: Task): GoalFile => ({
   checks: checksOf([{ fenceable: 'all' }, ...failoverChecks(task)], siteOfTask(task)),
 });
 
-/** The second argument adds to what the tasks allow. */
-export function keepGuard(
-  tasks: readonly [Task, ...Task[]],
-  { mayChange = [], mayAdd = [] }: NonNullable<CheckFile['unharmed']> = {},
-): GoalFile {
+/** `mayChange` adds to what the tasks allow. */
+export function keepGuard(tasks: readonly [Task, ...Task[]], mayChange: readonly string[] = []): GoalFile {
   const site = siteOfTask(tasks[0]);
   const base = BASES[tasks[0].base];
   const allowed = tasks.flatMap((task) => filledIn(allOf(task, 'mayChange').flat(), siteOfTask(task)));
-  const additions = tasks.flatMap((task) => [
-    ...askedAdditions(task),
-    ...filledIn(allOf(task, 'mayAdd').flat(), siteOfTask(task)),
-  ]);
 
   const checks: TaskCheck[] = [
     { works: '{{server}}' },
@@ -155,7 +145,6 @@ export function keepGuard(
     {
       unharmed: {
         mayChange: [...allowed, ...mayChange, ...fencePlacements(site), SERVICE_FIRST],
-        ...(hasFirstRules(tasks[0]) && { mayAdd: [...new Set([...additions, ...mayAdd])] }),
         tolerated: tasks.flatMap((task) => allOf(task, 'tolerated').flat()),
       },
     },
@@ -190,12 +179,7 @@ export function keepGuard(
     id: 'keep',
     guard: true,
     penalty: 100,
-    text: hasFirstRules(tasks[0])
-      ? {
-          ko: '서비스, 다른 설정, 보호 기능을 유지합니다.',
-          en: 'The service, the other settings and the protections are kept.',
-        }
-      : { ko: '서비스, 데이터, 보호 기능을 유지합니다.', en: 'The service, its data and the protections are kept.' },
+    text: { ko: '서비스, 데이터, 보호 기능을 유지합니다.', en: 'The service, its data and the protections are kept.' },
     checks: checksOf(checks, site),
   };
 }

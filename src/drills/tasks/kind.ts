@@ -60,6 +60,10 @@ export const kindSchema = z.strictObject({
   requirements: list(requirement, 1),
 });
 
-export type Kind = z.infer<typeof kindSchema> & { readonly id: string };
+export type Kind = z.infer<typeof kindSchema> & {
+  readonly id: string;
+  /** An instructor wrote it. */
+  readonly isOwn?: true;
+};
 export type Requirement = Kind['requirements'][number];
 export type TaskCheck = z.infer<typeof taskCheck>;

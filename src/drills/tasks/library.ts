@@ -34,12 +34,10 @@ const kindsOf = memoize((edition: string) =>
 /** The kinds that come with Quorate, as of an edition. */
 export const builtInKinds = (edition = TASK_EDITION): Kind[] => [...kindsOf(String(edition))];
 
-export const hasOwnKind = ({ kind, edition }: Task): boolean => !builtInKinds(edition).includes(kind);
-
 export function taskOfCode(code: string): Task | undefined {
   const named = parseTaskCode(code);
   if (!named) return undefined;
 
   const kind = builtInKinds(named.edition).find(({ id }) => id === named.kind);
-  return kind && { ...drawTask(kind, named.seed), edition: named.edition };
+  return kind && drawTask(kind, named.seed);
 }

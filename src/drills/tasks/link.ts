@@ -2,7 +2,7 @@ import { recover } from '../../kernel/expected-errors';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError, problemIn } from '../../lab/format/problem';
 import { DrillError } from '../drill';
-import { codeOfExam, skillsOfMask } from './code';
+import { codeOfExam, codeOfTask, parseTaskCode, skillsOfMask } from './code';
 import { drawExam } from './draw-exam';
 import { examLab } from './exam-lab';
 import { examSetLab, parseExamSet } from './exam-set';
@@ -15,7 +15,8 @@ export function labOfTaskCode(written: string): LabFiles {
   // Punctuation may follow a link in a message.
   const code = written.toLowerCase().replace(/[^a-z0-9]+$/, '');
   const task = taskOfCode(code);
-  const files = task ? taskLab(task) : recover(DrillError, null, () => examOfCode(code));
+  const id = task && codeOfTask(task.kind.id, task.seed, parseTaskCode(code)?.edition);
+  const files = task ? taskLab(task, id) : recover(DrillError, null, () => examOfCode(code));
 
   if (!files) throw new LabError([problemIn(`#${code.split('-', 1)}`, KINDS.code(code))]);
   return files;

@@ -1,14 +1,11 @@
 /** The text of an exam's paper. */
 import { inBoth, type Translated } from '../../text/translated';
-import { hasFirstRules } from './code';
 import type { Exam } from './draw-exam';
 import { POINTS } from './goals';
 import { textOf } from './task';
 import { appendixOf, paragraphs, requestOf } from './text';
 
 export const PASS_MARK = 70;
-/** The percentage that damage costs. It takes even a perfect paper below the pass mark. */
-export const FIRST_EDITION_PENALTY = 50;
 
 export const TITLE = { ko: '시험', en: 'Exam' };
 export const FAULT_TITLE = { ko: '클러스터 수리', en: 'Repair the cluster' };
@@ -28,18 +25,12 @@ const SCORING = {
   en: `A task can earn partial points once its main part works, and keeps its points even if you don't repair the cluster. If you break a rule, you can't pass, and the highest score is ${POINTS} points lower.`,
 };
 
-const FIRST_EDITION_SCORING = {
-  ko: `부분 점수는 없으며, 클러스터를 수리하지 못하면 서비스를 옮겨서 시험하는 과제도 실패할 수 있습니다. 규칙을 어기면 점수의 ${FIRST_EDITION_PENALTY}%를 잃습니다.`,
-  en: `There are no partial points, and tasks that depend on moving the service may fail until you repair the cluster. Breaking a rule costs ${FIRST_EDITION_PENALTY}% of your points.`,
-};
-
 export function paperOf({ tasks, minutes }: Exam): Translated {
   const heading = (at: number, title: Translated) => inBoth((language) => `## ${at + 1}. ${title[language]}`);
   const count = tasks.length + 1;
-  const scoring = hasFirstRules(tasks[0]) ? FIRST_EDITION_SCORING : SCORING;
   const lead = {
-    ko: `# ${TITLE.ko}\n\n제한 시간은 시험을 시작한 때부터 **${minutes}분**입니다. 과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. ${scoring.ko} 다시 응시하면 그 사실이 결과에 기록됩니다.`,
-    en: `# ${TITLE.en}\n\nThe time limit is **${minutes} minutes** from when you begin. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints. Manual pages are available. The system and the rules are described at the end. ${scoring.en} If you sit this exam again, your result says so.`,
+    ko: `# ${TITLE.ko}\n\n제한 시간은 시험을 시작한 때부터 **${minutes}분**입니다. 과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. ${SCORING.ko} 다시 응시하면 그 사실이 결과에 기록됩니다.`,
+    en: `# ${TITLE.en}\n\nThe time limit is **${minutes} minutes** from when you begin. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints. Manual pages are available. The system and the rules are described at the end. ${SCORING.en} If you sit this exam again, your result says so.`,
   };
 
   return paragraphs(

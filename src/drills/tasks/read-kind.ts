@@ -69,7 +69,7 @@ export function withOwnKinds(library: readonly Kind[], files: Readonly<Record<st
   for (const [path, text] of Object.entries(files)) {
     const kind = readKind(path, text);
     if (all.some(({ id }) => id === kind.id)) throw new LabError([problemIn(path, KINDS.taken(kind.id))]);
-    all.push(kind);
+    all.push({ ...kind, isOwn: true });
   }
   return all;
 }

@@ -2,14 +2,12 @@ import { stringify } from 'yaml';
 import type { LabFiles } from '../../lab/format/files';
 import type { LabFile, TopologyFile } from '../../lab/format/schema';
 import type { Translated } from '../../text/translated';
-import { BASES, type Base } from '../bases';
-import { BASE_SCRIPTS, baseScriptOf } from '../history';
-import { TASK_KEY } from '../lab-files';
+import { runningBaseOf } from '../history';
+import { DRAWN_FORMAT, TASK_KEY } from '../lab-files';
 import { type Step, scriptOf, stepsOf } from '../steps';
-import { codeOfTask, hasFirstRules } from './code';
+import { codeOfTask } from './code';
 import { failoverGuard, goalIdOf, goalsOfTask, keepGuard } from './goals';
 import type { TaskKey } from './key';
-import { hasOwnKind } from './library';
 import { allOf, mistakeOf, siteOfTask, solutionsOf, type Task, textOf } from './task';
 import { taskText } from './text';
 
@@ -26,7 +24,7 @@ interface Parts {
 }
 
 /** The files of a task's lab. `id` is the name of its folder. */
-export function taskLab(task: Task, id = codeOfTask(task.kind.id, task.seed, task.edition)): LabFiles {
+export function taskLab(task: Task, id = codeOfTask(task.kind.id, task.seed)): LabFiles {
   const lab: Parts['lab'] = {
     id,
     title: task.kind.title,
@@ -58,13 +56,13 @@ function asShown(solution: readonly Step[]): Step[] {
 }
 
 export function answerOf(task: Task): TaskKey['tasks'][number] {
-  const { id, skill, title, hint, explanation, source } = task.kind;
+  const { id, skill, title, hint, explanation, source, isOwn = false } = task.kind;
   const [solution = []] = solutionsOf(task);
 
   return {
     goal: goalIdOf(task),
     kind: id,
-    isOwnKind: hasOwnKind(task),
+    isOwnKind: isOwn,
     skill,
     title,
     hint: textOf(task, hint),
@@ -78,8 +76,7 @@ export function answerOf(task: Task): TaskKey['tasks'][number] {
 export function siteLab({ tasks, lab, text, key, fault = [] }: Parts): LabFiles {
   const topology = topologyOf(tasks);
   const file: LabFile = {
-    format: 2,
-    grading: hasFirstRules(tasks[0]) ? 12 : 13,
+    format: DRAWN_FORMAT,
     gradeAfterRestart: true,
     world: 'ready',
     topology,
@@ -98,12 +95,8 @@ export function siteLab({ tasks, lab, text, key, fault = [] }: Parts): LabFiles 
 
 function setupOf(tasks: Parts['tasks']): Step[] {
   const [first] = tasks;
-  const { storage, isGuest }: Base = BASES[first.base];
-  const base = [baseScriptOf(first, BASE_SCRIPTS), 'a# crm_resource --wait'];
-  if (storage !== 'local' && !isGuest) base.push('a# restorecon -R {{directory}}');
-
   return [
-    ...stepsOf(base.join('\n'), siteOfTask(first)),
+    ...stepsOf(runningBaseOf(first), siteOfTask(first)),
     ...tasks.flatMap((task) => stepsOf(allOf(task, 'setup').join('\n'), siteOfTask(task))),
   ];
 }

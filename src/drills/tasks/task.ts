@@ -3,7 +3,6 @@ import { inBoth, type Translated } from '../../text/translated';
 import { BASES, type BaseId } from '../bases';
 import { drawn, type Site, siteOf } from '../site';
 import { type Step, stepsOf } from '../steps';
-import { TASK_EDITION } from './code';
 import type { Kind, Requirement } from './kind';
 
 /** Everything that a task follows from. Tasks with the same seed and base are on the same site. */
@@ -12,20 +11,13 @@ export interface Task {
   readonly requirement: Requirement;
   readonly seed: number;
   readonly base: BaseId;
-  readonly edition: number;
 }
 
 export const pick = <T>(seed: number, purpose: string, list: readonly T[]): T =>
   list[drawn(seed, purpose) % list.length] as T;
 
 export function drawTask(kind: Kind, seed: number, base: BaseId = pick(seed, `base ${kind.id}`, kind.bases)): Task {
-  return {
-    kind,
-    seed,
-    base,
-    edition: TASK_EDITION,
-    requirement: pick(seed, `requirement ${kind.id}`, kind.requirements),
-  };
+  return { kind, seed, base, requirement: pick(seed, `requirement ${kind.id}`, kind.requirements) };
 }
 
 /** A field's entries: the kind's, then the requirement's, then those for its base. */

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { readLab } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
 import { scoreOf } from '../../lab/grading/score';
@@ -69,7 +70,7 @@ function sampleCodes(edition: number): string[] {
   return [...tasks, ...[1, 2, 3].map((seed) => codeOfExam({ ...PLAN, edition, seed, skills: [] }))];
 }
 
-// Links and results depend on these. A change to a released kind needs its way back in released-tasks.yaml.
+// Links and results depend on these. A change to a released kind's start needs its way back in released-tasks.yaml.
 test('a code always gives the same task or exam', async () => {
   const codes = Array.from({ length: TASK_EDITION }, (_, at) => sampleCodes(at + 1)).flat();
   const lines = codes.map((code) => `${code} ${labRevision(labOfTaskCode(code))}\n`);
@@ -121,24 +122,33 @@ test("a class's link gives a student their own paper, whose review has no comman
   expect(readTaskKey(paper)?.tasks.flatMap(({ solution }) => solution)).toEqual([]);
 });
 
-test.each([
-  ['task-capacity-1', 0],
-  ['task-2-capacity-1', 0],
-  [codeOfExam({ ...PLAN, edition: 1 }), 0.5],
-])('in %s, damage leaves a share of %d of the points', (code, share) => {
+const scoreWithout = (code: string, unmet: readonly string[]) => {
   const { goals, passMark } = readLab(null, labOfTaskCode(code));
-  const verdicts = goals.map(({ id }) => ({ goal: id, verdict: id === 'keep' ? 'unmet' : 'met' }));
-  const { points, of, passed } = scoreOf(goals, verdicts, [], null, passMark);
+  const verdicts = goals.map(({ id }) => ({ goal: id, verdict: unmet.includes(id) ? 'unmet' : 'met' }));
+  return scoreOf(goals, verdicts, [], null, passMark);
+};
 
-  expect([points / of, passed]).toEqual([share, false]);
+test.each(['task-capacity-1', 'task-3-capacity-1'])('in %s, damage costs every point', (code) => {
+  expect(scoreWithout(code, ['keep'])).toMatchObject({ points: 0, passed: false });
 });
 
-test.each([[['keep']], [['keep', 'fault']]])('an exam that fails %j loses 10 points, and is not passed', (unmet) => {
-  const { goals, passMark } = readLab(null, labOfTaskCode(codeOfExam(PLAN)));
-  const verdicts = goals.map(({ id }) => ({ goal: id, verdict: unmet.includes(id) ? 'unmet' : 'met' }));
-  const { points, of, passed } = scoreOf(goals, verdicts, [], null, passMark);
+test.each([
+  [1, ['keep']],
+  [TASK_EDITION, ['keep']],
+  [TASK_EDITION, ['keep', 'fault']],
+])('an exam of edition %d that fails %j loses 10 points, and is not passed', (edition, unmet) => {
+  const { points, of, passed } = scoreWithout(codeOfExam({ ...PLAN, edition }), unmet);
 
   expect([of - points, passed]).toEqual([10, false]);
+});
+
+test('a task has the same goals and rules in every edition', () => {
+  const [first, ...later] = [1, 2, 3].map((edition) => {
+    const files = labOfTaskCode(codeOfTask('capacity', 1, edition));
+    return [parse(files['lab.yaml'] ?? '').goals, files['en.md'], files['ko.md']];
+  });
+
+  expect(later).toEqual([first, first]);
 });
 
 test.each([

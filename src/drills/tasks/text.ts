@@ -3,7 +3,6 @@ import { inBoth, joined, type Translated } from '../../text/translated';
 import { BASES } from '../bases';
 import { PACEMAKER } from '../ticket';
 import { APPENDIX_HEADINGS } from './appendix-headings';
-import { hasFirstRules } from './code';
 import { allOf, liveConditionOf, siteOfTask, type Task, textOf } from './task';
 
 const NO_OUTAGE = {
@@ -11,25 +10,13 @@ const NO_OUTAGE = {
   en: '**The service is in use. Put the change into effect without stopping or moving it, even for a moment.**',
 };
 
-const OTHER_CHANGES = {
-  ko: '- 서비스와 그 데이터를 보존합니다. 과제에 필요 없는 그 밖의 변경은 해가 없으면 감점하지 않습니다.',
-  en: '- keep the service and its data (other changes that no task needs cost nothing unless they do harm);',
-};
-
-const OTHER_CHANGES_IN_FIRST_EDITION = {
-  ko: `- 과제와 관계없는 노드, 리소스, 프로그램, 설정, 데이터는 그대로 둡니다. 서비스의 데이터 디렉터리에 시험용 파일이나 사본을 남기지 않습니다.
-- 과제에 필요 없는 리소스, 알림과 수신자, 예약 작업, 방화벽 규칙, 접근 권한(파일 권한, sudo 규칙, 관리 권한이 있는 그룹, 클러스터 ACL, NFS 내보내기, iSCSI 타깃과 ACL)은 추가하지 않습니다. 시험용으로 만들었다면 삭제합니다.`,
-  en: `- leave alone the nodes, resources, programs, settings and data that no task is about, and leave no test file or copy in the service's data;
-- add no resource, alert, recipient, scheduled job, firewall rule or access (file permission, sudo rule, privileged group, cluster ACL, NFS export, iSCSI target or ACL) that no task needs, and remove any that was only a test;`,
-};
-
-const rulesWith = (otherChanges: Translated) => ({
+const RULES = {
   ko: `## ${APPENDIX_HEADINGS.grading.ko}
 
 **끝내고 채점하기**를 누르면 복사본에서 모든 머신을 재시작하여 요청대로 동작하는지 시험하고, 서비스를 실행하는 노드를 다운시켜 봅니다. 방법은 자유이지만 다음을 지켜야 합격합니다.
 
 - 요청에 다른 말이 없으면, 변경은 지금 적용되고 앞으로도 유지되어야 합니다.
-${otherChanges.ko}
+- 서비스와 그 데이터를 보존합니다. 과제에 필요 없는 그 밖의 변경은 해가 없으면 감점하지 않습니다.
 - 펜싱, 쿼럼, 모니터링, SELinux, 방화벽을 약화하지 않습니다. 포트는 필요한 것만 엽니다.
 - 노드를 쉬게 하거나 리소스를 옮기는 등 시험 삼아 바꾼 것은 모두 되돌리고, 모든 노드에서 클러스터가 실행되고 서비스가 동작하는 상태로 끝냅니다.`,
   en: `## ${APPENDIX_HEADINGS.grading.en}
@@ -37,10 +24,10 @@ ${otherChanges.ko}
 **Finish and grade** restarts a copy of all machines, tries what was asked, and crashes the node that runs the service. Any method counts, but to pass you must:
 
 - put each change into effect now and for good, unless its request says otherwise;
-${otherChanges.en}
+- keep the service and its data (other changes that no task needs cost nothing unless they do harm);
 - not weaken fencing, quorum, monitoring, SELinux or the firewalls, and open only the ports that are needed;
 - put back whatever you changed only as a test, such as taking a node out of service or moving a resource, and finish with the service up and the cluster running on every node.`,
-});
+};
 
 export const paragraphs = (...parts: readonly Translated[]): Translated =>
   inBoth((language) => `${parts.map((part) => part[language].trim()).join('\n\n')}\n`);
@@ -71,10 +58,7 @@ ${summary.en} This service, the {{service}}, is the resource group \`{{group}}\`
 ${PACEMAKER.rows.en}
 | More packages | the repositories \`highavailability\` and \`resilientstorage\` |`,
   };
-  return paragraphs(
-    textOf(task, system),
-    rulesWith(hasFirstRules(task) ? OTHER_CHANGES_IN_FIRST_EDITION : OTHER_CHANGES),
-  );
+  return paragraphs(textOf(task, system), RULES);
 }
 
 export function taskText(task: Task): Translated {

@@ -171,7 +171,8 @@ async function confirm(result: Result, { named, first, corrections, start }: Lin
   for (const revision of distinct(named ? [named, first] : corrections)) {
     const files = onStart(revision.files, start);
     try {
-      return { revision, files, replayed: await verify(result, files, stage, { isOtherRevision: revision !== named }) };
+      const options = { isOtherRevision: revision !== named, handedOutIn: revision.release };
+      return { revision, files, replayed: await verify(result, files, stage, options) };
     } catch (error) {
       if (!(error instanceof RefusalError)) throw error;
       refusals.push(error);

@@ -23,6 +23,8 @@ export interface ReplayedResult extends Reproduction<Transcript> {
 interface VerifyOptions {
   /** The result was made for other goals than those in `files`. */
   readonly isOtherRevision?: boolean;
+  /** The earlier release that handed the lab out. A browser may have kept it, with goals that asked for less. */
+  readonly handedOutIn?: string;
   readonly watchdog?: ReplayObserver;
 }
 
@@ -31,9 +33,9 @@ export async function verify(
   result: Result,
   files: LabFiles,
   stage: Stage,
-  { isOtherRevision, watchdog }: VerifyOptions = {},
+  { isOtherRevision, handedOutIn, watchdog }: VerifyOptions = {},
 ): Promise<ReplayedResult> {
-  const otherRelease = otherReleaseOf(result);
+  const otherRelease = otherReleaseOf(result) ?? handedOutIn;
   const unverified = otherRelease === undefined ? null : new RefusalError('unverified', otherRelease, isOtherRevision);
   const replayed = await replayResult(result, files, stage, { watchdog, release: releaseOf(result) }).catch(
     (error: unknown) => {

@@ -1,3 +1,5 @@
+import { ANSWER_KEY } from '../../drills/lab-files';
+import { withoutLabels } from '../../drills/released/without-labels';
 import { isBefore, RELEASE } from '../../kernel/release';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
@@ -78,13 +80,6 @@ export async function releasedSince(
   });
 }
 
-/** The drill that an earlier release made of `files` as `revision`; of a set, for the student with this seed. Throws LabError. */
-export async function pastDrillOf(files: LabFiles, revision?: string, seed?: number): Promise<PastLab | undefined> {
-  const { releasedDrills } = await import('../../drills/released/revisions');
-  for (const drill of releasedDrills(files, seed)) if (labRevision(drill.files) === revision) return drill;
-  return undefined;
-}
-
 /**
  * A lab, and the starts that students got for it up to 0.13.0. A student edition then repeated each line of `before.sh` that has
  * a prompt such as `node1-3#`, once for each machine. Throws LabError.
@@ -112,7 +107,8 @@ function withRepeatedLines(files: LabFiles): LabFiles {
 /** Whether two labs were meant to begin alike. An old link still opens after the corrected one, so either may be the older. */
 export function sharesStart(a: LabFiles, b: LabFiles): boolean {
   const includes = (files: LabFiles, other: LabFiles) => startsOf(files).some((start) => hasSameStart(start, other));
-  return hasSameStart(a, b) || includes(a, b) || includes(b, a);
+  const areSameDrill = () => ANSWER_KEY in a && ANSWER_KEY in b && hasSameStart(withoutLabels(a), withoutLabels(b));
+  return hasSameStart(a, b) || includes(a, b) || includes(b, a) || areSameDrill();
 }
 
 /** Whether a run's world counts a goal as met that was latched before an update changed it. */

@@ -1,3 +1,5 @@
+import { ANSWER_KEY } from '../../drills/lab-files';
+import { withoutLabels } from '../../drills/released/without-labels';
 import { recover } from '../../kernel/expected-errors';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
@@ -48,7 +50,8 @@ export async function ownStartOf({ labs }: Stage, run: Run): Promise<LabFiles | 
 
   const files = await labs.files(summary.id);
   const version = labs.labs.find(({ origin }) => origin?.setup === setup);
-  return onStart(files, version ? await labs.files(version.id) : findStart(setup, [files]));
+  const forms = ANSWER_KEY in files ? [files, withoutLabels(files)] : [files];
+  return onStart(files, version ? await labs.files(version.id) : findStart(setup, forms));
 }
 
 /** A stage that starts a run where it began, and judges it by the current goals. */

@@ -1,12 +1,13 @@
-import { ANSWER_KEY, SET_FILE } from '../../drills/lab-files';
+import { ANSWER_KEY, SET_FILE, TASK_KEY } from '../../drills/lab-files';
 import { labOfStudent } from '../../drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
-import { hasSameStart, labRevision } from '../../lab/format/revision';
+import { hasSameStart, labRevision, startPrint } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import type { Result } from '../class/result';
 import { courseLabFiles } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
-import { type PastLab, pastDrillOf, pastFormOf, releasedLabOf, releasedSince, revisionByPrint } from './legacy';
+import { pastDrawOf } from './drawn-labs';
+import { type PastLab, pastFormOf, releasedLabOf, releasedSince, revisionByPrint } from './legacy';
 import { findStart } from './own-start';
 
 /** Maps the hashes in a result to labs. A result cannot bring its own goals: it can only name a lab that the grader has. */
@@ -62,8 +63,15 @@ const revisionOf = <Lab extends PastLab>(lab: Lab) => ({ ...lab, hash: labRevisi
 /** `files` is the lab as it is now. Throws LabError. */
 export async function lineageOf(result: Result, files: LabFiles, stage: Stage, history?: LabHistory): Promise<Lineage> {
   const kept = (history?.revisions ?? []).map(revisionOf);
-  const drill = ANSWER_KEY in files || SET_FILE in files ? await drillLineageOf(result, files) : undefined;
-  if (drill && (drill.named || SET_FILE in files)) return drill;
+  if (SET_FILE in files) return setLineageOf(result, files);
+
+  // An instructor may have corrected a single drill or task like any other lab.
+  const isCorrected = kept.some(
+    ({ hash }) => hash !== labRevision(files) && hash === (result.run?.start.revision ?? result.revision),
+  );
+  const drawn =
+    (ANSWER_KEY in files || TASK_KEY in files) && !isCorrected ? await drawnLineageOf(result, files) : undefined;
+  if (drawn?.named) return drawn;
 
   const current = revisionOf({ files, name: kept.find(({ hash }) => hash === labRevision(files))?.name });
   const known = [current, ...kept];
@@ -103,23 +111,33 @@ export async function lineageOf(result: Result, files: LabFiles, stage: Stage, h
   };
 }
 
-async function drillLineageOf({ name, revision, run }: Result, files: LabFiles): Promise<Lineage> {
+async function setLineageOf(result: Result, files: LabFiles): Promise<Lineage> {
+  const bySeed = await drawnLineageOf(result, files, result.run?.start.seed);
+  if (bySeed.named) return bySeed;
+
   // Whoever opened a set without a name has worked on the set's own drill.
-  const isDrawn = SET_FILE in files && labRevision(files) !== revision && !(await pastDrillOf(files, revision));
-  const bySeed = await drawnLineageOf(files, revision, isDrawn ? run?.start.seed : undefined);
-  if (bySeed.named || !isDrawn) return bySeed;
+  const unnamed = await drawnLineageOf(result, files);
+  if (unnamed.named) return unnamed;
 
   // Up to 1.0.0, starting over after a reload gave the student's drill a random seed.
-  const byName = await drawnLineageOf(files, revision, studentSeed(name));
+  const byName = await drawnLineageOf(result, files, studentSeed(result.name));
   return byName.named ? byName : bySeed;
 }
 
-async function drawnLineageOf(files: LabFiles, revision?: string, drawnBy?: number): Promise<Lineage> {
+async function drawnLineageOf({ revision, run }: Result, files: LabFiles, drawnBy?: number): Promise<Lineage> {
   const current = revisionOf({ files: await labOfStudent(files, drawnBy) });
+  const setup = run?.start.setup;
+  const find = async (hash?: string) => {
+    const own = hash === current.hash ? current : await pastDrawOf(files, { revision: hash, setup }, drawnBy);
+    return own && revisionOf(own);
+  };
 
-  const own = current.hash === revision ? current : await pastDrillOf(files, revision, drawnBy);
-  const named = own && revisionOf(own);
+  const named = await find(revision);
+  if (!named) return { current, corrections: [current], drawnBy };
+
+  // Work that went on after an update names today's revision, and keeps its earlier start.
+  const first = (await find(run?.start.revision ?? revision)) ?? named;
+  const start = startPrint(current.files) === setup ? current.files : first.files;
   // A drill's goals are made for its start.
-  const corrections = !own || hasSameStart(own.files, current.files) ? [current] : [];
-  return { current, first: named, named, corrections, start: own?.files, drawnBy };
+  return { current, first, named, corrections: hasSameStart(start, current.files) ? [current] : [], start, drawnBy };
 }

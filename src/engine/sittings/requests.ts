@@ -1,5 +1,4 @@
 import { linkedLab } from '../../drills/linked-lab';
-import { labOfStudent } from '../../drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { reviewKey, sittingKey } from '../../lab/format/sitting-key';
 import type { ToolSetName } from '../../world/tool-set';
@@ -13,7 +12,7 @@ import { branchesOf, isCopy, type Moment } from '../replay/input-log';
 import { type JournalEntry, journalBetween } from '../replay/journal';
 import { stageOf } from '../replay/stage';
 import { eraseSitting, storedSittings } from './remains';
-import { finished, logOf, sittingRun } from './run';
+import { finished, logOf, sittingPaper, sittingRun } from './run';
 
 /** What the class server has of a sitting. A paper without `files` or `code` is a built-in lab. */
 interface SittingRecord {
@@ -31,12 +30,12 @@ interface SittingRecord {
 /** Stores the student's paper as a lab, and returns its key. */
 async function keepPaper(
   labs: ImportedLabs,
-  { sitting, paper, seed }: SittingRecord,
+  { sitting, paper, seed, entries }: SittingRecord,
   keyOf: typeof sittingKey,
 ): Promise<string> {
   const { id, files, code, tools = 'course' } = paper;
   const lab = files ?? (await (code ? linkedLab(code) : labs.engine.labSession.catalogue.files?.(id))) ?? {};
-  return labs.keep(await labOfStudent(lab, seed), { key: keyOf(id, sitting.id), seed, tools });
+  return labs.keep(await sittingPaper({ seed, entries }, lab), { key: keyOf(id, sitting.id), seed, tools });
 }
 
 /** Whether this browser's log has everything that is `known` to the server. */

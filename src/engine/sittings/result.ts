@@ -1,11 +1,10 @@
-import { labOfStudent } from '../../drills/student-lab';
 import { RELEASE } from '../../kernel/release';
 import { runFormatOf } from '../../kernel/tool-set';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { type Result, sealed } from '../class/result';
 import { type Author, cleanName } from '../class/work-results';
-import { finished, type SittingInput, sittingRun, sittingStart } from './run';
+import { finished, type SittingInput, sittingPaper, sittingRun, sittingStart } from './run';
 
 interface EndedSitting extends SittingInput {
   /** By the server's clock, in ms since 1970. */
@@ -17,7 +16,7 @@ interface EndedSitting extends SittingInput {
  * journal has no run, and is refused. Throws LabError.
  */
 export async function sittingResult(sitting: EndedSitting, files: LabFiles, { name, sender }: Author): Promise<Result> {
-  const paper = await labOfStudent(files, sitting.seed);
+  const paper = await sittingPaper(sitting, files);
   const { id, locked } = readLab(null, paper);
   const start = sittingStart(sitting, paper);
   const run = sittingRun(sitting.entries, start);

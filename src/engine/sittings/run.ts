@@ -8,8 +8,9 @@ import { labRevision, startPrint } from '../../lab/format/revision';
 import { sittingKey } from '../../lab/format/sitting-key';
 import type { ToolSetName } from '../../world/tool-set';
 import { momentOf, type Run, runOf, runSchema } from '../class/run';
-import type { Entry, Moment, Start } from '../replay/input-log';
+import { branchesOf, type Entry, type Moment, releaseOf, type Start } from '../replay/input-log';
 import { foldJournal, type JournalEntry } from '../replay/journal';
+import { paperBegunIn } from '../revisions/drawn-labs';
 
 /** The journal ends with the student's last action. Their cluster ran on, and may have needed that time. */
 const RUN_ON_MS = 300_000;
@@ -32,6 +33,16 @@ export interface SittingInput {
   readonly tools?: ToolSetName;
   readonly entries: readonly unknown[];
 }
+
+/** The release in which a journal began. */
+export function firstReleaseOf(entries: readonly unknown[]): string {
+  const log = logOf(entries);
+  return log ? releaseOf(branchesOf(log)[0]) : RELEASE;
+}
+
+/** The student's own paper of the exam `files`. Throws LabError. */
+export const sittingPaper = ({ seed, entries }: Pick<SittingInput, 'seed' | 'entries'>, files: LabFiles) =>
+  paperBegunIn(firstReleaseOf(entries), files, seed);
 
 /** `paper` is the student's own. Throws LabError. */
 export function sittingStart(sitting: SittingInput, paper: LabFiles): Start {

@@ -4,7 +4,7 @@
  */
 import { isSecretExam } from '../../course/syllabus/secret-exam';
 import { ANSWER_KEY, TASK_KEY } from '../../drills/lab-files';
-import { labOfStudent } from '../../drills/student-lab';
+import { RELEASE } from '../../kernel/release';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import { picturesIn, picturesOf } from '../../lab/format/pictures';
@@ -17,6 +17,7 @@ import { type FindLab, labWorld } from '../../lab/worlds/lab-world';
 import { packSealedStart } from '../../lab/worlds/sealed-start';
 import type { World } from '../../world/world';
 import { visibleHistory } from '../feeds/visible-history';
+import { paperBegunIn } from '../revisions/drawn-labs';
 
 const DESCRIPTION = ['id', 'title', 'duration', 'subject', 'machines', 'topics'] as const;
 const RULES = ['tools', 'enforcesLabels', 'locked', 'gradeAfterRestart', 'passMark'] as const;
@@ -35,8 +36,8 @@ function pick<Value extends object, Key extends keyof Value>(value: Value, keys:
 }
 
 /** Draws the paper of `seed` from an exam's files, and sets its machines up. Throws LabError. */
-export async function sealedEdition(exam: LabFiles, seed: number, find: FindLab): Promise<LabFiles> {
-  const paper = await labOfStudent(exam, seed);
+export async function sealedEdition(exam: LabFiles, seed: number, find: FindLab, begunIn = RELEASE): Promise<LabFiles> {
+  const paper = await paperBegunIn(begunIn, exam, seed);
   const lab = readLab(sittingKey('paper', 'sealed'), paper, seed);
   // A set-up that is watched stays out of the cache of start worlds, which no other paper could use.
   const start = await labWorld(lab, seed, find, [], { onProgress: () => {} });

@@ -7,8 +7,8 @@ import { harmDone } from '../../../src/lab/grading/unharmed';
 import { labWorld } from '../../../src/lab/worlds/lab-world';
 
 test("another attempt's start doesn't make untouched machines look changed", { timeout: 120_000 }, async () => {
-  const kind = builtInKinds(1).find(({ id }) => id === 'operation-timing')!;
-  const lab = readLab(null, taskLab({ ...drawTask(kind, 1), edition: 1 }));
+  const kind = builtInKinds().find(({ id }) => id === 'operation-timing')!;
+  const lab = readLab(null, taskLab(drawTask(kind, 1)));
   const own = await labWorld(lab, 7, async () => lab);
   await labWorld(lab, 1, async () => lab);
 

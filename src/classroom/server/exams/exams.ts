@@ -1,3 +1,4 @@
+import { firstReleaseOf } from '../../../engine/sittings/run';
 import { asTranslated } from '../../../text/translated';
 import { HANDOUT, invitedKey } from '../../gradebook/entries';
 import { ClassError, type Member } from '../../live/protocol';
@@ -98,7 +99,7 @@ export class Exams {
     if (!this.#mayReview(sitting.lab, sitting.student)) throw new ClassError('not-released');
 
     const work = this.#store.sittings.work(sitting);
-    return { ...work, paper: await paperForReview(work) };
+    return { ...work, paper: await paperForReview({ ...work, begunIn: firstReleaseOf(work.entries) }) };
   }
 
   /** Settings decide which labs are exams, and so which of them the course shows. */

@@ -1,3 +1,4 @@
+import { firstReleaseOf } from '../../../engine/sittings/run';
 import type { LabFiles } from '../../../lab/format/files';
 import { invitedKey, ROSTER } from '../../gradebook/entries';
 import { ClassError, type Member } from '../../live/protocol';
@@ -55,7 +56,7 @@ export class Openings {
         : this.#begin(member, opening, exam, now);
       if (endOf(sitting, now)) throw new ClassError('ended');
 
-      const order = { paper, seed: sitting.seed };
+      const order = { paper, seed: sitting.seed, begunIn: known && firstReleaseOf(sittings.work(known).entries) };
       const files = sitting.isSealed ? this.#pool.get(order) : undefined;
       if (sitting.isSealed && !files) {
         await this.#pool.waitFor(order, giveUpAt - performance.now());
