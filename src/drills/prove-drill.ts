@@ -53,7 +53,8 @@ export async function proveDrill(
     const printed = { file: 'solution.sh', steps: await repairOf(lab, key, start) };
     const { findings } = await prove(
       { ...lab, solutions: [printed] },
-      { seed: worldSeed, find: noOtherLab, only: demands },
+      // A cure is one line, so it chains the precautions of its procedure too, which no goal need notice.
+      { seed: worldSeed, find: noOtherLab, only: demands, wholeLines: true },
       start,
     );
     const failed = findings.filter(({ holds }) => !holds);

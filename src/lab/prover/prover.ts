@@ -48,6 +48,8 @@ export interface ProverOptions extends ProofOptions {
   readonly tools?: ToolSetName;
   /** Tries every mutant of the solutions instead of a sample. */
   readonly allMutants?: boolean;
+  /** Leaves out only whole lines of the solutions, and not each command of a chain. */
+  readonly wholeLines?: boolean;
   /** Without it, the hints alone must lead out of typos and near misses. */
   readonly findRepair?: FindRepair;
   /** Awaited after each part of the proof. What it throws ends the proof. */
@@ -151,7 +153,7 @@ class Prover {
   }
 
   /** The check of a solution, and the checks that need it to pass. */
-  partsOf(solution: Script, { allMutants }: ProverOptions): (() => Promise<void>)[] {
+  partsOf(solution: Script, { allMutants, wholeLines }: ProverOptions): (() => Promise<void>)[] {
     const isFirst = solution === this.lab.solutions[0];
     const passed = (part: (end: World, states: World[]) => void | Promise<void>) => async () => {
       const states = this.#played.get(solution);
@@ -161,7 +163,7 @@ class Prover {
     const dependent = [
       ...(isFirst && log.wants('expressions') ? [passed((end) => this.#expressions(end))] : []),
       ...(log.wants('omission', 'hints') && hasOmissions(this.lab, solution, allMutants) ? solution.steps : []).map(
-        (_, at) => passed((_end, states) => this.#omission(solution, at, states)),
+        (_, at) => passed((_end, states) => this.#omission(solution, at, states, wholeLines)),
       ),
       ...(log.wants('exam') ? [passed((end) => this.#exam(end, isFirst ? '' : ` (${solution.file})`))] : []),
       ...(log.wants('offer') ? [passed((_end, states) => this.#offer(solution, states))] : []),
@@ -250,7 +252,7 @@ class Prover {
     );
   }
 
-  async #omission(script: Script, at: number, states: readonly World[]): Promise<void> {
+  async #omission(script: Script, at: number, states: readonly World[], wholeLines?: boolean): Promise<void> {
     const { lab, log } = this;
     const { file, steps } = script;
     const step = steps[at] as ScriptStep;
@@ -259,7 +261,15 @@ class Prover {
     const on = steps.some((other) => other !== step && other.line === line) ? ` (${step.machine})` : '';
 
     const endOf = (rest: readonly ScriptStep[]) => this.#afterPossible(states[at] as World, { file, steps: rest });
-    const context = { lab, log, script, states, endOf, failedTrial: (world: World) => this.#failedTrial(world) };
+    const context = {
+      lab,
+      log,
+      script,
+      states,
+      wholeLines,
+      endOf,
+      failedTrial: (world: World) => this.#failedTrial(world),
+    };
     const played = log.wants('omission') ? await proveOmissions(context, at, `${file}:${line}${on}`) : undefined;
     if (!promisesHints(lab) || !log.wants('hints')) return;
 

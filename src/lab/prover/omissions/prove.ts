@@ -16,6 +16,7 @@ import { commandOmissions, type Omission, stepOmission } from './omission';
 interface Context extends Played {
   readonly lab: Lab;
   readonly log: ProofLog;
+  readonly wholeLines?: boolean;
   /** Plays steps from the world before the omission, and lets it settle. */
   readonly endOf: (steps: readonly ScriptStep[]) => Promise<World>;
   /** The id of the first trial that counts and fails, if there is one. */
@@ -45,7 +46,7 @@ export async function proveOmissions(context: Context, at: number, subject: stri
 
   const { end, ...outcome } = await outcomeOf(context, whole, unmetGoals);
   report(context, whole, subject, outcome);
-  if (outcome.goals.length === 0) return end;
+  if (outcome.goals.length === 0 || context.wholeLines) return end;
 
   for (const part of commandOmissions(script.steps, at, states)) {
     const named = `${subject} (${part.omitted.command.split('\n', 1)[0]})`;
