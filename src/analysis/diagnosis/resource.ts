@@ -147,7 +147,7 @@ async function failureCauses(
   // In a cloned group, the other members' failures are listed too.
   const failures = later ? (explain(retried.world, later.cluster, id)?.failures ?? []) : [failure];
   const again = failures.find(({ resource }) => resource === id) ?? failures[0];
-  const denied = retried && again ? retriedServerCauses(world, retried.world, primitive) : [];
+  const denied = retried ? retriedServerCauses(world, retried.world, primitive, again !== undefined) : [];
   if (denied.length > 0) return denied;
   const base = { resource: id, machine: name, look: on(cluster.machine, 'pcs status --full') };
   const { operation, reason, timedOut, rc } = again ?? failure;

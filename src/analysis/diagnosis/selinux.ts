@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import { parentPath } from '../../machine/files';
+import { baseName, parentPath, peekInode } from '../../machine/files';
 import { DOMAINS, type Domain, policyAllows } from '../../machine/selinux/access';
 import { auditRecords } from '../../machine/selinux/audit-log';
 import { labelOf, takesLabels } from '../../machine/selinux/labels';
@@ -35,23 +35,43 @@ export async function runningServerCauses(world: World, primitive: Primitive, ma
   return isConfined ? requestCauses(world, machine.name, 'http://127.0.0.1/') : [];
 }
 
-/** What SELinux denied a resource's server while the cluster tried to start it again. */
-export function retriedServerCauses(before: World, after: World, primitive: Primitive): Cause[] {
+/**
+ * What SELinux denied a resource's server while the cluster tried to start it again. A web server can run despite a denial.
+ * A database can't, but its agent may wait for minutes before it reports the failure.
+ */
+export function retriedServerCauses(before: World, after: World, primitive: Primitive, hasFailed: boolean): Cause[] {
   const domain = domainOf(primitive);
-  return domain ? deniedBetween(before, after, domain).map((cause) => ({ ...cause, resource: primitive.id })) : [];
+  if (!domain || (domain === 'httpd_t' && !hasFailed)) return [];
+
+  return deniedBetween(before, after, domain).map((cause) => ({ ...cause, resource: primitive.id }));
 }
 
-/** The first machine's last denial that is new in `after`. The cure is worked out for the machine as it is `before`. */
+/** The first machine's last denial that is new in `after`. The cure is worked out for the machines as they are `before`. */
 function deniedBetween(before: World, after: World, domain: Domain): Cause[] {
-  for (const machine of Object.values(before.machines)) {
+  const machines = Object.values(before.machines);
+  for (const machine of machines) {
     const known = new Set(auditRecords(machine));
     const later = entryOf(after.machines, machine.name) ?? machine;
     const denials = auditRecords(later).map((line) => (known.has(line) ? null : DENIAL.exec(line)));
     const [, server = '', field, object = '', , type = ''] = denials.findLast((found) => found?.[4] === domain) ?? [];
     if (field === 'dest') return [deniedConnection(machine, server, object)];
-    if (field) return [deniedFile(machine, server, domain, object, type)];
+    if (!field) continue;
+
+    // The retry may have moved the volume, and only the node that has mounted it can label it.
+    for (const holder of [machine, ...machines]) {
+      const path = deniedPath(holder, object, type);
+      if (path) return [deniedFile(holder, server, domain, path, type)];
+    }
+    return [deniedFile(machine, server, domain, object, type)];
   }
   return [];
+}
+
+/** Where a machine has the file of a denial. Of a directory, such as an empty volume, the log gives only the last name. */
+function deniedPath(machine: Machine, object: string, type: string): string | undefined {
+  const mountPoints = (machine.mounts ?? []).map(({ target }) => target);
+  const paths = object.startsWith('/') ? [object] : mountPoints.filter((target) => baseName(target) === object);
+  return paths.find((path) => labelOf(machine, path) === type);
 }
 
 const SHOW_DENIALS_COMMAND = 'ausearch -m avc -ts recent';
@@ -80,7 +100,7 @@ function deniedFile(machine: Machine, server: string, domain: Domain, path: stri
 function relabelling(machine: Machine, domain: Domain, path: string, type: string): string | undefined {
   if (!path.startsWith('/') || labelOf(machine, path) !== type) return undefined;
   if (type === 'nfs_t' && domain === 'httpd_t') return 'setsebool -P httpd_use_nfs on';
-  const directory = parentPath(path);
+  const directory = peekInode(machine, path)?.kind === 'directory' ? path : parentPath(path);
   if (!takesLabels(machine, path) || !/^[\w/-]{2,}$/.test(directory)) return undefined;
   const restore = `restorecon -R ${directory}`;
   const prescribed = prescribedTypes(machine)(path) ?? '';

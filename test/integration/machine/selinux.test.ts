@@ -144,6 +144,23 @@ test('the cluster starts a database in a moved directory only when that is label
   expect(await printed(failed, option, isRunning)).toBe('active');
 });
 
+test('the cure for an empty data volume is on the node that has mounted it, after every node has failed', async () => {
+  const failed = await played(
+    fresh,
+    'node1# rm /var/www/html/index.html; chown mysql: /var/www/html; umount /var/www/html',
+    'node1# pcs host auth -u hacluster -p centos node1 node2; pcs cluster setup pair node1 node2 --start --wait',
+    'node1# pcs property set stonith-enabled=false',
+    'node1# pcs resource create fs Filesystem device=/dev/sdb directory=/var/lib/mysql fstype=xfs --group shop',
+    'node1# pcs constraint location shop prefers node2=100; pcs resource create db systemd:mariadb --group shop',
+    'node1# sleep 60',
+  );
+  const [cause] = await diagnose(failed, { kind: 'resource', resource: 'db' });
+  expect(cause?.fix).toEqual({ machine: 'node2', text: 'restorecon -R /var/lib/mysql' });
+
+  const isRunning = 'node2# sleep 30; systemctl is-active mariadb';
+  expect(await printed(failed, `node2# ${cause?.fix?.text}; pcs resource cleanup`, isRunning)).toBe('active');
+});
+
 test('PostgreSQL needs its label under systemd, and not when it is started by hand', async () => {
   const world = await played(
     fresh,
