@@ -512,15 +512,27 @@ mount-only-colocated:
     But a colocation says only where, not when, so the mount may be tried before the volume group is active.
     It needs a mandatory order too.
 
-unlabelled-volume:
+unlabelled-pages:
+  when: >-
+    machines.exists(m, file(m, '/sys/fs/selinux/enforce').startsWith('1') && label(m, '/var/www/html') == 'unlabeled_t')
+  ko: >-
+    누구나 읽을 수 있는 페이지라면 Apache도 읽을 수 있을 것 같습니다.
+    그러나 새 파일 시스템에는 레이블이 없어 SELinux가 접근을 거부합니다.
+    볼륨이 마운트된 노드에서 문서 루트에 `restorecon -R`을 실행하십시오.
+  en: >-
+    A page that everyone may read seems readable to Apache too.
+    But a new file system has no labels, so SELinux denies it access.
+    Run `restorecon -R` on the document root, on the node that has mounted the volume.
+
+unlabelled-database:
   when: >-
     machines.exists(m, file(m, '/sys/fs/selinux/enforce').startsWith('1')
-    && ['/var/www/html', '/var/lib/mysql', '/var/lib/pgsql/data'].exists(path, label(m, path) == 'unlabeled_t'))
+    && ['/var/lib/mysql', '/var/lib/pgsql/data'].exists(path, label(m, path) == 'unlabeled_t'))
   ko: >-
-    소유자와 권한이 맞으면 서버가 새 볼륨을 쓸 수 있을 것 같습니다.
+    소유자만 맞으면 데이터베이스가 새 볼륨을 쓸 수 있을 것 같습니다.
     그러나 새 파일 시스템에는 레이블이 없어 SELinux가 접근을 거부합니다.
-    볼륨이 마운트된 노드에서 그 디렉터리에 `restorecon -R`을 실행하고, 시작에 실패한 리소스가 있으면 `pcs resource cleanup`도 실행하십시오.
+    볼륨이 마운트된 노드에서 데이터 디렉터리에 `restorecon -R`을 실행한 뒤 실패 기록을 지우십시오.
   en: >-
-    With the right owner and permissions, a server seems able to use a new volume.
+    With the right owner, a database seems able to use a new volume.
     But a new file system has no labels, so SELinux denies it access.
-    Run `restorecon -R` on the directory where the volume is mounted, and `pcs resource cleanup` if a start has failed.
+    Run `restorecon -R` on the data directory, on the node that has mounted the volume, and clean up the failures.

@@ -19,7 +19,7 @@
   attempts:
     - from: wrong/local-page.sh
 
-- common: unlabelled-volume
+- common: unlabelled-pages
   explains: [page]
   attempts:
     - without: restorecon

@@ -28,7 +28,7 @@
   attempts:
     - without: create db_lvm
 
-- common: unlabelled-volume
+- common: unlabelled-database
   explains: [service, volume]
   attempts:
     - without: [restorecon, cp -a]

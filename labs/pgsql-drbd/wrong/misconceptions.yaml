@@ -26,7 +26,7 @@
   attempts:
     - without: listen_addresses
 
-- common: unlabelled-volume
+- common: unlabelled-database
   explains: [database]
   attempts:
     - without: restorecon

@@ -20,8 +20,12 @@
   attempts:
     - append: node1# pcs resource group add www_group www_fs --before www_lvm
 
-- common: unlabelled-volume
-  explains: [database, web]
+- common: unlabelled-database
+  explains: [database]
   attempts:
     - without: restorecon -R /var/lib/mysql
+
+- common: unlabelled-pages
+  explains: [web]
+  attempts:
     - without: restorecon -R /var/www/html
