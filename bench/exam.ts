@@ -160,7 +160,7 @@ function reportWaits(students: readonly Student[], inBrowsers: number[], before:
 }
 
 async function reportClassFile(students: readonly Student[]): Promise<void> {
-  const file = await openClassFile(path);
+  const file = openClassFile(path);
   const store = new ClassStore(file);
   const { sittings } = store;
   const short = students.filter(

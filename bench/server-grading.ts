@@ -29,7 +29,7 @@ const quorate = (...args: string[]) => execFileSync(process.execPath, [values.co
 
 async function makeClass(): Promise<Member[]> {
   const lab = await labCatalogue().lab(LAB);
-  const file = await openClassFile(path);
+  const file = openClassFile(path);
   const store = new ClassStore(file);
   const members = Array.from({ length: Number(values.students) }, (_, at) => store.join(`Student ${at}`));
   for (const [at, { id }] of members.entries())

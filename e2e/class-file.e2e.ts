@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { copyFileSync } from 'node:fs';
+import { copyFileSync, existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
@@ -16,7 +16,7 @@ function findNativeSqlite(): [string, ...string[]] | undefined {
   return commands.find(([program, ...args]) => spawnSync(program, [...args, ':memory:', 'SELECT 1']).status === 0);
 }
 
-test(`after each of ${KILLS} kills, a copy of the class file has every confirmed result`, async () => {
+test(`after each of ${KILLS} kills, a copy of the class file and its journal has every confirmed result`, async () => {
   test.slow();
   const [program, ...args] = findNativeSqlite() ?? [''];
   test.skip(program === '', 'needs sqlite3 or python3');
@@ -44,7 +44,7 @@ test(`after each of ${KILLS} kills, a copy of the class file has every confirmed
     const students = Promise.allSettled(['a', 'b', 'c'].map((letter) => handInUntilKilled(`${letter}${round}`)));
     try {
       await expect.poll(() => confirmed.length, { intervals: [10] }).toBeGreaterThan(before);
-      // A query that overlaps two writes may fail, but must do no harm.
+      // A query that overlaps a write may fail, but must do no harm.
       if (round % 2 === 0)
         await query(file, 'SELECT count(*) FROM results').then(
           () => reads++,
@@ -57,10 +57,11 @@ test(`after each of ${KILLS} kills, a copy of the class file has every confirmed
     }
 
     copyFileSync(file, copy);
-    expect(await query(copy, 'PRAGMA integrity_check')).toBe('ok');
-    const opened = await openClassFile(copy);
+    if (existsSync(`${file}-journal`)) copyFileSync(`${file}-journal`, `${copy}-journal`);
+    const opened = openClassFile(copy);
     const kept = new Set(opened.all('SELECT lab FROM results').map(({ lab }) => lab));
     opened.close();
+    expect(await query(copy, 'PRAGMA integrity_check')).toBe('ok');
     expect(confirmed.filter((lab) => !kept.has(lab))).toEqual([]);
   }
   expect(reads).toBeGreaterThan(0);

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { causesOf } from '../kernel/history';
 import { matchesKind } from '../kernel/history-kinds';
 import { Simulation } from '../simulation/simulation';
@@ -10,6 +9,7 @@ import { printJsonLine } from './json-line';
 import { readTranscript } from './transcript';
 import { seconds, TranscriptPlayer } from './transcript-player';
 import { WORLD_OPTIONS, worldFor } from './world-options';
+import { writeOutput } from './write-output';
 
 /** `quorate run`: plays a transcript and prints one JSON line per step. */
 export async function runCommand(args: readonly string[]): Promise<number> {
@@ -54,13 +54,8 @@ export async function runCommand(args: readonly string[]): Promise<number> {
 }
 
 async function save(file: string, world: World): Promise<void> {
-  const bytes = (await import('../engine/persistence/world-file')).packWorld(world);
-  try {
-    writeFileSync(file, bytes);
-  } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    throw new CliError(`can't write ${file}: ${error.message}`);
-  }
+  const { packWorld } = await import('../engine/persistence/world-file');
+  writeOutput(file, packWorld(world));
 }
 
 /** The safety violations recorded since sequence number `before`, each with its causes, nearest first. */

@@ -23,7 +23,7 @@ const PLANNING_MS = 1_000;
 /** `quorate serve --class FILE`: the page, the routes that collect a class's work, and its grading. */
 export async function serveClass(path: string, listening: Listening, language: Language): Promise<number> {
   const words = serverMessages[language];
-  const file = await openClassFile(path);
+  const file = openClassFile(path, language);
   // One core stays free for the students' input.
   const drawers = Array.from({ length: Math.max(1, defaultJobs() - 1) }, () => new DrawingProcess());
   try {
@@ -57,7 +57,6 @@ export async function serveClass(path: string, listening: Listening, language: L
       ...(isLoopback || certificate ? [] : [words.plain]),
       words.kept(path),
     ];
-    // Closing the file removes its spare copy and its lock.
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
       process.once(signal, () => server.close().closeAllConnections());
     process.stdout.write(`${lines.join('\n')}\n`);

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync } from 'node:zlib';
 import { defineConfig, type Plugin } from 'vite';
 import { commandChunks } from './command-chunks.mjs';
 import { contentFiles } from './content-files.mjs';
@@ -58,34 +57,12 @@ const sharedRevisions: Plugin = {
   },
 };
 
-const READ_BINARY = 'fs.readFileSync(filename)';
-
-/** The class server's SQLite, which can open files, reads its binary from the folder of its script. Brotli packs it best. */
-const fileSqlite: Plugin = {
-  name: 'quorate-file-sqlite',
-  transform: {
-    filter: { id: /node-sqlite3-wasm\.js$/ },
-    handler(code, id) {
-      if (!code.includes(READ_BINARY)) throw new Error('node-sqlite3-wasm now reads its binary in another way');
-
-      const source = brotliCompressSync(readFileSync(id.replace(/js$/, 'wasm')));
-      this.emitFile({ type: 'asset', fileName: 'node-sqlite3-wasm.wasm.br', source });
-
-      const unpacking = code.replace(
-        READ_BINARY,
-        'require("node:zlib").brotliDecompressSync(fs.readFileSync(filename+".br"))',
-      );
-      return { code: unpacking.replaceAll('__dirname', 'import.meta.dirname'), map: null };
-    },
-  },
-};
-
 /** The `quorate` command and the library with all their dependencies, in dist-command/, for the npm package. */
 export default defineConfig({
   root: ROOT,
   publicDir: false,
   logLevel: 'warn',
-  plugins: [sourceUrls, sharedSqlite, sharedRevisions, fileSqlite, library, contentFiles(), notices()],
+  plugins: [sourceUrls, sharedSqlite, sharedRevisions, library, contentFiles(), notices()],
   ssr: { noExternal: true },
   build: {
     ssr: true,

@@ -1,19 +1,27 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import {
   copyFileSync,
-  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
+  symlinkSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { AtomicDatabase, Statement } from './atomic-database';
+import { damagedCopies } from '../../../test/damaged-copies';
+import { type ClassFile, type Statement, StorageError } from './class-file';
+import { ClassFileError } from './class-file-error';
 import { openClassFile } from './database';
+import { FORMAT, upgradeClass } from './schema';
 
 let folder = '';
 beforeEach(() => {
@@ -23,12 +31,13 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const pathOf = (name: string) => join(folder, name);
 const copy = (from: string, to: string) => copyFileSync(pathOf(from), pathOf(to));
+const released = (path: string) => gunzipSync(readFileSync(`test/released/${path}`));
 const insert = (key: string): Statement => ['INSERT INTO entries (key, value) VALUES (?, ?)', key, key.repeat(9000)];
 
-async function withFile<R>(name: string, use: (file: AtomicDatabase) => R): Promise<R> {
-  const file = await openClassFile(pathOf(name));
+function withFile<R>(name: string, use: (file: ClassFile) => R): R {
+  const file = openClassFile(pathOf(name));
   try {
-    return await use(file);
+    return use(file);
   } finally {
     file.close();
   }
@@ -42,53 +51,182 @@ const keysIn = (name: string) =>
       .join(''),
   );
 
-test('after every write, a copy of the one file has everything', async () => {
-  await withFile('class.db', async (file) => {
+const contentsOf = (file: ClassFile) =>
+  file
+    .all("SELECT name FROM sqlite_schema WHERE type = 'table'")
+    .map(({ name }) => [name, file.all(`SELECT * FROM ${name}`)]);
+
+/** Runs SQL in another process, which then waits to be killed. */
+async function otherProcess(statements: Record<string, string>) {
+  const script = `
+    const { DatabaseSync } = require('node:sqlite');
+    globalThis.open = Object.entries(${JSON.stringify(statements)}).map(([name, sql]) => {
+      const database = new DatabaseSync(name);
+      database.exec(sql);
+      return database;
+    });
+    console.log('ready');
+    process.stdin.resume();`;
+  const child = spawn(process.execPath, ['-e', script], { cwd: folder });
+  await once(child.stdout, 'data');
+  return { kill: () => child.kill('SIGKILL') && once(child, 'exit') };
+}
+
+test('after every write, a copy of the one file has everything, and a failed transaction leaves nothing', () => {
+  withFile('class.db', (file) => {
     for (const keys of ['a', 'ab', 'abc']) {
       file.write([insert(keys.slice(-1))]);
+      expect(() => file.write([insert('x'), insert('a')])).toThrow('UNIQUE');
       copy('class.db', 'copy.db');
-      expect(await keysIn('copy.db')).toBe(keys);
+      expect(keysIn('copy.db')).toBe(keys);
     }
   });
-  expect(readdirSync(folder).sort()).toEqual(['class.db', 'copy.db']);
+  expect(statSync(pathOf('class.db')).mode & 0o077).toBe(process.platform === 'win32' ? 0o066 : 0);
 });
 
-test('a failed transaction, a deleted spare and a refused exchange lose and repeat nothing', async () => {
-  await withFile('class.db', (file) => {
-    file.write([insert('a')]);
-    expect(() => file.write([insert('x'), insert('a')])).toThrow('UNIQUE');
-    file.write([insert('b')]);
+test('the checksum follows every kind of write', () => {
+  withFile('class.db', (file) =>
+    file.write([
+      ...['a', 'b', 'c'].map(insert),
+      ['REPLACE INTO entries (key, value) VALUES (?, ?)', 'a', 7],
+      ["INSERT OR IGNORE INTO entries (key, value) VALUES ('b', '')"],
+      ["UPDATE entries SET value = ? WHERE key = 'b'", '한\0\ud800'],
+      ["DELETE FROM entries WHERE key = 'c'"],
+      ["INSERT INTO results VALUES (NULL, 's', 'l', ?, ?, '5', 't')", 2, new Uint8Array()],
+      ["INSERT INTO admissions VALUES ('r', 's')"],
+      ['DELETE FROM admissions'],
+    ]),
+  );
 
-    rmSync(pathOf('class.db-spare'));
-    file.write([insert('c')]);
+  expect(withFile('class.db', (file) => file.all('SELECT value FROM entries ORDER BY key'))).toEqual([
+    { value: '7' },
+    { value: '한\0\ufffd' },
+  ]);
+});
 
-    mkdirSync(pathOf('class.db-previous'));
-    file.write([insert('d')]);
-    copy('class.db', 'in-place.db');
-    rmSync(pathOf('class.db-previous'), { recursive: true });
-    file.write([insert('e')]);
-    file.write([insert('f')]);
+test('a file in use is refused, also through a link, and opens without the half of a write once its server is killed', async () => {
+  withFile('class.db', (file) => file.write([insert('a')]));
+  symlinkSync('class.db', pathOf('link.db'));
+  const server = await otherProcess({
+    'class.db-lock': 'BEGIN IMMEDIATE',
+    'class.db': "PRAGMA cache_size = 1; BEGIN; UPDATE entries SET key = 'torn', value = hex(zeroblob(500000))",
   });
-  expect([await keysIn('in-place.db'), await keysIn('class.db')]).toEqual(['abcd', 'abcdef']);
+  try {
+    for (const name of ['class.db', 'link.db']) expect(() => keysIn(name)).toThrow('in use');
+    expect(statSync(pathOf('class.db')).size).toBeGreaterThan(500_000);
+  } finally {
+    await server.kill();
+  }
+
+  expect(keysIn('class.db')).toBe('a');
+  withFile('class.db', () => expect(() => keysIn('class.db')).toThrow('in use'));
 });
 
-test('a torn file is refused, unless its recovery file is beside it', async () => {
-  await withFile('class.db', (file) => file.write([insert('a')]));
+test('another program can read during a class, and writes go on once it has finished', () => {
+  withFile('class.db', (file) => {
+    file.write([insert('a')]);
+    const reader = new DatabaseSync(pathOf('class.db'));
+    reader.exec('BEGIN');
+    expect(reader.prepare('SELECT key FROM entries').get()?.key).toBe('a');
+    expect(() => file.write([insert('x')])).toThrow(StorageError);
+    reader.close();
+    file.write([insert('b')]);
+  });
+
+  expect(keysIn('class.db')).toBe('ab');
+});
+
+test.each([
+  ['an empty file', () => Buffer.of(), 'is empty', '비어 있습니다'],
+  ['a file without its last 100 bytes', () => released('1.3.0/class.db.gz').subarray(0, -100), 'incomplete', '잘렸'],
+  ['a file without its last page', () => released('1.3.0/class.db.gz').subarray(0, -4096), 'incomplete', '잘렸'],
+  ['a part of a header', () => released('1.3.0/class.db.gz').subarray(0, 9), 'incomplete', '잘렸'],
+  ['another kind of file', () => Buffer.from('title: My course\n'), 'is not a class file', '수업 파일이 아니'],
+])('%s is refused unchanged', (_, make, en, ko) => {
+  const bytes = make();
+  writeFileSync(pathOf('class.db'), bytes);
+
+  expect(() => openClassFile(pathOf('class.db'))).toThrow(en);
+  expect(() => openClassFile(pathOf('class.db'), 'ko')).toThrow(ko);
+  expect(readFileSync(pathOf('class.db')).equals(bytes)).toBe(true);
+});
+
+test('a newer format is refused', () => {
+  withFile('class.db', (file) => file.write([[`PRAGMA user_version = ${FORMAT + 1}`]]));
+
+  expect(() => keysIn('class.db')).toThrow('needs a newer release');
+});
+
+test('of 1,000 flipped bits and truncations, none opens with changed contents, and no refused file is changed', () => {
+  writeFileSync(pathOf('class.db'), released('1.0.0/class.db.gz'));
+  const sound = withFile('class.db', (file) => {
+    upgradeClass(file);
+    file.write([...'abcdefgh'].map(insert));
+    return contentsOf(file);
+  });
+
+  const faults = [...damagedCopies(readFileSync(pathOf('class.db')), 1_000)].filter(({ copy: bytes }) => {
+    writeFileSync(pathOf('damaged.db'), bytes);
+    try {
+      return !isDeepStrictEqual(withFile('damaged.db', contentsOf), sound);
+    } catch (error) {
+      if (!(error instanceof ClassFileError)) throw error;
+      return !readFileSync(pathOf('damaged.db')).equals(bytes);
+    }
+  });
+  expect(faults.map(({ damage }) => damage)).toEqual([]);
+}, 120_000);
+
+test('a file that was changed by hand opens once its checksum is deleted, and then gets a new one', () => {
+  const byHand = (sql: string) => {
+    const database = new DatabaseSync(pathOf('class.db'));
+    database.exec(sql);
+    database.close();
+  };
+  withFile('class.db', (file) => file.write([insert('a')]));
+  byHand("UPDATE entries SET key = 'b'");
+  expect(() => keysIn('class.db')).toThrow('damaged');
+
+  byHand('DELETE FROM checksum; VACUUM');
+  withFile('class.db', (file) => file.write([insert('c')]));
+  expect(keysIn('class.db')).toBe('bc');
+
+  byHand("UPDATE entries SET value = ''");
+  expect(() => keysIn('class.db')).toThrow('damaged');
+});
+
+const RELEASED = readdirSync('test/released', { recursive: true, encoding: 'utf8' }).filter((path) =>
+  /(?<!killed-class)\.db\.gz$/.test(path),
+);
+
+test.each(RELEASED)('%s opens, and opens again with the same results once it has been served', (path) => {
+  writeFileSync(pathOf('class.db'), released(path));
+  const resultsOf = (file: ClassFile) => file.all('SELECT number, student, text FROM results');
+  const results = withFile('class.db', resultsOf);
+
+  withFile('class.db', upgradeClass);
+
+  expect(results.length).toBeGreaterThan(0);
+  expect(withFile('class.db', resultsOf)).toEqual(results);
+});
+
+test('the torn file of a killed 1.x server is refused, unless its recovery file is beside it', () => {
+  withFile('class.db', (file) => file.write([insert('a')]));
   copy('class.db', 'torn.db');
   truncateSync(pathOf('torn.db'), 8192);
-  await expect(keysIn('torn.db')).rejects.toThrow('damaged or incomplete');
+  expect(() => keysIn('torn.db')).toThrow('damaged or incomplete');
 
   copy('class.db', 'torn.db-recovery');
-  expect(await keysIn('torn.db')).toBe('a');
+  expect(keysIn('torn.db')).toBe('a');
 });
 
-test('the file of a killed 0.12 server is refused without its log, and takes the log in', async () => {
-  const killed = (name: string) => gunzipSync(readFileSync(`test/released/0.12.2/killed-${name}.gz`));
+test('the file of a killed 0.12 server is refused without its log, and takes the log in', () => {
+  const killed = (name: string) => released(`0.12.2/killed-${name}.gz`);
   writeFileSync(pathOf('class.db'), killed('class.db'));
-  await expect(keysIn('class.db')).rejects.toThrow('lacks its log');
+  expect(() => keysIn('class.db')).toThrow('lacks its log');
   expect(readFileSync(pathOf('class.db'))).toEqual(killed('class.db'));
 
   writeFileSync(pathOf('class.db-wal'), killed('class.db-wal'));
-  await withFile('class.db', () => copy('class.db', 'copy.db'));
-  expect(await withFile('copy.db', (file) => file.all('SELECT name FROM students'))).toEqual([{ name: 'Ann' }]);
+  withFile('class.db', () => copy('class.db', 'copy.db'));
+  expect(withFile('copy.db', (file) => file.all('SELECT name FROM students'))).toEqual([{ name: 'Ann' }]);
 });

@@ -1,67 +1,111 @@
-import { closeSync, openSync, readSync, realpathSync, statSync } from 'node:fs';
-import { AtomicDatabase, StorageError } from './atomic-database';
+/** Opens, checks and creates class files. */
+
+import { closeSync, copyFileSync, existsSync, openSync, readSync, rmSync, statSync } from 'node:fs';
+import { DatabaseSync } from 'node:sqlite';
+import type { Language } from '../../text/translated';
+import { Checksum } from './checksum';
+import { ClassFile, SQLITE, sqliteCode } from './class-file';
 import { ClassFileError } from './class-file-error';
-import { lockFile } from './file-lock';
+import { classFileMessages } from './class-file-messages';
+import { finalPath, replaceFile } from './replace-file';
 import { APPLICATION_ID, createClass, FORMAT } from './schema';
 
-export const isSqlite = (head: Buffer): boolean => head.toString('latin1', 0, 16) === 'SQLite format 3\0';
+const SQLITE_HEAD = 'SQLite format 3\0';
+/** How long a write waits for a reader such as `sqlite3`. The server answers nobody meanwhile. */
+const READER_WAIT_MS = 1_000;
+/** It holds everybody's credentials, so only its owner may read it. */
+const MODE = 0o600;
+
+type Defect = 'empty' | 'damaged' | 'lacksLog' | 'notAClass' | 'newer';
+
+/** Also true of a file that is empty, or ends within its first bytes. */
+export const beginsAsSqlite = (bytes: Buffer): boolean =>
+  SQLITE_HEAD.startsWith(bytes.toString('latin1', 0, SQLITE_HEAD.length));
 
 /** Opens a class file for this process alone, and creates it if there is none. Throws ClassFileError. */
-export async function openClassFile(name: string): Promise<AtomicDatabase> {
-  const { default: sqlite } = await import('node-sqlite3-wasm');
-  let database: AtomicDatabase | undefined;
+export function openClassFile(name: string, language: Language = 'en'): ClassFile {
+  const words = classFileMessages[language];
+  let lock: DatabaseSync | undefined;
+  let database: DatabaseSync | undefined;
   try {
-    if (!isSqliteOrNew(name)) throw notAClass(name);
-    const path = realpathSync(name);
-    database = new AtomicDatabase(path, (file) => new sqlite.Database(file), await lockFile(path));
-    if (statSync(path).size === 0) createClass(database);
-    else validate(database, name);
-    // This moves the write-ahead log of a file from 0.12 into it.
-    database.all('PRAGMA journal_mode = MEMORY');
-    return database;
+    const path = finalPath(name);
+    lock = new DatabaseSync(`${path}-lock`);
+    // The system releases this lock after a crash. It is on a file of its own, so that `sqlite3` can read the class.
+    lock.exec('PRAGMA journal_mode = MEMORY; BEGIN IMMEDIATE');
+
+    completeInterruptedWrite(path);
+    if (!existsSync(path)) replaceFile(path, newClass(), MODE);
+    const defect = defectOf(path);
+    if (defect) throw new ClassFileError(words[defect](name));
+
+    database = new DatabaseSync(path, { timeout: READER_WAIT_MS });
+    // Without a write-ahead log, the one file is complete after each write. This also takes in the log of a file from 0.12.
+    database.exec('PRAGMA journal_mode = DELETE; PRAGMA synchronous = EXTRA');
+    const checksum = new Checksum(database);
+    checksum.follow();
+    return new ClassFile(database, checksum, () => lock?.close());
   } catch (error) {
     database?.close();
-    if (error instanceof sqlite.SQLite3Error && error.message.includes('malformed')) throw damaged(name);
-    if (
-      error instanceof sqlite.SQLite3Error ||
-      error instanceof StorageError ||
-      (error instanceof Error && 'syscall' in error)
-    )
-      throw new ClassFileError(`can't open ${name}: ${error.message}`);
+    lock?.close();
+    if (sqliteCode(error) === SQLITE.busy) throw new ClassFileError(words.inUse(name));
+    if (error instanceof Error && (sqliteCode(error) || 'syscall' in error))
+      throw new ClassFileError(words.cantOpen(name, error.message));
     throw error;
   }
 }
 
-const damaged = (name: string) =>
-  new ClassFileError(
-    `${name} is damaged or incomplete. If it is a copy, stop the server and copy it again, with any file beside it that ends in -wal or -recovery`,
-  );
-
-const lacksLog = (name: string) =>
-  new ClassFileError(
-    `${name} lacks its log. Quorate 0.12 kept the class in a second file, ending in -wal, until the server was stopped. Copy that file to ${name}-wal`,
-  );
-
-const notAClass = (name: string) =>
-  new ClassFileError(`${name} is not a class file. To start a class, name a new file, such as class.db`);
-
-function isSqliteOrNew(path: string): boolean {
-  // It holds everybody's credentials, so only its owner may read it.
-  const file = openSync(path, 'a+', 0o600);
+/** It is made in memory, so that a crash or a full disk leaves no half-made file, which would then be refused. */
+function newClass(): Uint8Array {
+  const database = new DatabaseSync(':memory:');
   try {
-    const head = Buffer.alloc(16);
-    return readSync(file, head, 0, head.length, 0) === 0 || isSqlite(head);
+    createClass(new ClassFile(database, new Checksum(database)));
+    return database.serialize();
   } finally {
-    closeSync(file);
+    database.close();
   }
 }
 
-function validate(database: AtomicDatabase, name: string): void {
-  const pragma = (setting: string) => Object.values(database.all(`PRAGMA ${setting}`)[0] ?? {})[0];
-  const isEmpty = database.all('SELECT 1 FROM sqlite_schema').length === 0;
+/** A server of 1.4.0 or earlier that crashed may have left a torn file, and the whole class beside it. */
+function completeInterruptedWrite(path: string): void {
+  const whole = `${path}-recovery`;
+  if (!existsSync(whole) || defectOf(whole)) return;
 
-  if (isEmpty && pragma('journal_mode') === 'wal') throw lacksLog(name);
-  if (pragma('application_id') !== APPLICATION_ID) throw notAClass(name);
-  if (Number(pragma('user_version')) > FORMAT) throw new ClassFileError(`${name} needs a newer release of Quorate`);
-  if (pragma('quick_check') !== 'ok') throw damaged(name);
+  copyFileSync(whole, path);
+  rmSync(whole);
+}
+
+function defectOf(path: string): Defect | null {
+  const head = headOf(path);
+  if (head.length === 0) return 'empty';
+  if (!beginsAsSqlite(head)) return 'notAClass';
+
+  // Closing would move a write-ahead log into a damaged file. A crash's journal, however, must be rolled back.
+  const database = new DatabaseSync(path, { readOnly: existsSync(`${path}-wal`), timeout: READER_WAIT_MS });
+  const pragma = (setting: string) => Object.values(database.prepare(`PRAGMA ${setting}`).get() ?? {})[0];
+  try {
+    const hasTables = database.prepare('SELECT 1 FROM sqlite_schema').get() !== undefined;
+    // SQLite fills a last page that was cut short with zeros.
+    if (statSync(path).size % Number(pragma('page_size')) !== 0) return 'damaged';
+    if (!hasTables && pragma('journal_mode') === 'wal') return 'lacksLog';
+    if (pragma('application_id') !== APPLICATION_ID) return 'notAClass';
+    if (Number(pragma('user_version')) > FORMAT) return 'newer';
+    return pragma('integrity_check') === 'ok' && new Checksum(database).matches() ? null : 'damaged';
+  } catch (error) {
+    // A damaged definition makes a sound query fail, and a damaged number may be too large for JavaScript.
+    const isDamage = [SQLITE.error, SQLITE.corrupt, SQLITE.notADatabase].includes(sqliteCode(error));
+    if (isDamage || error instanceof RangeError) return 'damaged';
+    throw error;
+  } finally {
+    database.close();
+  }
+}
+
+function headOf(path: string): Buffer {
+  const file = openSync(path, 'r');
+  try {
+    const head = Buffer.alloc(SQLITE_HEAD.length);
+    return head.subarray(0, readSync(file, head));
+  } finally {
+    closeSync(file);
+  }
 }

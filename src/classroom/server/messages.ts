@@ -8,7 +8,7 @@ const en = {
   kept: (file: string) => `The class is kept in ${file}. Ctrl+C stops the server, and the same command resumes it.`,
   gradingRestarted: 'Grading stopped unexpectedly and has been started again. No grade is lost.',
   notWritten: (file: string, why: string) =>
-    `Can't write to ${file} (${why}). Free some disk space. Students keep their work, and it is sent again.`,
+    `Can't write to ${file} (${why}). Free some disk space, or close any program that has the file open. Students keep their work, and it is sent again.`,
 };
 
 const ko: typeof en = {
@@ -19,7 +19,7 @@ const ko: typeof en = {
   kept: (file) => `수업은 ${file} 파일에 보관됩니다. Ctrl+C로 중지하고, 같은 명령으로 다시 시작합니다.`,
   gradingRestarted: '채점이 예기치 않게 중단되어 다시 시작했습니다. 성적은 보존됩니다.',
   notWritten: (file, why) =>
-    `${file} 파일에 쓸 수 없습니다(${why}). 디스크 공간을 확보하십시오. 학생의 작업은 보존되며 다시 전송됩니다.`,
+    `${file} 파일에 쓸 수 없습니다(${why}). 디스크 공간을 확보하거나 이 파일을 열고 있는 프로그램을 닫으십시오. 학생의 작업은 보존되며 다시 전송됩니다.`,
 };
 
 export const serverMessages: Catalog<typeof en> = { en, ko };

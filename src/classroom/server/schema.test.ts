@@ -14,7 +14,7 @@ test('a class of 0.12 keeps its students, results, work and clusters', async () 
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const name of ['class.db', 'class.db-wal'])
     writeFileSync(join(folder, name), gunzipSync(readFileSync(`test/released/0.12.2/killed-${name}.gz`)));
-  const file = await openClassFile(join(folder, 'class.db'));
+  const file = openClassFile(join(folder, 'class.db'));
   onTestFinished(() => file.close());
 
   const store = new ClassStore(file);
@@ -40,15 +40,15 @@ test('a class of 1.2.0 keeps every row, and 1.2.0 refuses it once it has been se
   const folder = mkdtempSync(join(tmpdir(), 'quorate-class-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'class.db'), gunzipSync(readFileSync('test/released/1.2.0/class.db.gz')));
-  const file = await openClassFile(join(folder, 'class.db'));
+  const file = openClassFile(join(folder, 'class.db'));
   onTestFinished(() => file.close());
-  const created = await openClassFile(join(folder, 'new.db'));
+  const created = openClassFile(join(folder, 'new.db'));
   onTestFinished(() => created.close());
 
   const formatOf = (database: typeof file) => Number(database.all('PRAGMA user_version')[0]?.user_version);
   const contents = () =>
     file
-      .all("SELECT name FROM sqlite_schema WHERE type = 'table'")
+      .all("SELECT name FROM sqlite_schema WHERE type = 'table' AND name != 'checksum'")
       .map(({ name }) => file.all(`SELECT * FROM ${name}`));
   const released = { format: formatOf(file), contents: contents() };
   upgradeClass(file);

@@ -1,12 +1,12 @@
 import { HELD_FOR } from '../grades/keys';
-import { type Statement, StorageError } from './atomic-database';
+import { type Statement, StorageError } from './class-file';
 import { ClassFileError } from './class-file-error';
 import { newInvitation, newSecret } from './codes';
 import type { ClassDatabase } from './tables';
 
 /** "QRTC", which tells a class from other SQLite files. */
 export const APPLICATION_ID = 0x51525443;
-export const FORMAT = 4;
+export const FORMAT = 5;
 
 // Long values come last in each row, so that reading the other columns doesn't read them.
 const SINCE_FORMAT_1 = `
@@ -38,8 +38,10 @@ const SINCE_FORMAT_3 = `
   CREATE TABLE earlier_work (lab TEXT NOT NULL, student TEXT NOT NULL, PRIMARY KEY (lab, student));
   PRAGMA user_version = 3;`;
 
-// The tables are the same, but 1.2.0 would hand out an exam's secret, and overlook who may sit.
-const SINCE_FORMAT_4 = 'PRAGMA user_version = 4;';
+// An earlier release would write without updating the checksum. A later format that adds a table must empty this one.
+const SINCE_FORMAT_5 = `
+  CREATE TABLE checksum (rows INTEGER NOT NULL, layout INTEGER NOT NULL);
+  PRAGMA user_version = 5;`;
 
 // Format 1 had one work file and one more recent run for each student. Its ranks counted the test, so they can't be compared.
 const FROM_FORMAT_1 = `
@@ -64,7 +66,7 @@ export function createClass(database: ClassDatabase): void {
     [SINCE_FORMAT_1],
     [SINCE_FORMAT_2],
     [SINCE_FORMAT_3],
-    [SINCE_FORMAT_4],
+    [SINCE_FORMAT_5],
     ['INSERT INTO class VALUES (?, ?)', newSecret(), newInvitation()],
   ]);
 }
@@ -76,8 +78,9 @@ export function upgradeClass(database: ClassDatabase): void {
 
   const toFormat2: Statement[] = format === 1 ? [[SINCE_FORMAT_2], [FROM_FORMAT_1]] : [];
   const toFormat3: Statement[] = format <= 2 ? [[SINCE_FORMAT_3], [FROM_FORMAT_2]] : [];
+  const toFormat4: Statement[] = format <= 3 ? [[FROM_FORMAT_3]] : [];
   try {
-    database.write([...toFormat2, ...toFormat3, [SINCE_FORMAT_4], [FROM_FORMAT_3]]);
+    database.write([...toFormat2, ...toFormat3, ...toFormat4, [SINCE_FORMAT_5]]);
   } catch (error) {
     throw error instanceof StorageError ? new ClassFileError(`can't upgrade the class file: ${error.message}`) : error;
   }

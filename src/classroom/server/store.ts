@@ -11,7 +11,7 @@ import {
   type ReceivedResult,
 } from '../live/protocol';
 import type { RecordIndex } from '../record/parts';
-import type { Statement } from './atomic-database';
+import type { Statement } from './class-file';
 import { digestOf, newInvitation, newSecret, randomCode } from './codes';
 import { ExamLog } from './exams/exam-log';
 import { HeldResultStore } from './exams/held-results';

@@ -1,7 +1,7 @@
 import { ClassError } from '../live/protocol';
-import { type AtomicDatabase, type Statement, StorageError } from './atomic-database';
+import { type ClassFile, type Statement, StorageError } from './class-file';
 
-export type ClassDatabase = Pick<AtomicDatabase, 'all' | 'write'>;
+export type ClassDatabase = Pick<ClassFile, 'all' | 'write'>;
 
 /** After a failed write, a small one may still succeed. So the warning stays for a while. */
 const FAILING_MS = 15_000;
@@ -27,7 +27,7 @@ export class Tables {
     return this.#database.all(sql, values) as Row[];
   }
 
-  /** For what is polled. Each write closes the file, and during an exam, opening it again would delay the students' input. */
+  /** For what is polled. During an exam, reading it each time would delay the students' input. */
   cachedRows<Row>(columns: string, table: string): readonly Row[] {
     const answers = this.#cache.get(table) ?? new Map<string, unknown[]>();
     const rows = answers.get(columns) ?? this.rows(`SELECT ${columns} FROM ${table}`);

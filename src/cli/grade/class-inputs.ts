@@ -5,13 +5,14 @@ import { type GradebookBackup, readGradebookBackup } from '../../classroom/grade
 import type { Entries } from '../../classroom/gradebook/entries';
 import { HISTORY_FILE, readHistoryFile } from '../../classroom/gradebook/history-file';
 import { sittingsWithoutResult } from '../../classroom/grades/sitting-results';
-import { isSqlite, openClassFile } from '../../classroom/server/database';
+import { beginsAsSqlite, openClassFile } from '../../classroom/server/database';
 import { ClassStore } from '../../classroom/server/store';
 import { SYLLABUS_FILE } from '../../course/syllabus/model';
 import { syllabusFilesOf, syllabusOfLink } from '../../course/syllabus/pack';
 import type { Catalogue } from '../../lab/catalogue';
 import type { FileEntry, LabFiles } from '../../lab/format/files';
 import { isZip, zipEntries } from '../../lab/format/zip';
+import type { Language } from '../../text/translated';
 import { labCatalogue } from '../labs';
 import { filesAt } from './inputs';
 import { type ClassSource, classSource } from './server/class-source';
@@ -49,10 +50,14 @@ export function readCourseHistory(name: string): Entries {
 }
 
 /** A gradebook's backup, or the file of a class server that has stopped. Throws GradebookError and CliError. */
-export async function readClass(path: string, catalogue = labCatalogue()): Promise<GradebookBackup> {
+export async function readClass(
+  path: string,
+  catalogue = labCatalogue(),
+  language: Language = 'en',
+): Promise<GradebookBackup> {
   const bytes = readFileSync(path);
-  if (!isSqlite(bytes)) return readGradebookBackup(bytes);
-  const file = await openClassFile(path);
+  if (!beginsAsSqlite(bytes)) return readGradebookBackup(bytes);
+  const file = openClassFile(path, language);
   try {
     const store = new ClassStore(file);
     const received = store.resultsAfter(0, Number.MAX_SAFE_INTEGER);

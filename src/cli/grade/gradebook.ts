@@ -16,6 +16,7 @@ import { labelOf } from '../../engine/class/check-text';
 import type { Catalogue } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
+import type { Language } from '../../text/translated';
 import { labCatalogue } from '../labs';
 import { readClass, readCourseFiles, readCourseHistory } from './class-inputs';
 import { type Grader, gradeAll } from './graders';
@@ -27,13 +28,16 @@ export interface ClassOptions {
   readonly class?: string;
   readonly regrade: boolean;
   readonly limit?: number;
+  readonly language?: Language;
 }
 
 /** Grades each result by its own lab, and makes the class page's gradebook. Throws LabError and GradebookError. */
 export async function gradeClass(options: ClassOptions, added: readonly Submission[], graders: readonly Grader[]) {
   const catalogue = labCatalogue();
   const kept =
-    options.class === undefined ? { entries: [], labs: [], results: [] } : await readClass(options.class, catalogue);
+    options.class === undefined
+      ? { entries: [], labs: [], results: [] }
+      : await readClass(options.class, catalogue, options.language);
   return gradeBackup(kept, options, added, graders, catalogue);
 }
 

@@ -1,6 +1,7 @@
-import sqlite from 'node-sqlite3-wasm';
+import { DatabaseSync } from 'node:sqlite';
 import { classClient } from '../../../src/classroom/live/client';
-import { StorageError } from '../../../src/classroom/server/atomic-database';
+import { Checksum } from '../../../src/classroom/server/checksum';
+import { ClassFile, StorageError } from '../../../src/classroom/server/class-file';
 import { Exams } from '../../../src/classroom/server/exams/exams';
 import type { DrawPaper } from '../../../src/classroom/server/exams/papers/draw-paper';
 import { PaperPool } from '../../../src/classroom/server/exams/papers/paper-pool';
@@ -21,16 +22,14 @@ export class UnreliableClass {
   onServed?: (request: Request, response: Response) => Promise<void>;
   store!: ClassStore;
   #routes!: ReturnType<typeof classRoutes>;
-  readonly #sqlite = new sqlite.Database();
+  readonly #sqlite = new DatabaseSync(':memory:');
+  readonly #file = new ClassFile(this.#sqlite, new Checksum(this.#sqlite));
   readonly #delayed: Request[] = [];
   readonly #database: ClassDatabase = {
-    all: (sql, values) => this.#sqlite.all(sql, values),
+    all: (sql, values) => this.#file.all(sql, values),
     write: (statements) => {
       if (this.fails(0.05)) throw new StorageError('the disk is full');
-      for (const [sql, ...values] of statements) {
-        if (values.length > 0) this.#sqlite.run(sql, values);
-        else this.#sqlite.exec(sql);
-      }
+      this.#file.write(statements);
     },
   };
 

@@ -35,7 +35,7 @@ export const rowsOf = (csv: string) =>
 /** The real routes, class file and grading. No socket is opened. */
 export async function servedClass(grader: Grader, content: Uint8Array | string = '') {
   const path = temporaryFile('class.db', content);
-  const file = await openClassFile(path);
+  const file = openClassFile(path);
   onTestFinished(() => file.close());
   upgradeClass(file);
 

@@ -6,7 +6,7 @@ import { archiveKey } from '../../sittings/archive-keys';
 import { loggedChangeSchema } from '../../sittings/changes';
 import { EXAM_LIMITS, requestId, whole } from '../../sittings/protocol';
 import { type Sitting, sittingSchema } from '../../sittings/sitting';
-import type { Statement } from '../atomic-database';
+import type { Statement } from '../class-file';
 import { digestOf } from '../codes';
 import { parse } from '../requests';
 import type { ClassStore } from '../store';

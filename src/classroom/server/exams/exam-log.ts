@@ -1,6 +1,6 @@
 import { firstSettingsKey } from '../../gradebook/entries';
 import type { LoggedChange } from '../../sittings/changes';
-import type { Statement } from '../atomic-database';
+import type { Statement } from '../class-file';
 import type { Tables } from '../tables';
 
 /** A student had work in a lab when the class file was upgraded to sittings. */

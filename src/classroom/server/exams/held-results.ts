@@ -1,7 +1,7 @@
 import { HELD, HELD_FOR, RECEIVED } from '../../grades/keys';
 import { ClassError, LIMITS } from '../../live/protocol';
 import type { HeldResults } from '../../sittings/overview';
-import type { Statement } from '../atomic-database';
+import type { Statement } from '../class-file';
 import { digestOf } from '../codes';
 import type { Tables } from '../tables';
 

@@ -6,7 +6,7 @@ import { rulesOf } from '../../sittings/changes';
 import type { DrawingProgress } from '../../sittings/overview';
 import type { Opening, SittingWork, StartRefusal } from '../../sittings/protocol';
 import { endOf, type Sitting } from '../../sittings/sitting';
-import type { Statement } from '../atomic-database';
+import type { Statement } from '../class-file';
 import { randomCode } from '../codes';
 import type { ClassStore } from '../store';
 import { withOpenedBranch } from './branching';

@@ -1,7 +1,7 @@
 import { ClassError } from '../../live/protocol';
 import { EXAM_LIMITS, type Input, type InputReceipt, type Paper, type SittingWork } from '../../sittings/protocol';
 import { countedVersion, endOf, isSuperseded, type Sitting, stateOf, type Version } from '../../sittings/sitting';
-import type { Statement } from '../atomic-database';
+import type { Statement } from '../class-file';
 import type { Tables } from '../tables';
 import { withLateFinish, withResumedBranch } from './branching';
 

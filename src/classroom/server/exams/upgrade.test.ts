@@ -21,7 +21,7 @@ test('a class of 1.1.0 keeps its contents, and an exam that was running there st
   const folder = mkdtempSync(join(tmpdir(), 'quorate-class-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'class.db'), gunzipSync(released('class.db.gz')));
-  const file = await openClassFile(join(folder, 'class.db'));
+  const file = openClassFile(join(folder, 'class.db'));
   onTestFinished(() => file.close());
 
   const store = new ClassStore(file);

@@ -47,7 +47,7 @@ async function browserOf(secret: string) {
 /** A class server, behind a proxy that refuses the entry `tooLarge`. */
 async function serveClass(tooLarge?: string) {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-class-'));
-  const file = await openClassFile(join(folder, 'class.db'));
+  const file = openClassFile(join(folder, 'class.db'));
   onTestFinished(() => {
     vi.useRealTimers();
     vi.unstubAllGlobals();

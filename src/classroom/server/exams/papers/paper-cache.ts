@@ -1,7 +1,8 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { recover } from '../../../../kernel/expected-errors';
 import type { LabFiles } from '../../../../lab/format/files';
+import { replaceFile } from '../../replace-file';
 
 const EXTENSION = '.paper';
 
@@ -39,7 +40,7 @@ export class PaperCache {
     this.#papers.set(name, files);
     this.#inFolder((folder) => {
       mkdirSync(folder, { recursive: true, mode: 0o700 });
-      writeFileSync(join(folder, name + EXTENSION), JSON.stringify(files));
+      replaceFile(join(folder, name + EXTENSION), JSON.stringify(files));
       this.#papers.set(name, null);
     });
   }
