@@ -111,7 +111,8 @@ function tablesIn(bytes: Uint8Array): Table[] {
       return { rows: data, hasOpenQuote: errors.some(({ code }) => code === 'MissingQuotes') };
     });
   } catch (error) {
-    throw error instanceof LabError || error instanceof XmlError ? new GradebookError('unreadable') : error;
+    if (error instanceof LabError) throw new GradebookError('damagedRoster');
+    throw error instanceof XmlError ? new GradebookError('unreadable') : error;
   }
 }
 

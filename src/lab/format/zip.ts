@@ -1,3 +1,4 @@
+import CRC32 from 'crc-32';
 import { Inflate, strFromU8 } from 'fflate';
 import { decodeText, EncodingError } from '../../text/decode';
 import { FILES } from './mistakes';
@@ -6,6 +7,7 @@ import { LabError, problemIn } from './problem';
 /**
  * Reads a zip by its central directory. fflate's `unzipSync` can't stop an entry that unpacks to more than it declares, and its
  * streaming `Unzip` takes the headers of a zip inside an entry, such as a .docx, for those of the outer one.
+ * Neither checks a CRC. No CRC covers the names or the directory, so those are compared with the zip's other records of them.
  */
 
 export interface ZipEntry {
@@ -28,7 +30,9 @@ const IN_ZIP64 = 0xffffffff;
 /** Data may expand a thousandfold, so it is unpacked in small steps. */
 const CHUNK_BYTES = 4096;
 
-export const isZip = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] ?? 9) < 9;
+/** Also true of one that was cut short within its signature. */
+export const isZip = ([first, second = 0x4b, third = 0]: Uint8Array): boolean =>
+  first === 0x50 && second === 0x4b && third < 9;
 
 /** `name` identifies the zip in error messages. Throws LabError. */
 export function zipEntries(bytes: Uint8Array, name: string): ZipEntry[] {
@@ -48,7 +52,7 @@ export function zipEntries(bytes: Uint8Array, name: string): ZipEntry[] {
   const entries: ZipEntry[] = [];
   while (entries.length < count) {
     if (number(at, 4) !== SIGNATURES.entry) throw damaged();
-    const [isEncrypted, method] = [number(at + 8, 2) & 1, number(at + 10, 2)];
+    const [isEncrypted, method, crc] = [number(at + 8, 2) & 1, number(at + 10, 2), number(at + 16, 4)];
     const extra = at + 46 + number(at + 28, 2);
     const extraEnd = extra + number(at + 30, 2);
     const fieldAt = (id: number) => {
@@ -62,17 +66,23 @@ export function zipEntries(bytes: Uint8Array, name: string): ZipEntry[] {
     const [size = 0, packed = 0, header = 0] = [24, 20, 42].map((field) =>
       number(at + field, 4) === IN_ZIP64 ? number(zip64 + 4 + 8 * wide++, 8) : number(at + field, 4),
     );
+    const path = slice(at + 46, extra - at - 46);
+    const localPath = slice(header + 30, number(header + 26, 2));
+    if (number(header, 4) !== SIGNATURES.local || path.join() !== localPath.join()) throw damaged();
+
     const read: ZipEntry['read'] = (bunzip) => {
-      if (number(header, 4) !== SIGNATURES.local || isEncrypted) throw damaged();
+      if (isEncrypted) throw damaged();
       const data = slice(header + 30 + number(header + 26, 2) + number(header + 28, 2), packed);
       const other = method === BZIP2 ? bunzip : undefined;
       const content = method === STORED ? data : method === DEFLATED ? inflated(data, size) : other?.(data);
-      if (content?.length !== size) throw damaged();
+      if (content?.length !== size || CRC32.buf(content) >>> 0 !== crc) throw damaged();
       return content;
     };
-    entries.push({ path: pathOf(slice(at + 46, extra - at - 46)), size, time, read });
+    entries.push({ path: pathOf(path), size, time, read });
     at = extraEnd + number(at + 32, 2);
   }
+  // Otherwise the count is wrong, or this is the end of a zip inside one that was cut short.
+  if (at !== (end64 ?? end)) throw damaged();
   return entries;
 }
 
