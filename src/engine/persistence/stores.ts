@@ -1,4 +1,5 @@
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import type { DBSchema } from 'idb';
+import { connectDatabase } from './connection';
 import type { StoredData, WorldStore } from './world-store';
 
 interface Database extends DBSchema {
@@ -7,27 +8,7 @@ interface Database extends DBSchema {
 
 /** A store in IndexedDB. Every method rejects if the browser denies storage. */
 export function indexedDbStore(name = 'quorate'): WorldStore {
-  let opened: Promise<IDBPDatabase<Database>> | null = null;
-  const close = () => {
-    opened = null;
-  };
-  /** Opens the database on demand, since a browser may close it at any time. */
-  const use = async <R>(operation: (database: IDBPDatabase<Database>) => Promise<R>): Promise<R> => {
-    opened ??= openDB<Database>(name, 1, {
-      upgrade: (database) => void database.createObjectStore('worlds'),
-      blocking: (_version, _blocked, event) => {
-        (event.target as IDBDatabase).close();
-        close();
-      },
-      terminated: close,
-    });
-    try {
-      return await operation(await opened);
-    } catch (error) {
-      close();
-      throw error;
-    }
-  };
+  const use = connectDatabase<Database>(name, 'worlds');
   const read: WorldStore['read'] = (key) =>
     use(async (database) => ((await database.get('worlds', key)) as StoredData[typeof key] | undefined) ?? null);
   // Opening is slow, so it starts now. The first read tries again, and reports a failure.

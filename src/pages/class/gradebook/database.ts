@@ -1,6 +1,7 @@
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import type { DBSchema } from 'idb';
 import type { ResultCursor } from '../../../classroom/live/result-cursor';
 import type { Submission } from '../../../classroom/roster/submissions';
+import { connectDatabase } from '../../../engine/persistence/connection';
 import type { Grading } from '../checkers';
 import { DATABASE } from '../live/secret';
 
@@ -36,13 +37,7 @@ interface Schema extends DBSchema {
   records: { key: string; value: StoredRecord };
 }
 
-/** A browser may close a connection at any time, so each access has its own. Rejects if storage is refused. */
-async function withDatabase<R>(access: (database: IDBPDatabase<Schema>) => Promise<R>): Promise<R> {
-  const database = await openDB<Schema>(DATABASE, 1, {
-    upgrade: (created) => void created.createObjectStore('records'),
-  });
-  return access(database).finally(() => database.close());
-}
+const withDatabase = connectDatabase<Schema>(DATABASE, 'records');
 
 export const readRecords = (): Promise<Changes> =>
   withDatabase(async (database) => {

@@ -10,7 +10,7 @@ const NOT_IN_BROWSER = ['quorate.result'];
 
 const NAMES = [
   /['"`](quorate\.[\w.-]+)/g,
-  /(?:openDB(?:<\w+>)?|Storage\.(?:setItem|write))\(\s*['"`]([\w.-]+)/g,
+  /(?:(?:openDB|connectDatabase)(?:<\w+>)?|Storage\.(?:setItem|write))\(\s*['"`]([\w.-]+)/g,
   /DATABASE = .*'([\w-]+)';/g,
 ];
 
@@ -28,7 +28,8 @@ test('every key and database in the sources is declared', () => {
   expect(sources.flatMap(undeclaredIn)).toEqual([]);
 });
 
-test.each(["const KEY = 'quorate.new';", "openDB<Schema>('notes', 1)", "localStorage.setItem('seen', text)"])(
-  '%s would be noticed',
-  (source) => expect(undeclaredIn(source)).toHaveLength(1),
-);
+test.each([
+  "const KEY = 'quorate.new';",
+  "connectDatabase<Schema>('notes', 'items')",
+  "localStorage.setItem('seen', text)",
+])('%s would be noticed', (source) => expect(undeclaredIn(source)).toHaveLength(1));

@@ -1,6 +1,6 @@
-import { openDB } from 'idb';
 import { create } from 'zustand';
 import type { Syllabus } from '../../../course/syllabus/model';
+import { connectDatabase } from '../../../engine/persistence/connection';
 import { toolSetOf } from '../../../kernel/tool-set';
 import type { LabFiles } from '../../../lab/format/files';
 import { LabError, type Problem } from '../../../lab/format/problem';
@@ -22,17 +22,14 @@ export const useSyllabus = create<State>()(() => ({ isSaved: true, problems: [] 
 const [STORE, KEY] = ['syllabus', 'files'];
 
 /** With its labs, a course may be too large for local storage. */
-const database = async () =>
-  openDB('quorate-syllabus', 1, { upgrade: (created) => void created.createObjectStore(STORE) });
+const withDatabase = connectDatabase('quorate-syllabus', STORE);
 
 /** Returns whether the browser allowed it. */
 const store = (files: LabFiles | null): Promise<boolean> =>
-  database()
-    .then((opened) => opened.put(STORE, files, KEY))
-    .then(
-      () => true,
-      () => false,
-    );
+  withDatabase((database) => database.put(STORE, files, KEY)).then(
+    () => true,
+    () => false,
+  );
 
 async function read(files: LabFiles | Promise<LabFiles>): Promise<Syllabus | null> {
   try {
@@ -49,8 +46,7 @@ async function read(files: LabFiles | Promise<LabFiles>): Promise<Syllabus | nul
   }
 }
 
-const loaded = database()
-  .then((opened): Promise<LabFiles | null | undefined> => opened.get(STORE, KEY))
+const loaded = withDatabase((database): Promise<LabFiles | null | undefined> => database.get(STORE, KEY))
   .catch(() => null)
   .then(async (files) => useSyllabus.setState({ syllabus: files ? await read(files) : null }));
 

@@ -1,4 +1,5 @@
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import type { DBSchema } from 'idb';
+import { connectDatabase } from '../../../engine/persistence/connection';
 import type { LabFiles } from '../../../lab/format/files';
 import type { ScenarioSteps } from '../scenario/steps';
 
@@ -25,13 +26,7 @@ interface Database extends DBSchema {
 
 export const newKey = (): string => crypto.getRandomValues(new BigUint64Array(1))[0]?.toString(36) ?? '';
 
-/** Opens the database for each operation, because the browser may close an idle connection. */
-async function withDatabase<R>(operation: (database: IDBPDatabase<Database>) => Promise<R>): Promise<R> {
-  const database = await openDB<Database>('quorate-studio', 1, {
-    upgrade: (fresh) => void fresh.createObjectStore('drafts', { keyPath: 'key' }),
-  });
-  return operation(database).finally(() => database.close());
-}
+const withDatabase = connectDatabase<Database>('quorate-studio', 'drafts', { keyPath: 'key' });
 
 /** The drafts stored in this browser. Every method rejects if storage is unavailable. */
 export const draftStore = {

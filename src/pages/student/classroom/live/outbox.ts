@@ -1,18 +1,14 @@
-import { type IDBPDatabase, openDB } from 'idb';
+import type { IDBPDatabase } from 'idb';
 import { create } from 'zustand';
 import { Outbox, type Unsent } from '../../../../classroom/record/outbox';
+import { connectDatabase } from '../../../../engine/persistence/connection';
 
 const STORE = 'results';
 
-async function withDatabase<R>(access: (database: IDBPDatabase) => Promise<R>): Promise<R | undefined> {
-  try {
-    const database = await openDB('quorate-outbox', 1, { upgrade: (created) => void created.createObjectStore(STORE) });
-    return await access(database).finally(() => database.close());
-  } catch {
-    // The status line already says that nothing can be saved.
-    return undefined;
-  }
-}
+const connection = connectDatabase('quorate-outbox', STORE);
+
+/** A failure is ignored, because the status line already says that nothing can be saved. */
+const withDatabase = <R>(access: (database: IDBPDatabase) => Promise<R>) => connection(access).catch(() => undefined);
 
 export const useOutbox = create<{ unsent: readonly Unsent[] }>()(() => ({ unsent: [] }));
 
