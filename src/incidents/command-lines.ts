@@ -44,14 +44,3 @@ export function withoutArguments(text: string, names: ReadonlySet<string>): stri
   });
   return text.slice(0, start) + masked;
 }
-
-/** A word of a message or a program's name, such as `Could`, `LUN`, `StorageObject` or `pacemaker-fenced`. */
-const PLAIN_WORD = /^(?:[A-Z]?[a-z]+|[A-Z]+|(?:[A-Z][a-z]{2,})+)(?:[-_.'/](?:[a-z]+|[A-Z]+))*$/;
-
-/** Masks each word that could be a password or a token: all but plain words, names, addresses, system paths and small numbers. */
-export function withoutOddWords(text: string, names: ReadonlySet<string>): string {
-  return text.replace(/[^\s"`()[\]=,;]+/g, (word) => {
-    const value = word.replace(/^['-]{1,3}|['.:!?]{1,4}$/g, '');
-    return PLAIN_WORD.test(value) || names.has(value) || HARMLESS.test(value) ? word : word.replace(value, MASK);
-  });
-}

@@ -1,9 +1,10 @@
 /** The parameters whose values may stand in a report that is passed on. Any other value is withheld. */
 
-import { withoutArguments, withoutOddWords } from './command-lines';
+import { withoutArguments } from './command-lines';
+import { withKnownWords } from './known-words';
 import { detached } from './logs/log-file';
 import { MASK } from './secrets';
-import type { SettingChange, StoryEvent } from './story/events';
+import type { FailedOperation, SettingChange, StoryEvent } from './story/events';
 
 const HARMLESS = new Set(
   `target-role is-managed maintenance priority critical resource-stickiness migration-threshold failure-timeout multiple-active
@@ -38,10 +39,12 @@ export function pairsIn(texts: Iterable<string>): Set<string> {
 export class Withholder {
   readonly #values: string[];
   readonly #names: ReadonlySet<string>;
+  readonly #quotations: string[];
 
-  /** `names` are those of the nodes and resources, which a value may equal. */
-  constructor(pairs: ReadonlySet<string>, names: ReadonlySet<string>) {
+  /** `names` are those of the nodes and resources, which a value may equal. `quotations` are those of `Secrets`. */
+  constructor(pairs: ReadonlySet<string>, names: ReadonlySet<string>, quotations: Iterable<string>) {
     this.#names = names;
+    this.#quotations = [...quotations].sort((a, b) => b.length - a.length);
     const values = [...pairs].flatMap((pair) => {
       const [name = '', value = ''] = [/\sname=(["'])(.*?)\1/, /\svalue=(["'])(.*?)\1/].map((at) => at.exec(pair)?.[2]);
       const isOwn = /^(fail-count-|last-failure-|shutdown$|#)/.test(name) || /^(true|false|none)$/i.test(value);
@@ -52,19 +55,23 @@ export class Withholder {
     this.#values = [...new Set(values)].slice(0, VALUES_MAX).sort((a, b) => b.length - a.length);
   }
 
-  /** For words that are not Quorate's own, such as an agent's, which may quote a value. */
+  /** For a sentence of Quorate's own about the configuration, which may name a value. */
   text(text: string): string {
     return this.#values.reduce((masked, value) => masked.replaceAll(value, MASK), text);
   }
 
-  /** For what an agent printed, which may also quote a command line. */
+  /** For what a program printed or logged. */
   quoted(text: string): string {
-    return withoutArguments(this.text(text), this.#names);
+    return withKnownWords(withoutArguments(this.text(text), this.#names), this.#names);
   }
 
-  /** For a line of any program, where a secret may stand without any sign. */
-  line(text: string): string {
-    return withoutOddWords(this.quoted(text), this.#names);
+  /** For any sentence of Quorate's own, since many of them repeat an agent's reason. */
+  sentence(text: string): string {
+    return this.#quotations.reduce(
+      (masked, quotation) =>
+        masked.includes(quotation) ? masked.replaceAll(quotation, () => this.quoted(quotation)) : masked,
+      text,
+    );
   }
 
   event(event: StoryEvent): StoryEvent {
@@ -74,11 +81,14 @@ export class Withholder {
       case 'attribute':
         return this.#change(event);
       case 'failure':
-        return { ...event, reason: this.quoted(event.reason) };
+        return this.#failure(event);
+      case 'daemon':
+        return { ...event, daemon: this.quoted(event.daemon), how: this.quoted(event.how) };
       case 'fencing':
         return {
           ...event,
-          failure: event.failure && { ...event.failure, reason: this.quoted(event.failure.reason) },
+          about: event.about && this.quoted(event.about),
+          failure: event.failure && this.#failure(event.failure),
           error: event.error && this.quoted(event.error),
           devices: event.devices.map((device) => ({ ...device, error: device.error && this.quoted(device.error) })),
         };
@@ -87,10 +97,21 @@ export class Withholder {
     }
   }
 
+  #failure<Failure extends FailedOperation>(failure: Failure): Failure {
+    const { result, expected, reason } = failure;
+    return {
+      ...failure,
+      result: this.quoted(result),
+      expected: expected && this.quoted(expected),
+      reason: this.quoted(reason),
+    };
+  }
+
   #change<Change extends SettingChange>(change: Change): Change {
     const { parameter, before, after } = change;
     const shown = (value: string | null) =>
-      value && (parameter === null ? this.text(value) : isHarmless(parameter) ? value : MASK);
+      value &&
+      (parameter === null ? withKnownWords(this.text(value), this.#names) : isHarmless(parameter) ? value : MASK);
     return { ...change, before: shown(before), after: shown(after) };
   }
 }

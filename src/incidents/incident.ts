@@ -10,11 +10,11 @@ import { findingsOf } from './account/findings';
 import { lineAccount } from './account/line-account';
 import { markdownOf } from './account/markdown';
 import type { Outage } from './account/outage';
-import { type Statement, statement } from './account/statement';
 import { type Findings, summaryOf } from './account/summary';
 import type { Source } from './evidence/source';
 import type { GivenFile } from './files/unpack';
 import { Withholder } from './harmless';
+import { componentOf } from './logs/components';
 import type { LogLine } from './logs/parse';
 import { clusterOption } from './newer-cib';
 import { type Notice, printable } from './problems';
@@ -43,7 +43,7 @@ export interface Story {
   /** The paths of the files that were not understood or could not be read. */
   readonly unread: readonly string[];
   readonly summary: readonly CitedSection[];
-  /** The summary in Markdown, with only those values of parameters that are known to be harmless. */
+  /** The summary in Markdown, with only those values and quoted words that are known to be harmless. */
   readonly report: Translated;
   /** Where to begin reading; null if nothing went wrong. */
   readonly turningPoint: ToldEvent | null;
@@ -135,30 +135,34 @@ export async function openIncident(
   const nodes = [...new Set([...viewed, ...listed])].map(printable);
 
   const names = new Set([
-    ...nodes,
-    ...nodes.map(storyMessages.en.node),
+    ...[...nodes, ...facts.nodes].flatMap((node) => [node, storyMessages.en.node(node)]),
     ...narrator.sightings.kinds.keys(),
+    ...[...new Set(merged.lines.map(({ daemon }) => daemon))].filter((daemon) => componentOf(daemon)),
+    ...findings.runs.map(({ resource }) => resource),
     ...findings.outages.map(({ resource }) => resource),
   ]);
-  const withholder = new Withholder(reading.pairs, names);
-  const withheld = (told: Statement): Statement => ({
+  const withholder = new Withholder(reading.pairs, names, secrets.quotations);
+  const withheld = <Told extends { readonly text: Translated }>(told: Told): Told => ({
     ...told,
-    text: statement(({ language }) => withholder.text(told.text[language])).text,
+    text: inBoth((language) => withholder.text(withholder.sentence(told.text[language]))),
   });
-  const quoted = (text: string) => withholder.quoted(secrets.mask(text));
   const passedOn = sectionsOf(
     {
       ...findings,
       review: findings.review.map(withheld),
-      ...lineAccount(reading, findings, quoted, (text) => withholder.line(secrets.mask(text))),
+      ...lineAccount(reading, findings, (text) => withholder.quoted(secrets.mask(text))),
     },
     (event) => tell(withholder.event(event)),
-  );
+  ).map((section) => ({
+    ...section,
+    statements: section.statements.map((told) => ({
+      ...told,
+      text: inBoth((language) => withholder.sentence(told.text[language])),
+    })),
+  }));
   const about = [nodes.map(storyMessages.en.node).join(', '), version && `Pacemaker ${version}`, dates.join(' – ')];
   // A parser's complaint may quote the file.
-  const notes = notices.map((each) =>
-    each.kind === 'skipped' ? { ...each, text: withheld({ ...each, time: null, sources: [] }).text } : each,
-  );
+  const notes = notices.map((each) => (each.kind === 'skipped' || each.kind === 'invalid' ? withheld(each) : each));
   const report = markdownOf(
     { cluster, facts: about.flatMap((each) => each || []), zone: zoneText(zone), notices: notes },
     passedOn,

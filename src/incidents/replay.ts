@@ -55,7 +55,7 @@ export function replay(
       const index = found.steps.length;
       const hasStatus = !input.isSnapshot || input.hasStatus;
       note('newer', newer);
-      note('invalid', problem);
+      note('invalid', problem && secrets.quote(problem));
       narrator.add(index, time, result, hasStatus);
       history.add(index, time, result.cluster);
       const { dc, decisions, fencing, isSnapshot } = step;

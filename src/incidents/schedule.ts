@@ -50,8 +50,8 @@ export function schedule(input: Input, secrets: Secrets): Scheduled {
 function refusalFor(error: unknown, path: string, secrets: Secrets): IncidentError {
   if (error instanceof IncidentError) return error;
   if (error instanceof XmlError)
-    return new IncidentError('bad-xml', path, secrets.mask(`line ${error.line}: ${error.message.trim()}`));
-  return new IncidentError('internal', path, secrets.mask(String(error)));
+    return new IncidentError('bad-xml', path, secrets.quote(`line ${error.line}: ${error.message.trim()}`));
+  return new IncidentError('internal', path, secrets.quote(String(error)));
 }
 
 /** Editing a file before it is shared often makes two ids alike. The schema is not checked, since a newer one may allow more. */
@@ -86,7 +86,8 @@ function danglingReference(cib: Element): string | null {
 function makePresentable(cib: Element, secrets: Secrets): void {
   for (const { attributes } of walk(cib))
     for (const [name, value] of Object.entries(attributes))
-      if (name !== 'value') setEntry(attributes, name, name === 'exit-reason' ? secrets.mask(value) : printable(value));
+      if (name !== 'value')
+        setEntry(attributes, name, name === 'exit-reason' ? secrets.quote(value) : printable(value));
 }
 
 /** Without a status, the scheduler would only want to fence every node. */

@@ -97,6 +97,8 @@ export class Secrets {
   /** The parameters that agents declare private. */
   readonly #names = new Set<string>();
   readonly #values: RegExp | null;
+  /** What `quote` has returned. A report that is passed on masks these further, wherever they stand. */
+  readonly quotations = new Set<string>();
 
   /** `texts` are the CIBs and logs, whose `nvpair`s give the values. */
   constructor(texts: Iterable<string>) {
@@ -137,6 +139,13 @@ export class Secrets {
     // An alert's recipient may be an address that grants access, and a string of options has no program to tell them by.
     const cut = name === 'recipient' ? value.replace(/(:\/\/[^/]+\/).+/, `$1${MASK}`) : value;
     return this.mask(cut.replace(SECRET_OPTION, `$1${MASK}`));
+  }
+
+  /** Masks a program's own words, which sentences may then repeat. */
+  quote(text: string): string {
+    const masked = this.mask(text);
+    this.quotations.add(masked);
+    return masked;
   }
 
   /** Text from the files as it may be shown: masked, and without control characters. */

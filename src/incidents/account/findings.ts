@@ -148,7 +148,7 @@ export function findingsOf(
     showsOutages,
     isExcerpt,
     runs: gathered.runs,
-    ...lineAccount(reading, { events, runs: gathered.runs, splitBrains }, mask, mask),
+    ...lineAccount(reading, { events, runs: gathered.runs, splitBrains }, mask),
     isFromLogs,
     durationsOf: (episode) => durationsOf(episode, gathered.runs, facts),
     lossBefore: (fencing) => lossBefore(fencing, facts),

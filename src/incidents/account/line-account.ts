@@ -54,8 +54,7 @@ type Happenings = {
   readonly splitBrains: readonly SplitBrain[];
 };
 
-/** `quote` masks what agents printed, and `quoteLine` whole lines. */
-export function lineAccount(reading: Reading, happenings: Happenings, quote: Quote, quoteLine: Quote): LineAccount {
+export function lineAccount(reading: Reading, happenings: Happenings, quote: Quote): LineAccount {
   const { facts } = reading;
   const { events, runs, splitBrains } = happenings;
   const { given, timeless, excerpt, isShort } = linesToTell(reading, events);
@@ -81,7 +80,7 @@ export function lineAccount(reading: Reading, happenings: Happenings, quote: Quo
   const grave = byGravity(linesOf(['grave']));
   const ending = endAndLead(notable.filter((line) => !isRedundant(line)));
   const opening = ending?.some((line) => grave.includes(line)) ? ending : null;
-  const gravest = quotedLines(grave, quoteLine, opening);
+  const gravest = quotedLines(grave, quote, opening);
 
   const fullness = fullnessOf(told.length + gravest.length, hasTrouble);
   const unusual = byGravity(linesOf(SELECTIONS[fullness].unusual));
@@ -92,7 +91,7 @@ export function lineAccount(reading: Reading, happenings: Happenings, quote: Quo
   // A long list of resource states would distract from the trouble that the events tell.
   const shownStatus = hasTrouble && status.length > STATUS_MAX ? [] : abridged(status, STATUS_MAX);
   // If the timed lines were classified, `gravest` has the unrecognised ones, so their own section only counts them.
-  const quoteExamples = given.length > timeless.length ? null : quoteLine;
+  const quoteExamples = given.length > timeless.length ? null : quote;
   const understood = new Set([...explained, ...splitBrains.flatMap(({ sources }) => sources)]);
 
   return {
@@ -100,13 +99,13 @@ export function lineAccount(reading: Reading, happenings: Happenings, quote: Quo
     gravest,
     signs,
     meaning,
-    unusual: quotedLines(unusual, quoteLine, null, fullness === 'empty' ? QUOTED_MAX : UNUSUAL_MAX),
+    unusual: quotedLines(unusual, quote, null, fullness === 'empty' ? QUOTED_MAX : UNUSUAL_MAX),
     untimed,
     lines: [
       ...(fullness === 'empty' ? remarkOnLackOfErrors(given) : []),
       ...others,
       ...shownStatus,
-      ...quotedLines(linesOf(SELECTIONS[fullness].ordinary), quoteLine),
+      ...quotedLines(linesOf(SELECTIONS[fullness].ordinary), quote),
     ],
     unrecognised: unrecognisedLines(facts, events, quoteExamples, understood),
     next: needsClusterLog ? [statement(({ language }) => lineMessages[language].fetchCluster)] : next,

@@ -30,7 +30,7 @@ function ofResource(stated: Stated, line: LogLine, { t, language, nodes }: Words
           operation: task,
           resource,
           node: where,
-          result,
+          result: quote(result),
           reason: quote(reason),
           timedOut: false,
           timeoutMs: null,
@@ -60,7 +60,9 @@ function ofResource(stated: Stated, line: LogLine, { t, language, nodes }: Words
     case 'threshold':
       return story.threshold(stated.resource, where, 0);
     case 'action':
-      return own[stated.isBlocked ? 'blocked' : 'planned'](`${stated.verb} ${stated.instance} (${stated.details})`);
+      return own[stated.isBlocked ? 'blocked' : 'planned'](
+        `${stated.verb} ${stated.instance} (${quote(stated.details)})`,
+      );
     default:
       return null;
   }
@@ -127,7 +129,7 @@ function ofNode(stated: Stated, line: LogLine, { t, language, nodes }: Words, qu
     case 'shutdown':
       return story.nodeChange.shutdown(node, '');
     case 'daemon':
-      return story.daemon(witness, stated.daemon, stated.how);
+      return story.daemon(witness, quote(stated.daemon), quote(stated.how));
     default:
       return null;
   }

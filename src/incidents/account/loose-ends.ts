@@ -58,7 +58,7 @@ function alike<Each extends Fact>(
 }
 
 /** The part of an unknown line that can be understood. */
-function systemErrors({ unrecognised }: LogFacts) {
+function systemErrors({ unrecognised }: LogFacts, quote: Quote) {
   const lines = unrecognised.filter(
     (line) => line.daemon && !line.isUnstamped && systemErrorIn(line) && !ROUTINE.test(line.text),
   );
@@ -66,7 +66,7 @@ function systemErrors({ unrecognised }: LogFacts) {
     .slice(0, SHOWN_MAX)
     .map((same) =>
       counted(same, ({ language, nodes }) =>
-        lineMessages[language].systemError(same[0].daemon, nodes([same[0].node]), systemErrorIn(same[0]) ?? ''),
+        lineMessages[language].systemError(quote(same[0].daemon), nodes([same[0].node]), systemErrorIn(same[0]) ?? ''),
       ),
     );
 }
@@ -102,7 +102,7 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
   const lastMembership = facts.of('ring', 'members', 'formed', 'failed', 'peer', 'quorum').at(-1)?.time ?? 0;
   return [
     ...untoldMemberships(facts, events),
-    ...systemErrors(facts),
+    ...systemErrors(facts, quote),
     ...alike(
       facts.of('sync-left').filter((fact) => !isFollowed(fact)),
       ({ witness, ids }) => `${witness} ${ids}`,
@@ -126,6 +126,7 @@ export function otherSigns(facts: LogFacts, events: readonly StoryEvent[], quote
         const failure = {
           ...fact,
           operation: fact.task,
+          result: quote(fact.result),
           reason: quote(fact.reason),
           timedOut: false,
           timeoutMs: null,

@@ -169,7 +169,7 @@ const en = {
   notes: 'Notes',
   title: (cluster: string) => `Incident report${cluster && `: ${cluster}`}`,
   withheld:
-    'Written by Quorate from the cluster’s files. The value of a parameter is shown only if it is known to be harmless.',
+    'Written by Quorate from the cluster’s files. The value of a parameter, or a quoted word, is shown only if it is known to be harmless.',
   timesIn: (zone: string) => `times in ${zone}`,
 };
 
@@ -333,7 +333,8 @@ const ko: typeof en = {
   evidence: '근거',
   notes: '참고',
   title: (cluster) => `장애 보고서${cluster && `: ${cluster}`}`,
-  withheld: 'Quorate가 클러스터의 파일로 작성했습니다. 파라미터의 값은 무해하다고 알려진 것만 표시합니다.',
+  withheld:
+    'Quorate가 클러스터의 파일로 작성했습니다. 파라미터의 값과 인용한 단어는 무해하다고 알려진 것만 표시합니다.',
   timesIn: (zone) => `시각은 ${zone} 기준`,
 };
 

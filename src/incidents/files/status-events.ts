@@ -38,9 +38,9 @@ export function failureEvent(failure: Fields, sources: Source[], { time, zone, s
     operation: task === 'monitor' && interval === '0' ? 'probe' : task,
     timedOut,
     timeoutMs: (timedOut && Math.round(Number(failure.exec) / 1000) * 1000) || null,
-    result,
+    result: secrets.quote(result),
     expected: task === 'monitor' && result === 'ok' ? 'promoted' : null,
-    reason: secrets.mask(failure.exitreason ?? ''),
+    reason: secrets.quote(failure.exitreason ?? ''),
     sources,
   };
 }
@@ -59,7 +59,7 @@ export function fencingEvent(fencing: Fields, sources: Source[], { time, zone, s
     by: isDone ? (delegate ?? null) : null,
     doneAt: isDone ? at : null,
     failedAttempts: Number(hasFailed),
-    error: hasFailed ? secrets.mask(fencing['exit-reason'] ?? '') : null,
+    error: hasFailed ? secrets.quote(fencing['exit-reason'] ?? '') : null,
     sources,
   };
 }

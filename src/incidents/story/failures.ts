@@ -18,9 +18,9 @@ export function failureEvents(runs: readonly Run[], secrets: Secrets): FailureEv
     const outcome = {
       timedOut: result.startsWith('Timed Out'),
       timeoutMs,
-      result,
-      expected,
-      reason: secrets.mask(reason),
+      result: secrets.quote(result),
+      expected: expected && secrets.quote(expected),
+      reason: secrets.quote(reason),
     };
     return { kind: 'failure', time, resource, node, operation: task, ...outcome, sources };
   });

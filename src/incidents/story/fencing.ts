@@ -147,7 +147,7 @@ class FencingTracker {
     event.error =
       this.#agentError(event.time, time + 1_000) ??
       (reports.get(reporter) === 1 ? event.error : null) ??
-      this.#sources.secrets.mask(result);
+      this.#sources.secrets.quote(result);
     if (event.cause === 'client') this.#open.delete(event);
   }
 
@@ -228,7 +228,7 @@ class FencingTracker {
     const error = printed.findLast(
       ({ text, witness }) => !text.includes('usage') && text !== '' && witness === (node ?? witness),
     );
-    return error ? this.#sources.secrets.mask(error.text) : null;
+    return error ? this.#sources.secrets.quote(error.text) : null;
   }
 
   #failureBehind({ node, cause, about, time }: FencingEvent): FailedOperation | null {

@@ -170,11 +170,11 @@ describe('why', () => {
 });
 
 test.each([
-  ['dbtool -z Tulip4 --host 10.0.0.1 failed', 'dbtool -z **** --host 10.0.0.1 failed'],
-  ['dbtool -zTulip4 --as=Tulip4', 'dbtool -z**** --as=****'],
-  ["'vault-open admin Tulip4' returned 1", "'vault-open **** ****' returned 1"],
+  ['dbtool -z Tulip4 --host 10.0.0.1 failed', '**** -z **** --host 10.0.0.1 failed'],
+  ['dbtool -zTulip4 --as=Tulip4', '**** -z**** --as=****'],
+  ["'vault-open admin Tulip4' returned 1", "'**** **** ****' returned 1"],
   ['/opt/bin/open Tulip4 webserver', '/opt/bin/open **** webserver'],
-  ['no answer from mqctl login Tulip4', 'no answer from mqctl **** ****'],
+  ['no answer from mqctl login Tulip4', 'no answer from **** **** ****'],
   ['unlock admin Tulip4 failed', 'unlock **** **** failed'],
   ['Could not run unlock Tulip4', 'Could not run unlock ****'],
   ['lookup of the profile failed', 'lookup of the profile failed'],

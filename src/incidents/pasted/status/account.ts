@@ -78,7 +78,7 @@ export function monitorStatusOf(
   const hasNoDc = newest.dc === 'NONE';
   const isStarting = hasNoDc && !newest.nodes.some(({ isOnline }) => isOnline);
   const resources = isStarting ? [] : resourcesOf(newest, [...recorded, ...newest.failCounts]);
-  const warnings = newest.warnings.map(({ text }) => say((t) => t.warning(secrets.mask(text))));
+  const warnings = newest.warnings.map(({ text }) => say((t) => t.warning(secrets.quote(text))));
   const state = {
     time,
     dc: hasNoDc ? null : (newest.dc ?? null),

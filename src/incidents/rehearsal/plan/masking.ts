@@ -2,6 +2,7 @@
 import { setEntry } from '../../../kernel/records';
 import type { Element } from '../../../world/xml';
 import { walk } from '../../../xml/walk';
+import { withKnownWords } from '../../known-words';
 import { printable } from '../../problems';
 import { MASK, type Secrets } from '../../secrets';
 import { isOptionList, maskedOptions } from './option-lists';
@@ -70,10 +71,13 @@ export function withoutSecrets(given: Element, secrets: Secrets): { cib: Element
   const cib = copy(given, []);
   // An agent that fails may quote its parameters.
   const quoted = [...values].sort((a, b) => b.length - a.length);
+  const known = new Set([...walk(cib)].flatMap(({ attributes }) => attributes.uname ?? attributes.id ?? []));
   for (const { attributes } of walk(cib)) {
     const reason = attributes['exit-reason'];
-    if (reason)
-      attributes['exit-reason'] = secrets.mask(quoted.reduce((text, value) => text.replaceAll(value, MASK), reason));
+    if (!reason) continue;
+
+    const withoutValues = quoted.reduce((text, value) => text.replaceAll(value, MASK), reason);
+    attributes['exit-reason'] = withKnownWords(secrets.mask(withoutValues), known);
   }
   return { cib, masked: [...names].sort() };
 }
