@@ -39,7 +39,8 @@ export interface NotebookState {
 interface Options extends Subject {
   readonly connect: () => Connection<NotebookService>;
   readonly onError: (error: unknown) => void;
-  readonly onBuilt?: (lab: BuiltLab, signal: AbortSignal) => Promise<void>;
+  /** Returns the lab to show. */
+  readonly onBuilt?: (lab: BuiltLab, signal: AbortSignal) => Promise<BuiltLab>;
 }
 
 export const failedSteps = ({ exercise, results, played }: NotebookState): ExerciseStep[] =>
@@ -212,8 +213,7 @@ export class NotebookSession {
     const answer = await calls.build(this.subject, text, (progress) => this.#show({ progress }));
     if ('problems' in answer) return this.store.setState({ stage: 'stopped', problems: answer.problems });
 
-    const lab = answer.value;
-    await this.#options.onBuilt?.(lab, signal);
+    const lab = (await this.#options.onBuilt?.(answer.value, signal)) ?? answer.value;
     if (signal.aborted) return;
 
     // The lab appears with its first marks, so that an untried line never looks checked.

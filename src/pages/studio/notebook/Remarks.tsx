@@ -9,6 +9,7 @@ import { failedSteps } from '../../shared/notebook/session';
 import { useCurrentLab } from '../../shared/notebook/use-current-lab';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
+import { buildAgain, useDraftSession } from './draft-session';
 import { setListed } from './grading';
 import { overriddenFiles } from './hand-edits';
 import { exerciseMessages } from './messages';
@@ -22,6 +23,7 @@ export function Remarks() {
   const hasFailure = useNotebook((state) => failedSteps(state).length > 0);
   const intended = useNotebook(({ exercise }) => exercise?.settings.broken) ?? [];
   const files = useDraft((draft) => draft.files);
+  const isBuiltDifferently = useDraftSession((draft) => draft.isBuiltDifferently);
   const overridden = useMemo(() => (lab ? overriddenFiles(lab.files, files) : []), [lab, files]);
 
   // After a failed step, most remarks only describe its consequences.
@@ -46,6 +48,14 @@ export function Remarks() {
           </label>
         </p>
       ))}
+      {isBuiltDifferently && (
+        <p className={shared.note}>
+          {t.builtDifferently}
+          <button type="button" className="button" onClick={buildAgain}>
+            {t.buildAgain}
+          </button>
+        </p>
+      )}
       {overridden.map((name) => (
         <p key={name} className={shared.doubt}>
           {t.overridden(name)}

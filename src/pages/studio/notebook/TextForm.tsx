@@ -4,7 +4,7 @@ import { useMessages } from '../../messages';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
 import { updateFiles, useDraft } from '../drafts/draft';
-import { openEditedText } from './draft-session';
+import { openEditedText, showsStoredText } from './draft-session';
 import { exerciseMessages } from './messages';
 import styles from './NotebookView.module.css';
 
@@ -18,7 +18,7 @@ export function TextForm() {
   useEffect(() => field.current?.focus(), []);
 
   const read = () => {
-    if (!isRead || text !== session.state.text) openEditedText(session);
+    if (!isRead || !showsStoredText(session.state)) openEditedText(session);
     useDraft.setState({ view: 'notebook' });
   };
 

@@ -6,7 +6,7 @@ import { textAt } from '../../../authoring/lab-yaml';
 import { withFormatOf } from '../../../authoring/stated-format';
 import type { LabFiles } from '../../../lab/format/files';
 import { connectNotebook } from '../../shared/notebook/connect';
-import { NotebookSession } from '../../shared/notebook/session';
+import { NotebookSession, type NotebookState } from '../../shared/notebook/session';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { newLabId } from '../drafts/new-lab';
 import { showErrorNotice } from '../notices';
@@ -14,11 +14,24 @@ import { showDrawer } from './drawer-state';
 import { withReopenedPlan } from './edited-text';
 import { changeGoals } from './grading';
 import { mergeBuild } from './hand-edits';
+import { isBuiltFrom, isSameLab, keptLab } from './kept-lab';
 
-/** Null unless the open draft was made from an exercise. */
-export const useDraftSession = create<{ session: NotebookSession | null }>()(() => ({ session: null }));
+interface DraftSession {
+  /** Null unless the open draft was made from an exercise. */
+  readonly session: NotebookSession | null;
+  /** The draft keeps a lab that this release would build differently. */
+  readonly isBuiltDifferently: boolean;
+}
+
+export const useDraftSession = create<DraftSession>()(() => ({ session: null, isBuiltDifferently: false }));
+
+/** The exercise with which a built draft was opened, until its author changes something. Meanwhile nothing is written. */
+let keptText: string | null = null;
 
 const storedText = () => useDraft.getState().files[EXERCISE_FILE];
+
+/** Whether the notebook's text stands for the draft's exercise. The notebook's guesses may differ from a kept one's. */
+export const showsStoredText = ({ text }: NotebookState): boolean => storedText() === text || storedText() === keptText;
 
 /** A lab from a zip doesn't say what was edited by hand. Building the exercise that came with it shows that. */
 async function lastGenerated(session: NotebookSession, rebuilt: LabFiles): Promise<LabFiles> {
@@ -32,19 +45,35 @@ async function lastGenerated(session: NotebookSession, rebuilt: LabFiles): Promi
   return 'value' in answer ? answer.value.files : rebuilt;
 }
 
-async function adoptBuild(session: NotebookSession, built: BuiltLab, signal: AbortSignal): Promise<void> {
+async function adoptBuild(session: NotebookSession, built: BuiltLab, signal: AbortSignal): Promise<BuiltLab> {
   const generated = await lastGenerated(session, built.files);
-  if (signal.aborted) return;
+  if (signal.aborted) return built;
 
   const { files } = useDraft.getState();
   const rebuilt = withFormatOf(files, built.files);
+  const isBuiltDifferently = keptText !== null && !isSameLab(generated, rebuilt);
+  useDraftSession.setState({ isBuiltDifferently });
+  if (keptText !== null) return isBuiltDifferently ? keptLab(built, generated) : built;
+
   const { changes, goals } = mergeBuild(withFormatOf(files, generated), files, rebuilt);
   useDraft.setState({ generated: rebuilt });
   updateFiles(changes);
   changeGoals(session, goals);
+  return built;
+}
+
+/** Replaces a kept lab by this release's. */
+export function buildAgain(): void {
+  const { session } = useDraftSession.getState();
+  if (!session) return;
+
+  keptText = null;
+  updateFiles({ [EXERCISE_FILE]: session.state.text });
+  session.resume();
 }
 
 function startSession(text: string): NotebookSession {
+  keptText = isBuiltFrom(text, useDraft.getState().generated ?? {}) ? text : null;
   const session: NotebookSession = new NotebookSession({
     id: textAt(useDraft.getState().files['lab.yaml'], 'id') ?? newLabId(),
     formerName: useDraft.getState().formerName,
@@ -54,8 +83,12 @@ function startSession(text: string): NotebookSession {
   });
 
   session.store.subscribe((now, before) => {
-    // Otherwise the author is typing in the file meanwhile.
-    if (now.text !== before.text && before.text === storedText()) updateFiles({ [EXERCISE_FILE]: now.text });
+    const isOnlyOpened = keptText !== null && now.earlierTexts.length === 0;
+    // If the notebook shows another text, the author is typing in the file meanwhile.
+    if (now.text === before.text || isOnlyOpened || !showsStoredText(before)) return;
+
+    keptText = null;
+    updateFiles({ [EXERCISE_FILE]: now.text });
   });
   if (text !== '') session.open(text);
   return session;
@@ -64,6 +97,7 @@ function startSession(text: string): NotebookSession {
 export function openEditedText(session: NotebookSession): void {
   const text = withReopenedPlan(session.state.text, storedText() ?? '');
 
+  keptText = null;
   updateFiles({ [EXERCISE_FILE]: text });
   session.open(text);
 }
@@ -76,7 +110,7 @@ export function showNotebook(): void {
 
   showDrawer(null);
   useDraft.setState({ view: 'notebook' });
-  if (storedText() !== session.state.text) openEditedText(session);
+  if (!showsStoredText(session.state)) openEditedText(session);
   else if (session.state.stage === 'done') changeGoals(session, mergeBuild(generated, files, generated).goals);
 }
 
@@ -88,6 +122,6 @@ export function followDraft(): void {
 
     session?.stop();
     showDrawer(null);
-    useDraftSession.setState({ session: text === undefined ? null : startSession(text) });
+    useDraftSession.setState({ session: text === undefined ? null : startSession(text), isBuiltDifferently: false });
   });
 }

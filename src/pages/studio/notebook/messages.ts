@@ -30,6 +30,9 @@ const en = {
   meantToFail: (name: string) => `This is meant not to work: ${name}`,
   overridden: (file: string) => `You have edited ${file}. Your edits are kept, so it may not match this notebook. `,
   discardEdits: 'Discard my edits',
+  builtDifferently:
+    'The lab is as you left it. This release would build it differently, and does so at your next change, which may give it other goals and a new revision. ',
+  buildAgain: 'Build it again now',
 
   goals: 'Goals',
   goal: 'Goal:',
@@ -120,6 +123,9 @@ const ko: typeof en = {
   meantToFail: (name) => `동작하지 않는 것이 의도입니다: ${name}`,
   overridden: (file) => `${file} 파일을 직접 편집했습니다. 편집한 내용을 유지하므로 노트북과 다를 수 있습니다. `,
   discardEdits: '편집한 내용 버리기',
+  builtDifferently:
+    '실습은 마지막으로 저장한 그대로입니다. 이 버전은 실습을 다르게 만들기 때문에, 다음에 내용을 고치면 목표와 리비전이 달라질 수 있습니다. ',
+  buildAgain: '지금 다시 만들기',
 
   goals: '목표',
   goal: '목표:',

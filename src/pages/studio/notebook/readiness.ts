@@ -1,12 +1,10 @@
-import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import { getMessages } from '../../messages';
 import { focusPlan } from '../../shared/notebook/Plan';
 import { needsConfirmation } from '../../shared/notebook/plan-rows';
 import { focusStep } from '../../shared/notebook/StepLink';
 import { failedSteps, type NotebookSession, type NotebookState } from '../../shared/notebook/session';
-import { useDraft } from '../drafts/draft';
 import { showErrorNotice, showNotice } from '../notices';
-import { showNotebook, useDraftSession } from './draft-session';
+import { showNotebook, showsStoredText, useDraftSession } from './draft-session';
 import { exerciseMessages } from './messages';
 import { unconfirmedNames } from './unconfirmed-names';
 
@@ -47,7 +45,7 @@ export function requireReadyLab(): boolean {
   const { session } = useDraftSession.getState();
   if (!session) return true;
 
-  if (useDraft.getState().files[EXERCISE_FILE] !== session.state.text || obstacleOf(session.state)) showNotebook();
+  if (!showsStoredText(session.state) || obstacleOf(session.state)) showNotebook();
   const obstacle = obstacleOf(session.state);
   if (obstacle) explain(session, obstacle);
   return obstacle === null;

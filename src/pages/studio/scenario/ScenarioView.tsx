@@ -11,6 +11,7 @@ import { StepList } from './StepList';
 import { isBefore, type ScenarioSteps } from './steps';
 import { TestStep } from './TestStep';
 import { TicketStep } from './TicketStep';
+import { useIsAsOpened } from './use-as-opened';
 import { useComparison } from './use-comparison';
 import { useAreFilesCurrent } from './use-files-current';
 import { useLab } from './use-lab';
@@ -20,17 +21,19 @@ import { useStepMessages } from './use-step-messages';
 /** The six steps of a scenario: their list, and the screen of the open one. */
 export default function ScenarioView() {
   const steps = useDraft((draft) => draft.steps);
-  return steps && <Steps steps={steps} />;
+  const generation = useDraft((draft) => draft.generation);
+  return steps && <Steps key={generation} steps={steps} />;
 }
 
 function Steps({ steps }: { steps: ScenarioSteps }) {
   const t = useStepMessages();
   const { step, scenario } = steps;
-  const { replays, isCurrent } = useReplays(steps);
+  const isAsOpened = useIsAsOpened(steps);
+  const { replays, isCurrent } = useReplays(steps, isAsOpened);
   const isRecorded = isBefore('repair', step);
   const lacksRepair = isCurrent && scenario.repair === '';
   const comparing = useComparison(steps, isRecorded && isCurrent && !lacksRepair);
-  const complete = useLab(scenario, comparing.comparison);
+  const complete = useLab(scenario, comparing.comparison, isAsOpened);
 
   useEffect(() => useAreFilesCurrent.setState(complete !== undefined, true), [complete]);
 

@@ -24,7 +24,7 @@ const asStored = (recording: readonly RecordedStep[], script: string): ReplayedL
   });
 
 /** Judges the recorded lines, and keeps the scenario's scripts and faults in step with them. */
-export function useReplays({ scenario: stored, recordings, addedFaults }: ScenarioSteps) {
+export function useReplays({ scenario: stored, recordings, addedFaults }: ScenarioSteps, isAsOpened: boolean) {
   const { cluster } = stored;
   const [judged, setJudged] = useState<{ readonly replays: Replays; readonly inputs: readonly unknown[] }>();
 
@@ -46,7 +46,7 @@ export function useReplays({ scenario: stored, recordings, addedFaults }: Scenar
       const next = scenario && { ...scenario, damage, repair, faults: [...faults.values()] };
 
       // Merely opening a draft must not count as a change, which another tab would conflict with.
-      if (next && comparedKey(next) !== comparedKey(scenario)) changeScenario(() => next);
+      if (next && !isAsOpened && comparedKey(next) !== comparedKey(scenario)) changeScenario(() => next);
       setJudged({ replays, inputs: [cluster, recordings, addedFaults] });
     };
 
@@ -55,7 +55,7 @@ export function useReplays({ scenario: stored, recordings, addedFaults }: Scenar
       isWanted = false;
       clearTimeout(timer);
     };
-  }, [cluster, recordings, addedFaults]);
+  }, [cluster, recordings, addedFaults, isAsOpened]);
 
   const isCurrent = [cluster, recordings, addedFaults].every((input, at) => input === judged?.inputs[at]);
   const replays = judged?.replays ?? {

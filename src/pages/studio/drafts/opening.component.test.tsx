@@ -1,0 +1,102 @@
+import { act, render, screen } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import { storedWork, textOf } from '../../../../test/released/stored';
+import { comparedKey, newScenario, practiceCluster, withTests } from '../../../authoring/scenario/edit';
+import { filesOf } from '../../../authoring/scenario/files';
+import { NotebookService } from '../../../engine/notebook/service';
+import { buildAgain, followDraft, useDraftSession } from '../notebook/draft-session';
+import { goalsOf } from '../notebook/hand-edits';
+import { requireReadyLab } from '../notebook/readiness';
+import ScenarioView from '../scenario/ScenarioView';
+import { changeScenario } from '../scenario/step-actions';
+import { newSteps } from '../scenario/steps';
+import { openDraft, useDraft } from './draft';
+import { type Draft, draftStore } from './draft-store';
+
+vi.mock('../../shared/storage/eviction', () => ({ requestPersistence: async () => {} }));
+vi.mock('./draft-store', () => ({ newKey: () => 'a1', draftStore: { put: vi.fn(async (draft: unknown) => draft) } }));
+vi.mock('../../shared/notebook/connect', () => ({
+  connectNotebook: () => ({ calls: new NotebookService(), end() {} }),
+}));
+// The cache of worlds finds its folder only in Node's environment.
+vi.mock('../../../../tools/world-cache/install', () => ({ store: undefined }));
+// The recordings of the scenario below are empty, as if this release judged its lines differently.
+vi.mock('../sandbox-client', () => ({ sandbox: { replayParts: async () => ({ damage: [], repair: [] }) } }));
+vi.mock('../scenario/RecordStep', () => ({ RecordStep: () => null }));
+vi.mock('../scenario/TicketStep', () => ({ TicketStep: () => <p>ticket</p> }));
+
+followDraft();
+
+const DRAFTS = storedWork('draft').flatMap(({ name, folder, storage }) =>
+  (JSON.parse(textOf(folder, storage)).drafts as Draft[]).map((draft) => ({ name, draft })),
+);
+const NOTEBOOK = DRAFTS.find(({ name }) => name === '1.2.0 notebook')!.draft;
+
+const session = () => useDraftSession.getState().session;
+const built = () => vi.waitUntil(() => !session() || session()?.state.stage === 'done', 100_000);
+
+async function open(draft: Draft): Promise<void> {
+  vi.mocked(draftStore.put).mockClear();
+  await openDraft(draft);
+  await built();
+}
+
+test.each(DRAFTS)('opening $name changes nothing', { timeout: 120_000 }, async ({ draft }) => {
+  await open(draft);
+
+  expect(requireReadyLab()).toBe(true);
+  expect(useDraft.getState().files).toEqual(draft.files);
+  expect(draftStore.put).not.toHaveBeenCalled();
+});
+
+test('a notebook shows the lab that it kept, until its author has it built again', { timeout: 120_000 }, async () => {
+  const files = {
+    ...NOTEBOOK.files,
+    'lab.yaml': NOTEBOOK.files['lab.yaml']!.replace('id: file-srv-board\n', 'id: earlier\n'),
+  };
+  await open({ ...NOTEBOOK, files, generated: files });
+
+  expect(session()?.state.lab).toMatchObject({ files, promises: [] });
+  expect(useDraftSession.getState().isBuiltDifferently).toBe(true);
+
+  buildAgain();
+  await built();
+  expect([...goalsOf(useDraft.getState().files).keys()]).toContain('file-srv-board');
+  expect(useDraftSession.getState().isBuiltDifferently).toBe(false);
+});
+
+test('a correction is built, also if the draft was closed before that', { timeout: 120_000 }, async () => {
+  await open(NOTEBOOK);
+  session()?.correct({ kind: 'settings', settings: { goals: { 'file-srv-board': { text: 'Reworded.' } } } });
+  const closed = { ...NOTEBOOK, files: useDraft.getState().files };
+  await built();
+  expect(useDraft.getState().files['lab.yaml']).toContain('Reworded.');
+
+  await open(closed);
+  expect(useDraft.getState().files['lab.yaml']).toContain('Reworded.');
+});
+
+test('a scenario keeps the files that an earlier release wrote, until its author changes it', async () => {
+  const scenario = withTests({ ...newScenario('shop', practiceCluster('pair')), repair: 'node1# true\n' }, []);
+  const files = { ...filesOf(scenario), 'lab.yaml': 'id: shop\nformat: 13\n' };
+  const compared = { key: comparedKey(scenario), comparison: { rows: [] } as never };
+  const steps = {
+    ...newSteps('shop'),
+    step: 'ticket',
+    reached: 'handOut',
+    scenario,
+    compared,
+    written: files,
+  } as const;
+  await open({ key: 'shop', files, steps, revision: 1, changed: 0 });
+
+  const { container } = render(<ScenarioView />);
+  await screen.findByText('ticket');
+  await vi.waitUntil(() => container.querySelector('[aria-busy=false]'));
+  await act(async () => {});
+  expect(useDraft.getState().files).toEqual(files);
+  expect(draftStore.put).not.toHaveBeenCalled();
+
+  act(() => changeScenario((before) => ({ ...before, tickets: { en: { title: 'Down', text: 'Help.' } } })));
+  expect(useDraft.getState().files['lab.yaml']).toContain('title: Down');
+});
