@@ -33,7 +33,7 @@ test('an exercise is corrected in place, keeps its corrections, and is proved', 
   await expectAccessible(page);
 
   await test.step('an unconfirmed plan blocks every way of handing out', async () => {
-    for (const format of ['Link', 'Zip file', 'Folder']) {
+    for (const format of ['Link', 'Zip with solutions', 'Folder']) {
       await instructor.saveAs(format);
       await expect(page.getByRole('contentinfo')).toContainText('Confirm the plan');
       await expect(page.getByText('Is this what your text asks')).toBeFocused();
@@ -88,7 +88,7 @@ test('an exercise is corrected in place, keeps its corrections, and is proved', 
 
   await test.step('its zip opens as the same notebook', async () => {
     const download = page.waitForEvent('download');
-    await instructor.saveAs('Zip file');
+    await instructor.saveAs('Zip with solutions');
     const zip = await readFile(await (await download).path());
     await instructor.button('New or open').click();
     await instructor.importZip(zip);

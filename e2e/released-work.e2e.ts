@@ -144,7 +144,7 @@ for (const { name, folder, storage, shows } of storedWork('draft'))
     await expectTexts(page, shows);
 
     await page.getByRole('button', { name: 'Save as', exact: true }).click();
-    const zipped = unzipSync(await downloaded(page.getByRole('menuitem', { name: 'Zip' })));
+    const zipped = unzipSync(await downloaded(page.getByRole('menuitem', { name: 'Zip with solutions' })));
     for (const file of ['lab.yaml', 'ko.md', 'en.md', 'before.sh', 'exercise.md', 'right/1.sh'])
       expect(zipped[file] && strFromU8(zipped[file]), file).toBe(files[file]);
   });

@@ -155,7 +155,7 @@ test('a fault is watched and added, and edits in Files are kept, also in a zip',
   await author.button(/^lab\.yaml/).click();
   await expect(instructor.editor).toContainText('Second title');
 
-  const [zip] = await Promise.all([page.waitForEvent('download'), instructor.saveAs('Zip file')]);
+  const [zip] = await Promise.all([page.waitForEvent('download'), instructor.saveAs('Zip with solutions')]);
   await author.button('New or open').click();
   await instructor.importZip(readFileSync(await zip.path()));
   await author.waitForComparison();

@@ -126,7 +126,7 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
   expect(written).toBe('# A new lab\nMine');
 
   const link = await instructor.link({ withSolutions: true });
-  const [zip] = await Promise.all([page.waitForEvent('download'), instructor.saveAs('Zip file')]);
+  const [zip] = await Promise.all([page.waitForEvent('download'), instructor.saveAs('Zip with solutions')]);
   await instructor.button('New or open').click();
   await expect(instructor.button(/^A new lab \d/)).toHaveCount(2);
   await instructor.importZip(Buffer.from('no zip'));

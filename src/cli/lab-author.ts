@@ -1,10 +1,12 @@
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { exerciseWarnings } from '../authoring/explicit/open-questions';
+import { recover } from '../kernel/expected-errors';
 import { toolsParameter } from '../kernel/tool-set';
 import { bytesOf, type LabFiles } from '../lab/format/files';
 import { labJsonSchema } from '../lab/format/json-schema';
-import { packLink, packZip, SAFE_LINK_LENGTH } from '../lab/format/pack';
+import type { Lab } from '../lab/format/model';
+import { packLink, packZip, SAFE_LINK_LENGTH, unpackZip } from '../lab/format/pack';
 import { LabError, problemText } from '../lab/format/problem';
 import { labKey, readLab } from '../lab/format/read-lab';
 import { studentEdition } from '../lab/format/student-edition';
@@ -18,6 +20,7 @@ import { LANGUAGE, languageOf } from './language-option';
 import { LISTENING, servePage } from './page-server';
 import { refuseSecretExam } from './secret-exam';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
+import { writeOutput } from './write-output';
 
 /** `quorate lab new|pack|serve`: for authors with an editor of their own. */
 
@@ -62,7 +65,7 @@ export function writeLab(folder: string, files: LabFiles): void {
   for (const [name, content] of Object.entries(files)) {
     const path = join(folder, name);
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, bytesOf(content));
+    writeOutput(path, bytesOf(content));
     process.stdout.write(`${path}\n`);
   }
   process.stdout.write(`Prove it with: quorate lab check ${folder.includes('/') ? folder : `./${folder}`}\n`);
@@ -73,7 +76,7 @@ export async function packLab(args: readonly string[]): Promise<number> {
     output: { type: 'string', short: 'o' },
     link: { type: 'string' },
     ...TOOLS_OPTION,
-    'student-edition': { type: 'boolean', default: false },
+    'student-edition': { type: 'boolean', default: true },
     ...LANGUAGE,
   });
   const [folder, language] = [onlyFolder('pack', positionals), languageOf(values.language)];
@@ -95,7 +98,8 @@ export async function packLab(args: readonly string[]): Promise<number> {
     const files = values['student-edition'] ? studentEdition(full) : full;
     if (link === undefined || output !== undefined) {
       const path = output ?? `${readLab(null, files).id}${values['student-edition'] ? '-student' : ''}.zip`;
-      writeFileSync(path, packZip(files));
+      if (values['student-edition']) refuseOwnCopy(path);
+      writeOutput(path, packZip(files));
       process.stdout.write(`${path}: ${labKey(files)}\n`);
     }
     if (link !== undefined) {
@@ -106,13 +110,23 @@ export async function packLab(args: readonly string[]): Promise<number> {
     }
 
     // Only on a terminal, because scripts may take all of the output for the link.
-    if (process.stderr.isTTY && !readLab(null, files).isStudentEdition)
-      process.stderr.write('It contains the solutions. For students, add --student-edition.\n');
+    if (process.stderr.isTTY) process.stderr.write(editionNote(readLab(null, files)));
     return 0;
   } catch (error) {
     complain(error, language);
     return 1;
   }
+}
+
+/** An author may have kept a lab only as the zip that an earlier `lab pack -o` wrote. */
+function refuseOwnCopy(path: string): void {
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return;
+
+  const hasSolution = recover(LabError, false, () => 'solution.sh' in unpackZip(readFileSync(path)));
+  if (hasSolution)
+    throw new CliError(
+      `${path} has a lab's solutions, and the new zip would not. Delete it, name another file, or add --no-student-edition`,
+    );
 }
 
 /** Packs the folder again for each request, so that a reload shows the saved files or their errors. */
@@ -130,6 +144,11 @@ export function serveLab(args: readonly string[]): Promise<number> {
     }
   });
 }
+
+const editionNote = ({ isStudentEdition }: Lab): string =>
+  isStudentEdition
+    ? 'It has no solutions. For a copy of your own, add --no-student-edition.\n'
+    : "It contains the solutions. Don't give it to students.\n";
 
 export function warnOfQuestions(files: LabFiles, language: Language): void {
   for (const problem of exerciseWarnings(files)) process.stderr.write(`  warn ${problemText(problem, language)}\n`);

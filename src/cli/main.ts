@@ -65,7 +65,7 @@ Prints a summary with its evidence, then each input's events and decisions with 
 Exits with 0, and with 2 for bad input.
 
   --json         prints one JSON object
-  --markdown     prints the summary as a report to pass on, with only harmless values of parameters
+  --markdown     prints the summary as a report to pass on, with all masked that isn't known to be harmless
   --logs         adds the nodes' logs, merged
   --language ko  prints in Korean`,
     run: async (args) => (await import('./incident')).incidentCommand(args),
@@ -78,12 +78,12 @@ Exits with 0, and with 2 for bad input.
       'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--tools NAME] [--only DEMANDS] [--all-mutants] [--strict] [--json]',
       'lab explain ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
       'lab changes ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
-      'lab pack FOLDER [--output FILE] [--link PAGE [--tools NAME]] [--student-edition]',
+      'lab pack FOLDER [--output FILE] [--link PAGE [--tools NAME]] [--no-student-edition]',
       'lab serve FOLDER [--host ADDRESS] [--port N]',
     ],
     does: 'lists, makes, proves, packs and serves labs',
     help: `import makes a lab of an exercise in Markdown, or of a terminal's transcript, and exits with 1 if a line or the result fails.
-check proves that a lab is solvable and that its grading can fail. pack makes a zip or a link for students.
+check proves that a lab is solvable and that its grading can fail. pack makes a zip or a link for students, without the solutions.
 serve shows a folder's lab in the page, as it is at each reload.
 explain names the line of a script or a student's result that makes a goal or trial fail, and the commands that repair it.
 It exits with 1 if something fails.
@@ -99,13 +99,13 @@ changes lists the lasting changes of a script or result that neither the lab's t
   --template NAME  promises (default), small, failover, repair or test
   --student NAME   proves the lab with that student's values of its variables
   --tools NAME     course or current: the tool set of the proof or the link, unless the lab names its own
-  --output FILE    the zip; default ID.zip. For import, the new folder; default the file's name
+  --output FILE    the zip; default ID-student.zip. For import, the new folder; default the file's name
   --world NAME     renames the imported exercise to that start world's machines; by default it gets its own,
                    which FILE.yaml can describe
   --tasks          hides the imported commands that change something from students
   --link PAGE      prints a link to the page at that address, with the lab in it
-  --student-edition
-                   packs the lab without its solutions; the default zip is ID-student.zip
+  --no-student-edition
+                   packs the lab with its solutions, as ID.zip; --student-edition is the default
   --language ko    prints errors, and field descriptions for editors, in Korean`,
     run: async (args) => (await import('./lab')).labCommand(args),
   },
@@ -179,13 +179,14 @@ Exits with 0 if every result was graded, 1 if one is refused, pending or not ver
     run: async (args) => (await import('./grade')).gradeCommand(args),
   },
   package: {
-    synopsis: ['package scorm|cmi5 LAB [-o FILE] [--tools NAME] [--student-edition]'],
+    synopsis: ['package scorm|cmi5 LAB [-o FILE] [--tools NAME] [--no-student-edition]'],
     does: 'packs a lab and the page for an LMS',
     help: `LAB is a lab of the course, a folder or a zip; scorm is SCORM 1.2.
 
   -o, --output FILE  default ID-scorm.zip or ID-cmi5.zip
   --tools NAME       course or current: the tool set that students begin with
-  --student-edition  leaves out the lab's solutions`,
+  --no-student-edition
+                     includes the lab's solutions; --student-edition is the default`,
     run: async (args) => (await import('./package')).packageCommand(args),
   },
   serve: {

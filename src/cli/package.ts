@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { FILE_LIST, lmsPackage, STANDARDS } from '../classroom/lms-package';
 import { LabError } from '../lab/format/problem';
@@ -14,13 +14,14 @@ import { locate } from './locate-lab';
 import { PAGE } from './page-server';
 import { refuseSecretExam } from './secret-exam';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
+import { writeOutput } from './write-output';
 
 /** `quorate package`: a lab and the page as a zip for an LMS. */
 export async function packageCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     ...TOOLS_OPTION,
     output: { type: 'string', short: 'o' },
-    'student-edition': { type: 'boolean', default: false },
+    'student-edition': { type: 'boolean', default: true },
   });
   const [named, name, extra] = positionals;
   const standard = STANDARDS.find((each) => each === named);
@@ -40,13 +41,12 @@ export async function packageCommand(args: readonly string[]): Promise<number> {
     const lab = readLab(null, values['student-edition'] ? studentEdition(files) : files);
     const path = values.output ?? `${lab.id}-${standard}.zip`;
     const zip = await lmsPackage(standard, { ...lab, tools: lab.tools ?? tools }, (file) => readFile(join(PAGE, file)));
-    await writeFile(path, zip);
+    writeOutput(path, zip);
     process.stdout.write(`${path}\n`);
     process.stderr.write(
       `The LMS must allow uploads of ${Math.ceil(zip.length / 1e6)} MB; PHP's default limit is 2 MB.\n`,
     );
-    if (!lab.isStudentEdition)
-      process.stderr.write('It contains the solutions. For students, add --student-edition.\n');
+    if (!lab.isStudentEdition) process.stderr.write('It contains the solutions, which students can read.\n');
     return 0;
   } catch (error) {
     if (error instanceof Error && 'syscall' in error) throw new CliError(error.message);

@@ -6,6 +6,6 @@ import { CliError } from './cli-error';
 export function refuseSecretExam(files: LabFiles): void {
   if (isSecretExam(files))
     throw new CliError(
-      "this exam's files contain the secret that draws its papers, so students can take it only on a class server (quorate serve --class)",
+      "this exam's files contain the secret that draws its papers, so students can take it only on a class server (quorate serve --class). For a zip of your own, use lab pack --no-student-edition",
     );
 }

@@ -9,7 +9,7 @@ import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { Clock } from './Clock';
 import { closeDraft, useDraft } from './drafts/draft';
-import { canSaveFolder, saveExercise, saveFolder, saveZip } from './drafts/saving';
+import { canSaveFolder, saveExercise, saveFolder, saveStudentZip, saveZip } from './drafts/saving';
 import { showFaults } from './layout';
 import { studioMessages } from './messages';
 import { useDraftSession } from './notebook/draft-session';
@@ -93,6 +93,7 @@ function DraftTools() {
       note: canSaveFolder ? 'Ctrl S' : t.notHere,
     },
     { label: t.asZip, run: () => saveZip().catch(showErrorNotice), note: canSaveFolder ? undefined : 'Ctrl S' },
+    { label: t.asStudentZip, run: () => saveStudentZip().catch(showErrorNotice) },
     { label: t.asLink, run: () => awaitReadyLab().then(setLinking) },
     ...(session ? [{ label: asMarkdown, run: saveExercise, note: '.md' }] : []),
   ];

@@ -41,7 +41,8 @@ const en = {
 
   save: 'Save as',
   asFolder: 'Folder',
-  asZip: 'Zip file',
+  asZip: 'Zip with solutions',
+  asStudentZip: 'Zip for students',
   asLink: 'Link',
   notHere: 'needs Chromium and https',
   savedIn: (folder: string) => `Saved in the folder ${folder}.`,
@@ -53,7 +54,9 @@ const en = {
   isStudentEdition: 'This is a student edition, which can’t be edited. Open the instructor’s full lab.',
   linkHolds: 'The link contains the whole lab, including its solution. Nothing is uploaded.',
   linkSecretExam:
-    'This exam has no link, because its files contain the secret that draws its papers. Students can take it only on a class server.',
+    'This exam has no link or zip for students, because its files contain the secret that draws its papers. Students can take it only on a class server.',
+  linkUnreadable:
+    'The solutions can’t be left out while the lab has problems. Correct them, or clear the box for a link with the solutions.',
   linkProblems: 'The lab has problems: students may not be able to open or solve it.',
   linkUnproved: 'The current version of the lab hasn’t been proved.',
   linkLong: (length: number) =>
@@ -184,7 +187,8 @@ const ko: StudioMessages = {
 
   save: '저장',
   asFolder: '폴더',
-  asZip: 'zip 파일',
+  asZip: '풀이 포함 zip',
+  asStudentZip: '학생용 zip',
   asLink: '링크',
   notHere: 'Chromium과 https 필요',
   savedIn: (folder) => `${folder} 폴더에 저장했습니다.`,
@@ -196,7 +200,9 @@ const ko: StudioMessages = {
   isStudentEdition: '학생용 사본은 편집할 수 없습니다. 강사용 원본 실습을 여십시오.',
   linkHolds: '링크에는 풀이를 포함한 실습 전체가 들어 있습니다. 업로드되는 것은 없습니다.',
   linkSecretExam:
-    '이 시험의 파일에는 시험지를 뽑는 비밀 값이 들어 있어 링크를 만들 수 없습니다. 학생은 수업 서버에서만 응시할 수 있습니다.',
+    '이 시험의 파일에는 시험지를 뽑는 비밀 값이 들어 있어 링크나 학생용 zip을 만들 수 없습니다. 학생은 수업 서버에서만 응시할 수 있습니다.',
+  linkUnreadable:
+    '실습에 문제가 있으면 풀이를 뺄 수 없습니다. 문제를 고치거나, 풀이가 든 링크가 필요하면 선택을 해제하십시오.',
   linkProblems: '실습에 문제가 있어 학생이 열거나 풀지 못할 수 있습니다.',
   linkUnproved: '지금 내용은 아직 검증되지 않았습니다.',
   linkLong: (length) =>

@@ -16,6 +16,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 test.each([
   ['a student edition', packLab, [exam, '--student-edition']],
+  ['a zip', packLab, [exam]],
   ['a link', packLab, [exam, '--link', 'http://page/']],
   ['an LMS package', packageCommand, ['scorm', exam]],
 ])('an exam with a secret is not made into %s', async (name, command, args) => {
@@ -29,6 +30,6 @@ test('its instructor can still pack it whole', async () => {
   const output = join(root, 'whole.zip');
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
 
-  expect(await packLab([exam, '-o', output])).toBe(0);
+  expect(await packLab([exam, '--no-student-edition', '-o', output])).toBe(0);
   expect(existsSync(output)).toBe(true);
 }, 60_000);

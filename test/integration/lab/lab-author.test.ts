@@ -6,6 +6,7 @@ import { readLabFiles } from '../../../src/cli/labs';
 import { main } from '../../../src/cli/main';
 import { everydayIf } from '../../../src/kernel/test-runs';
 import { unpackLink } from '../../../src/lab/format/pack';
+import { studentEdition } from '../../../src/lab/format/student-edition';
 import { TEMPLATES } from '../../../src/lab/format/templates';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-labs-'));
@@ -54,9 +55,16 @@ test('a folder is packed as a zip or a link, unless something is wrong with it',
   const [folder, zip] = [join(root, '2024'), join(root, 'out.zip')];
   await lab('new', folder, '--template', 'small');
   expect(await lab('new', folder)).toEqual([2, expect.stringContaining("isn't empty")]);
+  const linked = async (...options: string[]) =>
+    unpackLink((await lab('pack', folder, '--link', 'http://page/', ...options))[1]);
   await lab('pack', folder, '-o', zip);
+  expect(readLabFiles(zip)).toEqual(studentEdition(readLabFiles(folder)));
+  expect([await linked(), await linked('--student-edition')]).toEqual([readLabFiles(zip), readLabFiles(zip)]);
+
+  await lab('pack', folder, '-o', zip, '--no-student-edition');
+  expect(await lab('pack', folder, '-o', zip)).toEqual([2, expect.stringContaining("has a lab's solutions")]);
   expect((await lab('check', zip))[0]).toBe(0);
-  expect(unpackLink((await lab('pack', folder, '--link', 'http://page/'))[1])).toEqual(readLabFiles(zip));
+  expect(await linked('--no-student-edition')).toEqual(readLabFiles(zip));
   expect((await lab('pack', folder, '--link', 'http://page/', '--tools', 'course'))[1]).toMatch(/&tools=course\n$/);
   writeFileSync(join(folder, 'solution.sh'), 'nod1# true\n');
   expect(await lab('pack', folder, '-o', zip, '--language', 'ko')).toEqual([

@@ -1,14 +1,16 @@
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import { textAt, uniqueId } from '../../../authoring/lab-yaml';
+import { isSecretExam } from '../../../course/syllabus/secret-exam';
 import { entryOf } from '../../../kernel/records';
 import { bytesOf, contentOf, type LabFiles } from '../../../lab/format/files';
 import { packZip } from '../../../lab/format/pack';
+import { studentEdition } from '../../../lab/format/student-edition';
 import { getMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { useSettings } from '../../shared/state/settings';
 import { studioMessages } from '../messages';
 import { awaitReadyLab, requireReadyLab } from '../notebook/readiness';
-import { showNotice } from '../notices';
+import { showErrorNotice, showNotice } from '../notices';
 import { titleOf } from '../scenario/steps';
 import { useDraft } from './draft';
 
@@ -28,13 +30,25 @@ export function saveExercise(): void {
   download(EXERCISE_FILE, useDraft.getState().files[EXERCISE_FILE] ?? '', 'text/markdown');
 }
 
+function downloadZip(files: LabFiles, suffix: string): void {
+  // A scenario's id is random.
+  const { steps } = useDraft.getState();
+  const title = steps && titleOf(steps, useSettings.getState().language).match(/[\p{L}\p{N}]+/gu);
+  download(`${title?.join('-') ?? idOf(files)}-${suffix}.zip`, new Uint8Array(packZip(files)), 'application/zip');
+}
+
+/** The author's own copy. */
 export async function saveZip(): Promise<void> {
+  if (await awaitReadyLab()) downloadZip(useDraft.getState().files, 'with-solutions');
+}
+
+/** Throws LabError while the lab can't be read. */
+export async function saveStudentZip(): Promise<void> {
   if (!(await awaitReadyLab())) return;
 
-  // A scenario's id is random.
-  const { files, steps } = useDraft.getState();
-  const title = steps && titleOf(steps, useSettings.getState().language).match(/[\p{L}\p{N}]+/gu);
-  download(`${title?.join('-') ?? idOf(files)}.zip`, new Uint8Array(packZip(files)), 'application/zip');
+  const { files } = useDraft.getState();
+  if (isSecretExam(files)) showErrorNotice(getMessages(studioMessages).linkSecretExam);
+  else downloadZip(studentEdition(files), 'student');
 }
 
 /** The folder of the last save, and the files written to it. */

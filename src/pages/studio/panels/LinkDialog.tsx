@@ -15,13 +15,13 @@ export function LinkDialog({ close }: { close: () => void }) {
   const files = useDraft((draft) => draft.files);
   const { proof, problems } = useChecks();
   const [wantsEdition, setWantsEdition] = useState(true);
-  const edition = useMemo(() => (wantsEdition ? editionOf(files) : null), [files, wantsEdition]);
-  const link = useMemo(() => linkTo('', edition ?? files), [edition, files]);
+  const linked = useMemo(() => (wantsEdition ? editionOf(files) : files), [files, wantsEdition]);
+  const link = useMemo(() => linked && linkTo('', linked), [linked]);
   const classLink = useMemo(() => linkTo('class.html', files), [files]);
   const [copied, setCopied] = useState(false);
   const warnings = [
     problems.length > 0 ? t.linkProblems : (proof?.files !== files || proof.state !== 'holds') && t.linkUnproved,
-    ...linkWarnings(link, t),
+    ...linkWarnings(link ?? '', t),
   ];
 
   if (isSecretExam(files))
@@ -33,12 +33,12 @@ export function LinkDialog({ close }: { close: () => void }) {
 
   return (
     <Dialog title={t.link} close={close}>
-      <p>{edition ? t.linkHoldsEdition : t.linkHolds}</p>
+      <p>{wantsEdition ? t.linkHoldsEdition : t.linkHolds}</p>
       <p>
         <label>
           <input
             type="checkbox"
-            checked={edition !== null}
+            checked={wantsEdition}
             onChange={() => {
               setWantsEdition(!wantsEdition);
               setCopied(false);
@@ -47,7 +47,11 @@ export function LinkDialog({ close }: { close: () => void }) {
           {t.studentEdition}
         </label>
       </p>
-      <input className="field" readOnly aria-label={t.link} value={link} onFocus={({ target }) => target.select()} />
+      {link ? (
+        <input className="field" readOnly aria-label={t.link} value={link} onFocus={({ target }) => target.select()} />
+      ) : (
+        <p className="is-bad">{t.linkUnreadable}</p>
+      )}
       {warnings.map(
         (warning) =>
           warning && (
@@ -60,17 +64,21 @@ export function LinkDialog({ close }: { close: () => void }) {
         <a className="button" href={classLink} target="_blank" rel="noreferrer">
           {t.forClass}
         </a>
-        <a className="button" href={link} target="_blank" rel="noreferrer">
-          {t.asStudent}
-        </a>
-        <button
-          type="button"
-          className="button primary"
-          data-autofocus
-          onClick={() => void copyText(link).then(setCopied)}
-        >
-          {copied ? app.copied : app.copy}
-        </button>
+        {link && (
+          <>
+            <a className="button" href={link} target="_blank" rel="noreferrer">
+              {t.asStudent}
+            </a>
+            <button
+              type="button"
+              className="button primary"
+              data-autofocus
+              onClick={() => void copyText(link).then(setCopied)}
+            >
+              {copied ? app.copied : app.copy}
+            </button>
+          </>
+        )}
       </div>
     </Dialog>
   );

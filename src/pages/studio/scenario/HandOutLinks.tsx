@@ -3,7 +3,7 @@ import { useMessages } from '../../messages';
 import { copyText } from '../../shared/terminals/clipboard';
 import { useDraft } from '../drafts/draft';
 import { editionOf, linkTo, linkWarnings } from '../drafts/links';
-import { saveZip } from '../drafts/saving';
+import { saveStudentZip, saveZip } from '../drafts/saving';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
 import styles from './ScenarioView.module.css';
@@ -42,6 +42,11 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
           <a className="button large" href={link} target="_blank" rel="noreferrer">
             {t.tryAsStudent}
           </a>
+        )}
+        {isProved && (
+          <button type="button" className="button large" onClick={() => saveStudentZip().catch(showErrorNotice)}>
+            {studio.asStudentZip}
+          </button>
         )}
         <button type="button" className="button large" onClick={() => saveZip().catch(showErrorNotice)}>
           {t.saveZip}

@@ -23,7 +23,7 @@ const en: Messages = {
   startPasses: 'The start already passes. Choose a test that your solution changes, or add a check.',
   repairPasses: 'Your solution passes.',
   repairFails: 'Your solution fails the test.',
-  zipNote: 'The zip and the class page contain your solution. Give students only the link.',
+  zipNote: 'The zip with solutions and the class page contain your solution. Give students only the link or their zip.',
 };
 
 const ko: Messages = {
@@ -47,7 +47,7 @@ const ko: Messages = {
   repairPasses: '구축하면 통과합니다.',
   repairFails: '구축해도 테스트에 실패합니다.',
   noLooseLine: (tried) => `한 줄이나 그 일부를 빼거나 반대로 바꾼 풀이 ${tried}가지는 모두 실패합니다.`,
-  zipNote: 'zip 파일과 수업 페이지에는 풀이가 들어 있습니다. 학생에게는 링크만 전달하십시오.',
+  zipNote: '풀이 포함 zip과 수업 페이지에는 풀이가 들어 있습니다. 학생에게는 링크나 학생용 zip만 전달하십시오.',
 };
 
 /** For a scenario without damage, in which there is nothing to repair. */

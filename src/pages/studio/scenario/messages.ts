@@ -105,8 +105,8 @@ const en = {
   passesInstead: 'Students also pass with this line instead of yours:',
   copyLink: 'Copy the link',
   tryAsStudent: 'Try as a student',
-  saveZip: 'Save as a zip file',
-  zipNote: 'The zip and the class page contain your repair. Give students only the link.',
+  saveZip: 'Save a zip with solutions',
+  zipNote: 'The zip with solutions and the class page contain your repair. Give students only the link or their zip.',
   openClassPage: 'Open in the class page',
 
   edited: (files: string) => `Edited by hand, so the steps no longer change: ${files}`,
@@ -218,8 +218,8 @@ const ko: typeof en = {
   passesInstead: '다음과 같이 바꾸어도 통과합니다:',
   copyLink: '링크 복사',
   tryAsStudent: '학생으로 풀어 보기',
-  saveZip: 'zip 파일로 저장',
-  zipNote: 'zip 파일과 수업 페이지에는 복구 방법이 들어 있습니다. 학생에게는 링크만 전달하십시오.',
+  saveZip: '풀이 포함 zip 저장',
+  zipNote: '풀이 포함 zip과 수업 페이지에는 복구 방법이 들어 있습니다. 학생에게는 링크나 학생용 zip만 전달하십시오.',
   openClassPage: '수업 페이지에서 열기',
 
   edited: (files) => `직접 수정한 파일에는 단계의 변경 내용이 반영되지 않습니다: ${files}`,
