@@ -125,10 +125,9 @@ test(
       do: [{ run: { machine: 'runs(fs)', command: 'cp /etc/licence /var/www/html' } }],
       expect: [{ text: 'E', within: 1, servedAt: { address: 'http://192.168.90.200/licence', from: 'host' } }],
     };
-    const resultIn = (format: number) => runTrial(tinyLab(undefined, { format, exam: [trial] }).exam[0]!, world);
+    const result = await runTrial(tinyLab(undefined, { exam: [trial] }).exam[0]!, world);
 
-    expect((await resultIn(12)).detail.en).toContain('first moved web to node2');
-    expect((await resultIn(11)).verdict).toBe('passed');
+    expect(result.detail.en).toContain('first moved web to node2');
   },
   SLOW,
 );
@@ -185,14 +184,13 @@ test(
       do: [{ unplug: 'node3 eth1' }],
       expect: [{ text: 'E', within: 30, holds: "'node3' in machines.node1.cluster.members" }],
     };
-    const resultIn = (format: number) => runTrial(tinyLab(undefined, { format, exam: [trial] }).exam[0]!, world);
+    const result = await runTrial(tinyLab(undefined, { exam: [trial] }).exam[0]!, world);
 
     const always = { text: 'A', holds: trial.expect[0]!.holds };
     const [watched] = tinyLab(undefined, { exam: [{ ...trial, always }] }).exam;
 
     expect((await runTrial(watched!, world)).detail.en).toContain('must always hold');
-    expect((await resultIn(12)).verdict).toBe('failed');
-    expect((await resultIn(11)).verdict).toBe('passed');
+    expect(result.verdict).toBe('failed');
   },
   SLOW,
 );

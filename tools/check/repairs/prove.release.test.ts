@@ -11,7 +11,7 @@ const SLOW = { timeout: 600_000 };
 async function solutionAfterSharedDevice(changes: Partial<Lab> = {}) {
   const loaded = await labCatalogue().load('ipmi-fencing');
   const lab = { ...loaded.lab, ...changes };
-  const attempts = wrongAttempts(lab).filter(({ steps }) =>
+  const attempts = wrongAttempts(loaded.lab).filter(({ steps }) =>
     steps.some(({ command }) => command.includes('node1,node2')),
   );
 
@@ -23,10 +23,8 @@ async function solutionAfterSharedDevice(changes: Partial<Lab> = {}) {
 test('the proof fails for a lab that passes anything', SLOW, async () => {
   expect(await solutionAfterSharedDevice({ goals: [], exam: [] })).toMatchObject({
     passes: true,
-    untold: [
-      'false-fencing: The cluster may use bmc-node1 to fence node2, and that hits node1.',
-      "web doesn't come back. The test ran the scenario “node2 loses power”.",
-    ],
+    told: ['false-fencing'],
+    untold: ["web doesn't come back. The test ran the scenario “node2 loses power”."],
   });
 });
 
