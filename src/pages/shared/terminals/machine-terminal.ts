@@ -14,6 +14,7 @@ import { mayTakeKeptKeys } from './key-recipient';
 import { renderEarly } from './render-early';
 import { ShellConnection } from './shell-connection';
 import { StickyControl } from './sticky-control';
+import { type TerminalName, terminalKey, terminalLabel } from './terminal-name';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
 import { Typist } from './typist';
 import { hasHardwareWebgl } from './webgl-support';
@@ -30,7 +31,7 @@ export interface TypingOptions {
 }
 
 /**
- * The terminal of one machine. It lives outside React for the lifetime of the page. Panels adopt its DOM node, so the
+ * One terminal of a machine. It lives outside React for the lifetime of the page. Panels adopt its DOM node, so the
  * screen and scrollback survive layout changes.
  */
 export class MachineTerminal {
@@ -38,7 +39,7 @@ export class MachineTerminal {
   readonly xterm: Terminal;
   readonly id: number;
   readonly typist: Typist;
-  readonly #machine: string;
+  readonly name: TerminalName;
   readonly #fit = new FitAddon();
   readonly #shell: ShellConnection;
   #opened = false;
@@ -59,9 +60,9 @@ export class MachineTerminal {
   /** Set by the panel: shows a corrected command line, for example for one typed in Hangul mode. Null hides it. */
   offer: (offer: Offer | null) => void = () => {};
 
-  constructor(id: number, machine: string) {
+  constructor(id: number, name: TerminalName) {
     this.id = id;
-    this.#machine = machine;
+    this.name = name;
     this.element = document.createElement('div');
     this.element.className = 'terminal-host';
     const { fontSize, screenReader } = useSettings.getState();
@@ -85,7 +86,7 @@ export class MachineTerminal {
     this.xterm.attachCustomKeyEventHandler((event) => this.#filterKey(event));
     this.element.addEventListener('paste', (event) => this.#handlePaste(event), { capture: true });
     this.element.addEventListener('focusin', () => this.#handleFocus());
-    this.#shell = new ShellConnection(id, machine, this.xterm, {
+    this.#shell = new ShellConnection(id, name, this.xterm, {
       written: () => this.#handleOutput(),
       prompted: () => this.#handlePrompt(),
       closing: () => this.#handleClosing(),
@@ -104,7 +105,7 @@ export class MachineTerminal {
     if (this.element.parentElement !== panel) panel.append(this.element);
     if (!this.#opened) {
       this.xterm.open(this.element);
-      this.xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(this.#machine));
+      this.xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(terminalLabel(this.name)));
       this.#opened = true;
       installCursorBlink(this.element);
       this.#fitWhenRendered();
@@ -121,12 +122,13 @@ export class MachineTerminal {
     this.#visible = visible;
     if (visible) {
       this.fit();
-      if (this.#focusWanted || (hasKeptKeys() && mayTakeKeptKeys(this.#machine, useSession.getState()))) this.focus();
+      if (this.#focusWanted || (hasKeptKeys() && mayTakeKeptKeys(this.name.machine, useSession.getState())))
+        this.focus();
       const isLoading = !useIsPastFirstScreen.getState() || performance.now() < WEBGL_AFTER_MS;
       void afterFirstScreen.then(() => setTimeout(() => void this.#startWebgl(), isLoading ? WEBGL_AFTER_MS : 0));
       const { unseen } = useSession.getState();
-      if (unseen.has(this.#machine)) {
-        sessionActions.setUnseen(new Set([...unseen].filter((name) => name !== this.#machine)));
+      if (unseen.has(terminalKey(this.name))) {
+        sessionActions.setUnseen(new Set([...unseen].filter((key) => key !== terminalKey(this.name))));
       }
     } else {
       this.#focusWanted = false;
@@ -268,12 +270,12 @@ export class MachineTerminal {
 
     const { unseen } = useSession.getState();
     // The first prompt of a terminal that was never used is no news.
-    if (this.hasUserInput && !this.#visible && !unseen.has(this.#machine))
-      sessionActions.setUnseen(new Set([...unseen, this.#machine]));
+    if (this.hasUserInput && !this.#visible && !unseen.has(terminalKey(this.name)))
+      sessionActions.setUnseen(new Set([...unseen, terminalKey(this.name)]));
   }
 
   #handleFocus(): void {
-    if (useSession.getState().activeMachine !== this.#machine) sessionActions.activateMachine(this.#machine);
+    if (useSession.getState().activeMachine !== this.name.machine) sessionActions.activateMachine(this.name.machine);
     this.#takeKeptKeys();
   }
 

@@ -6,6 +6,7 @@ import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { MachineTerminal } from './machine-terminal';
 import { screens } from './screens';
+import { terminalKey } from './terminal-name';
 
 /** The faces of the first screen, which index.html preloads. Each that arrives later has the whole page laid out again. */
 const LATIN_FONTS = ['14px "Quorate Mono"', 'bold 14px "Quorate Mono"', '14px "Quorate Sans"'];
@@ -13,15 +14,17 @@ const LATIN_FONTS = ['14px "Quorate Mono"', 'bold 14px "Quorate Mono"', '14px "Q
 const FONT_TIMEOUT_MS = 100;
 
 const terminals = new Map<string, MachineTerminal>();
+let lastId: number = FIRST_TERMINAL.id;
 let areScreensStale = false;
 
-/** Returns the terminal of a machine, creating it on first use. */
-export function terminalOf(machine: string): MachineTerminal {
-  let terminal = terminals.get(machine);
+/** Returns a terminal of a machine, creating it on first use. */
+export function terminalOf(machine: string, number = 1): MachineTerminal {
+  const key = terminalKey({ machine, number });
+  let terminal = terminals.get(key);
   if (!terminal) {
-    const id = machine === FIRST_TERMINAL.machine ? FIRST_TERMINAL.id : terminals.size + 2;
-    terminal = new MachineTerminal(id, machine);
-    terminals.set(machine, terminal);
+    const id = key === FIRST_TERMINAL.machine ? FIRST_TERMINAL.id : ++lastId;
+    terminal = new MachineTerminal(id, { machine, number });
+    terminals.set(key, terminal);
   }
   return terminal;
 }

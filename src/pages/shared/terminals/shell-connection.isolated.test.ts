@@ -29,7 +29,7 @@ const print = (data: string) => notify({ kind: 'terminal.output', terminal, data
 /** The screen's words after an entry, before and during which the last shell went on printing. */
 async function screenAfterEntry(isDiscarded: boolean): Promise<string[]> {
   const xterm = new Terminal();
-  const shell = new ShellConnection(terminal, 'node2', xterm, {
+  const shell = new ShellConnection(terminal, { machine: 'node2', number: 1 }, xterm, {
     written() {},
     prompted() {},
     closing() {},
@@ -70,7 +70,7 @@ test.each([
   ['lab', 0],
 ] as const)('a shell that closes for "%s" reports its end %i times', (why, times) => {
   const closing = vi.fn();
-  new ShellConnection(terminal, 'node2', new Terminal(), {
+  new ShellConnection(terminal, { machine: 'node2', number: 1 }, new Terminal(), {
     written() {},
     prompted() {},
     closing,

@@ -10,6 +10,7 @@ import { useSession } from '../state/session';
 import { stepName } from '../state/step-name';
 import { OutputPacer } from './output-pacer';
 import { noteLine, SavedScreen } from './saved-screen';
+import { type TerminalName, terminalKey } from './terminal-name';
 
 /** A shell that shows no prompt, such as one whose profile asks a question, gets the waiting keys after this long. */
 const PROMPT_TIMEOUT_MS = 3_000;
@@ -55,12 +56,12 @@ export class ShellConnection {
   #isReplaced = false;
   #promptTimeout: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(id: number, machine: string, xterm: Terminal, events: ShellEvents) {
+  constructor(id: number, name: TerminalName, xterm: Terminal, events: ShellEvents) {
     this.#id = id;
-    this.#machine = machine;
+    this.#machine = name.machine;
     this.#xterm = xterm;
     this.#events = events;
-    this.screen = new SavedScreen(xterm, machine);
+    this.screen = new SavedScreen(xterm, terminalKey(name));
     xterm.onResize(() => {
       if (this.#state === 'starting' || this.#state === 'ready') this.#sendSize();
     });
