@@ -17,6 +17,7 @@ import { isBrowserInFront, noteArranging, useDock } from './presets';
 import { SidePanel } from './SidePanel';
 import { TabMark } from './TabMark';
 import { type PanelKind, TOPOLOGY, terminalTabId } from './tabs';
+import { UnderTerminalsPlace } from './UnderTerminals';
 
 function machineOf(node: TabNode): string {
   return (node.getConfig() as { machine?: string } | undefined)?.machine ?? '';
@@ -36,10 +37,14 @@ function useVisible(node: TabNode): boolean {
 function Panel({ node }: { node: TabNode }) {
   const kind = node.getComponent() as PanelKind;
   const visible = useVisible(node);
+  const isActive = useSession(({ activeMachine }) => activeMachine === machineOf(node));
   return (
     <PanelBoundary>
       {kind === 'terminal' ? (
-        <MachineTerminal machine={machineOf(node)} visible={visible} />
+        <div className="terminal-area">
+          <MachineTerminal machine={machineOf(node)} visible={visible} />
+          {visible && isActive && <UnderTerminalsPlace />}
+        </div>
       ) : (
         <SidePanel kind={kind} name={node.getId()} />
       )}

@@ -13,6 +13,7 @@ import { type SideKind, SidePanel } from './SidePanel';
 import { terminalHeight } from './screen';
 import { TIMELINE, TOPOLOGY } from './tabs';
 import { useIsTimeShown } from './time-shown';
+import { UnderTerminalsPlace } from './UnderTerminals';
 import '../../shared/ui/small-tabs.css';
 import './narrow.css';
 
@@ -79,6 +80,7 @@ export function NarrowLayout() {
             </PanelBoundary>
           </div>
         ))}
+      <UnderTerminalsPlace />
       {!hasStage && front !== TOPOLOGY && <DangerBanner />}
       <nav className="small-tabs small-switch" aria-label={t.app.drawer} hidden={choices.length < 2}>
         {choices.map((name) => (
