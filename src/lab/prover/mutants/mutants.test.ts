@@ -61,7 +61,7 @@ describe('the proof of mutants', () => {
     checkLab(filesOf(fields, `node1# ${CREATE}\n`), { find: () => Promise.reject(), allMutants: true, ...options });
   const failures = async (fields: string, ...only: NonNullable<ProverOptions['only']>) =>
     (await check(fields, { only })).findings.flatMap(({ holds, demand }) => (holds ? [] : demand));
-  const byId = `unaided: true\n${holds("size(resources('vip')) == 1")}`;
+  const byId = `unaided: true\ntolerated: all\n${holds("size(resources('vip')) == 1")}`;
   const byBehaviour = goal('{servedAt: {address: 192.168.90.200, from: node4}}');
 
   it('fails a lab that matches the configuration, and proves one that checks behaviour', async () => {
