@@ -6,6 +6,7 @@ import { readExplicit } from '../authoring/explicit/read';
 import { importExercise } from '../authoring/import/import-exercise';
 import { uniqueId } from '../authoring/lab-yaml';
 import { progressText } from '../authoring/messages';
+import { withFormatOf } from '../authoring/stated-format';
 import { entryOf } from '../kernel/records';
 import { contentOf, type LabFiles, tally } from '../lab/format/files';
 import { LabError, problemText } from '../lab/format/problem';
@@ -79,7 +80,7 @@ export async function importLab(args: readonly string[]): Promise<number> {
     const pictures = picturesOf(text, dirname(file), count);
     const find = (other: string) => labCatalogue().lab(other);
     const t = labMessages[language];
-    const { files, world, renamed, assumptions, problems, notes } = await importExercise(
+    const imported = await importExercise(
       { file, text },
       {
         id,
@@ -90,6 +91,9 @@ export async function importLab(args: readonly string[]): Promise<number> {
         onProgress: (progress) => showProgress(progressText(progress)[language]),
       },
     ).finally(() => showProgress(''));
+    const { world, renamed, assumptions, problems, notes } = imported;
+    const earlier: LabFiles = isRebuild ? { 'lab.yaml': readFileSync(join(folder, 'lab.yaml'), 'utf8') } : {};
+    const files = withFormatOf(earlier, imported.files);
 
     if (world) print(t.startsIn(world));
     if (renamed.length > 0) print(t.renamed(renamed.map(([from, to]) => `${from} → ${to}`).join(', ')));

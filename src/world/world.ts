@@ -46,7 +46,7 @@ export interface World {
   faults: LinkFault[];
   /** Pacemaker has the defaults of its distribution's build. Absent in work from before 0.3.0, which was done without them. */
   buildDefaults?: true;
-  /** SELinux denies servers the files that have a wrong label. Absent in work from before 0.6.0, and in labs before format 6. */
+  /** SELinux denies servers the files that have a wrong label. Absent in work from before 0.6.0, and where a lab turns it off. */
   enforcesLabels?: true;
   /** The versions of pcs and Pacemaker on every machine. Absent for the course's. */
   tools?: Exclude<ToolSetName, 'course'>;

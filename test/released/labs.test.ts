@@ -65,8 +65,13 @@ describe('a lab’s revision', () => {
   });
 });
 
-test('a lab from before the prover checked hints is still proved, with warnings', async () => {
-  const proof = await checkLab(readLabFiles(pathOf('score')), { id: 'score', find: (id) => course.lab(id) });
-  expect(proof.findings.filter(({ holds }) => !holds)).toEqual([]);
-  expect(proof.warnings.length).toBeGreaterThan(0);
+test('a lab of 0.1.0 can still be solved, and the proof names the demands that it misses', async () => {
+  const { findings } = await checkLab(readLabFiles(pathOf('score')), {
+    id: 'score',
+    find: (id) => course.lab(id),
+    only: ['solution', 'exam', 'tools'],
+  });
+
+  expect(findings[0]).toMatchObject({ demand: 'solution.sh meets every goal', holds: true });
+  expect(findings.filter(({ holds }) => !holds).map(({ kind }) => kind)).toEqual(['tools']);
 });
