@@ -1,11 +1,16 @@
 import * as z from 'zod/mini';
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { runOf, runSchema } from '../class/run';
+import { isOutdated } from '../exam/tested-work';
 import { attemptOf } from '../labs/attempt';
 import { fingerprint } from '../replay/fingerprint';
 import { refuseSittingCopy } from '../sittings/access';
 import type { ImportedLabs } from './imported-labs';
+import { packSteps, stepsSchema } from './packed-steps';
+import { markSchema, testSchema } from './portable';
 import { packWorld } from './world-file';
+import type { LabState } from './world-store';
 
 /** What a lab's world file has under `backup`, so that the work can be handed in elsewhere. Points still come from a replay. */
 const backupSchema = z.object({
@@ -13,6 +18,11 @@ const backupSchema = z.object({
   run: z.nullable(runSchema),
   attempt: z.optional(z.enum(['guided', 'challenge'])),
   learner: z.optional(z.number()),
+  undo: z.optional(stepsSchema),
+  /** The latest result of the lab's test. */
+  exam: z.optional(z.object({ result: testSchema, isOutdated: z.boolean() })),
+  /** The file of all work has the marks in its index instead. */
+  mark: z.optional(markSchema),
   /** What the page keeps about the lab. The engine only carries it. */
   page: z.optional(z.unknown()),
   /** Checksum of the rest of the file. Like a result's seal, it shows a careless edit and proves nothing. */
@@ -29,7 +39,18 @@ export const withBackup = (world: World, backup: Omit<Backup, 'seal'>): World & 
   backup: { ...backup, seal: sealOf(world, backup) },
 });
 
-/** The current world as a file, with its lab and run. */
+/** The fields of a backup that hold a lab's state beside its `world`. A new field of the state doesn't compile without one. */
+export function backupOf({ world, moment, undo, exam, learner }: LabState, withSteps = true) {
+  const run = moment ? runOf(moment) : null;
+  const fields = {
+    learner,
+    undo: withSteps ? packSteps(undo, { world, moment: run && moment ? moment : null }) : undefined,
+    exam: exam ? { result: exam, isOutdated: isOutdated(exam, { all: undo }) } : undefined,
+  } satisfies Record<Exclude<keyof LabState, 'world' | 'moment'>, unknown>;
+  return { run, ...fields };
+}
+
+/** The current world as a file, with its lab and work. A sandbox's has only the machines, since labs and embedded clusters start from it. */
 export async function packBackup(labs: ImportedLabs, page?: unknown): Promise<Uint8Array> {
   const { engine } = labs;
   const { persistence } = engine;
@@ -37,8 +58,12 @@ export async function packBackup(labs: ImportedLabs, page?: unknown): Promise<Ui
   await persistence.restore(engine.lab);
   const { closedWorld, moment } = await persistence.snapshot();
   if (!closedWorld.lab) return packWorld(closedWorld);
-  const backup = { run: runOf(moment), attempt: attemptOf(engine), learner: persistence.learner, page };
-  return packWorld(withBackup(await labs.embedLab(closedWorld), backup));
+
+  const { checkpoints, exam, learner, progress } = persistence;
+  const state = { moment, undo: checkpoints.all, exam, learner };
+  const mark = markSchema.safeParse(entryOf(progress.marks, closedWorld.lab.id)).data;
+  const world = await labs.embedLab(closedWorld);
+  return packWorld(withBackup(world, { ...backupOf({ ...state, world }), attempt: attemptOf(engine), mark, page }));
 }
 
 /** Reads the backup in the text of a valid world file, or says why it has none. */

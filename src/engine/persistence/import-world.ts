@@ -3,7 +3,7 @@ import type { World } from '../../world/world';
 import type { SimulationFactory } from '../ports';
 import type { ImportAnswer } from '../protocol';
 import type { ImportedLabs } from './imported-labs';
-import { restoreBackup, type WorkSource } from './restore-backup';
+import { restoreBackup, restoreSandbox, type WorkSource } from './restore-backup';
 import { unpackWorld } from './world-file';
 
 /** Replaces the current world with that of a file. A file that fails any check changes nothing. */
@@ -29,7 +29,7 @@ export async function importWorld(
       error: null,
       restored: await restoreBackup(labs.engine, { lab: world.lab.id, world, text }, source),
     };
-  await labs.engine.replace(world, 'import');
+  await restoreSandbox(labs.engine, world, text);
   return { error: null };
 }
 

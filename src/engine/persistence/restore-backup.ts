@@ -2,11 +2,16 @@ import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { momentOf, type Run } from '../class/run';
 import type { Engine } from '../engine';
+import { workStamp } from '../exam/tested-work';
 import { attemptOf } from '../labs/attempt';
+import { hasSandboxWork } from '../labs/lab-switching';
 import type { PracticeReason, RestoredWork } from '../protocol';
-import { isUntouched } from '../replay/input-log';
+import { isUntouched, type Moment, type Start } from '../replay/input-log';
 import { labIdOf } from '../replay/lab-stage';
+import { CHECKPOINTS_MAX, type Checkpoint } from '../timeline/checkpoints';
 import { type Backup, readBackup } from './backup';
+import { unpackSteps } from './packed-steps';
+import { mergeMark } from './portable';
 
 /** A file may be anybody's, so the instructor is told of it. A live class's record is the student's own. */
 export type WorkSource = 'file' | 'record';
@@ -38,7 +43,13 @@ export async function restoreBackup(
   }
   const isChallenge = backup.attempt === 'challenge';
   // Undoing an import ends a challenge, since the earlier work may be guided. Between two challenges it can't be.
-  await engine.replace(world, wasChallenge && isChallenge ? 'backup' : 'import', { from: momentOf(run) });
+  const from = momentOf(run);
+  await engine.replace(world, wasChallenge && isChallenge ? 'backup' : 'import', { from });
+  await engine.act(() => {
+    if (!replacedWork) restoreSteps(engine, stepsIn(text, backup, from, source));
+    restoreTest(engine, backup);
+  });
+  if (backup.mark) mergeMark(persistence.progress, lab, backup.mark, true);
   // Undo brings the replaced work back, which must not then belong to the file's learner.
   if (!replacedWork) persistence.learner ??= backup.learner;
   if (backup.attempt && attempt !== 'guided') persistence.progress.setAttempt(lab, backup.attempt);
@@ -62,5 +73,50 @@ async function runToContinue(
     if (!world.lab.handedIn) return 'unfinished-exam';
     if (persistence.progress.hasExamAt(lab, 0)) return 'other-exam';
   }
-  return { ...run, start: { ...run.start, lab, ...(source === 'file' && { restored: true }) } };
+  return { ...run, start: adopted({ ...run.start, lab }, source) };
+}
+
+const adopted = (start: Start, source: WorkSource): Start => ({
+  ...start,
+  ...(source === 'file' && { restored: true }),
+});
+
+/** Installs a world outside any lab. One from the file of all work brings its input and undo steps. */
+export async function restoreSandbox(engine: Engine, world: World, text: string): Promise<void> {
+  const backup = readBackup(text);
+  if (typeof backup === 'string') return engine.replace(world, 'import');
+
+  await engine.persistence.restore(engine.lab);
+  const replacedWork = await hasSandboxWork(engine);
+  const from = backup.run && momentOf(backup.run);
+  await engine.replace(world, 'import', from ? { from } : { world });
+  if (!replacedWork) await engine.act(() => restoreSteps(engine, stepsIn(text, backup, from, 'file')));
+}
+
+/** They take the place of the undo step that leads back to machines without any work. */
+function restoreSteps({ persistence: { checkpoints }, timeline, world }: Engine, steps: readonly Checkpoint[]): void {
+  if (steps.length === 0) return;
+
+  checkpoints.replace([...checkpoints.all.slice(0, -1), ...steps].slice(-CHECKPOINTS_MAX));
+  timeline.restoreCheckpoints(steps, world);
+}
+
+/** Steps that can't be read are left out, since the work doesn't depend on them. */
+function stepsIn(text: string, { undo = [] }: Backup, moment: Moment | null, source: WorkSource): Checkpoint[] {
+  if (undo.length === 0) return [];
+
+  // They differ from the world as it was written, before any migration.
+  const { backup: _backup, release: _release, ...world } = JSON.parse(text);
+  try {
+    return unpackSteps(undo, { world, moment }, (start) => adopted(start, source));
+  } catch (error) {
+    if (error instanceof TypeError || error instanceof RangeError) return [];
+    throw error;
+  }
+}
+
+/** A test names the undo step that it followed, and the newest step may now be the import. */
+function restoreTest({ persistence }: Engine, { exam }: Backup): void {
+  if (exam)
+    persistence.setExam(exam.isOutdated ? exam.result : { ...exam.result, work: workStamp(persistence.checkpoints) });
 }

@@ -11,13 +11,14 @@ import type { Author } from '../class/work-results';
 import { seedOf } from '../labs/lab-switching';
 import { withBackup } from '../persistence/backup';
 import type { ImportedLabs } from '../persistence/imported-labs';
+import { markSchema } from '../persistence/portable';
 import { serializeWorld } from '../persistence/world-size';
 import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
 import { stageWithOwnStart } from '../revisions/own-start';
 import type { CapturedRun } from './capture';
-import { markSchema, type Portfolio, packPortfolio, readPortfolio } from './file';
+import { type Portfolio, packPortfolio, readPortfolio } from './file';
 import { compare, hasWork, stateOf } from './lab-work';
 import { mergeResults } from './results';
 

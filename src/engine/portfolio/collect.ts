@@ -1,11 +1,13 @@
+import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
+import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { sittingOf } from '../../lab/format/sitting-key';
-import { runOf } from '../class/run';
 import type { Author } from '../class/work-results';
-import { seedOf } from '../labs/lab-switching';
-import { withBackup } from '../persistence/backup';
-import type { ImportedLabs } from '../persistence/imported-labs';
+import type { Engine } from '../engine';
+import { hasSandboxWork, seedOf } from '../labs/lab-switching';
+import { backupOf, withBackup } from '../persistence/backup';
+import { type ImportedLabs, ignoreStorageError } from '../persistence/imported-labs';
 import { slotOf } from '../persistence/lab-progress';
 import { serializeWorld, WorldTooLargeError } from '../persistence/world-size';
 import type { KeptResult } from '../persistence/world-store';
@@ -13,7 +15,7 @@ import type { SimulationFactory } from '../ports';
 import { labIdOf } from '../replay/lab-stage';
 import { stageOf } from '../replay/stage';
 import { markWithTest } from './completion';
-import { packPortfolio } from './file';
+import { packPortfolio, SANDBOX } from './file';
 import { hasWork, isOwn, stateOf, workPrint } from './lab-work';
 import { bestOf, byRank, gradeAttempts, keepResults, signed } from './results';
 
@@ -30,9 +32,28 @@ async function bestResults(store: ImportedLabs['store'], author: Author, graded:
     .map((result) => signed(result, author));
 }
 
+async function sandboxBackup(engine: Engine) {
+  const state = (await hasSandboxWork(engine)) && (await stateOf(engine, null));
+  if (!state) return null;
+
+  const pack = () => ({ lab: SANDBOX, text: serializeWorld(withBackup(state.world, backupOf(state))) });
+  return recover<ReturnType<typeof pack> | 'too-large'>(WorldTooLargeError, 'too-large', pack);
+}
+
+/** Without sittings, and without the labs in which only another learner has worked. */
+async function importedFiles(labs: ImportedLabs, own: number | undefined): Promise<LabFiles[]> {
+  const all: LabFiles[] = [];
+  for (const { id } of await labs.list()) {
+    if (sittingOf(id) || !isOwn((await stateOf(labs.engine, id)) ?? {}, own)) continue;
+    const files = await ignoreStorageError(labs.store.read(`files/${id}`));
+    if (files) all.push(files);
+  }
+  return all;
+}
+
 /**
  * Packs a learner's work in every lab. It opens none of them, so the learner can work on meanwhile. Unless it `isGraded`, the
- * file has only the results that were kept earlier.
+ * file is for a class server: it has only the results that were kept earlier, and no undo steps, sandbox or unused labs.
  */
 export async function collectWork(
   labs: ImportedLabs,
@@ -68,9 +89,9 @@ export async function collectWork(
         const mark = entryOf(progress.marks, lab);
         if (mark) marks.set(lab, mark);
       }
-      const run = state.moment ? runOf(state.moment) : null;
-      const backup = { run, attempt: marks.get(lab)?.attempt, learner: state.learner };
-      backups.push({ lab, text: serializeWorld(withBackup(await labs.embedLab(state.world), backup)) });
+      const world = await labs.embedLab(state.world);
+      const backup = backupOf({ ...state, world }, isGraded);
+      backups.push({ lab, text: serializeWorld(withBackup(world, { ...backup, attempt: marks.get(lab)?.attempt })) });
     } catch (error) {
       if (!(error instanceof WorldTooLargeError || error instanceof LabError)) throw error;
       omitted.push({ lab, why: error instanceof LabError ? 'unreadable' : 'too-large' });
@@ -79,12 +100,17 @@ export async function collectWork(
   const results = await bestResults(store, author, graded);
   for (const { lab } of backups)
     if (!results.some((result) => result.lab === lab)) omitted.push({ lab, why: 'no-result' });
+  const sandbox = isGraded ? await sandboxBackup(engine) : null;
+  if (sandbox === 'too-large') omitted.push({ lab: SANDBOX, why: sandbox });
+  else if (sandbox) backups.unshift(sandbox);
+
   const bytes = packPortfolio({
     ...author,
     open: engine.lab,
     marks: Object.fromEntries(marks),
     page,
     backups,
+    labs: isGraded ? await importedFiles(labs, own) : [],
     results,
   });
   return { bytes, results: new Set(results.map(({ lab }) => labIdOf(lab))).size, omitted };

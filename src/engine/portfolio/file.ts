@@ -1,6 +1,7 @@
 import { gzipSync, strFromU8, strToU8, zipSync } from 'fflate';
 import * as z from 'zod/mini';
 import { RELEASE } from '../../kernel/release';
+import type { LabFiles } from '../../lab/format/files';
 import { FILES } from '../../lab/format/mistakes';
 import { gunzip } from '../../lab/format/pack';
 import { LabError } from '../../lab/format/problem';
@@ -8,6 +9,7 @@ import { zipEntries } from '../../lab/format/zip';
 import { readAs } from '../class/code';
 import { RefusalError } from '../class/refusal';
 import { resultSchema, sealed } from '../class/result';
+import { markSchema } from '../persistence/portable';
 import { WORLD_BYTES_MAX } from '../persistence/world-size';
 import type { KeptResult } from '../persistence/world-store';
 import { JsonPool, readPool } from './json-pool';
@@ -16,19 +18,12 @@ const INDEX = 'quorate-work.json';
 const WORLDS = 'worlds.txt.gz';
 const UNPACKED_BYTES_MAX = 2 * WORLD_BYTES_MAX;
 
+/** Stands for a lab's key in the backup of the machines outside labs. */
+export const SANDBOX = '';
+
 const count = z.int().check(z.minimum(0));
 
-/** Without the running attempt and exam clocks, which belong to one browser. */
-export const markSchema = z.object({
-  met: count,
-  of: count,
-  done: z.boolean(),
-  examPassed: z.boolean(),
-  best: z.optional(z.object({ points: z.number(), of: z.number(), passed: z.boolean() })),
-  survived: z.optional(z.readonly(z.array(z.string()))),
-  challenge: z.optional(z.literal(true)),
-  tools: z.optional(z.literal('current')),
-});
+const filesSchema = z.record(z.string(), z.string());
 const marksSchema = z.record(z.string(), markSchema);
 
 const indexSchema = z.object({
@@ -43,6 +38,8 @@ const indexSchema = z.object({
   /** What the page stores. The engine only carries it. */
   page: z.optional(z.unknown()),
   backups: z.array(z.object({ lab: z.string(), line: count })),
+  /** The lines of the imported labs' files. */
+  labs: z.optional(z.array(count)),
   results: z.array(z.object({ lab: z.string(), learner: z.optional(z.number()), rank: z.number() })),
 });
 
@@ -50,6 +47,7 @@ type Index = z.infer<typeof indexSchema>;
 
 export interface Portfolio extends Pick<Index, 'name' | 'sender' | 'open' | 'marks' | 'page'> {
   readonly backups: readonly { readonly lab: string; readonly text: string }[];
+  readonly labs?: readonly LabFiles[];
   readonly results: readonly KeptResult[];
 }
 
@@ -62,7 +60,7 @@ function resultPath(results: readonly { readonly lab: string }[], at: number): s
   return `results/${lab}${later > 0 ? `.${later + 1}` : ''}.result.json`;
 }
 
-export function packPortfolio({ backups, results, marks, ...rest }: Portfolio): Uint8Array<ArrayBuffer> {
+export function packPortfolio({ backups, labs = [], results, marks, ...rest }: Portfolio): Uint8Array<ArrayBuffer> {
   const pool = new JsonPool();
   const index: Index = {
     quorate: 'work',
@@ -71,6 +69,7 @@ export function packPortfolio({ backups, results, marks, ...rest }: Portfolio): 
     ...rest,
     marks: marksSchema.parse(marks),
     backups: backups.map(({ lab, text }) => ({ lab, line: pool.add(text) })),
+    labs: labs.map((files) => pool.add(JSON.stringify(files))),
     results: results.map(({ lab, learner, rank }) => ({ lab, learner, rank })),
   };
   return new Uint8Array(
@@ -115,6 +114,7 @@ function unpack(bytes: Uint8Array): Portfolio | 'other-file' {
   return {
     ...index,
     backups: index.backups.map(({ lab, line }) => ({ lab, text: pool[line] ?? '' })),
+    labs: index.labs?.map((line) => readAs(filesSchema, pool[line] ?? '')),
     results: index.results.map((result, at) => ({ ...result, ...readResult(resultPath(index.results, at)) })),
   };
 }

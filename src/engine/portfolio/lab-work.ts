@@ -13,11 +13,11 @@ export interface LabWork extends LabState {
   readonly running?: World;
 }
 
-/** A lab's state, whether or not it is open. */
-export async function stateOf(engine: Engine, lab: string): Promise<LabWork | null> {
+/** The state of a lab, or with null of the sandbox, whether or not it is open. */
+export async function stateOf(engine: Engine, lab: string | null): Promise<LabWork | null> {
   const { persistence } = engine;
   const { world: running, closedWorld: world, moment } = await persistence.snapshot();
-  if (world.lab?.id !== lab) return persistence.progress.find(lab);
+  if ((world.lab?.id ?? null) !== lab) return persistence.progress.find(lab);
   return {
     world,
     running,

@@ -1,16 +1,19 @@
 import { recover } from '../../kernel/expected-errors';
-import { entryOf } from '../../kernel/records';
-import { seedOf, switchLab } from '../labs/lab-switching';
+import { LabError } from '../../lab/format/problem';
+import { labKey } from '../../lab/format/read-lab';
+import type { Engine } from '../engine';
+import { hasSandboxWork, seedOf, switchLab } from '../labs/lab-switching';
 import { changeLearner } from '../labs/learners';
 import { type Backup, readBackup } from '../persistence/backup';
 import { importWorld } from '../persistence/import-world';
 import type { ImportedLabs } from '../persistence/imported-labs';
+import { mergeMark } from '../persistence/portable';
 import type { WorkSource } from '../persistence/restore-backup';
 import type { SimulationFactory } from '../ports';
 import type { PracticeReason } from '../protocol';
 import { labIdOf } from '../replay/lab-stage';
 import { carryOver } from './carry-over';
-import type { Portfolio } from './file';
+import { type Portfolio, SANDBOX } from './file';
 import { compare, hasWork, stateOf } from './lab-work';
 import { mergeResults } from './results';
 
@@ -34,21 +37,20 @@ export async function mergeWork(
   const wasOpen = engine.lab;
   const wasInUse = hasWork(await persistence.snapshot());
   const merged: MergedLab[] = [];
+  await addLabs(labs, file);
   for (const { lab, text } of file.backups) {
     const backup = backupIn(text);
-    if (backup) await claimLab(labs, lab, backup, file.name);
-    const outcome = backup ? compare(await stateOf(engine, lab), backup) : 'damaged';
+    if (backup && lab !== SANDBOX) await claimLab(labs, lab, backup, file.name);
+    const outcome = backup ? await relationOf(engine, lab, backup) : 'damaged';
     merged.push(outcome === 'newer' ? await restoreLab(labs, factory, { lab, text }, source) : { lab, outcome });
   }
-  const resumed = merged.find(({ lab, outcome }) => lab === file.open && outcome === 'restored');
-  await switchLab(engine, resumed && !wasInUse ? resumed.lab : wasOpen);
+  const restored = merged.flatMap(({ lab, outcome }) => (outcome === 'restored' ? lab : []));
+  // A lab that this browser has only opened would look as if the work were lost.
+  const resumed = wasInUse ? undefined : (restored.find((lab) => lab === (file.open ?? SANDBOX)) ?? restored.at(-1));
+  await switchLab(engine, resumed === undefined ? wasOpen : resumed || null);
   await engine.settle();
-  for (const [lab, mark] of Object.entries(file.marks)) {
-    const isRestored = merged.some((each) => each.lab === lab && each.outcome === 'restored');
-    // The count of goals describes the world that the lab has now.
-    const { met, of } = isRestored ? mark : (entryOf(persistence.progress.marks, lab) ?? mark);
-    persistence.progress.mark(lab, { ...mark, met, of });
-  }
+  for (const [lab, mark] of Object.entries(file.marks))
+    mergeMark(persistence.progress, lab, mark, restored.includes(lab));
   await mergeResults(store, file.results);
 
   // The work may have come in another version of the open lab.
@@ -59,6 +61,22 @@ export async function mergeWork(
   }
   await engine.save();
   return merged.filter((each) => !isRepetition(each, merged));
+}
+
+/** A lab that can't be read here is reported with its backup, if it has work. */
+async function addLabs(labs: ImportedLabs, file: Portfolio): Promise<void> {
+  const known = (await labs.list()).map(({ id }) => id);
+  for (const files of file.labs ?? [])
+    try {
+      if (!known.includes(labKey(files))) await labs.keep(files);
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+    }
+}
+
+async function relationOf(engine: Engine, lab: string, backup: Backup) {
+  if (lab !== SANDBOX) return compare(await stateOf(engine, lab), backup);
+  return (await hasSandboxWork(engine)) ? compare(await stateOf(engine, null), backup) : 'newer';
 }
 
 /** Versions of one lab are reported once, unless one needs the learner's attention. */

@@ -91,6 +91,10 @@ export function launchSandbox(): void {
     labs: () => [],
     clear() {},
     adopt() {},
+    allOf: () => ({}),
+    add() {},
+    isAdded: () => false,
+    takeAdded: () => null,
   } satisfies typeof screens);
   usePredictions.persist.setOptions({ name: 'quorate.studio.predictions' });
   usePredictions.setState({ asking: false, marks: [] });

@@ -157,6 +157,10 @@ export class MachineTerminal {
     this.#typePendingText();
   }
 
+  saveScreen(): void {
+    this.#shell.screen.save();
+  }
+
   /** Wipes the screen without saving it, if it is that of `lab`. */
   discardScreen(isDiscarded: (lab: string | null) => boolean): void {
     this.#shell.discardScreen(isDiscarded);

@@ -82,6 +82,11 @@ export function forgetScreens(): void {
   areScreensStale = true;
 }
 
+/** Stores the screens as they are now, for a backup. */
+export function saveScreens(): void {
+  for (const terminal of terminals.values()) terminal.saveScreen();
+}
+
 /** Deletes the screens of these labs now, also in the terminals, which would otherwise save them again. */
 export function wipeScreens(isWiped: (lab: string | null) => boolean): void {
   for (const terminal of terminals.values()) terminal.discardScreen(isWiped);

@@ -69,19 +69,26 @@ export class SavedScreen {
     const isOtherCluster = lab === null && left === null && activity !== this.#activity;
     this.#lab = lab;
     this.#activity = activity;
-    if (left === lab && !isOtherCluster) {
+    const added = screens.takeAdded(lab, this.#machine);
+    if (left === lab && !isOtherCluster && !added) {
       if (note !== null) this.#xterm.write(noteLine(note));
       return;
     }
     if (left !== undefined) {
-      this.#xterm.write('', () => this.#save(left));
+      if (left !== lab || !added) this.#xterm.write('', () => this.#save(left));
       this.#xterm.write(FULL_RESET);
     }
     const t = getMessages().terminal;
     // Only a reload resumes such a cluster. Any other way to it builds it again.
     const screen = lab === null && hasLeftFirstActivity ? null : screens.load(lab, this.#machine);
-    if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
+    if (added) this.#xterm.write(added + noteLine(note ?? t.returned));
+    else if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
     else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));
+  }
+
+  /** Saves the screen now, instead of when it is left. */
+  save(): void {
+    this.#save(this.#lab);
   }
 
   /** Wipes the screen without saving it, if it is that of such a lab. */
@@ -99,6 +106,7 @@ export class SavedScreen {
     // A lone prompt is nothing to resume. The user may never have seen this terminal.
     const { baseY, cursorY } = this.#xterm.buffer.normal;
     const isUnused = baseY + cursorY === 0;
+    if (isUnused && screens.isAdded(lab, this.#machine)) return;
     screens.save(lab, this.#machine, isUnused ? note : screen + note);
   }
 }

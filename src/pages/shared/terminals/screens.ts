@@ -26,14 +26,37 @@ function evictOldScreens(latest: string): void {
   browserStorage.write(ORDER_KEY, kept.join('\n'));
 }
 
+/** The keys of the screens that a file has brought, until a terminal shows or replaces them. */
+const added = new Set<string>();
+
 /** Terminal screens saved across reloads, per lab. */
 export const screens = {
   save(lab: string | null, machine: string, screen: string): void {
     const key = prefixOf(lab) + machine;
+    added.delete(key);
     browserStorage.write(key, screen);
     evictOldScreens(key);
   },
   load: (lab: string | null, machine: string) => browserStorage.read(prefixOf(lab) + machine) || null,
+  /** By machine. */
+  allOf: (lab: string): Record<string, string> =>
+    Object.fromEntries(
+      browserStorage
+        .keys(prefixOf(lab))
+        .map((key) => [key.slice(prefixOf(lab).length), browserStorage.read(key) ?? '']),
+    ),
+  /** Takes a lab's screens from a file. */
+  add(lab: string, byMachine: Readonly<Record<string, string>>, { replaces }: { replaces: boolean }): void {
+    for (const [machine, screen] of Object.entries(byMachine)) {
+      if (screen === '' || (!replaces && screens.load(lab, machine))) continue;
+      screens.save(lab, machine, screen);
+      added.add(prefixOf(lab) + machine);
+    }
+  },
+  isAdded: (lab: string | null, machine: string) => added.has(prefixOf(lab) + machine),
+  /** The screen that a file has brought, once. */
+  takeAdded: (lab: string | null, machine: string) =>
+    added.delete(prefixOf(lab) + machine) ? screens.load(lab, machine) : null,
   clear: (lab: string | null) => browserStorage.removeAll(prefixOf(lab)),
   /** The labs that have a screen. */
   labs: (): string[] =>

@@ -13,7 +13,7 @@ const timestamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '
 /** Downloads the current world as a file. That of a lab is a backup of the work in it. */
 export async function exportWorld(): Promise<void> {
   const lab = useSession.getState().view.lab?.id;
-  const page = lab && (await import('./page-state')).pageStateOf(lab);
+  const page = lab && (await import('../learner-data/page-state')).labState(lab);
   const bytes = await engine().ask('export', { page }).catch(showError);
   if (!bytes) return;
   download(
@@ -37,7 +37,7 @@ export async function openWorldFile(file: File): Promise<void> {
     if (answer.error === null && answer.restored) {
       const { restored } = answer;
       // Before the lab is shown, because its guided text would end a challenge.
-      (await import('./page-state')).restorePageState(restored.lab, restored.page);
+      (await import('../learner-data/page-state')).restoreLabState(restored.lab, restored.page);
       sessionActions.showRestored(restored);
     }
     return answer;

@@ -5,16 +5,26 @@ import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { asTask } from '../lab/as-task';
-import { isOpen, openDisaster, progressOf } from '../lab/goal-state';
+import { isChecking, isOpen, openDisaster, progressOf } from '../lab/goal-state';
+import { labMessages } from '../lab/messages';
 import { openPrediction } from '../lab/steps/questions';
 
 /** The progress and the next goal, for a screen on which the terminal hides the lab. */
 export function GoalStrip() {
   const { progress } = useMessages().lab;
+  const { checking } = useMessages(labMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const lab = useSession(({ view }) => view.lab);
   if (!lab || awaitsGrading(lab)) return null;
+  // A count of none would look like lost work.
+  if (isChecking(lab) && !lab.plannedTiles)
+    return (
+      <p className="goal-strip" role="status">
+        {checking}
+      </p>
+    );
+
   const goals = countedGoals(lab.goals);
   const open = goals.filter((goal) => isOpen(goal, lab));
   const [next] = open;

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
@@ -7,7 +7,9 @@ import { triesLeft } from '../../../simulation/answers';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
+import { isChecking } from './goal-state';
 import { labMessages } from './messages';
+import { useAnswerDraft } from './steps/guesses';
 
 /** The answer form of a goal that asks a question. */
 export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: boolean }) {
@@ -15,11 +17,19 @@ export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: 
   const question = useTranslate()(goal.text);
   const stored = entryOf(lab.answers, goal.id);
   const given = typeof stored === 'string' ? stored : '';
-  const [text, setText] = useState(given);
-  // The stored answer can also change through a terminal command or undo.
-  useEffect(() => setText(given), [given]);
+  const [draft, setText] = useAnswerDraft(lab.id, goal.id);
+
+  // The stored answer can also change through a terminal command or undo. Until the lab is graded, it may not be known.
+  const known = useRef<string>(undefined);
+  useEffect(() => {
+    if (isChecking(lab)) return;
+    if (draft !== undefined && (known.current ?? given) !== given) setText(null);
+    known.current = given;
+  });
+
   const left = triesLeft(goal, lab);
   const isClosed = isMet || lab.isOver === true || left <= 0;
+  const text = isClosed ? given : (draft ?? given);
   const choices = [...new Set(goal.question?.choices)];
   return (
     <form

@@ -1,4 +1,4 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, cleanup, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { attemptPolicy } from '../../../engine/policy/attempt-policy';
@@ -13,6 +13,7 @@ import { usePresentedStep } from '../classroom/presenting';
 import { GoalCount } from './GoalCount';
 import { LabText } from './LabText';
 import { showResult, useResultView } from './result-view';
+import { forgetPlaces } from './steps/place';
 import TestRules from './TestRules';
 import { useLabText } from './use-lab-text';
 
@@ -78,6 +79,8 @@ beforeEach(({ task }) => {
   useSettings.setState({ language: 'en' });
   useSession.setState({ activity: task.name });
   useActivitiesEnded.setState((count) => count + 1);
+  forgetPlaces(() => true);
+  useSession.setState(({ view }) => ({ view: { ...view, labId: 'lab' } }));
   vi.mocked(useLabText).mockReturnValue(parseSections(GUIDE));
 });
 
@@ -130,6 +133,30 @@ test('a question hides what would answer it, and repeats the guess as text', asy
   expect(screen.getByText('You said: <b>no</b>')).toHaveFocus();
   expect(screen.getByText('It fails over.')).toBeVisible();
   expect(screen.getByText(/It is broken/)).toBeVisible();
+});
+
+test('a lab keeps its step and answers while another is open, and shows them before it is graded again', async () => {
+  const switchTo = (labId: string) => {
+    useSession.setState(({ view }) => ({ activity: labId, view: { ...view, labId } }));
+    useActivitiesEnded.setState((count) => count + 1);
+  };
+  const visitOther = async () => {
+    cleanup();
+    switchTo('other');
+    await openAt(/Build/, labWith(['safe'], { id: 'other' }));
+    cleanup();
+    switchTo('lab');
+    render(<LabText lab={labWith([], { verdicts: [] })} />);
+  };
+  await openAt(/Break/);
+  await userEvent.type(screen.getByRole('textbox'), 'it mo');
+
+  await visitOther();
+  expect(screen.getByRole('heading', { name: 'Break' })).toBeVisible();
+  await userEvent.type(screen.getByRole('textbox'), 'ves{Enter}');
+
+  await visitOther();
+  expect(screen.getByText('You said: it moves')).toBeVisible();
 });
 
 test('doing the work makes its question needless', async () => {

@@ -7,9 +7,9 @@ import { applyChosenTools, mayLeaveMachines, showError } from '../../shared/stat
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { chooseMode } from '../../shared/state/lab-modes';
-import { forgetScreens } from '../../shared/terminals/pool';
 import { showLab } from '../dock/panels';
 import { clearUrlFragment, useImportState } from './import-state';
+import { forgetLastLearner } from './last-learner';
 
 /** Reads a lab and has the engine add and open it. Validation problems go to the import state. */
 
@@ -30,7 +30,7 @@ export async function importLab(
         await applyChosenTools();
       }
       if (problems.length === 0) showLab();
-      if (isOtherLearner) forgetScreens();
+      if (isOtherLearner) forgetLastLearner(lab);
       return problems.length === 0;
     });
   } catch (error) {

@@ -12,6 +12,7 @@ import { LimitedStorage } from '../../shared/state/testing';
 import { screens } from '../../shared/terminals/screens';
 import { recordMark } from '../course/progress';
 import { beginAttempt } from '../drills/attempts';
+import { keepPlace } from '../lab/steps/place';
 import { addPractised } from '../lab/steps/practised';
 import { addTaskAttempts } from '../tasks/attempts';
 import { handOverTo } from './hand-over';
@@ -50,6 +51,7 @@ function work(trace: string) {
   usePredictions.setState(({ marks }) => ({ marks: [...marks, { fenced: true }] }));
   chooseMode(trace, 'challenge');
   addPractised([[trace, 'names']]);
+  keepPlace('names', { guesses: { '1 0': trace }, drafts: {} });
   labs.engine.persistence.progress.amend(trace, { done: true });
 
   return progress();

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { STORED_ITEMS } from './stored-items';
 
-vi.mock('../../shared/terminals/pool', () => ({ wipeScreens: () => {} }));
+vi.mock('../../shared/terminals/pool', () => ({ saveScreens: () => {}, wipeScreens: () => {} }));
 
 const FOLDERS = ['src/pages', 'src/engine', 'src/classroom'];
 /** This one is kept by the LMS. */

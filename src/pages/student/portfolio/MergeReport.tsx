@@ -1,9 +1,9 @@
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { backupMessages } from '../backup/messages';
-import { LabTitle } from '../lab/LabTitle';
 import { portfolioMessages } from './messages';
 import { mergeAnyway, type Opening, takeFromFile, useOpening } from './opening';
+import { WorkTitle } from './WorkTitle';
 import './portfolio.css';
 
 const reveal = (report: HTMLElement | null) => void report?.scrollIntoView({ block: 'center' });
@@ -59,7 +59,7 @@ function MergedLabs({ opening }: { opening: Extract<Opening, { step: 'merged' }>
       {isUnsaved && <p className="is-warn">{t.unsaved}</p>}
       {opening.labs.map(({ lab, outcome, practice, endedChallenge }) => (
         <p key={`${lab} ${outcome}`} className={practice || outcome === 'damaged' ? 'is-warn' : undefined}>
-          <LabTitle id={lab} />: {practice ? `${backup.practice} ${backup.reasons[practice]}` : outcomes[outcome]}{' '}
+          <WorkTitle id={lab} />: {practice ? `${backup.practice} ${backup.reasons[practice]}` : outcomes[outcome]}{' '}
           {endedChallenge && backup.endedChallenge}
           {outcome === 'conflict' && (
             <>

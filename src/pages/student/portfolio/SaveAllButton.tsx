@@ -5,8 +5,8 @@ import { download } from '../../shared/files/download';
 import { showError } from '../../shared/state/actions';
 import { useClassroom } from '../classroom/classroom';
 import { useName } from '../classroom/name';
-import { LabTitle } from '../lab/LabTitle';
 import { portfolioMessages } from './messages';
+import { WorkTitle } from './WorkTitle';
 import './portfolio.css';
 
 async function saveAll(): Promise<{ name: string; results: number; omitted: readonly Omission[] }> {
@@ -45,7 +45,7 @@ export function SaveAllButton() {
             <p>{isInClass && !saved.name ? t.noName : t.saved(saved.results)}</p>
             {saved.omitted.map(({ lab, why }) => (
               <p key={lab} className="is-warn">
-                <LabTitle id={lab} />: {t.omitted[why]}
+                <WorkTitle id={lab} />: {t.omitted[why]}
               </p>
             ))}
           </>

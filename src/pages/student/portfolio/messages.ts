@@ -3,6 +3,7 @@ import type { Catalog } from '../../../text/translated';
 const en = {
   save: 'Save all my work',
   open: 'Open a backup…',
+  sandbox: 'Sandbox',
   saving: 'Collecting your work…',
   saved: (results: number) =>
     `Saved, with ${results} ${results === 1 ? 'result' : 'results'}. Hand this file in, or drop it on this page on another computer.`,
@@ -33,7 +34,7 @@ const en = {
     damaged: 'its machines can’t be restored from this file.',
   },
   take: 'Switch to the file’s attempt',
-  takeNote: 'Undo in the lab brings yours back.',
+  takeNote: 'Undo brings yours back.',
   fromRecord: {
     merged: 'The progress and results from your other computer were added.',
     outcomes: {
@@ -47,6 +48,7 @@ const en = {
 
 const ko: typeof en = {
   save: '내 작업 모두 저장',
+  sandbox: '샌드박스',
   open: '백업 파일 열기…',
   saving: '작업을 모으는 중…',
   saved: (results) =>

@@ -2,7 +2,7 @@ import { ClassError, type Member } from '../../../../classroom/live/protocol';
 import type { Workspace } from '../../../../classroom/record/workspace';
 import { activitiesOf } from '../../../../course/syllabus/model';
 import { useSession } from '../../../shared/state/session';
-import { pageState } from '../../learner-data/page-state';
+import { sharedState } from '../../learner-data/page-state';
 import { askPortfolio, mergeWork } from '../../portfolio/work';
 import { storedSyllabus } from '../../syllabus/state';
 import { nameLearner } from '../learner';
@@ -32,7 +32,7 @@ export function workspaceOf({ id, name }: Member): Workspace {
       return { isWithheld, run: run && { ...run, summary }, results: isPractice ? [] : results };
     },
 
-    pack: async () => (await askPortfolio('collect', author, await pageState(), false)).bytes,
+    pack: async () => (await askPortfolio('collect', author, await sharedState(), false)).bytes,
 
     async merge(work) {
       const bytes = await askPortfolio('catchUp', author, work);

@@ -1,17 +1,22 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { useMessages } from '../../../messages';
+import { useSession } from '../../../shared/state/session';
+import { useAnswerDraft } from './guesses';
 import { stepMessages } from './messages';
 import styles from './steps.module.css';
 
 interface Props {
+  /** Names the question among those of the open lab. */
+  readonly id: string;
   readonly given: string | undefined;
   readonly onGiven: (answer: string) => void;
 }
 
 /** Takes an answer to a question of the text. Nobody grades it: the student compares it with what follows. */
-export function Guess({ given, onGiven }: Props) {
+export function Guess({ id, given, onGiven }: Props) {
   const t = useMessages(stepMessages);
-  const [text, setText] = useState('');
+  const lab = useSession(({ view }) => view.labId);
+  const [text = '', setText] = useAnswerDraft(lab, id);
   const said = useRef<HTMLParagraphElement>(null);
   const wasGiven = useRef(given !== undefined);
   useEffect(() => {
@@ -30,6 +35,7 @@ export function Guess({ given, onGiven }: Props) {
       onSubmit={(event) => {
         event.preventDefault();
         onGiven(text.trim());
+        setText(null);
       }}
     >
       <input

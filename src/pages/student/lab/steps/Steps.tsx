@@ -43,7 +43,7 @@ function Passages({ lab, step, at, isReached }: { lab: LabView; step: Step; at: 
         )}
         {question === 'graded' && <StepGoals goals={questionsInText(step)} lab={lab} />}
         {question === 'open' && (guess || index === waitsAt) && (
-          <Guess given={guess} onGiven={(text) => noteGuess(at, index, text)} />
+          <Guess id={`${at} ${index}`} given={guess} onGiven={(text) => noteGuess(at, index, text)} />
         )}
       </div>
     );

@@ -18,6 +18,10 @@ export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: 
   const [known, setKnown] = useKeptState<Position | null>(`${lab.id} position`, null);
   const [wasReset, setWasReset] = useState(isReset);
 
+  const { position: left } = placeIn(lab.id);
+  // Machines without any work have been reset since a step was done.
+  const stored = hasWork || left?.lastDone === -1 ? left : null;
+
   let position = known;
   if (isReset !== wasReset) {
     setWasReset(isReset);
@@ -25,7 +29,7 @@ export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: 
   }
   if (plan && !isChecking(lab)) {
     const lastDone = hasWork ? lastDoneStep(plan.steps, lab) : -1;
-    position ??= hasWork ? (placeIn(lab.id).position ?? firstPosition(lastDone, plan.steps.length)) : START;
+    position ??= stored ?? (hasWork ? firstPosition(lastDone, plan.steps.length) : START);
     if (lastDone !== position.lastDone) position = followProgress(position, lastDone);
   }
   if (position !== known) setKnown(position);
@@ -34,7 +38,7 @@ export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: 
     if (known) keepPlace(lab.id, { position: known });
   }, [lab.id, known]);
 
-  const current = position ?? START;
+  const current = position ?? stored ?? START;
   const first = plan?.overview.length ? OVERVIEW : 0;
   // The text in the other language may have fewer headings.
   const open = Math.max(first, Math.min(current.open, (plan?.steps.length ?? 1) - 1));

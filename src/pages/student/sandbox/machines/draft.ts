@@ -35,9 +35,11 @@ function parseSite(json: string): OwnSite | undefined {
   }
 }
 
-export const useDraft = create<OwnSite>()(
-  () => parseSite(browserStorage.read(STORAGE_KEY) ?? '') ?? { description: EXAMPLE },
-);
+const storedDraft = () => parseSite(browserStorage.read(STORAGE_KEY) ?? '') ?? { description: EXAMPLE };
+
+export const useDraft = create<OwnSite>()(storedDraft);
+
+export const showStoredDraft = (): void => useDraft.setState(storedDraft(), true);
 
 export function saveDraft(site: OwnSite): void {
   useDraft.setState(site, true);
