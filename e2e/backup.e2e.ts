@@ -1,14 +1,17 @@
 import { devices, expect, type Page, test } from '@playwright/test';
+import { textOf } from '../test/released/stored';
 import { checkResults, downloaded, handIn, rowOf } from './class';
+import { restoreStorage } from './released';
+import { Shop } from './shop';
 import { Student } from './student';
 
 const backUp = async (page: Page) => downloaded(await new Student(page).menuItem('Download a backup'));
 
-async function openFile(page: Page, file: Buffer | string): Promise<void> {
+async function openFile(page: Page, file: Buffer | string, name = 'a.json.gz'): Promise<void> {
   const choosing = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Open a backup' }).click();
-  await (await choosing).setFiles(typeof file === 'string' ? file : { name: 'a.json.gz', mimeType: '', buffer: file });
+  await (await choosing).setFiles(typeof file === 'string' ? file : { name, mimeType: '', buffer: file });
 }
 
 test('half a challenge is finished in another profile and earns full points', async ({ page, browser }) => {
@@ -57,6 +60,35 @@ test('a drill keeps its used hint in another profile, and can be handed in', asy
   await checkResults(home, drill, { 'kim.json': (await handIn(home, '김민준')).file });
   await expect(rowOf(home, 'kim.json')).toHaveAttribute('data-standing', 'open');
   await home.close();
+});
+
+test('both kinds of backup bring back the shop’s tiles, runbook, undo steps and screen', async ({ page, browser }) => {
+  await restoreStorage(page, textOf('test/released/1.4.0', 'learner.storage.json.br'));
+  await new Student(page).open('en');
+  await expect(new Shop(page).survival).toContainText('1 of 10');
+  const single = await backUp(page);
+  await page.goto('./#skills');
+  const all = await downloaded(page.getByRole('button', { name: 'Save all my work' }));
+  await page.close();
+
+  for (const [name, buffer] of Object.entries({ 'shop.json.gz': single, 'all.quorate.zip': all })) {
+    const home = await browser.newPage();
+    const shop = new Shop(home);
+    await shop.student.open('en');
+    await openFile(home, buffer, name);
+    if (buffer === all) {
+      await expect(home.locator('.work-report')).toContainText('Keep the shop open: restored', { timeout: 120_000 });
+      await home.goto('./#lab=keep-shop-open');
+    }
+
+    await expect(shop.survival).toContainText('Changed since it survived 1 of 10', { timeout: 120_000 });
+    await expect.poll(() => shop.student.screen('node1')).toContain('pcs cluster setup shop');
+    await home.getByRole('button', { name: 'Undo' }).click();
+    await expect(shop.survival).not.toContainText('Changed');
+    await shop.panel.getByText('Findings and hints').click();
+    await expect(home.getByRole('button', { name: 'Your runbook' })).toBeVisible();
+    await home.close();
+  }
 });
 
 test.describe('with Safari’s user agent', () => {

@@ -135,6 +135,27 @@ test('the oldest work can be finished and handed in', async ({ page }) => {
   await expectGrades(page, work.lab, [{ file, name: 'Student', standing: 'passed', points: work.points }]);
 });
 
+test('work that can no longer be verified says so before it is handed in, and offers to start over', async ({
+  page,
+}) => {
+  await restoreStorage(page, textOf('test/released/1.3.0', 'continued.storage.json.br'));
+  const student = new Student(page);
+  await student.open('en');
+  await student.focusTerminal('node1');
+  await student.type('xfs_repair -L /dev/sdb; mount /dev/sdb /mnt', 'node1', PATIENCE_MS);
+  await student.type('mv /mnt/lost+found/131 /mnt/1002.txt; umount /mnt', 'node1', PATIENCE_MS);
+
+  const notice = page.getByRole('alert').filter({ hasText: 'this work can’t be verified' });
+  await expect(notice).toBeVisible();
+  await page.reload();
+  await expectVerdicts(page, { found: 'met' });
+
+  await notice.getByRole('button', { name: 'Start over' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
+  await expect(notice).toHaveCount(0);
+  await expectVerdicts(page, { found: 'unmet' });
+});
+
 for (const { name, folder, storage, shows } of storedWork('draft'))
   test(`${name}: the studio saves the draft unchanged`, async ({ page }) => {
     const stored = textOf(folder, storage);

@@ -8,6 +8,7 @@ import { memoryStore } from '../../src/engine/persistence/stores';
 import type { StoredData } from '../../src/engine/persistence/world-store';
 import type { SimulationFactory } from '../../src/engine/ports';
 import type { EngineNotice } from '../../src/engine/protocol';
+import type { Rechecker } from '../../src/engine/recheck/order';
 import type { NextCommand, Verdicts } from './stored';
 
 const TAB_WIDTH = 8;
@@ -27,8 +28,8 @@ export class Visit {
   readonly #outputs = new Map<number, string>();
 
   /** `stored` is what the browser's object store `worlds` holds. */
-  static async open(stored?: Partial<StoredData>): Promise<Visit> {
-    const visit = new Visit();
+  static async open(stored?: Partial<StoredData>, rechecker?: Rechecker): Promise<Visit> {
+    const visit = new Visit(rechecker);
     const { engine } = visit;
     onTestFinished(() => engine.close());
 
@@ -42,7 +43,7 @@ export class Visit {
     return visit;
   }
 
-  private constructor() {
+  private constructor(rechecker?: Rechecker) {
     const { factory: course, labs } = courseStage();
     // As in the page, only the course's labs have start worlds that were made ahead.
     const own = new Set(labs.labs.map(({ id }) => id));
@@ -53,7 +54,16 @@ export class Visit {
     const store = memoryStore();
     const emit = (notice: EngineNotice) => this.#receive(notice);
 
-    this.engine = new Engine({ factory, labs, store, emit, world: 'bare', wallClock: realWallClock(), seed: () => 1 });
+    this.engine = new Engine({
+      factory,
+      labs,
+      store,
+      emit,
+      world: 'bare',
+      wallClock: realWallClock(),
+      seed: () => 1,
+      rechecker,
+    });
     this.importedLabs = new ImportedLabs(this.engine, store);
   }
 

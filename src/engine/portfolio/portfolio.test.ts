@@ -69,6 +69,7 @@ test('work goes to another computer and back, and an old file takes nothing away
   const [school, home] = [await computer(), await computer()];
   await school.work('monday', NOTES);
   const monday = school.engine.lab!;
+  expect((await school.engine.exam()).passed).toBe(true);
   await vi.waitUntil(() => school.engine.persistence.progress.marks[monday]?.done, 60_000);
   await school.work('tuesday', ['one']);
   const old = await school.save();
@@ -104,7 +105,7 @@ test.each(['a command', 'an undo'])(
     const school = await computer();
     const { engine } = school;
     await school.work('monday', NOTES);
-    await vi.waitUntil(() => engine.persistence.progress.marks[engine.lab!]?.done, 60_000);
+    await vi.waitUntil(() => engine.persistence.progress.marks[engine.lab!]?.met === NOTES.length, 60_000);
 
     if (how === 'an undo') await engine.undo();
     else engine.notice({ kind: 'terminal.input', terminal: 1, data: 'rm -f two\r' });

@@ -159,6 +159,19 @@ test('a lab keeps its step and answers while another is open, and shows them bef
   expect(screen.getByText('You said: it moves')).toBeVisible();
 });
 
+test('a choice that isn’t submitted is kept, until another answer is given in the terminal', async () => {
+  await openAt(/Predict/);
+  await userEvent.click(screen.getByRole('radio', { name: '2' }));
+  cleanup();
+  useActivitiesEnded.setState((count) => count + 1);
+
+  const { rerender } = render(<LabText lab={labWith(['safe'])} />);
+  expect(screen.getByRole('radio', { name: '2' })).toBeChecked();
+
+  rerender(<LabText lab={labWith(['safe'], { answers: { guess: '1' } })} />);
+  expect(screen.getByRole('radio', { name: '1' })).toBeChecked();
+});
+
 test('doing the work makes its question needless', async () => {
   await openAt(/Break/, labWith(['safe', 'built', 'broken']));
 
