@@ -39,16 +39,8 @@ test('1.4.0 learner: the tiles of two tests and a closed notice come back', asyn
     await expect(column.result).toContainText('Trials count once the goals are met.');
   });
 
-  await test.step('the notice of earlier behaviour stays closed until it is asked for', async () => {
-    const notice = page.getByRole('status').filter({ hasText: 'earlier behaviour' });
+  await test.step('a lab that was begun in 1.2.0 goes on', async () => {
     await page.goto('./#lab=torn-disk');
     await expect.poll(() => student.screen('node1')).toContain('continued');
-
-    const item = await student.menuItem('Earlier behaviour');
-    await expect(item).toBeVisible();
-    await expect(notice).toHaveCount(0);
-
-    await item.click();
-    await expect(notice).toBeVisible();
   });
 });

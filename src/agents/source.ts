@@ -162,7 +162,7 @@ export class AgentSource {
     );
   }
 
-  /** The OCF agents that tools list. Those that the distribution lacks still work by name, as in earlier releases. */
+  /** The OCF agents that tools list. Those that the distribution lacks work by name, so that guides for others can be followed. */
   listed(provider: string): readonly string[] {
     const machine = this.#installed?.machine;
     const types = this.types('ocf', provider);

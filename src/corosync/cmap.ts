@@ -12,7 +12,6 @@ import { groupMembers } from './groups';
 import { tallyOf } from './heartbeats';
 import { multicastGroup } from './multicast';
 import type { CorosyncMachine } from './nodes';
-import { nodeIdRange } from './quorum';
 import { requestCancelWaiting } from './services';
 
 export type CmapTable = ReadonlyMap<string, CmapValue>;
@@ -227,8 +226,8 @@ function putVotequorumKeys({ quorum, settings, nodeId, reloads }: CorosyncMachin
   if (autoTieBreaker || reloads > 0) key('atb_type', 'u32', autoTieBreaker ? TIE_TYPES[tie] : 0);
   key('ev_barrier', 'u32', quorum.expectedBarrier);
   if (allowDownscale) key('ev_tracking_barrier', 'u32', quorum.expectedBarrier);
-  // The lowest and highest node ids are set once the node has been quorate. Older saved worlds lack them.
-  const ends = quorum.ends === undefined ? nodeIdRange([nodeId, ...quorum.members]) : quorum.ends;
+  // The lowest and highest node ids are set once the node has been quorate.
+  const { ends } = quorum;
   if (ends) {
     key('highest_node_id', 'u32', ends.highest);
     key('lowest_node_id', 'u32', ends.lowest);

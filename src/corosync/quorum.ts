@@ -122,7 +122,6 @@ export function nodeIdRange(nodes: readonly number[]): { lowest: number; highest
 /** Collects the current inputs to a daemon's quorum decision. */
 export function quorumInputsOf({ settings, quorum }: Pick<CorosyncState, 'settings' | 'quorum'>): QuorumInputs {
   const cast = deviceVotes(quorum);
-  const nodes = settings.nodes.map((node) => node.nodeId);
   return {
     options: { ...settings.quorum, twoNode: quorum.twoNode },
     members: quorum.members,
@@ -131,7 +130,7 @@ export function quorumInputsOf({ settings, quorum }: Pick<CorosyncState, 'settin
     deviceVotes: cast,
     expected: quorum.expectedVotes,
     waiting: quorum.waiting,
-    ends: quorum.ends === undefined ? nodeIdRange(nodes) : quorum.ends,
+    ends: quorum.ends,
   };
 }
 

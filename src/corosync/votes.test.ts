@@ -231,11 +231,9 @@ describe('auto_tie_breaker', () => {
     expect(test.quorum(4).ends).toEqual({ lowest: 2, highest: 4 });
   });
 
-  it('knows who was a member, and a saved world of an earlier release goes by the node list', () => {
+  it('knows who was a member', () => {
     const corosync = new Voters(4).meet(1, 2, 3).meet(1, 2).cluster.corosync('node1');
     expect(quorumInputsOf(corosync).previous).toEqual([1, 2, 3]);
-    const quorum = { ...corosync.quorum, ends: undefined, previousMembers: undefined };
-    expect(quorumInputsOf({ ...corosync, quorum })).toMatchObject({ ends: { lowest: 1, highest: 4 }, previous: [] });
   });
 });
 

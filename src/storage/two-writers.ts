@@ -87,7 +87,7 @@ function claimBlocks(before: Contention, { id, tree }: Write, allocator: Allocat
   const blocks = { ...before.blocks };
   const files: Rival['files'] = {};
   const taken = allocator.metadata.map((_, group) => ({
-    blocks: known?.taken?.[group]?.blocks ?? (group === 0 ? (known?.allocated ?? 0) : 0),
+    blocks: known?.taken?.[group]?.blocks ?? 0,
     metadata: known?.taken?.[group]?.metadata ?? 0,
   }));
   const take = (group: number) => `${allocator.pool}${group === 0 ? '' : group}:${(taken[group] as Taken).blocks++}`;

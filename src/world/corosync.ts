@@ -169,7 +169,7 @@ export interface VotequorumState {
   waiting: boolean;
   twoNode: boolean;
   /** Lowest and highest node of the last quorate partition: they break ties. Null: never quorate since the daemon's start. */
-  ends?: { lowest: number; highest: number } | null;
+  ends: { lowest: number; highest: number } | null;
   /** Expected votes never fall below this by allow_downscale. */
   expectedBarrier: number;
   device: QuorumDeviceState | null;

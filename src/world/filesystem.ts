@@ -62,8 +62,6 @@ export interface Taken {
 export interface Rival {
   /** Of its last write. */
   readonly time: Millis;
-  /** Only in work from 1.3.0, which had one allocation group: how many free blocks it has taken. */
-  readonly allocated?: number;
   /** By allocation group. */
   readonly taken?: readonly Taken[];
   /** On ext4: the paths in `base` of the files that it has deleted. */

@@ -44,7 +44,7 @@ export interface World {
   vcenter?: Vcenter;
   /** Active network faults, in order of injection. */
   faults: LinkFault[];
-  /** Pacemaker has the defaults of its distribution's build. Absent in work from before 0.3.0, which was done without them. */
+  /** Only the reader of saved worlds asks for it: one that lacks it and names no release is from before 0.3.0. */
   buildDefaults?: true;
   /** SELinux denies servers the files that have a wrong label. Absent in work from before 0.6.0, and where a lab turns it off. */
   enforcesLabels?: true;

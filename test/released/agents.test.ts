@@ -15,13 +15,13 @@ const { current } = JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-h
   .stores.worlds;
 
 test.each(['heartbeat', 'pacemaker'])(
-  'ocf:%s:Dummy of 0.1.0 is the packaged agent until it is edited',
+  "ocf:%s:Dummy of 0.1.0 becomes today's, and is the packaged agent until it is edited",
   async (provider) => {
     const simulation = new Simulation(parseWorld(current));
     const path = `/usr/lib/ocf/resource.d/${provider}/Dummy`;
     const isOwn = () => isOwnScript(simulation.world.machines.node1!, provider, 'Dummy');
     const { status, stdout } = await simulation.command('node1', `cat ${path}`);
-    expect([status, stdout === agentScripts[`${provider}/Dummy`], isOwn()]).toEqual([0, false, false]);
+    expect([status, stdout === agentScripts[`${provider}/Dummy`], isOwn()]).toEqual([0, true, false]);
     await simulation.command('node1', `echo '# mine' >> ${path}`);
     expect(isOwn()).toBe(true);
   },
@@ -42,7 +42,7 @@ test('the agents of an earlier release are no change of the student, but an edit
   expect(changes()).toEqual([`file ${path} content`]);
 });
 
-// Saved worlds hold these texts. Before changing a digest here, add the old one to FORMER_TEXTS.
+// Saved worlds hold these texts. Before changing a digest here, add the old one to migration/agent-scripts.ts.
 test('no packaged script changes unnoticed', () => {
   const digests = Object.entries(PACKAGED_TEXTS).map(([path, text]) => [
     path.replace('/usr/lib/ocf/', ''),

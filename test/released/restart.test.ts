@@ -39,18 +39,23 @@ test('a first-release world that 0.8.1 saved again is migrated, with its snapsho
 const setTotem = (line: string) => `sed -i 's/^totem {/&\\n${line}/' /etc/corosync/corosync.conf`;
 
 test.each([
-  ['rm -r /var/log/corosync', 'corosync -t', true],
-  ['echo short > /etc/corosync/authkey', 'corosync -t', true],
-  [`${setTotem('knet_compression_model: gzip')}; echo short > /etc/corosync/authkey`, 'corosync -t', true],
-  ["sed -i 's/transport: knet/transport: udpu/' /etc/corosync/corosync.conf", 'corosync -t', true],
-  ['echo Nonsense yes >> /etc/ssh/sshd_config', 'systemctl restart sshd && systemctl is-active sshd', true],
-  ['chmod 644 /etc/NetworkManager/system-connections/*', 'nmcli con reload; ! journalctl | grep insecure', true],
-  ['rm -f /etc/corosync/authkey', 'corosync -t', false],
-  [setTotem('token: soon'), 'corosync -t', false],
-])('`%s` is refused if done today, and as 0.4.0 had it if done then', async (change, check, workedThen) => {
+  ['rm -r /var/log/corosync', 'corosync -t'],
+  ['echo short > /etc/corosync/authkey', 'corosync -t'],
+  [setTotem('knet_compression_model: gzip'), 'corosync -t'],
+  ['echo Nonsense yes >> /etc/ssh/sshd_config', 'systemctl restart sshd && systemctl is-active sshd'],
+])("the user's own `%s` fails, although 0.4.0 overlooked it", async (change, check) => {
   const simulation = open(CLUSTER);
+  expect(await succeeds(simulation, check)).toBe(true);
+
   expect(await succeeds(simulation, change)).toBe(true);
+  expect(await succeeds(open(savedBy('0.4.0', simulation)), check)).toBe(false);
+});
+
+test('keyfiles that 0.4.0 saved readable are protected, but not those that are made so today', async () => {
+  const check = 'nmcli con reload; ! journalctl | grep insecure';
+  const simulation = open(CLUSTER);
+  await succeeds(simulation, 'chmod 644 /etc/NetworkManager/system-connections/*');
+
   expect(await succeeds(open(serializeWorld(simulation.closed())), check)).toBe(false);
-  const savedAgain = serializeWorld(parseWorld(savedBy('0.4.0', simulation)));
-  expect(await succeeds(open(savedAgain), check)).toBe(workedThen);
+  expect(await succeeds(open(savedBy('0.4.0', simulation)), check)).toBe(true);
 });

@@ -111,7 +111,7 @@ export const sysInfo = keeping({
 /** The recorded agents give memory in MiB, rounded up to a multiple of this. */
 const MEMORY_STEP = 50;
 
-/** A field of /proc/meminfo. Earlier releases gave it in GiB, and a stored rule may compare with that. */
+/** A field of /proc/meminfo. */
 function memoryOf(call: AgentCall, field: string): string {
   const memory = readFileIfThere(call.machine, '/proc/meminfo') ?? '';
   const mebibytes = Number(new LenientRegExp(`^${field}:\\s+(\\d+)`, 'm').exec(memory)?.[1] ?? 0) / 1024;

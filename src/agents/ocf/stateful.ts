@@ -30,9 +30,8 @@ function status(call: AgentCall): number {
   const role = readState(call, statePath(call))?.trim();
   if (role === undefined) return OCF.notRunning;
   const { promoted, unpromoted } = roleWords(call.resource.provider);
-  // Worlds of earlier releases have the names of the roles in lower case.
-  if (role === promoted || role === 'promoted') return OCF.promoted;
-  return role === unpromoted || role === 'unpromoted' ? OCF.ok : OCF.error;
+  if (role === promoted) return OCF.promoted;
+  return role === unpromoted ? OCF.ok : OCF.error;
 }
 
 /** ocf:pacemaker:Stateful: a promotable file. */

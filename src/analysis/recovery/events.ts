@@ -126,7 +126,6 @@ const ROLES: Roles = {
   'qnetd.silent': timer('quorum', 'quorum.device.timeout'),
   'remoted.exit': 'step',
   'sbd.delayed': 'routine',
-  'sbd.expired': 'step',
   'sbd.loop': 'routine',
   'stockd.step': 'step',
   'systemd.dispatch': 'step',

@@ -8,6 +8,7 @@ import type { Branch, Moment, Origin, Start } from './input-log';
 import { LatchedGoals } from './latched-goals';
 import { Player, type PlayerOptions, ReplayError } from './player';
 import type { Stage } from './stage';
+import { readWorld } from './stored-input';
 
 export interface ReplayOptions extends Pick<PlayerOptions, 'stage' | 'pacing' | 'observers'> {
   /** Looks for every latched goal, not only for those that the log claims. Needed when the goals are not the recorded ones. */
@@ -37,7 +38,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
       const patches = applicable(origin.patches, world);
       return [applyPatches(world, patches), { from: log.moment, patches }];
     }
-    const world = 'start' in origin ? await startWorld(stage, origin.start) : origin.world;
+    const world = 'start' in origin ? await startWorld(stage, origin.start) : readWorld(origin.world, branch);
     lab = await stage.lab(world);
     latched = lab && new LatchedGoals(lab);
     if (latchAll) latched?.want(lab?.goals.map(({ id }) => id) ?? []);

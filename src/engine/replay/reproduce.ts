@@ -7,6 +7,7 @@ import { type RecordedOutcome, shortfall } from './outcome';
 import { PATIENCE_MS, type Pacing } from './pacing';
 import type { ReplayObserver } from './player';
 import { type ReplayOptions, replay } from './replay';
+import { readWorld } from './stored-input';
 
 export interface ReproduceOptions<Observer> extends Pick<ReplayOptions, 'stage' | 'latchAll'> {
   /** Compares with the recorded fingerprint. A match only spares further attempts; it proves nothing. */
@@ -78,7 +79,7 @@ export function differenceOf(
 async function startOf({ branch }: Moment, options: Pick<ReplayOptions, 'stage'>): Promise<World> {
   const { origin } = branch;
   if ('from' in origin) return startOf(origin.from, options);
-  return 'start' in origin ? options.stage.start(origin.start) : origin.world;
+  return 'start' in origin ? options.stage.start(origin.start) : readWorld(origin.world, branch);
 }
 
 async function attempt<Observer extends ReplayObserver>(

@@ -1,5 +1,7 @@
-/** Reads stored input, which may hold an action that Quorate no longer has. */
-import type { Entry, InputAction, Moment } from './input-log';
+/** Turns what a log of an earlier release holds into today's forms. */
+import { migrateWorld } from '../../simulation/migration/migrate-world';
+import type { World } from '../../world/world';
+import { type Branch, type Entry, type InputAction, type Moment, releaseOf } from './input-log';
 
 /** Releases before 2.0.0 logged it outside labs, when the user dropped a world's earlier behaviour. */
 export const RETIRED_KIND = 'current-behaviour';
@@ -15,6 +17,9 @@ export function readEntry(entry: Entry): Entry {
   const deed = readAction(entry.deed);
   return deed === entry.deed ? entry : { ...entry, deed };
 }
+
+/** The world from a file in which `branch` began. */
+export const readWorld = (world: World, branch: Branch): World => migrateWorld(world, releaseOf(branch));
 
 export function readMoment(moment: Moment): Moment {
   const { branch } = moment;

@@ -1,5 +1,4 @@
 /** Files are too many to list, so their effects come from comparing two trees. */
-import { differByRelease } from '../../agents/files/packaged-texts';
 import { entryOf } from '../../kernel/records';
 import { findGroup, findUser } from '../../machine/accounts';
 import { peekInode } from '../../machine/files';
@@ -84,10 +83,7 @@ export function fileEffects(before: Machine, after: Machine): Effect[] {
     if (before.packages !== after.packages && !(old && present) && PACKAGED.test(path)) return [];
 
     const readingsOn = (machine: Machine) => byKey(fileReadings(machine, path, old?.label !== present?.label));
-    const isUnedited = differByRelease(path, old, present);
-    const effects = differences(after.name, readingsOn(before), readingsOn(after)).filter(
-      ({ key }) => !(isUnedited && key === `file ${path} content`),
-    );
+    const effects = differences(after.name, readingsOn(before), readingsOn(after));
     // Whether a file is there after a reboot depends on its mount.
     const isMounted = [...mountPoints].some((directory) => isUnder(path, directory));
     return effects.map((effect) => ({

@@ -1,6 +1,5 @@
 import { profileOf } from '../../machine/distribution/profile';
 import type { Machine } from '../../world/machine';
-import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { ensurePath, updateAt } from '../../xml/tree';
@@ -8,14 +7,14 @@ import { ensurePath, updateAt } from '../../xml/tree';
 const SET_ID = 'build-resource-defaults';
 
 /** The cluster property defaults that the machine's Pacemaker build overrides. */
-export function propertyDefaults(world: World, machine: Machine): ReadonlyMap<string, string> {
-  return new Map(Object.entries((world.buildDefaults && profileOf(machine).pacemaker.properties) || {}));
+export function propertyDefaults(machine: Machine): ReadonlyMap<string, string> {
+  return new Map(Object.entries(profileOf(machine).pacemaker.properties ?? {}));
 }
 
 /** Adds the resource defaults of the machine's Pacemaker build to a new CIB. */
-export function withBuildDefaults(cib: Element, world: World, machine: Machine): Element {
+export function withBuildDefaults(cib: Element, machine: Machine): Element {
   const { stickiness } = profileOf(machine).pacemaker;
-  if (!world.buildDefaults || stickiness === undefined) return cib;
+  if (stickiness === undefined) return cib;
   const pair = element('nvpair', {
     id: 'build-resource-stickiness',
     name: 'resource-stickiness',

@@ -108,7 +108,7 @@ function setCopy(
 
 /** Loads the CIB from disk when the CIB manager starts. Returns whether the file was good, missing or corrupt. */
 export function openCib(world: World, machine: PacemakerMachine): StoredCib['found'] {
-  const { cib, found } = readStoredCib(machine, withBuildDefaults(newCib(0, releaseOf(world)), world, machine));
+  const { cib, found } = readStoredCib(machine, withBuildDefaults(newCib(0, releaseOf(world)), machine));
   if (found === 'good') setCopy(world, machine, cib, cib);
   else setCopy(world, machine, withAttributes(cib, { 'cib-last-written': ctime(unixMs(world)) }), null);
   return found;

@@ -63,7 +63,7 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
   const { cluster, plan, transition, findings } = runScheduler(withoutComments(cib), world.epoch + world.now, {
     isDaemon: true,
     release: releaseOf(world),
-    defaults: propertyDefaults(world, dc),
+    defaults: propertyDefaults(dc),
   });
   const found = findings();
   warnOfUnseenNodes(world, dc, cluster.options);

@@ -52,8 +52,6 @@ const HARMLESS_GLOBAL =
   'log chroot maxconn user group uid gid daemon master-worker nbthread node description ca-base crt-base spread-checks ulimit-n quiet';
 const HARMLESS_OPTIONS = `httplog tcplog dontlognull http-server-close httpclose http-keep-alive tcpka clitcpka srvtcpka abortonclose
   log-health-checks logasap contstats dontlog-normal log-separate-errors`;
-/** The unknown options that pass under the waiver `LOOSE_DIRECTIVES`. */
-const LOOSE_OPTION = /-check$|chk$|^(splice|http)-/;
 const SERVER_VALUES =
   'inter rise fall port weight maxconn maxqueue minconn cookie fastinter downinter slowstart id on-marked-down on-marked-up observe verify';
 const ACL_TESTS = ['path', 'path_beg', 'path_end', 'hdr(host)', 'hdr_beg(host)', 'hdr_end(host)', 'src'];
@@ -330,7 +328,7 @@ class Reader {
     if (name === 'httpchk') proxy.httpCheck = { method, path };
     else if (name === 'redispatch') proxy.redispatch = true;
     else if (name === 'forwardfor') proxy.forwardFor = true;
-    else if (!isKeyword('option', name) && !LOOSE_OPTION.test(name)) wrong(`unknown option '${name}'.`);
+    else if (!isKeyword('option', name)) wrong(`unknown option '${name}'.`);
     else if (!has(HARMLESS_OPTIONS, name)) this.#lacks(`option ${name}`);
   }
 

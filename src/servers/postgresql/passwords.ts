@@ -10,9 +10,11 @@ export function encryptionOf(password: string): string | undefined {
   return /^SCRAM-SHA-256\$\d+:.+\$.+:.+$/.test(password) ? SCRAM : undefined;
 }
 
-/** A SCRAM secret has only the real one's form, because 4,096 rounds at each login would slow down every trial. */
+/** It has only the real one's form, because 4,096 rounds at each login would slow down every trial. */
+export const scramSecretOf = (digest: string, role: string): string =>
+  `SCRAM-SHA-256$4096:${btoa(md5(role).slice(0, 16))}$${btoa(digest)}:${btoa(md5(digest))}`;
+
 export function hashOf(password: string, role: string, encryption: string | undefined): string {
   const digest = md5(password + role);
-  if (encryption !== SCRAM) return `md5${digest}`;
-  return `SCRAM-SHA-256$4096:${btoa(md5(role).slice(0, 16))}$${btoa(digest)}:${btoa(md5(digest))}`;
+  return encryption === SCRAM ? scramSecretOf(digest, role) : `md5${digest}`;
 }

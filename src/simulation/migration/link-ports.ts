@@ -3,20 +3,13 @@ import { entryOf } from '../../kernel/records';
 import type { CorosyncSettings } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { mapList, mapRecord, withFields } from './systems';
+import { mapRecord, mapStates } from './systems';
 
 /** The default port of every link up to 1.3.0. Now each link adds its number to it. */
 const SHARED_PORT = 5405;
 
 /** Moves running daemons to today's ports. Otherwise the first node to restart would lose every link but link 0. */
-export function migrateLinkPorts(world: World): World {
-  const inMachine = (machine: Machine): Machine =>
-    withFields(inState(machine), {
-      saved: machine.saved && inState(machine.saved),
-      snapshots: mapList(machine.snapshots, (each) => withFields(each, { state: inState(each.state) })),
-    });
-  return withFields(world, { machines: mapRecord(world.machines, inMachine) });
-}
+export const migrateLinkPorts = (world: World): World => mapStates(world, inState);
 
 function inState<S extends Pick<Machine, 'corosync' | 'network'>>(state: S): S {
   const { corosync, network } = state;

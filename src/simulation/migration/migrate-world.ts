@@ -4,29 +4,62 @@ import { peekInode, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { addAddressLabels } from './address-labels';
+import { convertAgentFiles } from './agent-files';
+import { updateAgentScripts } from './agent-scripts';
+import { addAllocationGroups } from './allocation-groups';
+import { correctDrbdFiles } from './drbd-files';
 import { migrateFencingOffers } from './fencing-offers';
 import { migrateFencingRequests } from './fencing-requests';
 import { migrateLinkPorts } from './link-ports';
+import { splitOutletDevices } from './outlet-devices';
+import { convertPasswords } from './postgresql-passwords';
 import { addPostgresqlPrograms } from './postgresql-programs';
 import { migrateReplication } from './postgresql-replication';
+import { completeDaemons } from './running-daemons';
 import { changeDirectory, type DirectoryChange, machineStates, mapEntries, mapSystems, withFields } from './systems';
 
+/** What releases before 2.0.0 noted in a world that they ran with earlier behaviour, instead of correcting it. */
+interface Waived {
+  readonly migration?: { readonly waivers: readonly string[]; readonly droppedIn?: string };
+}
+
+/** They recognise an old form by its content, whichever release saved the world. */
+const CONVERSIONS = [
+  migrateFencingRequests,
+  migrateFencingOffers,
+  migrateReplication,
+  migrateLinkPorts,
+  completeDaemons,
+];
+
 /**
- * Lets what ran in the release that saved a world start again, although daemons check more now. Files are repaired where no
- * content changes, and other errors are waived. No step is repeated, so whatever the student breaks afterwards stays broken.
+ * Turns a world that `release` saved into one of today. It corrects what Quorate itself wrote and now refuses, and leaves
+ * the user's own mistakes. No correction is repeated, so whatever the user breaks afterwards stays broken.
  */
-export function migrateWorld(saved: World, release: string): World {
-  let world = saved;
-  // Later releases may have saved a first-release world again, so it is recognised by its content.
-  if (!world.buildDefaults && !('migration' in world) && machineStates(world).some(logsToDebianFolder))
+export function migrateWorld(saved: World & Waived, release: string): World {
+  const { migration, ...unmarked } = saved;
+  // A later release may have saved it again. If the user dropped its waivers, it may have had any.
+  const isFromBefore = (first: string, waiver: string) =>
+    isBefore(release, first) || migration?.waivers.includes(waiver) || migration?.droppedIn !== undefined;
+
+  let world: World = migration ? unmarked : saved;
+  if (!world.buildDefaults && !migration && machineStates(world).some(logsToDebianFolder))
     world = mapSystems(world, addLogFolder);
   if (isBefore(release, '0.8.0')) world = mapSystems(world, protectKeyfiles);
   if (isBefore(release, '0.12.1')) world = mapSystems(world, addPostgresqlPrograms);
+  if (isFromBefore('0.12.1', 'postgresql: MD5 password under a SCRAM rule')) world = convertPasswords(world);
+  if (isFromBefore('1.3.0', 'fence agents: every plug is switched')) world = splitOutletDevices(world);
+  if (isFromBefore('1.4.0', 'drbdadm: loosely checked files')) world = correctDrbdFiles(world);
   if (isBefore(release, '1.4.0')) world = addAddressLabels(world);
+  if (isBefore(release, '2.0.0')) world = convertAgentFiles(world);
+  if (isBefore(release, '2.0.0') && !isBefore(release, '1.3.0')) world = addAllocationGroups(world);
+
   const { lab } = world;
   if (lab?.handedIn)
     world = withFields(world, { lab: withFields(lab, { handedIn: migrateWorld(lab.handedIn, release) }) });
-  return migrateLinkPorts(migrateReplication(migrateFencingOffers(migrateFencingRequests(world))));
+
+  const marked = withFields(mapSystems(world, updateAgentScripts), { buildDefaults: true });
+  return CONVERSIONS.reduce((each, convert) => convert(each), marked);
 }
 
 /** The first release's pcs wrote Debian's path on CentOS too, whose package has /var/log/cluster. */

@@ -3,17 +3,10 @@ import { daemonPartOf } from '../../servers/postgresql/postmaster';
 import type { Machine } from '../../world/machine';
 import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
-import { mapList, mapRecord, withFields } from './systems';
+import { mapRecord, mapStates } from './systems';
 
 /** Releases up to 0.12 kept a PostgreSQL server's replication state in the JSON text of its configuration. */
-export function migrateReplication(world: World): World {
-  const inMachine = (machine: Machine): Machine =>
-    withFields(inState(machine), {
-      saved: machine.saved && inState(machine.saved),
-      snapshots: mapList(machine.snapshots, (each) => withFields(each, { state: inState(each.state) })),
-    });
-  return withFields(world, { machines: mapRecord(world.machines, inMachine) });
-}
+export const migrateReplication = (world: World): World => mapStates(world, inState);
 
 function inState<S extends Pick<Machine, 'processes'>>(state: S): S {
   const processes = mapRecord(state.processes, inProcess);

@@ -1,6 +1,6 @@
 import type { Directory, Inode } from '../../world/file';
 import type { Image, System } from '../../world/image';
-import type { Machine } from '../../world/machine';
+import type { Machine, MachineState } from '../../world/machine';
 import type { World } from '../../world/world';
 
 /** Undo steps share most of their worlds, so these functions copy what they change and return the rest as it is. */
@@ -64,3 +64,31 @@ export const machineStates = (world: World): Machine[] =>
     machine,
     ...machine.snapshots.map(({ state }) => ({ ...state, snapshots: [] })),
   ]);
+
+/** Changes every machine as it is, and as its snapshots and its saved state have it. */
+export function mapStates(world: World, change: (state: MachineState) => MachineState): World {
+  const inMachine = (machine: Machine): Machine =>
+    withFields(change(machine) as Machine, {
+      saved: machine.saved && change(machine.saved),
+      snapshots: mapList(machine.snapshots, (each) => withFields(each, { state: change(each.state) })),
+    });
+  return withFields(world, { machines: mapRecord(world.machines, inMachine) });
+}
+
+/** Changes the text of the file at a path below `root`, if there is one. */
+export function changeText(root: Directory, path: string, change: (text: string) => string): Directory {
+  const names = path.split('/').filter(Boolean);
+  return changeDirectory(root, names.slice(0, -1), (folder) =>
+    mapEntries(folder, (file, name) =>
+      name === names.at(-1) && file.kind === 'file' ? withFields(file, { content: change(file.content) }) : file,
+    ),
+  );
+}
+
+/** Changes every object in a value, the inner ones first. It reaches what lies on disks, at the cost of reading everything. */
+export function mapObjects<T>(value: T, change: (object: Record<string, unknown>) => object): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return mapList(value, (item) => mapObjects(item, change)) as T;
+
+  return change(mapRecord(value as Record<string, unknown>, (item) => mapObjects(item, change))) as T;
+}

@@ -3,20 +3,14 @@ import { parse, stringify } from 'yaml';
 import { tryFencing } from '../../../src/analysis/diagnosis/fence-trial';
 import { findNode } from '../../../src/analysis/facts/clusters';
 import { reviewCluster } from '../../../src/analysis/review';
-import { momentOf } from '../../../src/engine/class/run';
-import { stageWithLab } from '../../../src/engine/replay/lab-stage';
-import { replay } from '../../../src/engine/replay/replay';
-import { stageOf } from '../../../src/engine/replay/stage';
-import { simulations } from '../../../src/engine/simulations';
 import { RELEASE } from '../../../src/kernel/release';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { readLab } from '../../../src/lab/format/read-lab';
 import { keptFailure } from '../../../src/lab/grading/kept';
-import { exactStartOf } from '../../../src/lab/worlds/start-of';
+import { labWorld } from '../../../src/lab/worlds/lab-world';
 import { Cluster } from '../../../src/library/cluster';
 import { parseWorld } from '../../../src/simulation/saved-world';
 import type { World } from '../../../src/world/world';
-import { engineWith } from '../../released/specimens';
 import { machinesOf } from '../machines';
 import { succeed } from './site';
 
@@ -42,17 +36,19 @@ const LAB = {
   'solution.sh': 'z1# hostnamectl set-hostname web',
 };
 
-/** Today's replay of a run of this release in which nothing was typed. */
-async function preparedBy(release: string): Promise<World> {
-  const stage = await stageWithLab(stageOf(engineWith(simulations), simulations), 'outlets', LAB);
-  const start = { lab: 'outlets', world: 'ready', seed: 1 };
+async function prepared(): Promise<World> {
+  const lab = readLab('outlets', LAB);
+  return labWorld(lab, 1, async () => lab);
+}
 
-  const { player } = await replay(momentOf({ start, legs: [{ release, log: [], time: 180_000 }] }), {
-    stage,
-    pacing: 'recorded',
-    observers: [],
-  });
-  return player.simulation.runtime.world;
+/** As releases before 1.3.0 prepared it. */
+async function withSharedDevices(): Promise<World> {
+  const { run, simulation } = machinesOf(await prepared());
+
+  await run('z1', 'pcs stonith level clear; pcs stonith delete fence-z1_2; pcs stonith delete fence-z2_2');
+  await run('z1', 'pcs stonith update fence-z1 pcmk_host_map=z1:1,2; pcs stonith update fence-z2 pcmk_host_map=z2:3,4');
+  await run('host', 'sleep 30; virsh snapshot-create-as z1 kept; virsh snapshot-create-as z2 kept');
+  return simulation.closed();
 }
 
 function fenceZ2(world: World) {
@@ -61,7 +57,7 @@ function fenceZ2(world: World) {
 }
 
 test('a prepared cluster has both outlets off at once, and then both on again', async () => {
-  const world = await preparedBy(RELEASE);
+  const world = await prepared();
   const { run, simulation } = machinesOf(world);
   const states: string[] = [];
   simulation.runtime.onLeave = ({ rack }) => {
@@ -76,37 +72,40 @@ test('a prepared cluster has both outlets off at once, and then both on again', 
 });
 
 describe('one device for both outlets', async () => {
-  const earlier = await preparedBy('1.2.0');
-  const savedBy = (release: string) => parseWorld(JSON.stringify({ ...earlier, migration: undefined, release }));
+  const shared = await withSharedDevices();
+  const savedBy = (release: string, more = {}) => parseWorld(JSON.stringify({ ...shared, release, ...more }));
 
-  test('reports success while the node runs on', async () => {
-    expect(await fenceZ2(savedBy(RELEASE))).toEqual({ is: 'failed', isFalseSuccess: true });
-  });
+  async function worldAfter(world: World, command: string): Promise<World> {
+    const { run, simulation } = machinesOf(world);
+    await run('host', command);
+    return simulation.closed();
+  }
 
-  test('still fences in the results and saved worlds of 1.2.0', async () => {
-    expect(await fenceZ2(earlier)).toMatchObject({ is: 'fenced' });
-    expect(await fenceZ2(savedBy('1.2.0'))).toMatchObject({ is: 'fenced' });
-  });
+  test('that a user made reports success while the node runs on, and the review says so', async () => {
+    const world = savedBy(RELEASE);
 
-  test('is what continued work of 1.2.0 is compared with, and new work is not', { timeout: 120_000 }, async () => {
-    const lab = readLab('outlets', LAB);
-    const keeps = { subject: 'fence-z1', lab: () => lab };
-    const continued = savedBy('1.2.0');
-
-    expect(await keptFailure(keeps, continued)).toBeNull();
-    expect(await keptFailure(keeps, savedBy(RELEASE))).toMatchObject({
-      reason: { en: expect.stringContaining('pcmk_host_map') },
-    });
-
-    const otherAttempt = { ...continued, lab: { id: 'outlets', reached: {}, setupSeed: 2 } };
-    const { run } = machinesOf(await exactStartOf(lab, otherAttempt));
-    expect(await run('z1', 'pcs stonith config fence-z1')).toContain('z1:1,2');
-  });
-
-  test('is reported in such a world too', () => {
-    const world = savedBy('1.2.0');
-
+    expect(await fenceZ2(world)).toEqual({ is: 'failed', isFalseSuccess: true });
     expect(reviewCluster(world).findings.map(({ key }) => key)).toContain('fence-device-pretends:fence-z2');
+  });
+
+  test.each([
+    ['1.2.0', {}],
+    ['1.4.0', { migration: { waivers: ['fence agents: every plug is switched'] } }],
+  ])("that Quorate prepared becomes today's devices, in a world of %s", async (release, more) => {
+    const world = await worldAfter(savedBy(release, more), 'sleep 30');
+    const configOf = (each: World) =>
+      machinesOf(each).run('z1', 'pcs stonith config; pcs stonith status | grep -c Started');
+
+    expect(await configOf(world)).toBe(await configOf(await prepared()));
+    expect(await fenceZ2(world)).toMatchObject({ is: 'fenced' });
+    expect(await keptFailure({ subject: 'fence-z1', lab: () => readLab('outlets', LAB) }, world)).toBeNull();
+  });
+
+  test.each([
+    ['on the disks', 'virsh destroy z1; virsh destroy z2; virsh start z1; virsh start z2'],
+    ['in snapshots', 'virsh snapshot-revert z1 kept; virsh snapshot-revert z2 kept'],
+  ])('is corrected %s too', async (_, command) => {
+    expect(await fenceZ2(await worldAfter(savedBy('1.2.0'), `${command}; sleep 180`))).toMatchObject({ is: 'fenced' });
   });
 
   test('fails the stress test, which names the cause', RELEASE_ONLY, async () => {

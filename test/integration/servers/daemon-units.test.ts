@@ -5,7 +5,6 @@ import { startWorld } from '../../../src/lab/worlds/worlds';
 import { catalogue } from '../../../src/machine/packages/catalogue';
 import { canSpawn } from '../../../src/machine/systemd/daemon-settings';
 import { behaviourFor } from '../../../src/machine/systemd/stages';
-import { migrateWorld } from '../../../src/simulation/migration/migrate-world';
 import type { World } from '../../../src/world/world';
 import { startOf } from '../../examples/starts';
 import { INSTALL, machinesOf } from '../machines';
@@ -185,12 +184,10 @@ describe.each([
     await machinesOf(installed).run('node1', `echo '${right}' >> ${file} && ${restart}`);
   });
 
-  test(`refuses ${JSON.stringify(wrong)}, except in a world of 1.1.0`, async () => {
-    const { run, refusal, simulation } = machinesOf(installed);
+  test(`refuses ${JSON.stringify(wrong)}`, async () => {
+    const { run, refusal } = machinesOf(installed);
     await run('node1', `echo '${wrong}' >> ${file}`);
-    const saved = simulation.world;
 
     expect(await refusal('node1', restart)).toContain(`Job for ${unit}.service failed`);
-    await machinesOf(migrateWorld(saved, '1.1.0')).run('node1', restart);
   });
 });

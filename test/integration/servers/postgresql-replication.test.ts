@@ -301,11 +301,16 @@ test('a scram rule refuses an MD5 password, and an md5 rule accepts either kind'
   expect(await run('node1', LOGIN.replace('p w', 'other'))).toContain('password authentication failed');
 });
 
-test('a world of 0.8 gains the replication programs, and its passwords still work', async () => {
+test('a world of 0.8 gains the replication programs, and SCRAM secrets where its server is set to make them', async () => {
   const { run, simulation } = await pair();
   await run('node1', 'rm -f /usr/bin/pg_{basebackup,controldata,rewind}', 'root');
   await run('node1', demanding('scram-sha-256'));
   const savedBy = (release: string) => driving(parseWorld(JSON.stringify({ ...simulation.closed(), release })));
+  expect(await savedBy('0.8.1').run('node1', `${LOGIN}; pg_controldata`)).toMatch(
+    /in production.*authentication failed/s,
+  );
+
+  await run('node1', `echo 'password_encryption = scram-sha-256' >> ${DATA}/postgresql.conf`);
   expect(await savedBy('0.8.1').run('node1', `${LOGIN}; pg_controldata`)).toMatch(/^1\n.*in production/s);
   expect(await savedBy('0.12.1').run('node1', `${LOGIN}; pg_controldata`)).toMatch(/failed.*command not found/s);
 });

@@ -69,7 +69,7 @@ export function overdueActions(dc: Machine, world: World): string[] {
   const { plan, transition } = runScheduler(cib, world.epoch + world.now, {
     isDaemon: true,
     release: releaseOf(world),
-    defaults: propertyDefaults(world, dc),
+    defaults: propertyDefaults(dc),
   });
   return onlySwapsRolesAfterStop(dc, world, plan) ? [] : firstActions(cib, transition);
 }

@@ -3,7 +3,7 @@ import { sessionActions, useSession } from '../../shared/state/session';
 import { exportWorld } from '../backup/world-files';
 import '../../shared/ui/banners.css';
 
-/** Below the workspace, and only while there is one: earlier behaviour, the latest notice, and the reason why work isn't saved. */
+/** Below the workspace, and only while there is one: the latest notice, and the reason why work isn't saved. */
 export function Notices() {
   const t = useMessages().status;
   const notice = useSession((session) => session.notice);

@@ -105,7 +105,7 @@ export const cibadmin: Program = async (process) => {
   }
   if (command === 'empty') {
     const schema = options.value('empty') ?? options.operands[0];
-    const cib = withBuildDefaults(newCib(1, releaseOf(process.world)), process.world, process.machine);
+    const cib = withBuildDefaults(newCib(1, releaseOf(process.world)), process.machine);
     await process.stdout.write(
       formatXml(withAttributes(cib, schema ? { 'validate-with': schema } : {}), releaseOf(process.world).cib.xmlStyle),
     );

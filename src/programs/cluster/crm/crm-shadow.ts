@@ -171,7 +171,7 @@ async function create(run: Run, command: 'create' | 'create-empty' | 'reset'): P
     return refuse(process, 'crm_shadow', wordingOf(process).exists(name), CANNOT_CREATE);
   let cib: Element;
   if (command === 'create-empty') {
-    cib = withBuildDefaults(newCib(0, releaseOf(process.world)), process.world, process.machine);
+    cib = withBuildDefaults(newCib(0, releaseOf(process.world)), process.machine);
     const schema = options.value('validate-with');
     if (schema) cib.attributes['validate-with'] = schema;
     await process.stdout.write(`Created new ${cib.attributes['validate-with']} configuration\n`);

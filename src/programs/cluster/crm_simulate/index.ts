@@ -210,7 +210,7 @@ const crmSimulate = defineTool({
     if (!respond) return EX.ok;
     const result = runScheduler(cib, now, {
       release,
-      defaults: propertyDefaults(tool.process.world, tool.process.machine),
+      defaults: propertyDefaults(tool.process.machine),
     });
     if (modified) printMessages(tool, result.cluster);
     save(tool, 'save-graph', graphXml(result.transition, tool.release));

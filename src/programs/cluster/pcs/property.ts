@@ -64,7 +64,7 @@ async function config(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 0 && (options.has('--all') || options.has('--defaults'))) {
     throw new PcsError('you cannot specify a property when using --all or --defaults');
   }
-  const built = propertyDefaults(pcs.process.world, pcs.process.machine);
+  const built = propertyDefaults(pcs.process.machine);
   const defaults = new Map(
     (await pcs.profile.properties.load(pcs.process.world))
       .filter((property) => !['cluster-infrastructure', 'dc-version'].includes(property.name))

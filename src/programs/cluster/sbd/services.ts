@@ -25,8 +25,6 @@ declare module '../../../kernel/events' {
     'sbd.loop': { machine: string };
     /** The time of SBD_DELAY_START is over. */
     'sbd.delayed': { machine: string };
-    /** As `watchdog.expired`. Only worlds saved by earlier releases have it. */
-    'sbd.expired': { machine: string };
   }
 }
 
@@ -331,6 +329,5 @@ export const services: Services = {
   handlers: {
     'sbd.loop': (world, { machine }) => loop(world, machine),
     'sbd.delayed': (world, { machine }) => logBeginning(world, machineOf(world, machine)),
-    'sbd.expired': (world, { machine }) => reset(world, machine),
   },
 };

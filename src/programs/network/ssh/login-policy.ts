@@ -16,7 +16,6 @@ import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import type { PublicKey } from './keys';
 import { SSH_UNITS } from './server';
-import { readServerConfig } from './server-config';
 
 /** What sshd_config says of one user's login from one address. */
 export interface LoginPolicy {
@@ -37,12 +36,10 @@ function namesLogin(entry: string, user: string, source: string): boolean {
   return fnmatch(name, user) && (network ? inPrefix(source, network.address, network.prefix) : fnmatch(from, source));
 }
 
-/** The settings that sshd read when it was started or reloaded. A world saved by release 0.7.0 has only the files. */
+/** The settings that sshd read when it was started or reloaded. */
 function runningSettings(machine: Machine): Map<string, string[]> {
   const settings = SSH_UNITS.map((unit) => machine.units[unit]?.settings).find(Boolean);
-  return settings
-    ? new Map(Object.entries(settings).map(([name, text]) => [name, text.split('\n')]))
-    : readServerConfig(machine).values;
+  return new Map(Object.entries(settings ?? {}).map(([name, text]) => [name, text.split('\n')]));
 }
 
 /** The first value of a keyword counts, except that the lists of users and groups add up. */

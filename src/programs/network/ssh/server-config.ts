@@ -19,6 +19,10 @@ function valueProblem(name: string, value: string): string | undefined {
   return isChoice && !choices.test(value) ? `unsupported option "${value}".` : undefined;
 }
 
+/** The values as a running sshd's unit keeps them. */
+export const storedSettings = (values: ReadonlyMap<string, readonly string[]>): Record<string, string> =>
+  Object.fromEntries([...values].map(([name, list]) => [name, list.join('\n')]));
+
 /**
  * Reads sshd_config with the files that it includes. Returns the values of each keyword outside `Match` blocks, in
  * order, and the errors for which sshd refuses to start.

@@ -19,7 +19,7 @@ import {
   parsePrivate,
   parsePublic,
 } from './keys';
-import { readServerConfig } from './server-config';
+import { readServerConfig, storedSettings } from './server-config';
 
 /** The units of the two distributions. */
 export const SSH_UNITS = ['sshd.service', 'ssh.service'] as const;
@@ -72,7 +72,7 @@ function bind(world: World, machine: Machine, unit: string, pid: number): boolea
   for (const error of errors) say(error);
   if (errors.length > 0) return false;
   const state = entryOf(machine.units, unit);
-  if (state) state.settings = Object.fromEntries([...values].map(([name, list]) => [name, list.join('\n')]));
+  if (state) state.settings = storedSettings(values);
   for (const place of values.get('listenaddress') ?? ['0.0.0.0', '::']) {
     const [, address = place, own] = /^\[?([\w.-]+|.+(?=\]))\]?:(\d+)$/.exec(place) ?? [];
     for (const port of (own ? [own] : (values.get('port') ?? ['22'])).map(Number)) {

@@ -98,21 +98,9 @@ async function restore(run: AgentProcess, directory: string): Promise<void> {
   );
 }
 
-/**
- * An export that somebody else has made doesn't count, since its options may differ. A cluster that earlier releases saved
- * has no state file, but its recurring monitor runs only after a start.
- */
-function wasStarted(run: AgentProcess): boolean {
-  const state = marker(run, 'exportfs');
-  if (state.isSet) return true;
-
-  const isClustersMonitor = run.action === 'monitor' && !run.isProbe && run.process.env.HA_LOGFACILITY !== undefined;
-  if (isClustersMonitor) state.set(true);
-  return isClustersMonitor;
-}
-
 const monitor: Action = async (run, directories) => {
-  if (!wasStarted(run)) return OCF.notRunning;
+  // An export that somebody else has made doesn't count, since its options may differ.
+  if (!marker(run, 'exportfs').isSet) return OCF.notRunning;
 
   const missing = directories.find((directory) => !isExported(run, directory));
   if (missing) {

@@ -54,7 +54,7 @@ const setsOf = (cib: Element) => findSection(cib, 'crm_config')?.children ?? [];
 
 /** The properties with the defaults of this machine's build. */
 async function declared({ process, profile }: Pcs): Promise<Property[]> {
-  const built = propertyDefaults(process.world, process.machine);
+  const built = propertyDefaults(process.machine);
   return (await profile.properties.load(process.world)).map((each) => ({
     description: '',
     ...each,
