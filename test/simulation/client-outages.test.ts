@@ -59,8 +59,7 @@ test("an own agent's server is down from its hang until it answers again, by han
 
   await type(FREEZE);
   expect(seen().view.health.down).toEqual(['shop']);
-  // Stored grades rest on a judge that only pings here.
-  expect(observe(runtime.world).services).toMatchObject([{ isUp: true }]);
+  expect(observe(runtime.world).services).toMatchObject([{ isUp: false }]);
 
   await wait(60);
   const { from = 0, to = 0 } = seen().client.lastOutage ?? {};

@@ -68,16 +68,10 @@ export interface Observation {
 }
 
 /**
- * Stored results keep their grades, so only `display` asks the servers of the administrator's own agents, waits for the
- * probe after a cleanup, and remembers a page while other members change.
- */
-type Purpose = 'grading' | 'display';
-
-/**
  * Looks at a world, which it doesn't change. `before` is the observation of an earlier world of the same run: it tells
  * what clients have come to expect, and since when something is down.
  */
-export function observe(world: World, before?: Observation, purpose: Purpose = 'grading'): Observation {
+export function observe(world: World, before?: Observation): Observation {
   const kills = before ? nextKills(before.kills, before.world, world) : [];
   const isSameOutside = before !== undefined && looksSameOutside(before.world, world);
   if (isSameOutside && kills === before.kills && isClusterSame(before.world, world))
@@ -101,16 +95,15 @@ export function observe(world: World, before?: Observation, purpose: Purpose = '
     .filter(({ owner }) => services.includes(owner))
     .concat(guests.flatMap(guestEntrances));
   const names = new Set(nodes.map(({ name }) => name));
-  const isDisplay = purpose === 'display';
   const isScript = (member: Primitive) => nodes.some((machine) => scriptOf(machine, member));
   const socketsOn = (machine: Machine, service: Service) => [
     ...socketsOf(machine, service),
-    ...(isDisplay ? scriptSocketsOf(machine, service, services) : []),
+    ...scriptSocketsOf(machine, service, services),
   ];
   const isRemembered = (answer: Answer) => {
     const then = before?.services.find(({ service }) => service.id === answer.service)?.service;
     const now = services.find(({ id }) => id === answer.service);
-    return !(isDisplay && answer.expected ? isContentRedefined(then, now, isScript) : isRedefined(then, now));
+    return !(answer.expected ? isContentRedefined(then, now, isScript) : isRedefined(then, now));
   };
   const askAt = (entrance: Entrance, earlier: AddressState['answers']): AddressState['answers'] =>
     endpointsAt(world, entrance, names, earlier, socketsOn).map((endpoint) => {
@@ -126,7 +119,7 @@ export function observe(world: World, before?: Observation, purpose: Purpose = '
   });
   const unverified = asked.flatMap(({ entrance: { bound }, answers }) => {
     const onlyPings = answers.length > 0 && answers.every(({ port }) => port === null);
-    return isDisplay && onlyPings && bound.some(({ primitives }) => primitives.some(isScript)) ? bound : [];
+    return onlyPings && bound.some(({ primitives }) => primitives.some(isScript)) ? bound : [];
   });
   const doubtOf = (service: Service) => unverified.includes(service) && ({ isUnverified: true } as const);
   const reachable = nodes.filter((machine) => isWithinReach(world, machine, names));
@@ -137,7 +130,7 @@ export function observe(world: World, before?: Observation, purpose: Purpose = '
         : answers.filter((answer) => answer.service === service.id),
     );
     const earlier = before?.services.find((state) => state.service.id === service.id);
-    return { ...stateOf(world, service, used, reachable, { guests, kills }, earlier, purpose), ...doubtOf(service) };
+    return { ...stateOf(world, service, used, reachable, { guests, kills }, earlier), ...doubtOf(service) };
   });
   const addresses = asked.flatMap(({ entrance: { address, owner }, earlier, answers }): AddressState[] => {
     if (answers.length === 0) return [];
@@ -171,12 +164,10 @@ function stateOf(
   reachable: readonly Machine[],
   { guests, kills }: Pick<Observation, 'guests' | 'kills'>,
   before: ServiceState | undefined,
-  purpose: Purpose,
 ): ServiceState {
   const missingOn = (machine: Machine) => {
     // A cleanup erases what the cluster knows of a resource, and leaves the resource alone.
     const isForgotten = (id: string) =>
-      purpose === 'display' &&
       before?.holders.includes(machine.name) &&
       before.service.primitives.some((each) => each.id === id) &&
       awaitsProbe(machine, id);

@@ -9,7 +9,7 @@ function differ(before: Service | undefined, now: Service | undefined, counts: (
   return before !== now && (!before || !now || definitionOf(before) !== definitionOf(now));
 }
 
-/** Any member has changed. Grading goes by this, so that earlier results keep their grades. */
+/** Any member has changed. */
 export const isRedefined = (before?: Service, now?: Service): boolean => differ(before, now, () => true);
 
 /** A server, a script, a mount or an export has changed. A unit that was there before may be a server under another name. */

@@ -1,4 +1,4 @@
-/** What people are told of a run. No grade rests on it, so it can be more exact than the judge of earlier releases. */
+/** What people are told of a run. Unlike a grade, it counts what the administrator has deleted or disabled. */
 import type { World } from '../../world/world';
 import { type Availability, nextAvailability } from './availability';
 import { defaultPort } from './listeners';
@@ -66,7 +66,7 @@ const hasOutage = ({ downSince }: Availability) => downSince !== null;
 
 /** Like `observe`, but for display. */
 export function watch(world: World, before?: Observation): Observation {
-  const after = observe(world, before, 'display');
+  const after = observe(world, before);
   if (after.services === before?.services) return after;
 
   const services = after.services.map((state): ServiceState => {

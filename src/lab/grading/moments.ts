@@ -22,7 +22,3 @@ export function keepMoment(moments: World[], world: World): void {
   const last = moments.at(-1);
   if (hasNews(last, world) || hasSuspension(last, world)) moments.push(world);
 }
-
-/** Stored results were graded without the moments that only show a suspension. */
-export const gradedMoments = (moments: readonly World[]): World[] =>
-  moments.filter((world, at) => hasNews(moments[at - 1], world));

@@ -13,7 +13,7 @@ import type { Comparison, Failure } from './failure';
 import { flushed } from './flush';
 import { unwatched } from './invariants';
 import { referredResource, withMachines } from './machine-references';
-import { gradedMoments, keepMoment } from './moments';
+import { keepMoment } from './moments';
 import { restorePrograms } from './packaged-programs';
 import type { PassedTrial } from './promises/passed-trial';
 import { watchCommand } from './watch-command';
@@ -199,7 +199,7 @@ async function playScript(
       const deadline = deadlines[index] as Millis;
       // Probes and behaviours each take a fork, so they are only tried at their deadline.
       if (now > deadline || (now < deadline && !check.predicate)) continue;
-      const failure = await failureOf(check, present, probeBudget(), gradedMoments(moments));
+      const failure = await failureOf(check, present, probeBudget(), moments);
       if (failure && now === deadline) {
         const { headline, detail } = await missed(expected, failure, present);
         const waits = (await import('./seen')).seenWaiting([...moments, present]);
@@ -241,7 +241,7 @@ async function lateFailure(
   const longest = Math.max(...expect.map(({ within }) => within));
   const within = Math.round(longest + (world.now - lastDeadline) / 1000);
   for (const expected of expect.filter((each) => each.within === longest)) {
-    const failure = await failureOf(expected.check, world, probeBudget(), gradedMoments(moments));
+    const failure = await failureOf(expected.check, world, probeBudget(), moments);
     if (failure) return missed({ ...expected, within }, failure, world);
   }
   return null;
