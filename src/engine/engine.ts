@@ -60,7 +60,7 @@ import { Terminals } from './terminals/terminals';
 import type { TimelineBranch } from './timeline/branch';
 import { checkpointOnChange } from './timeline/command-steps';
 import { faultLabel, injectFault } from './timeline/fault-label';
-import { fork, look, undo } from './timeline/time-travel';
+import { fork, look, redo, undo } from './timeline/time-travel';
 import { Timeline } from './timeline/timeline';
 import type { BranchName, Speed } from './view';
 import { StartWorlds } from './worlds/start-worlds';
@@ -455,6 +455,10 @@ export class Engine implements EngineContext {
 
   undo(): Promise<string | null> {
     return this.labSession.playback?.undo?.() ?? undo(this);
+  }
+
+  redo(): Promise<string | null> {
+    return this.labSession.playback?.redo?.() ?? redo(this);
   }
 
   look(branch: BranchName, time: number | null): Promise<void> {

@@ -34,7 +34,7 @@ const KEEP_THE_COPY: readonly RequestName[] = ['fault', 'visit', 'file.upload', 
 function keepsPlayback(message: ToEngine, playback: Playback | null): boolean {
   const request = 'request' in message ? message.request : null;
   // Undo ends a replay itself. If it found none, it would take back a command.
-  if (request === 'undo') return true;
+  if (request === 'undo' || request === 'redo') return true;
   if (request === 'speed' || request === 'step') return playback?.clock !== undefined;
   return request !== null && KEEP_THE_COPY.includes(request) && playback?.inject !== undefined;
 }
@@ -111,6 +111,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     customers: async ({ running }) => (await import('./orders/request')).answerCustomers(engine, running),
     visit: async (visit) => (await import('./terminals/page-loads')).answerVisit(engine, visit),
     undo: () => engine.undo(),
+    redo: () => engine.redo(),
     'loss.find': async ({ blamed }) => (await import('./timeline/data-loss')).lineOfLoss(engine, blamed),
     'loss.undo': async ({ blamed }) => (await import('./timeline/data-loss')).undoLoss(engine, blamed),
     'line.find': async ({ line }) => (await import('./timeline/way-back')).findWayBack(engine, line),

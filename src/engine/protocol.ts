@@ -69,6 +69,8 @@ export interface Requests {
   visit: { params: Visit | null; answer: Outcome | null };
   /** Answers with what was undone, or null if nothing was. */
   undo: { params: null; answer: string | null };
+  /** Answers with what was done again, or null if nothing was. */
+  redo: Requests['undo'];
   /** The line that lost data, if undo may go back to before it. `blamed` is the line on a card. */
   'loss.find': { params: { blamed: Command | null }; answer: TypedCommand | null };
   /** Goes back to before that line's undo step, and answers with the step's first line. Undo then leads to the later work. */

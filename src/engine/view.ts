@@ -114,6 +114,7 @@ export interface PlaybackView {
   readonly lacksLogs?: true;
   /** What undo would take back in that copy. */
   readonly undo?: string;
+  readonly redo?: string;
 }
 
 /** The timeline branch that led to the current world, or the most recently abandoned one. */
@@ -177,6 +178,8 @@ export interface PublicView {
   /** The same for the faults of each whole branch, oldest first. */
   readonly accounts: Readonly<Record<BranchName, readonly Account[]>>;
   readonly undo: UndoView | null;
+  /** What redo would do again. */
+  readonly redo: string | null;
   /** Something was done since the start world. Work from another computer has no undo steps to show it. */
   readonly hasWork: boolean;
   readonly past: PastView | null;
@@ -295,6 +298,7 @@ export const EMPTY_VIEW: PublicView = {
   account: null,
   accounts: { present: NO_ACCOUNTS, other: NO_ACCOUNTS },
   undo: null,
+  redo: null,
   hasWork: false,
   past: null,
   playback: null,

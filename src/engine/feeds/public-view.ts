@@ -79,6 +79,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     policy,
     stage: policy.showsSettings ? engine.stage.viewOf(world, !policy.showsDiagnosis, clients.health.issues) : null,
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
+    redo: checkpoints.next?.label ?? null,
     hasWork: !isUntouched(timeline.log.branch),
     past: timeline.past,
     playback: labSession.playback?.view ?? null,

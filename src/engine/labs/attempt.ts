@@ -20,7 +20,8 @@ export async function showText(engine: EngineContext, wanted: string | undefined
   if (lab === wanted && lab === labSession.lab?.id) {
     labSession.mode = mode;
     if (mode === 'guided') endChallenge(engine);
-    else if (attemptOf(engine) === undefined && isUntouched(timeline.log.branch))
+    // Redo would bring guided work into the challenge.
+    else if (attemptOf(engine) === undefined && isUntouched(timeline.log.branch) && !persistence.checkpoints.next)
       persistence.progress.setAttempt(lab, 'challenge');
   }
   return labSession.text(engine.language, engine.world, mode);

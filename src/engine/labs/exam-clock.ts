@@ -95,7 +95,7 @@ export class ExamClock {
       return;
     }
     if (this.withheld) return;
-    checkpoints.replace(checkpoints.all.filter((step) => !this.forbids(step.world)));
+    checkpoints.discard((step) => this.forbids(step));
     progress.endExam(lab, this.#learner, Date.now());
     if (wasRunning) void persistence.flush(lab);
   }

@@ -19,6 +19,7 @@ const backupSchema = z.object({
   attempt: z.optional(z.enum(['guided', 'challenge'])),
   learner: z.optional(z.number()),
   undo: z.optional(stepsSchema),
+  redo: z.optional(stepsSchema),
   /** The latest result of the lab's test. */
   exam: z.optional(z.object({ result: testSchema, isOutdated: z.boolean() })),
   /** The file of all work has the marks in its index instead. */
@@ -40,11 +41,13 @@ export const withBackup = (world: World, backup: Omit<Backup, 'seal'>): World & 
 });
 
 /** The fields of a backup that hold a lab's state beside its `world`. A new field of the state doesn't compile without one. */
-export function backupOf({ world, moment, undo, exam, learner }: LabState, withSteps = true) {
+export function backupOf({ world, moment, undo, redo = [], exam, learner }: LabState, withSteps = true) {
   const run = moment ? runOf(moment) : null;
+  const present = { world, moment: run && moment ? moment : null };
   const fields = {
     learner,
-    undo: withSteps ? packSteps(undo, { world, moment: run && moment ? moment : null }) : undefined,
+    undo: withSteps ? packSteps(undo, present) : undefined,
+    redo: withSteps && redo.length > 0 ? packSteps(redo, present) : undefined,
     exam: exam ? { result: exam, isOutdated: isOutdated(exam, { all: undo }) } : undefined,
   } satisfies Record<Exclude<keyof LabState, 'world' | 'moment'>, unknown>;
   return { run, ...fields };
@@ -60,7 +63,7 @@ export async function packBackup(labs: ImportedLabs, page?: unknown): Promise<Ui
   if (!closedWorld.lab) return packWorld(closedWorld);
 
   const { checkpoints, exam, learner, progress } = persistence;
-  const state = { moment, undo: checkpoints.all, exam, learner };
+  const state = { moment, undo: checkpoints.all, redo: checkpoints.undone, exam, learner };
   const mark = markSchema.safeParse(entryOf(progress.marks, closedWorld.lab.id)).data;
   const world = await labs.embedLab(closedWorld);
   return packWorld(withBackup(world, { ...backupOf({ ...state, world }), attempt: attemptOf(engine), mark, page }));

@@ -19,34 +19,45 @@ export interface Advance {
   readonly world: Delta | null;
 }
 
+/** A number is a position among the previous undo steps, followed by the previous redo steps. */
+export type RecordedStep = number | (Advance & { readonly label: string });
+
 /** What was typed since the previous record, and what that changed. This is a stored format. */
 export interface JournalRecord extends Advance {
   /** The id of the checkpoint that the journal continues. */
   readonly checkpoint: string;
-  /** Present if the undo steps have changed. A number is a position among the previous steps. */
-  readonly undo?: readonly (number | (Advance & { readonly label: string }))[];
+  /** Both are present if the steps have changed. */
+  readonly undo?: readonly RecordedStep[];
+  readonly redo?: readonly RecordedStep[];
   /** Present if the result of the lab's test has changed. */
   readonly exam?: LabState['exam'];
 }
 
-export const hasSameUndo = (a: Pick<Work, 'undo'>, b: Pick<Work, 'undo'>): boolean =>
-  a.undo.length === b.undo.length && a.undo.every((step, at) => step === b.undo[at]);
+type Steps = Pick<Work, 'undo' | 'redo'>;
+
+export const allSteps = ({ undo, redo = [] }: Steps): Steps['undo'] => [...undo, ...redo];
+
+const isSameList = (a: Steps['redo'] = [], b: Steps['redo'] = []): boolean =>
+  a.length === b.length && a.every((step, at) => step === b[at]);
+
+export const hasSameUndo = (a: Steps, b: Steps): boolean => isSameList(a.undo, b.undo) && isSameList(a.redo, b.redo);
 
 function recordBetween(before: Work, after: Work, checkpoint: string): JournalRecord {
   const advanceTo = ({ world, moment }: Pick<LabState, 'world' | 'moment'>): Advance => ({
     input: moment && journalBetween(before.moment, moment),
     world: deltaBetween(before.world, world),
   });
-  const steps = () =>
-    after.undo.map((step) => {
-      const position = before.undo.indexOf(step);
+  const known = allSteps(before);
+  const recorded = (steps: Steps['redo'] = []) =>
+    steps.map((step) => {
+      const position = known.indexOf(step);
       return position < 0 ? { label: step.label, ...advanceTo(step) } : position;
     });
 
   return {
     checkpoint,
     ...advanceTo(after),
-    ...(!hasSameUndo(before, after) && { undo: steps() }),
+    ...(!hasSameUndo(before, after) && { undo: recorded(after.undo), redo: recorded(after.redo) }),
     ...(after.exam !== before.exam && { exam: after.exam }),
   };
 }
@@ -90,14 +101,14 @@ export class JournalWriter {
 
   /** Writes the whole work, and empties the journal. Rejects with WorldTooLargeError, or the store's error. */
   async checkpoint(work: Work, others: Partial<StoredData>, durability?: 'strict'): Promise<void> {
-    const { world, moment, undo, exam, learner } = work;
+    const { world, moment, undo, redo, exam, learner } = work;
     const checkpoint = crypto.getRandomValues(new Uint32Array(2)).join('-');
     const current = serializeWorld(world);
     const values: Partial<StoredData> = {
       ...others,
       current,
       way: { moment, length: current.length, checkpoint },
-      beside: { lab: world.lab?.id ?? null, undo, exam, learner },
+      beside: { lab: world.lab?.id ?? null, undo, redo, exam, learner },
     };
     for (let at = 0; at < this.records; at++) values[journalKey(at)] = null;
     await this.#store.write(values, durability);

@@ -17,7 +17,8 @@ export const stepsSchema = z
       input: z.optional(z.array(z.custom<JournalEntry>())),
     }),
   )
-  .check(z.maxLength(CHECKPOINTS_MAX));
+  // The redo steps also hold the world that the first undo left.
+  .check(z.maxLength(CHECKPOINTS_MAX + 1));
 
 type PackedSteps = z.infer<typeof stepsSchema>;
 

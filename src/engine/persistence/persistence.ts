@@ -71,7 +71,7 @@ export class Persistence {
   }
 
   get #extras(): Extras {
-    return { undo: this.checkpoints.all, exam: this.#exam, learner: this.learner };
+    return { undo: this.checkpoints.all, redo: this.checkpoints.undone, exam: this.#exam, learner: this.learner };
   }
 
   get exam(): ExamResult | null {
@@ -116,7 +116,7 @@ export class Persistence {
     const [stored] = await Promise.all([this.#options.store.read('beside'), this.progress.loadMarks()]).catch(() => []);
     if (stored?.lab === lab) {
       const extras = this.#extrasUpdates.reduce<Extras>((before, update) => update(before), stored);
-      this.checkpoints.prepend(extras.undo);
+      this.checkpoints.prepend(extras.undo, extras.redo);
       this.#options.onUndoRestored(extras.undo);
       this.#exam ??= extras.exam;
       this.learner ??= extras.learner;
@@ -159,7 +159,7 @@ export class Persistence {
     this.progress.put(from, { world: closedWorld, moment, ...this.#extras });
 
     this.learner = to.learner;
-    this.checkpoints.replace(to.undo);
+    this.checkpoints.replace(to.undo, to.redo);
     this.setExam(to.exam);
   }
 

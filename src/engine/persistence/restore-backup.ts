@@ -93,24 +93,29 @@ export async function restoreSandbox(engine: Engine, world: World, text: string)
   if (!replacedWork) await engine.act(() => restoreSteps(engine, stepsIn(text, backup, from, 'file')));
 }
 
-/** They take the place of the undo step that leads back to machines without any work. */
-function restoreSteps({ persistence: { checkpoints }, timeline, world }: Engine, steps: readonly Checkpoint[]): void {
-  if (steps.length === 0) return;
+type Steps = Readonly<Record<'undo' | 'redo', readonly Checkpoint[]>>;
 
-  checkpoints.replace([...checkpoints.all.slice(0, -1), ...steps].slice(-CHECKPOINTS_MAX));
-  timeline.restoreCheckpoints(steps, world);
+const NO_STEPS: Steps = { undo: [], redo: [] };
+
+/** They take the place of the undo step that leads back to machines without any work. */
+function restoreSteps({ persistence: { checkpoints }, timeline, world }: Engine, { undo, redo }: Steps): void {
+  if (undo.length + redo.length === 0) return;
+
+  checkpoints.replace([...checkpoints.all.slice(0, -1), ...undo].slice(-CHECKPOINTS_MAX), redo);
+  timeline.restoreCheckpoints(undo, world);
 }
 
 /** Steps that can't be read are left out, since the work doesn't depend on them. */
-function stepsIn(text: string, { undo = [] }: Backup, moment: Moment | null, source: WorkSource): Checkpoint[] {
-  if (undo.length === 0) return [];
+function stepsIn(text: string, { undo = [], redo = [] }: Backup, moment: Moment | null, source: WorkSource): Steps {
+  if (undo.length + redo.length === 0) return NO_STEPS;
 
   // They differ from the world as it was written, before any migration.
   const { backup: _backup, release: _release, ...world } = JSON.parse(text);
+  const unpacked = (steps: typeof undo) => unpackSteps(steps, { world, moment }, (start) => adopted(start, source));
   try {
-    return unpackSteps(undo, { world, moment }, (start) => adopted(start, source));
+    return { undo: unpacked(undo), redo: unpacked(redo) };
   } catch (error) {
-    if (error instanceof TypeError || error instanceof RangeError) return [];
+    if (error instanceof TypeError || error instanceof RangeError) return NO_STEPS;
     throw error;
   }
 }

@@ -4,7 +4,7 @@ import type { Moment } from '../replay/input-log';
 import { foldJournal } from '../replay/journal';
 import type { Checkpoint } from '../timeline/checkpoints';
 import { applyDelta } from './delta';
-import type { Advance, JournalRecord } from './journal-writer';
+import { type Advance, allSteps, type JournalRecord, type RecordedStep } from './journal-writer';
 import { journalKey, type LabState, type StoredLog, type WorldStore } from './world-store';
 
 const RECORDS_PER_READ = 16;
@@ -16,7 +16,7 @@ export interface StoredWork {
   readonly journal: readonly string[];
 }
 
-export type Extras = Pick<LabState, 'undo' | 'exam' | 'learner'>;
+export type Extras = Pick<LabState, 'undo' | 'redo' | 'exam' | 'learner'>;
 
 export interface SavedWork {
   readonly world: World;
@@ -85,15 +85,25 @@ function applyRecord(before: SavedWork, record: JournalRecord): SavedWork {
     world: applyDelta(before.world, world) as World,
     moment: (input && foldJournal(input, before.moment)) ?? undefined,
   });
-  const steps = record.undo?.map((step) => (typeof step === 'number' ? step : { label: step.label, ...advance(step) }));
+  const read = (step: RecordedStep) => (typeof step === 'number' ? step : { label: step.label, ...advance(step) });
+  const update = extrasUpdate(record.undo?.map(read), record.redo?.map(read), record.exam);
 
-  return { ...advance(record), updates: [...before.updates, extrasUpdate(steps, record.exam)] };
+  return { ...advance(record), updates: [...before.updates, update] };
 }
 
-function extrasUpdate(steps: readonly (number | Checkpoint)[] | undefined, exam: JournalRecord['exam']) {
-  return (extras: Extras): Extras => ({
-    ...extras,
-    undo: steps?.flatMap((step) => (typeof step === 'number' ? (extras.undo[step] ?? []) : step)) ?? extras.undo,
-    exam: exam === undefined ? extras.exam : exam,
-  });
+type ReadSteps = readonly (number | Checkpoint)[] | undefined;
+
+function extrasUpdate(undo: ReadSteps, redo: ReadSteps, exam: JournalRecord['exam']) {
+  return (extras: Extras): Extras => {
+    const known = allSteps(extras);
+    const found = (steps: ReadSteps) =>
+      steps?.flatMap((step) => (typeof step === 'number' ? (known[step] ?? []) : step));
+
+    return {
+      ...extras,
+      undo: found(undo) ?? extras.undo,
+      redo: found(redo) ?? extras.redo,
+      exam: exam === undefined ? extras.exam : exam,
+    };
+  };
 }

@@ -12,6 +12,8 @@ export interface LabState {
   readonly world: World;
   /** Newest last. The worlds share unchanged parts, in the store too. */
   readonly undo: readonly Checkpoint[];
+  /** As in `Checkpoints.undone`. Stored since 2.0.0. */
+  readonly redo?: readonly Checkpoint[];
   readonly exam: ExamResult | null;
   /** The input log that leads to the world; absent if none was kept. */
   readonly moment?: Moment;

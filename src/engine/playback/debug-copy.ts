@@ -91,6 +91,7 @@ export class DebugCopy implements Playback {
       isDebugging: true,
       lacksLogs: this.#lacksLogs,
       undo: this.#checkpoints.newest?.label,
+      redo: this.#checkpoints.next?.label,
     };
   }
 
@@ -151,15 +152,28 @@ export class DebugCopy implements Playback {
 
   undo(): Promise<string | null> {
     return this.act(() => {
-      const step = this.#checkpoints.pop();
+      const step = this.#checkpoints.undo({ world: this.world });
       if (!step) return null;
-      this.terminals.dropAll('replaced');
-      this.#simulation = this.#run(this.#simulation.rewindTo(step.world).world);
-      this.#branch = this.#branch.until(step.world);
-      this.#branch.follow(this.#simulation.runtime);
-      this.clock.rebase();
+      this.#rewind(step.world, this.#branch.until(step.world));
       return step.label;
     });
+  }
+
+  redo(): Promise<string | null> {
+    return this.act(() => {
+      const redone = this.#checkpoints.redo();
+      if (!redone) return null;
+      this.#rewind(redone.to.world, this.#branch.until(redone.step.world));
+      return redone.step.label;
+    });
+  }
+
+  #rewind(world: World, branch: TimelineBranch): void {
+    this.terminals.dropAll('replaced');
+    this.#simulation = this.#run(this.#simulation.rewindTo(world).world);
+    this.#branch = branch;
+    this.#branch.follow(this.#simulation.runtime);
+    this.clock.rebase();
   }
 
   close(): void {

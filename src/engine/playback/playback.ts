@@ -19,6 +19,7 @@ export interface Playback {
   /** Only in a copy that runs. Answers as the request `fault` does. */
   inject?(request: FaultRequest): Promise<string | null>;
   undo?(): Promise<string | null>;
+  redo?(): Promise<string | null>;
   visit?(visit: Visit | null): Promise<Outcome | null>;
   upload?(terminal: number, file: Upload): Promise<Transfer>;
   close?(): void;

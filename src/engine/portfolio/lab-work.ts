@@ -23,6 +23,7 @@ export async function stateOf(engine: Engine, lab: string | null): Promise<LabWo
     running,
     moment,
     undo: persistence.checkpoints.all,
+    redo: persistence.checkpoints.undone,
     exam: persistence.exam,
     learner: persistence.learner,
   };

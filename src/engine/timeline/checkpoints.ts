@@ -13,9 +13,16 @@ export interface Checkpoint {
   readonly moment?: Moment;
 }
 
+/** An undone step that is done again, and the world that it led to. */
+export interface Redone {
+  readonly step: Checkpoint;
+  readonly to: Checkpoint;
+}
+
 /** The undo stack: the world before each fault and each command that changed something, newest last. */
 export class Checkpoints {
   #stack: Checkpoint[] = [];
+  #undone: Checkpoint[] = [];
   /** Cache of each checkpoint's file content that the next one doesn't share. */
   readonly #sizes = new WeakMap<Checkpoint, number>();
   /** Those that are undone together with the one before them. This is not stored. */
@@ -29,7 +36,21 @@ export class Checkpoints {
     return this.#stack.length;
   }
 
+  /** The step that redo would do again. */
+  get next(): Checkpoint | null {
+    return this.#undone.length > 1 ? (this.#undone.at(-1) ?? null) : null;
+  }
+
+  /**
+   * The world that the first undo left, then each step that was undone since. Redo moves the last one back to the undo
+   * stack, and goes to the world before it in this list.
+   */
+  get undone(): readonly Checkpoint[] {
+    return [...this.#undone];
+  }
+
   push(label: string, world: World, moment?: Moment, isJoined = false): void {
+    this.#undone = [];
     if (this.newest?.world === world) return;
 
     const checkpoint = { label, world, ...(moment && { moment }) };
@@ -52,21 +73,45 @@ export class Checkpoints {
     this.#stack.splice(0, lastToDrop + 1);
   }
 
-  pop(): Checkpoint | undefined {
-    const checkpoint = this.#stack.pop();
-    return checkpoint && this.#joined.has(checkpoint) ? (this.pop() ?? checkpoint) : checkpoint;
+  /** Takes back the newest step, and returns it. Redo leads back to `present`. */
+  undo(present: Omit<Checkpoint, 'label'>): Checkpoint | undefined {
+    const step = this.#stack.pop();
+    if (!step) return undefined;
+
+    if (this.#undone.length === 0) this.#undone.push({ label: '', ...present });
+    this.#undone.push(step);
+    return this.#joined.has(step) ? (this.undo(present) ?? step) : step;
+  }
+
+  redo(): Redone | undefined {
+    const [to, step] = this.#undone.slice(-2);
+    if (!to || !step) return undefined;
+
+    this.#stack.push(step);
+    this.#undone.pop();
+    if (!this.next) this.#undone = [];
+    return { step, to: this.#joined.has(to) ? (this.redo()?.to ?? to) : to };
+  }
+
+  /** Drops the steps to which neither undo nor redo may lead. */
+  discard(isForbidden: (world: World) => boolean): void {
+    this.#stack = this.#stack.filter(({ world }) => !isForbidden(world));
+    if (this.#undone.some(({ world }) => isForbidden(world))) this.#undone = [];
   }
 
   get all(): readonly Checkpoint[] {
     return [...this.#stack];
   }
 
-  prepend(older: readonly Checkpoint[]): void {
+  /** Adds the steps of an earlier visit. What it had undone can be redone, unless something was done since. */
+  prepend(older: readonly Checkpoint[], undone: readonly Checkpoint[] = []): void {
+    if (this.#stack.length === 0 && !this.next) this.#undone = [...undone];
     this.#stack = [...older, ...this.#stack].slice(-CHECKPOINTS_MAX);
   }
 
-  replace(checkpoints: readonly Checkpoint[]): void {
+  replace(checkpoints: readonly Checkpoint[], undone: readonly Checkpoint[] = []): void {
     this.#stack = [...checkpoints];
+    this.#undone = [...undone];
   }
 }
 

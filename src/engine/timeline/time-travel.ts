@@ -3,26 +3,58 @@ import { endChallenge } from '../labs/attempt';
 import { migrateStored } from '../persistence/migrate-stored';
 import type { BranchName } from '../view';
 import type { TimelineBranch } from './branch';
-import type { Checkpoint } from './checkpoints';
+import type { Checkpoint, Checkpoints } from './checkpoints';
 
 /** Restores the newest checkpoint, and returns what that undid. While the past or a recording is displayed, only returns to the present. */
 export function undo(engine: EngineContext): Promise<string | null> {
   return engine.act(() => {
-    const { timeline, world: present } = engine;
-    if (timeline.shown || engine.labSession.playback) {
-      engine.show(null);
-      return null;
-    }
-    const checkpoint = engine.persistence.checkpoints.pop();
-    if (!checkpoint || engine.examClock.forbids(checkpoint.world)) return null;
+    if (returnsToPresent(engine)) return null;
+
+    const { timeline, world } = engine;
+    const { moment } = timeline.log;
+    const checkpoint = allowedSteps(engine).undo({ world, moment });
+    if (!checkpoint) return null;
+
     const { branch, jumped } = timeline.before(checkpoint);
-    const left = { branch: timeline.branch, world: present, moment: timeline.log.moment };
+    const left = { branch: timeline.branch, world, moment };
     rewind(engine, checkpoint, branch);
     if (checkpoint.label === 'reset' || checkpoint.label === 'import') endChallenge(engine);
     // Undoing a fork swaps the two branches, so both stay visible.
     timeline.keepOther(jumped ? left : null, checkpoint.world);
     return checkpoint.label;
   });
+}
+
+/** Returns to the world that the latest undo left, and returns what that redid. No command runs again. */
+export function redo(engine: EngineContext): Promise<string | null> {
+  return engine.act(() => {
+    if (returnsToPresent(engine)) return null;
+
+    const { timeline, world } = engine;
+    const checkpoints = allowedSteps(engine);
+    const redone = checkpoints.redo();
+    if (!redone) return null;
+
+    const { branch, jumped } = timeline.after(redone);
+    const left = { branch: timeline.branch, world, moment: timeline.log.moment };
+    rewind(engine, redone.to, branch);
+    timeline.restoreCheckpoints(checkpoints.all, redone.to.world);
+    timeline.keepOther(jumped ? left : null, redone.to.world);
+    return redone.step.label;
+  });
+}
+
+/** Leaves the past or a recording, and says whether one was displayed. */
+function returnsToPresent(engine: EngineContext): boolean {
+  if (!engine.timeline.shown && !engine.labSession.playback) return false;
+
+  engine.show(null);
+  return true;
+}
+
+function allowedSteps({ persistence: { checkpoints }, examClock }: EngineContext): Checkpoints {
+  checkpoints.discard((world) => examClock.forbids(world));
+  return checkpoints;
 }
 
 /** Displays a past moment of either branch without changing the world. A null `time` displays the present. */
@@ -58,7 +90,7 @@ export function forkAt(engine: EngineContext, to: Pick<Checkpoint, 'world' | 'mo
   timeline.keepOther(left, to.world);
 }
 
-/** Installs an earlier world. Shell histories keep the commands that were typed since. */
+/** Installs an earlier or an undone world. Shell histories keep the commands that were typed since. */
 function rewind(engine: EngineContext, to: Pick<Checkpoint, 'world' | 'moment'>, branch: TimelineBranch): void {
   const { world, patches } = engine.simulation.rewindTo(migrateStored(to));
   engine.install(world, to.moment ? { from: to.moment, patches } : { world }, 'replaced', branch);

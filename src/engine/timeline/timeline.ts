@@ -5,7 +5,7 @@ import type { BranchHistories } from '../protocol';
 import { beginningOf, InputLog, type Moment, type Origin } from '../replay/input-log';
 import type { BranchName, PastView } from '../view';
 import { TimelineBranch } from './branch';
-import type { Checkpoint } from './checkpoints';
+import type { Checkpoint, Redone } from './checkpoints';
 
 /** A branch that the user abandoned by going back in time. */
 export interface AbandonedBranch {
@@ -15,6 +15,12 @@ export interface AbandonedBranch {
   readonly moment: Moment;
   /** When it diverged from the current branch. */
   readonly divergedAt: Millis;
+}
+
+interface Destination {
+  readonly branch: TimelineBranch;
+  /** It isn't part of the current branch. */
+  readonly jumped: boolean;
 }
 
 /** The branch that led to the current world, and the most recently abandoned one. */
@@ -29,6 +35,8 @@ export class Timeline {
   /** Log positions of restored checkpoints, and the branches of worlds that were left by a fork or reset. */
   readonly #moments = new WeakMap<World, Moment>();
   readonly #branches = new WeakMap<World, TimelineBranch>();
+  /** The branch that was left when each step was undone. */
+  readonly #undone = new WeakMap<Checkpoint, TimelineBranch>();
 
   /** Starts recording a new simulation, on `branch` or on a new one. */
   begin(simulation: SimulationPort, origin: Origin, branch: TimelineBranch | null): void {
@@ -76,10 +84,17 @@ export class Timeline {
     return this.log.moment;
   }
 
-  /** The branch to continue on after going back to a checkpoint. `jumped`: it isn't part of the current branch. */
-  before({ world }: Pick<Checkpoint, 'world'>): { readonly branch: TimelineBranch; readonly jumped: boolean } {
-    const own = this.#branches.get(world);
-    return { branch: own ?? this.branch.until(world), jumped: own !== undefined };
+  /** The branch to continue on after undoing a step. The current one is kept for a redo. */
+  before(step: Checkpoint): Destination {
+    const own = this.#branches.get(step.world);
+    this.#undone.set(step, this.branch);
+    return { branch: (own ?? this.branch).until(step.world), jumped: own !== undefined };
+  }
+
+  /** The branch to continue on after a redo. It is empty if the step was undone on an earlier visit. */
+  after({ step, to }: Redone): Destination {
+    const branch = this.#undone.get(step)?.until(to.world) ?? new TimelineBranch();
+    return { branch, jumped: this.#branches.has(step.world) };
   }
 
   /** The log position of a world on the branch that ends at `end`. */
