@@ -13,9 +13,9 @@ import { checkResult } from './check';
 import { readAs } from './code';
 import { codesIn, piecesOf } from './code-text';
 import { type HandedIn, handIn } from './hand-in';
-import { readLecture, recordLecture } from './lecture';
+import { lectureSchema, readLecture, recordLecture } from './lecture';
 import { orRefused } from './refusal';
-import { type Result, resultSchema, sealed } from './result';
+import { printOf, type Result, resultSchema, sealed } from './result';
 import { resume } from './resume';
 import type { Run } from './run';
 
@@ -232,12 +232,17 @@ describe('a result', PATIENT, () => {
   });
 });
 
-test('a lecture has each step with its output and its world', PATIENT, async () => {
-  const { scenes, worlds } = await readLecture(
-    await recordLecture(student, stage(student)),
-    stage(instructor),
-    async () => {},
-  );
+test('a lecture has each step with its output and its world, and its lab without the solution', PATIENT, async () => {
+  const store = memoryStore();
+  const follower = await visit(store, { ...FILES, 'lab.yaml': FILES['lab.yaml'].replace('id: notes', 'id: other') });
+  const code = await recordLecture(student, stage(student));
+  const { scenes, worlds, difference } = await readLecture(code, stage(follower), async (files) => {
+    await new ImportedLabs(follower, store).add({ files });
+  });
+
+  const { files, worldPrint } = readAs(lectureSchema, code);
+  expect(Object.keys(files ?? {}).sort()).toEqual(['en.md', 'ko.md', 'lab.yaml']);
+  expect([printOf(worlds.at(-1)), difference]).toEqual([worldPrint, undefined]);
   expect(scenes.map(({ machine }) => machine)).toEqual(['node1', 'node1', null, 'node1']);
   expect(scenes[3]?.output).toMatch(/^안녕\r\n/);
   expect(worlds.map(({ machines }) => machines.node2?.power)).toEqual(['running', 'running', 'running', 'off', 'off']);

@@ -2,6 +2,8 @@ import * as z from 'zod/mini';
 import { RELEASE } from '../../kernel/release';
 import { runFormatOf } from '../../kernel/tool-set';
 import { bytesOf, filesOf, type LabFiles } from '../../lab/format/files';
+import { labKey, readLab } from '../../lab/format/read-lab';
+import { studentEdition } from '../../lab/format/student-edition';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
 import type { ReplayDifference } from '../protocol';
@@ -48,22 +50,27 @@ export interface Lecture {
   readonly difference?: ReplayDifference;
 }
 
-/** The run so far as a code for others to follow. Throws RefusalError. */
+type StoredLecture = z.infer<typeof lectureSchema>;
+
+/** The run so far as a code for others to follow. It has no solutions. Throws RefusalError. */
 export async function recordLecture(engine: Engine, stage: Stage): Promise<string> {
   const { run, world } = await engine.act(() => ({
     run: runOf(engine.timeline.log.moment),
     world: engine.simulation.closed(),
   }));
   if (!run) throw new RefusalError('start');
-  return lectureCode(run, world, stage);
+  return codeOf(inStudentEdition(await lectureOf(run, world, stage), world));
 }
 
 /** `world` is where the run ends, with its terminals closed. */
-export async function lectureCode(run: Run, world: World, stage: Stage): Promise<string> {
+export const lectureCode = async (run: Run, world: World, stage: Stage): Promise<string> =>
+  codeOf(await lectureOf(run, world, stage));
+
+async function lectureOf(run: Run, world: World, stage: Stage): Promise<StoredLecture> {
   const { lab } = run.start;
   refuseSittingCopy(lab);
   const verdicts = await (await stage.lab(world))?.grade(world);
-  const lecture: z.infer<typeof lectureSchema> = {
+  return {
     quorate: 'lecture',
     format: runFormatOf(run.start),
     release: RELEASE,
@@ -72,7 +79,17 @@ export async function lectureCode(run: Run, world: World, stage: Stage): Promise
     worldPrint: printOf(world),
     run,
   };
-  return codeOf(lecture);
+}
+
+/** A lab's key depends on its files, so the run and its world get that of the student edition. */
+function inStudentEdition(lecture: StoredLecture, world: World): StoredLecture {
+  const { files, run } = lecture;
+  if (!files || readLab(null, files).isStudentEdition) return lecture;
+
+  const edition = studentEdition(files);
+  const [from, to] = [JSON.stringify(run.start.lab), JSON.stringify(labKey(edition))];
+  const moved = <Data>(data: Data): Data => JSON.parse(JSON.stringify(data).replaceAll(from, to));
+  return { ...lecture, files: edition, run: moved(run), worldPrint: printOf(moved(world)) };
 }
 
 /** Replays a lecturer's run, leaving the student's own world alone. Throws RefusalError. */

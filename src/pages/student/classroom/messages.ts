@@ -42,7 +42,7 @@ const en = {
     playing: 'Replaying the lecture…',
     lecturer: 'For the lecturer',
     recordAbout:
-      'Shares everything you have typed since the start of this lab, including passwords. A lab of your own is shared too, so open its student edition to keep the solutions back.',
+      'Shares everything you have typed since the start of this lab, including passwords. A lab of your own is shared too, without its solutions.',
     copy: 'Copy a link to my run',
     save: 'Save my run as a file',
     copied: 'Link copied.',
@@ -113,7 +113,7 @@ const ko: typeof en = {
     playing: '강사의 기록을 재실행하고 있습니다…',
     lecturer: '강사용',
     recordAbout:
-      '이 실습을 시작한 뒤로 입력한 내용을 암호까지 모두 공유합니다. 직접 만든 실습은 실습 파일도 함께 공유되므로, 풀이를 숨기려면 학생용 사본을 열어 시연하십시오.',
+      '이 실습을 시작한 뒤로 입력한 내용을 암호까지 모두 공유합니다. 직접 만든 실습은 풀이를 뺀 실습 파일도 함께 공유합니다.',
     copy: '시연 링크 복사',
     save: '시연을 파일로 저장',
     copied: '링크를 복사했습니다.',
