@@ -1,7 +1,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
 
 /** Runs an operation on the database. It rejects if the browser denies storage. */
-export type WithDatabase<Schema> = <R>(operation: (database: IDBPDatabase<Schema>) => Promise<R>) => Promise<R>;
+type WithDatabase<Schema> = <R>(operation: (database: IDBPDatabase<Schema>) => Promise<R>) => Promise<R>;
 
 /** Errors of a connection that the browser has closed. WebKit gives the second, and sends no event. */
 const CLOSED = ['InvalidStateError', 'UnknownError'];
