@@ -79,11 +79,10 @@ goals: [{id: g, text: G, checks: [{probe: {machine: node1, run: cat /root/seen |
     });
   });
 
-  it('that leaves the choice open must be solvable with both, from format 7 on', async () => {
+  it('that leaves the choice open must be solvable with both', async () => {
     const prove = (fields: string) => check(fields, '0.11 0.11', { only: ['tools'] });
-    expect((await prove('format: 6')).warnings).toMatchObject([{ kind: 'tools' }]);
-    expect((await prove('format: 7')).findings).toMatchObject([{ kind: 'tools', holds: false }]);
-    expect(await prove('format: 7\ntools: course')).toMatchObject({ holds: true, findings: [] });
+    expect((await prove('')).findings).toMatchObject([{ kind: 'tools', holds: false }]);
+    expect(await prove('tools: course')).toMatchObject({ holds: true, findings: [] });
   });
 
   it('that follows one with the current tools must name them', async () => {
