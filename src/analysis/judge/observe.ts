@@ -67,11 +67,19 @@ export interface Observation {
   readonly kills: readonly Kill[];
 }
 
+interface Options {
+  /**
+   * A resource that its node has forgotten, as after a cleanup, still counts as running. A trial must not assume that: it
+   * would end while a node that has restarted Pacemaker has yet to act.
+   */
+  readonly awaitsProbes?: boolean;
+}
+
 /**
  * Looks at a world, which it doesn't change. `before` is the observation of an earlier world of the same run: it tells
  * what clients have come to expect, and since when something is down.
  */
-export function observe(world: World, before?: Observation): Observation {
+export function observe(world: World, before?: Observation, options: Options = {}): Observation {
   const kills = before ? nextKills(before.kills, before.world, world) : [];
   const isSameOutside = before !== undefined && looksSameOutside(before.world, world);
   if (isSameOutside && kills === before.kills && isClusterSame(before.world, world))
@@ -130,7 +138,7 @@ export function observe(world: World, before?: Observation): Observation {
         : answers.filter((answer) => answer.service === service.id),
     );
     const earlier = before?.services.find((state) => state.service.id === service.id);
-    return { ...stateOf(world, service, used, reachable, { guests, kills }, earlier), ...doubtOf(service) };
+    return { ...stateOf(world, service, used, reachable, { guests, kills }, earlier, options), ...doubtOf(service) };
   });
   const addresses = asked.flatMap(({ entrance: { address, owner }, earlier, answers }): AddressState[] => {
     if (answers.length === 0) return [];
@@ -164,10 +172,11 @@ function stateOf(
   reachable: readonly Machine[],
   { guests, kills }: Pick<Observation, 'guests' | 'kills'>,
   before: ServiceState | undefined,
+  { awaitsProbes }: Options,
 ): ServiceState {
   const missingOn = (machine: Machine) => {
-    // A cleanup erases what the cluster knows of a resource, and leaves the resource alone.
     const isForgotten = (id: string) =>
+      awaitsProbes &&
       before?.holders.includes(machine.name) &&
       before.service.primitives.some((each) => each.id === id) &&
       awaitsProbe(machine, id);

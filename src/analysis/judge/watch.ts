@@ -66,7 +66,7 @@ const hasOutage = ({ downSince }: Availability) => downSince !== null;
 
 /** Like `observe`, but for display. */
 export function watch(world: World, before?: Observation): Observation {
-  const after = observe(world, before);
+  const after = observe(world, before, { awaitsProbes: true });
   if (after.services === before?.services) return after;
 
   const services = after.services.map((state): ServiceState => {
