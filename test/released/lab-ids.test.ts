@@ -45,3 +45,11 @@ test.each([
 
   expect([labRevision(files), startPrint(files)]).toEqual([revision, start]);
 });
+
+test('a lab without format gets new ids when its labels are switched off', () => {
+  const filesWith = (fields: object) => ({ 'lab.yaml': JSON.stringify({ id: 'lab', world: 'bare', ...fields }) });
+  const [enforcing, lax] = [filesWith({}), filesWith({ enforcesLabels: false })];
+
+  expect(labRevision(lax)).not.toBe(labRevision(enforcing));
+  expect(startPrint(lax)).not.toBe(startPrint(enforcing));
+});

@@ -7,10 +7,12 @@ import { type Run, runOf } from '../../src/engine/class/run';
 import { typedSteps } from '../../src/engine/class/transcript';
 import { verify } from '../../src/engine/class/verify';
 import { stageOf } from '../../src/engine/replay/stage';
+import { lineageOf } from '../../src/engine/revisions/registry';
 import { simulations } from '../../src/engine/simulations';
 import { RELEASE } from '../../src/kernel/release';
 import { everydayIf, RELEASE_ONLY } from '../../src/kernel/test-runs';
 import type { LabFiles } from '../../src/lab/format/files';
+import { readLab } from '../../src/lab/format/read-lab';
 import { labRevision } from '../../src/lab/format/revision';
 import type { LabFile } from '../../src/lab/format/schema';
 import { scoreOf } from '../../src/lab/grading/score';
@@ -161,6 +163,17 @@ describe('a result that does not reproduce', () => {
     const modest = sealed({ ...result, verdicts: { ...result.verdicts, ahead: 'unsettled' } });
     expect(await check(modest)).toMatchObject({ score: { points: 1 } });
   });
+});
+
+test('work in a lab without format is replayed without labels if it began before 2.0.0', async () => {
+  const enforcesLabels = async (result: Result) =>
+    readLab(null, (await lineageOf(result, MONDAY, stageWith())).start ?? {}).enforcesLabels;
+  const result = resultOf('monday-full');
+  const run = result.run as Run;
+  const legs = run.legs.map((leg) => ({ ...leg, release: RELEASE }));
+
+  expect(await enforcesLabels(result)).toBe(false);
+  expect(await enforcesLabels({ ...result, run: { ...run, legs } })).toBe(true);
 });
 
 describe('when a course lab has other goals and another start', () => {

@@ -7,6 +7,7 @@ import { hasSameGoal, hasSameStart, labRevision } from '../../lab/format/revisio
 import type { Result } from '../class/result';
 import { entriesOf, type Run } from '../class/run';
 import { releaseOf } from '../replay/input-log';
+import { asBegun } from './first-format';
 
 /** The adapter for work of earlier releases. It finds the labs that such work refers to, and rewrites nothing. */
 
@@ -62,7 +63,7 @@ export async function pastFormOf(
   });
 
   for (const form of [{ files }, ...forms]) {
-    const start = startsOf(form.files).find((lab) => labRevision(lab) === revision);
+    const start = startsOf(asBegun(form.files, result.run)).find((lab) => labRevision(lab) === revision);
     if (start) return { ...form, start };
   }
   return undefined;

@@ -10,6 +10,7 @@ import type { Moment, Start } from '../replay/input-log';
 import { stageWithLab } from '../replay/lab-stage';
 import { recordOutcome, shortfall } from '../replay/outcome';
 import type { Stage } from '../replay/stage';
+import { asBegun } from './first-format';
 import { releasedLabOf, startsOf } from './legacy';
 
 /** The same input means something else on other machines, so work is replayed on the start that it began in. */
@@ -43,15 +44,19 @@ export async function onFairStart(stage: Stage, start: Start, files: LabFiles, o
 /** The lab that gives a run its start in this browser, if that is not the run's lab as it is now. Throws LabError. */
 export async function ownStartOf({ labs }: Stage, run: Run): Promise<LabFiles | undefined> {
   const { lab, setup } = run.start;
-  if (setup === undefined) return releasedLabOf(run);
+  if (setup === undefined) {
+    const released = await releasedLabOf(run);
+    return released && asBegun(released, run);
+  }
 
   const summary = labs.labs.find(({ id }) => id === lab);
-  if (!summary || !labs.files || summary.origin?.setup === setup) return undefined;
+  if (!summary || !labs.files) return undefined;
 
   const files = await labs.files(summary.id);
-  const version = labs.labs.find(({ origin }) => origin?.setup === setup);
-  const forms = ANSWER_KEY in files ? [files, withoutLabels(files)] : [files];
-  return onStart(files, version ? await labs.files(version.id) : findStart(setup, forms));
+  const version = [summary, ...labs.labs].find(({ origin }) => origin?.setup === setup);
+  const forms = ANSWER_KEY in files ? [files, withoutLabels(files)] : [asBegun(files, run)];
+  const start = version ? asBegun(await labs.files(version.id), run) : findStart(setup, forms);
+  return version === summary && start && hasSameStart(start, files) ? undefined : onStart(files, start);
 }
 
 /** A stage that starts a run where it began, and judges it by the current goals. */

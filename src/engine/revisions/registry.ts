@@ -7,6 +7,7 @@ import type { Result } from '../class/result';
 import { courseLabFiles } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
 import { pastDrawOf } from './drawn-labs';
+import { asBegun } from './first-format';
 import { type PastLab, pastFormOf, releasedLabOf, releasedSince, revisionByPrint } from './legacy';
 import { findStart } from './own-start';
 
@@ -100,6 +101,9 @@ export async function lineageOf(result: Result, files: LabFiles, stage: Stage, h
     const labs = origin?.release ? await releasedSince(result.lab, origin.release, release) : [];
     return labs.map((lab) => revisionOf({ ...lab, name: origin?.name }));
   };
+  // Two labs may have one start's hash, if only one of them states its format.
+  const starts = [...(origin ? [origin.files] : []), ...labs].map((lab) => asBegun(lab, run));
+  const start = findStart(run?.start.setup, starts) ?? origin?.start ?? origin?.files;
   const regradedIn = origin?.name === current.name ? history?.regradedIn : undefined;
   return {
     current,
@@ -107,7 +111,7 @@ export async function lineageOf(result: Result, files: LabFiles, stage: Stage, h
     named,
     corrections: [current, ...later, ...(await updatesFrom())],
     sinceRegrade: regradedIn ? await updatesFrom(regradedIn) : [],
-    start: findStart(run?.start.setup, labs) ?? origin?.start ?? origin?.files,
+    start: start && asBegun(start, run),
   };
 }
 

@@ -96,8 +96,8 @@ export const labSchema = z.strictObject({
     ko: '폴더 이름입니다. 영문 소문자, 숫자, 하이픈을 씁니다.',
   }),
   format: optional(z.int().check(z.minimum(1), z.maximum(LAB_FORMAT)), {
-    en: 'Not needed. In a lab that has it, a number below 6 makes false the default of `enforcesLabels`, and one below 8 that of `noWorse.strict`.',
-    ko: '쓰지 않아도 됩니다. 값이 6보다 작으면 `enforcesLabels`의 기본값이, 8보다 작으면 `noWorse.strict`의 기본값이 false가 됩니다.',
+    en: 'A new lab needs none. Leave it in a lab that has results, because it is part of the revision. A number below 6 makes false the default of `enforcesLabels`, and one below 8 that of `noWorse.strict`.',
+    ko: '새 실습에는 쓰지 않습니다. 리비전의 일부이므로 결과가 있는 실습에서는 지우지 마십시오. 값이 6보다 작으면 `enforcesLabels`의 기본값이, 8보다 작으면 `noWorse.strict`의 기본값이 false가 됩니다.',
   }),
   grading: optional(z.int().check(z.minimum(1), z.maximum(LAB_FORMAT)), {
     en: 'Not needed. It counts in place of `format` if it is higher.',

@@ -32,6 +32,9 @@ const kindsOf = (format: number): string[] =>
   Object.entries(KINDS_BY_FORMAT).flatMap(([first, kinds]) => (format >= Number(first) ? kinds.split(' ') : []));
 
 export function hashedStart(start: Pick<LabFile, 'enforcesLabels'>, lab: Formats): object {
+  // Without a format, switching labels off changes the start, so it has to change the ids too.
+  if (lab.format === undefined && lab.grading === undefined) return start;
+
   return { ...start, enforcesLabels: (start.enforcesLabels ?? hashedFormat(lab) >= 6) || undefined };
 }
 
