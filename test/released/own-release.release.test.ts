@@ -53,6 +53,16 @@ describe('a result that meets its goals and fails the test', SLOW, () => {
     );
   });
 
+  test('is left open after a regrade too', async () => {
+    const files = await labCatalogue().files('two-node');
+    const outcome = await checkText(courseStage(), files, JSON.stringify(result), { regrade: true });
+
+    expect(outcome).toMatchObject({
+      refused: { doubt: 'test' },
+      recorded: { replayed: { gradedBy: { kind: 'regraded' } } },
+    });
+  });
+
   test('is graded if this release made it, or if it records that failure', async () => {
     const own = await check(madeNow(result));
     if (!('verified' in own) || !own.verified.exam) return expect.fail('The test was not run.');

@@ -55,7 +55,7 @@ export async function checkText(stage: Stage, files: LabFiles, text: string, opt
   // The release that wrote a log may be able to play it.
   if ('refused' in outcome)
     return { refused: outcome.refused.reason === 'log' ? open : outcome.refused, recorded: claim };
-  if (!mayHaveEarnedMore(claim, outcome.verified)) return outcome;
+  if (!mayHaveEarnedMore(result, claim, outcome.verified, files)) return outcome;
 
   const refused: Refusal = { ...open, doubt: isSitting(result) ? 'sitting' : 'test' };
   return { refused, recorded: { ...claim, replayed: outcome.verified } };

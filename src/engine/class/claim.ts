@@ -46,11 +46,20 @@ export async function readClaim(result: Result, files: LabFiles, stage: Stage, h
   return { ...claim, score, ...(improves(withTest, score) && { withTest }) };
 }
 
-/** Whether the release that made a result may have given it more than the replay does. */
-export function mayHaveEarnedMore({ score, withTest }: Claim, { score: given, gradedBy }: VerifiedResult): boolean {
-  if (!score) return !isFullMarks(given);
+/** Whether the release that made a result may have given it more than the replay does. Throws LabError. */
+export function mayHaveEarnedMore(result: Result, claim: Claim, verified: VerifiedResult, files: LabFiles): boolean {
+  if (isFullMarks(verified.score)) return false;
+  if (!claim.score || failsTestAnew(result, verified, files)) return true;
 
-  // The instructor has withdrawn the goals that the claim is about.
-  if (gradedBy?.kind === 'regraded') return false;
-  return exceeds(withTest ?? score, given);
+  // After a regrade, the goals that the claim is about may be withdrawn.
+  return verified.gradedBy?.kind !== 'regraded' && exceeds(claim.withTest ?? claim.score, verified.score);
+}
+
+/** A corrected lab may run the test on work whose own goals didn't get that far, so its claim can't tell. */
+function failsTestAnew({ test = [] }: Result, { exam }: VerifiedResult, files: LabFiles): boolean {
+  if (!exam || exam.passed) return false;
+
+  const isFailed = (trials: readonly { id: string; verdict: string }[], id: string) =>
+    trials.some((trial) => trial.id === id && trial.verdict !== 'passed');
+  return countedTrials(readLab(null, files)).some(({ id }) => isFailed(exam.faults, id) && !isFailed(test, id));
 }
