@@ -6,7 +6,9 @@ import { switchLab } from '../../src/engine/labs/lab-switching';
 import { branchesOf } from '../../src/engine/replay/input-log';
 import { openRun, shareRun } from '../../src/engine/replay/shared-run';
 import { Cluster } from '../../src/library/cluster';
+import { migrateWorld } from '../../src/simulation/migration/migrate-world';
 import { quorate, temporaryFile } from '../cases/quorate';
+import { exportedWorld } from './exported-world';
 import { textOf } from './stored';
 import { Visit } from './visit';
 
@@ -72,4 +74,11 @@ test('the switch in a stored run keeps its form, and is read as an entry with it
     { time: 5, cues, deed: { kind: 'withhold' } },
     { time: 12, deed: { data: 'a' } },
   ]);
+});
+
+test('a cluster that was saved outside a lab enforces labels, and work in a lab keeps its start', () => {
+  const { lab, ...sandbox } = exportedWorld('0.4.0/worlds/13-upload.json.gz');
+
+  expect(migrateWorld(sandbox, '0.4.0').enforcesLabels).toBe(true);
+  expect(migrateWorld({ ...sandbox, lab }, '0.4.0').enforcesLabels).toBeUndefined();
 });

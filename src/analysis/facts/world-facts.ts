@@ -30,7 +30,7 @@ export interface WorldFacts {
   readonly now: number;
   /** No cluster is computing or running a transition. Also true without a cluster. Meant for `settling: '!idle'`. */
   readonly idle: boolean;
-  /** SELinux's labels can deny access. False in work that began before release 0.6.0. */
+  /** SELinux's labels can deny access. False only in a lab that switches them off. */
   readonly enforcesLabels: boolean;
   readonly machines: Readonly<Record<string, MachineFacts>>;
   /** The hypervisor's virtual networks. */

@@ -11,7 +11,7 @@ import { approachDeadline } from '../../simulation/deadline';
 import { parseWorld, SavedWorldError } from '../../simulation/saved-world';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { firstOutputLine, Sandbox } from '../../simulation/scripts/sandbox';
-import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
+import { isDirective } from '../../simulation/scripts/script';
 import { withToolSet } from '../../simulation/tool-set';
 import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
@@ -21,7 +21,6 @@ import { bytesOf } from '../format/files';
 import { LIMITS } from '../format/limits';
 import { FIELDS, FILES, unknown } from '../format/mistakes';
 import type { Lab, Script } from '../format/model';
-import { precautionOf } from '../format/precaution';
 import { LabError, placed } from '../format/problem';
 import { SEALED_START, sittingOf } from '../format/sitting-key';
 import { machinesOf, performAction } from '../grading/actions';
@@ -162,26 +161,13 @@ async function namedWorld(lab: Lab, seed: number): Promise<World> {
   }
 }
 
-/**
- * A lab that ignores SELinux's labels may set them as a precaution for real machines. Its volumes stay unlabelled for the labs
- * that follow it, as in 1.1.0: labelling them may be such a lab's task, and its stored results begin there.
- */
-function solutionToFollow(lab: Lab): Script {
-  const solution = lab.solutions[0] as Script;
-  if (lab.enforcesLabels) return solution;
-
-  const isLabelling = (step: ScriptStep) =>
-    step.command.startsWith('restorecon ') && precautionOf(lab, solution.file, step);
-  return { ...solution, steps: solution.steps.filter((step) => !isLabelling(step)) };
-}
-
 async function solvedWorld(id: string, seed: number, find: FindLab, dependents: readonly string[]): Promise<World> {
   if (dependents.includes(id)) throw new MistakeError(FIELDS.circle([...dependents, id]));
   try {
     const lab = (await find(id)).variant(seed);
     if (lab.isStudentEdition) throw new MistakeError(FIELDS.studentEdition());
     const start = await labWorld(lab, seed, find, [...dependents, id]);
-    const solution = solutionToFollow(lab);
+    const solution = lab.solutions[0] as Script;
 
     return await storedWorld({ builder: 'lab-world', inputs: { start, solution } }, async () => {
       const sandbox = new Sandbox(start);

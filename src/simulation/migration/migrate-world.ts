@@ -55,6 +55,8 @@ export function migrateWorld(saved: World & Waived, release: string): World {
   if (isBefore(release, '2.0.0') && !isBefore(release, '1.3.0')) world = addAllocationGroups(world);
 
   const { lab } = world;
+  // A lab's start says whether it enforces labels, and its input is replayed on that start.
+  if (!lab && isBefore(release, '2.0.0')) world = withFields(world, { enforcesLabels: true });
   if (lab?.handedIn)
     world = withFields(world, { lab: withFields(lab, { handedIn: migrateWorld(lab.handedIn, release) }) });
 
