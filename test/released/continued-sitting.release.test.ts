@@ -128,5 +128,8 @@ test('a sealed paper of 1.3.0 goes on without the server, and at another compute
   await other.sendAll();
 
   await grade();
-  expect((await exports()).csv).toContainEqual(expect.objectContaining({ Name: 'Student H', 'Midterm: Points': '20' }));
+  expect((await exports()).csv.find(({ Name }) => Name === 'Student H')).toMatchObject({
+    'Midterm: Standing': 'Not verified',
+    Notes: expect.stringContaining('The replay gives 20 / '),
+  });
 });

@@ -58,5 +58,6 @@ for (const { name, folder, lab, storage, ...work } of storedWork('work'))
     const { engine } = visit;
     const result = await handIn(engine, stageOf(engine, engine.options.factory), student, true);
     const file = temporaryFile('result.json', result.file);
-    await expectGrades(await labAt(hashOf(folder, lab)), [{ file, name: student, standing, points, note }]);
+    const paper = { file, specimen: join(folder, storage), name: student, standing, points, note };
+    await expectGrades(await labAt(hashOf(folder, lab)), [paper]);
   });

@@ -4,6 +4,7 @@ import { localGrader } from '../../src/cli/grade/graders';
 import type { LabFiles } from '../../src/lab/format/files';
 import { packZip } from '../../src/lab/format/pack';
 import { jsonLines, outputOf, temporaryFile } from '../cases/quorate';
+import { isLeftOpen } from './left-open';
 import { keepsGrade, type Paper } from './stored';
 
 interface Row {
@@ -23,9 +24,28 @@ export async function expectGrades(lab: string | LabFiles, papers: readonly Pape
   const operand = typeof lab === 'string' ? lab : temporaryFile('lab.zip', packZip(lab));
   const { stdout, stderr } = await grade(operand, ...papers.map(({ file }) => file), '--json');
 
-  for (const { file, name, standing, points, note, topics = {} } of papers) {
+  for (const { file, specimen = file, name, standing, points, note, topics = {} } of papers) {
     const row = jsonLines<Row>(stdout).find(({ source }) => source === file);
     const given = `${row?.points} / ${row?.of}`;
+
+    if (isLeftOpen(specimen)) {
+      expect(row, `${file} ${stderr}`).toMatchObject({ name, standing: 'unverified', points: null });
+      const offered = row?.notes.match(/[\d.]+ \/ [\d.]+/g) ?? [];
+      if (points)
+        expect(
+          offered.filter((each) => keepsGrade(each, points)),
+          row?.notes,
+        ).not.toEqual([]);
+      continue;
+    }
+
+    // It failed the test in its own release too, but doesn't record that.
+    const replayed = row?.notes.match(/The replay gives (.*?)\. /)?.[1];
+    if (replayed && standing === 'open' && points) {
+      expect(row, file).toMatchObject({ name, standing: 'unverified' });
+      expect(keepsGrade(replayed, points), `${file} had ${points}, and its replay has ${replayed}`).toBe(true);
+      continue;
+    }
 
     expect(row, `${file} ${stderr}`).toMatchObject({ name, standing });
     if (points) expect(keepsGrade(given, points), `${file} had ${points}, and has ${given}`).toBe(true);

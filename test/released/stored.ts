@@ -18,6 +18,8 @@ export interface NextCommand {
 
 export interface Paper {
   readonly file: string;
+  /** The specimen that the result was made from, if that is not `file`. */
+  readonly specimen?: string;
   readonly name: string;
   readonly standing: string;
   /** For example `4 / 6`. */

@@ -8,13 +8,8 @@ import { textOf } from './stored';
 import { Visit } from './visit';
 
 const FOLDER = 'test/released/1.2.0';
-const FULL_MARKS = { name: 'Student T', standing: 'passed', points: '6 / 6' };
 
-test('a result of the old lab keeps its grade', SLOW, () =>
-  expectGrades('torn-disk', [{ file: `${FOLDER}/torn-disk.result.json`, ...FULL_MARKS }]),
-);
-
-test('work in the old lab can be finished as it was begun', SLOW, async () => {
+test('work in the old lab can be finished, and is left open with its points', SLOW, async () => {
   const visit = await Visit.open(JSON.parse(textOf(FOLDER, 'torn-disk.storage.json.br')));
   await visit.expectOutputs([
     { node: 'node1', cmd: 'mount /dev/sdb /mnt', matches: 'Structure needs cleaning' },
@@ -26,6 +21,8 @@ test('work in the old lab can be finished as it was begun', SLOW, async () => {
   await visit.expectVerdicts({ found: 'met', gone: 'met', fencing: 'met', service: 'met' });
 
   const { engine } = visit;
-  const { file } = await handIn(engine, stageOf(engine, engine.options.factory), FULL_MARKS.name, true);
-  await expectGrades('torn-disk', [{ file: temporaryFile('result.json', file), ...FULL_MARKS }]);
+  const { file } = await handIn(engine, stageOf(engine, engine.options.factory), 'Student T', true);
+  await expectGrades('torn-disk', [
+    { file: temporaryFile('result.json', file), name: 'Student T', standing: 'unverified', note: 'It claims 6 / 6.' },
+  ]);
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import Papa from 'papaparse';
 import { onTestFinished } from 'vitest';
 import { backupText, readGradebookBackup } from '../../../src/classroom/gradebook/backup';
@@ -35,6 +35,8 @@ export const rowsOf = (csv: string) =>
 /** The real routes, class file and grading. No socket is opened. */
 export async function servedClass(grader: Grader, content: Uint8Array | string = '') {
   const path = temporaryFile('class.db', content);
+  // An empty file is refused, and a missing one is a new class.
+  if (content.length === 0) rmSync(path);
   const file = openClassFile(path);
   onTestFinished(() => file.close());
   upgradeClass(file);
