@@ -14,6 +14,6 @@ test.each([
 
 test('a result with a stray backslash is left open with its full marks', SLOW, () =>
   expectGrades(readLabFiles('test/released/1.0.0/backslash'), [
-    { file: 'test/released/1.0.0/backslash.code.txt', name: 'Student', standing: 'unverified', points: '2 / 2' },
+    { file: 'test/released/1.0.0/backslash.code.txt', name: 'stray', standing: 'unverified', points: '2 / 2' },
   ]),
 );

@@ -188,10 +188,10 @@ describe('when a course lab has other goals and another start', () => {
   const check = (result: Result, regrade = false) =>
     checkResult(result, next, stageWith(simulations, next), { regrade });
 
-  test('a result is graded by the revision that it was made for', async () => {
+  test('a result is graded by an earlier revision that it completes', async () => {
     expect(await check(resultOf('first-full'))).toMatchObject({
       score: { points: 7, of: 7, passed: true },
-      gradedBy: { kind: 'released', release: '0.1.0', earned: { points: 3, of: 3 } },
+      gradedBy: { kind: 'released', release: '1.1.0', earned: { points: 6, of: 6 } },
     });
   });
 
@@ -241,7 +241,7 @@ describe('when work began before an update of a course lab and was saved after i
     orRefused(() => checkResult(result, lab, stageWith(simulations, course), { regrade }));
   const AS_BEFORE = {
     score: { passed: true },
-    gradedBy: { kind: 'released', release: '0.1.0', earned: { points: 3, of: 3 } },
+    gradedBy: { kind: 'released', release: '1.1.0', earned: { points: 6, of: 6 } },
   };
 
   test('a latched goal that has changed costs no grade', RELEASE_ONLY, async () => {
