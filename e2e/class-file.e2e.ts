@@ -16,7 +16,7 @@ function findNativeSqlite(): [string, ...string[]] | undefined {
   return commands.find(([program, ...args]) => spawnSync(program, [...args, ':memory:', 'SELECT 1']).status === 0);
 }
 
-test(`after each of ${KILLS} kills, a copy of the class file and its journal has every confirmed result`, async () => {
+test(`after each of ${KILLS} kills, a copy of the class file and its log has every confirmed result`, async () => {
   test.slow();
   const [program, ...args] = findNativeSqlite() ?? [''];
   test.skip(program === '', 'needs sqlite3 or python3');
@@ -25,7 +25,6 @@ test(`after each of ${KILLS} kills, a copy of the class file and its journal has
   const file = test.info().outputPath('class.db');
   const copy = test.info().outputPath('copy.db');
   const confirmed: string[] = [];
-  let reads = 0;
 
   for (let round = 0; round < KILLS; round++) {
     const server = await startClassServer(file);
@@ -44,12 +43,7 @@ test(`after each of ${KILLS} kills, a copy of the class file and its journal has
     const students = Promise.allSettled(['a', 'b', 'c'].map((letter) => handInUntilKilled(`${letter}${round}`)));
     try {
       await expect.poll(() => confirmed.length, { intervals: [10] }).toBeGreaterThan(before);
-      // A query that overlaps a write may fail, but must do no harm.
-      if (round % 2 === 0)
-        await query(file, 'SELECT count(*) FROM results').then(
-          () => reads++,
-          () => {},
-        );
+      if (round % 2 === 0) expect(Number(await query(file, 'SELECT count(*) FROM results'))).toBeGreaterThan(before);
       await sleep(round);
     } finally {
       await server.kill();
@@ -57,12 +51,11 @@ test(`after each of ${KILLS} kills, a copy of the class file and its journal has
     }
 
     copyFileSync(file, copy);
-    if (existsSync(`${file}-journal`)) copyFileSync(`${file}-journal`, `${copy}-journal`);
+    if (existsSync(`${file}-wal`)) copyFileSync(`${file}-wal`, `${copy}-wal`);
     const opened = openClassFile(copy);
     const kept = new Set(opened.all('SELECT lab FROM results').map(({ lab }) => lab));
     opened.close();
     expect(await query(copy, 'PRAGMA integrity_check')).toBe('ok');
     expect(confirmed.filter((lab) => !kept.has(lab))).toEqual([]);
   }
-  expect(reads).toBeGreaterThan(0);
 });

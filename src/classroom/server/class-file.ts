@@ -10,6 +10,9 @@ export class StorageError extends Error {}
 export const SQLITE = { error: 1, busy: 5, readOnly: 8, io: 10, corrupt: 11, full: 13, cantOpen: 14, notADatabase: 26 };
 const STORAGE_CODES = [SQLITE.busy, SQLITE.readOnly, SQLITE.io, SQLITE.full, SQLITE.cantOpen];
 
+/** How long to wait for another program's lock. A reader holds none that a write needs. */
+export const LOCK_WAIT_MS = 1_000;
+
 /** 0 for an error that isn't SQLite's. */
 export const sqliteCode = (error: unknown): number =>
   error instanceof Error && 'errcode' in error ? Number(error.errcode) & 0xff : 0;
@@ -22,12 +25,12 @@ const bound = (values: readonly SQLInputValue[]) =>
 export class ClassFile {
   readonly #database: DatabaseSync;
   readonly #checksum: Checksum;
-  readonly #unlock: () => void;
+  readonly #close: () => void;
 
-  constructor(database: DatabaseSync, checksum: Checksum, unlock = () => {}) {
+  constructor(database: DatabaseSync, checksum: Checksum, close = () => database.close()) {
     this.#database = database;
     this.#checksum = checksum;
-    this.#unlock = unlock;
+    this.#close = close;
   }
 
   all(sql: string, values: SQLInputValue[] = []): Record<string, unknown>[] {
@@ -51,10 +54,7 @@ export class ClassFile {
   }
 
   close(): void {
-    if (!this.#database.isOpen) return;
-
-    this.#database.close();
-    this.#unlock();
+    if (this.#database.isOpen) this.#close();
   }
 
   /** A typing class repeats two statements hundreds of times in one transaction, so each is compiled only once. */

@@ -18,9 +18,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { damagedCopies } from '../../../test/damaged-copies';
-import { type ClassFile, type Statement, StorageError } from './class-file';
+import type { ClassFile, Statement } from './class-file';
 import { ClassFileError } from './class-file-error';
-import { openClassFile } from './database';
+import { openClassFile, readClassFile } from './database';
 import { FORMAT, upgradeClass } from './schema';
 
 let folder = '';
@@ -55,6 +55,23 @@ const contentsOf = (file: ClassFile) =>
   file
     .all("SELECT name FROM sqlite_schema WHERE type = 'table'")
     .map(({ name }) => [name, file.all(`SELECT * FROM ${name}`)]);
+
+const HALF_A_WRITE =
+  "PRAGMA cache_size = 1; BEGIN; UPDATE entries SET key = 'torn', value = hex(zeroblob(500000)) WHERE key = 'a'";
+
+/** Leaves `name` and its log as a server does that is killed now. */
+function copyAsCrashed(name: string): void {
+  for (const ending of ['', '-wal']) copy(`class.db${ending}`, name + ending);
+}
+
+/** Begins a query, and doesn't finish it. */
+function slowReader(): DatabaseSync {
+  const reader = new DatabaseSync(pathOf('class.db'));
+  reader.exec('BEGIN; SELECT * FROM entries');
+  return reader;
+}
+
+const bytesOf = (...names: string[]) => names.map((name) => readFileSync(pathOf(name)).toString('base64'));
 
 /** Runs SQL in another process, which then waits to be killed. */
 async function otherProcess(statements: Record<string, string>) {
@@ -109,11 +126,11 @@ test('a file in use is refused, also through a link, and opens without the half 
   symlinkSync('class.db', pathOf('link.db'));
   const server = await otherProcess({
     'class.db-lock': 'BEGIN IMMEDIATE',
-    'class.db': "PRAGMA cache_size = 1; BEGIN; UPDATE entries SET key = 'torn', value = hex(zeroblob(500000))",
+    'class.db': `PRAGMA journal_mode = WAL; ${HALF_A_WRITE}`,
   });
   try {
     for (const name of ['class.db', 'link.db']) expect(() => keysIn(name)).toThrow('in use');
-    expect(statSync(pathOf('class.db')).size).toBeGreaterThan(500_000);
+    expect(statSync(pathOf('class.db-wal')).size).toBeGreaterThan(500_000);
   } finally {
     await server.kill();
   }
@@ -122,18 +139,111 @@ test('a file in use is refused, also through a link, and opens without the half 
   withFile('class.db', () => expect(() => keysIn('class.db')).toThrow('in use'));
 });
 
-test('another program can read during a class, and writes go on once it has finished', () => {
+test('a reader holds up no write, and a crash meanwhile loses none', () => {
   withFile('class.db', (file) => {
     file.write([insert('a')]);
-    const reader = new DatabaseSync(pathOf('class.db'));
-    reader.exec('BEGIN');
-    expect(reader.prepare('SELECT key FROM entries').get()?.key).toBe('a');
-    expect(() => file.write([insert('x')])).toThrow(StorageError);
+    const reader = slowReader();
+    for (const key of 'bc') file.write([insert(key)]);
+    copyAsCrashed('crashed.db');
+
+    expect(reader.prepare('SELECT key FROM entries').all()).toEqual([{ key: 'a' }]);
+    reader.exec('COMMIT');
+    reader.prepare('VACUUM INTO ?').run(pathOf('backup.db'));
     reader.close();
-    file.write([insert('b')]);
   });
 
-  expect(keysIn('class.db')).toBe('ab');
+  expect(['crashed.db', 'backup.db'].map(keysIn)).toEqual(['abc', 'abc']);
+  expect(readdirSync(folder).filter((name) => name.startsWith('class'))).toEqual(['class.db', 'class.db-lock']);
+  expect(keysIn('class.db')).toBe('abc');
+});
+
+// Windows can't replace a file that is open.
+test.skipIf(process.platform === 'win32')('a stop leaves the whole class in the file, even during a query', () => {
+  const reader = withFile('class.db', (file) => {
+    file.write([insert('a')]);
+    const begun = slowReader();
+    file.write([insert('b')]);
+    return begun;
+  });
+  copy('class.db', 'copy.db');
+  expect(keysIn('copy.db')).toBe('ab');
+
+  withFile('class.db', (file) => {
+    file.write([insert('c')]);
+    reader.close();
+    expect(readdirSync(folder)).toContain('class.db-wal');
+    file.write([insert('d')]);
+  });
+  expect(keysIn('class.db')).toBe('abcd');
+});
+
+test.each([
+  ['a stopped class', 'stopped.db', 'delete'],
+  ['a running class', 'running.db', 'delete any'],
+])('a copy of %s that is put back after a crash is refused unchanged until the log is deleted', (_, old, advice) => {
+  withFile('class.db', (file) => {
+    file.write([insert('a')]);
+    copy('class.db', 'running.db');
+  });
+  copy('class.db', 'stopped.db');
+  withFile('class.db', (file) => {
+    for (const key of 'bc') file.write([insert(key)]);
+    copyAsCrashed('crashed.db');
+  });
+  copy(old, 'crashed.db');
+  const before = bytesOf(old, 'crashed.db-wal');
+
+  expect(() => keysIn('crashed.db')).toThrow(`${advice} ${pathOf('crashed.db-wal')}`);
+  expect(bytesOf('crashed.db', 'crashed.db-wal')).toEqual(before);
+
+  rmSync(pathOf('crashed.db-wal'));
+  expect(keysIn('crashed.db')).toBe('a');
+});
+
+test('a journal is not rolled into a copy that was put back', async () => {
+  withFile('class.db', (file) => file.write([insert('a')]));
+  copy('class.db', 'old.db');
+  withFile('class.db', (file) => file.write([insert('b')]));
+  await (await otherProcess({ 'class.db': HALF_A_WRITE })).kill();
+  copy('old.db', 'class.db');
+
+  expect(() => keysIn('class.db')).toThrow(`delete ${pathOf('class.db-journal')}`);
+  expect(bytesOf('class.db')).toEqual(bytesOf('old.db'));
+});
+
+test('the recovery file of a killed 1.x server does not replace a copy that was put back', () => {
+  writeFileSync(pathOf('class.db'), released('1.2.0/class.db.gz'));
+  writeFileSync(pathOf('class.db-recovery'), released('1.3.0/class.db.gz'));
+  const before = bytesOf('class.db', 'class.db-recovery');
+
+  expect(() => keysIn('class.db')).toThrow(`delete ${pathOf('class.db-recovery')}`);
+  expect(bytesOf('class.db', 'class.db-recovery')).toEqual(before);
+});
+
+test('reading a class changes no file, whether its server stopped, crashed or was running', () => {
+  withFile('class.db', (file) => {
+    const reader = slowReader();
+    file.write([insert('a')]);
+    copyAsCrashed('crashed.db');
+    reader.close();
+    file.write([insert('b')]);
+    copy('class.db', 'running.db');
+  });
+  const names = readdirSync(folder);
+  const before = bytesOf(...names);
+
+  const counts = ['class.db', 'crashed.db', 'running.db'].map((name) => {
+    const file = readClassFile(pathOf(name));
+    const { length } = file.all('SELECT key FROM entries');
+    expect(() => file.write([insert('x')])).toThrow();
+    file.close();
+    return length;
+  });
+
+  expect(counts).toEqual([2, 1, 2]);
+  expect(bytesOf(...names)).toEqual(before);
+  // SQLite can't read a log without this index of it.
+  expect(readdirSync(folder).filter((name) => !names.includes(name))).toEqual(['crashed.db-shm']);
 });
 
 test.each([

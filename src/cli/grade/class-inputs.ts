@@ -5,7 +5,8 @@ import { type GradebookBackup, readGradebookBackup } from '../../classroom/grade
 import type { Entries } from '../../classroom/gradebook/entries';
 import { HISTORY_FILE, readHistoryFile } from '../../classroom/gradebook/history-file';
 import { sittingsWithoutResult } from '../../classroom/grades/sitting-results';
-import { beginsAsSqlite, openClassFile } from '../../classroom/server/database';
+import { beginsAsSqlite } from '../../classroom/server/class-file-check';
+import { readClassFile } from '../../classroom/server/database';
 import { ClassStore } from '../../classroom/server/store';
 import { SYLLABUS_FILE } from '../../course/syllabus/model';
 import { syllabusFilesOf, syllabusOfLink } from '../../course/syllabus/pack';
@@ -49,7 +50,7 @@ export function readCourseHistory(name: string): Entries {
   return history ? readHistoryFile(history) : new Map();
 }
 
-/** A gradebook's backup, or the file of a class server that has stopped. Throws GradebookError and CliError. */
+/** A gradebook's backup, or a class file. Throws GradebookError and CliError. */
 export async function readClass(
   path: string,
   catalogue = labCatalogue(),
@@ -57,7 +58,7 @@ export async function readClass(
 ): Promise<GradebookBackup> {
   const bytes = readFileSync(path);
   if (!beginsAsSqlite(bytes)) return readGradebookBackup(bytes);
-  const file = openClassFile(path, language);
+  const file = readClassFile(path, language);
   try {
     const store = new ClassStore(file);
     const received = store.resultsAfter(0, Number.MAX_SAFE_INTEGER);
