@@ -4,10 +4,11 @@
  */
 import { recover } from '../../kernel/expected-errors';
 import { readFileIfThere } from '../../machine/files';
+import { writeCommunity } from '../../network/rack';
 import { diskDigest } from '../../pacemaker/cib/digest';
 import type { PendingEvent } from '../../world/event';
 import type { Machine, MachineState } from '../../world/machine';
-import type { Pdu } from '../../world/rack';
+import type { Rack } from '../../world/rack';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
@@ -25,18 +26,38 @@ interface SharedDevice {
   readonly plugs: readonly string[];
 }
 
-/** Recognises a prepared device by its id, and by a host map with exactly the node's outlets. */
-function asShared(primitive: Element, pdus: readonly Pdu[]): SharedDevice[] {
-  const { id = '', type } = primitive.attributes;
-  const pairs = childNamed(primitive, 'instance_attributes')?.children ?? [];
-  const parameter = (name: string) => pairs.find(({ attributes }) => attributes.name === name)?.attributes.value;
-  const [node = '', mapped] = parameter('pcmk_host_map')?.split(':') ?? [];
-  if (type !== 'fence_apc_snmp' || ![id, id.replace(/_\d+$/, '')].includes(`fence-${node}`)) return [];
+const valueIn = (set: Element | undefined, name: string) =>
+  set?.children.find(({ attributes }) => attributes.name === name)?.attributes.value;
 
-  const outlets = pdus.find(({ address }) => address === parameter('ip'))?.outlets ?? [];
-  const plugs = outlets.flatMap(({ machine }, at) => (machine === node ? String(at + 1) : []));
+/** A node's devices were numbered in this order: its BMC, and then each PDU that feeds it. */
+function preparedId(node: string, address: string, { bmcs, pdus }: Rack): string {
+  const feeding = pdus.filter(({ outlets }) => outlets.some(({ machine }) => machine === node));
+  const before =
+    bmcs.filter(({ machine }) => machine === node).length + feeding.findIndex((pdu) => pdu.address === address);
+  return before === 0 ? `fence-${node}` : `fence-${node}_${before + 1}`;
+}
+
+/** Recognises a prepared device by all that Quorate gave it. Options that the user has added leave it Quorate's. */
+function asShared(primitive: Element, rack: Rack): SharedDevice[] {
+  const { id, type } = primitive.attributes;
+  const parameter = (name: string) => valueIn(childNamed(primitive, 'instance_attributes'), name);
+  const [node = '', mapped] = parameter('pcmk_host_map')?.split(':') ?? [];
+  const pdu = rack.pdus.find(({ address }) => address === parameter('ip'));
+  if (type !== 'fence_apc_snmp' || !pdu || parameter('community') !== writeCommunity(pdu)) return [];
+  if (id !== preparedId(node, pdu.address, rack)) return [];
+
+  const plugs = pdu.outlets.flatMap(({ machine }, at) => (machine === node ? String(at + 1) : []));
   return plugs.length > 1 && mapped === plugs.join(',') ? [{ id, node, plugs }] : [];
 }
+
+/** Quorate named every cluster that it prepared `cluster`. */
+const hasPreparedName = (cib: Element): boolean =>
+  descendant(cib, 'configuration', 'crm_config')?.children.some((set) => valueIn(set, 'cluster-name') === 'cluster') ??
+  false;
+
+/** Only the user's own machines keep their description. */
+const mayBePrepared = ({ ownSite }: World): boolean =>
+  !ownSite || /\bprepared["']?\s*:\s*["']?cluster\b/.test(ownSite.description.replaceAll(/(^|\s)#.*/g, ''));
 
 /** The device under `id`, for one plug. Only the first keeps its delay, or the delays would add up. */
 function forPlug(part: Element, shared: SharedDevice, id: string, plug: string): Element {
@@ -86,15 +107,17 @@ function split(cib: Element, shared: SharedDevice): Element {
 }
 
 /** Every copy changes alike and keeps its version, so the nodes still agree on which is the newest. */
-function inCib(cib: Element, pdus: readonly Pdu[]): Element {
+function inCib(cib: Element, rack: Rack): Element {
+  if (!hasPreparedName(cib)) return cib;
+
   const resources = descendant(cib, 'configuration', 'resources')?.children ?? [];
-  return resources.flatMap((each) => asShared(each, pdus)).reduce(split, cib);
+  return resources.flatMap((each) => asShared(each, rack)).reduce(split, cib);
 }
 
-function onDisk(state: MachineState, pdus: readonly Pdu[]): MachineState {
+function onDisk(state: MachineState, rack: Rack): MachineState {
   const text = readFileIfThere(state as Machine, CIB_PATH);
   const stored = text === undefined ? null : recover(XmlError, null, () => parseXml(text, { comments: true }));
-  const cib = stored && inCib(stored, pdus);
+  const cib = stored && inCib(stored, rack);
   if (!stored || !cib || cib === stored) return state;
 
   // A file that was edited by hand keeps its wrong digest.
@@ -104,14 +127,14 @@ function onDisk(state: MachineState, pdus: readonly Pdu[]): MachineState {
 }
 
 export function splitOutletDevices(world: World): World {
-  const pdus = world.rack?.pdus ?? [];
-  if (pdus.length === 0) return world;
+  const { rack } = world;
+  if (!rack?.pdus.length || !mayBePrepared(world)) return world;
 
   let { sequence } = world;
   const due: PendingEvent[] = [];
   const inMemory = (state: MachineState): MachineState => {
     const { name: machine, pacemaker, frozen } = state;
-    const cib = pacemaker?.cib && inCib(pacemaker.cib, pdus);
+    const cib = pacemaker?.cib && inCib(pacemaker.cib, rack);
     if (!pacemaker || cib === pacemaker.cib || !cib) return state;
 
     // The fencer registers the new devices, and the DC starts them. Frozen events have relative times.
@@ -124,7 +147,7 @@ export function splitOutletDevices(world: World): World {
     });
   };
 
-  const changed = mapStates(world, (state) => inMemory(onDisk(state, pdus)));
+  const changed = mapStates(world, (state) => inMemory(onDisk(state, rack)));
   const queue = due.length > 0 ? [...world.queue, ...due].sort((a, b) => a.time - b.time) : world.queue;
   return withFields(changed, { sequence, queue });
 }

@@ -101,6 +101,36 @@ describe('one device for both outlets', async () => {
     expect(await keptFailure({ subject: 'fence-z1', lab: () => readLab('outlets', LAB) }, world)).toBeNull();
   });
 
+  const devicesIn = (world: World) => machinesOf(world).run('z1', 'pcs stonith config');
+
+  test.each([
+    ['cluster', true],
+    ['ready # not prepared: cluster', false],
+  ])('on own machines that are prepared as %s is corrected: %s', async (prepared, isCorrected) => {
+    const description = SITE.replace('cluster', prepared);
+    const devices = await devicesIn(savedBy('1.2.0', { ownSite: { description } }));
+
+    expect(devices).toContain(isCorrected ? 'fence-z2_2' : 'z2:3,4');
+  });
+
+  test.each([
+    ['in a cluster of another name', 'crm_attribute --name cluster-name --update mine', 'z2:3,4'],
+    ['without a community', 'pcs stonith update fence-z2 community=', 'z2:3,4'],
+    [
+      'under another number',
+      'pcs stonith delete fence-z2; pcs stonith create fence-z2_7 fence_apc_snmp ip=10.9.0.5 community=private pcmk_host_map=z2:3,4',
+      'z2:3,4',
+    ],
+    ['unless it was only tuned', 'pcs stonith update fence-z2 power_wait=2', 'fence-z2_2'],
+  ])("stays the user's mistake %s", async (_, command, expected) => {
+    const { run, simulation } = machinesOf(shared);
+    await run('z1', command);
+
+    expect(await devicesIn(parseWorld(JSON.stringify({ ...simulation.closed(), release: '1.2.0' })))).toContain(
+      expected,
+    );
+  });
+
   test.each([
     ['on the disks', 'virsh destroy z1; virsh destroy z2; virsh start z1; virsh start z2'],
     ['in snapshots', 'virsh snapshot-revert z1 kept; virsh snapshot-revert z2 kept'],
