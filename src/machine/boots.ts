@@ -1,6 +1,5 @@
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
-import { idFrom } from './ids';
 
 /** One boot of a machine, reconstructed from its journal. */
 export interface Boot {
@@ -13,11 +12,8 @@ export interface Boot {
   readonly wasShutDown: boolean;
 }
 
-export function bootIdOf(machine: Machine, boot: number): string {
-  if (boot === machine.boot) return machine.bootId;
-  // Worlds saved before 0.6.0 have no earlier boot ids, so derive one.
-  return machine.earlierBootIds?.[boot] ?? idFrom(`${boot}:${machine.machineId}`);
-}
+export const bootIdOf = (machine: Machine, boot: number): string =>
+  (boot !== machine.boot && machine.earlierBootIds?.[boot]) || machine.bootId;
 
 /** Lists a machine's boots, oldest first. Both `last` and `journalctl` use this list, so that they agree. */
 export function bootsOf(machine: Machine): Boot[] {

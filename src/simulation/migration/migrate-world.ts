@@ -7,6 +7,7 @@ import { addAddressLabels } from './address-labels';
 import { convertAgentFiles } from './agent-files';
 import { updateAgentScripts } from './agent-scripts';
 import { addAllocationGroups } from './allocation-groups';
+import { addBootIds } from './boot-ids';
 import { correctDrbdFiles } from './drbd-files';
 import { migrateFencingOffers } from './fencing-offers';
 import { migrateFencingRequests } from './fencing-requests';
@@ -30,6 +31,7 @@ const CONVERSIONS = [
   migrateReplication,
   migrateLinkPorts,
   completeDaemons,
+  addBootIds,
 ];
 
 /**
