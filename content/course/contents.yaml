@@ -13,7 +13,6 @@ topics:
 parts:
   - title: {ko: 클러스터의 기본, en: Cluster basics}
     ticket: [wrong-interface]
-    formerTicket: [disabled-dependency]
     disasters: [web-crash]
     newChapters: [spof]
     chapters:
@@ -116,7 +115,6 @@ parts:
         labs: [first-cluster, cluster-lab]
   - title: {ko: 쿼럼과 펜싱, en: Quorum and fencing}
     ticket: [fence-password, fence-host-map]
-    formerTicket: [majority-stopped]
     tasks: [quorum-loss, fence-login, several-copies]
     chapters:
       - id: quorum
@@ -180,7 +178,6 @@ parts:
         labs: [fence-race, broken-fence, self-fencing]
   - title: {ko: 리소스 배치, en: Placing resources}
     ticket: [anti-colocation, fail-count]
-    formerTicket: [forgotten-ban]
     tasks: [home-node]
     disasters: [db-crash]
     chapters:

@@ -191,8 +191,6 @@ const entry = z.strictObject({
 const part = {
   title: translated,
   ticket: names,
-  /** Causes that were in `ticket` up to release 1.1. Drills from that time still count for it. */
-  formerTicket: names,
   /** The kinds of task that come before the last drill, to be solved without help. */
   tasks: names,
   /** The disasters of the learner's own shop that this part has taught enough for. */

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
 import { DIFFICULTIES, TOPIC_IDS } from '../../../drills/topics';
+import { isBefore, UNVERSIONED_RELEASE } from '../../../kernel/release';
 import { browserStorage } from '../../shared/state/browser-storage';
 
 const KEY = 'quorate.drills';
@@ -20,13 +21,40 @@ export const attemptSchema = z.object({
   outcome: z.enum(['open', 'solved', 'gave-up']),
 });
 
-export type Attempt = z.infer<typeof attemptSchema>;
+type StoredAttempt = z.infer<typeof attemptSchema>;
+
+export interface Attempt extends StoredAttempt {
+  /** It counts as the last drill of each unit that ends with one of these causes, and is all that the unit's ending asks. */
+  readonly endsUnitsOf?: readonly string[];
+}
+
+/** Before it, a unit ended with its drill alone. */
+const FIRST_RELEASE_WITH_TASKS = '1.3.0';
+
+/** The causes that ended a unit up to release 1.1, each with one that ends only that unit today. */
+const SUCCESSORS = new Map([
+  ['disabled-dependency', 'wrong-interface'],
+  ['majority-stopped', 'fence-host-map'],
+  ['forgotten-ban', 'anti-colocation'],
+]);
+
+function readAttempt(entry: unknown): Attempt[] {
+  const attempt = attemptSchema.safeParse(entry).data;
+  if (!attempt) return [];
+
+  const { release, causes } = attempt;
+  const cause = causes[0]?.id;
+  if (cause === undefined || !isBefore(release ?? UNVERSIONED_RELEASE, FIRST_RELEASE_WITH_TASKS)) return [attempt];
+
+  const successor = release === undefined ? SUCCESSORS.get(cause) : undefined;
+  return [{ ...attempt, endsUnitsOf: successor ? [cause, successor] : [cause] }];
+}
 
 /** An invalid entry is dropped without losing the others. */
 export function parseAttempts(text: string | null): Attempt[] {
   try {
     const list: unknown = JSON.parse(text ?? '[]');
-    return Array.isArray(list) ? list.flatMap((entry) => attemptSchema.safeParse(entry).data ?? []) : [];
+    return Array.isArray(list) ? list.flatMap(readAttempt) : [];
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     return [];

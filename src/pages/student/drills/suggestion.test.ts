@@ -45,7 +45,7 @@ test('once every topic is solved, drills get harder, up to advanced', () => {
 });
 
 test('a damaged entry of the stored results costs no other', () => {
-  const good = attempt('lvm', 'solved');
+  const good = { ...attempt('lvm', 'solved'), release: '1.4.0' };
   expect(parseAttempts(JSON.stringify([{ lab: 1 }, good]))).toEqual([good]);
   expect(parseAttempts('{')).toEqual([]);
 });

@@ -137,16 +137,14 @@ function outcomeOf(all: PracticeItem['attempts']) {
   return { attempts, isDone: attempts.some(isUnaided), isTried: attempts.length > 0, isRequired: false };
 }
 
+/** `alsoCounts` accepts attempts with other causes. */
 export function drillItem(
   choices: readonly Practice[],
   { attempts }: LearnerRecord,
-  formerCauses: readonly string[] = [],
+  alsoCounts: (attempt: Attempt) => boolean = () => false,
 ): PracticeItem {
   const causes = choices.map(({ id }) => id);
-  const counts = (attempt: Attempt) => {
-    const cause = attempt.causes[0]?.id ?? '';
-    return causes.includes(cause) || (attempt.release === undefined && formerCauses.includes(cause));
-  };
+  const counts = (attempt: Attempt) => causes.includes(attempt.causes[0]?.id ?? '') || alsoCounts(attempt);
 
   return {
     kind: 'drill',

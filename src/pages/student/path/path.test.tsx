@@ -11,7 +11,7 @@ import { RELEASE } from '../../../kernel/release';
 import type { Language } from '../../../text/translated';
 import { UnitList } from '../catalogue/UnitList';
 import { parseProgress } from '../course/progress';
-import type { Attempt } from '../drills/attempts';
+import { type Attempt, parseAttempts } from '../drills/attempts';
 import { chooseStep } from '../next/choose-step';
 import type { LearnerRecord } from '../skills/record';
 import type { TaskAttempt } from '../tasks/attempts';
@@ -107,7 +107,8 @@ describe('the course page', () => {
     [2, 'majority-stopped'],
     [3, 'forgotten-ban'],
   ])('unit %i stays complete for whoever ended it with %s in release 1.1', (at, cause) => {
-    const unitAfter = (attempt: Attempt) => page(learner(FIRST_EDITION_LABS, [attempt], having(ENTRIES))).units[at];
+    const unitAfter = (attempt: Attempt) =>
+      page(learner(FIRST_EDITION_LABS, parseAttempts(JSON.stringify([attempt])), having(ENTRIES))).units[at];
     const solved = { ...drill(cause, 'solved'), release: undefined };
 
     expect(unitAfter(solved)).toMatch(/^ ✓ .*Optional.*broken cluster ✓ Completed/);

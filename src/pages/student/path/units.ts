@@ -8,7 +8,7 @@ import { FIRST_LAB } from '../first-lab';
 import type { LearnerRecord } from '../skills/record';
 import { challengeItem, chapterItem, type Item, keyOf, labItem, practiceItem } from './items';
 import { shopItems } from './shop-items';
-import { endingOf, wasEndedEarlier } from './unit-ending';
+import { endingOf, isEndedByDrill } from './unit-ending';
 
 const FURTHER_LABS = inBoth((language) => catalogueMessages[language].furtherLabs);
 
@@ -20,7 +20,7 @@ export interface Unit {
 /** The chapters that a unit has gained since the learner ended it, and their labs. */
 const waivedKeys = (record: LearnerRecord) =>
   partsOf(record.progress.order)
-    .filter((part) => wasEndedEarlier(part, record))
+    .filter((part) => isEndedByDrill(part, record))
     .flatMap(({ chapters, newChapters }) => chapters.filter(({ id }) => newChapters.includes(id)))
     .flatMap((entry) => [keyOf('chapter', entry.id), ...entry.labs.map((id) => keyOf('lab', id))]);
 
