@@ -1,5 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { RELEASE } from '../../kernel/release';
 import type { LabFiles } from '../../lab/format/files';
 import { isFinishedExam, WITHHELD } from '../../lab/grading/display';
 import { bestAttempt, improves, scaledTo } from '../../lab/grading/grade';
@@ -125,15 +124,13 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
 
 /** Prefers the compacted log, unless only the complete one replays exactly. */
 async function rehearse(whole: Candidate, stage: Stage, limit: ReplayObserver): Promise<HandedIn> {
-  const { result, files } = whole;
+  const { files } = whole;
   const short = shortened(whole);
   const attempt = (candidate: Candidate) =>
     orRefused(() => verify(candidate.result, files, stage, { watchdog: limit }));
   const first = await attempt(short);
   const isVerified = !('refused' in first);
-  // Work from an earlier release cannot be expected to replay exactly.
-  if (isVerified && (first.isExact || result.run?.legs.some(({ release }) => release !== RELEASE)))
-    return handed(short, null);
+  if (isVerified && first.isExact) return handed(short, null);
   const second = await attempt(whole);
   if (!('refused' in second)) return handed(second.isExact || !isVerified ? whole : short, null);
   return isVerified ? handed(short, null) : handed(whole, second.refused);
