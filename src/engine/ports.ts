@@ -1,4 +1,3 @@
-import type { Downtime } from '../analysis/judge/downtime';
 import type { Rung as Hint } from '../explain/ladder';
 import type { Patches } from '../kernel/patches';
 import type { Pause, Runtime } from '../kernel/runtime';
@@ -18,7 +17,6 @@ import type { TerminalReader } from '../shell/terminal';
 import type { Offer } from '../shell/tty';
 import type { EditorText } from '../simulation/editor-texts';
 import type { Language, Translated } from '../text/translated';
-import type { Account } from '../views/account/account-view';
 import type { TestTile } from '../views/tiles/tile-view';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
@@ -131,23 +129,14 @@ export interface ExamFault extends TrialResult {
   readonly tried?: readonly Translated[];
 }
 
-export interface EarlierDowntime {
-  readonly id: string;
-  readonly downtime: Downtime;
-  /** Results stored by release 1.0 lack it. */
-  readonly account?: Pick<Account, 'harms'>;
-}
-
 export interface ExamResult {
   readonly passed: boolean;
   readonly faults: readonly ExamFault[];
   /** The trials that ran although a required goal was unmet. They earn nothing, and `faults` is then empty. */
   readonly unscored?: readonly ExamFault[];
-  /** Absent if no trial ran, and in results stored before release 1.4. */
+  /** Absent if no trial ran. */
   readonly tiles?: readonly TestTile[];
-  /** Those releases stored this instead, for a pass. */
-  readonly downtimes?: readonly EarlierDowntime[];
-  /** Which work was tested: see `workStamp`. Results stored by release 1.0 lack it. */
+  /** Which work was tested: see `workStamp`. It is added when the result is stored. */
   readonly work?: string;
   /** What the test's copy lacked. It isn't stored, because a reload ends that work too. */
   readonly untested?: readonly PendingWork[];

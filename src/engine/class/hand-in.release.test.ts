@@ -4,6 +4,7 @@ import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
+import { migrateTest } from '../persistence/migrate-stored';
 import { memoryStore } from '../persistence/stores';
 import { authorOutage } from '../playback/author-trials';
 import { stageOf } from '../replay/stage';
@@ -34,6 +35,6 @@ test('a test that was passed by handing in has its tiles', { timeout: 600_000 },
   expect(engine.persistence.exam?.tiles?.[0]).toMatchObject({ id: 'failover', picture: 'power', state: 'passed' });
 
   // An earlier release stored no tiles.
-  engine.persistence.setExam({ passed: true, faults: engine.persistence.exam?.faults ?? [] });
+  engine.persistence.setExam(migrateTest({ passed: true, faults: engine.persistence.exam?.faults ?? [] }, []));
   expect(await authorOutage(engine, 'failover')).toBeGreaterThan(0);
 });

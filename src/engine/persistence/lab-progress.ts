@@ -1,7 +1,7 @@
 import { entryOf, setEntry } from '../../kernel/records';
 import { bestGrade } from '../../lab/grading/grade';
 import type { Mark, Marks } from './marks';
-import { migrateStored } from './migrate-stored';
+import { migrateStored, migrateTest } from './migrate-stored';
 import type { LabState, StoredData, WorldStore } from './world-store';
 
 const keyOf = (lab: string | null): `lab/${string}` => `lab/${lab ?? ''}`;
@@ -183,7 +183,7 @@ export class LabProgress {
     if (cached) return cached;
     try {
       const stored = await this.#store.read(keyOf(lab));
-      return stored && { ...stored, world: migrateStored(stored) };
+      return stored && { ...stored, world: migrateStored(stored), exam: migrateTest(stored.exam, stored.undo) };
     } catch (error) {
       // This browser has no storage, which Autosave reports.
       if (error instanceof DOMException) return null;

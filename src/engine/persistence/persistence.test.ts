@@ -11,8 +11,8 @@ import { readStoredWork, recoverWork } from './saved-work';
 import { named, settled, TestClock, TestStore } from './teststore';
 import { PAST_CHARACTERS_MAX } from './world-size';
 
-const PASSED: ExamResult = { passed: true, faults: [] };
-const FAILED: ExamResult = { passed: false, faults: [] };
+const PASSED: ExamResult = { passed: true, faults: [], work: '' };
+const FAILED: ExamResult = { passed: false, faults: [], work: '' };
 
 const inLab = (id: string | null, hostname: string): World => ({
   ...named(hostname),

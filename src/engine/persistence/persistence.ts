@@ -12,6 +12,7 @@ import { disasterMarks } from './disaster-marks';
 import { JournalWriter } from './journal-writer';
 import { LabProgress } from './lab-progress';
 import { examineeOf, type Marks } from './marks';
+import { migrateTest } from './migrate-stored';
 import type { SavePoint, Snapshot } from './save-point';
 import type { Extras, SavedWork } from './saved-work';
 import type { LabState, WorldStore } from './world-store';
@@ -118,7 +119,7 @@ export class Persistence {
       const extras = this.#extrasUpdates.reduce<Extras>((before, update) => update(before), stored);
       this.checkpoints.prepend(extras.undo, extras.redo);
       this.#options.onUndoRestored(extras.undo);
-      this.#exam ??= extras.exam;
+      this.#exam ??= migrateTest(extras.exam, extras.undo);
       this.learner ??= extras.learner;
     }
 

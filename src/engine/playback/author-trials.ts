@@ -15,9 +15,7 @@ export async function authorOutage(engine: Engine, id: string): Promise<number |
   if (!registry || open === null) return null;
   const lab = (await registry.catalogue.load(open)).variantFor(world);
 
-  // In an earlier release's result, a tile stands for a whole trial.
-  const stored = engine.persistence.exam?.tiles;
-  const trial = stored ? stored.find((tile) => tile.id === id)?.played : id;
+  const trial = engine.persistence.exam?.tiles?.find((tile) => tile.id === id)?.played;
   if (trial === undefined) return null;
 
   if (!solved.has(lab)) solved.set(lab, solve(engine, open, lab, world.lab?.seed));
@@ -25,7 +23,8 @@ export async function authorOutage(engine: Engine, id: string): Promise<number |
   if (!end) return null;
 
   const { tiles } = await boardOfTrial(lab, trial, end);
-  const outages = tiles.filter((tile) => !stored || tile.id === id).flatMap(({ outageMs }) => outageMs ?? []);
+  // A tile with its trial's id stands for the whole trial.
+  const outages = tiles.filter((tile) => id === trial || tile.id === id).flatMap(({ outageMs }) => outageMs ?? []);
 
   return outages.length > 0 ? Math.max(...outages) : null;
 }

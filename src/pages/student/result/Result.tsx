@@ -25,7 +25,6 @@ import { finalRequirements, openRequirements } from './requirements';
 import { TestReport } from './test/TestReport';
 import { TestTiles } from './test/TestTiles';
 import { TileReport } from './test/TileReport';
-import { tilesOf } from './test/tiles-of';
 import { testedOutcome, useTestedLab } from './tested-lab';
 import { Verdict, VerdictNotes } from './Verdict';
 import './result-parts.css';
@@ -112,7 +111,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const isClosed = hasEnded && !isRunning && !isSealed;
 
   const result = test?.state === 'done' ? test.result : undefined;
-  const tiles = test?.state === 'running' ? test.tiles : result ? tilesOf(result) : [];
+  const tiles = test?.state === 'running' ? test.tiles : (result?.tiles ?? []);
   const hasCard =
     result?.passed === false && lab.hints.some(({ goal, cards }) => isResultSubject(goal) && cards?.length);
 

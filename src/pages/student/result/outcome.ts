@@ -4,7 +4,7 @@ import type { Verdict } from '../../../lab/grading/goals';
 import { scoreOf } from '../../../lab/grading/score';
 import type { Session } from '../../shared/state/session';
 import type { Attempt } from '../drills/attempts';
-import { interruptedGoals, isChecking, standingVerdicts } from '../lab/goal-state';
+import { isChecking, standingVerdicts } from '../lab/goal-state';
 
 /** Where graded work stands. */
 export interface Outcome {
@@ -25,8 +25,7 @@ function verdictOf(lab: LabView, { test, isRefused, isComplete, hasEnded }: Outc
   if (test && test.state !== 'done') return undefined;
 
   if (test && !isRefused && !lab.isOver) {
-    // A result from an earlier release doesn't say which work it is of.
-    if (lab.isExamOutdated || (lab.exam?.work === undefined && interruptedGoals(lab).length > 0)) return 'outdated';
+    if (lab.isExamOutdated) return 'outdated';
     if (lab.passMark === undefined) return test.result.passed ? 'passed' : 'failed';
   }
 

@@ -9,7 +9,6 @@ import { resultMessages } from '../messages';
 import { AuthorOutage } from './AuthorOutage';
 import { useChosenTile } from './chosen-tile';
 import { FailedTrial, PassedTrial } from './TrialReport';
-import { tilesOf } from './tiles-of';
 
 /** The first failure that no card explains. The one that plays by itself comes first, and one without a verdict last. */
 function unexplained(tiles: readonly TestTile[], { hints }: LabView): TestTile | undefined {
@@ -31,7 +30,7 @@ export function TileReport({ lab, result }: { lab: LabView; result: ExamResult }
     if (chosen !== null) reveal(report.current);
   }, [chosen]);
 
-  const tiles = tilesOf(result);
+  const tiles = result.tiles ?? [];
   // While a goal is open, its card is the explanation.
   const tile = tiles.find(({ id }) => id === chosen) ?? (result.unscored ? undefined : unexplained(tiles, lab));
   // A test's recordings aren't stored, so its trials are run again.

@@ -1,6 +1,16 @@
-import type { EarlierDowntime, ExamFault, ExamResult } from '../../../../engine/ports';
-import { harmOutcome, OUTCOMES } from '../../../../views/tiles/messages';
-import type { TestTile } from '../../../../views/tiles/tile-view';
+import type { Downtime } from '../../analysis/judge/downtime';
+import type { Account } from '../../views/account/account-view';
+import { harmOutcome, OUTCOMES } from '../../views/tiles/messages';
+import type { TestTile } from '../../views/tiles/tile-view';
+import type { ExamFault } from '../ports';
+
+/** What releases before 1.4 stored of a passed trial, instead of a tile. */
+export interface EarlierDowntime {
+  readonly id: string;
+  readonly downtime: Downtime;
+  /** Release 1.0 didn't store it. */
+  readonly account?: Pick<Account, 'harms'>;
+}
 
 function passedOutcome({ downtime, account }: EarlierDowntime): Pick<TestTile, 'outcome' | 'outageMs'> {
   const [harm] = account?.harms ?? [];
@@ -12,9 +22,12 @@ function passedOutcome({ downtime, account }: EarlierDowntime): Pick<TestTile, '
 }
 
 /** An earlier release stored only the verdict of each trial, and not its fault. */
-function earlierTile({ id, title, verdict, watchedMs }: ExamFault, { downtimes }: ExamResult): TestTile {
+export function earlierTile(
+  { id, title, verdict, watchedMs }: ExamFault,
+  downtimes: readonly EarlierDowntime[],
+): TestTile {
   const isPassed = verdict === 'passed';
-  const measured = downtimes?.find((each) => each.id === id);
+  const measured = downtimes.find((each) => each.id === id);
 
   return {
     id,
@@ -28,6 +41,3 @@ function earlierTile({ id, title, verdict, watchedMs }: ExamFault, { downtimes }
     ...(measured && passedOutcome(measured)),
   };
 }
-
-export const tilesOf = (result: ExamResult): readonly TestTile[] =>
-  result.tiles ?? result.faults.map((fault) => earlierTile(fault, result));
