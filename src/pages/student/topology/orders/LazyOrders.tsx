@@ -23,6 +23,7 @@ export function LazyOrders({ view, actions, ...drawn }: LazyOrdersProps) {
         setCustomers={actions.setCustomers}
         epoch={clock.epoch}
         toldMs={recalledOutageMs(view)}
+        faultAt={view.account?.from}
         {...drawn}
       />
     </Suspense>

@@ -6,6 +6,7 @@ import { useSettings } from '../../../shared/state/settings';
 import { PauseIcon, PlayIcon } from '../../../shared/ui/icons';
 import type { TopologyActions } from '../actions';
 import { costSentences } from './cost-text';
+import { wasLostBefore } from './earlier-losses';
 import { orderMessages } from './messages';
 import { OrderList } from './OrderList';
 import { hasReusedNumbers } from './order-text';
@@ -20,6 +21,8 @@ export interface OrdersProps
   readonly epoch: number;
   /** The length of an outage that is told elsewhere. */
   readonly toldMs?: number;
+  /** When the latest fault began. */
+  readonly faultAt?: number;
   /** That of the drawing above, which has the orders themselves. Without one, they are listed here. */
   readonly level?: 'overview' | 'details';
   /** The order that is selected in the drawing. */
@@ -40,7 +43,9 @@ export default memo(function Orders({ orders, canStartCustomers, setCustomers, e
   const isRunning = orders?.customers === 'running';
   const isBrief = level === 'overview';
   const hasSwitch = (isRunning || canStartCustomers) && setCustomers;
-  if (isBrief && !hasSwitch && !order) return null;
+  const lostEarlier = orders?.orders.filter((each) => wasLostBefore(each, drawn.faultAt)).length ?? 0;
+  const archived = orders?.costs.archived ?? 0;
+  if (isBrief && !hasSwitch && !order && lostEarlier + archived === 0) return null;
 
   return (
     <section className={styles.orders} data-level={level} aria-label={level ? t.customers : t.title}>
@@ -56,6 +61,8 @@ export default memo(function Orders({ orders, canStartCustomers, setCustomers, e
       {orders && !level && <OrderList rows={rows} select={select} />}
       {level === 'details' && rows.length > 1 && <Tally rows={rows} />}
       {orders && !isBrief && <Summary view={orders} toldMs={drawn.toldMs} />}
+      {lostEarlier > 0 && <p>{t.lostEarlier(lostEarlier)}</p>}
+      {archived > 0 && <p>{t.archived(archived)}</p>}
       {orders?.isBacklogFull && <p>{t.backlogFull}</p>}
       <Suspense>
         {orders && order && <OrderCard view={orders} rows={rows} order={order} epoch={epoch} select={select} />}
@@ -81,7 +88,6 @@ function Summary({ view, toldMs }: { view: OrdersView; toldMs?: number }) {
 
   const notes = [
     hasReusedNumbers(shown) && t.reusedNumbers,
-    view.costs.archived > 0 && t.archived(view.costs.archived),
     shown.some(({ state }) => state === 'unconfirmed') && t.unconfirmedNote,
   ];
   return <p>{[...costSentences(view, language, toldMs), ...notes].filter(Boolean).join(' ')}</p>;

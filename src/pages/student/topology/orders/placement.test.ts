@@ -6,9 +6,9 @@ import { rowsOf } from './rows';
 import { copyOn, idsOf, numbered, ordersView } from './testing';
 
 /** For each copy, its batches with their orders' numbers. */
-const drawn = (view: OrdersView) =>
+const drawn = (view: OrdersView, faultAt?: number) =>
   view.copies.map((copy) =>
-    batchesOn(view, rowsOf(view, orderMessages.en), copy).flatMap(({ kind, isElsewhere, orders }) =>
+    batchesOn(view, rowsOf(view, orderMessages.en), copy, faultAt).flatMap(({ kind, isElsewhere, orders }) =>
       orders.length > 0 ? `${isElsewhere ? 'holes' : kind} ${orders.map(({ number }) => number)}` : [],
     ),
   );
@@ -47,4 +47,15 @@ test('an overwritten order is drawn once, but two writers keep their orders of o
 
   expect(drawnWith(using('node2', idsOf(cached)))).toEqual([['common 3', 'cached 4']]);
   expect(drawnWith(using('node2', idsOf(cached)), using('node1'))).toEqual([['common 3,4', 'cached 4']]);
+});
+
+test('orders that were lost before the latest fault are not drawn as its cost', () => {
+  const lostAt = (time: number, number: number) =>
+    numbered(number, number, { state: 'lost', loss: { time, how: 'discarded', machine: 'node1' } });
+  const safe = numbered(1, 1);
+  const view = ordersView([...safe, ...lostAt(1_000, 2), ...lostAt(9_000, 3)], [copyOn('node1', safe)]);
+
+  expect(drawn(view, 500)).toEqual([['common 1', 'lost 2,3']]);
+  expect(drawn(view, 5_000)).toEqual([['common 1', 'lost 3']]);
+  expect(drawn(view, 10_000)).toEqual([['common 1']]);
 });

@@ -1,5 +1,7 @@
 /** Decides which tiles lie on each disk. */
 import type { CopyView, OrdersView } from '../../../../views/orders/order-view';
+import type { Millis } from '../../../../world/time';
+import { wasLostBefore } from './earlier-losses';
 import type { Batch, Row } from './rows';
 
 /** A file that has been written over is drawn once, as its only user reads it, while the disk still has the old text. */
@@ -21,7 +23,7 @@ function survivorOf({ copies }: OrdersView): CopyView | undefined {
 }
 
 /** Missing orders are holes in the surviving copy. A lost one is drawn only there, even if a node still caches it. */
-export function batchesOn(view: OrdersView, rows: readonly Row[], copy: CopyView): Batch[] {
+export function batchesOn(view: OrdersView, rows: readonly Row[], copy: CopyView, faultAt?: Millis): Batch[] {
   const own = rows.filter((row) => row.copy === copy.id).toReversed();
   const held = withoutOverwritten(own.flatMap(({ batches }) => batches)).map((batch) => ({
     ...batch,
@@ -34,6 +36,7 @@ export function batchesOn(view: OrdersView, rows: readonly Row[], copy: CopyView
   const missing = rows.filter((row) => row.copy === undefined).flatMap(({ batches }) => batches);
   const holes = missing.map((batch) => ({
     ...batch,
+    orders: batch.orders.filter((order) => !wasLostBefore(order, faultAt)),
     isElsewhere: batch.kind === 'unknown' && batch.orders.every(({ id }) => resting.has(id)),
   }));
 

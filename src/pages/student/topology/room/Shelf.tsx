@@ -22,7 +22,7 @@ export function Shelf() {
   const t = useMessages(orderMessages);
   const { data } = useMessages(roomMessages);
   const {
-    view: { orders },
+    view: { orders, account },
     layout: { stores },
     actions,
   } = useDrawing();
@@ -41,7 +41,7 @@ export function Shelf() {
     >
       <div style={{ left: -shelf.left, top: -shelf.top }}>
         {stores.map((store) => {
-          const batches = orders && store.orders ? batchesOn(orders, rows, store.orders) : [];
+          const batches = orders && store.orders ? batchesOn(orders, rows, store.orders, account?.from) : [];
           return <Store key={store.key} store={store} batches={batches} />;
         })}
         {stores.slice(1).map((store, at) => (
