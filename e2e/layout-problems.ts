@@ -27,8 +27,8 @@ export function layoutProblems(parts: Parts): string[] {
   }
   if (!shown(parts.step)) found.push('there is no step');
   for (const word of document.querySelectorAll(parts.commandWords))
-    if (word.getBoundingClientRect().width > (word.closest('pre')?.clientWidth ?? 0))
-      found.push(`${word.textContent} is cut off in its command`);
+    if (word.clientHeight > 1.5 * Number.parseFloat(getComputedStyle(word).lineHeight))
+      found.push(`${word.textContent} is broken in its command`);
 
   const picture = parts.pictures.map(shown).find(Boolean);
   const excess =

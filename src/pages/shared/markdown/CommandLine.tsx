@@ -6,19 +6,22 @@ import { useRespelled } from '../state/respelled';
 import { copyText } from '../terminals/clipboard';
 import { CopyIcon } from '../ui/icons';
 
-/** A word that is longer than a line may break anywhere, except within an address. */
-const withWholeAddresses = (text: string) =>
-  text
-    .split(/(\d{1,3}(?:\.\d{1,3}){3})/)
-    // biome-ignore lint/suspicious/noArrayIndexKey: addresses may repeat, and never move
-    .map((part, index) => (index % 2 === 1 ? <span key={index}>{part}</span> : part));
-
-/** Keeps each word whole where it fits. A browser would also break after a hyphen, and before an address. */
+/** Keeps each word whole. A browser would also break after a hyphen, and before an address. */
 const wordsOf = (line: string) =>
-  line.split(/(\S+)/).map((part, index) =>
-    // biome-ignore lint/suspicious/noArrayIndexKey: words may repeat, and never move
-    index % 2 === 1 ? <span key={index}>{withWholeAddresses(part)}</span> : withWholeAddresses(part),
-  );
+  // biome-ignore lint/suspicious/noArrayIndexKey: words may repeat, and never move
+  line.split(/(\S+)/).map((part, index) => (index % 2 === 1 ? <span key={index}>{part}</span> : part));
+
+/** A word that is longer than a line is scrolled to, and only then does the keyboard need to stop there. */
+function focusableWhileScrolled(box: HTMLElement | null) {
+  if (!box) return;
+
+  const observer = new ResizeObserver(() => {
+    if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
+    else box.removeAttribute('tabindex');
+  });
+  observer.observe(box);
+  return () => observer.disconnect();
+}
 
 /** One block for a command that is typed on several machines. After typing it on one, it offers the next. */
 export function CommandBlock({ commands, isUnaided }: { commands: readonly Command[]; isUnaided?: boolean }) {
@@ -89,7 +92,7 @@ export function CommandLine({ machine, text, isUnaided, onTyped, children }: Pro
           </>
         )}
       </div>
-      <pre>
+      <pre ref={focusableWhileScrolled}>
         <code>
           {text.split(/^/m).map((line, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: lines may repeat, and never move

@@ -81,6 +81,6 @@ test('an option in inline code is kept in one piece, and stays text', () => {
   const [block] = parseSections('`a-b --enable <i>`')[0]?.blocks ?? [];
   expect(block).toEqual({
     kind: 'html',
-    html: '<p><code>a-b <span class="option">--enable</span> &lt;i&gt;</code></p>\n',
+    html: '<p><code><span class="word">a-b</span> <span class="word">--enable</span> &lt;i&gt;</code></p>\n',
   });
 });

@@ -60,11 +60,11 @@ markdown.block.ruler.before('lheading', 'caution', (state, line) => {
   return true;
 });
 
-/** A browser would break `--enable` after its hyphens. Longer words may need the break. */
-const OPTION = /(?<!\S)--?\w[\w-]{0,24}/g;
+/** A browser would break `--enable` or `iscsi-target` after a hyphen. A word that is longer than a step's line needs the break. */
+const HYPHENATED = /(?<!\S)(?=\S*-)\S{2,34}(?!\S)|(?<!\S)--?\w[\w-]{0,24}/g;
 
 markdown.renderer.rules.code_inline = (tokens, at) =>
-  `<code>${markdown.utils.escapeHtml(tokens[at]?.content ?? '').replace(OPTION, '<span class="option">$&</span>')}</code>`;
+  `<code>${markdown.utils.escapeHtml(tokens[at]?.content ?? '').replace(HYPHENATED, '<span class="word">$&</span>')}</code>`;
 
 const DETAILS_TAG = /^(?:<details><summary>([^<]+)<\/summary>|<\/details>)\s*$/;
 
