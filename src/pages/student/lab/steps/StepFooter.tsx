@@ -7,6 +7,7 @@ import { noteGuess, useGuesses } from './guesses';
 import { stepMessages } from './messages';
 import { NextButton } from './NextButton';
 import { type Plan, type Skipped, stateOf } from './plan';
+import { QuestionButton } from './QuestionButton';
 import { askedStep, questionsInText } from './questions';
 
 interface Props {
@@ -47,9 +48,10 @@ export function StepFooter({ lab, plan: { steps }, open, skipped, onOpen }: Prop
     <footer className="lab-footer">
       <Goals lab={lab} goals={goals} relevant={relevant} skipped={skipped} showsCount={isLast} />
       <div className="lab-actions">
+        {isWaiting && <QuestionButton key={`${open} ${waitsAt}`} />}
         {isWaiting && !maySkip && <p className="goal-reason">{t.goesOn}</p>}
         {maySkip && (
-          <button type="button" className={BUTTONS.plain} onClick={skip}>
+          <button type="button" className={BUTTONS.quiet} onClick={skip}>
             {t.skip}
           </button>
         )}

@@ -37,7 +37,7 @@ function Passages({ lab, step, at, isReached }: { lab: LabView; step: Step; at: 
     const guess = guessAt(at, index);
 
     return (
-      <div key={index} hidden={isHeldBack}>
+      <div key={index} hidden={isHeldBack} data-waiting={index === waitsAt}>
         {isReached && !isHeldBack && (
           <StepText blocks={blocks} lab={lab.id} isAnswered={guessAt(at, index - 1) !== undefined} />
         )}
