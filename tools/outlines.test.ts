@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { labCatalogue } from '../src/cli/labs';
 import { sceneViewOf } from '../src/engine/feeds/scene-view';
 import { RELEASE_ONLY } from '../src/kernel/test-runs';
+import { stagedIn } from '../src/lab/grading/disasters/stages';
 import { aftermath, play } from '../src/lab/prover/play';
 import { NOTHING_PLANNED, type Outline, outlineOf, planOf } from '../src/pages/student/outline/tally';
 import { locksCauses } from '../src/views/stage/stage-view';
@@ -13,7 +14,8 @@ async function scenesOf(id: string) {
   const loaded = await catalogue.load(id);
   const { lab } = loaded;
   const isPuzzle = lab.goals.some(({ checks }) => checks.some(({ behaviour }) => behaviour?.brokenBy));
-  if (lab.gradeAfterRestart || locksCauses(lab.locked) || isPuzzle) return null;
+  // A staged lab leaves the design to the student.
+  if (lab.gradeAfterRestart || locksCauses(lab.locked) || isPuzzle || stagedIn(lab.exam).length > 0) return null;
   const start = await loaded.start(1);
   const worlds = await play(lab, start, lab.solutions[0]?.steps ?? []);
   return { start: sceneViewOf(start), end: sceneViewOf(await aftermath(worlds.at(-1) ?? start)) };
