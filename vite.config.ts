@@ -23,11 +23,7 @@ const PAGES = [['index.html'], ['class.html'], ['lms.html'], ['embed.html', ...S
 const PAGE = ['src/pages/student/main.ts'];
 const ARTICLE = ['src/pages/student/article/text-first.ts'];
 const NEXT_STEP = ['src/pages/student/next/StepCard.tsx'];
-const RESULT = [
-  'src/pages/student/result/Result.tsx',
-  'src/pages/student/result/test/play-test.ts',
-  'src/pages/student/finale/PlaybackBanner.tsx',
-];
+const RESULT = ['src/pages/student/result/Result.tsx', 'src/pages/student/finale/DowntimeCounter.tsx'];
 
 const PAGE_GROUPS: readonly Group[] = [
   ['launch', ['src/pages/student/boot.ts']],

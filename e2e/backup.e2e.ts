@@ -85,7 +85,6 @@ test('both kinds of backup bring back the shop’s tiles, runbook, undo steps an
     await expect.poll(() => shop.student.screen('node1')).toContain('pcs cluster setup shop');
     await home.getByRole('button', { name: 'Undo' }).click();
     await expect(shop.survival).not.toContainText('Changed');
-    await shop.panel.getByText('Findings and hints').click();
     await expect(home.getByRole('button', { name: 'Your runbook' })).toBeVisible();
     await home.close();
   }

@@ -18,35 +18,35 @@ test('the hints name the line with the slip, and their repair meets the goal', a
   }
 
   const goal = page.locator('[data-goal="identity"]');
-  // The row is read before the engine can have answered.
+  const { pane } = new LabColumn(page);
+  // The pane is read before the engine can have answered.
   const atOnce = await goal.getByRole('button', { name: 'Hint' }).evaluate(async (button: HTMLElement) => {
-    const row = button.closest('li');
     button.click();
     await Promise.resolve();
-    return row?.textContent;
+    return document.querySelector('.help-pane')?.textContent;
   });
   expect(atOnce).toContain('Looking at your work');
-  await expect(goal.locator('.hints')).toContainText('lvm systemid');
+  await expect(pane.locator('.hints')).toContainText('lvm systemid');
 
   await test.step('the search can be cancelled, and the terminal answers meanwhile', async () => {
-    await goal.getByRole('button', { name: 'More help' }).click();
-    await goal.getByRole('button', { name: 'Cancel' }).click();
-    await expect(goal.locator('.hints li')).toHaveCount(1);
-    await goal.getByRole('button', { name: 'More help' }).click();
+    await pane.getByRole('button', { name: 'More help' }).click();
+    await pane.getByRole('button', { name: 'Cancel' }).click();
+    await expect(pane.locator('.hints li')).toHaveCount(1);
+    await pane.getByRole('button', { name: 'More help' }).click();
     await student.focusTerminal('node2');
     expect(await student.type('hostname -s', 'node2')).toContain('node2');
   });
 
-  await expect(goal.locator('[data-student-line] mark')).toContainText('unmae', { timeout: 120_000 });
-  await expect(goal.locator('[data-repair]')).toHaveCount(0);
-  await goal.getByRole('button', { name: 'See it yourself' }).click();
-  await goal.getByRole('button', { name: 'Show my line in the terminal' }).click();
-  await goal.getByRole('button', { name: 'Show the repair' }).click();
-  await expect(goal.locator('[data-repair]')).toContainText('uname', { timeout: 120_000 });
+  await expect(pane.locator('[data-student-line] mark')).toContainText('unmae', { timeout: 120_000 });
+  await expect(pane.locator('[data-repair]')).toHaveCount(0);
+  await pane.getByRole('button', { name: 'See it yourself' }).click();
+  await pane.getByRole('button', { name: 'Show my line in the terminal' }).click();
+  await pane.getByRole('button', { name: 'Show the repair' }).click();
+  await expect(pane.locator('[data-repair]')).toContainText('uname', { timeout: 120_000 });
   await page.screenshot({ path: testInfo.outputPath('ladder.png') });
   expect(await accessibilityProblems(page)).toEqual([]);
 
-  await goal.locator('[data-repair]').getByRole('button', { name: 'Type it for me' }).click();
+  await pane.locator('[data-repair]').getByRole('button', { name: 'Type it for me' }).click();
   await page.keyboard.press('Enter');
   await expect(goal).toHaveAttribute('data-verdict', 'met');
 });

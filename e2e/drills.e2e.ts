@@ -92,6 +92,7 @@ test('a hidden cause earns nothing, is told only by its symptom, and is a hint w
   await new LabColumn(page).tile('A stress test').click();
   await expect(page.locator('.trial-title')).toHaveText(/^Constraints or capacity keep library off rack2/);
   await expect(page.locator('.exam-result')).not.toContainText('pcmk_delay');
+  await expect(new LabColumn(page).pane).not.toContainText('pcmk_delay');
   await expect(page.locator('.goals-count')).toHaveText('0/2 pts');
 
   await page.locator('.top-bar').getByRole('button', { name: 'Faults' }).click();

@@ -42,9 +42,7 @@ for (const language of ['en', 'ko'] as const) {
     await page.getByRole('button', { name: words.exam }).click();
     await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'failed', { timeout: 120_000 });
 
-    await expect(page.locator('.playback-bar')).toContainText(words.end, { timeout: 60_000 });
-    await expect(page.locator('.downtime-counter')).toHaveCount(0);
-    await page.getByRole('button', { name: words.back }).click();
+    await expect(page.locator('.playback-bar')).toBeHidden();
 
     const cause = page.locator('[data-test-cause="found"]');
     await expect(cause).toBeVisible({ timeout: 120_000 });
@@ -62,8 +60,8 @@ for (const language of ['en', 'ko'] as const) {
     await expect(page.locator('.tile[data-state="passed"]')).toHaveCount(1);
     for (const summary of await failure.locator('summary').all()) await summary.click();
     await expect(failure.locator('pre')).toContainText('Cluster name: duo');
-    await expect(page.locator('.playback-bar b')).toHaveText(/^(Failed test|실패한 테스트): /, { timeout: 60_000 });
     await expect(page.locator('.playback-bar')).toContainText(words.end, { timeout: 60_000 });
+    await expect(page.locator('.downtime-counter')).toHaveCount(0);
 
     await test.step('a repair can be tried in the copy, and leaves the own cluster as it was', async () => {
       await page.getByRole('button', { name: words.debug }).click();
@@ -71,7 +69,7 @@ for (const language of ['en', 'ko'] as const) {
       await page.keyboard.insertText('pcs constraint remove location-web-node1.example.com--INFINITY');
       await page.keyboard.press('Enter');
       await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'false');
-      await expect(page.locator('.playback-bar b')).not.toHaveText(/^(Failed test|실패한 테스트): /);
+      await expect(page.locator('.playback-bar')).toHaveAttribute('data-failed', 'false');
       await page.getByTitle(/node1# pcs constraint remove.*Ctrl/).click();
       await expect(page.locator('.downtime-counter')).toHaveAttribute('data-down', 'true');
       await student.showWholeText();

@@ -15,7 +15,7 @@ test('a student goes back from a lost order, and then watches their cluster fail
   test.slow();
   const student = new Student(page);
   const column = new LabColumn(page);
-  const card = column.result.locator('[data-card]').first();
+  const card = column.pane.locator('[data-card]').first();
   const goBack = card.getByRole('button', { name: 'Go back to before this line' });
   const guard = column.goal('orders');
 
@@ -85,9 +85,7 @@ test('a student goes back from a lost order, and then watches their cluster fail
     await student.waitForGoals();
     await column.runTest('failed');
 
-    // A failed test ends on a still of the failure, which must not pass for the card's playback.
     const playback = page.locator('.playback-bar');
-    await playback.getByRole('button', { name: 'Back to my cluster' }).click(SLOW);
     await expect(playback).toBeHidden();
 
     await card.getByRole('button', { name: 'Watch my cluster fail' }).click({ timeout: 240_000 });

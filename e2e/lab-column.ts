@@ -6,6 +6,8 @@ export class LabColumn {
   /** The open step. */
   readonly step: Locator;
   readonly result: Locator;
+  /** The hint, card or finding under the terminals. */
+  readonly pane: Locator;
   readonly nextButton: Locator;
   readonly testButton: Locator;
   readonly backButton: Locator;
@@ -14,6 +16,7 @@ export class LabColumn {
     this.root = page.locator('.lab-panel');
     this.step = this.root.locator('.step[aria-current]');
     this.result = this.root.locator('.exam-result');
+    this.pane = page.locator('.help-pane');
     this.nextButton = this.button(/^(Next|다음): /);
     this.testButton = this.button(/^(Test my cluster|내 클러스터 테스트)$/);
     this.backButton = this.button(/^(Back to the text|본문으로 돌아가기)$/);
@@ -78,13 +81,21 @@ export class LabColumn {
     await expect(this.result).toHaveAttribute('data-exam', expected, { timeout: 180_000 });
   }
 
+  /** Nothing plays by itself, so this presses the first tile with a cross. */
+  async watchFailure(): Promise<void> {
+    await this.root.locator('.tile[data-state="failed"]').first().click();
+    await expect(this.page.locator('.playback-bar')).toHaveAttribute('data-failed', 'true', { timeout: 120_000 });
+  }
+
   /** Waits for the end of the search for a failure's cause. After a refused test, it may have to be asked for. */
   async findCause(): Promise<void> {
-    const ask = this.button(/^(Find the cause|원인 찾기)$/);
-    const answer = this.result.locator('[data-test-cause="found"], [data-test-cause="none"]');
+    const ask = this.page
+      .getByRole('button', { name: /^(Find the cause|원인 찾기)$/ })
+      .and(this.page.locator(':not([aria-expanded="true"])'));
+    const answer = this.pane.locator('[data-test-cause="found"], [data-test-cause="none"]');
 
     await expect(async () => {
-      if (await ask.isVisible()) await ask.click({ timeout: 2000 });
+      if (await ask.first().isVisible()) await ask.first().click({ timeout: 2000 });
       await expect(answer).toBeVisible({ timeout: 2000 });
     }).toPass({ timeout: 120_000 });
   }

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { parse } from 'yaml';
 import { parseScript } from '../src/simulation/scripts/script';
+import { LabColumn } from './lab-column';
 import { LabScreen, TEST_MS } from './lab-screen';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -82,6 +83,7 @@ async function expectLegibleToTheEnd(screen: LabScreen, slip: Slip): Promise<voi
   await screen.run('node1', slip.command);
   await screen.student.showWholeText();
   await screen.runTest('failed');
+  await new LabColumn(page).watchFailure();
   await screen.expectSubjectsLegible('failed');
   await page.getByRole('button', { name: 'Back to my cluster' }).click();
 

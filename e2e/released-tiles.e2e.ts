@@ -36,7 +36,7 @@ test('1.4.0 learner: the tiles of two tests and a closed notice come back', asyn
     await column.button('See the result').click();
 
     await expect(column.tile('A cut link')).toContainText('node1 was fenced');
-    await expect(column.result).toContainText('Trials count once the goals are met.');
+    await expect(column.result).toContainText('The tiles earn points once the goals are met.');
   });
 
   await test.step('a lab that was begun in 1.2.0 goes on', async () => {

@@ -27,8 +27,6 @@ test('the test runs ahead in a pause, and its result is that of the work as it i
   await runAhead('pcs constraint location web avoids node1.example.com');
   await press();
   await expect(result).toHaveAttribute('data-exam', 'failed', { timeout: 60_000 });
-  await expect(page.locator('.playback-bar')).toHaveAttribute('data-failed', 'true', { timeout: 60_000 });
-  await page.getByRole('button', { name: 'Back to my cluster' }).click();
   await expect(page.locator('[data-test-cause="found"]')).toBeVisible({ timeout: 120_000 });
 
   // The worker that has searched for the cause stays for a while, and a reload ends it.

@@ -3,6 +3,7 @@ import { SHOP_LAB } from '../src/course/shop';
 import { accessibilityProblems } from './axe';
 import { checkResults, handIn, rowOf } from './class';
 import { startClassServer } from './class-server';
+import { LabColumn } from './lab-column';
 import { button, rowOf as rowOfStudent, show } from './live-class';
 import { Shop, STAGES } from './shop';
 
@@ -21,13 +22,14 @@ test('a learner sees a disaster, survives it, and finds the same shop after othe
   await expect(survival).toHaveText('It survives 0 of 10 disasters.');
   await expect(tiles.first()).toHaveAttribute('data-state', 'failed');
   await expect(panel.locator('[data-state="locked"]')).toHaveCount(9);
-  await expect(page.locator('.playback-bar')).toHaveAttribute('data-failed', 'true', SLOW);
+  await expect(page.getByRole('region', { name: 'Findings' }).locator('.trial-failed')).toBeVisible();
+  await page.screenshot({ path: info.outputPath('findings.png') });
+  await new LabColumn(page).watchFailure();
   expect(await accessibilityProblems(page)).toEqual([]);
 
   await test.step('a hint, and the chapter beside the shop', async () => {
-    await panel.getByRole('button', { name: 'Findings and hints' }).click();
     await panel.getByRole('button', { name: 'Hint', exact: true }).click();
-    await expect(panel.locator('.hints > li')).toHaveCount(1, SLOW);
+    await expect(page.locator('.hints > li')).toHaveCount(1, SLOW);
 
     await panel.getByRole('link', { name: 'Read “Resources and groups”' }).click();
     await expect(page.getByRole('heading', { name: 'Groups', exact: true })).toBeVisible(SLOW);
@@ -75,7 +77,6 @@ test('an unfinished shop gives a runbook, and earns part of the points', async (
   await shop.build(FIRST_STAGE);
   await shop.test();
 
-  await shop.panel.getByRole('button', { name: 'Findings and hints' }).click();
   await shop.panel.getByRole('button', { name: 'Your runbook' }).click();
   await expect(page.getByRole('dialog')).toContainText('survived the first disaster', SLOW);
   await expect(page.getByRole('dialog').locator('pre')).toContainText('node1# pcs cluster setup shop');

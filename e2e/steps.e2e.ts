@@ -128,7 +128,7 @@ test('the keyboard gets from the terminal into a panel, and a refused test leave
   await expect(page.locator('.why')).not.toContainText('stonith-enabled=false');
   await column.showWholeText();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
-  await expect(page.locator('.exam-result')).toContainText('Trials count once the goals are met', {
+  await expect(page.locator('.exam-result')).toContainText('The tiles earn points once the goals are met', {
     timeout: 120_000,
   });
 

@@ -23,17 +23,18 @@ async function openRace(page: Page, delayed: string, language: Language, theme?:
   return student;
 }
 
-test('a lost fence race is played although a goal is open, and its card outlasts an experiment', async ({
+test('a lost fence race can be played although a goal is open, and its card outlasts an experiment', async ({
   page,
 }, info) => {
   const student = await openRace(page, 'node2', 'en');
   const column = new LabColumn(page);
   const points = column.result.locator('.score-total');
-  const card = column.result.locator('[data-card]').first();
+  const card = column.pane.locator('[data-card]').first();
 
   await column.runTest('failed');
   await expect(column.tile('A cut link')).toHaveAccessibleName('A cut link, node1 was fenced, Failed');
-  await expect(page.locator('.playback-bar')).toHaveAttribute('data-failed', 'true');
+  await expect(page.locator('.playback-bar')).toBeHidden();
+  await column.watchFailure();
   await expect(column.result.locator('.tile[data-state="passed"]')).toHaveCount(0);
   await expect(points).toContainText('2 / 6 points');
 
@@ -71,7 +72,7 @@ test('a pass is its tiles, and the keyboard plays each', async ({ page }, info) 
 
   await column.runTest('passed');
   await expect(column.result.locator('.tile[data-state="passed"]')).toHaveCount(5);
-  await expect(column.result.locator('.trial')).toHaveCount(0);
+  await expect(column.pane).toHaveCount(0);
   await page.screenshot({ path: info.outputPath('passed.png') });
   expect(await accessibilityProblems(page)).toEqual([]);
 
@@ -99,6 +100,7 @@ test('a machine that is off only in the played copy still has its shell', async 
 
   await column.runTest('failed');
   await expect(column.tile('A cut link').first()).toHaveAccessibleName(/node2 was fenced/);
+  await column.tile('A cut link').first().click();
   await expect(page.getByText('This is a copy, at the moment of failure.')).toBeVisible(SLOW);
 
   await student.focusTerminal('node2');

@@ -14,7 +14,7 @@ const WORDS = {
     faults: 'Faults',
     stress: 'Stress test',
     test: 'Test my cluster',
-    collapse: 'Hide the help',
+    close: 'Close',
     giveUp: 'Give up…',
     whyOff: '“Why?” is turned off during drills',
     client: 'Client',
@@ -27,7 +27,7 @@ const WORDS = {
     faults: '장애',
     stress: '스트레스 테스트',
     test: '내 클러스터 테스트',
-    collapse: '도움말 접기',
+    close: '닫기',
     giveUp: '포기…',
     whyOff: '드릴 중에는 이유 설명이 꺼져 있습니다',
     client: '클라이언트',
@@ -123,14 +123,14 @@ for (const language of ['en', 'ko'] as const) {
       await expect(page.locator('.locked-note')).toContainText(words.whyOff);
       await page.locator('[data-goal] .quiet-button:visible').first().click();
       await expect(page.locator('.hints')).toBeInViewport();
-      await button(page, words.collapse).click();
+      await page.locator('.help-pane').getByRole('button', { name: words.close }).click();
       await expectRoomyText('hint');
     });
 
     await test.step('its debrief', async () => {
       await button(page, words.giveUp).click();
       await page.getByRole('dialog').locator('.primary').click();
-      await expect(page.locator('.lab-panel .result:has(.debrief) h2')).toBeInViewport({ timeout: 90_000 });
+      await expect(page.locator('.help-pane:has(.debrief) h2')).toBeInViewport({ timeout: 90_000 });
       await expect(panelTabs(page)).toHaveCount(0);
       await expectRoomyText('debrief');
       expect(await accessibilityProblems(page)).toEqual([]);

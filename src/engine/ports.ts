@@ -22,6 +22,7 @@ import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import type { PendingWork } from './exam/pending-work';
+import type { Settled } from './exam/settling';
 import type { ExplainReport } from './explain/report';
 
 /**
@@ -140,6 +141,8 @@ export interface ExamResult {
   readonly work?: string;
   /** What the test's copy lacked. It isn't stored, because a reload ends that work too. */
   readonly untested?: readonly PendingWork[];
+  /** Absent if the cluster was at rest. It isn't stored: only the page that started the test waits for it. */
+  readonly settled?: Settled;
 }
 
 /** A loaded lab. */

@@ -1,10 +1,12 @@
 import type { Lab } from '../../lab/format/model';
 import type { Played } from '../../lab/grading/disasters/stages';
-import { type ExamProgress, type ExamResult, meetsRequiredGoals, settledWorld } from '../../lab/grading/exam';
+import { type ExamProgress, type ExamResult, settledWorld } from '../../lab/grading/exam';
+import { grade, unmetRequiredGoals } from '../../lab/grading/goals';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import { ExamRun } from './exam-run';
 import type { Lease, WorkerPool } from './protocol';
+import type { Settled } from './settling';
 
 export interface ExamOrder {
   readonly lab: Lab;
@@ -21,20 +23,23 @@ export async function examineNow(
   pool: WorkerPool,
   progress: ExamProgress,
   wallClock: WallClock,
-): Promise<ExamResult> {
+): Promise<ExamResult & { readonly settled: Settled }> {
   const examined = await settledWorld(lab, world);
-  if (!(await meetsRequiredGoals(lab, examined))) {
-    if (!triesUnfinishedWork) return { passed: false, faults: [] };
+  const verdicts = await grade(lab, examined);
+  const settled = { now: examined.now, verdicts };
+
+  if (unmetRequiredGoals(lab, verdicts).length > 0) {
+    if (!triesUnfinishedWork) return { passed: false, faults: [], settled };
 
     const { runUnscored } = await import('../../lab/grading/unscored-trials');
-    return { passed: false, faults: [], unscored: await runUnscored(lab, examined, progress, earlier) };
+    return { passed: false, faults: [], unscored: await runUnscored(lab, examined, progress, earlier), settled };
   }
 
   const run = new ExamRun(lab, examined, earlier);
   const lease = pool.lease(Math.max(0, Math.min(pool.spareWorkers, lab.exam.length - 1)));
   try {
     for (const worker of lease.workers) void run.employ(worker);
-    return await run.finish(progress, wallClock);
+    return { ...(await run.finish(progress, wallClock)), settled };
   } finally {
     lease.release();
   }

@@ -15,7 +15,7 @@ export interface EarlierDowntime {
 function passedOutcome({ downtime, account }: EarlierDowntime): Pick<TestTile, 'outcome' | 'outageMs'> {
   const [harm] = account?.harms ?? [];
   if (harm) return { outcome: harmOutcome(harm) };
-  if (downtime.isDown) return { outcome: OUTCOMES.asExpected };
+  if (downtime.isDown) return { outcome: OUTCOMES.mayBeDown([]) };
   if (downtime.ms === 0) return { outcome: OUTCOMES.noOutage };
 
   return { outcome: OUTCOMES.back(Math.round(downtime.ms / 1000)), outageMs: downtime.ms };
@@ -34,7 +34,7 @@ export function earlierTile(
     picture: watchedMs > 0 ? 'command' : 'review',
     name: title,
     state: verdict,
-    outcome: isPassed ? OUTCOMES.asExpected : OUTCOMES.checkFailed,
+    outcome: isPassed ? OUTCOMES.works : OUTCOMES.wentWrong,
     trials: [id],
     failures: isPassed ? [] : [id],
     played: watchedMs > 0 ? id : undefined,

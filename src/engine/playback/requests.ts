@@ -3,22 +3,12 @@ import type { RunName } from '../retry/retry';
 import { DebugCopy } from './debug-copy';
 import { RecordingPlayer } from './player';
 
-const POLL_MS = 100;
-/** How long the last frame of a passed test stays before the student's own cluster returns. */
-const LAST_FRAME_MS = 1_200;
-
 function answersOf(engine: Engine) {
   const { labSession } = engine;
   const { playback } = labSession;
   const player = playback instanceof RecordingPlayer ? playback : undefined;
   const copy = playback instanceof DebugCopy ? playback : undefined;
   return {
-    /** Plays a tile of the running or latest test. Answers whether it does. */
-    async tile(id: string) {
-      const { playTile } = await import('./tile-replays');
-      engine.show(null);
-      return playTile(engine, id);
-    },
     /** Plays how the student's faults met a goal by breaking the cluster. Answers whether they have. */
     async win(id: string) {
       const { lab, world } = engine;
@@ -33,15 +23,6 @@ function answersOf(engine: Engine) {
       engine.show(null);
       await labSession.play({ trial: id, title: win.title }, win.moments);
       return true;
-    },
-    /** Ends the playback once its last frame has been seen, unless the user has left it before. */
-    async playOut() {
-      let heldMs = 0;
-      while (labSession.playback === player) {
-        heldMs = player.view.over ? heldMs + POLL_MS : 0;
-        if (heldMs > LAST_FRAME_MS) return labSession.endPlayback();
-        await engine.options.wallClock.sleep(POLL_MS).done;
-      }
     },
     skip: async () => player?.skipToEnd(),
     seek: async (position: number) => player?.seek(position),

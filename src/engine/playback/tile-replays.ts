@@ -3,6 +3,7 @@ import { recordTrial } from '../../lab/grading/unscored-trials';
 import { type Replay, TileBoard } from '../../views/tiles/board';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
+import { untilGoalsReturn } from './until-goals-return';
 
 /** The tiles that one trial fills by itself. */
 export async function boardOfTrial(lab: Lab, id: string, world: World): Promise<TileBoard> {
@@ -28,12 +29,11 @@ async function replayOf({ labSession, persistence, world }: Engine, id: string):
   return again.replay(id) ?? again.replay(trial);
 }
 
-/** Answers whether there was anything to play. */
-export async function playTile(engine: Engine, id: string): Promise<boolean> {
+export async function playTile(engine: Engine, id: string): Promise<void> {
   const replay = await replayOf(engine, id);
-  if (!replay) return false;
+  if (!replay) return;
 
-  const { title, result, moments } = replay;
-  await engine.labSession.play({ trial: id, title, result }, moments);
-  return true;
+  const { title, result, moments, awaited } = replay;
+  const played = awaited?.keepsGoals ? await untilGoalsReturn(awaited, moments) : moments;
+  await engine.labSession.play({ trial: id, title, result }, played);
 }

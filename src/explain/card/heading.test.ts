@@ -33,7 +33,7 @@ test('no title is repeated', () => {
 
 test('a long condition is not cut like a command', () => {
   const unmet = asTranslated(
-    '“database stays on node1 and web on the other node. Nothing reverses that” did not hold.',
+    '“database stays on node1 and web on the other node. Nothing reverses that” was not true.',
   );
   expect(headingOf(unmet)).toEqual({ title: unmet });
 });

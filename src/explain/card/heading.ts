@@ -13,7 +13,7 @@ const SENTENCE_END = /(?<=\.)\s+(?![^“]*”)/;
 const BEFORE_OUTPUT = /^(.{20,}?): (?![^“]*”)(.+)/s;
 const LONG_COMMAND = /“(\S+) [^”]{25,}”/;
 /** Its quotation is an author's sentence, which says nothing if it is cut like a command. */
-const UNMET_CONDITION = /” (did not hold|must always hold)/;
+const UNMET_CONDITION = /” (was not|stopped being) true/;
 /** It tells what the test did, and not what went wrong. */
 const SETUP = /^(In a test, [^,]* (was|were) \w+ed\.$|The test (first|ran the) )/;
 /** Its reason is in the next sentence. */

@@ -41,8 +41,8 @@ interface Claim {
 const ALL = new Intl.ListFormat('en');
 const ANY = new Intl.ListFormat('en', { type: 'disjunction' });
 
-const ALL_GOALS: Translated = { ko: '목표', en: 'the goals' };
-const SOME_GOALS: Translated = { ko: '이 테스트가 확인하는 목표', en: 'the goals that this test checks' };
+const ALL_GOALS: Translated = { ko: '구성이', en: 'your setup' };
+const SOME_GOALS: Translated = { ko: '구성 중 테스트한 부분이', en: 'the tested part of your setup' };
 
 const withArticle = (name: string) => `${/^[aeiou]/.test(name) ? 'an' : 'a'} ${name}`;
 
@@ -84,8 +84,7 @@ function claimsOf(promise: PromiseFile): Claim[] {
     keepsQuorum && claim('one partition has quorum', '한 파티션이 쿼럼을 ', '유지하고', '유지합니다'),
     fencedBy && claim(`${fencedBy} does the fencing`, `${fencedBy} 장치로 `, '펜싱하고', '펜싱합니다'),
     succeeds && claim('the lab’s own checks pass', '확인용 명령이 ', '성공하고', '성공합니다'),
-    keepsGoals &&
-      claim(`${goals.en} are met again afterwards`, `복구한 뒤 ${goals.ko}를 다시 `, '충족하고', '충족합니다'),
+    keepsGoals && claim(`${goals.en} works again`, `장애가 끝나면 ${goals.ko} 다시 `, '동작하고', '동작합니다'),
   ];
   return claims.flatMap((each) => each || []);
 }

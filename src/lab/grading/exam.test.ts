@@ -109,7 +109,7 @@ test.each([
     expect(faults.map((fault) => failureReport(fault, 'en'))).toEqual([
       {
         headline: expect.stringMatching(
-          /^Failed: “Fine” (did not hold( after 5 s)?|must always hold, but didn't after [\d.]+ s)\.$/,
+          /^Failed: “Fine” (was not true( after 5 s)?|stopped being true after [\d.]+ s)\.$/,
         ),
         rest: `At that moment: ${seen}`,
         test: 'Test not passed: “All is well.”',

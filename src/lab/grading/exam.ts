@@ -26,13 +26,10 @@ export type ExamProgress = (done: number, of: number, attempt?: Attempt, tried?:
 /** The world that the trials begin in. */
 export const settledWorld = (lab: Lab, world: World): Promise<World> => settle(lab, worldToGrade(world));
 
-export const meetsRequiredGoals = async (lab: Lab, settled: World): Promise<boolean> =>
-  unmetRequiredGoals(lab, await grade(lab, settled)).length === 0;
-
 /** The settled world; null if a required goal is unmet. */
 export async function worldToExamine(lab: Lab, world: World): Promise<World | null> {
   const examined = await settledWorld(lab, world);
-  return (await meetsRequiredGoals(lab, examined)) ? examined : null;
+  return unmetRequiredGoals(lab, await grade(lab, examined)).length === 0 ? examined : null;
 }
 
 export const examResult = (faults: readonly ExplainedTrial[]): ExamResult => ({

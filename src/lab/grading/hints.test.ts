@@ -83,7 +83,7 @@ test('an expectation must still hold at its deadline', async () => {
   const [late, healed] = lab.exam;
   const world = await after('printf a > /a');
   expect(late && (await runTrial(late, world)).detail.en).toBe(
-    '“a” did not hold after 10 s. At that moment: /a is missing or empty on node1.',
+    '“a” was not true after 10 s. At that moment: /a is missing or empty on node1.',
   );
   expect(healed && (await runTrial(healed, world)).detail.en).toMatch(/^a\. That took [67]\.\d s\.$/);
 });

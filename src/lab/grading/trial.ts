@@ -283,8 +283,8 @@ async function breached(
   const { ko, en } = quoted(text);
   return failed(
     {
-      ko: `항상 지켜야 하는 ${ko} 조건이 ${seconds(after)}초 뒤에 깨졌습니다.`,
-      en: `${en} must always hold, but didn't after ${seconds(after)} s.`,
+      ko: `${ko} 상태가 ${seconds(after)}초 뒤에 깨졌습니다.`,
+      en: `${en} stopped being true after ${seconds(after)} s.`,
     },
     seenThen((await import('./seen')).seenByCondition(expression, world)),
   );
@@ -297,8 +297,8 @@ async function missed(
 ): Promise<Told> {
   const { ko, en } = quoted(text);
   const unmet = {
-    ko: `${within > 0 ? `${within}초가 지났을 때 ` : ''}${ko} 조건을 충족하지 못했습니다.`,
-    en: `${en} did not hold${within > 0 ? ` after ${within} s` : ''}.`,
+    ko: `${within > 0 ? `${within}초가 지났을 때 ` : ''}${ko} 상태가 아니었습니다.`,
+    en: `${en} was not true${within > 0 ? ` after ${within} s` : ''}.`,
   };
   if (check.behaviour) return within === 0 ? failed(reason) : failed(reason, unmet);
   const { seenByCondition, seenByProbe } = await import('./seen');

@@ -4,7 +4,7 @@ import type { Attempt, TrialResult, TriedTrial } from '../../lab/grading/trial';
 import type { Translated } from '../../text/translated';
 import { disasterTile, withOpenTile } from './disaster-tile';
 import { OUTCOMES } from './messages';
-import { failedOutcome, passedOutcome, unscoredOutcome } from './outcome';
+import { failedOutcome, passedOutcome, recoveredOutcome, unscoredOutcome } from './outcome';
 import { PICTURE_OF_KIND } from './pictures';
 import { derivedTile, derivedTileId, type PlannedTile, planTiles } from './plan';
 import type { FaultPicture, TestTile } from './tile-view';
@@ -16,6 +16,8 @@ export interface Replay {
   /** Absent without a verdict, as for a derived trial whose promise may still be broken. */
   readonly result?: TrialResult;
   readonly moments: Attempt['moments'];
+  /** Its goals are to return after the last moment, if they haven't yet. */
+  readonly awaited?: Trial['promise'];
 }
 
 /** The run that a tile tells of. */
@@ -80,14 +82,18 @@ export class TileBoard {
   }
 
   /** A derived trial has passed. Those that only prepare the next fault have no tile. */
-  addDerived({ trial, kind, isPreparation, title, downtimeMs = 0, moments, isUnscored }: TriedTrial): void {
+  addDerived({ trial, kind, isPreparation, title, downtimeMs = 0, moments, recovered, isUnscored }: TriedTrial): void {
     const slot = this.#slots.find(({ plan }) => plan.id === derivedTileId(kind) && plan.trials.includes(trial));
+    if (slot && recovered) this.#addRecovery(slot, this.#trial(trial), recovered);
     if (!slot || isPreparation) return;
 
     slot.passes++;
     if (!moments || !this.#isWorst(slot, trial, downtimeMs)) return;
 
-    const replay = moments.length > 1 ? { trial, title, moments } : undefined;
+    const replay =
+      moments.length > 1
+        ? { trial, title, moments, awaited: isUnscored ? undefined : this.#trial(trial).promise }
+        : undefined;
     const outcome = (isUnscored ? unscoredOutcome : passedOutcome)(this.#trial(trial), slot.plan.picture, moments);
     slot.passed = { ...outcome, downtimeMs, isUnscored, replay };
   }
@@ -116,6 +122,15 @@ export class TileBoard {
     if (downtimeMs !== passed.downtimeMs) return downtimeMs > passed.downtimeMs;
 
     return plan.trials.indexOf(trial) < plan.trials.indexOf(passed.replay?.trial ?? '');
+  }
+
+  /** The shown run goes on until its fault is repaired, since only then can it be seen that the promise was kept. */
+  #addRecovery(slot: Slot, trial: Trial, moments: Attempt['moments']): void {
+    const { passed, plan } = slot;
+    if (passed?.replay?.trial !== trial.id || passed.isUnscored) return;
+
+    const outcome = recoveredOutcome(trial, plan.picture, passed.replay.moments, moments);
+    slot.passed = { ...passed, ...outcome, replay: { ...passed.replay, moments } };
   }
 
   #addPass(trial: Trial, attempt: Attempt): void {

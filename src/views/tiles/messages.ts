@@ -32,7 +32,7 @@ export const FAULT_NAMES: Readonly<Record<Exclude<FaultPicture, 'command' | 'rev
 
 export const NAMES = {
   briefPowerCut: { ko: '일시적인 전원 차단', en: 'A brief power cut' },
-  weaknesses: { ko: '구성 검토', en: 'A review' },
+  weaknesses: { ko: '숨은 위험', en: 'Hidden risks' },
   samples: { ko: '목표 재확인', en: 'Goals rechecked' },
   stressTest: { ko: '스트레스 테스트', en: 'A stress test' },
   later: { ko: '시간 경과', en: 'A later time' },
@@ -57,10 +57,10 @@ export const OUTCOMES = {
     seconds < 1
       ? { ko: '서비스 중단', en: 'service down' }
       : { ko: `${seconds}초 뒤에도 중단`, en: `not back in ${seconds} s` },
-  endedDown: (services: readonly string[]): Translated =>
+  mayBeDown: (services: readonly string[]): Translated =>
     services.length === 1
-      ? { ko: `${services[0]} 중단된 채 끝남`, en: `ends with ${services[0]} down` }
-      : { ko: '서비스가 중단된 채 끝남', en: 'ends with services down' },
+      ? { ko: `${services[0]} 중단은 허용됨`, en: `${services[0]} stops, as allowed here` }
+      : { ko: '서비스 중단은 허용됨', en: 'services stop, as allowed here' },
   fenced: (machines: readonly string[]): Translated =>
     machines.length === 1
       ? { ko: `${machines[0]} 펜싱됨`, en: `${machines[0]} was fenced` }
@@ -77,14 +77,16 @@ export const OUTCOMES = {
   wrongMachine: { ko: '다른 머신이 꺼짐', en: 'wrong machine hit' },
   fencingFailed: { ko: '펜싱 실패', en: 'fencing failed' },
   noOutage: { ko: '중단 없음', en: 'no outage' },
-  asExpected: { ko: '기대한 대로 동작', en: 'as expected' },
-  checkFailed: { ko: '조건 불충족', en: 'a check failed' },
+  works: { ko: '잘 동작함', en: 'it works' },
+  worksAgain: { ko: '다시 동작함', en: 'works again afterwards' },
+  survived: { ko: '견뎌 냄', en: 'survived' },
+  wentWrong: { ko: '문제 발생', en: 'something went wrong' },
   nothingFound: { ko: '발견된 문제 없음', en: 'nothing found' },
-  noNewWeakness: { ko: '새 약점 없음', en: 'no new weakness' },
-  weakness: { ko: '약점 발견', en: 'a weakness found' },
-  worse: { ko: '정상일 때보다 나쁨', en: 'worse than when healthy' },
+  noNewWeakness: { ko: '새로 생긴 것 없음', en: 'you added none' },
+  weakness: { ko: '위험 발견', en: 'a risk was found' },
+  worse: { ko: '고장 전보다 취약함', en: 'weaker than before it broke' },
   unaimed: { ko: '시도할 수 없음', en: 'couldn’t be tried' },
-  unjudged: { ko: '판정하지 못함', en: 'not judged' },
+  unjudged: { ko: '알 수 없음', en: 'can’t tell' },
   untried: { ko: '시도하지 않음', en: 'not tried' },
   unfinished: { ko: '일부만 시도함', en: 'only partly tried' },
 };

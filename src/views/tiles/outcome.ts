@@ -89,18 +89,24 @@ export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Mome
   // A trial needn't ask for the service, but its replay shows it.
   const account = accountOfRun(moments);
   if (account.down.length > 0) {
-    const end = lacksOnlyDisk(moments) ? OUTCOMES.writesStopped : OUTCOMES.endedDown(account.down);
+    const end = lacksOnlyDisk(moments) ? OUTCOMES.writesStopped : OUTCOMES.mayBeDown(account.down);
     return { outcome: harmOf(account) ?? end };
   }
-  if (claimsNoFault(picture)) return { outcome: OUTCOMES.asExpected };
+  if (claimsNoFault(picture)) return { outcome: OUTCOMES.works };
 
   const measured = measuredPass(trial, picture, moments);
   if (measured) return measured;
 
   const downtime = downtimeIn(moments);
   const wasServed = downtime?.ms === 0 && !downtime.isDown && !hasUnseenFaults(trial);
-  return { outcome: wasServed ? OUTCOMES.noOutage : OUTCOMES.asExpected };
+  if (wasServed) return { outcome: OUTCOMES.noOutage };
+
+  return { outcome: trial.promise?.keepsGoals ? OUTCOMES.worksAgain : OUTCOMES.survived };
 }
+
+/** Of a run that went on to the repair of its fault. An outage that had ended before is told as it was, without the way back. */
+export const recoveredOutcome = (trial: Trial, picture: FaultPicture, fault: Moments, whole: Moments): Outcome =>
+  passedOutcome(trial, picture, accountOfRun(fault).down.length > 0 ? whole : fault);
 
 /** Of a trial that didn't fail on unfinished work: only what was measured. */
 export function unscoredOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
@@ -149,5 +155,5 @@ export function failedOutcome(
   const measured = hasFault ? measuredFailure(picture, moments) : undefined;
   if (measured) return measured;
 
-  return trial.noWorse ? OUTCOMES.worse : OUTCOMES.checkFailed;
+  return trial.noWorse ? OUTCOMES.worse : OUTCOMES.wentWrong;
 }

@@ -40,14 +40,14 @@ test('a fault names one tile, and the author’s titles tell the others apart', 
     'A reboot',
     TITLE.slice(0, -1),
     'The uplink fails',
-    'A review',
+    'Hidden risks',
   ]);
 });
 
 test('a fault doesn’t name a tile after another of its kind that has a title', () => {
   const exam = [trialOf('a', [{ reboot: 'node1' }], 'node1 reboots'), trialOf('b', [{ reboot: 'node2' }])];
 
-  expect(tilesOf({ exam }).map(({ name }) => name.en)).toEqual(['node1 reboots', TITLE.slice(0, -1), 'A review']);
+  expect(tilesOf({ exam }).map(({ name }) => name.en)).toEqual(['node1 reboots', TITLE.slice(0, -1), 'Hidden risks']);
 });
 
 test('derived trials of one kind share a tile, and so do many commands', () => {
@@ -61,6 +61,6 @@ test('derived trials of one kind share a tile, and so do many commands', () => {
     '4 checks: a,b,c,d',
     'A power cut: web,db',
     'A killed service: web',
-    'A review: weaknesses',
+    'Hidden risks: weaknesses',
   ]);
 });

@@ -3,6 +3,7 @@ import { labCatalogue } from '../../../src/cli/labs';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
 import type { WorkerPool } from '../../../src/engine/exam/protocol';
 import { examineNow } from '../../../src/engine/exam/start-run';
+import { untilGoalsReturn } from '../../../src/engine/playback/until-goals-return';
 import type { Lab } from '../../../src/lab/format/model';
 import { type ExamProgress, runExam } from '../../../src/lab/grading/exam';
 import { condition, tinyLab, typed } from '../../../src/lab/grading/testing';
@@ -75,7 +76,7 @@ describe('the fence race', () => {
       'A pulled cable: unjudged, ran twice at once',
       'The link is repaired: unjudged, ran twice at once',
       'A network split: failed, ran twice at once',
-      'A review: unjudged, not judged',
+      'Hidden risks: unjudged, can’t tell',
     ]);
   });
 
@@ -104,9 +105,31 @@ test('a pass says so if its run ends with the service down', PATIENT, async () =
   const lab = tinyLab([{ checks: [condition(true)] }], { world: 'after-practice-pair', tolerated: 'all', exam });
 
   expect((await tested(lab, await startWorld('after-practice-pair', 1))).tiles.slice(0, 2)).toEqual([
-    'Fault: passed, ends with web down',
-    'Command: passed, ends with web down',
+    'Fault: passed, web stops, as allowed here',
+    'Command: passed, web stops, as allowed here',
   ]);
+});
+
+test('a promise about what follows a fault is replayed until its goals are met again', PATIENT, async () => {
+  const goal = { checks: [{ holds: 'machines.node1.running && machines.node2.running', otherwise: 'Off' }] };
+  const promises = [{ id: 'back', keepsGoals: 'all', under: ['power-off'] }];
+  const lab = tinyLab([goal], { world: 'after-practice-pair', tolerated: 'all', promises });
+  const { board } = await tested(lab, await startWorld('after-practice-pair', 1));
+
+  const powers = board
+    .replay('#power-off')
+    ?.moments.map(({ machines }) => [machines.node1?.power, machines.node2?.power]);
+  expect(powers?.flat()).toContain('off');
+  expect(powers?.at(-1)).toEqual(['running', 'running']);
+});
+
+test('a replay waits for a goal that returns after the cluster has', PATIENT, async () => {
+  const world = await startWorld('after-practice-pair', 1);
+  const goal = { checks: [{ holds: `double(now) >= ${(world.now / 1000 + 12).toFixed(1)}`, otherwise: 'Early' }] };
+  const lab = tinyLab([goal], { promises: [{ id: 'back', keepsGoals: 'all', under: ['power-off'] }] });
+
+  const moments = await untilGoalsReturn(lab.exam.find(({ id }) => id === 'back')!.promise!, [world]);
+  expect(moments.at(-1)!.now - world.now).toBe(15_000);
 });
 
 test('a failed review says that it found a weakness, not how long its scenario was down', PATIENT, async () => {
@@ -116,7 +139,7 @@ test('a failed review says that it found a weakness, not how long its scenario w
 
   const { board, tiles } = await tested(lab, world);
 
-  expect(tiles).toEqual(['A review: failed, a weakness found']);
+  expect(tiles).toEqual(['Hidden risks: failed, a risk was found']);
   expect(downtimeIn(board.replay('weaknesses')!.moments)?.isDown).toBe(true);
 });
 

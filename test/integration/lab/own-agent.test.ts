@@ -33,7 +33,7 @@ test('a state that fails at its first start blames no later rule', { timeout: 12
   const { result } = await attemptTrial(lab.exam.find(({ id }) => id === 'wrong-port')!, world);
 
   expect(failureReport(result, 'en')).toEqual({
-    headline: 'Failed: “The agent passes every step of try-agent wrong-port” did not hold.',
+    headline: 'Failed: “The agent passes every step of try-agent wrong-port” was not true.',
     rest: expect.stringContaining("start has returned 0, but stockd doesn't answer"),
     test: 'Test not passed: “try-agent wrong-port tests an invalid parameter port.”',
   });

@@ -189,7 +189,7 @@ test(
     const always = { text: 'A', holds: trial.expect[0]!.holds };
     const [watched] = tinyLab(undefined, { exam: [{ ...trial, always }] }).exam;
 
-    expect((await runTrial(watched!, world)).detail.en).toContain('must always hold');
+    expect((await runTrial(watched!, world)).detail.en).toContain('stopped being true');
     expect(result.verdict).toBe('failed');
   },
   SLOW,

@@ -92,7 +92,7 @@ test.each([
 ])('commits that %s does not sync get no verdict', { timeout: 180_000 }, async (_, change) => {
   const { tile, detail } = await judged('drbd', change, 'db-crash');
 
-  expect(tile).toBe('unjudged: not judged');
+  expect(tile).toBe('unjudged: can’t tell');
   expect(detail).toContain('synchronous_commit = off');
 });
 
@@ -147,7 +147,7 @@ test.each([
 ])('%s gets no verdict where real machines lose orders', { timeout: 180_000 }, async (cause, change, disaster) => {
   const { tile, detail } = await judged('drbd', change, disaster);
 
-  expect(tile).toBe('unjudged: not judged');
+  expect(tile).toBe('unjudged: can’t tell');
   expect(detail).toContain(cause);
   expect((await judged('drbd', change, 'db-crash')).tile).toMatch(/^passed/);
 });
@@ -156,7 +156,7 @@ test('a standby that confirms before it syncs gets no verdict in a blackout', { 
   const change = psql('ALTER ROLE apache SET synchronous_commit = remote_write');
   const { tile, detail } = await judged('replication', change, 'dark-room');
 
-  expect(tile).toBe('unjudged: not judged');
+  expect(tile).toBe('unjudged: can’t tell');
   expect(detail).toContain('remote_write');
 });
 

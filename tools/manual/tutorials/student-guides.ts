@@ -52,9 +52,9 @@ export async function playHint(page: Page, language: Language): Promise<void> {
 
   const goal = column.goal('identity');
   await button(goal, MESSAGES[language].lab.hint).click();
-  await button(goal, labMessages[language].nextHint).click();
-  await goal.locator('[data-student-line] mark').waitFor();
-  await writePicture(localised('hint', language), column.root);
+  await button(column.pane, labMessages[language].nextHint).click();
+  await column.pane.locator('[data-student-line] mark').waitFor();
+  await writePicture(localised('hint', language), column.pane);
 }
 
 export async function playTask(page: Page, language: Language): Promise<void> {

@@ -96,7 +96,7 @@ export const OUTCOMES = {
     ko: `이미 주문 ${count}건 없음`,
     en: `${orders(count)} already missing`,
   }),
-  unjudged: { ko: '판정하지 못함', en: 'not judged' },
+  unjudged: { ko: '알 수 없음', en: 'can’t tell' },
 };
 
 const NO_WEB_SERVER = { ko: '웹 서버 없음', en: 'no web server to hit' };

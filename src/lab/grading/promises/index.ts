@@ -82,6 +82,7 @@ export async function judgePromise(
   const fenced = new Set<string>();
   const longest = new Map<DerivedKind, number>();
   let shown: DerivedTrial | undefined;
+  let previous: PassedTrial | undefined;
   let outageSeconds = 0;
   let isOutageKnown = true;
   try {
@@ -99,7 +100,9 @@ export async function judgePromise(
       isOutageKnown &&= trial.outageSeconds !== null;
       const passed = passedTrial(trial, longest);
       tried.push(passed.title);
-      await progress?.(passed);
+      const endsKeptRun = promise.keepsGoals && trial.isPreparation && previous?.moments;
+      await progress?.(endsKeptRun ? { ...passed, recovered: trial.moments } : passed);
+      previous = passed;
     }
 
     const fallback = await unsafeFallback(baseline, fenced);

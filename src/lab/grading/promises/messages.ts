@@ -25,10 +25,10 @@ export const MESSAGES = {
   kept(tried: readonly Translated[]) {
     const { ko, en } = tried[0] as Translated;
     return tried.length === 1
-      ? { ko: `“${ko}” 시나리오를 통과했습니다.`, en: `Your work passed the scenario “${en}”.` }
+      ? { ko: `“${ko}” 상황을 견뎠습니다.`, en: `Your work survived “${en}”.` }
       : {
-          ko: `“${ko}” 등 시나리오 ${tried.length}개를 모두 통과했습니다.`,
-          en: `Your work passed all ${tried.length} scenarios, beginning with “${en}”.`,
+          ko: `“${ko}” 등 시도한 상황을 모두 견뎠습니다.`,
+          en: `Your work survived everything that was tried, beginning with “${en}”.`,
         };
   },
   longestOutage: (seconds: number) => ({

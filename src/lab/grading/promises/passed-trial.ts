@@ -8,6 +8,8 @@ export interface PassedTrial extends Pick<DerivedTrial, 'kind' | 'isPreparation'
   readonly title: Translated;
   /** Only if its outage is the longest of its kind so far, as a tile tells it. Worlds are costly to send and to keep. */
   readonly moments?: DerivedTrial['moments'];
+  /** That run up to the end of its recovery, if the promise is about what follows the fault. */
+  readonly recovered?: DerivedTrial['moments'];
 }
 
 /** A tile tells whole seconds, but the shortest outage is still worse than none. */

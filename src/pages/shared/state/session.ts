@@ -13,7 +13,7 @@ import { engine, engineStarted, onEngineDeath } from './engine';
 const HISTORY_MAX = 2_000;
 
 type Exam =
-  | { readonly state: 'running'; readonly tiles: readonly TestTile[] }
+  | { readonly state: 'running'; readonly tiles: readonly TestTile[]; readonly isSettling?: true }
   | { readonly state: 'done'; readonly result: ExamResult }
   | { readonly state: 'failed'; readonly message: string };
 

@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { isErratum, isKind, isSyntaxNote } from '../../../course/errata/erratum';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
@@ -6,6 +6,8 @@ import { act } from '../../shared/state/actions';
 import { closeErratum, useErratum } from '../../shared/state/erratum';
 import { useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
+import { usePresenting } from '../classroom/presenting';
+import { paneMessages } from '../lab/pane/messages';
 import { fixSteps } from './fix-steps';
 import { errataMessages } from './messages';
 import { Reason } from './Reason';
@@ -18,6 +20,10 @@ export default function ErratumNote({ machine }: { machine: string }) {
   const translate = useTranslate();
   const present = useSession(({ view }) => view.machines);
   const { note } = useErratum();
+  const { reveal } = useMessages(paneMessages);
+  const [revealed, setRevealed] = useState<typeof note>(null);
+  // A lecturer asks the room first.
+  const isHeldBack = usePresenting() && revealed !== note;
   // A longer correction has to outlast its own commands.
   const endsWithNextCommand = note !== null && note.fix.length <= 1;
   useEffect(() => {
@@ -44,15 +50,21 @@ export default function ErratumNote({ machine }: { machine: string }) {
   return (
     <section className="erratum-note" aria-label={title} data-erratum={note.id}>
       <header>
-        <strong>{topic ? `${title}: ${translate(topic)}` : title}</strong>
+        <strong>{topic && !isHeldBack ? `${title}: ${translate(topic)}` : title}</strong>
         <button type="button" className="button" aria-label={slide ? t.close : t.closeNote} onClick={close}>
           ×
         </button>
       </header>
       <div role="status">
-        <Reason note={note} />
+        {isHeldBack ? (
+          <button type="button" className="button" onClick={() => setRevealed(note)}>
+            {reveal}
+          </button>
+        ) : (
+          <Reason note={note} />
+        )}
       </div>
-      {fixSteps(note.fix).map(({ machines, command }) => (
+      {fixSteps(isHeldBack ? [] : note.fix).map(({ machines, command }) => (
         <div key={`${machines} ${command}`} className="erratum-step">
           {machines.map((target) => (
             <button

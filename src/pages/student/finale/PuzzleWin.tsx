@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { Verdict } from '../../../lab/grading/goals';
 import { useMessages, useTranslate } from '../../messages';
@@ -6,7 +6,6 @@ import { act, showError } from '../../shared/state/actions';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { askPlayback } from './ask';
 import { finaleMessages } from './messages';
-import { prefersStills } from './stills';
 import './finale.css';
 
 async function replay(goal: string): Promise<boolean> {
@@ -15,17 +14,11 @@ async function replay(goal: string): Promise<boolean> {
   return isPlaying;
 }
 
-/** Once a student has broken the cluster: why it broke, and a replay, which starts by itself at the moment of the win. */
+/** Once a student has broken the cluster: why it broke, and a button that replays it. */
 export default function PuzzleWin({ goal: { id, puzzle }, verdict }: { goal: Goal; verdict?: Verdict['verdict'] }) {
   const t = useMessages(finaleMessages);
   const translate = useTranslate();
   const [hasReplay, setHasReplay] = useState(true);
-  const previous = useRef(verdict);
-  useEffect(() => {
-    const isNewWin = verdict === 'met' && previous.current !== undefined && previous.current !== 'met';
-    previous.current = verdict;
-    if (isNewWin && !prefersStills()) replay(id).then(setHasReplay, showError);
-  }, [id, verdict]);
 
   if (verdict !== 'met') return null;
   return (

@@ -1,6 +1,7 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
+  replay: 'Replay',
   playback: (time: string, over: boolean) => `A copy of your machines, ${over ? 'at the end, ' : ''}after ${time}`,
   failedCopy: 'This is a copy, at the moment of failure.',
   lecture: 'The lecturer’s cluster',
@@ -15,12 +16,12 @@ const en = {
   copyOf: (machine: string) => `${machine} in the test’s copy · changes are not kept`,
   downtime: 'Client downtime',
   downNow: 'Down for clients',
-  failedTest: (title: string) => `Failed test: “${title}”`,
   replayWin: 'Replay how it broke',
   noWin: 'Your faults don’t break the current version of this lab, so there is no replay. The goal stays met.',
 };
 
 const ko: typeof en = {
+  replay: '다시 보기',
   playback: (time, over) => `머신의 복사본, ${time} 뒤${over ? ' (끝)' : ''}`,
   failedCopy: '실패한 순간의 복사본입니다.',
   lecture: '강사의 클러스터',
@@ -35,7 +36,6 @@ const ko: typeof en = {
   copyOf: (machine) => `테스트 복사본의 ${machine} · 저장되지 않음`,
   downtime: '서비스 중단 시간',
   downNow: '서비스 중단 중',
-  failedTest: (title) => `실패한 테스트: “${title}”`,
   replayWin: '무너진 과정 재생',
   noWin: '주입한 장애로는 이 실습의 현재 버전이 무너지지 않아 재생할 수 없습니다. 달성한 목표는 유지됩니다.',
 };

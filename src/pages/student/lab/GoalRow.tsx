@@ -93,7 +93,9 @@ export function GoalRow({ goal, lab, isShown = true, onUse }: Props) {
         {isUntested && <p className="goal-reason goal-advice">{t.testDecides}</p>}
         <TickNote goal={goal} lab={lab} />
         <Suspense>{goal.puzzle && <PuzzleWin goal={goal} verdict={verdict?.verdict} />}</Suspense>
-        {needsWork && <HintLadder subject={goal.id} lab={lab} isOffered={verdict !== undefined && !goal.hidden} />}
+        {needsWork && (
+          <HintLadder subject={goal.id} title={text} lab={lab} isOffered={verdict !== undefined && !goal.hidden} />
+        )}
       </div>
     </li>
   );

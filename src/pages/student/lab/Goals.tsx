@@ -12,7 +12,6 @@ import { InterruptionNote } from './TickNote';
 
 interface Props {
   readonly lab: LabView;
-  /** Their rows all stay mounted, since a row notices when its puzzle is won. */
   readonly goals: readonly Goal[];
   /** Those that the text in view is about. */
   readonly relevant: readonly Goal[];

@@ -6,11 +6,11 @@ export function focusColumn(): void {
 }
 
 /**
- * Scrolls as little as it takes to show an element of the column, or its beginning if it is too tall.
+ * Scrolls as little as it takes to show an element of the column or of a pane, or its beginning if it is too tall.
  * Unlike `scrollIntoView`, this moves no panel around it.
  */
 export function reveal(element: Element | null): void {
-  const scroller = element?.closest('.lab-scroll, .goals > .goal-list');
+  const scroller = element?.closest('.lab-scroll, .goals > .goal-list, .under-terminals');
   if (!element || !scroller) return;
 
   const frame = scroller.getBoundingClientRect();

@@ -10,10 +10,10 @@ import { useMayHandIn } from '../classroom/classroom';
 import { isUnfinishedByRegrade, useGrade } from '../classroom/grades';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
-import { useAttempts } from '../drills/attempts';
 import { isImported } from '../lab/import-state';
 import { switchMode, useIsChallenge } from '../lab/Mode';
 import { resultMessages } from './messages';
+import { openSuggestedDrill } from './open-suggested-drill';
 import type { Outcome } from './outcome';
 
 const Keepsakes = lazy(() => import('../finale/Keepsakes'));
@@ -24,16 +24,8 @@ interface Props {
   readonly outcome: Outcome;
 }
 
-// A lab's result needs none of the code that opens tasks and drills.
+// A lab's result needs none of the code that opens tasks.
 const openAnotherTask = async () => (await import('../tasks/open-task')).openNewTask({});
-
-async function openSuggestedDrill(): Promise<void> {
-  const [{ openNewDrill }, { suggestionOf }] = await Promise.all([
-    import('../drills/open-drill'),
-    import('../drills/suggestion'),
-  ]);
-  await openNewDrill(suggestionOf(useAttempts.getState().attempts));
-}
 
 /** The end of a result: what else can be done with this work. */
 export function Closing({ lab, outcome }: Props) {

@@ -5,9 +5,9 @@ import { useMessages, useTranslate } from '../../messages';
 import { Sentence } from '../../shared/cause/CauseCard';
 import { usePolicy } from '../../shared/state/policy';
 import { resultMessages } from './messages';
+import { RequirementCauses } from './RequirementCauses';
 import type { Requirement } from './requirements';
 
-const Causes = lazy(() => import('./cause/Causes'));
 const Solution = lazy(() => import('./Solution'));
 
 interface Props {
@@ -40,16 +40,15 @@ export function RequirementList({ lab, requirements, startsAtOnce, countsAsHint 
         </h3>
         {blocksPass && lab.isOver && <p className="goal-reason">{t.blocksPass}</p>}
         {subject && offersCauses ? (
-          <Suspense fallback={reason}>
-            <Causes
-              lab={lab}
-              subject={subject}
-              startsAtOnce={startsAtOnce && subject === first}
-              countsAsHint={countsAsHint}
-            >
-              {reason}
-            </Causes>
-          </Suspense>
+          <RequirementCauses
+            lab={lab}
+            subject={subject}
+            title={requirements.length > 1 ? `${t.states[state]}: ${demand ?? translate(title)}` : t.cause}
+            startsAtOnce={startsAtOnce && subject === first}
+            countsAsHint={countsAsHint}
+          >
+            {reason}
+          </RequirementCauses>
         ) : (
           reason
         )}

@@ -3,7 +3,6 @@ import type { TaskKey } from '../../../drills/tasks/key';
 import { isExamCopy } from '../../../engine/policy/attempt-policy';
 import type { LabView } from '../../../engine/view';
 import { hasScoreCard } from '../../../lab/grading/display';
-import { isResultSubject } from '../../../lab/grading/hint';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { usePolicy } from '../../shared/state/policy';
@@ -17,6 +16,7 @@ import { announceResult, showText, useResultView } from '../lab/result-view';
 import { NextStep } from '../next/NextStep';
 import { Cautions } from './Cautions';
 import { Closing, Status } from './Closing';
+import { DrillAnswerPane } from './drill/DrillAnswerPane';
 import { resultMessages } from './messages';
 import { mainActionOf, occasionOf, outcomeOf } from './outcome';
 import { RequirementList } from './RequirementList';
@@ -24,12 +24,10 @@ import { ResultFooter } from './ResultFooter';
 import { finalRequirements, openRequirements } from './requirements';
 import { TestReport } from './test/TestReport';
 import { TestTiles } from './test/TestTiles';
-import { TileReport } from './test/TileReport';
 import { testedOutcome, useTestedLab } from './tested-lab';
 import { Verdict, VerdictNotes } from './Verdict';
 import './result-parts.css';
 
-const DrillAnswer = lazy(() => import('./drill/DrillAnswer'));
 const ExamNote = lazy(() => import('../lab/ExamNote'));
 const SittingIntro = lazy(() => import('../classroom/sittings/SittingIntro'));
 
@@ -112,8 +110,6 @@ export default function Result({ lab }: { lab: LabView }) {
 
   const result = test?.state === 'done' ? test.result : undefined;
   const tiles = test?.state === 'running' ? test.tiles : (result?.tiles ?? []);
-  const hasCard =
-    result?.passed === false && lab.hints.some(({ goal, cards }) => isResultSubject(goal) && cards?.length);
 
   return (
     <section
@@ -128,13 +124,11 @@ export default function Result({ lab }: { lab: LabView }) {
         </button>
       )}
       <Verdict lab={tested} outcome={shown} />
-      {hasCard && <TestTiles tiles={tiles} isCompact />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       <section className="lab-scroll" tabIndex={0} aria-label={t.details}>
         <Suspense>{lab.isOver && isExamCopy(policy) && <ExamNote lab={lab} />}</Suspense>
         <Suspense>{lab.isOver && delivery === 'server' && <SittingIntro />}</Suspense>
-        {!hasCard && <TestTiles tiles={tiles} />}
-        {result && <TileReport lab={lab} result={result} />}
+        <TestTiles tiles={tiles} offersReplays={!isRunning} />
         {!isRunning && <Status lab={lab} outcome={outcome} />}
         <VerdictNotes lab={tested} outcome={shown} />
         <RequirementList
@@ -142,8 +136,15 @@ export default function Result({ lab }: { lab: LabView }) {
           startsAtOnce={isHelpFree && hasWork && (hasEnded || open.some(({ id }) => id === refusedGoal))}
           requirements={lab.isOver ? finalRequirements(lab, key ?? null) : open}
         />
-        {test && <TestReport {...help} test={test} startsAtOnce={isHelpFree && started?.state === 'done'} />}
-        <Suspense>{isDrillOver && !isRunning && <DrillAnswer hasGivenUp={drill?.outcome === 'gave-up'} />}</Suspense>
+        {test && (
+          <TestReport
+            {...help}
+            test={test}
+            opensAtOnce={started !== null}
+            startsAtOnce={isHelpFree && started?.state === 'done'}
+          />
+        )}
+        {isDrillOver && !isRunning && <DrillAnswerPane hasGivenUp={drill?.outcome === 'gave-up'} />}
         {isClosed && !lab.isDrill && <Cautions isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
         {!isRunning && <Closing lab={lab} outcome={outcome} />}
         {isClosed && action !== 'next' && <NextStep isAfterResult />}

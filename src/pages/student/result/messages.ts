@@ -2,7 +2,11 @@ import type { Catalog } from '../../../text/translated';
 
 const en = {
   result: 'Result',
-  details: 'Findings',
+  details: 'Details of the result',
+  findings: 'Findings',
+  cause: 'Cause',
+  watch: 'Watch the replay',
+  answer: 'Cause and repair',
   back: 'Back to the text',
   undecided: 'Your work so far',
   withoutChange: (points: number, of: number) => `Without that change, this work scores ${points} of ${of}.`,
@@ -25,7 +29,13 @@ const en = {
   needed: 'This repair needed it.',
   completeAsChallenge: 'You have completed this lab as a challenge.',
   testing: 'Testing…',
+  settling: {
+    waiting: 'Your cluster is still changing. The result appears when it has settled.',
+    paused: 'Your cluster can’t settle while the clock is paused.',
+    resume: 'Resume the clock',
+  },
   trials: 'Trials',
+  pressTile: 'Press a tile to watch its replay.',
   stoppedEarlier: 'The test stopped at another failure before it had finished trying this fault.',
   playsPresent: 'After a reload, a tile is played on your machines as they are now, so it can differ from the test.',
   noVerdictYet: 'This trial assumes that the goals are met, so it can’t be passed yet.',
@@ -49,7 +59,7 @@ const en = {
   failedTest: (trial: string) => `Your work didn’t pass the test “${trial}”`,
   cancelExam: 'Cancel the test',
   examEarly: 'Meet all required goals before you run the test.',
-  unscored: 'Trials count once the goals are met.',
+  unscored: 'The tiles earn points once the goals are met.',
   stillGrading: 'The goals are still being checked.',
   complete: 'You have completed this lab.',
   tryChallenge: 'Redo it as a challenge',
@@ -68,7 +78,11 @@ const en = {
 
 const ko: typeof en = {
   result: '결과',
-  details: '확인한 내용',
+  details: '결과의 세부 내용',
+  findings: '확인한 내용',
+  cause: '원인',
+  watch: '과정 다시 보기',
+  answer: '원인과 수리 방법',
   back: '본문으로 돌아가기',
   undecided: '지금까지의 작업',
   withoutChange: (points, of) => `변경을 반영하지 않은 이 작업의 점수는 ${of}점 만점에 ${points}점입니다.`,
@@ -96,7 +110,13 @@ const ko: typeof en = {
   needed: '이 수리에는 필요했습니다.',
   completeAsChallenge: '실습을 도전으로 완료했습니다.',
   testing: '테스트하는 중…',
+  settling: {
+    waiting: '클러스터의 상태가 아직 바뀌고 있습니다. 안정되면 결과가 나옵니다.',
+    paused: '시계가 멈춰 있어 클러스터가 안정되지 않습니다.',
+    resume: '시계 다시 시작',
+  },
   trials: '테스트 항목',
+  pressTile: '타일을 누르면 그 과정을 다시 볼 수 있습니다.',
   stoppedEarlier: '다른 실패로 테스트가 멈춰서 이 장애는 끝까지 시도하지 못했습니다.',
   playsPresent: '페이지를 새로 고친 뒤에는 지금의 머신에서 타일을 재생하므로 테스트 때와 다를 수 있습니다.',
   noVerdictYet: '이 항목은 목표를 달성했다고 가정하므로 아직 통과로 판정할 수 없습니다.',
@@ -107,7 +127,7 @@ const ko: typeof en = {
     unknown: '작성자의 풀이에서는 측정된 서비스 중단이 없습니다.',
   },
   evidence: '자세한 경과',
-  examPassed: '모든 테스트에서 기대한 대로 동작했습니다.',
+  examPassed: '모든 테스트를 견뎠습니다.',
   examOutdated: (passed) =>
     passed
       ? '테스트를 통과한 뒤 클러스터가 바뀌었습니다. 다시 테스트하십시오.'

@@ -71,7 +71,7 @@ describe('tiles of unfinished work', () => {
     const { rerender } = render(<Head lab={labWith(['devices'], false)} />);
 
     rerender(<Head lab={labWith([], true)} />);
-    expect(screen.getByRole('main')).toHaveTextContent(/^Not passed1 \/ 3 pointsTrials count/);
+    expect(screen.getByRole('main')).toHaveTextContent(/^Not passed1 \/ 3 pointsThe tiles earn/);
 
     rerender(<Head lab={labWith(['devices', 'delay'], true)} />);
     expect(screen.getByRole('main')).toHaveTextContent(OUT_OF_DATE);
@@ -82,7 +82,7 @@ describe('tiles of unfinished work', () => {
     expect(screen.getByRole('main')).toHaveTextContent(OUT_OF_DATE);
 
     rerender(<Head lab={labWith(['devices'], false)} />);
-    expect(screen.getByRole('main')).toHaveTextContent(/^Not passed1 \/ 3 pointsTrials count/);
+    expect(screen.getByRole('main')).toHaveTextContent(/^Not passed1 \/ 3 pointsThe tiles earn/);
   });
 
   test('are out of date after an experiment that began before the goals were graded again', () => {

@@ -3,25 +3,35 @@ import { showError } from '../../shared/state/actions';
 import { isWorkIn } from '../next/step';
 import { takeStep } from '../next/take-step';
 import { useStep } from '../next/use-step';
+import { openSuggestedDrill } from '../result/open-suggested-drill';
 import { useRecord } from '../skills/use-record';
 import { shopMessages } from './messages';
 
+interface Props {
+  readonly lab: string;
+  /** Every disaster is survived. */
+  readonly isComplete: boolean;
+}
+
 /** Leads back to the course, once that has taught nothing more for this lab. */
-export default function OnwardButton({ lab }: { lab: string }) {
+export default function OnwardButton({ lab, isComplete }: Props) {
   const t = useMessages(shopMessages);
   const translate = useTranslate();
   const record = useRecord();
-  const target = useStep(record)?.target;
-  if (!target || record.syllabus === undefined || isWorkIn(target, lab)) return null;
+  const step = useStep(record);
+  if (!step || record.syllabus === undefined || isWorkIn(step.target, lab)) return null;
 
-  const label = t.next(translate(target.title));
+  // Whoever has finished the shop without the course has no use for its first lab.
+  const isPastCourse = isComplete && step.reason === 'firstLab';
+  const label = t.next(isPastCourse ? t.drill : translate(step.target.title));
+  const open = () => (isPastCourse ? openSuggestedDrill() : takeStep(step.target, false));
 
   return (
     <button
       type="button"
       className="quiet-button shop-onward"
       title={label}
-      onClick={() => void takeStep(target, false).catch(showError)}
+      onClick={() => void open().catch(showError)}
     >
       {label}
     </button>

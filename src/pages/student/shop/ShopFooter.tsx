@@ -1,5 +1,6 @@
-import { lazy, Suspense } from 'react';
+import { lazy, type ReactNode, Suspense } from 'react';
 import type { LabView } from '../../../engine/view';
+import { survivalOf } from '../../../views/tiles/survival';
 import type { TestTile } from '../../../views/tiles/tile-view';
 import { useMessages, useTranslate } from '../../messages';
 import { useMayHandIn } from '../classroom/classroom';
@@ -13,7 +14,7 @@ import { shopMessages } from './messages';
 const ChapterLink = lazy(() => import('./ChapterLink'));
 const OnwardButton = lazy(() => import('./OnwardButton'));
 
-const VIEWS = ['tiles', 'help', 'text'] as const;
+const VIEWS = ['tiles', 'text'] as const;
 
 export type ShopView = (typeof VIEWS)[number];
 
@@ -23,21 +24,24 @@ interface Props {
   readonly isTesting: boolean;
   readonly view: ShopView;
   readonly onView: (view: ShopView) => void;
+  /** The buttons of the findings and the hints. */
+  readonly children: ReactNode;
 }
 
 /** Under the tiles: where to find help with the open disaster, and the test. */
-export function ShopFooter({ lab, tiles, isTesting, view, onView }: Props) {
+export function ShopFooter({ lab, tiles, isTesting, view, onView, children }: Props) {
   const t = useMessages(shopMessages);
   const { cancelExam: cancel } = useMessages(resultMessages);
   const translate = useTranslate();
   const mayHandIn = useMayHandIn();
 
   const chapter = tiles.find(({ isOpen }) => isOpen)?.chapter;
+  const { met, of } = survivalOf(tiles);
   const hasSurvived = tiles.some(({ state }) => state === 'passed');
 
   return (
     <footer className="lab-footer shop-footer">
-      <Suspense>{hasSurvived && <OnwardButton lab={lab.id} />}</Suspense>
+      <Suspense>{hasSurvived && <OnwardButton lab={lab.id} isComplete={met === of} />}</Suspense>
       <Suspense>{chapter && <ChapterLink id={chapter} />}</Suspense>
       <div className="shop-links">
         {VIEWS.map((each) => (
@@ -51,6 +55,7 @@ export function ShopFooter({ lab, tiles, isTesting, view, onView }: Props) {
             {t.views[each]}
           </button>
         ))}
+        {children}
         {mayHandIn && (
           <button type="button" className="quiet-button" onClick={() => openExtra('hand-in')}>
             {translate(EXTRAS['hand-in'].title)}

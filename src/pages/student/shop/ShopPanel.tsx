@@ -12,8 +12,9 @@ import { PendingWorkNote } from '../lab/PendingWorkNote';
 import { useRecordPractice } from '../lab/steps/practised';
 import { resultMessages } from '../result/messages';
 import { outcomeOf } from '../result/outcome';
+import { Findings } from '../result/test/Findings';
+import { SettlingNote } from '../result/test/SettlingNote';
 import { TestTiles } from '../result/test/TestTiles';
-import { TileReport } from '../result/test/TileReport';
 import { Instructions } from './Instructions';
 import { shopMessages } from './messages';
 import { ShopFooter, type ShopView } from './ShopFooter';
@@ -62,6 +63,7 @@ export default function ShopPanel({ lab, plannedTiles }: Props) {
             {started.message}
           </p>
         )}
+        <SettlingNote />
         {isRefused && view !== 'text' && (
           <>
             <p className="goal-reason">{unscored}</p>
@@ -70,22 +72,23 @@ export default function ShopPanel({ lab, plannedTiles }: Props) {
         )}
         {!isTesting && <PendingWorkNote work={result?.untested} heading="untested" />}
         {view === 'tiles' && <TestTiles tiles={tiles} />}
-        {view === 'help' && result && <TileReport lab={lab} result={result} />}
-        {view === 'help' && open && (
-          <>
-            <h3 className="shop-open">{t.toSurvive(translate(open.name))}</h3>
-            {isOutdated && <p className="goal-reason">{t.testAgain}</p>}
-            <HintLadder key={open.id} subject={open.id} lab={lab} isOffered />
-          </>
-        )}
-        {view === 'help' && (
+        {view === 'tiles' && (
           <div className="result-links">
             <Suspense>{tiles.some(({ state }) => state === 'passed') && <Keepsakes lab={lab} />}</Suspense>
           </div>
         )}
         {view === 'text' && <Instructions lab={lab} />}
       </LabScroll>
-      <ShopFooter lab={lab} tiles={tiles} isTesting={isTesting} view={view} onView={setView} />
+      <ShopFooter lab={lab} tiles={tiles} isTesting={isTesting} view={view} onView={setView}>
+        {result && !isTesting && (
+          <Findings lab={lab} result={result} opensAtOnce={started !== null}>
+            {isOutdated && <p className="goal-reason">{t.testAgain}</p>}
+          </Findings>
+        )}
+        {open && !isTesting && (
+          <HintLadder key={open.id} subject={open.id} title={t.toSurvive(translate(open.name))} lab={lab} isOffered />
+        )}
+      </ShopFooter>
       <Standing lab={lab} />
     </div>
   );

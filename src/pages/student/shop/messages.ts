@@ -11,7 +11,8 @@ const en = {
   testAgain: 'You have changed the shop since the test. Test again to see whether that was enough.',
   read: (chapter: string) => `Read “${chapter}”`,
   next: (step: string) => `Next step: ${step}`,
-  views: { tiles: 'Disasters', help: 'Findings and hints', text: 'Instructions' },
+  drill: 'Repair a broken cluster',
+  views: { tiles: 'Disasters', text: 'Instructions' },
   open: 'Open your shop',
 };
 
@@ -26,7 +27,8 @@ const ko: typeof en = {
   testAgain: '테스트한 뒤에 쇼핑몰을 바꿨습니다. 이것으로 충분한지는 다시 테스트해야 알 수 있습니다.',
   read: (chapter) => `“${chapter}” 읽기`,
   next: (step) => `다음 단계: ${step}`,
-  views: { tiles: '장애', help: '결과와 힌트', text: '안내' },
+  drill: '고장 난 클러스터 수리하기',
+  views: { tiles: '장애', text: '안내' },
   open: '내 쇼핑몰 열기',
 };
 

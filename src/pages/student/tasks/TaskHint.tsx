@@ -3,12 +3,12 @@ import { WORK_HINTS } from '../../../lab/grading/hint';
 import { useMessages } from '../../messages';
 import { Sentence } from '../../shared/cause/CauseCard';
 import { usePolicy } from '../../shared/state/policy';
-import { reveal } from '../lab/scrolling';
+import { Pane } from '../lab/pane/Pane';
 import Causes from '../result/cause/Causes';
 import { taskMessages } from './messages';
-import { useTaskHint } from './task-hint';
+import { TASK_HINT, useTaskHint } from './task-hint';
 
-/** Below a task's text: the card of a mistake in the work, or else the task's fixed hint. */
+/** The card of a mistake in the work, or else the task's fixed hint. */
 export default function TaskHint({ lab }: { lab: LabView }) {
   const { offersCauses } = usePolicy();
   const t = useMessages(taskMessages);
@@ -17,11 +17,10 @@ export default function TaskHint({ lab }: { lab: LabView }) {
 
   const hasMistake = lab.hints.some(({ cards }) => cards?.some(({ lines }) => lines.length > 0));
   return (
-    <section key={requests} ref={reveal} className="task-hint" aria-label={t.hint}>
-      <h2>{t.hint}</h2>
+    <Pane key={requests} id={TASK_HINT} title={t.hint}>
       <div role="status">{!hasMistake && <Sentence text={text} />}</div>
       {hasWork && offersCauses && <Causes lab={lab} subject={WORK_HINTS} startsAtOnce />}
       {!hasMistake && <p className="goal-reason">{t.moreHelp}</p>}
-    </section>
+    </Pane>
   );
 }

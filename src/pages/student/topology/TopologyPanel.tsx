@@ -7,7 +7,7 @@ import { sessionActions, useSession } from '../../shared/state/session';
 import { ListToggle } from '../../shared/ui/ListToggle';
 import { useSize } from '../../shared/ui/use-size';
 import { useIsTimeShown } from '../dock/time-shown';
-import { PlaybackBar } from '../lab/PlaybackBar';
+import { PlaybackBar } from '../finale/PlaybackBar';
 import { usePlan } from '../outline/use-plan';
 import type { TopologyActions } from './actions';
 import type { Cut } from './CutNote';

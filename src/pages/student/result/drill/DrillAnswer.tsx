@@ -3,7 +3,6 @@ import type { Debrief } from '../../../../drills/debrief';
 import { useMessages, useTranslate } from '../../../messages';
 import { showError } from '../../../shared/state/actions';
 import { askDrill } from '../../drills/ask';
-import { reveal } from '../../lab/scrolling';
 import { Cautions } from '../Cautions';
 import { CauseReport } from './CauseReport';
 import { ModelRepair } from './ModelRepair';
@@ -32,7 +31,7 @@ export default function DrillAnswer({ hasGivenUp }: { hasGivenUp: boolean }) {
     );
 
   return (
-    <div className="debrief" ref={reveal}>
+    <div className="debrief">
       {debrief.causes.map((cause) => (
         <CauseReport key={cause.id} cause={cause} />
       ))}

@@ -7,6 +7,8 @@ import { type Session, useSession } from '../../../shared/state/session';
 import { cancelExam } from '../../lab/exam';
 import { labMessages } from '../../lab/messages';
 import { resultMessages } from '../messages';
+import { Findings } from './Findings';
+import { SettlingNote } from './SettlingNote';
 
 const Causes = lazy(() => import('../cause/Causes'));
 const FaultsBesideExam = lazy(async () => ({ default: (await import('../../faults/ActiveFaults')).FaultsBesideExam }));
@@ -14,12 +16,13 @@ const FaultsBesideExam = lazy(async () => ({ default: (await import('../../fault
 interface Props {
   readonly lab: LabView;
   readonly test: NonNullable<Session['exam']>;
+  readonly opensAtOnce: boolean;
   readonly startsAtOnce: boolean;
   readonly countsAsHint: boolean;
 }
 
-/** What follows a test's tiles: its progress, or the cards of its failure. */
-export function TestReport({ lab, test, ...help }: Props) {
+/** What follows a test's tiles: its progress, or the way to its findings. */
+export function TestReport({ lab, test, opensAtOnce, ...help }: Props) {
   const { offersCauses } = usePolicy();
   // During playback the view has the test's own faults.
   const isBroken = useSession(({ view }) => view.playback === null && view.repairs.length > 0);
@@ -40,9 +43,13 @@ export function TestReport({ lab, test, ...help }: Props) {
   return (
     <>
       <Suspense>{!passed && isBroken && <FaultsBesideExam />}</Suspense>
-      <Suspense>
-        {failed.length > 0 && offersCauses && <Causes lab={lab} subject={TEST_HINTS} trial={watched} {...help} />}
-      </Suspense>
+      <div className="result-links">
+        <Findings lab={lab} result={test.result} opensAtOnce={opensAtOnce}>
+          <Suspense>
+            {failed.length > 0 && offersCauses && <Causes lab={lab} subject={TEST_HINTS} trial={watched} {...help} />}
+          </Suspense>
+        </Findings>
+      </div>
     </>
   );
 }
@@ -54,6 +61,7 @@ function Progress({ hasTiles }: { hasTiles: boolean }) {
   return (
     <>
       <progress aria-label={t.testing} />
+      <SettlingNote />
       {!hasTiles && <p>{testExplained}</p>}
       <button type="button" className="button" onClick={cancelExam}>
         {t.cancelExam}

@@ -1,31 +1,31 @@
-import { useRef } from 'react';
 import type { TestTile } from '../../../../views/tiles/tile-view';
 import { useMessages } from '../../../messages';
 import { act } from '../../../shared/state/actions';
 import { useSession } from '../../../shared/state/session';
 import { Tile, TileCaption, TileGrid } from '../../../shared/tiles/Tile';
+import { openPane } from '../../lab/pane/open-pane';
 import { resultMessages } from '../messages';
-import { useChosenTile } from './chosen-tile';
-import { useTileFocus } from './use-tile-focus';
+import { FINDINGS, useChosenTile } from './chosen-tile';
 
 interface Props {
   readonly tiles: readonly TestTile[];
-  /** Only one tile keeps its words, which leaves room for a card. */
+  /** Only one tile keeps its words, which leaves room for a text. */
   readonly isCompact?: boolean;
+  /** Says that a tile plays, until one is pressed. */
+  readonly offersReplays?: boolean;
 }
 
 function choose({ id, played }: TestTile): void {
   useChosenTile.setState({ id });
+  openPane(FINDINGS);
   act.watchTrial(played === undefined ? null : id);
 }
 
 /** The tiles of a running or finished test. Pressing one plays it. */
-export function TestTiles({ tiles, isCompact = false }: Props) {
+export function TestTiles({ tiles, isCompact = false, offersReplays = false }: Props) {
   const t = useMessages(resultMessages);
   const chosen = useChosenTile(({ id }) => id);
   const playing = useSession(({ view }) => view.playback?.trial);
-  const box = useRef<HTMLDivElement>(null);
-  useTileFocus(box, tiles.length > 0);
 
   if (tiles.length === 0) return null;
 
@@ -36,7 +36,7 @@ export function TestTiles({ tiles, isCompact = false }: Props) {
     (isCompact ? tiles.find(({ state }) => state === 'failed') : undefined);
 
   return (
-    <div ref={box} className="test-tiles">
+    <div className="test-tiles">
       <TileGrid label={t.trials} isCompact={isCompact}>
         {tiles.map((tile) => (
           <Tile
@@ -48,6 +48,7 @@ export function TestTiles({ tiles, isCompact = false }: Props) {
         ))}
       </TileGrid>
       {isCompact && selected && <TileCaption tile={selected} />}
+      {offersReplays && !selected && tiles.some(({ played }) => played) && <p className="goal-reason">{t.pressTile}</p>}
     </div>
   );
 }

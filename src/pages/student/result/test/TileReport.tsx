@@ -3,6 +3,7 @@ import type { ExamResult } from '../../../../engine/ports';
 import type { LabView } from '../../../../engine/view';
 import type { TestTile } from '../../../../views/tiles/tile-view';
 import { useMessages } from '../../../messages';
+import { act } from '../../../shared/state/actions';
 import { useSession } from '../../../shared/state/session';
 import { reveal } from '../../lab/scrolling';
 import { resultMessages } from '../messages';
@@ -10,7 +11,7 @@ import { AuthorOutage } from './AuthorOutage';
 import { useChosenTile } from './chosen-tile';
 import { FailedTrial, PassedTrial } from './TrialReport';
 
-/** The first failure that no card explains. The one that plays by itself comes first, and one without a verdict last. */
+/** The first failure that no card explains. One that can be watched comes first, and one without a verdict last. */
 function unexplained(tiles: readonly TestTile[], { hints }: LabView): TestTile | undefined {
   const isExplained = (id: string) => hints.some(({ trials }) => trials?.includes(id));
   const open = tiles.filter(({ failures }) => !failures.every(isExplained));
@@ -24,6 +25,7 @@ export function TileReport({ lab, result }: { lab: LabView; result: ExamResult }
   const t = useMessages(resultMessages);
   const chosen = useChosenTile(({ id }) => id);
   const isStored = useSession(({ exam }) => exam === null);
+  const isPlaying = useSession(({ view }) => Boolean(view.playback));
   const report = useRef<HTMLDivElement>(null);
 
   useEffect(() => {
@@ -39,6 +41,13 @@ export function TileReport({ lab, result }: { lab: LabView; result: ExamResult }
   return (
     <div ref={report} aria-live="polite">
       {tile && <Trials key={tile.id} tile={tile} result={result} />}
+      {tile?.played && chosen === null && !isPlaying && (
+        <div className="result-links">
+          <button type="button" className="quiet-button" onClick={() => act.watchTrial(tile.id)}>
+            {t.watch}
+          </button>
+        </div>
+      )}
       {playsOtherWork && <p className="goal-reason">{t.playsPresent}</p>}
     </div>
   );

@@ -1,14 +1,15 @@
+import { lazy, Suspense } from 'react';
 import type { PlaybackView } from '../../../engine/view';
-import { downtimeAt } from '../../../views/account/account-view';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';
 import { askPlayback } from './ask';
-import { downtimeText } from './downtime-text';
 import { finaleMessages } from './messages';
-import './finale.css';
+import './playback-bar.css';
+
+const DowntimeCounter = lazy(() => import('./DowntimeCounter'));
 
 async function debug(): Promise<void> {
   await askPlayback('debug');
@@ -17,8 +18,14 @@ async function debug(): Promise<void> {
   act.showTerminal((running.find(({ name }) => name === activeMachine) ?? running[0])?.name ?? activeMachine);
 }
 
+/** Above the topology while it shows a copy. It isn't loaded on demand, or a replay's first frames would pass for the real cluster. */
+export function PlaybackBar() {
+  const playback = useSession(({ view }) => view.playback);
+  return playback && <Banner playback={playback} />;
+}
+
 /** Says what the stage is playing, counts the clients' downtime, and leads on from there. */
-export default function PlaybackBanner({ playback }: { playback: PlaybackView }) {
+function Banner({ playback }: { playback: PlaybackView }) {
   const t = useMessages(finaleMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
@@ -27,18 +34,16 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
   const isFailed = result?.verdict === 'failed';
   const time = durationText(elapsed, language);
   const isFrozen = isFailed && over && !isDebugging;
-  // The lab's panel says which test failed and why, and the headline what is wrong.
   const heading = title && translate(title);
   return (
     <div className="playback-bar" data-failed={isFrozen}>
-      <p title={isFrozen ? heading : undefined}>
-        <b aria-live="polite" className={isFrozen ? 'spoken' : undefined}>
-          {trial === '' ? t.lecture : isFrozen ? t.failedTest(heading ?? '') : heading}
-        </b>{' '}
+      <p>
+        {trial !== '' && !isDebugging && <span className="replay-mark">{t.replay}</span>}{' '}
+        <b aria-live="polite">{trial === '' ? t.lecture : heading}</b>{' '}
         <small>{trial !== '' && (isDebugging ? t.debugging : isFrozen ? t.failedCopy : t.playback(time, over))}</small>
         {playback.lacksLogs && <small> {t.unlogged}</small>}
       </p>
-      {trial !== '' && !isFrozen && <DowntimeCounter />}
+      <Suspense>{trial !== '' && !isFrozen && <DowntimeCounter />}</Suspense>
       {isFrozen && (
         <button type="button" className="button primary" onClick={() => debug().catch(showError)}>
           {t.debug}
@@ -53,19 +58,5 @@ export default function PlaybackBanner({ playback }: { playback: PlaybackView })
         {t.endPlayback}
       </button>
     </div>
-  );
-}
-
-function DowntimeCounter() {
-  const t = useMessages(finaleMessages);
-  const language = useSettings((settings) => settings.language);
-  const account = useSession(({ view }) => view.account);
-  const now = useSession(({ view }) => view.clock.now);
-  const downtime = account && downtimeAt(account, now);
-  if (!downtime) return null;
-  return (
-    <span className="downtime-counter" role="timer" data-down={downtime.isDown}>
-      <strong>{downtimeText(downtime.ms, language)}</strong> <small>{downtime.isDown ? t.downNow : t.downtime}</small>
-    </span>
   );
 }
