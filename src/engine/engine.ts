@@ -380,7 +380,7 @@ export class Engine implements EngineContext {
       case 'terminal.input':
         // No key reaches a terminal while `lab hint` waits for its search.
         if (notice.data.includes('\x03')) this.explainer?.cancel(true);
-        void this.act(() => this.#input(notice.terminal, notice.data));
+        void this.act(() => this.#input(notice.terminal, notice.data, notice.stroke));
         break;
       case 'terminal.resize':
         void this.act(() => this.terminals.resize(notice.terminal, notice.columns, notice.rows));
@@ -548,14 +548,14 @@ export class Engine implements EngineContext {
     if (!this.outputGate.isHolding) this.wake();
   }
 
-  #input(terminal: number, data: string): void {
+  #input(terminal: number, data: string, stroke?: number): void {
     if (this.sittingAccess.isLocked) return;
     this.#hasInput ||= /[\r\n]/.test(data);
     // Terminals belong to the present, so typing returns to it.
     if (this.timeline.shown || this.labSession.playback) this.show(null);
     // These keys may arrive before the clock is next watched.
     this.examClock.logWithheld();
-    if (this.terminals.startsCommand(terminal, data)) {
+    if (this.terminals.beginsStep(terminal, data, stroke)) {
       const { simulation, persistence, timeline, labSession } = this;
       checkpointOnChange(simulation.runtime, persistence.checkpoints, timeline.log.moment, (change) => {
         labSession.noteChange(change);

@@ -323,7 +323,8 @@ export interface StartAnswer {
 
 /** Messages from the page that need no answer. */
 export type PageNotice =
-  | { readonly kind: 'terminal.input'; readonly terminal: number; readonly data: string }
+  /** Keys that were typed on several terminals at once have the same `stroke`, and are undone together. */
+  | { readonly kind: 'terminal.input'; readonly terminal: number; readonly data: string; readonly stroke?: number }
   | { readonly kind: 'terminal.resize'; readonly terminal: number; readonly columns: number; readonly rows: number }
   /** Flow control: this many characters have been painted. */
   | { readonly kind: 'terminal.ack'; readonly terminal: number; readonly characters: number }

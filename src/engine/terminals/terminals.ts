@@ -18,6 +18,7 @@ const INTERRUPT = '\x03';
 export class Terminals {
   readonly #open = new Map<number, OpenTerminal>();
   readonly #emit: (notice: TerminalNotice) => void;
+  #lastStroke: number | undefined;
 
   constructor(emit: (notice: TerminalNotice) => void) {
     this.#emit = emit;
@@ -66,6 +67,13 @@ export class Terminals {
   /** Whether this input runs a command: Enter at a prompt. */
   startsCommand(terminal: number, data: string): boolean {
     return this.portOf(terminal)?.state === 'prompt' && /[\r\n]/.test(data);
+  }
+
+  /** Whether this input begins an undo step. Of the commands that one stroke starts on several terminals, the first does. */
+  beginsStep(terminal: number, data: string, stroke?: number): boolean {
+    if (!this.startsCommand(terminal, data) || (stroke !== undefined && stroke === this.#lastStroke)) return false;
+    this.#lastStroke = stroke;
+    return true;
   }
 
   input(terminal: number, data: string): void {
