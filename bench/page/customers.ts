@@ -18,9 +18,12 @@ async function openCluster(browser: Browser, url: string, hasCustomers: boolean)
   await page.keyboard.press('Enter');
   await page.locator('.site-workspace').click();
 
-  const start = page.getByRole('button', { name: 'Start customers' });
-  await start.waitFor();
-  if (hasCustomers) await start.click();
+  await page.locator('.topology-head.tone-good').waitFor();
+  if (hasCustomers) {
+    await page.locator('.top-bar .palette-button').click();
+    await page.getByRole('dialog').getByRole('combobox').fill('Start customers');
+    await page.getByRole('option', { name: 'Start customers' }).first().click();
+  }
   await page.waitForTimeout(WARM_UP_MS);
 
   const disk = page.getByRole('region', { name: 'Orders' }).locator('[data-order]').first();

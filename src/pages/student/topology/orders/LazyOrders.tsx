@@ -11,10 +11,10 @@ interface LazyOrdersProps extends Pick<OrdersProps, 'level' | 'selected' | 'sele
   readonly actions: TopologyActions;
 }
 
-/** Downloads what goes with orders only for a world that has some, or could take some. */
+/** Downloads what goes with orders only for a world that has some. Elsewhere the search starts the customers. */
 export function LazyOrders({ view, actions, ...drawn }: LazyOrdersProps) {
   const { orders, canStartCustomers, clock } = view;
-  if (!orders && !(canStartCustomers && actions.setCustomers)) return null;
+  if (!orders) return null;
   return (
     <Suspense>
       <Orders

@@ -50,7 +50,11 @@ export default memo(function Orders({ orders, canStartCustomers, setCustomers, e
   return (
     <section className={styles.orders} data-level={level} aria-label={level ? t.customers : t.title}>
       <div className={styles.head}>
-        {!isBrief && <p>{orders ? <b title={orders.place}>{t.place(orders.place)}</b> : t.invitation}</p>}
+        {orders && !isBrief && (
+          <p>
+            <b title={orders.place}>{t.place(orders.place)}</b>
+          </p>
+        )}
         {hasSwitch && (
           <button type="button" className="quiet-button" onClick={() => setCustomers(!isRunning)}>
             {isRunning ? <PauseIcon /> : <PlayIcon />}
