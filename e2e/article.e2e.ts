@@ -134,7 +134,7 @@ test('a sandbox with work is replaced only on request, even one that a lab has p
   await expect(article.pane).toContainText('Your sandbox has work in it');
   await article.closeTerminal();
   await page.goto('./#cluster=trio');
-  await expect(page.locator('.lab-title')).not.toContainText('first cluster');
+  await expect(page.locator('.lab-title', { hasText: 'first cluster' })).toHaveCount(0);
   await expectOwnWork();
 
   await page.goto('./#course=quorum');

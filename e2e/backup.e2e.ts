@@ -102,6 +102,6 @@ test.describe('with Safari’s user agent', () => {
     await expect(page.locator('.page-banner')).toContainText('after 7 days without a visit');
     await openFile(page, 'test/released/0.1.0/worlds/3-cluster.json.gz');
     await expect(page.locator('.page-banner').first()).toContainText('would not count');
-    await expect(page.locator('.lab-title')).not.toContainText('Your first cluster');
+    await expect(page.locator('.lab-title', { hasText: 'Your first cluster' })).toHaveCount(0);
   });
 });

@@ -67,7 +67,7 @@ test('a lab comes as a dropped folder, a dropped zip, or from beside the page', 
   await page.locator('.lab-title').click();
   await expect(page.getByRole('menu').getByText(/Name a machine/)).toHaveCount(1);
   await page.getByText('Remove this lab from the list').click();
-  await expect(page.locator('.lab-title')).not.toContainText('Name a machine');
+  await expect(page.locator('.lab-title', { hasText: 'Name a machine' })).toHaveCount(0);
 });
 
 test('a lab runs no script and asks no server', async ({ page }) => {

@@ -19,7 +19,7 @@ export function layoutProblems(parts: Parts): string[] {
   const rows = terminal?.querySelector('.xterm-rows')?.children.length ?? 0;
   if (columns < 80 || rows < 24) found.push(`the terminal has ${rows} rows of ${columns} columns`);
 
-  const place = shown('[role=tab] .terminal-tab')?.closest('.flexlayout__tabset');
+  const place = shown('[role=tab] .terminal-tab')?.closest('.terminal-area');
   for (const selector of [parts.lab, parts.stage]) {
     const panel = shown(selector);
     if (areaOf(panel) >= areaOf(place)) found.push(`${selector} is larger than the terminal with its tabs`);

@@ -17,7 +17,8 @@ test('the first lab opens with few controls, and those for time come with the fi
         .filter((each) => each.checkVisibility({ visibilityProperty: true }))
         .map((each) => each.ariaLabel ?? each.textContent),
     );
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(27);
+  // Three of them are beside the terminals' tabs: the plus, Type on several and Maximize.
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(30);
 
   await student.focusTerminal('node1');
   await student.type(
@@ -66,7 +67,7 @@ test('a layout that the user has arranged survives a reload and a fault, until i
   expect(await width()).toBeGreaterThan(fitted + 90);
 
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Reset this layout' }).click();
+  await page.getByRole('menuitem', { name: 'Reset the layout' }).click();
   await expect.poll(width).toBe(fitted);
 });
 

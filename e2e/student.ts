@@ -27,8 +27,6 @@ export class Student {
       fontSize: 14,
       screenReader: false,
       hasDetails,
-      preset: 'student',
-      layouts: {},
     };
     await this.page.addInitScript((state) => {
       if (localStorage.getItem('quorate.settings') === null)
@@ -36,8 +34,20 @@ export class Student {
     }, settings);
   }
 
-  screen(machine: string): Promise<string> {
-    return this.page.evaluate((name) => window.quorate?.screen(name) ?? '', machine);
+  screen(machine: string, number = 1): Promise<string> {
+    return this.page.evaluate((name) => window.quorate?.screen(...name) ?? '', [machine, number] as const);
+  }
+
+  /** The width in characters of the first terminal in sight. */
+  columns(): Promise<number> {
+    return this.page
+      .locator('.terminal-panel:visible')
+      .first()
+      .evaluate((panel) => {
+        // The field that takes the keys is one cell large.
+        const cell = panel.querySelector<HTMLElement>('.xterm-helper-textarea')?.style.width ?? '';
+        return Math.round((panel.querySelector('.xterm-screen')?.clientWidth ?? 0) / Number.parseFloat(cell));
+      });
   }
 
   /** Waits until the machine's terminal ends with a prompt. */

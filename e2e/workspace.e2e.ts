@@ -240,11 +240,13 @@ test('a layout and the panel links of an earlier release still open', async ({ p
     JSON.stringify({ state, version: 1 }),
   );
   await new Student(page).open('en');
-  await expect(panelTabs(page)).toHaveText(['Lab', 'Faults', 'Topology']);
+  await expect(panelTabs(page)).toHaveText(['Lab', 'Hand in', 'Faults']);
   await page.goto('./#lab=first-cluster');
-  await expect(panelTabs(page)).toHaveText(['Lab', 'Topology']);
+  await expect(panelTabs(page)).toHaveCount(0);
   await expect(page.locator('.lab-title')).toBeVisible();
-  const widths = await page.locator('.flexlayout__tabset').evaluateAll((sets) => sets.map((set) => set.clientWidth));
+  const widths = await page
+    .locator('.flexlayout__tabset:not(.terminal-area *)')
+    .evaluateAll((sets) => sets.map((set) => set.clientWidth));
   expect(Math.max(...widths) - Math.min(...widths), 'the columns are equal, as they were stored').toBeLessThan(3);
 
   const links = {
@@ -259,6 +261,8 @@ test('a layout and the panel links of an earlier release still open', async ({ p
   for (const [link, panel] of Object.entries(links)) {
     await page.goto(`./#${link}`);
     await expect(page.locator(panel).first(), link).toBeVisible();
-    await expect(page.getByRole('tab', { name: 'Lab', exact: true })).toBeInViewport({ ratio: 1 });
+    await expect(
+      page.getByRole('tab', { name: 'Lab', exact: true }).or(page.locator('.lab-title:visible')).first(),
+    ).toBeInViewport({ ratio: 1 });
   }
 });

@@ -15,11 +15,9 @@ const SUFFIXES = { en: '', ko: '.ko' };
 const STEP_MS_MAX = 60_000;
 
 async function shoot(browser: Browser, baseURL: string | undefined, film: Film, locale: string): Promise<Frame[]> {
-  const { open, preset, viewport } = film;
+  const { open, viewport } = film;
   const page = await browser.newPage({ baseURL, viewport, locale, colorScheme: 'dark', serviceWorkers: 'block' });
   page.setDefaultTimeout(STEP_MS_MAX);
-  const settings = JSON.stringify({ state: { preset }, version: 1 });
-  await page.addInitScript((text) => localStorage.setItem('quorate.settings', text), settings);
   await page.goto(`./#${open}`);
 
   const frames = await film.shoot(page);

@@ -185,18 +185,8 @@ export const en = {
   timeline: {
     title: 'Timeline',
   },
-  layout: {
-    menu: 'Layout',
-    student: 'Standard',
-    stage: 'Wide topology',
-    reading: 'Wide text',
-    'two-terminals': 'Two terminals',
-    'picture-first': 'Large topology',
-    timeline: 'Timeline',
-    reset: 'Reset this layout',
-    panelTabs: 'Tabs for moving panels',
-  },
   dock: {
+    reset: 'Reset the layout',
     maximize: 'Maximize panel',
     restore: 'Restore panel',
     hiddenTabs: 'Hidden tabs',

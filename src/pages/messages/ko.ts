@@ -185,18 +185,8 @@ export const ko: Messages = {
   timeline: {
     title: '타임라인',
   },
-  layout: {
-    menu: '화면 배치',
-    student: '기본',
-    stage: '구성도 넓게',
-    reading: '본문 넓게',
-    'two-terminals': '터미널 2개',
-    'picture-first': '구성도 크게',
-    timeline: '타임라인',
-    reset: '화면 배치 초기화',
-    panelTabs: '패널 이동용 탭 표시',
-  },
   dock: {
+    reset: '화면 배치 초기화',
     maximize: '패널 최대화',
     restore: '이전 크기로 복원',
     hiddenTabs: '숨겨진 탭',

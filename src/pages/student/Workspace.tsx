@@ -2,14 +2,13 @@ import { lazy, Suspense, useState } from 'react';
 import { useMessages } from '../messages';
 import { useConfirmation } from '../shared/state/confirmation';
 import { useSession } from '../shared/state/session';
-import { useSettings } from '../shared/state/settings';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { useNarrow } from '../shared/ui/use-narrow';
 import { BackupNotices } from './backup/BackupNotices';
 import { Notices } from './bar/Notices';
 import { TopBar } from './bar/TopBar';
 import { Dock } from './dock/Dock';
-import { isInSight } from './dock/presets';
+import { useIsInSight } from './dock/layout';
 import { TOPOLOGY } from './dock/tabs';
 import type { ShortcutHandlers } from './palette/shortcuts';
 
@@ -21,7 +20,7 @@ const ResetDialog = lazy(async () => ({ default: (await import('./bar/ResetDialo
 export function Workspace(handlers: ShortcutHandlers) {
   const t = useMessages();
   const isNarrow = useNarrow();
-  const isPictureHidden = useSettings(() => !isNarrow && !isInSight(TOPOLOGY));
+  const isPictureHidden = !useIsInSight(TOPOLOGY) && !isNarrow;
   const isResetPending = useConfirmation(({ pending }) => pending === 'reset');
   const isSwitching = useSession(({ preparing, start }) => preparing && start !== null);
   // Coming from another page, the user has not been looking at the previous world, and must not take it for the new one.

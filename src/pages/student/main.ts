@@ -23,7 +23,7 @@ import { render } from './root';
 declare global {
   interface Window {
     /** For tests and for instructors' scripts. */
-    quorate?: { screen(machine: string): string };
+    quorate?: { screen(machine: string, number?: number): string };
   }
 }
 

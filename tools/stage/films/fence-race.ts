@@ -7,14 +7,18 @@ const LAST_FRAME_MS = 2500;
 const FRAME_MS = 100;
 /** The slider's end may lie this far beyond the present. */
 const ROUNDING_MS = 1000;
+/** The window while the topology fills it. */
+const FULL_STAGE = { width: 980, height: 520 };
 
 /** The link between two nodes is cut, and each tries to fence the other. Only the topology is shown. */
-export const fenceRace: Film = { open: 'cluster=pair', preset: 'stage', viewport: { width: 1366, height: 768 }, shoot };
+export const fenceRace: Film = { open: 'cluster=pair', viewport: { width: 1366, height: 768 }, shoot };
 
 async function shoot(page: Page): Promise<Frame[]> {
   await page.locator('.topology-head.tone-good').waitFor();
   // Otherwise the time controls would appear during the film, and resize its frame.
   await new Student(page).showTime();
+  await page.keyboard.press('Alt+m');
+  await page.setViewportSize(FULL_STAGE);
   const panel = page.locator('.topology-panel');
   const pause = page.getByRole('button', { name: /^(Pause|일시 ?정지)/ }).first();
   await pause.click();

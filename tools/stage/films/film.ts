@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import UPNG from 'upng-js';
-import type { Preset } from '../../../src/pages/shared/state/settings';
 
 export interface Frame {
   readonly png: Buffer;
@@ -11,7 +10,6 @@ export interface Frame {
 export interface Film {
   /** What follows `#` in the page's address. */
   readonly open: string;
-  readonly preset?: Preset;
   readonly viewport: { readonly width: number; readonly height: number };
   readonly shoot: (page: Page) => Promise<Frame[]>;
 }

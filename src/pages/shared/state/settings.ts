@@ -3,7 +3,6 @@ import { persist } from 'zustand/middleware';
 import type { Language } from '../../../text/translated';
 
 export type Theme = 'system' | 'light' | 'dark';
-export type Preset = 'student' | 'stage' | 'reading' | 'two-terminals' | 'picture-first' | 'timeline';
 
 export interface Settings {
   language: Language;
@@ -16,15 +15,8 @@ export interface Settings {
   typingHelp?: boolean;
   /** Whether the topology shows everything, instead of what the lesson is about. */
   hasDetails?: boolean;
-  preset: Preset;
-  /** Whether the user has rearranged the preset `student`. Settings from before 1.0 don't say. */
-  isArranged?: boolean;
-  /** Whether every panel has a tab, by which it can be moved and maximized. */
-  hasPanelTabs?: boolean;
-  /** Stored before 1.0: whether the preset `student` was last shown as `stage`. */
-  isAboutFaults?: boolean;
-  /** The dock as it was left in each preset. */
-  layouts: Partial<Record<Preset, unknown>>;
+  /** The open panels and the dragged dividers: see student/dock/stored-layout.ts. */
+  layout?: unknown;
   set(change: Partial<Omit<Settings, 'set'>>): void;
 }
 
@@ -42,8 +34,6 @@ export const useSettings = create<Settings>()(
       theme: 'system',
       fontSize: 14,
       screenReader: false,
-      preset: 'student',
-      layouts: {},
       set: (change) => set(change),
     }),
     {

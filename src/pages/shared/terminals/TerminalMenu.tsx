@@ -4,13 +4,14 @@ import { useTransfer } from '../transfer/state';
 import { chooseUploads } from '../transfer/upload';
 import { PopupMenu } from '../ui/PopupMenu';
 import { clipboardText, copyText } from './clipboard';
-import { terminalOf } from './pool';
+import type { MachineTerminal } from './machine-terminal';
 
 /** The terminal's context menu. */
-export function TerminalMenu(props: { machine: string; at: { x: number; y: number }; close: () => void }) {
+export function TerminalMenu(props: { terminal: MachineTerminal; at: { x: number; y: number }; close: () => void }) {
   const t = useMessages().terminal;
   const files = useMessages(transferMessages);
-  const terminal = terminalOf(props.machine);
+  const { terminal } = props;
+  const { machine } = terminal.name;
   const close = () => {
     props.close();
     terminal.focus();
@@ -33,10 +34,10 @@ export function TerminalMenu(props: { machine: string; at: { x: number; y: numbe
         { label: t.pasteHere, run: () => void paste() },
         { label: t.selectAll, run: () => terminal.xterm.selectAll() },
         { label: t.clear, run: () => terminal.xterm.clear() },
-        { label: files.upload, run: () => chooseUploads(props.machine) },
+        { label: files.upload, run: () => chooseUploads(machine) },
         {
           label: files.download,
-          run: () => useTransfer.setState({ shown: { kind: 'download', machine: props.machine } }),
+          run: () => useTransfer.setState({ shown: { kind: 'download', machine } }),
         },
       ]}
     />

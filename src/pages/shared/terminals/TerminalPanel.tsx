@@ -15,6 +15,7 @@ import { act } from '../state/actions';
 import { useLocked } from '../state/locks';
 import { useSession } from '../state/session';
 import { useTransfer } from '../transfer/state';
+import { useUsedNumber } from './last-used';
 import { keyboardMessages } from './messages';
 import { terminalOf } from './pool';
 import { WaitingLines } from './WaitingLines';
@@ -28,6 +29,8 @@ const touchScreen = matchMedia('(pointer: coarse)');
 
 interface Props {
   readonly machine: string;
+  /** Which of the machine's terminals. */
+  readonly number?: number;
   readonly visible: boolean;
   /** Called when a command fails. */
   readonly onOutcome?: (outcome: Failure | Success) => void;
@@ -37,7 +40,9 @@ interface Props {
   readonly wayOut?: string;
 }
 
-export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: Props) {
+export function TerminalPanel({ machine, number = 1, visible, onOutcome, notices, wayOut }: Props) {
+  const terminal = terminalOf(machine, number);
+  const isUsed = useUsedNumber(machine) === number;
   const areFaultsLocked = useLocked('faults');
   const t = useMessages();
   const keyboardHints = useMessages(keyboardMessages);
@@ -49,28 +54,27 @@ export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: 
   const [offer, setOffer] = useState<Correction | KeyboardHint | null>(null);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);
   const [showsWayOut, setShowsWayOut] = useState(false);
-  const isTransferring = useTransfer(({ shown }) => shown?.machine === machine);
+  const isTransferring = useTransfer(({ shown }) => shown?.machine === machine) && isUsed;
 
   useEffect(() => {
     const element = panel.current;
     if (!element) return;
-    const terminal = terminalOf(machine);
     terminal.confirmPaste = setPasting;
     terminal.offer = (offered) => (offered && 'status' in offered ? onOutcome?.(offered) : setOffer(offered));
     terminal.attach(element);
     const observer = new ResizeObserver(() => terminal.fit());
     observer.observe(element);
     return () => observer.disconnect();
-  }, [machine, onOutcome]);
+  }, [terminal, onOutcome]);
 
   useEffect(() => {
-    terminalOf(machine).xterm.textarea?.setAttribute('aria-description', description);
-  }, [machine, description]);
+    terminal.xterm.textarea?.setAttribute('aria-description', description);
+  }, [terminal, description]);
 
   useEffect(() => {
-    terminalOf(machine).setVisible(visible);
-    return () => terminalOf(machine).setVisible(false);
-  }, [machine, visible]);
+    terminal.setVisible(visible);
+    return () => terminal.setVisible(false);
+  }, [terminal, visible]);
 
   const openMenu = (event: MouseEvent) => {
     event.preventDefault();
@@ -90,13 +94,19 @@ export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: 
   };
   const finishPaste = (text: string | null) => {
     setPasting(null);
-    if (text !== null) terminalOf(machine).xterm.paste(text);
-    terminalOf(machine).focus();
+    if (text !== null) terminal.xterm.paste(text);
+    terminal.focus();
   };
 
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the menu repeats what keys do
-    <div className="terminal-panel" data-machine={machine} onContextMenu={openMenu} onKeyDownCapture={openMenuByKey}>
+    <div
+      className="terminal-panel"
+      data-machine={machine}
+      data-number={number}
+      onContextMenu={openMenu}
+      onKeyDownCapture={openMenuByKey}
+    >
       <div className="terminal-slot" ref={panel} onKeyUpCapture={offerWayOut} />
       {/* A screen reader has it as the terminal's description. */}
       <div className="terminal-way-out" aria-hidden="true" hidden={!showsWayOut}>
@@ -114,7 +124,7 @@ export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: 
           )}
         </div>
       )}
-      <WaitingLines typist={terminalOf(machine).typist} onDone={() => terminalOf(machine).focus()} />
+      <WaitingLines typist={terminal.typist} onDone={() => terminal.focus()} />
       {offer?.why === 'keyboard' && (
         <p className="terminal-keyboard-hint" role="status">
           {keyboardHints[offer.at]}
@@ -123,15 +133,15 @@ export function TerminalPanel({ machine, visible, onOutcome, notices, wayOut }: 
       {offer !== null && offer.why !== 'keyboard' && (
         <div className="terminal-offer" role="status">
           <span>{t.terminal[offer.why]}</span>
-          <button type="button" className="button" onClick={() => terminalOf(machine).type(offer.line)}>
+          <button type="button" className="button" onClick={() => terminal.type(offer.line)}>
             <code>{offer.line}</code>
           </button>
         </div>
       )}
       <Suspense>
         {notices?.(offer !== null)}
-        {visible && touchScreen.matches && <TouchKeys terminal={terminalOf(machine)} />}
-        {menu && <TerminalMenu machine={machine} at={menu} close={() => setMenu(null)} />}
+        {visible && touchScreen.matches && <TouchKeys terminal={terminal} />}
+        {menu && <TerminalMenu terminal={terminal} at={menu} close={() => setMenu(null)} />}
         {pasting !== null && <PasteDialog text={pasting} onClose={finishPaste} />}
         {isTransferring && <TransferView />}
       </Suspense>

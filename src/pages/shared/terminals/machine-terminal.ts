@@ -3,6 +3,7 @@ import { Unicode11Addon } from '@xterm/addon-unicode11';
 import { Terminal } from '@xterm/xterm';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
+import { showError } from '../state/actions';
 import { FIRST_TERMINAL } from '../state/engine';
 import { afterFirstScreen, endFirstScreen, useIsPastFirstScreen } from '../state/first-screen';
 import { sessionActions, useSession } from '../state/session';
@@ -11,6 +12,7 @@ import { installCursorBlink, mayBlink } from './blink';
 import { copyText } from './clipboard';
 import { hasKeptKeys, keepKey, keepKeysForCommand, takeKeptKeys } from './kept-keys';
 import { mayTakeKeptKeys } from './key-recipient';
+import { markUsed } from './last-used';
 import { renderEarly } from './render-early';
 import { ShellConnection } from './shell-connection';
 import { StickyControl } from './sticky-control';
@@ -24,6 +26,9 @@ const SCROLLBACK_LINES = 2_000;
 const SIZE_MARGIN = 0.02;
 /** Creating a WebGL context is slow, so it is postponed until well after the first prompt. */
 const WEBGL_AFTER_MS = 3_000;
+
+/** Counts the inputs that went to several terminals. */
+let lastStroke = 0;
 
 export interface TypingOptions {
   /** The text doesn't wait for a running command to end. A lecturer's remote control sends its Enter right behind. */
@@ -43,6 +48,7 @@ export class MachineTerminal {
   readonly #fit = new FitAddon();
   readonly #shell: ShellConnection;
   #opened = false;
+  #isClosed = false;
   #focusWanted = false;
   /** Keys that were pressed after text that waits for a new shell, and must not overtake it. */
   #keysAfterText = '';
@@ -59,6 +65,8 @@ export class MachineTerminal {
   #awaitingOutput = false;
   /** Set by the panel: shows a corrected command line, for example for one typed in Hangul mode. Null hides it. */
   offer: (offer: Offer | null) => void = () => {};
+  /** The terminals that share the user's keys, this one among them. Null while each has its own. */
+  group: readonly MachineTerminal[] | null = null;
 
   constructor(id: number, name: TerminalName) {
     this.id = id;
@@ -102,6 +110,7 @@ export class MachineTerminal {
   /** Moves the terminal into `panel` and resizes it to fit. */
   attach(panel: HTMLElement): void {
     const focused = this.element.contains(document.activeElement);
+    this.#isClosed = false;
     if (this.element.parentElement !== panel) panel.append(this.element);
     if (!this.#opened) {
       this.xterm.open(this.element);
@@ -151,7 +160,7 @@ export class MachineTerminal {
 
   /** Opens a shell if the machine is running and none is open. The first terminal doesn't wait for its panel. */
   connect(): void {
-    if (!this.#opened && this.id !== FIRST_TERMINAL.id) return;
+    if (this.#isClosed || (!this.#opened && this.id !== FIRST_TERMINAL.id)) return;
     this.#shell.connect();
     if (this.element.contains(document.activeElement)) this.#takeKeptKeys();
     this.#typePendingText();
@@ -159,6 +168,24 @@ export class MachineTerminal {
 
   saveScreen(): void {
     this.#shell.screen.save();
+  }
+
+  /** Hangs up the shell and wipes the screen. The next panel that shows this terminal gets a new shell. */
+  close(): void {
+    this.#isClosed = true;
+    this.hasUserInput = false;
+    this.cancelTyping();
+    this.#shell.hangUp().catch(showError);
+  }
+
+  /** Opens another shell if the user has left the last one. */
+  reopen(): void {
+    this.#shell.reopen();
+  }
+
+  /** Whether a program, or a shell on another machine, would get what is typed. */
+  get isBusy(): boolean {
+    return this.#shell.isReady && !this.typist.isAtOwnPrompt;
   }
 
   /** Wipes the screen without saving it, if it is that of `lab`. */
@@ -237,17 +264,24 @@ export class MachineTerminal {
   }
 
   #handleInput(typed: string): void {
-    this.offer(null);
     const data = this.control.apply(typed);
     if (useSession.getState().entering) keepKey(data);
     else this.#send(data);
   }
 
   #send(data: string): void {
+    // A command that is typed for the user is meant for the machine that it names.
+    const group = this.typist.isTyping ? null : this.group;
+    const stroke = group ? ++lastStroke : undefined;
+    for (const terminal of group ?? [this]) terminal.#sendHere(data, stroke);
+  }
+
+  #sendHere(data: string, stroke?: number): void {
+    this.offer(null);
     this.hasUserInput = true;
     this.#awaitingOutput = data === '\r';
     if (this.typist.isWaiting && this.#shell.isRunning && !this.#canPaste) this.#keysAfterText += data;
-    else if (!this.#canPaste || this.typist.passes(data)) this.#shell.send(data);
+    else if (!this.#canPaste || this.typist.passes(data)) this.#shell.send(data, stroke);
   }
 
   #takeKeptKeys(): void {
@@ -279,6 +313,7 @@ export class MachineTerminal {
   }
 
   #handleFocus(): void {
+    markUsed(this.name);
     if (useSession.getState().activeMachine !== this.name.machine) sessionActions.activateMachine(this.name.machine);
     this.#takeKeptKeys();
   }

@@ -4,6 +4,7 @@ import { provideTerminals } from '../state/actions';
 import { FIRST_TERMINAL } from '../state/engine';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
+import { usedNumber } from './last-used';
 import { MachineTerminal } from './machine-terminal';
 import { screens } from './screens';
 import { terminalKey } from './terminal-name';
@@ -15,15 +16,17 @@ const FONT_TIMEOUT_MS = 100;
 
 const terminals = new Map<string, MachineTerminal>();
 let lastId: number = FIRST_TERMINAL.id;
+let fontSizeOverride: number | null = null;
 let areScreensStale = false;
 
-/** Returns a terminal of a machine, creating it on first use. */
-export function terminalOf(machine: string, number = 1): MachineTerminal {
+/** Returns a terminal of a machine, by default the one that was used last. It is created on first use. */
+export function terminalOf(machine: string, number = usedNumber(machine)): MachineTerminal {
   const key = terminalKey({ machine, number });
   let terminal = terminals.get(key);
   if (!terminal) {
     const id = key === FIRST_TERMINAL.machine ? FIRST_TERMINAL.id : ++lastId;
     terminal = new MachineTerminal(id, { machine, number });
+    if (fontSizeOverride !== null) terminal.setFontSize(fontSizeOverride);
     terminals.set(key, terminal);
   }
   return terminal;
@@ -31,13 +34,20 @@ export function terminalOf(machine: string, number = 1): MachineTerminal {
 
 provideTerminals(terminalOf);
 
-export const existingTerminal = (machine: string): MachineTerminal | undefined => terminals.get(machine);
+export const existingTerminal = (machine: string, number = usedNumber(machine)): MachineTerminal | undefined =>
+  terminals.get(terminalKey({ machine, number }));
+
+/** Gives all terminals this font size instead of the setting's. Null returns to the setting. */
+export function overrideFontSize(size: number | null): void {
+  fontSizeOverride = size;
+  for (const terminal of terminals.values()) terminal.setFontSize(size ?? useSettings.getState().fontSize);
+}
 
 /**
  * Returns a terminal's text including scrollback. Tests and scripts need this because the WebGL canvas has no DOM text.
  */
-export function screenText(machine: string): string {
-  const buffer = terminals.get(machine)?.xterm.buffer.active;
+export function screenText(machine: string, number = 1): string {
+  const buffer = existingTerminal(machine, number)?.xterm.buffer.active;
   return buffer ? bufferText(buffer) : '';
 }
 
@@ -69,7 +79,7 @@ export function syncTerminals(): void {
     for (const terminal of terminals.values()) terminal.connect();
   });
   // Create the first terminal now, so that it receives its shell's output while the page is still rendering.
-  terminalOf(FIRST_TERMINAL.machine);
+  terminalOf(FIRST_TERMINAL.machine, 1);
   // The browser loads a Hangul face only when one of its characters is first drawn.
   document.fonts.addEventListener('loadingdone', ({ fontfaces }) => {
     if (fontfaces.some(({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+AC/i.test(unicodeRange)))
@@ -103,11 +113,10 @@ function prepareScreens({ labId, machines }: PublicView, left: PublicView): void
   areScreensStale = false;
 }
 
-/** Focuses the first terminal on screen. */
+/** Focuses the terminal that was used last if it is on screen, and otherwise the first one that is. */
 export function focusVisibleTerminal(): void {
-  const panels = [...document.querySelectorAll<HTMLElement>('.terminal-panel')];
-  const machine = panels.find((panel) => panel.offsetParent !== null)?.dataset.machine;
-  if (machine !== undefined) terminalOf(machine).focus();
+  const used = existingTerminal(useSession.getState().activeMachine);
+  [used, ...terminals.values()].find((terminal) => terminal?.element.offsetParent)?.focus();
 }
 
 function remeasure(): void {

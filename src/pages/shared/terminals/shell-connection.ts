@@ -54,6 +54,8 @@ export class ShellConnection {
   #held: EngineNotice[] = [];
   /** Whether the last shell ended because its world was replaced. */
   #isReplaced = false;
+  /** Output that was on its way when the terminal was closed is dropped. */
+  #isHungUp = false;
   #promptTimeout: ReturnType<typeof setTimeout> | undefined;
 
   constructor(id: number, name: TerminalName, xterm: Terminal, events: ShellEvents) {
@@ -66,7 +68,7 @@ export class ShellConnection {
       if (this.#state === 'starting' || this.#state === 'ready') this.#sendSize();
     });
     engine().listen((notice) => {
-      if (!('terminal' in notice) || notice.terminal !== id) return;
+      if (!('terminal' in notice) || notice.terminal !== id || this.#isHungUp) return;
       if (useSession.getState().entering) this.#held.push(notice);
       else this.#receive(notice);
     });
@@ -94,6 +96,18 @@ export class ShellConnection {
     else this.#typedAhead = [];
   }
 
+  /** Ends the shell, with whatever runs in it, and wipes the screen. */
+  async hangUp(): Promise<void> {
+    clearTimeout(this.#promptTimeout);
+    this.#state = 'none';
+    this.#isHungUp = true;
+    this.#typedAhead = [];
+    this.#held = [];
+    this.#events.reader(null);
+    this.discardScreen(() => true);
+    await engine().ask('terminal.close', { terminal: this.#id });
+  }
+
   /** Opens another shell after the user has left one. */
   reopen(): void {
     if (this.#state !== 'ended') return;
@@ -101,8 +115,9 @@ export class ShellConnection {
     this.connect();
   }
 
-  send(data: string): void {
-    if (this.#state === 'ready') engine().tell({ kind: 'terminal.input', terminal: this.#id, data });
+  /** `stroke` is the same for all terminals that get these keys at once. */
+  send(data: string, stroke?: number): void {
+    if (this.#state === 'ready') engine().tell({ kind: 'terminal.input', terminal: this.#id, data, stroke });
     else if (this.#state === 'ended' && data === '\r') this.reopen();
     else if (this.#state !== 'ended' && this.isRunning) this.#typedAhead.push(data);
   }
@@ -125,6 +140,7 @@ export class ShellConnection {
 
   async #open(): Promise<void> {
     this.#state = 'opening';
+    this.#isHungUp = false;
     const isOpen = this.#id === FIRST_TERMINAL.id && (await takeFirstTerminal());
     const { columns, rows } = isOpen ? FIRST_TERMINAL : { columns: this.#xterm.cols, rows: this.#xterm.rows };
     try {
@@ -135,6 +151,7 @@ export class ShellConnection {
       this.#typedAhead = [];
       return;
     }
+    if (this.#isHungUp) return;
     this.#state = 'starting';
     if (this.#xterm.cols !== columns || this.#xterm.rows !== rows) this.#sendSize();
     this.#promptTimeout = setTimeout(() => this.#becomeReady(), PROMPT_TIMEOUT_MS);

@@ -28,6 +28,8 @@ export class Typist {
   #untouched = '';
   /** The user has begun a line, which the next Enter ends. */
   #hasTypedAhead = false;
+  /** True for the input that it makes itself. */
+  isTyping = false;
 
   constructor(xterm: Terminal, isReady: () => boolean = () => true) {
     this.#xterm = xterm;
@@ -36,6 +38,10 @@ export class Typist {
 
   get isWaiting(): boolean {
     return this.state.getState().text !== null;
+  }
+
+  get isAtOwnPrompt(): boolean {
+    return this.#isAtPrompt && this.#reader === 'shell';
   }
 
   /** A line editor turns on bracketed paste, without which several lines would run without Enter. */
@@ -59,8 +65,10 @@ export class Typist {
     if (text === null) return;
 
     this.cancel();
+    this.isTyping = true;
     if (this.#untouched !== '') this.#xterm.input(BACKSPACE.repeat([...this.#untouched].length));
     this.#xterm.paste(text);
+    this.isTyping = false;
     this.#untouched = text;
   }
 
@@ -76,10 +84,12 @@ export class Typist {
     // A single line doesn't run without Enter, so it can also answer a plain question, such as fdisk's.
     const mayBeTyped = this.#isAtPrompt || (this.#isReady() && !text.includes('\n'));
     this.state.setState({ isOtherPrompt: this.#reader === 'program' && mayBeTyped });
-    if (!this.#isAtPrompt || this.#reader !== 'shell') return;
+    if (!this.isAtOwnPrompt) return;
 
     this.typeNow();
+    this.isTyping = true;
     if (isEntered) this.#xterm.input(ENTER);
+    this.isTyping = false;
   }
 
   setReader(reader: TerminalReader): void {

@@ -13,7 +13,7 @@ import { exportWorld, importWorld } from '../backup/world-files';
 import { useClassroom, useMayHandIn } from '../classroom/classroom';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { closeTimeline, openExtra, openTimeline } from '../dock/panels';
-import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
+import { isRearranged, resetLayout } from '../dock/reset-layout';
 import { useIsTimelineOpen, useIsTimeShown } from '../dock/time-shown';
 import { navigate, PAGES, PLACES } from '../pages';
 
@@ -34,14 +34,9 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
   const [isAboutOpen, setAboutOpen] = useState(false);
   const panel = (name: ExtraName) => ({ label: translate(EXTRAS[name].title), run: () => openExtra(name) });
   const items = (): MenuItem[] => {
-    const { fontSize, screenReader, preset, hasPanelTabs = false, set } = useSettings.getState();
+    const { fontSize, screenReader, set } = useSettings.getState();
     const hasTimeline = useIsTimelineOpen.getState();
     const isDark = document.documentElement.dataset.theme === 'dark';
-    const layouts = [
-      ...PRESETS.map((name) => ({ label: t.layout[name], checked: name === preset, run: () => choosePreset(name) })),
-      { label: t.layout.panelTabs, checked: hasPanelTabs, run: () => set({ hasPanelTabs: !hasPanelTabs }) },
-      { label: t.layout.reset, run: resetLayout },
-    ];
     const places = PLACES.map((name) => ({ label: translate(PAGES[name].title), run: () => navigate(`#${name}`) }));
     return [
       ...(hasPlaces ? places : []),
@@ -52,7 +47,6 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
       { label: t.undo.reset, run: confirmReset },
       { label: t.settings.export, run: () => void exportWorld() },
       { label: t.settings.import, run: importWorld },
-      ...underHeading(t.layout.menu, isNarrow ? [] : layouts),
       ...underHeading(t.settings.display, [
         { label: t.settings.darkTheme, checked: isDark, run: () => set({ theme: isDark ? 'light' : 'dark' }) },
         {
@@ -67,6 +61,7 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
         },
         { label: t.settings.screenReader, checked: screenReader, run: () => set({ screenReader: !screenReader }) },
         { label: t.settings.fullScreen, note: 'F11', run: () => void document.documentElement.requestFullscreen() },
+        ...(!isNarrow && isRearranged() ? [{ label: t.dock.reset, run: resetLayout }] : []),
       ]),
       ...underHeading(t.app.help, [
         { label: t.keys.title, note: '?', run: openKeys },

@@ -1,6 +1,7 @@
 import type { IBuffer } from '@xterm/xterm';
 import { useEffect, useState } from 'react';
 import { useSession } from '../../shared/state/session';
+import { useUsedNumber } from '../../shared/terminals/last-used';
 import { terminalOf } from '../../shared/terminals/pool';
 import { keyName, withoutSecrets } from './key-cast';
 
@@ -11,11 +12,12 @@ const BRACKETED_PASTE = 2004;
 /** Shows the audience the current or last command line and the last special key. */
 export function KeyCast() {
   const machine = useSession((session) => session.activeMachine);
+  const number = useUsedNumber(machine);
   const [line, setLine] = useState('');
   const [key, setKey] = useState<{ name: string; times: number } | null>(null);
 
   useEffect(() => {
-    const { xterm } = terminalOf(machine);
+    const { xterm } = terminalOf(machine, number);
     const show = (rowsUp: number) => {
       const isPrompt = xterm.modes.bracketedPasteMode && xterm.buffer.active.type === 'normal';
       const typed = isPrompt ? lineAbove(xterm.buffer.active, rowsUp).replace(/^.*?[#$>]( |$)/, '') : '';
@@ -31,7 +33,7 @@ export function KeyCast() {
       typing.dispose();
       leaving.dispose();
     };
-  }, [machine]);
+  }, [machine, number]);
 
   useEffect(() => {
     const pressed = (event: KeyboardEvent) => {

@@ -3,10 +3,11 @@ import { createPortal } from 'react-dom';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
-import { terminalOf } from '../../shared/terminals/pool';
+import { overrideFontSize, terminalOf } from '../../shared/terminals/pool';
+import { presentedFontSize } from '../dock/screen';
 import { KeyCast } from './KeyCast';
 import { classroomMessages } from './messages';
-import { LARGER, usePresenting } from './presenting';
+import { usePresenting } from './presenting';
 import { useRemote } from './remote';
 import { ChapterSlide } from './slides/ChapterSlide';
 import { useDeck } from './slides/use-deck';
@@ -61,15 +62,18 @@ export default function Presenter() {
   );
 }
 
+/** The stored font size does not change. */
 function useLargeType(): void {
   const size = useSettings((settings) => settings.fontSize);
-  const machines = useSession((session) => Object.keys(session.view.machines).join(' '));
   useEffect(() => {
-    const setType = (size: number, large: boolean) => {
-      document.body.classList.toggle('presenting', large);
-      for (const machine of machines.match(/\S+/g) ?? []) terminalOf(machine).setFontSize(size);
+    const resize = () => overrideFontSize(presentedFontSize(size, innerWidth));
+    resize();
+    addEventListener('resize', resize);
+    document.body.classList.add('presenting');
+    return () => {
+      removeEventListener('resize', resize);
+      document.body.classList.remove('presenting');
+      overrideFontSize(null);
     };
-    setType(size + LARGER, true);
-    return () => setType(size, false);
-  }, [size, machines]);
+  }, [size]);
 }

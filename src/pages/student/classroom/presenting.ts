@@ -2,9 +2,6 @@ import { create } from 'zustand';
 
 export const usePresenting = create<boolean>()(() => false);
 
-/** Pixels added to the lecturer's font size. The stored setting does not change. */
-export const LARGER = 6;
-
 /** A chapter is being presented, so the workspace needs no column for its text. */
 export const useHasSlides = create<boolean>()(() => false);
 

@@ -1,12 +1,15 @@
 import { type CSSProperties, useEffect, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { onShowTerminal, onShowTopology } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { useSize } from '../../shared/ui/use-size';
 import { DangerBanner } from '../bar/DangerBanner';
+import { usePresenting } from '../classroom/presenting';
 import { EXTRAS, type ExtraName, extraNamed } from './extras';
 import { GoalStrip } from './GoalStrip';
+import { hasText } from './has-text';
 import { NarrowTerminals } from './NarrowTerminals';
 import { isOpen, useRequestedPanel } from './panels';
 import { type SideKind, SidePanel } from './SidePanel';
@@ -17,7 +20,6 @@ import { UnderTerminalsPlace } from './UnderTerminals';
 import '../../shared/ui/small-tabs.css';
 import './narrow.css';
 
-const FIXED = ['lab', 'terminal', TOPOLOGY];
 /** In CSS pixels: a tablet held upright, which has room for the panel and the stage below a whole terminal. */
 const STAGE_WIDTH_MIN = 600;
 const STAGE_HEIGHT_MIN = 860;
@@ -34,15 +36,17 @@ export function NarrowLayout() {
   const [shown, setShown] = useState([asked?.name ?? 'lab']);
   const [show] = useState(() => (name: string) => setShown((all) => [name, ...all.filter((each) => each !== name)]));
   const fontSize = useSettings((settings) => settings.fontSize);
+  const isPresenting = usePresenting();
+  const isTextShown = useSession(({ view }) => hasText(view, isPresenting));
   const isTimeShown = useIsTimeShown();
   const [page, { width, height }] = useSize<HTMLDivElement>();
   // A text that says "click the line" needs the line in sight.
   const hasStage = width >= STAGE_WIDTH_MIN && height >= STAGE_HEIGHT_MIN;
   const isSingle = width < SPLIT_WIDTH_MIN || height < SPLIT_HEIGHT_MIN;
   const extras = (Object.keys(EXTRAS) as ExtraName[]).filter((name) => shown.includes(name) && isOpen(name));
-  const names = [...extras, ...FIXED, ...(isTimeShown ? [TIMELINE] : [])];
+  const names = [...extras, ...(isTextShown ? ['lab'] : []), 'terminal', TOPOLOGY, ...(isTimeShown ? [TIMELINE] : [])];
   const choices = hasStage ? names.filter((name) => name !== TOPOLOGY && name !== 'terminal') : names;
-  const front = shown.find((name) => choices.includes(name)) ?? 'lab';
+  const front = shown.find((name) => choices.includes(name)) ?? (isTextShown ? 'lab' : 'terminal');
   const isStage = (name: string) => hasStage && name === TOPOLOGY;
 
   useEffect(() => {
@@ -72,7 +76,7 @@ export function NarrowLayout() {
     >
       <NarrowTerminals>{front === 'terminal' && <GoalStrip />}</NarrowTerminals>
       {names
-        .filter((name) => name !== 'terminal' && (shown.includes(name) || isStage(name)))
+        .filter((name) => name !== 'terminal' && (shown.includes(name) || name === front || isStage(name)))
         .map((name) => (
           <div key={name} className="small-panel" data-panel={name} inert={name !== front && !isStage(name)}>
             <PanelBoundary>

@@ -1,14 +1,13 @@
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { useSettings } from '../../shared/state/settings';
 import { Icon } from '../../shared/ui/icons';
 import { useNarrow } from '../../shared/ui/use-narrow';
 import { Scrubber } from '../timeline/Scrubber';
 import { useStageLevel } from '../topology/stage-level';
 import { TopologyPanel } from '../topology/TopologyPanel';
 import { isStageFull, toggleFullStage } from './full-stage';
-import { closeTimeline, mayCloseTimeline, openTimeline } from './panels';
-import { isInSight } from './presets';
+import { useChoices, useIsInSight } from './layout';
+import { closeTimeline, openTimeline } from './panels';
 import { TIMELINE } from './tabs';
 import { useIsTimeShown } from './time-shown';
 
@@ -17,14 +16,13 @@ export function StagePanel() {
   const isPlaying = useSession(({ view }) => view.playback !== null);
   // The narrow layout has a tab for the timeline.
   const isNarrow = useNarrow();
-  const hasTimeline = useSettings(() => !isNarrow && isInSight(TIMELINE));
-  const hasToggle = useSettings(() => !isNarrow && (!isInSight(TIMELINE) || mayCloseTimeline()));
+  const hasTimeline = useIsInSight(TIMELINE) && !isNarrow;
 
   return (
     <div className="scrubbed-stage">
       <TopologyPanel buttons={<FullStageToggle />} />
       {(isTimeShown || isPlaying) && (
-        <Scrubber isTimelineInSight={hasTimeline}>{hasToggle && <TimelineToggle isOpen={hasTimeline} />}</Scrubber>
+        <Scrubber isTimelineInSight={hasTimeline}>{!isNarrow && <TimelineToggle isOpen={hasTimeline} />}</Scrubber>
       )}
     </div>
   );
@@ -50,8 +48,7 @@ function TimelineToggle({ isOpen }: { isOpen: boolean }) {
 
 function FullStageToggle() {
   const label = useMessages().keys.fullStage;
-  // Every change of the dock is saved in the settings.
-  const isFull = useSettings(isStageFull);
+  const isFull = useChoices(isStageFull);
   const level = useStageLevel();
   if (level === 'overview' && !isFull) return null;
 

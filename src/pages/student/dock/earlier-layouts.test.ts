@@ -1,62 +1,69 @@
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { carriedOver } from './earlier-layouts';
+import { convertLayout } from './earlier-layouts';
+import { THREE_COLUMNS } from './student-layout';
+import { nameOf, paneModel, panesOf } from './terminals/pane-model';
 
-const set = (weight: number, ...components: string[]) => ({
-  type: 'tabset',
-  weight,
-  children: components.map((component) => ({ type: 'tab', component })),
-});
+const panel = (id: string, component = id) => ({ type: 'tab', id, component });
+const terminal = (machine: string) => ({ ...panel(`terminal:${machine}`, 'terminal'), config: { machine } });
+const set = (weight: number, ...children: object[]) => ({ type: 'tabset', weight, children });
 const row = (weight: number, ...children: object[]) => ({ type: 'row', weight, children });
 const stored = (...columns: object[]) => ({ layout: row(100, ...columns) });
 
-/** The defaults as 0.13 stored them at 1366×768. */
-const TERMINAL = (100 * 594) / 1366;
-const student = ({
-  lab = set((100 - TERMINAL) * 0.49, 'lab'),
-  middle = set(TERMINAL, 'terminal', 'terminal') as object,
-}) => stored(lab, middle, row((100 - TERMINAL) * 0.51, set(68, 'picture'), set(32, 'timeline')));
-const stage = (picture: number) =>
-  stored(
-    set(28, 'lab'),
-    row(72, set(picture, 'picture'), row(100 - picture, set(60.4, 'terminal'), set(39.6, 'timeline'))),
-  );
+const columns = (text: number, middle: object, picture: number) =>
+  stored(set(text, panel('lab')), middle, set(picture, panel('picture')));
 
-const DEFAULT = { preset: 'student', isArranged: false, hasPanelTabs: false };
+const machinesByPane = ({ panes }: ReturnType<typeof convertLayout>) =>
+  panesOf(paneModel(panes)).map((pane) => pane.getTabNodes().map((tab) => nameOf(tab).machine));
 
-test('whoever never arranged anything gets the default, whatever was open', () => {
-  const withFaults = student({ middle: row(TERMINAL, set(48, 'terminal'), set(52, 'extra')) });
-  const earliest = stored(
-    set(28, 'lab', 'extra'),
-    set(42, 'terminal'),
-    row(30, set(68, 'picture'), set(32, 'timeline')),
-  );
-  for (const layout of [undefined, student({}), withFaults, earliest])
-    expect(carriedOver({ preset: 'student', layouts: { student: layout, stage: stage(60) } })).toEqual(DEFAULT);
+test.each(globSync('test/released/*/worlds/*.localstorage.json'))(
+  'the untouched layout of %s is the default',
+  (file) => {
+    const settings = JSON.parse(JSON.parse(readFileSync(file, 'utf8'))['quorate.settings'] ?? '{}').state;
+    const converted = convertLayout({ layouts: {}, ...settings });
+
+    expect(converted.choices.sizes).toEqual({});
+    expect(machinesByPane(converted)).toHaveLength(1);
+  },
+);
+
+test('dragged dividers and split terminals stay', () => {
+  const split = row(40, set(70, terminal('host'), terminal('node1')), set(30, terminal('node2')));
+  for (const isArranged of [true, undefined]) {
+    const converted = convertLayout({ preset: 'student', isArranged, layouts: { student: columns(35, split, 25) } });
+
+    expect(converted.choices.sizes).toEqual({ [THREE_COLUMNS]: [35, 40, 25] });
+    expect(machinesByPane(converted)).toEqual([['host', 'node1'], ['node2']]);
+    expect(panesOf(paneModel(converted.panes)).map((pane) => pane.getWeight())).toEqual([70, 30]);
+  }
 });
 
-test('dragged splitters and split terminals stay', () => {
-  const split = student({ middle: row(TERMINAL, set(50, 'terminal'), set(50, 'terminal')) });
-  for (const layout of [student({ lab: set(35, 'lab') }), split])
-    expect(carriedOver({ preset: 'student', layouts: { student: layout } })).toEqual({
-      preset: 'student',
-      isArranged: true,
-      hasPanelTabs: true,
-    });
+test('the preset with two terminals keeps them side by side', () => {
+  const layout = stored(
+    set(26, panel('lab'), panel('picture')),
+    set(37, terminal('node1')),
+    set(37, terminal('node4')),
+  );
+  const converted = convertLayout({ preset: 'two-terminals', layouts: { 'two-terminals': layout, student: stored() } });
+
+  expect(machinesByPane(converted)).toEqual([['node1'], ['node4']]);
+  expect(converted.choices.sizes).toEqual({});
 });
 
-test('of two arranged layouts, the one that was shown last is chosen', () => {
-  const layouts = { student: student({ lab: set(35, 'lab') }), stage: stage(45) };
-  expect(carriedOver({ preset: 'student', layouts, isAboutFaults: true })).toMatchObject({
-    preset: 'stage',
-    isArranged: true,
+test('the open panels stay, but not those that no longer exist', () => {
+  const beside = { ...set(30, panel('lab'), panel('debrief', 'extra'), panel('support', 'extra')), selected: 2 };
+  const layout = stored(beside, set(40, terminal('node1'), panel('browser', 'extra')));
+
+  expect(convertLayout({ layouts: { student: layout } }).choices).toMatchObject({
+    extras: ['support', 'browser'],
+    front: ['support'],
   });
-  expect(carriedOver({ preset: 'student', layouts, isAboutFaults: false }).preset).toBe('student');
 });
 
-test('another preset stays chosen', () => {
-  expect(carriedOver({ preset: 'timeline', layouts: { stage: stage(45) } }).preset).toBe('timeline');
-});
-
-test('damaged layouts are ignored', () => {
-  expect(carriedOver({ preset: 'student', layouts: { student: null, stage: { layout: 7 } } })).toEqual(DEFAULT);
+test.each([
+  null,
+  { layout: 7 },
+  { layout: { children: [null, { type: 'tabset', children: [{ component: 'terminal' }] }] } },
+])('the damaged layout %j is ignored', (student) => {
+  expect(convertLayout({ layouts: { student } })).toEqual({ choices: { extras: [], front: [], sizes: {} } });
 });

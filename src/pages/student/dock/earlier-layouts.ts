@@ -1,59 +1,49 @@
-import type { Settings } from '../../shared/state/settings';
+import type { IJsonRowNode } from 'flexlayout-react';
+import { extraNamed } from './extras';
+import { type Choices, THREE_COLUMNS } from './student-layout';
+import { childrenOf, panesIn, placesIn, type StoredPart } from './terminals/stored-panes';
 
 /*
- * Up to 0.13, the student preset switched between the layouts `student`, `stage` and `reading` by itself, and stored each
- * whether or not the user had arranged it. The last two are presets of their own now.
+ * Up to 1.4.0, the settings held a whole flexlayout model for each of several presets, in which any panel could be anywhere.
+ * What remains of the one that was shown: the open panels, the widths of the three columns, and the terminals' splits.
  */
 
-interface Part {
-  readonly type?: string;
-  readonly weight?: number;
-  readonly component?: string;
-  readonly children?: readonly Part[];
+interface EarlierSettings {
+  readonly preset?: unknown;
+  readonly layouts: object;
+  /** Whether the user had rearranged the preset `student`. Settings from before 1.0 don't say. */
+  readonly isArranged?: unknown;
+  /** Before 1.0: whether that preset was last shown as `stage`. */
+  readonly isAboutFaults?: unknown;
 }
 
-type Stored = Pick<Settings, 'preset' | 'layouts' | 'isAboutFaults'>;
+const firstPanelOf = (column: StoredPart) => placesIn(column).flatMap(childrenOf)[0]?.component;
 
-/** The panels of each tab set in reading order, such as `lab|terminal|picture,timeline`. Optional panels come and go. */
-function placesOf({ type, children = [] }: Part): string {
-  if (type !== 'tabset') return children.map(placesOf).filter(Boolean).join('|');
-  return [...new Set(children.map(({ component }) => component))].filter((kind) => kind !== 'extra').join();
+/** Before 1.0, the text and the picture had one of these ratios until a divider was dragged. */
+const DEFAULT_RATIOS = [49 / 51, 28 / 30];
+
+function draggedSizes(root: StoredPart, isArranged: unknown): Choices['sizes'] {
+  const columns = childrenOf(root);
+  if (columns.map(firstPanelOf).join() !== 'lab,terminal,picture') return {};
+
+  const weights = columns.map(({ weight = 100 }) => weight);
+  const [text = 0, , picture = 0] = weights;
+  const isDragged = isArranged ?? DEFAULT_RATIOS.every((ratio) => Math.abs(text / picture - ratio) > 1e-6);
+  return isDragged ? { [THREE_COLUMNS]: weights } : {};
 }
 
-/** Whether two parts still have the ratio of these weights. Dragging a splitter changes it. */
-const isShared = (a: Part | undefined, b: Part | undefined, [x, y]: readonly [number, number]) =>
-  Math.abs((a?.weight ?? 0) / (b?.weight ?? 1) - x / y) < 1e-6;
+export function convertLayout(settings: EarlierSettings): { choices: Choices; panes?: IJsonRowNode } {
+  const { preset = 'student', layouts, isArranged, isAboutFaults } = settings;
+  const shown = preset === 'student' && isAboutFaults && isArranged === undefined ? 'stage' : preset;
+  const root: StoredPart = new Map(Object.entries(layouts)).get(String(shown))?.layout ?? {};
 
-const IS_DEFAULT = {
-  student(root: Part) {
-    const [lab, , side] = root.children ?? [];
-    return (
-      placesOf(root) === 'lab|terminal|picture|timeline' &&
-      (isShared(lab, side, [49, 51]) || isShared(lab, side, [28, 30])) &&
-      isShared(side?.children?.[0], side?.children?.[1], [68, 32])
-    );
-  },
-  stage(root: Part) {
-    const [lab, side] = root.children ?? [];
-    return (
-      ['lab|picture|terminal|timeline', 'lab|picture,timeline|terminal'].includes(placesOf(root)) &&
-      isShared(lab, side, [28, 72]) &&
-      isShared(side?.children?.[0], side?.children?.[1], [60, 40])
-    );
-  },
-};
-
-/** The settings with which whoever arranged the workspace finds it as they left it, and anyone else gets today's default. */
-export function carriedOver({ preset, layouts, isAboutFaults }: Stored) {
-  const wasArranged = (name: keyof typeof IS_DEFAULT) => {
-    const root = (layouts[name] as { layout?: Part } | null | undefined)?.layout;
-    return Array.isArray(root?.children) && !IS_DEFAULT[name](root);
+  const places = placesIn(root);
+  const isKnown = (id: string | undefined): id is string => extraNamed(id ?? '') !== undefined;
+  const idsOf = (tabs: readonly (StoredPart | undefined)[]) => tabs.map((tab) => tab?.id).filter(isKnown);
+  const choices = {
+    extras: idsOf(places.flatMap(childrenOf)),
+    front: idsOf(places.map((place) => childrenOf(place)[place.selected ?? 0])),
+    sizes: draggedSizes(root, isArranged),
   };
-  const isArranged = wasArranged('student');
-  const keepsStage = preset === 'student' && wasArranged('stage') && (isAboutFaults === true || !isArranged);
-  return {
-    preset: keepsStage ? 'stage' : preset,
-    isArranged,
-    hasPanelTabs: preset !== 'student' || keepsStage || isArranged,
-  } satisfies Partial<Settings>;
+  return { choices, panes: panesIn(root) };
 }

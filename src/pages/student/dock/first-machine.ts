@@ -4,10 +4,9 @@ import { onActivityEnd } from '../../shared/state/activity';
 import { FIRST_TERMINAL } from '../../shared/state/engine';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
-import { selectTab } from './extra-tabs';
+import { isBrowserInFront } from './layout';
 import { machineNames } from './machine-order';
-import { isBrowserInFront, useDock } from './presets';
-import { terminalTabId } from './tabs';
+import { revealMachine } from './terminals/actions';
 
 /** The lab's own choice, unless that machine is down, as it may be in a drill. */
 export function firstMachineOf({ lab, machines }: PublicView): string | undefined {
@@ -37,7 +36,7 @@ export function startOnFirstMachine(): void {
     if (movesFocus && focused instanceof HTMLElement) focused.blur();
     sessionActions.activateMachine(machine);
     if (isBrowserInFront()) return;
-    selectTab(useDock.getState().model, terminalTabId(machine));
+    revealMachine(machine);
     if (movesFocus) terminalOf(machine).focus();
   });
 }

@@ -1,14 +1,11 @@
-import { Actions } from 'flexlayout-react';
 import { create } from 'zustand';
 import { onShowLab } from '../../shared/state/actions';
 import { onActivityEnd } from '../../shared/state/activity';
-import { useSettings } from '../../shared/state/settings';
 import { usePage } from '../pages';
-import { addExtra, extrasOf, frontOf, isBelowTerminals, pinLab, selectTab, shareRoom } from './extra-tabs';
 import { type ExtraName, extraNamed } from './extras';
-import { FAULTS_SHARE, type FaultsView, useFaultsView } from './faults-view';
-import { isInSight, useDock } from './presets';
-import { TIMELINE } from './tabs';
+import { type FaultsView, useFaultsView } from './faults-view';
+import { showPanel, useChoices } from './layout';
+import { LAB, TIMELINE } from './tabs';
 import { showTime, showTimeline, useIsTimelineOpen } from './time-shown';
 
 /** Opens and closes the optional panels. */
@@ -19,32 +16,32 @@ export const useRequestedPanel = create<{ asked: { name: string } | null }>()(()
 /** The panel that takes the focus as soon as it is shown. */
 export const usePanelToFocus = create<{ name: string | null }>()(() => ({ name: null }));
 
-// Any change of the model may replace it.
-const dock = () => useDock.getState().model;
+export const isOpen = (name: ExtraName): boolean => useChoices.getState().extras.includes(name);
 
-export const isOpen = (name: ExtraName): boolean => dock().getNodeById(name) !== undefined;
+export const useIsOpen = (name: ExtraName): boolean => useChoices(({ extras }) => extras.includes(name));
+
+const isBesideLab = (name: string) => extraNamed(name)?.place === LAB;
 
 function bringToFront(name: string): void {
   useRequestedPanel.setState({ asked: { name } });
-  selectTab(dock(), name);
+  showPanel(name);
 }
 
 /** Brings an optional panel to the front and gives it the focus, adding its tab if necessary. */
 export function openExtra(name: ExtraName): void {
   if (extraNamed(name)?.isActivity) closeExtras((other) => other !== name);
-  addExtra(dock(), name, true);
+  // The lab's place has at most one other tab, so that the lab's own stays in sight.
+  else if (isBesideLab(name)) closeExtras((other) => other !== name && isBesideLab(other));
+  if (!isOpen(name)) useChoices.setState(({ extras }) => ({ extras: [...extras, name] }));
   bringToFront(name);
-  pinLab(dock());
   usePanelToFocus.setState({ name });
 }
 
 export function openFaults(view: FaultsView): void {
-  const isNew = !isOpen('faults') || view !== useFaultsView.getState().view;
   useFaultsView.setState({ view });
   // A fault may have to come at the right moment.
   if (view === 'inject') showTime();
   openExtra('faults');
-  if (isNew) shareRoom(dock(), 'faults', FAULTS_SHARE[view]);
 }
 
 export function openTimeline(): void {
@@ -52,51 +49,49 @@ export function openTimeline(): void {
   bringToFront(TIMELINE);
 }
 
-const besideTimeline = () =>
-  dock()
-    .getNodeById(TIMELINE)
-    ?.getParent()
-    ?.getChildren()
-    .find((tab) => tab.getId() !== TIMELINE);
-
-/** A layout that the user has chosen or arranged keeps a pane that it has for the timeline. */
-export function mayCloseTimeline(): boolean {
-  const isPassing = useSettings.getState().preset === 'student' && isBelowTerminals(dock(), TIMELINE);
-  return isPassing || besideTimeline() !== undefined;
-}
-
 export function closeTimeline(): void {
   useIsTimelineOpen.setState(false);
-
-  const neighbour = besideTimeline();
-  if (neighbour && isInSight(TIMELINE)) selectTab(dock(), neighbour.getId());
+  forget([TIMELINE]);
 }
 
-function closeExtras(isOver: (name: string) => boolean): void {
-  for (const name of extrasOf(dock()).filter(isOver)) {
-    dock().doAction(Actions.deleteTab(name));
-    // Otherwise a reload would open it again.
-    if (usePage.getState().page === null && new RegExp(`^#${name}(=[^&]*)?$`).test(location.hash))
-      history.replaceState(null, '', location.pathname + location.search);
-  }
+function forget(names: readonly string[]): void {
+  const stays = (name: string | null) => !names.includes(name ?? '');
+  useChoices.setState(({ extras, front, maximized }) => ({
+    extras: extras.filter(stays),
+    front: front.filter(stays),
+    maximized: stays(maximized) ? maximized : null,
+  }));
+}
+
+export function closeExtras(isOver: (name: string) => boolean): void {
+  const names = useChoices.getState().extras.filter(isOver);
+  if (names.length === 0) return;
+
+  forget(names);
+  // Otherwise a reload would open it again.
+  if (usePage.getState().page === null && new RegExp(`^#(${names.join('|')})(=[^&]*)?$`).test(location.hash))
+    history.replaceState(null, '', location.pathname + location.search);
 }
 
 export function closeExtra(name: ExtraName): void {
   closeExtras((other) => other === name);
-  useRequestedPanel.setState({ asked: { name: 'lab' } });
+  useRequestedPanel.setState({ asked: { name: LAB } });
 }
 
 /** Brings the lab panel to the front, and closes the optional panels. */
 export function showLab(): void {
   closeExtras(() => true);
-  bringToFront('lab');
+  bringToFront(LAB);
 }
 
 onShowLab((unlessOthersOpen) => {
-  if (!unlessOthersOpen || extrasOf(dock()).length === 0) showLab();
+  if (!unlessOthersOpen || useChoices.getState().extras.length === 0) showLab();
 });
 onActivityEnd(() => {
-  const front = frontOf(dock()) ?? 'lab';
+  // In the next activity the timeline opens behind the picture again, unless it is asked for.
+  if (!useIsTimelineOpen.getState()) forget([TIMELINE]);
+
+  const front = useChoices.getState().front.find((name) => name === LAB || isBesideLab(name)) ?? LAB;
   if (extraNamed(front)?.isActivity) closeExtras((name) => name !== front);
   else showLab();
 });

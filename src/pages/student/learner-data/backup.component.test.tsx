@@ -48,6 +48,7 @@ const STORED: Readonly<Record<string, string>> = {
   'quorate.place': placeOf(LAB),
   [`quorate.screen.${LAB}/node1`]: '[root@node1 ~]# pcs status',
   'quorate.screen./node2': '[root@node2 ~]# uptime',
+  'quorate.terminals': persisted({ added: [{ machine: 'node2', number: 2 }] }),
   'quorate.tools': 'current',
   'quorate.class': 'yes',
   'quorate.errata': 'errata: []',
@@ -94,7 +95,7 @@ test('all that names a lab comes back from that lab’s backup', async () => {
   home.restoreLabState(LAB, file);
 
   const ofLab = Object.keys(STORED).filter((key) => `${key} ${STORED[key]}`.includes(LAB));
-  expectToHave(home.storage, [...ofLab, 'quorate.class']);
+  expectToHave(home.storage, [...ofLab, 'quorate.class', 'quorate.terminals']);
 });
 
 test('no file has anything of a sitting, and a class server gets no screens or typed answers', async () => {

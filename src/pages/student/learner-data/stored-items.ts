@@ -8,6 +8,7 @@ import { saveScreens, wipeScreens } from '../../shared/terminals/pool';
 import { screens } from '../../shared/terminals/screens';
 import { enterClassroom, useClassroom } from '../classroom/classroom';
 import { addProgress, clearProgress, useProgress } from '../course/progress';
+import { addKeptTerminals, useKeptTerminals } from '../dock/terminals/kept';
 import { addAttempts, attemptSchema, clearAttempts, useAttempts } from '../drills/attempts';
 import { addPlace, forgetPlaces, placeIn, usePlaces } from '../lab/steps/place';
 import { addPractised, forgetPractised, usePractised } from '../lab/steps/practised';
@@ -29,6 +30,7 @@ const place = z.object({
 const byLab = (labs: readonly string[], read: (lab: string) => unknown) =>
   Object.fromEntries(labs.filter((lab) => !sittingOf(lab)).map((lab) => [lab, read(lab)]));
 
+const terminals = field('terminals', z.unknown(), useKeptTerminals.getState, addKeptTerminals);
 const inClass = field('isInClass', z.literal(true), useClassroom.getState, enterClassroom);
 
 const OTHER_LEARNERS: StoredItem = { scope: 'keyed', whyNoField: 'It tells the learners of this computer apart.' };
@@ -144,6 +146,14 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
       (lab: string) => placeIn(lab),
       (added, lab) => addPlace(lab, added),
     ),
+  },
+  'quorate.terminals': {
+    scope: 'learner',
+    isPrivate: true,
+    clear: () => useKeptTerminals.setState({ added: [], panes: undefined }),
+    field: terminals,
+    // A lab's screens include those of the added terminals.
+    labField: terminals,
   },
   'quorate.screen.': {
     scope: 'learner',

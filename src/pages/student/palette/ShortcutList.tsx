@@ -1,15 +1,19 @@
 import { useMessages } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
 import { transferMessages } from '../../shared/transfer/messages';
 import { Dialog } from '../../shared/ui/Dialog';
+import { terminalCommands } from '../dock/terminals/commands';
 import './command-palette.css';
 
 /** The dialog that lists the keyboard shortcuts. */
 export default function ShortcutList({ close }: { close: () => void }) {
   const t = useMessages().keys;
+  const language = useSettings((settings) => settings.language);
   const keys: readonly (readonly [string, string])[] = [
     ['Ctrl+K · Ctrl+Shift+K', t.palette],
     ['?', t.list],
     ['Alt+0 … Alt+4', t.terminals],
+    ...terminalCommands(language).map(({ keys, label }) => [keys, label] as const),
     ['Alt+L', t.lab],
     ['Alt+G', t.toTopology],
     ['Alt+M', t.fullStage],

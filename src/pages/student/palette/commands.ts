@@ -9,7 +9,9 @@ import { useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../backup/world-files';
 import { machineNames } from '../dock/machine-order';
 import { openTimeline } from '../dock/panels';
-import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
+import { resetLayout } from '../dock/reset-layout';
+import { terminalCommands } from '../dock/terminals/commands';
+import { orderMessages } from '../topology/orders/messages';
 import { toggleDetails } from '../topology/stage-level';
 import { DESTINATIONS } from './destinations';
 import { faultItems } from './faults';
@@ -24,7 +26,7 @@ interface Command extends Omit<SearchItem, 'title' | 'group'> {
 const inGroup = (group: string, commands: readonly Omit<Command, 'group'>[]): Command[] =>
   commands.map((command) => ({ ...command, group }));
 
-function workspaceCommands(t: Messages, view: PublicView): Command[] {
+function workspaceCommands(t: Messages, language: Language, view: PublicView): Command[] {
   const machines = machineNames(view).map((name, index) => ({
     label: t.palette.goTo(name),
     keys: index < 10 ? `Alt+${index}` : undefined,
@@ -50,19 +52,19 @@ function workspaceCommands(t: Messages, view: PublicView): Command[] {
     label: note ? `${label} (${note})` : label,
     run,
   }));
+  const customers = view.canStartCustomers
+    ? [{ label: orderMessages[language].start, run: () => void act.customers(true) }]
+    : [];
   return [
-    ...inGroup(t.landmarks.terminals, machines),
+    ...inGroup(t.landmarks.terminals, [...machines, ...terminalCommands(language)]),
     ...inGroup(t.resource.title, resources),
-    ...inGroup(t.topology.title, [{ label: t.keys.details, keys: 'Alt+I', run: toggleDetails }]),
+    ...inGroup(t.topology.title, [{ label: t.keys.details, keys: 'Alt+I', run: toggleDetails }, ...customers]),
     ...inGroup(t.clock.title, clock),
     ...inGroup(t.faults.menu, view.locked.includes('faults') ? [] : [...powerOn, ...faults]),
-    ...inGroup(t.layout.menu, [
-      ...PRESETS.map((preset) => ({ label: t.layout[preset], run: () => choosePreset(preset) })),
-      { label: t.layout.reset, run: resetLayout },
-    ]),
     ...inGroup(t.app.more, [
       { label: t.undo.action, keys: 'Ctrl+Shift+Z', run: act.undo },
       { label: t.undo.reset, run: confirmReset },
+      { label: t.dock.reset, run: resetLayout },
       { label: t.settings.export, run: () => void exportWorld() },
       { label: t.settings.import, run: importWorld },
     ]),
@@ -95,7 +97,7 @@ function generalCommands(t: Messages, language: Language, openKeys: () => void):
 export function actionItems(view: PublicView | null, openKeys: () => void): SearchItem[] {
   const commandsIn = (t: Messages, language: Language) => [
     ...generalCommands(t, language, openKeys),
-    ...(view ? workspaceCommands(t, view) : []),
+    ...(view ? workspaceCommands(t, language, view) : []),
   ];
   const korean = commandsIn(ko, 'ko');
   return commandsIn(en, 'en').map((command, index) => {

@@ -2,6 +2,8 @@ import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { isStageFull, toggleFullStage } from '../dock/full-stage';
 import { machineNames } from '../dock/machine-order';
+import { cycleTerminals } from '../dock/terminals/actions';
+import { commandForKey } from '../dock/terminals/commands';
 import { focusColumn } from '../lab/scrolling';
 import { usePage } from '../pages';
 import { toggleDetails } from '../topology/stage-level';
@@ -48,7 +50,10 @@ function actionOf(event: KeyboardEvent, handlers: ShortcutHandlers): (() => void
   if (event.altKey && !event.ctrlKey && !event.metaKey) {
     const digit = /^Digit(\d)$/.exec(code)?.[1];
     const machine = digit === undefined ? undefined : machineNames(useSession.getState().view)[Number(digit)];
-    if (machine) return () => act.showTerminal(machine);
+    if (machine) return () => cycleTerminals(machine);
+    // In a text field, Option+Shift and an arrow select text on a Mac.
+    const command = inTerminal(target) || !inField(target) ? commandForKey(event) : undefined;
+    if (command) return command;
     if (code === 'KeyP') return act.togglePause;
     if (code === 'Period' && !inTerminal(target)) return act.step;
     if (code === 'KeyM') return toggleFullStage;

@@ -14,8 +14,6 @@ const en = {
   checkpointsLead: 'Fallen behind in class? Load the machines as they are at the end of each step.',
   independent: 'Each suggestion assumes a healthy cluster, so use **Undo** or **Menu → Start over** between them.',
   more: 'Nothing is graded here. **Faults** in the top bar has more ways to break things, and the [sandbox](#sandbox) has other clusters.',
-  noLab:
-    'No lab is open, so nothing is graded. Type whatever you like, choose a lab from the [course](#catalogue), or open a cluster in the [sandbox](#sandbox).',
 };
 
 const ko: typeof en = {
@@ -32,8 +30,6 @@ const ko: typeof en = {
   independent:
     '각 실험은 정상 상태에서 시작해야 합니다. 다음 실험 전에 **실행 취소**나 **메뉴 → 처음부터 다시 시작**을 누르십시오.',
   more: '여기서는 채점하지 않습니다. 상단의 **장애** 메뉴에서 다른 장애를 일으키거나 [샌드박스](#sandbox)에서 다른 클러스터를 열 수 있습니다.',
-  noLab:
-    '열린 실습이 없어 채점하지 않습니다. 자유롭게 명령을 입력하거나, [과정](#catalogue)에서 실습을 고르거나, [샌드박스](#sandbox)에서 클러스터를 여십시오.',
 };
 
 export const sandboxMessages: Catalog<typeof en> = { en, ko };

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { loadChapter } from '../../../../course/chapters';
 import type { Chapter } from '../../../../course/schema';
 import { respell } from '../../../../programs/cluster/pcs/profile/respell';
@@ -9,15 +9,14 @@ import { useSettings } from '../../../shared/state/settings';
 import { terminalOf } from '../../../shared/terminals/pool';
 import { courseMessages } from '../../course/messages';
 import { useRoute } from '../../course/route';
-import { isOpen } from '../../dock/panels';
+import { useIsOpen } from '../../dock/panels';
 import { CLEAR_LINE, useEnter } from '../remote';
 import { slidesOf } from './chapter-slides';
 
 /** The chapter in the course panel, once it has loaded. */
 function useOpenChapter() {
   const { route } = useRoute();
-  // Every change of the dock is saved in the settings.
-  const isShown = useSyncExternalStore(useSettings.subscribe, () => isOpen('course'));
+  const isShown = useIsOpen('course');
   const entry = isShown && typeof route === 'object' ? route : null;
   const [loaded, setLoaded] = useState<{ id: string; chapter: Chapter }>();
   useEffect(() => {

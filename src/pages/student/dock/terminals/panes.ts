@@ -1,0 +1,78 @@
+import { Actions, DockLocation, type Model, type TabSetNode } from 'flexlayout-react';
+import { create } from 'zustand';
+import { FIRST_TERMINAL } from '../../../shared/state/engine';
+import { useSession } from '../../../shared/state/session';
+import { markUsed, usedNumber } from '../../../shared/terminals/last-used';
+import type { TerminalName } from '../../../shared/terminals/terminal-name';
+import { useChoices } from '../layout';
+import { machineNames } from '../machine-order';
+import { TERMINALS } from '../tabs';
+import { useKeptTerminals } from './kept';
+import { openTerminals } from './open';
+import { frontOf, indexIn, maximizePane, paneModel, panesOf, selectTerminal, syncTabs } from './pane-model';
+import { panesIn, tabIdOf } from './stored-panes';
+
+/** Keeps the model of the panes in step with the open terminals, and stores it. */
+
+interface Panes {
+  readonly model: Model;
+  /** The terminals that can be seen. */
+  readonly front: readonly TerminalName[];
+}
+
+const hasMachines = () => Object.keys(useSession.getState().view.machines).length > 0;
+
+/** The layout that was last stored from here, as opposed to one that a backup or another learner has brought. */
+let saved = useKeptTerminals.getState().panes;
+
+function save(): void {
+  const { model } = usePanes.getState();
+  usePanes.setState({ front: frontOf(model) });
+  saved = panesIn(model.toJson().layout);
+  useKeptTerminals.setState({ panes: saved });
+}
+
+function load(shown?: Model): Panes {
+  const { panes } = useKeptTerminals.getState();
+  const model = paneModel(panes, shown);
+  // Until the engine has reported the machines, the stored tabs are the best guess.
+  if (!panes || hasMachines()) syncTabs(model, openTerminals());
+  const machine = shown ? useSession.getState().activeMachine : FIRST_TERMINAL.machine;
+  if (!panes) selectTerminal(model, { machine, number: usedNumber(machine) });
+
+  for (const name of frontOf(model).toReversed()) markUsed(name);
+  model.addChangeListener(save);
+  return { model, front: frontOf(model) };
+}
+
+export const usePanes = create<Panes>()(() => load());
+
+export const isSplit = (): boolean => panesOf(usePanes.getState().model).length > 1;
+
+export function joinPanes(): void {
+  useKeptTerminals.setState({ panes: undefined });
+}
+
+/** Moves a terminal among the tabs of a pane, or into a new pane at one of its sides. */
+export function moveTerminal(name: TerminalName, pane: TabSetNode, where: DockLocation): void {
+  const { model } = usePanes.getState();
+  const index = where === DockLocation.CENTER ? indexIn(pane, name, openTerminals()) : -1;
+  if (where !== DockLocation.CENTER) maximizePane(model, undefined);
+  model.doAction(Actions.moveNode(tabIdOf(name), pane.getId(), where, index, true));
+}
+
+const sync = () => syncTabs(usePanes.getState().model, openTerminals());
+
+useKeptTerminals.subscribe(({ added, panes }, before) => {
+  if (panes !== before.panes && panes !== saved) {
+    saved = panes;
+    usePanes.setState(({ model }) => load(model));
+  } else if (added !== before.added && hasMachines()) sync();
+});
+useSession.subscribe(({ view }, before) => {
+  if (view.machines === before.view.machines || !hasMachines()) return;
+  if (machineNames(view).join() !== machineNames(before.view).join()) sync();
+});
+useChoices.subscribe(({ maximized }) => {
+  if (maximized !== TERMINALS) maximizePane(usePanes.getState().model, undefined);
+});
