@@ -1,7 +1,7 @@
 import { SeveralChooser } from './SeveralChooser';
 import { SeveralTerminals } from './SeveralTerminals';
 import { useSeveral } from './several';
-import './several.css';
+import './several-place.css';
 
 /** Shows Type on several: first the choice of machines, and then their terminals. */
 export function SeveralPlace({ visible }: { visible: boolean }) {
