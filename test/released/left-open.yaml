@@ -9,3 +9,7 @@
 1.2.0/torn-disk.result.json: A repair doesn't bring back what a second writer has overwritten.
 1.3.0/continued.storage.json.br: It is work in the torn-disk of 1.2.0.
 1.3.0/colons.result.json: pvmove reads the colons in a device's name as a range of extents.
+
+1.3.0 labs/break-startup/solution.sh: The quorum device's service starts a killed corosync again.
+1.3.0 labs/break-startup/wrong/longer-wait.sh: The quorum device's service starts a killed corosync again.
+1.3.0 labs/fence-levels/wrong/last-resort.sh: Every fence level is tried, and its last one leaves the server running.
