@@ -117,42 +117,19 @@ test('a chapter types nothing into an open lab, which is kept', async ({ page })
   expect(await student.type('ls', 'node1')).toContain('from-the-lab');
 });
 
-test('a sandbox with work is replaced only on request, even one that a lab has put aside', async ({ page }) => {
+test('a chapter’s command leaves the learner’s own cluster alone', async ({ page }) => {
   const [student, article] = [new Student(page), new Article(page)];
-  const expectOwnWork = async () => {
-    await student.focusTerminal('node1');
-    expect(await student.type('ls', 'node1')).toContain('my-own');
-  };
   await student.open('en', { address: './#cluster=trio' });
   await student.focusTerminal('node1');
   await student.type('touch my-own', 'node1');
-  await page.goto('./#lab=first-cluster');
-  await expect(page.locator('.lab-title')).toContainText('first cluster');
 
   await page.goto('./#course=quorum');
-  await article.commands.first().click();
-  await expect(article.pane).toContainText('Your sandbox has work in it');
-  await article.closeTerminal();
-  await page.goto('./#cluster=trio');
-  await expect(page.locator('.lab-title', { hasText: 'first cluster' })).toHaveCount(0);
-  await expectOwnWork();
+  expect(await student.type('ls my-own', await article.openTerminal())).toContain('No such file');
 
-  await page.goto('./#course=quorum');
-  await article.commands.first().click();
-  await article.pane.getByRole('button', { name: 'Replace my sandbox' }).click();
-  await article.waitForCommand();
-  await expect(article.pane).toContainText('Undo brings it back');
-  await page.keyboard.press('Enter');
-  // Work outside the chapter doesn't take away the way back.
-  await page.locator('.site-workspace').click();
+  await page.goto('./#sandbox');
+  await page.getByRole('button', { name: 'Three nodes with fencing', exact: true }).click();
   await student.focusTerminal('node1');
-  await student.type('true', 'node1');
-  await page.goto('./#course=quorum');
-  await article.commands.first().click();
-  await article.pane.getByRole('button', { name: 'Back to my sandbox' }).click();
-  await expect(article.pane).toBeHidden();
-  await page.locator('.site-workspace').click();
-  await expectOwnWork();
+  expect(await student.type('ls my-own && echo is-$?', 'node1')).toContain('is-0');
 });
 
 test('a question’s terminal has the situation that the question describes', async ({ page }) => {
@@ -166,7 +143,7 @@ test('a question’s terminal has the situation that the question describes', as
 
   await student.type('pcs resource cleanup', 'node1');
   await article.pane.getByRole('button', { name: 'Start over' }).click();
-  await expect(article.pane).toContainText('Undo brings it back', { timeout: 60_000 });
+  await expect.poll(() => student.screen('node1'), { timeout: 60_000 }).toMatch(/cleanup.*A new session has started/s);
   await student.focusTerminal('node1');
   expect(await student.type('pcs status', 'node1')).toContain('Failed Resource Actions');
 
@@ -175,10 +152,9 @@ test('a question’s terminal has the situation that the question describes', as
   expect(status).not.toContain('Failed Resource Actions');
 });
 
-test('a chapter’s work comes back after a figure, and goes on after Undo', async ({ page }) => {
+test('a chapter’s work comes back after a figure and another chapter', async ({ page }) => {
   const [student, article] = [new Student(page), new Article(page)];
   const figure = page.locator('[data-question-id="system-id"]');
-  const button = (name: string) => article.pane.getByRole('button', { name, exact: true });
   const cards = { 'system-id': { streak: 1, due: 4e12, turn: 1, passed: true } };
   await page.addInitScript((stored) => localStorage.setItem('quorate.course', stored), JSON.stringify({ cards }));
   await student.open('en', { address: './#course=lvm' });
@@ -187,7 +163,7 @@ test('a chapter’s work comes back after a figure, and goes on after Undo', asy
   await figure.scrollIntoViewIfNeeded();
   await expect(figure.locator('[data-figure]')).toHaveAttribute('aria-busy', 'false', { timeout: 60_000 });
   await figure.getByRole('button', { name: 'Open in the terminal' }).click({ timeout: 60_000 });
-  await expect(article.pane).toContainText('comes back at this chapter’s next command', { timeout: 60_000 });
+  await expect(article.pane).toContainText('(figure)', { timeout: 60_000 });
   await student.focusTerminal('node1');
   expect(await student.type('ls my-volume', 'node1')).toContain('No such file');
 
@@ -195,7 +171,7 @@ test('a chapter’s work comes back after a figure, and goes on after Undo', asy
   await expect(article.pane.locator('.terminal-panel')).toBeVisible();
   await student.focusTerminal('node1');
   await article.commands.first().click();
-  await expect(article.pane).toContainText('back as you left it');
+  await expect(article.pane).toContainText('(chapter)');
   await article.waitForCommand();
   await page.keyboard.press('Control+U');
   await student.waitForPrompt('node1');
@@ -203,13 +179,10 @@ test('a chapter’s work comes back after a figure, and goes on after Undo', asy
 
   await page.goto('./#course=quorum');
   await article.commands.first().dblclick();
-  await expect(article.pane).toContainText('Undo brings it back');
-  await button('Undo').click();
-  await expect(button('Start over')).toBeVisible();
+  await article.waitForCommand();
 
   await page.goto('./#course=lvm');
   await article.commands.first().click();
-  await button('Go on in my sandbox').click();
   await article.waitForCommand();
   await page.keyboard.press('Control+U');
   await student.waitForPrompt('node1');

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { CHAPTERS } from '../src/lab/worlds/chapters';
-import { CLUSTER_IDS } from '../src/pages/student/sandbox/clusters';
+import { CLUSTER_IDS } from '../src/lab/worlds/practice-clusters';
 import { LabScreen } from './lab-screen';
 
 const PROJECTOR = { width: 1280, height: 720 };

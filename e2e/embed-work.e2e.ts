@@ -1,8 +1,9 @@
 import { expect } from '@playwright/test';
+import { Clusters } from './clusters';
 import { Embedded, test } from './embed';
 import { Student } from './student';
 
-test('an embedded cluster neither sees nor changes saved work, and replaces it only when asked to', async ({
+test('an embedded cluster neither sees nor changes saved work, and opens beside it', async ({
   page,
   context,
   publish,
@@ -46,24 +47,19 @@ test('an embedded cluster neither sees nor changes saved work, and replaces it o
 
   // The learner's own language wins over the page's.
   await page.evaluate(() => document.documentElement.setAttribute('lang', 'ko'));
-  for (const [answer, file] of [
-    ['Don’t open', /^own-work$/m],
-    ['Open the cluster', /^embedded-work$/m],
-  ] as const) {
-    const opened = context.waitForEvent('page');
-    await cluster.press('Quorate에서 열기');
-    const tab = new Student(await opened);
-    await expect(tab.page.getByRole('dialog')).toContainText('changes none of your labs');
-    await tab.page.getByRole('button', { name: answer }).click();
-    await expect(tab.page).not.toHaveURL(/run=/);
-    expect(await tab.page.evaluate('opener')).toBeNull();
+  const opened = context.waitForEvent('page');
+  await cluster.press('Quorate에서 열기');
+  const tab = new Student(await opened);
+  await expect(tab.page).not.toHaveURL(/run=/, { timeout: 60_000 });
+  expect(await tab.page.evaluate('opener')).toBeNull();
 
-    await tab.focusTerminal('node1');
-    expect(await tab.type('echo *-work', 'node1')).toMatch(file);
-    if (answer === 'Open the cluster')
-      expect(await tab.page.evaluate(() => window.quorate?.screen('node1'))).not.toContain('own-work');
-    await tab.page.close();
-  }
+  await tab.focusTerminal('node1');
+  expect(await tab.type('echo *-work', 'node1')).toMatch(/^embedded-work$/m);
+  expect(await tab.screen('node1')).not.toContain('own-work');
+
+  await new Clusters(tab.page).switchTo('Two nodes');
+  await tab.focusTerminal('node1');
+  expect(await tab.type('echo *-work', 'node1')).toMatch(/^own-work$/m);
 });
 
 test('both snippets of Copy link continue the run in another page', async ({ page, publish }) => {

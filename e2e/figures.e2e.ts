@@ -156,7 +156,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the terminal goes on from the moment shown, and asks before it replaces a sandbox', async ({ page }) => {
+test('the terminal goes on from the moment shown, in a cluster of its own', async ({ page }) => {
   const student = new Student(page);
   const article = new Article(page);
   await passEarlier(page, ['fence-first']);
@@ -169,7 +169,6 @@ test('the terminal goes on from the moment shown, and asks before it replaces a 
   await fencing.lookAt();
   await fencing.time.press('End');
   await fencing.button('Open in the terminal').click();
-  await article.pane.getByRole('button', { name: 'Replace my sandbox' }).click();
 
   await expect(article.pane.locator('.terminal-panel')).toHaveAttribute('data-machine', 'node2', BUILD_TIMEOUT);
   await student.focusTerminal('node2');
@@ -183,6 +182,7 @@ test('the terminal goes on from the moment shown, and asks before it replaces a 
   await expect(article.pane.locator('.terminal-panel')).toHaveAttribute('data-machine', 'node1', BUILD_TIMEOUT);
   await student.focusTerminal('node1');
   expect(await student.type('pcs resource', 'node1')).toMatch(/Started\s+node1/);
+  expect(await student.type('ls my-work', 'node1')).toContain('No such file');
 });
 
 test('a missed prediction is kept, comes again later, and shows on the skills map', async ({ page }) => {

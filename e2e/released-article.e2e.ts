@@ -1,6 +1,7 @@
 import { test } from '@playwright/test';
 import { textOf } from '../test/released/stored';
 import { Article } from './article';
+import { Clusters } from './clusters';
 import { LabColumn } from './lab-column';
 import { expect, PATIENCE_MS, restoreStorage } from './released';
 import { Student } from './student';
@@ -45,14 +46,12 @@ test('1.3.0 learner: the open step, the progress, a chapter’s work and the san
     await page.goto('./#course=lvm');
     await article.openTerminal();
 
-    await expect(article.pane).toContainText('back as you left it');
     expect(await student.type('ls', 'node1')).toContain('my-volume');
   });
 
   await test.step('the sandbox, which the chapter had replaced', async () => {
-    await article.pane.getByRole('button', { name: 'Back to my sandbox' }).click();
-    await expect(article.pane).toBeHidden();
     await page.locator('.site-workspace').click();
+    await new Clusters(page).switchTo('Three nodes with fencing');
     await student.focusTerminal('node1');
 
     expect(await student.type('ls', 'node1')).toContain('my-own');

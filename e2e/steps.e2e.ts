@@ -199,18 +199,3 @@ test('a reload keeps the open step, even one ahead of the work', async ({ page }
   await expect(column.step.getByRole('heading')).toHaveText('Cut the power');
   await expect(column.nextButton).toBeVisible();
 });
-
-test('another cluster says that it has replaced the work in a sandbox, which Undo brings back', async ({ page }) => {
-  const student = new Student(page);
-  await student.open('en', { address: './#cluster=pair' });
-  await student.focusTerminal('node1');
-  await student.type('echo mine > note', 'node1');
-
-  await page.goto('./#cluster=trio');
-  await expect(page.locator('.status-notice')).toContainText('replaced your last sandbox');
-
-  await page.getByRole('button', { name: /^Undo/ }).first().click();
-  await expect(page.getByRole('tab', { name: /node3/ })).toHaveCount(0);
-  await student.focusTerminal('node1');
-  expect(await student.type('cat note', 'node1')).toContain('mine');
-});

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { parse } from 'yaml';
 import type { Figure } from '../../src/cli/bench/figure';
 import { CHAPTERS } from '../../src/lab/worlds/chapters';
-import { CLUSTER_IDS } from '../../src/pages/student/sandbox/clusters';
+import { CLUSTER_IDS } from '../../src/lab/worlds/practice-clusters';
 import { AS_QUICK, compared } from '../last-release';
 import { median } from '../page/median';
 import { serve } from '../page/site';

@@ -54,6 +54,7 @@ export interface EngineContext {
     readonly wallClock: WallClock;
     readonly emit: (notice: EngineNotice) => void;
     readonly searchesInPage?: boolean;
+    readonly hasOneCluster?: boolean;
   };
   explainer: ExplainerPort | undefined;
   readonly simulation: SimulationPort;

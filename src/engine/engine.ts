@@ -80,13 +80,16 @@ export interface EngineOptions {
   readonly writeLock?: WriteLock;
   /** The page runs the searches for causes, in another worker. Otherwise they run here. */
   readonly searchesInPage?: boolean;
+  /** An embedded cluster or the studio's machines. What is opened replaces the world, and no cluster has a name. */
+  readonly hasOneCluster?: boolean;
   /** Workers for the lab's test. Without them, its trials run here, and only when asked for. */
   readonly pool?: WorkerPool;
   /** Without it, only *Hand in* replays stored work. */
   readonly rechecker?: Rechecker;
 }
 
-const activityOf = ({ lab, name }: World): string => (lab ? `lab ${lab.id} ${lab.seed ?? ''}` : `world ${name}`);
+const activityOf = ({ lab, name }: World, cluster?: string): string =>
+  lab ? `lab ${lab.id} ${lab.seed ?? ''}` : (cluster ?? `world ${name}`);
 
 /**
  * Owns the current simulation and connects it to the run loop, terminals, timeline, open lab and persistence.
@@ -144,6 +147,7 @@ export class Engine implements EngineContext {
   /** A replacement of the world that no request of the page waits for. */
   #expected: Promise<void> | undefined;
   #isStarted = false;
+  #activity: string | undefined;
   /** Whether a line was entered since this activity was opened. Until then, no prompt needs to wait for a write. */
   #hasInput = false;
 
@@ -203,6 +207,7 @@ export class Engine implements EngineContext {
       wallClock,
       present: () => ({ world: this.world, branch: this.timeline.log.branch, editors: this.#editorTexts }),
       savePoint: this.#savePoint,
+      close: (world) => options.factory.without(world),
       onUndoRestored: (undo) => this.timeline.restoreCheckpoints(undo, this.world),
       changed: () => this.#savingChanged(),
     });
@@ -297,8 +302,11 @@ export class Engine implements EngineContext {
     if (this.#isStarted) this.options.emit({ kind: 'world.changing' });
     this.labSession.endPlayback();
     this.terminals.dropAll(why);
-    const isNewActivity = !this.#simulation || activityOf(world) !== activityOf(this.world);
-    if (isNewActivity) this.options.emit({ kind: 'activity', id: activityOf(world) });
+    if (!this.options.hasOneCluster) this.persistence.clusters.follow(world);
+    const activity = activityOf(world, this.persistence.clusters.open?.id);
+    const isNewActivity = activity !== this.#activity;
+    this.#activity = activity;
+    if (isNewActivity) this.options.emit({ kind: 'activity', id: activity });
     if (isNewActivity) this.#hasInput = false;
     this.#simulation = factory.run(world, labHostOf(this));
     if (this.#simulation.processes) this.typedLines.watch(this.#simulation.processes);
@@ -473,13 +481,8 @@ export class Engine implements EngineContext {
     return resetLab(this, tools);
   }
 
-  replace(
-    world: World,
-    label: string,
-    origin: Origin = { world },
-    branch: TimelineBranch | null = null,
-  ): Promise<void> {
-    return replaceWorld(this, world, label, origin, branch);
+  replace(world: World, label: string, origin: Origin = { world }): Promise<void> {
+    return replaceWorld(this, world, label, origin, null);
   }
 
   async openLab(id: string, student?: string): Promise<void> {

@@ -74,28 +74,3 @@ test('Undo during a replay only ends the replay, and the next one takes back the
   await host.receive({ id: 2, request: 'undo', params: null });
   expect(hasNote(engine)).toBe(false);
 });
-
-test('after a lab, the sandbox goes on as it was, unless another cluster or a fresh one is asked for', async () => {
-  const store = memoryStore();
-  const engine = await openTab(store);
-  const host = new EngineHost(engine, { factory: simulations, store }, () => {});
-  const openAfterLab = async (chapter: string, resumes: boolean) => {
-    await new ImportedLabs(engine, store).add({ files: labOf('monday'), student: 'Kim' });
-    await host.receive({ id: 1, request: 'chapter.open', params: { chapter, resumes } });
-    expect([engine.lab, engine.world.name]).toEqual([null, `after-${chapter}`]);
-  };
-
-  await openAfterLab('snapshot', true);
-  await engine.openTerminal(1, 'node1', 80, 24);
-  await vi.waitUntil(() => engine.terminals.states[0] === 'prompt', 60_000);
-  engine.notice({ kind: 'terminal.input', terminal: 1, data: 'touch note\r' });
-  await vi.waitUntil(() => hasNote(engine), 60_000);
-
-  await openAfterLab('snapshot', true);
-  expect(hasNote(engine)).toBe(true);
-
-  await openAfterLab('snapshot', false);
-  expect(hasNote(engine)).toBe(false);
-
-  await openAfterLab('vm-image', true);
-});

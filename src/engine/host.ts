@@ -1,5 +1,6 @@
 import { isTaskCode } from '../drills/address';
 import { requireUnlocked } from '../simulation/locks';
+import * as clusters from './clusters/requests';
 import type { Engine, EngineOptions } from './engine';
 import { pendingWorkIn } from './exam/pending-work';
 import { commandsOf } from './feeds/public-view';
@@ -7,8 +8,6 @@ import { visibleHistories } from './feeds/visible-history';
 import { answer } from './labs/answer';
 import { showHint, showText } from './labs/attempt';
 import { finish } from './labs/finish';
-import { hasSandboxWork, resumeSandbox, switchLab } from './labs/lab-switching';
-import { bringBackSandbox, replacedMarks, replaceSandbox, sandboxContents } from './labs/sandbox';
 import type { Playback } from './playback/playback';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
 
@@ -149,33 +148,17 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       done(async () => {
         await engine.startWorlds.of(null, `after-${chapter}`);
       })(),
-    async 'chapter.open'({ chapter, resumes }) {
-      if (resumes && (await resumeSandbox(engine, `after-${chapter}`))) return false;
-
-      const hadWork = await hasSandboxWork(engine);
-      const { world, start } = await engine.startWorlds.of(null, `after-${chapter}`);
-      await engine.replace(world, 'reset', { start });
-      return hadWork;
-    },
-    'figure.open': ({ world }) => replaceSandbox(engine, world),
-    'sandbox.contents': () => sandboxContents(engine),
-    'sandbox.resume': done(() => switchLab(engine, null)),
-    'sandbox.replaced': async () => replacedMarks(engine),
-    'sandbox.bringBack': ({ mark }) => bringBackSandbox(engine, mark),
+    'chapter.open': (params) => clusters.openStage(engine, params),
+    'figure.open': (params) => clusters.openFigure(engine, params),
+    'cluster.switch': ({ id }) => clusters.switchTo(engine, id),
+    'cluster.rename': (params) => clusters.renameCluster(engine, params),
+    'cluster.copy': ({ name }) => clusters.copyCluster(engine, name),
+    'cluster.delete': ({ id }) => clusters.deleteCluster(engine, id),
     'site.read': async ({ text }) => (await ownSite()).siteOfText(text),
     'site.preview': async ({ description }) => (await ownSite()).sitePreview(description),
-    'site.open': async ({ played, ...site }) =>
-      (await ownSite()).checked(
-        done(async () => {
-          const fitted = await (await ownSite()).withFittingGuide(site);
-          const { world, start } = await engine.startWorlds.ofSite(fitted);
-          if (played) await engine.replace({ ...played, name: world.name, ownSite: world.ownSite }, 'reset');
-          else await engine.replace(world, 'reset', { start });
-        }),
-      ),
+    'site.open': async (site) => (await ownSite()).checked(() => clusters.openSite(engine, site)),
     'site.source': async () => engine.world.ownSite ?? null,
-    'rehearsal.open': async (plan) =>
-      (await import('./rehearsal')).openRehearsal(plan, (world) => engine.replace(world, 'reset')),
+    'rehearsal.open': (plan) => clusters.rehearse(engine, plan),
     'rehearsal.view': async () => (await import('./rehearsal')).rehearsalView(engine.world),
     'lab.open': ({ lab, student }) =>
       done(async () => {
@@ -230,8 +213,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     explain: ({ resource }) => engine.explain(resource),
     quorum: ({ options }) => engine.quorum(options),
     export: async (params) => (await import('./persistence/backup')).packBackup(await importedLabs(), params?.page),
-    import: async ({ bytes }) =>
-      (await import('./persistence/import-world')).importWorld(bytes, factory, await importedLabs()),
+    import: async ({ bytes, name }) =>
+      (await import('./persistence/import-world')).importWorld(bytes, factory, await importedLabs(), { name }),
     'broken.export': () => store.read('current'),
     'broken.discard': done(() => engine.discardBroken()),
   };

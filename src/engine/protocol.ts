@@ -25,6 +25,7 @@ import type { Rehearsal } from '../world/rehearsal';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
+import type { Cluster, ClusterOrder } from './clusters/cluster';
 import type { TaskResult } from './drills/task-result';
 import type { PendingWork } from './exam/pending-work';
 import type { ExplainReport } from './explain/report';
@@ -114,26 +115,29 @@ export interface Requests {
   'tools.choose': { params: { tools: ToolSetName }; answer: null };
   /** Gives it to the open one too, if no work has been done in it. */
   'tools.apply': { params: { tools: ToolSetName }; answer: KeptTools | null };
-  /** Installs the world at the end of a course chapter, outside any lab. */
-  /** With `resumes`, such machines go on as they were if a lab has put them aside. Answers whether work was replaced. */
-  'chapter.open': { params: { chapter: string; resumes?: boolean }; answer: boolean };
+  /**
+   * Opens a cluster that begins at the end of a course chapter. Its source is that world's name, unless another is given.
+   * `earlierWorld` names the sandbox that a release before 2.0.0 had set up for this source.
+   */
+  'chapter.open': { params: Partial<ClusterOrder> & { chapter: string; earlierWorld?: string }; answer: null };
   /** Gets that world ready, and changes nothing. */
   'chapter.prepare': { params: { chapter: string }; answer: null };
-  /** Installs a moment of a chapter's figure or question, outside any lab. Answers the mark of what it replaced. */
-  'figure.open': { params: { world: World }; answer: string | null };
-  'sandbox.contents': { params: null; answer: SandboxContents };
-  /** Leaves the open lab for the machines that it put aside. */
-  'sandbox.resume': { params: null; answer: null };
-  /** The marks of the replaced sandboxes that `sandbox.bringBack` can still bring back, oldest first. */
-  'sandbox.replaced': { params: null; answer: string[] };
-  /** Installs again what `figure.open` replaced. Answers false if the undo steps no longer reach back to it. */
-  'sandbox.bringBack': { params: { mark: string }; answer: boolean };
-  /** Installs the copy of a real cluster, outside any lab. Answers null, or why it can't run. */
+  /** Opens a moment of a chapter's figure or question. A cluster that is resumed begins again with it, which can be undone. */
+  'figure.open': { params: ClusterOrder & { world: World }; answer: null };
+  /** Goes on in one of the view's `clusters`. */
+  'cluster.switch': { params: { id: string }; answer: null };
+  /** A name that is taken gets a number, and a blank one changes nothing. */
+  'cluster.rename': { params: { id: string; name: string }; answer: null };
+  /** Stores a copy of the open cluster, which stays open. Answers the copy. */
+  'cluster.copy': { params: { name: string }; answer: Cluster };
+  /** If it is open, the cluster before it is opened first. */
+  'cluster.delete': { params: { id: string }; answer: null };
+  /** Opens the copy of a real cluster. Answers null, or why it can't run. */
   'rehearsal.open': { params: Rehearsal; answer: Translated | null };
   /** Infers the machines of a pasted hosts file or guide. */
   'site.read': { params: { text: string }; answer: Checked<OwnSite> };
   'site.preview': { params: { description: string }; answer: Checked<PublicView> };
-  /** Installs the user's own machines, outside any lab. `played` is their state partway through the guide. */
+  /** Opens the user's own machines as a cluster. `played` is their state partway through the guide. */
   'site.open': { params: OwnSite & { played?: World }; answer: Checked<null> };
   /** What the present machines were built from, if they are the user's own. */
   'site.source': { params: null; answer: OwnSite | null };
@@ -193,7 +197,8 @@ export interface Requests {
   erratum: { params: { outcome: Failure | Success; added: string | null }; answer: Note | null };
   /** A gzipped world. */
   export: { params: { page: unknown } | null; answer: Uint8Array };
-  import: { params: { bytes: Uint8Array<ArrayBuffer> }; answer: ImportAnswer };
+  /** A file without a lab becomes a cluster, which is called `name`. */
+  import: { params: { bytes: Uint8Array<ArrayBuffer>; name?: string }; answer: ImportAnswer };
   /** The saved text that could not be read. */
   'broken.export': { params: null; answer: string | null };
   /** Deletes the unreadable saved world, so that saving can resume. */
@@ -392,8 +397,6 @@ export type ToEngine =
 /** Requests that change nothing worth saving. */
 const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'chapter.prepare',
-  'sandbox.contents',
-  'sandbox.replaced',
   'start',
   'settle',
   'terminal.open',
@@ -453,18 +456,6 @@ export function isUserAction(message: ToEngine): boolean {
   const { notice } = message;
   // Only control characters count: they submit a line or interrupt a program.
   return notice.kind === 'terminal.input' && /[\x00-\x1f]/.test(notice.data);
-}
-
-/** The machines outside labs. */
-export interface SandboxContents {
-  /** Null if there have never been any. */
-  readonly world: string | null;
-  /** False while a lab has put them aside. */
-  readonly isOpen: boolean;
-  /** They aren't an untouched start world. */
-  readonly hasWork: boolean;
-  /** A command or fault has changed them since they were installed. */
-  readonly hasChanges: boolean;
 }
 
 export type FromEngine =

@@ -12,7 +12,7 @@ import { unusedSeed } from './worlds/unused-seed';
 /** Creates the engine that the student page's worker runs. */
 export function serve(
   send: (message: FromEngine, transfer?: Transferable[]) => void,
-  storage: Pick<EngineOptions, 'store' | 'writeLock'>,
+  storage: Pick<EngineOptions, 'store' | 'writeLock' | 'hasOneCluster'>,
 ): EngineHost {
   const pool = pagePool((notice, transfer) => send({ notice }, transfer));
   const options: EngineOptions = {

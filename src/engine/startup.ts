@@ -1,5 +1,5 @@
 import type { EngineContext } from './context';
-import { seedOf, switchLab } from './labs/lab-switching';
+import { replaceWorld, seedOf, switchLab } from './labs/lab-switching';
 import type { LabPreview } from './labs/preview';
 import { readStoredWork, recoverWork, type SavedWork, type StoredWork } from './persistence/saved-work';
 import type { WorldStore } from './persistence/world-store';
@@ -21,39 +21,41 @@ export async function installFirstWorld(
   { store, labs, factory, preview }: Sources,
   { lab, student, fresh, first = {} }: StartOrder,
 ): Promise<StartAnswer> {
-  const { autosave, checkpoints, progress } = engine.persistence;
+  const { autosave, clusters, earlierSandbox, progress } = engine.persistence;
   // The first view needs them, or it would show completed labs as not started.
   const marksRead = progress.readMarks().catch(() => {});
   const stored = await readStoredWork(store).catch(() => null);
   if (!stored) autosave.suspend('no-storage');
 
-  let { answer, saved } = openSaved(factory, stored);
-  let world = saved?.world ?? null;
+  const { answer, saved } = openSaved(factory, stored);
+  const resumed = fresh ? undefined : saved?.world;
+  clusters.load(stored?.clusters ?? []);
   engine.persistence.continueJournal(stored?.journal.length ?? 0, saved?.updates);
   if (saved?.isCutShort) engine.reportFailure(new Error('the last saved commands are damaged, and were left out'));
   // An unreadable world must not be overwritten until the user has exported or discarded it.
   if (answer.outcome === 'broken') autosave.suspend('broken-world');
-  if (fresh && world) {
-    checkpoints.push('fresh', world);
-    [answer, world] = [FRESH, null];
-  }
   // By default, the first lab that has machines. The lab that builds them is opened only on request.
   const firstLab = first.world ? null : (first.lab ?? labs.labs.find((each) => each.world !== 'empty')?.id);
-  const wanted = lab ?? (world ? world.lab?.id : firstLab);
+  const wanted = lab ?? (resumed ? resumed.lab?.id : firstLab);
   const known = labs.labs.find(({ id }) => id === wanted)?.id ?? null;
-  if (world) {
-    engine.install(world, saved?.moment ? { from: saved.moment } : { world });
+  if (saved) {
+    const { world, moment } = saved;
+    if (!world.lab) clusters.select(stored?.log?.cluster ?? earlierSandbox.resume(world));
+    engine.install(world, moment ? { from: moment } : { world });
+  }
+  if (resumed) {
     if (known !== null) await switchLab(engine, known, student);
   } else {
     // An embedded cluster may begin with a basic world such as `ready`, and a reset must return to it.
     if (first.world && !first.world.startsWith('after-')) engine.startWorlds.defaultWorld = first.world;
     const { world, start } = await engine.startWorlds.of(known, first.world, seedOf(student));
-    engine.install(world, { start });
+    if (saved) await replaceWorld(engine, world, 'fresh', { start }, null);
+    else engine.install(world, { start });
   }
   if (known !== null && 'start' in engine.timeline.log.branch.origin)
     engine.labSession.preview = (await preview?.(known))?.view;
   await marksRead;
-  return answer;
+  return saved && !resumed ? FRESH : answer;
 }
 
 /** `saved` is null if nothing was saved or the world is unreadable. */

@@ -30,6 +30,7 @@ import type { HistoryEntry } from '../world/history';
 import type { Lock } from '../world/lab';
 import type { Millis } from '../world/time';
 import type { ToolSetName } from '../world/tool-set';
+import type { Cluster } from './clusters/cluster';
 import type { Marks } from './persistence/marks';
 import type { LargeFile } from './persistence/world-size';
 import { type AttemptPolicy, SANDBOX_POLICY } from './policy/attempt-policy';
@@ -195,6 +196,10 @@ export interface PublicView {
   readonly lab: LabView | null;
   /** The world belongs to no lab. `lab` is also null while a lab is loading. */
   readonly isOutsideLabs: boolean;
+  /** Null in a lab, and where clusters have no names. */
+  readonly cluster: Cluster | null;
+  /** The learner's, the most recently opened first. */
+  readonly clusters: readonly Cluster[];
   /** The id of the world's lab, if that lab isn't in the catalogue. */
   readonly unknownLab: string | null;
   /** Progress in each lab. */
@@ -309,6 +314,8 @@ export const EMPTY_VIEW: PublicView = {
   labId: null,
   lab: null,
   isOutsideLabs: false,
+  cluster: null,
+  clusters: [],
   unknownLab: null,
   marks: {},
 };

@@ -33,7 +33,9 @@ if (service) {
   // The store opens while the engine downloads. Messages from the page wait for both.
   // An embedded cluster must neither read nor overwrite the user's work.
   const storage =
-    self.name === 'demo' ? { store: memoryStore() } : { store: indexedDbStore(), writeLock: requestWriteLock() };
+    self.name === 'demo'
+      ? { store: memoryStore(), hasOneCluster: true }
+      : { store: indexedDbStore(), writeLock: requestWriteLock() };
   const serving = import('./serve').then(({ serve }) =>
     serve((message, transfer = []) => scope.postMessage(message, transfer), storage),
   );

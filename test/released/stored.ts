@@ -74,6 +74,10 @@ export function textOf(folder: string, file: string): string {
   return (file.endsWith('.br') ? brotliDecompressSync(bytes) : bytes).toString().trim();
 }
 
+/** What the engine's database holds in a browser's storage. */
+export const engineStorageOf = (release: string, file: string) =>
+  JSON.parse(textOf(join(ROOT, release), file)).databases[0].stores.worlds;
+
 export const hashOf = (folder: string, link = ''): string =>
   link === '' || link.startsWith('#') ? link : textOf(folder, link);
 

@@ -2,23 +2,20 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { momentOf, runSchema } from '../../src/engine/class/run';
-import { switchLab } from '../../src/engine/labs/lab-switching';
+import { leaveLab } from '../../src/engine/clusters/switching';
 import { branchesOf } from '../../src/engine/replay/input-log';
 import { openRun, shareRun } from '../../src/engine/replay/shared-run';
 import { Cluster } from '../../src/library/cluster';
 import { migrateWorld } from '../../src/simulation/migration/migrate-world';
 import { quorate, temporaryFile } from '../cases/quorate';
 import { exportedWorld } from './exported-world';
-import { textOf } from './stored';
+import { engineStorageOf } from './stored';
 import { Visit } from './visit';
 
 const LIBRARY = 'test/released/1.2.0/library.json.gz';
 const AGENT = 'fence_apc_snmp --ip 10.99.0.21 --community rack';
 const AFTER_BOTH_OFF = `${AGENT} --plug 1,3 --action off > /dev/null; for plug in 1 3; do ${AGENT} --plug $plug --action status; done`;
 const ONE_PLUG_OFF = 'Status: OFF\nStatus: ON\n';
-
-const storageOf = (release: string, name: string) =>
-  JSON.parse(textOf(`test/released/${release}`, name)).databases[0].stores.worlds;
 
 test.each([LIBRARY, 'test/released/1.3.0/every-plug.json.gz'])(
   'fence_apc_snmp switches one plug in %s',
@@ -37,7 +34,7 @@ test('quorate run needs no flag for that, and prints no notice', async () => {
 });
 
 test('a lab that was begun in 1.2.0 and continued in 1.3.0 opens without its waivers', async () => {
-  const stored = storageOf('1.3.0', 'continued.storage.json.br');
+  const stored = engineStorageOf('1.3.0', 'continued.storage.json.br');
   const { engine } = await Visit.open(stored);
 
   expect(JSON.parse(stored.current).migration.waivers).toHaveLength(5);
@@ -46,11 +43,11 @@ test('a lab that was begun in 1.2.0 and continued in 1.3.0 opens without its wai
 });
 
 test('a sandbox whose log has the switch to the behaviour of 1.4.0 opens, and can be shared', async () => {
-  const stored = storageOf('1.4.0', 'learner.storage.json.br');
+  const stored = engineStorageOf('1.4.0', 'learner.storage.json.br');
   expect(JSON.stringify(stored)).toContain('current-behaviour');
 
   const { engine } = await Visit.open(stored);
-  await switchLab(engine, null);
+  await leaveLab(engine);
   const machines = Object.keys(engine.world.machines);
   const { run } = await shareRun(engine);
 

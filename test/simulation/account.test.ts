@@ -5,7 +5,7 @@ import { experiment } from '../../src/analysis/diagnosis/experiment';
 import { observe } from '../../src/analysis/judge/observe';
 import { PRESETS } from '../../src/faults/fault';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';
-import { CLUSTER_IDS } from '../../src/pages/student/sandbox/clusters';
+import { CLUSTER_IDS } from '../../src/lab/worlds/practice-clusters';
 import { OUTCOME_TONES } from '../../src/pages/student/timeline/account-text';
 import { type Account, compareAccounts } from '../../src/views/account/account-view';
 import type { World } from '../../src/world/world';

@@ -1,7 +1,7 @@
 import { serializeWorld } from '../../src/engine/persistence/world-size';
 import type { Stage } from '../../src/engine/replay/stage';
 import type { Chapter } from '../../src/lab/worlds/chapters';
-import { CLUSTER_IDS } from '../../src/pages/student/sandbox/clusters';
+import { CLUSTER_IDS } from '../../src/lab/worlds/practice-clusters';
 import { stageOf } from '../../src/pages/student/sandbox/stage';
 import { fateOf } from './fate';
 import type { SavedCluster } from './files';

@@ -11,7 +11,7 @@ const CATALOG = /(^src\/pages\/messages\/ko|[/-]messages)\.ts$/;
 const TABLES = [
   'src/pages/student/dock/extras.ts',
   'src/pages/student/pages.ts',
-  'src/pages/student/sandbox/clusters.ts',
+  'src/lab/worlds/practice-clusters.ts',
   'src/pages/student/sandbox/suggestions.ts',
   'src/pages/studio/sandbox/cluster-claims.ts',
   'src/pages/studio/sandbox/machine-claims.ts',

@@ -1,9 +1,12 @@
 import { LabError } from '../../lab/format/problem';
 import type { World } from '../../world/world';
+import { LECTURERS_CLUSTER } from '../clusters/names';
+import { openWorld } from '../clusters/switching';
 import type { Engine } from '../engine';
 import { changeLearner } from '../labs/learners';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { SimulationFactory } from '../ports';
+import { fingerprint } from '../replay/fingerprint';
 import { stageOf } from '../replay/stage';
 import { earlierScore } from './earlier-score';
 import { handIn } from './hand-in';
@@ -50,7 +53,11 @@ function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
       engine.wake();
     },
     /** Takes the world without its log, so the lecturer's work cannot be handed in. */
-    takeOver: (scenes: number) => engine.replace(factory.without(worldAfter(scenes)), 'shared run'),
+    takeOver(scenes: number) {
+      const world = factory.without(worldAfter(scenes));
+      const order = { source: `lecture/${fingerprint(JSON.stringify(world))}`, name: LECTURERS_CLUSTER };
+      return openWorld(engine, order, { world, label: 'shared run' });
+    },
   };
 }
 

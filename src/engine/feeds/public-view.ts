@@ -99,6 +99,8 @@ export function publicViewOf(engine: EngineContext): PublicView {
       ...ungraded,
     },
     isOutsideLabs: engine.lab === null,
+    cluster: persistence.clusters.open ?? null,
+    clusters: persistence.clusters.own,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,
   };

@@ -3,7 +3,7 @@ import { studentSeed } from '../../lab/format/variables';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { LabState } from '../persistence/world-store';
-import { isUntouched, type Origin } from '../replay/input-log';
+import type { Origin } from '../replay/input-log';
 import type { TimelineBranch } from '../timeline/branch';
 import { beginAttempt, endChallenge } from './attempt';
 
@@ -40,8 +40,8 @@ export async function resetLab(engine: EngineContext, tools = toolSetOf(engine.w
   });
 }
 
-/** Saves the current lab's state, then installs the other lab's saved world, or its start world on a first visit. */
-export async function switchLab(engine: EngineContext, lab: string | null, student?: string): Promise<void> {
+/** Saves the open lab or cluster, then installs the other lab's saved world, or its start world on a first visit. */
+export async function switchLab(engine: EngineContext, lab: string, student?: string): Promise<void> {
   if (lab === engine.lab) return;
   const { persistence } = engine;
   const saved = await persistence.progress.find(lab);
@@ -54,22 +54,6 @@ export async function switchLab(engine: EngineContext, lab: string | null, stude
     engine.install(world, start ? { start } : state.moment ? { from: state.moment } : { world }, 'lab');
     engine.timeline.restoreCheckpoints(state.undo, state.world);
   });
-}
-
-export async function hasSandboxWork({ lab, timeline, persistence }: EngineContext): Promise<boolean> {
-  if (lab === null) return !isUntouched(timeline.log.branch);
-
-  const saved = await persistence.progress.find(null);
-  return Boolean(saved?.undo.length);
-}
-
-/** Leaves the open lab for the machines that it put aside, if they are the named world. Returns whether they are. */
-export async function resumeSandbox(engine: EngineContext, name: string): Promise<boolean> {
-  const saved = engine.lab === null ? undefined : await engine.persistence.progress.find(null);
-  if (saved?.world.name !== name) return false;
-
-  await switchLab(engine, null);
-  return true;
 }
 
 /** Installs a world and switches to its lab. That lab's previous world becomes an undo step called `label`. */

@@ -106,7 +106,9 @@ test('restored work has no undo steps, but keeps the tick of a goal that was met
   await monday.reaches(standing);
 
   const tuesday = await startLab(longer);
-  await importWorld(new Uint8Array(await packBackup(monday.imported)), simulations, tuesday.imported, 'record');
+  await importWorld(new Uint8Array(await packBackup(monday.imported)), simulations, tuesday.imported, {
+    source: 'record',
+  });
   // In a browser that didn't have the lab open, the import itself is no undo step either.
   tuesday.engine.persistence.checkpoints.replace([]);
   tuesday.engine.labSession.forgetVerdicts();

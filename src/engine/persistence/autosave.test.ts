@@ -28,7 +28,8 @@ function withNode1(world: World, change: Partial<Machine>): World {
 }
 
 const branch = {} as Branch;
-const stamp = (): WorkStamp => ({ world: current, branch, editors: [], undo: [], exam: null, actions });
+const clusters: WorkStamp['clusters'] = [];
+const stamp = (): WorkStamp => ({ world: current, branch, editors: [], undo: [], exam: null, actions, clusters });
 
 beforeEach(async () => {
   store = new TestStore();

@@ -1,6 +1,7 @@
 import type { EditorText } from '../../simulation/editor-texts';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
+import type { Cluster } from '../clusters/cluster';
 import type { Branch } from '../replay/input-log';
 import type { SavingView } from '../view';
 import { hasSameUndo } from './journal-writer';
@@ -27,6 +28,7 @@ export interface WorkStamp extends Extras {
   readonly branch: Branch;
   readonly editors: readonly EditorText[];
   readonly actions: number;
+  readonly clusters: readonly Cluster[];
 }
 
 interface FailedWrite {
@@ -49,6 +51,7 @@ export interface AutosaveOptions {
 const hasSameInput = (a: WorkStamp, b: WorkStamp) =>
   a.actions === b.actions &&
   a.branch === b.branch &&
+  a.clusters === b.clusters &&
   a.exam === b.exam &&
   a.learner === b.learner &&
   hasSameUndo(a, b) &&

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { runOf, runSchema } from '../class/run';
@@ -49,11 +50,11 @@ export function backupOf({ world, moment, undo, redo = [], exam, learner }: LabS
     undo: withSteps ? packSteps(undo, present) : undefined,
     redo: withSteps && redo.length > 0 ? packSteps(redo, present) : undefined,
     exam: exam ? { result: exam, isOutdated: isOutdated(exam, { all: undo }) } : undefined,
-  } satisfies Record<Exclude<keyof LabState, 'world' | 'moment'>, unknown>;
+  } satisfies Record<Exclude<keyof LabState, 'world' | 'release' | 'moment'>, unknown>;
   return { run, ...fields };
 }
 
-/** The current world as a file, with its lab and work. A sandbox's has only the machines, since labs and embedded clusters start from it. */
+/** The current world as a file, with its lab and work. A cluster's has only the machines, since labs and embedded clusters start from it. */
 export async function packBackup(labs: ImportedLabs, page?: unknown): Promise<Uint8Array> {
   const { engine } = labs;
   const { persistence } = engine;
@@ -75,4 +76,12 @@ export function readBackup(text: string): Backup | 'no-run' | 'edited' {
   if (backup === undefined) return 'no-run';
   // Not the parsed copy: the order of a fault's fields can reach the world.
   return z.safeParse(backupSchema, backup).success && backup.seal === sealOf(world, backup) ? backup : 'edited';
+}
+
+/** The backup in an entry of the file of all work, or null if that is damaged. */
+export function backupIn(text: string): Backup | null {
+  return recover(SyntaxError, null, () => {
+    const backup = text.startsWith('{') ? readBackup(text) : 'edited';
+    return typeof backup === 'string' ? null : backup;
+  });
 }

@@ -1,24 +1,26 @@
 import { SavedWorldError, type WorldDefect } from '../../simulation/saved-world';
 import type { World } from '../../world/world';
+import { givenName } from '../clusters/names';
+import { openWorld } from '../clusters/switching';
 import type { SimulationFactory } from '../ports';
 import type { ImportAnswer } from '../protocol';
+import { fingerprint } from '../replay/fingerprint';
 import type { ImportedLabs } from './imported-labs';
-import { restoreBackup, restoreSandbox, type WorkSource } from './restore-backup';
+import { restoreBackup, type WorkSource } from './restore-backup';
 import { unpackWorld } from './world-file';
 
-/** Replaces the current world with that of a file. A file that fails any check changes nothing. */
+/** Opens the world of a file: as the work in its lab, or else as a cluster called `name`. A file that fails any check changes nothing. */
 export async function importWorld(
   bytes: Uint8Array<ArrayBuffer>,
   factory: SimulationFactory,
   labs: ImportedLabs,
-  source: WorkSource = 'file',
+  { source = 'file', name = '' }: { source?: WorkSource; name?: string } = {},
 ): Promise<ImportAnswer> {
   let world: World;
   let text: string;
   try {
     text = await blaming('unreadable', () => unpackWorld(bytes));
-    const parsed = await blaming('shape', async () => factory.parse(text));
-    await blaming('run', () => factory.tryOut(parsed));
+    const parsed = await checkedWorld(text, factory);
     world = await blaming('lab', () => withKnownLab(parsed, labs));
   } catch (error) {
     if (!(error instanceof SavedWorldError)) throw error;
@@ -29,8 +31,17 @@ export async function importWorld(
       error: null,
       restored: await restoreBackup(labs.engine, { lab: world.lab.id, world, text }, source),
     };
-  await restoreSandbox(labs.engine, world, text);
+
+  const order = { source: `file/${fingerprint(text)}`, name: givenName(name) };
+  await openWorld(labs.engine, order, { world, label: 'import' });
   return { error: null };
+}
+
+/** Throws SavedWorldError. */
+export async function checkedWorld(text: string, factory: SimulationFactory): Promise<World> {
+  const world = await blaming('shape', async () => factory.parse(text));
+  await blaming('run', () => factory.tryOut(world));
+  return world;
 }
 
 /** A damaged file can make a step throw anything. Whatever it throws is reported as `defect`. */

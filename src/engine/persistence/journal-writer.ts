@@ -11,7 +11,7 @@ const CHARACTERS_MAX = 4 * 2 ** 20;
 /** From this share of a limit, a checkpoint is worth writing while the user pauses. */
 const LONG_SHARE = 0.1;
 
-export type Work = LabState & { readonly moment: Moment };
+export type Work = LabState & { readonly moment: Moment; readonly cluster?: string };
 
 /** A world and its input log, relative to those of the previous record. */
 export interface Advance {
@@ -101,13 +101,13 @@ export class JournalWriter {
 
   /** Writes the whole work, and empties the journal. Rejects with WorldTooLargeError, or the store's error. */
   async checkpoint(work: Work, others: Partial<StoredData>, durability?: 'strict'): Promise<void> {
-    const { world, moment, undo, redo, exam, learner } = work;
+    const { world, moment, undo, redo, exam, learner, cluster } = work;
     const checkpoint = crypto.getRandomValues(new Uint32Array(2)).join('-');
     const current = serializeWorld(world);
     const values: Partial<StoredData> = {
       ...others,
       current,
-      way: { moment, length: current.length, checkpoint },
+      way: { moment, length: current.length, checkpoint, cluster },
       beside: { lab: world.lab?.id ?? null, undo, redo, exam, learner },
     };
     for (let at = 0; at < this.records; at++) values[journalKey(at)] = null;
@@ -122,7 +122,8 @@ export class JournalWriter {
   #recordOf(work: Work): string | null {
     const stored = this.#stored;
     if (!stored || this.records >= RECORDS_MAX) return null;
-    // Another lab's or learner's worlds share nothing with the stored one.
+    // Another lab's, cluster's or learner's worlds share nothing with the stored one.
+    if (stored.cluster !== work.cluster) return null;
     if (stored.world.lab?.id !== work.world.lab?.id || stored.learner !== work.learner) return null;
 
     return recover(RangeError, null, () => JSON.stringify(recordBetween(stored, work, this.#checkpoint)));

@@ -12,7 +12,7 @@ const UNMARKED: Mark = { met: 0, of: 0, done: false, examPassed: false };
 export const slotOf = (lab: string | null, learner: number): string => `${lab ?? ''}#${learner}`;
 
 /**
- * The state of every lab that isn't open, and the marks of all labs. Held in memory too, since storage may be
+ * The state of every lab and cluster that isn't open, and the marks of all labs. Held in memory too, since storage may be
  * unavailable.
  */
 export class LabProgress {
@@ -20,7 +20,7 @@ export class LabProgress {
   #marksRead = false;
   readonly #inMemory = new Map<string | null, LabState>();
   /** Not yet stored. Written in one transaction with the next current world, so that a lab switch is atomic. */
-  readonly #unwritten = new Map<`lab/${string}`, LabState>();
+  readonly #unwritten = new Map<`lab/${string}`, LabState | null>();
   /** An exam that has ended, although the stored world may still be running it. */
   #unsavedFinish: { readonly lab: string; readonly learner: string; readonly at: number } | undefined;
   readonly #store: WorldStore;
@@ -161,6 +161,19 @@ export class LabProgress {
     this.#inMemory.delete(lab);
     this.#unwritten.delete(keyOf(lab));
     this.clearMark(lab);
+  }
+
+  /** Deletes a state with the next world's write. */
+  drop(id: string | null): void {
+    this.#inMemory.delete(id);
+    this.#unwritten.set(keyOf(id), null);
+  }
+
+  /** Deletes a state at once, since a full store would refuse the next world. */
+  async erase(id: string): Promise<void> {
+    this.drop(id);
+    // If this fails, the next world's write deletes it.
+    if (this.#mayWrite()) await this.#store.remove(keyOf(id)).catch(() => {});
   }
 
   get unwritten(): Partial<StoredData> {

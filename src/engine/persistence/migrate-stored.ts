@@ -3,13 +3,14 @@ import { migrateWorld } from '../../simulation/migration/migrate-world';
 import type { World } from '../../world/world';
 import { workStamp } from '../exam/tested-work';
 import type { ExamResult } from '../ports';
-import { type Moment, releaseOf } from '../replay/input-log';
+import { releaseOf } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
 import { type EarlierDowntime, earlierTile } from './stored-tiles';
+import type { LabState } from './world-store';
 
-/** The world of an undo step or of a lab that wasn't open. These are stored as objects, and only their log names a release. */
-export const migrateStored = ({ world, moment }: { readonly world: World; readonly moment?: Moment }): World =>
-  migrateWorld(world, moment ? releaseOf(moment.branch) : RELEASE);
+/** The world of an undo step or of a lab that wasn't open. These are stored as objects, and usually only their log names a release. */
+export const migrateStored = ({ world, moment, release }: Pick<LabState, 'world' | 'moment' | 'release'>): World =>
+  migrateWorld(world, release ?? (moment ? releaseOf(moment.branch) : RELEASE));
 
 type StoredTest = ExamResult & { readonly downtimes?: readonly EarlierDowntime[] };
 

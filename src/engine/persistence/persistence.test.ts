@@ -37,6 +37,7 @@ class Tab {
       isInTurn: () => false,
       betweenTurns: async (action) => action(),
     }),
+    close: (world) => world,
     onUndoRestored: (undo) => this.restored.push(undo),
     changed: () => {},
   });

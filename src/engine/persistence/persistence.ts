@@ -3,6 +3,9 @@ import { toolsField } from '../../kernel/tool-set';
 import { countedGoals, metCount, scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
+import { isPlaceholder } from '../clusters/cluster';
+import { ClusterList } from '../clusters/cluster-list';
+import { EarlierSandbox } from '../clusters/earlier-sandbox';
 import type { ExamResult } from '../ports';
 import { type Branch, isCopy, isUntouched } from '../replay/input-log';
 import { type Checkpoint, Checkpoints } from '../timeline/checkpoints';
@@ -23,20 +26,30 @@ export interface PersistenceOptions {
   /** Unlike a snapshot, this is cheap, and valid within a turn. */
   readonly present: () => Pick<WorkStamp, 'world' | 'branch' | 'editors'>;
   readonly savePoint: SavePoint;
+  /** Ends a world's sessions. */
+  readonly close: (world: World) => World;
   /** Called with the undo steps of an earlier visit, once they are read. */
   readonly onUndoRestored: (undo: readonly Checkpoint[]) => void;
   /** Called when something that the page displays has changed. */
   readonly changed: () => void;
 }
 
+const isEmpty = ({ moment, undo, redo = [] }: LabState): boolean =>
+  moment !== undefined &&
+  isUntouched(moment.branch) &&
+  redo.length === 0 &&
+  undo.every(({ label }) => label === 'reset');
+
 /**
  * Preserves the user's work between visits: the current world, its undo steps and exam result, and the state of other
- * labs. The undo steps and exam result (the "extras") are stored separately from the world, under the key `beside`.
+ * labs and clusters. The undo steps and exam result (the "extras") are stored separately from the world, under the key `beside`.
  */
 export class Persistence {
   readonly autosave: Autosave;
   readonly progress: LabProgress;
   readonly checkpoints = new Checkpoints();
+  readonly clusters = new ClusterList();
+  readonly earlierSandbox: EarlierSandbox;
   readonly #options: PersistenceOptions;
   readonly #journal: JournalWriter;
   /** Whose work the open lab holds; see `LabState`. */
@@ -44,6 +57,7 @@ export class Persistence {
   #exam: ExamResult | null = null;
   #actions = 0;
   #storedMarks: Marks | undefined;
+  #storedClusters = this.clusters.all;
   #extrasUpdates: SavedWork['updates'] = [];
   #restoring: Promise<void> | undefined;
   #isRestored = false;
@@ -55,11 +69,12 @@ export class Persistence {
     this.autosave = new Autosave({
       wallClock,
       changed,
-      stamp: () => ({ ...options.present(), ...this.#extras, actions: this.#actions }),
+      stamp: () => ({ ...options.present(), ...this.#extras, actions: this.#actions, clusters: this.clusters.all }),
       write: (kind) => this.#write(kind),
       wantsCheckpoint: () => this.#journal.isLong,
     });
     this.progress = new LabProgress(store, () => this.autosave.mayWrite);
+    this.earlierSandbox = new EarlierSandbox(this.clusters, this.progress, options.close);
   }
 
   get view(): SavingView {
@@ -73,6 +88,12 @@ export class Persistence {
 
   get #extras(): Extras {
     return { undo: this.checkpoints.all, redo: this.checkpoints.undone, exam: this.#exam, learner: this.learner };
+  }
+
+  /** The open lab's or cluster's, as a later visit will find it. Call `restore` first. */
+  get state(): LabState {
+    const { closedWorld, moment } = this.#options.savePoint.latest;
+    return { world: closedWorld, moment, ...this.#extras };
   }
 
   get exam(): ExamResult | null {
@@ -117,11 +138,14 @@ export class Persistence {
     const [stored] = await Promise.all([this.#options.store.read('beside'), this.progress.loadMarks()]).catch(() => []);
     if (stored?.lab === lab) {
       const extras = this.#extrasUpdates.reduce<Extras>((before, update) => update(before), stored);
-      this.checkpoints.prepend(extras.undo, extras.redo);
-      this.#options.onUndoRestored(extras.undo);
+      const undo = this.earlierSandbox.ownSteps(extras.undo);
+      this.checkpoints.prepend(undo, extras.redo);
+      this.#options.onUndoRestored(undo);
       this.#exam ??= migrateTest(extras.exam, extras.undo);
       this.learner ??= extras.learner;
     }
+
+    await this.earlierSandbox.convertStored();
 
     this.#extrasUpdates = [];
     this.#isRestored = true;
@@ -154,10 +178,17 @@ export class Persistence {
     });
   }
 
-  /** Stores the state of the lab `from` and adopts the undo steps and exam result of `to`. Call `restore` first. */
+  /** Stores the state of the lab `from`, or else of the open cluster, and adopts the undo steps and exam result of `to`. Call `restore` first. */
   switchLab(from: string | null, to: Omit<LabState, 'world'>): void {
-    const { closedWorld, moment } = this.#options.savePoint.latest;
-    this.progress.put(from, { world: closedWorld, moment, ...this.#extras });
+    const { state } = this;
+    const { open } = this.clusters;
+
+    if (open && isPlaceholder(open) && isEmpty(state)) {
+      this.clusters.remove(open.id);
+      this.progress.drop(open.id);
+    } else {
+      this.progress.put(open?.id ?? from, state);
+    }
 
     this.learner = to.learner;
     this.checkpoints.replace(to.undo, to.redo);
@@ -185,15 +216,17 @@ export class Persistence {
 
     const { world, closedWorld, moment, editors } = savePoint.latest;
     const extras = this.#extras;
-    const stamp = { ...extras, world, branch: moment.branch, editors, actions: this.#actions };
-    const work = { ...extras, world: closedWorld, moment };
-    const { unwritten } = this.progress;
+    const clusters = this.clusters.all;
+    const stamp = { ...extras, world, branch: moment.branch, editors, actions: this.#actions, clusters };
+    const work = { ...extras, world: closedWorld, moment, cluster: this.clusters.open?.id };
+    const unwritten = { ...this.progress.unwritten, ...(clusters !== this.#storedClusters && { clusters }) };
     const { marks, ...labs } = unwritten;
 
     if (kind === 'append') await this.#journal.append(work, marks === this.#storedMarks ? labs : unwritten);
     else await this.#journal.checkpoint(work, unwritten, kind === 'strict' ? kind : undefined);
 
     this.#storedMarks = marks;
+    this.#storedClusters = clusters;
     this.progress.written(unwritten);
     return stamp;
   }

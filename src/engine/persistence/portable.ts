@@ -16,6 +16,7 @@ export const STORED_KEYS = {
   beside: { field: 'backups' },
   'journal/': { field: 'backups' },
   'lab/': { field: 'backups' },
+  clusters: { field: 'clusters' },
   marks: { field: 'marks' },
   results: { field: 'results' },
   shelf: { field: 'labs' },

@@ -4,7 +4,6 @@ import { momentOf, type Run } from '../class/run';
 import type { Engine } from '../engine';
 import { workStamp } from '../exam/tested-work';
 import { attemptOf } from '../labs/attempt';
-import { hasSandboxWork } from '../labs/lab-switching';
 import type { PracticeReason, RestoredWork } from '../protocol';
 import { isUntouched, type Moment, type Start } from '../replay/input-log';
 import { labIdOf } from '../replay/lab-stage';
@@ -81,18 +80,6 @@ const adopted = (start: Start, source: WorkSource): Start => ({
   ...(source === 'file' && { restored: true }),
 });
 
-/** Installs a world outside any lab. One from the file of all work brings its input and undo steps. */
-export async function restoreSandbox(engine: Engine, world: World, text: string): Promise<void> {
-  const backup = readBackup(text);
-  if (typeof backup === 'string') return engine.replace(world, 'import');
-
-  await engine.persistence.restore(engine.lab);
-  const replacedWork = await hasSandboxWork(engine);
-  const from = backup.run && momentOf(backup.run);
-  await engine.replace(world, 'import', from ? { from } : { world });
-  if (!replacedWork) await engine.act(() => restoreSteps(engine, stepsIn(text, backup, from, 'file')));
-}
-
 type Steps = Readonly<Record<'undo' | 'redo', readonly Checkpoint[]>>;
 
 const NO_STEPS: Steps = { undo: [], redo: [] };
@@ -106,7 +93,12 @@ function restoreSteps({ persistence: { checkpoints }, timeline, world }: Engine,
 }
 
 /** Steps that can't be read are left out, since the work doesn't depend on them. */
-function stepsIn(text: string, { undo = [], redo = [] }: Backup, moment: Moment | null, source: WorkSource): Steps {
+export function stepsIn(
+  text: string,
+  { undo = [], redo = [] }: Backup,
+  moment: Moment | null,
+  source: WorkSource,
+): Steps {
   if (undo.length + redo.length === 0) return NO_STEPS;
 
   // They differ from the world as it was written, before any migration.

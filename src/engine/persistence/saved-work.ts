@@ -1,4 +1,5 @@
 import type { World } from '../../world/world';
+import type { Cluster } from '../clusters/cluster';
 import type { SimulationFactory } from '../ports';
 import type { Moment } from '../replay/input-log';
 import { foldJournal } from '../replay/journal';
@@ -9,11 +10,12 @@ import { journalKey, type LabState, type StoredLog, type WorldStore } from './wo
 
 const RECORDS_PER_READ = 16;
 
-/** The checkpoint's world and log, and the journal after them. */
+/** The checkpoint's world and log, the journal after them, and the clusters' names. */
 export interface StoredWork {
   readonly current: string | null;
   readonly log: StoredLog | null;
   readonly journal: readonly string[];
+  readonly clusters: readonly Cluster[];
 }
 
 export type Extras = Pick<LabState, 'undo' | 'redo' | 'exam' | 'learner'>;
@@ -29,12 +31,13 @@ export interface SavedWork {
 
 /** Rejects if storage is unavailable. */
 export async function readStoredWork(store: WorldStore): Promise<StoredWork> {
-  const [current, log, journal] = await Promise.all([
+  const [current, log, journal, clusters] = await Promise.all([
     store.read('current'),
     store.read('way').catch(() => null),
     readJournal(store),
+    store.read('clusters'),
   ]);
-  return { current, log: log?.length === current?.length ? log : null, journal };
+  return { current, log: log?.length === current?.length ? log : null, journal, clusters: clusters ?? [] };
 }
 
 async function readJournal(store: WorldStore): Promise<string[]> {

@@ -1,5 +1,6 @@
 import type { LabFiles } from '../../lab/format/files';
 import type { World } from '../../world/world';
+import type { Cluster } from '../clusters/cluster';
 import type { TaskResult } from '../drills/task-result';
 import type { FoundCause } from '../explain/found-cause';
 import type { ExamResult, LabSummary } from '../ports';
@@ -7,9 +8,11 @@ import type { Moment } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
 import type { Marks } from './marks';
 
-/** The user's work in one lab, or outside any lab. */
+/** The user's work in one lab or cluster. */
 export interface LabState {
   readonly world: World;
+  /** The release that the world is of, if it was migrated since the last of its input. */
+  readonly release?: string;
   /** Newest last. The worlds share unchanged parts, in the store too. */
   readonly undo: readonly Checkpoint[];
   /** As in `Checkpoints.undone`. Stored since 2.0.0. */
@@ -28,6 +31,8 @@ export interface StoredLog {
   readonly length: number;
   /** The id by which the journal's records refer to this world. Written since 1.2.0. */
   readonly checkpoint?: string;
+  /** The id of the cluster, outside labs. Written since 2.0.0. */
+  readonly cluster?: string;
 }
 
 /** The best result that a learner has had in a lab, or in one attempt at an imported lab. It outlasts starting the lab over. */
@@ -55,6 +60,7 @@ export interface StoredData {
   beside: Omit<LabState, 'world'> & { readonly lab: string | null };
   /** What has changed since the checkpoint: each a `JournalRecord` as JSON, numbered from 0. */
   [record: `journal/${number}`]: string | null;
+  clusters: readonly Cluster[];
   marks: Marks;
   results: readonly KeptResult[];
   /** Those that the page has yet to add to the learner's skills. */
@@ -64,8 +70,8 @@ export interface StoredData {
   /** The list of imported labs. Each lab's files are under `files/ID`. */
   shelf: readonly LabSummary[];
   [files: `files/${string}`]: LabFiles;
-  /** The state of a lab that isn't open, and under `lab/ID#LEARNER` that of a learner who has left this computer. */
-  [lab: `lab/${string}`]: LabState;
+  /** The state of a lab or cluster that isn't open, and under `lab/ID#LEARNER` that of a learner who has left this computer. */
+  [lab: `lab/${string}`]: LabState | null;
   /** By the seed of the learner's name. */
   [learner: `learner/${number}`]: LearnerProgress | null;
 }

@@ -1,11 +1,9 @@
-import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { sittingOf } from '../../lab/format/sitting-key';
 import type { Author } from '../class/work-results';
-import type { Engine } from '../engine';
-import { hasSandboxWork, seedOf } from '../labs/lab-switching';
+import { seedOf } from '../labs/lab-switching';
 import { backupOf, withBackup } from '../persistence/backup';
 import { type ImportedLabs, ignoreStorageError } from '../persistence/imported-labs';
 import { slotOf } from '../persistence/lab-progress';
@@ -14,12 +12,13 @@ import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { labIdOf } from '../replay/lab-stage';
 import { stageOf } from '../replay/stage';
+import { collectClusters } from './clusters';
 import { markWithTest } from './completion';
-import { packPortfolio, SANDBOX } from './file';
+import { packPortfolio } from './file';
 import { hasWork, isOwn, stateOf, workPrint } from './lab-work';
 import { bestOf, byRank, gradeAttempts, keepResults, signed } from './results';
 
-/** A lab of which the file has less than the learner would expect. */
+/** A lab or cluster of which the file has less than the learner would expect. */
 export interface Omission {
   readonly lab: string;
   readonly why: 'other-learner' | 'no-result' | 'too-large' | 'unreadable';
@@ -30,14 +29,6 @@ async function bestResults(store: ImportedLabs['store'], author: Author, graded:
   return bestOf(kept, ({ lab }) => lab)
     .sort(byRank)
     .map((result) => signed(result, author));
-}
-
-async function sandboxBackup(engine: Engine) {
-  const state = (await hasSandboxWork(engine)) && (await stateOf(engine, null));
-  if (!state) return null;
-
-  const pack = () => ({ lab: SANDBOX, text: serializeWorld(withBackup(state.world, backupOf(state))) });
-  return recover<ReturnType<typeof pack> | 'too-large'>(WorldTooLargeError, 'too-large', pack);
 }
 
 /** Without sittings, and without the labs in which only another learner has worked. */
@@ -53,7 +44,7 @@ async function importedFiles(labs: ImportedLabs, own: number | undefined): Promi
 
 /**
  * Packs a learner's work in every lab. It opens none of them, so the learner can work on meanwhile. Unless it `isGraded`, the
- * file is for a class server: it has only the results that were kept earlier, and no undo steps, sandbox or unused labs.
+ * file is for a class server: it has only the results that were kept earlier, and no undo steps, clusters or unused labs.
  */
 export async function collectWork(
   labs: ImportedLabs,
@@ -100,16 +91,16 @@ export async function collectWork(
   const results = await bestResults(store, author, graded);
   for (const { lab } of backups)
     if (!results.some((result) => result.lab === lab)) omitted.push({ lab, why: 'no-result' });
-  const sandbox = isGraded ? await sandboxBackup(engine) : null;
-  if (sandbox === 'too-large') omitted.push({ lab: SANDBOX, why: sandbox });
-  else if (sandbox) backups.unshift(sandbox);
+  const { clusters, leftOut } = isGraded ? await collectClusters(engine) : { clusters: [], leftOut: [] };
+  omitted.push(...leftOut);
 
   const bytes = packPortfolio({
     ...author,
-    open: engine.lab,
+    open: engine.lab ?? engine.persistence.clusters.open?.id ?? null,
     marks: Object.fromEntries(marks),
     page,
     backups,
+    clusters,
     labs: isGraded ? await importedFiles(labs, own) : [],
     results,
   });

@@ -93,7 +93,7 @@ async function computer() {
 
 type Computer = Awaited<ReturnType<typeof computer>>;
 
-/** Work in the sandbox, two attempts at one lab with a test, and a lab that was only added. */
+/** Work in a cluster, two attempts at one lab with a test, and a lab that was only added. */
 async function usedComputer(): Promise<Computer> {
   const school = await computer();
   const { engine, labs, touch } = school;
@@ -112,11 +112,11 @@ const asJson = (value: unknown) => JSON.parse(JSON.stringify(value));
 const typedUpTo = ({ moment }: Pick<LabState, 'moment'>) => inputOf(runOf(moment!)!);
 
 /** The clock of open machines runs on, so of the present world only the user's files are compared. */
-async function workIn({ engine }: Computer, lab: string | null) {
+async function workIn({ engine }: Computer, lab: string) {
   const found = await stateOf(engine, lab);
   if (!found) return null;
 
-  const { world, running: _running, moment, undo, ...rest } = found;
+  const { world, running: _running, release: _release, moment, undo, ...rest } = found;
   const files = ['tried', 'kept', 'one', 'two'].map((name) => readFileIfThere(world.machines.node1!, `/root/${name}`));
   const steps = undo.map((step) => ({ ...step, moment: typedUpTo(step) }));
   return asJson({ ...rest, files, typed: typedUpTo({ moment }), steps });
@@ -129,7 +129,9 @@ const listed = async ({ store }: Computer) => (await store.read('shelf')) ?? [];
 /** What each field of the file must bring back. */
 const CONTENTS: Record<Field, (computer: Computer) => Promise<unknown>> = {
   backups: async (own) =>
-    Promise.all([null, ...(await listed(own)).map(({ id }) => id).sort()].map((lab) => workIn(own, lab))),
+    Promise.all((await listed(own)).toSorted((a, b) => a.id.localeCompare(b.id)).map(({ id }) => workIn(own, id))),
+  clusters: async (own) =>
+    Promise.all((await own.store.read('clusters'))!.map(async (cluster) => [cluster, await workIn(own, cluster.id)])),
   marks: async ({ store }) => asJson(await store.read('marks')),
   results: async ({ store }) =>
     (await store.read('results'))?.toSorted(byRank).map(({ lab, rank, learner }) => ({ lab, rank, learner })),
@@ -184,14 +186,4 @@ test('a backup that replaces other work brings its test as a current one, and Un
   expect([exam?.passed, isExamOutdated]).toEqual([true, undefined]);
   await home.engine.undo();
   expect(home.has('own')).toBe(true);
-});
-
-test('another sandbox stays unless the learner chooses the file’s, and a class server gets none', async () => {
-  const [school, home] = [await computer(), await computer()];
-  await school.touch('tried');
-  await home.touch('own');
-
-  expect(await mergeWork(home.labs, simulations, await school.save())).toEqual([{ lab: '', outcome: 'conflict' }]);
-  expect(home.has('own')).toBe(true);
-  expect((await school.save(false)).backups).toEqual([]);
 });

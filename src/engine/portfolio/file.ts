@@ -9,6 +9,7 @@ import { zipEntries } from '../../lab/format/zip';
 import { readAs } from '../class/code';
 import { RefusalError } from '../class/refusal';
 import { resultSchema, sealed } from '../class/result';
+import { type Cluster, isClusterId } from '../clusters/cluster';
 import { markSchema } from '../persistence/portable';
 import { WORLD_BYTES_MAX } from '../persistence/world-size';
 import type { KeptResult } from '../persistence/world-store';
@@ -18,13 +19,17 @@ const INDEX = 'quorate-work.json';
 const WORLDS = 'worlds.txt.gz';
 const UNPACKED_BYTES_MAX = 2 * WORLD_BYTES_MAX;
 
-/** Stands for a lab's key in the backup of the machines outside labs. */
-export const SANDBOX = '';
-
 const count = z.int().check(z.minimum(0));
 
 const filesSchema = z.record(z.string(), z.string());
 const marksSchema = z.record(z.string(), markSchema);
+
+const clusterSchema = z.object({
+  id: z.string().check(z.refine(isClusterId)),
+  name: z.object({ en: z.string(), ko: z.string() }),
+  isNamed: z.optional(z.literal(true)),
+  source: z.optional(z.string()),
+} satisfies Record<Exclude<keyof Cluster, 'keptFor' | 'isEarlier'>, z.ZodMiniType>);
 
 const indexSchema = z.object({
   quorate: z.literal('work'),
@@ -32,12 +37,13 @@ const indexSchema = z.object({
   release: z.string(),
   name: z.string(),
   sender: z.optional(z.string()),
-  /** The lab that was open. */
+  /** The lab or cluster that was open. */
   open: z.nullable(z.string()),
   marks: marksSchema,
   /** What the page stores. The engine only carries it. */
   page: z.optional(z.unknown()),
   backups: z.array(z.object({ lab: z.string(), line: count })),
+  clusters: z.optional(z.array(z.extend(clusterSchema, { line: count }))),
   /** The lines of the imported labs' files. */
   labs: z.optional(z.array(count)),
   results: z.array(z.object({ lab: z.string(), learner: z.optional(z.number()), rank: z.number() })),
@@ -45,8 +51,11 @@ const indexSchema = z.object({
 
 type Index = z.infer<typeof indexSchema>;
 
+export type ClusterBackup = z.infer<typeof clusterSchema> & { readonly text: string };
+
 export interface Portfolio extends Pick<Index, 'name' | 'sender' | 'open' | 'marks' | 'page'> {
   readonly backups: readonly { readonly lab: string; readonly text: string }[];
+  readonly clusters?: readonly ClusterBackup[];
   readonly labs?: readonly LabFiles[];
   readonly results: readonly KeptResult[];
 }
@@ -60,7 +69,8 @@ function resultPath(results: readonly { readonly lab: string }[], at: number): s
   return `results/${lab}${later > 0 ? `.${later + 1}` : ''}.result.json`;
 }
 
-export function packPortfolio({ backups, labs = [], results, marks, ...rest }: Portfolio): Uint8Array<ArrayBuffer> {
+export function packPortfolio(portfolio: Portfolio): Uint8Array<ArrayBuffer> {
+  const { backups, clusters = [], labs = [], results, marks, ...rest } = portfolio;
   const pool = new JsonPool();
   const index: Index = {
     quorate: 'work',
@@ -69,6 +79,7 @@ export function packPortfolio({ backups, labs = [], results, marks, ...rest }: P
     ...rest,
     marks: marksSchema.parse(marks),
     backups: backups.map(({ lab, text }) => ({ lab, line: pool.add(text) })),
+    clusters: clusters.map(({ text, ...cluster }) => ({ ...clusterSchema.parse(cluster), line: pool.add(text) })),
     labs: labs.map((files) => pool.add(JSON.stringify(files))),
     results: results.map(({ lab, learner, rank }) => ({ lab, learner, rank })),
   };
@@ -114,6 +125,7 @@ function unpack(bytes: Uint8Array): Portfolio | 'other-file' {
   return {
     ...index,
     backups: index.backups.map(({ lab, line }) => ({ lab, text: pool[line] ?? '' })),
+    clusters: index.clusters?.map(({ line, ...cluster }) => ({ ...cluster, text: pool[line] ?? '' })),
     labs: index.labs?.map((line) => readAs(filesSchema, pool[line] ?? '')),
     results: index.results.map((result, at) => ({ ...result, ...readResult(resultPath(index.results, at)) })),
   };

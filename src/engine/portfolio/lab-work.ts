@@ -13,11 +13,11 @@ export interface LabWork extends LabState {
   readonly running?: World;
 }
 
-/** The state of a lab, or with null of the sandbox, whether or not it is open. */
-export async function stateOf(engine: Engine, lab: string | null): Promise<LabWork | null> {
+/** The state of a lab or cluster, whether or not it is open. */
+export async function stateOf(engine: Engine, id: string): Promise<LabWork | null> {
   const { persistence } = engine;
   const { world: running, closedWorld: world, moment } = await persistence.snapshot();
-  if ((world.lab?.id ?? null) !== lab) return persistence.progress.find(lab);
+  if ((world.lab?.id ?? persistence.clusters.open?.id) !== id) return persistence.progress.find(id);
   return {
     world,
     running,

@@ -1,10 +1,11 @@
-import { recover } from '../../kernel/expected-errors';
 import { LabError } from '../../lab/format/problem';
 import { labKey } from '../../lab/format/read-lab';
+import { isClusterId } from '../clusters/cluster';
+import { leaveLab, switchCluster } from '../clusters/switching';
 import type { Engine } from '../engine';
-import { hasSandboxWork, seedOf, switchLab } from '../labs/lab-switching';
+import { seedOf, switchLab } from '../labs/lab-switching';
 import { changeLearner } from '../labs/learners';
-import { type Backup, readBackup } from '../persistence/backup';
+import { type Backup, backupIn } from '../persistence/backup';
 import { importWorld } from '../persistence/import-world';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import { mergeMark } from '../persistence/portable';
@@ -13,19 +14,22 @@ import type { SimulationFactory } from '../ports';
 import type { PracticeReason } from '../protocol';
 import { labIdOf } from '../replay/lab-stage';
 import { carryOver } from './carry-over';
-import { type Portfolio, SANDBOX } from './file';
+import { type MergedCluster, mergeCluster } from './clusters';
+import type { Portfolio } from './file';
 import { compare, hasWork, stateOf } from './lab-work';
 import { mergeResults } from './results';
 
 export interface MergedLab {
+  /** The id of a lab or cluster. */
   readonly lab: string;
+  readonly inFile?: MergedCluster['inFile'];
   /** `known`: this browser had all of it. `conflict`: each has work that the other lacks, and this browser's stays. */
   readonly outcome: 'restored' | 'known' | 'conflict' | 'damaged';
   readonly practice?: PracticeReason | null;
   readonly endedChallenge?: boolean;
 }
 
-/** Adds a file's work to this browser's. A lab's world is replaced only by a later state of the same attempt. */
+/** Adds a file's work to this browser's. A lab's world is replaced only by a later state of the same attempt, and a cluster never. */
 export async function mergeWork(
   labs: ImportedLabs,
   factory: SimulationFactory,
@@ -34,20 +38,21 @@ export async function mergeWork(
 ): Promise<MergedLab[]> {
   const { engine, store } = labs;
   const { persistence } = engine;
-  const wasOpen = engine.lab;
+  const wasOpen = engine.lab ?? persistence.clusters.open?.id;
   const wasInUse = hasWork(await persistence.snapshot());
   const merged: MergedLab[] = [];
   await addLabs(labs, file);
+  for (const cluster of file.clusters ?? []) merged.push(await mergeCluster(engine, cluster));
   for (const { lab, text } of file.backups) {
     const backup = backupIn(text);
-    if (backup && lab !== SANDBOX) await claimLab(labs, lab, backup, file.name);
-    const outcome = backup ? await relationOf(engine, lab, backup) : 'damaged';
+    if (backup) await claimLab(labs, lab, backup, file.name);
+    const outcome = backup ? compare(await stateOf(engine, lab), backup) : 'damaged';
     merged.push(outcome === 'newer' ? await restoreLab(labs, factory, { lab, text }, source) : { lab, outcome });
   }
   const restored = merged.flatMap(({ lab, outcome }) => (outcome === 'restored' ? lab : []));
   // A lab that this browser has only opened would look as if the work were lost.
-  const resumed = wasInUse ? undefined : (restored.find((lab) => lab === (file.open ?? SANDBOX)) ?? restored.at(-1));
-  await switchLab(engine, resumed === undefined ? wasOpen : resumed || null);
+  const resumed = wasInUse ? undefined : (restored.find((lab) => lab === file.open) ?? restored.at(-1));
+  await reopen(engine, resumed ?? wasOpen);
   await engine.settle();
   for (const [lab, mark] of Object.entries(file.marks))
     mergeMark(persistence.progress, lab, mark, restored.includes(lab));
@@ -63,6 +68,13 @@ export async function mergeWork(
   return merged.filter((each) => !isRepetition(each, merged));
 }
 
+/** A placeholder has gone once a lab was opened. */
+function reopen(engine: Engine, id: string | undefined): Promise<void> {
+  if (id === undefined) return leaveLab(engine);
+  if (!isClusterId(id)) return switchLab(engine, id);
+  return engine.persistence.clusters.has(id) ? switchCluster(engine, id) : leaveLab(engine);
+}
+
 /** A lab that can't be read here is reported with its backup, if it has work. */
 async function addLabs(labs: ImportedLabs, file: Portfolio): Promise<void> {
   const known = (await labs.list()).map(({ id }) => id);
@@ -72,11 +84,6 @@ async function addLabs(labs: ImportedLabs, file: Portfolio): Promise<void> {
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
     }
-}
-
-async function relationOf(engine: Engine, lab: string, backup: Backup) {
-  if (lab !== SANDBOX) return compare(await stateOf(engine, lab), backup);
-  return (await hasSandboxWork(engine)) ? compare(await stateOf(engine, null), backup) : 'newer';
 }
 
 /** Versions of one lab are reported once, unless one needs the learner's attention. */
@@ -98,7 +105,7 @@ export async function restoreLab(
   { lab, text }: Portfolio['backups'][number],
   source: WorkSource = 'file',
 ): Promise<MergedLab> {
-  const answer = await importWorld(new TextEncoder().encode(text), factory, labs, source);
+  const answer = await importWorld(new TextEncoder().encode(text), factory, labs, { source });
   if (answer.error !== null) return { lab, outcome: 'damaged' };
   await labs.engine.settle();
   return {
@@ -107,13 +114,6 @@ export async function restoreLab(
     practice: answer.restored?.practice,
     endedChallenge: answer.restored?.endedChallenge,
   };
-}
-
-function backupIn(text: string): Backup | null {
-  return recover(SyntaxError, null, () => {
-    const backup = text.startsWith('{') ? readBackup(text) : 'edited';
-    return typeof backup === 'string' ? null : backup;
-  });
 }
 
 /** On a shared computer, puts another learner's work aside, as a link with the file's name would. */

@@ -1,6 +1,6 @@
 import type { LabFiles } from '../../lab/format/files';
 import type { Author } from '../class/work-results';
-import { switchLab } from '../labs/lab-switching';
+import { switchToOtherCluster } from '../clusters/switching';
 import { type ImportedLabs, ignoreStorageError } from '../persistence/imported-labs';
 import type { Marks } from '../persistence/marks';
 import type { WorkSource } from '../persistence/restore-backup';
@@ -43,11 +43,12 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
     values[`learner/${learner}`] = progress;
     return (await ignoreStorageError(labs.store.write(values, 'strict'))) !== null;
   },
-  /** Installs another learner's marks. The open lab is left, or it would be marked again. */
-  async replaceMarks(marks: Marks) {
+  /** Installs another learner's marks and clusters. The open lab is left, or it would be marked again. */
+  async changeLearner(leaving: number, arriving: number, marks: Marks) {
     const { engine } = labs;
-    const { progress } = engine.persistence;
-    await switchLab(engine, null);
+    const { progress, clusters } = engine.persistence;
+    clusters.changeLearner(leaving, arriving);
+    await switchToOtherCluster(engine);
     await engine.settle();
     // These quote the last learner's commands.
     await ignoreStorageError(labs.store.remove('causes'));

@@ -2,6 +2,8 @@ import { gzipSync, strToU8 } from 'fflate';
 import { RELEASE } from '../../kernel/release';
 import { runFormatOf } from '../../kernel/tool-set';
 import type { World } from '../../world/world';
+import { SHARED_CLUSTER } from '../clusters/names';
+import { openWorld } from '../clusters/switching';
 import type { Engine } from '../engine';
 import { unpackWorld } from '../persistence/world-file';
 import type { SimulationFactory } from '../ports';
@@ -61,7 +63,11 @@ export async function openRun(engine: Engine, run: string, factory: SimulationFa
       isRecordedWorld: (world) => printOf(world) === link.print,
       observe: timelineObserver,
     });
-    await engine.replace(made.closed, 'shared run', { from: made.moment }, made.observer.branch);
+    await openWorld(
+      engine,
+      { source: `run/${fingerprint(run)}`, name: SHARED_CLUSTER },
+      { world: made.closed, origin: { from: made.moment }, branch: made.observer.branch, label: 'shared run' },
+    );
     return { error: null, print: printOf(made.closed), ...differenceOf(made, releaseOf(link), link.outcome) };
   } catch (error) {
     return { error: error instanceof Error ? error.message : String(error), print: '' };

@@ -1,5 +1,5 @@
 import { sittingOf } from '../../lab/format/sitting-key';
-import { switchLab } from '../labs/lab-switching';
+import { leaveLab } from '../clusters/switching';
 import { type ImportedLabs, ignoreStorageError } from '../persistence/imported-labs';
 
 /** The keys of the sittings and reviews that this browser has. */
@@ -15,7 +15,7 @@ export async function eraseSitting(labs: ImportedLabs, key: string): Promise<voi
   const { engine, store } = labs;
   const { persistence } = engine;
 
-  if (engine.lab === key) await switchLab(engine, null);
+  if (engine.lab === key) await leaveLab(engine);
   await persistence.restore(engine.lab);
   persistence.progress.forget(key);
 

@@ -4,8 +4,8 @@ import { reviewKey, sittingKey } from '../../lab/format/sitting-key';
 import type { ToolSetName } from '../../world/tool-set';
 import { reproduceRun } from '../class/reproduce-run';
 import type { Run } from '../class/run';
+import { leaveLab } from '../clusters/switching';
 import type { Engine } from '../engine';
-import { switchLab } from '../labs/lab-switching';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import { stateOf } from '../portfolio/lab-work';
 import { branchesOf, isCopy, type Moment } from '../replay/input-log';
@@ -119,7 +119,7 @@ function answersOf(labs: ImportedLabs) {
     },
     setRunning: async (isRunning: boolean) => sittingAccess.setRunning(isRunning),
     leave: async () => sittingAccess.admit(undefined),
-    closeLab: () => switchLab(engine, null),
+    closeLab: () => leaveLab(engine),
     stored: () => storedSittings(labs),
     erase: (lab: string) => eraseSitting(labs, lab),
     async reserve(exams: readonly string[]) {

@@ -105,7 +105,8 @@ export const en = {
     unsaved: 'Saving…',
     savingOff: {
       'other-tab': 'Your work continues in another tab.',
-      'disk-full': 'Your work isn’t saved, because the disk is full. Free some space, or download a backup.',
+      'disk-full':
+        'Your work isn’t saved, because the disk is full. Delete a cluster, free some space, or download a backup.',
       'no-storage': 'Your work isn’t saved, because the browser’s storage is blocked.',
       'broken-world': 'Your work isn’t saved while the unreadable save is being kept.',
       'too-large': 'Your work isn’t saved, because the machines hold too much data.',

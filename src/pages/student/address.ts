@@ -11,6 +11,7 @@ import { startKeepingKeys } from '../shared/terminals/kept-keys';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { enterClassroom, hasJoinedClass, isClassLink, isOnClassServer } from './classroom/classroom';
 import { usePresenting } from './classroom/presenting';
+import { switchCluster } from './clusters/actions';
 import { closeExtra, isOpen, openExtra, openFaults, showLab, usePanelToFocus } from './dock/panels';
 import { showTimeline } from './dock/time-shown';
 import { entryState } from './history-entry';
@@ -31,7 +32,7 @@ export async function followFirstAddress(): Promise<void> {
   rememberPage(usePage.getState().page);
   usePage.subscribe(({ page }) => rememberPage(page));
   if (isOnClassServer()) (await import('./classroom/sittings/reserve')).reserveExams();
-  await (hasPostponedLink ? followChangedAddress() : followAddress());
+  await (hasPostponedLink ? followChangedAddress() : followAddress(undefined, true));
 }
 
 /**
@@ -42,7 +43,7 @@ export function watchAddress(): void {
   let followedEarly: string | null = null;
   addEventListener('popstate', () => {
     const address = new URLSearchParams(location.hash.slice(1));
-    const { lab, reference = null } = entryState();
+    const { lab, cluster, reference = null } = entryState();
     const isSameWork = lab === latestView().labId && usePage.getState().page === null && !isOpen('course');
     // Only what is read beside the lab changes.
     if (isSameWork && reference !== useReference.getState().link) return showEntryReference();
@@ -50,6 +51,7 @@ export function watchAddress(): void {
     const isCovered = lab !== latestView().labId || isOpen('course');
     if (lab && location.hash === '' && isCovered && latestView().labs.some(({ id }) => id === lab))
       address.set('lab', lab);
+    if (location.hash === '' && cluster) returnToCluster(cluster);
     followedEarly = address.has('lab') || replacesWorld(address) ? location.href : null;
     if (followedEarly !== null) void followChangedAddress(address);
   });
@@ -58,6 +60,11 @@ export function watchAddress(): void {
   });
   addEventListener('click', followRepeatedLink);
   usePresenting.subscribe(followPresenting);
+}
+
+function returnToCluster(id: string): void {
+  const isKept = latestView().clusters.some((cluster) => cluster.id === id);
+  if (isKept && useTab.getState() === 'active' && useRunningExam.getState() === null) void switchCluster(id);
 }
 
 /** Turns the open chapter into slides, or back into an article. */
@@ -93,7 +100,7 @@ async function followChangedAddress(address = new URLSearchParams(location.hash.
 }
 
 /** Opens what the URL fragment names: a panel, a prepared cluster, an imported lab, an LMS session, a lecture or a run. */
-async function followAddress(address = new URLSearchParams(location.hash.slice(1))): Promise<void> {
+async function followAddress(address = new URLSearchParams(location.hash.slice(1)), isPageLoad = false): Promise<void> {
   const lab = address.get('lab');
   if (lab) chooseMode(lab, address.get('mode'));
   if (address.has('tools')) dropFromAddress('tools');
@@ -102,7 +109,7 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   if (address.has('lab') || address.has('debrief')) showLab();
   if (address.has('present')) usePresenting.setState(true);
   const cluster = address.get('cluster');
-  if (cluster) await (await import('./sandbox/open-cluster')).openCluster(cluster);
+  if (cluster) await (await import('./sandbox/open-cluster')).openCluster(cluster, isPageLoad);
   if (address.has('labzip') || address.has('laburl')) await (await import('./lab/import-lab')).openAddress(address);
   const student = address.get('student');
   if (student) (await import('./classroom/name')).useName.setState({ name: student });

@@ -6,6 +6,8 @@ import { usePage } from './pages';
 interface EntryState {
   /** The lab that the workspace showed. */
   readonly lab?: string | null;
+  /** Or else the id of its cluster. */
+  readonly cluster?: string;
   /** The link that was being read beside it. */
   readonly reference?: string;
   /** How many entries ago that panel was opened. */
@@ -38,9 +40,10 @@ export function keepActivitiesInHistory(): void {
     const isOther = shown !== null && shown !== activity;
     shown = activity;
     const lab = view.labId;
+    const cluster = view.cluster?.id;
     if (isOther && ONLY_MACHINES.test(location.hash))
-      history.pushState({ lab }, '', location.pathname + location.search);
-    else if (entryState().lab !== lab) noteInEntry({ lab });
+      history.pushState({ lab, cluster }, '', location.pathname + location.search);
+    else if (entryState().lab !== lab || entryState().cluster !== cluster) noteInEntry({ lab, cluster });
   };
   useSession.subscribe(record);
   for (const type of ['popstate', 'hashchange'])

@@ -12,7 +12,6 @@ import { keepStrayKeys } from '../shared/terminals/kept-keys';
 import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFonts } from '../shared/terminals/pool';
 import { App } from './App';
 import { followFirstAddress, watchAddress } from './address';
-import { watchSandboxOwner } from './article/sandbox-owner';
 import { askForPersistence } from './backup/persistence';
 import { startOnFirstMachine } from './dock/first-machine';
 import { keepActivitiesInHistory } from './history-entry';
@@ -35,7 +34,6 @@ function connect(): void {
   followModesOfOtherTabs();
   askForPersistence();
   keepOfflineCopy();
-  watchSandboxOwner();
 
   engine().listen((notice) => {
     if (notice.kind === 'task.result')

@@ -2,12 +2,12 @@ import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { handIn } from '../../../src/engine/class/hand-in';
 import { realWallClock } from '../../../src/engine/clock/wall-clock';
+import { leaveLab } from '../../../src/engine/clusters/switching';
 import type { TaskResult } from '../../../src/engine/drills/task-result';
 import { Engine } from '../../../src/engine/engine';
 import { EngineHost } from '../../../src/engine/host';
 import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { finish } from '../../../src/engine/labs/finish';
-import { switchLab } from '../../../src/engine/labs/lab-switching';
 import { LatchWatcher } from '../../../src/engine/labs/latch-watcher';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { readStoredWork, recoverWork } from '../../../src/engine/persistence/saved-work';
@@ -128,7 +128,7 @@ test.each([1, 2])(
         if (step === 'undo') await engine.undo();
         if (step === 'fork') await engine.look('present', engine.world.now - 1).then(() => engine.fork());
         if (step === 'switch')
-          await switchLab(engine, null)
+          await leaveLab(engine)
             .then(() => type('true\r'))
             .then(() => engine.openLab(lab!));
         await logIn();
@@ -247,7 +247,7 @@ test('an exam’s start and finish are written strictly, and its result waits fo
   await vi.waitFor(() => expect(first.results).toEqual([{ lab, tasks: [{ ...task, isSolved: false }] }]), PATIENT);
   expect(JSON.parse(store.lastStrict!.current!).lab.handedIn).toBeDefined();
 
-  await switchLab(first.engine, null);
+  await leaveLab(first.engine);
   await first.engine.save();
   const second = await openTab(first.kill());
   expect(second.results).toEqual(first.results);

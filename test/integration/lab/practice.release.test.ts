@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { CLUSTER_IDS, type ClusterId } from '../../../src/lab/worlds/practice-clusters';
 import { startWorld } from '../../../src/lab/worlds/worlds';
-import { CLUSTER_IDS, type ClusterId } from '../../../src/pages/student/sandbox/clusters';
 import { SUGGESTIONS } from '../../../src/pages/student/sandbox/suggestions';
 import { Simulation } from '../../../src/simulation/simulation';
 

@@ -1,6 +1,7 @@
 import type { FaultRequest, PowerAction, Requests } from '../../../engine/protocol';
 import type { Speed } from '../../../engine/view';
 import { SITTING_NOT_COPIED } from '../../../lab/format/sitting-key';
+import type { Translated } from '../../../text/translated';
 import { getMessages } from '../../messages';
 import { InaccessibleFileError } from '../files/read-file';
 import type { MachineTerminal, TypingOptions } from '../terminals/machine-terminal';
@@ -82,8 +83,9 @@ export const act = {
     revealLab();
     await loadWorld(() => engine().ask('lab.open', { lab, student }).then(applyChosenTools));
   },
-  openChapter: (chapter: string) => loadWorld(() => engine().ask('chapter.open', { chapter })),
-  openCluster: (chapter: string) => loadWorld(() => engine().ask('chapter.open', { chapter, resumes: true })),
+  /** Opens a cluster that begins at the end of a chapter. */
+  /** Opens a cluster that begins at the end of a chapter. By default it is named after that. */
+  openChapter: (chapter: string, name?: Translated) => loadWorld(() => engine().ask('chapter.open', { chapter, name })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
   /** Plays a scenario of the stress test in the topology panel. */
   watchScenario: (params: Requests['stress.watch']['params']) => {

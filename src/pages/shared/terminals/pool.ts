@@ -6,7 +6,7 @@ import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { usedNumber } from './last-used';
 import { MachineTerminal } from './machine-terminal';
-import { screens } from './screens';
+import { screenOwner, screens } from './screens';
 import { terminalKey } from './terminal-name';
 
 /** The faces of the first screen, which index.html preloads. Each that arrives later has the whole page laid out again. */
@@ -103,12 +103,13 @@ export function wipeScreens(isWiped: (lab: string | null) => boolean): void {
   for (const lab of new Set(screens.labs())) if (isWiped(lab)) screens.clear(lab);
 }
 
-function prepareScreens({ labId, machines }: PublicView, left: PublicView): void {
-  if (left === EMPTY_VIEW) screens.adopt(labId, Object.keys(machines));
-  if (areScreensStale) screens.clear(labId);
+function prepareScreens(view: PublicView, left: PublicView): void {
+  const owner = screenOwner(view);
+  if (left === EMPTY_VIEW) screens.adopt(owner, Object.keys(view.machines));
+  if (areScreensStale) screens.clear(owner);
   for (const terminal of terminals.values()) {
-    if (areScreensStale) terminal.discardScreen((lab) => lab === labId);
-    if (labId !== left.labId) terminal.hasUserInput = false;
+    if (areScreensStale) terminal.discardScreen((lab) => lab === owner);
+    if (owner !== screenOwner(left)) terminal.hasUserInput = false;
   }
   areScreensStale = false;
 }

@@ -1,7 +1,6 @@
 import type { SerializeAddon } from '@xterm/addon-serialize';
 import type { Terminal } from '@xterm/xterm';
 import { getMessages } from '../../messages';
-import { onActivityEnd } from '../state/activity';
 import { afterFirstScreen } from '../state/first-screen';
 import { editorTexts, hasUnsavedInput, useTab } from '../state/saving';
 import { screens } from './screens';
@@ -10,11 +9,6 @@ import { screens } from './screens';
 const SAVED_LINES = 200;
 /** Unlike `xterm.reset()`, it takes effect after whatever is still being written. */
 const FULL_RESET = '\x1bc';
-
-let hasLeftFirstActivity = false;
-onActivityEnd(() => {
-  hasLeftFirstActivity = true;
-});
 
 /** A grey line that explains why a new session starts. */
 export const noteLine = (text: string): string => `\x1b[0m\r\n\x1b[90m${text}\x1b[0m\r\n`;
@@ -28,13 +22,13 @@ function closingNote(): string {
   return commands.map((command) => noteLine(t.recover(command))).join('');
 }
 
-/** Keeps one screen of a terminal for each lab, also across reloads. */
+/** Keeps one screen of a terminal for each lab and cluster, also across reloads. */
 export class SavedScreen {
   readonly #xterm: Terminal;
   readonly #machine: string;
   #serializer: SerializeAddon | null = null;
   #isKept = false;
-  /** The lab whose screen is shown; undefined before the first. */
+  /** The lab or cluster whose screen is shown; undefined before the first. */
   #lab: string | null | undefined;
   #activity: string | null = null;
 
@@ -65,7 +59,7 @@ export class SavedScreen {
   /** Shows the screen of `lab`, followed by `note`. With a note, another activity's screen begins empty. */
   show(lab: string | null, activity: string | null, note: string | null): void {
     const left = this.#lab;
-    // Practice clusters and chapters have no lab, and share a screen.
+    // The studio's and embedded clusters have no id.
     const isOtherCluster = lab === null && left === null && activity !== this.#activity;
     this.#lab = lab;
     this.#activity = activity;
@@ -79,8 +73,7 @@ export class SavedScreen {
       this.#xterm.write(FULL_RESET);
     }
     const t = getMessages().terminal;
-    // Only a reload resumes such a cluster. Any other way to it builds it again.
-    const screen = lab === null && hasLeftFirstActivity ? null : screens.load(lab, this.#machine);
+    const screen = lab === null ? null : screens.load(lab, this.#machine);
     if (added) this.#xterm.write(added + noteLine(note ?? t.returned));
     else if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
     else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));
@@ -101,7 +94,7 @@ export class SavedScreen {
 
   #save(lab: string | null | undefined, note = ''): void {
     const screen = this.#serializer?.serialize({ scrollback: SAVED_LINES, excludeAltBuffer: true, excludeModes: true });
-    if (lab === undefined || screen === undefined) return;
+    if (!lab || screen === undefined) return;
 
     // A lone prompt is nothing to resume. The user may never have seen this terminal.
     const { baseY, cursorY } = this.#xterm.buffer.normal;

@@ -10,6 +10,7 @@ import { useSession } from '../state/session';
 import { stepName } from '../state/step-name';
 import { OutputPacer } from './output-pacer';
 import { noteLine, SavedScreen } from './saved-screen';
+import { screenOwner } from './screens';
 import { type TerminalName, terminalKey } from './terminal-name';
 
 /** A shell that shows no prompt, such as one whose profile asks a question, gets the waiting keys after this long. */
@@ -135,7 +136,7 @@ export class ShellConnection {
     const note = this.#isReplaced ? replacementNote() : null;
     this.#isReplaced = false;
     const { view, activity } = useSession.getState();
-    this.screen.show(view.labId, activity, note);
+    this.screen.show(screenOwner(view), activity, note);
   }
 
   async #open(): Promise<void> {

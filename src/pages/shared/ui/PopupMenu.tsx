@@ -59,7 +59,7 @@ export function PopupMenu(props: {
       onKeyDown={(e) => handleMenuKey(e, leave)}
     >
       {props.items.map((item) => (
-        <MenuEntry key={`${item.heading ?? ''}${item.label}`} item={item} close={leave} />
+        <MenuEntry key={`${item.heading ?? ''}${item.label} ${item.checked === undefined}`} item={item} close={leave} />
       ))}
     </div>,
     document.body,

@@ -55,7 +55,7 @@ export default function ArticlePage() {
           <CoursePanel />
         </main>
         {hasPane && typeof route === 'object' && (
-          <TerminalPane entry={route} onClose={() => control.current?.focus({ preventScroll: true })} />
+          <TerminalPane onClose={() => control.current?.focus({ preventScroll: true })} />
         )}
       </div>
     </div>

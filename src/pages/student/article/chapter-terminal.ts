@@ -1,36 +1,29 @@
 import { create } from 'zustand';
 import { entryOf } from '../../../kernel/records';
 import { respell } from '../../../programs/cluster/pcs/profile/respell';
-import { getMessages } from '../../messages';
 import { act, mayLeaveMachines, showError } from '../../shared/state/actions';
-import { engine } from '../../shared/state/engine';
 import { useTab } from '../../shared/state/saving';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { chosenTools } from '../../shared/state/tool-choice';
 import { usePresenting } from '../classroom/presenting';
 import { entryState, noteInEntry } from '../history-entry';
-import { prepareCluster, resumeSandbox, whenSettled } from './cluster-setup';
-import { articleMessages } from './messages';
-import { rememberOwnSandbox } from './own-sandbox';
-import { chooseForSandbox, holdsOwnWork, isClaimedFor } from './sandbox-choice';
-import { claimSandbox, sandboxClaim } from './sandbox-owner';
-import { type TypingRequest, wantedBy } from './typing-request';
+import { prepareCluster, whenSettled } from './cluster-setup';
+import { sourceOf, type TypingRequest } from './typing-request';
 
 type Pane =
   | { readonly state: 'closed' | 'open' }
-  /** `asking`: work is in the way. `installing`: it is too late to cancel. */
-  | { readonly state: 'preparing' | 'asking' | 'installing'; readonly request: TypingRequest };
-
-/** The reader's answer about the work in the sandbox. */
-type Answer = 'resume' | 'replace';
+  /** `installing`: it is too late to cancel. */
+  | { readonly state: 'preparing' | 'installing'; readonly request: TypingRequest };
 
 /** The pane beside the article. */
 export const usePane = create<Pane>()(() => ({ state: 'closed' }));
 
 const setPane = (pane: Pane) => usePane.setState(pane, true);
 
-/** The latest step that changes the sandbox. The next request has to see its outcome. */
+/** The latest step that opens a cluster. The next request has to see its outcome. */
 let installation: Promise<unknown> = Promise.resolve();
+
+const openSource = () => useSession.getState().view.cluster?.source;
 
 function openPane(): void {
   setPane({ state: 'open' });
@@ -47,8 +40,7 @@ export function restorePane(chapter: string | undefined): () => void {
   let isWanted = entryState().hasTerminal === true;
 
   void whenSettled().then(() => {
-    const claim = useSession.getState().view.isOutsideLabs ? sandboxClaim() : null;
-    const isOwn = claim !== null && claim.chapter === chapter;
+    const isOwn = chapter !== undefined && openSource()?.startsWith(sourceOf({ chapter }));
     if (isWanted && isOwn && usePane.getState().state === 'closed') setPane({ state: 'open' });
   });
 
@@ -66,7 +58,7 @@ function hasCluster(request: TypingRequest): boolean {
   if (usePresenting.getState() && !request.question) return view.world === `after-${request.after}`;
 
   const hasTools = view.hasWork || request.question !== undefined || view.tools === (chosenTools() ?? 'course');
-  return hasTools && isClaimedFor(sandboxClaim(), wantedBy(request));
+  return hasTools && openSource() === sourceOf(request);
 }
 
 /** Whether the reader has since closed the pane, left the chapter or asked for something else. */
@@ -76,7 +68,7 @@ function isSuperseded(request: TypingRequest): boolean {
 }
 
 /** Resolves to the state that the pane goes on in. */
-async function setUpCluster(request: TypingRequest, answer?: Answer): Promise<'open' | 'asking' | 'closed'> {
+async function setUpCluster(request: TypingRequest, startsOver: boolean): Promise<'open' | 'closed'> {
   await installation;
   await whenSettled();
   if (isSuperseded(request)) return 'closed';
@@ -86,48 +78,33 @@ async function setUpCluster(request: TypingRequest, answer?: Answer): Promise<'o
     sessionActions.beginPreparing();
     return 'closed';
   }
-  if (!answer && hasCluster(request)) return 'open';
+  if (!startsOver && hasCluster(request)) return 'open';
 
-  const sandbox = await engine().ask('sandbox.contents', null);
-  const choice = answer ?? chooseForSandbox(wantedBy(request), sandboxClaim(sandbox.world), sandbox);
+  const install = await prepareCluster(request, startsOver);
+  if (!install || isSuperseded(request) || !mayLeaveMachines()) return 'closed';
 
-  if (choice === 'ask') {
-    if (!usePresenting.getState()) return 'asking';
-    // A lecturer has no pane to be asked in.
-    if (!confirm(getMessages(articleMessages).confirmReplace)) return 'closed';
-  }
-
-  const install = choice === 'resume' ? () => resumeSandbox(request, sandbox) : await prepareCluster(request, sandbox);
-  if (!install || isSuperseded(request)) return 'closed';
-
-  const keepsMachines = choice === 'resume' && sandbox.isOpen;
-  if (!keepsMachines && !mayLeaveMachines()) return 'closed';
-
-  const replacesOwnWork = choice !== 'resume' && holdsOwnWork(sandboxClaim(sandbox.world), sandbox);
   setPane({ state: 'installing', request });
   const installed = install();
   installation = Promise.allSettled([installed]);
   await installed;
-  if (replacesOwnWork) await rememberOwnSandbox();
   return 'open';
 }
 
 /** Opens the terminal on the cluster that the request needs, and types the command without running it. */
-export async function openTerminal(request: TypingRequest, answer?: Answer): Promise<void> {
+export async function openTerminal(request: TypingRequest, startsOver = false): Promise<void> {
   const pane = usePane.getState();
   // The second half of a double click.
-  if (pane.state === 'installing' && request.moment && wantedBy(pane.request).part === wantedBy(request).part) return;
+  if (pane.state === 'installing' && request.moment && sourceOf(pane.request) === sourceOf(request)) return;
 
-  if (answer || !hasCluster(request)) {
+  if (startsOver || !hasCluster(request)) {
     setPane({ state: 'preparing', request });
 
-    const state = await setUpCluster(request, answer).catch(showError);
+    const state = await setUpCluster(request, startsOver).catch(showError);
     if (isSuperseded(request)) return;
-    if (state !== 'open') return setPane({ state: state ?? 'closed', request });
+    if (state !== 'open') return setPane({ state: 'closed' });
   }
 
-  // The cluster may have been set up in an earlier entry of the history.
-  if (request.question && isClaimedFor(sandboxClaim(), wantedBy(request))) noteInEntry({ situation: request });
+  if (request.question || request.moment) noteInEntry({ situation: request });
 
   // A lecturer's terminals are in the dock.
   if (usePresenting.getState()) closePane();
@@ -139,7 +116,7 @@ export async function openTerminal(request: TypingRequest, answer?: Answer): Pro
   else act.type(machine, isLiteral ? command : await respelled(command));
 }
 
-/** A cluster that the reader chose to go on in may lack the machine that was asked for. */
+/** The reader may have removed the machine that was asked for. */
 function machineFor({ machine }: TypingRequest): string {
   const { machines } = useSession.getState().view;
   if (machine !== undefined && entryOf(machines, machine)) return machine;
@@ -151,21 +128,8 @@ function machineFor({ machine }: TypingRequest): string {
 const respelled = (command: string) => respell(command, useSession.getState().view.tools).catch(() => command);
 
 /** Sets up the open question's or figure's situation again, or else the start of the chapter. */
-export async function startOver(chapter: string, after: string): Promise<void> {
+export async function startOver(): Promise<void> {
   const { situation } = entryState();
-  const part = sandboxClaim()?.part;
-  if (situation && part !== undefined && wantedBy(situation).part === part) return openTerminal(situation, 'replace');
-  if (!mayLeaveMachines()) return;
-
-  const replacesOwnWork = holdsOwnWork(sandboxClaim(), useSession.getState().view);
-  if (replacesOwnWork && !confirm(getMessages(articleMessages).confirmReplace)) return;
-
-  const isStage = useSession.getState().view.world === `after-${after}`;
-  const outcome = await (isStage ? act.reset() : act.openChapter(after));
-  if (outcome === undefined) return;
-
-  if (replacesOwnWork) await rememberOwnSandbox();
-  claimSandbox({ chapter });
-  // The pane shows the way back.
-  setPane({ state: 'open' });
+  if (situation && sourceOf(situation) === openSource()) await openTerminal(situation, true);
+  else if (mayLeaveMachines()) await act.reset();
 }

@@ -24,7 +24,7 @@ export async function exportWorld(): Promise<void> {
   if (useSession.getState().view.playback) sessionActions.showNotice(getMessages(finaleMessages).exportedOwn);
 }
 
-/** Opens a file picker and replaces the current world with the chosen file. */
+/** Opens a file picker and then the chosen file. */
 export function importWorld(): void {
   chooseFile('.json,.gz,.zip,application/json,application/gzip', openWorldFile);
 }
@@ -33,7 +33,8 @@ export async function openWorldFile(file: File): Promise<void> {
   if (/\.zip$/i.test(file.name)) return (await import('../portfolio/opening')).openWorkFile(file);
   if (!mayLeaveMachines()) return;
   const open = async () => {
-    const answer = await engine().ask('import', { bytes: await bytesOf(file) });
+    const name = file.name.replace(/(\.json)?(\.gz)?$/i, '');
+    const answer = await engine().ask('import', { bytes: await bytesOf(file), name });
     if (answer.error === null && answer.restored) {
       const { restored } = answer;
       // Before the lab is shown, because its guided text would end a challenge.

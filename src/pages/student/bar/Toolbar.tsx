@@ -5,6 +5,7 @@ import { useSession } from '../../shared/state/session';
 import { stepName } from '../../shared/state/step-name';
 import { useNarrow } from '../../shared/ui/use-narrow';
 import { usePresenting } from '../classroom/presenting';
+import { ClusterSwitcher } from '../clusters/ClusterSwitcher';
 import { openFaults } from '../dock/panels';
 import type { ShortcutHandlers } from '../palette/shortcuts';
 import { FaultMenu } from './FaultMenu';
@@ -31,6 +32,7 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
     <>
       {!isCrowded && <PlaceLinks />}
       <Suspense>{presenting && <Presenter />}</Suspense>
+      <ClusterSwitcher />
       <StatusLine />
       <div className="bar-group">
         <FaultMenu open={showFaults} />

@@ -56,7 +56,7 @@ const en = {
     steps: 'All steps',
     takeOver: 'Continue from this step',
     takeOverAbout:
-      'Replaces your machines with the lecturer’s. Undo restores yours. Work that continues from here can’t be handed in.',
+      'In a lab, this replaces your machines with the lecturer’s, and Undo restores yours. Otherwise it opens a new cluster. Work that continues from here can’t be handed in.',
     close: 'Stop following',
   },
   presenter: {
@@ -127,7 +127,7 @@ const ko: typeof en = {
     steps: '모든 단계',
     takeOver: '이 단계부터 이어서 하기',
     takeOverAbout:
-      '내 머신을 강사의 머신으로 바꿉니다. 실행 취소하면 내 머신이 돌아옵니다. 여기서 이어 한 작업은 제출할 수 없습니다.',
+      '실습에서는 내 머신을 강사의 머신으로 바꾸며, 실행 취소하면 내 머신이 돌아옵니다. 실습 밖에서는 새 클러스터로 엽니다. 여기서 이어 한 작업은 제출할 수 없습니다.',
     close: '따라 하기 끝내기',
   },
   presenter: {

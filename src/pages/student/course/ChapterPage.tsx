@@ -30,7 +30,13 @@ export function ChapterPage({ entry }: { entry: Entry }) {
   const atEnd = questionsOf(entry).filter((id) => !inText.includes(id));
 
   const explore = (question: CommandQuestion) =>
-    void openTerminal({ chapter: entry.id, after: chapter.after, machine: question.machine, question });
+    void openTerminal({
+      chapter: entry.id,
+      title: entry.title,
+      after: chapter.after,
+      machine: question.machine,
+      question,
+    });
 
   const showQuestions = () => {
     const { cards } = useProgress.getState();

@@ -51,11 +51,10 @@ export function ChapterText({ entry, isReference = false, section }: Props) {
     if (hasCommands && !isReference) prefetchWorld(`after-${after}`);
   }, [hasCommands, isReference, after]);
 
-  const typist: Typist | undefined = isReference
-    ? undefined
-    : (typing) => void openTerminal({ chapter: entry.id, after, ...typing });
+  const place = { chapter: entry.id, title: entry.title, after };
+  const typist: Typist | undefined = isReference ? undefined : (typing) => void openTerminal({ ...place, ...typing });
 
-  const goOnFrom = (moment: FigureMoment) => void openTerminal({ chapter: entry.id, after, moment });
+  const goOnFrom = (moment: FigureMoment) => void openTerminal({ ...place, moment });
 
   /** Shows a definition in place, so that readers don't lose their position. */
   const showDefinition = (event: MouseEvent) => {

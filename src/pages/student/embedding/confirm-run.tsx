@@ -6,11 +6,14 @@ import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
 import { embeddingMessages } from './messages';
 
-/** Whether the run of an embedded cluster may replace the work in its lab, or else in the Sandbox. A first visit has none, and isn't asked. */
+/** Whether the run of an embedded cluster may replace the work in its lab. A first visit has none, and isn't asked. */
 export async function confirmRun(labId: string | null): Promise<boolean> {
   // On a first visit the language is the link's. Storing it keeps it after a reload.
   const { language, set } = useSettings.getState();
   set({ language });
+
+  // Outside labs, it opens as a cluster of its own.
+  if (!labId) return true;
 
   const { outcome } = await engineStarted();
   if (outcome === 'fresh' && useSession.getState().actions === 0) return true;
@@ -23,7 +26,7 @@ export async function confirmRun(labId: string | null): Promise<boolean> {
 }
 
 /** The dialog has a root of its own, so that the first screen needs no code for it. */
-async function ask(lab: string | null): Promise<boolean> {
+async function ask(lab: string): Promise<boolean> {
   const t = getMessages(embeddingMessages);
   const container = document.body.appendChild(document.createElement('div'));
   const root = createRoot(container);
@@ -31,7 +34,7 @@ async function ask(lab: string | null): Promise<boolean> {
   const isConfirmed = await new Promise<boolean>((answer) =>
     root.render(
       <Dialog title={t.question} close={() => answer(false)}>
-        <p>{lab ? t.replacesLab(lab) : t.replacesSandbox}</p>
+        <p>{t.replacesLab(lab)}</p>
         <div className="dialog-buttons">
           <button type="button" className="button" data-autofocus onClick={() => answer(false)}>
             {t.decline}

@@ -12,8 +12,6 @@ const en = {
   element: 'For notes and slides',
   iframe: 'Where scripts are not allowed, as in an LMS',
   question: 'Open this cluster here?',
-  replacesSandbox:
-    'It opens in your Sandbox, and changes none of your labs. If you had machines there, Undo brings them back.',
   replacesLab: (title: string) => `It replaces your machines in the lab “${title}”. Undo brings yours back.`,
   decline: 'Don’t open',
   open: 'Open the cluster',
@@ -30,8 +28,6 @@ const ko: typeof en = {
   element: '강의 노트와 슬라이드용',
   iframe: 'LMS처럼 스크립트를 쓸 수 없는 곳',
   question: '이 클러스터를 여기에서 열까요?',
-  replacesSandbox:
-    '샌드박스에서 열리며, 실습에서 하던 작업은 바뀌지 않습니다. 샌드박스에 있던 머신은 실행 취소로 되찾을 수 있습니다.',
   replacesLab: (title) => `“${title}” 실습의 머신이 이 클러스터로 바뀝니다. 실행 취소로 되돌릴 수 있습니다.`,
   decline: '열지 않기',
   open: '클러스터 열기',

@@ -1,10 +1,10 @@
 import { lazy, Suspense } from 'react';
+import { CLUSTERS } from '../../../lab/worlds/practice-clusters';
 import { useMessages, useTranslate } from '../../messages';
 import { useLocked } from '../../shared/state/locks';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { LockedNote } from '../../shared/ui/LockedNote';
-import { CLUSTERS } from '../sandbox/clusters';
 import { ActiveFaults } from './ActiveFaults';
 import { FaultChoices } from './FaultChoices';
 import { faultMessages } from './messages';

@@ -47,14 +47,13 @@ const STORED: Readonly<Record<string, string>> = {
   'quorate.practised': persisted({ labs: { 'pcs status': LAB } }),
   'quorate.place': placeOf(LAB),
   [`quorate.screen.${LAB}/node1`]: '[root@node1 ~]# pcs status',
-  'quorate.screen./node2': '[root@node2 ~]# uptime',
+  'quorate.screen.cluster:1-2/node2': '[root@node2 ~]# uptime',
   'quorate.terminals': persisted({ added: [{ machine: 'node2', number: 2 }] }),
   'quorate.tools': 'current',
   'quorate.class': 'yes',
   'quorate.errata': 'errata: []',
   'quorate.machines': JSON.stringify({ description: 'machines: []' }),
   'quorate.guide-step': 'own 3',
-  'quorate.own-sandbox': 'ready 100 7',
 };
 
 async function visit(stored: Readonly<Record<string, string>> = {}, course?: object) {

@@ -4,7 +4,6 @@ import { studentSeed } from '../../../lab/format/variables';
 import { getMessages } from '../../messages';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { prepareWorld } from '../../shared/state/entry';
-import { forgetScreens } from '../../shared/terminals/pool';
 import { askPortfolio } from '../portfolio/work';
 import { learnerDataMessages } from './messages';
 import { clearLearnerState, learnerState, mergePageState } from './page-state';
@@ -55,10 +54,9 @@ async function exchange(last: string, name: string): Promise<void> {
 
   browserStorage.remove(earlierKeyOf(leaving));
   const own = await askPortfolio('progressOf', arriving);
-  await askPortfolio('replaceMarks', own?.marks ?? {});
+  await askPortfolio('changeLearner', leaving, arriving, own?.marks ?? {});
 
   browserStorage.write(LAST_KEY, name);
-  forgetScreens();
   clearLearnerState();
   await bringBack(arriving, own);
 }

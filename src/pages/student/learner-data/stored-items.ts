@@ -203,11 +203,10 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
   'quorate.errata': textItem('errata', 'quorate.errata'),
   'quorate.machines': textItem('machines', 'quorate.machines', showStoredDraft),
   'quorate.guide-step': textItem('guideStep', 'quorate.guide-step'),
-  'quorate.own-sandbox': textItem('ownSandbox', 'quorate.own-sandbox'),
 
   quorate: { scope: 'keyed', whyNoField: 'The engine adds its own database: see `STORED_KEYS`.' },
   'quorate.hand-in': { scope: 'browser', whyNoField: 'It is the file’s author.' },
-  'quorate.chapter-cluster': { scope: 'browser', whyNoField: 'Without it, a chapter asks before it replaces work.' },
+  'quorate.chapter-cluster': { scope: 'browser', whyNoField: 'Only releases before 2.0.0 wrote it.' },
 
   'quorate.learners': OTHER_LEARNERS,
   'quorate.progress-of.': OTHER_LEARNERS,

@@ -5,8 +5,11 @@ import { ko } from '../../messages/ko';
 import { languageMessages } from '../../shared/language-messages';
 import { act } from '../../shared/state/actions';
 import { confirmReset } from '../../shared/state/confirmation';
+import { useRunningExam } from '../../shared/state/running-exam';
 import { useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../backup/world-files';
+import { switchCluster } from '../clusters/actions';
+import { clusterMessages } from '../clusters/messages';
 import { machineNames } from '../dock/machine-order';
 import { openTimeline } from '../dock/panels';
 import { resetLayout } from '../dock/reset-layout';
@@ -71,6 +74,16 @@ function workspaceCommands(t: Messages, language: Language, view: PublicView): C
   ];
 }
 
+function clusterCommands({ clusters, cluster: open }: PublicView, language: Language): Command[] {
+  if (useRunningExam.getState() !== null) return [];
+
+  const others = clusters.filter(({ id }) => id !== open?.id);
+  return inGroup(
+    clusterMessages[language].mine,
+    others.map(({ id, name }) => ({ label: name[language], run: () => void switchCluster(id) })),
+  );
+}
+
 function generalCommands(t: Messages, language: Language, openKeys: () => void): Command[] {
   const { set } = useSettings.getState();
   return [
@@ -97,7 +110,7 @@ function generalCommands(t: Messages, language: Language, openKeys: () => void):
 export function actionItems(view: PublicView | null, openKeys: () => void): SearchItem[] {
   const commandsIn = (t: Messages, language: Language) => [
     ...generalCommands(t, language, openKeys),
-    ...(view ? workspaceCommands(t, language, view) : []),
+    ...(view ? [...workspaceCommands(t, language, view), ...clusterCommands(view, language)] : []),
   ];
   const korean = commandsIn(ko, 'ko');
   return commandsIn(en, 'en').map((command, index) => {

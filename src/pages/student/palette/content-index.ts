@@ -4,11 +4,11 @@ import { GLOSSARY } from '../../../course/glossary';
 import type { LabSummary } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
 import { CHAPTERS } from '../../../lab/worlds/chapters';
+import { CLUSTER_IDS, CLUSTERS } from '../../../lab/worlds/practice-clusters';
 import { readReference } from '../../../simulation/support/entries';
 import reference from '../../../simulation/support/reference.json';
 import { asTranslated, inBoth } from '../../../text/translated';
 import { courseMessages } from '../course/messages';
-import { CLUSTER_IDS, CLUSTERS } from '../sandbox/clusters';
 import type { SearchItem } from './search';
 import { KEYWORDS, searchMessages } from './search-messages';
 

@@ -1,3 +1,4 @@
+import type { MergedLab } from '../../../engine/portfolio/merge';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { backupMessages } from '../backup/messages';
@@ -53,13 +54,17 @@ function MergedLabs({ opening }: { opening: Extract<Opening, { step: 'merged' }>
   const words = opening.source === 'record' ? t.fromRecord : t;
   const outcomes = { ...t.outcomes, ...words.outcomes };
   const isUnsaved = useSession(({ view }) => view.saving.reason !== null);
+  const outcomeOf = (id: string, outcome: MergedLab['outcome'], inFile: MergedLab['inFile']) =>
+    outcome === 'restored' && inFile && inFile.id !== id ? t.addedBeside : outcomes[outcome];
+
   return (
     <>
       <strong>{words.merged}</strong>
       {isUnsaved && <p className="is-warn">{t.unsaved}</p>}
-      {opening.labs.map(({ lab, outcome, practice, endedChallenge }) => (
+      {opening.labs.map(({ lab, inFile, outcome, practice, endedChallenge }) => (
         <p key={`${lab} ${outcome}`} className={practice || outcome === 'damaged' ? 'is-warn' : undefined}>
-          <WorkTitle id={lab} />: {practice ? `${backup.practice} ${backup.reasons[practice]}` : outcomes[outcome]}{' '}
+          <WorkTitle id={lab} nameInFile={inFile?.name} />:{' '}
+          {practice ? `${backup.practice} ${backup.reasons[practice]}` : outcomeOf(lab, outcome, inFile)}{' '}
           {endedChallenge && backup.endedChallenge}
           {outcome === 'conflict' && (
             <>

@@ -3,7 +3,6 @@ import type { Catalog } from '../../../text/translated';
 const en = {
   save: 'Save all my work',
   open: 'Open a backup…',
-  sandbox: 'Sandbox',
   saving: 'Collecting your work…',
   saved: (results: number) =>
     `Saved, with ${results} ${results === 1 ? 'result' : 'results'}. Hand this file in, or drop it on this page on another computer.`,
@@ -33,6 +32,7 @@ const en = {
     conflict: 'the file has a different attempt. Yours here was kept, and so was the better result.',
     damaged: 'its machines can’t be restored from this file.',
   },
+  addedBeside: 'added. The cluster that you had here is unchanged.',
   take: 'Switch to the file’s attempt',
   takeNote: 'Undo brings yours back.',
   fromRecord: {
@@ -48,7 +48,6 @@ const en = {
 
 const ko: typeof en = {
   save: '내 작업 모두 저장',
-  sandbox: '샌드박스',
   open: '백업 파일 열기…',
   saving: '작업을 모으는 중…',
   saved: (results) =>
@@ -79,6 +78,7 @@ const ko: typeof en = {
     conflict: '파일에 다른 시도가 있습니다. 여기서 한 작업은 그대로 두고, 결과는 더 좋은 쪽을 보관했습니다.',
     damaged: '이 파일로는 머신을 복원할 수 없습니다.',
   },
+  addedBeside: '추가했습니다. 여기 있던 클러스터는 그대로입니다.',
   take: '파일의 시도로 바꾸기',
   takeNote: '실습에서 실행 취소를 누르면 되돌릴 수 있습니다.',
   fromRecord: {

@@ -5,6 +5,7 @@ import type { PortfolioRequests } from '../../../engine/portfolio/requests';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { useName } from '../classroom/name';
+import { separateClusterScreens } from '../learner-data/cluster-screens';
 import { mergePageState, pageState } from '../learner-data/page-state';
 
 export function askPortfolio<Name extends keyof PortfolioRequests>(
@@ -28,8 +29,12 @@ export async function mergeWork(bytes: Uint8Array, source: WorkSource): Promise<
   if (typeof file === 'string') return file;
   return prepareWorld(async () => {
     // Before any lab is shown, because its guided text would end a challenge.
-    await mergePageState(file.page);
+    const { rest, addScreens } = separateClusterScreens(file.page);
+    await mergePageState(rest);
     if (file.name.trim() && file.sender) useName.setState({ name: file.name, id: file.sender });
-    return askPortfolio('merge', bytes, source);
+
+    const merged = await askPortfolio('merge', bytes, source);
+    for (const { lab, inFile, outcome } of merged) if (inFile && outcome === 'restored') addScreens(inFile.id, lab);
+    return merged;
   }, 'file');
 }

@@ -1,4 +1,4 @@
-import type { ClusterId } from './clusters';
+import type { ClusterId } from '../../../lab/worlds/practice-clusters';
 
 type Point = readonly [x: number, y: number];
 

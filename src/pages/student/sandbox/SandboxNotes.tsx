@@ -1,9 +1,9 @@
 import { lazy } from 'react';
 import { OWN_SITE_PREFIX } from '../../../engine/worlds/own-site-name';
 import { REHEARSAL_PREFIX } from '../../../incidents/rehearsal/world-name';
+import { clusterOf } from '../../../lab/worlds/practice-clusters';
 import { useSession } from '../../shared/state/session';
 import { LabScroll } from '../lab/LabScroll';
-import { clusterOf } from './clusters';
 import { SuggestionCards } from './SuggestionCards';
 
 const SiteNotes = lazy(() => import('./machines/SiteNotes'));

@@ -1,13 +1,13 @@
 import { CHAPTERS } from '../../../lab/worlds/chapters';
+import { CLUSTER_IDS, CLUSTERS } from '../../../lab/worlds/practice-clusters';
 import { useMessages, useTranslate } from '../../messages';
-import { useSession } from '../../shared/state/session';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { ListIcon, TypeIcon } from '../../shared/ui/icons';
 import { useClassroom } from '../classroom/classroom';
+import { OwnClusters } from '../clusters/OwnClusters';
 import { PAGES } from '../pages';
 import { Card } from '../site/Card';
 import { ClusterSketch } from './ClusterSketch';
-import { CLUSTER_IDS, CLUSTERS, clusterOf } from './clusters';
 import { sandboxMessages } from './messages';
 import { useUnknownCluster } from './unknown-cluster';
 import './sandbox.css';
@@ -18,7 +18,6 @@ export default function SandboxPage() {
   const translate = useTranslate();
   const isInClass = useClassroom();
   const unknown = useUnknownCluster();
-  const open = useSession(({ view }) => view.isOutsideLabs && clusterOf(view.world));
   return (
     <div className="site-content">
       <div className="site-heading">
@@ -31,6 +30,7 @@ export default function SandboxPage() {
           {t.unknown(unknown)}
         </p>
       )}
+      <OwnClusters />
       <h2>{t.clusters}</h2>
       <div className="site-cards">
         {CLUSTER_IDS.map((id) => (
@@ -40,7 +40,6 @@ export default function SandboxPage() {
             title={translate(CLUSTERS[id].title)}
             text={translate(CLUSTERS[id].text)}
             figure={<ClusterSketch id={id} />}
-            badge={id === open ? t.open : undefined}
           />
         ))}
       </div>

@@ -1,3 +1,4 @@
+import { CLUSTERS, type ClusterId } from '../../../lab/worlds/practice-clusters';
 import { useMessages, useTranslate } from '../../messages';
 import { parseBlocks } from '../../shared/markdown/blocks';
 import { RespelledLine } from '../../shared/markdown/CommandLine';
@@ -6,7 +7,6 @@ import { useSession } from '../../shared/state/session';
 import { OVERVIEW } from '../lab/steps/navigation';
 import { StepPlayer } from '../lab/steps/StepPlayer';
 import { useKeptState } from '../lab/use-kept-state';
-import { CLUSTERS, type ClusterId } from './clusters';
 import { sandboxMessages } from './messages';
 import { SUGGESTIONS } from './suggestions';
 

@@ -1,11 +1,9 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  lead: 'Type and break whatever you like. Nothing is graded, and your work in labs is kept. The sandbox holds one cluster at a time.',
-  replaced: 'This cluster has replaced your last sandbox. Undo brings that back.',
+  lead: 'Type and break whatever you like. Nothing is graded, and your other clusters and labs are kept.',
   clusters: 'Start from a cluster that works',
   unknown: (name: string) => `There is no cluster named “${name}”. Choose one below.`,
-  open: 'Open now',
   machines:
     'Set up machines with your own names, addresses and disks, or paste a guide and follow it as it was written.',
   own: 'Or bring your own',
@@ -17,11 +15,9 @@ const en = {
 };
 
 const ko: typeof en = {
-  lead: '마음껏 명령을 입력하고 장애를 일으켜 보십시오. 채점하지 않으며, 진행 중인 실습은 그대로 보관됩니다. 샌드박스에는 클러스터를 한 번에 하나만 둘 수 있습니다.',
-  replaced: '이 클러스터가 이전 샌드박스를 대체했습니다. 실행 취소를 누르면 되돌아갑니다.',
+  lead: '마음껏 명령을 입력하고 장애를 일으켜 보십시오. 채점하지 않으며, 다른 클러스터를 열어도 작업하던 클러스터와 실습은 그대로 보관됩니다.',
   clusters: '동작하는 클러스터에서 시작하기',
   unknown: (name) => `“${name}” 클러스터는 없습니다. 아래에서 선택하십시오.`,
-  open: '사용 중',
   machines: '원하는 이름, 주소, 디스크로 머신을 만들거나, 가이드를 붙여 넣고 적힌 그대로 따라 합니다.',
   own: '내 환경 가져오기',
   incident: '실제 클러스터의 로그, 보고서, cib.xml을 열어 장애 원인을 살펴보고, 복사본에서 변경을 미리 해 봅니다.',

@@ -1,29 +1,22 @@
-import { getMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { latestView, sessionActions, useSession } from '../../shared/state/session';
+import { latestView } from '../../shared/state/session';
+import { switchCluster } from '../clusters/actions';
 import { showLab } from '../dock/panels';
-import { sandboxMessages } from './messages';
+import { entryState } from '../history-entry';
 import { stageOf } from './stage';
 import { showUnknownCluster } from './unknown-cluster';
 
-/** Opens `#cluster=ID`. The cluster that was open last is not reset, even after a lab. */
-export async function openCluster(id: string): Promise<void> {
+/**
+ * Opens `#cluster=ID`. A reload, Back and Forward return to the cluster that their entry showed. A page that loads with this
+ * link, as from a bookmark, goes on in the latest cluster if that began here.
+ */
+export async function openCluster(id: string, isPageLoad: boolean): Promise<void> {
   const stage = stageOf(id);
   if (stage === null) return showUnknownCluster(id);
-  const { world, isOutsideLabs } = latestView();
   showLab();
-  if (world === `after-${stage}` && isOutsideLabs) return;
 
-  const hasReplacedWork = await act.openCluster(stage);
-  if (hasReplacedWork) noteReplacement();
-}
-
-/** Entering a world clears the notice, and a link's entry outlasts this call. */
-function noteReplacement(): void {
-  const stop = useSession.subscribe(({ entering }) => {
-    if (entering) return;
-
-    stop();
-    sessionActions.showNotice(getMessages(sandboxMessages).replaced);
-  });
+  const { clusters } = latestView();
+  const latest = isPageLoad && clusters[0]?.source === `after-${stage}` ? clusters[0] : undefined;
+  const resumed = clusters.find((cluster) => cluster.id === entryState().cluster) ?? latest;
+  await (resumed ? switchCluster(resumed.id) : act.openChapter(stage));
 }

@@ -1,5 +1,5 @@
 import { CHAPTERS } from '../../../lab/worlds/chapters';
-import { CLUSTERS } from './clusters';
+import { CLUSTERS } from '../../../lab/worlds/practice-clusters';
 
 /** The stage at whose end `#cluster=ID` begins: a practice cluster or a checkpoint of the slides. Null for an unknown id. */
 export function stageOf(id: string): string | null {

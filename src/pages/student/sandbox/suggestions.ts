@@ -1,5 +1,5 @@
+import type { ClusterId } from '../../../lab/worlds/practice-clusters';
 import type { Translated } from '../../../text/translated';
-import type { ClusterId } from './clusters';
 
 /** Something to try on a practice cluster. `text` is Markdown. */
 export interface Suggestion {

@@ -7,20 +7,17 @@ interface Props {
   readonly text: string;
   /** An icon or a small drawing. */
   readonly figure: ReactNode;
-  readonly badge?: string;
   readonly isCurrent?: boolean;
   readonly className?: string;
 }
 
 /** A large link with a title and one or two sentences. */
-export function Card({ href, title, text, figure, badge, isCurrent, className = '' }: Props) {
+export function Card({ href, title, text, figure, isCurrent, className = '' }: Props) {
   const content = (
     <>
       <span className="site-card-figure">{figure}</span>
       <span className="site-card-body">
-        <strong>
-          {title} {badge && <span className="site-badge is-accent">{badge}</span>}
-        </strong>
+        <strong>{title}</strong>
         <span>{text}</span>
       </span>
     </>

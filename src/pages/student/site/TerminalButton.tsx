@@ -4,7 +4,6 @@ import { useSession } from '../../shared/state/session';
 import { TypeIcon } from '../../shared/ui/icons';
 import { FIRST_LAB } from '../first-lab';
 import { type PageName, showWorkspace } from '../pages';
-import { CLUSTERS, clusterOf } from '../sandbox/clusters';
 import { siteMessages } from './messages';
 
 /** Leads back to the workspace, and says what is open there. */
@@ -15,8 +14,7 @@ export function TerminalButton({ page }: { page: PageName }) {
     // A first visit has a default lab, which the user never chose.
     if (view.undo === null) return undefined;
 
-    const cluster = clusterOf(view.world);
-    return view.labs.find(({ id }) => id === view.lab?.id)?.title ?? (cluster && CLUSTERS[cluster].title);
+    return view.labs.find(({ id }) => id === view.lab?.id)?.title ?? view.cluster?.name;
   });
 
   // The home page's main button already leads a newcomer to that lab.

@@ -73,6 +73,7 @@ export class Sandbox {
       factory: simulations,
       labs: this.#labs,
       store: memoryStore(),
+      hasOneCluster: true,
       wallClock: realWallClock(),
       world: 'empty',
       seed: () => SEED,

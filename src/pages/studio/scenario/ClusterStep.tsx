@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { practiceCluster } from '../../../authoring/scenario/edit';
 import type { Cluster } from '../../../authoring/scenario/model';
+import { CLUSTER_IDS, CLUSTERS } from '../../../lab/worlds/practice-clusters';
 import { useMessages, useTranslate } from '../../messages';
 import { TypeIcon } from '../../shared/ui/icons';
 import { ClusterSketch } from '../../student/sandbox/ClusterSketch';
-import { CLUSTER_IDS, CLUSTERS } from '../../student/sandbox/clusters';
 import '../../student/sandbox/sandbox.css';
 import { showErrorNotice } from '../notices';
 import { scenarioMessages } from './messages';

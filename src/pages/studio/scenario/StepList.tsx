@@ -1,6 +1,6 @@
+import { CLUSTERS, clusterOf } from '../../../lab/worlds/practice-clusters';
 import { useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
-import { CLUSTERS, clusterOf } from '../../student/sandbox/clusters';
 import type { Replays } from '../sandbox/scenario-replay';
 import { RecordedLines } from './RecordedLines';
 import { StatusMark } from './StatusMark';

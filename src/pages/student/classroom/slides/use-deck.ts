@@ -67,7 +67,7 @@ export function useDeck() {
     if (isPreparing) return;
     if (typedOn) terminalOf(typedOn).xterm.input('\r');
     else if (slide.kind === 'setup' && progress === 'shown') {
-      void act.openChapter(chapter.after);
+      void act.openChapter(chapter.after, entry.title);
       go(at, 'done');
     } else if (slide.kind === 'figure' && progress === 'shown') go(at, 'done');
     else void enter(slide.kind === 'command' && progress === 'shown' ? at : at + 1);

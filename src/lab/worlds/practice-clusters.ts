@@ -1,4 +1,4 @@
-import type { Translated } from '../../../text/translated';
+import type { Translated } from '../../text/translated';
 
 /** A running cluster that opens with `#cluster=ID`. content/course/stages/practice-ID.sh builds it. */
 export interface PracticeCluster {

@@ -1,0 +1,51 @@
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  mine: 'My clusters',
+  switcher: (name: string) => `My clusters: ${name}`,
+  thisOne: 'This cluster',
+  all: 'Show all…',
+  rename: 'Rename…',
+  copy: 'Save a copy…',
+  delete: 'Delete…',
+  name: 'Name',
+  renameTitle: 'Rename the cluster',
+  renameAction: 'Rename',
+  copyTitle: 'Save a copy',
+  copyLead: 'The copy has the machines as they are now. You go on working in this cluster.',
+  copyName: (name: string) => `Copy of ${name}`,
+  copyAction: 'Save',
+  copied: (name: string) => `“${name}” is now in the menu at the top.`,
+  deleteTitle: 'Delete the cluster?',
+  deleteQuestion: (name: string) => `“${name}” is deleted with all the work in it. Undo can’t bring it back.`,
+  deleteAction: 'Delete',
+  isOpen: 'Open now',
+  renameOne: (name: string) => `Rename ${name}`,
+  deleteOne: (name: string) => `Delete ${name}`,
+};
+
+const ko: typeof en = {
+  mine: '내 클러스터 목록',
+  switcher: (name) => `내 클러스터 목록: ${name}`,
+  thisOne: '이 클러스터',
+  all: '모두 보기…',
+  rename: '이름 바꾸기…',
+  copy: '사본 저장…',
+  delete: '삭제…',
+  name: '이름',
+  renameTitle: '클러스터 이름 바꾸기',
+  renameAction: '이름 바꾸기',
+  copyTitle: '사본 저장',
+  copyLead: '머신의 현재 상태를 사본으로 저장합니다. 작업은 지금 클러스터에서 계속합니다.',
+  copyName: (name) => `${name} 사본`,
+  copyAction: '저장',
+  copied: (name) => `“${name}” 이름으로 사본을 만들었습니다. 상단의 메뉴에서 열 수 있습니다.`,
+  deleteTitle: '클러스터를 삭제하시겠습니까?',
+  deleteQuestion: (name) => `“${name}” 클러스터와 그 안의 작업을 모두 삭제합니다. 실행 취소로 되돌릴 수 없습니다.`,
+  deleteAction: '삭제',
+  isOpen: '사용 중',
+  renameOne: (name) => `${name} 이름 바꾸기`,
+  deleteOne: (name) => `${name} 삭제`,
+};
+
+export const clusterMessages: Catalog<typeof en> = { en, ko };
