@@ -19,7 +19,8 @@ const WORDS = new Set(
   claim class clean cleanup clear cli client clientspec clock clone close cloud cluster clvm clvmd cmap cmd code
   collect colocated colocation color cols column come comm command commas comment commit committed common communicate
   communication community compare compatibility compatible compiled complete component compressed compression
-  concurrent condition conf config configuration configure confirm conflict conform conn connect connection conntrack
+  concurrent condition conf config configuration configure confirm conflict conform conn connect connection
+  connectivity conntrack
   consensus consider console constraint contact contain container content context continue control controld controller
   controlling convert copy core corosync correct corrupt corruption could couldn't count counter cover cp cpg cpu
   crash create creation credentials crit critical crm crmd cron crypto ctdb ctrl curl current cut daemon damaged
@@ -116,7 +117,7 @@ const WORDS = new Set(
   unrunnable unsafe unset unstandby unsupported unterminated until untouched unusable unused up update upgrade upload
   upstream uptime uptodate uri url us usable usage use user useradd userdel userid usermod username usr usual utc utf
   util utility utilization uuid valid validate validation value vanish var variable varnish vbmcd vcpu vendor verb
-  verbose verification verify version vgchange vgreduce vgs vi via view vim violation virsh virt virtio virtual
+  verbose verification verify version vg vgchange vgreduce vgs vi via view vim violation virsh virt virtio virtual
   virtualdomain virtualization vlan vmstat vmware void volume vote votequorum vrf vrrp vsftpd vxlan wait wal walsender
   want warn was wasn't watch watchdog watchquorum way we we're web wed weight well went were what whatever when where
   whether which while who whole whose why wide width will wipe wireguard with withdraw withdrawn within without won't

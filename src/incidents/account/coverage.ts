@@ -15,7 +15,7 @@ export function coverageNotices({ facts, merged: { zone, notices }, replayed }: 
   const isAnyWhole = logs.some(([, { isWhole }]) => isWhole);
   if (logs.length === 0 || (replayed.steps.length > 0 && unlogged.length === 0 && isAnyWhole)) return [];
   const from = logs.reduce((first, [, log]) => Math.min(first, log.from), Number.POSITIVE_INFINITY);
-  const to = logs.reduce((last, [, log]) => Math.max(last, log.to), 0);
+  const to = logs.reduce((last, [, log]) => Math.max(last, log.to), Number.NEGATIVE_INFINITY);
   const clock = clockFor([...new Set([dateText(from, zone), dateText(to, zone)])], zone);
   const daemons = [...new Set(logs.flatMap(([, log]) => [...log.daemons]))].map((name) =>
     name.replace(/^pacemaker-|\(.*/, ''),

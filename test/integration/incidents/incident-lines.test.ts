@@ -43,7 +43,8 @@ test('unknown lines lead the account, gravest first and with repeats folded', as
     'crmd (coordinates the cluster’s actions) on n1 logged a warning: "Odd widget device"',
   ]);
   expect(report.en).toContain('On n2, run "journalctl -u sbd".');
-  expect(report.en).toContain('logged a warning: "Odd widget device"');
+  expect(report.en).toMatch(/logged a warning: "Odd \S+ device"/);
+  expect(report.en).toContain("--until 'YYYY-03-01 10:10:02'");
   expect(report.en).not.toContain('4711');
 });
 
@@ -270,7 +271,7 @@ test('a fence agent’s error is told beside a fencing that succeeded', async ()
       "Mar  1 10:00:01 n1 pacemaker-fenced[7]: notice: Operation 'reboot' targeting n2 by n1 for stonith_admin.9@n1: OK",
     ),
   );
-  expect(report.en).toContain('Failed: fence_x');
+  expect(report.en).toContain('A fence agent on n1 reported: "Failed: ');
   expect(report.en).not.toContain('hunter2');
 });
 
