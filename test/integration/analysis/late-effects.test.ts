@@ -201,9 +201,9 @@ test("an outage during a huge token is not blamed on the clients' link", async (
 test.each([
   ['interval=1h on-fail=fence', { staysUp: ['node1', 'node2'], oneHolder: 'web' }, /run early.*node1 was fenced/],
   ['interval=11s start-delay=2h on-fail=fence', { staysUp: ['node1'], oneHolder: 'web' }, /run early.*was fenced/],
-  ['interval=24h interval-origin=22:00', { staysUp: ['node1'], oneHolder: 'web' }, /Your work passed/],
+  ['interval=24h interval-origin=22:00', { staysUp: ['node1'], oneHolder: 'web' }, /Your work survived/],
   ['interval=1h', { served: 'web' }, /^A client gets no answer/],
-  ['interval=1h', { staysUp: ['node1', 'node2'], oneHolder: 'web' }, /Your work passed/],
+  ['interval=1h', { staysUp: ['node1', 'node2'], oneHolder: 'web' }, /Your work survived/],
 ])('a kill is judged with the monitor `%s` and the promise %o', async (options, claim, seen) => {
   const world = await configured('after-practice-pair', `pcs resource update website op monitor ${options}`);
   const { detail } = await judgePromise(promiseOf({ ...claim, under: ['kill'] }), world, false);

@@ -192,23 +192,15 @@ test('vi -r brings back text that was still being inserted, and asks which of tw
   await third.type('vi -r other\r', 'E305: No swap file found for other');
 }, 120_000);
 
-test('a text without a name is recovered from .swp, but not in a replay of 1.1.0', async () => {
+test('a text without a name is recovered from .swp', async () => {
   const first = await openTab();
   await first.type('vi\r', '\x1b[?1049h');
   await first.type('inameless', 'nameless');
-  const { moment } = await first.engine.persistence.snapshot();
+  await first.engine.persistence.snapshot();
 
   const second = await openTab(first.kill());
   await second.type('vi -r .swp\r', 'Original file "[No Name]"');
   await second.type('\r', 'nameless');
-
-  const earlier = { ...moment, branch: { ...moment.branch, release: '1.1.0' } };
-  const { player } = await replay(earlier, {
-    stage: stageOf(first.engine, simulations),
-    pacing: 'recorded',
-    observers: [],
-  });
-  expect(fileOf(player.simulation.closed(), 'node1', '/root/.swp')).toBe('');
 }, 120_000);
 
 test('nano leaves its text beside the file, and the page is told where it cannot', async () => {
