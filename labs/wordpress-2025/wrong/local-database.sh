@@ -25,10 +25,10 @@ node1# pcs resource create db_server systemd:mariadb --group db_group --wait
 node1# vgcreate --setautoactivation n wp-vg-www /dev/sdc
 node1# lvcreate -l 100%FREE -n wp-lv-www wp-vg-www
 node1# mkfs.xfs /dev/wp-vg-www/wp-lv-www
-node1# mount /dev/wp-vg-www/wp-lv-www /var/www/html
-node1# echo 'Ready for WordPress' > /var/www/html/index.html
-node1# restorecon -R /var/www/html
-node1# umount /var/www/html
+node1# mount /dev/wp-vg-www/wp-lv-www /mnt
+node1# echo 'Ready for WordPress' > /mnt/index.html
+node1# chcon -R -t httpd_sys_content_t /mnt
+node1# umount /mnt
 node1# vgchange -an wp-vg-www
 node1# pcs resource create www_lvm LVM-activate vgname=wp-vg-www vg_access_mode=system_id --group www_group
 node1# pcs resource create www_fs Filesystem device=/dev/wp-vg-www/wp-lv-www directory=/var/www/html fstype=xfs --group www_group

@@ -14,6 +14,9 @@ wrong:
       - name: MariaDB's socket
         note: It lies in the data directory, as it does on CentOS.
         setup: printf '[client-server]\nsocket=/var/lib/mysql/mysql.sock\n' > /etc/mysql/mariadb.conf.d/socket.cnf
+      - name: No labels
+        note: There is no SELinux, so the volume needs no label.
+        replace: {'^node1# restorecon .*': ''}
     fails: volume
     says: the mount waits for MariaDB, which is started without its volume
     seen:

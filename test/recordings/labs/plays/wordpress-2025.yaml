@@ -10,6 +10,10 @@ show:
   - grep -so lost /var/lib/pacemaker/pcs-alert.log | sort -u
 wrong:
   local-database:
+    standIns:
+      - name: No labels
+        note: There is no SELinux, so the volume needs no label.
+        replace: {'^node1# chcon .*': ''}
     faults: [*post, look, power-off node2]
     fails: database
     says: by default MariaDB keeps its data in `/var/lib/mysql`, and the volume is mounted elsewhere

@@ -164,6 +164,7 @@
 - name: SELinux
   note: There is no SELinux, so the commands for its labels do nothing.
   only: kernels
+  except: [mariadb-drbd.server-first, wordpress-2025.local-database]
   when: '# restorecon|\bsemanage\b|\bchcon\b'
   setup: for tool in restorecon semanage chcon; do ln -s /bin/true /usr/local/bin/$tool; done
 
