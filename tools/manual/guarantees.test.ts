@@ -6,7 +6,7 @@ import { parsePage } from './pages';
 const PAGE = 'docs/reference/guarantees.md';
 
 function namesTests(row: string): boolean {
-  const tests = parsePage(PAGE, row).links.filter((link) => /\.(test|e2e)\.ts$/.test(link));
+  const tests = parsePage(PAGE, row).links.filter((link) => /\.(test|e2e)\.tsx?$/.test(link));
   return tests.length > 0 && tests.every((link) => existsSync(join(dirname(PAGE), link)));
 }
 

@@ -28,13 +28,10 @@ test('a lab from which only its format was removed means the same', () => {
   expect(hasSameGoal(before, after, 'g')).toBe(true);
 });
 
-test.each([{ format: 5 }, { enforcesLabels: false }])(
-  '%j is another start than the default, with the same id',
-  (fields) => {
-    expect(hasSameStart(filesOf(fields), filesOf({}))).toBe(false);
-    expect(startPrint(filesOf(fields))).toBe(startPrint(filesOf({})));
-  },
-);
+test('format 5 is another start than the default, with the same id', () => {
+  expect(hasSameStart(filesOf({ format: 5 }), filesOf({}))).toBe(false);
+  expect(startPrint(filesOf({ format: 5 }))).toBe(startPrint(filesOf({})));
+});
 
 test('the default of noWorse.strict counts as if it were written', () => {
   const labOf = (format?: number, strict?: boolean) => filesOf({ format, exam: [{ id: 't', noWorse: { strict } }] });

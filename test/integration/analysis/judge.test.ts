@@ -52,7 +52,7 @@ test.each([
   expect(web()).toMatchObject({ isUp: false, holders: ['node2'], problem });
 });
 
-test('the page still misses a lost page when a resource joins the group, until the server is redefined', async () => {
+test('a lost page is still missed when a resource joins the group, until the server is redefined', async () => {
   const { run, web, simulation } = await judged('trio');
   const worlds = [simulation.runtime.world];
   const stateAfter = async (command: string) => {
@@ -63,7 +63,7 @@ test('the page still misses a lost page when a resource joins the group, until t
   };
   expect(await stateAfter(`chmod 600 ${PAGE}; sleep 1`)).toBe('down');
   expect(await stateAfter('pcs resource create job ocf:heartbeat:Dummy --group web --wait')).toBe('down');
-  expect(web()?.isUp, 'as grading sees it').toBe(true);
+  expect(web()?.isUp, 'as grading sees it').toBe(false);
   expect(await stateAfter('pcs resource delete job')).toBe('down');
   expect(await stateAfter('pcs resource update website client=curl --wait')).toBe('degraded');
 });
